@@ -98,7 +98,7 @@ test("a cluster of 20,000 objects", async (t) => {
   await t.test("the canvas is exported as SVG", async () => {
     await page.keyboard.press("s");
     const download = page.waitForEvent("download");
-    await page.getByRole("button", { name: "SVG" }).click();
+    await page.getByRole("button", { name: "SVG", exact: true }).click();
     assert.match(await readFile(await (await download).path(), "utf8"), /^<svg .*>app-41<\/text>.*248 × Pod/s);
   });
 });

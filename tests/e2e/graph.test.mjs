@@ -50,7 +50,7 @@ test("the Deletion stage", async (t) => {
   await t.test("the picture is exported with the page's colours", async () => {
     await page.keyboard.press("s");
     const download = page.waitForEvent("download");
-    await page.getByRole("button", { name: "SVG" }).click();
+    await page.getByRole("button", { name: "SVG", exact: true }).click();
     const svg = await readFile(await (await download).path(), "utf8");
     assert.match(svg, /^<svg (?=.*>web-1<\/text>)(?=.*>attemptToDelete<\/text>)/s);
     assert.doesNotMatch(svg, /var\(|fill=""/);
