@@ -104,3 +104,16 @@ fn a_cron_job_without_history_limits_has_the_default_ones() {
     let scenes = |text: &str| compile(text, "en")["lesson"]["scenes"].take();
     assert_eq!(scenes(&implicit), scenes(explicit));
 }
+
+#[test]
+fn events_are_listed_for_a_lesson_that_fits_only_with_its_hidden_objects() {
+    let secret = |index| {
+        format!("  - {{ apiVersion: v1, kind: Secret, metadata: {{ name: s{index}, namespace: a }} }}\n")
+    };
+    let text = job_lesson("  hide: [Secret]").replace(
+        "lesson:\n",
+        &(String::from_iter((0..30).map(secret)) + "lesson:\n"),
+    );
+    let events = kubeloupe_engine::lesson::list_events(source(&text), kubeloupe_formats::text::Lang::En);
+    assert!(events.unwrap().contains("start"));
+}

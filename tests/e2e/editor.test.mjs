@@ -83,7 +83,7 @@ test("a figure of four steps with a prediction takes at most 30 pointer actions 
   await makeFigure(page);
   await page.keyboard.type("A Deployment owns a **ReplicaSet**.\nYou delete it. What goes with it?");
   await button(page, "Prediction").click();
-  assert.deepEqual(await verdicts(page), ["deleted", "deleted"]);
+  assert.deepEqual(await verdicts(page), ["disappears", "disappears"]);
   await page.getByLabel("Reason for Pod default/web-1-a").fill("Its owner goes.");
   await assertAccessible(page);
   await addStep(page, 3, "deletes ReplicaSet web-1");
@@ -97,7 +97,7 @@ test("a figure of four steps with a prediction takes at most 30 pointer actions 
   t.diagnostic(`${presses} pointer actions`);
   assert.ok(presses <= 30);
   const { lesson, ...scenario } = parse(block.split("\n").slice(1, -2).join("\n"));
-  assert.deepEqual(Object.keys(scenario), ["kubeloupe", "title", "objects", "actions"]);
+  assert.deepEqual(Object.keys(scenario), ["kubeloupe", "objects", "actions"]);
   assert.deepEqual(lesson.steps, [
     { say: "A Deployment owns a **ReplicaSet**." },
     {
@@ -105,7 +105,7 @@ test("a figure of four steps with a prediction takes at most 30 pointer actions 
       ask: "You delete it. What goes with it?",
       all: "removed",
       choices: [{ value: "Pod default/web-1-a", why: "Its owner goes." }, "ReplicaSet default/web-1"],
-      why: "Finished: 3 objects were deleted.",
+      why: "The picture shows what happens.",
     },
     { at: "removed ReplicaSet default/web-1", say: "The collector: at work." },
     { at: "end", say: "All gone." },
@@ -201,7 +201,20 @@ test("the Broker figure", async (t) => {
     await page.keyboard.press("Control+z");
     assert.deepEqual(await verdicts(page), []);
     await page.keyboard.press("Control+Shift+z");
-    assert.ok((await verdicts(page)).includes("deleted"));
+    assert.ok((await verdicts(page)).includes("disappears"));
+  });
+
+  await t.test("keeps the author's words when the question changes, and hides no choice", async () => {
+    await button(page, "Caption").click();
+    await caption(page).fill("The Broker is gone.");
+    await button(page, "Prediction").click();
+    await page.getByLabel("Reason for Service prod/events").fill("It is owned.");
+    await page.getByLabel("The reader predicts").selectOption("Which of these objects disappears first?");
+    assert.equal(await caption(page).inputValue(), "The Broker is gone. Which of these objects disappears first?");
+    assert.equal(await page.getByLabel("Reason for Service prod/events").inputValue(), "It is owned.");
+    await object(page, "Service prod/events").click();
+    await item(page, "Hide in this figure").click();
+    await page.locator(".problem", { hasText: "is a choice in step 3" }).waitFor();
   });
 
   await t.test("keeps a step without a caption, and warns of it", async () => {
@@ -238,6 +251,7 @@ test("a figure of a dump has only the drawn objects and their kept fields, and s
       .sort(),
     kinds,
   );
+  assert.equal(parse(text).lesson.steps[1].at, "removed Deployment shop/web");
   assert.doesNotMatch(text, /everything|resourceVersion|last-applied|\benv\b|\bdata:|[0-9a-f]{8}-[0-9a-f]{4}/);
   assert.equal(await page.locator(".editor .input-notes").count(), 0, "it ends as the forecast does");
   assert.equal(await status(page), "Saved in this tab");
@@ -302,6 +316,16 @@ test("a lesson's menu opens a copy, in which one language changes", async (t) =>
   const expected = parse(readFileSync(new URL("../../www/lessons/102-owners.yaml", import.meta.url), "utf8"));
   expected.lesson.steps[0].say.en = "Mine.";
   assert.deepEqual(parse(await exported(page)), expected);
+
+  await t.test("and a deletion in another tab is reported", async () => {
+    const other = await page.context().newPage();
+    await other.goto(page.url().replace(/\/\w+$/, ""));
+    await button(other, "Delete").click();
+    await other.close();
+    await eventuallyEqual(() => status(page), "Not saved");
+    await caption(page).fill("Again.");
+    assert.equal(await status(page), "Saved");
+  });
 
   await t.test("and a full storage is reported", async () => {
     await page.evaluate(() => {

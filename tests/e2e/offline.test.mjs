@@ -8,6 +8,7 @@ import { pathToFileURL } from "node:url";
 import { single } from "../../xtask/single.mjs";
 import { APP_URL, WORKBENCH } from "./helpers/app.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
+import { cards, exported, makeFigure } from "./helpers/editor.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
 import { atPage } from "./helpers/lesson.mjs";
 import { idle, next, openFiles, sourceShown } from "./helpers/shell.mjs";
@@ -199,5 +200,10 @@ test("the single-file app runs from disk", async (t) => {
   await opened.evaluate(() => location.assign("#/learn/class"));
   await opened.getByLabel("Add progress files").setInputFiles(file("a.json", '{"kubeloupeProgress":1,"lessons":[]}'));
   await opened.getByRole("rowheader", { name: "a.json" }).waitFor();
+  await opened.evaluate(() => location.assign("#/expectations"));
+  await opened.locator('[data-main]:not([hidden]) .dock[data-complete="true"]').waitFor();
+  await makeFigure(opened);
+  await cards(opened).last().click();
+  assert.match(await exported(opened), /view: expectations/);
   assert.deepEqual(faults, []);
 });

@@ -319,6 +319,7 @@ pub fn list_events_in(source: Source<'_>, view: Option<Lens>, lang: Lang) -> Res
             .filter(|_| section.get("view").is_none())
             .unwrap_or(outline.view)
             .into();
+        draft.appearance.hidden_patterns = outline.hidden_patterns;
         let (cursors, _) = within_budget(budget::SIMULATION, || {
             simulate_variants(&draft, &outline.variants)
         })?;

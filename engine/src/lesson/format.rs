@@ -63,6 +63,8 @@ pub(super) struct Outline {
     pub(super) view: Lens,
     #[serde(default)]
     pub(super) variants: Vec<VariantSpec>,
+    #[serde(rename = "hide", default)]
+    pub(super) hidden_patterns: Vec<String>,
 }
 
 #[derive(Deserialize)]

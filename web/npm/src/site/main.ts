@@ -8,7 +8,7 @@ import { NARROW } from "./screen.js";
 import { Site } from "./site.js";
 
 // A course's page has the player's buttons for progress.
-document.adoptedStyleSheets = [PLAYER_SHEET];
+document.adoptedStyleSheets = [...document.adoptedStyleSheets, PLAYER_SHEET];
 restorePreferences();
 
 // The tab has a drawing open, or it restarts after a crash.

@@ -16,6 +16,7 @@ impl Workbench {
         let detail = json!({
             "scenario": self.lens_scenario(),
             "lens": lens.slug(),
+            "isCluster": lens == Lens::Deletion && !self.forecast.state().plays_scenario,
             "origin": self.data_origin(lens),
             "defaultVersion": format!("1.{DEFAULT_MINOR}"),
             "deleted": self.forecast_deletions().filter(|_| lens == Lens::Deletion),

@@ -9,7 +9,7 @@ import { Stage } from "../../stage/stage.js";
 import type { EditorContext } from "./context.js";
 import { type LessonSpec, readFile } from "./lesson-file.js";
 import { showMenu } from "./menu.js";
-import { askAbout, canAskAbout, choiceValue } from "./prediction.js";
+import { askAbout, canAskAbout } from "./prediction.js";
 import { editLesson } from "./steps.js";
 
 const BLEND_MS = 120;
@@ -40,8 +40,8 @@ export class Canvas {
 
   update(): void {
     const { lang, lesson } = this.#context;
-    const count = lesson.outline.view === "deletion" ? (readFile(lesson.text).lesson?.hide?.length ?? 0) : 0;
-    this.#hidden.textContent = count > 0 ? messages.author_hidden(lang, { count }) : messages.author_parts(lang);
+    const names = lesson.outline.view === "deletion" ? (readFile(lesson.text).lesson?.hide?.join(", ") ?? "") : "";
+    this.#hidden.textContent = names ? messages.author_hidden(lang, { names }) : messages.author_parts(lang);
     this.#hidden.hidden = lesson.outline.view === "hash";
     this.show();
   }
@@ -81,15 +81,16 @@ export class Canvas {
     if (anchor) showMenu(anchor, subject, items, () => this.#stage.select([]));
   }
 
-  /** A hidden object is no longer a choice, unless its question would be left with fewer than two. */
+  /** A choice cannot be hidden, because the reader could not judge it. */
   #hide(entry: string, subjects: string[]): string {
-    return editLesson(this.#context.lesson.text, (lesson) => {
-      setHidden(lesson, entry, true);
-      for (const step of lesson.steps ?? []) {
-        const choices = step.choices?.filter((choice) => !subjects.includes(String(choiceValue(choice))));
-        if (choices?.[1] !== undefined) step.choices = choices;
-      }
-    });
+    const { lang, lesson, step } = this.#context;
+    for (const [index, { answers }] of lesson.outline.steps.entries()) {
+      const name = answers?.find(({ on = "" }) => subjects.includes(on))?.on;
+      if (name) throw new Error(messages.author_hides_choice(lang, { name, number: index + 1 }));
+    }
+    if (lesson.outline.subjects(step).every((subject) => subjects.includes(subject)))
+      throw new Error(messages.author_no_objects(lang));
+    return editLesson(lesson.text, (lesson) => setHidden(lesson, entry, true));
   }
 
   #showHidden(): void {

@@ -103,11 +103,12 @@ export class Draft {
     return changed?.step;
   }
 
-  /** Takes over another tab's version as a change that can be undone. Returns whether there was one. */
+  /** Follows another tab, which can have changed or deleted the draft. Returns whether it did. */
   refresh(): boolean {
-    const text = this.place === "localStorage" ? readStored(this.id)?.text : undefined;
-    if (text === undefined || text === this.text) return false;
-    this.change(text, 0);
+    const text = this.place === "localStorage" ? readStored(this.id)?.text : this.text;
+    if (text === this.text) return false;
+    if (text === undefined) this.place = "memory";
+    else this.change(text, 0);
     return true;
   }
 

@@ -128,10 +128,7 @@ export class Editor implements Screen, EditorContext {
       return true;
     } catch (error) {
       if (isCrash(error)) throw error;
-      // The editor shows no lines, so their numbers are left out.
-      const { message, cause } = error as Error & { cause?: { problems?: { message: string }[] } };
-      const problem = cause?.problems?.[0]?.message;
-      this.#host.report(problem === undefined ? message : messages.author_refused(this.lang, { cause: problem }));
+      this.#host.report(describe(error as Error, this.lang));
       return false;
     }
   }
@@ -267,4 +264,14 @@ export class Editor implements Screen, EditorContext {
       event.preventDefault();
     }
   }
+}
+
+/** The editor shows no YAML, so this leaves out the simulator's lines, fields and lists of events. */
+function describe({ message, cause }: Error, lang: string): string {
+  const problem = (cause as { problems?: { message: string }[] } | undefined)?.problems?.[0]?.message;
+  if (problem === undefined) return message;
+  const [, step, field = "", rest = problem] = /^lesson\.steps\[(\d+)\]\.(\w+)\S*\s*(.*)/.exec(problem) ?? [];
+  const isQuestion = /^(all|next|time|count|detail|before|choices)$/.test(field);
+  if (isQuestion) return messages.author_no_answer(lang, { number: Number(step) + 1 });
+  return messages.author_refused(lang, { cause: rest });
 }

@@ -12,6 +12,8 @@ export interface FigureRequest {
   scenario: string;
   lens: View;
   origin: Origin;
+  /** Whether the scenario was generated from a dump or a drawing, instead of written by someone. */
+  isCluster: boolean;
   /** The version that a scenario without `kubernetes` has. */
   defaultVersion: string;
   /** The objects that the forecast deletes. */
@@ -54,10 +56,12 @@ export function fileOfRun(request: FigureRequest, drawn: string[], simulate: Sim
   delete scenario.expect;
   if (scenario.kubernetes === request.defaultVersion) delete scenario.kubernetes;
   const { objects = [] } = scenario;
+  if (!view && objects.length === 0 && !scenario.generate && !scenario.files)
+    throw new Error(messages.author_no_objects(lang));
   const isRead = request.origin === "dump" || request.origin === "liveCluster";
   const isDump = scenario.snapshot === true && (isRead || objects.length > MAX_OBJECTS);
-  // It is the name of a file or a host.
-  if (isDump) delete scenario.title;
+  // It is the name of a sample, a file or a host.
+  if (request.isCluster) delete scenario.title;
   const shown = objects.filter((object) => drawn.includes(subjectOf(object)));
   const isCut = isDump && !view && shown.length > 0 && shown.length < objects.length;
   if (isCut) scenario.objects = shown;
@@ -69,6 +73,7 @@ export function fileOfRun(request: FigureRequest, drawn: string[], simulate: Sim
     ? withOutline(simulate, toText(short), (run) => differences(run, request.deleted, shown))
     : [];
   const warnings = differing.map((object) => messages.author_differs(lang, { object }));
+  if (request.isCluster && !scenario.actions?.length) warnings.push(messages.author_no_deletion(lang));
   if (hide === surplus)
     warnings.push(messages.author_too_many(lang, { limit: MAX_OBJECTS, kinds: surplus.join(", ") }));
   return { text: toYaml({ ...short, lesson: { view, hide, lang: lang === "en" ? undefined : lang } }), warnings };
@@ -99,11 +104,16 @@ function describeRun(outline: Outline): string {
 
 /** The objects that are deleted in either the figure or the forecast, but not in both. */
 function differences(outline: Outline, deleted: string[] | null, objects: Manifest[]): string[] {
-  const removed = outline.runBefore(0).events.flatMap(({ name, subject }) => (name === "removed" ? subject : []));
-  return objects.map(subjectOf).filter((one) => deleted && deleted.includes(one) !== removed.includes(one));
+  const { events } = outline.runBefore(0);
+  const [removed = [], created = []] = ["removed", "created"].map((wanted) =>
+    events.flatMap(({ name, subject }) => (name === wanted ? subject : [])),
+  );
+  // The figure also draws owners that are only assumed to exist.
+  const subjects = new Set([...objects.map(subjectOf), ...removed.filter((one) => !created.includes(one))]);
+  return [...subjects].filter((one) => deleted && deleted.includes(one) !== removed.includes(one));
 }
 
-/** Gives a file without steps its start, its first event and its end, with their generated captions. */
+/** Gives a file without steps its start, the user's first action and its end, with their generated captions. */
 export function withFirstSteps(text: string, simulate: Simulate): string {
   const { lesson } = readFile(text);
   if (lesson?.steps !== undefined || lesson?.challenge?.incident) return text;
@@ -112,7 +122,11 @@ export function withFirstSteps(text: string, simulate: Simulate): string {
       file.lesson = Object.assign(file.lesson ?? {}, { steps });
     });
   const { events } = withOutline(simulate, withSteps(ONE_STEP), (outline) => outline.runBefore(0));
-  const first = events.findIndex(({ isNotable }, index) => isNotable && index > 0);
+  const request = Math.max(
+    1,
+    events.findIndex(({ name }) => name === "request"),
+  );
+  const first = events.findIndex(({ isNotable }, index) => isNotable && index >= request);
   const chosen = [...new Set([0, Math.max(first, 0), events.length - 1])];
   return withSteps(
     chosen.map((event, step) => ({

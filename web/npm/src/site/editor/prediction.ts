@@ -3,11 +3,11 @@ import * as messages from "../../../dist/locales/messages.js";
 import {
   type ChoiceSpec,
   type ChoiceValue,
-  NO_TEXT,
   QUESTION_KINDS,
   type QuestionKind,
   type StepSpec,
   textIn,
+  withText,
 } from "./lesson-file.js";
 import type { RunEvent, View } from "./outline.js";
 import { editStep, type Lesson } from "./steps.js";
@@ -24,8 +24,6 @@ const TEMPLATES: Record<View, Template[]> = {
   deletion: [
     template("all", "removed", messages.author_ask_all_removed),
     template("next", "removed", messages.author_ask_next_removed),
-    template("count", "removed", messages.author_ask_count_removed),
-    template("time", "removed", messages.author_ask_time_removed),
   ],
   nodes: [
     template("count", "evicted", messages.author_ask_count_evicted),
@@ -76,24 +74,19 @@ function duration(seconds: number): string {
   return `${minutes > 0 ? `${minutes}m` : ""}${rest > 0 || minutes === 0 ? `${rest}s` : ""}`;
 }
 
-/** The choices and the explanation of a new question. `undefined` if the run gives it no sensible answer. */
-function propose(
-  lesson: Lesson,
-  step: number,
-  { kind, event }: Template,
-): Pick<StepSpec, "choices" | "why"> | undefined {
+/** The choices of a new question. `undefined` if the run gives it no sensible answer. */
+function propose(lesson: Lesson, step: number, { kind, event }: Template): ChoiceValue[] | undefined {
   const later = splitEvents(lesson, step)[1];
   const subjects = isAboutSubjects(kind) ? offeredSubjects(lesson, step, event) : undefined;
   const matches = later.filter(({ name, subject }) => name === event && (subjects?.includes(subject) ?? true));
   const [first] = matches;
-  const why = (kind === "all" || kind === "count" ? later.at(-1) : first)?.caption;
-  if (why === undefined) return undefined;
+  if ((kind === "all" || kind === "count" ? later[0] : first) === undefined) return undefined;
   if (subjects) {
     // Alternate between the subjects to which it happens and the others, but do not list them in that order.
     const affected = [...new Set(matches.map(({ subject }) => subject))];
     const lists = [affected, subjects.filter((one) => !affected.includes(one))];
     const mixed = subjects.flatMap((_, index) => lists.flatMap((list) => list[index] ?? [])).slice(0, FIRST_CHOICES);
-    return mixed.length > 1 ? { choices: mixed.sort(), why } : undefined;
+    return mixed.length > 1 ? mixed.sort() : undefined;
   }
   const count = matches.length;
   if (kind === "count") {
@@ -109,11 +102,11 @@ function propose(
     ];
     const start = (step + count) % 4;
     const choices = [...new Set(counts.slice(start, start + 4))];
-    return { choices: choices.length > 2 ? choices : [0, 1, 2, 3], why };
+    return choices.length > 2 ? choices : [0, 1, 2, 3];
   }
   const [now, then] = [lesson.outline.steps[step]?.seconds ?? 0, first?.seconds ?? 0];
   const times = then - now > 4 ? [now + (then - now) / 5, then, 3 * then] : [then, 2 * then + 30];
-  return { choices: [...new Set(times.map(duration)), "never"], why };
+  return [...new Set(times.map(duration)), "never"];
 }
 
 /** The questions that a step can ask, those about something that happens first. */
@@ -126,24 +119,35 @@ export function templatesFor(lesson: Lesson, step: number): Template[] {
 
 const NO_QUESTION = Object.fromEntries([...QUESTION_KINDS, "before", "choices", "why"].map((key) => [key, undefined]));
 
-/** The template's question replaces the step's text, unless the author wrote that. */
+/** The author's own words in a step, without a template's question at their end. */
+function ownText(lesson: Lesson, step: number): string {
+  const text = textIn(lesson.steps[step]?.say ?? lesson.steps[step]?.ask, lesson.lang);
+  const question = questionsOf(lesson).find((question) => text.endsWith(question)) ?? "";
+  return isGenerated(lesson, step) ? "" : text.slice(0, text.length - question.length).trim();
+}
+
+const questionsOf = ({ outline, lang }: Lesson) => TEMPLATES[outline.view].map(({ question }) => question(lang));
+
+/** Adds the template's question, unless the author has asked one. Reasons stay with the choices that stay. */
 export function toPrediction(lesson: Lesson, step: number, template: Template): string {
+  const [{ lang }, own] = [lesson, ownText(lesson, step)];
+  const question = /[?？]/.test(own) ? own : `${own} ${template.question(lang)}`.trim();
   return editStep(lesson.text, step, (spec) => {
-    const ask = isGenerated(lesson, step) ? template.question(lesson.lang) : (spec.ask ?? spec.say);
-    Object.assign(
-      spec,
-      NO_QUESTION,
-      { say: undefined, ask, [template.kind]: template.event },
-      propose(lesson, step, template),
-    );
+    const { choices: old = [], why = messages.author_default_explanation(lang) } = spec;
+    const isSameSort = isAboutSubjects(kindOf(spec)) && isAboutSubjects(template.kind);
+    const proposed = propose(lesson, step, template) ?? [];
+    const added = proposed.filter((value) => !old.some((choice) => choiceValue(choice) === value));
+    const choices = isSameSort ? [...old, ...added] : proposed;
+    const ask = withText(spec.ask ?? spec.say, lang, question);
+    Object.assign(spec, NO_QUESTION, { say: undefined, ask, [template.kind]: template.event, choices, why });
   });
 }
 
 export function toCaption(lesson: Lesson, step: number): string {
   const event = lesson.outline.runBefore(step).events[lesson.outline.steps[step]?.event ?? 0];
-  const caption = isGenerated(lesson, step) ? event?.caption || NO_TEXT : undefined;
+  const caption = ownText(lesson, step) || (event?.caption ?? "");
   return editStep(lesson.text, step, (spec) =>
-    Object.assign(spec, NO_QUESTION, { say: caption ?? spec.ask, ask: undefined }),
+    Object.assign(spec, NO_QUESTION, { say: withText(spec.ask, lesson.lang, caption), ask: undefined }),
   );
 }
 
@@ -160,10 +164,13 @@ export function editChoices(
 }
 
 /** Whether a step's text is not the author's own. */
-export function isGenerated({ outline, steps, lang }: Lesson, step: number): boolean {
+export function isGenerated(lesson: Lesson, step: number): boolean {
+  const { outline, steps, lang } = lesson;
   const text = textIn(steps[step]?.say ?? steps[step]?.ask, lang);
-  const questions = TEMPLATES[outline.view].map(({ question }) => question(lang));
-  return ["", ...questions].includes(text) || outline.runBefore(step).events.some(({ caption }) => caption === text);
+  return (
+    ["", ...questionsOf(lesson)].includes(text) ||
+    outline.runBefore(step).events.some(({ caption }) => caption === text)
+  );
 }
 
 /** A step with options or a slider has other uses for its fields. */
@@ -193,12 +200,20 @@ export function askAbout(lesson: Lesson, step: number, subject: string): string 
 }
 
 /** Adds a choice. Numbers and times stay in order. */
-export function addChoice(lesson: Lesson, step: number, typed: string): string {
+export function addChoice(lesson: Lesson, step: number, text: string): string {
+  // Times are also accepted as the editor shows them.
+  const units: Record<string, string> = { min: "m", 分钟: "m", 分: "m", 秒: "s", " ": "" };
+  const time = text.toLowerCase().replace(/min|分钟|分|秒| /g, (unit) => units[unit] ?? unit);
+  const typed = lesson.steps[step]?.time === undefined ? text : time;
   const amount = (value: ChoiceValue) => {
     const parts = [...String(value).matchAll(/([\d.]+)(ms|[smh]|$)/g)];
     const seconds = parts.map(([, number, unit]) => Number(number) * ({ ms: 0.001, m: 60, h: 3600 }[unit ?? ""] ?? 1));
     return /^\d/.test(String(value)) ? seconds.reduce((sum, one) => sum + one, 0) : Infinity;
   };
+  const isTime = /^(never|(\d+(\.\d+)?(ms|[smh]))+)$/.test(typed);
+  if (lesson.steps[step]?.time !== undefined && !isTime)
+    throw new Error(messages.author_not_a_time(lesson.lang, { typed: text }));
+  if (lesson.steps[step]?.choices?.some((choice) => String(choiceValue(choice)) === typed)) return lesson.text;
   if (lesson.steps[step]?.count !== undefined && !/^\d+$/.test(typed))
     throw new Error(messages.author_not_a_count(lesson.lang, { typed }));
   return editChoices(lesson, step, (choices) => {
