@@ -9,14 +9,12 @@ import type { FrameFile } from "../lesson/types.js";
 import type { Level } from "../puzzle-types.js";
 import { draw, type Layout } from "./compile.js";
 import { type LoadModule, linkTo } from "./course-links.js";
-import { isCrash } from "./crash.js";
 import { builtInCourse, type Course, type Entry, type Lesson, type Puzzle } from "./library.js";
 import { loadPuzzlePlayer, type Module, prepare } from "./module.js";
 import { type Language, language } from "./preferences.js";
 import { below, COURSE, LEARN, LESSON_FILE } from "./routes.js";
 import { layout } from "./screen.js";
-
-type Problem = { message: string; line?: number };
+import { warningsOf } from "./warnings.js";
 
 interface Versioned {
   /** The same for a corrected version of the file: its title and its number of steps. */
@@ -156,16 +154,4 @@ function readLesson(
     },
     own: { link: module.packLesson(LESSON_FILE, source) ?? null, warnings: warnings ?? [] },
   };
-}
-
-/** A failed `expect` is only a warning here, because the lesson can still be played. */
-function warningsOf(figure: InstanceType<Module["FigureHandle"]>): string[] {
-  let problems: Problem[];
-  try {
-    problems = JSON.parse(figure.warnings());
-  } catch (error) {
-    if (isCrash(error)) throw error;
-    problems = (error as { cause: { problems: Problem[] } }).cause.problems;
-  }
-  return problems.map(({ message, line }) => (line ? messages.site_at_line(language(), { line, message }) : message));
 }

@@ -6,8 +6,8 @@ import { type Animation, animation } from "../../image/animation.js";
 import { stillSvgs } from "../../image/still.js";
 import type { FrameFile } from "../../lesson/types.js";
 import { startTag } from "../../markup.js";
-import { isCrash } from "../crash.js";
 import type { Module } from "../module.js";
+import { warningsOf } from "../warnings.js";
 import { readFile, type Text, textIn, titleOf } from "./lesson-file.js";
 
 const SETUP = `<link rel="stylesheet" href="/kubeloupe/style.css">
@@ -68,20 +68,13 @@ export class Exports {
 
   /** Likely mistakes, and the checks of the file that fail. */
   get warnings(): string[] {
-    let problems: { message: string; line?: number }[];
-    try {
-      problems = JSON.parse(this.#figure.warnings());
-    } catch (error) {
-      if (isCrash(error)) throw error;
-      problems = (error as { cause: { problems: typeof problems } }).cause.problems;
-    }
     const [lang, steps] = [this.#lang, readFile(this.#text).lesson?.steps ?? []];
     const isEmpty = (text: Text | undefined) => text !== undefined && textIn(text, lang) === "";
     return [
       ...steps.flatMap(({ say, ask, why }, step) =>
         [say, ask, why].some(isEmpty) ? messages.author_empty(lang, { number: step + 1 }) : [],
       ),
-      ...problems.map(({ message, line }) => (line ? messages.site_at_line(lang, { line, message }) : message)),
+      ...warningsOf(this.#figure),
     ];
   }
 
