@@ -2,7 +2,8 @@ name: Checks
 
 on:
   push:
-    branches: ["**"]
+    # On main, pages.yml calls this workflow.
+    branches-ignore: [main]
   pull_request:
   workflow_call:
 

@@ -16,6 +16,11 @@ env:
   CARGO_PROFILE_DEV_DEBUG: "false"
 
 jobs:
+  checks:
+    permissions:
+      contents: read
+    uses: ./.github/workflows/checks.yml
+
   build:
     if: github.ref_name == github.event.repository.default_branch
     runs-on: ubuntu-24.04
@@ -34,7 +39,7 @@ jobs:
           path: dist/app
 
   deploy:
-    needs: build
+    needs: [build, checks]
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:
