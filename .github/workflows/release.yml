@@ -49,8 +49,33 @@ jobs:
       contents: read
     uses: ./.github/workflows/checks.yml
 
-  github:
+  npm:
     needs: [build, checks]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    environment: npm
+    permissions:
+      id-token: write
+    steps:
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
+        with:
+          name: release
+      - uses: actions/setup-node@48b55a011bda9f5d6aeb4c2d9c7362e8dae4041e # v6.4.0
+        with:
+          # Trusted publishing needs Node 22.14 and npm 11.5.1 or later. Node 22 includes an older npm.
+          node-version: "24"
+      - name: Publish to npm
+        # The first version is published by hand, because npm accepts a trusted publisher only for an existing package.
+        run: |
+          version=${TAG#v}
+          if [ "$(npm view "kubeloupe@$version" version --silent)" = "$version" ]; then
+            echo "kubeloupe $version is already on npm."
+          else
+            npm publish "./kubeloupe-$version.tgz" --provenance --access public
+          fi
+
+  github:
+    needs: npm
     runs-on: ubuntu-24.04
     timeout-minutes: 10
     permissions:
@@ -66,29 +91,3 @@ jobs:
         run: >-
           gh release create "$TAG" --verify-tag --title "$TAG" --notes-file notes.md
           "kubeloupe-${TAG#v}.tgz" kubeloupe.html SHA256SUMS
-
-  npm:
-    needs: [build, checks]
-    runs-on: ubuntu-24.04
-    timeout-minutes: 10
-    environment: npm
-    permissions:
-      id-token: write
-    steps:
-      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
-        with:
-          name: release
-      - uses: actions/setup-node@48b55a011bda9f5d6aeb4c2d9c7362e8dae4041e # v6.4.0
-        with:
-          # Trusted publishing needs npm 11.5.1 or later, which Node 20 and 22 do not include.
-          node-version: "24"
-      - name: Publish to npm
-        env:
-          # Only for the first publication: a trusted publisher can be added only to an existing package.
-          NPM_TOKEN: ${{ secrets.NPM_TOKEN }}
-        run: |
-          if [ -n "$NPM_TOKEN" ]; then
-            registry=$(npm config get registry)
-            npm config set "${registry#https:}:_authToken" "$NPM_TOKEN"
-          fi
-          npm publish "./kubeloupe-${TAG#v}.tgz" --provenance --access public
