@@ -29,6 +29,7 @@ pub(crate) const CASES: [&str; 9] = [
 
 /// Runs the named cases, or all of them.
 pub(crate) fn run(workspace: &Workspace, cases: &[&str]) -> TaskResult {
+    npm::check_node_for_tests()?;
     if let Some(unknown) = cases.iter().find(|case| !CASES.contains(case)) {
         return Err(format!(
             "unknown case `{unknown}`; the cases are {}",

@@ -7,7 +7,7 @@ use std::{
 };
 
 use crate::{
-    TaskResult, context::Context, modules::Profile, stage::Stage, test_counts::TestCounts,
+    TaskResult, context::Context, modules::Profile, npm, stage::Stage, test_counts::TestCounts,
     workspace::Workspace,
 };
 
@@ -49,6 +49,9 @@ pub(crate) fn run(workspace: &Workspace, defaults: &[Stage], args: &[&str]) -> T
             Profile::Quick
         },
     };
+    if stages.iter().any(|stage| stage.runs_node_tests()) {
+        npm::check_node_for_tests()?;
+    }
     // Install all tools before stages run in parallel, because rustup and npm do not support concurrent installations.
     stages
         .iter()

@@ -5,6 +5,7 @@ use std::time::Instant;
 use crate::{
     TaskResult, api, bindgen, chromium,
     modules::{self, Profile},
+    npm,
     process::print_status,
     recipes,
     stage::Stage,
@@ -13,6 +14,7 @@ use crate::{
 };
 
 pub(crate) fn run(workspace: &Workspace) -> TaskResult {
+    npm::check_node_for_tests()?;
     let start = Instant::now();
     Stage::ALL
         .iter()

@@ -128,6 +128,11 @@ impl Stage {
         )
     }
 
+    /// Whether the stage uses Node's test runner.
+    pub(crate) fn runs_node_tests(self) -> bool {
+        matches!(self, Self::Node | Self::Browser | Self::Smoke | Self::Recipes)
+    }
+
     /// Finds or installs the tools that the stage shares with other stages.
     pub(crate) fn install_tools(self, workspace: &Workspace) -> TaskResult {
         match self {
