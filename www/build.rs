@@ -9,6 +9,7 @@ use std::{env, fs};
 
 type Result<T> = std::result::Result<T, Box<dyn std::error::Error>>;
 
+const CONTENT: &str = "../content";
 const COURSE: &str = "course.yaml";
 
 /// Each folder, with the section that its files have and the prefix of their ids.
@@ -29,11 +30,11 @@ fn main() {
 }
 
 fn list_course() -> Result<()> {
-    println!("cargo::rerun-if-changed={COURSE}");
-    let mut list = read_chapters().map_err(|error| format!("www/{COURSE}: {error}"))?;
+    println!("cargo::rerun-if-changed={CONTENT}");
+    env::set_current_dir(CONTENT)?;
+    let mut list = read_chapters().map_err(|error| format!("content/{COURSE}: {error}"))?;
     let (chapters, mut files) = (list.len(), Vec::<(String, String)>::new());
     for (folder, section, prefix) in FOLDERS {
-        println!("cargo::rerun-if-changed={folder}");
         let mut paths = fs::read_dir(folder)?
             .map(|entry| Ok(entry?.path()))
             .collect::<Result<Vec<_>>>()?;
@@ -41,12 +42,12 @@ fn list_course() -> Result<()> {
         paths.sort();
         for path in paths {
             let (file, entry) = read(&path, section, prefix, chapters)
-                .map_err(|error| format!("www/{}: {error}", path.display()))?;
+                .map_err(|error| format!("content/{}: {error}", path.display()))?;
             // Precomputed lessons and incidents share a folder.
             let name = |id: &str| id.trim_start_matches("incidents/").to_owned();
             if let Some((other, _)) = files.iter().find(|(id, _)| name(id) == name(&file.0)) {
                 return Err(format!(
-                    "www/{}: `{other}` has the same id; rename the file",
+                    "content/{}: `{other}` has the same id; rename the file",
                     path.display()
                 )
                 .into());

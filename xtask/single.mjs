@@ -22,7 +22,7 @@ export async function single(read, level = 9) {
     return `<${tag}${attributes}>${content}</${tag}>`;
   };
 
-  // `web/npm/src/site/assets.ts` finds each file by the id of its element.
+  // `www/site/assets.ts` finds each file by the id of its element.
   const packed = [];
   await replace(/<script type="application\/json" id="assets"[^>]*>(.*?)<\/script>/, async (json) => {
     // The engine is in the page, so precomputed lessons would only add to its size.

@@ -1,4 +1,4 @@
-//! The built-in scenarios in `www/samples`.
+//! The built-in scenarios in `samples`.
 
 use crate::lens::Lens;
 use crate::scenario_file::ScenarioFile;
@@ -19,7 +19,7 @@ macro_rules! examples {
         &[$($(Example {
             name: $name,
             lens: Lens::$lens,
-            text: include_str!(concat!("../../www/samples/", $folder, "/", $name, $extension)),
+            text: include_str!(concat!("../samples/", $folder, "/", $name, $extension)),
         },)*)*]
     };
 }

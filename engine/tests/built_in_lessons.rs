@@ -1,4 +1,4 @@
-//! The files in `www/lessons` and `www/incidents`: they agree with the simulation, and follow the rules of `docs/lessons.md`.
+//! The files in `content/lessons` and `content/incidents`: they agree with the simulation, and follow the rules of `docs/lessons.md`.
 
 use crate::common::source;
 use crate::lesson_scenes::{array_items, plain_text, read_script};
@@ -42,7 +42,7 @@ const EXPECTED_IN_PICTURES: &[(&str, &str, &str)] = &[
 #[test]
 fn built_in_lessons_agree_with_the_simulation() {
     let (mut problems, mut checked_pictures) = (Vec::new(), 0);
-    for entry in fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../www/lessons")).unwrap() {
+    for entry in fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../content/lessons")).unwrap() {
         let path = entry.unwrap().path();
         let name = path.file_stem().unwrap().to_str().unwrap();
         let mut report = |problem: String| problems.push(format!("{name}: {problem}"));
@@ -89,7 +89,8 @@ fn built_in_lessons_agree_with_the_simulation() {
 
 #[test]
 fn built_in_incidents_agree_with_the_simulation() {
-    let folder = |name: &str| fs::read_dir(format!("{}/../www/{name}", env!("CARGO_MANIFEST_DIR"))).unwrap();
+    let folder =
+        |name: &str| fs::read_dir(format!("{}/../content/{name}", env!("CARGO_MANIFEST_DIR"))).unwrap();
     let lessons =
         Vec::from_iter(folder("lessons").map(|entry| entry.unwrap().file_name().into_string().unwrap()));
     let mut problems = Vec::new();

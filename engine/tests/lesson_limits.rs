@@ -90,7 +90,7 @@ fn a_lesson_that_needs_too_much_simulation_is_refused() {
 #[test]
 fn shipped_lessons_use_at_most_a_quarter_of_the_budget() {
     for folder in ["lessons", "incidents"] {
-        for entry in fs::read_dir(format!("{}/../www/{folder}", env!("CARGO_MANIFEST_DIR"))).unwrap() {
+        for entry in fs::read_dir(format!("{}/../content/{folder}", env!("CARGO_MANIFEST_DIR"))).unwrap() {
             let path = entry.unwrap().path();
             let percent = read_script(&fs::read_to_string(&path).unwrap())
                 .budget_percent()

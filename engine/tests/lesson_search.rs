@@ -7,11 +7,11 @@ use kubeloupe_engine::lesson::{Exercise, check, explore};
 use kubeloupe_formats::text::Lang::En;
 use serde_json::{Value, json};
 
-const FINALIZERS: &str = include_str!("../../www/lessons/202-finalizers.yaml");
-const REFERENCES: &str = include_str!("../../www/lessons/203-references.yaml");
-const COLLECTOR: &str = include_str!("../../www/lessons/204-collector.yaml");
-const INVALID_REFERENCES: &str = include_str!("../../www/lessons/206-invalid-references.yaml");
-const HEARTBEATS: &str = include_str!("../../www/lessons/301-heartbeats.yaml");
+const FINALIZERS: &str = include_str!("../../content/lessons/202-finalizers.yaml");
+const REFERENCES: &str = include_str!("../../content/lessons/203-references.yaml");
+const COLLECTOR: &str = include_str!("../../content/lessons/204-collector.yaml");
+const INVALID_REFERENCES: &str = include_str!("../../content/lessons/206-invalid-references.yaml");
+const HEARTBEATS: &str = include_str!("../../content/lessons/301-heartbeats.yaml");
 
 /// The goal accepts a route that its author did not mean: deleting the Secret directly.
 const LOOSE_LESSON: &str = r#"kubeloupe: v1

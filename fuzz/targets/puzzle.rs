@@ -35,7 +35,7 @@ fn puzzles() -> Vec<Vec<u8>> {
         let tree = read_tree(source(&file), Limits::default()).unwrap();
         [tree.to_string().into_bytes(), file]
     };
-    seeds::files("www/puzzles")
+    seeds::files("content/puzzles")
         .into_iter()
         .flat_map(with_json)
         .collect()

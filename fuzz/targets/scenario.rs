@@ -30,8 +30,8 @@ fn scenarios() -> Vec<Vec<u8>> {
     let folders = [
         "tests/cases",
         "tests/compat/v0.1.0/scenarios",
-        "www/samples",
-        "www/lessons",
+        "engine/samples",
+        "content/lessons",
     ];
     let mut found = Vec::new();
     for file in folders.into_iter().flat_map(seeds::files) {

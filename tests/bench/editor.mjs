@@ -64,7 +64,7 @@ try {
   }
   for (const name of LESSONS) {
     const page = await open("figures");
-    await openInEditor(page, name, readFileSync(new URL(`../../www/lessons/${name}.yaml`, import.meta.url)));
+    await openInEditor(page, name, readFileSync(new URL(`../../content/lessons/${name}.yaml`, import.meta.url)));
     await edit(page, `Lesson ${name}`);
   }
 } finally {

@@ -6,7 +6,7 @@ import { fileURLToPath } from "node:url";
 import { kubeloupe } from "../../web/npm/test/helpers/cli.mjs";
 
 const FILES = ["lessons", "incidents"].flatMap((folder) => {
-  const url = new URL(`../../www/${folder}/`, import.meta.url);
+  const url = new URL(`../../content/${folder}/`, import.meta.url);
   return readdirSync(url)
     .sort()
     .map((name) => [name, fileURLToPath(new URL(name, url))]);

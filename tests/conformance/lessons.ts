@@ -39,7 +39,7 @@ export async function checkLessons(plane: ControlPlane, npmPackage: string): Pro
 
   const replays = new Map<string, Replay>();
   for (const name of LESSONS) {
-    for (const [field, scenario] of await readRuns(join(npmPackage, `../../www/lessons/${name}.yaml`), simulate)) {
+    for (const [field, scenario] of await readRuns(join(npmPackage, `../../content/lessons/${name}.yaml`), simulate)) {
       const namespace = `lesson-${replays.size}`;
       replays.set(`${name} ${field}`, new Replay(plane, namespace, scenario, await predict(scenario, simulate)));
     }

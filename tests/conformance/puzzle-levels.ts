@@ -37,7 +37,7 @@ export interface PuzzleHandle {
 export type OpenPuzzle = (file: object) => PuzzleHandle;
 
 export async function readLevels(npmPackage: string): Promise<BuiltInLevel[]> {
-  const folder = join(npmPackage, "../../www/puzzles");
+  const folder = join(npmPackage, "../../content/puzzles");
   const levels: BuiltInLevel[] = [];
   for (const fileName of readdirSync(folder).sort()) {
     const path = join(folder, fileName);

@@ -297,7 +297,7 @@ test("a step keeps its event when its neighbours change", async (t) => {
 
 test("every built-in lesson and incident opens, and exports unchanged", async (t) => {
   const page = await openApp(browser, t, { ...CONTEXT, hash: "#/figures" });
-  for (const folder of ["lessons", "incidents"].map((name) => new URL(`../../www/${name}/`, import.meta.url))) {
+  for (const folder of ["lessons", "incidents"].map((name) => new URL(`../../content/${name}/`, import.meta.url))) {
     for (const name of readdirSync(folder)) {
       const text = readFileSync(new URL(name, folder), "utf8");
       await openInEditor(page, name, text);
@@ -313,7 +313,7 @@ test("a lesson's menu opens a copy, in which one language changes", async (t) =>
   await atPage(page, 0);
   await chooseMore(page, "Edit a copy");
   await caption(page).fill("Mine.");
-  const expected = parse(readFileSync(new URL("../../www/lessons/102-owners.yaml", import.meta.url), "utf8"));
+  const expected = parse(readFileSync(new URL("../../content/lessons/102-owners.yaml", import.meta.url), "utf8"));
   expected.lesson.steps[0].say.en = "Mine.";
   assert.deepEqual(parse(await exported(page)), expected);
 

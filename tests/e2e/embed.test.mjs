@@ -6,7 +6,7 @@ import { assertAccessible } from "./helpers/axe.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
 import { chooseSource, download, idle, openFiles, sourceShown } from "./helpers/shell.mjs";
 
-const SCENARIO = fileURLToPath(new URL("../../www/samples/lessons/foreground.yaml", import.meta.url));
+const SCENARIO = fileURLToPath(new URL("../../engine/samples/lessons/foreground.yaml", import.meta.url));
 const browser = await startBrowser(after);
 
 test("Share gives the HTML and the frame file of every view", async (t) => {

@@ -189,7 +189,7 @@ test("templates are pasted, dropped or read from the open cluster, and invalid i
 
   const chooser = page.waitForEvent("filechooser");
   await chooseFromMenu(page, "Open", "Open files");
-  await (await chooser).setFiles(new URL("../../www/samples/hash/collision.yaml", import.meta.url).pathname);
+  await (await chooser).setFiles(new URL("../../engine/samples/hash/collision.yaml", import.meta.url).pathname);
   await nameIs(page, "web-5669f7dd7f");
   await chooseFromMenu(page, "Open", "Samples");
   await nameIs(page, "nginx-69b9cdbbdd");

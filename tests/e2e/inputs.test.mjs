@@ -90,7 +90,7 @@ test("several files, folders and large scenarios are opened, and skipped files a
   await isOpen(page, "nested");
   assert.equal(await objectCount(page), 2);
 
-  const example = readFileSync(new URL("../../www/samples/lessons/foreground.yaml", import.meta.url), "utf8");
+  const example = readFileSync(new URL("../../engine/samples/lessons/foreground.yaml", import.meta.url), "utf8");
   await dropFiles(page, { "large.yaml": `PADDING${example.replace(/^title:.*/m, "title: Large")}` });
   await isOpen(page, "Large");
   const scenario = "kubeloupe: v1\ntitle: With a dump\nfiles: [dump.json]\n";

@@ -11,7 +11,7 @@ import { dock, download, idle, next } from "./helpers/shell.mjs";
 
 const browser = await startBrowser(after);
 const SECRET = "hunter2";
-const sample = (name) => readFileSync(new URL(`../../www/samples/${name}`, import.meta.url), "utf8");
+const sample = (name) => readFileSync(new URL(`../../engine/samples/${name}`, import.meta.url), "utf8");
 const ROLLOUT = sample("lessons/rollout.yaml").replace(
   "image: nginx",
   `image: nginx, env: [{ name: PASSWORD, value: ${SECRET} }]`,

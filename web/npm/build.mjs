@@ -163,13 +163,12 @@ function shipReachableTypes() {
   rmSync(join(out, "lesson"), { recursive: true });
   rmSync(join(out, "puzzle"), { recursive: true });
   rmSync(join(out, "shell"), { recursive: true });
-  rmSync(join(out, "site"), { recursive: true });
   rmSync(join(out, "stage"), { recursive: true });
 }
 
 /** Writes the frames of each built-in scenario as a module, which browsers and bundlers can both import on demand. */
 function writeFrames(figure) {
-  const [samples, out] = [join(folder, "../../www/samples"), join(folder, "dist/frames")];
+  const [samples, out] = [join(folder, "../../engine/samples"), join(folder, "dist/frames")];
   const folders = { deletion: "lessons", nodes: "nodes", expectations: "expectations", hash: "hash" };
   rmSync(out, { recursive: true, force: true });
   mkdirSync(out);
@@ -191,9 +190,9 @@ function writeFrames(figure) {
 function writeLessons(figure) {
   const out = join(folder, "dist/lessons");
   const files = Object.entries({ lessons: "", incidents: "incidents/" }).flatMap(([directory, prefix]) =>
-    readdirSync(join(folder, "../../www", directory))
+    readdirSync(join(folder, "../../content", directory))
       .filter((file) => file.endsWith(".yaml"))
-      .map((file) => [prefix + file.replace(/^\d+-|\.yaml$/g, ""), join(folder, "../../www", directory, file)]),
+      .map((file) => [prefix + file.replace(/^\d+-|\.yaml$/g, ""), join(folder, "../../content", directory, file)]),
   );
   const engine = createHash("sha256");
   for (const input of ["figure.js", "wasm/player_bg.wasm"]) engine.update(readFileSync(join(folder, "dist", input)));

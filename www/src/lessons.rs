@@ -4,8 +4,8 @@
 /// puzzle's with `puzzles/`.
 pub static FILES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
 
-/// The chapters and the files, as `web/npm/src/site/library.ts` reads them.
+/// The chapters and the files, as `www/site/library.ts` reads them.
 pub const LIST: &str = include_str!(concat!(env!("OUT_DIR"), "/lessons.json"));
 
 /// The figure on the home page.
-pub const HOME: (&str, &str) = ("home", include_str!("../samples/home.json"));
+pub const HOME: (&str, &str) = ("home", include_str!("../../content/home.json"));

@@ -28,7 +28,8 @@ pub(crate) fn precompute(
     texts::write(workspace, bindings)?;
     process::run(
         Command::new(npm::bin_path(&workspace.npm_package_dir(), "esbuild"))
-            .arg(workspace.npm_package_dir().join("src/site/precompute.ts"))
+            .arg(workspace.path("www/site/precompute.ts"))
+            .env("NODE_PATH", workspace.npm_package_dir().join("node_modules"))
             .args([
                 "--bundle",
                 "--platform=node",

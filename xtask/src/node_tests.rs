@@ -45,6 +45,7 @@ pub(crate) fn test_package(context: &Context, counts: &mut TestCounts) -> TaskRe
         conformance::SUITE_FOLDER,
         limits::SUITE_FOLDER,
         npm::TOOLS_FOLDER,
+        "www/site",
     ] {
         suite::type_check(workspace, suite)?;
     }

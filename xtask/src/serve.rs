@@ -18,7 +18,7 @@ use crate::{
 };
 
 /// The sources of the app and the CLI.
-const SOURCE_PATHS: [&str; 13] = [
+const SOURCE_PATHS: [&str; 15] = [
     "locales",
     "engine",
     "puzzle",
@@ -26,9 +26,11 @@ const SOURCE_PATHS: [&str; 13] = [
     "yaml",
     "formats",
     "web/src",
+    "web/lessons",
     "web/yaml",
     "web/npm/src",
     "www",
+    "content",
     "index.html",
     "Cargo.toml",
     "Cargo.lock",

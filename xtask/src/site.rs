@@ -18,7 +18,7 @@ use crate::{
 
 /// The name of the app's script in `index.html`.
 pub(crate) const SCRIPT: &str = "boot.js";
-/// The scripts that the app imports on demand. Each is bundled from the file of that name in `web/npm/src/site`.
+/// The scripts that the app imports on demand. Each is bundled from the file of that name in `www/site`.
 const LAZY_SCRIPTS: [&str; 3] = ["class-results", "editor", "puzzle-player"];
 /// The service worker that caches the app for offline use.
 const SERVICE_WORKER: &str = "www/offline/worker.js";
@@ -37,7 +37,7 @@ pub(crate) enum FileNaming {
 struct Site<'a> {
     out: &'a Path,
     naming: FileNaming,
-    /// The entries of the JSON object that `web/npm/src/site/assets.ts` reads.
+    /// The entries of the JSON object that `www/site/assets.ts` reads.
     asset_entries: Vec<String>,
 }
 
@@ -58,7 +58,7 @@ impl Site<'_> {
     }
 }
 
-/// Bundles `web/npm/src/site`, and returns the name and the code of each script.
+/// Bundles `www/site`, and returns the name and the code of each script.
 pub(crate) fn bundle_scripts(workspace: &Workspace) -> TaskResult<Vec<(String, String)>> {
     let package = workspace.npm_package_dir();
     npm::install_bundler(&package)?;

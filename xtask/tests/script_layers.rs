@@ -97,7 +97,7 @@ fn typescript_has_no_import_cycles() {
     let exempt = exempt_paths(&fs::read_to_string(root.join("biome.jsonc")).unwrap());
     read_scripts(root, Path::new(""), &exempt, &mut scripts);
     let is_read = |name: &str| scripts.iter().any(|(path, _)| path == Path::new(name));
-    assert!(is_read("web/npm/src/site/main.ts") && !is_read("web/npm/src/view-types.ts"));
+    assert!(is_read("www/site/main.ts") && !is_read("web/npm/src/view-types.ts"));
     let imports = cyclic_imports(&scripts).join("\n");
     assert!(imports.is_empty(), "these imports form cycles:\n{imports}");
 }

@@ -1,5 +1,5 @@
 //! What the app's editor shows of a lesson: its top-level steps, and the events between which they can be placed.
-//! `web/npm/src/site/editor/outline.ts` has the types of the JSON.
+//! `www/site/editor/outline.ts` has the types of the JSON.
 
 use super::compile::compile_answers;
 use super::{Layout, Script};

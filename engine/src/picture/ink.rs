@@ -52,9 +52,9 @@ inks! {
 }
 
 impl Ink {
-    /// Returns the colour in the light and in the dark theme, as defined in the app's style sheet.
+    /// Returns the colour in the light and in the dark theme, as `style/tokens.css` defines them.
     pub fn colours(self) -> (&'static str, &'static str) {
-        let mut lines = include_str!("../../../www/style/tokens.css").lines();
+        let mut lines = include_str!("../../style/tokens.css").lines();
         let colours = lines.find_map(|line| {
             let value = line
                 .trim()

@@ -202,7 +202,7 @@ fn create_reads_the_files_that_it_is_given() {
 
 #[test]
 fn a_blocked_drain_continues_once_its_budget_is_relaxed() {
-    let mut file: Value = include_str!("../../../www/samples/nodes/blocked-drain.json")
+    let mut file: Value = include_str!("../../samples/nodes/blocked-drain.json")
         .parse()
         .unwrap();
     file["actions"] = json!([]);

@@ -26,7 +26,7 @@ fn lesson_text(name: &str) -> String {
 
 /// The name and text of each file.
 fn lessons() -> Vec<(String, String)> {
-    let entries = fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../www/lessons")).unwrap();
+    let entries = fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../content/lessons")).unwrap();
     let paths = entries.map(|entry| entry.unwrap().path());
     paths
         .map(|path| (path.display().to_string(), fs::read_to_string(path).unwrap()))

@@ -11,7 +11,7 @@ use std::rc::Rc;
 
 /// The text of each built-in puzzle, in order.
 fn built_in_puzzles() -> Vec<String> {
-    let entries = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../www/puzzles")).unwrap();
+    let entries = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../content/puzzles")).unwrap();
     let mut paths: Vec<_> = entries.map(|entry| entry.unwrap().path()).collect();
     paths.sort();
     paths

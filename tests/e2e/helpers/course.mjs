@@ -2,11 +2,11 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { parse } from "yaml";
 
-const WWW = new URL("../../../www/", import.meta.url);
-const read = (path) => parse(readFileSync(new URL(path, WWW), "utf8"));
+const CONTENT = new URL("../../../content/", import.meta.url);
+const read = (path) => parse(readFileSync(new URL(path, CONTENT), "utf8"));
 
 function entries(folder, section, prefix) {
-  const names = readdirSync(new URL(folder, WWW)).filter((name) => name.endsWith(".yaml"));
+  const names = readdirSync(new URL(folder, CONTENT)).filter((name) => name.endsWith(".yaml"));
   return names.sort().map((name) => {
     const id = prefix + name.replace(/^\d+-|\.yaml$/g, "");
     return { ...read(`${folder}/${name}`)[section], id, route: `#/learn/${id}`, chapter: Number(name[0]) };

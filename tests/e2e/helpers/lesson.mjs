@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { parse } from "yaml";
 import { eventuallyEqual } from "./eventually.mjs";
 
-const FOLDER = new URL("../../../www/lessons/", import.meta.url);
+const FOLDER = new URL("../../../content/lessons/", import.meta.url);
 const MAX_KEYS = 60;
 
 export const LESSONS = readdirSync(FOLDER)

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { parse } from "yaml";
 
-const FOLDER = new URL("../../../www/puzzles/", import.meta.url);
+const FOLDER = new URL("../../../content/puzzles/", import.meta.url);
 
 /** Each file's `puzzle` section, with its id and the text of the whole file. */
 export const PUZZLES = readdirSync(FOLDER)

@@ -1,4 +1,4 @@
-// Bundles one of the app's scripts from `src/site/ENTRY.ts`, and prints it: `node app-script.mjs ENTRY`.
+// Bundles one of the app's scripts from `www/site/ENTRY.ts`, and prints it: `node app-script.mjs ENTRY`.
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
@@ -9,7 +9,7 @@ const manifest = JSON.parse(readFileSync(new URL("../package.json", import.meta.
 writeMessages();
 await build({
   absWorkingDir: fileURLToPath(new URL("..", import.meta.url)),
-  entryPoints: [`src/site/${process.argv[2]}.ts`],
+  entryPoints: [`../../www/site/${process.argv[2]}.ts`],
   alias: { "kubeloupe-tab-keys": "../../www/tab-keys.json" },
   bundle: true,
   charset: "utf8",
@@ -21,6 +21,7 @@ await build({
   // Names are kept for the stack traces in crash reports.
   minifySyntax: true,
   minifyWhitespace: true,
+  nodePaths: [fileURLToPath(new URL("../node_modules", import.meta.url))],
   plugins: [optionalFluent],
   target: "es2022",
 });

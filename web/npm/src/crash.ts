@@ -1,4 +1,4 @@
-// The element's crash screen. It does not use the WebAssembly module, which has failed. The app's is in site/crash.ts.
+// The element's crash screen. It does not use the WebAssembly module, which has failed. The app's is in www/site/crash.ts.
 import * as messages from "../dist/locales/messages.js";
 
 /** What was recovered from the failed module: an error report and the element's state. */

@@ -44,7 +44,7 @@ test("options select the view, the language and the still", async () => {
   assert.match(first.svg, /prefers-color-scheme/);
   assert.doesNotMatch(figure(OWNER, { theme: "dark" }).svg, /prefers-color-scheme/);
   assert.match(figure(OWNER, { lang: "zh" }).captions[1], /删除/);
-  const outage = await readFile(new URL("../../../www/samples/nodes/one-node.json", import.meta.url), "utf8");
+  const outage = await readFile(new URL("../../../engine/samples/nodes/one-node.json", import.meta.url), "utf8");
   assert.equal(JSON.parse(figure(outage, { lens: "nodes" }).frames).lens, "nodes");
 });
 

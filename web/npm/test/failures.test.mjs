@@ -18,7 +18,7 @@ const env = {
   CLI: program,
   PLUGIN: program.replace(/cli\.js$/, "kubectl-loupe.js"),
   DUMP: fixture("dumps/stuck-cluster/everything.json"),
-  SCENARIO: fixture("../www/samples/lessons/foreground.yaml"),
+  SCENARIO: fixture("../engine/samples/lessons/foreground.yaml"),
 };
 const linux = { skip: !existsSync("/dev/full") };
 

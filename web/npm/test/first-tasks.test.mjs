@@ -17,7 +17,8 @@ function follow(t, page) {
   mkdirSync(join(root, "target"), { recursive: true });
   const cwd = mkdtempSync(join(root, "target/task-"));
   t.after(() => rmSync(cwd, { recursive: true }));
-  for (const folder of ["docs", "tests", "web", "www"]) symlinkSync(join(root, folder), join(cwd, folder));
+  for (const folder of ["content", "docs", "engine", "tests", "web", "www"])
+    symlinkSync(join(root, folder), join(cwd, folder));
   const blocks = codeBlocks(page).filter(({ text }) => !text.startsWith("cargo xtask serve"));
   const commands = blocks.filter(({ language }) => language === "sh").map(({ text }) => text);
   assert.ok(commands.length > 1, page);

@@ -61,8 +61,8 @@ for (const [lens, sample] of Object.entries({
   hash: "hash/template-hash.yaml",
 })) {
   test(`${lens}: the animation rests on each frame's still, and with reduced motion it cuts to it`, async (t) => {
-    const { svg, frames, captions } = figure(read(`www/samples/${sample}`), { lens, animate: true });
-    const { stills } = figure(read(`www/samples/${sample}`), { lens, step: "all" });
+    const { svg, frames, captions } = figure(read(`engine/samples/${sample}`), { lens, animate: true });
+    const { stills } = figure(read(`engine/samples/${sample}`), { lens, step: "all" });
     const [moving, still] = [await open(t, svg), await open(t, svg)];
     const cutting = await open(t, svg, { reducedMotion: "reduce" });
     const clip = { x: 0, y: 0, width: 664, height: JSON.parse(frames).wide.height + 12 };
@@ -107,7 +107,7 @@ test("an animation plays in an image, follows dark mode, and is its first frame 
 });
 
 test("a lesson plays its questions with their answers, and each branch of a choice without a main option", async (t) => {
-  const { svg } = figure(read("www/lessons/202-finalizers.yaml"), { animate: true });
+  const { svg } = figure(read("content/lessons/202-finalizers.yaml"), { animate: true });
   const texts = (await captionsOf(await open(t, svg))).map(({ text }) => text);
   assert.match(texts[1], /\? \$ kubectl delete database .* Database shop\/orders Secret shop\/password$/);
   assert.match(texts[2], /^Answer .* None of these The API server only sets deletionTimestamp/);

@@ -8,10 +8,11 @@ import { parse } from "yaml";
 
 const stdin = {
   contents: ["lesson-file", "yaml-style", "shorten"].map((name) => `export * from "./${name}.ts";`).join(""),
-  resolveDir: fileURLToPath(new URL("../src/site/editor", import.meta.url)),
+  resolveDir: fileURLToPath(new URL("../../../www/site/editor", import.meta.url)),
 };
 const alias = { "kubeloupe-tab-keys": fileURLToPath(new URL("../../../www/tab-keys.json", import.meta.url)) };
-const [{ text }] = buildSync({ stdin, alias, bundle: true, format: "esm", write: false }).outputFiles;
+const nodePaths = [fileURLToPath(new URL("../node_modules", import.meta.url))];
+const [{ text }] = buildSync({ stdin, alias, nodePaths, bundle: true, format: "esm", write: false }).outputFiles;
 const { editFile, shorten, toYaml, withText } = await import(`data:text/javascript,${encodeURIComponent(text)}`);
 
 const LESSON = `# About the file
@@ -27,7 +28,7 @@ lesson:
 const editSteps = (source, change) => editFile(source, ({ lesson }) => change(lesson.steps));
 
 test("a new caption changes nothing else in each built-in lesson", () => {
-  const folder = new URL("../../../www/lessons/", import.meta.url);
+  const folder = new URL("../../../content/lessons/", import.meta.url);
   for (const name of readdirSync(folder)) {
     const before = readFileSync(new URL(name, folder), "utf8");
     const after = editSteps(before, ([step]) => withText(step.say ?? step.ask, "en", "New"));

@@ -53,7 +53,7 @@ test("every built-in lesson is at most 150 kB with the element", () => {
   const size = (file) => gzipSync(readFileSync(new URL(file, DIST))).length;
   const files = readdirSync(new URL("lessons", DIST));
   const sources = ["lessons", "incidents"].flatMap((name) =>
-    readdirSync(new URL(`../../../www/${name}`, import.meta.url)),
+    readdirSync(new URL(`../../../content/${name}`, import.meta.url)),
   );
   assert.equal(files.length, 2 * sources.filter((name) => name.endsWith(".yaml")).length);
   for (const file of files) {
@@ -163,7 +163,7 @@ test("on a phone, a built-in lesson keeps its caption and Next on screen, and ex
   await assertAccessible(page);
 
   const names = Object.entries({ lessons: "", incidents: "incidents/" }).flatMap(([folder, prefix]) =>
-    readdirSync(new URL(`../../../www/${folder}`, import.meta.url)).map(
+    readdirSync(new URL(`../../../content/${folder}`, import.meta.url)).map(
       (file) => prefix + file.replace(/^\d+-|\.yaml$/g, ""),
     ),
   );

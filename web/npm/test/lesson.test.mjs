@@ -20,8 +20,8 @@ test("the schema accepts every lesson and rejects mistakes", async () => {
   const validate = new Ajv().compile(createRequire(import.meta.url)("kubeloupe/lesson.schema.json"));
   assert.ok(validate(parse(example)), JSON.stringify(validate.errors));
   assert.ok(validate(parse(operator)), JSON.stringify(validate.errors));
-  for (const name of await readdir(new URL("www/lessons", root))) {
-    assert.ok(validate(parse(await read(`www/lessons/${name}`))), `${name}: ${JSON.stringify(validate.errors)}`);
+  for (const name of await readdir(new URL("content/lessons", root))) {
+    assert.ok(validate(parse(await read(`content/lessons/${name}`))), `${name}: ${JSON.stringify(validate.errors)}`);
   }
   for (const [from, to] of [
     ["hint:", "tip:"],

@@ -37,7 +37,7 @@ test("the manual's images are stills of their scenarios, whose claims hold", asy
 });
 
 test("the README's animation is that of the built-in foreground figure, and at most 100 kB", () => {
-  const { svg } = figure(read("www/samples/lessons/foreground.yaml"), { animate: true });
+  const { svg } = figure(read("engine/samples/lessons/foreground.yaml"), { animate: true });
   assertGenerated("docs/foreground.svg", svg);
   assert.ok(Buffer.byteLength(svg) <= 100_000, `${Buffer.byteLength(svg)} bytes`);
 });
@@ -49,8 +49,8 @@ test("the manual's counts are those of the files", () => {
       .split("\n").length;
   const sum = (numbers) => numbers.reduce((total, number) => total + number);
   const counts = {
-    lessons: list("www/lessons", ".yaml").length,
-    puzzles: list("www/puzzles", ".yaml").length,
+    lessons: list("content/lessons", ".yaml").length,
+    puzzles: list("content/puzzles", ".yaml").length,
     recordings: sum(list("tests/recordings", ".jsonl.gz").map(lineCount)),
   };
   for (const file of ["README.md", ...pages]) {
@@ -63,14 +63,14 @@ test("the manual's counts are those of the files", () => {
 });
 
 test("the plans of the chapters have the course's titles, objectives and sizes", () => {
-  const chapters = parse(read("www/course.yaml"));
+  const chapters = parse(read("content/course.yaml"));
   const plan = (_, number) => {
     const { title, objectives, symptom } = chapters[number - 1];
-    const count = (folder) => list(`www/${folder}`, ".yaml").filter((file) => file.includes(`/${number}`)).length;
+    const count = (folder) => list(`content/${folder}`, ".yaml").filter((file) => file.includes(`/${number}`)).length;
     const part = (count, kind, minutes) => `${count} ${kind} in ${count * minutes} minutes`;
     const timing = symptom
       ? `${part(count("lessons"), "lessons", 5)}, then ${part(count("incidents"), "incidents", 5)}: "${symptom.en}"`
-      : `${part(list("www/puzzles", ".yaml").length, "puzzles", 10)}.`;
+      : `${part(list("content/puzzles", ".yaml").length, "puzzles", 10)}.`;
     const items = objectives.map(({ en }) => `- ${en}\n`).join("");
     return `## ${number} ${title.en}\n\n**Objectives:**\n\n${items}\n**Timing:** ${timing}`;
   };

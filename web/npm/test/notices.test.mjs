@@ -9,8 +9,10 @@ const notices = read("THIRD-PARTY-NOTICES.txt");
 const isListed = (name) => notices.includes(`\n${name} `);
 
 test("the notices have the licence of each package that the scripts import", () => {
-  const sources = readdirSync(join(packageFolder, "src"), { recursive: true }).filter((file) => file.endsWith(".ts"));
-  const imports = sources.flatMap((file) => [...read(`src/${file}`).matchAll(/^import (?!type ).* from "(.*)";$/gm)]);
+  const list = (folder) =>
+    readdirSync(join(packageFolder, folder), { recursive: true }).map((file) => join(folder, file));
+  const sources = ["src", "../../www/site"].flatMap(list).filter((file) => file.endsWith(".ts"));
+  const imports = sources.flatMap((file) => [...read(file).matchAll(/^import (?!type ).* from "(.*)";$/gm)]);
   const packages = imports.map(([, name]) => name).filter((name) => !/^(\.|node:|kubeloupe-)/.test(name));
   assert.ok(packages.length > 0);
   for (const name of packages) assert.ok(isListed(name), `add ${name} to tools/notices.ts`);

@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 import { simulate } from "kubeloupe";
 import { kubeloupe } from "./helpers/cli.mjs";
 
-const folder = fileURLToPath(new URL("../../../www/samples/expectations/", import.meta.url));
+const folder = fileURLToPath(new URL("../../../engine/samples/expectations/", import.meta.url));
 const read = (name) => JSON.parse(readFileSync(folder + name, "utf8"));
 
 for (const name of readdirSync(folder)) {

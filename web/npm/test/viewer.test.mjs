@@ -17,7 +17,7 @@ const SAMPLES = {
   behind: "expectations/behind.json",
   "template-hash": "hash/template-hash.yaml",
 };
-const sample = (path) => readFileSync(new URL(`../../../www/samples/${path}`, import.meta.url), "utf8");
+const sample = (path) => readFileSync(new URL(`../../../engine/samples/${path}`, import.meta.url), "utf8");
 const frames = async (name, lang = "en") =>
   JSON.parse(inflateSync(Buffer.from((await import(`${DIST}frames/${name}.${lang}.js`)).default, "base64")));
 const click = (scope, name) => scope.getByRole("button", { name, exact: true }).click();

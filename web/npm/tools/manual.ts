@@ -92,7 +92,7 @@ for (const [source, page] of pages) write(`src/${page}`, convert(source, page));
 for (const file of ELEMENT_FILES) cpSync(join(PACKAGE, file), join(book, "src/kubeloupe", file), { recursive: true });
 for (const file of ["book.toml", "theme"]) cpSync(join("docs", file), join(book, file), { recursive: true });
 cpSync("www/icon.svg", join(book, "theme/favicon.svg"));
-cpSync("www/style/tokens.css", join(book, "theme/tokens.css"));
+cpSync("engine/style/tokens.css", join(book, "theme/tokens.css"));
 write("theme/fonts/fonts.css", "/* This file replaces mdBook's web fonts. The manual uses those of the system. */\n");
 buildSync({
   entryPoints: ["web/npm/tools/manual-page.ts"],

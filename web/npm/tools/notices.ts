@@ -14,7 +14,7 @@ interface Dependency {
 
 const TARGET = "wasm32-unknown-unknown";
 const MODULES = ["kubeloupe-www", "kubeloupe-web", "kubeloupe-web-yaml"];
-/** The packages that `src` imports. `test/notices.test.mjs` checks this list against the imports. */
+/** The packages that `src` and `www/site` import. `test/notices.test.mjs` checks this list against the imports. */
 const BUNDLED_PACKAGES = ["@fluent/bundle", "fflate", "leven", "mdast-util-from-markdown", "papaparse", "yaml"];
 
 const INTRODUCTION = `Third-party notices

@@ -1,4 +1,4 @@
-//! The workbench on the app's own page. `web/npm/src/site` shows the other screens.
+//! The workbench on the app's own page. `www/site` shows the other screens.
 
 use super::exports::Player;
 use crate::app::OpenRequest;

@@ -1,5 +1,5 @@
 // Writes SVG files as text. Element and attribute names never come from the data, and all values are escaped.
-import tokens from "../../../../www/style/tokens.css";
+import tokens from "../../../../engine/style/tokens.css";
 import type { Group, Ink } from "../figure-types.js";
 import type { Width } from "../lesson/types.js";
 import { groupMarkup, type Markup } from "../stage/svg.js";

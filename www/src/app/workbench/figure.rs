@@ -1,4 +1,4 @@
-//! Hands the shown run to the page's figure editor. `web/npm/src/site/editor/from-workbench.ts` has the event's type.
+//! Hands the shown run to the page's figure editor. `www/site/editor/from-workbench.ts` has the event's type.
 
 use super::Workbench;
 use crate::cluster::Mark;

@@ -1,0 +1,80 @@
+// Combines the progress files of a class. Nothing here touches the DOM or the stored progress.
+import { type AnswerRecord, closest } from "../../web/npm/src/lesson/answers.js";
+import {
+  findLesson,
+  type Identity,
+  type LessonProgress,
+  parseProgressFile,
+} from "../../web/npm/src/lesson/progress-file.js";
+
+export interface TextFile {
+  name: string;
+  text: string;
+}
+
+export interface Student {
+  /** The name in the file, or else the file's name. */
+  name: string;
+  file: string;
+  /** The lessons that the student has started. */
+  work: Map<ClassLesson, LessonProgress>;
+}
+
+export interface ClassLesson extends Identity {
+  title: string;
+  questions: Question[];
+}
+
+/** A question as the first student saw it, with everyone's first answers. */
+export interface Question extends AnswerRecord {
+  responses: Map<Student, AnswerRecord>;
+}
+
+/** Only lessons that someone has started are listed. `skipped` has the names of the invalid files. */
+export function readClass(files: TextFile[]): { students: Student[]; lessons: ClassLesson[]; skipped: string[] } {
+  const [students, lessons, skipped]: [Student[], ClassLesson[], string[]] = [[], [], []];
+  for (const { name, text } of files) {
+    const content = parseProgressFile(text);
+    if (content === undefined) {
+      skipped.push(name);
+      continue;
+    }
+    const student: Student = { name: content.name?.trim() || name, file: name, work: new Map() };
+    students.push(student);
+    const unmatched = new Set(lessons);
+    for (const record of content.lessons) {
+      const { id, file, title, page, completed, puzzle, answers = [], help } = record;
+      const lesson = findLesson([...unmatched], record) ?? { id, file, title: title || file || id, questions: [] };
+      if (!unmatched.delete(lesson)) lessons.push(lesson);
+      if (page > 0 || completed || puzzle || help || answers.length > 0) student.work.set(lesson, record);
+      for (const answer of answers) addAnswer(lesson, student, answer);
+    }
+  }
+  const byName = new Intl.Collator(undefined, { numeric: true }).compare;
+  for (const { questions } of lessons) questions.sort((one, other) => one.step - other.step);
+  return {
+    students: students.sort((one, other) => byName(one.name, other.name)),
+    lessons: lessons.filter((lesson) => students.some(({ work }) => work.has(lesson))),
+    skipped,
+  };
+}
+
+/** Students skip different questions, so two of the text, the key and the step must agree. */
+function addAnswer({ questions }: ClassLesson, student: Student, answer: AnswerRecord): void {
+  const fields = ["question", "key", "step"] as const;
+  const isCandidate = (one: Question) =>
+    !one.responses.has(student) && fields.filter((field) => one[field] === answer[field]).length > 1;
+  const question = closest(questions.filter(isCandidate), answer) ?? { ...answer, responses: new Map() };
+  if (question.responses.size === 0) questions.push(question);
+  question.responses.set(student, answer);
+}
+
+/** The wrong answer that most students gave, and their number. */
+export function commonMistake({ responses }: Question): [AnswerRecord, number] | undefined {
+  const counts = new Map<string, [AnswerRecord, number]>();
+  for (const answer of [...responses.values()].filter(({ correct }) => !correct)) {
+    const [first, count] = counts.get(answer.choices.join()) ?? [answer, 0];
+    counts.set(answer.choices.join(), [first, count + 1]);
+  }
+  return [...counts.values()].sort(([, one], [, other]) => other - one)[0];
+}

@@ -1,0 +1,121 @@
+// The tables and the CSV file of a class. This is a script of its own, which loads when a teacher needs it.
+import Papa from "papaparse";
+import * as messages from "../../web/npm/dist/locales/messages.js";
+import { create, saveFile } from "../../web/npm/src/dom.js";
+import type { LessonProgress } from "../../web/npm/src/lesson/progress-file.js";
+import { button } from "../../web/npm/src/shell/controls.js";
+import { type ClassLesson, commonMistake, readClass, type Student, type TextFile } from "./class-data.js";
+
+type Cell = Node | string;
+
+const CSV_FIELDS = ["student", "file", "lesson", "title", "completed", "help", "step", "question", "answer", "correct"];
+/** What a spreadsheet would evaluate. Papa Parse's own pattern misses a cell with several lines. */
+const FORMULA = /^\s*[=+\-@＝＋－＠]|^[\t\r\n]/;
+const HELP_LABELS = { hint: messages.class_hint, move: messages.class_move, solution: messages.class_solution };
+
+/** `control` is shown beside the download. */
+export function classResults(files: TextFile[], lang: string, control: HTMLElement): Cell[] {
+  const { students, lessons, skipped } = readClass(files);
+  const warning = messages.class_skipped(lang, { names: skipped.join(", ") });
+  const notes = skipped.length > 0 ? create("p", { class: "skipped", role: "alert" }, warning) : "";
+  if (students.length === 0) return [notes, create("div", { class: "list-actions" }, control)];
+  // Excel needs the byte order mark to read UTF-8.
+  const save = () => saveFile("kubeloupe-class.csv", `\ufeff${csv(students, lessons)}`, "text/csv");
+  return [
+    notes,
+    create("div", { class: "list-actions" }, button({ class: "primary" }, save, messages.class_csv(lang)), control),
+    ...byStudent(students, lessons, lang),
+    ...byQuestion(lessons, lang),
+  ];
+}
+
+function byStudent(students: Student[], lessons: ClassLesson[], lang: string): Cell[] {
+  const status = (progress: LessonProgress | undefined) => {
+    if (progress === undefined) return "";
+    const state = (progress.completed ? messages.player_completed : messages.class_started)(lang);
+    const help = progress.help ? create("small", {}, HELP_LABELS[progress.help](lang)) : "";
+    const tone = progress.help === "solution" ? "revealed" : "done";
+    return create("span", { class: progress.completed ? tone : "" }, state, " ", help);
+  };
+  const rows = students.map(({ name, file, work }) => {
+    const records = [...work.values()];
+    const answers = records.flatMap(({ answers = [] }) => answers);
+    const hasNamesake = students.filter((other) => other.name === name).length > 1;
+    return [
+      hasNamesake && name !== file ? create("span", {}, name, " ", create("small", {}, file)) : name,
+      String(records.filter(({ completed }) => completed).length),
+      share(answers, lang),
+      ...lessons.map((lesson) => status(work.get(lesson))),
+    ];
+  });
+  const columns = [messages.class_student, messages.player_completed, messages.class_correct].map((text) => text(lang));
+  return table(messages.class_by_student(lang), [...columns, ...lessons.map(({ title }) => title)], rows);
+}
+
+function byQuestion(lessons: ClassLesson[], lang: string): Cell[] {
+  const rows = lessons.flatMap(({ title, questions }) =>
+    questions.map((question) => {
+      const [mistake, count = 0] = commonMistake(question) ?? [];
+      const answer = mistake?.answers.join(", ") || messages.class_no_answer(lang);
+      return [
+        create(
+          "span",
+          {},
+          question.question,
+          " ",
+          create("small", {}, messages.class_place(lang, { title, step: question.step + 1 })),
+        ),
+        share([...question.responses.values()], lang),
+        mistake ? messages.class_mistake(lang, { answer, count }) : "",
+      ];
+    }),
+  );
+  if (rows.length === 0) return [create("p", {}, messages.class_no_answers(lang))];
+  const columns = [messages.class_question, messages.class_correct, messages.class_common_mistake];
+  return table(
+    messages.class_by_question(lang),
+    columns.map((text) => text(lang)),
+    rows,
+  );
+}
+
+/** How many of the answers are correct. */
+function share(answers: { correct: boolean }[], lang: string): Cell {
+  if (answers.length === 0) return "";
+  const [count, total] = [answers.filter(({ correct }) => correct).length, answers.length];
+  const bar = create("progress", { "aria-hidden": "true", max: String(total), value: String(count) });
+  return create("span", { class: "lesson-progress" }, bar, messages.class_share(lang, { count, total }));
+}
+
+function table(title: string, columns: string[], rows: Cell[][]): Cell[] {
+  const head = create("tr", {}, ...columns.map((column) => create("th", { scope: "col" }, column)));
+  const body = rows.map(([first = "", ...cells]) =>
+    create("tr", {}, create("th", { scope: "row" }, first), ...cells.map((cell) => create("td", {}, cell))),
+  );
+  const content = create("table", {}, create("thead", {}, head), create("tbody", {}, ...body));
+  // The keyboard must be able to scroll a wide table.
+  return [
+    create("h2", {}, title),
+    create("section", { class: "results", "aria-label": title, tabindex: "0" }, content),
+  ];
+}
+
+/** One row for each first answer, and one for a started lesson without answers or a student without any progress. */
+function csv(students: Student[], lessons: ClassLesson[]): string {
+  const rows = students.flatMap((student): object[] => {
+    const who = { student: student.name, file: student.file };
+    if (student.work.size === 0) return [who];
+    return lessons.flatMap((lesson) => {
+      const progress = student.work.get(lesson);
+      if (progress === undefined) return [];
+      const { completed = false, help } = progress;
+      const row = { ...who, lesson: lesson.file ?? lesson.id, title: lesson.title, completed, help };
+      const answered = lesson.questions.flatMap(({ step, question, responses }) => {
+        const { answers, correct = false } = responses.get(student) ?? {};
+        return answers ? { ...row, step: step + 1, question, answer: answers.join("; "), correct } : [];
+      });
+      return answered.length > 0 ? answered : [row];
+    });
+  });
+  return Papa.unparse(rows, { columns: CSV_FIELDS, escapeFormulae: FORMULA });
+}

@@ -1,0 +1,55 @@
+import * as messages from "../../web/npm/dist/locales/messages.js";
+import { create } from "../../web/npm/src/dom.js";
+import { MAX_FILE_BYTES } from "../../web/npm/src/lesson/progress-file.js";
+import { button } from "../../web/npm/src/shell/controls.js";
+import { importAsset } from "./assets.js";
+import type { TextFile } from "./class-data.js";
+import { filePicker } from "./list-parts.js";
+import { report, withProgress } from "./notices.js";
+import { language } from "./preferences.js";
+import type { Screen } from "./screen.js";
+
+/** The progress files of a class. They stay in memory, apart from the user's own progress. */
+export class ClassScreen implements Screen {
+  readonly name = "lessons";
+  readonly element = create("main", { class: "lesson-list class" });
+  readonly #results = create("div", {});
+  #files: TextFile[] = [];
+
+  /** A file that was added before is not counted again. */
+  add(files: TextFile[]): void {
+    const isNew = ({ name, text }: TextFile) => !this.#files.some((one) => one.name === name && one.text === text);
+    this.#files = [...this.#files, ...files.filter(isNew)];
+  }
+
+  async update(): Promise<void> {
+    const lang = language();
+    const picker = filePicker(messages.site_class_open(lang), ".json", (files) => this.#read(files).catch(report));
+    this.element.replaceChildren(
+      create("h1", {}, messages.site_class_title(lang)),
+      create("p", {}, messages.site_class_about(lang)),
+      create("p", { class: "lesson-own" }, picker),
+      this.#results,
+    );
+    await this.#showResults();
+  }
+
+  async #read(files: File[]): Promise<void> {
+    const read = async (file: File) => ({ name: file.name, text: file.size > MAX_FILE_BYTES ? "" : await file.text() });
+    this.add(await Promise.all(files.map(read)));
+    await this.#showResults();
+  }
+
+  async #showResults(): Promise<void> {
+    if (this.#files.length === 0) return this.#results.replaceChildren();
+    const load = () => importAsset<typeof import("./class-results.js")>("class-results.js");
+    const { classResults } = await withProgress(this.#results, load);
+    const clear = () => {
+      this.#files = [];
+      this.#results.replaceChildren();
+      this.element.querySelector("input")?.focus();
+    };
+    const clearButton = button({ class: "ghost" }, clear, messages.site_class_clear(language()));
+    this.#results.replaceChildren(...classResults(this.#files, language(), clearButton));
+  }
+}

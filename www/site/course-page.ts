@@ -1,0 +1,113 @@
+import * as messages from "../../web/npm/dist/locales/messages.js";
+import { create } from "../../web/npm/src/dom.js";
+import { isIncidentName } from "../../web/npm/src/lesson/course-file.js";
+import { button } from "../../web/npm/src/shell/controls.js";
+import { chapterPicture } from "./chapter-picture.js";
+import { builtInCourse, type Chapter, type Course, type Entry, isPuzzle } from "./library.js";
+import { actions, duration, exportControls, isUnaided, ownFiles, progressSummary, stateClass } from "./list-parts.js";
+import { withProgress } from "./notices.js";
+import { language } from "./preferences.js";
+import { below, CLASS } from "./routes.js";
+import type { Screen } from "./screen.js";
+import { isCompleted, isStarted, type Link, nameOf, reviewLink, suggestion } from "./sequence.js";
+import { storedTitles } from "./stored-files.js";
+
+/** The most lessons on a chapter's card. */
+const LISTED = 5;
+
+/** The chapters of the built-in course, with the reader's progress. */
+export class CoursePage implements Screen {
+  readonly name = "lessons";
+  readonly element = create("main", { class: "lesson-list course" });
+  readonly #onFiles: (files: File[]) => void;
+  readonly #onForget: () => void;
+
+  constructor(onFiles: (files: File[]) => void, onForget: () => void) {
+    this.#onFiles = onFiles;
+    this.#onForget = onForget;
+  }
+
+  async update(): Promise<void> {
+    const course = await withProgress(this.element, builtInCourse);
+    const [lang, overview] = [language(), create("div", {})];
+    const showProgress = () => overview.replaceChildren(...overviewOf(course));
+    showProgress();
+    const toClass = create("a", { href: CLASS }, messages.site_class_link(lang));
+    const own = ownFiles(this.#onFiles, this.#storedFiles(), toClass);
+    this.element.replaceChildren(overview, exportControls(course, showProgress), own);
+  }
+
+  #storedFiles(): HTMLElement {
+    const links = storedTitles().map(({ route, title }) => create("a", { href: route }, title));
+    const element = create("span", { class: "stored" }, ...links);
+    const forget = () => {
+      this.#onForget();
+      element.parentElement?.querySelector("input")?.focus();
+      element.replaceChildren();
+    };
+    if (links.length > 0) element.append(button({ class: "ghost" }, forget, messages.site_forget_files(language())));
+    return element;
+  }
+}
+
+function overviewOf(course: Course): HTMLElement[] {
+  const [lang, next] = [language(), suggestion(course.lessons)];
+  const titles = [create("h1", {}, course.title(lang)), create("p", {}, messages.site_list_about(lang))];
+  return [
+    create(
+      "header",
+      {},
+      create("div", {}, ...titles),
+      actions(reviewLink(course), continueLink(course, course.lessons)),
+    ),
+    create("div", { class: "chapters" }, ...(course.chapters ?? []).map((chapter) => card(chapter, next))),
+    progressSummary(course),
+  ];
+}
+
+/** "Continue: 2.3", unless all of the entries are completed. */
+export function continueLink(course: Course, entries: Entry[]): Link | undefined {
+  const [lang, next] = [language(), suggestion(entries)];
+  if (next === undefined) return undefined;
+  const place = isIncidentName(next.id) ? nameOf(next, course) : (next.number ?? "");
+  const label = entries.some(isStarted) ? messages.site_continue_at : messages.site_start_at;
+  return { label: label(lang, { place }), href: next.route };
+}
+
+function card(chapter: Chapter, next: Entry | undefined): HTMLElement {
+  const [lang, { number, route, lessons, incidents }] = [language(), chapter];
+  const all = [...lessons, ...incidents];
+  // The list moves along so that it includes the next lesson.
+  const first = Math.max(0, Math.min(all.indexOf(next as Entry) - 2, lessons.length - LISTED));
+  const items = lessons.slice(first, first + LISTED).map((entry) => {
+    const mark = isCompleted(entry) ? { role: "img", "aria-label": messages.player_completed(lang) } : undefined;
+    const link = create("a", { href: entry.route }, create("i", mark ?? {}), entry.title(lang));
+    return create("li", { class: stateClass(entry, next) }, link);
+  });
+  const count = lessons.length - items.length;
+  const title = `${number} ${chapter.title(lang)}`;
+  return create(
+    "section",
+    { class: next && all.includes(next) ? "chapter current" : "chapter" },
+    create("a", { href: route }, chapterPicture(number), create("h2", {}, title), create("small", {}, duration(all))),
+    create("ol", { class: lessons.some(isPuzzle) ? "puzzles" : "lessons" }, ...items),
+    count > 0 ? create("a", { class: "remaining", href: route }, messages.site_more_lessons(lang, { count })) : "",
+    finale(chapter),
+  );
+}
+
+/** The box at the end of a card: the incidents, or the puzzle that takes their place. */
+function finale({ route, incidents, capstone, symptom }: Chapter): HTMLElement | "" {
+  const lang = language();
+  const box = (href: string, isDone: boolean, title: string, about: string) =>
+    create("a", { href, class: isDone ? "finale done" : "finale" }, create("b", {}, title), create("span", {}, about));
+  if (capstone) {
+    const about = isCompleted(capstone) ? messages.player_completed : messages.site_capstone;
+    return box(capstone.route, isCompleted(capstone), capstone.title(lang), about(lang));
+  }
+  if (incidents.length === 0) return "";
+  const about = incidents.some(isCompleted)
+    ? messages.site_incidents_solved(lang, { done: incidents.filter(isUnaided).length, total: incidents.length })
+    : messages.site_quoted(lang, { text: symptom(lang) });
+  return box(below(route, "incidents"), incidents.every(isCompleted), messages.site_incidents(lang), about);
+}

@@ -1,0 +1,102 @@
+// The figure editor, which the app imports on demand.
+import * as messages from "../../web/npm/dist/locales/messages.js";
+import { saveFile } from "../../web/npm/src/dom.js";
+import type { EditorHost } from "./editor/context.js";
+import { Draft, type Origin } from "./editor/draft.js";
+import { DraftList } from "./editor/draft-list.js";
+import styles from "./editor/editor.css";
+import { Editor } from "./editor/editor.js";
+import { Exports } from "./editor/exports.js";
+import { type FigureRequest, fileOfRun, parseJson, withFirstSteps } from "./editor/from-workbench.js";
+import { editFile } from "./editor/lesson-file.js";
+import { Outline, type Simulate } from "./editor/outline.js";
+import { toYaml } from "./editor/yaml-style.js";
+import { language } from "./preferences.js";
+import { FIGURES } from "./routes.js";
+import type { Screen } from "./screen.js";
+
+export type { FigureRequest };
+
+/** The limit of the frame files that the app opens. A lesson's own limit is lower. */
+const MAX_FILE_BYTES = 20_000_000;
+
+const sheet = new CSSStyleSheet();
+sheet.replaceSync(styles);
+document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet];
+addEventListener("beforeunload", (event) => Draft.isAnyAtRisk && event.preventDefault());
+
+/** The last editor keeps its step behind other screens. */
+let editor: Editor | undefined;
+
+// Each of these functions throws an error for people if the lesson is invalid.
+
+export function screenFor(host: EditorHost, route: string): Screen {
+  const draft = Draft.find(route.slice(FIGURES.length + 1));
+  try {
+    if (draft === undefined && route !== FIGURES) throw new Error(messages.author_not_found(language()));
+    if (draft !== undefined && draft !== editor?.draft) {
+      const opened = new Editor(host, draft);
+      editor?.close();
+      editor = opened;
+    }
+    if (draft && editor) return editor;
+  } catch (error) {
+    host.report(error);
+  }
+  return new DraftList((file) => openFile(host, file).catch(host.report));
+}
+
+/** `drawn` are the objects in the workbench's picture. */
+export function openRun(host: EditorHost, request: FigureRequest, drawn: string[]): void {
+  const simulate = simulator(host, "");
+  const { text, warnings } = fileOfRun(request, drawn, simulate, language());
+  if (request.isAnimation) saveAnimation(host, text, warnings);
+  else start(withFirstSteps(text, simulate), request.origin, warnings);
+}
+
+function saveAnimation(host: EditorHost, text: string, warnings: string[]): void {
+  // An empty `lesson` section gives the generated captions.
+  const exports = new Exports(
+    host.module,
+    editFile(text, (file) => Object.assign(file, { lesson: file.lesson ?? {} })),
+    language(),
+  );
+  try {
+    const { svg, warning } = exports.animation;
+    saveFile(`${exports.name}.svg`, svg, "image/svg+xml");
+    if (warning) warnings.push(warning);
+    if (warnings.length > 0) host.report(warnings.join("\n"));
+  } finally {
+    exports.free();
+  }
+}
+
+/** JSON becomes YAML, which is shorter and can have comments. */
+export function openLesson(host: EditorHost, name: string, source: string, origin: Origin): void {
+  const simulate = simulator(host, name);
+  // The simulator checks the text and its limits before the YAML library reads it.
+  simulate(source).free();
+  const json = parseJson(source);
+  start(withFirstSteps(json ? toYaml(json) : source, simulate), origin);
+}
+
+async function openFile(host: EditorHost, file: File): Promise<void> {
+  const { name, size } = file;
+  const text = size > MAX_FILE_BYTES ? "" : await file.text();
+  const { format, isLesson } = JSON.parse(host.module.classifyFile(name, text));
+  const source: unknown = format === "frames" ? JSON.parse(text).source?.text : format === "other" && isLesson && text;
+  if (typeof source !== "string") throw new Error(messages.author_not_a_lesson(language(), { name }));
+  openLesson(host, name, source, "lesson");
+}
+
+const simulator =
+  ({ module }: EditorHost, name: string): Simulate =>
+  (text) =>
+    new Outline(module, name, text, language());
+
+function start(text: string, origin: Origin, warnings: string[] = []): void {
+  const draft = Draft.all().find((other) => other.text === text && other.origin === origin) ?? new Draft(text, origin);
+  draft.save();
+  draft.warnings = warnings;
+  location.hash = `${FIGURES}/${draft.id}`;
+}

@@ -1,0 +1,277 @@
+// The editor's screen. The draft's text is its only document: each change makes a new text, which is simulated.
+import * as messages from "../../../web/npm/dist/locales/messages.js";
+import { create } from "../../../web/npm/src/dom.js";
+import type { Clip } from "../../../web/npm/src/figure-types.js";
+import { button, menuItem } from "../../../web/npm/src/shell/controls.js";
+import { isCrash } from "../crash.js";
+import { language } from "../preferences.js";
+import { type Screen, warningList } from "../screen.js";
+import { Canvas } from "./canvas.js";
+import type { EditorContext, EditorHost } from "./context.js";
+import type { Draft } from "./draft.js";
+import { showExports } from "./export-sheet.js";
+import { textField } from "./fields.js";
+import { inspector } from "./inspector.js";
+import { editFile, readFile, textIn, titleOf, withText } from "./lesson-file.js";
+import { Outline } from "./outline.js";
+import { isGenerated } from "./prediction.js";
+import { showPreview } from "./preview.js";
+import { editStep, type Lesson } from "./steps.js";
+import { Strip } from "./strip.js";
+
+const NARROW = matchMedia("(width < 680px)");
+
+const PLACES = {
+  localStorage: messages.author_saved,
+  sessionStorage: messages.author_saved_in_tab,
+  memory: messages.author_not_saved,
+};
+
+export class Editor implements Screen, EditorContext {
+  readonly name = "editor";
+  readonly element = create("main", { class: "editor" });
+  readonly draft: Draft;
+  lang: string = language();
+  lesson: Lesson;
+  step = 0;
+  readonly #host: EditorHost;
+  readonly #canvas = new Canvas(this);
+  readonly #strip = new Strip(this);
+  readonly #header = create("div", { class: "editor-header" });
+  readonly #status = create("span", { class: "editor-status", role: "status" });
+  readonly #undo = button({ class: "ghost", "data-focus": "undo" }, () => this.#travel(-1));
+  readonly #caption = create("div", { class: "editor-caption" });
+  readonly #panel = create("div", { class: "editor-panel" });
+  readonly #preview = create("div", { class: "editor-preview" });
+  readonly #closed = new AbortController();
+  #closePreview: (() => void) | undefined;
+
+  /** Throws an error for people if the draft is invalid. */
+  constructor(host: EditorHost, draft: Draft) {
+    [this.#host, this.draft] = [host, draft];
+    this.lesson = this.#read(draft.text);
+    const { signal } = this.#closed;
+    addEventListener("keydown", (event) => this.#onKey(event), { signal, capture: true });
+    addEventListener("storage", () => this.element.isConnected && draft.refresh() && this.update(), { signal });
+    const body = [this.#canvas.element, this.#caption, this.#panel, this.#strip.element];
+    this.element.append(this.#header, create("div", { class: "editor-body" }, ...body), this.#preview);
+  }
+
+  async update(): Promise<void> {
+    this.lang = language();
+    this.#attempt(() => this.#show(this.#read(this.draft.text), this.step));
+    this.element.querySelector(":scope > details")?.remove();
+    this.#header.after(...warningList(messages.site_warnings(this.lang), this.draft.warnings));
+  }
+
+  focus(): void {
+    this.select(this.step, "caption");
+  }
+
+  menuItems(): HTMLElement[] {
+    return this.draft.canTravel(1) ? [menuItem(messages.author_redo(this.lang), () => this.#travel(1))] : [];
+  }
+
+  close(): void {
+    this.#closed.abort();
+    this.#closePreview?.();
+    this.#canvas.close();
+    this.lesson.outline.free();
+  }
+
+  select(step: number, focus?: string): void {
+    this.#keepingFocus(focus, () => {
+      this.step = Math.min(step, this.lesson.outline.steps.length - 1);
+      this.#canvas.update();
+      this.#strip.showSelection();
+      this.#caption.replaceChildren(this.#captionField());
+      this.#panel.replaceChildren(...inspector(this));
+    });
+    // Typing replaces a generated caption, and continues the author's own.
+    const field = this.#caption.firstChild as HTMLTextAreaElement;
+    const isReplaced = focus === "caption" && isGenerated(this.lesson, this.step);
+    field.setSelectionRange(isReplaced ? 0 : field.value.length, field.value.length);
+  }
+
+  edit(change: () => string, step = this.step, focus?: string): void {
+    const isMade = this.#attempt(() => {
+      const lesson = this.#read(change());
+      this.draft.change(lesson.text, step);
+      this.#show(lesson, step, focus);
+    });
+    // A list shows its previous value again.
+    if (!isMade) this.select(this.step);
+  }
+
+  type(field: string, text: string): void {
+    this.draft.change(text, this.step, `${this.step} ${field}`);
+    Object.assign(this.lesson, { text, steps: readFile(text).lesson?.steps ?? [] });
+    this.#strip.showText(this.step);
+    this.#showStatus();
+  }
+
+  peek(picture?: Clip): void {
+    this.#canvas.show(picture);
+  }
+
+  #read(text: string): Lesson {
+    const { lang } = this;
+    const simulate = (text: string) => new Outline(this.#host.module, "", text, lang, NARROW.matches);
+    return { text, lang, simulate, outline: simulate(text), steps: readFile(text).lesson?.steps ?? [] };
+  }
+
+  /** Reports a failure. Returns whether there was none. */
+  #attempt(action: () => void): boolean {
+    this.#host.dismiss();
+    try {
+      action();
+      return true;
+    } catch (error) {
+      if (isCrash(error)) throw error;
+      this.#host.report(describe(error as Error, this.lang));
+      return false;
+    }
+  }
+
+  #show(lesson: Lesson, step: number, focus?: string): void {
+    this.lesson.outline.free();
+    this.lesson = lesson;
+    this.#keepingFocus(focus, () => {
+      this.#showHeader();
+      this.#strip.update();
+      this.select(step, focus);
+    });
+    if (this.#closePreview) this.#setPreviewing(true);
+  }
+
+  #keepingFocus(focus: string | undefined, change: () => void): void {
+    const hadFocus = this.element.contains(document.activeElement);
+    const wanted = focus ?? (document.activeElement as HTMLElement | null)?.dataset.focus;
+    change();
+    if (focus === undefined && (!hadFocus || this.element.contains(document.activeElement))) return;
+    const controls = [...this.element.querySelectorAll<HTMLElement>("[data-focus]")];
+    const find = (name: string | undefined) => controls.find(({ dataset }) => dataset.focus === name);
+    (find(wanted) ?? find("caption"))?.focus();
+  }
+
+  #showHeader(): void {
+    const { lang } = this;
+    const label = messages.author_title(lang);
+    const value = titleOf(readFile(this.lesson.text), lang);
+    const title = create("input", {
+      type: "text",
+      value,
+      maxlength: "200",
+      placeholder: label,
+      "aria-label": label,
+      "data-focus": "title",
+    });
+    title.addEventListener("input", () => {
+      const text = editFile(this.lesson.text, (file) => {
+        if (file.lesson?.title === undefined) file.title = title.value.trim() || undefined;
+        else file.lesson.title = withText(file.lesson.title, lang, title.value.trim());
+      });
+      this.type("title", text);
+    });
+    const toggle = () => this.#attempt(() => this.#setPreviewing(this.#closePreview === undefined));
+    const exportAll = () => this.#attempt(() => showExports(this.element, this.#host, this.draft, lang));
+    this.#undo.textContent = messages.author_undo(lang);
+    this.#header.replaceChildren(
+      create("h1", { class: "unseen" }, messages.author_heading(lang)),
+      title,
+      this.#status,
+      this.#undo,
+      button(
+        { class: "ghost", "aria-pressed": String(!!this.#closePreview), "data-focus": "preview" },
+        toggle,
+        messages.author_preview(lang),
+      ),
+      button(
+        { class: "primary", "aria-haspopup": "dialog", "data-focus": "export" },
+        exportAll,
+        messages.author_export(lang),
+      ),
+    );
+    this.#showStatus();
+  }
+
+  #showStatus(): void {
+    const { draft, lang } = this;
+    const [text, needsConsent] = [PLACES[draft.place](lang), draft.place === "memory" && draft.origin === "scenario"];
+    this.#undo.ariaDisabled = String(!draft.canTravel(-1));
+    // A screen reader would announce the same words after every key.
+    if (this.#status.firstChild?.textContent === text) return;
+    const consent = () => {
+      draft.origin = "storedScenario";
+      draft.save();
+      this.#showStatus();
+      this.focus();
+    };
+    const attributes = { class: "editor-link", title: messages.author_export_whole(lang) };
+    this.#status.dataset.place = draft.place;
+    this.#status.replaceChildren(
+      text,
+      needsConsent ? button(attributes, consent, messages.author_save_in_tab(lang)) : "",
+    );
+  }
+
+  #captionField(): HTMLElement {
+    const { step, lesson } = this;
+    const [spec, { text = "", lang = "" } = {}] = [lesson.steps[step], lesson.outline.steps[step]];
+    const key = spec?.ask === undefined ? "say" : "ask";
+    const label = (key === "say" ? messages.author_caption : messages.author_question)(this.lang);
+    const attributes = { lang, placeholder: label, "aria-label": label, "data-focus": "caption" };
+    const field = textField(attributes, spec ? textIn(spec[key], lang) : text, (typed) =>
+      this.type(
+        "caption",
+        editStep(this.lesson.text, step, (spec) => Object.assign(spec, { [key]: withText(spec[key], lang, typed) })),
+      ),
+    );
+    field.readOnly = spec === undefined;
+    field.addEventListener("keydown", ({ key, shiftKey, isComposing }) => {
+      const next = step + (shiftKey ? -1 : 1);
+      if (key === "Enter" && !isComposing && lesson.steps[next]) this.select(next, "caption");
+    });
+    return field;
+  }
+
+  #setPreviewing(isPreviewing: boolean): void {
+    this.#closePreview?.();
+    this.#closePreview = undefined;
+    this.element.toggleAttribute("data-previewing", isPreviewing);
+    try {
+      if (isPreviewing)
+        this.#closePreview = showPreview(this.#preview, this.#host.module, this.draft.text, this.lang, this.step);
+    } finally {
+      this.element.toggleAttribute("data-previewing", this.#closePreview !== undefined);
+      this.#header
+        .querySelector("[aria-pressed]")
+        ?.setAttribute("aria-pressed", String(this.#closePreview !== undefined));
+    }
+    if (!isPreviewing) this.focus();
+  }
+
+  #travel(offset: -1 | 1): void {
+    const step = this.draft.travel(offset);
+    if (step !== undefined) this.#attempt(() => this.#show(this.#read(this.draft.text), step));
+  }
+
+  #onKey(event: KeyboardEvent): void {
+    if (!this.element.isConnected || this.element.querySelector("dialog, .editor-menu")) return;
+    const key = event.key.toLowerCase();
+    if ((event.ctrlKey || event.metaKey) && !event.altKey && (key === "z" || key === "y")) {
+      this.#travel(key === "y" || event.shiftKey ? 1 : -1);
+      event.preventDefault();
+    }
+  }
+}
+
+/** The editor shows no YAML, so this leaves out the simulator's lines, fields and lists of events. */
+function describe({ message, cause }: Error, lang: string): string {
+  const problem = (cause as { problems?: { message: string }[] } | undefined)?.problems?.[0]?.message;
+  if (problem === undefined) return message;
+  const [, step, field = "", rest = problem] = /^lesson\.steps\[(\d+)\]\.(\w+)\S*\s*(.*)/.exec(problem) ?? [];
+  const isQuestion = /^(all|next|time|count|detail|before|choices)$/.test(field);
+  if (isQuestion) return messages.author_no_answer(lang, { number: Number(step) + 1 });
+  return messages.author_refused(lang, { cause: rest });
+}

@@ -1,0 +1,137 @@
+// Turns the run that the workbench shows into a lesson file.
+import * as messages from "../../../web/npm/dist/locales/messages.js";
+import type { Origin } from "./draft.js";
+import { editFile, readFile } from "./lesson-file.js";
+import { type Outline, type Simulate, type View, withOutline } from "./outline.js";
+import { type Manifest, type Scenario, shorten } from "./shorten.js";
+import { placeAt } from "./steps.js";
+import { toYaml } from "./yaml-style.js";
+
+/** The detail of the workbench's `figure` event. */
+export interface FigureRequest {
+  scenario: string;
+  lens: View;
+  origin: Origin;
+  /** Whether the scenario was generated from a dump or a drawing, instead of written by someone. */
+  isCluster: boolean;
+  /** The version that a scenario without `kubernetes` has. */
+  defaultVersion: string;
+  /** The objects that the forecast deletes. */
+  deleted: string[] | null;
+  /** Whether the user wants only an animated image. */
+  isAnimation: boolean;
+}
+
+/** The most objects that the deletion view draws. */
+const MAX_OBJECTS = 24;
+const INCIDENTAL_KINDS = ["ControllerRevision", "Endpoints", "EndpointSlice", "ServiceAccount"];
+/** Lets the simulator read a file before its steps are chosen. */
+const ONE_STEP = [{ say: "." }];
+
+const subjectOf = ({ kind, metadata: { namespace, name } }: Manifest) =>
+  `${kind} ${namespace ? `${namespace}/` : ""}${name}`;
+
+export function parseJson(text: string): Scenario | undefined {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * A lesson file, which has no steps unless the user wrote some. `drawn` are the objects in the workbench's picture. Of a
+ * larger cluster, the file has only those.
+ */
+export function fileOfRun(request: FigureRequest, drawn: string[], simulate: Simulate, lang: string) {
+  const view = request.lens === "deletion" ? undefined : request.lens;
+  const scenario = parseJson(request.scenario);
+  if (scenario === undefined) {
+    const text = editFile(request.scenario, (file) => {
+      if (view && file.lesson?.view === undefined) file.lesson = Object.assign(file.lesson ?? {}, { view });
+    });
+    return { text, warnings: [] };
+  }
+  // The user's actions outdate a scenario's checks and captions.
+  delete scenario.expect;
+  if (scenario.kubernetes === request.defaultVersion) delete scenario.kubernetes;
+  const { objects = [] } = scenario;
+  if (!view && objects.length === 0 && !scenario.generate && !scenario.files)
+    throw new Error(messages.author_no_objects(lang));
+  const isRead = request.origin === "dump" || request.origin === "liveCluster";
+  const isDump = scenario.snapshot === true && (isRead || objects.length > MAX_OBJECTS);
+  // It is the name of a sample, a file or a host.
+  if (request.isCluster) delete scenario.title;
+  const shown = objects.filter((object) => drawn.includes(subjectOf(object)));
+  const isCut = isDump && !view && shown.length > 0 && shown.length < objects.length;
+  if (isCut) scenario.objects = shown;
+  const surplus = view ? [] : surplusKinds(scenario.objects ?? []);
+  const { hide = surplus.length > 0 ? surplus : undefined } = (scenario.lesson ?? {}) as { hide?: string[] };
+  const toText = (scenario: Scenario) => JSON.stringify({ ...scenario, lesson: { view, hide, steps: ONE_STEP } });
+  const short = shorten(scenario, (scenario) => withOutline(simulate, toText(scenario), describeRun), isDump);
+  const differing = isCut
+    ? withOutline(simulate, toText(short), (run) => differences(run, request.deleted, shown))
+    : [];
+  const warnings = differing.map((object) => messages.author_differs(lang, { object }));
+  if (request.isCluster && !scenario.actions?.length) warnings.push(messages.author_no_deletion(lang));
+  if (hide === surplus)
+    warnings.push(messages.author_too_many(lang, { limit: MAX_OBJECTS, kinds: surplus.join(", ") }));
+  return { text: toYaml({ ...short, lesson: { view, hide, lang: lang === "en" ? undefined : lang } }), warnings };
+}
+
+/** The kinds to hide so that the rest fits into the picture: incidental ones, and then those with the most objects. */
+function surplusKinds(objects: Manifest[]): string[] {
+  const count = (kind: string) => objects.filter((object) => object.kind === kind).length;
+  const rank = (kind: string) => count(kind) + (INCIDENTAL_KINDS.includes(kind) ? objects.length : 0);
+  const kinds = [...new Set(objects.map(({ kind }) => kind))].sort((one, other) => rank(other) - rank(one));
+  const hidden: string[] = [];
+  // Nodes' Leases and active Namespaces are not drawn anyway.
+  let left = objects.length - count("Lease") - Math.max(0, count("Namespace") - 1);
+  for (const kind of kinds.slice(0, -1).filter((kind) => kind !== "Lease" && kind !== "Namespace")) {
+    if (left > MAX_OBJECTS) hidden.push(kind);
+    left -= count(kind);
+  }
+  return hidden;
+}
+
+/** What a reader can see of a run: its events, and the words in its first and last picture. */
+function describeRun(outline: Outline): string {
+  const { events } = outline.runBefore(0);
+  const pictures = [0, events.length - 1].map((event) => outline.eventPicture(0, event).groups);
+  const words = pictures.map((groups) => groups.map(({ label = "" }) => label).sort());
+  return JSON.stringify([events.map((event) => ({ ...event, caption: "" })), words]);
+}
+
+/** The objects that are deleted in either the figure or the forecast, but not in both. */
+function differences(outline: Outline, deleted: string[] | null, objects: Manifest[]): string[] {
+  const { events } = outline.runBefore(0);
+  const [removed = [], created = []] = ["removed", "created"].map((wanted) =>
+    events.flatMap(({ name, subject }) => (name === wanted ? subject : [])),
+  );
+  // The figure also draws owners that are only assumed to exist.
+  const subjects = new Set([...objects.map(subjectOf), ...removed.filter((one) => !created.includes(one))]);
+  return [...subjects].filter((one) => deleted && deleted.includes(one) !== removed.includes(one));
+}
+
+/** Gives a file without steps its start, the user's first action and its end, with their generated captions. */
+export function withFirstSteps(text: string, simulate: Simulate): string {
+  const { lesson } = readFile(text);
+  if (lesson?.steps !== undefined || lesson?.challenge?.incident) return text;
+  const withSteps = (steps: object[]) =>
+    editFile(text, (file) => {
+      file.lesson = Object.assign(file.lesson ?? {}, { steps });
+    });
+  const { events } = withOutline(simulate, withSteps(ONE_STEP), (outline) => outline.runBefore(0));
+  const request = Math.max(
+    1,
+    events.findIndex(({ name }) => name === "request"),
+  );
+  const first = events.findIndex(({ isNotable }, index) => isNotable && index >= request);
+  const chosen = [...new Set([0, Math.max(first, 0), events.length - 1])];
+  return withSteps(
+    chosen.map((event, step) => ({
+      ...(step > 0 && placeAt({ events, first: (chosen[step - 1] ?? 0) + 1 }, event)),
+      say: events[event]?.caption,
+    })),
+  );
+}

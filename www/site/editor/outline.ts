@@ -1,0 +1,87 @@
+// Simulates the text of a lesson. `engine/src/lesson/outline.rs` writes the JSON.
+import type { Clip } from "../../../web/npm/src/figure-types.js";
+import type { Answer, FrameFile } from "../../../web/npm/src/lesson/types.js";
+import type { Module } from "../module.js";
+
+export type View = FrameFile["lens"];
+
+export interface OutlineStep {
+  /** The caption or the question, without its styles. */
+  text: string;
+  /** The language of `text`. */
+  lang: string;
+  /** The index of the event in the picture, plus 0.5 for a time after that event. */
+  event: number;
+  /** The number of events that the picture shows. A question is about the others. */
+  seenEvents: number;
+  seconds: number;
+  answers: Answer[] | null;
+}
+
+export interface RunEvent {
+  name: string;
+  subject: string;
+  detail: string;
+  seconds: number;
+  caption: string;
+  /** Whether it is worth offering as a step. */
+  isNotable: boolean;
+}
+
+/** The run in which a step looks for its event, from the index `first`. */
+export interface Run {
+  first: number;
+  events: RunEvent[];
+}
+
+export type Simulate = (text: string) => Outline;
+
+/** The steps of a lesson and their pictures. It holds memory of the WebAssembly module until it is freed. */
+export class Outline {
+  readonly view: View;
+  readonly steps: OutlineStep[];
+  readonly #clip: Clip;
+  readonly #runs: Run[] = [];
+  readonly #handle: InstanceType<Module["OutlineHandle"]>;
+
+  /** Throws an error for people if the lesson is invalid. */
+  constructor(module: Module, name: string, text: string, lang: string, isNarrow = false) {
+    this.#handle = new module.OutlineHandle(name, text, lang, isNarrow);
+    ({ view: this.view, steps: this.steps, clip: this.#clip } = JSON.parse(this.#handle.outline()));
+  }
+
+  picture(step: number): Clip {
+    return { groups: this.#clip.groups, keyframes: this.#clip.keyframes.slice(step, step + 1) };
+  }
+
+  /** What can be selected in a step's picture, such as `Pod shop/web-1`. */
+  subjects(step: number): string[] {
+    const { groups, keyframes } = this.#clip;
+    return [...new Set(keyframes[step]?.groups.flatMap((index) => groups[index]?.subject ?? []))];
+  }
+
+  /** `step` can be the number of steps. */
+  runBefore(step: number): Run {
+    this.#runs[step] ??= JSON.parse(this.#handle.events(step)) as Run;
+    return this.#runs[step];
+  }
+
+  /** The picture of an event in `runBefore(step)`. */
+  eventPicture(step: number, event: number): Clip {
+    return JSON.parse(this.#handle.picture(step, event));
+  }
+
+  free(): void {
+    this.#handle.free();
+  }
+}
+
+/** Simulates a text for the duration of `use`. */
+export function withOutline<T>(simulate: Simulate, text: string, use: (outline: Outline) => T): T {
+  const outline = simulate(text);
+  try {
+    return use(outline);
+  } finally {
+    outline.free();
+  }
+}

@@ -1,0 +1,151 @@
+import * as messages from "../../web/npm/dist/locales/messages.js";
+import { create } from "../../web/npm/src/dom.js";
+import { scenarioOf, type TryRequest } from "../../web/npm/src/lesson/engine.js";
+import { LessonPlayer } from "../../web/npm/src/lesson/player.js";
+import { changesOf, loadProgress, saveProgress } from "../../web/npm/src/lesson/progress.js";
+import type { Strings } from "../../web/npm/src/lesson/strings.js";
+import type { FrameFile } from "../../web/npm/src/lesson/types.js";
+import { menuItem } from "../../web/npm/src/shell/controls.js";
+import { builtInCourse, type Course, type Lesson } from "./library.js";
+import { loadEditor } from "./load-editor.js";
+import { prepareFor } from "./module.js";
+import { announce, report, withProgress } from "./notices.js";
+import { playerHost } from "./player-host.js";
+import { language } from "./preferences.js";
+import { withPage } from "./routes.js";
+import { layout, type Screen, warningList } from "./screen.js";
+import { type Link, labels, nameOf } from "./sequence.js";
+import { copyLink, isThirdLanguage, shareControls } from "./share.js";
+import type { Workbench } from "./workbench.js";
+
+/** Plays one lesson and stores the reader's progress. */
+export class LessonScreen implements Screen {
+  readonly name = "lesson";
+  readonly element = create("main", { class: "lesson-screen" });
+  readonly #lesson: Lesson;
+  readonly #course: Course | undefined;
+  readonly #workbench: Workbench;
+  readonly #share = create("div", { class: "share" });
+  readonly #place = playerHost("site-lesson");
+  #player: LessonPlayer | undefined;
+  #file: FrameFile | undefined;
+  #startPage: number | undefined;
+  #debrief: Link | undefined;
+  /** The language and layout of the latest update. */
+  #version = "";
+
+  constructor(lesson: Lesson, course: Course | undefined, workbench: Workbench) {
+    this.#lesson = lesson;
+    this.#course = course;
+    this.#workbench = workbench;
+  }
+
+  get route(): string {
+    return this.#lesson.route;
+  }
+
+  async update(): Promise<void> {
+    const [lang, stage, { own }] = [language(), layout(), this.#lesson];
+    const version = `${lang} ${stage}`;
+    if (version === this.#version) return;
+    this.#version = version;
+    const file = await withProgress(this.element, (onProgress) => this.#lesson.load(lang, stage, onProgress));
+    const debrief = await this.#findDebrief(file);
+    if (version !== this.#version) return;
+    [this.#file, this.#debrief] = [file, debrief];
+    const options = { strings: this.#strings, isTranslated: isThirdLanguage(file.lesson?.lang ?? lang) };
+    if (own) this.#share.replaceChildren(...shareControls(this.#link, options));
+    if (this.#player !== undefined) return this.#player.setFile(file, lang, labels(this.#lesson, this.#course));
+    this.#player = this.#createPlayer(file);
+    if (own) this.#player.header.append(this.#share);
+    this.element.replaceChildren(...warningList(messages.site_warnings(lang), own?.warnings ?? []), this.#place.host);
+    this.#player.mount(this.#place.content);
+  }
+
+  seek(page: number): void {
+    this.#startPage = page;
+    this.#player?.seek(page);
+  }
+
+  menuItems(): HTMLElement[] {
+    const [link, player] = [this.#link, this.#player];
+    if (player === undefined) return [];
+    const edit = menuItem(messages.site_edit_lesson(language()), () => this.#edit().catch(report));
+    if (link === null) return [edit];
+    const copy = () => copyLink(withPage(link, player.position.page), this.#strings).then(announce);
+    return [menuItem(messages.site_copy_step(language()), copy), edit];
+  }
+
+  handleKey(event: KeyboardEvent): boolean {
+    return this.#player?.handleKey(event) ?? false;
+  }
+
+  focus(): void {
+    this.#player?.element.focus({ preventScroll: true });
+  }
+
+  present(isPresenting: boolean): void {
+    this.#place.content.toggleAttribute("data-presenting", isPresenting);
+  }
+
+  close(): void {
+    this.#version = "";
+    this.#player?.close();
+  }
+
+  async #edit(): Promise<void> {
+    const [editor, host] = await loadEditor(this.element);
+    const { name = "", text = "" } = this.#file?.source ?? {};
+    if (this.element.isConnected) editor.openLesson(host, name, text, this.#lesson.own ? "lesson" : "public");
+  }
+
+  get #link(): string | null {
+    const { link, own, route } = this.#lesson;
+    return link ?? (own ? own.link : route);
+  }
+
+  get #strings(): Strings {
+    return { ...this.#course?.strings, ...this.#file?.lesson?.strings };
+  }
+
+  /** The link to the lesson that explains the challenge, within this course if it has that lesson. */
+  async #findDebrief({ lesson }: FrameFile): Promise<Link | undefined> {
+    const find = ({ lessons }: Course) => lessons.find(({ id }) => id === lesson?.challenge?.debrief);
+    if (lesson?.challenge?.debrief === undefined) return undefined;
+    const course = this.#course && find(this.#course) ? this.#course : await withProgress(this.element, builtInCourse);
+    const entry = find(course);
+    return entry && { label: `${nameOf(entry, course)} · ${entry.title(language())}`, href: entry.route };
+  }
+
+  #createPlayer(file: FrameFile): LessonPlayer {
+    const { id } = this.#lesson;
+    return new LessonPlayer({
+      file,
+      layout: "page",
+      lang: language(),
+      start: { page: this.#startPage ?? loadProgress(id).page },
+      debrief: () => this.#debrief,
+      ...labels(this.#lesson, this.#course),
+      engine: (onProgress) => prepareFor([file.source.text], language(), onProgress),
+      loadValues: async () => this.#lesson.loadValues?.(language(), layout()),
+      onTry: (request) => this.#openInWorkbench(request),
+      emit: (type, detail) =>
+        saveProgress(id, {
+          page: this.#player?.position.page ?? 0,
+          ...changesOf(id, this.#file ?? file, type, detail),
+        }),
+    });
+  }
+
+  #openInWorkbench(request: TryRequest): void {
+    const { source, lens } = request.file;
+    this.#workbench.request((player) => {
+      prepareFor([source.text], language())
+        .then((module) => {
+          const file = { ...source, name: this.#lesson.title(language()), text: scenarioOf(module, request) };
+          player.openScenario(JSON.stringify({ ...file, lesson: source.text }), lens);
+        })
+        .catch(report);
+    });
+  }
+}

@@ -1,0 +1,42 @@
+// The language and the theme that the user chose on the page.
+import { applyTheme, type Language, type Theme, toLanguage } from "../../web/npm/src/shell/appearance.js";
+
+export type { Language };
+
+// Each setting has its own key and is written only when it changes, so that other tabs do not reset it.
+const LANGUAGE_KEY = "kubeloupe.language";
+const THEME_KEY = "kubeloupe.theme";
+
+const root = document.documentElement;
+
+export const language = (): Language => toLanguage(root.lang);
+export const theme = (): string => root.dataset.theme ?? "system";
+
+export function restorePreferences(): void {
+  root.lang = toLanguage(stored(LANGUAGE_KEY) ?? navigator.language);
+  applyTheme(root, stored(THEME_KEY));
+}
+
+export const storeLanguage = (): void => store(LANGUAGE_KEY, language());
+
+export function setTheme(theme: Theme): void {
+  applyTheme(root, theme);
+  store(THEME_KEY, theme);
+}
+
+/** Returns `null` if the storage is blocked. */
+export function stored(key: string, storage: "localStorage" | "sessionStorage" = "localStorage"): string | null {
+  try {
+    return window[storage].getItem(key);
+  } catch {
+    return null;
+  }
+}
+
+function store(key: string, value: string): void {
+  try {
+    localStorage.setItem(key, value);
+  } catch {
+    // The setting then applies only to this visit.
+  }
+}

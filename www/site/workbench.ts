@@ -1,0 +1,81 @@
+// Starts the workbench when it is first needed, and keeps what the user asks of it until then.
+import * as messages from "../../web/npm/dist/locales/messages.js";
+import { create } from "../../web/npm/src/dom.js";
+import type { AppShell } from "../../web/npm/src/shell/app-shell.js";
+import { button } from "../../web/npm/src/shell/controls.js";
+import { type Module, type OnProgress, prepare } from "./module.js";
+import { withProgress } from "./notices.js";
+import { language } from "./preferences.js";
+import { currentRoute, isBehindProxy, isSiteRoute } from "./routes.js";
+
+export const DEFAULT_LENS = "deletion";
+
+type Player = InstanceType<Module["Player"]>;
+type Request = (player: Player) => void;
+
+export class Workbench {
+  /** `undefined` until the workbench runs. */
+  player: Player | undefined;
+  readonly #shell: AppShell;
+  readonly #onEvent: (type: string, detail: unknown) => void;
+  #module: Module | undefined;
+  #starting: Promise<void> | undefined;
+  readonly #requests: Request[] = [];
+  #notice: HTMLElement | undefined;
+
+  /** `onEvent` receives the events that are not for the shell. */
+  constructor(shell: AppShell, onEvent: (type: string, detail: unknown) => void) {
+    this.#shell = shell;
+    this.#onEvent = onEvent;
+  }
+
+  /** The lens that the address names, as a route or a link. The workbench must have started. */
+  get addressedLens(): string | undefined {
+    return this.#module?.lensOf(location.hash);
+  }
+
+  /** Starts the workbench at the current address, unless it has started. */
+  async start(onProgress?: OnProgress): Promise<void> {
+    const lang = language();
+    const module = await prepare(lang, onProgress);
+    if (lang !== language()) return this.start(onProgress);
+    this.#module = module;
+    this.#starting ??= new Promise((resolve) => {
+      const player = new module.Player(this.#shell.content, this.#shell.slots);
+      // The module cannot be called while it renders.
+      const onEvent = (type: string, detail: unknown) =>
+        queueMicrotask(() => {
+          if (type !== "ready") return this.#shell.handleEvent(type, detail) || this.#onEvent(type, detail);
+          this.player = player;
+          resolve();
+          this.#runRequests(player);
+        });
+      const lens = isSiteRoute(currentRoute()) ? undefined : (this.addressedLens ?? DEFAULT_LENS);
+      player.beginPage(lang, lens, isBehindProxy(), onEvent);
+    });
+    return this.#starting;
+  }
+
+  /** Runs a request, after the earlier ones. Until the workbench runs, a notice shows progress and offers Cancel. */
+  request(request: Request): void {
+    this.#requests.push(request);
+    if (this.player !== undefined) {
+      this.#runRequests(this.player);
+    } else if (this.#notice === undefined) {
+      const cancel = button({ class: "ghost" }, () => this.#takeRequests(), messages.app_cancel(language()));
+      this.#notice = create("div", { class: "waiting-place" });
+      document.body.append(this.#notice);
+      void withProgress(this.#notice, (onProgress) => this.start(onProgress), cancel);
+    }
+  }
+
+  #runRequests(player: Player): void {
+    for (const request of this.#takeRequests()) request(player);
+  }
+
+  #takeRequests(): Request[] {
+    this.#notice?.remove();
+    this.#notice = undefined;
+    return this.#requests.splice(0);
+  }
+}
