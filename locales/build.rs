@@ -24,7 +24,12 @@ pub(crate) fn main() {
 
 fn generate() -> Result<()> {
     let crate_name = env::var("CARGO_PKG_NAME")?.replace("kubeloupe-", "");
-    let folders = LANGUAGES.map(|language| format!("../locales/{language}/{crate_name}"));
+    let root = if Path::new("../locales").exists() {
+        ".."
+    } else {
+        "../.."
+    };
+    let folders = LANGUAGES.map(|language| format!("{root}/locales/{language}/{crate_name}"));
     let formats_crate_path = if crate_name == "formats" {
         "crate"
     } else {

@@ -5,6 +5,8 @@
 
 #[macro_use]
 extern crate kubeloupe_formats;
+// Links its bindings into this module.
+extern crate kubeloupe_web_lessons as _;
 
 mod app;
 mod browser;
@@ -16,7 +18,6 @@ mod graph;
 mod hooks;
 mod host;
 mod lenses;
-mod lessons;
 mod state;
 mod store;
 mod text;

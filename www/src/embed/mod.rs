@@ -1,11 +1,7 @@
-//! The module's JavaScript interface, for the page, the element and the CLI in `web/npm/src`.
+//! The module's JavaScript interface, for the page and the element.
 
 mod exports;
-mod figure;
-mod lesson;
-mod library;
-mod outline;
+mod lesson_files;
 mod page;
-mod puzzle;
 mod requests;
 mod slot;

@@ -1,6 +1,6 @@
-//! Declares the app's messages, and converts the built-in course to the list in `src/lessons.rs`.
+//! Declares this crate's messages, and converts the built-in course to the list in `src/library.rs`.
 
-#[path = "../locales/build.rs"]
+#[path = "../../locales/build.rs"]
 mod messages;
 
 use serde_json::{Value, json};
@@ -9,7 +9,7 @@ use std::{env, fs};
 
 type Result<T> = std::result::Result<T, Box<dyn std::error::Error>>;
 
-const CONTENT: &str = "../content";
+const CONTENT: &str = "../../content";
 const COURSE: &str = "course.yaml";
 
 /// Each folder, with the section that its files have and the prefix of their ids.
