@@ -36,6 +36,10 @@ pub struct Names {
     /// See [`Names::sample_pod_fields`].
     pod_fields_by_controller: crate::Map<Name, Name>,
     pub(super) templates: super::pod_template::TemplateTexts,
+    /// The `afterSteps` of each of a scenario's actions, or nothing if all are 0. The released types of a scenario
+    /// cannot hold it.
+    #[doc(hidden)]
+    pub steps_before_actions: Vec<u32>,
 }
 
 macro_rules! well_known {
@@ -170,6 +174,7 @@ fn hash(text: &str) -> u64 {
 impl Default for Names {
     fn default() -> Self {
         let mut names = Names {
+            steps_before_actions: Vec::new(),
             text: String::new(),
             ends: Vec::new(),
             hashes: Vec::new(),

@@ -36,7 +36,7 @@ impl World {
 
     /// Like [`World::apply`], but appends the step's effects to `effects`.
     pub fn apply_with(&mut self, action: &Action, effects: &mut Effects) -> Result<(), Rejected> {
-        let first_effect_index = effects.as_slice().len();
+        let (first_effect_index, start_time) = (effects.as_slice().len(), self.now);
         match action.kind(&self.cluster.names) {
             ActionKind::Sync { controller, key } => match controller {
                 DRAIN => self.take_drain_step(key, effects),
@@ -56,6 +56,11 @@ impl World {
         self.update_discovery(effects);
         self.schedule_reconcilers(effects);
         self.steps += 1;
+        self.steps_since_input = match action {
+            Action::Client(_) | Action::Fault(_) => 0,
+            _ if self.now > start_time => 0,
+            _ => self.steps_since_input.saturating_add(1),
+        };
         for event in effects.events.drain(..) {
             self.event_log.push(self.now, event);
         }
@@ -64,6 +69,12 @@ impl World {
             .map(|(index, detail)| (index - first_effect_index, detail))
             .collect();
         Ok(())
+    }
+
+    /// The number of steps since the last client request, fault or advance of the clock.
+    #[doc(hidden)]
+    pub fn steps_since_input(&self) -> u32 {
+        self.steps_since_input
     }
 
     /// More information about the effects of the last step, each with the index of its effect within that step.

@@ -35,6 +35,8 @@ pub struct World {
     /// The seed of the random schedule.
     pub(super) seed: u64,
     pub(super) steps: u64,
+    /// See [`World::steps_since_input`].
+    pub(super) steps_since_input: u32,
     /// When each worker becomes free after an attempt (the processing of one queue item) that ran in a single step.
     pub(super) busy_until: SortedMap<WorkerId, Time>,
     /// The attempts that had no effect since the last change. Repeating them cannot have an effect either.
@@ -96,6 +98,7 @@ impl World {
             informers: Informers::new(DeliveryMode::new(switches)),
             seed,
             steps: 0,
+            steps_since_input: 0,
             last_effect_details: Vec::new(),
             event_log: EventLog::default(),
             busy_until: SortedMap::new(),

@@ -4,8 +4,8 @@ use super::derive::{Record, Variants, deserialize_record, fail, readers, with_co
 use super::drain::{Drain, NodeName, UseMemory};
 use super::fault::{DraftFault, OneFault};
 use super::fields::{
-    GoDuration, Interned, InternedList, OptionalBool, OptionalInteger, PlainString, first_empty_field,
-    read_bounded_integer, read_one_of, read_variant,
+    GoDuration, Interned, InternedList, OptionalBool, OptionalInteger, PlainString, Scalar,
+    first_empty_field, invalid_value, read_bounded_integer, read_one_of, read_variant,
 };
 use crate::dump::{Accumulator, Document, Draft};
 use crate::error::{Expected, Problem, Vocabulary};
@@ -22,6 +22,7 @@ pub(super) const SUBRESOURCES: &[&str] = &["status"];
 /// A parsed action whose kind and target are not resolved yet.
 pub(super) struct DraftAction {
     pub(super) at: Time,
+    pub(super) after_steps: u32,
     pub(super) verb: DraftVerb,
 }
 
@@ -62,6 +63,7 @@ pub(super) struct DraftPatch {
 #[serde(rename_all = "camelCase")]
 enum ActionField {
     At(#[serde(with = "GoDuration")] Duration),
+    AfterSteps(#[serde(with = "StepCount")] u32),
     Create(#[serde(with = "Manifest")] Box<Draft>),
     Update(#[serde(with = "Manifest")] Box<Draft>),
     Delete(#[serde(deserialize_with = "deserialize_record")] Delete),
@@ -87,10 +89,11 @@ pub(super) fn require_exactly_one<T>(mut items: Vec<T>) -> Result<T, ReadError> 
 
 readers! {
     OneAction(input) -> DraftAction {
-        let (mut at, mut verbs) = (Time::START, Vec::new());
+        let (mut at, mut after_steps, mut verbs) = (Time::START, 0, Vec::new());
         let mut add = |_: &str, field| {
             match field {
                 ActionField::At(duration) => at = Time::START + duration,
+                ActionField::AfterSteps(count) => after_steps = count,
                 ActionField::Create(object) => verbs.push(DraftVerb::Create(object)),
                 ActionField::Update(object) => verbs.push(DraftVerb::Update(object)),
                 ActionField::Delete(delete) => verbs.push(delete.into_verb()),
@@ -109,13 +112,23 @@ readers! {
         };
         // Read each key of the mapping as an `ActionField`.
         Variants(None, &mut add).read(input)?;
-        Ok(DraftAction { at, verb: require_exactly_one(verbs)? })
+        Ok(DraftAction { at, after_steps, verb: require_exactly_one(verbs)? })
     }
     Manifest(input) -> Draft {
         let mut accumulator = Accumulator::default();
         with_context(|context| Document::new(context, &mut accumulator).read(input))?;
         let draft = accumulator.drafts.pop().filter(|draft| accumulator.drafts.is_empty() && draft.kind != Name::EMPTY);
         draft.ok_or_else(|| fail(Problem::NotAnObject))
+    }
+    /// A number of steps, or `all`.
+    StepCount(input) -> u32 {
+        Scalar(&|token| match token {
+            Token::Text("all") => Ok(u32::MAX),
+            Token::Unsigned(count) => Ok(count.try_into().unwrap_or(u32::MAX)),
+            Token::Signed(count) => count.try_into().map_err(|_| invalid_value(Expected::Integer, &count)),
+            other => Err(wrong_type(Expected::Integer, other)),
+        })
+        .read(input)
     }
     PolicyName(input) -> Policy { read_variant(input, Vocabulary::Policy, |name| PolicyDef::deserialize(name)) }
     PatchType(input) -> PatchForm {

@@ -4,18 +4,17 @@ use super::action::{DraftAction, OneAction};
 use super::derive::{Variants, check_limit, read_document};
 use super::fault::Monitor;
 use super::flags::{Flags, set_if_some};
-use super::resolve::{resolve, resolve_draft_action};
+use super::resolve::resolve;
 use super::schema::{DeclaredKind, ScenarioField};
 use super::{Expectation, Loader, Scenario, Until};
 use crate::dump::{Accumulator, read_listed_file};
-use crate::epoch::Epoch;
 use crate::error::{LoadError, Place, Problem};
 use crate::input::{Context, ReadError, Seed, Source};
 use crate::limits::{Limit, Limits};
 use crate::version_choice::VersionChoice;
 use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::object::Names;
-use kubeloupe_core::sim::{Action, Config, Schedule, World};
+use kubeloupe_core::sim::{Config, Schedule, World};
 use std::sync::Arc;
 
 /// A parsed scenario file whose references to kinds, nodes and zones are not resolved yet.
@@ -97,12 +96,11 @@ pub(super) fn read(
 }
 
 /// Reads a source that contains a single action.
-pub(super) fn read_action(
+pub(super) fn read_draft_action(
     source: Source<'_>,
     world: &mut World,
-    epoch: Epoch,
     limits: Limits,
-) -> Result<Action, LoadError> {
+) -> Result<(DraftAction, Place), LoadError> {
     let (keep_workload_fields, keep_node_fields) = (
         world.config().runs_workloads() && !world.config().is_snapshot(),
         world.config().nodes.is_on() || world.config().runs_reconcilers(),
@@ -120,7 +118,7 @@ pub(super) fn read_action(
         ..Place::default()
     };
     match action {
-        Some(action) => resolve_draft_action(action, world, epoch, place),
+        Some(action) => Ok((action, place)),
         // `OneVerb` is the error that an action must have exactly one verb.
         None => Err(LoadError::for_document(place, Problem::OneVerb)),
     }

@@ -26,7 +26,7 @@ mod tree;
 pub use crate::compat::as_scale;
 pub use crate::compat::renamed::scenario::*;
 pub use crate::result::run::{RunOptions, ScenarioRun, run_scenario};
-pub use amend::with_actions;
+pub use amend::{PlacedAction, with_actions};
 pub use drain::is_budget_amount;
 pub use duration::parse_duration;
 pub use expectation::{Comparison, Expectation, ExpectedWait, Operator};
@@ -186,7 +186,8 @@ pub fn read_unresolved_action(
     epoch: Epoch,
     limits: Limits,
 ) -> Result<Action, LoadError> {
-    file::read_action(source, world, epoch, limits)
+    let (draft, place) = file::read_draft_action(source, world, limits)?;
+    resolve::resolve_draft_action(draft, world, epoch, place)
 }
 
 /// The files that a scenario lists, for a caller that must fetch them before reading it.

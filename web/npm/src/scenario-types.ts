@@ -96,9 +96,11 @@ export interface ExpectedObject {
   readonly waitsFor?: string | readonly string[] | undefined;
 }
 
-/** An action of a scenario. Set exactly one field besides `at`. */
+/** An action of a scenario. Set exactly one field besides `at` and `afterSteps`. */
 export interface TimedRequest {
   readonly at?: string | undefined;
+  /** How many of the controllers' steps at that time run first. */
+  readonly afterSteps?: number | "all" | undefined;
   readonly create?: object | undefined;
   readonly update?: object | undefined;
   readonly delete?: DeleteRequest | undefined;

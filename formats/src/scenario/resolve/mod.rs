@@ -13,17 +13,16 @@ use crate::scenario::action::{DraftAction, DraftVerb};
 use crate::scenario::fault::DraftFault;
 use crate::scenario::file::ScenarioFile;
 use crate::scenario::schema::DeclaredKind;
-use crate::scenario::{Scenario, TimedAction, Until};
+use crate::scenario::{PlacedAction, Scenario, TimedAction, Until};
 use crate::snapshot::NodeSnapshot;
 use crate::wire::MINOR_KEY;
-use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_core::apiserver::{Cluster, Verb};
 use kubeloupe_core::nodes::{NodeFlags, ZoneKey};
 use kubeloupe_core::object::{
     Facts, KindId, KindSource, Kinds, Name, Names, Object, Scope, ServedVersion, builtin_kinds,
 };
 use kubeloupe_core::sim::{Action, Config, Fault, Schedule, World};
 use kubeloupe_core::sorted::sort_by_key;
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
 const DEFAULT_MAX_STEPS: u64 = 1_000_000;
@@ -124,31 +123,17 @@ pub(super) fn resolve(
     }
     let mut actions = Vec::with_capacity(draft_actions.len());
     for (index, (draft, defined_kind)) in draft_actions.into_iter().zip(defined_kinds).enumerate() {
-        let at = draft.at;
-        if let DraftVerb::Fault(DraftFault::Node(fault)) = &draft.verb
-            && let Some(zone) = fault.zone_to_expand()
-        {
+        let nodes = objects.iter().filter(|object| Some(object.kind) == node_kind);
+        actions.extend(resolver.resolve_entry(&format!("actions[{index}]."), draft, defined_kind, nodes)?);
+        // A zone fault becomes one action per node, so the expanded list may be as long as the list of objects.
+        let (limit, value) = (Limit::Actions, limits.get(Limit::Objects));
+        if actions.len() > index + 1 && actions.len() as u64 > value {
             let field_path = format!("actions[{index}].fault");
-            let nodes = objects.iter().filter(|object| Some(object.kind) == node_kind);
-            let faults = resolver
-                .expand_zone_fault(&field_path, fault, zone, nodes)?
-                .into_iter();
-            actions.extend(faults.map(|fault| TimedAction {
-                at,
-                action: Action::Fault(Fault::Nodes(fault)),
-            }));
-            // A zone fault becomes one action per node, so the expanded list may be as long as the list of objects.
-            let (limit, value) = (Limit::Actions, limits.get(Limit::Objects));
-            if actions.len() as u64 > value {
-                return Err(resolver.error_at(&field_path, Problem::Limit { limit, value }));
-            }
-            continue;
+            return Err(resolver.error_at(&field_path, Problem::Limit { limit, value }));
         }
-        let action = resolver.resolve_verb(&format!("actions[{index}]."), draft.verb, defined_kind)?;
-        actions.push(TimedAction { at, action });
     }
     // The sort is stable, so simultaneous actions keep the order of the file.
-    sort_by_key(&mut actions, |timed_action| timed_action.at);
+    sort_by_key(&mut actions, |(timed_action, _)| timed_action.at);
     let mut all_notes = resolver.notes;
     all_notes.extend(notes);
     let is_namespace = |kind: KindId| {
@@ -163,7 +148,7 @@ pub(super) fn resolve(
         overrides: config.overrides,
         discovery_failure,
     };
-    Ok(Scenario {
+    let mut scenario = Scenario {
         title: file.title,
         config,
         seed: file.seed.unwrap_or(1),
@@ -171,13 +156,15 @@ pub(super) fn resolve(
         cluster,
         objects: objects.into_iter().map(Arc::new).collect(),
         namespaces_assumed,
-        actions,
+        actions: Vec::new(),
         until: file.until.unwrap_or(Until::Quiescent),
         max_steps: file.max_steps.unwrap_or(DEFAULT_MAX_STEPS),
         expectations: file.expectations,
         notes: all_notes,
         epoch,
-    })
+    };
+    scenario.splice_actions(0..0, actions);
+    Ok(scenario)
 }
 
 /// Resolves one action against a running world. A CustomResourceDefinition that it creates does not register its kind,
@@ -188,23 +175,55 @@ pub(super) fn resolve_draft_action(
     epoch: Epoch,
     place: Place,
 ) -> Result<Action, LoadError> {
+    resolver_in(world, &mut draft, epoch, place).resolve_verb("", draft.verb, None)
+}
+
+/// Like [`resolve_draft_action`], for an action that is added to `scenario`. It can name a Node that is yet to be
+/// created.
+pub(super) fn resolve_entry(
+    mut draft: DraftAction,
+    scenario: &Scenario,
+    world: &mut World,
+    place: Place,
+) -> Result<Vec<PlacedAction>, LoadError> {
+    let nodes: Vec<_> = stored_nodes(world).cloned().collect();
+    let mut resolver = resolver_in(world, &mut draft, scenario.epoch, place);
+    for timed_action in &scenario.actions {
+        if let (Action::Client(request), Some(known_nodes)) =
+            (&timed_action.action, &mut resolver.known_nodes)
+            && let Verb::Create(create) = &request.verb
+            && resolver.kinds.get(create.object.kind).kind == Name::NODE
+        {
+            known_nodes.add(create.object.meta.name, ZoneKey::of(&create.object));
+        }
+    }
+    resolver.resolve_entry("", draft, None, nodes.iter().map(Arc::as_ref))
+}
+
+fn stored_nodes(world: &World) -> impl Iterator<Item = &Arc<Object>> {
+    let node_kind = world.cluster().kinds.find_by_group(Name::EMPTY, Name::NODE);
+    node_kind.into_iter().flat_map(|kind| world.api().of_kind(kind))
+}
+
+/// A resolver for a running world. It also trims the object that `draft` sends.
+fn resolver_in<'w>(
+    world: &'w mut World,
+    draft: &mut DraftAction,
+    epoch: Epoch,
+    place: Place,
+) -> Resolver<'w> {
     if let DraftVerb::Create(draft) | DraftVerb::Update(draft) = &mut draft.verb {
         trim_full_json(draft, world.config(), &world.cluster().names);
     }
     let known_nodes = world.config().nodes.is_on().then(|| {
-        let node_kind = world.cluster().kinds.find_by_group(Name::EMPTY, Name::NODE);
-        let stored_nodes = node_kind.into_iter().flat_map(|kind| world.api().of_kind(kind));
-        let mut known_nodes = KnownNodes {
-            names: BTreeSet::new(),
-            zones: Some(BTreeSet::new()),
-        };
-        stored_nodes.for_each(|object| known_nodes.add(object.meta.name, ZoneKey::of(object)));
+        let mut known_nodes = KnownNodes::new(&[], &[], None);
+        stored_nodes(world).for_each(|object| known_nodes.add(object.meta.name, ZoneKey::of(object)));
         known_nodes
     });
     let runs_reconcilers = world.config().runs_reconcilers();
     let runs_workloads = world.config().runs_workloads();
     let cluster = world.cluster_mut();
-    let mut resolver = Resolver {
+    Resolver {
         names: Arc::make_mut(&mut cluster.names),
         kinds: Arc::make_mut(&mut cluster.kinds),
         epoch,
@@ -213,8 +232,7 @@ pub(super) fn resolve_draft_action(
         runs_reconcilers,
         runs_workloads,
         known_nodes,
-    };
-    resolver.resolve_verb("", draft.verb, None)
+    }
 }
 
 /// Drops a parsed object's full JSON unless an enabled controller reads it. If the JSON is kept, the simulated minor
@@ -311,6 +329,30 @@ struct Resolver<'a> {
 }
 
 impl Resolver<'_> {
+    /// Resolves one entry of `actions`. A fault of a zone becomes one action for each of `nodes` that is in it.
+    fn resolve_entry<'o>(
+        &mut self,
+        path_prefix: &str,
+        draft: DraftAction,
+        defined_kind: Option<KindId>,
+        nodes: impl Iterator<Item = &'o Object>,
+    ) -> Result<Vec<PlacedAction>, LoadError> {
+        let actions = if let DraftVerb::Fault(DraftFault::Node(fault)) = &draft.verb
+            && let Some(zone) = fault.zone_to_expand()
+        {
+            let faults = self.expand_zone_fault(&format!("{path_prefix}fault"), fault, zone, nodes)?;
+            Vec::from_iter(faults.into_iter().map(|fault| Action::Fault(Fault::Nodes(fault))))
+        } else {
+            vec![self.resolve_verb(path_prefix, draft.verb, defined_kind)?]
+        };
+        let (at, steps) = (
+            draft.at,
+            [draft.after_steps].into_iter().chain(std::iter::repeat(0)),
+        );
+        let timed_actions = actions.into_iter().map(|action| TimedAction { at, action });
+        Ok(timed_actions.zip(steps).collect())
+    }
+
     /// Resolves an apiVersion and kind. Without an apiVersion, a built-in kind takes precedence over custom ones.
     fn resolve_kind(
         &self,
