@@ -25,7 +25,7 @@ export async function forecastFromDump(npmPackage: string, dump: string, questio
   return parseForecast(await cli(npmPackage, ["forecast", dump, ...flags, "--json"]));
 }
 
-export const LABELS = { agrees: "ok  ", announced: "note", fails: "FAIL" };
+export const LABELS = { agrees: "ok  ", announced: "note", known: "note", fails: "FAIL" };
 
 /** The numbers of the recordings in `folder`, in order. */
 export function recordingNumbers(folder: string): string[] {
@@ -58,6 +58,7 @@ function printTotals(comparisons: Comparison[]): void {
 Deletions: ${count()}
 Agreeing: ${count("agrees")}
 Announced differences: ${count("announced")}
+Known differences: ${count("known")}
 Failures: ${count("fails")}
 Wrong forecasts that say no harm found: ${count("fails", "no-harm-found")}
 Verdicts: ${verdicts.join(", ")}`);

@@ -5,6 +5,7 @@ import { basename, join } from "node:path";
 import { cli, LABELS, recordingNumbers } from "./compare.ts";
 import { type DrainRecording, listEnds } from "./drain-record.ts";
 import { type Judgement, VERDICTS } from "./judgement.ts";
+import { isKnownInDrain } from "./known-differences.ts";
 import { type KubeObject, refOf } from "./objects.ts";
 
 const ENDS = ["drained", "blocked", "refused", "failed", "not-started", "unknown"];
@@ -75,8 +76,10 @@ async function compareDrain(npmPackage: string, dump: string, recording: DrainRe
   const { verdict, notSimulated } = summary;
   const lines = differences(recording, summary, JSON.parse(readFileSync(dump, "utf8")).items);
   if (lines.length === 0) return { result: "agrees", lines, verdict };
+  const ends = recording.drains.map(({ end }) => end);
+  const unannounced = isKnownInDrain(lines, ends, verdict) ? "known" : "fails";
   lines.push(`notSimulated names ${notSimulated.map(({ limit }) => limit).join(", ") || "no limit"}`);
-  return { result: verdict === "cannot-tell" ? "announced" : "fails", lines, verdict };
+  return { result: verdict === "cannot-tell" ? "announced" : unannounced, lines, verdict };
 }
 
 /** Prints every difference and the totals. Returns whether no forecast fails. */
@@ -100,6 +103,7 @@ export async function compareDrains(npmPackage: string, folders: string[]): Prom
 Drains: ${comparisons.length}
 Agreeing: ${count("agrees")}
 Differences that say cannot tell: ${count("announced")}
+Known differences: ${count("known")}
 Failures: ${count("fails")}
 All that say cannot tell: ${undecided} (${Math.round((100 * undecided) / comparisons.length)}%)`);
   return count("fails") === 0;

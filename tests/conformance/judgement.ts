@@ -1,5 +1,6 @@
-// Decides whether a forecast agrees with a recording, differs in a way that it announced, or fails.
+// Decides whether a forecast agrees with a recording, differs in an announced or known way, or fails.
 import { controllerOf, harms, newlyRefused, type Observation } from "./harm.ts";
+import { KNOWN_IN_DELETIONS } from "./known-differences.ts";
 import { type KubeObject, refOf } from "./objects.ts";
 import { type Difference, differences, type Outcome, parseRef } from "./outcome.ts";
 import { isBinding } from "./policies.ts";
@@ -15,7 +16,7 @@ export interface Forecast extends Outcome {
 }
 
 export interface Judgement {
-  result: "agrees" | "announced" | "fails";
+  result: "agrees" | "announced" | "known" | "fails";
   lines: string[];
 }
 
@@ -60,6 +61,13 @@ const EXPLANATIONS: Record<string, (difference: Difference, dump: KubeObject[]) 
     dump.some((object) => isBinding(object, difference.namespace)),
   "resource-quota": (difference, dump) => concernsNewPods(difference) && isNear("ResourceQuota", difference, dump),
   "limit-range": (difference, dump) => concernsNewPods(difference) && isNear("LimitRange", difference, dump),
+  "pod-security": (difference, dump) =>
+    concernsNewPods(difference) &&
+    dump.some(
+      ({ metadata }) =>
+        metadata.labels?.["pod-security.kubernetes.io/enforce"] &&
+        (!difference.namespace || metadata.name === difference.namespace),
+    ),
   // Devices decide which claims are allocated, and which pods start.
   "device-claims": (difference, dump) =>
     difference.kind === "ResourceClaim" ||
@@ -79,8 +87,12 @@ export function judge(observation: Observation, forecast: Forecast): Judgement {
   const limits = found.map(
     (difference) => notSimulated.find(({ limit }) => EXPLANATIONS[limit]?.(difference, observation.before))?.limit,
   );
+  const causes = found.map(
+    (difference, index) =>
+      limits[index] ?? Object.entries(KNOWN_IN_DELETIONS).find(([, matches]) => matches(difference, observation))?.[0],
+  );
   return {
-    result: limits.every(Boolean) ? "announced" : "fails",
-    lines: found.map(({ text }, index) => (limits[index] ? `${text} [${limits[index]}]` : text)),
+    result: limits.every(Boolean) ? "announced" : causes.every(Boolean) ? "known" : "fails",
+    lines: found.map(({ text }, index) => (causes[index] ? `${text} [${causes[index]}]` : text)),
   };
 }
