@@ -33,12 +33,14 @@ async function assertScreen(route, screen) {
 const started = ({ lessons }) =>
   lessons
     .filter(({ page, completed, puzzle }) => page > 0 || completed || puzzle)
-    .map(({ id, file, page, completed, puzzle: { phase, program, moves } = {} }) => ({
+    .map(({ id, file, page, completed, help, answers, puzzle: { phase, program, moves, order } = {} }) => ({
       id,
       file,
       page,
       completed,
-      puzzle: { phase, program, moves },
+      help,
+      answers: answers?.map(({ step, key, choices, correct, missed }) => ({ step, key, choices, correct, missed })),
+      puzzle: { phase, program, moves, order },
     }))
     .sort((one, other) => one.id.localeCompare(other.id));
 
@@ -52,7 +54,7 @@ for (const release of RELEASES) {
   for (const [name, link] of Object.entries(links)) {
     test(`${release}: a link opens in the same state: ${name}`, async () => {
       await visit(page, link);
-      await eventuallyEqual(() => screenState(page), link.state);
+      await eventuallyEqual(() => screenState(page, Object.keys(link.state)), link.state);
     });
   }
 
@@ -76,7 +78,8 @@ for (const release of RELEASES) {
       await visit(page, stored);
       // A built-in lesson can gain or lose pages, so their number is not recorded.
       const withoutPages = ({ pages: _, ...state }) => state;
-      await eventuallyEqual(async () => withoutPages(await screenState(page)), stored.state);
+      const keys = Object.keys(stored.state);
+      await eventuallyEqual(async () => withoutPages(await screenState(page, keys)), withoutPages(stored.state));
     });
   }
 
@@ -137,7 +140,10 @@ for (const release of RELEASES) {
         await eventuallyEqual(() => screenState(page), state);
         const [before, now] = [frozen(file, release), await exportProgress(page)];
         assert.deepEqual(started(now), started(before));
-        assert.deepEqual(removed(shape(before), shape(now)), []);
+        // An import does not set the reader's name.
+        const { name: reader, ...records } = before;
+        assert.equal(now.name, source === "a file" ? undefined : reader);
+        assert.deepEqual(removed(shape(records), shape(now)), []);
       });
     }
   }

@@ -1,7 +1,7 @@
 // Records links, exported scenarios, browser storage and lessons by operating a released app. See README.md.
 import assert from "node:assert/strict";
-import { readdirSync, readFileSync } from "node:fs";
-import { extname } from "node:path";
+import { readFileSync } from "node:fs";
+import { basename, extname } from "node:path";
 import { test } from "node:test";
 import { isDeepStrictEqual } from "node:util";
 import { deflateRawSync, inflateRawSync } from "node:zlib";
@@ -11,20 +11,21 @@ import { frozenPath } from "./helpers/fixtures.mjs";
 import { navigate, visit } from "./helpers/visit.mjs";
 import { chooseMore, chooseSource, chooseVersion, click, LABELS, press, stableState } from "./record/controls.mjs";
 import { DELETION_CASES, draw } from "./record/deletion.mjs";
-import { recordLearning } from "./record/learn.mjs";
+import { recordCoursesAndFigures, recordLearning } from "./record/learn.mjs";
 import { open, recorded, savedFile, storedOver, withState } from "./record/recording.mjs";
-import { path, RELEASE, since, writeFixture } from "./record/release.mjs";
-import { addObject, drawOnStage, STAGE_CASES } from "./record/stage.mjs";
+import { builtIn, path, RELEASE, since, writeFixture } from "./record/release.mjs";
+import { ACTION_CASES, addObject, drawOnStage, STAGE_CASES } from "./record/stage.mjs";
 import { VIEW_CASES } from "./record/views.mjs";
 
 /**
  * `prepare` operates the app, starting at `route`. Each case is recorded as a link; also as a scenario file if it is
- * `exported`, and as browser storage if it is `stored`.
+ * `exported`, and as browser storage if it is `stored`. `details` names further parts of the state to record.
  */
 const CASES = {
   "v0.1.0": DELETION_CASES,
   ff55295: { ...DELETION_CASES, ...VIEW_CASES },
   b0935944: STAGE_CASES,
+  "7947a94d": ACTION_CASES,
 }[RELEASE];
 
 async function recordExport(t, page, name, route) {
@@ -36,12 +37,12 @@ async function recordExport(t, page, name, route) {
   recorded.scenarios[file] = await stableState(fresh);
 }
 
-for (const [name, { route, prepare, exported, stored }] of Object.entries(CASES)) {
+for (const [name, { route, prepare, exported, stored, details }] of Object.entries(CASES)) {
   test(name, async (t) => {
     const page = await open(t, route);
-    const initial = await stableState(page);
+    const initial = await stableState(page, details);
     await prepare(page);
-    const sender = await stableState(page);
+    const sender = await stableState(page, details);
     assert.notDeepEqual(sender, initial, "An app that ignores this link would pass the test.");
     await click(page, "Share");
     for (const consent of await page.getByLabel("Include all open pod templates").all()) {
@@ -49,7 +50,7 @@ for (const [name, { route, prepare, exported, stored }] of Object.entries(CASES)
     }
     await click(page, LABELS.copyLink);
     await page.getByRole("button", { name: "Copied" }).waitFor();
-    const link = await withState(t, { hash: new URL(await copied(page, /#v\d\//)).hash });
+    const link = await withState(t, { hash: new URL(await copied(page, /#v\d\//)).hash }, details);
     assert.equal(link.state.position?.step, sender.position?.step);
     if (!isDeepStrictEqual(link.state, sender)) {
       t.diagnostic(`The sender saw ${JSON.stringify(sender)}, the recipient ${JSON.stringify(link.state)}.`);
@@ -62,8 +63,8 @@ for (const [name, { route, prepare, exported, stored }] of Object.entries(CASES)
       // An export marks a drawing as saved, so this needs a second page.
       const second = await open(t, route);
       await prepare(second);
-      const state = await stableState(second);
-      recorded.storage[name] = await withState(t, await storedOver(second));
+      const state = await stableState(second, details);
+      recorded.storage[name] = await withState(t, await storedOver(second), details);
       assert.deepEqual(recorded.storage[name].state, state);
     }
   });
@@ -166,24 +167,28 @@ if (RELEASE === "ff55295") {
   });
 }
 
-if (since("b0935944")) {
+if (RELEASE === "b0935944") {
   recordLearning();
+} else if (since("7947a94d")) {
+  recordCoursesAndFigures();
 }
+
+/** With the other fixtures, these use every field that the built-in lessons and incidents of 7947a94d use. */
+const SAMPLE = /^lessons.(204|205|206|208|209|305|307|401|403)|^incidents.(203|303)/;
 
 if (since("ff55295")) {
   test("lessons", async (t) => {
     const page = await open(t, "#/learn");
-    const names = readdirSync(path("www/lessons")).filter((name) => name.endsWith(".yaml"));
+    const sources = since("7947a94d")
+      ? builtIn("lessons", "incidents").filter(({ source }) => SAMPLE.test(source))
+      : builtIn("lessons");
     recorded.lessons = {};
-    for (const name of names.sort()) {
-      const file = `lessons/${name}`;
-      writeFixture(file, readFileSync(path(`www/${file}`)));
+    for (const { source, id } of sources) {
+      const file = `lessons/${basename(source)}`;
+      writeFixture(file, readFileSync(path(`www/${source}`)));
       await navigate(page, "#/learn");
       await openLessonFile(page, frozenPath(file, RELEASE));
-      recorded.lessons[file] = {
-        route: `#/learn/${name.replace(/^\d+-|\.yaml$/g, "")}`,
-        state: await stableState(page),
-      };
+      recorded.lessons[file] = { route: `#/learn/${id}`, state: await stableState(page) };
     }
   });
 }

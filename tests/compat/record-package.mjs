@@ -22,6 +22,7 @@ const FIGURES = {
     options: ["tests/compat/inputs/options.yaml", "deletion"],
     challenge: ["tests/compat/inputs/lesson.yaml", "deletion"],
   },
+  "7947a94d": { slider: ["tests/compat/inputs/slider.yaml", "deletion"] },
 };
 
 if (RELEASE === "ff55295") {

@@ -12,7 +12,12 @@ import { frozenPath, isAtLeast, RELEASES } from "./helpers/fixtures.mjs";
 const ENTRY_POINTS = ["index", "inline", "worker", "define", "figure", "remark", "markdown-it"];
 
 /** The program in `inputs` that uses what a release added. */
-const CONSUMERS = { "v0.1.0": "consumer.ts", ff55295: "consumer-ff55295.ts", b0935944: "consumer-b0935944.ts" };
+const CONSUMERS = {
+  "v0.1.0": "consumer.ts",
+  ff55295: "consumer-ff55295.ts",
+  b0935944: "consumer-b0935944.ts",
+  "7947a94d": "consumer-7947a94d.ts",
+};
 
 const declarations = (release, module) => readFileSync(frozenPath(`types/${module}.d.ts`, release), "utf8");
 
@@ -75,6 +80,7 @@ test("a consumer of each release type-checks, and no exported type, key or varia
   t.after(() => rm(project, { recursive: true }));
   await mkdir(join(project, "node_modules"));
   await symlink(packageFolder, join(project, "node_modules/kubeloupe"), "junction");
+  await symlink(tool("@types"), join(project, "node_modules/@types"), "junction");
   for (const release of RELEASES) {
     await writeRelease(join(project, release), release);
   }

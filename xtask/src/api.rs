@@ -22,7 +22,7 @@ const SEMVER_CHECKS_VERSION: &str = "0.51.0";
 const LIBRARIES: [&str; 4] = ["core", "yaml", "formats", "engine"];
 
 /// The commit of each release whose API must still be supported.
-const RELEASE_COMMITS: [&str; 3] = ["0a554b4", "ff55295", "b0935944"];
+const RELEASE_COMMITS: [&str; 4] = ["0a554b4", "ff55295", "b0935944", "7947a94d"];
 
 /// Installs cargo-semver-checks and documents the releases, which [`check`] then reuses.
 pub(crate) fn prepare(workspace: &Workspace) -> TaskResult {

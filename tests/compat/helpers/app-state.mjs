@@ -101,21 +101,55 @@ const lessonListState = (page) =>
 export const listedRoutes = (page) =>
   page.locator(".lesson-list li a").evaluateAll((links) => links.map(({ hash }) => hash));
 
-/** The screen that is shown: `home`, `lessons`, `lesson`, or the name of a view. */
+const editorState = (page) =>
+  page.evaluate(() => ({
+    steps: document.querySelectorAll(".editor-card").length,
+    caption: document.querySelector(".editor-caption textarea")?.value,
+  }));
+
+/** Parts of the state that only some cases record. */
+const DETAILS = {
+  // The layout is not frozen, so a case moves one box below and to the left of all others.
+  cornerBox: (page) =>
+    page.locator(".deletion-lens [data-control][data-subject]").evaluateAll((boxes) => {
+      const place = (box) => box.getBoundingClientRect();
+      const isCorner = (box) =>
+        boxes.every((other) => place(box).x <= place(other).x && place(box).y >= place(other).y);
+      return boxes.find(isCorner)?.dataset.subject ?? null;
+    }),
+  cordoned: (page) =>
+    page
+      .locator('.nodes-lens [data-control^="node:"][aria-label*="Cordoned"]')
+      .evaluateAll((nodes) => nodes.map(({ ariaLabel }) => ariaLabel.split(":")[0])),
+  course: async (page) => ({
+    title: (await page.locator(".lesson-list h1").allTextContents()).join(),
+    entries: (await listedRoutes(page)).length,
+  }),
+};
+
+/** The screen that is shown: `home`, `lessons`, `lesson`, `editor`, or the name of a view. */
 export const screenName = (page) =>
   page.evaluate(() => {
-    const screens = { home: ".home", lessons: ".lesson-list", lesson: ".lesson-screen" };
+    const screens = { home: ".home", lessons: ".lesson-list", lesson: ".lesson-screen", editor: ".editor" };
     const [name] = Object.entries(screens).find(([, selector]) => document.querySelector(selector) !== null) ?? [];
     return name ?? document.querySelector('.lenses [aria-current="page"]')?.hash.slice("#/".length);
   });
 
-/** The state of whichever screen is shown. */
-export async function screenState(page) {
+/** The state of whichever screen is shown, with each of `DETAILS` that `keys` names. */
+export async function screenState(page, keys = []) {
+  const state = await basicState(page);
+  for (const key of keys.filter((key) => key in DETAILS)) {
+    state[key] = await DETAILS[key](page);
+  }
+  return state;
+}
+
+async function basicState(page) {
   const screen = await screenName(page);
   const state = await appState(page);
   const { error, kubernetes } = state;
   const view = { nodes: nodesState, expectations: expectationsState, hash: hashState }[screen];
-  const learn = { lesson: lessonState, lessons: lessonListState }[screen];
+  const learn = { lesson: lessonState, lessons: lessonListState, editor: editorState }[screen];
   if (view !== undefined) {
     return { screen, error, kubernetes, ...(await view(page)) };
   }
@@ -225,6 +259,12 @@ export async function answerQuestion(element, label) {
   await element.locator(".options button", { hasText: label }).click();
   await element.locator(".next").click();
 }
+
+/** Moves a lesson's slider to the value with this index. */
+export const moveSlider = (element, index) => element.locator('.slider [type="range"]').fill(String(index));
+
+/** Reveals the hint of a lesson's challenge. */
+export const showHint = (element) => element.locator("button.hint").click();
 
 /** Checks the program of a puzzle that is being fixed. */
 export const checkProgram = (element) => element.locator(".dock .next").click();

@@ -72,6 +72,12 @@ const COMMAND_LINES = {
     "run compat/inputs/options.yaml --json",
     "run compat/inputs/puzzle.yaml --markdown",
   ],
+  "7947a94d": [
+    `forecast ${FULL} --drain worker-1 --drain worker-2 --fail-on unsafe -o json`,
+    `forecast ${VOLUME} -f compat/inputs/pruned.txt -R -n db --cascade=false --wait=false --timeout 5s --assume-harmless Site`,
+    "run compat/inputs/lesson.yaml --explore --moves 1 --json",
+    "run compat/inputs/page.md --json",
+  ],
 };
 
 const PLUGIN_COMMAND_LINES = [
@@ -135,6 +141,8 @@ const hasPassed = (report) => report?.checks.length > 0 && report.checks.every((
 const runLessons = (release) => () =>
   runEach(release, "lessons", ({ steps, digest, lesson }) => ({ steps, digest, passed: hasPassed(lesson) }));
 
+const runPuzzles = (release) => () => runEach(release, "puzzles", ({ puzzle }) => ({ passed: hasPassed(puzzle) }));
+
 export const cliProbes = {
   "v0.1.0": commandProbes("v0.1.0"),
   ff55295: {
@@ -169,7 +177,25 @@ export const cliProbes = {
       return { exact: { code, lang: title.lang, isNarrow: Number(width) < 640 } };
     },
     "kubeloupe run of each lesson of b0935944": runLessons("b0935944"),
-    "kubeloupe run of each puzzle": () =>
-      runEach("b0935944", "puzzles", ({ puzzle }) => ({ passed: hasPassed(puzzle) })),
+    "kubeloupe run of each puzzle": runPuzzles("b0935944"),
+  },
+  "7947a94d": {
+    ...commandProbes("7947a94d"),
+    // `--kustomize` needs kubectl.
+    "flags of kubeloupe forecast": async () => ({
+      names: [...new Set((await run(["forecast", "--help"])).stdout.match(/(?<=^ +(-\w, )?)--?[\w-]+/gm))],
+    }),
+    async "kubeloupe figure --strict --animate --step all"(t) {
+      const folder = await temporaryFolder(t);
+      const figure = async (name, ...flags) =>
+        (await run(["figure", "compat/inputs/slider.yaml", "-o", join(folder, name), ...flags])).code;
+      const codes = [
+        await figure("animated.svg", "--animate", "--strict", "-o", join(folder, "frames.json")),
+        await figure("still.svg", "--step", "all"),
+      ];
+      return { exact: { codes, files: (await readdir(folder)).sort() } };
+    },
+    "kubeloupe run of each lesson of 7947a94d": runLessons("7947a94d"),
+    "kubeloupe run of each puzzle of 7947a94d": runPuzzles("7947a94d"),
   },
 };

@@ -45,7 +45,7 @@ export async function mount(attributes, { storage = {}, motion = false } = {}) {
     }
     const latest = {};
     globalThis.latest = latest;
-    for (const type of ["step", "verdict", "answer", "complete", "error"]) {
+    for (const type of ["step", "verdict", "answer", "help", "complete", "error"]) {
       element.addEventListener(type, ({ detail }) => Object.assign(latest, { [type]: detail }));
     }
     document.body.replaceChildren(element);

@@ -4,11 +4,14 @@ import {
   answerQuestion,
   checkProgram,
   chooseOption,
+  figureState,
   lessonShown,
+  moveSlider,
   partNames,
   promptShown,
   puzzleShown,
   runInChallenge,
+  showHint,
   tryFigure,
 } from "./app-state.mjs";
 import { mount } from "./element-page.mjs";
@@ -91,6 +94,18 @@ const STRING_KEYS = `back next play pause try return returnLesson workbench rest
 
 const OPTIONS_FRAMES = "/compat/b0935944/figures/options.json";
 
+const stringKeys = (keys) => async () => {
+  const { page } = await mount({ lesson: OPTIONS_FRAMES });
+  const warnings = new Set();
+  const listener = (message) => message.type() === "warning" && warnings.add(message.text());
+  page.on("console", listener);
+  // Each unknown key causes one warning.
+  const strings = JSON.stringify(Object.fromEntries([...keys, "unknown"].map((key) => [key, key])));
+  await lessonShown((await mount({ lesson: OPTIONS_FRAMES, strings })).element);
+  page.off("console", listener);
+  return { exact: { unknownKeys: warnings.size } };
+};
+
 /** The probes of lessons with options, puzzles and courses, and of the other additions of b0935944. */
 export const learningProbes = {
   async "element: options, answers and completion"() {
@@ -142,20 +157,45 @@ export const learningProbes = {
     const { event } = await mount({ course: "/compat/inputs/course.json" }, { storage });
     return { exact: position(await event("step")) };
   },
-  async "element: keys of strings"() {
-    const { page } = await mount({ lesson: OPTIONS_FRAMES });
-    const warnings = new Set();
-    const listener = (message) => message.type() === "warning" && warnings.add(message.text());
-    page.on("console", listener);
-    // Each unknown key causes one warning.
-    const strings = JSON.stringify(Object.fromEntries([...STRING_KEYS, "unknown"].map((key) => [key, key])));
-    await lessonShown((await mount({ lesson: OPTIONS_FRAMES, strings })).element);
-    page.off("console", listener);
-    return { exact: { unknownKeys: warnings.size } };
-  },
+  "element: keys of strings": stringKeys(STRING_KEYS),
   async "element: three-zones and the prompt"() {
     const { element, event } = await mount({ controls: "prompt", scenario: "three-zones" });
     await promptShown(element);
     return { names: shape(await event("step", { complete: true })) };
   },
+};
+
+/** The probes of sliders, and of the other additions of 7947a94d. */
+export const sliderProbes = {
+  async "element: a slider shows the pictures of its values file"() {
+    const { page, element, call } = await mount({ lesson: "/compat/7947a94d/figures/slider.json" });
+    // The simulator draws the values if their file is rejected, so this marks the file's pictures.
+    const json = frozen("figures/slider.values.json", "7947a94d");
+    for (const shape of json.wide.values.groups.flatMap(({ shapes }) => shapes).filter(({ text }) => text)) {
+      shape.text = "marked";
+    }
+    await page.route("**/slider.values.json", (route) => route.fulfill({ json }), { times: 1 });
+    await call("seek", 2);
+    await moveSlider(element, 2);
+    await element.getByText("The Secret loses its owner.").waitFor();
+    return { exact: [...new Set((await figureState(element)).texts)] };
+  },
+  async "element: help"() {
+    const { element, call, event } = await mount({ lesson: "/compat/b0935944/figures/challenge.json" });
+    await call("seek", 3);
+    await showHint(element);
+    const help = await event("help");
+    await runInChallenge(element, "kubectl delete cm b");
+    return { exact: [help.level, (await event("complete")).help], names: shape(help) };
+  },
+  async "element: figures of drains and memory"() {
+    for (const scenario of ["drain", "blocked-drain", "memory-pressure"]) {
+      await (await mount({ controls: "figure", scenario })).event("step");
+    }
+    return { names: [] };
+  },
+  "element: keys of strings of 7947a94d": stringKeys(
+    `replay explore untried nextMove hintUndo hintSolvable hintFromStart name inProgress waited deadEnd start continue
+    allLessons review reviewTitle nextQuestion copyLink copied linkAbout`.split(/\s+/),
+  ),
 };

@@ -3,7 +3,7 @@
 import { createReadStream, readdirSync, readFileSync } from "node:fs";
 import { fixture } from "../../../web/npm/test/helpers/cli.mjs";
 import { cliProbes, SHOP, STUCK, VOLUME } from "./cli-probes.mjs";
-import { elementProbes, learningProbes } from "./element-probes.mjs";
+import { elementProbes, learningProbes, sliderProbes } from "./element-probes.mjs";
 import { frozenPath, isAtLeast, RELEASES } from "./fixtures.mjs";
 import { shape } from "./shape.mjs";
 
@@ -191,6 +191,22 @@ const b0935944 = {
   },
 };
 
+const release7947a94d = {
+  ...cliProbes["7947a94d"],
+  ...sliderProbes,
+  ...exportProbes("./react"),
+  async "run() of drain, memory and rollback actions"() {
+    const { steps, digest, objects } = await (await entry(".")).run(input("actions.yaml"));
+    return { exact: { steps, digest, objects: objects.map(({ ref, fate, at }) => `${ref} ${fate} ${at}`) } };
+  },
+  async "figure() with strict, animate and every step"() {
+    const { figure } = await entry("./figure");
+    const { svg } = figure(input("slider.yaml"), { strict: true, animate: true });
+    const { stills } = figure(input("slider.yaml"), { step: "all" });
+    return { exact: { stills: stills.length, isAnimated: !stills.includes(svg) } };
+  },
+};
+
 /** The probes that each release adds to those of earlier ones. They are functions, because some list fixtures. */
 const ADDED = {
   "v0.1.0": () => ({
@@ -200,6 +216,7 @@ const ADDED = {
   }),
   ff55295: () => ({ ...ff55295, ...scenarioProbes("ff55295") }),
   b0935944: () => ({ ...b0935944, ...scenarioProbes("b0935944") }),
+  "7947a94d": () => ({ ...release7947a94d, ...scenarioProbes("7947a94d") }),
 };
 
 /** The probes that apply to a release, by name. */

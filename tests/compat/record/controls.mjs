@@ -27,19 +27,19 @@ export const LABELS = {
     applyFix: "Simulate this fix",
     export: "Save scenario",
   },
-}[RELEASE];
+}[since("b0935944") ? "b0935944" : RELEASE];
 
 export const click = (page, name) => page.getByRole("button", { name, exact: true }).first().click();
 
 /** Waits until the state is complete and has stopped changing. */
-export async function stableState(page) {
+export async function stableState(page, details = []) {
   for (let attempt = 0; attempt < 100; attempt += 1) {
-    const state = await screenState(page);
+    const state = await screenState(page, details);
     await page.waitForTimeout(1000);
     assert.equal(state.error, null);
     const parts = [state, state.position ?? {}, ...(state.runs ?? [])].flatMap(Object.entries);
     const isPending = parts.some(([key, value]) => value === undefined || (key === "complete" && !value));
-    if (!isPending && !state.busy && isDeepStrictEqual(state, await screenState(page))) {
+    if (!isPending && !state.busy && isDeepStrictEqual(state, await screenState(page, details))) {
       return state;
     }
   }

@@ -1,14 +1,14 @@
-// Records puzzles, a course and progress files, which exist since b0935944.
+// Records puzzles, courses, progress and the editor's figures.
 import assert from "node:assert/strict";
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { copied } from "../../e2e/helpers/app.mjs";
-import { listedRoutes, openLessonFile } from "../helpers/app-state.mjs";
+import { answerQuestion, listedRoutes, openFile, openLessonFile, showHint } from "../helpers/app-state.mjs";
 import { COURSE_FILES, frozenPath } from "../helpers/fixtures.mjs";
 import { navigate } from "../helpers/visit.mjs";
 import { click, LABELS, press, stableState } from "./controls.mjs";
-import { open, recorded, savedFile, withState } from "./recording.mjs";
-import { path, RELEASE, writeFixture } from "./release.mjs";
+import { open, recorded, savedFile, storedOver, withState } from "./recording.mjs";
+import { builtIn, path, RELEASE, writeFixture } from "./release.mjs";
 
 const localStorageOf = (page) => page.evaluate(() => ({ local: { ...localStorage }, session: {} }));
 
@@ -29,11 +29,11 @@ async function fixFirstPuzzle(page) {
   await page.locator('.board[data-verdict="holds"]').waitFor();
 }
 
-async function recordLink(t, page, name) {
-  const sender = await stableState(page);
+async function recordLink(t, page, name, details = []) {
+  const sender = await stableState(page, details);
   await page.evaluate(() => navigator.clipboard.writeText(""));
   await click(page, LABELS.copyLink);
-  recorded.links[name] = await withState(t, { hash: new URL(await copied(page, /#\/learn\/./)).hash });
+  recorded.links[name] = await withState(t, { hash: new URL(await copied(page, /#\/learn\/./)).hash }, details);
   assert.deepEqual(recorded.links[name].state, sender);
 }
 
@@ -45,13 +45,12 @@ async function recordProgress(page, name) {
   return { file, storage: await localStorageOf(page), state };
 }
 
-export function recordLearning() {
+function recordPuzzles(puzzles) {
   test("puzzles", async (t) => {
     const page = await open(t, "#/learn");
     recorded.puzzles = {};
-    for (const name of readdirSync(path("www/puzzles")).sort()) {
-      const file = `puzzles/${name}`;
-      const route = `#/learn/puzzles/${name.replace(/^\d+-|\.yaml$/g, "")}`;
+    for (const { source: file, id } of puzzles) {
+      const route = `#/learn/${id}`;
       writeFixture(file, readFileSync(path(`www/${file}`)));
       await navigate(page, "#/learn");
       await openLessonFile(page, frozenPath(file, RELEASE));
@@ -59,11 +58,15 @@ export function recordLearning() {
       await navigate(page, route);
       await stableState(page);
       // The sandbox has no goal, and so no hint.
-      await (name.includes("sandbox") ? page.locator(".dock .run").click() : breakPuzzle(page));
+      await (id.includes("sandbox") ? page.locator(".dock .run").click() : breakPuzzle(page));
       recorded.puzzles[file] = { route, state, resumed: await stableState(page) };
     }
     recorded.puzzleStorage = await localStorageOf(page);
   });
+}
+
+export function recordLearning() {
+  recordPuzzles(builtIn("puzzles"));
 
   test("puzzle links", async (t) => {
     const page = await open(t, "#/learn/puzzles/late-finalizer");
@@ -123,4 +126,66 @@ export function recordLearning() {
     const progress = await recordProgress(page, "course");
     recorded.progress = { ...recorded.progress, course: { ...progress, course: await listedRoutes(page) } };
   });
+}
+
+/** Records what the browser has stored, and checks that it restores the screen. */
+async function recordStorage(t, page, name, details = []) {
+  const state = await stableState(page, details);
+  recorded.storage[name] = await withState(t, await storedOver(page), details);
+  assert.deepEqual(recorded.storage[name].state, state);
+}
+
+export function recordCoursesAndFigures() {
+  recordPuzzles(builtIn("puzzles").filter(({ source }) => /0[129]/.test(source)));
+
+  test("course links and a stored course", async (t) => {
+    const ids = builtIn("lessons", "incidents", "puzzles").map(({ id }) => id);
+    const page = await open(t, `#/learn/course?lessons=${ids}&title=Week%201`);
+    await recordLink(t, page, "course of every built-in id", ["course"]);
+    await navigate(page, "#/learn");
+    await openLessonFile(page, COURSE_FILES);
+    await recordLink(t, page, "course with files", ["course"]);
+    const hash = `${recorded.links["course with files"].hash.replace("?", "/2?")}&step=2`;
+    recorded.links["step of a course"] = await withState(t, { hash });
+    await recordStorage(t, page, "course", ["course"]);
+  });
+
+  test("challenge in progress", async (t) => {
+    const page = await open(t, "#/learn");
+    await openLessonFile(page, path("tests/compat/inputs/lesson.yaml"));
+    await press(page, "End");
+    await showHint(page);
+    await recordStorage(t, page, "challenge in progress");
+  });
+
+  test("progress with answers", async (t) => {
+    const page = await open(t, "#/learn/cascade?step=2");
+    await page.getByText("Predict", { exact: true }).waitFor();
+    await answerQuestion(page.locator(".loupe-player"), "Pod");
+    await press(page, "End");
+    await showHint(page);
+    await navigate(page, "#/learn/puzzles/late-finalizer");
+    await stableState(page);
+    await breakPuzzle(page);
+    await click(page, "2 Fix it");
+    await navigate(page, "#/learn");
+    await page.getByLabel("Name").fill("Student 1");
+    recorded.progress = { answers: await recordProgress(page, "answers") };
+  });
+
+  // A figure of an example is kept in `localStorage`, and one of a dump in `sessionStorage`.
+  for (const source of ["an example", "a dump"]) {
+    test(`figure of ${source}`, async (t) => {
+      const page = await open(t);
+      if (source === "a dump") {
+        await openFile(page, path("tests/compat/inputs/no-namespaces.json"));
+        await stableState(page);
+      }
+      await click(page, "Share");
+      await click(page, "Make a figure");
+      await page.locator(".editor-caption textarea").fill(`A figure of ${source}.`);
+      page.on("dialog", (dialog) => dialog.accept());
+      await recordStorage(t, page, `figure of ${source}`);
+    });
+  }
 }

@@ -25,10 +25,10 @@ export async function open(t, hash = WORKBENCH, expected = undefined) {
 }
 
 /** Adds the state in which the release opens a link or browser storage. */
-export async function withState(t, start) {
+export async function withState(t, start, details = []) {
   const page = await open(t, "#/hash");
   await visit(page, start);
-  const state = await stableState(page);
+  const state = await stableState(page, details);
   await page.close();
   return { ...start, state };
 }

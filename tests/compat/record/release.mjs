@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { mkdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { fileURLToPath } from "node:url";
 import { frozenPath, isAtLeast, RELEASES } from "../helpers/fixtures.mjs";
@@ -13,6 +13,18 @@ export const since = (first) => isAtLeast(RELEASE, first);
 
 /** A path relative to the root of the checkout. */
 export const path = (name) => fileURLToPath(new URL(`../../../${name}`, import.meta.url));
+
+/** The path below `www`, and the id, of each built-in lesson, incident or puzzle in these folders. */
+export const builtIn = (...folders) =>
+  folders.flatMap((folder) =>
+    readdirSync(path(`www/${folder}`))
+      .filter((name) => name.endsWith(".yaml"))
+      .sort()
+      .map((name) => ({
+        source: `${folder}/${name}`,
+        id: `${folder}/${name.replace(/^\d+-|\.yaml$/g, "")}`.replace("lessons/", ""),
+      })),
+  );
 
 export function writeFixture(name, content) {
   const path = frozenPath(name, RELEASE);

@@ -187,3 +187,57 @@ export const STAGE_CASES = {
     },
   },
 };
+
+/** The cases of 7947a94d: those above in which the user changes the cluster, and the additions of that release. */
+export const ACTION_CASES = {
+  ...Object.fromEntries(Object.entries(STAGE_CASES).filter(([name]) => /actions|kubectl/.test(name))),
+  "moved box": {
+    stored: true,
+    details: ["cornerBox"],
+    async prepare(page) {
+      const { x, y, height } = await view(page).locator(".stage-picture").boundingBox();
+      await view(page).locator('[data-control][data-subject="Deployment shop/api"]').hover();
+      await page.mouse.down();
+      await page.mouse.move(x + 20, y + height - 60, { steps: 3 });
+      await page.mouse.up();
+      // A stored drawing does not keep the example's preview of a deletion.
+      await stableState(page);
+      await page.reload();
+    },
+  },
+  "nodes-settings": {
+    route: "#/nodes",
+    exported: true,
+    stored: true,
+    async prepare(page) {
+      await openDrawer(page, "Settings");
+      for (const [name, value] of Object.entries({ Zones: "2", "Nodes per zone": "4", "Pods per node": "2" })) {
+        await page.getByRole("spinbutton", { name }).fill(value);
+      }
+      await click(page, "Generate cluster");
+      await page.getByText("Add a fault at any time").click();
+      await page.getByRole("spinbutton", { name: "Nodes", exact: true }).fill("3");
+      await page.getByLabel("Start time").fill("20");
+      await click(page, "Add fault");
+      await page.getByLabel("Taint one node before evictions stop").click();
+      await page.getByLabel("Compare two sets of settings").check();
+      await page.getByRole("slider", { name: "--unhealthy-zone-threshold" }).press("End");
+      await press(page, "End");
+    },
+  },
+  "nodes-drain": {
+    route: "#/nodes",
+    exported: true,
+    stored: true,
+    details: ["cordoned"],
+    async prepare(page) {
+      await click(page, "Examples");
+      await page.getByRole("menuitemradio", { name: "A blocked drain" }).click();
+      await press(page, "End");
+      await click(page, "Stop node-1");
+      await kubectl(page, "kubectl uncordon node-1", "kubectl delete pod web-c", "kubectl cordon node-3");
+      await act(page, "node:1", "Drain");
+      await press(page, "End");
+    },
+  },
+};

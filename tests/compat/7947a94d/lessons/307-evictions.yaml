@@ -1,0 +1,262 @@
+# yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
+kubeloupe: v1
+controllers: [kubelet, replicaset, nodelifecycle, tainteviction]
+latency: { podStart: 4s }
+until: 4m
+objects:
+  - &node1
+    apiVersion: v1
+    kind: Node
+    metadata: { name: node-1 }
+    status: &up { allocatable: { memory: 1024Mi }, conditions: [{ type: Ready, status: "True" }] }
+  - { apiVersion: v1, kind: Node, metadata: { name: node-2 }, status: *up }
+  - { apiVersion: v1, kind: Node, metadata: { name: node-3 }, status: *up }
+  - apiVersion: apps/v1
+    kind: ReplicaSet
+    metadata: { name: web, namespace: shop, uid: web }
+    spec:
+      replicas: 3
+      selector: &selector { matchLabels: &labels { app: web } }
+      template:
+        metadata: { labels: *labels }
+        spec: { containers: &containers [{ name: web, image: web, resources: { requests: { memory: 100Mi }, limits: { memory: 500Mi } } }] }
+  - &budget
+    apiVersion: policy/v1
+    kind: PodDisruptionBudget
+    metadata: { name: web-budget, namespace: shop }
+    spec: { minAvailable: 100%, selector: *selector }
+  - &db
+    apiVersion: v1
+    kind: Pod
+    metadata: { name: db, namespace: shop }
+    spec: { nodeName: node-1, containers: [{ name: db, image: db, resources: { requests: { memory: 700Mi } } }] }
+    status: &ready { phase: Running, conditions: [{ type: Ready, status: "True" }] }
+  - apiVersion: v1
+    kind: Pod
+    metadata:
+      { name: web-a, namespace: shop, labels: *labels, ownerReferences: &owner [{ apiVersion: apps/v1, kind: ReplicaSet, name: web, uid: web, controller: true }] }
+    spec: { nodeName: node-1, containers: *containers }
+    status: *ready
+  - apiVersion: v1
+    kind: Pod
+    metadata: { name: web-b, namespace: shop, labels: *labels, ownerReferences: *owner }
+    spec: { nodeName: node-2, containers: *containers, terminationGracePeriodSeconds: 5 }
+    status: *ready
+  - apiVersion: v1
+    kind: Pod
+    metadata: { name: web-c, namespace: shop, labels: *labels, ownerReferences: *owner }
+    spec:
+      nodeName: node-3
+      containers: *containers
+      tolerations: [{ key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 30 }]
+    status: *ready
+
+lesson:
+  title:
+    en: Four ways to lose a container
+    zh: 容器消失的四种方式
+  question:
+    en: Who evicted my Pod?
+    zh: 是谁驱逐了我的 Pod？
+  view: nodes
+  steps:
+    - say:
+        en: A container's memory **request** is what its node reserves for it. Its **limit** is the most that it may use. `db` requests 700Mi. Each `web` Pod requests 100Mi, with a limit of 500Mi.
+        zh: 容器的内存**请求量**是节点为它预留的量，**上限**是它最多可以使用的量。`db` 请求了 700Mi；每个 `web` Pod 请求 100Mi，上限是 500Mi。
+      assert:
+        - { has: [{ ref: Pod shop/db, with: { spec: { containers: [{ resources: { requests: { memory: 700Mi } } }] } } }] }
+        - { has: [{ ref: Pod shop/web-*, count: 3, with: { spec: { containers: [{ resources: { requests: { memory: 100Mi }, limits: { memory: 500Mi } } }] } } }] }
+    - ask:
+        en: "`db` grows to 680Mi of its requested 700Mi, and `web-a` to 400Mi. Together, that is more than `node-1` has. Which Pod does the kubelet evict?"
+        zh: "`db` 请求了 700Mi，用到了 680Mi；`web-a` 用到了 400Mi。两者之和超过了 `node-1` 的内存。kubelet 会驱逐哪个 Pod？"
+      assert: [{ has: [{ ref: Node node-1, with: { status: { allocatable: { memory: 1024Mi } } } }] }]
+      options:
+        - label: { en: Fill the memory of `node-1`, zh: 占满 `node-1` 的内存 }
+          after: 1s
+          actions:
+            - &dbGrows { useMemory: { namespace: shop, pod: db, quantity: 680Mi } }
+            - useMemory: { namespace: shop, pod: web-a, quantity: 400Mi }
+      next: evicted
+      choices:
+        - value: Pod shop/db
+          why:
+            en: "`db` uses the most and has no budget, but it stays within its request."
+            zh: "`db` 用得最多，也没有预算，但它没有超过自己的请求量。"
+        - Pod shop/web-a
+      why:
+        en: The kubelet ignores budgets, and starts with the Pods that exceed their requests. Among them, it takes the lowest priority, and then the largest excess.
+        zh: kubelet 不考虑预算，先处理超过请求量的 Pod，其中优先级最低的在前，然后是超出最多的。
+    - at: 20s
+      say:
+        en: "That was **memory pressure**. Its trace is the Pod itself, which remains as Failed, with the reason `Evicted`, beside its replacement."
+        zh: 这就是**内存压力**。它的痕迹是 Pod 本身：Pod 以 Failed 状态、`Evicted` 原因保留下来，与替代它的 Pod 并存。
+      assert:
+        - { happens: evicted Pod shop/web-a (memory) }
+        - { happens: budgetViolated }
+        - { has: [{ ref: Pod shop/web-a, with: { status: { phase: Failed, reason: Evicted } } }] }
+    - ask:
+        en: Next, `web-b` grows to 600Mi, past its limit. Its node has memory to spare. What happens to it?
+        zh: 接下来，`web-b` 用到了 600Mi，超过了上限，而它的节点还有富余的内存。它会怎样？
+      assert: [{ has: [{ ref: Node node-2, with: { status: { allocatable: { memory: 1024Mi } } } }] }]
+      options:
+        - label: { en: Let `web-b` use 600Mi, zh: 让 `web-b` 使用 600Mi }
+          after: 1s
+          actions: [{ useMemory: { namespace: shop, pod: web-b, quantity: 600Mi } }]
+      count: containerRestarted Pod shop/web-b
+      choices:
+        - value: 0
+          label: { en: It is evicted too, zh: 同样被驱逐 }
+          why:
+            en: The kubelet evicts when the node runs short. A memory limit is enforced by the kernel, which knows nothing of Pods.
+            zh: kubelet 只在节点内存不足时才驱逐。内存上限由内核执行，而内核并不知道 Pod 的存在。
+        - value: 1
+          label: { en: Its container restarts, zh: 它的容器重启 }
+      why:
+        en: The kernel kills the container, and the kubelet starts it again in the same Pod.
+        zh: 内核杀死容器，kubelet 随后在同一个 Pod 中重新启动它。
+    - at: 30s
+      say:
+        en: "**A container restart** is no eviction. Its trace is a restart count, and `OOMKilled` as the last state. For a third way, try to drain `node-2`."
+        zh: "**容器重启**并不是驱逐。它的痕迹是重启次数，以及上一次状态中的 `OOMKilled`。再看第三种方式：试着排空 `node-2`。"
+      assert: [{ keeps: [Pod shop/web-b] }, { never: evicted Pod shop/web-b }]
+      options:
+        - label: { en: Drain `node-2`, zh: 排空 `node-2` }
+          on: Node node-2
+          kubectl: kubectl drain node-2
+          steps:
+            - at: evictionRefused Pod shop/web-b
+              say:
+                en: The budget needs every `web` Pod, so the API server refuses. Only a drain, or another client of the Eviction API, can be stopped like this.
+                zh: 预算需要全部 `web` Pod，所以 API 服务器拒绝了请求。只有排空，或者 Eviction API 的其他客户端，才能被这样拦住。
+              assert: [{ never: evicted Pod shop/web-b, at: ">= 0s" }]
+        - label: { en: "Relax the budget, then drain", zh: 先放宽预算再排空 }
+          on: Node node-2
+          kubectl:
+            - kubectl patch pdb web-budget --type=merge -p '{"spec":{"minAvailable":2}}'
+            - kubectl drain node-2
+    - at: evicted Pod shop/web-b
+      say:
+        en: "**A drain** deletes the Pod, so its trace is brief. The Pod's `DisruptionTarget` condition says `EvictionByEvictionAPI`. Afterwards, only the cordoned node remains."
+        zh: "**排空**会删除 Pod，所以痕迹很短暂：Pod 的 `DisruptionTarget` 状况写着 `EvictionByEvictionAPI`。之后就只剩下被封锁的节点。"
+      assert: [{ has: [{ ref: Pod shop/web-b, with: { status: { conditions: [{ type: DisruptionTarget, reason: EvictionByEvictionAPI }] } } }] }]
+    - at: 70s
+      ask:
+        en: Finally, `node-3` fails, and `web-c` tolerates that for 30 seconds. By then, the budget has no Pod to spare. Is `web-c` evicted?
+        zh: 最后，`node-3` 发生故障，`web-c` 可以容忍 30 秒。到那时，预算已经没有富余的 Pod。`web-c` 会被驱逐吗？
+      assert: [{ has: [{ ref: Pod shop/web-c, with: { spec: { tolerations: [{ tolerationSeconds: 30 }] } } }] }]
+      options:
+        - label: { en: Cut the power of `node-3`, zh: 切断 `node-3` 的电源 }
+          actions: [{ fault: { nodeOutage: { node: node-3 } } }]
+      count: evicted Pod shop/web-c
+      choices:
+        - value: 0
+          label: { en: "No", zh: 不会 }
+          why:
+            en: The controller that evicts for taints sends a plain DELETE, and never reads a budget.
+            zh: 因污点而驱逐的控制器发送的是普通的 DELETE 请求，从不读取预算。
+        - { value: 1, label: { en: "Yes", zh: 会 } }
+      why:
+        en: A budget restrains only clients of the Eviction API, such as a drain.
+        zh: 预算只约束使用 Eviction API 的客户端，例如排空。
+    - at: evicted Pod shop/web-c
+      say:
+        en: "**A NoExecute taint** leaves the condition `DisruptionTarget` too, but with the reason `DeletionByTaintManager`. On a dead node, the Pod stays Terminating."
+        zh: "**NoExecute 污点**同样会留下 `DisruptionTarget` 状况，但原因是 `DeletionByTaintManager`。在故障节点上，Pod 会一直处于 Terminating 状态。"
+      assert:
+        - { has: [{ ref: Pod shop/web-c, with: { status: { conditions: [{ type: DisruptionTarget, reason: DeletionByTaintManager }] } } }] }
+        - { never: removed Pod shop/web-c, at: ">= 0s" }
+    - say:
+        en: Back on `node-1`, `db` uses 680Mi of the node's 1024Mi. Drag to change how much `web-a` uses.
+        zh: 回到 `node-1`：节点共有 1024Mi，`db` 用了 680Mi。拖动滑块，改变 `web-a` 的用量。
+      assert: [{ happens: memoryUsed Pod shop/db }]
+      goals:
+        - { say: { en: Get it evicted, zh: 让它被驱逐 }, happens: evicted Pod shop/web-a }
+        - { say: { en: Get its container restarted, zh: 让它的容器重启 }, happens: containerRestarted Pod shop/web-a }
+      slider:
+        label: { en: Memory used by `web-a`, zh: "`web-a` 的内存用量" }
+        values:
+          - 100Mi
+          - 200Mi
+          - value: 300Mi
+            say:
+              en: A Pod may exceed its request for as long as the node has room.
+              zh: 只要节点还有余量，Pod 就可以超过它的请求量。
+            assert: [{ never: evicted }]
+          - value: 400Mi
+            say:
+              en: The Pod is within its limit, but the node has run out.
+              zh: Pod 没有超过上限，但节点的内存耗尽了。
+            assert: [{ happens: evicted Pod shop/web-a (memory) }]
+          - value: 600Mi
+            say:
+              en: A sudden spike hits the limit before the kubelet's next check, so the Pod stays.
+              zh: 用量突增，赶在 kubelet 下一次检查之前撞上了上限，因此 Pod 保留了下来。
+            assert: [{ never: evicted }]
+        set: { until: 20s }
+        after: 1s
+        actions: [*dbGrows, { useMemory: { namespace: shop, pod: web-a, quantity: $value } }]
+    - say:
+        en: "**Recap.** A restart count points to the container, an Evicted Pod to the kubelet, a cordoned node to a drain, and a tainted node to the control plane. A budget stops only the drain."
+        zh: "**小结。** 重启次数指向容器，Evicted 状态的 Pod 指向 kubelet，被封锁的节点指向排空，带污点的节点指向控制平面。预算只能拦住排空。"
+  challenge:
+    task:
+      en: Every night, `report` and `web-a` both exceed their requests, and `node-1` runs out of memory. Change `web-a` so that it keeps running.
+      zh: 每天夜里，`report` 和 `web-a` 都会超过各自的请求量，`node-1` 的内存随之耗尽。请修改 `web-a`，让它持续运行。
+    set:
+      until: 30s
+      objects:
+        - *node1
+        - *db
+        - &report
+          apiVersion: v1
+          kind: Pod
+          metadata: { name: report, namespace: shop }
+          spec: { nodeName: node-1, containers: [{ name: report, image: report, resources: { requests: { memory: 50Mi } } }] }
+          status: *ready
+        - &webA { apiVersion: v1, kind: Pod, metadata: &name { name: web-a, namespace: shop, labels: *labels }, spec: { nodeName: node-1, containers: *containers }, status: *ready }
+      actions:
+        - { at: 1s, useMemory: { namespace: shop, pod: db, quantity: 680Mi } }
+        - { at: 1s, useMemory: { namespace: shop, pod: report, quantity: 120Mi } }
+        - { at: 1s, useMemory: { namespace: shop, pod: web-a, quantity: 260Mi } }
+    settings:
+      - label: { en: Change, zh: 修改 }
+        options:
+          - { name: nothing, label: { en: Nothing, zh: 不修改 } }
+          - name: budget
+            label: { en: Add a budget, zh: 添加预算 }
+            set: { objects: [*node1, *db, *report, *webA, *budget] }
+          - name: limit
+            label: { en: Limit it to 200Mi, zh: 把上限设为 200Mi }
+            set:
+              objects:
+                - *node1
+                - *db
+                - *report
+                - { apiVersion: v1, kind: Pod, metadata: *name, status: *ready, spec: { nodeName: node-1, containers: [{ name: web, resources: { requests: { memory: 100Mi }, limits: { memory: 200Mi } } }] } }
+          - name: request
+            label: { en: Request 270Mi, zh: 请求 270Mi }
+            set:
+              objects:
+                - *node1
+                - *db
+                - *report
+                - { apiVersion: v1, kind: Pod, metadata: *name, status: *ready, spec: { nodeName: node-1, containers: [{ name: web, resources: { requests: { memory: 270Mi } } }] } }
+    goals:
+      - say: { en: "`web-a` is not evicted", zh: "`web-a` 没有被驱逐" }
+        never: evicted Pod shop/web-a
+        why:
+          en: "`web-a` exceeded its request by more than `report` did. The kubelet consults no budget."
+          zh: "`web-a` 超出请求量的部分比 `report` 更多。kubelet 不检查预算。"
+      - say: { en: Its container does not restart, zh: 它的容器没有重启 }
+        never: containerRestarted Pod shop/web-a
+        why:
+          en: A limit protects the node, not the Pod. At its limit, the container was killed.
+          zh: 上限保护的是节点，而不是 Pod。容器达到上限后被杀死了。
+    hint:
+      en: Look at what puts a Pod at the top of the kubelet's ranking.
+      zh: 看看是什么让一个 Pod 排到了 kubelet 名单的最前面。
+    why:
+      en: A Pod within its request is evicted last, so the kubelet takes `report` instead.
+      zh: 没有超过请求量的 Pod 最后才会被驱逐，所以 kubelet 改为驱逐 `report`。
+    right: [[request]]
+    wrong: [[budget], [limit]]

@@ -1,0 +1,268 @@
+# yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
+kubeloupe: v1
+title: Expectations and slow start
+kubernetes: "1.35"
+controllers: [replicaset, kubelet]
+stepByRequest: true
+# Pods stay pending, so that their only watch events are creations and deletions.
+latency: { podStart: 24h }
+objects:
+  - apiVersion: apps/v1
+    kind: ReplicaSet
+    metadata: { name: web, namespace: shop, uid: web, generation: 1 }
+    spec:
+      replicas: 0
+      selector: { matchLabels: { app: web } }
+      template:
+        metadata: { labels: { app: web } }
+        spec: { containers: [{ name: web, image: nginx }] }
+actions:
+  - { at: 0s, fault: { lagEvents: { kind: Pod, by: 5s } } }
+  - { at: 2s, fault: { lagEvents: { kind: Pod, by: 0s } } }
+  - { at: 20s, fault: { quota: { namespace: shop, pods: 8 } } }
+until: 21s
+lesson:
+  title:
+    en: Expectations and slow start
+    zh: 预期与慢启动
+  question:
+    en: Why doesn't a stale cache cause duplicate Pods?
+    zh: 缓存过时，为什么不会导致 Pod 被重复创建？
+  view: expectations
+  variants:
+    - name: real
+      label:
+        en: With expectations
+        zh: 启用预期
+    - name: naive
+      label:
+        en: Without (hypothetical)
+        zh: 停用预期（假设）
+      set:
+        actions:
+          - { at: 0s, fault: { ignoreExpectations: {} } }
+          - { at: 0s, fault: { lagEvents: { kind: Pod, by: 5s } } }
+          - { at: 2s, fault: { lagEvents: { kind: Pod, by: 0s } } }
+          - { at: 20s, fault: { quota: { namespace: shop, pods: 8 } } }
+  steps:
+    - at: 1s
+      say:
+        en: In each **sync**, the ReplicaSet controller counts the Pods in its cache, and creates the missing ones. Here, watch events take 5 seconds to reach the cache.
+        zh: 每次**同步**时，ReplicaSet 控制器统计缓存中的 Pod，并创建缺少的部分。这里的监视事件需要 5 秒才能到达缓存。
+      assert: [{ has: [{ ref: Pod *, count: 0 }] }]
+      options:
+        - label: { en: Scale `web` to 3, zh: 把 `web` 扩容到 3 }
+          on: ReplicaSet shop/web
+          kubectl: kubectl scale replicaset web --replicas=3
+    - at: batch (2)
+      say:
+        en: "Both controllers have created 3 Pods, and both caches are still empty. The real one has also recorded its **expectations**: 3 creations that it has not observed yet."
+        zh: 两个控制器都创建了 3 个 Pod，两边的缓存也都还是空的。真实的控制器还记下了它的**预期**：有 3 次创建尚未观察到。
+      assert:
+        - { in: real, happens: expectsCreations (3) }
+        - { happens: created, times: 3 }
+        - { never: observed }
+    - in: naive
+      ask:
+        en: Another sync starts at once. **Without** expectations, how many more Pods are created?
+        zh: 下一次同步马上开始。**停用**预期时，还会再创建几个 Pod？
+      assert: [{ happens: created, times: 3 }]
+      count: created
+      choices:
+        - value: 0
+          why:
+            en: The controller never counts in the API server, and this one has no record of its own requests.
+            zh: 控制器从不在 API 服务器中计数，而这个控制器也不记得自己发出的请求。
+        - value: 1
+          why:
+            en: A sync does not stop after one Pod. It creates the whole difference.
+            zh: 一次同步不会只创建一个 Pod，而是补足全部差额。
+        - 3
+      why:
+        en: The sync counts 0 Pods in the cache and wants 3. The real controller counts the same, but it still expects 3 events, so it creates nothing.
+        zh: 同步时缓存中有 0 个 Pod，而需要的是 3 个。真实的控制器数到的一样多，但它还在等 3 个事件，因此不会创建。
+    - at: terminating
+      nth: 3
+      in: naive
+      say:
+        en: Each Pod that reaches the cache lowers the real controller's counter. At 0, it can scale again. The other controller now counts 6 Pods, and has to delete 3.
+        zh: 每有一个 Pod 到达缓存，真实控制器的计数就减一，减到 0 后就可以再次扩缩容。另一个控制器现在数到 6 个 Pod，只好删除其中 3 个。
+      assert:
+        - { in: real, happens: observed, times: 3 }
+        - { in: real, happens: fulfilled }
+        - { happens: created, times: 6 }
+        - { happens: terminating, times: 3 }
+    - in: naive
+      say:
+        en: "These runs use Kubernetes 1.35. Since 1.36, the controller has a second guard: it also waits until its cache has the Pods that it created."
+        zh: 这两次运行使用的是 Kubernetes 1.35。从 1.36 起，控制器有了第二道防线：它还会等到缓存中出现自己创建的 Pod 之后再同步。
+      assert: [{ happens: created, times: 6 }]
+      options:
+        - label: { en: Replay on 1.36, zh: 在 1.36 上重放 }
+          set: { kubernetes: "1.36" }
+          steps:
+            - at: 10s
+              say:
+                en: On 1.36, both controllers create only 3 Pods. The one without expectations skips its syncs until its cache has caught up.
+                zh: 在 1.36 上，两个控制器都只创建了 3 个 Pod。停用预期的那个会跳过同步，直到缓存追上为止。
+              assert:
+                - { happens: created, times: 3 }
+                - { in: naive, happens: syncWaits (staleCache) }
+        - label: { en: Stay on 1.35, zh: 继续使用 1.35 }
+    - at: 20s
+      in: real
+      ask:
+        en: A quota now limits the namespace to 8 Pods, and the controller does not know. You scale `web` to 100. How many requests does the API server reject in the first sync?
+        zh: 现在有一个配额把命名空间限制为 8 个 Pod，而控制器并不知道。你把 `web` 扩容到 100。第一次同步中，API 服务器会拒绝多少个请求？
+      assert:
+        - { happens: fault (quota) }
+        - { has: [{ ref: Pod *, count: 3 }] }
+      options:
+        - label: { en: Scale `web` to 100, zh: 把 `web` 扩容到 100 }
+          kubectl: kubectl scale replicaset web --replicas=100
+      detail: batchFailed
+      choices:
+        - value: 0
+          label: { en: None, zh: 一个也没有 }
+          why:
+            en: The controller does not read quotas. It learns of one only from a rejection.
+            zh: 控制器不读取配额，只有被拒绝后才知道它的存在。
+        - value: 2
+          label: { en: A few, zh: 少数几个 }
+        - value: 92
+          label: { en: All 92 that do not fit, zh: 放不下的全部 92 个 }
+          why:
+            en: The controller does not send all of its requests at once.
+            zh: 控制器不会一次发出全部请求。
+      why:
+        en: With **slow start**, it sends batches of 1, 2, 4 and so on, and stops after the first batch with a failure.
+        zh: 通过**慢启动**，它按 1、2、4……个一批发送请求，某一批出现失败后就停止。
+    - at: batchFailed
+      in: real
+      say:
+        en: 2 requests failed, and 90 were never sent. The controller subtracts all 92 from its expectations, because no watch event will come for them.
+        zh: 2 个请求失败，另外 90 个根本没有发出。控制器把这 92 个全部从预期中减去，因为它们不会有监视事件。
+      assert:
+        - { happens: batchFailed (2) }
+        - { has: [{ ref: Pod *, count: 8 }] }
+        - { happens: expectsCreations (92), at: ">= 0s" }
+    - say:
+        en: Expectations are on. You scale `web` to 3, and a change to its labels starts another sync at 5 min 30 s. Drag to slow the watch down.
+        zh: 预期已启用。你把 `web` 扩容到 3，之后在 5 分 30 秒时，它的标签变化又触发了一次同步。拖动滑块，让监视变慢。
+      assert: [{ happens: scaled (3) }]
+      goals: [{ say: { en: Get duplicate Pods anyway, zh: 仍然得到重复的 Pod }, happens: created, times: ">= 4" }]
+      slider:
+        label: { en: Watch delay, zh: 监视延迟 }
+        values:
+          - 5s
+          - 1m
+          - 4m
+          - value: 6m
+            say: &expired
+              en: Expectations expire after 5 minutes, so that a lost event cannot block the controller forever. This sync trusted an empty cache.
+              zh: 预期会在 5 分钟后过期，以免丢失的事件永远阻塞控制器。这次同步相信了空的缓存。
+            assert: &duplicates [{ happens: expired }, { happens: created, times: ">= 6" }]
+          - { value: 8m, say: *expired, assert: *duplicates }
+        set: { until: 335s }
+        actions:
+          - { fault: { lagEvents: { kind: Pod, by: $value } } }
+          - { at: 1s, scale: { kind: ReplicaSet, namespace: shop, name: web, replicas: 3 } }
+          - { at: 330s, patch: { kind: ReplicaSet, namespace: shop, name: web, type: merge, metadata: { labels: { team: shop } } } }
+        plot:
+          label: { en: Pods created, zh: 创建的 Pod 数 }
+          count: created
+          threshold: { above: 4m, label: { en: Expiry, zh: 过期 } }
+    - at: batchFailed (1)
+      in: real
+      say:
+        en: "**Recap.** Expectations make the controller wait for its own Pods, for up to 5 minutes. Slow start keeps failures cheap, so each retry here costs one rejected request."
+        zh: "**小结。** 预期让控制器等待自己创建的 Pod，最多等 5 分钟。慢启动降低了失败的代价，所以这里每次重试只有一个请求被拒绝。"
+      assert:
+        - { happens: batchFailed (1) }
+        - { never: batch (2), at: ">= 0s", after: batchFailed }
+  challenge:
+    task:
+      en: The watch event of one new Pod was lost, so scaling `web` to 5 does nothing. Normally that Pod's next update repairs this, but these Pods never change. Get to 5 Pods without creating a sixth.
+      zh: 一个新 Pod 的监视事件丢失了，因此把 `web` 扩容到 5 后毫无反应。通常该 Pod 的下一次更新就能修复，但这里的 Pod 从不变化。请达到 5 个 Pod，且不能创建第 6 个。
+    set:
+      actions:
+        - { at: 0s, fault: { loseNextAdd: { kind: Pod } } }
+        - { at: 1s, scale: { kind: ReplicaSet, namespace: shop, name: web, replicas: 3 } }
+        - { at: 30s, scale: { kind: ReplicaSet, namespace: shop, name: web, replicas: 5 } }
+      until: 30m
+    wait: 3m
+    moves:
+      - name: touch
+        label:
+          en: Add a label
+          zh: 添加一个标签
+        on: Pod *
+        kubectl: kubectl label pod $name touched=true --overwrite
+      - name: sync
+        label:
+          en: Add a label, which triggers a sync
+          zh: 添加一个标签以触发同步
+        on: ReplicaSet shop/web
+        kubectl: kubectl label replicaset web touched=true --overwrite
+      - name: restart
+        label:
+          en: Restart the controller manager
+          zh: 重启控制器管理器
+        on: controller
+        actions: [{ fault: { restartControllers: {} } }]
+    goals:
+      - say:
+          en: "`web` wants 5 Pods, and has 5"
+          zh: "`web` 需要 5 个 Pod，也确实有 5 个"
+        has:
+          - { ref: ReplicaSet shop/web, with: { spec: { replicas: 5 } } }
+          - ref: Pod *
+            with: { metadata: { deletionTimestamp: null, ownerReferences: [{ name: web }] } }
+            count: 5
+      - say:
+          en: The cache has every Pod
+          zh: 缓存中有每一个 Pod
+        has: [{ ref: Pod *, cached: false, count: 0 }]
+      - say:
+          en: No sixth Pod is created
+          zh: 没有创建第 6 个 Pod
+        happens: created
+        times: "<= 5"
+        why:
+          en: A sixth Pod was created. A sync makes up for every Pod that its cache lacks, whether that Pod was deleted or only its event was lost.
+          zh: 第六个 Pod 被创建了。缓存中每缺少一个 Pod，同步就补上一个，不管那个 Pod 是被删除了，还是只是事件丢失了。
+    hint:
+      en: Both the counter and the cache are wrong. Find the Pod that the cache lacks. An update of that Pod would repair both, but its deletion would not count as a creation.
+      zh: 计数器和缓存都不对。请找出缓存中缺少的 Pod。更新这个 Pod 可以同时修复两者，而删除它不会被算作一次创建。
+    why:
+      en: The missing Pod has reached the cache, so the controller counts correctly again. An update of that Pod is enough. A restart also works, because it lists all Pods again.
+      zh: 缺少的 Pod 已进入缓存，控制器的计数恢复正确。更新那个 Pod 就够了。重启也可以，因为它会重新列出所有 Pod。
+    right:
+      - [touch Pod shop/web-87lvh]
+      - [restart]
+    wrong:
+      - do: [sync]
+        why:
+          en: The sync ran, but it still expects one creation, so it created nothing.
+          zh: 同步运行了，但它还在等待一次创建，因此什么也没有创建。
+      - do: [wait, wait]
+        why:
+          en: The expectations have expired, but that neither starts a sync nor repairs the cache.
+          zh: 预期已经过期，但这既不会触发同步，也不会修复缓存。
+      - do: [touch Pod shop/web-p7wr2]
+        why:
+          en: The cache already had that Pod, so the counter did not change.
+          zh: 缓存中本来就有那个 Pod，因此计数没有变化。
+      - do: [touch Pod shop/web-769nl]
+        why:
+          en: That Pod was observed long ago. Look for the one with no copy in the cache.
+          zh: 那个 Pod 早已被观察到。请找在缓存中没有副本的那个。
+      - do: [wait, wait, sync]
+        why:
+          en: With expired expectations, the sync trusted a cache that lacks a Pod. It counted 2 and created 3.
+          zh: 预期过期后，同步相信了缺少一个 Pod 的缓存。它数到 2 个，又创建了 3 个。
+      - [kubectl scale rs web --replicas=4, wait, wait, kubectl label rs web a=b]
+      - do: [kubectl delete pod web-87lvh]
+        why:
+          en: The controller treats a Terminating Pod as deleted, so it still expects one creation.
+          zh: 控制器把正在终止的 Pod 当作已删除，所以它仍在等待一次创建。
