@@ -64,6 +64,8 @@ pub mod input;
 mod json;
 pub mod limits;
 pub mod live;
+#[doc(hidden)]
+pub mod manifest;
 mod minor;
 #[doc(hidden)]
 pub mod provenance;

@@ -64,11 +64,11 @@ for (const release of RELEASES) {
       await eventuallyEqual(() => screenState(page), UNEXPORTED.state);
       await assertScreen(`#/${state.screen ?? "deletion"}`, state.screen ?? "deletion");
       await openFile(page, frozenPath(file, release));
-      // v0.1.0 created no pods for StatefulSets and DaemonSets, so this scenario now has more objects and steps.
-      const compared =
-        `${release}/${file}` === "v0.1.0/scenarios/scenario-sets.yaml"
-          ? ({ objects: _, position, ...rest }) => ({ ...rest, step: position?.step })
-          : (whole) => whole;
+      // v0.1.0 created no pods for StatefulSets and DaemonSets, and ignored a patch of `replicas`. These scenarios
+      // now have more objects or steps.
+      const compared = /^v0\.1\.0\/scenarios\/scenario-(sets|rollout)\.yaml$/.test(`${release}/${file}`)
+        ? ({ objects: _, position, ...rest }) => ({ ...rest, step: position?.step })
+        : (whole) => whole;
       await eventuallyEqual(async () => compared(await screenState(page)), compared(state));
     });
   }

@@ -14,13 +14,23 @@ const EMPTIED = [
   [/^v0.1.0: run\(\) of scenario-sets/, ".notes[]: string"],
   // It assumed that an owner created during the run was absent.
   [/^v0.1.0: run\(\) of scenario-rollout/, ".objects[].assumes[]: string"],
-  // It reported orphaning as stuck in a dump without Namespaces.
+  // ff55295 noted that the patch of `replicas` was not applied.
+  [/^ff55295: run\(\) of scenario-rollout/, ".notes[]: string"],
+  // v0.1.0 reported orphaning as stuck in a dump without Namespaces.
   [/^v0.1.0: .*no-namespaces.*--cascade orphan/, ".forecasts[].objects[].waitsFor[]: string"],
 ];
 
 /** v0.1.0 created no pods for StatefulSets and DaemonSets. Every other object keeps its fate, but not its time. */
 const withoutPods = ({ objects }) =>
   new Set(objects.filter((line) => !line.startsWith("Pod ")).map((line) => line.replace(/#\S+| \S+$/g, "")));
+
+/** v0.1.0 ignored this scenario's patch of `replicas`, so that two pods outlived it. The workloads keep their fates. */
+const workloadsOf = ({ objects }) => objects.filter((line) => !line.startsWith("Pod "));
+
+const CORRECTED = {
+  "v0.1.0: run() of scenario-sets.yaml": withoutPods,
+  "v0.1.0: run() of scenario-rollout.yaml": workloadsOf,
+};
 
 /** ff55295 reported the last write of a created object as the time of its creation. These results have such objects. */
 const LATE_CREATIONS =
@@ -47,7 +57,7 @@ for (const release of RELEASES) {
       results[name] ??= probes[name](t);
       const { exact, names = [] } = await results[name];
       if (recorded.exact !== undefined) {
-        const compared = title === "v0.1.0: run() of scenario-sets.yaml" ? withoutPods : (whole) => whole;
+        const compared = CORRECTED[title] ?? ((whole) => whole);
         const actual = LATE_CREATIONS.test(title) ? withRecordedCreations(exact, recorded.exact) : exact;
         assert.deepEqual(compared(actual), compared(recorded.exact));
       }

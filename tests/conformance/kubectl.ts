@@ -71,7 +71,9 @@ export async function recordKubectl(plane: ControlPlane, folder: string): Promis
   writeFileSync(join(folder, "cluster.json"), listJson(items));
   await recordTranscript(plane, join(folder, "transcript.txt"));
 
-  await plane.kubectl(["create", "-f", join(folder, "rollouts.json")]);
-  await plane.kubectl(["config", "set-context", "--current", "--namespace=rollouts"]);
-  await recordTranscript(plane, join(folder, "rollouts.txt"));
+  for (const name of ["rollouts", "patches"]) {
+    await plane.kubectl(["create", "-f", join(folder, `${name}.json`)]);
+    await plane.kubectl(["config", "set-context", "--current", `--namespace=${name}`]);
+    await recordTranscript(plane, join(folder, `${name}.txt`));
+  }
 }

@@ -16,7 +16,6 @@ mod quota;
 mod references;
 mod server;
 mod store;
-mod template_patch;
 mod tolerations;
 mod update;
 mod validation;

@@ -138,7 +138,7 @@ fn apply_spec_update(stored: &Facts, body: &Facts) -> Facts {
 }
 
 /// Returns whether an update increments `generation`: the spec changed, or a Deployment's annotations did.
-fn bumps_generation(cluster: &Cluster, stored: &Facts, new: &Facts) -> bool {
+pub(super) fn bumps_generation(cluster: &Cluster, stored: &Facts, new: &Facts) -> bool {
     match (stored, new) {
         (Facts::Pod(stored), Facts::Pod(new)) => {
             cluster.has(Switch::ApiPodGeneration)

@@ -3,11 +3,10 @@ use super::store::Store;
 use crate::model::{
     Actor, Change, Cluster, Effect, Effects, Request, Response, Rule, Target, Verb, WatchEvent,
 };
-use crate::object::{KindId, Name, Names, Object, ObjectKey, Reason, Time};
+use crate::object::{Facts, KindId, Name, Names, Object, ObjectKey, Reason, Time};
 use crate::sorted::SortedMap;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
-use serde_json::Value;
 
 /// The API server and its storage. Send requests to it with [`ApiServer::handle`].
 #[derive(Clone, Debug, Default)]
@@ -49,18 +48,17 @@ impl ApiServer {
         request: &Request,
         effects: &mut Effects,
     ) -> Response {
-        self.handle_with_template_patch(cluster, now, actor, request, None, effects)
+        self.handle_with_facts(cluster, now, actor, request, None, effects)
     }
 
-    /// Like [`Self::handle`]. If the request is a PATCH, `template_patch` is its `spec.template`, which [`Request`]
-    /// cannot hold.
-    pub(crate) fn handle_with_template_patch(
+    /// Like [`Self::handle`]. If the request is a PATCH, `facts` replace those of its target.
+    pub(crate) fn handle_with_facts(
         &mut self,
         cluster: &mut Cluster,
         now: Time,
         actor: Actor,
         request: &Request,
-        template_patch: Option<&Value>,
+        facts: Option<&Facts>,
         effects: &mut Effects,
     ) -> Response {
         if self.has_injected_failure(cluster, actor, request) {
@@ -72,8 +70,7 @@ impl ApiServer {
             actor,
             effects,
         };
-        let result =
-            check_route(cx.cluster, request).and_then(|()| self.dispatch(&mut cx, request, template_patch));
+        let result = check_route(cx.cluster, request).and_then(|()| self.dispatch(&mut cx, request, facts));
         result.unwrap_or_else(|error| error)
     }
 
@@ -81,7 +78,7 @@ impl ApiServer {
         &mut self,
         cx: &mut Context<'_>,
         request: &Request,
-        template_patch: Option<&Value>,
+        facts: Option<&Facts>,
     ) -> ApiResult<Response> {
         let target = &request.target;
         match &request.verb {
@@ -95,7 +92,7 @@ impl ApiServer {
                 target.namespace,
             ))),
             Verb::Create(create) => self.create(cx, target, create),
-            Verb::Patch(patch) => self.patch(cx, target, patch, template_patch),
+            Verb::Patch(patch) => self.patch(cx, target, patch, facts),
             Verb::Update(object) => self.put(cx, target, object, false),
             Verb::UpdateStatus(object) => self.put(cx, target, object, true),
             Verb::UpdateNamespaceStatus(status) => self.update_namespace_status(cx, target, status),

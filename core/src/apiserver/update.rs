@@ -1,13 +1,12 @@
 //! Handles PATCH, and performs the final write for both PATCH and PUT.
 
 use super::server::{ApiResult, Context};
-use super::{ApiServer, labels, namespace, node_facts, references, template_patch, validation};
+use super::{ApiServer, labels, namespace, node_facts, put, references, validation};
 use crate::model::{Patch, PatchForm, Response, Rule, Target};
 use crate::object::{Facts, List, Name, Object, Reason};
 use crate::versions::Switch;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
-use serde_json::Value;
 
 impl ApiServer {
     /// Handles a PATCH of an object or its status.
@@ -16,7 +15,7 @@ impl ApiServer {
         cx: &mut Context<'_>,
         target: &Target,
         patch: &Patch,
-        template_changes: Option<&Value>,
+        facts: Option<&Facts>,
     ) -> ApiResult<Response> {
         if patch.form == PatchForm::Strategic && cx.cluster.kinds.get(target.kind).custom {
             // This is checked before the object is looked up (API-18).
@@ -39,11 +38,12 @@ impl ApiServer {
         {
             return Err(Response::failure(Reason::Conflict));
         }
-        let mut patched = apply_patch(cx, &stored, patch);
-        if let Some(changes) = template_changes {
-            template_patch::apply(cx.cluster, &mut patched, changes)
-                .ok_or_else(|| Response::failure(Reason::Invalid))?;
+        let mut patched = Object::clone(&stored);
+        if let Some(facts) = facts {
+            patched.meta.generation += i64::from(put::bumps_generation(cx.cluster, &stored.facts, facts));
+            patched.facts = facts.clone();
         }
+        let patched = apply_patch(cx, patched, patch);
         let causes = validation::validate_update(cx.cluster, &stored, &patched);
         if !causes.is_empty() {
             return Err(Response::failure_with_causes(Reason::Invalid, causes));
@@ -100,9 +100,7 @@ impl ApiServer {
     }
 }
 
-/// Returns `stored` with the patch applied.
-fn apply_patch(cx: &mut Context<'_>, stored: &Object, patch: &Patch) -> Object {
-    let mut object = stored.clone();
+fn apply_patch(cx: &mut Context<'_>, mut object: Object, patch: &Patch) -> Object {
     let meta = &mut object.meta;
     if let Some(uid) = patch.uid.filter(|&uid| uid != Name::EMPTY) {
         meta.uid = uid;

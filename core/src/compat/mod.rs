@@ -8,4 +8,5 @@ pub(crate) mod renamed;
 mod request_fields;
 
 pub use action::{ActionKind, ExtendedAction, reconciler_of};
+pub(crate) use request_fields::{attach_body, attached_body};
 pub use request_fields::{attach_fields, attach_patch_fields, detach_fields};

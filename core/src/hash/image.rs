@@ -2,7 +2,7 @@
 
 /// Returns `Always` if the tag is `latest` or there is neither a tag nor a digest. Returns `IfNotPresent` for all other
 /// references, including invalid ones.
-pub(crate) fn default_pull_policy(image: &str) -> &'static str {
+pub fn default_pull_policy(image: &str) -> &'static str {
     match parse_tag(image) {
         Some("latest") => "Always",
         _ => "IfNotPresent",

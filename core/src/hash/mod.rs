@@ -44,7 +44,8 @@ pub use collision::{
 pub use encode::{IntegerFormat, go_json};
 pub use error::{ExpectedType, HashError, TemplateLimit};
 pub use fnv32::{Fnv1, Fnv1a};
-pub(crate) use image::default_pull_policy;
+#[doc(hidden)]
+pub use image::default_pull_policy;
 pub use leaf::LocalTimeZone;
 pub use names::{controller_revision_name, pod_generate_name, replica_set_name, truncates_replica_set_names};
 pub use pod_template_hash::{HASH_LABEL, PodTemplateHash, pod_template_hash, with_collision_count};

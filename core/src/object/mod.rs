@@ -11,6 +11,7 @@ mod fields;
 mod kind;
 mod lease;
 mod list;
+mod manifest;
 mod meta;
 mod name;
 mod namespace_condition;
@@ -38,6 +39,9 @@ pub use fields::merge_fields;
 pub use kind::{DefaultPolicy, Kind, KindId, KindSource, Kinds, Scope, ServedVersion};
 pub use lease::LeaseFacts;
 pub use list::List;
+#[doc(hidden)]
+pub use manifest::Manifest;
+pub(crate) use manifest::OpaqueBody;
 pub use meta::{Object, ObjectKey, ObjectMeta, OwnerReference};
 pub use name::{Name, Names};
 pub use namespace_condition::{

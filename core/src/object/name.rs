@@ -36,6 +36,7 @@ pub struct Names {
     /// See [`Names::sample_pod_fields`].
     pod_fields_by_controller: crate::Map<Name, Name>,
     pub(super) templates: super::pod_template::TemplateTexts,
+    pub(crate) manifests: alloc::sync::Arc<super::manifest::ManifestTable>,
     /// The `afterSteps` of each of a scenario's actions, or nothing if all are 0. The released types of a scenario
     /// cannot hold it.
     #[doc(hidden)]
@@ -182,6 +183,7 @@ impl Default for Names {
             fields_json_by_uid: crate::Map::new(),
             pod_fields_by_controller: crate::Map::new(),
             templates: Default::default(),
+            manifests: Default::default(),
         };
         for text in WELL_KNOWN {
             names.intern(text);

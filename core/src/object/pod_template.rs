@@ -55,7 +55,11 @@ impl Names {
     /// scenario that is not a snapshot, and after a patch.
     #[doc(hidden)]
     pub fn template_json(&self, template: &PodTemplate) -> Option<Value> {
-        serde_json::from_str(self.templates.0.get(&(template.content, template.hash_state))?).ok()
+        serde_json::from_str(self.template_text(template)?).ok()
+    }
+
+    pub(crate) fn template_text(&self, template: &PodTemplate) -> Option<&Arc<str>> {
+        self.templates.0.get(&(template.content, template.hash_state))
     }
 
     /// Records the value that [`Names::template_json`] returns.

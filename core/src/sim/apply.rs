@@ -12,7 +12,6 @@ use crate::model::{GraphChange, NodeEffect, Request, Response};
 use crate::object::{Name, Time};
 use alloc::boxed::Box;
 use alloc::vec::Vec;
-use serde_json::Value;
 
 impl World {
     /// Applies an action as one simulation step, and returns that step with its [`Effect`]s: the records of what
@@ -131,28 +130,23 @@ impl World {
 
     /// Sends a request to the API server and publishes the resulting watch events.
     pub(super) fn call(&mut self, actor: Actor, request: Request, effects: &mut Effects) -> Response {
-        self.call_with_template_patch(actor, request, None, effects)
+        let rejection = self.admission_rejection(actor, &request, effects);
+        let response = rejection.unwrap_or_else(|| {
+            self.api
+                .handle(&mut self.cluster, self.now, actor, &request, effects)
+        });
+        self.finish_call(actor, request, &response, effects);
+        response
     }
 
-    /// Like [`Self::call`]. If the request is a PATCH, `template_patch` is its `spec.template`.
-    pub(super) fn call_with_template_patch(
+    /// Publishes the watch events of a request that was answered, and reports the call.
+    pub(super) fn finish_call(
         &mut self,
         actor: Actor,
         request: Request,
-        template_patch: Option<&Value>,
+        response: &Response,
         effects: &mut Effects,
-    ) -> Response {
-        let rejection = self.admission_rejection(actor, &request, effects);
-        let response = rejection.unwrap_or_else(|| {
-            self.api.handle_with_template_patch(
-                &mut self.cluster,
-                self.now,
-                actor,
-                &request,
-                template_patch,
-                effects,
-            )
-        });
+    ) {
         self.publish_writes();
         effects.push(|| {
             Effect::Call(Box::new(Call {
@@ -162,7 +156,6 @@ impl World {
                 injected: false,
             }))
         });
-        response
     }
 
     /// Delivers the informer's next watch event to its controller, unless an injected fault drops the event.

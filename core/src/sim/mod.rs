@@ -1,6 +1,8 @@
 //! The simulation driver: the [`World`], its schedules and its [`History`]. Also re-exports [`crate::model`].
 
 mod apply;
+#[doc(hidden)]
+pub mod client;
 mod discovery;
 mod discovery_state;
 mod event_log;

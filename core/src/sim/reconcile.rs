@@ -3,7 +3,6 @@
 
 use super::{Actor, Effect, EffectDetail, Effects, World};
 use crate::Set;
-use crate::compat::detach_fields;
 use crate::controllers::Plan;
 use crate::controllers::scheduling::Demand;
 use crate::controllers::{Gaps, ReconcileContext, kinds};
@@ -11,10 +10,7 @@ use crate::interface::Controller;
 use crate::model::Agent;
 use crate::model::{Body, Change, Request, Response, Verb, WatchEvent};
 use crate::object::PodFacts;
-use crate::object::{
-    DiscoveryFailure, Facts, GroupError, GroupFailure, Name, Object, ObjectKey, Reason, merge_fields,
-};
-use alloc::string::ToString;
+use crate::object::{DiscoveryFailure, Facts, GroupError, GroupFailure, Name, Object, ObjectKey, Reason};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use serde_json::Value;
@@ -33,12 +29,16 @@ impl World {
     /// The current values of a stored object's [`fields_read`](crate::controllers::fields_read), such as a volume's
     /// `status.phase`; `null` if it has none.
     pub fn fields(&self, object: &Object) -> Value {
-        let current_json = self.controllers.reconcilers.fields_json(object.key());
-        let loaded_json = self.cluster.names.interned_fields(object.meta.uid);
-        self.parse_fields(current_json.or(loaded_json).unwrap_or_default())
+        self.parse_fields(self.fields_json(object))
     }
 
-    fn parse_fields(&self, fields_json: Name) -> Value {
+    pub(super) fn fields_json(&self, object: &Object) -> Name {
+        let current_json = self.controllers.reconcilers.fields_json(object.key());
+        let loaded_json = self.cluster.names.interned_fields(object.meta.uid);
+        current_json.or(loaded_json).unwrap_or_default()
+    }
+
+    pub(super) fn parse_fields(&self, fields_json: Name) -> Value {
         serde_json::from_str(self.cluster.names.text(fields_json)).unwrap_or_default()
     }
 
@@ -139,64 +139,6 @@ impl World {
         controllers.reconcilers.schedule(&mut cx);
     }
 
-    /// Sends a client's request, and updates the [`World::fields`] of the object that it writes.
-    pub(super) fn send_client_request(&mut self, mut request: Request, effects: &mut Effects) {
-        let mut fields_json = detach_fields(&self.cluster.names, &mut request);
-        if self
-            .cluster
-            .is_kind(request.target.kind, crate::controllers::eviction::BUDGET)
-        {
-            self.fill_reconciler_cache();
-        }
-        if let (Verb::Patch(_) | Verb::Update(_), Some(request_json)) = (&request.verb, fields_json) {
-            let request_fields = self.parse_fields(request_json);
-            let is_patch = matches!(request.verb, Verb::Patch(_));
-            // The controllers read a Deployment's template from its `Facts`, which only the API server can change.
-            if is_patch && let Some(template_patch) = request_fields.pointer("/spec/template") {
-                self.call_with_template_patch(Actor::Client, request, Some(template_patch), effects);
-                return;
-            }
-            let stored_object = self.api().get(&request.target.key());
-            let stored_fields = stored_object
-                .map(|object| self.fields(object))
-                .unwrap_or_default();
-            let mut new_fields = if is_patch {
-                stored_fields.clone()
-            } else {
-                updated_fields(&stored_fields, &request_fields)
-            };
-            if is_patch {
-                merge_fields(&mut new_fields, &request_fields);
-            }
-            if stored_fields.is_null() && new_fields.as_object().is_some_and(serde_json::Map::is_empty) {
-                fields_json = None;
-            } else if is_patch || new_fields != request_fields {
-                fields_json = Some(crate::apiserver::intern(
-                    &mut self.cluster,
-                    &new_fields.to_string(),
-                ));
-            }
-        }
-        let created_key = match &request.verb {
-            Verb::Create(create) if self.config.is_snapshot() => Some(ObjectKey {
-                name: create.object.meta.name,
-                ..request.target.key()
-            }),
-            _ => None,
-        };
-        let is_recreated =
-            created_key.is_some_and(|key| self.controllers.reconcilers.fields_json(key).is_some());
-        self.call_with_fields(Actor::Client, request, fields_json, effects);
-        // The new object may be a missing dependency of pods that were rejected or cannot start.
-        if created_key.is_some() {
-            let (controllers, mut cx) = self.controllers_and_context(effects);
-            controllers.reconcilers.requeue_rejected_workloads(&mut cx);
-            if is_recreated {
-                controllers.agents.resume_bound_pods(cx.now);
-            }
-        }
-    }
-
     /// In a world that started from a snapshot, returns the Forbidden response to a controller's request to create a
     /// pod that admission control refuses. Other worlds skip this check, because a scenario need not define objects
     /// such as ServiceAccounts.
@@ -226,15 +168,13 @@ impl World {
         Some(response)
     }
 
-    /// Sends a request. If it returns an object, stores `fields_json` as that object's [`World::fields`].
-    fn call_with_fields(
+    /// If the response is an object, stores `fields_json` as its [`World::fields`].
+    pub(super) fn store_fields(
         &mut self,
-        actor: Actor,
-        request: Request,
+        response: &Response,
         fields_json: Option<Name>,
         effects: &mut Effects,
     ) {
-        let response = self.call(actor, request, effects);
         if let Some((object, fields_json)) = response.as_object().zip(fields_json) {
             let (controllers, mut cx) = self.controllers_and_context(effects);
             controllers
@@ -276,7 +216,8 @@ impl World {
         }
         for write in plan.writes {
             let mut write_effects = Effects::default();
-            self.call_with_fields(actor, write.request, write.fields_json, &mut write_effects);
+            let response = self.call(actor, write.request, &mut write_effects);
+            self.store_fields(&response, write.fields_json, &mut write_effects);
             for mut effect in write_effects.take() {
                 if let Effect::Written {
                     rule,
@@ -344,16 +285,4 @@ impl World {
         }
         Some(())
     }
-}
-
-/// The fields after a PUT. A PUT never changes the status, and a body without a spec keeps the stored spec.
-fn updated_fields(stored_fields: &Value, request_fields: &Value) -> Value {
-    let mut fields = request_fields.as_object().cloned().unwrap_or_default();
-    fields.remove("status");
-    for key in ["spec", "status"] {
-        if let Some(value) = stored_fields.get(key) {
-            fields.entry(key).or_insert_with(|| value.clone());
-        }
-    }
-    Value::Object(fields)
 }

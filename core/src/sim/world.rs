@@ -53,6 +53,9 @@ pub struct World {
     /// See [`World::last_effect_details`].
     pub(super) last_effect_details: Vec<(usize, crate::model::EffectDetail)>,
     pub(super) event_log: EventLog,
+    /// The manifests that were written or inherited during the run, by UID.
+    pub(super) manifests: Arc<crate::Map<Name, crate::object::Manifest>>,
+    pub(super) field_notes: Arc<Vec<super::client::FieldNote>>,
 }
 
 /// Identifies the subject of an attempt, to recognize a repeated one.
@@ -101,6 +104,8 @@ impl World {
             steps_since_input: 0,
             last_effect_details: Vec::new(),
             event_log: EventLog::default(),
+            manifests: Arc::default(),
+            field_notes: Arc::default(),
             busy_until: SortedMap::new(),
             futile_attempts: Set::default(),
             futile_retries: 0,
@@ -430,6 +435,7 @@ impl World {
             self.notify_controllers(event, false);
             self.retry_after_failure_ends(event);
             self.unregister_api_service(event);
+            self.track_manifest(event);
         }
     }
 

@@ -15,6 +15,7 @@ pub(super) enum Verb {
     Patch,
     Scale,
     Label,
+    Annotate,
     Taint,
     Cordon,
     Uncordon,
@@ -27,14 +28,14 @@ pub(super) enum Verb {
 }
 
 use Verb::{
-    Cordon, Create, Delete, Describe, Drain, Events, Get, History, Label, Patch, Restart, Scale, SetImage,
-    Taint, Uncordon, Undo,
+    Annotate, Cordon, Create, Delete, Describe, Drain, Events, Get, History, Label, Patch, Restart, Scale,
+    SetImage, Taint, Uncordon, Undo,
 };
 
 impl Verb {
-    pub(super) const ALL: [Verb; 16] = [
-        Get, Describe, Events, Delete, Patch, Scale, Label, Taint, Cordon, Uncordon, Drain, SetImage,
-        Restart, Undo, History, Create,
+    pub(super) const ALL: [Verb; 17] = [
+        Get, Describe, Events, Delete, Patch, Scale, Label, Annotate, Taint, Cordon, Uncordon, Drain,
+        SetImage, Restart, Undo, History, Create,
     ];
 
     fn synopsis(self) -> &'static str {
@@ -50,6 +51,7 @@ impl Verb {
             Patch => "patch TYPE NAME [--type=strategic|merge|json] -p 'JSON'",
             Scale => "scale TYPE NAME --replicas=N",
             Label => "label TYPE NAME KEY=VALUE|KEY- [--overwrite]",
+            Annotate => "annotate TYPE NAME KEY=VALUE|KEY- [--overwrite]",
             Taint => "taint node NAME KEY=VALUE:EFFECT|KEY- [--overwrite]",
             Cordon => "cordon NODE",
             Uncordon => "uncordon NODE",
@@ -132,7 +134,7 @@ const FLAGS: &[Flag] = &[
     flag("patch", Some('p'), FlagType::Text, &[Patch]),
     flag("type", None, FlagType::Text, &[Patch]),
     flag("replicas", None, FlagType::Integer, &[Scale]),
-    flag("overwrite", None, FlagType::Bool, &[Label, Taint]),
+    flag("overwrite", None, FlagType::Bool, &[Label, Annotate, Taint]),
     flag("to-revision", None, FlagType::Integer, &[Undo]),
     flag("filename", Some('f'), FlagType::Text, &[Create]),
     flag("namespace", Some('n'), FlagType::Text, &Verb::ALL),
@@ -141,8 +143,8 @@ const FLAGS: &[Flag] = &[
         Some('l'),
         FlagType::Text,
         &[
-            Get, Describe, Delete, Scale, Label, Taint, Cordon, Uncordon, Drain, SetImage, Restart, Undo,
-            History,
+            Get, Describe, Delete, Scale, Label, Annotate, Taint, Cordon, Uncordon, Drain, SetImage, Restart,
+            Undo, History,
         ],
     ),
     flag("field-selector", None, FlagType::Text, &[Get]),
@@ -151,13 +153,13 @@ const FLAGS: &[Flag] = &[
         "all",
         None,
         FlagType::Bool,
-        &[Delete, Scale, Label, Taint, SetImage],
+        &[Delete, Scale, Label, Annotate, Taint, SetImage],
     ),
     flag(
         "all-namespaces",
         Some('A'),
         FlagType::Bool,
-        &[Get, Describe, Events, Delete, Label],
+        &[Get, Describe, Events, Delete, Label, Annotate],
     ),
     flag("no-headers", None, FlagType::Bool, &[Get, Events]),
     flag("now", None, FlagType::Bool, &[Delete]),

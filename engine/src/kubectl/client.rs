@@ -4,11 +4,12 @@ use super::{Context, Error, Outcome, Result};
 use kubeloupe_core::Map;
 use kubeloupe_core::apiserver::{Cluster, Reason, Request, Status, Verb};
 use kubeloupe_core::controllers::eviction::{Budget, BudgetStatus};
-use kubeloupe_core::object::{KindId, Name, Object};
+use kubeloupe_core::object::{Facts, KindId, Name, Object};
 use kubeloupe_core::sim::{Effect, World};
 use kubeloupe_core::workloads::controller_of;
 use kubeloupe_formats::forecast::sanitize;
 use kubeloupe_formats::limits::Limits;
+use kubeloupe_formats::manifest::{current, describe_field_note, redact_secret};
 use kubeloupe_formats::reference::qualified_name;
 use kubeloupe_formats::scenario::read_action;
 use kubeloupe_formats::text::{describe_error, status_message};
@@ -16,6 +17,14 @@ use kubeloupe_formats::{Source, wire};
 use serde_json::{Value, json};
 use std::borrow::Cow;
 use std::cell::OnceCell;
+
+/// The most pods that a command can ask of a workload.
+pub(super) const MAX_REPLICAS: i64 = 1_000;
+
+const JSON_PATCH_ERROR: &str = "the server rejected our request due to an error in our request";
+
+/// The keys of a patch that a `patch` action accepts outside its `body`.
+const SHORTHAND_KEYS: [&str; 5] = ["metadata", "spec", "status", "data", "stringData"];
 
 pub(super) struct Client<'a> {
     pub(super) context: Context<'a>,
@@ -132,6 +141,51 @@ impl<'a> Client<'a> {
         self.send_action(json!({ verb: fields }), &object.meta.finalizers)
     }
 
+    /// Patches an object, and returns whether that changed it. If not, the outcome has no action for it.
+    pub(super) fn patch(&mut self, object: &Object, patch_type: &str, mut body: Value) -> Result<bool> {
+        // Actions are saved and shared.
+        let has_secrets = self.group_kind(object.kind) == ("", "Secret") && redact_secret(&mut body, "");
+        let is_short = (body.as_object())
+            .is_some_and(|body| body.keys().all(|key| SHORTHAND_KEYS.contains(&key.as_str())));
+        let mut fields = if is_short { body } else { json!({ "body": body }) };
+        if patch_type != "merge" {
+            fields["type"] = patch_type.into();
+        }
+        let before = self.updated_manifest(object);
+        self.send("patch", object, fields)?;
+        let (after, lang) = (self.updated_manifest(object), self.context.lang);
+        let is_too_many =
+            |key| after["spec"][key].as_i64() > before["spec"][key].as_i64().max(Some(MAX_REPLICAS));
+        if ["replicas", "parallelism"].into_iter().any(is_too_many) {
+            self.outcome.actions.pop();
+            return Err(Error::Simulator(tr!(
+                lang,
+                kubectl_max_replicas,
+                limit = MAX_REPLICAS
+            )));
+        } else if before == after && !has_secrets {
+            self.outcome.actions.pop();
+            return Ok(false);
+        }
+        if matches!(object.facts, Facts::Deployment(_))
+            && self.context.world.config().is_snapshot()
+            && before["spec"]["template"] != after["spec"]["template"]
+        {
+            self.add_note(tr!(lang, kubectl_template_not_kept));
+        }
+        Ok(true)
+    }
+
+    /// The object after the requests so far, without its resourceVersion. `null` if it is gone.
+    fn updated_manifest(&self, object: &Object) -> Value {
+        let world = &*self.updated_world;
+        world.api().get(&object.key()).map_or(Value::Null, |object| {
+            let mut manifest = current(world, self.context.epoch, object);
+            manifest["metadata"]["resourceVersion"].take();
+            manifest
+        })
+    }
+
     /// Performs a scenario action. `finalizers` are those of its target, for error messages.
     pub(super) fn send_action(&mut self, action_json: Value, finalizers: &[Name]) -> Result {
         let Context { epoch, lang, .. } = self.context;
@@ -150,21 +204,19 @@ impl<'a> Client<'a> {
             if let Effect::Call(call) = effect
                 && let Some(status) = call.response.as_status().filter(|_| !call.response.is_success())
             {
-                return Err(Error::Kubectl(format_api_error(
-                    world.cluster(),
-                    finalizers,
-                    &call.request,
-                    status,
+                let message = format_api_error(world.cluster(), finalizers, &call.request, status);
+                // A real API server does not say why a JSON patch fails.
+                let Some((_, cause)) = message.split_once(&format!("{JSON_PATCH_ERROR}: ")) else {
+                    return Err(Error::Kubectl(message));
+                };
+                self.add_note(cause);
+                return Err(Error::Kubectl(format!(
+                    "The request is invalid: {JSON_PATCH_ERROR}"
                 )));
             }
         }
         self.outcome.actions.push(action_json);
         Ok(())
-    }
-
-    /// Leaves the last accepted request out of the outcome, because it changed nothing.
-    pub(super) fn discard_last_action(&mut self) {
-        self.outcome.actions.pop();
     }
 
     /// Leaves all requests out of the outcome, for a dry run.
@@ -185,6 +237,13 @@ impl<'a> Client<'a> {
 
     pub(super) fn finish(mut self, result: Result) -> Outcome {
         self.record_result(result);
+        let (world, old_count) = (&self.updated_world, self.context.world.field_notes().len());
+        let notes = world.field_notes()[old_count..].iter();
+        for note in
+            Vec::from_iter(notes.map(|note| describe_field_note(note, world.cluster(), self.context.lang)))
+        {
+            self.add_note(&note);
+        }
         Outcome {
             output: sanitize_lines(&[self.output, self.errors].concat().join("\n")),
             ..self.outcome

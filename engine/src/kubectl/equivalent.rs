@@ -1,12 +1,13 @@
 //! Builds the kubectl command that corresponds to an API request.
 
-use super::manifest::taints_json;
 use super::select;
 use kubeloupe_core::apiserver::{Cluster, PatchForm, Policy, Request, Verb};
 use kubeloupe_core::controllers::detach_fields;
 use kubeloupe_core::object::{DefaultPolicy, Name, Names, Object, ObjectKey};
+use kubeloupe_core::sim::client::RequestBody;
 use kubeloupe_core::sim::{Action, World};
 use kubeloupe_formats::diagnosis::shell_word;
+use kubeloupe_formats::manifest::taints_json;
 use kubeloupe_formats::wire;
 use serde_json::{Value, json};
 
@@ -61,15 +62,19 @@ pub fn equivalent_command(world: &World, action: &Action) -> Option<String> {
             })
         }
         Verb::Patch(patch) if !patch.status && !patch.dry_run => {
-            let patch_type = if patch.form == PatchForm::Merge {
-                "merge"
-            } else {
-                "strategic"
+            let body = patch_body(&cluster.names, request)?;
+            // `touches` is set if the patch also changes fields that `Patch` cannot represent.
+            if patch.touches
+                && RequestBody::of(&cluster.names, request).is_none()
+                && !body["spec"].is_object()
+            {
+                return None;
+            }
+            let patch_type = match patch.form {
+                _ if body.is_array() => "json",
+                PatchForm::Merge => "merge",
+                PatchForm::Strategic => "strategic",
             };
-            // `touches` is set if the patch also changes fields that `Patch` cannot represent. Of those fields, only `spec` can
-            // be reconstructed.
-            let body = patch_body(&cluster.names, request)
-                .filter(|body| !patch.touches || body["spec"].is_object())?;
             Some(patch_command(cluster, key, patch_type, &body))
         }
         _ => None,
@@ -78,6 +83,9 @@ pub fn equivalent_command(world: &World, action: &Action) -> Option<String> {
 
 /// The body of a client's patch, including the fields of `spec` that it applies.
 pub fn patch_body(names: &Names, request: &Request) -> Option<Value> {
+    if let (Verb::Patch(_), Some(body)) = (&request.verb, RequestBody::of(names, request)) {
+        return serde_json::from_str(&body.json).ok();
+    }
     let mut request = request.clone();
     // The JSON of the patched fields that `Patch` cannot represent, such as those of `spec`.
     let extra_fields_json = detach_fields(names, &mut request);

@@ -4,7 +4,7 @@ use super::args::{Args, unsupported_error};
 use super::client::Client;
 use super::columns::{Cell, cells, comma_list};
 use super::jsonpath::Template;
-use super::manifest::manifest;
+use super::manifest::{is_whole, manifest};
 use super::select::{Selection, namespace, select};
 use super::{Error, Result, events, usage_error};
 use kubeloupe_core::object::{Name, Object};
@@ -150,7 +150,9 @@ See 'kubectl get -h' for help and examples";
 
 /// The document that `-o json`, `yaml` and `jsonpath` use: the object if exactly one was named, and otherwise a `List`.
 fn output_document(client: &mut Client<'_>, selection: &Selection<'_>) -> Value {
-    client.add_note(tr!(client.context.lang, kubectl_only_simulated_fields));
+    if !selection.objects.iter().all(|object| is_whole(client, object)) {
+        client.add_note(tr!(client.context.lang, kubectl_only_simulated_fields));
+    }
     let mut items: Vec<Value> = selection
         .objects
         .iter()

@@ -8,9 +8,24 @@ use kubeloupe_core::object::Object;
 use serde_json::{Map, json};
 
 /// A key with its new value, or with `None` to remove it.
-type Change<'a> = (&'a str, Option<&'a str>);
+pub(super) type Change<'a> = (&'a str, Option<&'a str>);
 
 pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
+    let (resources, changes) = parse(args, "label", |_| "a label in the same command".into())?;
+    for object in select(client, args, resources)?.objects {
+        let result = apply(client, object, &changes, args.is_enabled("overwrite"));
+        client.record_result(result);
+    }
+    Ok(())
+}
+
+/// Splits the arguments into resources and changes of a `noun`. `describe_conflict` completes the error for keys that
+/// are both set and removed.
+pub(super) fn parse<'a>(
+    args: &'a Args,
+    noun: &str,
+    describe_conflict: fn(&[&str]) -> String,
+) -> Result<(&'a [String], Vec<Change<'a>>)> {
     let (resources, change_args) = args.positionals.split_at(
         args.positionals
             .iter()
@@ -19,15 +34,19 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
     );
     if let Some(word) = change_args.iter().find(|word| parse_change(word).is_none()) {
         return usage_error(&format!(
-            "all resources must be specified before label changes: {word}"
+            "all resources must be specified before {noun} changes: {word}"
         ));
     }
     let changes: Vec<Change<'_>> = change_args.iter().filter_map(|word| parse_change(word)).collect();
-    if changes
+    let conflicts = changes
         .iter()
-        .any(|(key, value)| value.is_some() && changes.contains(&(key, None)))
-    {
-        return usage_error("can not both modify and remove a label in the same command");
+        .filter(|(key, value)| value.is_some() && changes.contains(&(key, None)));
+    let conflicts = Vec::from_iter(conflicts.map(|(key, _)| *key));
+    if !conflicts.is_empty() {
+        return usage_error(&format!(
+            "can not both modify and remove {}",
+            describe_conflict(&conflicts)
+        ));
     }
     if resources.is_empty() {
         return usage_error(
@@ -35,13 +54,9 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
         );
     }
     if changes.is_empty() {
-        return usage_error("at least one label update is required");
+        return usage_error(&format!("at least one {noun} update is required"));
     }
-    for object in select(client, args, resources)?.objects {
-        let result = apply(client, object, &changes, args.is_enabled("overwrite"));
-        client.record_result(result);
-    }
-    Ok(())
+    Ok((resources, changes))
 }
 
 fn parse_change(word: &str) -> Option<Change<'_>> {

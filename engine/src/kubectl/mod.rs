@@ -1,11 +1,12 @@
 //! A subset of kubectl for a simulated cluster: `get`, `describe`, `events`, `delete`, `patch`, `scale`, `label`,
-//! `taint`, `cordon`, `uncordon`, `drain`, `set image`, `rollout` and `create`.
+//! `annotate`, `taint`, `cordon`, `uncordon`, `drain`, `set image`, `rollout` and `create`.
 //!
 //! [`run`] never changes the world (the simulated cluster) that it is given. It sends the command's requests to a copy,
 //! and returns the accepted ones as scenario actions, which the caller can play, share and export.
 //!
 //! The output is that of kubectl 1.34, as recorded in `tests/kubectl`. The simulator's own notes are kept separate.
 
+mod annotate;
 mod args;
 mod client;
 mod columns;
@@ -29,7 +30,6 @@ mod rollout;
 mod scale;
 mod select;
 mod set_image;
-mod strategic;
 mod taint;
 mod template;
 
@@ -106,6 +106,7 @@ pub fn run_with_files(context: Context<'_>, line: &str, files: &[ManifestFile]) 
         Verb::Patch => patch::run(&mut client, &args),
         Verb::Scale => scale::run(&mut client, &args),
         Verb::Label => label::run(&mut client, &args),
+        Verb::Annotate => annotate::run(&mut client, &args),
         Verb::Taint => taint::run(&mut client, &args),
         Verb::Cordon | Verb::Uncordon | Verb::Drain => drain::run(&mut client, &args),
         Verb::SetImage => set_image::run(&mut client, &args),

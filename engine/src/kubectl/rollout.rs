@@ -47,7 +47,7 @@ pub(super) fn restart(client: &mut Client<'_>, args: &Args, object: &Object) -> 
         .epoch
         .timestamp(client.context.world.now().truncate_to_seconds());
     let changes = json!({ "metadata": { "annotations": { "kubectl.kubernetes.io/restartedAt": now } } });
-    if !template::patch(client, object, changes)? {
+    if !client.patch(object, "strategic", json!({ "spec": { "template": changes } }))? {
         return usage_error(&format!(
             "failed to create patch for {name}: if restart has already been triggered within the past second, please wait before attempting to trigger another"
         ));

@@ -88,7 +88,9 @@ fn apply(client: &mut Client<'_>, object: &Object, images: &BTreeMap<&str, &str>
             changes["spec"][list] = changed_containers.into();
         }
     }
-    if changes["spec"].is_object() && template::patch(client, object, changes)? {
+    if changes["spec"].is_object()
+        && client.patch(object, "strategic", json!({ "spec": { "template": changes } }))?
+    {
         client.print(format!("{} image updated", client.qualified_name(object)));
     }
     for name in unused_images.keys() {

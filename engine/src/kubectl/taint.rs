@@ -6,7 +6,7 @@ use super::manifest::{array_items, manifest, omit_empty};
 use super::select::{resolve_kind, select};
 use super::{Error, Result, usage_error};
 use kubeloupe_core::controllers::kinds::NODE;
-use kubeloupe_core::object::{Facts, Object};
+use kubeloupe_core::object::Object;
 use kubeloupe_formats::text::{label_key_errors, label_value_errors};
 use serde_json::{Value, json};
 
@@ -79,11 +79,6 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
 }
 
 fn apply(client: &mut Client<'_>, node: &Object, changes: &Changes<'_>, overwrite: bool) -> Result {
-    if !matches!(node.facts, Facts::Node(_)) {
-        return Err(Error::Simulator(
-            tr!(client.context.lang, kubectl_taints_not_simulated).into(),
-        ));
-    }
     let manifest = manifest(client, node);
     let stored = array_items(&manifest["spec"]["taints"]);
     let existing = changes

@@ -1,12 +1,12 @@
-//! Reads and patches the pod templates of Deployments.
+//! Reads the pod templates of Deployments.
 
 use super::client::Client;
-use super::manifest::array_items;
-use super::{Error, Result};
+use super::{Context, Error, Result};
 use kubeloupe_core::controllers::kinds::{DEPLOYMENT, GroupKind, REPLICA_SET};
-use kubeloupe_core::object::{DeploymentFacts, Facts, Object, ObjectKey, PodTemplate};
+use kubeloupe_core::object::{DeploymentFacts, Facts, Object, ObjectKey};
 use kubeloupe_core::workloads::controller_of;
-use serde_json::{Value, json};
+use kubeloupe_formats::manifest::current;
+use serde_json::Value;
 
 pub(super) const CONTAINER_LISTS: [&str; 2] = ["initContainers", "containers"];
 
@@ -27,33 +27,17 @@ pub(super) fn deployment<'o>(
     }
 }
 
-pub(super) fn stored(object: &Object) -> Option<&PodTemplate> {
-    match &object.facts {
-        Facts::Deployment(facts) => Some(&facts.spec.template),
-        Facts::ReplicaSet(facts) => Some(&facts.spec.template),
-        _ => None,
-    }
-}
-
-/// The names, images and policies of a template's containers, as a pod spec. The other fields can hold secrets. `None` if the
-/// template was not kept.
+/// The lists of containers in the template of a Deployment or ReplicaSet, as a pod spec. `None` if they were not kept.
 pub(super) fn containers(client: &Client<'_>, object: &Object) -> Option<Value> {
-    let template = whole(client, object)?;
-    let list = |list: &'static str| {
-        let containers = array_items(&template["spec"][list]).iter().map(|container| {
-            let fields = ["name", "image", "imagePullPolicy", "restartPolicy"];
-            Value::from_iter(fields.map(|field| (field, container[field].clone())))
-        });
-        (list, Value::from_iter(containers))
-    };
-    Some(Value::from_iter(CONTAINER_LISTS.map(list)))
-}
-
-/// The whole template. `None` if it was not kept.
-pub(super) fn whole(client: &Client<'_>, object: &Object) -> Option<Value> {
-    // After a patch, a snapshot has a placeholder.
-    let template = stored(object).filter(|_| !client.context.world.config().is_snapshot())?;
-    client.cluster().names.template_json(template)
+    let Context { world, epoch, .. } = client.context;
+    let is_whole = world.manifest(object).is_some_and(|manifest| manifest.is_whole);
+    let has_template = matches!(object.facts, Facts::Deployment(_) | Facts::ReplicaSet(_));
+    let manifest = (has_template && (is_whole || !world.config().is_snapshot()))
+        .then(|| current(world, epoch, object))?;
+    let spec = &manifest["spec"]["template"]["spec"];
+    spec["containers"][0]["name"]
+        .is_string()
+        .then(|| Value::from_iter(CONTAINER_LISTS.map(|list| (list, spec[list].clone()))))
 }
 
 /// The controller of an object, if it exists and has this kind.
@@ -88,23 +72,4 @@ pub(super) fn pod_spec(client: &Client<'_>, pod: &Object) -> Option<Value> {
             .get_mut("spec")?
             .take(),
     )
-}
-
-/// Sends a strategic merge patch of a Deployment's template. Returns whether it changed the template.
-pub(super) fn patch(client: &mut Client<'_>, object: &Object, changes: Value) -> Result<bool> {
-    let template = |client: &Client<'_>| stored(client.updated_world.api().get(&object.key())?).cloned();
-    let before = template(client);
-    client.send(
-        "patch",
-        object,
-        json!({ "type": "strategic", "spec": { "template": changes } }),
-    )?;
-    if template(client) == before {
-        client.discard_last_action();
-        return Ok(false);
-    }
-    if whole(client, object).is_none() {
-        client.add_note(tr!(client.context.lang, kubectl_template_not_kept));
-    }
-    Ok(true)
 }

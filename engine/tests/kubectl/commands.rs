@@ -1,6 +1,6 @@
 //! What the commands that change objects do to the simulation.
 
-use super::{Shell, rollout_scenario, scenario};
+use super::{Shell, rollout_scenario};
 use kubeloupe_engine::kubectl::{ManifestFile, equivalent_command, run, run_with_files};
 use kubeloupe_formats::scenario::{RunOptions, run_scenario};
 use serde_json::{Value, json};
@@ -41,21 +41,13 @@ fn a_retained_volume_outlives_its_claim() {
 }
 
 #[test]
-fn a_scenario_reports_the_spec_fields_that_a_patch_does_not_apply() {
-    let has_note = |actions: &[Value]| {
-        run_scenario(&scenario(actions), RunOptions::default())
-            .notes
-            .concat()
-            .contains("use the scale action")
-    };
-    let target =
-        json!({ "kind": "Deployment", "namespace": "shop", "name": "web", "spec": { "replicas": 1 } });
-    assert!(has_note(&[json!({ "patch": target })]));
-    assert!(!has_note(
-        &Shell::new()
-            .run(r#"patch no spare -p '{"spec":{"unschedulable":true}}'"#)
-            .actions
-    ));
+fn a_change_without_effect_is_shown_and_reported_once() {
+    let mut shell = Shell::new();
+    for (value, note_count) in [("1", 1), ("2", 0)] {
+        let outcome = shell.run(&format!(r#"patch cm a -p '{{"data":{{"key":"{value}"}}}}'"#));
+        assert_eq!(outcome.notes.len(), note_count, "{outcome:?}");
+        assert_eq!(shell.run("get cm a -o jsonpath={.data.key}").output, value);
+    }
 }
 
 #[test]
@@ -66,6 +58,7 @@ fn commands_round_trip_through_requests() {
         "kubectl delete pod held -n shop --cascade=background --force --grace-period=0",
         "kubectl delete pod held -n shop --cascade=orphan --grace-period=5",
         r#"kubectl patch pod held -n shop --type=merge -p '{"metadata":{"finalizers":null}}'"#,
+        r#"kubectl patch pod held -n shop --type=json -p '[{"op":"add","path":"/metadata/annotations","value":{"a":"b"}}]'"#,
         r#"kubectl patch node spare --type=merge -p '{"spec":{"taints":[{"effect":"NoExecute","key":"k"}]}}'"#,
         r#"kubectl patch persistentvolume static-1 --type=merge -p '{"spec":{"persistentVolumeReclaimPolicy":"Delete"}}'"#,
     ] {

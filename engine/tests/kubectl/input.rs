@@ -2,15 +2,10 @@
 
 use super::{INSPECTION_TRANSCRIPT, ROLLOUT_TRANSCRIPT, Shell, TRANSCRIPT, recorded_commands};
 use kubeloupe_engine::kubectl::{complete, run};
-use serde_json::json;
 
 #[test]
 fn unsupported_commands_are_reported_and_change_nothing() {
     let mut shell = Shell::new();
-    let copy_operations = json!(vec![
-        json!({ "op": "copy", "from": "", "path": "/metadata/labels/a" });
-        9
-    ]);
     for (line, expected_note) in [
         ("apply -f a.yaml", "kubectl scale TYPE NAME"),
         ("delete cm a --dry-run=client", "--dry-run is not supported"),
@@ -38,21 +33,15 @@ fn unsupported_commands_are_reported_and_change_nothing() {
         ("delete cm a && delete cm b", "not a shell"),
         ("delete cm 'a", "unclosed quote"),
         ("delete cm -l a=(", "column 3"),
-        ("scale index books --replicas=2", "books is not simulated"),
         ("scale deploy web --replicas=1001", "at most 1,000"),
         (r#"patch cm a -p {"metadata":{}}"#, "single quotes"),
         (
-            r#"patch cm a -p '{"data":{"key":null}}'"#,
-            "data.key is not simulated",
-        ),
-        (r#"patch cm a -p '{"metadata":{"finalizers":"a"}}'"#, "wrong type"),
-        (
-            r#"patch deploy web -p '{"spec":{"replicas":1,"template":{"spec":{"hostNetwork":true}}}}'"#,
-            "In spec.template, you can patch",
+            r#"patch cm a -p '{"metadata":{"finalizers":"a"}}'"#,
+            "finalizers: must be",
         ),
         (
-            r#"patch deploy web --type=json -p '[{"op":"remove","path":"/spec/template/spec/tolerations"}]'"#,
-            "kubectl rollout undo restores",
+            r#"patch deploy web -p '{"spec":{"replicas":1001}}'"#,
+            "at most 1,000",
         ),
         ("rollout status deploy/web", "rollout status is not supported"),
         ("rollout restart sts/db", "not simulated for statefulset.apps/db"),
@@ -65,12 +54,8 @@ fn unsupported_commands_are_reported_and_change_nothing() {
         ),
         ("get pods --sort-by=.status.startTime", "at .status.startTime"),
         (
-            r#"patch po held --type=json -p '[{"op":"remove","path":"/spec/tolerations/0"}]'"#,
-            "spec.tolerations",
-        ),
-        (
-            &format!("patch cm a --type=json -p '{copy_operations}'"),
-            "at most 8",
+            r#"patch cm a --type=json -p '[{"op":"remove","path":"/spec"}]'"#,
+            "/spec: path is invalid",
         ),
         (&format!("delete cm{}", " a".repeat(201)), "at most 200"),
         (&"a".repeat(10_001), "at most 10,000"),
@@ -89,7 +74,7 @@ fn completes_the_last_word() {
     for (line, expected) in [
         (
             "",
-            "get describe events delete patch scale label taint cordon uncordon drain set rollout create",
+            "get describe events delete patch scale label annotate taint cordon uncordon drain set rollout create",
         ),
         ("rollout ", "restart undo history"),
         ("kubectl set i", "image"),

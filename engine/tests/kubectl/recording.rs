@@ -120,6 +120,13 @@ fn outputs_match(command: &str, simulated: &str, real: &str) -> bool {
         descriptions_match(simulated, real)
     } else if let Some((error, _)) = real.split_once(" Printing more information for debugging") {
         simulated == error
+    } else if let Some((error, _)) = real.split_once("\n@@ ") {
+        simulated == error
+    } else if let Some((start, _)) = real.split_once(": Invalid value: {") {
+        // The value is printed as one of the API server's internal types.
+        simulated.starts_with(start)
+            && simulated.rsplit_once("}: ").map(|parts| parts.1)
+                == real.rsplit_once("}: ").map(|parts| parts.1)
     } else if simulated.starts_with("NAME") || simulated.starts_with("LAST SEEN") {
         let [simulated, real] = [simulated, real].map(|text| Vec::from_iter(text.split("\n\n")));
         simulated.len() == real.len()
@@ -142,6 +149,19 @@ fn output_and_exit_codes_match_real_kubectl() {
 #[test]
 fn rollouts_and_their_events_match_real_kubectl() {
     assert_matches(Shell::with_templates(), ROLLOUT_TRANSCRIPT);
+}
+
+#[test]
+fn patches_and_immutable_fields_match_real_kubectl() {
+    const TRANSCRIPT: &str = include_str!("../../../tests/kubectl/patches.txt");
+    let objects: Value = include_str!("../../../tests/kubectl/patches.json")
+        .parse()
+        .unwrap();
+    let file = serde_json::json!({
+        "kubeloupe": "v1", "kubernetes": TRANSCRIPT.lines().next(), "objects": [objects],
+        "controllers": ["deployment", "replicaset", "statefulset", "daemonset"],
+    });
+    assert_matches(Shell::open(&super::read(&file, &[]), "patches"), TRANSCRIPT);
 }
 
 #[test]

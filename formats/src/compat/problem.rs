@@ -5,7 +5,6 @@
 //! | [`ProblemKind::Issue`] | [`Problem::File`] with the issue's id as its name and the issue's value as its reason |
 //! | [`ProblemKind::NotScalable`] | [`Problem::UnknownWord`] whose allowed values are kinds |
 //! | [`NoteKind::Warning`] | [`Note::FileSkipped`] with an issue that is a warning |
-//! | [`NoteKind::PatchedSpecIgnored`] | [`Note::FlagWithoutEffect`] with [`Note::PATCHED_SPEC`] |
 //!
 //! Add no other encoding. A new problem or warning is a new variant of [`Issue`], with an id in the table below.
 
@@ -55,6 +54,7 @@ issue_ids! {
     "<not-applied>" => FieldNotApplied(field),
     "<watch-events>" => WatchEvents,
     "<count-without-zone>" => CountWithoutZone,
+    "<patch-body>" => PatchBody,
 }
 
 impl Problem {
@@ -82,13 +82,8 @@ impl Vocabulary {
 }
 
 impl Note {
-    /// The value of [`Note::FlagWithoutEffect`] that reports a `patch` action with `spec` fields that are not applied.
+    /// No longer reported as a [`Note::FlagWithoutEffect`], because a `patch` action applies every field.
     pub const PATCHED_SPEC: &'static str = "patch.spec";
-
-    /// Encodes [`NoteKind::PatchedSpecIgnored`].
-    pub(crate) fn patched_spec_ignored() -> Self {
-        Note::FlagWithoutEffect(Note::PATCHED_SPEC)
-    }
 
     pub(crate) fn kind(&self) -> NoteKind {
         match self {
@@ -96,7 +91,6 @@ impl Note {
                 ProblemKind::Issue(issue) if issue.is_warning() => NoteKind::Warning(issue),
                 _ => NoteKind::Basic,
             },
-            Note::FlagWithoutEffect(Note::PATCHED_SPEC) => NoteKind::PatchedSpecIgnored,
             _ => NoteKind::Basic,
         }
     }

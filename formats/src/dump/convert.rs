@@ -26,11 +26,6 @@ pub(crate) fn intern_draft_fields(
     }
 }
 
-/// The part of a manifest or patch that controllers read, as JSON.
-pub(crate) fn allowed_fields_json(group: &str, kind: &str, body: &serde_json::Value) -> String {
-    Filter::for_kind(group, kind).apply(body)
-}
-
 /// Converts a draft whose kind is resolved. For a CustomResourceDefinition, `defined_kind` is the kind that it defines.
 pub(crate) fn draft_to_object(
     draft: Draft,

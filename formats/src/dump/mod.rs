@@ -40,7 +40,7 @@ pub(crate) use accumulator::Accumulator;
 pub(crate) use allow_list::is_custom_group;
 pub(crate) use assemble::{AssembledObjects, assemble};
 pub(crate) use bundle::resource_from_bundle_path;
-pub(crate) use convert::{allowed_fields_json, draft_to_object, intern_draft_fields};
+pub(crate) use convert::{draft_to_object, intern_draft_fields};
 pub(crate) use custom_kinds::{CustomKind, group_of, guess_plural, register_crd_kind};
 pub(crate) use document::{Document, is_truncated_list};
 pub(crate) use draft::{Draft, DraftFacts};

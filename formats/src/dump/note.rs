@@ -171,8 +171,6 @@ pub(crate) enum NoteKind {
     Basic,
     /// A file was read despite this issue.
     Warning(Issue),
-    /// A `patch` action has `spec` fields that are not applied.
-    PatchedSpecIgnored,
 }
 
 /// Why a value is not a Kubernetes object.

@@ -42,6 +42,8 @@ pub enum Issue {
     ListTruncated,
     /// A node fault has `count`, but does not select the nodes of a zone.
     CountWithoutZone,
+    /// The `body` of a `patch` action does not fit its `type`.
+    PatchBody,
     /// A scenario or lesson repeats this key.
     RepeatedKey(String),
     /// An object, line or document exceeds this many MiB.
@@ -64,7 +66,7 @@ pub enum Issue {
     LogsEndMissing,
     /// Warning: watch events were replayed.
     WatchEvents,
-    /// Warning: a scenario's action sets this field, but the simulation does not apply the new value.
+    /// No longer reported: an action's effect is known only when it runs.
     FieldNotApplied(String),
 }
 
@@ -116,9 +118,7 @@ impl Issue {
             Issue::PagesMissing(count) => tr!(lang, note_objects_missing, count = count),
             Issue::ArchiveEndMissing => tr!(lang, note_archive_end_missing).to_owned(),
             Issue::LogsEndMissing => tr!(lang, note_logs_end_missing).to_owned(),
-            Issue::FieldNotApplied(field) if field == "spec.replicas" => {
-                tr!(lang, note_replicas_not_applied).to_owned()
-            }
+            Issue::PatchBody => tr!(lang, error_patch_body).to_owned(),
             Issue::FieldNotApplied(field) => tr!(lang, note_field_not_applied, field = field),
             Issue::WatchEvents => tr!(lang, note_watch_events).to_owned(),
         }

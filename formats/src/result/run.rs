@@ -7,6 +7,7 @@ use super::{
 };
 use crate::dump::Note;
 use crate::limits::{Limit, Limits};
+use crate::manifest::describe_field_note;
 use crate::scenario::{NextStep, Scenario, ScenarioProgress, next_step};
 use crate::text::{Lang, describe_note, zone_name};
 use kubeloupe_core::analyse::{Cascade, Forecast, ForecastQuery, Observer};
@@ -143,6 +144,10 @@ impl<'s> ScenarioRun<'s> {
         result
             .notes
             .extend(rejections.map(|rejection| rejection.note(Lang::En)));
+        let (field_notes, cluster) = (self.world.field_notes().iter(), self.world.cluster());
+        result
+            .notes
+            .extend(field_notes.map(|note| describe_field_note(note, cluster, Lang::En)));
         result.notes.extend(self.avoided_taint_note());
         result.refused.clone_from(&self.rejections.entries);
         result.namespaces = self.namespace_syncs.finish(&self.world);

@@ -4,17 +4,16 @@ use super::derive::{Record, Variants, deserialize_record, fail, readers, with_co
 use super::drain::{Drain, NodeName, UseMemory};
 use super::fault::{DraftFault, OneFault};
 use super::fields::{
-    GoDuration, Interned, InternedList, OptionalBool, OptionalInteger, PlainString, Scalar,
+    AnyValue, GoDuration, Interned, InternedList, OptionalBool, OptionalInteger, PlainString, Scalar,
     first_empty_field, invalid_value, read_bounded_integer, read_one_of, read_variant,
 };
 use crate::dump::{Accumulator, Document, Draft};
-use crate::error::{Expected, Problem, Vocabulary};
-use crate::input::{MapReader, ReadError, Seed, Token};
+use crate::error::{Expected, Issue, Problem, Vocabulary};
+use crate::input::{ReadError, Seed, Token};
 use kubeloupe_core::apiserver::{DeleteOptions, PatchForm, Policy};
 use kubeloupe_core::object::{Duration, Name, Time};
 use kubeloupe_core::sim::ExtendedAction;
 use serde::Deserialize;
-use serde::de::{Error, IgnoredAny};
 use serde_json::{Map, Value};
 
 pub(super) const SUBRESOURCES: &[&str] = &["status"];
@@ -27,9 +26,10 @@ pub(super) struct DraftAction {
 }
 
 pub(super) enum DraftVerb {
-    Create(Box<Draft>),
+    /// The object, and its whole manifest.
+    Create(Box<Draft>, Value),
     /// PUT of a whole object.
-    Update(Box<Draft>),
+    Update(Box<Draft>, Value),
     Delete(DraftTarget, DeleteOptions),
     Patch(DraftTarget, DraftPatch),
     Scale(DraftTarget, i32),
@@ -53,9 +53,8 @@ pub(super) struct DraftPatch {
     pub(super) form: PatchForm,
     /// Whether the `status` subresource is patched.
     pub(super) is_status: bool,
-    /// The patch's `metadata`, `spec` and `status`. `data` and `stringData` can hold secrets, so their values are
-    /// replaced with `null`.
-    pub(super) body: Map<String, Value>,
+    /// A list for a JSON patch, and otherwise a mapping.
+    pub(super) body: Value,
 }
 
 /// One field of an action: its time, or its verb with the verb's arguments.
@@ -94,10 +93,10 @@ readers! {
             match field {
                 ActionField::At(duration) => at = Time::START + duration,
                 ActionField::AfterSteps(count) => after_steps = count,
-                ActionField::Create(object) => verbs.push(DraftVerb::Create(object)),
-                ActionField::Update(object) => verbs.push(DraftVerb::Update(object)),
+                ActionField::Create(object) => verbs.push(DraftVerb::Create(object, Value::Null)),
+                ActionField::Update(object) => verbs.push(DraftVerb::Update(object, Value::Null)),
                 ActionField::Delete(delete) => verbs.push(delete.into_verb()),
-                ActionField::Patch(patch) => verbs.push(patch.into_verb()),
+                ActionField::Patch(patch) => verbs.push(patch.into_verb()?),
                 ActionField::Scale(scale) => verbs.push(scale.into_verb()),
                 ActionField::Rollback(rollback) => verbs.push(rollback.into_verb()),
                 ActionField::Finalize(finalize) => verbs.push(finalize.into_verb()),
@@ -131,9 +130,7 @@ readers! {
         .read(input)
     }
     PolicyName(input) -> Policy { read_variant(input, Vocabulary::Policy, |name| PolicyDef::deserialize(name)) }
-    PatchType(input) -> PatchForm {
-        read_variant(input, Vocabulary::PatchType, |name| PatchFormDef::deserialize(name))
-    }
+    PatchTypeName(input) -> PatchType { read_variant(input, Vocabulary::PatchType, |name| PatchType::deserialize(name)) }
     IsStatus(input) -> bool { Ok(read_one_of(input, Vocabulary::Subresource, SUBRESOURCES)? == "status") }
     Replicas(input) -> Option<i32> { Ok(read_bounded_integer(input, 0, i32::MAX as u64)?.map(|count| count as i32)) }
     ScalableKind(input) -> Name {
@@ -141,11 +138,6 @@ readers! {
         with_context(|context| Ok(context.names.intern(kind)))
     }
     Revision(input) -> i64 { Ok(read_bounded_integer(input, 0, i64::MAX as u64)?.unwrap_or(0) as i64) }
-    Metadata(input) -> Value { PatchMetadataSeed.read(input) }
-    /// Unlike `Option<Value>`, this distinguishes `null` from an absent field.
-    AnyValue(input) -> Value { Value::deserialize(input).map_err(ReadError::custom) }
-    /// Skips a value that can hold secrets.
-    Redacted(input) -> Value { IgnoredAny::deserialize(input).map(|_| Value::Null).map_err(ReadError::custom) }
 }
 
 #[derive(Default, Deserialize)]
@@ -331,31 +323,34 @@ pub(super) struct Patch {
     namespace: Name,
     #[serde(with = "Interned")]
     name: Name,
-    /// The patch type: a JSON merge patch or a strategic merge patch.
-    #[serde(rename = "type", with = "PatchType")]
-    form: PatchForm,
+    #[serde(rename = "type", with = "PatchTypeName")]
+    patch_type: PatchType,
     #[serde(rename = "subresource", with = "IsStatus")]
     is_status: bool,
-    #[serde(with = "Metadata")]
+    /// The patch as it is sent. The remaining fields are shorthands for its top-level keys.
+    #[serde(with = "AnyValue")]
+    body: Option<Value>,
+    #[serde(with = "AnyValue")]
     metadata: Option<Value>,
     #[serde(with = "AnyValue")]
     spec: Option<Value>,
     #[serde(with = "AnyValue")]
     status: Option<Value>,
-    #[serde(with = "Redacted")]
+    #[serde(with = "AnyValue")]
     data: Option<Value>,
-    #[serde(with = "Redacted")]
+    #[serde(with = "AnyValue")]
     string_data: Option<Value>,
 }
 
 impl Record for Patch {
     fn missing_field(&self) -> Option<&'static str> {
         first_empty_field(&[("kind", self.kind), ("name", self.name)])
+            .or((self.patch_type == PatchType::Json && self.body.is_none()).then_some("body"))
     }
 }
 
 impl Patch {
-    fn into_verb(self) -> DraftVerb {
+    fn into_verb(self) -> Result<DraftVerb, ReadError> {
         let target = DraftTarget {
             api_version: self.api_version,
             kind: self.kind,
@@ -369,65 +364,36 @@ impl Patch {
             ("data", self.data),
             ("stringData", self.string_data),
         ];
-        let body = fields
-            .into_iter()
-            .filter_map(|(key, value)| Some((key.to_owned(), value?)));
-        let patch = DraftPatch {
-            form: self.form,
-            is_status: self.is_status,
-            body: body.collect(),
+        let fields = Map::from_iter(
+            fields
+                .into_iter()
+                .filter_map(|(key, value)| Some((key.to_owned(), value?))),
+        );
+        let body = match (
+            self.body.unwrap_or_else(|| Map::new().into()),
+            self.patch_type == PatchType::Json,
+        ) {
+            (Value::Object(body), false) => body.into_iter().chain(fields).collect(),
+            (operations @ Value::Array(_), true) if fields.is_empty() => operations,
+            _ => return Err(fail(Issue::PatchBody.into())),
         };
-        DraftVerb::Patch(target, patch)
+        let patch = DraftPatch {
+            form: match self.patch_type {
+                PatchType::Strategic => PatchForm::Strategic,
+                PatchType::Merge | PatchType::Json => PatchForm::Merge,
+            },
+            is_status: self.is_status,
+            body,
+        };
+        Ok(DraftVerb::Patch(target, patch))
     }
 }
 
-#[derive(Deserialize)]
-#[serde(remote = "PatchForm", rename_all = "lowercase")]
-pub(super) enum PatchFormDef {
+#[derive(Clone, Copy, PartialEq, Default, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub(super) enum PatchType {
+    #[default]
     Merge,
     Strategic,
-}
-
-/// Reads the `metadata` of a patch, and skips the fields that can hold secrets.
-struct PatchMetadataSeed;
-
-impl Seed for PatchMetadataSeed {
-    type Value = Value;
-
-    fn token(self, token: Token<'_>) -> Result<Value, ReadError> {
-        Err(wrong_type(Expected::Mapping, token))
-    }
-
-    fn mapping<'de>(self, mut map: impl MapReader<'de>) -> Result<Value, ReadError> {
-        let mut metadata = Map::new();
-        while let Some(key) = map.key()? {
-            let value = match &*key {
-                "annotations" => map.read(KeysOnlySeed)?,
-                "managedFields" => map.skip_value().map(|()| Value::Null)?,
-                _ => map.read_json_value()?,
-            };
-            metadata.insert(key.into(), value);
-        }
-        Ok(Value::Object(metadata))
-    }
-}
-
-/// Reads the keys of a mapping, and skips its values.
-struct KeysOnlySeed;
-
-impl Seed for KeysOnlySeed {
-    type Value = Value;
-
-    fn token(self, _: Token<'_>) -> Result<Value, ReadError> {
-        Ok(Value::Null)
-    }
-
-    fn mapping<'de>(self, mut map: impl MapReader<'de>) -> Result<Value, ReadError> {
-        let mut keys = Map::new();
-        while let Some(key) = map.key()? {
-            keys.insert(key.into(), Value::Null);
-            map.skip_value()?;
-        }
-        Ok(Value::Object(keys))
-    }
+    Json,
 }

@@ -63,10 +63,10 @@ impl Record for NodeName {
 
 impl NodeName {
     pub(super) fn set_unschedulable(self, unschedulable: bool) -> DraftVerb {
-        let mut patch = DraftPatch::default();
-        patch
-            .body
-            .insert("spec".to_owned(), json!({ "unschedulable": unschedulable }));
+        let patch = DraftPatch {
+            body: json!({ "spec": { "unschedulable": unschedulable } }),
+            ..DraftPatch::default()
+        };
         DraftVerb::Patch(node_target(self.node), patch)
     }
 
@@ -154,15 +154,4 @@ impl UseMemory {
             ExtendedAction::UseMemory(self.quantity.unwrap_or(0)),
         )
     }
-}
-
-/// Whether a patch can give a budget's `minAvailable` or `maxUnavailable` this value.
-#[doc(hidden)]
-pub fn is_budget_amount(value: &serde_json::Value) -> bool {
-    let percentage = value
-        .as_str()
-        .and_then(|text| text.strip_suffix('%')?.parse::<u8>().ok());
-    value.is_null()
-        || value.as_u64().is_some_and(|count| i32::try_from(count).is_ok())
-        || percentage.is_some_and(|percent| percent <= 100)
 }

@@ -6,8 +6,9 @@ use crate::error::{Expected, Vocabulary};
 use crate::input::{Bool, BoundedInteger, Integer, OwnedString, ReadError, Seed, Text, Token};
 use crate::limits::Limit;
 use kubeloupe_core::object::{Duration, Name};
-use serde::Deserializer;
 use serde::de::value::StrDeserializer;
+use serde::de::{Deserialize, Deserializer, Error};
+use serde_json::Value;
 use std::fmt::Display;
 
 /// A string from a fixed list. Without this alias, `#[derive(Deserialize)]` would try to borrow the string from the
@@ -20,6 +21,8 @@ readers! {
     PlainString(input) -> String { with_context(|context| OwnedString { context }.read(input)) }
     OptionalBool(input) -> Option<bool> { with_context(|context| Bool { context }.read(input)) }
     OptionalInteger(input) -> Option<i64> { with_context(|context| Integer { context }.read(input)) }
+    /// Unlike `Option<Value>`, this distinguishes `null` from an absent field.
+    AnyValue(input) -> Value { Value::deserialize(input).map_err(ReadError::custom) }
     /// A Go duration, or a number of seconds.
     GoDuration(input) -> Duration { Scalar(&duration_from_token).read(input) }
 }

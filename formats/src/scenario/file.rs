@@ -4,13 +4,16 @@ use super::action::{DraftAction, OneAction};
 use super::derive::{Variants, check_limit, read_document};
 use super::fault::Monitor;
 use super::flags::{Flags, set_if_some};
+use super::manifests::read_manifests;
 use super::resolve::resolve;
 use super::schema::{DeclaredKind, ScenarioField};
+use super::tree::read_tree;
 use super::{Expectation, Loader, Scenario, Until};
 use crate::dump::{Accumulator, read_listed_file};
 use crate::error::{LoadError, Place, Problem};
 use crate::input::{Context, ReadError, Seed, Source};
 use crate::limits::{Limit, Limits};
+use crate::manifest::ListedManifest;
 use crate::version_choice::VersionChoice;
 use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::object::Names;
@@ -36,6 +39,10 @@ pub(super) struct ScenarioFile {
     pub(super) expectations: Vec<Expectation>,
     /// The objects parsed from `objects` and from the dumps under `files`.
     pub(super) accumulator: Accumulator,
+    /// The manifests under `objects`.
+    pub(super) manifests: Vec<ListedManifest>,
+    /// Whether the file must take the steps that it took in release 0.1.0.
+    pub(super) is_first_release: bool,
     has_format_version: bool,
     controllers: Option<Vec<&'static str>>,
     /// Whether the objects are a dump of a running cluster.
@@ -73,6 +80,7 @@ pub(super) fn read(
     }
     if !allow_reconcilers {
         file.config.disable_reconcilers();
+        file.is_first_release = true;
     }
     context.keep_workload_fields = file.config.runs_workloads() && !file.is_snapshot;
     context.keep_node_fields =
@@ -118,7 +126,10 @@ pub(super) fn read_draft_action(
         ..Place::default()
     };
     match action {
-        Some(action) => Ok((action, place)),
+        Some(mut action) => {
+            action.set_manifest(read_tree(source, limits).unwrap_or_default());
+            Ok((action, place))
+        }
         // `OneVerb` is the error that an action must have exactly one verb.
         None => Err(LoadError::for_document(place, Problem::OneVerb)),
     }
@@ -190,6 +201,7 @@ impl ScenarioFile {
             // Read each top-level key as a `ScenarioField`.
             Variants(None, &mut |_, field| file.apply_field(field)).read(input)
         })?;
+        file.manifests = read_manifests(source, context.limits, &mut file.actions);
         Ok(file)
     }
 

@@ -1,4 +1,4 @@
-use super::action::{Delete, Patch, PatchFormDef, PolicyDef, Preconditions, SUBRESOURCES};
+use super::action::{Delete, Patch, PatchType, PolicyDef, Preconditions, SUBRESOURCES};
 use super::derive::accepted_names;
 use super::expectation::{DraftExpectation, Expect, OutcomeDef};
 use super::fault::Monitor;
@@ -19,7 +19,7 @@ pub fn keywords() -> impl Iterator<Item = &'static str> {
         accepted_names(Delete::deserialize),
         accepted_names(Preconditions::deserialize),
         accepted_names(Patch::deserialize),
-        accepted_names(PatchFormDef::deserialize),
+        accepted_names(PatchType::deserialize),
         SUBRESOURCES,
         accepted_names(PolicyDef::deserialize),
         accepted_names(ScheduleDef::deserialize),

@@ -2,6 +2,7 @@
 //! before the scenario starts.
 
 use super::{NextStep, Scenario, ScenarioProgress, Until, next_step};
+use crate::manifest::{current, to_text};
 use kubeloupe_core::object::Duration;
 use kubeloupe_core::sim::{Action, Schedule};
 use std::sync::Arc;
@@ -61,6 +62,13 @@ pub(super) fn settle(scenario: &mut Scenario) {
         if !fields.is_null() {
             let fields = names.intern(&fields.to_string());
             names.set_fields(object.meta.uid, fields);
+        }
+        if let Some(is_whole) = world.manifest(object).map(|manifest| manifest.is_whole) {
+            names.set_manifest(
+                object.meta.uid,
+                to_text(current(&world, scenario.epoch, object)),
+                is_whole,
+            );
         }
     }
 }

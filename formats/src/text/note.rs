@@ -276,9 +276,6 @@ pub fn describe_note(note: &Note, cluster: &Cluster, lang: Lang) -> String {
             )
         }
         Note::ControllerWithoutPods(controller) => tr!(lang, note_controller_without_pods, name = controller),
-        _ if matches!(note.kind(), NoteKind::PatchedSpecIgnored) => {
-            tr!(lang, note_patched_spec_ignored).to_owned()
-        }
         Note::FlagWithoutEffect(flag) => tr!(lang, note_flag_without_effect, name = flag),
         Note::OlderMinor(minor) => older_minor_text(*minor, lang),
         Note::SwitchWithoutEffect(switch) => tr!(lang, note_switch_without_effect, name = switch.name()),

@@ -30,6 +30,16 @@ fn eviction_action(names: &Names, request: &Request) -> Option<(&'static str, Ta
     }
 }
 
+/// The `metadata.uid` of a patch, instead of the placeholder that attaches its body.
+fn patch_uid(names: &Names, request: &Request) -> Option<Name> {
+    let mut request = request.clone();
+    kubeloupe_core::controllers::detach_fields(names, &mut request);
+    match request.verb {
+        Verb::Patch(patch) => patch.uid,
+        _ => None,
+    }
+}
+
 pub(super) fn request_parts(names: &Names, kinds: &Kinds, request: &Request) -> Vec<Part> {
     let (verb, target) = eviction_action(names, request).unwrap_or((method(&request.verb), request.target));
     let (kind, mut parts) = (kinds.get(target.kind), vec![identifier(verb), text(" ")]);
@@ -61,7 +71,7 @@ pub(super) fn request_parts(names: &Names, kinds: &Kinds, request: &Request) -> 
             let version = patch
                 .resource_version
                 .map(|version| format!("resourceVersion {version}"));
-            let uid = patch.uid.map(|uid| format!("uid {}", names.text(uid)));
+            let uid = patch_uid(names, request).map(|uid| format!("uid {}", names.text(uid)));
             let condition = patch.pod_condition.map(|condition| {
                 let generation_text = match condition.observed_generation {
                     0 => String::new(),

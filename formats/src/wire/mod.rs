@@ -24,11 +24,12 @@ pub use create::read_create;
 pub use enum_strings::{cause_reason, field_path, policy, reason, verb};
 pub use error::{WireError, WireProblem};
 pub use metadata::{metadata, owner_reference};
+pub(crate) use object_json::core_json;
 pub use object_json::{kind_declaration, object_json, object_metadata_json};
 pub use patch::read_patch;
 pub use request::{read_delete_options, read_request, resolve_kind};
 pub use status::status;
-pub(crate) use template::POD_DELETION_COST;
+pub(crate) use template::without_hash_label;
 pub use template::{HashedTemplate, TemplateHasher, hash_template, read_template, to_hashable_value};
 pub(crate) use workload::{MINOR_KEY, selector_matches, with_deployment_defaults};
 pub use workload::{

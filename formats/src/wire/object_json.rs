@@ -12,9 +12,37 @@ const STALE_RENEW_TIME: Time = Time(-3_600_000_000_000);
 /// Serializes the stored fields of an object as the API would return them at time 0.
 ///
 /// Reading the result gives the same object and the same cluster state. For this reason, the Leases of
-/// `unresponsive_nodes`, which send no heartbeats, are written as expired. For workloads and Nodes, only the metadata
-/// and the fields in [`fields_read`](kubeloupe_core::controllers::fields_read) are written.
+/// `unresponsive_nodes`, which send no heartbeats, are written as expired. An object from a scenario's `objects` has its
+/// whole manifest, except the values of a Secret. One from a dump has its metadata and the fields in
+/// [`fields_read`](kubeloupe_core::controllers::fields_read).
 pub fn object_json(cluster: &Cluster, epoch: Epoch, unresponsive_nodes: &[Name], object: &Object) -> Value {
+    let mut output = core_json(cluster, epoch, unresponsive_nodes, object);
+    let manifest = cluster.names.manifest(object.meta.uid);
+    let json = manifest
+        .map(|manifest| &*manifest.json)
+        .or(cluster.names.fields(object.meta.uid));
+    if let Some(fields) = json.and_then(|json| serde_json::from_str(json).ok()) {
+        kubeloupe_core::object::merge_fields(&mut output, &fields);
+    }
+    // An operator can write anything into a condition's message, including credentials.
+    if cluster.kinds.get(object.kind).known_from != KindSource::BuiltIn
+        && !manifest.is_some_and(|manifest| manifest.is_whole)
+        && let Some(Value::Array(conditions)) = output.pointer_mut("/status/conditions")
+    {
+        for condition in conditions.iter_mut().filter_map(Value::as_object_mut) {
+            condition.remove("message");
+        }
+    }
+    output
+}
+
+/// The part of [`object_json`] that does not come from a manifest or its kept fields.
+pub(crate) fn core_json(
+    cluster: &Cluster,
+    epoch: Epoch,
+    unresponsive_nodes: &[Name],
+    object: &Object,
+) -> Value {
     let names = &cluster.names;
     let timestamp = |time| Value::from(epoch.timestamp(time));
     let mut output = object_metadata_json(cluster, epoch, object);
@@ -82,21 +110,6 @@ pub fn object_json(cluster: &Cluster, epoch: Epoch, unresponsive_nodes: &[Name],
         // A StatefulSet or DaemonSet.
         | Facts::RevisedSet(_)
         | Facts::Revision(_) => {}
-    }
-    // Add the manifest fields that were kept as JSON when the object was loaded (see `fields_read`).
-    if let Some(fields) = names
-        .fields(object.meta.uid)
-        .and_then(|json| serde_json::from_str(json).ok())
-    {
-        kubeloupe_core::object::merge_fields(&mut output, &fields);
-    }
-    // An operator can write anything into a condition's message, including credentials.
-    if cluster.kinds.get(object.kind).known_from != KindSource::BuiltIn
-        && let Some(Value::Array(conditions)) = output.pointer_mut("/status/conditions")
-    {
-        for condition in conditions.iter_mut().filter_map(Value::as_object_mut) {
-            condition.remove("message");
-        }
     }
     output
 }

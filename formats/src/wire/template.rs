@@ -13,7 +13,7 @@ use std::sync::Arc;
 const DEFAULT_GRACE_S: i64 = 30;
 
 /// A ReplicaSet that scales down prefers to delete pods with a lower value of this annotation.
-pub(crate) const POD_DELETION_COST: &str = "controller.kubernetes.io/pod-deletion-cost";
+pub(super) const POD_DELETION_COST: &str = "controller.kubernetes.io/pod-deletion-cost";
 
 /// The hashes that are stored in place of a whole pod template.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -97,7 +97,7 @@ pub fn read_template(
     })
 }
 
-pub(super) fn without_hash_label(template: &Value) -> Value {
+pub(crate) fn without_hash_label(template: &Value) -> Value {
     let mut template = template.clone();
     let labels = template
         .get_mut("metadata")

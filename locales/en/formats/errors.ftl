@@ -50,6 +50,7 @@ error_terminal_colours = the text contains terminal colour codes. Export it with
 error_list_truncated = the list seems to be truncated, because `kind: List` is missing after its items. Export it again, or add that line if the list is complete.
 error_repeated_key = the key `{ $key }` occurs twice in one mapping. Remove one of them.
 error_fixed_switch = the switch { $name } follows the Kubernetes version and cannot be set. Select a version with or without it instead.
+error_patch_body = the body does not fit the type. With type: json, give only body, as a list of operations. With any other type, body is a mapping.
 error_count_without_zone = `count` selects some of the nodes of a zone, and has no effect in this fault. Remove it, or use `zone` instead of `node`. To make several requests fail with `apiErrors`, use `times`.
 error_document_too_large = a single object, line or YAML document exceeds the limit of { $max } MiB. Export the objects with `kubectl get KIND -o json`.
 error_zip_too_large = the zip archive exceeds the limit of { $max } MiB. Extract it, and use the folder.

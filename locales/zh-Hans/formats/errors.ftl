@@ -46,6 +46,7 @@ error_terminal_colours = 文本中含有终端颜色代码。请在导出时关�
 error_list_truncated = 列表似乎被截断，因为其条目之后缺少 `kind: List`。请重新导出；如果列表是完整的，请补上这一行。
 error_repeated_key = 键 `{ $key }` 在同一个映射中出现了两次。请删除其中一个。
 error_fixed_switch = 开关 { $name } 由 Kubernetes 版本决定，不能单独设置。请改为选择具有或不具有该行为的版本。
+error_patch_body = body 与 type 不符。type 为 json 时，请只提供 body，内容为操作列表；其他类型的 body 必须是映射。
 error_count_without_zone = `count` 用于选择可用区中的部分节点，对此故障无效。请删除它，或用 `zone` 代替 `node`。若要用 `apiErrors` 使多个请求失败，请使用 `times`。
 error_document_too_large = 单个对象、行或 YAML 文档超过了 { $max } MiB 的上限。请使用 `kubectl get KIND -o json` 导出对象。
 error_zip_too_large = zip 归档超过了 { $max } MiB 的上限。请先解压，再使用解压后的文件夹。

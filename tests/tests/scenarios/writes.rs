@@ -24,7 +24,7 @@ struct Case {
 #[derive(PartialEq, Debug)]
 enum Outcome {
     Applied,
-    /// The field is not applied, but an error or a note in [`Scenario::notes`] says so.
+    /// The field is not applied, but an error or a note says so.
     Reported,
     /// The field is silently ignored.
     Dropped,
@@ -97,7 +97,7 @@ impl Case {
     }
 
     /// Applies the scenario's actions without running any controller. Returns whether the objects `a` and `b` then
-    /// differ, or `None` if the API server rejects an action.
+    /// differ, or `None` if the API server rejects an action or a note says that it has no effect.
     fn objects_differ(&self, scenario: &Scenario) -> Option<bool> {
         let mut world = scenario.world(1);
         for timed_action in &scenario.actions {
@@ -123,7 +123,7 @@ impl Case {
                 false => (Facts::None, world.fields(object)),
             }
         };
-        Some(state_of("a") != state_of("b"))
+        Some(state_of("a") != state_of("b")).filter(|differ| *differ || world.field_notes().is_empty())
     }
 
     /// Whether the simulation can tell the two bodies apart when it loads them.
@@ -144,14 +144,11 @@ impl Case {
             "patch" => json!({ verb: self.patch(name, body_index, subresource) }),
             _ => json!({ verb: self.object(name, body_index) }),
         });
-        let Some(scenario) = self.scenario(objects.clone(), actions.to_vec()) else {
-            return Outcome::Reported;
-        };
-        let baseline_note_count = || self.scenario(objects.clone(), Vec::new()).unwrap().notes.len();
-        match self.objects_differ(&scenario) {
+        let scenario = self.scenario(objects, actions.to_vec());
+        match scenario.and_then(|scenario| self.objects_differ(&scenario)) {
             Some(true) => Outcome::Applied,
-            Some(false) if scenario.notes.len() == baseline_note_count() => Outcome::Dropped,
-            _ => Outcome::Reported,
+            Some(false) => Outcome::Dropped,
+            None => Outcome::Reported,
         }
     }
 
@@ -383,24 +380,6 @@ actions:
 }
 
 #[test]
-fn note_about_an_unapplied_field_names_the_action_and_the_field() {
-    let result = run("kubeloupe: v1
-objects: [{apiVersion: v1, kind: Node, metadata: {name: n1, uid: n1}}]
-actions:
-- patch: {kind: Node, name: n1, metadata: {annotations: {example.com/unread: a}}}
-- patch: {kind: Node, name: n1, subresource: status, status: {conditions: []}}");
-    let [note] = &result.notes[..] else {
-        panic!("{:?}", result.notes)
-    };
-    assert!(
-        note.contains("actions[1].patch") && note.contains("does not apply status"),
-        "{note}"
-    );
-    // `left_out` lists the input that was skipped. An unapplied field does not count.
-    assert_eq!(result.left_out, []);
-}
-
-#[test]
 fn deleting_an_unavailable_api_service_lets_a_namespace_finish_terminating() {
     for settings in ["", "controllers: ['*']", "controllers: ['*']\nsnapshot: true"] {
         for (api_service, outcome) in [
@@ -466,7 +445,7 @@ actions: [{{scale: {{kind: StatefulSet, namespace: d, name: db, replicas: 3}}}}]
         run(&scenario).notes.concat()
     };
     let notes = notes_with_controller("garbagecollector");
-    assert!(notes.contains("Add statefulset to controllers"), "{notes}");
+    assert!(notes.contains("spec.replicas in a StatefulSet"), "{notes}");
     assert_eq!(notes_with_controller("statefulset"), "");
 }
 

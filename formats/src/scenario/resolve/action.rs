@@ -1,16 +1,11 @@
 //! Resolves actions to API requests.
 
-use super::unapplied::is_non_empty_object;
 use super::{Resolver, drop_node_facts};
-use crate::dump::{
-    Draft, DraftFacts, Note, allowed_fields_json, draft_to_object, intern_draft_fields, register_crd_kind,
-};
+use crate::dump::{Draft, DraftFacts, draft_to_object, intern_draft_fields, register_crd_kind};
 use crate::error::{LoadError, Problem};
+use crate::manifest;
 use crate::scenario::action::{DraftAction, DraftPatch, DraftTarget, DraftVerb};
-use crate::scenario::is_template_patch_applied;
-use crate::wire::read_patch;
-use kubeloupe_core::apiserver::{Create, Finalize, Patch, PatchForm, Request, Target, Verb};
-use kubeloupe_core::controllers::{attach_patch_fields, kinds};
+use kubeloupe_core::apiserver::{Create, Finalize, PatchForm, Request, Target, Verb};
 use kubeloupe_core::object::{KindId, List, Name};
 use kubeloupe_core::sim::{Action, ExtendedAction};
 use serde_json::{Value, json};
@@ -19,7 +14,7 @@ impl Resolver<'_> {
     /// Registers the kind of a CustomResourceDefinition that `action` creates. The kind is not served until the action
     /// runs.
     pub(super) fn define_future_kind(&mut self, action: &DraftAction) -> Option<KindId> {
-        let DraftVerb::Create(draft) = &action.verb else {
+        let DraftVerb::Create(draft, _) = &action.verb else {
             return None;
         };
         let DraftFacts::Crd(crd) = &draft.facts else {
@@ -44,52 +39,39 @@ impl Resolver<'_> {
         verb: DraftVerb,
         defined_kind: Option<KindId>,
     ) -> Result<Action, LoadError> {
-        let (target, verb) = match verb {
-            DraftVerb::Create(draft) => {
+        let (target, verb, body) = match verb {
+            DraftVerb::Create(draft, manifest) => {
                 let (target, create) =
                     self.resolve_create(&format!("{path_prefix}create"), *draft, defined_kind, false)?;
-                (target, Verb::Create(Box::new(create)))
+                (target, Verb::Create(Box::new(create)), manifest)
             }
-            DraftVerb::Update(draft) => {
+            DraftVerb::Update(draft, manifest) => {
                 let (target, create) =
                     self.resolve_create(&format!("{path_prefix}update"), *draft, None, true)?;
                 let target = Target {
                     name: create.object.meta.name,
                     ..target
                 };
-                (target, Verb::Update(Box::new(create.object)))
+                (target, Verb::Update(Box::new(create.object)), manifest)
             }
             DraftVerb::Delete(target, options) => {
                 let target = self.resolve_target(&format!("{path_prefix}delete"), target)?;
-                (target, Verb::Delete(options))
+                (target, Verb::Delete(options), Value::Null)
             }
             DraftVerb::Patch(target, patch) => {
-                let action_path = format!("{path_prefix}patch");
-                let target = self.resolve_target(&action_path, target)?;
-                (
-                    target,
-                    Verb::Patch(Box::new(self.resolve_patch(&action_path, target.kind, patch)?)),
-                )
+                self.resolve_patch(&format!("{path_prefix}patch"), target, patch)?
+            }
+            // `ExtendedAction::Scale` changes facts, but a StatefulSet's controller reads its replicas from JSON.
+            DraftVerb::Scale(target, replicas) if self.names.text(target.kind) == "StatefulSet" => {
+                let patch = DraftPatch {
+                    body: json!({ "spec": { "replicas": replicas } }),
+                    ..DraftPatch::default()
+                };
+                self.resolve_patch(&format!("{path_prefix}scale"), target, patch)?
             }
             DraftVerb::Scale(target, replicas) => {
-                let (action_path, kind) = (format!("{path_prefix}scale"), target.kind);
-                let target = self.resolve_target(&action_path, target)?;
-                if self.names.text(kind) != "StatefulSet" {
-                    return Ok(ExtendedAction::Scale(replicas).to_action(target, self.names));
-                }
-                // Scale a StatefulSet with a merge patch, because its replicas are among the fields that are stored as JSON,
-                // which a patch can change.
-                let patch = DraftPatch {
-                    form: PatchForm::Merge,
-                    is_status: false,
-                    body: [("spec".to_owned(), json!({ "replicas": replicas }))]
-                        .into_iter()
-                        .collect(),
-                };
-                (
-                    target,
-                    Verb::Patch(Box::new(self.resolve_patch(&action_path, target.kind, patch)?)),
-                )
+                let target = self.resolve_target(&format!("{path_prefix}scale"), target)?;
+                return Ok(ExtendedAction::Scale(replicas).to_action(target, self.names));
             }
             DraftVerb::Extended(key, target, action) => {
                 let target = self.resolve_target(&format!("{path_prefix}{key}"), target)?;
@@ -103,11 +85,17 @@ impl Resolver<'_> {
                 (
                     self.resolve_target(&format!("{path_prefix}finalize"), target)?,
                     Verb::Finalize(Box::new(finalize)),
+                    Value::Null,
                 )
             }
             DraftVerb::Fault(fault) => return self.resolve_fault(&format!("{path_prefix}fault"), fault),
         };
-        Ok(Action::Client(Box::new(Request { target, verb })))
+        let (mut request, kind) = (Request { target, verb }, self.kinds.get(target.kind));
+        if self.attaches_bodies && !body.is_null() {
+            let is_secret = kind.group == Name::EMPTY && self.names.text(kind.kind) == "Secret";
+            manifest::attach(self.names, &mut request, self.epoch, body, is_secret);
+        }
+        Ok(Action::Client(Box::new(request)))
     }
 
     fn resolve_create(
@@ -139,15 +127,10 @@ impl Resolver<'_> {
         {
             full_json["spec"]["tolerations"] = crate::snapshot::nodes::default_tolerations(300);
         }
-        self.note_unavailable_api(action_path, &draft);
         let interned_json = intern_draft_fields(&draft, kind, self.names, self.kinds);
         let mut object = draft_to_object(draft, kind, defined_kind, self.epoch, self.names, self.kinds);
-        let fields_json = self.names.text(interned_json.unwrap_or_default()).to_owned();
-        self.note_unapplied_body(action_path, &object.facts, &fields_json, is_update);
         // An update clears the stored JSON fields if its body has none of the fields that controllers read.
-        if self.runs_reconcilers
-            && let Some(interned_json) = interned_json.or_else(|| is_update.then(|| self.names.intern("{}")))
-        {
+        if let Some(interned_json) = interned_json.or_else(|| is_update.then(|| self.names.intern("{}"))) {
             kubeloupe_core::controllers::attach_fields(self.names, &mut object, interned_json);
         }
         if self.known_nodes.is_none() {
@@ -205,116 +188,36 @@ impl Resolver<'_> {
         })
     }
 
+    /// Also returns the body to attach, or `null` if the verb holds the whole patch.
     fn resolve_patch(
         &mut self,
         action_path: &str,
-        kind: KindId,
-        draft: DraftPatch,
-    ) -> Result<Patch, LoadError> {
-        let DraftPatch {
+        target: DraftTarget,
+        DraftPatch {
             form,
             is_status,
             body,
-        } = draft;
-        let body = Value::Object(body);
-        let mut patch = read_patch(self.names, form, is_status, &body).map_err(|error| {
+        }: DraftPatch,
+    ) -> Result<(Target, Verb, Value), LoadError> {
+        let target = self.resolve_target(action_path, target)?;
+        let is_pod = self.kinds.get(target.kind).graceful;
+        let patch = match self.attaches_bodies {
+            true => manifest::typed_patch(self.names, &body, is_status, is_pod),
+            false => crate::wire::read_patch(self.names, form, is_status, &body),
+        };
+        let mut patch = patch.map_err(|error| {
             let field_suffix = error.field.strip_prefix("body").unwrap_or(&error.field);
             self.error_at(
                 &format!("{action_path}{field_suffix}"),
                 Problem::Patch(error.to_string()),
             )
         })?;
-        let ignored_note = Note::patched_spec_ignored();
-        for (key, value) in body["spec"].as_object().into_iter().flatten() {
-            match (self.names.text(self.kinds.get(kind).kind), key.as_str()) {
-                ("Node", "taints") if patch.taints.is_some() => {}
-                ("Node", "unschedulable") if patch.unschedulable.is_some() => {}
-                ("PersistentVolume", "persistentVolumeReclaimPolicy")
-                    if self.runs_reconcilers && !is_status =>
-                {
-                    if !matches!(value.as_str(), Some("Delete" | "Recycle" | "Retain")) {
-                        let detail = "supported values: \"Delete\", \"Recycle\", \"Retain\"".to_owned();
-                        return Err(
-                            self.error_at(&format!("{action_path}.spec.{key}"), Problem::Patch(detail))
-                        );
-                    }
-                    self.attach_spec_field(&mut patch, key, value);
-                }
-                ("PodDisruptionBudget", "minAvailable" | "maxUnavailable") if !is_status => {
-                    if !crate::scenario::is_budget_amount(value) {
-                        let detail = "must be null, an integer from 0, or a percentage up to 100%".to_owned();
-                        return Err(
-                            self.error_at(&format!("{action_path}.spec.{key}"), Problem::Patch(detail))
-                        );
-                    }
-                    self.attach_spec_field(&mut patch, key, value);
-                }
-                ("Deployment", "template")
-                    if self.runs_workloads && !is_status && is_template_patch_applied(form, value) =>
-                {
-                    self.attach_spec_field(&mut patch, key, value)
-                }
-                ("StatefulSet", "replicas") if self.runs_reconcilers && !is_status => {
-                    if value
-                        .as_u64()
-                        .is_none_or(|replicas| i32::try_from(replicas).is_err())
-                    {
-                        let detail = format!("must be an integer from 0 to {}", i32::MAX);
-                        return Err(
-                            self.error_at(&format!("{action_path}.spec.{key}"), Problem::Patch(detail))
-                        );
-                    }
-                    self.attach_spec_field(&mut patch, key, value);
-                }
-                ("StatefulSet", "replicas") if !is_status => {
-                    self.note_unapplied(action_path, "spec.replicas")
-                }
-                _ if self.notes.contains(&ignored_note) => {}
-                _ => self.notes.push(ignored_note.clone()),
-            }
-        }
-        if body.get("data").is_some() && self.names.text(self.kinds.get(kind).kind) == "ControllerRevision" {
-            self.note_unapplied(action_path, "data");
-        }
-        self.note_unapplied_metadata(action_path, &body["metadata"]);
-        let is_applied = body["status"].is_null()
-            || is_status && self.attach_status_fields(&mut patch, kind, &body["status"]);
-        if !is_applied {
-            self.note_unapplied(action_path, "status");
-        }
-        Ok(patch)
-    }
-
-    /// Adds the fields of `status` to `patch`, which targets the status subresource. Returns `false` if they should be
-    /// reported as not applied.
-    fn attach_status_fields(&mut self, patch: &mut Patch, kind: KindId, status: &Value) -> bool {
-        let kind = self.kinds.get(kind);
-        let (group, kind) = (self.names.text(kind.group), self.names.text(kind.kind));
-        if (group, kind) == kinds::POD {
-            let mut keys = status.as_object().into_iter().flatten();
-            return keys.all(|(key, _)| key == "phase");
-        }
-        // A patch changes only the stored JSON fields. These kinds keep some or all of their status in the typed fields of
-        // `Facts` instead, which the patch cannot change.
-        let has_typed_status = matches!(group, "apps" | "apiregistration.k8s.io" | "apiextensions.k8s.io")
-            || matches!((group, kind), ("", "Node" | "Namespace"));
-        let merges_conditions = patch.form == PatchForm::Strategic && !status["conditions"].is_null();
-        if has_typed_status || merges_conditions || !self.runs_reconcilers {
-            return false;
-        }
-        let fields_json = allowed_fields_json(group, kind, &json!({ "status": status }));
-        if is_non_empty_object(&serde_json::from_str::<Value>(&fields_json).unwrap_or_default()["status"]) {
-            let interned_json = self.names.intern(&fields_json);
-            attach_patch_fields(self.names, patch, interned_json);
-            // Make the patch cause a write even if no typed field changes.
-            patch.touches = true;
-        }
-        true
-    }
-
-    /// Makes `patch` set `spec.<key>` among the object's fields that are stored as JSON.
-    fn attach_spec_field(&mut self, patch: &mut Patch, key: &str, value: &Value) {
-        let interned_json = self.names.intern(&json!({ "spec": { key: value } }).to_string());
-        attach_patch_fields(self.names, patch, interned_json);
+        patch.form = form;
+        let is_typed = form == PatchForm::Merge && manifest::is_typed_patch(&body);
+        Ok((
+            target,
+            Verb::Patch(Box::new(patch)),
+            if is_typed { Value::Null } else { body },
+        ))
     }
 }

@@ -34,7 +34,7 @@ impl KnownNodes {
         }
         for action in actions {
             match &action.verb {
-                DraftVerb::Create(draft) | DraftVerb::Update(draft) if draft.kind == Name::NODE => {
+                DraftVerb::Create(draft, _) | DraftVerb::Update(draft, _) if draft.kind == Name::NODE => {
                     known_nodes.add(draft.meta.name, ZoneKey::of_labels(&draft.meta.labels));
                 }
                 DraftVerb::Patch(target, _) if target.kind == Name::NODE => known_nodes.zones = None,

@@ -2,13 +2,13 @@
 
 mod action;
 mod fault;
-mod unapplied;
 
 use self::fault::KnownNodes;
-use crate::dump::{AssembledObjects, CustomKind, Draft, DraftFacts, Note, assemble, group_of, guess_plural};
+use crate::dump::{AssembledObjects, CustomKind, Draft, DraftFacts, assemble, group_of, guess_plural};
 use crate::epoch::Epoch;
 use crate::error::{LoadError, Place, Problem};
 use crate::limits::{Limit, Limits};
+use crate::manifest::keep_listed;
 use crate::scenario::action::{DraftAction, DraftVerb};
 use crate::scenario::fault::DraftFault;
 use crate::scenario::file::ScenarioFile;
@@ -51,7 +51,7 @@ pub(super) fn resolve(
         trim_full_json(draft, &config, &names);
     }
     for action in &mut file.actions {
-        if let DraftVerb::Create(draft) | DraftVerb::Update(draft) = &mut action.verb {
+        if let DraftVerb::Create(draft, _) | DraftVerb::Update(draft, _) = &mut action.verb {
             trim_full_json(draft, &config, &names);
         }
     }
@@ -69,6 +69,7 @@ pub(super) fn resolve(
         unresponsive_nodes: silent_nodes,
         ..
     } = assemble(&mut names, &mut kinds, file.accumulator, None);
+    keep_listed(&mut names, &kinds, &objects, &file.manifests);
     // The node controllers continue from the state in a dump, so the dump's unresponsive (silent) nodes stay down.
     if config.nodes.found_running {
         config.silent_nodes.extend(silent_nodes.iter().copied());
@@ -105,8 +106,7 @@ pub(super) fn resolve(
         place,
         known_nodes: simulates_nodes.then(|| KnownNodes::new(&objects, &file.actions, node_kind)),
         runs_reconcilers: config.runs_reconcilers(),
-        runs_workloads: config.runs_workloads(),
-        notes: file.version_choice.notes(),
+        attaches_bodies: !file.is_first_release,
     };
     let draft_actions = file.actions;
     let defined_kinds: Vec<Option<KindId>> = draft_actions
@@ -134,7 +134,7 @@ pub(super) fn resolve(
     }
     // The sort is stable, so simultaneous actions keep the order of the file.
     sort_by_key(&mut actions, |(timed_action, _)| timed_action.at);
-    let mut all_notes = resolver.notes;
+    let mut all_notes = file.version_choice.notes();
     all_notes.extend(notes);
     let is_namespace = |kind: KindId| {
         let kind = kinds.get(kind);
@@ -212,7 +212,7 @@ fn resolver_in<'w>(
     epoch: Epoch,
     place: Place,
 ) -> Resolver<'w> {
-    if let DraftVerb::Create(draft) | DraftVerb::Update(draft) = &mut draft.verb {
+    if let DraftVerb::Create(draft, _) | DraftVerb::Update(draft, _) = &mut draft.verb {
         trim_full_json(draft, world.config(), &world.cluster().names);
     }
     let known_nodes = world.config().nodes.is_on().then(|| {
@@ -221,16 +221,14 @@ fn resolver_in<'w>(
         known_nodes
     });
     let runs_reconcilers = world.config().runs_reconcilers();
-    let runs_workloads = world.config().runs_workloads();
     let cluster = world.cluster_mut();
     Resolver {
         names: Arc::make_mut(&mut cluster.names),
         kinds: Arc::make_mut(&mut cluster.kinds),
         epoch,
         place,
-        notes: Vec::new(),
         runs_reconcilers,
-        runs_workloads,
+        attaches_bodies: true,
         known_nodes,
     }
 }
@@ -317,13 +315,11 @@ struct Resolver<'a> {
     kinds: &'a mut Kinds,
     epoch: Epoch,
     place: Place,
-    notes: Vec<Note>,
     /// Whether any reconciler runs ([`Config::runs_reconcilers`]): a controller other than the garbage collector, the
-    /// kubelet, and the namespace, node, ReplicaSet and Deployment controllers. Request bodies then keep the JSON fields
-    /// that reconcilers read.
+    /// kubelet, and the namespace, node, ReplicaSet and Deployment controllers.
     runs_reconcilers: bool,
-    /// Whether the ReplicaSet or Deployment controller runs.
-    runs_workloads: bool,
+    /// Whether requests get their JSON bodies. Without one, a patch changes only what `Patch` holds.
+    attaches_bodies: bool,
     /// `None` if no node controller runs.
     known_nodes: Option<KnownNodes>,
 }

@@ -35,6 +35,7 @@ pub async fn visible_names(names: &Names, work_budget: &mut WorkBudget) -> Optio
         }
         work_budget.record_work(4 + text.len() / 32).await;
     }
+    plain.copy_manifests(names);
     Some(plain)
 }
 

@@ -1,0 +1,77 @@
+//! Manifests, which hold the fields that an [`Object`](super::Object) does not.
+
+use super::{Name, Names};
+use crate::Map;
+use alloc::sync::Arc;
+use core::any::Any;
+use core::fmt;
+use core::panic::RefUnwindSafe;
+
+/// An object's JSON as a client wrote it, without its type and the fields of [`ObjectMeta`](super::ObjectMeta). No
+/// controller reads it. It can contain environment values, so it is neither interned nor printed.
+#[doc(hidden)]
+#[derive(Clone)]
+pub struct Manifest {
+    pub json: Arc<str>,
+    /// `false` for an object from a dump that a client has patched.
+    pub is_whole: bool,
+    /// Whether a controller created the object. `json` is then its controller's manifest or pod template.
+    pub is_inherited: bool,
+    /// The object's [fields](Names::fields) when the manifest was written. Controllers change only those.
+    pub fields_json: Name,
+}
+
+impl fmt::Debug for Manifest {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.debug_struct("Manifest").finish_non_exhaustive()
+    }
+}
+
+/// A `sim::RequestBody`, which this module cannot name.
+pub(crate) type OpaqueBody = Arc<dyn Any + Send + Sync + RefUnwindSafe>;
+
+#[derive(Clone, Default)]
+pub(crate) struct ManifestTable {
+    /// The manifests of the initial objects, by UID.
+    pub(crate) initial: Map<Name, Manifest>,
+    /// For each placeholder UID of a request, the UID that it replaces and the request's body.
+    pub(crate) bodies: Map<Name, (Name, OpaqueBody)>,
+}
+
+impl fmt::Debug for ManifestTable {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.debug_struct("ManifestTable").finish_non_exhaustive()
+    }
+}
+
+impl Names {
+    /// The manifest that the object with this UID was loaded with. An object from a dump has none.
+    #[doc(hidden)]
+    pub fn manifest(&self, uid: Name) -> Option<&Manifest> {
+        self.manifests.initial.get(&uid)
+    }
+
+    /// Records the value that [`Names::manifest`] returns. Set the object's [fields](Names::set_fields) first.
+    #[doc(hidden)]
+    pub fn set_manifest(&mut self, uid: Name, json: Arc<str>, is_whole: bool) {
+        let manifest = Manifest {
+            json,
+            is_whole,
+            is_inherited: false,
+            fields_json: self.interned_fields(uid).unwrap_or_default(),
+        };
+        Arc::make_mut(&mut self.manifests).initial.insert(uid, manifest);
+    }
+
+    /// Makes the initial objects like those of a dump.
+    #[doc(hidden)]
+    pub fn forget_manifests(&mut self) {
+        Arc::make_mut(&mut self.manifests).initial = Map::new();
+    }
+
+    /// Replaces all manifests with those of `other`, whose names must have the same indexes.
+    #[doc(hidden)]
+    pub fn copy_manifests(&mut self, other: &Names) {
+        self.manifests.clone_from(&other.manifests);
+    }
+}

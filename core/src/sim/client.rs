@@ -1,0 +1,211 @@
+//! Sends the requests of clients, and keeps the [`Manifest`]s that they write.
+
+use super::{Actor, Effects, World};
+use crate::apiserver::intern;
+use crate::compat::{attach_body, attached_body, detach_fields};
+use crate::controllers::kinds::{POD, REPLICA_SET};
+use crate::model::{Body, Change, Request, Response, Verb, WatchEvent};
+use crate::object::{Facts, KindId, Manifest, Name, Names, Object, ObjectKey, Reason, merge_fields};
+use crate::workloads::controller_of;
+use alloc::string::{String, ToString};
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+use core::any::Any;
+use serde_json::Value;
+
+/// No further [`FieldNote`]s are recorded.
+const MAX_FIELD_NOTES: usize = 100;
+
+/// The JSON body of a POST, PUT or PATCH. Its effect depends on the stored object, so it is read when the request is
+/// sent. The readers are not in this crate, so the body carries its own.
+#[derive(Clone)]
+pub struct RequestBody {
+    pub json: Arc<str>,
+    /// The wall-clock time of simulated time 0.
+    pub epoch_unix_s: i64,
+    /// Completes the request from the body, or refuses it with a message. It may change only the world's names.
+    pub read: fn(&mut World, &mut Request, &RequestBody) -> Result<Write, Refusal>,
+}
+
+/// The reason and message of a failed request.
+pub type Refusal = (Reason, String);
+
+/// What a request writes apart from its [`Verb`].
+#[derive(Default)]
+pub struct Write {
+    /// The new [`Manifest::json`] and [`Manifest::is_whole`].
+    pub manifest: Option<(Arc<str>, bool)>,
+    /// For a PATCH, interned JSON to merge into the [`World::fields`].
+    pub changed_fields: Option<Name>,
+    /// For a PATCH, the new facts.
+    pub facts: Option<Facts>,
+    pub notes: Vec<FieldNote>,
+}
+
+/// A field that a client has changed without any effect on the simulation.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct FieldNote {
+    pub kind: KindId,
+    pub field: String,
+    /// Whether the API server ignores the change. Otherwise it is stored, and a real cluster can react to it.
+    pub is_ignored: bool,
+}
+
+impl RequestBody {
+    /// Makes this the body of `request`.
+    pub fn attach(self, names: &mut Names, request: &mut Request) {
+        attach_body(names, request, &self.json.clone(), Arc::new(self));
+    }
+
+    /// The body that is attached to `request`.
+    pub fn of<'n>(names: &'n Names, request: &Request) -> Option<&'n Self> {
+        let body: &dyn Any = &**attached_body(names, request)?;
+        body.downcast_ref()
+    }
+}
+
+impl World {
+    /// The manifest of a stored object. An object from a dump has none until a client writes it.
+    #[doc(hidden)]
+    pub fn manifest(&self, object: &Object) -> Option<&Manifest> {
+        let uid = object.meta.uid;
+        self.manifests.get(&uid).or(self.cluster.names.manifest(uid))
+    }
+
+    /// The changes so far that had no effect on the simulation, once for each kind and field.
+    #[doc(hidden)]
+    pub fn field_notes(&self) -> &[FieldNote] {
+        &self.field_notes
+    }
+
+    /// Sends a client's request, and updates the [`World::fields`] and the manifest of the object that it writes.
+    pub(super) fn send_client_request(&mut self, mut request: Request, effects: &mut Effects) {
+        let body = RequestBody::of(&self.cluster.names, &request).cloned();
+        let request_fields = detach_fields(&self.cluster.names, &mut request);
+        if self
+            .cluster
+            .is_kind(request.target.kind, crate::controllers::eviction::BUDGET)
+        {
+            self.fill_reconciler_cache();
+        }
+        let write = match body.map(|body| (body.read)(self, &mut request, &body)) {
+            Some(Err((reason, message))) => {
+                let response = self.refusal(reason, &message);
+                return self.finish_call(Actor::Client, request, &response, effects);
+            }
+            Some(Ok(write)) => write,
+            None => Write::default(),
+        };
+        let fields_json = write.changed_fields.or(request_fields);
+        let fields_json = fields_json.and_then(|fields_json| self.fields_after(&request, fields_json));
+        let created_key = match &request.verb {
+            Verb::Create(create) if self.config.is_snapshot() => Some(ObjectKey {
+                name: create.object.meta.name,
+                ..request.target.key()
+            }),
+            _ => None,
+        };
+        let is_recreated =
+            created_key.is_some_and(|key| self.controllers.reconcilers.fields_json(key).is_some());
+        let (cluster, facts) = (&mut self.cluster, write.facts.as_ref());
+        let response =
+            (self.api).handle_with_facts(cluster, self.now, Actor::Client, &request, facts, effects);
+        self.finish_call(Actor::Client, request, &response, effects);
+        self.store_fields(&response, fields_json, effects);
+        if let Some(object) = response.as_object() {
+            self.store_write(object, write);
+        }
+        // The new object may be a missing dependency of pods that were rejected or cannot start.
+        if created_key.is_some() {
+            let (controllers, mut cx) = self.controllers_and_context(effects);
+            controllers.reconcilers.requeue_rejected_workloads(&mut cx);
+            if is_recreated {
+                controllers.agents.resume_bound_pods(cx.now);
+            }
+        }
+    }
+
+    /// Gives a new pod or ReplicaSet the manifest of its controller, and forgets that of a removed object.
+    pub(super) fn track_manifest(&mut self, event: &WatchEvent) -> Option<()> {
+        let (object, uid) = (&event.object, event.object.meta.uid);
+        if event.change == Change::Deleted && self.manifests.contains_key(&uid) {
+            Arc::make_mut(&mut self.manifests).remove(&uid);
+        }
+        let reference = controller_of(object).filter(|_| event.change == Change::Added)?;
+        let is_pod = self.cluster.is_kind(object.kind, POD);
+        let owner = self.api.get(&ObjectKey {
+            kind: (self.cluster.kinds).find_by_api_version(reference.api_version, reference.kind)?,
+            name: reference.name,
+            ..object.key()
+        })?;
+        let mut manifest = self.manifest(owner)?.clone();
+        // A ReplicaSet's manifest can be that of a Deployment that had changed again before its controller noticed.
+        if let Facts::ReplicaSet(facts) = &owner.facts
+            && manifest.is_whole
+            && !self.config.is_snapshot()
+            && let Some(template) = self.cluster.names.template_text(&facts.spec.template)
+        {
+            manifest.json = template.clone();
+        }
+        manifest.is_inherited = true;
+        (is_pod || self.cluster.is_kind(object.kind, REPLICA_SET))
+            .then(|| drop(Arc::make_mut(&mut self.manifests).insert(uid, manifest)))
+    }
+
+    fn refusal(&mut self, reason: Reason, message: &str) -> Response {
+        let mut response = Response::failure(reason);
+        if let Body::Status(status) = &mut response.body {
+            status.message = intern(&mut self.cluster, message);
+        }
+        response
+    }
+
+    /// The target's [`World::fields`] after a request whose body has `request_json`. `None` if it has none, as before.
+    fn fields_after(&mut self, request: &Request, request_json: Name) -> Option<Name> {
+        let request_fields = self.parse_fields(request_json);
+        let stored = self.api.get(&request.target.key());
+        let stored_fields = stored.map(|object| self.fields(object)).unwrap_or_default();
+        let mut fields = stored_fields.clone();
+        match request.verb {
+            Verb::Patch(_) => merge_fields(&mut fields, &request_fields),
+            Verb::Update(_) => fields = updated_fields(&stored_fields, &request_fields),
+            _ => return Some(request_json),
+        }
+        if stored_fields.is_null() && fields.as_object().is_some_and(serde_json::Map::is_empty) {
+            None
+        } else if fields == request_fields && matches!(request.verb, Verb::Update(_)) {
+            Some(request_json)
+        } else {
+            Some(intern(&mut self.cluster, &fields.to_string()))
+        }
+    }
+
+    fn store_write(&mut self, object: &Object, write: Write) {
+        if let Some((json, is_whole)) = write.manifest.filter(|_| self.api.get(&object.key()).is_some()) {
+            let manifest = Manifest {
+                json,
+                is_whole,
+                is_inherited: false,
+                fields_json: self.fields_json(object),
+            };
+            Arc::make_mut(&mut self.manifests).insert(object.meta.uid, manifest);
+        }
+        for note in write.notes {
+            if self.field_notes.len() < MAX_FIELD_NOTES && !self.field_notes.contains(&note) {
+                Arc::make_mut(&mut self.field_notes).push(note);
+            }
+        }
+    }
+}
+
+/// The fields after a PUT. A PUT never changes the status, and a body without a spec keeps the stored spec.
+fn updated_fields(stored_fields: &Value, request_fields: &Value) -> Value {
+    let mut fields = request_fields.as_object().cloned().unwrap_or_default();
+    fields.remove("status");
+    for key in ["spec", "status"] {
+        if let Some(value) = stored_fields.get(key) {
+            fields.entry(key).or_insert_with(|| value.clone());
+        }
+    }
+    Value::Object(fields)
+}

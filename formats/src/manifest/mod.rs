@@ -1,0 +1,27 @@
+//! The manifests of objects: keeping them, showing them, and applying `create`, `update` and `patch` actions to them.
+//!
+//! An object from a scenario keeps its manifest, apart from the values of a Secret. An object from a dump has only the
+//! fields that controllers read, and whatever a client has written since.
+//!
+//! The core stores a manifest as text. When a request is sent, [`write`] applies its body to the [`current`] manifest,
+//! validates the result, and reads from it what the controllers see.
+
+mod current;
+mod diff;
+mod facts;
+mod immutable;
+mod initial;
+mod notes;
+mod patch;
+mod stored;
+mod validation;
+mod write;
+
+pub use current::{current, omit_empty, taints_json};
+pub(crate) use initial::{ListedManifest, keep_listed};
+pub use initial::{keep, load};
+pub use notes::describe_field_note;
+pub use patch::apply_patch;
+pub use stored::redact_secret;
+pub(crate) use stored::to_text;
+pub(crate) use write::{attach, is_typed_patch, typed_patch};

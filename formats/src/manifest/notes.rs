@@ -1,0 +1,100 @@
+//! Reports the changes that have no effect on the simulation.
+
+use super::diff::Change;
+use crate::catalogue::Lang;
+use crate::wire::is_workload_annotation;
+use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_core::controllers::ControllerSet;
+use kubeloupe_core::controllers::eviction::BUDGET;
+use kubeloupe_core::object::{Facts, Object};
+use kubeloupe_core::sim::World;
+use kubeloupe_core::sim::client::FieldNote;
+
+const ANNOTATIONS: &str = "metadata.annotations.";
+
+/// Describes a note in whole sentences.
+pub fn describe_field_note(note: &FieldNote, cluster: &Cluster, lang: Lang) -> String {
+    let (kind, field) = (
+        cluster.names.text(cluster.kinds.get(note.kind).kind),
+        note.field.as_str(),
+    );
+    let subresource = match field {
+        _ if !note.is_ignored => return tr!(lang, note_field_not_simulated, kind = kind, field = field),
+        "status" => "status",
+        "spec.finalizers" => "finalize",
+        _ => return tr!(lang, note_field_outside_status, kind = kind, field = field),
+    };
+    tr!(
+        lang,
+        note_field_ignored,
+        kind = kind,
+        field = field,
+        subresource = subresource
+    )
+}
+
+/// The fields among `changes` that a real cluster can react to, but no running controller reads. `read_changes` are the
+/// changes of the object's [`World::fields`].
+pub(super) fn unsimulated_fields(
+    world: &World,
+    object: &Object,
+    changes: &[Change<'_>],
+    read_changes: &[Change<'_>],
+) -> Vec<String> {
+    let (config, cluster) = (world.config(), world.cluster());
+    let controller = cluster
+        .names
+        .text(cluster.kinds.get(object.kind).kind)
+        .to_lowercase();
+    let has_controller = (!ControllerSet::known_names().contains(&controller.as_str())
+        || config
+            .selected()
+            .is_some_and(|selected| selected.contains(&controller)))
+        && !world
+            .gaps()
+            .is_some_and(|gaps| gaps.incomplete.contains(&object.meta.uid));
+    let reads_fields = config.runs_reconcilers() || cluster.is_kind(object.kind, BUDGET);
+    let is_read = |change: &Change<'_>| {
+        facts_fields(&object.facts).split(' ').any(|field| change.is_in(field))
+            || object.facts != Facts::None && change.path.strip_prefix(ANNOTATIONS).is_some_and(is_workload_annotation)
+            || reads_fields && read_changes.iter().any(|read| read.overlaps(change))
+            // A cordon needs no controller.
+            || controller == "node" && change.path == "spec.unschedulable"
+    };
+    let unread_changes = changes
+        .iter()
+        .filter(|change| !has_controller || !is_read(change));
+    unread_changes
+        .filter_map(|change| significant_field(&change.path))
+        .collect()
+}
+
+/// The fields that controllers read from facts of this type.
+fn facts_fields(facts: &Facts) -> &'static str {
+    match facts {
+        Facts::Deployment(_) | Facts::ReplicaSet(_) => "spec",
+        Facts::RevisedSet(_) => "spec.template spec.revisionHistoryLimit spec.updateStrategy.type",
+        Facts::Pod(_) => "spec.tolerations status.phase status.conditions status.containerStatuses",
+        Facts::Node(_) => "spec.taints status.conditions",
+        Facts::Lease(_) => "spec.renewTime",
+        Facts::Revision(_) => "revision",
+        Facts::None | Facts::Namespace(_) | Facts::Crd(_) | Facts::IpAddress(_) => "",
+    }
+}
+
+/// The field to name for a change at `path`. `None` for metadata that Kubernetes only stores.
+fn significant_field(path: &str) -> Option<String> {
+    if let Some(key) = path.strip_prefix(ANNOTATIONS) {
+        let (prefix, _) = key.split_once('/')?;
+        let is_informative =
+            prefix.starts_with("kubectl.") || key.ends_with("/change-cause") || key.ends_with("/description");
+        let is_reserved = prefix.ends_with("kubernetes.io") || prefix.ends_with("k8s.io");
+        return (is_reserved && !is_informative).then(|| format!("metadata.annotations[{key}]"));
+    }
+    let mut keys = path.split('.');
+    match keys.next()? {
+        "metadata" => None,
+        section @ ("spec" | "status") => Some(format!("{section}.{}", keys.next()?)),
+        field => Some(field.to_owned()),
+    }
+}

@@ -1,0 +1,150 @@
+//! Converts manifests to and from the text that the core stores.
+
+use super::diff::{items, merge_patch, set};
+use kubeloupe_core::object::{Facts, Object, merge_fields};
+use kubeloupe_core::sim::World;
+use serde_json::{Value, json};
+use std::sync::Arc;
+
+/// The keys of `metadata` that an [`Object`] holds.
+pub(super) const OBJECT_METADATA: [&str; 11] = [
+    "creationTimestamp",
+    "deletionGracePeriodSeconds",
+    "deletionTimestamp",
+    "finalizers",
+    "generation",
+    "labels",
+    "name",
+    "namespace",
+    "ownerReferences",
+    "resourceVersion",
+    "uid",
+];
+
+/// The text to store for a manifest, which has no Secret values.
+pub(crate) fn to_text(mut manifest: Value) -> Arc<str> {
+    if is_secret(&manifest) {
+        merge_string_data(&mut manifest);
+        redact(&mut manifest, false, "");
+    }
+    remove_object_fields(&mut manifest);
+    manifest.to_string().into()
+}
+
+/// An object's manifest with the changes that reconcilers have made, or else the fields that they read. It lacks what
+/// the [`Object`] holds.
+pub(super) fn stored_json(world: &World, object: &Object) -> Value {
+    let names = &world.cluster().names;
+    let parse = |text: &str| serde_json::from_str::<Value>(text).unwrap_or_default();
+    let is_replica_set = matches!(object.facts, Facts::ReplicaSet(_));
+    let mut fields = world.fields(object);
+    match world.manifest(object) {
+        // The fields of a ReplicaSet that a Deployment created are the Deployment's.
+        None if is_replica_set => fields = parse(names.fields(object.meta.uid).unwrap_or_default()),
+        None => {}
+        Some(manifest) if manifest.is_inherited => {
+            let inherited = parse(&manifest.json);
+            let template = inherited.pointer("/spec/template").unwrap_or(&inherited);
+            fields = match is_replica_set {
+                true => json!({ "spec": { "template": template } }),
+                false => pod_from_template(template, fields),
+            };
+        }
+        Some(manifest) => {
+            let changes = merge_patch(&parse(names.text(manifest.fields_json)), &fields);
+            fields = parse(&manifest.json);
+            if changes.is_object() {
+                json_patch::merge(&mut fields, &changes);
+            }
+        }
+    }
+    remove_object_fields(&mut fields);
+    fields
+}
+
+/// `fields` are those of the pod. They have the volumes that a StatefulSet adds.
+fn pod_from_template(template: &Value, mut fields: Value) -> Value {
+    let mut volumes = items(&fields["spec"]["volumes"]).to_vec();
+    let template_volumes = items(&template["spec"]["volumes"]);
+    volumes.retain(|volume| {
+        template_volumes
+            .iter()
+            .all(|other| other["name"] != volume["name"])
+    });
+    volumes.extend_from_slice(template_volumes);
+    let from_template = json!({ "metadata": { "annotations": template["metadata"]["annotations"] }, "spec": template["spec"] });
+    let annotations = fields["metadata"]["annotations"].clone();
+    merge_fields(&mut fields, &from_template);
+    if annotations.is_object() {
+        merge_fields(&mut fields["metadata"]["annotations"], &annotations);
+    }
+    set(&mut fields, "spec.volumes", volumes.into());
+    fields
+}
+
+/// Leaves a mapping without the fields of an [`Object`], in which `metadata`, `spec` and `status` are mappings too.
+fn remove_object_fields(manifest: &mut Value) {
+    let Value::Object(fields) = manifest else {
+        return *manifest = json!({});
+    };
+    fields.retain(|key, value| match key.as_str() {
+        "apiVersion" | "kind" => false,
+        "metadata" | "spec" | "status" => value.is_object(),
+        _ => true,
+    });
+    if let Some(Value::Object(metadata)) = fields.get_mut("metadata") {
+        metadata.retain(|key, _| !OBJECT_METADATA.contains(&key.as_str()));
+    }
+}
+
+pub(super) fn is_secret(manifest: &Value) -> bool {
+    manifest["kind"] == "Secret"
+        && manifest["apiVersion"]
+            .as_str()
+            .is_none_or(|version| version == "v1")
+}
+
+/// Moves a Secret's `stringData` to its `data`, as the API server does.
+pub(super) fn merge_string_data(secret: &mut Value) {
+    let string_data = secret
+        .as_object_mut()
+        .and_then(|fields| fields.remove("stringData"));
+    if let Some(string_data @ Value::Object(_)) = string_data {
+        merge_fields(&mut secret["data"], &string_data);
+    }
+}
+
+/// Replaces the values in a Secret, or in any type of patch of one. Returns whether there were any.
+pub fn redact_secret(body: &mut Value, replacement: &str) -> bool {
+    redact(body, false, replacement)
+}
+
+fn redact(value: &mut Value, is_data: bool, replacement: &str) -> bool {
+    let is_data_key = |key: &str| matches!(key, "data" | "stringData");
+    let is_operation_on_data =
+        (value["path"].as_str()).is_some_and(|path| path.split('/').nth(1).is_some_and(is_data_key));
+    let mut has_values = false;
+    match value {
+        Value::Null => {}
+        Value::Array(entries) => {
+            for entry in entries {
+                has_values |= redact(entry, is_data, replacement);
+            }
+        }
+        Value::Object(fields) => {
+            for (key, field) in fields.iter_mut().filter(|(key, _)| !key.starts_with('$')) {
+                let is_data = is_data || is_data_key(key) || is_operation_on_data && key == "value";
+                has_values |= redact(field, is_data, replacement);
+            }
+        }
+        // `kubectl apply` and similar tools copy the whole Secret into an annotation.
+        Value::String(text)
+            if !is_data
+                && !["data\"", "Data\"", "data:", "Data:"]
+                    .iter()
+                    .any(|key| text.contains(key)) => {}
+        Value::Bool(_) | Value::Number(_) if !is_data => {}
+        _ => (*value, has_values) = (replacement.into(), true),
+    }
+    has_values
+}
