@@ -196,3 +196,37 @@ fn events_explain_the_invalid_reference_in_its_challenge() {
         "{output}"
     );
 }
+
+#[test]
+fn challenges_accept_changes_of_the_fields_that_they_are_about() {
+    let checkout = include_str!("../../../content/incidents/301-checkout.yaml").to_owned();
+    for (text, command) in [
+        (
+            checkout,
+            r#"patch deploy checkout -p '{"spec":{"template":{"spec":{"tolerations":null}}}}'"#,
+        ),
+        (
+            lesson_text("cleanup"),
+            r#"patch job import -p '{"spec":{"ttlSecondsAfterFinished":0}}'"#,
+        ),
+        (
+            lesson_text("cleanup"),
+            r#"patch cronjob backup -p '{"spec":{"failedJobsHistoryLimit":2}}'"#,
+        ),
+        (
+            lesson_text("deletion-expectations"),
+            "annotate pod web-b controller.kubernetes.io/pod-deletion-cost=-1",
+        ),
+    ] {
+        let output = &play(&mut start_exercise(&text), &[&format!("kubectl {command}")])["output"];
+        let text = output["text"].as_str().unwrap();
+        assert!(
+            text.ends_with(" patched") || text.ends_with(" annotated"),
+            "{command}: {output}"
+        );
+        assert!(
+            !output.to_string().contains("no controller"),
+            "{command}: {output}"
+        );
+    }
+}

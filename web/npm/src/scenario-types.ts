@@ -178,8 +178,10 @@ export interface PatchRequest {
   readonly kind: string;
   readonly namespace?: string | undefined;
   readonly name: string;
-  readonly type?: "merge" | "strategic" | undefined;
+  readonly type?: "merge" | "strategic" | "json" | undefined;
   readonly subresource?: "status" | undefined;
+  /** The patch, which is a list of operations for `json`. The fields below are shorthands for its top-level keys. */
+  readonly body?: object | undefined;
   readonly metadata?: object | undefined;
   readonly spec?: object | undefined;
   readonly status?: object | undefined;

@@ -12,7 +12,7 @@ const NAME: &str = "\
 Name:\t{.metadata.name}
 Namespace:\t{.metadata.namespace}";
 
-/// Most annotations are not kept, so `<none>` could be wrong for them.
+/// A dump does not keep most annotations, so `<none>` could be wrong for them.
 const LABELS: &str = "\
 Labels:\t{.metadata.labels labels|<none>}
 Annotations:\t{.metadata.annotations annotations}";
@@ -27,9 +27,9 @@ const TEMPLATE: &str = "\
 .spec.template Pod Template:
 .spec.template.metadata   Labels:\t{.labels labels};  Annotations:\t{.annotations annotations}
 .spec.template.spec.initContainers[0].image   Init Containers:
-.spec.template.spec.initContainers[?(@.image)]    {.name}:;    Image:\t{.image}
+.spec.template.spec.initContainers[?(@.image)]    {.name}:;    Image:\t{.image};    Environment:{.env variables}
 .spec.template.spec.containers[0].image   Containers:
-.spec.template.spec.containers[?(@.image)]    {.name}:;    Image:\t{.image}
+.spec.template.spec.containers[?(@.image)]    {.name}:;    Image:\t{.image};    Environment:{.env variables}
 .spec.template.spec   Node-Selectors:\t{.nodeSelector labels};  Tolerations:\t{.tolerations[*] toleration}";
 
 const WORKLOAD_CONDITIONS: &str = "\
@@ -51,7 +51,7 @@ Reason:\t{.status.reason}";
 
 const POD_SPEC: &str = "\
 .spec.containers[0].image Containers:
-.spec.containers[?(@.image)]   {.name}:;    Image:\t{.image}
+.spec.containers[?(@.image)]   {.name}:;    Image:\t{.image};    Environment:{.env variables}
 .status.conditions Conditions:;  Type\tStatus
 .status.conditions[*]   {.type} \t{.status}
 .volumes[0] Volumes:
@@ -159,7 +159,8 @@ pub(super) fn of(kind: &str) -> Option<&'static [&'static str]> {
         "StorageClass" => &[NAME, STORAGE_CLASS, EVENTS],
         "PodDisruptionBudget" => &[NAME, BUDGET, EVENTS],
         "Service" => &[NAME, LABELS, "Selector:\t{.spec.selector pairs|<none>}\nType:\t{.spec.type}", EVENTS],
-        "ConfigMap" | "Endpoints" | "HorizontalPodAutoscaler" | "ServiceAccount" => &[NAME, LABELS, EVENTS],
+        "ConfigMap" => &[NAME, LABELS, ".data ;Data;====;{@ entries}", EVENTS],
+        "Endpoints" | "HorizontalPodAutoscaler" | "ServiceAccount" => &[NAME, LABELS, EVENTS],
         "EndpointSlice" | "NetworkPolicy" | "Secret" => &[NAME, LABELS],
         "LimitRange" | "PriorityClass" | "ResourceQuota" | "VolumeAttributesClass" => &[NAME],
         "CertificateSigningRequest" | "ClusterRole" | "ClusterRoleBinding" | "CSINode" | "Ingress" | "IngressClass"

@@ -7,6 +7,7 @@ mod text;
 use super::args::Args;
 use super::client::Client;
 use super::get::{no_resources_message, truncate};
+use super::manifest::{is_whole, manifest};
 use super::select::{find, list, namespace, resolve_kind, select};
 use super::{Result, events, usage_error};
 use kubeloupe_core::object::Object;
@@ -35,7 +36,11 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
     let events = events::chronological(client, None);
     let descriptions = Vec::from_iter(objects.iter().map(|object| describe(client, object, &events)));
     client.print(descriptions.join(if is_prefix_match { "\n\n" } else { "\n\n\n" }));
-    client.add_note(tr!(client.context.lang, kubectl_only_simulated_fields));
+    let lang = client.context.lang;
+    client.add_note(match objects.iter().all(|object| is_whole(client, object)) {
+        true => tr!(lang, kubectl_description_incomplete),
+        false => tr!(lang, kubectl_only_simulated_fields),
+    });
     Ok(())
 }
 
@@ -55,7 +60,7 @@ fn match_name_prefix<'a>(client: &Client<'a>, args: &Args) -> Option<Vec<&'a Obj
 }
 
 fn describe(client: &Client<'_>, object: &Object, events: &[Value]) -> String {
-    let mut document = super::manifest::manifest(client, object);
+    let mut document = manifest(client, object);
     let is_custom = client.cluster().kinds.get(object.kind).custom;
     let layout = layouts::of(client.group_kind(object.kind).1).filter(|_| !is_custom);
     let mut fields = Vec::new();

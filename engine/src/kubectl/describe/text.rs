@@ -61,6 +61,7 @@ pub(super) fn format_value(client: &Client<'_>, value: &Value, format: &str) -> 
         "age" => age_since(client, value)?,
         "annotations" => pairs(value, ": ").join("\n\t"),
         "date" => date(value)?,
+        "entries" => pairs(value, ":\n----\n").join("\n\n"),
         "interval" => interval(client, value),
         "labels" => pairs(value, "=").join("\n\t"),
         "list" => format!("[{}]", texts(value).join(" ")),
@@ -78,6 +79,13 @@ pub(super) fn format_value(client: &Client<'_>, value: &Value, format: &str) -> 
             }
             text + &field(" for ", "tolerationSeconds", "s")
         }
+        "variables" => String::from_iter(array_items(value).iter().filter_map(|variable| {
+            Some(format!(
+                "\n      {}:\t{}",
+                variable["name"].as_str()?,
+                variable["value"].as_str()?
+            ))
+        })),
         _ => plain_text(value),
     };
     Some(text).filter(|text| !text.is_empty())
