@@ -30,6 +30,13 @@ const workloadsOf = ({ objects }) => objects.filter((line) => !line.startsWith("
 const CORRECTED = {
   "v0.1.0: run() of scenario-sets.yaml": withoutPods,
   "v0.1.0: run() of scenario-rollout.yaml": workloadsOf,
+  "v0.1.0: Simulation views and action ids": (ids) => {
+    const rollout = ids["scenario-rollout.yaml"];
+    return {
+      ...ids,
+      "scenario-rollout.yaml": rollout.slice(0, rollout.indexOf("client PATCH Deployment shop/web") + 1),
+    };
+  },
 };
 
 /** ff55295 reported the last write of a created object as the time of its creation. These results have such objects. */

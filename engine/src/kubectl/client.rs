@@ -2,14 +2,14 @@
 
 use super::{Context, Error, Outcome, Result};
 use kubeloupe_core::Map;
-use kubeloupe_core::apiserver::{Cluster, Reason, Request, Status, Verb};
+use kubeloupe_core::apiserver::{Cluster, PatchForm, Reason, Request, Status, Verb};
 use kubeloupe_core::controllers::eviction::{Budget, BudgetStatus};
 use kubeloupe_core::object::{Facts, KindId, Name, Object};
 use kubeloupe_core::sim::{Effect, World};
 use kubeloupe_core::workloads::controller_of;
 use kubeloupe_formats::forecast::sanitize;
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::manifest::{current, describe_field_note, redact_secret};
+use kubeloupe_formats::manifest::{as_metadata_patch, current, describe_field_note, redact_secret};
 use kubeloupe_formats::reference::qualified_name;
 use kubeloupe_formats::scenario::read_action;
 use kubeloupe_formats::text::{describe_error, status_message};
@@ -142,18 +142,29 @@ impl<'a> Client<'a> {
     }
 
     /// Patches an object, and returns whether that changed it. If not, the outcome has no action for it.
-    pub(super) fn patch(&mut self, object: &Object, patch_type: &str, mut body: Value) -> Result<bool> {
+    pub(super) fn patch(&mut self, object: &Object, mut patch_type: &str, mut body: Value) -> Result<bool> {
         // Actions are saved and shared.
         let has_secrets = self.group_kind(object.kind) == ("", "Secret") && redact_secret(&mut body, "");
+        let before = self.updated_manifest(object);
+        // Changes of finalizers and owners become the same action that a menu sends.
+        if (patch_type == "json"
+            || patch_type == "strategic" && !self.cluster().kinds.get(object.kind).custom)
+            && !has_secrets
+            && let Some(merge_patch) = as_metadata_patch(&before, PatchForm::Strategic, &body)
+        {
+            (patch_type, body) = ("merge", merge_patch);
+        }
         let is_short = (body.as_object())
             .is_some_and(|body| body.keys().all(|key| SHORTHAND_KEYS.contains(&key.as_str())));
         let mut fields = if is_short { body } else { json!({ "body": body }) };
         if patch_type != "merge" {
             fields["type"] = patch_type.into();
         }
-        let before = self.updated_manifest(object);
         self.send("patch", object, fields)?;
-        let (after, lang) = (self.updated_manifest(object), self.context.lang);
+        let (mut after, lang) = (self.updated_manifest(object), self.context.lang);
+        if let Some(version) = after.pointer_mut("/metadata/resourceVersion") {
+            version.clone_from(&before["metadata"]["resourceVersion"]);
+        }
         let is_too_many =
             |key| after["spec"][key].as_i64() > before["spec"][key].as_i64().max(Some(MAX_REPLICAS));
         if ["replicas", "parallelism"].into_iter().any(is_too_many) {
@@ -176,14 +187,11 @@ impl<'a> Client<'a> {
         Ok(true)
     }
 
-    /// The object after the requests so far, without its resourceVersion. `null` if it is gone.
+    /// The object after the requests so far. `null` if it is gone.
     fn updated_manifest(&self, object: &Object) -> Value {
         let world = &*self.updated_world;
-        world.api().get(&object.key()).map_or(Value::Null, |object| {
-            let mut manifest = current(world, self.context.epoch, object);
-            manifest["metadata"]["resourceVersion"].take();
-            manifest
-        })
+        let stored = world.api().get(&object.key());
+        stored.map_or(Value::Null, |object| current(world, self.context.epoch, object))
     }
 
     /// Performs a scenario action. `finalizers` are those of its target, for error messages.

@@ -24,4 +24,5 @@ pub use notes::describe_field_note;
 pub use patch::apply_patch;
 pub use stored::redact_secret;
 pub(crate) use stored::to_text;
+pub use write::as_metadata_patch;
 pub(crate) use write::{attach, is_typed_patch, typed_patch};

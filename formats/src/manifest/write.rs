@@ -65,6 +65,14 @@ pub(crate) fn is_typed_patch(body: &Value) -> bool {
             .is_some_and(|metadata| metadata.iter().all(|(key, value)| is_typed(key, value)))
 }
 
+/// The equivalent merge patch, if a patch changes only the metadata that an [`Object`] holds.
+pub fn as_metadata_patch(manifest: &Value, form: PatchForm, body: &Value) -> Option<Value> {
+    let mut patched = manifest.clone();
+    apply_patch(&mut patched, form, body).ok()?;
+    omit_empty(&mut patched);
+    Some(merge_patch(manifest, &patched)).filter(is_typed_patch)
+}
+
 fn read(world: &mut World, request: &mut Request, body: &RequestBody) -> Result<Write, Refusal> {
     let json: Value = serde_json::from_str(&body.json).unwrap_or_default();
     let kind = request.target.kind;
