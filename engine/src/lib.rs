@@ -35,6 +35,8 @@ extern crate kubeloupe_formats;
 mod budget;
 mod compat;
 #[doc(hidden)]
+pub mod document;
+#[doc(hidden)]
 pub mod events;
 #[doc(hidden)]
 pub mod examples;

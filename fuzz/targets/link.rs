@@ -51,7 +51,7 @@ libfuzzer_sys::fuzz_target!(init: seeds::write(links), |text: &str| {
     }
 });
 
-/// Simulates the cluster stored in a link, and replays the first five steps chosen by the link's author.
+/// Simulates the cluster stored in a link, and replays the first five actions of the link's author.
 fn replay_link(shared: &SharedCluster) -> Option<()> {
     let (mut workspace, saved_position) = (open_workspace(shared)?, &shared.saved_position);
     workspace.warm_up(MAX_STEPS).then_some(())?;
@@ -61,12 +61,11 @@ fn replay_link(shared: &SharedCluster) -> Option<()> {
         let targets = workspace.targets_of(shared);
         workspace.start_deletion(&targets, saved_position.cascade).ok()?;
     }
-    // `chosen` lists the steps that the author chose, each with its position in the run.
-    for (position, step) in saved_position.chosen.iter().take(5) {
+    for action in saved_position.chosen.iter().take(5) {
         workspace
             .play(|run| run.run_ahead(saved_position.schedule, MAX_STEPS))?
             .ok()?;
-        workspace.replay(*position, step).ok()?;
+        workspace.replay(action).ok()?;
     }
     Some(())
 }

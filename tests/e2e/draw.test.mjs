@@ -80,7 +80,7 @@ test("five objects take at most 12 pointer actions from the home page", async (t
   await t.test("edits can be undone and redone", async () => {
     await page.keyboard.press("Control+z");
     await eventuallyEqual(() => edges(page).count(), 3);
-    await button(page, "Redo: add an owner to ConfigMap default/config").click();
+    await button(page, "Redo: edit ConfigMap default/config").click();
     await eventuallyEqual(() => edges(page).count(), 4);
   });
 
@@ -250,7 +250,7 @@ test("Delete removes the selected arrow or box", async (t) => {
     await idle(page);
     await box(page, TOKEN).press("Delete");
     await expectBox(page, TOKEN, /Terminating/);
-    await button(page, "Undo: the last request").waitFor();
+    await button(page, "Undo: the last action").waitFor();
   });
 });
 

@@ -190,7 +190,7 @@ test("controls and commands change both runs at the shown step", async (t) => {
   await part(page, "0:set:1").waitFor();
   await button(page, "Start over").click();
   await hasPods(page, "3 0 0");
-  await button(page, "Undo Start over").click();
+  await button(page, "Undo: Start over").click();
   await hasPods(page, "1 1 1, 1 1 1");
 });
 

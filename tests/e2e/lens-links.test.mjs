@@ -12,6 +12,7 @@ import { dock, download, idle, next } from "./helpers/shell.mjs";
 const browser = await startBrowser(after);
 const SECRET = "hunter2";
 const sample = (name) => readFileSync(new URL(`../../engine/samples/${name}`, import.meta.url), "utf8");
+const SHOP = readFileSync(new URL("../../www/samples/shop.json", import.meta.url), "utf8");
 const ROLLOUT = sample("lessons/rollout.yaml").replace(
   "image: nginx",
   `image: nginx, env: [{ name: PASSWORD, value: ${SECRET} }]`,
@@ -125,7 +126,7 @@ for (const [lens, example, control] of [
   test(`${lens}: a link carries the open cluster without its pod templates`, async (t) => {
     const page = await open(t, `#/${lens}`);
     const dump = JSON.stringify(
-      JSON.parse(sample("shop.json"), (key, value) =>
+      JSON.parse(SHOP, (key, value) =>
         key === "image" ? SECRET : key === "tolerationSeconds" ? 77 : value,
       ),
     );
@@ -190,7 +191,7 @@ test("hash: the user's templates are shared only after an opt-in, and are not st
 
 test("a cluster that the storage refuses is reported after a reload", async (t) => {
   const page = await open(t, "#/deletion");
-  await drop(page, "mine.json", sample("shop.json"));
+  await drop(page, "mine.json", SHOP);
   await page.evaluate(() => sessionStorage.setItem("filler", "x".repeat(5 * 2 ** 20 - 2000)));
   await page.reload();
   await page.locator(".problem", { hasText: "too large to restore" }).waitFor();

@@ -180,7 +180,7 @@ test("objects that are added during a run survive Start over through Undo, and c
   await add(page, "StatefulSet");
   await choose(page, "StatefulSet default/db", "Add a dependent");
   await expectObjects(page, 4);
-  assert.deepEqual(await status(page), ["Run is not saved"]);
+  assert.deepEqual(await status(page), ["Saved"]);
   await assertAccessible(page);
 
   await tool(page, "Start over").click();
@@ -260,7 +260,7 @@ test("after seeded random actions, whatever is labelled Saved opens in a new tab
     seen.add("compared");
   }
   assert.ok(
-    ["compared", "Run is not saved"].every((one) => seen.has(one)),
+    ["compared", "Changes apply to this run"].every((one) => seen.has(one)),
     String([...seen]),
   );
 });

@@ -46,7 +46,7 @@ test("stepping, scrubbing and acting at an earlier step", async (t) => {
     await finish(page);
     await expectBox(page, WEB, /, deleted/i);
     await expectBox(page, REPLICA_SET, /^(?!.*deleted)/i);
-    await page.getByRole("button", { name: "Undo: the last request" }).click();
+    await page.getByRole("button", { name: "Undo: the last action" }).click();
     await eventuallyEqual(() => step(page), 2);
     await finish(page);
     await expectBox(page, REPLICA_SET, /, deleted/i);

@@ -1,5 +1,5 @@
-//! The state that survives a crash. The crash screens are in `crash.ts` and `site/crash.ts` of `web/npm/src`, because the module
-//! can no longer render.
+//! The state that survives a crash. The crash screens are in `web/npm/src/crash.ts` and `www/site/crash.ts`, because
+//! the module can no longer render.
 
 use crate::cluster::{ObjectId, Source};
 use crate::state::{ScenarioSource, SharedCluster, SharedPosition, scenario};

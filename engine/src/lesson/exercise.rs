@@ -7,12 +7,10 @@ use super::prospect::{Prospect, ProspectSearch};
 use super::scenario_draft::ScenarioDraft;
 use super::text::ReaderLanguage;
 use super::{Attempt, LessonError, Script, Text};
+use crate::document::{ChangeName, UndoHistory};
 use crate::picture::Clip;
 use serde_json::{Value, json};
 use std::rc::Rc;
-
-/// The limit on the length of the undo history, which always keeps the initial state.
-const MAX_UNDO: usize = 100;
 
 /// A challenge in progress.
 pub struct Exercise {
@@ -20,8 +18,9 @@ pub struct Exercise {
     /// Whether `attempt` can be solved, once `search` has found out.
     prospect: Option<Prospect>,
     search: Option<ProspectSearch>,
-    /// The undo history: the earlier values of `attempt` and `prospect`, beginning with the initial state.
-    history: Vec<(Attempt, Option<Prospect>)>,
+    initial: Attempt,
+    /// Each earlier document, with its simulated run and its prospect.
+    history: UndoHistory<(Attempt, Option<Prospect>)>,
     /// The wrong solutions that the author explained, each simulated to its end, with that explanation.
     wrong_solutions: Vec<(Attempt, Text)>,
     language: ReaderLanguage,
@@ -49,11 +48,13 @@ impl Script {
                         explanation,
                     ))
                 });
+        let initial = challenge.start().map_err(|error| error.locate(self.source()))?;
         Ok(Some(Exercise {
-            attempt: challenge.start().map_err(|error| error.locate(self.source()))?,
+            attempt: initial.clone(),
+            initial,
             prospect: None,
             search: None,
-            history: Vec::new(),
+            history: UndoHistory::default(),
             wrong_solutions: wrong_solutions.collect(),
             language,
             layout,
@@ -104,10 +105,8 @@ impl Exercise {
             if let Some(cursor) = self.revealed_cursor() {
                 cursor.append_static_drawing(&mut clip, viewport, lang);
             }
-            if self.history.len() == MAX_UNDO {
-                self.history.remove(1);
-            }
-            self.history.push((before, self.prospect.take()));
+            self.history
+                .push(ChangeName::Action, (before, self.prospect.take()), 0);
             self.search = None;
         }
         self.turn_json(clip, has_changed, output)
@@ -115,15 +114,17 @@ impl Exercise {
 
     /// Undoes the latest move or wait.
     pub fn undo(&mut self) -> String {
-        if let Some((attempt, prospect)) = self.history.pop() {
-            (self.attempt, self.prospect, self.search) = (attempt, prospect, None);
-        }
+        let current = (self.attempt.clone(), self.prospect.take());
+        // Once the history is used up, only the initial state is left.
+        let earlier = self.history.undo(current, 0).map(|(earlier, _)| earlier);
+        (self.attempt, self.prospect) = earlier.unwrap_or_else(|| (self.initial.clone(), None));
+        self.search = None;
         self.view(None)
     }
 
     /// Returns to the initial state.
     pub fn reset(&mut self) -> String {
-        self.history.truncate(1);
+        self.history = UndoHistory::default();
         self.undo()
     }
 
@@ -139,6 +140,11 @@ impl Exercise {
             .get_or_insert_with(|| ProspectSearch::new(&self.attempt));
         self.prospect = search.step(&self.attempt);
         None
+    }
+
+    fn is_at_start(&self) -> bool {
+        let (current, initial) = (&self.attempt.cursor, &self.initial.cursor);
+        Rc::ptr_eq(&current.story, &initial.story) && current.moment == initial.moment
     }
 
     /// The current state with its causes drawn, if it solves an incident.
@@ -159,7 +165,7 @@ impl Exercise {
     /// `None` if it takes a search that has not ended.
     fn outlook(&self) -> Option<Outlook> {
         let (attempt, language, mut outlook) = (&self.attempt, &self.language, Outlook::default());
-        if self.history.is_empty() || attempt.is_solved() || !attempt.challenge.settings.is_empty() {
+        if self.is_at_start() || attempt.is_solved() || !attempt.challenge.settings.is_empty() {
             return Some(outlook);
         } else if attempt.lost_goal().is_some() {
             outlook.lost = true;
@@ -198,13 +204,13 @@ impl Exercise {
     fn turn_json(&self, clip: Clip, has_changed: bool, output: Option<Output>) -> String {
         let (attempt, language) = (&self.attempt, &self.language);
         let goals = attempt.goal_states(has_changed.then_some(attempt.cursor.animation_start), language);
-        let previous = self.history.last();
+        let previous = self.history.previous();
         let turn = Turn {
             clip,
             seconds: attempt.now().0 as f64 / 1e9,
             goals,
             solved: attempt.is_solved(),
-            can_undo: !self.history.is_empty(),
+            can_undo: !self.is_at_start(),
             moves: attempt.offered_moves(language),
             message: previous
                 .and_then(|(previous, _)| feedback(attempt, previous, &self.wrong_solutions, language)),

@@ -4,10 +4,11 @@ use super::LessonError;
 use super::action::short_name;
 use super::error::too_much_work_error;
 use super::format::Overrides;
+use crate::document::{Document, Operation, UserAction, read_duration, time_of};
 use crate::figure::{Appearance, Outage, OutageCause, Story, StoryOptions};
 use crate::{ScenarioFile, budget};
-use kubeloupe_core::object::{Duration, Time};
-use kubeloupe_formats::scenario::{Scenario, parse_duration};
+use kubeloupe_core::object::Time;
+use kubeloupe_formats::scenario::Scenario;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
@@ -17,8 +18,9 @@ pub(super) struct ScenarioDraft {
     pub options: StoryOptions,
     pub appearance: Appearance,
     name: String,
-    tree: Value,
-    /// Paths in `tree`, each with its path in the lesson file. Later entries take precedence.
+    /// The scenario, and the reader's actions since the last override.
+    document: Document<Value>,
+    /// Paths in the scenario, each with its path in the lesson file. Later entries take precedence.
     origins: Vec<(String, String)>,
 }
 
@@ -29,34 +31,39 @@ impl ScenarioDraft {
             options: StoryOptions::default(),
             appearance: Appearance::default(),
             name: name.to_owned(),
-            tree,
+            document: Document::new(tree),
             origins: Vec::new(),
         }
     }
 
     pub(super) fn remove(&mut self, key: &str) -> Option<Value> {
-        self.tree.as_object_mut()?.remove(key)
+        self.document.scenario.as_object_mut()?.remove(key)
     }
 
     pub(super) fn has_field(&self, key: &str) -> bool {
-        !self.tree[key].is_null()
+        !self.document.scenario[key].is_null()
     }
 
     /// The manifests, as they are written.
     pub(super) fn objects(&self) -> &[Value] {
-        self.tree["objects"].as_array().map_or(&[], Vec::as_slice)
+        self.document.scenario["objects"]
+            .as_array()
+            .map_or(&[], Vec::as_slice)
     }
 
     pub(super) fn set_until(&mut self, time: Time) {
-        self.tree["until"] = time.to_string().into();
+        self.document.scenario["until"] = time.to_string().into();
     }
 
     /// Adds an action that the lesson's reader takes. `origin` is its path in the lesson file. If the scenario's `until`
     /// is earlier than `at`, the run is extended to `at + until`.
-    pub(super) fn add_user_action(&mut self, origin: String, mut action: Value, at: Time) {
-        action["at"] = at.to_string().into();
-        self.add_action(origin, action);
-        let until = read_duration(&self.tree["until"]);
+    pub(super) fn add_user_action(&mut self, origin: String, action: Value, at: Time) {
+        let index =
+            self.document.scenario["actions"].as_array().map_or(0, Vec::len) + self.document.actions.len();
+        self.origins.push((format!("actions[{index}]"), origin));
+        let operation = Operation::Requests(vec![action]);
+        self.document.actions.push(UserAction::at(at, operation));
+        let until = read_duration(&self.document.scenario["until"]);
         if let Some(until) = until.filter(|&until| Time::START + until < at) {
             self.set_until(at + until);
         }
@@ -65,7 +72,7 @@ impl ScenarioDraft {
     /// The scenario without `until` and the times of its actions, for comparing the actions of two attempts at a
     /// challenge.
     pub(super) fn without_times(&self) -> Value {
-        let mut tree = self.tree.clone();
+        let mut tree = self.to_json();
         tree["until"] = Value::Null;
         for action in tree["actions"]
             .as_array_mut()
@@ -80,14 +87,13 @@ impl ScenarioDraft {
 
     /// The top-level fields that differ from those of `base`.
     pub(super) fn changes_from(&self, base: &Self) -> Overrides {
-        let keys = [self, base]
+        let [own, base] = [self, base].map(Self::to_json);
+        let keys = [&own, &base]
             .into_iter()
-            .filter_map(|draft| draft.tree.as_object())
+            .filter_map(Value::as_object)
             .flat_map(|fields| fields.keys());
-        let changed_keys = keys.filter(|&key| self.tree[key] != base.tree[key]);
-        changed_keys
-            .map(|key| (key.clone(), self.tree[key].clone()))
-            .collect()
+        let changed_keys = keys.filter(|&key| own[key] != base[key]);
+        changed_keys.map(|key| (key.clone(), own[key].clone())).collect()
     }
 
     /// The path in the file of the first action whose target has the same name as `subject` (`Kind namespace/name`).
@@ -98,15 +104,16 @@ impl ScenarioDraft {
                 .find(|(_, target)| target["name"] == short_name(subject))
                 .map(|(verb, _)| verb.clone())
         };
-        let mut actions = self.tree["actions"].as_array()?.iter().enumerate();
+        let tree = self.to_json();
+        let mut actions = tree["actions"].as_array()?.iter().enumerate();
         actions.find_map(|(index, action)| {
             Some(self.path_in_file(&format!("actions[{index}].{}.name", matching_verb(action)?)))
         })
     }
 
     pub(super) fn set_default(&mut self, key: &str, value: Value) {
-        if self.tree[key].is_null() {
-            self.tree[key] = value;
+        if self.document.scenario[key].is_null() {
+            self.document.scenario[key] = value;
         }
     }
 
@@ -117,6 +124,8 @@ impl ScenarioDraft {
         field: String,
         overrides: &Overrides,
     ) -> Result<(), LessonError> {
+        // Added actions follow those that the reader has taken.
+        self.document = Document::new(self.to_json());
         for (key, value) in overrides {
             let origin = format!("{field}.{key}");
             match (key.as_str(), value) {
@@ -127,7 +136,7 @@ impl ScenarioDraft {
                     }
                 }
                 _ => {
-                    json_patch::merge(&mut self.tree, &json!({ key: value }));
+                    json_patch::merge(&mut self.document.scenario, &json!({ key: value }));
                     self.origins.push((key.clone(), origin));
                 }
             }
@@ -138,7 +147,7 @@ impl ScenarioDraft {
 
     fn add_action(&mut self, origin: String, action: Value) {
         self.set_default("actions", json!([]));
-        if let Value::Array(actions) = &mut self.tree["actions"] {
+        if let Value::Array(actions) = &mut self.document.scenario["actions"] {
             self.origins.push((format!("actions[{}]", actions.len()), origin));
             actions.push(action);
         }
@@ -164,7 +173,11 @@ impl ScenarioDraft {
             LessonError::from(error)
         })?;
         // Settling takes a few steps for each object.
-        let steps_per_object = if self.tree["settle"] == true { 6 } else { 1 };
+        let steps_per_object = if self.document.scenario["settle"] == true {
+            6
+        } else {
+            1
+        };
         let steps = steps_per_object * scenario.objects.len() as u64;
         budget::spend_steps(steps, &scenario.world(scenario.seed), None);
         Ok(scenario)
@@ -182,11 +195,12 @@ impl ScenarioDraft {
 
     /// The causes of outages affect only pictures, so a parsed [`Scenario`] does not have them.
     fn outages(&self) -> Vec<Outage> {
-        let actions = self.tree["actions"].as_array().into_iter().flatten();
+        let tree = self.to_json();
+        let actions = tree["actions"].as_array().into_iter().flatten();
         let outages = actions.filter_map(|action| {
             let fault = &action["fault"]["nodeOutage"];
             Some(Outage {
-                time: Time::START + read_duration(&action["at"]).unwrap_or(Duration(0)),
+                time: time_of(action),
                 node: fault["node"].as_str()?.to_owned(),
                 cause: OutageCause::deserialize(&fault["cause"]).ok()?,
             })
@@ -195,7 +209,13 @@ impl ScenarioDraft {
     }
 
     fn file(&self) -> ScenarioFile {
-        ScenarioFile::new(&self.name, self.tree.to_string())
+        ScenarioFile::new(&self.name, self.to_json().to_string())
+    }
+
+    fn to_json(&self) -> Value {
+        let mut tree = self.document.scenario.clone();
+        self.document.write_actions(&mut tree);
+        tree
     }
 
     /// Converts the path of a field in this scenario to the path at which it is written in the lesson file.
@@ -205,14 +225,6 @@ impl ScenarioDraft {
             (rest.is_empty() || rest.starts_with(['.', '['])).then(|| format!("{origin}{rest}"))
         });
         mapped_path.unwrap_or_else(|| field.to_owned())
-    }
-}
-
-/// Reads a duration such as `1m`, or a number of seconds.
-fn read_duration(value: &Value) -> Option<Duration> {
-    match value {
-        Value::String(text) => parse_duration(text),
-        seconds => parse_duration(&format!("{seconds}s")),
     }
 }
 

@@ -297,6 +297,10 @@ impl<R: Recorder> Run<R> {
         self.current_branch_data().progress_at[position.min(self.length())].acted
     }
 
+    pub(crate) fn scenario_and_world(&mut self) -> (Option<&mut Arc<Scenario>>, &mut World) {
+        (self.scenario.as_mut(), self.history.world_mut())
+    }
+
     pub(crate) fn recorder_and_world(&mut self) -> (&mut R, &World) {
         (&mut self.recorder, self.history.world())
     }

@@ -7,11 +7,14 @@ use super::{Shell, read};
 use crate::common::source;
 use crate::lesson_challenges::{play, start_exercise};
 use crate::lesson_scenes::{array_items, read_script};
+use kubeloupe_core::object::{Object, ObjectMeta};
 use kubeloupe_core::sim::Effect;
+use kubeloupe_engine::ScenarioFile;
 use kubeloupe_engine::kubectl::{Context, ManifestFile, default_namespace, run, run_with_files};
 use kubeloupe_engine::lesson::Script;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::scenario::{RunOptions, ScenarioRun, read_tree};
+use kubeloupe_formats::wire::metadata;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::fs;
@@ -194,6 +197,59 @@ fn events_explain_the_invalid_reference_in_its_challenge() {
     assert!(
         row.starts_with("default ") && row.contains("clusterrole/reader"),
         "{output}"
+    );
+}
+
+/// Each move in the menus of each challenge, at its start.
+#[test]
+fn typed_command_of_a_move_reaches_the_same_state() {
+    let (mut count, mut differences) = (0, Vec::new());
+    for (name, text) in lessons() {
+        let has_prompt = |tree: Value| {
+            tree["lesson"]["challenge"]
+                .as_object()
+                .is_some_and(|fields| fields.get("kubectl") != Some(&json!(false)))
+        };
+        if !has_prompt(read_tree(source(&text), Limits::default()).unwrap()) {
+            continue;
+        }
+        let mut exercise = start_exercise(&text);
+        let turn: Value = exercise.view(None).parse().unwrap();
+        for offered in array_items(&turn["moves"]) {
+            let (id, command) = (
+                offered["id"].as_str().unwrap(),
+                offered["command"].as_str().unwrap_or_default(),
+            );
+            // The id of a generic move is its command.
+            if id == command || !command.starts_with("kubectl ") {
+                continue;
+            }
+            let [chosen, typed] = [id, command].map(|input| {
+                exercise.reset();
+                input.lines().for_each(|line| drop(exercise.play(line)));
+                let mut run = ScenarioRun::owned(
+                    ScenarioFile::new("", exercise.scenario()).read().unwrap(),
+                    RunOptions::default(),
+                );
+                run.advance(u64::MAX);
+                let (cluster, objects) = (run.world().cluster(), run.world().api().objects());
+                let describe = |object: &Object| {
+                    let meta = ObjectMeta {
+                        resource_version: 0,
+                        ..object.meta.clone()
+                    };
+                    metadata(&cluster.names, &meta, |_| Value::Null).to_string()
+                };
+                BTreeSet::from_iter(objects.map(|object| describe(object)))
+            });
+            let differing = Vec::from_iter(chosen.symmetric_difference(&typed));
+            differences.extend((!differing.is_empty()).then(|| format!("{name}: {command}: {differing:?}")));
+            count += 1;
+        }
+    }
+    assert!(
+        differences.is_empty() && count > 10,
+        "{count} moves: {differences:#?}"
     );
 }
 

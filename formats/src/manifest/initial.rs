@@ -1,13 +1,17 @@
 //! Reads the manifests of initial objects.
 
+use super::current;
+use super::omit_empty;
 use super::stored::to_text;
-use crate::dump::{Accumulator, DraftFacts, draft_to_object, intern_draft_fields, read_listed_file};
+use crate::dump::{Accumulator, Draft, DraftFacts, draft_to_object, intern_draft_fields, read_listed_file};
 use crate::epoch::Epoch;
 use crate::error::{LoadError, Place, Problem};
 use crate::input::{Context, Source};
 use crate::limits::Limits;
+use crate::wire::core_json;
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::object::{Kinds, Name, Names, Object};
+use kubeloupe_core::object::{Kinds, Name, Names, Object, merge_fields};
+use kubeloupe_core::sim::World;
 use kubeloupe_core::{Map, Set};
 use serde_json::Value;
 use std::sync::Arc;
@@ -92,18 +96,44 @@ pub(crate) fn keep_listed<'o>(
     }
 }
 
-/// Reads an initial object of a snapshot, such as a drawing, and keeps its manifest. Its kind must be known. The manifest
-/// replaces any other that has its `metadata.uid`.
-pub fn load(cluster: &mut Cluster, epoch: Epoch, manifest: &Value) -> Result<Object, LoadError> {
-    let (object, fields_json) = read(cluster, epoch, manifest, false)?;
-    if object.meta.uid == Name::EMPTY {
-        return Err(error(Problem::MissingField("metadata.uid")));
+/// Makes the fields and the manifest that `object` has in `world` the initial ones of the object with this UID.
+pub fn keep_current(cluster: &mut Cluster, world: &World, epoch: Epoch, object: &Object, uid: Name) {
+    let (names, fields) = (Arc::make_mut(&mut cluster.names), world.fields(object));
+    if !fields.is_null() {
+        let fields = names.intern(&fields.to_string());
+        names.set_fields(uid, fields);
     }
-    let names = Arc::make_mut(&mut cluster.names);
-    let fields_json = fields_json.unwrap_or_else(|| names.intern("{}"));
-    names.set_fields(object.meta.uid, fields_json);
-    names.set_manifest(object.meta.uid, to_text(manifest.clone()), true);
-    Ok(object)
+    if let Some(manifest) = world.manifest(object) {
+        names.set_manifest(uid, to_text(current(world, epoch, object)), manifest.is_whole);
+    }
+}
+
+/// Whether an initial object's manifest has a field that it would not have in a dump.
+pub fn has_unread_fields(cluster: &Cluster, epoch: Epoch, object: &Object) -> bool {
+    let (names, uid) = (&cluster.names, object.meta.uid);
+    let parse = |text| serde_json::from_str::<Value>(text).ok();
+    let Some(mut manifest) = names.manifest(uid).and_then(|manifest| parse(&manifest.json)) else {
+        return false;
+    };
+    let mut read = core_json(cluster, epoch, &[], object);
+    names
+        .fields(uid)
+        .and_then(parse)
+        .inspect(|fields| merge_fields(&mut read, fields));
+    omit_empty(&mut manifest);
+    !has_fields_of(&read, &manifest)
+}
+
+fn has_fields_of(value: &Value, other: &Value) -> bool {
+    match other {
+        Value::Object(fields) => fields
+            .iter()
+            .all(|(key, field)| has_fields_of(&value[key], field)),
+        Value::Array(items) => (0..)
+            .zip(items)
+            .all(|(index, item)| has_fields_of(&value[index], item)),
+        _ => other.is_null() || !value.is_null(),
+    }
 }
 
 /// Reads a manifest as an object of a dump. Also returns the interned JSON of the fields that controllers read.
@@ -113,19 +143,31 @@ pub(super) fn read(
     manifest: &Value,
     keep_node_fields: bool,
 ) -> Result<(Object, Option<Name>), LoadError> {
+    read_with(cluster, epoch, manifest, (keep_node_fields, false), &|_, _| ())
+}
+
+/// Like [`read`], which can also keep the fields of workloads. `trim` removes what the controllers do not need.
+pub(crate) fn read_with(
+    cluster: &mut Cluster,
+    epoch: Epoch,
+    manifest: &Value,
+    (keep_node_fields, keep_workload_fields): (bool, bool),
+    trim: &dyn Fn(&mut Draft, &Names),
+) -> Result<(Object, Option<Name>), LoadError> {
     let (names, kinds) = (Arc::make_mut(&mut cluster.names), &*cluster.kinds);
     let (mut context, mut accumulator) = (Context::new(names, Limits::default()), Accumulator::default());
-    context.keep_node_fields = keep_node_fields;
+    (context.keep_node_fields, context.keep_workload_fields) = (keep_node_fields, keep_workload_fields);
     let text = manifest.to_string();
     let source = Source {
         name: "manifest",
         bytes: text.as_bytes(),
     };
     read_listed_file(source, &mut context, &mut accumulator)?;
-    let draft = accumulator
+    let mut draft = accumulator
         .drafts
         .pop()
         .ok_or_else(|| error(Problem::NotAnObject))?;
+    trim(&mut draft, names);
     let kind = kinds
         .find_by_api_version(draft.api_version, draft.kind)
         .ok_or_else(|| {

@@ -18,11 +18,10 @@ mod validation;
 mod write;
 
 pub use current::{current, omit_empty, taints_json};
-pub(crate) use initial::{ListedManifest, keep_listed};
-pub use initial::{keep, load};
+pub(crate) use initial::{ListedManifest, keep_listed, read_with};
+pub use initial::{has_unread_fields, keep, keep_current};
 pub use notes::describe_field_note;
 pub use patch::apply_patch;
 pub use stored::redact_secret;
-pub(crate) use stored::to_text;
 pub use write::as_metadata_patch;
 pub(crate) use write::{attach, is_typed_patch, typed_patch};

@@ -2,10 +2,9 @@
 //! before the scenario starts.
 
 use super::{NextStep, Scenario, ScenarioProgress, Until, next_step};
-use crate::manifest::{current, to_text};
+use crate::manifest::keep_current;
 use kubeloupe_core::object::Duration;
 use kubeloupe_core::sim::{Action, Schedule};
-use std::sync::Arc;
 
 /// The step limit for settling. The controllers do any remaining work after the scenario has started.
 const MAX_STEPS: usize = 50_000;
@@ -56,19 +55,13 @@ pub(super) fn settle(scenario: &mut Scenario) {
     scenario.objects = listed_objects.chain(created_objects).cloned().collect();
     scenario.cluster = world.cluster().clone();
     // Also copy the fields that controllers wrote, such as a Pod's volumes, which are stored outside the `Object`.
-    let names = Arc::make_mut(&mut scenario.cluster.names);
     for object in &scenario.objects {
-        let fields = world.fields(object);
-        if !fields.is_null() {
-            let fields = names.intern(&fields.to_string());
-            names.set_fields(object.meta.uid, fields);
-        }
-        if let Some(is_whole) = world.manifest(object).map(|manifest| manifest.is_whole) {
-            names.set_manifest(
-                object.meta.uid,
-                to_text(current(&world, scenario.epoch, object)),
-                is_whole,
-            );
-        }
+        keep_current(
+            &mut scenario.cluster,
+            &world,
+            scenario.epoch,
+            object,
+            object.meta.uid,
+        );
     }
 }

@@ -12,9 +12,20 @@ menu_rename = Rename
 menu_details = Details and YAML
 menu_erase = Remove from the drawing
 
-editor_last_request = the last request
-editor_schedule_change = the change of order
 editor_adds_to_run = Create in this run only
+status_dependents_created = This file has only the desired state, so the simulated controllers created { $count ->
+    [one] the missing object
+   *[other] the { $count } missing objects
+    }.
+status_dependents_undo = Show only the file
+editor_finalizer_of = Add a finalizer to { $object }
+editor_finalizer_delay = Seconds until its operator removes it
+editor_finalizer_delay_about = Counted from the start of the deletion. Leave it empty if the operator never does.
+menu_add_timed_finalizer = Add an operator’s finalizer…
+menu_use_claim = Use PersistentVolumeClaim { $name }
+menu_taint = Taint it to evict its Pods
+menu_untaint = Remove the taint
+finalizer_timed = An operator removes it { $time } after the deletion starts.
 status_run = Changes apply to this run
 status_run_changed = Run is not saved
 status_saved = Saved
@@ -67,34 +78,4 @@ editor_manifest_header =
     replicas and Jobs are suspended, so controllers create no Pods. Terminating objects are
     exported without deletionTimestamp, which cannot be set on creation.
 
-undo_add = add { $name }
-undo_duplicate = duplicate { $name }
-undo_remove = remove { $name }
-undo_name = rename { $name }
-undo_namespace = change the namespace of { $name }
-undo_uid = change the UID of { $name }
-undo_finalizers = edit the finalizers of { $name }
-undo_labels = edit the labels of { $name }
-undo_add_owner = add an owner to { $name }
-undo_write_owner = edit an owner reference of { $name }
-undo_controller = change the controller of { $name }
-undo_blocks = change blockOwnerDeletion of { $name }
-undo_move = move { $name }
-undo_tidy = tidy the drawing
-undo_remove_owner = remove an owner from { $name }
-
-invalid_object_count = The editor supports at most { $limit } objects.
-invalid_length = A name, label or finalizer can have at most { $limit } bytes.
-invalid_label_count = The editor supports at most { $limit } labels per object.
-invalid_finalizer_count = The editor supports at most { $limit } finalizers per object.
-invalid_owner_count = The editor supports at most { $limit } owners per object.
-invalid_object = The object no longer exists.
-invalid_during_playback = This change is not an API request. Go back to the start to make it.
-invalid_duplicate_owner = The object already references this owner.
 invalid_label = Invalid label “{ $line }”. Use key=value.
-invalid_uid = The UID must not be empty or contain spaces.
-invalid_duplicate_uid = { $object } already has this UID. UIDs must be unique.
-invalid_api_version = The apiVersion of a custom kind must be group/version with a dot in the group, such as example.com/v1.
-invalid_kind = A kind must start with an uppercase letter and contain only letters and digits, such as Database.
-invalid_resource = A resource name must start with a letter and contain only lowercase letters, digits and hyphens, such as databases.
-invalid_duplicate_kind = { $kind } or its resource name already exists in this API group. Select it under Known kinds.

@@ -3,7 +3,6 @@
 expectations_settings = Settings
 expectations_charts = Charts
 expectations_charts_label = Expectations and Pods over simulated time. Idle periods are compressed.
-expectations_reset_help = Discard your actions and restart the scenario
 expectations_picture = The ReplicaSet controller and the API server
 expectations_preset_title = { $slug ->
     [behind] Stale cache

@@ -76,10 +76,6 @@ metrics_save_upstream = Save as DOT (Kubernetes format)
 metrics_save_corrected = Save as DOT (corrected edges)
 metrics_compare = Compare with a cluster's graph…
 
-history_step_limit = The simulation reached its step limit. You can still play the steps simulated so far.
-history_no_such_step = This step does not exist.
-history_action_rejected = This action is not possible at the current step.
-
 status_exists = exists
 status_orphaned = exists, with an owner reference removed
 status_waits_for_dependents = waiting for dependents to be deleted

@@ -6,4 +6,3 @@ dock_back = Back
 dock_next = Next
 dock_label = Playback
 dock_start_over = Start over
-dock_undo_start_over = Undo Start over

@@ -12,9 +12,17 @@ menu_rename = 重命名
 menu_details = 详情和 YAML
 menu_erase = 从图中移除
 
-editor_last_request = 上一个请求
-editor_schedule_change = 顺序的更改
 editor_adds_to_run = 仅在本次运行中创建
+status_dependents_created = 此文件只包含期望状态，因此模拟的控制器创建了缺少的 { $count } 个对象。
+status_dependents_undo = 仅显示文件内容
+editor_finalizer_of = 为 { $object } 添加 finalizer
+editor_finalizer_delay = Operator 移除它之前的秒数
+editor_finalizer_delay_about = 从删除开始时计时。如果 Operator 永不移除它，请留空。
+menu_add_timed_finalizer = 添加 Operator 的 finalizer…
+menu_use_claim = 使用 PersistentVolumeClaim { $name }
+menu_untaint = 移除污点
+menu_taint = 添加污点以驱逐其 Pod
+finalizer_timed = Operator 会在删除开始 { $time } 后移除它。
 status_run = 更改仅作用于本次运行
 status_run_changed = 本次运行不会保存
 status_saved = 已保存
@@ -59,34 +67,4 @@ editor_manifest_header =
     自定义类型附带接受任意字段的 CustomResourceDefinition。工作负载的副本数为零，Job 已挂起，
     因此控制器不会创建 Pod。正在终止的对象导出时不含 deletionTimestamp，因为创建时无法设置该字段。
 
-undo_add = 添加 { $name }
-undo_duplicate = 创建 { $name } 的副本
-undo_remove = 移除 { $name }
-undo_name = 重命名 { $name }
-undo_namespace = 更改 { $name } 的命名空间
-undo_uid = 更改 { $name } 的 UID
-undo_finalizers = 编辑 { $name } 的 finalizer
-undo_labels = 编辑 { $name } 的标签
-undo_add_owner = 为 { $name } 添加属主
-undo_write_owner = 编辑 { $name } 的属主引用
-undo_controller = 更改 { $name } 的 controller 字段
-undo_blocks = 更改 { $name } 的 blockOwnerDeletion
-undo_move = 移动 { $name }
-undo_tidy = 整理绘图
-undo_remove_owner = 移除 { $name } 的属主
-
-invalid_object_count = 编辑器最多支持 { $limit } 个对象。
-invalid_length = 名称、标签或 finalizer 最长为 { $limit } 字节。
-invalid_label_count = 编辑器中每个对象最多有 { $limit } 个标签。
-invalid_finalizer_count = 编辑器中每个对象最多有 { $limit } 个 finalizer。
-invalid_owner_count = 编辑器中每个对象最多有 { $limit } 个属主。
-invalid_object = 此对象已不存在。
-invalid_during_playback = 此更改不是 API 请求。请先回到起点再更改。
-invalid_duplicate_owner = 此对象已引用该属主。
 invalid_label = 标签“{ $line }”无效。请使用 key=value 格式。
-invalid_uid = UID 不能为空，也不能包含空格。
-invalid_duplicate_uid = { $object } 已使用此 UID。UID 必须唯一。
-invalid_api_version = 自定义类型的 apiVersion 必须为 group/version 格式，且组名包含点号，例如 example.com/v1。
-invalid_kind = 类型必须以大写字母开头，且只包含字母和数字，例如 Database。
-invalid_resource = 资源名称必须以字母开头，且只包含小写字母、数字和连字符，例如 databases。
-invalid_duplicate_kind = 此 API 组中已存在 { $kind } 或其资源名称。请在“已知类型”中选择。

@@ -3,7 +3,6 @@
 expectations_settings = 设置
 expectations_charts = 图表
 expectations_charts_label = 预期和 Pod 数随模拟时间的变化。空闲时段已压缩。
-expectations_reset_help = 放弃手动操作并重新开始场景
 expectations_picture = ReplicaSet 控制器与 API 服务器
 expectations_preset_title = { $slug ->
     [behind] 缓存过时

@@ -66,10 +66,6 @@ metrics_save_upstream = 保存为 DOT（Kubernetes 格式）
 metrics_save_corrected = 保存为 DOT（已修正错误的边）
 metrics_compare = 与集群导出的图比较…
 
-history_step_limit = 模拟已达到步数上限。仍可播放已模拟的步骤。
-history_no_such_step = 此步骤不存在。
-history_action_rejected = 当前步骤无法执行此操作。
-
 status_exists = 存在
 status_orphaned = 存在，有属主引用被移除
 status_waits_for_dependents = 正在等待依赖对象被删除

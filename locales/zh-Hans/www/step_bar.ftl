@@ -6,4 +6,3 @@ dock_back = 上一步
 dock_next = 下一步
 dock_label = 播放控制
 dock_start_over = 重新开始
-dock_undo_start_over = 撤销“重新开始”

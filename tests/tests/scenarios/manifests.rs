@@ -5,7 +5,7 @@ use kubeloupe_core::apiserver::PatchForm;
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::manifest::{apply_patch, current, load};
+use kubeloupe_formats::manifest::{apply_patch, current, keep};
 use kubeloupe_formats::scenario::{RunOptions, Scenario, ScenarioRun, read_scenario};
 use kubeloupe_formats::wire::object_json;
 use serde_json::{Value, json};
@@ -240,7 +240,15 @@ fn initial_object_can_be_edited_in_its_immutable_fields() {
         &json!({ "spec": { "volumes": [volume] } }),
     )
     .unwrap();
-    scenario.objects[2] = load(&mut scenario.cluster, scenario.epoch, &pod).unwrap().into();
+    let object = kubeloupe_formats::scenario::read_initial_object(
+        &mut scenario.cluster,
+        &scenario.config,
+        scenario.epoch,
+        &pod,
+    )
+    .unwrap();
+    keep(&mut scenario.cluster, [&object], pod.clone());
+    scenario.objects[2] = object.into();
     assert_eq!(export(&scenario)[2], pod);
     assert_eq!(
         scenario.world(1).fields(&scenario.objects[2])["spec"]["volumes"][0],

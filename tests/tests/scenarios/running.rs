@@ -388,3 +388,36 @@ objects:
     let delay = seconds(last.next.as_deref().expect("`next` is the time of the retry")) - seconds(&last.at);
     assert!(delay < 61.0, "the back-off is at most a minute: {last:?}");
 }
+
+#[test]
+fn after_steps_places_an_action_among_the_steps_at_its_time() {
+    let text = |after_steps: &str| {
+        format!(
+            "kubeloupe: v1\nlatency: {{ watch: 0s, api: 0s }}\nobjects:\n\
+             - {{ apiVersion: v1, kind: ConfigMap, metadata: {{ name: owner, namespace: shop, uid: o }} }}\n\
+             - {{ apiVersion: v1, kind: ConfigMap, metadata: {{ name: part, namespace: shop, uid: p, \
+                  ownerReferences: [{{ apiVersion: v1, kind: ConfigMap, name: owner, uid: o }}] }} }}\n\
+             actions:\n- {{ at: 1s, delete: {{ kind: ConfigMap, namespace: shop, name: owner }} }}\n\
+             - {{ at: 1s, afterSteps: {after_steps}, patch: {{ kind: ConfigMap, namespace: shop, name: part, \
+                  metadata: {{ ownerReferences: null }} }} }}\n"
+        )
+    };
+    // The patch saves the dependent until the collector's worker has run, which is the third step.
+    for (after_steps, is_saved) in [
+        ("0", true),
+        ("2", true),
+        ("3", false),
+        ("999", false),
+        ("all", false),
+    ] {
+        let result = super::run(&text(after_steps));
+        assert_eq!(result.refused.is_empty(), is_saved, "{after_steps}");
+        assert!(result.calls.iter().all(|call| call.at == "1s"), "{after_steps}");
+    }
+    for invalid in ["-1", "some", "1.5"] {
+        assert_eq!(
+            super::try_read(&text(invalid)).unwrap_err().field,
+            "actions[1].afterSteps"
+        );
+    }
+}

@@ -7,6 +7,8 @@ use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::job::{WorkBudget, run_to_completion};
 use kubeloupe_core::object::{Name, Object};
+use kubeloupe_core::sim::Config;
+use kubeloupe_engine::document::initial::InitialState;
 use kubeloupe_formats::dump::{Epoch, Note};
 use kubeloupe_formats::versions::InferredVersion;
 use std::sync::Arc;
@@ -28,6 +30,8 @@ pub struct Source {
     pub silent_nodes: Vec<Name>,
     /// The controllers that run on it, if it is a snapshot of a cluster.
     pub controllers: Option<ControllerSet>,
+    /// The settings of its simulation.
+    pub config: Arc<Config>,
     /// The evidence for the simulated version, if the user did not choose it.
     pub inferred_version: Option<InferredVersion>,
 }
@@ -95,6 +99,29 @@ impl Source {
         ))
     }
 
+    /// The objects as they were opened, for editing and for export.
+    pub fn initial_state(&self) -> InitialState {
+        let catalog = &self.catalog;
+        InitialState {
+            title: self.name.clone(),
+            cluster: Cluster {
+                names: catalog.names().clone(),
+                ..self.cluster.clone()
+            },
+            objects: catalog
+                .opened()
+                .filter_map(|id| catalog.get(id).object.clone())
+                .collect(),
+            listed: Default::default(),
+            config: Config::clone(&self.config),
+            notes: self.notes.clone(),
+            inferred_version: self.inferred_version.clone(),
+            epoch: self.epoch,
+            silent_nodes: self.silent_nodes.clone(),
+            positions: Default::default(),
+        }
+    }
+
     /// The same source with a catalog that extends its own.
     pub fn with_catalog(&self, catalog: Catalog) -> Self {
         let has_grown = catalog.entry_count() > self.catalog.entry_count();
@@ -110,6 +137,7 @@ impl Source {
             cluster: self.cluster.clone(),
             silent_nodes: self.silent_nodes.clone(),
             inferred_version: self.inferred_version.clone(),
+            config: self.config.clone(),
             ..*self
         }
     }
@@ -133,6 +161,7 @@ impl Source {
             epoch: Epoch::default(),
             silent_nodes: Vec::new(),
             controllers: None,
+            config: Arc::default(),
             inferred_version: None,
         }
     }

@@ -7,6 +7,7 @@ mod input_notes;
 mod rule_link;
 mod sheet_frame;
 mod source_name;
+mod undo_buttons;
 
 pub use copy_button::CopyButton;
 pub use fate_mark::FateMark;
@@ -15,3 +16,4 @@ pub use input_notes::{InputNotes, MissingInput};
 pub use rule_link::RuleLink;
 pub use sheet_frame::SheetFrame;
 pub use source_name::{SourceNameListener, use_source_name};
+pub use undo_buttons::{HistoryCommand, UndoButtons};

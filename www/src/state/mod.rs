@@ -11,8 +11,8 @@ pub use kubeloupe_engine::Lens;
 pub use progress::Busy;
 pub use scenario::{ExampleScenario, OpenScenario, PreviewedScenario, ScenarioPreview, ScenarioSource};
 pub use share::{
-    LensExports, LensRequest, LensSource, LensState, LinkError, SavedState, SavedStep, SharedCluster,
-    SharedPosition, checksum, deletion, mermaid, pack_link, scenario, target, unpack_text,
+    LensExports, LensRequest, LensSource, LensState, LinkError, SavedState, SharedCluster, SharedPosition,
+    checksum, mermaid, pack_link, scenario, unpack_text,
 };
 #[cfg(test)]
 pub use share::{link, read_link};

@@ -1,7 +1,7 @@
 //! Labels for the enums of the simulation.
 
 use kubeloupe_core::analyse::{Cascade, ObjectOutcome};
-use kubeloupe_core::sim::{DueReason, HistoryError, ReferenceClass};
+use kubeloupe_core::sim::{DueReason, ReferenceClass};
 use kubeloupe_formats::catalogue::format_thousands;
 use kubeloupe_formats::limits::Limit;
 use kubeloupe_formats::live::LiveError;
@@ -21,17 +21,6 @@ pub fn cluster_error(lang: Lang, error: LiveError) -> String {
         LiveError::Refused(status) => tr!(lang, cluster_discovery_failed, status = status),
         LiveError::Limit(Limit::Objects, limit) => tr!(lang, cluster_too_many_objects, limit = limit),
         LiveError::Limit(_, limit) => tr!(lang, cluster_too_many_bytes, limit = limit),
-    }
-}
-
-/// Why a step could not be taken.
-pub fn history_error(lang: Lang, error: HistoryError) -> String {
-    match error {
-        HistoryError::TooManySteps | HistoryError::TooManyBranches => {
-            tr!(lang, history_step_limit).to_owned()
-        }
-        HistoryError::NoSuchStep => tr!(lang, history_no_such_step).to_owned(),
-        HistoryError::Rejected(_) => tr!(lang, history_action_rejected).to_owned(),
     }
 }
 

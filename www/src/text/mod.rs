@@ -16,8 +16,8 @@ pub use kubeloupe_engine::text::{
 };
 pub use kubeloupe_formats::text::sentence;
 pub use labels::{
-    cluster_error, history_error, kind_count, outcome_name, outcome_sentence, policy_description,
-    policy_name, reference_class, timer_event,
+    cluster_error, kind_count, outcome_name, outcome_sentence, policy_description, policy_name,
+    reference_class, timer_event,
 };
 pub use names::{call_path, call_verb, kind_and_name};
 pub use narrate::Narration;

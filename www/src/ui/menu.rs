@@ -193,3 +193,8 @@ pub fn MenuButton(props: &ButtonProps) -> Html {
         </div>
     }
 }
+
+/// A kubectl command as the detail of an item. Its line does not break inside a flag.
+pub fn command_line(command: &str) -> Html {
+    html! { <code class="menu-command">for word in command.split(' ') { <span>{word}</span>{" "} }</code> }
+}

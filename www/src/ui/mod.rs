@@ -18,7 +18,7 @@ mod timeline;
 pub use drawer::{Drawer, DrawerButton};
 pub use icon::{Icon, Shape};
 pub use job::{Job, JobSlot, TimeSlicer, paint, use_job};
-pub use menu::{Menu, MenuButton, MenuItem};
+pub use menu::{Menu, MenuButton, MenuItem, command_line};
 pub use motion::{Motion, use_motion};
 pub use progress::Progress;
 pub use prompt::Prompt;

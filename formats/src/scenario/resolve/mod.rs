@@ -235,7 +235,7 @@ fn resolver_in<'w>(
 
 /// Drops a parsed object's full JSON unless an enabled controller reads it. If the JSON is kept, the simulated minor
 /// version is added to it, because the hash of a pod template depends on the version.
-fn trim_full_json(draft: &mut Draft, config: &Config, names: &Names) {
+pub(super) fn trim_full_json(draft: &mut Draft, config: &Config, names: &Names) {
     let is_pod = matches!(draft.facts, DraftFacts::Pod(..));
     let mut revisioned_kinds = ["StatefulSet", "DaemonSet", "ControllerRevision"].into_iter();
     let is_read_by_controller = if revisioned_kinds.any(|kind| names.find(kind) == Some(draft.kind)) {
@@ -253,7 +253,7 @@ fn trim_full_json(draft: &mut Draft, config: &Config, names: &Names) {
 
 /// Drops the [`Facts`] of Leases and Nodes, for a scenario without node controllers. Nodes keep their facts if
 /// `runs_reconcilers` is set, because the reconcilers read taints.
-fn drop_node_facts(object: &mut Object, runs_reconcilers: bool) {
+pub(super) fn drop_node_facts(object: &mut Object, runs_reconcilers: bool) {
     if matches!(
         (&object.facts, runs_reconcilers),
         (Facts::Node(_), false) | (Facts::Lease(_), _)

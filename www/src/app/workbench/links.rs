@@ -22,8 +22,6 @@ impl Workbench {
             minor: Some(self.cluster.state().minor),
             ..SavedState::default()
         };
-        let (forecast, schedule) = (self.forecast.state(), self.playback.state().schedule);
-        let mut targets = &forecast.targets[..];
         if lens != Lens::Deletion {
             let state = (self.lenses.exports(lens).ok_or(LinkError::Loading)?.state)();
             let uses_cluster = state.source == LensSource::Cluster;
@@ -31,16 +29,20 @@ impl Workbench {
             if !uses_cluster {
                 return Ok(saved);
             }
-            targets = &[];
         }
-        let mut cluster = self
-            .workspace
-            .read(|workspace| workspace.shared(targets, forecast.cascade, schedule))
-            .ok_or(LinkError::Loading)??;
+        let (mut document, step) = self.playback.document().ok_or(LinkError::Loading)?;
+        if lens != Lens::Deletion {
+            (document.scenario.targets, document.actions) = Default::default();
+        }
+        let mut cluster = document.scenario.shared(&document.actions, step)?;
         if lens != Lens::Deletion {
             cluster.saved_position.step = None;
-            cluster.saved_position.chosen.clear();
         }
+        let is_public = self
+            .drawing
+            .is_public()
+            .unwrap_or_else(|| self.workspace.is_built_in());
+        saved.is_unfiltered = !is_public && document.scenario.initial.is_unfiltered();
         if let Some(sample) = self.cluster.unedited_sample() {
             cluster.scenario["sample"] = sample.slug.into();
         }

@@ -3,7 +3,7 @@
 use super::Workbench;
 use crate::browser::{Gathered, wants_yaml};
 use crate::cluster::Sample;
-use crate::lenses::deletion::model::Workspace;
+use crate::lenses::deletion::model::{InitialState, Setup, Workspace};
 use crate::lenses::deletion::state::Replacement;
 use crate::state::{
     Busy, DetectedScenario, ExampleScenario, Inputs, Lens, LensState, ScenarioSource, SharedCluster,
@@ -11,6 +11,7 @@ use crate::state::{
 };
 use crate::store::Origin;
 use kubeloupe_core::controllers::ControllerSet;
+use kubeloupe_engine::document::{ChangeName, Document};
 
 /// Runs once a cluster is open.
 pub(super) type OnOpen = Box<dyn FnOnce(&Workbench)>;
@@ -147,10 +148,32 @@ impl Workbench {
         self.open_dump(inputs, Some(minor), origin, Box::new(restore));
     }
 
+    /// Without `minor`, the inputs are the user's files. If they have only desired state, the controllers act on it.
     fn open_dump(&self, inputs: Inputs, minor: Option<u32>, origin: Origin, on_open: OnOpen) {
-        let stores = self.clone();
+        let (stores, manifests) = (self.clone(), inputs.manifests().filter(|_| minor.is_none()));
         self.loader.start(Busy::Reading(0, 0), async move |loader, job| {
-            stores.install(loader.read(job, inputs, minor).await?, origin);
+            let mut workspace = loader.read(job, inputs, minor).await?;
+            let before = manifests
+                .as_ref()
+                .map(|_| workspace.initial_state())
+                .filter(InitialState::lacks_dependents);
+            let after = before
+                .as_ref()
+                .and_then(|before| before.with_dependents(manifests.as_ref()?));
+            let mut created = None;
+            if let Some((before, after)) = before.zip(after) {
+                created = Some((
+                    after.objects.len() - before.objects.len(),
+                    Document::new(Setup::new(before)),
+                ));
+                workspace = loader.prepare(job, Workspace::from_initial_state(after)).await?;
+            }
+            stores.install(workspace, origin);
+            if let Some((count, before)) = created {
+                stores
+                    .playback
+                    .push_version(ChangeName::Dependents(count), (before, 0));
+            }
             on_open(&stores);
             Some(())
         });

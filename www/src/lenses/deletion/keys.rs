@@ -8,13 +8,13 @@ use yew::prelude::*;
 
 #[hook]
 pub fn use_deletion_keys(hidden: bool, editor: Editor) {
-    let for_history = editor.clone();
+    let for_delete = editor.clone();
     use_lens_keys(
         hidden,
         Callback::from(move |event: KeyboardEvent| press(&editor, &event.key())),
     );
-    // `use_lens_keys` leaves out keys with Ctrl, and menus keep keys from it.
-    use_effect_with((hidden, for_history), |(hidden, editor)| {
+    // Menus keep keys from `use_lens_keys`.
+    use_effect_with((hidden, for_delete), |(hidden, editor)| {
         let editor = editor.clone();
         let listener = editor
             .stores
@@ -27,16 +27,13 @@ pub fn use_deletion_keys(hidden: bool, editor: Editor) {
                     passive: false,
                 };
                 EventListener::new_with_options(&target, "keydown", options, move |event| {
-                    match event.dyn_ref().and_then(history_key) {
-                        Some(History::Undo) => editor.undo(),
-                        Some(History::Redo) => editor.redo(),
-                        None if event
-                            .dyn_ref()
-                            .and_then(|event| press_delete(&editor, event))
-                            .is_some() => {}
-                        None => return,
+                    if event
+                        .dyn_ref()
+                        .and_then(|event| press_delete(&editor, event))
+                        .is_some()
+                    {
+                        event.prevent_default();
                     }
-                    event.prevent_default();
                 })
             });
         move || drop(listener)
@@ -66,28 +63,4 @@ fn press_delete(editor: &Editor, event: &KeyboardEvent) -> Option<()> {
         .get_attribute("data-control")
         .or(element.get_attribute("data-arrow"));
     editor.remove(&control.unwrap_or_default())
-}
-
-enum History {
-    Undo,
-    Redo,
-}
-
-fn history_key(event: &KeyboardEvent) -> Option<History> {
-    // A text field has its own history.
-    let in_text = event.target_dyn_into::<Element>().is_some_and(|element| {
-        element.matches("textarea, input:not([type=range], [type=checkbox], [type=radio])") == Ok(true)
-    });
-    match event.key().as_str() {
-        _ if in_text
-            || event.default_prevented()
-            || event.alt_key()
-            || !(event.ctrl_key() || event.meta_key()) =>
-        {
-            None
-        }
-        "z" | "Z" if !event.shift_key() => Some(History::Undo),
-        "z" | "Z" | "y" | "Y" => Some(History::Redo),
-        _ => None,
-    }
 }

@@ -55,7 +55,7 @@ pub fn chart_data(comparison: &Comparison, axis: &TimeAxis, lang: Lang) -> Chart
         }),
         series(tr!(lang, expectations_cached), "kept", 0, |sample| sample.cached).dashed(true),
     ];
-    if !comparison.options.single {
+    if !comparison.options().single {
         pods.push(series(
             tr!(lang, expectations_chart_without),
             "deleted",

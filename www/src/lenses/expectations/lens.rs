@@ -7,7 +7,7 @@ use super::settings::settings;
 use super::state::{Comparison, MAX_STEPS, Motion};
 use super::store::{ExpectationsState, use_expectations};
 use super::sync_log::sync_log;
-use crate::components::use_source_name;
+use crate::components::{UndoButtons, use_source_name};
 use crate::hooks::use_main_tag;
 use crate::lenses::{Dock, LensProps};
 use crate::state::{Lens, LensSource};
@@ -112,11 +112,10 @@ pub fn ExpectationsLens(&LensProps { hidden }: &LensProps) -> Html {
                 {examples_menu(&state, &sets, show.reform(|()| Some(Overlay::Settings)), lang)}
                 {drawer_button(Overlay::Settings, tr!(lang, expectations_settings))}
                 {drawer_button(Overlay::Charts, tr!(lang, expectations_charts))}
-                if !comparison.options.edits.is_empty() {
-                    <button type="button" class="ghost" title={tr!(lang, expectations_reset_help)} onclick={state.callback(|state, _| state.start_over())}>{tr!(lang, dock_start_over)}</button>
-                } else if state.discarded.is_some() {
-                    <button type="button" class="ghost" onclick={state.callback(|state, _| state.undo_start_over())}>{tr!(lang, dock_undo_start_over)}</button>
-                }
+                <UndoButtons
+                    {hidden} can_start_over={comparison.action_count() > 0} on_command={state.callback(ExpectationsState::run)}
+                    undo={state.history.next_undo().cloned()} redo={state.history.next_redo().cloned()}
+                />
                 <p class="outcome spoiler">{complete.then(|| outcome_text(&comparison, lang))}</p>
             </div>
             <Stage

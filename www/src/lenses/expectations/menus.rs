@@ -1,10 +1,10 @@
 //! What the controls in the picture do. [`ExpectationsPicture`](kubeloupe_engine::figure::ExpectationsPicture) lists
 //! their ids.
 
-use super::state::{Comparison, MAX_REPLICAS, UserAction, WatchedKind};
+use super::state::{Comparison, MAX_REPLICAS, MenuAction, WatchedKind};
 use super::store::ExpectationsState;
 use crate::store::Store;
-use crate::ui::{Activation, Menu, MenuItem};
+use crate::ui::{Activation, Menu, MenuItem, command_line};
 use kubeloupe_core::informer::EventLoss;
 use kubeloupe_core::object::Duration;
 use kubeloupe_engine::text::format_duration;
@@ -19,7 +19,7 @@ const REPLICAS: [i32; 3] = [0, 10, 100];
 struct Items<'a> {
     comparison: &'a Comparison,
     scene: &'a Scene,
-    perform: Callback<UserAction>,
+    perform: Callback<MenuAction>,
     lang: Lang,
     /// The name of the Pod whose menu this is.
     pod: &'a str,
@@ -27,7 +27,7 @@ struct Items<'a> {
 }
 
 /// `None` if the control has a menu. The inner `None` is a change of replicas that is out of range.
-pub fn immediate_action(comparison: &Comparison, control: &str) -> Option<Option<UserAction>> {
+pub fn immediate_action(comparison: &Comparison, control: &str) -> Option<Option<MenuAction>> {
     let (scene, kind, index) = parse(comparison, control)?;
     let change = match kind {
         "fewer" => -1,
@@ -42,7 +42,7 @@ pub fn immediate_action(comparison: &Comparison, control: &str) -> Option<Option
     Some(
         (0..=MAX_REPLICAS)
             .contains(&count)
-            .then(|| UserAction::Scale(set.name.clone(), count)),
+            .then(|| MenuAction::Scale(set.name.clone(), count)),
     )
 }
 
@@ -89,7 +89,7 @@ impl Items<'_> {
                 tr!(lang, expectations_quota_of, count = count)
             });
             self.item(
-                UserAction::Quota(quota),
+                MenuAction::Quota(quota),
                 label,
                 "",
                 Some(quota == self.scene.quota),
@@ -97,13 +97,13 @@ impl Items<'_> {
         }
         self.list.push(html! { <hr /> });
         self.action(
-            UserAction::CreatePod,
+            MenuAction::CreatePod,
             tr!(lang, expectations_create_pod),
             tr!(lang, expectations_create_pod_help),
         );
         if self.scene.replica_sets.len() == 1 {
             self.action(
-                UserAction::CopyReplicaSet,
+                MenuAction::CopyReplicaSet,
                 tr!(lang, expectations_copy),
                 tr!(lang, expectations_copy_help),
             );
@@ -113,14 +113,14 @@ impl Items<'_> {
 
     fn controller(&mut self) -> String {
         let lang = self.lang;
-        self.action(UserAction::Annotate, tr!(lang, expectations_annotate), "");
+        self.action(MenuAction::Annotate, tr!(lang, expectations_annotate), "");
         self.action(
-            UserAction::Wait,
+            MenuAction::Wait,
             tr!(lang, expectations_wait),
             tr!(lang, expectations_wait_help),
         );
         self.action(
-            UserAction::Restart,
+            MenuAction::Restart,
             tr!(lang, expectations_restart),
             tr!(lang, expectations_restart_help),
         );
@@ -131,11 +131,11 @@ impl Items<'_> {
         let (lang, set) = (self.lang, self.scene.replica_sets.get(index)?);
         for count in REPLICAS {
             let label = tr!(lang, expectations_scale, name = set.name, count = count);
-            self.action(UserAction::Scale(set.name.clone(), count), &label, "");
+            self.action(MenuAction::Scale(set.name.clone(), count), &label, "");
         }
         if index == 0 && set.counts.stored > 0 {
             self.action(
-                UserAction::DeleteAllPods,
+                MenuAction::DeleteAllPods,
                 tr!(lang, expectations_delete_all),
                 tr!(lang, expectations_delete_all_help),
             );
@@ -153,14 +153,14 @@ impl Items<'_> {
         let name = format!("Pod {}", pod.name);
         self.pod = &pod.name;
         self.heading(&name);
-        self.action(UserAction::DeletePod(index), tr!(lang, expectations_delete), "");
+        self.action(MenuAction::DeletePod(index), tr!(lang, expectations_delete), "");
         self.action(
-            UserAction::RecreatePod(index),
+            MenuAction::RecreatePod(index),
             tr!(lang, expectations_recreate),
             tr!(lang, expectations_recreate_help),
         );
         self.action(
-            UserAction::RemoveLabels(index),
+            MenuAction::RemoveLabels(index),
             tr!(lang, expectations_unlabel),
             "",
         );
@@ -174,22 +174,22 @@ impl Items<'_> {
             None => tr!(lang, expectations_lose_next).into(),
         };
         self.action(
-            UserAction::LoseNext,
+            MenuAction::LoseNext,
             &label,
             tr!(lang, expectations_lose_next_help),
         );
         if !losses.contains(&EventLoss::Add) {
-            self.action(UserAction::LoseAdd, tr!(lang, expectations_lose_add), "");
+            self.action(MenuAction::LoseAdd, tr!(lang, expectations_lose_add), "");
         }
         if !losses.contains(&EventLoss::Deletion) {
             self.action(
-                UserAction::LoseDeletion,
+                MenuAction::LoseDeletion,
                 tr!(lang, expectations_lose_deletion),
                 tr!(lang, expectations_lose_deletion_help),
             );
         }
         self.action(
-            UserAction::Relist,
+            MenuAction::Relist,
             tr!(lang, expectations_relist),
             tr!(lang, expectations_relist_help),
         );
@@ -209,7 +209,7 @@ impl Items<'_> {
                 format_duration(lang, delay)
             };
             self.item(
-                UserAction::Lag(kind, millis),
+                MenuAction::Lag(kind, millis),
                 label,
                 "",
                 Some(delay == self.scene.watch_delays[kind as usize]),
@@ -221,17 +221,14 @@ impl Items<'_> {
         self.list.push(html! { <p class="menu-heading">{text}</p> });
     }
 
-    fn action(&mut self, action: UserAction, label: &str, help: &'static str) {
+    fn action(&mut self, action: MenuAction, label: &str, help: &'static str) {
         self.item(action, label.to_owned(), help, None);
     }
 
     /// The second line is the kubectl command, or else `help`.
-    fn item(&mut self, action: UserAction, label: String, help: &'static str, checked: Option<bool>) {
+    fn item(&mut self, action: MenuAction, label: String, help: &'static str, checked: Option<bool>) {
         let detail = match self.comparison.command_for(&action, self.pod) {
-            // A line must not break inside a flag.
-            Some(command) => {
-                html! { <code class="ex-command">{for command.split(' ').map(|word| html! { <><span>{word}</span>{" "}</> })}</code> }
-            }
+            Some(command) => command_line(&command),
             None => help.into(),
         };
         let (disabled, on_select) = (

@@ -1,6 +1,6 @@
 //! The kubectl prompt. Commands run against the run with expectations, and their requests go to both runs.
 
-use super::state::{Comparison, UserAction};
+use super::state::{Comparison, MenuAction};
 use super::store::ExpectationsState;
 use crate::store::Store;
 use crate::ui::{Prompt, use_lang};
@@ -25,7 +25,7 @@ pub fn use_prompt(state: &Store<ExpectationsState>) -> Html {
         with_context(&mut comparison, lang, &mut |context| {
             outcome = kubectl::run(context, &command)
         });
-        let action = UserAction::from_requests(&outcome.actions, &comparison.scenes()[0]);
+        let action = MenuAction::from_requests(&outcome.actions, &comparison.scenes()[0]);
         drop(comparison);
         if let Some(action) = action {
             store.update(|state| state.perform(action));

@@ -1,7 +1,7 @@
 //! The content of the settings drawer: options, the shown ReplicaSet, and the scenario's upcoming actions.
 
 use super::examples::{SetList, file_sets};
-use super::state::{Comparison, Options, UserAction};
+use super::state::{Comparison, MenuAction, Options};
 use super::store::ExpectationsState;
 use crate::store::Store;
 use crate::text::describe_action;
@@ -18,7 +18,7 @@ const MAX_UPCOMING: usize = 20;
 
 pub fn settings(state: &Store<ExpectationsState>, cluster: &SetList, lang: Lang) -> Html {
     let comparison = &*state.comparison.borrow();
-    let (options, config) = (&comparison.options, &comparison.scenario().config);
+    let (options, config) = (comparison.options(), &comparison.scenario().config);
     let configure = |set: fn(&mut Options, bool)| {
         let options = options.clone();
         state.callback(ExpectationsState::configure).reform(move |on| {
@@ -70,13 +70,13 @@ fn set_choice(state: &Store<ExpectationsState>, list: &SetList, lang: Lang) -> H
     }
 }
 
-fn upcoming(comparison: &Comparison, perform: &Callback<UserAction>, lang: Lang) -> Html {
+fn upcoming(comparison: &Comparison, perform: &Callback<MenuAction>, lang: Lang) -> Html {
     let actions = comparison
         .scenario()
         .actions
         .iter()
         .enumerate()
-        .skip(comparison.actions_done());
+        .skip(comparison.session.actions_done());
     let count = actions.len();
     let rows = actions.take(MAX_UPCOMING).map(|(index, timed)| {
         let label = action_label(comparison.session.primary().world(), &timed.action, lang);
@@ -85,7 +85,7 @@ fn upcoming(comparison: &Comparison, perform: &Callback<UserAction>, lang: Lang)
             <li>
                 <time>{format_time(lang, timed.at)}</time>
                 <span>{label}</span>
-                <button type="button" class="square" aria-label={cancel} onclick={perform.reform(move |_| UserAction::Cancel(index))}><Icon shape={Shape::Cross} /></button>
+                <button type="button" class="square" aria-label={cancel} onclick={perform.reform(move |_| MenuAction::Cancel(index))}><Icon shape={Shape::Cross} /></button>
             </li>
         }
     });

@@ -1,10 +1,12 @@
 //! The lens's state, which connects the comparison to the shell and simulates it in the background.
 
-use super::state::{Comparison, Options, Target, UserAction, scenario_file};
+use super::state::{Comparison, MenuAction, Options, Target, scenario_file};
+use crate::components::HistoryCommand;
 use crate::lenses::use_lens_state;
 use crate::state::{Lens, LensSource, LensState};
 use crate::store::{Store, Stores, use_cluster, use_store, use_stores};
 use crate::ui::{Move, use_job};
+use kubeloupe_engine::document::{ChangeName, Document, UndoHistory};
 use kubeloupe_engine::workloads::key_positions;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -17,8 +19,7 @@ pub struct ExpectationsState {
     /// Increases whenever there are new steps to simulate.
     pub revision: u64,
     pub all_steps: bool,
-    /// The state before the last Start over, until another source is opened.
-    pub discarded: Option<LensState<Options>>,
+    pub history: UndoHistory<Document<Options>>,
     stores: Stores,
 }
 
@@ -26,12 +27,12 @@ pub struct ExpectationsState {
 pub fn use_expectations() -> Store<ExpectationsState> {
     let (stores, cluster) = (use_stores(), use_cluster());
     let state = use_store(|| {
-        let first = load(&stores, first_preset(), Options::default(), Target::Position(0));
+        let first = load(&stores, first_preset(), Document::default(), Target::Position(0));
         ExpectationsState {
             comparison: Rc::new(first.expect("presets are valid").into()),
             revision: 0,
             all_steps: false,
-            discarded: None,
+            history: UndoHistory::default(),
             stores,
         }
     });
@@ -44,10 +45,14 @@ pub fn use_expectations() -> Store<ExpectationsState> {
         Lens::Expectations,
         move || saved.borrow().state(),
         move || exported.borrow().export(),
-        move |saved, _| {
-            store
-                .load_saved(saved)
-                .map(|next| store.update(|state| state.show(Ok(next))))
+        move |saved: LensState<Document<Options>>, _| {
+            let history = saved.options.history(|action| action.step.unwrap_or(0) as u64);
+            let next = store.load_saved(saved)?;
+            store.update(|state| {
+                state.show(Ok(next));
+                state.history = history;
+            });
+            Ok(())
         },
     );
     let store = state.clone();
@@ -69,7 +74,12 @@ pub fn use_expectations() -> Store<ExpectationsState> {
 impl ExpectationsState {
     /// Opens a source without the user's actions, showing the ReplicaSet with this key.
     pub fn open(&mut self, (source, replica_set): (LensSource, String)) {
-        let single = self.comparison.borrow().options.single;
+        self.restart(source, replica_set);
+        self.history = UndoHistory::default();
+    }
+
+    fn restart(&mut self, source: LensSource, replica_set: String) {
+        let single = self.comparison.borrow().options().single;
         let options = Options {
             replica_set,
             single,
@@ -80,36 +90,50 @@ impl ExpectationsState {
             LensSource::Cluster => Target::Settled,
             LensSource::Preset(_) | LensSource::Scenario(_) => Target::Position(0),
         };
-        self.show(load(&self.stores, source, options, target));
+        self.show(load(&self.stores, source, Document::new(options), target));
     }
 
-    pub fn start_over(&mut self) {
-        let before = self.comparison.borrow().state();
-        self.open((before.source.clone(), before.options.replica_set.clone()));
-        self.discarded = Some(before);
-    }
-
-    pub fn undo_start_over(&mut self) {
-        if let Some(before) = self.discarded.take() {
-            self.show(self.load_saved(before));
+    pub fn run(&mut self, command: HistoryCommand) {
+        let mut state = self.comparison.borrow().state();
+        let restored = match command {
+            HistoryCommand::Undo => self.history.undo(state.options, state.position),
+            HistoryCommand::Redo => self.history.redo(state.options, state.position),
+            HistoryCommand::StartOver => {
+                self.remember(ChangeName::StartOver);
+                return self.restart(state.source, state.options.scenario.replica_set);
+            }
+        };
+        if let Some(restored) = restored {
+            (state.options, state.position) = restored;
+            self.show(self.load_saved(state));
         }
     }
 
     /// Plays the same source with other options.
     pub fn configure(&mut self, options: Options) {
+        self.remember(ChangeName::Setting(""));
+        self.reconfigure(options);
+    }
+
+    fn reconfigure(&mut self, options: Options) {
         let (minor, lang) = (self.stores.cluster.state().minor, self.stores.shell.language());
         let next = self.comparison.borrow().reconfigured(options, minor, lang);
         self.show(next);
     }
 
     /// Performs an action at the shown step. Clicks and kubectl commands both come here.
-    pub fn perform(&mut self, action: UserAction) {
+    pub fn perform(&mut self, action: MenuAction) {
+        let before = self.comparison.borrow().state();
         match self
             .comparison
             .borrow_mut()
             .act(action, self.stores.shell.language())
         {
-            Ok(()) => self.revision += 1,
+            Ok(()) => {
+                self.history
+                    .push(ChangeName::Action, before.options, before.position);
+                self.revision += 1;
+            }
             Err(error) => self.stores.shell.report(error),
         }
     }
@@ -132,7 +156,12 @@ impl ExpectationsState {
         }
     }
 
-    fn load_saved(&self, saved: LensState<Options>) -> Result<Comparison, String> {
+    fn remember(&mut self, change: ChangeName) {
+        let state = self.comparison.borrow().state();
+        self.history.push(change, state.options, state.position);
+    }
+
+    fn load_saved(&self, saved: LensState<Document<Options>>) -> Result<Comparison, String> {
         let target = Target::Position(saved.position.try_into().unwrap_or(usize::MAX));
         load(&self.stores, saved.source, saved.options, target)
     }
@@ -141,7 +170,7 @@ impl ExpectationsState {
         match next {
             Ok(next) => {
                 self.comparison.replace(next);
-                (self.revision, self.discarded) = (self.revision + 1, None);
+                self.revision += 1;
                 self.stores.lenses.timeline.set_playing(Lens::Expectations, false);
             }
             Err(error) => self.stores.shell.report(error),
@@ -158,11 +187,17 @@ impl ExpectationsState {
     fn follow_cluster(&mut self) {
         let (cluster, file) = (self.stores.cluster.state(), self.comparison.borrow().file.clone());
         let LensState { source, options, .. } = self.comparison.borrow().state();
-        let lang = self.stores.shell.language();
+        let (options, lang) = (options.scenario, self.stores.shell.language());
         match scenario_file(&source, cluster.source.as_deref(), &options.replica_set, lang) {
             Err(_) => self.open((first_preset(), String::new())),
             Ok(new) if new.text != file.text => self.open((source, options.replica_set)),
-            Ok(_) if file.minor != Some(cluster.minor) => self.configure(options),
+            Ok(_) if file.minor != Some(cluster.minor) => {
+                self.history.retain(|_, document| {
+                    document.forget_steps();
+                    true
+                });
+                self.reconfigure(options);
+            }
             Ok(_) => {}
         }
     }
@@ -172,9 +207,19 @@ fn first_preset() -> LensSource {
     LensSource::Preset("behind".to_owned())
 }
 
-fn load(stores: &Stores, source: LensSource, options: Options, target: Target) -> Result<Comparison, String> {
+fn load(
+    stores: &Stores,
+    source: LensSource,
+    document: Document<Options>,
+    target: Target,
+) -> Result<Comparison, String> {
     let (cluster, lang) = (stores.cluster.state(), stores.shell.language());
-    let mut file = scenario_file(&source, cluster.source.as_deref(), &options.replica_set, lang)?;
+    let mut file = scenario_file(
+        &source,
+        cluster.source.as_deref(),
+        &document.scenario.replica_set,
+        lang,
+    )?;
     file.minor = Some(cluster.minor);
-    Comparison::new(source, file, options, target, lang)
+    Comparison::new(source, file, document, target, lang)
 }

@@ -60,7 +60,7 @@ pub fn chart_data(lang: Lang, state: &NodesState) -> ChartData {
                 .enumerate()
                 .zip(COLOURS.into_iter().cycle())
             {
-                let label = match state.options.compares {
+                let label = match state.options().compares {
                     true => format!("{} ({})", zone.name(lang), SIDES[side]),
                     false => zone.name(lang).to_owned(),
                 };
@@ -114,11 +114,7 @@ pub fn chart_data(lang: Lang, state: &NodesState) -> ChartData {
         ticks: ticks
             .map(|at| (fraction(at, until), format_time(lang, at)))
             .collect(),
-        markers: state
-            .faults()
-            .iter()
-            .map(|fault| fraction(fault.at, until))
-            .collect(),
+        markers: state.fault_times().map(|at| fraction(at, until)).collect(),
         end: runs()
             .map(|(_, history)| fraction(history.end(), until))
             .fold(0.0, f64::max),

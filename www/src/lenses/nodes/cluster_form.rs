@@ -23,7 +23,7 @@ pub fn ClusterForm(StateProps { state }: &StateProps) -> Html {
         problem.setter(),
     );
     // The inputs are set only when the cluster changes, so that playback does not overwrite what the user types.
-    use_effect_with((state.options.generate, preset.slug), move |(generate, _)| {
+    use_effect_with((state.options().generate, preset.slug), move |(generate, _)| {
         let size = generate.unwrap_or_else(|| preset.topology());
         let values = [
             size.zones,
@@ -86,7 +86,7 @@ pub fn ClusterForm(StateProps { state }: &StateProps) -> Html {
                 <button type="submit" class="ghost">{tr!(lang, nodes_generate)}</button>
             </form>
             if state.script().is_none() {
-                <label class="check"><input type="checkbox" checked={replaces} onchange={state.callback(move |state, _| state.set_replaces(!replaces))} />{tr!(lang, nodes_replaces)}</label>
+                <label class="check"><input type="checkbox" checked={replaces} onchange={state.callback(move |state, _| state.set("replaces", |options| options.replaces = Some(!replaces)))} />{tr!(lang, nodes_replaces)}</label>
             }
         </>
     }

@@ -11,7 +11,7 @@ const CONTEXT: usize = 30;
 pub fn EventLog(StateProps { state }: &StateProps) -> Html {
     let lang = use_lang();
     let log = state
-        .report(state.options.side)
+        .report(state.options().side)
         .map_or(&[][..], |report| &report.key_events);
     let past = log.partition_point(|event| event.time <= state.cursor());
     let listed = log

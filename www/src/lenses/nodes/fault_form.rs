@@ -39,21 +39,19 @@ pub fn FaultForm(StateProps { state }: &StateProps) -> Html {
             let seconds =
                 |field| number(field).map(|value| Duration::from_millis((value * 1000.0).round() as i64));
             let at = seconds(at).map_or(cursor, |after| Time::START + after);
-            store.update(|state| state.add_fault(FaultPlan { at, kind, target }));
-            if let Some(duration) = seconds(duration).filter(|duration| *duration > Duration::ZERO) {
-                let kind = if kind == FaultKind::CacheStalls {
-                    FaultKind::CacheResumes
-                } else {
-                    FaultKind::Recovers
-                };
-                store.update(|state| {
-                    state.add_fault(FaultPlan {
-                        at: at + duration,
-                        kind,
-                        target,
-                    })
+            let recovery = seconds(duration)
+                .filter(|duration| *duration > Duration::ZERO)
+                .map(|duration| FaultPlan {
+                    at: at + duration,
+                    kind: if kind == FaultKind::CacheStalls {
+                        FaultKind::CacheResumes
+                    } else {
+                        FaultKind::Recovers
+                    },
+                    target,
                 });
-            }
+            let faults = Vec::from_iter([FaultPlan { at, kind, target }].into_iter().chain(recovery));
+            store.update(|state| state.add_faults(&faults));
         }
     };
     let ([kind, count, at, duration], choose) = (&*fields, chosen.setter());

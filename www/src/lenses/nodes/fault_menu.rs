@@ -1,12 +1,13 @@
 use super::state::{FaultKind, FaultTarget};
 use super::{StateProps, text};
 use crate::state::LensSource;
-use crate::ui::{Menu, MenuItem, use_lang};
+use crate::ui::{Menu, MenuItem, command_line, use_lang};
 use kubeloupe_core::object::Time;
 use kubeloupe_engine::figure::ZoneControl;
 use kubeloupe_engine::nodes::{NodeHistory, NodeStateFlags};
 use kubeloupe_engine::picture::Rect;
 use kubeloupe_engine::text::{format_duration, format_time};
+use kubeloupe_formats::diagnosis::shell_word;
 use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
 
@@ -26,7 +27,7 @@ pub struct Props {
 #[component]
 pub fn FaultMenu(props: &Props) -> Html {
     let (lang, StateProps { state }) = (use_lang(), &props.nodes);
-    let Some(report) = state.report(state.options.side) else {
+    let Some(report) = state.report(state.options().side) else {
         return Html::default();
     };
     let (history, time) = (&report.history, state.cursor());
@@ -85,11 +86,16 @@ fn drain_items(lang: Lang, props: &Props, history: &NodeHistory, node: usize) ->
         true => ("uncordon", tr!(lang, nodes_menu_uncordon)),
         false => ("cordon", tr!(lang, nodes_menu_cordon)),
     };
-    let action = serde_json::json!({ verb: { "node": history.roster.nodes[node].name } });
+    let name = &history.roster.nodes[node].name;
+    let action = serde_json::json!({ verb: { "node": name } });
+    let command =
+        |verb: &str, flags: &str| command_line(&format!("kubectl {verb} {}{flags}", shell_word(name)));
+    let starts_drain = !history.is_draining(node, state.cursor());
+    let drain = starts_drain.then(|| command("drain", " --ignore-daemonsets --delete-emptydir-data --force"));
     html! {
         <>
-            <MenuItem label={drain_label} on_select={props.on_drain.reform(move |()| node)} />
-            <MenuItem label={cordon_label} on_select={state.callback(move |state, ()| state.add_requests(vec![action.clone()]))} />
+            <MenuItem label={drain_label} detail={drain.unwrap_or_default()} on_select={props.on_drain.reform(move |()| node)} />
+            <MenuItem label={cordon_label} detail={command(verb, "")} on_select={state.callback(move |state, ()| state.add_requests(vec![action.clone()]))} />
         </>
     }
 }

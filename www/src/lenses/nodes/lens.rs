@@ -12,6 +12,7 @@ use crate::lenses::{LensProps, use_lens_state};
 use crate::state::{Lens, LensSource, LensState};
 use crate::store::{use_cluster, use_store, use_stores};
 use crate::ui::{Drawer, use_job, use_lang};
+use kubeloupe_engine::document::Document;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -42,11 +43,12 @@ pub fn NodesLens(&LensProps { hidden }: &LensProps) -> Html {
         (*drawer == Some(DrawerKind::Drain), state.generation),
         move |&(is_open, _)| move || store.update(|nodes| nodes.retain(|_| !is_open)),
     );
-    let faults = state.loaded.as_ref().map_or(0, |loaded| loaded.scripted.len()) + state.faults().len();
+    let faults =
+        state.loaded.as_ref().map_or(0, |loaded| loaded.scripted.len()) + state.fault_times().count();
     html! {
         <@{main} data-main="" class="workspace nodes-lens" {hidden} lang={lang.tag()} data-until={state.until().0.to_string()} data-faults={faults.to_string()}>
             <h2 class="unseen">{Lens::Nodes.label(lang)}</h2>
-            <Toolbar nodes={props.clone()} open={*drawer} {on_open} />
+            <Toolbar {hidden} nodes={props.clone()} open={*drawer} {on_open} />
             <MissingInput source={state.cluster.clone().filter(|_| state.source == LensSource::Cluster)} />
             <Picture nodes={props.clone()} {on_forecast}>
                 if *drawer == Some(DrawerKind::Drain) && !drained_nodes.is_empty() {
@@ -82,13 +84,13 @@ fn use_nodes_state() -> StateProps {
     });
 
     let (store, saved, exported) = (state.clone(), state.clone(), state.clone());
-    let open = move |opened: LensState<Options>, _| {
+    let open = move |opened: LensState<Document<Options>>, _| {
         if let LensSource::Preset(slug) = &opened.source
             && Preset::find(slug).is_none()
         {
             return Err(tr!(lang, share_unknown_preset, name = slug));
         }
-        opened.options.check(lang)?;
+        opened.options.scenario.check(&opened.options.actions, lang)?;
         store.update(|state| state.restore(opened));
         Ok(())
     };

@@ -40,7 +40,7 @@ struct Shown {
 pub fn Picture(props: &Props) -> Html {
     let (lang, StateProps { state }) = (use_lang(), &props.nodes);
     let (viewport, previous) = (use_state_eq(|| None::<Viewport>), use_mut_ref(|| None::<Shown>));
-    let (time, report) = (state.cursor(), state.report(state.options.side).cloned());
+    let (time, report) = (state.cursor(), state.report(state.options().side).cloned());
     let file = match &state.source {
         LensSource::Scenario(file) => Some(file),
         _ => None,
@@ -96,11 +96,11 @@ pub fn Picture(props: &Props) -> Html {
     };
     let (setter, resize) = (menu.setter(), viewport.setter());
     let on_close = Callback::from(move |()| setter.set(None));
-    let (playhead, report) = (use_playhead(), state.report(state.options.side).cloned());
+    let (playhead, report) = (use_playhead(), state.report(state.options().side).cloned());
     let timeline = Timeline {
         position: state.position_of(time),
         length: state.position_of(state.until()),
-        complete: state.is_complete(state.options.side),
+        complete: state.is_complete(state.options().side),
         time,
     };
     let key_times = report.iter().flat_map(|report| report.key_times());

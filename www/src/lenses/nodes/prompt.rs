@@ -19,7 +19,7 @@ pub struct Props {
 #[component]
 pub fn NodesPrompt(props: &Props) -> Html {
     let (lang, StateProps { state }) = (use_lang(), &props.nodes);
-    let (request, time) = (state.request(state.options.side), state.cursor());
+    let (request, time) = (state.request(state.options().side), state.cursor());
     // Completion uses the world of the last command, or the initial one.
     let world = use_mut_ref(|| {
         request

@@ -4,6 +4,7 @@ use super::state::{Flag, SIDES, Settings};
 use super::{StateProps, text};
 use crate::ui::{Icon, Select, Shape, use_lang};
 use kubeloupe_core::object::{Duration, Time};
+use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_engine::text::{format_duration, format_time};
 use kubeloupe_formats::text::Lang;
 use web_sys::HtmlInputElement;
@@ -18,7 +19,7 @@ const MAX_SCRIPTED: usize = 50;
 #[component]
 pub fn SettingsForm(props: &StateProps) -> Html {
     let (lang, StateProps { state }) = (use_lang(), props);
-    let (settings, base, compares) = (state.settings(), state.base_settings(), state.options.compares);
+    let (settings, base, compares) = (state.settings(), state.base_settings(), state.options().compares);
     let taints_first = settings.taint_during_pass == Some(true);
     let duration = DURATIONS
         .into_iter()
@@ -31,17 +32,17 @@ pub fn SettingsForm(props: &StateProps) -> Html {
 
             <h3>
                 {"kube-controller-manager"}
-                if compares { {format!(" ({})", SIDES[state.options.side])} }
-                <button type="button" class="link" disabled={settings == base} onclick={state.callback(move |state, _| state.set_settings(base))}>{tr!(lang, nodes_reset)}</button>
+                if compares { {format!(" ({})", SIDES[state.options().side])} }
+                <button type="button" class="link" disabled={settings == base} onclick={state.callback(move |state, _| state.set_settings("reset", base))}>{tr!(lang, nodes_reset)}</button>
             </h3>
             {for Flag::ALL.map(|flag| slider(lang, flag, props))}
             <label class="check">
-                <input type="checkbox" checked={settings.breaker} onchange={state.callback(move |state, _| state.set_settings(Settings { breaker: !settings.breaker, ..settings }))} />
+                <input type="checkbox" checked={settings.breaker} onchange={state.callback(move |state, _| state.set_settings("breaker", Settings { breaker: !settings.breaker, ..settings }))} />
                 <code>{"NodeControllerLeaseCircuitBreaker"}</code>
             </label>
             <p class="note">{tr!(lang, nodes_breaker_about)}</p>
             <label class="check">
-                <input type="checkbox" checked={taints_first} onchange={state.callback(move |state, _| state.set_settings(Settings { taint_during_pass: Some(!taints_first), ..settings }))} />
+                <input type="checkbox" checked={taints_first} onchange={state.callback(move |state, _| state.set_settings("taint", Settings { taint_during_pass: Some(!taints_first), ..settings }))} />
                 {tr!(lang, nodes_taint_during_pass)}
             </label>
             <p class="note">{tr!(lang, nodes_taint_during_pass_about)}</p>
@@ -53,7 +54,7 @@ pub fn SettingsForm(props: &StateProps) -> Html {
             <h3>{tr!(lang, nodes_cluster)}</h3>
             <ClusterForm ..props.clone() />
             <label class="duration">{tr!(lang, nodes_duration)}
-                <Select value={duration.unwrap_or(0).to_string()} on_change={state.callback(|state, value: String| state.options.until = Some(value.parse().unwrap_or(DURATIONS[0])))}>
+                <Select value={duration.unwrap_or(0).to_string()} on_change={state.callback(|state, value: String| state.set("until", |options| options.until = Some(value.parse().unwrap_or(DURATIONS[0]))))}>
                     for seconds in DURATIONS { <option value={seconds.to_string()}>{format_time(lang, Time::from_secs(seconds))}</option> }
                     if duration.is_none() { <option value="0">{format_time(lang, state.until())}</option> }
                 </Select>
@@ -81,21 +82,25 @@ fn action_list(lang: Lang, StateProps { state }: &StateProps) -> Html {
     let scripted = loaded.scripted.iter().take(MAX_SCRIPTED);
     let scripted =
         scripted.map(|action| item(action.time(loaded), text::scripted(lang, loaded, *action), None));
-    let faults = state.faults().into_iter().enumerate().map(|(index, fault)| {
+    let faults = state
+        .faults()
+        .into_iter()
+        .map(|fault| (fault.at, text::fault(lang, &loaded.roster, fault)));
+    let actions = state
+        .document
+        .actions
+        .iter()
+        .map(|action| (action.time(), text::action(lang, loaded, action)));
+    let mut removable = Vec::from_iter(faults.chain(actions).enumerate());
+    sort_by_key(&mut removable, |&(_, (at, _))| at);
+    let removable = removable.into_iter().map(|(index, (at, label))| {
         item(
-            fault.at,
-            text::fault(lang, &loaded.roster, fault),
-            Some(state.callback(move |state, _| state.remove_fault(index))),
+            at,
+            label,
+            Some(state.callback(move |state, _| state.remove_action(index))),
         )
     });
-    let requests = state.options.requests.iter().enumerate().map(|(index, request)| {
-        item(
-            Time(request.at),
-            request.summary(),
-            Some(state.callback(move |state, _| state.remove_request(index))),
-        )
-    });
-    let items: Vec<Html> = scripted.chain(faults).chain(requests).collect();
+    let items: Vec<Html> = scripted.chain(removable).collect();
     match items.is_empty() {
         true => html! { <p class="note">{tr!(lang, nodes_no_faults)}</p> },
         false => html! { <ul class="fault-list">{items}</ul> },
@@ -113,7 +118,7 @@ fn slider(lang: Lang, flag: Flag, StateProps { state }: &StateProps) -> Html {
         let stop = event
             .target_unchecked_into::<HtmlInputElement>()
             .value_as_number();
-        state.set_settings(flag.set(settings, stops[stop as usize]))
+        state.set_settings(flag.name(), flag.set(settings, stops[stop as usize]))
     });
     html! {
         <label class={classes!("flag", (value != flag.get(&state.base_settings())).then_some("changed"))}>

@@ -4,6 +4,7 @@ use super::state::{FaultKind, FaultPlan, FaultTarget, LoadedScenario, NodesState
 use crate::state::LensSource;
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::Action;
+use kubeloupe_engine::document::UserAction;
 use kubeloupe_engine::nodes::{NodeHistory, NodeReport, Roster};
 use kubeloupe_engine::text::{format_duration, format_time};
 use kubeloupe_formats::text::{Lang, describe_request};
@@ -54,6 +55,28 @@ pub fn fault(lang: Lang, roster: &Roster, fault: FaultPlan) -> String {
         ),
         false => kind,
     }
+}
+
+/// A fault as the menus name it, or else the verb, kind and name of each request.
+pub fn action(lang: Lang, loaded: &LoadedScenario, action: &UserAction) -> String {
+    if let Some(plan) = FaultPlan::of_action(action, loaded) {
+        return fault(lang, &loaded.roster, plan);
+    }
+    let entries = action
+        .requests()
+        .iter()
+        .filter_map(|entry| entry.as_object())
+        .flatten();
+    let requests = entries.map(|(verb, target)| {
+        let name = target["name"].as_str().or(target["node"].as_str());
+        Vec::from_iter(
+            [Some(verb.as_str()), target["kind"].as_str(), name]
+                .into_iter()
+                .flatten(),
+        )
+        .join(" ")
+    });
+    Vec::from_iter(requests).join(lang.comma())
 }
 
 pub fn scripted(lang: Lang, loaded: &LoadedScenario, action: ScriptedAction) -> String {

@@ -1,5 +1,6 @@
 use super::state::{NodesState, Preset, SIDES, has_nodes};
 use super::{StateProps, text};
+use crate::components::UndoButtons;
 use crate::state::LensSource;
 use crate::ui::{DrawerButton, MenuButton, MenuItem, Segment, Segments, use_lang};
 use kubeloupe_engine::nodes::ZoneSample;
@@ -16,6 +17,7 @@ pub enum DrawerKind {
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
+    pub hidden: bool,
     pub nodes: StateProps,
     pub open: Option<DrawerKind>,
     pub on_open: Callback<Option<DrawerKind>>,
@@ -34,7 +36,7 @@ pub fn Toolbar(props: &Props) -> Html {
         let on_toggle = props.on_open.reform(move |open: bool| open.then_some(kind));
         html! { <DrawerButton open={props.open == Some(kind)} {on_toggle}>{label}</DrawerButton> }
     };
-    let (options, slug) = (&state.options, state.preset().map(|preset| preset.slug));
+    let (options, slug) = (state.options(), state.preset().map(|preset| preset.slug));
     html! {
         <div class="toolbar">
             <MenuButton label={tr!(lang, nodes_examples)}>
@@ -52,13 +54,12 @@ pub fn Toolbar(props: &Props) -> Html {
                 <span class="nodes-sample" title={tr!(lang, nodes_sample_about)}>{tr!(lang, nodes_sample)}</span>
             }
             if options.compares {
-                <Segments label={tr!(lang, nodes_side_label)} choices={side_labels(lang, state)} chosen={options.side} on_choose={state.callback(|state, side| state.options.side = side)} />
+                <Segments label={tr!(lang, nodes_side_label)} choices={side_labels(lang, state)} chosen={options.side} on_choose={state.callback(|state, side| state.document.scenario.side = side)} />
             }
-            if options.faults.is_some() || !options.requests.is_empty() {
-                <button type="button" class="ghost nodes-start-over" onclick={state.callback(|state, _| state.start_over())}>{tr!(lang, dock_start_over)}</button>
-            } else if state.discarded.is_some() {
-                <button type="button" class="ghost nodes-start-over" onclick={state.callback(|state, _| state.undo_start_over())}>{tr!(lang, dock_undo_start_over)}</button>
-            }
+            <UndoButtons
+                hidden={props.hidden} can_start_over={options.faults.is_some() || !state.document.actions.is_empty()}
+                undo={state.history.next_undo().cloned()} redo={state.history.next_redo().cloned()} on_command={state.callback(NodesState::run)}
+            />
             <p class="outcome spoiler">{for (0..=usize::from(options.compares)).map(|side| outcome(lang, state, side))}</p>
         </div>
     }
@@ -85,7 +86,7 @@ fn outcome(lang: Lang, state: &NodesState, side: usize) -> Html {
     };
     html! {
         <span
-            hidden={side != state.options.side}
+            hidden={side != state.options().side}
             data-side={SIDES[side]}
             data-complete={state.is_complete(side).to_string()}
             data-not-ready={history.map(|history| history.peak_not_ready.to_string())}

@@ -23,8 +23,8 @@ pub struct Inputs {
     pub skipped: Vec<(String, FileSkipReason)>,
     /// The time that becomes virtual time 0. By default, the newest in the dump.
     pub epoch: Option<Epoch>,
-    /// The `kinds` field of a scenario.
-    pub kinds: Value,
+    /// The scenario of a link or a drawing, whose objects are the only file. Null for other inputs.
+    pub scenario: Value,
     /// The controllers to run on a snapshot. `None` for a drawing, and for anything that release 0.1.0 saved.
     pub controllers: Option<ControllerSet>,
     /// A sample that is not downloaded yet. Once it is, it becomes the only file.
@@ -37,7 +37,7 @@ impl Default for Inputs {
             files: Vec::new(),
             skipped: Vec::new(),
             epoch: None,
-            kinds: Value::Null,
+            scenario: Value::Null,
             controllers: Some(ControllerSet::all()),
             missing_sample: None,
         }
@@ -95,9 +95,23 @@ impl Inputs {
         Inputs {
             epoch: shared.epoch,
             controllers: snapshot_controllers(&shared.scenario),
-            kinds: shared.scenario["kinds"].clone(),
+            scenario: shared.scenario.clone(),
             ..Inputs::one(title, list.to_string().into_bytes())
         }
+    }
+
+    /// A copy of the files, if they are small enough to be manifests that someone wrote.
+    pub fn manifests(&self) -> Option<Vec<(String, Vec<u8>)>> {
+        const MAX_BYTES: usize = 1 << 20;
+        let size: usize = self.files.iter().map(|file| file.bytes.len()).sum();
+        let is_small = size <= MAX_BYTES && self.files.iter().all(|file| file.blob.is_none());
+        is_small.then(|| {
+            Vec::from_iter(
+                self.files
+                    .iter()
+                    .map(|file| (file.name.clone(), file.bytes.to_vec())),
+            )
+        })
     }
 
     pub fn title(&self) -> String {

@@ -55,21 +55,6 @@ impl ScenarioSource {
         written.join("\n") + "\n"
     }
 
-    /// Like [`ScenarioSource::written`], with further actions. If there are any, the result is JSON, which is also
-    /// YAML.
-    pub fn with_actions(&self, actions: Vec<Value>) -> String {
-        let written = self.written();
-        let text = Text {
-            name: &self.name,
-            bytes: written.as_bytes(),
-        };
-        let amended = (!actions.is_empty()).then(|| kubeloupe_formats::scenario::with_actions(text, actions));
-        amended
-            .flatten()
-            .and_then(|scenario| serde_json::to_string_pretty(&scenario).ok())
-            .unwrap_or(written)
-    }
-
     /// The form in links. `None` if a referenced file is not text.
     pub fn to_json(&self) -> Option<Value> {
         let mut files = Map::new();

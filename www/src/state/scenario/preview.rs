@@ -96,12 +96,9 @@ impl PreviewedScenario {
             "" => self.scenario_file.name.to_string(),
             title => title.to_owned(),
         };
-        // A source is written to links and browser storage, which get a file's other fields only with consent.
-        let mut cluster = self.cluster();
-        std::sync::Arc::make_mut(&mut cluster.names).forget_manifests();
         Source {
             epoch: scenario.epoch,
-            ..Source::new(title, &scenario.objects, &cluster, scenario.notes.clone())
+            ..Source::new(title, &scenario.objects, &self.cluster(), scenario.notes.clone())
         }
     }
 

@@ -208,8 +208,8 @@ pub fn read_link(fragment: &str) -> Option<Result<SharedCluster, LinkError>> {
 
 #[cfg(test)]
 mod tests {
-    use super::super::SavedStep;
     use super::*;
+    use kubeloupe_engine::document::{Operation, UserAction};
 
     fn shared(title: &str) -> SharedCluster {
         SharedCluster {
@@ -225,8 +225,12 @@ mod tests {
                 schedule: Schedule::Random,
                 step: Some(12),
                 chosen: vec![
-                    (3, SavedStep::Action("restart controllers".to_owned())),
-                    (9, SavedStep::Request(json!({ "delete": { "kind": "Pod" } }))),
+                    UserAction::at_step(3, Operation::Choice("restart controllers".to_owned())),
+                    UserAction::at_step(5, Operation::Schedule(Schedule::Fair)),
+                    UserAction::at_step(
+                        9,
+                        Operation::Requests(vec![json!({ "delete": { "kind": "Pod" } })]),
+                    ),
                 ],
             },
         }

@@ -12,6 +12,6 @@ pub use link::{LinkError, SharedCluster, checksum, pack_link, unpack_text};
 #[cfg(test)]
 pub use link::{link, read_link};
 pub use mermaid::mermaid;
-pub use position::{SavedStep, SharedPosition};
+pub use position::SharedPosition;
 pub use saved::SavedState;
-pub use scenario::{deletion, scenario, snapshot_controllers, target};
+pub use scenario::{scenario, snapshot_controllers};

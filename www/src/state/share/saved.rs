@@ -26,6 +26,8 @@ pub struct SavedState {
     pub cluster: Option<SharedCluster>,
     /// The other lenses. A link has at most one, and opens it.
     pub lenses: Vec<(Lens, LensState)>,
+    /// Whether `cluster` has whole manifests from one of the user's files. Links do not record it.
+    pub is_unfiltered: bool,
 }
 
 impl SavedState {
@@ -41,6 +43,7 @@ impl SavedState {
             .as_ref()
             .and_then(|cluster| cluster.scenario_file.as_ref());
         scenario_file.is_some_and(|scenario_file| ExampleScenario::of_scenario_file(scenario_file).is_none())
+            || self.is_unfiltered
             || self.lenses.iter().any(|(_, state)| state.source.is_private())
     }
 
@@ -133,6 +136,7 @@ impl SavedState {
             minor,
             cluster,
             lenses,
+            is_unfiltered: false,
         })
     }
 }

@@ -2,9 +2,10 @@ use super::parts::use_spoiler;
 use super::{DrawerKind, DrawerProps};
 use crate::cluster::Outcomes;
 use crate::components::MissingInput;
-use crate::lenses::deletion::state::use_forecast;
+use crate::lenses::deletion::state::{use_deletion, use_forecast, use_playback};
 use crate::store::use_cluster;
 use crate::ui::use_lang;
+use kubeloupe_engine::document::ChangeName;
 use kubeloupe_formats::forecast::{
     Summary, external_data_headline, headline, limit_headline, outage_headline, warnings,
 };
@@ -30,6 +31,7 @@ pub fn Notices(DrawerProps { on_open, .. }: &DrawerProps) -> Html {
             .unwrap_or_default()
     });
     let (harm, limits, warnings) = &*notices;
+    let (stores, playback) = (use_deletion(), use_playback());
     html! {
         <div class="notices">
             if !harm.is_empty() {
@@ -44,6 +46,12 @@ pub fn Notices(DrawerProps { on_open, .. }: &DrawerProps) -> Html {
                     }
                     <b>{tr!(lang, forecast_warning_count, count = warnings.len())}</b>{" "}{first}
                 </button>
+            }
+            if let Some(ChangeName::Dependents(count)) = playback.undo.as_ref().filter(|_| playback.is_editing()) {
+                <p class="framing-note" role="status">
+                    <span>{tr!(lang, status_dependents_created, count = *count)}</span>
+                    <button type="button" class="ghost" onclick={move |_| _ = stores.drawing.undo(false)}>{tr!(lang, status_dependents_undo)}</button>
+                </p>
             }
             <MissingInput source={cluster.source.clone()} />
         </div>

@@ -1,7 +1,10 @@
 use super::defaults::COMMON_KINDS;
 use super::{Editor, Popup};
 use crate::cluster::ObjectId;
-use crate::lenses::deletion::state::{RunChange, use_drawing, use_playback};
+use crate::components::{HistoryCommand, UndoButtons};
+use crate::lenses::deletion::state::use_playback;
+use crate::state::Lens;
+use crate::store::use_shell;
 use crate::ui::{Icon, MenuButton, MenuItem, Shape, use_lang};
 use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
@@ -14,30 +17,12 @@ pub struct Props {
 /// Add, Undo, Redo, and the way back from playback.
 #[component]
 pub fn EditButtons(Props { editor }: &Props) -> Html {
-    let (lang, drawing, playback) = (use_lang(), use_drawing(), use_playback());
+    let (lang, playback, hidden) = (use_lang(), use_playback(), !use_shell().shows(Lens::Deletion));
     let has_started = playback.has_acted || playback.frame.as_ref().is_some_and(|frame| frame.position > 0);
-    let undo = drawing
-        .undo
-        .as_ref()
-        .filter(|_| playback.is_editing() || drawing.undoes_layout);
-    let redo = drawing
-        .redo
-        .as_ref()
-        .filter(|edit| playback.is_editing() || edit.is_layout());
-    let [undo, redo] = [undo, redo].map(|edit| edit.map(|edit| edit.label(lang)));
-    let run_change = playback
-        .undo
-        .filter(|_| !drawing.undoes_layout)
-        .map(|change| match change {
-            RunChange::Request => tr!(lang, editor_last_request),
-            RunChange::Schedule => tr!(lang, editor_schedule_change),
-            RunChange::StartOver => tr!(lang, dock_start_over),
-        });
-    let undo = run_change.map(str::to_owned).or(undo);
-    let button = |label: String, shape, text: &str, action: fn(&Editor)| {
-        let onclick = editor.callback(move |editor, _: MouseEvent| action(editor));
-        html! { <button type="button" class="ghost with-icon" aria-label={label.clone()} title={label} {onclick}><Icon {shape} /><span class="wide-only">{text}</span></button> }
-    };
+    let on_command = editor.callback(|editor, command| match command {
+        HistoryCommand::StartOver => editor.stores.playback.start_over(),
+        _ => _ = editor.stores.drawing.undo(command == HistoryCommand::Redo),
+    });
     html! {
         <>
             <MenuButton label={tr!(lang, editor_add)} face={html! { <><Icon shape={Shape::Plus} /><span class="wide-only">{tr!(lang, editor_submit)}</span></> }}>
@@ -46,15 +31,7 @@ pub fn EditButtons(Props { editor }: &Props) -> Html {
                 }
                 {kind_items(lang, editor, None)}
             </MenuButton>
-            if has_started {
-                {button(tr!(lang, dock_start_over).to_owned(), Shape::Rewind, tr!(lang, dock_start_over), |editor| editor.stores.start_over())}
-            }
-            if let Some(change) = undo {
-                {button(tr!(lang, editor_undo_change, change = change), Shape::Undo, tr!(lang, editor_undo), Editor::undo)}
-            }
-            if let Some(change) = redo {
-                {button(tr!(lang, editor_redo_change, change = change), Shape::Redo, tr!(lang, editor_redo), Editor::redo)}
-            }
+            <UndoButtons {hidden} can_start_over={has_started} undo={playback.undo.clone()} redo={playback.redo.clone()} {on_command} />
         </>
     }
 }

@@ -4,7 +4,7 @@ use crate::cluster::{Catalog, ObjectId, Source};
 use crate::lenses::deletion::model::{Draft, KindDraft, kind_choices, owner_of};
 
 /// The kinds that menus offer.
-pub const COMMON_KINDS: [&str; 9] = [
+pub const COMMON_KINDS: [&str; 10] = [
     "Deployment",
     "ReplicaSet",
     "StatefulSet",
@@ -14,6 +14,7 @@ pub const COMMON_KINDS: [&str; 9] = [
     "Secret",
     "Service",
     "PersistentVolumeClaim",
+    "Node",
 ];
 
 /// The kind that an owner of this kind usually has as a dependent.

@@ -3,13 +3,12 @@ use super::defaults::draft;
 use super::object_menu::shown_meta;
 use crate::cluster::ObjectId;
 use crate::lenses::deletion::controls::{control_id, object_of, reference_of};
-use crate::lenses::deletion::model::{
-    Change, Draft, EditName, Rejection, RejectionReason, UserAction, owner_of,
-};
+use crate::lenses::deletion::model::{Change, Draft, MenuAction, Rejection, RejectionReason, owner_of};
 use crate::lenses::deletion::state::{DeletionStores, use_deletion};
 use crate::ui::StepCommand;
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::object::ObjectMeta;
+use kubeloupe_engine::document::ChangeName;
 use kubeloupe_engine::figure::Positions;
 use kubeloupe_engine::picture::Rect;
 use std::cell::RefCell;
@@ -29,6 +28,8 @@ pub enum Popup {
     /// The kinds of a new dependent.
     Kinds(ObjectId, Rect),
     Rename(ObjectId, Rect),
+    /// The form for a finalizer that an operator removes.
+    Finalizer(ObjectId),
     /// The next box that is activated becomes an owner of this object.
     ChooseOwner(ObjectId),
     /// The form for a new object, with its owner.
@@ -142,7 +143,13 @@ impl Editor {
         let (object, reference) = match self.popup() {
             Some(Popup::Menu(id, _) | Popup::Added(id, _)) => (Some(id), None),
             Some(Popup::Reference(reference, _)) => (None, Some(reference)),
-            Some(Popup::Kinds(..) | Popup::Rename(..) | Popup::ChooseOwner(_) | Popup::NewObject(_)) => {
+            Some(
+                Popup::Kinds(..)
+                | Popup::Rename(..)
+                | Popup::Finalizer(_)
+                | Popup::ChooseOwner(_)
+                | Popup::NewObject(_),
+            ) => {
                 return None;
             }
             None => (object_of(&source, control), reference_of(&source, control)),
@@ -153,9 +160,9 @@ impl Editor {
                 self.report(Err(RejectionReason::Gone.into()))
             }
             (Some(id), _) if self.stores.playback.state().is_editing() => {
-                self.perform(&UserAction::Erase(id))
+                self.perform(&MenuAction::Erase(id))
             }
-            (Some(id), _) => self.perform(&UserAction::Delete(id, Cascade::Background)),
+            (Some(id), _) => self.perform(&MenuAction::Delete(id, Cascade::Background)),
             (None, reference) => self.remove_reference(reference?),
         }
         Some(())
@@ -166,14 +173,16 @@ impl Editor {
         self.close();
         if let Some(source) = self.stores.cluster.source() {
             self.stores.workspace.select(Some(id));
-            let name = EditName::Move(super::object_title(&source, id));
+            let name = ChangeName::Move(super::object_title(&source, id));
             self.stores.drawing.arrange(name, positions);
         }
     }
 
     /// Returns all boxes to their automatic places. The focus goes to the picture, because the button disappears.
     pub fn tidy(&self) {
-        self.stores.drawing.arrange(EditName::Tidy, Positions::default());
+        self.stores
+            .drawing
+            .arrange(ChangeName::Tidy, Positions::default());
         if let Some(control) = self.find(".picture [tabindex='0']") {
             let _ = control.unchecked_ref::<SvgElement>().focus();
         }
@@ -188,36 +197,10 @@ impl Editor {
     pub fn connect(&self, dependent: ObjectId, owner: ObjectId) {
         self.close();
         if let Some(source) = self.stores.cluster.source() {
-            self.perform(&UserAction::Change(
+            self.perform(&MenuAction::Change(
                 dependent,
                 Change::AddOwner(owner_of(&source, owner)),
             ));
-        }
-    }
-
-    /// Takes back the latest move or change of the run, or else the last edit unless a run is shown.
-    pub fn undo(&self) {
-        let playback = self.stores.playback.state();
-        if self.stores.drawing.state.get().undoes_layout {
-            self.stores.drawing.undo();
-        } else if playback.undo.is_some() {
-            self.stores.playback.undo();
-        } else if playback.is_editing() {
-            self.stores.drawing.undo();
-        }
-    }
-
-    pub fn redo(&self) {
-        let redoes_layout = self
-            .stores
-            .drawing
-            .state
-            .get()
-            .redo
-            .as_ref()
-            .is_some_and(EditName::is_layout);
-        if redoes_layout || self.stores.playback.state().is_editing() {
-            self.stores.drawing.redo();
         }
     }
 
@@ -226,7 +209,7 @@ impl Editor {
     }
 
     /// The action that removes a reference, if it exists at the shown step.
-    pub(super) fn removal(&self, reference: Reference) -> Option<UserAction> {
+    pub(super) fn removal(&self, reference: Reference) -> Option<MenuAction> {
         let source = self
             .stores
             .cluster
@@ -236,7 +219,7 @@ impl Editor {
         let index = self.with_meta(reference.dependent, |meta| {
             meta.owner_references.iter().position(|owner| owner.uid == uid)
         })??;
-        Some(UserAction::Change(
+        Some(MenuAction::Change(
             reference.dependent,
             Change::RemoveOwner(index),
         ))
@@ -250,7 +233,7 @@ impl Editor {
     }
 
     /// Reports a rejection as a problem.
-    pub(super) fn perform(&self, action: &UserAction) {
+    pub(super) fn perform(&self, action: &MenuAction) {
         self.report(self.stores.perform(action));
     }
 
@@ -271,7 +254,7 @@ impl Editor {
             .state()
             .is_editing()
             .then(|| draft.name.clone());
-        self.stores.perform(&UserAction::Create(Box::new(draft)))?;
+        self.stores.perform(&MenuAction::Create(Box::new(draft)))?;
         self.state.borrow_mut().added = name;
         Ok(())
     }

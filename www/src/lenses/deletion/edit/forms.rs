@@ -3,7 +3,7 @@
 use super::{Editor, defaults, object_title};
 use crate::cluster::{ObjectId, Source};
 use crate::lenses::deletion::model::{
-    Change, CustomDraft, Draft, KindDraft, UserAction, kind_choices, owner_of,
+    Change, CustomDraft, Draft, KindDraft, MenuAction, kind_choices, owner_of,
 };
 use crate::ui::{Drawer, use_lang};
 use kubeloupe_engine::picture::Rect;
@@ -176,7 +176,7 @@ pub fn RenameForm(
             .map(|input| input.value().trim().to_owned());
         let action = typed
             .filter(|typed| *typed != name)
-            .map(|typed| UserAction::Change(id, Change::Name(typed)));
+            .map(|typed| MenuAction::Change(id, Change::Name(typed)));
         match action.map_or(Ok(()), |action| editor.stores.perform(&action)) {
             Ok(()) => {
                 editor.close();
@@ -201,7 +201,7 @@ pub fn RenameForm(
     }
 }
 
-fn error_message(error: &Option<String>) -> Html {
+pub(super) fn error_message(error: &Option<String>) -> Html {
     html! {
         if let Some(error) = error {
             <p class="form-error" role="alert">{error}</p>

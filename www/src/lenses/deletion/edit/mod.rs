@@ -3,6 +3,7 @@
 mod buttons;
 mod defaults;
 mod editor;
+mod finalizer_form;
 mod forms;
 mod object_menu;
 mod popups;

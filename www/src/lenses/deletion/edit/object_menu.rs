@@ -1,17 +1,18 @@
-use super::defaults::dependent_kind;
+use super::defaults::{self, dependent_kind};
 use super::{Editor, Popup, object_title};
 use crate::cluster::{Mark, ObjectId, Outcomes, Source};
 use crate::lenses::deletion::drawers::outcome_note;
 use crate::lenses::deletion::marks::destroyed_volumes;
-use crate::lenses::deletion::model::{Change, UserAction};
+use crate::lenses::deletion::model::{Change, MenuAction, TAINT_KEY};
 use crate::lenses::deletion::state::{use_forecast, use_playback, use_policy_forecasts};
 use crate::text::policy_name;
-use crate::ui::{Menu, MenuItem, use_lang};
+use crate::ui::{Menu, MenuItem, command_line, use_lang};
 use kubeloupe_core::analyse::Cascade;
-use kubeloupe_core::object::ObjectMeta;
+use kubeloupe_core::object::{Facts, ObjectMeta};
 use kubeloupe_core::sim::World;
 use kubeloupe_engine::picture::Rect;
 use kubeloupe_formats::text::Lang;
+use kubeloupe_formats::wire::object_json;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -36,6 +37,8 @@ struct Metadata {
     owners: Vec<String>,
     finalizers: Vec<String>,
     terminating: bool,
+    /// Whether it is a Node with the taint that this menu adds.
+    is_tainted: bool,
 }
 
 #[component]
@@ -56,20 +59,20 @@ pub fn ObjectMenu(props: &Props) -> Html {
         .flatten();
     let offers_deletion = metadata.is_some() && !is_new;
     let policies = use_policy_forecasts(offers_deletion.then_some(id));
-    let item = |label: String, note: Html, action: UserAction| {
+    let item = |label: String, note: Html, action: MenuAction| {
         let detail = stores
             .kubectl_for(&action)
             .filter(|_| !is_new)
             .as_deref()
-            .map(command)
+            .map(command_line)
             .unwrap_or_default();
         html! { <MenuItem {label} {note} {detail} on_select={editor.callback(move |editor, ()| editor.perform(&action))} /> }
     };
-    let change = |label, change| item(label, Html::default(), UserAction::Change(id, change));
+    let change = |label, change| item(label, Html::default(), MenuAction::Change(id, change));
     let open = |popup| editor.callback(move |editor, ()| editor.open(popup));
     let replay = |cascade| {
         editor.callback(move |editor, ()| {
-            editor.stores.start_over();
+            editor.stores.playback.start_over();
             editor.stores.set_cascade(cascade);
             editor.stores.playback.start_and_play();
         })
@@ -78,6 +81,11 @@ pub fn ObjectMenu(props: &Props) -> Html {
     let replays =
         !editing && forecast.targets.contains(&id) && metadata.as_ref().is_none_or(|meta| meta.terminating);
     let kind = dependent_kind(source.catalog.kind_of(id));
+    let claims = if editing && !is_new {
+        unused_claims(source, id)
+    } else {
+        Vec::new()
+    };
     html! {
         <div class="object-menu">
             <Menu label={object_title(source, id)} {anchor} avoids_controls={is_new} on_close={editor.on_close()}>
@@ -90,11 +98,11 @@ pub fn ObjectMenu(props: &Props) -> Html {
                 } else if offers_deletion {
                     <p class="menu-heading" aria-hidden="true">{tr!(lang, menu_delete, object = object_title(source, id))}</p>
                     for cascade in POLICIES {
-                        {item(policy_name(lang, cascade).to_owned(), note(lang, &policies[cascade as usize]), UserAction::Delete(id, cascade))}
+                        {item(policy_name(lang, cascade).to_owned(), note(lang, &policies[cascade as usize]), MenuAction::Delete(id, cascade))}
                     }
                     <hr />
                 }
-                if let Some(Metadata { owners, finalizers, terminating }) = &metadata {
+                if let Some(Metadata { owners, finalizers, terminating, is_tainted }) = &metadata {
                     <MenuItem label={tr!(lang, menu_add_dependent)} note={Html::from(kind)} on_select={editor.callback(move |editor, ()| editor.add(kind, Some(id)))} />
                     <MenuItem label={tr!(lang, menu_add_other_dependent)} on_select={open(Popup::Kinds(id, anchor))} />
                     <MenuItem label={tr!(lang, menu_add_owner)} on_select={open(Popup::ChooseOwner(id))} />
@@ -105,19 +113,29 @@ pub fn ObjectMenu(props: &Props) -> Html {
                     if !terminating && !finalizers.iter().any(|name| name == DEFAULT_FINALIZER) {
                         {change(tr!(lang, menu_add_finalizer).to_owned(), Change::AddFinalizer(DEFAULT_FINALIZER.to_owned()))}
                     }
+                    if editing && !terminating {
+                        <MenuItem label={tr!(lang, menu_add_timed_finalizer)} on_select={open(Popup::Finalizer(id))} />
+                    }
                     for name in finalizers.iter().take(MAX_REMOVALS) {
                         {change(tr!(lang, menu_remove_finalizer, name = name), Change::RemoveFinalizer(name.clone()))}
+                    }
+                    for name in claims {
+                        {change(tr!(lang, menu_use_claim, name = name), Change::UseClaim(name.clone()))}
+                    }
+                    // A snapshot runs no controller that would evict.
+                    if source.catalog.kind_of(id) == "Node" && source.controllers.is_none() {
+                        {item(if *is_tainted { tr!(lang, menu_untaint) } else { tr!(lang, menu_taint) }.to_owned(), Html::default(), MenuAction::Taint(id, !is_tainted))}
                     }
                     <hr />
                     if editing {
                         <MenuItem label={tr!(lang, menu_rename)} on_select={open(Popup::Rename(id, anchor))} />
                     }
                 } else if !editing && !source.catalog.is_absent(id) {
-                    {item(tr!(lang, menu_recreate).to_owned(), Html::default(), UserAction::Recreate(id))}
+                    {item(tr!(lang, menu_recreate).to_owned(), Html::default(), MenuAction::Recreate(id))}
                 }
                 <MenuItem label={tr!(lang, menu_details)} on_select={&props.on_details} />
                 if editing && metadata.is_some() {
-                    {item(tr!(lang, menu_erase).to_owned(), Html::default(), UserAction::Erase(id))}
+                    {item(tr!(lang, menu_erase).to_owned(), Html::default(), MenuAction::Erase(id))}
                 }
             </Menu>
         </div>
@@ -139,10 +157,49 @@ pub(super) fn shown_meta<'a>(
     Some(if editing { &loaded.meta } else { &stored?.meta })
 }
 
+/// For a Pod without a claim, the names of a few that it could use, or else the name for a new one.
+fn unused_claims(source: &Source, id: ObjectId) -> Vec<String> {
+    const CLAIM: &str = "PersistentVolumeClaim";
+    let catalog = &source.catalog;
+    let Some(pod) = catalog
+        .get(id)
+        .object
+        .as_ref()
+        .filter(|_| catalog.kind_of(id) == "Pod")
+    else {
+        return Vec::new();
+    };
+    let volumes = object_json(&source.cluster, source.epoch, &[], pod)["spec"]["volumes"].take();
+    if volumes
+        .as_array()
+        .into_iter()
+        .flatten()
+        .any(|volume| volume["persistentVolumeClaim"].is_object())
+    {
+        return Vec::new();
+    }
+    let namespace = catalog.namespace_of(id);
+    let claims = catalog
+        .objects()
+        .filter(|&claim| catalog.kind_of(claim) == CLAIM && catalog.namespace_of(claim) == namespace);
+    let mut names = Vec::from_iter(
+        claims
+            .take(MAX_REMOVALS)
+            .map(|claim| catalog.name_of(claim).to_owned()),
+    );
+    names.extend(
+        names
+            .is_empty()
+            .then(|| defaults::name(catalog, CLAIM, namespace, None)),
+    );
+    names
+}
+
 fn metadata(world: &World, source: &Source, id: ObjectId, editing: bool) -> Option<Metadata> {
     let meta = shown_meta(world, source, id, editing)?;
     let text = |name| world.cluster().names.text(name);
     let owners = meta.owner_references.iter();
+    let stored = world.api().get(&MenuAction::key(source, id).ok()?);
     Some(Metadata {
         owners: owners
             .map(|owner| format!("{} {}", text(owner.kind), text(owner.name)))
@@ -153,16 +210,8 @@ fn metadata(world: &World, source: &Source, id: ObjectId, editing: bool) -> Opti
             .map(|&name| text(name).to_owned())
             .collect(),
         terminating: meta.is_deleting(),
+        is_tainted: matches!(stored.map(|object| &object.facts), Some(Facts::Node(node)) if node.taints.iter().any(|taint| text(taint.key) == TAINT_KEY)),
     })
-}
-
-/// Keeps a line from breaking inside a flag.
-pub(super) fn command(line: &str) -> Html {
-    html! {
-        for word in line.split(' ') {
-            <span>{word}</span>{" "}
-        }
-    }
 }
 
 fn note(lang: Lang, outcomes: &Option<Rc<Outcomes>>) -> Html {

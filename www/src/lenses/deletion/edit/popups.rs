@@ -1,4 +1,5 @@
 use super::buttons::kind_items;
+use super::finalizer_form::FinalizerForm;
 use super::forms::{NewObjectForm, RenameForm};
 use super::object_menu::ObjectMenu;
 use super::reference_menu::ReferenceMenu;
@@ -28,6 +29,7 @@ pub fn Popups(Props { editor, on_details }: &Props) -> Html {
         | Popup::Added(ObjectId(id), _)
         | Popup::Kinds(ObjectId(id), _)
         | Popup::Rename(ObjectId(id), _)
+        | Popup::Finalizer(ObjectId(id))
         | Popup::ChooseOwner(ObjectId(id))
         | Popup::NewObject(Some(ObjectId(id)))
             if id as usize >= source.catalog.entry_count() =>
@@ -52,6 +54,7 @@ pub fn Popups(Props { editor, on_details }: &Props) -> Html {
             }
         }
         Popup::Rename(id, anchor) => html! { <RenameForm {editor} {source} {id} {anchor} /> },
+        Popup::Finalizer(id) => html! { <FinalizerForm {editor} {source} {id} /> },
         Popup::NewObject(owner) => html! { <NewObjectForm {editor} {source} {owner} /> },
         Popup::ChooseOwner(id) => html! {
             <p class="stage-notice" role="alert">

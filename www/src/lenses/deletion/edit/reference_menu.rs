@@ -1,7 +1,6 @@
-use super::object_menu::command;
 use super::{Editor, object_title};
 use crate::cluster::{ObjectId, Source};
-use crate::ui::{Menu, MenuItem, use_lang};
+use crate::ui::{Menu, MenuItem, command_line, use_lang};
 use kubeloupe_engine::picture::Rect;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -42,7 +41,7 @@ pub fn ReferenceMenu(props: &Props) -> Html {
                 <p class="menu-heading" aria-hidden="true">{label}</p>
                 <MenuItem
                     label={tr!(lang, menu_remove_owner, object = owner)}
-                    detail={kubectl.as_deref().map(command).unwrap_or_default()}
+                    detail={kubectl.as_deref().map(command_line).unwrap_or_default()}
                     on_select={editor.callback(move |editor, ()| editor.remove_reference(reference))}
                 />
             </Menu>

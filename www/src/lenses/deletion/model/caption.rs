@@ -52,7 +52,7 @@ fn partial_repair(run: &DeletionSession, lang: Lang) -> Option<String> {
     let Action::Fault(Fault::Discovery(Some(DiscoveryFailure::Groups(groups)))) = run.last_action()? else {
         return None;
     };
-    run.performed.iter().find(|(at, _)| at + 1 == run.position())?;
+    run.request_before(run.position())?;
     let names = &run.world().cluster().names;
     let apis: Vec<&str> = groups
         .iter()

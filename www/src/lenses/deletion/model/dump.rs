@@ -1,9 +1,7 @@
 //! Parses dumps in slices, and builds their workspace.
 
 use super::visible_names::visible_names;
-use crate::cluster::Source;
 use crate::lenses::deletion::model::Workspace;
-use crate::lenses::deletion::model::draw::declare_kinds;
 use crate::state::Inputs;
 use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::Cluster;
@@ -11,12 +9,13 @@ use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::job::WorkBudget;
 use kubeloupe_core::object::{KindId, Names, builtin_kinds};
 use kubeloupe_core::sim::Config;
+use kubeloupe_engine::document::initial::{InitialState, declare_kinds};
 use kubeloupe_formats::dump::{Dump, DumpReader, Note, Options, Progress};
 use kubeloupe_formats::live::LiveSnapshot;
 use kubeloupe_formats::text::{Lang, describe_error, describe_note};
 use kubeloupe_formats::versions::InferredVersion;
 use kubeloupe_formats::{LoadError, Problem};
-use std::rc::Rc;
+use serde_json::Value;
 use std::sync::Arc;
 
 pub struct DumpParser {
@@ -26,6 +25,7 @@ pub struct DumpParser {
     lacks_yaml: bool,
     inferred_version: Option<InferredVersion>,
     controllers: Option<ControllerSet>,
+    scenario: Value,
 }
 
 /// Parsed objects, with their names and kinds.
@@ -35,6 +35,8 @@ pub struct ParsedDump {
     dump: Dump,
     inferred_version: Option<InferredVersion>,
     controllers: Option<ControllerSet>,
+    /// The scenario of a link or a drawing, or null.
+    scenario: Value,
     /// The kinds that were listed completely.
     listed: Set<KindId>,
 }
@@ -50,7 +52,7 @@ impl DumpParser {
             minor,
             ..Cluster::default()
         };
-        declare_kinds(&mut cluster, &inputs.kinds);
+        declare_kinds(&mut cluster, &inputs.scenario["kinds"]);
         let title = inputs.title();
         let options = Options {
             epoch: inputs.epoch,
@@ -77,6 +79,7 @@ impl DumpParser {
             lacks_yaml: false,
             inferred_version: None,
             controllers: inputs.controllers,
+            scenario: inputs.scenario,
         }
     }
 
@@ -132,6 +135,7 @@ impl DumpParser {
             reader,
             controllers,
             inferred_version,
+            scenario,
             ..
         } = self;
         let refuse = |why: &str| format!("{} {why}", tr!(language, open_failed, name = title));
@@ -156,6 +160,7 @@ impl DumpParser {
             dump,
             controllers,
             inferred_version,
+            scenario,
             listed: Set::default(),
         })
     }
@@ -182,6 +187,7 @@ impl ParsedDump {
             dump,
             controllers: Some(ControllerSet::all()),
             inferred_version: None,
+            scenario: Value::Null,
             listed: listed.into_iter().collect(),
         })
     }
@@ -195,6 +201,7 @@ impl ParsedDump {
             listed,
             controllers,
             inferred_version,
+            scenario,
         } = self;
         if let Some(plain) = visible_names(&cluster.names, work_budget).await {
             cluster.names = Arc::new(plain);
@@ -205,13 +212,23 @@ impl ParsedDump {
             objects.push(Arc::new(object));
             work_budget.record_work(1).await;
         }
-        let source = Source {
+        let mut state = InitialState {
+            title,
+            cluster,
+            objects,
+            listed,
+            config,
+            notes: dump.notes,
             epoch: dump.epoch,
-            inferred_version,
             silent_nodes: dump.silent_nodes,
-            ..Source::in_slices(title, &objects, &cluster, dump.notes, work_budget).await
+            inferred_version,
+            positions: Default::default(),
         };
-        Workspace::in_slices(Rc::new(source), cluster, objects, listed, config, work_budget).await
+        if !scenario.is_null() {
+            // Only a damaged link has an object that cannot be read again. It keeps the fields of a dump.
+            let _ = state.restore(&scenario);
+        }
+        Workspace::in_slices(state, work_budget).await
     }
 
     #[cfg(test)]

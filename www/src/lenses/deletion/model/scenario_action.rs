@@ -1,38 +1,18 @@
 //! Reads scenario actions for a running world, and writes the requests of fixes as such actions.
 
-use crate::lenses::deletion::model::{Rejection, RejectionReason};
-use crate::state::target;
 use kubeloupe_core::apiserver::{Request, Verb};
-use kubeloupe_core::object::{DiscoveryFailure, Name, merge_fields};
+use kubeloupe_core::object::{DiscoveryFailure, merge_fields};
 use kubeloupe_core::sim::{Action, Fault, World};
+use kubeloupe_engine::document::initial::{Rejection, read_request, target};
 use kubeloupe_engine::kubectl::patch_body;
 use kubeloupe_formats::dump::Epoch;
-use kubeloupe_formats::input::Source;
-use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::scenario::read_action;
-use kubeloupe_formats::text::{Lang, describe_error};
+use kubeloupe_formats::scenario::resolve_action;
 use kubeloupe_formats::wire::{body, object_json};
 use serde_json::{Value, json};
 
-/// Parses a scenario action. This can add names to the world.
+/// The step that a scenario action is in this world, to which it can add names.
 pub fn read_scenario_action(world: &mut World, epoch: Epoch, value: &Value) -> Result<Action, Rejection> {
-    let text = value.to_string();
-    let source = Source {
-        name: "action",
-        bytes: text.as_bytes(),
-    };
-    let mut action =
-        read_action(source, world, epoch, Limits::default()).map_err(|error| RejectionReason::Api {
-            code: 400,
-            message: describe_error(&error, Lang::En),
-        })?;
-    // The app creates objects without spec fields, so drop the placeholder uid that would attach them.
-    if let Action::Client(request) = &mut action
-        && let Verb::Create(create) = &mut request.verb
-    {
-        create.object.meta.uid = Name::EMPTY;
-    }
-    Ok(action)
+    read_request(world, epoch, value).map(|action| resolve_action(world, &action))
 }
 
 /// One of a fix's actions in the scenario format.

@@ -6,12 +6,12 @@ use super::waits::Waits;
 use crate::cluster::{ObjectLog, Source};
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{Action, Actor, Effect, Fault, HistoryError, Schedule, World};
+use kubeloupe_engine::document::{Operation, UserAction};
 use kubeloupe_engine::events::KeySteps;
 use kubeloupe_engine::figure::Framing;
 use kubeloupe_engine::{Run, Session};
 use kubeloupe_formats::result::StepResult;
 use kubeloupe_formats::scenario::Scenario;
-use serde_json::Value;
 use std::ops::{Deref, DerefMut};
 use std::rc::Rc;
 use std::sync::Arc;
@@ -20,8 +20,10 @@ use std::sync::Arc;
 #[derive(Clone, Debug)]
 pub struct DeletionSession {
     session: Session<DeletionRecorder>,
-    /// The user's requests as scenario actions, each with the position before it.
-    pub(super) performed: Vec<(usize, Value)>,
+    /// The user's actions. Each request is one of its own.
+    pub(super) actions: Vec<UserAction>,
+    /// The schedule before the first action that changes it, if there is one.
+    pub(super) first_schedule: Option<Schedule>,
 }
 
 impl Deref for DeletionSession {
@@ -56,7 +58,8 @@ impl DeletionSession {
     fn from_run(run: Run<DeletionRecorder>) -> Self {
         DeletionSession {
             session: Session::new(run),
-            performed: Vec::new(),
+            actions: Vec::new(),
+            first_schedule: None,
         }
     }
 
@@ -66,33 +69,78 @@ impl DeletionSession {
         self.session.advance(steps)
     }
 
-    /// Discards the steps after the position.
-    pub fn truncate_later_steps(&mut self) -> Result<(), HistoryError> {
-        let position = self.position();
-        self.truncate()?;
-        let length = self.length();
-        self.performed.retain(|(at, _)| *at < length);
-        self.seek(position)
-    }
-
-    /// Takes a step at the position, in place of all later ones. `written` is the scenario action that it comes from.
-    pub fn replace_next_step(&mut self, action: &Action, written: Option<Value>) -> Result<(), HistoryError> {
-        self.truncate_later_steps()?;
-        let position = self.position();
-        // The requests that start a run survive truncation.
-        let is_known = self.action(position) == Some(action);
-        self.act(action)?;
-        if !is_known {
-            self.performed.retain(|(at, _)| *at < position);
-            self.performed.extend(written.map(|written| (position, written)));
+    /// Chooses the steps after the position with another schedule.
+    pub fn change_schedule(&mut self, schedule: Schedule) -> Result<(), HistoryError> {
+        self.discard_later_steps()?;
+        if self.position() > 0 {
+            let before = self.schedule;
+            self.first_schedule.get_or_insert(before);
+            self.record(Operation::Schedule(schedule));
         }
+        self.schedule = schedule;
         Ok(())
     }
 
-    /// The user's requests at and after `position`, with their positions.
-    pub fn requests_from(&self, position: usize) -> Vec<(usize, Value)> {
-        let later = self.performed.iter().filter(|(at, _)| *at >= position);
-        later.cloned().collect()
+    /// Takes a step at the position, in place of all later ones. `operation` is what the user did to take it.
+    pub(super) fn replace_next_step(
+        &mut self,
+        action: &Action,
+        operation: Operation,
+    ) -> Result<(), HistoryError> {
+        self.discard_later_steps()?;
+        // The requests that start a run survive that.
+        let is_planned = self.action(self.position()) == Some(action) && self.actions.is_empty();
+        if !is_planned {
+            self.record(operation);
+        }
+        self.act(action)
+            .inspect_err(|_| drop(self.actions.pop_if(|_| !is_planned)))
+    }
+
+    /// The number of the user's requests at and after `position`.
+    pub fn requests_from(&self, position: usize) -> usize {
+        let later = self.actions.iter().filter(|action| action.step >= Some(position));
+        later.map(|action| action.requests().len()).sum()
+    }
+
+    /// The user's request in the step that leads to `position`.
+    pub(super) fn request_before(&self, position: usize) -> Option<&serde_json::Value> {
+        let mut actions = self
+            .actions
+            .iter()
+            .filter(|action| action.step == position.checked_sub(1));
+        actions.find_map(|action| action.requests().first())
+    }
+
+    /// The position at which an action belongs, once the run has been simulated up to there.
+    pub fn position_of(&self, action: &UserAction) -> usize {
+        let count = || {
+            self.times()
+                .partition_point(|&time| self.since_start(time) <= action.time())
+        };
+        action.step.unwrap_or_else(|| count().saturating_sub(1))
+    }
+
+    fn discard_later_steps(&mut self) -> Result<(), HistoryError> {
+        let position = self.position();
+        self.truncate()?;
+        // A later change of the schedule still applies, from here on.
+        self.actions.retain_mut(|action| {
+            let is_earlier = action.step < Some(position);
+            action.step = action.step.min(Some(position));
+            is_earlier || matches!(action.operation, Operation::Schedule(_))
+        });
+        self.seek(position)
+    }
+
+    fn record(&mut self, operation: Operation) {
+        let (position, own_count) = (self.position(), self.requests_from(0));
+        let mut action = UserAction::at_step(position, operation);
+        let index = self
+            .is_scripted()
+            .then(|| self.actions_done(position) + own_count);
+        action.place(self, self.now(), index);
+        self.actions.push(action);
     }
 
     /// Whether the user has made requests beyond those that started the run.
@@ -110,8 +158,7 @@ impl DeletionSession {
 
     /// Who sends the client's request in the step that leads to `position`: the user, or the actor that a fix restores.
     pub fn requester(&self, position: usize) -> Actor {
-        let performed = self.performed.iter().find(|(at, _)| at + 1 == position);
-        performed.map_or(Actor::Client, |(_, action)| actor_of(action))
+        self.request_before(position).map_or(Actor::Client, actor_of)
     }
 
     /// The time at the position.

@@ -2,9 +2,12 @@
 
 use super::DeletionStores;
 use crate::cluster::ObjectId;
-use crate::lenses::deletion::model::{Edit, Rejection, RejectionReason, UserAction, Workspace};
+use crate::lenses::deletion::model::{Edit, MenuAction, Rejection, RejectionReason, Workspace};
 use kubeloupe_core::analyse::Cascade;
+use kubeloupe_core::object::Time;
+use kubeloupe_engine::document::initial::needed_controllers;
 use kubeloupe_engine::kubectl::{self, Completion, Outcome};
+use serde_json::Value;
 
 impl DeletionStores {
     /// Forecasts the deletion of `targets` without playing it. This ends playback.
@@ -30,17 +33,13 @@ impl DeletionStores {
         }
     }
 
-    /// Performs an action at the shown step.
-    ///
-    /// While [`is_editing`](super::PlaybackState::is_editing), a deletion starts the run instead, and any other action
-    /// is an undoable edit of the initial state.
-    pub fn perform(&self, action: &UserAction) -> Result<(), Rejection> {
+    /// Performs a menu's action at the shown step. Before playback, a deletion is planned and played.
+    pub fn perform(&self, action: &MenuAction) -> Result<(), Rejection> {
         let source = self.cluster.source().ok_or(RejectionReason::Gone)?;
-        let (state, is_at_start) = (self.playback.state(), self.playback.position() == 0);
-        let is_edit = is_at_start && (state.is_editing() || !action.is_request() && !state.has_acted);
+        let is_at_start = self.playback.position() == 0 && !self.playback.state().has_acted;
         match action {
-            &UserAction::Delete(id, cascade) if is_edit => {
-                UserAction::key(&source, id)?;
+            &MenuAction::Delete(id, cascade) if self.is_editing() => {
+                MenuAction::key(&source, id)?;
                 self.set_cascade(cascade);
                 if **self.forecast.state().targets != [id] {
                     self.plan_deletion(vec![id]);
@@ -48,21 +47,52 @@ impl DeletionStores {
                 self.playback.start_and_play();
                 Ok(())
             }
-            _ if is_edit => self.drawing.edit(&action.to_edit(&source)?),
+            _ if is_at_start && !action.is_request() => self.drawing.edit(&action.to_edit(&source)?),
             _ => {
-                self.drawing.note_run_change();
                 let request = self
                     .workspace
                     .write(|workspace| workspace.scenario_action(action));
-                self.playback.perform(&[request.ok_or(RejectionReason::Gone)??])
+                let request = request.ok_or(RejectionReason::Gone)?;
+                // An edit can also apply to an object that the controllers have removed, or that is still being loaded.
+                let is_edit = |request: &Value| self.is_edit(std::slice::from_ref(request));
+                match action.to_edit(&source) {
+                    Ok(edit) if self.is_editing() && request.as_ref().map_or(true, is_edit) => {
+                        self.drawing.edit(&edit)
+                    }
+                    _ => self.send(&[request?]),
+                }
             }
         }
     }
 
-    /// Returns to the initial state. Undo restores the run.
-    pub fn start_over(&self) {
-        self.drawing.note_run_change();
-        self.playback.start_over();
+    /// Performs scenario actions at the shown step, or as an edit before playback.
+    fn send(&self, requests: &[Value]) -> Result<(), Rejection> {
+        let time = self
+            .playback
+            .state()
+            .frame
+            .as_ref()
+            .map_or(Time::START, |frame| frame.time);
+        if self.is_editing() && self.is_edit(requests) {
+            self.drawing.edit(&Edit::Requests(requests.to_vec()))
+        } else if requests
+            .iter()
+            .any(|request| !needed_controllers(request).is_empty())
+            && self.drawing.send_with_controllers(requests, time)?
+        {
+            Ok(())
+        } else {
+            self.playback.perform(requests)
+        }
+    }
+
+    fn is_editing(&self) -> bool {
+        self.playback.position() == 0 && self.playback.state().is_editing()
+    }
+
+    fn is_edit(&self, requests: &[Value]) -> bool {
+        let is_edit = |workspace: &Workspace| requests.iter().all(|request| workspace.is_edit(request));
+        self.workspace.read(is_edit) == Some(true)
     }
 
     /// Adds the objects that the user created during the run to the drawing. This ends playback.
@@ -79,7 +109,7 @@ impl DeletionStores {
     }
 
     /// The kubectl command that is equivalent to an action at the shown step.
-    pub fn kubectl_for(&self, action: &UserAction) -> Option<String> {
+    pub fn kubectl_for(&self, action: &MenuAction) -> Option<String> {
         self.workspace
             .read_shown(|workspace| workspace.kubectl_for(action))?
     }
@@ -91,10 +121,9 @@ impl DeletionStores {
             workspace.return_to_position();
             kubectl::run(workspace.kubectl(namespace, lang), line)
         })?;
-        if !outcome.actions.is_empty() {
-            self.drawing.note_run_change();
-        }
-        if let Err(rejection) = self.playback.perform(&outcome.actions) {
+        if !outcome.actions.is_empty()
+            && let Err(rejection) = self.send(&outcome.actions)
+        {
             self.shell.report(rejection.reason.message(lang));
         }
         Some(outcome)

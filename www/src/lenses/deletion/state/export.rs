@@ -1,7 +1,7 @@
 //! The files that Share offers for this lens: scenarios, reports, graphs and traces.
 
 use super::DeletionStores;
-use crate::lenses::deletion::model::Workspace;
+use crate::lenses::deletion::model::{Workspace, scenario_text};
 use crate::state::mermaid;
 use kubeloupe_formats::forecast::{impact_markdown, with_skipped_input};
 use serde_json::json;
@@ -13,11 +13,10 @@ const MAX_TRACE_STEPS: usize = 20_000;
 impl DeletionStores {
     /// The Deletion lens as a scenario file, with the user's actions.
     pub fn scenario_text(&self) -> String {
-        let text = |workspace: &Workspace| {
-            let forecast = self.forecast.state();
-            workspace.scenario_text(forecast.plays_scenario, &forecast.targets, forecast.cascade)
-        };
-        self.workspace.read(text).unwrap_or_default()
+        self.playback
+            .document()
+            .map(|(document, _)| scenario_text(&document))
+            .unwrap_or_default()
     }
 
     /// The forecasts as Markdown, or the findings once the user has acted during playback.

@@ -4,11 +4,11 @@
 
 use super::BATCH_STEPS;
 use super::forecast::ForecastStore;
-use super::playback::PlaybackStore;
+use super::playback::{History, PlaybackStore};
 use super::workspace::{Replacement, WorkspaceStore};
 use crate::browser::{BlobChunks, load_sample, load_yaml, needs_yaml};
 use crate::cluster::ObjectId;
-use crate::lenses::deletion::model::{DumpParser, ParsedDump, Workspace};
+use crate::lenses::deletion::model::{DumpParser, ParsedDump, RunStart, Workspace};
 use crate::state::{Busy, Inputs, ScenarioPreview, ScenarioSource};
 use crate::store::ClusterStore;
 use crate::store::{Activity, ShellStore};
@@ -29,7 +29,7 @@ pub struct Loader {
     pub(super) cluster: Rc<ClusterStore>,
     pub(super) workspace: Rc<WorkspaceStore>,
     pub(super) forecast: Rc<ForecastStore>,
-    playback: Rc<PlaybackStore>,
+    pub(super) playback: Rc<PlaybackStore>,
     job: JobSlot,
     /// The version that the user chose while something was loading.
     pending_minor: Cell<Option<u32>>,
@@ -220,7 +220,22 @@ impl Loader {
     /// Replaces the open workspace. Returns the targets of the planned deletion that still exist, with their new ids.
     pub fn install(&self, workspace: Workspace, replacement: Replacement) -> Vec<ObjectId> {
         self.playback.reset();
-        self.playback.clear_checkpoints();
+        match replacement {
+            Replacement::Opened(_) => self
+                .playback
+                .change_history(|history| *history = History::default()),
+            // Other rules take other steps, so only the edits can still be undone.
+            Replacement::Reconfigured => self.playback.change_history(|history| {
+                history.retain(|change, document| {
+                    (document.scenario.start, document.actions) = (
+                        document.scenario.start.filter(|start| *start == RunStart::File),
+                        Vec::new(),
+                    );
+                    change.edits_initial_state() || change.is_layout()
+                })
+            }),
+            Replacement::Edited => {}
+        }
         let (before, forecast) = (self.cluster.source(), self.forecast.state());
         let targets = forecast.targets.iter();
         let targets = targets

@@ -17,7 +17,7 @@ pub use hooks::{
     use_deletion, use_drawing, use_forecast, use_playback, use_policy_forecasts, use_positions, use_selection,
 };
 pub use loader::Loader;
-pub use playback::{PlaybackState, RunChange};
+pub use playback::PlaybackState;
 pub use workspace::Replacement;
 
 use crate::store::Stores;
@@ -48,8 +48,13 @@ impl DeletionStores {
         let forecast = Rc::new(ForecastStore::new(shell, &workspace));
         let playback = Rc::new(PlaybackStore::new(&shared, &workspace, &forecast));
         let loader = Rc::new(Loader::new(shell, &workspace, &forecast, &playback));
+        let drawing = Rc::new(DrawingStore::new(&loader));
+        let weak = Rc::downgrade(&drawing);
+        *playback.on_change.borrow_mut() = Box::new(move || {
+            weak.upgrade().and_then(|drawing| drawing.save_actions());
+        });
         DeletionStores {
-            drawing: Rc::new(DrawingStore::new(&loader)),
+            drawing,
             shared,
             workspace,
             forecast,
@@ -74,7 +79,7 @@ impl DeletionStores {
     pub fn close(&self) {
         self.loader.cancel();
         self.playback.reset();
-        self.playback.clear_checkpoints();
+        self.playback.change_history(std::mem::take);
         self.forecast.reset();
         self.drawing.clear();
         self.lenses.clear();

@@ -1,24 +1,24 @@
 //! A scenario and the user's changes to it, played with and without expectations.
 
-use super::{Motion, Target, UserAction};
+use super::{MenuAction, Motion, Target};
 use crate::state::{LensSource, LensState, ScenarioSource};
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_core::sim::{Action, Fault, HistoryError};
 use kubeloupe_core::versions::Switch;
 use kubeloupe_core::workloads::EXPECTATIONS_TIMEOUT;
+use kubeloupe_engine::document::{Document, Operation, UserAction};
 use kubeloupe_engine::kubectl::default_namespace;
 use kubeloupe_engine::workloads::{Recording, Sample};
 use kubeloupe_engine::{Run, Session};
-use kubeloupe_formats::scenario::{Scenario, TimedAction, Until, read_unresolved_action};
-use kubeloupe_formats::{Source, limits::Limits, text::Lang};
+use kubeloupe_formats::scenario::Scenario;
+use kubeloupe_formats::text::Lang;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::rc::Rc;
-use std::sync::Arc;
 
 /// Without expectations, a controller with a stale cache may create and delete Pods forever.
 pub const MAX_STEPS: u64 = 40_000;
-const MAX_EDITS: usize = 200;
+const MAX_ACTIONS: usize = 200;
 /// How long a scenario with a fixed end continues after a user action.
 const FOLLOW_UP: Duration = Duration::from_secs(40);
 
@@ -32,40 +32,32 @@ pub struct Options {
     pub single: bool,
     pub consistency: Option<bool>,
     pub step_by_request: Option<bool>,
+    /// The menu actions that are not in the document yet, because the runs have not reached their steps. The links of
+    /// earlier releases have only these.
     pub edits: Vec<Edit>,
 }
 
-/// A user action and where on the timeline it was taken.
+/// A menu action and where on the timeline it was taken.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Edit {
     /// `None` once a changed setting has renumbered the steps.
     position: Option<usize>,
     /// In nanoseconds.
     time: i64,
-    action: UserAction,
-}
-
-/// The origin of one of the scenario's actions.
-#[derive(Clone)]
-pub(super) enum Origin {
-    /// The index among the file's actions, ordered by time.
-    File(usize),
-    User(Value),
-    Wait,
+    action: MenuAction,
 }
 
 pub struct Comparison {
     pub source: LensSource,
     pub file: ScenarioSource,
-    pub options: Options,
+    pub document: Document<Options>,
     pub session: Session<Recording>,
     pub motion: Rc<Motion>,
     /// Whether the user has neither moved nor acted since choosing a ReplicaSet of the open cluster.
     pub is_new: bool,
     /// The kubectl command for the user's last action, if the prompt can run it.
     pub last_command: Option<String>,
-    pub(super) origins: Vec<Origin>,
-    /// How many of the edits the runs contain.
+    /// How many of the document's actions the runs contain.
     applied: usize,
     pub(super) target: Option<Target>,
     /// Whether the way to the target is played.
@@ -76,11 +68,12 @@ impl Comparison {
     pub fn new(
         source: LensSource,
         file: ScenarioSource,
-        options: Options,
+        document: Document<Options>,
         target: Target,
         lang: Lang,
     ) -> Result<Self, String> {
-        check_edits(options.edits.len(), lang)?;
+        let options = &document.scenario;
+        check_count(document.actions.len() + options.edits.len(), lang)?;
         let mut scenario = file.read(lang)?;
         scenario.max_steps = scenario.max_steps.min(MAX_STEPS);
         if let Some(on) = options.step_by_request {
@@ -98,7 +91,6 @@ impl Comparison {
             let recording = Recording::new(&world, options.replica_set.clone());
             Run::new(world, recording).with_scenario(scenario.into())
         };
-        let origins = (0..scenario.actions.len()).map(Origin::File).collect();
         let mut session = Session::new(run(scenario.clone()));
         if !options.single {
             session = session.with(run(without_expectations(scenario)));
@@ -106,13 +98,12 @@ impl Comparison {
         Ok(Comparison {
             source,
             file,
-            options,
+            document,
             motion: Motion::jump(&session).into(),
             is_new: matches!(target, Target::Settled),
             last_command: None,
             animated: false,
             session,
-            origins,
             applied: 0,
             target: Some(target),
         })
@@ -123,8 +114,7 @@ impl Comparison {
         // Discarded steps leave interned names behind, and names are ordered by age. Finishing the runs before each edit
         // makes that order independent of when the user clicked.
         if self.session.advance(4)? && self.has_pending_edit() {
-            self.apply(self.options.edits[self.applied].clone())?;
-            self.applied += 1;
+            self.perform_next()?;
         }
         self.show_target()?;
         Ok(self.is_complete())
@@ -135,13 +125,13 @@ impl Comparison {
     }
 
     /// Adds an action at the position. Later steps are simulated again, and upcoming actions keep their times.
-    pub fn act(&mut self, action: UserAction, lang: Lang) -> Result<(), String> {
-        check_edits(self.options.edits.len() + 1, lang)?;
+    pub fn act(&mut self, action: MenuAction, lang: Lang) -> Result<(), String> {
+        check_count(self.action_count() + 1, lang)?;
         let position = (!self.is_busy()).then(|| self.session.position());
-        // The prompt has no `annotate` or `create`.
-        let is_supported = !matches!(action, UserAction::Annotate | UserAction::Quota(_));
+        // The prompt cannot create a quota.
+        let is_supported = !matches!(action, MenuAction::Quota(_));
         self.last_command = self.command_for(&action, "").filter(|_| is_supported);
-        self.options.edits.push(Edit {
+        self.document.scenario.edits.push(Edit {
             position,
             time: self.time().0,
             action,
@@ -151,18 +141,28 @@ impl Comparison {
     }
 
     /// The same source and user actions, at the same time, with other settings.
-    pub fn reconfigured(&self, mut options: Options, minor: u32, lang: Lang) -> Result<Self, String> {
-        options.edits.iter_mut().for_each(|edit| edit.position = None);
+    pub fn reconfigured(&self, options: Options, minor: u32, lang: Lang) -> Result<Self, String> {
+        let mut document = self.document.clone();
+        document.scenario = Options {
+            edits: document.scenario.edits,
+            ..options
+        };
+        document
+            .scenario
+            .edits
+            .iter_mut()
+            .for_each(|edit| edit.position = None);
+        document.forget_steps();
         let file = ScenarioSource {
             minor: Some(minor),
             ..self.file.clone()
         };
         let target = self.target.unwrap_or(Target::Time(self.time()));
-        Comparison::new(self.source.clone(), file, options, target, lang)
+        Comparison::new(self.source.clone(), file, document, target, lang)
     }
 
     /// The kubectl command for an action. `pod` names its Pod; if it is empty, the first run's Pod is used.
-    pub fn command_for(&self, action: &UserAction, pod: &str) -> Option<String> {
+    pub fn command_for(&self, action: &MenuAction, pod: &str) -> Option<String> {
         let (run, mut pods) = (self.session.primary(), self.scenes()[0].pods.iter());
         let own = pods
             .find(|pod| pod.index.is_some() && pod.index == action.pod())
@@ -172,16 +172,32 @@ impl Comparison {
             names,
             set,
             own.map_or(pod, |pod| &pod.name),
-            self.options.edits.len() + 1,
+            self.action_count() + 1,
         )
     }
 
     /// The replicas that the user has just asked for, while that action is not shown yet.
     pub fn requested_replicas(&self, set: &str) -> Option<i32> {
-        match &self.options.edits.last()?.action {
-            UserAction::Scale(name, count) if name == set && self.is_busy() => Some(*count),
+        let scale = &self
+            .document
+            .actions
+            .last()
+            .and_then(|action| action.requests().first())
+            .unwrap_or_default()["scale"];
+        match self.options().edits.last().map(|edit| &edit.action) {
+            Some(MenuAction::Scale(name, count)) if name == set => Some(*count),
+            None if self.is_busy() && scale["name"] == set => scale["replicas"].as_i64()?.try_into().ok(),
             _ => None,
         }
+    }
+
+    pub fn options(&self) -> &Options {
+        &self.document.scenario
+    }
+
+    /// The number of the user's actions.
+    pub fn action_count(&self) -> usize {
+        self.document.actions.len() + self.options().edits.len()
     }
 
     /// The namespace of the shown ReplicaSet.
@@ -197,22 +213,12 @@ impl Comparison {
         scenario_of(self.session.primary())
     }
 
-    /// How many of the scenario's actions at least one run has performed.
-    pub fn actions_done(&self) -> usize {
-        self.session
-            .runs()
-            .iter()
-            .map(|run| run.actions_done(run.position()))
-            .max()
-            .unwrap_or(0)
-    }
-
     /// The counts of a run at a position of the timeline.
     pub fn sample(&self, run: usize, position: usize) -> Sample {
         self.session.runs()[run].recorder.samples[self.session.run_position(run, position)]
     }
 
-    pub fn state(&self) -> LensState<Options> {
+    pub fn state(&self) -> LensState<Document<Options>> {
         let position = match self.target {
             Some(Target::Position(position)) => position,
             Some(Target::Settled) => usize::MAX,
@@ -221,12 +227,12 @@ impl Comparison {
         LensState {
             source: self.source.clone(),
             position: position as u64,
-            options: self.options.clone(),
+            options: self.document.clone(),
         }
     }
 
     pub(super) fn has_pending_edit(&self) -> bool {
-        self.applied < self.options.edits.len()
+        self.applied < self.action_count()
     }
 
     /// Whether an action has not been shown yet, so that the position is about to change.
@@ -234,72 +240,43 @@ impl Comparison {
         self.has_pending_edit() || matches!(self.target, Some(Target::Acted(_)))
     }
 
-    fn apply(
-        &mut self,
-        Edit {
-            position,
-            time,
-            action,
-        }: Edit,
-    ) -> Result<(), HistoryError> {
-        let position = self.find(position.map_or(Target::Time(Time(time)), Target::Position));
-        self.session.seek(position.unwrap_or(usize::MAX))?;
-        self.motion = Motion::jump(&self.session).into();
-        let (mut at, done) = (self.time().max(Time(time)), self.actions_done());
-        let upcoming = &self.scenario().actions[done..];
-        let (replaced, origins) = match action {
-            UserAction::Cancel(index) if (done..self.origins.len()).contains(&index) => {
-                (index..index + 1, Vec::new())
-            }
-            UserAction::Wait => {
-                at = at + EXPECTATIONS_TIMEOUT + Duration::from_secs(1);
-                let index = done + upcoming.partition_point(|timed| timed.at <= at);
-                (index..index, vec![Origin::Wait])
-            }
-            _ => (done..done, self.entries(&action, at)),
+    /// Performs the document's next action. If there is none, the next menu action is added to it first.
+    fn perform_next(&mut self) -> Result<(), HistoryError> {
+        let edit =
+            (self.applied == self.document.actions.len()).then(|| self.document.scenario.edits.remove(0));
+        let mut action = match &edit {
+            Some(edit) => UserAction::at(Time(edit.time), Operation::Wait),
+            None => self.document.actions[self.applied].clone(),
         };
-        // Each run has its own names, so each reads the entries itself.
-        let mut scenarios = Vec::new();
-        for run in self.session.runs_mut() {
-            let mut scenario = scenario_of(run).clone();
-            let world = run.world_mut()?;
-            let actions = origins.iter().map(|origin| {
-                let Origin::User(entry) = origin else {
-                    return Some(Action::Fault(Fault::Sleep(at)));
-                };
-                let text = entry.to_string();
-                let source = Source {
-                    name: "action",
-                    bytes: text.as_bytes(),
-                };
-                read_unresolved_action(source, world, scenario.epoch, Limits::default()).ok()
-            });
-            // Only a damaged link has an unreadable action.
-            let Some(actions) = actions.collect::<Option<Vec<_>>>() else {
-                return Ok(());
+        action.step = edit.as_ref().map_or(action.step, |edit| edit.position);
+        let position = self.session.position_of(&action);
+        self.session.seek(position)?;
+        self.motion = Motion::jump(&self.session).into();
+        if let Some(edit) = edit {
+            let at = self.time().max(action.time());
+            action = match edit.action {
+                MenuAction::Cancel(index) => UserAction::at(at, Operation::Cancel(index)),
+                MenuAction::Wait => UserAction::at(
+                    at + EXPECTATIONS_TIMEOUT + Duration::from_secs(1),
+                    Operation::Wait,
+                ),
+                other => UserAction::at(at, Operation::Requests(self.requests(&other))),
             };
-            scenario.actions.splice(
-                replaced.clone(),
-                actions.into_iter().map(|action| TimedAction { at, action }),
-            );
-            if let Until::Time(end) = &mut scenario.until {
-                *end = (at + FOLLOW_UP).max(*end);
-            }
-            scenarios.push(Arc::new(scenario));
+            action.step = Some(position);
+            self.document.actions.push(action);
         }
-        if !origins.is_empty() && matches!(self.target, None | Some(Target::Acted(_))) {
-            self.target = Some(Target::Acted(replaced.start + origins.len()));
+        let action = &mut self.document.actions[self.applied];
+        self.applied += 1;
+        if let Some(count) = self.session.perform(action, FOLLOW_UP)?
+            && (action.operation == Operation::Wait || !action.requests().is_empty())
+            && matches!(self.target, None | Some(Target::Acted(_)))
+        {
+            self.target = Some(Target::Acted(count));
         }
-        self.origins.splice(replaced, origins);
-        self.session.truncate()?;
-        self.session
-            .runs_mut()
-            .iter_mut()
-            .zip(scenarios)
-            .try_for_each(|(run, scenario)| run.amend(scenario))
+        Ok(())
     }
 
-    fn entries(&self, action: &UserAction, at: Time) -> Vec<Origin> {
+    fn requests(&self, action: &MenuAction) -> Vec<Value> {
         let run = self.session.primary();
         let Some(set) = run.recorder.focused(run.world()) else {
             return Vec::new();
@@ -309,16 +286,12 @@ impl Comparison {
             .iter()
             .filter_map(|scene| Some(scene.replica_sets.first()?.counts.stored as usize))
             .max();
-        let mut entries = action.entries(
+        action.entries(
             &run.world().cluster().names,
             set,
             pods.unwrap_or(0),
             self.applied + 1,
-        );
-        entries
-            .iter_mut()
-            .for_each(|entry| entry["at"] = at.to_string().into());
-        entries.into_iter().map(Origin::User).collect()
+        )
     }
 }
 
@@ -326,9 +299,9 @@ fn scenario_of(run: &Run<Recording>) -> &Scenario {
     run.scenario().expect("every run plays a scenario")
 }
 
-fn check_edits(count: usize, lang: Lang) -> Result<(), String> {
-    if count > MAX_EDITS {
-        return Err(tr!(lang, expectations_too_many_actions, count = MAX_EDITS));
+fn check_count(count: usize, lang: Lang) -> Result<(), String> {
+    if count > MAX_ACTIONS {
+        return Err(tr!(lang, expectations_too_many_actions, count = MAX_ACTIONS));
     }
     Ok(())
 }

@@ -2,6 +2,7 @@ use super::*;
 use crate::state::{LensSource, ScenarioSource};
 use kubeloupe_core::object::Time;
 use kubeloupe_core::workloads::ExpectationsCheck;
+use kubeloupe_engine::document::Document;
 use kubeloupe_engine::kubectl::{self, Context};
 use kubeloupe_engine::workloads::{
     RequestKind, RunView, SyncRecord, caption, conclusion, key_positions, wait_caption,
@@ -15,7 +16,7 @@ fn finish(lens: &mut Comparison) {
     while !lens.advance().unwrap() {}
 }
 
-fn play_with(slug: &str, options: Options, target: Target) -> Comparison {
+fn play_with(slug: &str, options: Document<Options>, target: Target) -> Comparison {
     let source = LensSource::Preset(slug.to_owned());
     let file = scenario_file(&source, None, "", En).unwrap();
     let mut lens = Comparison::new(source, file, options, target, En).unwrap();
@@ -24,10 +25,10 @@ fn play_with(slug: &str, options: Options, target: Target) -> Comparison {
 }
 
 fn play(slug: &str, target: Target) -> Comparison {
-    play_with(slug, Options::default(), target)
+    play_with(slug, Document::default(), target)
 }
 
-fn act(lens: &mut Comparison, action: UserAction) {
+fn act(lens: &mut Comparison, action: MenuAction) {
     lens.act(action, En).unwrap();
     finish(lens);
 }
@@ -183,7 +184,7 @@ fn a_wait_is_described_from_the_scene_on_screen() {
 fn an_action_in_the_past_changes_only_later_steps_of_both_runs() {
     let mut lens = play("label-away", Target::Position(5));
     let before = lens.scenes().to_vec();
-    act(&mut lens, UserAction::Scale("web".into(), 5));
+    act(&mut lens, MenuAction::Scale("web".into(), 5));
     assert!(
         lens.scenes()
             .iter()
@@ -199,7 +200,7 @@ fn an_action_in_the_past_changes_only_later_steps_of_both_runs() {
 fn only_upcoming_actions_can_be_cancelled() {
     let mut lens = play("quota", Target::Acted(1));
     for (index, left) in [(0, 2), (usize::MAX, 2), (1, 1)] {
-        act(&mut lens, UserAction::Cancel(index));
+        act(&mut lens, MenuAction::Cancel(index));
         assert_eq!(lens.scenario().actions.len(), left);
     }
     assert_eq!(peak(&lens, 0), 10);
@@ -207,8 +208,8 @@ fn only_upcoming_actions_can_be_cancelled() {
 }
 
 #[test]
-fn every_user_action_is_performed_and_exported() {
-    use UserAction::*;
+fn every_menu_action_is_performed_and_exported() {
+    use MenuAction::*;
     let mut lens = play("restart", END);
     let actions = [
         (DeletePod(1), 2),
@@ -230,10 +231,10 @@ fn every_user_action_is_performed_and_exported() {
         (Lag(WatchedKind::Pod, 500), 4),
     ];
     for (action, pods) in actions {
-        let done = lens.actions_done();
+        let done = lens.session.actions_done();
         act(&mut lens, action.clone());
         assert_eq!(
-            (lens.actions_done() > done, stored(&lens)),
+            (lens.session.actions_done() > done, stored(&lens)),
             (true, [pods; 2]),
             "{action:?}"
         );
@@ -253,20 +254,21 @@ fn every_user_action_is_performed_and_exported() {
 #[test]
 fn actions_within_a_sync_survive_a_link_and_a_change_of_settings() {
     let mut lens = play("behind", Target::Time(Time::from_secs(1)));
-    act(&mut lens, UserAction::Scale("web".into(), 7));
+    act(&mut lens, MenuAction::Scale("web".into(), 7));
     lens.seek(5, false).unwrap();
-    act(&mut lens, UserAction::DeletePod(0));
+    act(&mut lens, MenuAction::DeletePod(0));
     lens.seek(40, false).unwrap();
-    let options = serde_json::from_value(serde_json::to_value(&lens.options).unwrap()).unwrap();
+    let options = serde_json::from_value(serde_json::to_value(&lens.document).unwrap()).unwrap();
     assert_eq!(
         play_with("behind", options, Target::Position(40)).scenes(),
         lens.scenes()
     );
+    assert_export_matches(&mut lens);
 
     let options = Options {
         single: true,
         step_by_request: Some(false),
-        ..lens.options.clone()
+        ..lens.options().clone()
     };
     let mut lens = lens.reconfigured(options, 37, En).unwrap();
     lens.seek(usize::MAX, false).unwrap();
@@ -299,7 +301,7 @@ fn untrusted_state_is_rejected_or_clamped() {
     ] });
     let mut lens = play_with("label-away", serde_json::from_value(options).unwrap(), END);
     assert_eq!(stored(&lens), [3, 3]);
-    let error = (0..200).find_map(|_| lens.act(UserAction::Relist, En).err());
+    let error = (0..200).find_map(|_| lens.act(MenuAction::Relist, En).err());
     assert!(error.unwrap().contains("at most 200"));
 }
 
@@ -327,14 +329,14 @@ fn run_command(lens: &mut Comparison, command: &str) {
         command,
     );
     assert!(!outcome.failed, "{command}: {outcome:?}");
-    let action = UserAction::from_requests(&outcome.actions, &lens.scenes()[0]);
+    let action = MenuAction::from_requests(&outcome.actions, &lens.scenes()[0]);
     act(lens, action.unwrap());
 }
 
 #[test]
 fn a_click_and_its_kubectl_command_have_the_same_result() {
-    use UserAction::*;
-    for action in [Scale("web".into(), 5), DeletePod(1), RemoveLabels(2)] {
+    use MenuAction::*;
+    for action in [Scale("web".into(), 5), DeletePod(1), RemoveLabels(2), Annotate] {
         let [mut clicked, mut typed] = [(); 2].map(|()| play("behind", END));
         act(&mut clicked, action.clone());
         run_command(&mut typed, clicked.last_command.as_ref().unwrap());

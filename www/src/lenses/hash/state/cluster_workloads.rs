@@ -107,8 +107,7 @@ mod tests {
     use super::*;
     use crate::cluster::Sample;
     use crate::lenses::deletion::model::opened_sample;
-    use crate::lenses::deletion::model::{Change, Document, Edit, apply};
-    use kubeloupe_core::apiserver::Cluster;
+    use crate::lenses::deletion::model::{Change, Edit, Workspace, apply};
     use kubeloupe_formats::text::Lang;
 
     fn read(source: Rc<Source>) -> (Vec<String>, Option<String>) {
@@ -132,25 +131,16 @@ mod tests {
             let id = before.catalog.find(kind, "shop", name).expect(name);
             before.catalog.get(id).object.as_ref().expect(name).key()
         };
-        let catalog = &before.catalog;
-        let objects = catalog.opened().filter_map(|id| catalog.get(id).object.clone());
-        let mut document = Document {
-            cluster: Cluster {
-                names: catalog.names().clone(),
-                ..before.cluster.clone()
-            },
-            objects: objects.collect(),
-            ..Document::blank("drawn".to_owned(), before.cluster.minor)
-        };
+        let mut state = before.initial_state();
         let edits = [
             Edit::Change(key("Deployment", "web"), Change::Name("front".to_owned())),
             Edit::Duplicate(key("Deployment", "api")),
             Edit::Remove(key("Deployment", "api")),
         ];
         for edit in edits {
-            document = apply(&document, &edit).unwrap().document;
+            state = apply(&state, &edit).unwrap().state;
         }
-        let (edited, skip_reason) = read(Rc::new(document.source()));
+        let (edited, skip_reason) = read(Workspace::from_initial_state(state).source().clone());
         assert!(edited.contains(&"Deployment shop/front".to_owned()), "{edited:?}");
         assert!(!edited.contains(&"Deployment shop/web".to_owned()), "{edited:?}");
         assert!(!edited.contains(&"Deployment shop/api".to_owned()), "{edited:?}");

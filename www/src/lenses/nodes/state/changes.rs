@@ -3,11 +3,13 @@
 use super::options::Changes;
 use super::{
     FaultKind, FaultPlan, FaultTarget, LoadedScenario, MAX_SECONDS, NodesState, Options, Preset, Report,
-    RunRequest, Settings, TimedRequest, has_nodes,
+    RunRequest, Settings, has_nodes,
 };
 use crate::cluster::Source;
+use crate::components::HistoryCommand;
 use crate::state::{LensSource, LensState};
 use kubeloupe_core::object::Time;
+use kubeloupe_engine::document::{ChangeName, Document, Operation, UserAction};
 use kubeloupe_formats::scenario::Topology;
 use serde_json::{Value, json};
 use std::rc::Rc;
@@ -24,69 +26,89 @@ impl NodesState {
         });
     }
 
-    pub fn restore(&mut self, saved: LensState<Options>) {
+    pub fn restore(&mut self, saved: LensState<Document<Options>>) {
         self.open(saved.source, saved.options);
         // Discard the results even if the run is the same: its captions may predate the loading of a language.
         (self.results, self.openings) = (Default::default(), self.openings + 1);
-        (self.cursor, self.is_restored) = (Time(saved.position.try_into().unwrap_or(i64::MAX)), true);
+        (self.cursor, self.is_restored) = (time_at(saved.position), true);
     }
 
     pub fn open_preset(&mut self, preset: Preset) {
-        self.open(LensSource::Preset(preset.slug.to_owned()), preset.options());
+        self.open(
+            LensSource::Preset(preset.slug.to_owned()),
+            Document::new(preset.options()),
+        );
     }
 
+    /// Replaces the cluster. The user's actions are discarded, because they name the nodes of the old one.
     pub fn generate(&mut self, topology: Topology) {
         if !self.preset().is_some_and(Preset::is_generated) {
             self.open_preset(Preset::DEFAULT);
         }
-        self.change_source(|state| state.options.generate = Some(topology));
+        self.edit(ChangeName::Setting("generate"), |document| {
+            (document.scenario.generate, document.actions) = (Some(topology), Vec::new())
+        });
     }
 
     pub fn use_cluster(&mut self) {
         if self.source != LensSource::Cluster {
-            self.open(LensSource::Cluster, Options::default());
+            self.open(LensSource::Cluster, Document::default());
         }
     }
 
-    pub fn set_replaces(&mut self, replaces: bool) {
-        self.change_source(|state| state.options.replaces = Some(replaces));
+    /// Changes a setting. `key` tells it from the others.
+    pub fn set(&mut self, key: &'static str, change: impl FnOnce(&mut Options)) {
+        self.edit(ChangeName::Setting(key), |document| {
+            change(&mut document.scenario)
+        });
     }
 
     /// Adds a fault at the shown time. It replaces a preset's faults if they are unchanged and none has started.
     pub fn inject(&mut self, kind: FaultKind, target: FaultTarget) {
-        if self.loaded.is_some() {
-            let at = self.extend_run();
+        let at = self.cursor();
+        if let Some(loaded) = self.loaded.clone() {
+            self.act(FaultPlan { at, kind, target }.operation(&loaded));
             if self.faults().iter().all(|fault| fault.at > at) {
-                self.options.faults.get_or_insert_default();
+                self.document.scenario.faults.get_or_insert_default();
             }
-            self.add_fault(FaultPlan { at, kind, target });
         }
     }
 
-    pub fn add_fault(&mut self, fault: FaultPlan) {
-        if self.loaded.is_some() {
-            let faults = self.options.faults.insert(self.faults());
-            faults.insert(faults.partition_point(|other| other.at <= fault.at), fault);
+    /// Adds faults at their own times.
+    pub fn add_faults(&mut self, faults: &[FaultPlan]) {
+        if let Some(loaded) = self.loaded.clone() {
+            let actions = faults
+                .iter()
+                .map(|fault| UserAction::at(fault.at, fault.operation(&loaded)));
+            self.edit(ChangeName::Action, |document| document.actions.extend(actions));
         }
     }
 
-    pub fn remove_fault(&mut self, index: usize) {
-        if self.loaded.is_some() {
-            remove(self.options.faults.insert(self.faults()), index);
-        }
+    /// Removes one of the scenario's faults, or after those one of the user's actions.
+    pub fn remove_action(&mut self, index: usize) {
+        let mut faults = self.faults();
+        self.edit(ChangeName::RemoveAction, |document| {
+            match index.checked_sub(faults.len()) {
+                Some(index) if index < document.actions.len() => drop(document.actions.remove(index)),
+                Some(_) => {}
+                None => {
+                    faults.remove(index);
+                    document.scenario.faults = Some(faults);
+                }
+            }
+        });
     }
 
-    /// Adds the scenario actions of a kubectl command at the shown time.
-    pub fn add_requests(&mut self, actions: Vec<Value>) {
-        for action in actions {
-            let at = self.extend_run().0;
-            self.options.requests.push(TimedRequest { at, action });
+    /// Performs the scenario actions of a click or a kubectl command at the shown time.
+    pub fn add_requests(&mut self, requests: Vec<Value>) {
+        if !requests.is_empty() {
+            self.act(Operation::Requests(requests));
         }
     }
 
     /// Starts a drain at the shown time, or stops the one that is running.
     pub fn toggle_drain(&mut self, node: usize) {
-        let Some(history) = self.report(self.options.side).map(|report| &report.history) else {
+        let Some(history) = self.report(self.options().side).map(|report| &report.history) else {
             return;
         };
         let name = &history.roster.nodes[node].name;
@@ -99,45 +121,44 @@ impl NodesState {
         self.add_requests(vec![action]);
     }
 
-    pub fn remove_request(&mut self, index: usize) {
-        remove(&mut self.options.requests, index);
-    }
-
-    /// Restores the scenario's faults and duration, and discards the user's commands.
-    pub fn start_over(&mut self) {
-        self.discarded = Some((self.cursor, self.options.clone()));
-        (self.options.faults, self.options.requests, self.options.until) = Default::default();
-        self.jump_to(Time::START);
-    }
-
-    /// Reverses [`NodesState::start_over`].
-    pub fn undo_start_over(&mut self) {
-        if let Some((
-            time,
-            Options {
-                faults,
-                requests,
-                until,
-                ..
-            },
-        )) = self.discarded.take()
-        {
-            (self.options.faults, self.options.requests, self.options.until) = (faults, requests, until);
-            self.jump_to(time);
+    pub fn run(&mut self, command: HistoryCommand) {
+        let (current, position) = (self.document.clone(), self.cursor.0 as u64);
+        let restored = match command {
+            HistoryCommand::Undo => self.history.undo(current, position),
+            HistoryCommand::Redo => self.history.redo(current, position),
+            HistoryCommand::StartOver => {
+                self.history.push(ChangeName::StartOver, current, position);
+                let options = Options {
+                    faults: None,
+                    until: None,
+                    ..self.options().clone()
+                };
+                Some((Document::new(options), 0))
+            }
+        };
+        if let Some((document, position)) = restored {
+            self.change_source(|state| state.document = document);
+            self.seek(time_at(position));
+            self.jumps += 1;
         }
     }
 
-    /// Changes the settings of the run that is shown.
-    pub fn set_settings(&mut self, settings: Settings) {
-        self.options.changes[self.options.side] = Changes::between(self.base_settings(), settings);
+    /// Changes the settings of the run that is shown. `key` tells the changed one from the others.
+    pub fn set_settings(&mut self, key: &'static str, settings: Settings) {
+        let changes = Changes::between(self.base_settings(), settings);
+        self.set(key, |options| options.changes[options.side] = changes);
     }
 
     pub fn compare(&mut self, compares: bool) {
-        (self.options.compares, self.options.side) = (compares, usize::from(compares));
-        (self.options.changes[1], self.results[1]) = match compares {
-            true => (self.options.changes[0].clone(), self.results[0].clone()),
-            false => Default::default(),
-        };
+        self.set("compare", |options| {
+            (options.compares, options.side) = (compares, usize::from(compares));
+            options.changes[1] = if compares {
+                options.changes[0].clone()
+            } else {
+                Changes::default()
+            };
+        });
+        self.results[1] = self.results[0].clone().filter(|_| compares);
     }
 
     pub fn set_loaded(&mut self, generation: u32, loaded: Result<Rc<LoadedScenario>, String>) {
@@ -152,9 +173,36 @@ impl NodesState {
         (self.error, self.results) = (Some(error), [None, None]);
     }
 
-    fn open(&mut self, source: LensSource, options: Options) {
-        self.change_source(|state| (state.source, state.options, state.discarded) = (source, options, None));
+    fn open(&mut self, source: LensSource, document: Document<Options>) {
+        self.history = document.history(|action| action.time().0 as u64);
+        self.change_source(|state| (state.source, state.document) = (source, document));
         self.jump_to(Time::START);
+    }
+
+    /// Changes the document so that the change can be undone.
+    fn edit(&mut self, name: ChangeName, change: impl FnOnce(&mut Document<Options>)) {
+        self.history
+            .push(name, self.document.clone(), self.cursor.0 as u64);
+        self.change_source(|state| change(&mut state.document));
+    }
+
+    /// Adds an action after the steps that are shown, and leaves time for its effects.
+    fn act(&mut self, operation: Operation) {
+        let cursor = self.cursor();
+        let seconds = (cursor.0 / Time::from_secs(60).0 + 1 + MINUTES_AFTER_ACTION) * 60;
+        let is_too_short = self
+            .planned_end()
+            .is_some_and(|end| end < Time::from_secs(seconds));
+        self.seek(cursor);
+        self.edit(ChangeName::Action, |document| {
+            document.actions.push(match cursor {
+                Time::START => UserAction::at(cursor, operation),
+                _ => UserAction::after(cursor, operation),
+            });
+            if is_too_short {
+                document.scenario.until = Some(seconds.min(MAX_SECONDS));
+            }
+        });
     }
 
     /// Makes a change, and loads the scenario again if it depends on that change.
@@ -168,8 +216,8 @@ impl NodesState {
                 state.source.clone(),
                 state.minor,
                 cluster,
-                state.options.generate,
-                state.options.replaces,
+                state.options().generate,
+                state.options().replaces,
             )
         };
         let before = inputs(self);
@@ -193,24 +241,10 @@ impl NodesState {
             return;
         };
         if !is_sample && cluster.controllers.is_some() && has_nodes(&cluster) {
-            self.open(LensSource::Cluster, Options::default());
+            self.open(LensSource::Cluster, Document::default());
         } else if self.source == LensSource::Cluster {
             self.open_preset(Preset::DEFAULT);
         }
-    }
-
-    /// Leaves time for the effects of an action at the shown time, which it returns.
-    fn extend_run(&mut self) -> Time {
-        let cursor = self.cursor();
-        let seconds = (cursor.0 / Time::from_secs(60).0 + 1 + MINUTES_AFTER_ACTION) * 60;
-        if self
-            .planned_end()
-            .is_some_and(|end| end < Time::from_secs(seconds))
-        {
-            self.options.until = Some(seconds.min(MAX_SECONDS));
-        }
-        self.seek(cursor);
-        cursor
     }
 
     pub fn accept_report(&mut self, side: usize, request: RunRequest, report: Report) {
@@ -226,8 +260,6 @@ impl NodesState {
     }
 }
 
-fn remove<T>(items: &mut Vec<T>, index: usize) {
-    if index < items.len() {
-        items.remove(index);
-    }
+fn time_at(position: u64) -> Time {
+    Time(position.try_into().unwrap_or(i64::MAX))
 }

@@ -1,8 +1,8 @@
 //! Writes the state of the lens as a scenario file.
 
-use super::{NodesState, Options};
+use super::NodesState;
 use crate::state::ScenarioSource;
-use kubeloupe_core::object::{Time, merge_fields};
+use kubeloupe_engine::document::Document;
 use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::Limit;
 use kubeloupe_formats::scenario::with_actions;
@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 
 /// The scenario without the editable faults and the changed settings. For the open cluster, it has no objects.
 pub(super) fn base_document(state: &NodesState) -> Value {
-    let options = &state.options;
+    let options = state.options();
     let mut document = json!({ "kubeloupe": "v1", "nodes": { "fromDump": true }, "until": "15m" });
     if let Some(preset) = state.preset() {
         document = preset.document();
@@ -44,7 +44,7 @@ pub fn scenario_file(state: &NodesState) -> String {
     let original = state
         .script()
         .or(state.preset().map(|preset| super::load::script(preset.file())));
-    if let Some(script) = original.filter(|_| state.options == Options::default()) {
+    if let Some(script) = original.filter(|_| state.document == Document::default()) {
         return ScenarioSource {
             minor: Some(state.minor),
             ..script
@@ -52,7 +52,7 @@ pub fn scenario_file(state: &NodesState) -> String {
         .written();
     }
     let mut document = base_document(state);
-    let changes = &state.options.changes[state.options.side];
+    let changes = &state.options().changes[state.options().side];
     for (flag, value) in changes.valid_flags() {
         // Parsing the text keeps integers whole, and 0.1 short.
         document["flags"][flag.name()] = value.to_string().parse().unwrap_or_default();
@@ -67,16 +67,7 @@ pub fn scenario_file(state: &NodesState) -> String {
         document["until"] = until.to_string().into();
     }
     if let Some(loaded) = &state.loaded {
-        let scripted = document["actions"].as_array().into_iter().flatten().cloned();
-        let requests = state.options.requests.iter().map(|request| {
-            let mut action = request.action.clone();
-            merge_fields(&mut action, &json!({ "at": Time(request.at).to_string() }));
-            action
-        });
-        document["actions"] = scripted
-            .chain(state.faults().iter().flat_map(|fault| fault.to_json(loaded)))
-            .chain(requests)
-            .collect();
+        state.with_faults(loaded).write_actions(&mut document);
     }
     format!("{document:#}\n")
 }

@@ -1,13 +1,11 @@
 //! The faults that the user can add. Their serialized form is part of the link format.
 
 use super::LoadedScenario;
-use kubeloupe_core::apiserver::Reason;
-use kubeloupe_core::nodes::{NodeFault, RefusedCalls, RefusedVerb};
-use kubeloupe_core::object::{ConditionStatus, Duration, Name, Time, merge_fields};
-use kubeloupe_core::sim::{Action, Fault};
+use kubeloupe_core::object::{Duration, Name, Time, merge_fields};
+use kubeloupe_engine::document::{Operation, UserAction};
 use kubeloupe_engine::nodes::Roster;
 use serde::{Deserialize, Serialize};
-use serde_json::{Value, json};
+use serde_json::json;
 use std::ops::Range;
 
 /// A fault, or the recovery from one.
@@ -86,28 +84,6 @@ impl FaultKind {
             Self::CacheStalls | Self::CacheResumes | Self::LeaseReadsFail(_) | Self::Restart
         )
     }
-
-    fn on_node(self, node: Name) -> Vec<NodeFault> {
-        let reports = |ready| NodeFault::Ready { node, ready };
-        match self {
-            Self::Down => vec![NodeFault::Node { node, down: true }],
-            Self::LeaseStops => vec![NodeFault::Lease { node, stops: true }],
-            Self::StatusStops => vec![NodeFault::Status { node, stops: true }],
-            Self::NotReady => vec![reports(ConditionStatus::False)],
-            Self::ClockBack(behind) => vec![NodeFault::Clock { node, behind }],
-            Self::Recovers => vec![
-                NodeFault::Node { node, down: false },
-                NodeFault::Lease { node, stops: false },
-                NodeFault::Status { node, stops: false },
-                NodeFault::Clock {
-                    node,
-                    behind: Duration::ZERO,
-                },
-                reports(ConditionStatus::True),
-            ],
-            Self::CacheStalls | Self::CacheResumes | Self::LeaseReadsFail(_) | Self::Restart => Vec::new(),
-        }
-    }
 }
 
 impl FaultTarget {
@@ -128,33 +104,29 @@ impl FaultTarget {
 }
 
 impl FaultPlan {
-    pub fn actions(self, loaded: &LoadedScenario) -> Vec<Action> {
-        let (kind, roster) = (loaded.kinds.lease, &loaded.roster);
-        let faults = match self.kind {
-            FaultKind::Restart => return vec![Action::Fault(Fault::RestartControllers)],
-            FaultKind::CacheStalls => vec![NodeFault::Cache { kind, stalls: true }],
-            FaultKind::CacheResumes => vec![NodeFault::Cache { kind, stalls: false }],
-            FaultKind::LeaseReadsFail(times) => vec![NodeFault::Refuse(RefusedCalls {
-                verb: RefusedVerb::Get,
-                kind,
-                name: Name::EMPTY,
-                times,
-                reason: Reason::InternalError,
-            })],
-            kind => self
-                .target
-                .nodes(roster)
-                .flat_map(|node| kind.on_node(roster.nodes[node].id))
-                .collect(),
-        };
-        faults
+    /// The fault that an action of the user consists of, if it is one that the lens offers.
+    pub fn of_action(action: &UserAction, loaded: &LoadedScenario) -> Option<Self> {
+        let (roster, at) = (&loaded.roster, action.time());
+        let fields = action.requests().first()?["fault"].as_object()?.values().next()?;
+        let node = roster.nodes.iter().position(|node| fields["node"] == *node.name);
+        let zones = (0..roster.zones.len()).map(|zone| match fields["count"].as_u64() {
+            Some(count) => FaultTarget::First {
+                zone,
+                count: count as usize,
+            },
+            None => FaultTarget::Zone(zone),
+        });
+        let targets = node
+            .map(FaultTarget::Node)
             .into_iter()
-            .map(|fault| Action::Fault(Fault::Nodes(fault)))
-            .collect()
+            .chain(zones)
+            .chain([FaultTarget::All]);
+        let mut plans = targets.flat_map(|target| FaultKind::ALL.map(|kind| FaultPlan { at, kind, target }));
+        plans.find(|plan| plan.operation(loaded) == action.operation)
     }
 
-    /// The same as [`FaultPlan::actions`], for a scenario file.
-    pub fn to_json(self, loaded: &LoadedScenario) -> Vec<Value> {
+    /// The entries of a scenario's `actions`.
+    pub fn operation(self, loaded: &LoadedScenario) -> Operation {
         let faults = match self.kind {
             FaultKind::Down => json!({ "nodeOutage": {} }),
             FaultKind::LeaseStops => json!({ "leaseStops": {} }),
@@ -178,11 +150,7 @@ impl FaultPlan {
             key => format!("{}:{}", names.text(key.region), names.text(key.zone)),
         };
         // `zone` selects only the nodes that exist at the start.
-        let initial = loaded
-            .objects
-            .iter()
-            .filter(|object| object.kind == loaded.kinds.node);
-        let has_all_nodes = initial.count() == roster.nodes.len();
+        let has_all_nodes = loaded.has_all_nodes;
         let targets = match self.target {
             _ if !self.kind.affects_nodes() => vec![json!({})],
             FaultTarget::All if has_all_nodes => (0..roster.zones.len())
@@ -190,7 +158,7 @@ impl FaultPlan {
                 .collect(),
             FaultTarget::Zone(zone) if has_all_nodes => vec![json!({ "zone": name(zone) })],
             FaultTarget::First { zone, count } if has_all_nodes => {
-                vec![json!({ "zone": name(zone), "count": count })]
+                vec![json!({ "zone": name(zone), "count": count.min(roster.zones[zone].nodes.len()) })]
             }
             target => target
                 .nodes(roster)
@@ -201,9 +169,9 @@ impl FaultPlan {
         for (fault, fields) in faults.as_object().into_iter().flatten() {
             for mut target in targets.clone() {
                 merge_fields(&mut target, fields);
-                actions.push(json!({ "at": self.at.to_string(), "fault": { fault: target } }));
+                actions.push(json!({ "fault": { fault: target } }));
             }
         }
-        actions
+        Operation::Requests(actions)
     }
 }

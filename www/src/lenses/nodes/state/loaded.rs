@@ -18,8 +18,9 @@ pub struct LoadedScenario {
     /// The scenario without its objects, so that each run can copy it cheaply.
     pub scenario: Scenario,
     pub objects: Vec<Arc<Object>>,
-    pub kinds: NodeKinds,
     pub roster: Rc<Roster>,
+    /// Whether every node of the roster exists at the start.
+    pub has_all_nodes: bool,
     /// The actions of `scenario`, for display.
     pub scripted: Vec<ScriptedAction>,
     /// The actions of a preset, which are moved out of `scenario` so that the user can edit them.
@@ -33,11 +34,12 @@ impl LoadedScenario {
         let kinds = NodeKinds::of(&scenario.cluster).ok_or(tr!(lang, nodes_none))?;
         let roster = Roster::new(&scenario);
         check_size(lang, roster.nodes.len(), roster.pod_count)?;
+        let initial_nodes = scenario.objects.iter().filter(|object| object.kind == kinds.node);
         Ok(LoadedScenario {
+            has_all_nodes: initial_nodes.count() == roster.nodes.len(),
             objects: std::mem::take(&mut scenario.objects),
             scripted: scripted::recognize_all(&scenario.actions, &roster, kinds),
             scenario,
-            kinds,
             roster: roster.into(),
             preset_faults: Vec::new(),
             snapshot: None,

@@ -19,7 +19,7 @@ pub use export::scenario_file;
 pub use fault::{FaultKind, FaultPlan, FaultTarget};
 pub use load::{has_nodes, load};
 pub use loaded::LoadedScenario;
-pub use options::{MAX_SECONDS, Options, TimedRequest, check_topology};
+pub use options::{MAX_SECONDS, Options, check_topology};
 pub use preset::Preset;
 pub use scripted::ScriptedAction;
 pub use settings::{Flag, Settings};

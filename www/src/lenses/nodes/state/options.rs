@@ -1,9 +1,9 @@
 use super::{FaultKind, FaultPlan, Flag, Settings};
 use kubeloupe_core::object::Time;
+use kubeloupe_engine::document::UserAction;
 use kubeloupe_formats::scenario::Topology;
 use kubeloupe_formats::text::Lang;
 use serde::{Deserialize, Serialize};
-use serde_json::Value;
 use std::collections::BTreeMap;
 
 const MAX_ZONES: u32 = 9;
@@ -12,7 +12,7 @@ const MAX_PODS: usize = 180_000;
 /// The latest time that the user can enter.
 pub const MAX_SECONDS: i64 = 86_400;
 
-/// What the user changed. This is part of the link format.
+/// How the scenario differs from its source. This is part of the link format.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Options {
@@ -20,10 +20,8 @@ pub struct Options {
     pub generate: Option<Topology>,
     /// Runs the ReplicaSet controller, for a preset or the open cluster. By default, the preset decides.
     pub replaces: Option<bool>,
-    /// Replaces the faults of a preset, or adds to the actions of a file.
+    /// Replaces the faults of a preset. The links of earlier releases have the user's faults here too.
     pub faults: Option<Vec<FaultPlan>>,
-    /// What the user did with kubectl.
-    pub requests: Vec<TimedRequest>,
     /// The duration in seconds.
     pub until: Option<i64>,
     /// The changed settings of runs A and B.
@@ -32,29 +30,6 @@ pub struct Options {
     pub compares: bool,
     /// The index of the run that is shown.
     pub side: usize,
-}
-
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct TimedRequest {
-    /// The time in nanoseconds.
-    pub at: i64,
-    /// A scenario action without `at`, such as `{"delete": {…}}`.
-    pub action: Value,
-}
-
-impl TimedRequest {
-    /// The verb, kind and name.
-    pub fn summary(&self) -> String {
-        let entries = self.action.as_object().into_iter().flatten();
-        let words = entries.flat_map(|(verb, target)| {
-            [
-                Some(verb.as_str()),
-                target["kind"].as_str(),
-                target["name"].as_str().or(target["node"].as_str()),
-            ]
-        });
-        words.flatten().collect::<Vec<_>>().join(" ")
-    }
 }
 
 /// Settings that differ from those of the scenario.
@@ -100,8 +75,8 @@ impl Changes {
 }
 
 impl Options {
-    /// Checks options from a link.
-    pub fn check(&self, lang: Lang) -> Result<(), String> {
+    /// Checks the options and the actions of a link.
+    pub fn check(&self, actions: &[UserAction], lang: Lang) -> Result<(), String> {
         self.generate
             .map_or(Ok(()), |topology| check_topology(lang, topology))?;
         // A fault can start at the latest time and last as long.
@@ -115,9 +90,12 @@ impl Options {
             (
                 "requests",
                 // kubectl creates nothing, and the picture could not show a new Node.
-                self.requests
-                    .iter()
-                    .all(|request| times.contains(&Time(request.at)) && request.action["create"].is_null()),
+                actions.iter().all(|action| {
+                    let mut requests = action.requests().iter();
+                    times.contains(&action.time())
+                        && requests.len() > 0
+                        && requests.all(|request| request["create"].is_null())
+                }),
             ),
             (
                 "until",

@@ -1,17 +1,15 @@
 //! Plays the runs on an engine session, in slices.
 
 use super::loaded::BATCH;
-use super::{FaultPlan, LoadedScenario, NodesState, Settings, TimedRequest};
+use super::{LoadedScenario, NodesState, Settings};
 use crate::ui::{Job, TimeSlicer};
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{Schedule, World};
-use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_core::versions::Switch;
+use kubeloupe_engine::document::UserAction;
 use kubeloupe_engine::nodes::{NodeRecorder, NodeReport};
 use kubeloupe_engine::{Run, Session};
-use kubeloupe_formats::Source;
-use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::scenario::{Scenario, TimedAction, Until, read_unresolved_action};
+use kubeloupe_formats::scenario::{Scenario, Until};
 use kubeloupe_formats::text::{Lang, describe_error};
 use std::rc::Rc;
 
@@ -54,22 +52,28 @@ impl std::ops::Deref for Report {
 pub struct RunRequest {
     pub loaded: Rc<LoadedScenario>,
     pub settings: Settings,
-    pub faults: Vec<FaultPlan>,
-    pub requests: Vec<TimedRequest>,
+    pub actions: Vec<UserAction>,
     pub until: Until,
 }
 
 impl RunRequest {
     /// The world after all steps up to `time`, simulated at once.
     pub fn world_at(&self, time: Time, lang: Lang) -> Option<World> {
-        let mut run = self.start(Until::Time(time), lang).ok()?;
+        let mut run = self.start(Until::Time(time));
         run.world_mut().ok()?.load(self.loaded.objects.iter().cloned());
+        self.add_actions(&mut run, lang).ok()?;
         run.advance(u32::MAX).ok()?;
         Some(run.world().clone())
     }
 
-    /// A run whose world is still empty. The error is a message about an invalid request.
-    fn start(&self, until: Until, lang: Lang) -> Result<Run<NodeRecorder>, String> {
+    /// Adds the actions to a run whose objects are loaded. The error is a message about an invalid action.
+    fn add_actions(&self, run: &mut Run<NodeRecorder>, lang: Lang) -> Result<(), String> {
+        run.add_actions(&self.actions)
+            .map_err(|error| describe_error(&error, lang))
+    }
+
+    /// A run whose world is still empty.
+    fn start(&self, until: Until) -> Run<NodeRecorder> {
         let mut scenario = Scenario {
             until,
             ..self.loaded.scenario.clone()
@@ -88,28 +92,8 @@ impl RunRequest {
         if scenario.namespaces_assumed {
             world.assume_namespaces();
         }
-        for fault in &self.faults {
-            let actions = fault.actions(&self.loaded).into_iter();
-            scenario
-                .actions
-                .extend(actions.map(|action| TimedAction { at: fault.at, action }));
-        }
-        for request in &self.requests {
-            let text = request.action.to_string();
-            let source = Source {
-                name: "kubectl",
-                bytes: text.as_bytes(),
-            };
-            let action = read_unresolved_action(source, &mut world, scenario.epoch, Limits::default());
-            let (at, action) = (
-                Time(request.at),
-                action.map_err(|error| describe_error(&error, lang))?,
-            );
-            scenario.actions.push(TimedAction { at, action });
-        }
-        sort_by_key(&mut scenario.actions, |timed| timed.at);
         let recorder = NodeRecorder::new(self.loaded.roster.clone(), &scenario.config);
-        Ok(Run::without_history(world, recorder).with_scenario(scenario.into()))
+        Run::without_history(world, recorder).with_scenario(scenario.into())
     }
 }
 
@@ -120,13 +104,7 @@ pub async fn simulate(
     job: &mut impl Checkpoint,
     mut update: impl FnMut(&dyn Fn(&mut NodesState)),
 ) -> Option<()> {
-    let runs = requests
-        .iter()
-        .map(|(_, request)| request.start(request.until, lang));
-    let runs = runs
-        .collect::<Result<Vec<_>, _>>()
-        .map_err(|error| update(&|state| state.fail(error.clone())));
-    let mut runs = runs.ok()?.into_iter();
+    let mut runs = requests.iter().map(|(_, request)| request.start(request.until));
     let first = Session::new(runs.next()?);
     let mut session = runs.fold(first, Session::with);
     let finished = async {
@@ -135,6 +113,10 @@ pub async fn simulate(
                 run.world_mut().ok()?.load(batch.iter().cloned());
                 job.checkpoint().await?;
             }
+            let added = request.add_actions(run, lang);
+            added
+                .map_err(|error| update(&|state| state.fail(error.clone())))
+                .ok()?;
         }
         let (mut slices, mut interval) = (0, REPORT_INTERVALS.0);
         loop {

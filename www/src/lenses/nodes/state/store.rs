@@ -4,6 +4,7 @@ use super::{FaultPlan, LoadedScenario, Options, Preset, Report, RunRequest, Sett
 use crate::cluster::Source;
 use crate::state::{LensSource, LensState, ScenarioSource};
 use kubeloupe_core::object::Time;
+use kubeloupe_engine::document::{Document, UndoHistory, UserAction};
 use kubeloupe_formats::scenario::Until;
 use std::rc::Rc;
 
@@ -13,7 +14,8 @@ pub const SIDES: [&str; 2] = ["A", "B"];
 #[derive(Clone)]
 pub struct NodesState {
     pub source: LensSource,
-    pub options: Options,
+    pub document: Document<Options>,
+    pub history: UndoHistory<Document<Options>>,
     pub minor: u32,
     /// The open cluster.
     pub cluster: Option<Rc<Source>>,
@@ -28,8 +30,6 @@ pub struct NodesState {
     pub jumps: u32,
     /// Where the last step forward started, unless the shown time has jumped since.
     pub stepped_from: Option<Time>,
-    /// The shown time and the options before the last Start over.
-    pub discarded: Option<(Time, Options)>,
     pub(super) cursor: Time,
     /// Whether the user has asked for a step that is not simulated yet.
     pub(super) awaits_step: bool,
@@ -43,7 +43,8 @@ impl NodesState {
     pub fn new(minor: u32) -> Self {
         NodesState {
             source: LensSource::Preset(Preset::DEFAULT.slug.to_owned()),
-            options: Options::default(),
+            document: Document::default(),
+            history: UndoHistory::default(),
             minor,
             cluster: None,
             generation: 0,
@@ -51,7 +52,6 @@ impl NodesState {
             loaded: None,
             error: None,
             jumps: 0,
-            discarded: None,
             stepped_from: None,
             cursor: Time::START,
             awaits_step: false,
@@ -61,12 +61,16 @@ impl NodesState {
     }
 
     /// The state for links and reloads. The position is in nanoseconds.
-    pub fn saved(&self) -> LensState<Options> {
+    pub fn saved(&self) -> LensState<Document<Options>> {
         LensState {
             source: self.source.clone(),
             position: self.cursor.0 as u64,
-            options: self.options.clone(),
+            options: self.document.clone(),
         }
+    }
+
+    pub fn options(&self) -> &Options {
+        &self.document.scenario
     }
 
     pub fn preset(&self) -> Option<Preset> {
@@ -89,16 +93,16 @@ impl NodesState {
     /// Whether the ReplicaSet controller runs on a preset or the open cluster.
     pub fn replaces_pods(&self) -> bool {
         let default = || self.preset().is_some_and(|preset| preset.topology().replica_sets);
-        self.options.replaces.unwrap_or_else(default)
+        self.options().replaces.unwrap_or_else(default)
     }
 
-    /// The faults that the user can remove, without those whose nodes do not exist.
+    /// The faults of the scenario that the user can remove, without those whose nodes do not exist.
     pub fn faults(&self) -> Vec<FaultPlan> {
         let Some(loaded) = &self.loaded else {
             return Vec::new();
         };
         let faults = self
-            .options
+            .options()
             .faults
             .as_ref()
             .unwrap_or(&loaded.preset_faults)
@@ -107,6 +111,33 @@ impl NodesState {
             .filter(|fault| !fault.target.nodes(&loaded.roster).is_empty())
             .copied()
             .collect()
+    }
+
+    /// The document whose actions are those faults, followed by the user's actions.
+    pub fn with_faults(&self, loaded: &LoadedScenario) -> Document<()> {
+        let faults = self.faults().into_iter();
+        let faults = faults.map(|fault| UserAction::at(fault.at, fault.operation(loaded)));
+        Document {
+            scenario: (),
+            actions: faults.chain(self.document.actions.iter().cloned()).collect(),
+        }
+    }
+
+    /// The times of the scenario's removable faults, and of the user's faults.
+    pub fn fault_times(&self) -> impl Iterator<Item = Time> {
+        let is_fault = |action: &&UserAction| {
+            action
+                .requests()
+                .iter()
+                .any(|request| request["fault"].is_object())
+        };
+        let own = self
+            .document
+            .actions
+            .iter()
+            .filter(is_fault)
+            .map(UserAction::time);
+        self.faults().into_iter().map(|fault| fault.at).chain(own)
     }
 
     /// The settings of the scenario.
@@ -118,41 +149,36 @@ impl NodesState {
     }
 
     pub fn settings_of(&self, side: usize) -> Settings {
-        self.options.changes[side].apply(self.base_settings())
+        self.options().changes[side].apply(self.base_settings())
     }
 
     /// The settings of the run that is shown.
     pub fn settings(&self) -> Settings {
-        self.settings_of(self.options.side)
+        self.settings_of(self.options().side)
     }
 
     /// The end of the run, unless it continues until it is quiescent. A later fault extends it.
     pub fn planned_end(&self) -> Option<Time> {
-        let until = match (self.options.until, self.loaded.as_ref()?.scenario.until) {
+        let until = match (self.options().until, self.loaded.as_ref()?.scenario.until) {
             (Some(seconds), _) => Time::from_secs(seconds),
             (None, Until::Time(until)) => until,
             (None, Until::Quiescent) => return None,
         };
-        Some(
-            self.options
-                .faults
-                .iter()
-                .flatten()
-                .map(|fault| fault.at)
-                .fold(until, Time::max),
-        )
+        let faults = self.options().faults.iter().flatten().map(|fault| fault.at);
+        let actions = self.document.actions.iter().map(UserAction::time);
+        Some(faults.chain(actions).fold(until, Time::max))
     }
 
     pub fn request(&self, side: usize) -> Option<RunRequest> {
+        let loaded = self
+            .loaded
+            .clone()
+            .filter(|_| side == 0 || self.options().compares)?;
         Some(RunRequest {
-            loaded: self
-                .loaded
-                .clone()
-                .filter(|_| side == 0 || self.options.compares)?,
             settings: self.settings_of(side),
-            faults: self.faults(),
-            requests: self.options.requests.clone(),
+            actions: self.with_faults(&loaded).actions,
             until: self.planned_end().map_or(Until::Quiescent, Until::Time),
+            loaded,
         })
     }
 
@@ -161,7 +187,7 @@ impl NodesState {
         self.results[side]
             .as_ref()
             .map(|result| &result.1)
-            .filter(|_| side == 0 || self.options.compares)
+            .filter(|_| side == 0 || self.options().compares)
     }
 
     /// The report of the current settings.

@@ -42,7 +42,7 @@ impl NodesState {
         match to {
             Move::Back => {
                 let times = self
-                    .report(self.options.side)
+                    .report(self.options().side)
                     .into_iter()
                     .flat_map(|report| report.key_times());
                 let previous = times.take_while(|time| *time < self.cursor()).last();
@@ -57,7 +57,7 @@ impl NodesState {
     /// Goes to the next key step, or waits until it has been simulated.
     pub(super) fn step_forward(&mut self) {
         let cursor = self.cursor();
-        let next = self.current_report(self.options.side).and_then(|report| {
+        let next = self.current_report(self.options().side).and_then(|report| {
             let next = report.key_times().find(|time| *time > cursor);
             next.or_else(|| report.is_complete.then(|| self.until()))
         });

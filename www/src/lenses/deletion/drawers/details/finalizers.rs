@@ -3,6 +3,7 @@ use super::fields::TextField;
 use super::subject::Subject;
 use crate::lenses::deletion::model::Change;
 use crate::ui::{Icon, Shape};
+use kubeloupe_engine::text::format_duration;
 use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
 
@@ -22,7 +23,7 @@ pub fn section(subject: &Subject<'_>) -> Html {
         let name = &finalizers[index];
         html! {
             <>
-                <span><code>{name}</code><small>{remover(lang, name)}</small></span>
+                <span><code>{name}</code><small>{operator(subject, name).unwrap_or_else(|| remover(lang, name).to_owned())}</small></span>
                 if subject.can_change {
                     <button type="button" class="square" aria-label={tr!(lang, details_remove_finalizer, finalizer = name)} onclick={subject.change(Change::RemoveFinalizer(name.clone()))}><Icon shape={Shape::Cross} /></button>
                 }
@@ -38,6 +39,12 @@ pub fn section(subject: &Subject<'_>) -> Html {
             }
         </section>
     }
+}
+
+fn operator(subject: &Subject<'_>, finalizer: &str) -> Option<String> {
+    let (lang, mut operators) = (subject.lang, subject.source.config.finalizer_controllers.iter());
+    let &(_, delay) = operators.find(|(name, _)| subject.source.catalog.text(*name) == finalizer)?;
+    Some(tr!(lang, finalizer_timed, time = format_duration(lang, delay)))
 }
 
 fn remover(lang: Lang, finalizer: &str) -> &'static str {

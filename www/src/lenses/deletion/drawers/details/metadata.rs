@@ -2,7 +2,7 @@ use super::super::parts::{button, field_list};
 use super::fields::TextField;
 use super::subject::Subject;
 use crate::components::CopyButton;
-use crate::lenses::deletion::model::{Change, UserAction};
+use crate::lenses::deletion::model::{Change, MenuAction};
 use crate::text::format_duration;
 use kubeloupe_core::object::{Duration, Facts, KindSource, Name, Object, Time};
 use kubeloupe_core::sim::World;
@@ -42,8 +42,8 @@ pub fn section(subject: &Subject<'_>) -> Html {
                 {field_list(&fields)}
                 if can_rename {
                     <p class="actions">
-                        {button(tr!(lang, details_duplicate), subject.perform(UserAction::Duplicate(id)))}
-                        {button(tr!(lang, details_erase), subject.perform(UserAction::Erase(id)))}
+                        {button(tr!(lang, details_duplicate), subject.perform(MenuAction::Duplicate(id)))}
+                        {button(tr!(lang, details_erase), subject.perform(MenuAction::Erase(id)))}
                     </p>
                 }
             </>

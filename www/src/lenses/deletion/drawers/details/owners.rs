@@ -4,7 +4,7 @@ use super::fields::text_of;
 use super::subject::Subject;
 use crate::cluster::{Catalog, ObjectId, OwnerState, Ownership, Source, ownerships};
 use crate::components::RuleLink;
-use crate::lenses::deletion::model::{Change, OwnerDraft, UserAction, owner_of};
+use crate::lenses::deletion::model::{Change, MenuAction, OwnerDraft, owner_of};
 use crate::text::reference_class;
 use crate::ui::{Icon, Shape, use_lang};
 use kubeloupe_core::sim::ReferenceClass;
@@ -29,7 +29,7 @@ pub fn section(subject: &Subject<'_>, source: &Rc<Source>) -> Html {
                 {limited_list(lang, "rows references", owners.len(), MAX_OWNERS, &|index| reference(subject, index, &owners[index]))}
             }
             if subject.can_change {
-                <AddOwner source={source.clone()} on_change={subject.on_action.reform(move |change| UserAction::Change(id, change))} />
+                <AddOwner source={source.clone()} on_change={subject.on_action.reform(move |change| MenuAction::Change(id, change))} />
             }
             if !dependents.is_empty() {
                 <h3>{tr!(lang, owner_dependents, count = dependents.len())}</h3>

@@ -3,7 +3,7 @@ use super::super::parts::{button, run, use_spoiler};
 use super::subject::Subject;
 use super::{finalizers, history, metadata, owners, verdict};
 use crate::cluster::{ObjectId, ObjectStatus, Source};
-use crate::lenses::deletion::model::UserAction;
+use crate::lenses::deletion::model::MenuAction;
 use crate::lenses::deletion::state::{ForecastState, use_deletion, use_forecast, use_playback};
 use crate::text::policy_name;
 use crate::ui::{Segment, Segments, use_lang};
@@ -35,7 +35,7 @@ pub fn Details(props: &Props) -> Html {
     }
     let on_action = {
         let (stores, rejection) = (stores.clone(), rejection.setter());
-        Callback::from(move |action: UserAction| {
+        Callback::from(move |action: MenuAction| {
             let result = stores.perform(&action);
             rejection.set(result.err().map(|rejection| rejection.reason.message(lang)));
         })
@@ -120,10 +120,10 @@ fn actions(subject: &Subject<'_>, props: &Props, forecast: &ForecastState, live:
                 }
             } else if subject.can_change {
                 for cascade in [Cascade::Background, Cascade::Foreground, Cascade::Orphan] {
-                    {button(&tr!(lang, details_delete, policy = policy_name(lang, cascade)), subject.perform(UserAction::Delete(id, cascade)))}
+                    {button(&tr!(lang, details_delete, policy = policy_name(lang, cascade)), subject.perform(MenuAction::Delete(id, cascade)))}
                 }
             } else if live == ObjectStatus::Deleted {
-                {button(tr!(lang, details_recreate), subject.perform(UserAction::Recreate(id)))}
+                {button(tr!(lang, details_recreate), subject.perform(MenuAction::Recreate(id)))}
             }
             {findings}
         </p>

@@ -1,5 +1,5 @@
 use crate::cluster::{ObjectId, Source};
-use crate::lenses::deletion::model::{Change, UserAction};
+use crate::lenses::deletion::model::{Change, MenuAction};
 use crate::lenses::deletion::state::DeletionStores;
 use kubeloupe_core::object::Object;
 use kubeloupe_core::sim::World;
@@ -18,7 +18,7 @@ pub struct Subject<'a> {
     /// Whether the object can be changed at the shown step.
     pub can_change: bool,
     /// Performs an action, and shows a rejection at the top of the drawer.
-    pub on_action: Callback<UserAction>,
+    pub on_action: Callback<MenuAction>,
     pub on_select: &'a Callback<ObjectId>,
 }
 
@@ -35,12 +35,12 @@ impl Subject<'_> {
     }
 
     /// A click handler that performs `action`.
-    pub fn perform(&self, action: UserAction) -> Callback<MouseEvent> {
+    pub fn perform(&self, action: MenuAction) -> Callback<MouseEvent> {
         self.on_action.reform(move |_| action.clone())
     }
 
     pub fn change(&self, change: Change) -> Callback<MouseEvent> {
-        self.perform(UserAction::Change(self.id, change))
+        self.perform(MenuAction::Change(self.id, change))
     }
 
     /// The handler of a text field, which returns the message of a rejection.
@@ -51,7 +51,7 @@ impl Subject<'_> {
         let (lang, stores, id) = (self.lang, self.stores.clone(), self.id);
         Callback::from(move |text| match parse(lang, text) {
             Ok(change) => {
-                let rejection = stores.perform(&UserAction::Change(id, change)).err()?;
+                let rejection = stores.perform(&MenuAction::Change(id, change)).err()?;
                 Some(rejection.reason.message(lang))
             }
             Err(message) => Some(message),

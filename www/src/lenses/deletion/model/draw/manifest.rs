@@ -1,11 +1,11 @@
 //! Exports a document as manifests.
 
-use super::Document;
 use super::required_fields::required_fields;
 use super::yaml::emit;
-use kubeloupe_core::object::{Facts, Kind, KindSource, Name, Object, Scope};
+use kubeloupe_core::object::{Facts, Kind, KindSource, Name, Object, Scope, merge_fields};
 use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_core::{Map, Set};
+use kubeloupe_engine::document::initial::InitialState;
 use kubeloupe_formats::reference::ObjectRef;
 use kubeloupe_formats::wire::metadata;
 use serde_json::{Value, json};
@@ -14,7 +14,7 @@ use std::sync::Arc;
 
 /// The document as YAML for `kubectl apply`, owners first. Fields that the API server sets are omitted, including the
 /// UIDs in owner references, which the user must fill in. `about` becomes the comment at the top.
-pub fn manifest(document: &Document, about: &str) -> String {
+pub fn manifest(document: &InitialState, about: &str) -> String {
     let mut text = String::new();
     for line in about.lines() {
         comment(&mut text, line);
@@ -65,7 +65,7 @@ fn comment(text: &mut String, line: &str) {
 }
 
 /// Namespaces, then definitions, then owners before their dependents. A cycle starts at any of its objects.
-fn owners_first(document: &Document) -> Vec<&Arc<Object>> {
+fn owners_first(document: &InitialState) -> Vec<&Arc<Object>> {
     let namespace = document.namespace_kind();
     let by_uid: Map<Name, usize> = (0..)
         .zip(&document.objects)
@@ -103,7 +103,7 @@ fn owners_first(document: &Document) -> Vec<&Arc<Object>> {
 }
 
 /// The kinds in use that need a CustomResourceDefinition.
-fn drawn_kinds(document: &Document) -> Vec<&Kind> {
+fn drawn_kinds(document: &InitialState) -> Vec<&Kind> {
     let used: Set<_> = document.objects.iter().map(|object| object.kind).collect();
     let kinds = &document.cluster.kinds;
     let drawn = |kind: &&Kind| matches!(kind.known_from, KindSource::Stated | KindSource::Objects);
@@ -115,7 +115,7 @@ fn drawn_kinds(document: &Document) -> Vec<&Kind> {
         .collect()
 }
 
-fn definition(document: &Document, kind: &Kind) -> Value {
+fn definition(document: &InitialState, kind: &Kind) -> Value {
     let text = |name: Name| document.cluster.names.text(name);
     let versions = kind.versions.iter().enumerate().map(|(number, version)| {
         let name = text(version.api_version);
@@ -140,7 +140,7 @@ fn definition(document: &Document, kind: &Kind) -> Value {
 }
 
 /// The command that prints an owner's UID.
-fn command(document: &Document, object: &Object, kind: Name, api_version: Name, name: Name) -> String {
+fn command(document: &InitialState, object: &Object, kind: Name, api_version: Name, name: Name) -> String {
     let cluster = &document.cluster;
     let text = |name: Name| cluster.names.text(name);
     let known = cluster
@@ -166,7 +166,7 @@ fn command(document: &Document, object: &Object, kind: Name, api_version: Name, 
     )
 }
 
-fn shown(document: &Document, object: &Object) -> Value {
+fn shown(document: &InitialState, object: &Object) -> Value {
     let cluster = &document.cluster;
     let kind = cluster.kinds.get(object.kind);
     let mut meta = metadata(&cluster.names, &object.meta, |_| Value::Null);
@@ -205,6 +205,16 @@ fn shown(document: &Document, object: &Object) -> Value {
         for (key, value) in more {
             shown[key] = value;
         }
+    }
+    let written = cluster
+        .names
+        .manifest(object.meta.uid)
+        .filter(|manifest| manifest.is_whole);
+    if let Some(Value::Object(mut fields)) =
+        written.and_then(|manifest| serde_json::from_str(&manifest.json).ok())
+    {
+        fields.remove("status");
+        merge_fields(&mut shown, &fields.into());
     }
     match &object.facts {
         Facts::Pod(pod) => {

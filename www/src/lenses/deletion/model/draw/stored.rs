@@ -1,12 +1,13 @@
-//! The format of a drawing in the browser's storage: a scenario file, with its epoch, the time of the last edit and
-//! the positions of its boxes.
+//! The format of a drawing in the browser's storage: a scenario file, with its epoch, the time of the last edit, the
+//! positions of its boxes and the user's actions.
 
-use super::{Document, MAX_STORED_BYTES};
-use crate::cluster::Source;
-use crate::state::{SharedCluster, scenario};
-use kubeloupe_core::analyse::Cascade;
+use crate::lenses::deletion::model::DeletionDocument;
+use crate::state::{SharedCluster, SharedPosition};
 use kubeloupe_formats::dump::Epoch;
 use serde_json::{Value, json};
+
+/// The size of a drawing in the browser's storage.
+pub(super) const MAX_STORED_BYTES: usize = 1 << 20;
 
 /// A lower bound for the size of a stored object, which avoids serializing clusters that cannot fit.
 const MIN_OBJECT_BYTES: usize = 100;
@@ -19,21 +20,20 @@ pub struct StoredDrawing {
 
 impl StoredDrawing {
     /// Serializes a drawing. Returns `None` if it is too large to store.
-    pub fn text(document: &Document, updated: u64) -> Option<String> {
-        if document.objects.len() > MAX_STORED_BYTES / MIN_OBJECT_BYTES {
+    pub fn text(document: &DeletionDocument, updated: u64) -> Option<String> {
+        let (setup, initial) = (&document.scenario, &document.scenario.initial);
+        if initial.objects.len() > MAX_STORED_BYTES / MIN_OBJECT_BYTES {
             return None;
         }
-        let source = Source {
-            controllers: document
-                .config
-                .selected()
-                .filter(|_| document.config.is_snapshot()),
-            ..document.source()
-        };
-        let scenario = scenario(&source, &[], Cascade::Background);
-        let mut stored = json!({ "epoch": source.epoch.unix_s, "updated": updated, "scenario": scenario });
-        if !document.positions.is_empty() {
-            stored["positions"] = json!(document.positions);
+        // The actions in the run of a scenario file mean nothing without that file.
+        let has_run = !document.actions.is_empty() && setup.file.is_none();
+        let scenario = initial.to_scenario(if has_run { &setup.targets } else { &[] }, setup.cascade);
+        let mut stored = json!({ "epoch": initial.epoch.unix_s, "updated": updated, "scenario": scenario });
+        if !initial.positions.is_empty() {
+            stored["positions"] = json!(initial.positions);
+        }
+        if has_run {
+            stored["place"] = setup.position(&document.actions, 0).to_json();
         }
         let text = stored.to_string();
         (text.len() <= MAX_STORED_BYTES).then_some(text)
@@ -43,13 +43,15 @@ impl StoredDrawing {
         let mut stored: Value = serde_json::from_str(text).ok()?;
         let unix_s = stored["epoch"].as_i64()?;
         let scenario = Some(stored["scenario"].take()).filter(Value::is_object)?;
+        let cluster = SharedCluster::of_scenario(scenario);
         Some(StoredDrawing {
             updated: stored["updated"].as_u64().unwrap_or(0),
             cluster: SharedCluster {
                 epoch: Some(Epoch { unix_s }),
-                // Damaged positions must not hide the objects.
+                // Damaged positions or actions must not hide the objects.
                 positions: SharedCluster::read_positions(&stored).unwrap_or_default(),
-                ..SharedCluster::of_scenario(scenario)
+                saved_position: SharedPosition::of_json(&stored["place"]).unwrap_or(cluster.saved_position),
+                ..cluster
             },
         })
     }
@@ -68,7 +70,7 @@ impl StoredDrawing {
         self.cluster.scenario["title"].as_str().unwrap_or_default()
     }
 
-    /// See [`Document::object_count`].
+    /// See [`InitialState::object_count`].
     pub fn object_count(&self) -> usize {
         let objects = self.cluster.scenario["objects"].as_array().into_iter().flatten();
         let is_namespace = |object: &Value| object["apiVersion"] == "v1" && object["kind"] == "Namespace";

@@ -87,7 +87,7 @@ fn lost_data_is_stated_once() {
     play_to_end(&mut workspace);
     perform(
         &mut workspace,
-        &UserAction::Delete(namespace, Cascade::Background),
+        &MenuAction::Delete(namespace, Cascade::Background),
     )
     .unwrap();
     let frame = simulate(&mut workspace, Schedule::Fair, usize::MAX);

@@ -126,3 +126,47 @@ fn scenario_key_is_recognised_in_every_syntax() {
     );
     assert_eq!(inputs.scenario(), None);
 }
+
+#[test]
+fn controllers_create_the_dependents_of_a_manifest() {
+    let manifest = |kind: &str, replicas: u32| {
+        let template = "{ metadata: { labels: { app: hello } }, spec: { containers: [{ name: hello, image: 'nginx:1.27' }] } }";
+        format!(
+            "apiVersion: apps/v1\nkind: {kind}\nmetadata: {{ name: hello }}\nspec: {{ replicas: {replicas}, selector: {{ matchLabels: {{ app: hello }} }}, template: {template} }}\n"
+        )
+    };
+    let created = |text: String| {
+        let inputs = Inputs::one("hello.yaml", text.into_bytes());
+        let (files, before) = (inputs.manifests().unwrap(), open(inputs).initial_state());
+        let after = before
+            .with_dependents(&files)
+            .filter(|_| before.lacks_dependents())?;
+        assert!(!after.lacks_dependents() && !after.is_unfiltered());
+        let workspace = prepare(Workspace::from_initial_state(after.clone()));
+        assert_eq!(
+            forecast(&workspace, ObjectId(0), Cascade::Foreground)
+                .counts
+                .of(Mark::Deleted),
+            after.objects.len()
+        );
+        Some(Vec::from_iter(after.objects[1..].iter().map(|object| {
+            after.cluster.names.text(object.meta.name).to_owned()
+        })))
+    };
+    let names = created(manifest("Deployment", 3)).unwrap();
+    assert_eq!(
+        (
+            names.len(),
+            names.iter().filter(|name| name.matches('-').count() == 1).count()
+        ),
+        (4, 1)
+    );
+    assert!(
+        created(manifest("StatefulSet", 2))
+            .unwrap()
+            .contains(&"hello-1".to_owned())
+    );
+    for replicas in [0, 1_001] {
+        assert_eq!(created(manifest("Deployment", replicas)), None);
+    }
+}

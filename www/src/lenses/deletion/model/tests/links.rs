@@ -10,10 +10,7 @@ fn link_replays_a_chosen_step() {
         .shared(&[web], Cascade::Foreground, Schedule::Fair)
         .unwrap();
     assert_eq!(shared.saved_position.step, Some(40));
-    assert_eq!(
-        shared.saved_position.chosen,
-        [(25, SavedStep::Action("restart controllers".to_owned()))]
-    );
+    assert_eq!(chosen(&shared), serde_json::json!([[25, "restart controllers"]]));
     assert_eq!(digest(&open_link(&shared)), digest(&workspace));
 }
 
@@ -71,7 +68,7 @@ fn v1_link_that_is_shared_again_keeps_its_controllers() {
             !new.saved_position
                 .chosen
                 .iter()
-                .any(|(_, step)| matches!(step, SavedStep::Candidate(_)))
+                .any(|action| matches!(action.operation, Operation::Candidate(_)))
         );
         assert_eq!(
             format!("{:032x}", digest(&open_link(&new))),

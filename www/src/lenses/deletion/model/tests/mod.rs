@@ -18,6 +18,7 @@ use crate::state::*;
 use kubeloupe_core::analyse::{Cascade, ImpactRun};
 use kubeloupe_core::job::run_to_completion;
 use kubeloupe_core::sim::{Action, Fault, Schedule};
+use kubeloupe_engine::document::Operation;
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 
@@ -27,7 +28,7 @@ fn read(inputs: Inputs) -> Result<ParsedDump, String> {
     parser.finish()
 }
 
-fn open(inputs: Inputs) -> Workspace {
+pub(super) fn open(inputs: Inputs) -> Workspace {
     prepare(read(inputs).unwrap().into_workspace_now())
 }
 
@@ -114,7 +115,7 @@ fn seek(workspace: &mut Workspace, position: usize) -> Frame {
     workspace.show(position, None, 1).unwrap().unwrap()
 }
 
-fn perform(workspace: &mut Workspace, action: &UserAction) -> Result<(), Rejection> {
+fn perform(workspace: &mut Workspace, action: &MenuAction) -> Result<(), Rejection> {
     let action = workspace.scenario_action(action)?;
     workspace.perform(&action)
 }
@@ -123,11 +124,28 @@ fn perform(workspace: &mut Workspace, action: &UserAction) -> Result<(), Rejecti
 fn restart_controllers_at(workspace: &mut Workspace, position: usize) {
     seek(workspace, position);
     let restart = Action::Fault(Fault::RestartControllers);
-    workspace
-        .play(|run| run.replace_next_step(&restart, None))
-        .unwrap()
-        .unwrap();
+    workspace.choose(&restart).unwrap();
     play_to_end(workspace);
+}
+
+impl Workspace {
+    /// The content of a link to the shown step.
+    fn shared(
+        &self,
+        targets: &[ObjectId],
+        cascade: Cascade,
+        schedule: Schedule,
+    ) -> Result<SharedCluster, LinkError> {
+        let document = self.document(targets, cascade, schedule);
+        document
+            .scenario
+            .shared(&document.actions, self.run().map_or(0, |run| run.position()))
+    }
+}
+
+/// The user's actions in a link, as it writes them.
+fn chosen(shared: &SharedCluster) -> serde_json::Value {
+    shared.saved_position.to_json()["chosen"].take()
 }
 
 fn digest(workspace: &Workspace) -> u128 {
@@ -137,7 +155,7 @@ fn digest(workspace: &Workspace) -> u128 {
 /// Encodes a link and opens it in a new workspace.
 fn open_link(shared: &SharedCluster) -> Workspace {
     let decoded = read_link(&link(shared).unwrap()).unwrap().unwrap();
-    assert_eq!(&decoded, shared);
+    assert_eq!(decoded.content(), shared.content());
     let position = &decoded.saved_position;
     let mut workspace = decoded.scenario_file.clone().map_or_else(
         || {
@@ -150,10 +168,12 @@ fn open_link(shared: &SharedCluster) -> Workspace {
         },
         open_scenario,
     );
-    for (at, step) in &position.chosen {
-        simulate(&mut workspace, position.schedule, *at);
-        workspace.replay(*at, step).unwrap();
+    let mut schedule = position.schedule;
+    for action in &position.chosen {
+        simulate(&mut workspace, schedule, 0);
+        workspace.replay(action).unwrap();
+        schedule = workspace.run().unwrap().schedule;
     }
-    simulate(&mut workspace, position.schedule, position.step.unwrap());
+    simulate(&mut workspace, schedule, position.step.unwrap());
     workspace
 }

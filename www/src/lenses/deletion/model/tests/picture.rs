@@ -394,10 +394,17 @@ fn positions_are_kept_in_links_and_in_stored_drawings() {
         assert_eq!(read(&content), None);
     }
 
-    let document = Document {
+    let document = InitialState {
         positions: shared.positions,
-        ..workspace.document()
+        ..workspace.initial_state()
     };
-    let stored = StoredDrawing::parse(&StoredDrawing::text(&document, 1).unwrap()).unwrap();
+    let stored = StoredDrawing::parse(
+        &StoredDrawing::text(
+            &kubeloupe_engine::document::Document::new(Setup::new(document)),
+            1,
+        )
+        .unwrap(),
+    )
+    .unwrap();
     assert_eq!(json!(stored.cluster.positions), positions);
 }

@@ -10,7 +10,7 @@ fn rewinding_restores_the_state_with_every_schedule() {
         for schedule in [Schedule::Fair, Schedule::Random] {
             seek(&mut workspace, 0);
             workspace
-                .play(DeletionSession::truncate_later_steps)
+                .play(|run| run.change_schedule(schedule))
                 .unwrap()
                 .unwrap();
             let start = digest(&workspace);
@@ -61,10 +61,7 @@ fn stepping_into_a_sync_makes_each_request_a_step() {
             Some((position, workspace.run()?.step_into().filter(|_| has_several)?))
         })
         .unwrap();
-    workspace
-        .play(|run| run.replace_next_step(&take, None))
-        .unwrap()
-        .unwrap();
+    workspace.choose(&take).unwrap();
     assert_eq!(
         requests(&simulate(&mut workspace, Schedule::Fair, position + 1)),
         0

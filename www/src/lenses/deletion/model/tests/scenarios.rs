@@ -237,7 +237,7 @@ fn action_after_the_end_of_a_scenario_has_effects() {
     assert_eq!(end, Time::from_secs(60));
     let one = workspace.source().catalog.find("ConfigMap", "a", "one").unwrap();
     let two = workspace.source().catalog.find("Secret", "a", "two").unwrap();
-    perform(&mut workspace, &UserAction::Delete(one, Cascade::Background)).unwrap();
+    perform(&mut workspace, &MenuAction::Delete(one, Cascade::Background)).unwrap();
     finish(&mut workspace);
     assert_eq!(
         (workspace.status(one), workspace.status(two)),
@@ -289,27 +289,26 @@ fn link_carries_the_requests_of_the_user() {
     let (one, held) = (find("ConfigMap", "one"), find("Secret", "held"));
     workspace.play(|run| run.seek(0).unwrap());
     for action in [
-        UserAction::Change(held, Change::RemoveFinalizer("example.com/more".to_owned())),
-        UserAction::Delete(one, Cascade::Background),
-        UserAction::Delete(held, Cascade::ApiDefault),
+        MenuAction::Change(held, Change::RemoveFinalizer("example.com/more".to_owned())),
+        MenuAction::Delete(one, Cascade::Background),
+        MenuAction::Delete(held, Cascade::ApiDefault),
     ] {
         perform(&mut workspace, &action).unwrap();
     }
     finish(&mut workspace);
-    perform(&mut workspace, &UserAction::Recreate(one)).unwrap();
+    perform(&mut workspace, &MenuAction::Recreate(one)).unwrap();
     finish(&mut workspace);
     let digest = workspace.world().digest().to_string();
     let entries = workspace.source().catalog.entry_count();
     let shared = workspace
         .shared(&[], Cascade::ApiDefault, Schedule::Fair)
         .unwrap();
-    let is_request = |step: &(usize, SavedStep)| matches!(step.1, SavedStep::Request(_));
     assert_eq!(
         shared
             .saved_position
             .chosen
             .iter()
-            .filter(|step| is_request(step))
+            .flat_map(|action| action.requests())
             .count(),
         4
     );

@@ -81,10 +81,7 @@ fn playback_creates_the_forecast_objects_and_a_link_replays_it() {
     let shared = workspace
         .shared(&[node], Cascade::Background, Schedule::Fair)
         .unwrap();
-    assert_eq!(
-        shared.saved_position.chosen,
-        [(3, SavedStep::Action("restart controllers".to_owned()))]
-    );
+    assert_eq!(chosen(&shared), serde_json::json!([[3, "restart controllers"]]));
     assert_eq!(digest(&open_link(&shared)), digest(&workspace));
 }
 
@@ -137,7 +134,7 @@ fn link_replays_an_object_that_the_user_created_again() {
         let target = find(&workspace, kind, "web");
         workspace.start_deletion(&[target], Cascade::Background).unwrap();
         play_to_end(&mut workspace);
-        perform(&mut workspace, &UserAction::Recreate(target)).unwrap();
+        perform(&mut workspace, &MenuAction::Recreate(target)).unwrap();
         play_to_end(&mut workspace);
         let shared = workspace
             .shared(&[target], Cascade::Background, Schedule::Fair)
@@ -165,7 +162,7 @@ fn objects_of_discarded_steps_keep_their_names() {
     let before = names(&workspace);
     seek(&mut workspace, 1);
     let change = Change::AddFinalizer("example.com/new".to_owned());
-    perform(&mut workspace, &UserAction::Change(config_map, change)).unwrap();
+    perform(&mut workspace, &MenuAction::Change(config_map, change)).unwrap();
     play_to_end(&mut workspace);
     assert_eq!(names(&workspace)[..before.len()], before);
 }

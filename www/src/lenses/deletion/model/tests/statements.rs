@@ -64,10 +64,10 @@ fn random_run(random: &mut Random, workspace: &mut Workspace, ids: &[ObjectId]) 
         seek(workspace, 1 + random.below(length));
         let [id, other] = [(); 2].map(|()| ids[random.below(ids.len())]);
         let action = match random.below(4) {
-            0 => UserAction::Delete(id, POLICIES[random.below(3)]),
-            1 => UserAction::Change(id, Change::AddFinalizer(FINALIZER.to_owned())),
-            2 => UserAction::Change(id, Change::RemoveFinalizer(FINALIZER.to_owned())),
-            _ => UserAction::Change(id, Change::AddOwner(owner_of(workspace.source(), other))),
+            0 => MenuAction::Delete(id, POLICIES[random.below(3)]),
+            1 => MenuAction::Change(id, Change::AddFinalizer(FINALIZER.to_owned())),
+            2 => MenuAction::Change(id, Change::RemoveFinalizer(FINALIZER.to_owned())),
+            _ => MenuAction::Change(id, Change::AddOwner(owner_of(workspace.source(), other))),
         };
         // A rejected action changes nothing.
         let _ = perform(workspace, &action);

@@ -22,7 +22,7 @@ fn config_maps() -> (Workspace, [ObjectId; 3]) {
 }
 
 fn stored(workspace: &Workspace, id: ObjectId) -> ObjectMeta {
-    let key = UserAction::key(workspace.source(), id).unwrap();
+    let key = MenuAction::key(workspace.source(), id).unwrap();
     workspace.world().api().get(&key).unwrap().meta.clone()
 }
 
@@ -36,13 +36,13 @@ fn request_has_the_same_result_as_the_edit() {
         Change::AddOwner(owner_of(initial.source(), b)),
     ] {
         let (mut workspace, _) = config_maps();
-        let (action, before) = (UserAction::Change(a, change), stored(&workspace, a));
+        let (action, before) = (MenuAction::Change(a, change), stored(&workspace, a));
         let edited = apply(
-            &workspace.document(),
+            &workspace.initial_state(),
             &action.to_edit(workspace.source()).unwrap(),
         )
         .unwrap();
-        let edited = prepare(Workspace::from_document(edited.document));
+        let edited = prepare(Workspace::from_initial_state(edited.state));
         assert!(
             workspace
                 .kubectl_for(&action)
@@ -74,13 +74,13 @@ fn created_dependent_is_collected_with_its_owner() {
         owner: Some(owner_of(workspace.source(), b)),
         makes_namespace: false,
     };
-    perform(&mut workspace, &UserAction::Create(Box::new(draft))).unwrap();
+    perform(&mut workspace, &MenuAction::Create(Box::new(draft))).unwrap();
     let created = workspace.last_written().unwrap();
     assert_eq!(
         stored(&workspace, created).owner_references[0].controller,
         Some(true)
     );
-    perform(&mut workspace, &UserAction::Delete(b, Cascade::Background)).unwrap();
+    perform(&mut workspace, &MenuAction::Delete(b, Cascade::Background)).unwrap();
     play_to_end(&mut workspace);
     assert_eq!(workspace.status(created), ObjectStatus::Deleted);
     let shared = workspace
@@ -99,12 +99,12 @@ fn rejected_action_starts_no_run() {
             .message(Lang::En)
     };
     assert_eq!(
-        message(UserAction::Recreate(a)),
+        message(MenuAction::Recreate(a)),
         "configmaps \"a\" already exists"
     );
-    assert!(message(UserAction::Change(a, Change::Name("z".to_owned()))).contains("not an API request"));
-    assert!(message(UserAction::Change(a, Change::RemoveOwner(0))).contains("no longer exists"));
-    assert!(message(UserAction::Delete(ObjectId(99), Cascade::Orphan)).contains("no longer exists"));
+    assert!(message(MenuAction::Change(a, Change::Name("z".to_owned()))).contains("not an API request"));
+    assert!(message(MenuAction::Change(a, Change::RemoveOwner(0))).contains("no longer exists"));
+    assert!(message(MenuAction::Delete(ObjectId(99), Cascade::Orphan)).contains("no longer exists"));
     assert!(workspace.run().is_none());
 }
 
@@ -112,26 +112,26 @@ fn rejected_action_starts_no_run() {
 fn recreated_object_gets_its_own_entry_until_the_run_ends() {
     let (mut workspace, [a, b, _]) = config_maps();
     let count = workspace.source().catalog.object_count();
-    perform(&mut workspace, &UserAction::Delete(a, Cascade::Background)).unwrap();
+    perform(&mut workspace, &MenuAction::Delete(a, Cascade::Background)).unwrap();
     play_to_end(&mut workspace);
     assert_eq!(workspace.status(a), ObjectStatus::Finalizing);
     perform(
         &mut workspace,
-        &UserAction::Change(a, Change::RemoveFinalizer(FINALIZER.to_owned())),
+        &MenuAction::Change(a, Change::RemoveFinalizer(FINALIZER.to_owned())),
     )
     .unwrap();
     let before = workspace.run().unwrap().position();
-    perform(&mut workspace, &UserAction::Recreate(a)).unwrap();
+    perform(&mut workspace, &MenuAction::Recreate(a)).unwrap();
     let new = workspace.last_written().unwrap();
     assert_eq!(
         (workspace.status(a), workspace.status(new)),
         (ObjectStatus::Deleted, ObjectStatus::Exists)
     );
     assert_eq!(workspace.source().catalog.object_count(), count + 1);
-    assert_eq!(workspace.document().objects.len(), count);
+    assert_eq!(workspace.initial_state().objects.len(), count);
     seek(&mut workspace, before);
     assert_eq!(workspace.status(new), ObjectStatus::NotCreated);
-    let add_deleted_owner = UserAction::Change(b, Change::AddOwner(owner_of(workspace.source(), a)));
+    let add_deleted_owner = MenuAction::Change(b, Change::AddOwner(owner_of(workspace.source(), a)));
     assert_eq!(
         perform(&mut workspace, &add_deleted_owner).unwrap_err().reason,
         RejectionReason::Gone
@@ -144,8 +144,10 @@ fn recreated_object_gets_its_own_entry_until_the_run_ends() {
 fn action_at_an_earlier_step_replaces_later_ones_in_the_export() {
     let (mut workspace, [a, b, c]) = config_maps();
     let deleted = |workspace: &Workspace| -> Vec<_> {
-        workspace
-            .user_actions()
+        let text = scenario_text(&workspace.document(&[a], Cascade::Background, Schedule::Fair));
+        serde_json::from_str::<serde_json::Value>(&text).unwrap()["actions"]
+            .as_array()
+            .unwrap()
             .iter()
             .map(|action| action["delete"]["name"].clone())
             .collect()
@@ -157,7 +159,7 @@ fn action_at_an_earlier_step_replaces_later_ones_in_the_export() {
         (0, b, &["b"]),
     ] {
         simulate(&mut workspace, Schedule::Fair, position);
-        perform(&mut workspace, &UserAction::Delete(id, Cascade::Background)).unwrap();
+        perform(&mut workspace, &MenuAction::Delete(id, Cascade::Background)).unwrap();
         assert_eq!(deleted(&workspace), expected);
     }
 }
@@ -166,7 +168,7 @@ fn action_at_an_earlier_step_replaces_later_ones_in_the_export() {
 fn a_request_in_place_of_the_planned_deletion_survives_a_link() {
     let (mut workspace, [a, b, _]) = config_maps();
     let create = |workspace: &Workspace, name: &str| {
-        UserAction::Create(Box::new(Draft {
+        MenuAction::Create(Box::new(Draft {
             kind: KindDraft::Known(kind_choices(&workspace.source().cluster, "Secret")[0].id),
             namespace: "n".to_owned(),
             name: name.to_owned(),
@@ -195,8 +197,48 @@ fn a_request_in_place_of_the_planned_deletion_survives_a_link() {
 
     perform(
         &mut workspace,
-        &UserAction::Change(a, Change::RemoveFinalizer(FINALIZER.to_owned())),
+        &MenuAction::Change(a, Change::RemoveFinalizer(FINALIZER.to_owned())),
     )
     .unwrap();
     assert!(workspace.has_changed_initial_objects());
+}
+
+#[test]
+fn export_keeps_a_request_at_each_step_of_a_deletion() {
+    let (mut workspace, web) = delete_web(Cascade::Foreground);
+    let request =
+        json!({ "scale": { "kind": "Deployment", "namespace": "shop", "name": "api", "replicas": 1 } });
+    let progress = |world: &kubeloupe_core::sim::World| {
+        let text = |name| world.cluster().names.text(name).to_owned();
+        let objects = world.api().objects();
+        let objects = objects.map(|object| (text(object.meta.name), object.meta.finalizers.len()));
+        std::collections::BTreeSet::from_iter(objects)
+    };
+    for position in 1..40 {
+        simulate(&mut workspace, Schedule::Fair, position);
+        workspace.perform(&request).unwrap();
+        let text = scenario_text(&workspace.document(&[web], Cascade::Foreground, Schedule::Fair));
+        let scenario = kubeloupe_engine::ScenarioFile::new("", text).read().unwrap();
+        let mut run = kubeloupe_engine::Run::from_scenario(scenario.into(), ());
+        while !run.advance(1000).unwrap() {}
+        run.seek(run.action_positions()[1]).unwrap();
+        assert_eq!(progress(run.world()), progress(workspace.world()), "{position}");
+        workspace.start_deletion(&[web], Cascade::Foreground).unwrap();
+    }
+}
+
+#[test]
+fn link_keeps_a_change_of_the_schedule() {
+    let (mut workspace, web) = delete_web(Cascade::Foreground);
+    seek(&mut workspace, 20);
+    workspace
+        .play(|run| run.change_schedule(Schedule::Random))
+        .unwrap()
+        .unwrap();
+    simulate(&mut workspace, Schedule::Random, 60);
+    let shared = workspace
+        .shared(&[web], Cascade::Foreground, Schedule::Random)
+        .unwrap();
+    assert_eq!(chosen(&shared), json!([[20, { "schedule": "random" }]]));
+    assert_eq!(digest(&open_link(&shared)), digest(&workspace));
 }

@@ -2,7 +2,7 @@
 
 use super::Workspace;
 use crate::cluster::{ObjectId, Outcomes};
-use crate::lenses::deletion::model::{IndexedFindings, UserAction};
+use crate::lenses::deletion::model::{IndexedFindings, MenuAction};
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::diagnosis::Coverage;
 use kubeloupe_core::analyse::{Cascade, ForecastLimits, ForecastQuery, ForecastRun, ImpactRun};
@@ -55,7 +55,7 @@ impl Workspace {
         target: ObjectId,
         from_position: bool,
     ) -> Option<(ForecastRun, ForecastQuery)> {
-        UserAction::key(&self.source, target).ok()?;
+        MenuAction::key(&self.source, target).ok()?;
         self.return_to_position();
         let start = if from_position {
             without_deletion(self.world().clone(), self.assumed_owners.clone())
@@ -76,7 +76,7 @@ impl Workspace {
         Some(Outcomes::new(&opened.catalog, impact))
     }
 
-    /// DeletionStores what happens without a deletion. Findings and fixes use the names of that run, so every later run starts
+    /// Stores what happens without a deletion. Findings and fixes use the names of that run, so every later run starts
     /// with them.
     pub async fn set_baseline(&mut self, run: &ForecastRun, work_budget: &mut WorkBudget) {
         self.baseline = Some(run.baseline_in_slices(work_budget).await);
@@ -108,7 +108,7 @@ impl Workspace {
         DiagnosisRun::new(run, DiagnosisOptions::new(coverage, Some(self.source.epoch)))
     }
 
-    /// DeletionStores the result of [`Workspace::diagnose`].
+    /// Stores the result of [`Workspace::diagnose`].
     pub fn set_findings(&mut self, findings: Findings) {
         self.findings = Some(Rc::new(IndexedFindings::new(&self.source.catalog, findings)));
     }

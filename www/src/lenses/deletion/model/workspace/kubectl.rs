@@ -2,11 +2,12 @@
 
 use super::Workspace;
 use crate::cluster::ObjectId;
-use crate::lenses::deletion::model::UserAction;
 use crate::lenses::deletion::model::scenario_action::read_scenario_action;
+use crate::lenses::deletion::model::{MenuAction, TAINT_KEY};
 use kubeloupe_core::analyse::{Cascade, delete_request};
 use kubeloupe_core::sim::{Action, Actor, Fault};
 use kubeloupe_engine::kubectl::{Context, equivalent_command};
+use kubeloupe_formats::diagnosis::shell_word;
 use kubeloupe_formats::text::Lang;
 
 impl Workspace {
@@ -21,11 +22,18 @@ impl Workspace {
     }
 
     /// The command that is equivalent to a user action at the shown step.
-    pub fn kubectl_for(&self, action: &UserAction) -> Option<String> {
+    pub fn kubectl_for(&self, action: &MenuAction) -> Option<String> {
         let source = self.source();
-        if let &UserAction::Delete(id, cascade) = action {
-            UserAction::key(source, id).ok()?;
+        if let &MenuAction::Delete(id, cascade) = action {
+            MenuAction::key(source, id).ok()?;
             return self.delete_commands(&[id], cascade).pop();
+        }
+        if let &MenuAction::Taint(id, adds) = action {
+            let (node, suffix) = (
+                shell_word(source.catalog.name_of(id)),
+                if adds { "" } else { "-" },
+            );
+            return Some(format!("kubectl taint node {node} {TAINT_KEY}:NoExecute{suffix}"));
         }
         let value = action.to_scenario_action(source, self.world()).ok()?;
         let mut world = self.world().clone();

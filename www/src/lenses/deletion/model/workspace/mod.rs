@@ -1,29 +1,27 @@
 //! An open cluster with its simulated worlds: the initial one, the forecasts that start from it, and the run that is
 //! played.
 
-mod export;
+mod document;
 mod forecast;
 mod kubectl;
 mod playback;
 mod requests;
 mod revision;
 
-pub use playback::RunCopy;
+pub use document::{DeletionDocument, RunStart, Setup, scenario_text};
 pub use revision::RevisedForecast;
 
-use super::draw::Document;
-use super::version::as_minor;
 use super::{DeletionSession, IndexedFindings};
 use crate::cluster::{Forest, Source};
 use crate::state::{PreviewedScenario, ScenarioSource};
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::diagnosis::Fix;
 use kubeloupe_core::analyse::{Baseline, ForecastRun};
-use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::job::{WorkBudget, run_to_completion};
 use kubeloupe_core::object::{KindId, Name, Object};
 use kubeloupe_core::sim::{Config, World};
+use kubeloupe_engine::document::initial::InitialState;
 use kubeloupe_formats::snapshot::Snapshot;
 use std::rc::Rc;
 use std::sync::Arc;
@@ -57,41 +55,28 @@ pub struct Workspace {
 }
 
 impl Workspace {
-    /// Prepares a dump for simulation. `listed` has the kinds of which `objects` contains every object.
-    pub fn new(
-        source: Rc<Source>,
-        cluster: Cluster,
-        objects: Vec<Arc<Object>>,
-        listed: Set<KindId>,
-        config: Config,
-    ) -> Self {
-        run_to_completion(Self::in_slices(
-            source,
+    /// Indexes the objects and prepares their simulation.
+    pub async fn in_slices(state: InitialState, work_budget: &mut WorkBudget) -> Self {
+        let InitialState {
             cluster,
             objects,
             listed,
-            config,
-            &mut WorkBudget::default(),
-        ))
-    }
-
-    /// [`Workspace::new`] in slices.
-    pub async fn in_slices(
-        source: Rc<Source>,
-        cluster: Cluster,
-        objects: Vec<Arc<Object>>,
-        listed: Set<KindId>,
-        config: Config,
-        work_budget: &mut WorkBudget,
-    ) -> Self {
+            ..
+        } = state;
+        let source = Source {
+            epoch: state.epoch,
+            inferred_version: state.inferred_version,
+            silent_nodes: state.silent_nodes,
+            ..Source::in_slices(state.title, &objects, &cluster, state.notes, work_budget).await
+        };
         let config = Config {
             minor: cluster.minor,
-            ..config
+            ..state.config
         };
         let snapshot = Snapshot::in_slices(cluster, objects, &listed, config, 1, work_budget).await;
         Workspace {
             listed,
-            ..Workspace::from_snapshot(source, snapshot, work_budget).await
+            ..Workspace::from_snapshot(Rc::new(source), snapshot, work_budget).await
         }
     }
 
@@ -151,12 +136,13 @@ impl Workspace {
     }
 
     fn in_world(
-        source: Rc<Source>,
+        mut source: Rc<Source>,
         world: World,
         mut unloaded: Vec<Arc<Object>>,
         assumed_owners: Set<Name>,
     ) -> Self {
         unloaded.reverse();
+        Rc::make_mut(&mut source).config = world.config().clone().into();
         let start = forecast::without_deletion(world.clone(), assumed_owners.clone());
         Workspace {
             source,
@@ -176,77 +162,36 @@ impl Workspace {
         }
     }
 
-    pub fn from_document(document: Document) -> Self {
-        let source = Rc::new(document.source());
-        let Document {
-            cluster,
-            objects,
-            listed,
-            config,
-            ..
-        } = document;
-        Workspace::new(source, cluster, objects, listed, config)
+    pub fn from_initial_state(state: InitialState) -> Self {
+        run_to_completion(Workspace::in_slices(state, &mut WorkBudget::default()))
     }
 
     /// The initial state, for editing.
-    pub fn document(&self) -> Document {
-        let source = &self.source;
-        let catalog = &source.catalog;
-        Document {
-            title: source.name.clone(),
-            cluster: Cluster {
-                names: catalog.names().clone(),
-                ..source.cluster.clone()
-            },
-            objects: catalog
-                .opened()
-                .filter_map(|id| catalog.get(id).object.clone())
-                .collect(),
+    pub fn initial_state(&self) -> InitialState {
+        InitialState {
             listed: self.listed.clone(),
-            config: self.start.world().config().clone(),
-            notes: source.notes.clone(),
-            inferred_version: source.inferred_version.clone(),
-            epoch: source.epoch,
-            silent_nodes: source.silent_nodes.clone(),
-            positions: Default::default(),
+            ..self.source.initial_state()
         }
     }
 
     /// The same objects under the rules of another version. A live cluster keeps the kinds that it reported.
     pub fn with_minor(&self, minor: u32) -> Self {
-        let source = &self.source;
-        let cluster = if self.listed.is_empty() {
-            as_minor(&source.cluster, minor)
-        } else {
-            Cluster {
-                minor,
-                ..source.cluster.clone()
-            }
-        };
-        let objects: Vec<Arc<Object>> = source
-            .catalog
-            .opened()
-            .filter_map(|id| source.catalog.get(id).object.clone())
-            .collect();
-        let source = Source {
-            epoch: source.epoch,
-            silent_nodes: source.silent_nodes.clone(),
-            ..Source::new(source.name.clone(), &objects, &cluster, source.notes.clone())
-        };
-        let config = self.start.world().config().clone();
-        Workspace::new(Rc::new(source), cluster, objects, self.listed.clone(), config)
+        let mut state = self.initial_state().in_minor(minor);
+        (state.cluster.minor, state.inferred_version) = (minor, None);
+        Workspace::from_initial_state(state)
     }
 
     /// The same objects as a snapshot on which these controllers run.
     pub fn with_controllers(&self, controllers: ControllerSet) -> Self {
-        let mut document = self.document();
-        document.config = Config {
-            silent_nodes: document.config.silent_nodes,
-            unconfirmed_pods: document.config.unconfirmed_pods,
-            guessed_owners: document.config.guessed_owners,
+        let mut state = self.initial_state();
+        state.config = Config {
+            silent_nodes: state.config.silent_nodes,
+            unconfirmed_pods: state.config.unconfirmed_pods,
+            guessed_owners: state.config.guessed_owners,
+            finalizer_controllers: state.config.finalizer_controllers,
             ..Config::for_snapshot(controllers)
         };
-        Workspace::from_document(document)
+        Workspace::from_initial_state(state)
     }
 
     pub fn source(&self) -> &Rc<Source> {

@@ -1,26 +1,16 @@
 //! Starts and ends the run of a workspace, and reads its shown step.
 
 use super::Workspace;
-use crate::cluster::{Catalog, ObjectId, ObjectStatus, Source, status, status_in_run};
+use crate::cluster::{Catalog, ObjectId, ObjectStatus, status, status_in_run};
 use crate::lenses::deletion::model::{DeletionSession, Frame};
 use crate::state::OpenScenario;
-use crate::state::deletion;
 use kubeloupe_core::analyse::{Cascade, delete_request};
 use kubeloupe_core::object::{Duration, Object};
 use kubeloupe_core::sim::HistoryError;
 use kubeloupe_core::sim::{Action, Fault, Schedule, World};
-use serde_json::json;
+use kubeloupe_engine::document::UserAction;
 use std::rc::Rc;
 use std::sync::Arc;
-
-/// A run, with the source that names the objects that it created.
-pub struct RunCopy(DeletionSession, Rc<Source>);
-
-impl RunCopy {
-    pub fn length(&self) -> usize {
-        self.0.length()
-    }
-}
 
 impl Workspace {
     /// Starts a run whose first steps delete `targets`.
@@ -40,16 +30,7 @@ impl Workspace {
             // Sleeping is never rejected.
             let _ = world.apply_silently(&full);
         }
-        let mut run = DeletionSession::new(world, &self.source, &requests)?;
-        let deletions = question
-            .delete
-            .iter()
-            .map(|&key| deletion(&self.source.cluster, key, cascade));
-        run.performed = deletions
-            .map(|deletion| json!({ "delete": deletion }))
-            .enumerate()
-            .collect();
-        self.run = Some(run);
+        self.run = Some(DeletionSession::new(world, &self.source, &requests)?);
         Ok(())
     }
 
@@ -81,24 +62,17 @@ impl Workspace {
         }
     }
 
-    pub fn copy_run(&self) -> Option<RunCopy> {
-        Some(RunCopy(self.run.clone()?, self.source.clone()))
-    }
-
-    /// Replaces the run with an earlier copy from this workspace.
-    pub fn restore_run(&mut self, RunCopy(run, source): RunCopy) {
-        self.end_run();
-        self.original_source = Some(std::mem::replace(&mut self.source, source));
-        self.run = Some(run);
-    }
-
     /// The objects that the user added in the run and that the initial state lacks. One that is alive at the shown step
     /// is returned as it is now, and any other as it was created.
     pub fn added_objects(&self) -> Vec<Arc<Object>> {
         let (catalog, world) = (&self.source.catalog, self.world());
-        let requests = self.run.iter().flat_map(|run| &run.performed);
+        let requests = self
+            .run
+            .iter()
+            .flat_map(|run| &run.actions)
+            .flat_map(UserAction::requests);
         let mut objects: Vec<Arc<Object>> = Vec::new();
-        for object in requests.filter_map(|(_, action)| action.get("create")) {
+        for object in requests.filter_map(|action| action.get("create")) {
             let (kind, metadata) = (object["kind"].as_str(), &object["metadata"]);
             let [namespace, name] =
                 ["namespace", "name"].map(|field| metadata[field].as_str().unwrap_or_default());
@@ -122,16 +96,18 @@ impl Workspace {
     /// Whether the user has patched an object of the initial state during the run.
     pub fn has_changed_initial_objects(&self) -> bool {
         let catalog = &self.source.catalog;
-        let requests = self.run.iter().flat_map(|run| &run.performed);
-        requests
-            .filter_map(|(_, action)| action.get("patch"))
-            .any(|patch| {
-                let [kind, namespace, name] =
-                    ["kind", "namespace", "name"].map(|field| patch[field].as_str().unwrap_or_default());
-                catalog
-                    .find(kind, namespace, name)
-                    .is_some_and(|id| !catalog.is_created(id))
-            })
+        let requests = self
+            .run
+            .iter()
+            .flat_map(|run| &run.actions)
+            .flat_map(UserAction::requests);
+        requests.filter_map(|action| action.get("patch")).any(|patch| {
+            let [kind, namespace, name] =
+                ["kind", "namespace", "name"].map(|field| patch[field].as_str().unwrap_or_default());
+            catalog
+                .find(kind, namespace, name)
+                .is_some_and(|id| !catalog.is_created(id))
+        })
     }
 
     /// The scenario and its outcome, if the run plays one.

@@ -1,83 +1,127 @@
-//! Edits the open drawing, with undo and redo. An edit is stored at once, and shown when it has been loaded.
+//! Edits the open document, with undo and redo. An edit is stored at once, and shown when it has been loaded.
 
 use super::DrawingStore;
 use super::entry::Drawing;
 use crate::lenses::deletion::model::{
-    Applied, Document, Edit, EditHistory, EditName, Rejection, RejectionReason, Workspace, apply,
+    DeletionDocument, Edit, Rejection, RejectionReason, RunStart, Setup, Workspace, apply,
 };
 use crate::lenses::deletion::state::Replacement;
-use crate::state::Busy;
-use kubeloupe_core::object::ObjectKey;
+use crate::lenses::deletion::state::playback::AFTER_ACTIONS;
+use crate::state::{Busy, ScenarioSource};
+use kubeloupe_core::object::{ObjectKey, Time};
+use kubeloupe_engine::document::{ChangeName, Document, Operation, UserAction};
 use kubeloupe_engine::figure::Positions;
+use serde_json::Value;
 use std::rc::Rc;
 
 impl DrawingStore {
     /// Edits the initial state of the open cluster. This ends playback.
     pub fn edit(self: &Rc<Self>, edit: &Edit) -> Result<(), Rejection> {
         let before = self.document().ok_or(RejectionReason::Gone)?;
-        let Applied {
-            document,
-            name,
-            focus,
-        } = apply(&before, edit)?;
-        self.ensure_drawing(&document.title);
-        self.change_history(|history| history.push(name, before, &document.cluster.names));
-        self.show(document, focus);
+        let applied = apply(&before.0.scenario.initial, edit)?;
+        let setup = Setup {
+            initial: applied.state,
+            file: None,
+            start: None,
+            ..before.0.scenario.clone()
+        };
+        self.replace(applied.name, before, (Document::new(setup), 0), applied.focus);
         Ok(())
     }
 
+    /// If requests at `time` need controllers that a drawing lacks, plays it again with them and with the requests.
+    /// Returns whether it did.
+    pub fn send_with_controllers(self: &Rc<Self>, requests: &[Value], time: Time) -> Result<bool, Rejection> {
+        let before = self.document().ok_or(RejectionReason::Gone)?;
+        let (mut document, position) = before.clone();
+        let setup = &mut document.scenario;
+        if setup.file.is_some() || !setup.initial.switch_on_controllers_for(requests)? {
+            return Ok(false);
+        }
+        if position == 0 {
+            setup.start = Some(RunStart::Request);
+        }
+        // Other controllers take other steps, so only the times of the earlier requests remain.
+        document
+            .actions
+            .retain(|action| action.step < Some(position) && !action.requests().is_empty());
+        document.forget_steps();
+        document
+            .actions
+            .push(UserAction::after(time, Operation::Requests(requests.to_vec())));
+        let kind = requests
+            .iter()
+            .filter_map(|entry| entry.as_object()?.values().next());
+        let mut name = kind.map(|target| {
+            ["kind", "name"]
+                .map(|field| target[field].as_str().unwrap_or_default())
+                .join(" ")
+        });
+        let name = ChangeName::Edit(name.next_back().unwrap_or_default());
+        self.replace(name, before, (document, AFTER_ACTIONS), None);
+        Ok(true)
+    }
+
     /// Changes the positions of the boxes. Unlike other edits, this keeps the run.
-    pub fn arrange(&self, name: EditName, positions: Positions) {
+    pub fn arrange(&self, name: ChangeName, positions: Positions) {
         let Some(before) = self.document() else { return };
-        let document = Document {
-            positions,
-            ..before.clone()
-        };
-        self.ensure_drawing(&document.title);
-        self.with_current(|drawing| drawing.history.push(name, before, &document.cluster.names));
-        self.recent_moves.update(|count| count + 1);
-        self.record(document);
+        self.ensure_drawing(&before.0.scenario.initial.title);
+        self.loader.playback.push_version(name, before);
+        self.move_boxes(positions);
     }
 
-    /// Makes Undo take back a new change of the run before the moves so far.
-    pub fn note_run_change(&self) {
-        self.recent_moves.set(0);
-        self.publish();
-    }
-
-    pub fn undo(self: &Rc<Self>) {
-        if let Some(edit) = &self.state.get().undo {
-            self.recent_moves.update(|count| count.saturating_sub(1));
-            self.travel(edit, EditHistory::undo);
+    /// Takes back the last change, or with `is_redo` the last undo.
+    pub fn undo(self: &Rc<Self>, is_redo: bool) -> Option<()> {
+        let playback = &self.loader.playback;
+        let ((current, position), state) = (self.document()?, playback.state());
+        let change = if is_redo { &state.redo } else { &state.undo }.as_ref()?;
+        let reloads = change.edits_initial_state() || self.pending.borrow().is_some();
+        let before = playback.change_history(|history| history.clone());
+        let (document, position) = playback.change_history(|history| match is_redo {
+            true => history.redo(current, position as u64),
+            false => history.undo(current, position as u64),
+        })?;
+        if reloads {
+            self.show(before, (document, position as usize), None);
+        } else if change.is_layout() {
+            self.move_boxes(document.scenario.initial.positions);
+        } else {
+            playback.show_document(&document, position as usize);
+            self.save_actions();
         }
-    }
-
-    pub fn redo(self: &Rc<Self>) {
-        if let Some(edit) = &self.state.get().redo {
-            self.recent_moves.update(|count| count + 1);
-            self.travel(edit, EditHistory::redo);
-        }
+        Some(())
     }
 
     /// Reverts the edits whose loading was cancelled.
     pub fn discard_pending_edits(&self) {
-        if let Some(history) = self.history_before_pending.take() {
-            self.with_current(|drawing| drawing.history = history);
-            self.document().inspect(|document| self.record(document.clone()));
+        if let Some((history, _)) = self.pending.take() {
+            self.loader.playback.change_history(|current| *current = history);
+            self.document()
+                .inspect(|(document, _)| self.record(document.clone()));
         }
     }
 
-    /// The open cluster, including edits that are still being loaded.
-    pub(super) fn document(&self) -> Option<Document> {
-        let is_pending = self.history_before_pending.borrow().is_some();
-        let pending = self.with_current(|drawing| drawing.document.clone().filter(|_| is_pending));
-        let document = pending
-            .flatten()
-            .or_else(|| self.loader.workspace.read(Workspace::document))?;
-        Some(Document {
-            positions: self.loader.workspace.positions(),
-            ..document
-        })
+    /// Stores the open drawing again if the user's actions in its run have changed.
+    pub fn save_actions(&self) -> Option<()> {
+        let operations = |document: &DeletionDocument| {
+            Vec::from_iter(
+                document
+                    .actions
+                    .iter()
+                    .map(|action| (action.step, action.operation.clone())),
+            )
+        };
+        let saved = self.with_current(|drawing| drawing.document.as_ref().map(operations))?;
+        let (document, _) = self.document()?;
+        (operations(&document) != saved.unwrap_or_default()).then(|| self.record(document))
+    }
+
+    /// The open document and its step, including edits that are still being loaded.
+    pub(super) fn document(&self) -> Option<(DeletionDocument, usize)> {
+        let pending = self.pending.borrow().as_ref().map(|(_, version)| version.clone());
+        let (mut document, position) = pending.or_else(|| self.loader.playback.document())?;
+        document.scenario.initial.positions = self.loader.workspace.positions();
+        Some((document, position))
     }
 
     /// Makes the open cluster a drawing, unless it is one.
@@ -93,52 +137,74 @@ impl DrawingStore {
         }
     }
 
-    fn travel(self: &Rc<Self>, edit: &EditName, step: fn(&mut EditHistory, Document) -> Option<Document>) {
-        let Some(current) = self.document() else { return };
-        if edit.is_layout() {
-            if let Some(Some(other)) =
-                self.with_current(|drawing| step(&mut drawing.history, current.clone()))
-            {
-                self.record(Document {
-                    positions: other.positions,
-                    ..current
-                });
-            }
-        } else if let Some(Some(document)) = self.change_history(|history| step(history, current)) {
-            self.show(document.in_minor(self.loader.cluster.state().minor), None);
-        }
+    fn move_boxes(&self, positions: Positions) {
+        self.loader.workspace.set_positions(positions);
+        self.document()
+            .inspect(|(document, _)| self.record(document.clone()));
     }
 
-    fn change_history<T>(&self, change: impl FnOnce(&mut EditHistory) -> T) -> Option<T> {
-        self.with_current(|drawing| {
-            self.history_before_pending
-                .borrow_mut()
-                .get_or_insert_with(|| drawing.history.clone());
-            change(&mut drawing.history)
-        })
+    fn replace(
+        self: &Rc<Self>,
+        change: ChangeName,
+        before: (DeletionDocument, usize),
+        after: (DeletionDocument, usize),
+        focus: Option<ObjectKey>,
+    ) {
+        self.ensure_drawing(&after.0.scenario.initial.title);
+        let history = self.loader.playback.change_history(|history| history.clone());
+        self.loader.playback.push_version(change, before);
+        self.show(history, after, focus);
     }
 
-    /// Stores an edited document, loads it and selects `focus`.
-    fn show(self: &Rc<Self>, mut document: Document, focus: Option<ObjectKey>) {
-        self.with_current(|drawing| document.title.clone_from(&drawing.title));
-        self.recent_moves.set(0);
+    /// Stores a document with another initial state, loads it and selects `focus`. `history` is the one before it.
+    fn show(
+        self: &Rc<Self>,
+        history: super::History,
+        (mut document, position): (DeletionDocument, usize),
+        focus: Option<ObjectKey>,
+    ) {
+        let (initial, minor) = (&mut document.scenario.initial, self.loader.cluster.state().minor);
+        *initial = initial.clone().in_minor(minor);
+        self.with_current(|drawing| initial.title.clone_from(&drawing.title));
+        let history = self.pending.take().map_or(history, |(earliest, _)| earliest);
+        self.pending
+            .replace(Some((history, (document.clone(), position))));
         self.record(document.clone());
         self.loader.shell.clear_problem();
         let store = self.clone();
         self.loader.start(Busy::WarmingUp, async move |loader, job| {
-            let workspace = loader.prepare(job, Workspace::from_document(document)).await?;
+            let workspace = match document.scenario.file.clone() {
+                Some(file) => {
+                    let minor = file.minor.map(|_| minor);
+                    let run = loader
+                        .parse_scenario(job, ScenarioSource { minor, ..file })
+                        .await?;
+                    loader.run_scenario(job, run).await?
+                }
+                None => {
+                    loader
+                        .prepare(
+                            job,
+                            Workspace::from_initial_state(document.scenario.initial.clone()),
+                        )
+                        .await?
+                }
+            };
             let focus = focus.and_then(|key| workspace.source().catalog.by_key(&key));
-            store.history_before_pending.take();
+            store.pending.take();
             loader
                 .forecast
                 .plan(loader.install(workspace, Replacement::Edited));
             loader.workspace.select(focus.or(loader.workspace.selected()));
+            loader.playback.show_document(&document, position);
             Some(())
         });
     }
 
-    fn record(&self, document: Document) {
-        self.loader.workspace.set_positions(document.positions.clone());
+    fn record(&self, document: DeletionDocument) {
+        self.loader
+            .workspace
+            .set_positions(document.scenario.initial.positions.clone());
         let edit_time = self.new_id();
         let spare_title = self
             .with_current(|drawing| self.unused_title(&drawing.title))

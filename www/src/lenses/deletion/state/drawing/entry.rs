@@ -1,7 +1,8 @@
 //! One drawing with its edit history, and its copy in the browser's storage.
 
+use super::History;
 use super::storage::DrawingStorage;
-use crate::lenses::deletion::model::{Document, EditHistory, StoredDrawing};
+use crate::lenses::deletion::model::{DeletionDocument, StoredDrawing};
 use crate::state::checksum;
 
 pub(super) struct Drawing {
@@ -11,8 +12,9 @@ pub(super) struct Drawing {
     /// The time of the last edit, in milliseconds since 1970.
     pub(super) updated: u64,
     /// `None` until it has been opened in this tab.
-    pub(super) document: Option<Document>,
-    pub(super) history: EditHistory,
+    pub(super) document: Option<DeletionDocument>,
+    /// The undo history while another cluster is open.
+    pub(super) history: History,
     /// It derives from the user's data, so it must not outlive the tab.
     pub(super) is_private: bool,
     /// It was edited at least once. Only such drawings are stored and listed.
@@ -33,7 +35,7 @@ impl Drawing {
             objects: 0,
             updated: id,
             document: None,
-            history: EditHistory::default(),
+            history: History::default(),
             is_private,
             is_modified: false,
             is_downloaded: false,
@@ -55,12 +57,10 @@ impl Drawing {
         })
     }
 
-    pub(super) fn set_document(&mut self, document: Document) {
-        self.objects = document.object_count();
-        self.document = Some(Document {
-            title: self.title.clone(),
-            ..document
-        });
+    pub(super) fn set_document(&mut self, mut document: DeletionDocument) {
+        self.objects = document.scenario.initial.object_count();
+        document.scenario.initial.title.clone_from(&self.title);
+        self.document = Some(document);
     }
 
     /// Changes only the title of the stored copy, which another tab may have edited. Returns whether that succeeded.
@@ -79,7 +79,7 @@ impl Drawing {
         }
         self.document
             .iter_mut()
-            .for_each(|document| document.title.clone_from(&title));
+            .for_each(|document| document.scenario.initial.title.clone_from(&title));
         self.title = title;
         true
     }
@@ -99,6 +99,8 @@ impl Drawing {
         let text = self
             .document
             .as_ref()
+            // The fields that a dump would not keep are never stored, unless they come from a built-in scenario.
+            .filter(|document| !self.is_private || !document.scenario.initial.is_unfiltered())
             .and_then(|document| StoredDrawing::text(document, self.updated));
         let write = |storage: DrawingStorage| text.as_ref().is_some_and(|text| storage.write(self.id, text));
         self.storage = if !self.is_private && write(DrawingStorage::Browser) {

@@ -9,13 +9,17 @@ pub use storage::open_drawing;
 
 use super::Replacement;
 use super::loader::Loader;
+use super::playback::History;
 use crate::browser::download;
-use crate::lenses::deletion::model::{Document, EditHistory, EditName, StoredDrawing, Workspace, manifest};
+use crate::lenses::deletion::model::{
+    DeletionDocument, InitialState, Setup, StoredDrawing, Workspace, manifest,
+};
 use crate::state::{Busy, Inputs, Lens};
 use crate::store::Observable;
 use crate::store::Origin;
 use entry::Drawing;
 use kubeloupe_core::analyse::Cascade;
+use kubeloupe_engine::document::Document;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use storage::{OpenDrawing, migrate_legacy_drawing, set_open_drawing};
@@ -26,10 +30,6 @@ pub const MAX_TITLE_CHARS: usize = 80;
 
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct DrawingState {
-    pub undo: Option<EditName>,
-    pub redo: Option<EditName>,
-    /// Whether `undo` is a move or Tidy that is newer than every change of the run, and so is undone first.
-    pub undoes_layout: bool,
     /// The id of the open drawing, if the open cluster is one.
     pub current: Option<u64>,
     /// All drawings that were edited, most recent first.
@@ -54,10 +54,8 @@ pub struct DrawingStore {
     loader: Rc<Loader>,
     drawings: RefCell<Vec<Drawing>>,
     current: Cell<Option<u64>>,
-    /// While edits are being loaded, the history before them.
-    history_before_pending: RefCell<Option<EditHistory>>,
-    /// The number of moves since the last other change of the drawing or of the run.
-    recent_moves: Cell<usize>,
+    /// While edits are being loaded: the history before them, and the edited document with its step.
+    pending: RefCell<Option<(History, (DeletionDocument, usize))>>,
 }
 
 impl DrawingStore {
@@ -67,8 +65,7 @@ impl DrawingStore {
             loader: loader.clone(),
             drawings: RefCell::default(),
             current: Cell::new(None),
-            history_before_pending: RefCell::default(),
-            recent_moves: Cell::new(0),
+            pending: RefCell::default(),
         };
         store.read_storage();
         store
@@ -92,7 +89,10 @@ impl DrawingStore {
     /// Opens a blank drawing. The previous one stays in the list.
     pub fn start_new(self: &Rc<Self>) {
         let mut drawing = Drawing::new(self.new_id(), self.unused_title(BLANK_TITLE), false);
-        drawing.set_document(Document::blank(String::new(), self.loader.default_minor()));
+        drawing.set_document(Document::new(Setup::new(InitialState::blank(
+            String::new(),
+            self.loader.default_minor(),
+        ))));
         let id = drawing.id;
         self.drawings.borrow_mut().push(drawing);
         self.open(id);
@@ -115,11 +115,12 @@ impl DrawingStore {
         };
         let store = self.clone();
         self.loader.start(Busy::WarmingUp, async move |loader, job| {
-            let (positions, workspace) = if let Some(document) = document {
-                (
-                    document.positions.clone(),
-                    loader.prepare(job, Workspace::from_document(document)).await?,
-                )
+            let (document, workspace) = if let Some(mut document) = document {
+                if document.actions.is_empty() || document.scenario.file.is_some() {
+                    document = Document::new(Setup::new(document.scenario.initial));
+                }
+                let workspace = Workspace::from_initial_state(document.scenario.initial.clone());
+                (document, loader.prepare(job, workspace).await?)
             } else {
                 let text = storage.read(id);
                 let missing = || tr!(loader.shell.language(), drawing_missing).to_owned();
@@ -132,18 +133,27 @@ impl DrawingStore {
                 let workspace = loader
                     .read(job, Inputs::of_shared(&stored.cluster), Some(minor))
                     .await?;
-                (stored.cluster.positions, workspace)
+                (workspace.document_of(stored.cluster), workspace)
             };
             let is_from_earlier_release = store.with(id, |drawing| drawing.updated == 0)?;
             store.save_current();
             store.set_current(Some(id));
             loader.install(workspace, Replacement::Opened(Origin::Unavailable));
-            loader.workspace.set_positions(positions);
+            loader
+                .workspace
+                .set_positions(document.scenario.initial.positions.clone());
+            let history = store.with(id, |drawing| std::mem::take(&mut drawing.history))?;
+            loader.playback.change_history(|current| *current = history);
+            loader.forecast.plan(Vec::new());
+            let last_step = document.actions.last().and_then(|action| action.step);
+            loader
+                .playback
+                .show_document(&document, last_step.map_or(0, |step| step + 1));
+            store.with(id, |drawing| drawing.set_document(document));
             // Those releases selected Foreground by default.
             if is_from_earlier_release {
                 loader.forecast.set_cascade(Cascade::Foreground);
             }
-            loader.forecast.plan(Vec::new());
             Some(())
         });
         true
@@ -176,12 +186,13 @@ impl DrawingStore {
 
     /// Downloads the open cluster as manifests for `kubectl apply`.
     pub fn download_manifests(&self) {
-        let (shell, Some(document)) = (&self.loader.shell, self.document()) else {
+        let (shell, Some((document, _))) = (&self.loader.shell, self.document()) else {
             return;
         };
-        let text = manifest(&document, tr!(shell.language(), editor_manifest_header));
+        let initial = &document.scenario.initial;
+        let text = manifest(initial, tr!(shell.language(), editor_manifest_header));
         if download(
-            &format!("{}.yaml", document.file_stem()),
+            &format!("{}.yaml", initial.file_stem()),
             "application/yaml",
             &text,
         ) {
@@ -215,15 +226,19 @@ impl DrawingStore {
 
     pub fn clear(&self) {
         self.drawings.take();
-        self.history_before_pending.take();
+        self.pending.take();
     }
 
     /// Keeps the open drawing's document in memory, with its current version and controllers.
     fn save_current(&self) {
-        if let Some(document) = self.current.get().and_then(|_| self.document()) {
-            self.with_current(|drawing| drawing.set_document(document));
+        if let Some((document, _)) = self.current.get().and_then(|_| self.document()) {
+            let history = self.loader.playback.change_history(std::mem::take);
+            self.with_current(|drawing| {
+                drawing.set_document(document);
+                drawing.history = history;
+            });
         }
-        self.history_before_pending.take();
+        self.pending.take();
     }
 
     fn set_current(&self, id: Option<u64>) {
@@ -279,11 +294,6 @@ impl DrawingStore {
                 updated: drawing.updated,
             });
         self.state.set(DrawingState {
-            undo: current.and_then(|drawing| drawing.history.next_undo()),
-            redo: current.and_then(|drawing| drawing.history.next_redo()),
-            undoes_layout: self.recent_moves.get() > 0
-                && current
-                    .is_some_and(|drawing| drawing.history.next_undo().is_some_and(|edit| edit.is_layout())),
             current: self.current.get(),
             saved: saved.collect(),
             storage: current.map(|drawing| drawing.storage).unwrap_or_default(),

@@ -1,4 +1,4 @@
-//! DeletionStores drawings in the browser, one key for each.
+//! Stores drawings in the browser, one key for each.
 //!
 //! `localStorage` holds only drawings that started empty or from built-in data. An edited upload or link can contain a
 //! real cluster, so it goes to `sessionStorage` and disappears with the tab.

@@ -1,27 +1,28 @@
 //! Changes the run at the shown step. The later steps are simulated again.
 
-use super::{PlaybackStore, RunChange};
+use super::PlaybackStore;
 use crate::cluster::ObjectId;
-use crate::lenses::deletion::model::{DeletionSession, Rejection, SimulatedFix, Workspace};
-use kubeloupe_core::sim::{Action, Schedule};
+use crate::lenses::deletion::model::{Rejection, SimulatedFix, Workspace};
+use kubeloupe_core::sim::{Action, HistoryError, Schedule};
+use kubeloupe_engine::document::ChangeName;
 use serde_json::Value;
 use std::rc::Rc;
 
 impl PlaybackStore {
     /// Chooses the steps after the shown one with another schedule.
     pub fn set_schedule(self: &Rc<Self>, schedule: Schedule) {
-        if self.state().has_acted {
-            self.add_checkpoint(RunChange::Schedule);
+        if self.position() > 0 {
+            self.remember(ChangeName::Schedule);
         }
         self.use_schedule(schedule);
-        self.report_discarded(|| self.continue_after(DeletionSession::truncate_later_steps));
+        self.continue_after(|workspace| workspace.play(|run| run.change_schedule(schedule)));
     }
 
     /// Takes one of the frame's choices as the next step.
     pub fn choose(self: &Rc<Self>, action: &Action) {
-        self.add_checkpoint(RunChange::Request);
+        self.remember(ChangeName::Action);
         self.state.update(|state| state.has_acted = true);
-        self.report_discarded(|| self.continue_after(|run| run.replace_next_step(action, None)));
+        self.continue_after(|workspace| Some(workspace.choose(action)));
     }
 
     /// Lets the next worker take its item and stop before its first request. Otherwise takes one step.
@@ -50,14 +51,29 @@ impl PlaybackStore {
         self.act(None, &|workspace| workspace.perform_all(actions))
     }
 
-    /// Makes a change at the shown step, and reports the user's later requests that it discards.
-    fn report_discarded<T>(&self, change: impl FnOnce() -> T) -> T {
-        let position = self.position();
-        let requests = || self.run(|run| run.requests_from(position)).unwrap_or_default();
-        let before = requests();
-        let result = change();
-        let after = requests();
-        let count = before.iter().filter(|request| !after.contains(request)).count();
+    /// Changes the run at the shown step, and simulates the rest of it again.
+    fn continue_after(
+        self: &Rc<Self>,
+        change: impl FnOnce(&mut Workspace) -> Option<Result<(), HistoryError>>,
+    ) {
+        let (before, later_count) = (self.position(), self.later_requests());
+        self.set_playing(false);
+        match self.workspace.write(change).flatten() {
+            None => {}
+            Some(Err(error)) => self.report(error),
+            Some(Ok(())) => {
+                self.report_discarded(later_count);
+                self.simulate(Vec::new(), self.position(), Some(before));
+            }
+        }
+    }
+
+    /// The number of the user's requests that a change at the shown step discards.
+    fn later_requests(&self) -> usize {
+        self.run(|run| run.requests_from(run.position())).unwrap_or(0)
+    }
+
+    fn report_discarded(&self, count: usize) {
         if count > 0 {
             self.shell.report(tr!(
                 self.shell.language(),
@@ -65,7 +81,6 @@ impl PlaybackStore {
                 count = count
             ));
         }
-        result
     }
 
     fn act(
@@ -73,18 +88,17 @@ impl PlaybackStore {
         focus: Option<ObjectId>,
         act: &dyn Fn(&mut Workspace) -> Result<(), Rejection>,
     ) -> Result<(), Rejection> {
-        let (before, starts_run, checkpoint) = (
-            self.position(),
-            self.state().is_editing(),
-            self.checkpoint(RunChange::Request),
-        );
-        let result = self.report_discarded(|| self.workspace.write(act));
+        let (before, starts_run, version) = (self.position(), self.state().is_editing(), self.document());
+        let (later_count, result) = (self.later_requests(), self.workspace.write(act));
         // The actions before a rejected one have taken effect.
         if self.position() != before {
             let target = focus.or(self.workspace.read(Workspace::last_written).flatten());
             self.workspace.select(target.or(self.workspace.selected()));
-            self.push_checkpoint(checkpoint);
+            version
+                .into_iter()
+                .for_each(|version| self.push_version(ChangeName::Action, version));
             self.state.update(|state| state.has_acted = true);
+            self.report_discarded(later_count);
             self.simulate(Vec::new(), self.position(), Some(before));
             if starts_run {
                 self.autoplay();

@@ -1,23 +1,22 @@
 //! Playback of the planned deletion or of the open scenario.
 
+mod history;
 mod interventions;
 mod simulation;
-mod undo;
 
-pub use undo::RunChange;
+pub use history::History;
+pub use simulation::AFTER_ACTIONS;
 
 use super::forecast::ForecastStore;
 use super::workspace::WorkspaceStore;
-use crate::lenses::deletion::model::{DeletionSession, Frame, Workspace};
+use crate::lenses::deletion::model::{DeletionSession, Frame, Rejection, Workspace};
 use crate::state::Lens;
 use crate::store::{Observable, ShellStore, Stores, TimelineController};
-use crate::text::history_error;
 use crate::ui::{JobSlot, Move, StepCommand};
-use kubeloupe_core::sim::HistoryError;
 use kubeloupe_core::sim::Schedule;
+use kubeloupe_engine::document::{ChangeName, UserAction};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
-use undo::Checkpoint;
 
 #[derive(Clone, Debug)]
 pub struct PlaybackState {
@@ -28,8 +27,9 @@ pub struct PlaybackState {
     pub schedule: Schedule,
     /// Whether the user has acted in this run.
     pub has_acted: bool,
-    /// The change of the run that Undo takes back.
-    pub undo: Option<RunChange>,
+    /// The changes that Undo takes back and that Redo makes again.
+    pub undo: Option<ChangeName>,
+    pub redo: Option<ChangeName>,
 }
 
 impl PlaybackState {
@@ -58,7 +58,11 @@ pub struct PlaybackStore {
     deferred: RefCell<Vec<Move>>,
     /// Whether playback starts when the simulation ends.
     autoplays: Cell<bool>,
-    checkpoints: RefCell<Vec<Checkpoint>>,
+    history: RefCell<History>,
+    /// The actions that are being replayed, and the position to show afterwards.
+    replaying: RefCell<Option<(Vec<UserAction>, usize)>>,
+    /// Runs when the user's actions in the run may have changed.
+    pub(super) on_change: RefCell<Box<dyn Fn()>>,
     revision: Cell<u64>,
 }
 
@@ -71,6 +75,7 @@ impl PlaybackStore {
                 schedule: Schedule::Fair,
                 has_acted: false,
                 undo: None,
+                redo: None,
             }),
             shell: shared.shell.clone(),
             timeline: shared.lenses.timeline.clone(),
@@ -79,7 +84,9 @@ impl PlaybackStore {
             simulation: JobSlot::default(),
             deferred: RefCell::default(),
             autoplays: Cell::new(false),
-            checkpoints: RefCell::default(),
+            history: RefCell::default(),
+            replaying: RefCell::default(),
+            on_change: RefCell::new(Box::new(|| ())),
             revision: Cell::new(0),
         }
     }
@@ -140,20 +147,22 @@ impl PlaybackStore {
 
     /// Returns to the initial state. A scenario returns to its step 0.
     pub fn start_over(self: &Rc<Self>) {
-        self.add_checkpoint(RunChange::StartOver);
+        self.abandon();
         if self.forecast.state().plays_scenario {
             self.play_scenario();
-        } else {
-            self.reset();
         }
     }
 
     /// Discards the run, in order to plan another. The user's actions in it can be restored.
     pub fn abandon(&self) {
-        if self.state().has_acted {
-            self.add_checkpoint(RunChange::StartOver);
+        let has_acted = self.state().has_acted;
+        if has_acted {
+            self.remember(ChangeName::StartOver);
         }
         self.reset();
+        if has_acted {
+            self.on_change.borrow()();
+        }
     }
 
     /// Shows the start of the open scenario.
@@ -185,6 +194,7 @@ impl PlaybackStore {
     /// Discards the run.
     pub fn reset(&self) {
         self.stop_simulating();
+        self.replaying.take();
         self.deferred.take();
         self.forecast.clear_revision();
         self.autoplays.set(false);
@@ -234,8 +244,9 @@ impl PlaybackStore {
         self.workspace.write(|workspace| workspace.play(change))?
     }
 
-    fn report(&self, error: HistoryError) {
+    fn report(&self, error: impl Into<Rejection>) {
         self.set_playing(false);
-        self.shell.report(history_error(self.shell.language(), error));
+        self.shell
+            .report(error.into().reason.message(self.shell.language()));
     }
 }

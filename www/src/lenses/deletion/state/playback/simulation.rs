@@ -1,15 +1,18 @@
 //! Starts a run and simulates it to its end in the background.
 
-use super::{PlaybackStore, RunChange};
+use super::PlaybackStore;
 use crate::cluster::ObjectId;
-use crate::lenses::deletion::model::{DeletionSession, Workspace};
+use crate::lenses::deletion::model::Workspace;
 use crate::lenses::deletion::state::BATCH_STEPS;
-use crate::state::{Busy, SavedStep, SharedPosition};
+use crate::state::{Busy, SharedPosition};
 use crate::store::Activity;
 use crate::ui::{Job, Move};
-use kubeloupe_core::sim::HistoryError;
 use kubeloupe_core::sim::Schedule;
+use kubeloupe_engine::document::{ChangeName, Operation, UserAction};
 use std::rc::Rc;
+
+/// As a position, the step after the last of the actions that are replayed. Playback continues from there.
+pub const AFTER_ACTIONS: usize = usize::MAX - 1;
 
 impl PlaybackStore {
     /// Starts the planned deletion or the scenario, and shows a position.
@@ -66,7 +69,7 @@ impl PlaybackStore {
         self.simulate(chosen, position.unwrap_or(0), None);
     }
 
-    pub(super) fn publish_scenario(&self) {
+    fn publish_scenario(&self) {
         let scenario = self.workspace.read(Workspace::open_scenario).flatten();
         self.forecast.set_scenario(scenario.map(Rc::new), true);
     }
@@ -77,41 +80,51 @@ impl PlaybackStore {
         self.finish_simulation(self.position(), None);
     }
 
-    /// Changes the run at the shown step, and simulates the rest of it again.
-    pub(super) fn continue_after(
-        self: &Rc<Self>,
-        change: impl FnOnce(&mut DeletionSession) -> Result<(), HistoryError>,
-    ) {
-        let before = self.position();
-        self.set_playing(false);
-        match self.run(change) {
-            None => {}
-            Some(Err(error)) => self.report(error),
-            Some(Ok(())) => self.simulate(Vec::new(), self.position(), Some(before)),
-        }
-    }
-
-    /// Takes the `chosen` steps and follows the schedule to the end of the run. Then shows `position`.
+    /// Takes the user's `actions` and follows the schedule to the end of the run. Then shows `position`.
     pub(super) fn simulate(
         self: &Rc<Self>,
-        chosen: Vec<(usize, SavedStep)>,
-        position: usize,
-        stepped_from: Option<usize>,
+        actions: Vec<UserAction>,
+        mut position: usize,
+        mut stepped_from: Option<usize>,
     ) {
         self.deferred.take();
+        self.replaying
+            .replace((!actions.is_empty()).then(|| (actions.clone(), position)));
+        // Each action of a document that was just opened can be undone.
+        let is_new = self.state().undo.is_none() && self.state().redo.is_none();
         let store = self.clone();
         self.simulation.start(async move |mut job| {
-            let mut position = position;
-            for (at, step) in &chosen {
-                store.advance_to(&mut job, *at).await?;
-                store.run(|run| run.seek(*at));
-                store.add_checkpoint(RunChange::Request);
-                if let Err(error) = store.workspace.write(|workspace| workspace.replay(*at, step))? {
-                    store.report(error);
+            for action in &actions {
+                store
+                    .advance_to(&mut job, action.step.unwrap_or(usize::MAX))
+                    .await?;
+                let (before, step) = (
+                    store.played_document().filter(|_| is_new),
+                    store.run(|run| run.position_of(action))?,
+                );
+                if let Err(rejection) = store.workspace.write(|workspace| workspace.replay(action))? {
+                    store.report(rejection);
                     position = 0;
                     break;
                 }
-                store.state.update(|state| state.has_acted = true);
+                let change = match action.operation {
+                    Operation::Schedule(schedule) => {
+                        store.use_schedule(schedule);
+                        ChangeName::Schedule
+                    }
+                    _ => {
+                        store.state.update(|state| state.has_acted = true);
+                        ChangeName::Action
+                    }
+                };
+                before
+                    .into_iter()
+                    .for_each(|before| store.push_version(change.clone(), (before, step)));
+                stepped_from = Some(step).filter(|_| position == AFTER_ACTIONS);
+            }
+            if position == AFTER_ACTIONS {
+                position = store.position();
+                store.autoplay();
             }
             store.advance_to(&mut job, usize::MAX).await?;
             store.finish_simulation(position, stepped_from);
@@ -137,7 +150,9 @@ impl PlaybackStore {
 
     fn finish_simulation(self: &Rc<Self>, position: usize, stepped_from: Option<usize>) {
         self.stop_simulating();
+        self.replaying.take();
         self.show(position, stepped_from);
+        self.on_change.borrow()();
         let forecast = self.forecast.state();
         if let Some((scenario, positions)) = forecast.played().zip(self.run(|run| run.action_positions())) {
             self.forecast

@@ -64,7 +64,7 @@ fn opened(text: &str, replaces: bool) -> NodesState {
     NodesState::new(MINOR)
         .after(|state| state.follow(MINOR, Some(source), false))
         .after(|state| state.use_cluster())
-        .then(|state| state.set_replaces(replaces))
+        .then(|state| state.set("", |options| options.replaces = Some(replaces)))
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! Faults, settings, links and the shown time.
 
 use super::*;
+use crate::components::HistoryCommand;
 use crate::ui::Move;
 
 #[test]
@@ -54,11 +55,12 @@ fn invalid_options_of_a_link_are_rejected() {
         json!({ "faults": [{ "at": -1, "what": "down", "place": "all" }] }),
         json!({ "requests": [{ "at": 0, "action": { "create": {} } }] }),
     ] {
-        assert!(from_value::<Options>(options).unwrap().check(Lang::En).is_err());
+        let document: Document<Options> = from_value(options).unwrap();
+        assert!(document.scenario.check(&document.actions, Lang::En).is_err());
     }
     let state = preset("three-zones").then(|state| state.add_requests(vec![json!({ "explode": {} })]));
     assert!(state.error.as_ref().unwrap().contains("explode"));
-    assert_eq!(state.then(|state| state.remove_request(0)).error, None);
+    assert_eq!(state.then(|state| state.run(HistoryCommand::Undo)).error, None);
 }
 
 #[test]
@@ -66,22 +68,32 @@ fn edits_keep_what_still_applies() {
     let state = preset("half-zone");
     let more = state.after(add(3, FaultKind::Down, FaultTarget::Zone(2)));
     assert_eq!(
-        (more.is_complete(0), more.faults()[0].target),
-        (false, FaultTarget::Zone(2))
+        (
+            more.is_complete(0),
+            FaultPlan::of_action(&more.document.actions[0], state.loaded.as_ref().unwrap())
+                .map(|fault| fault.target)
+        ),
+        (false, Some(FaultTarget::Zone(2)))
     );
-    assert_eq!(more.after(|state| state.remove_fault(0)).faults(), state.faults());
-    assert_eq!(more.after(|state| state.remove_fault(99)).faults().len(), 3);
+    assert_eq!(
+        more.after(|state| state.remove_action(2)).document,
+        state.document
+    );
+    assert_eq!(
+        more.after(|state| state.remove_action(99)).fault_times().count(),
+        3
+    );
     assert!(
         more.then(|state| state.generate(topology(1, 3, 0)))
             .faults()
             .is_empty()
     );
-    let faster = state.after(|state| state.set_settings(Flag::EvictionRate.set(state.settings(), 1.0)));
+    let faster = state.after(|state| state.set_settings("", Flag::EvictionRate.set(state.settings(), 1.0)));
     let older = faster.then(|state| state.follow(31, None, false));
     assert_eq!(older.settings(), Flag::EvictionRate.set(Settings::of(31), 1.0));
     let compared = faster.after(|state| state.compare(true));
     assert_eq!(
-        (compared.options.side, compared.settings()),
+        (compared.options().side, compared.settings()),
         (1, faster.settings())
     );
 }
@@ -103,26 +115,26 @@ fn an_early_fault_replaces_those_of_a_preset_until_the_user_starts_over() {
         move |state: &mut NodesState| state.inject(FaultKind::Down, FaultTarget::Zone(zone))
     });
     let early = state.then(fail(0));
-    assert_eq!((early.faults().len(), early.totals()), (1, [6, 6, 18]));
-    assert_eq!(early.after(fail(1)).faults().len(), 2);
+    assert_eq!((early.fault_times().count(), early.totals()), (1, [6, 6, 18]));
+    assert_eq!(early.after(fail(1)).fault_times().count(), 2);
     assert_eq!(
         state
             .after(|state| state.jump_to(at(1)))
             .after(fail(0))
-            .faults()
-            .len(),
+            .fault_times()
+            .count(),
         3
     );
     let restarted = early
         .after(|state| state.jump_to(at(400)))
         .after(fail(1))
-        .after(|state| state.start_over());
+        .after(|state| state.run(HistoryCommand::StartOver));
     assert_eq!(
-        (restarted.cursor(), &restarted.options),
-        (Time::START, &state.options)
+        (restarted.cursor(), &restarted.document),
+        (Time::START, &state.document)
     );
-    let undone = restarted.after(NodesState::undo_start_over);
-    assert_eq!((undone.cursor(), undone.faults().len()), (at(400), 2));
+    let undone = restarted.after(|state| state.run(HistoryCommand::Undo));
+    assert_eq!((undone.cursor(), undone.fault_times().count()), (at(400), 2));
 }
 
 #[test]

@@ -7,6 +7,7 @@ use super::load::script;
 use super::*;
 use crate::state::{LensSource, LensState};
 use kubeloupe_core::object::Time;
+use kubeloupe_engine::document::Document;
 use kubeloupe_formats::scenario::Topology;
 use kubeloupe_formats::text::Lang;
 use serde_json::{from_value, json};
@@ -51,7 +52,7 @@ impl NodesState {
     }
 
     fn shown(&self) -> &Report {
-        self.current_report(self.options.side)
+        self.current_report(self.options().side)
             .unwrap_or_else(|| panic!("{:?}", self.error))
     }
 
@@ -95,7 +96,7 @@ fn file(text: &str) -> NodesState {
     let saved = LensState {
         source: LensSource::Scenario(script(text)),
         position: 0,
-        options: Options::default(),
+        options: Document::default(),
     };
     NodesState::new(MINOR).then(|state| state.restore(saved))
 }
@@ -106,7 +107,7 @@ fn topology(zones: u32, nodes: u32, pods: u32) -> Topology {
 
 fn add(seconds: i64, kind: FaultKind, target: FaultTarget) -> impl FnOnce(&mut NodesState) {
     let at = at(seconds);
-    move |state| state.add_fault(FaultPlan { at, kind, target })
+    move |state| state.add_faults(&[FaultPlan { at, kind, target }])
 }
 
 fn at(seconds: i64) -> Time {

@@ -112,7 +112,7 @@ fn the_default_preset_stops_at_the_first_taints_one_by_one() {
 #[test]
 fn an_exported_file_reproduces_every_kind_of_change() {
     let mut state = preset("half-zone")
-        .after(|state| state.set_replaces(true))
+        .after(|state| state.set("", |options| options.replaces = Some(true)))
         .then(|state| state.generate(topology(3, 14, 1)));
     let targets = [
         FaultTarget::Node(1),
@@ -129,8 +129,8 @@ fn an_exported_file_reproduces_every_kind_of_change() {
     let state = state
         .after(|state| state.add_requests(vec![delete]))
         .after(|state| state.compare(true))
-        .after(|state| state.options.until = Some(900))
-        .then(|state| state.set_settings(settings));
+        .after(|state| state.document.scenario.until = Some(900))
+        .then(|state| state.set_settings("", settings));
     assert!(state.totals()[2] > 0);
     assert_matches_run(&state, &scenario_file(&state));
     let reopened = file(&scenario_file(&state));
@@ -202,8 +202,8 @@ fn charts_plot_the_samples() {
 #[test]
 fn with_a_rate_of_one_a_stopped_zone_stays_stopped() {
     let state = preset("half-zone")
-        .after(|state| state.set_settings(Flag::EvictionRate.set(Settings::of(MINOR), 1.0)))
-        .after(|state| state.remove_fault(1))
+        .after(|state| state.set_settings("", Flag::EvictionRate.set(Settings::of(MINOR), 1.0)))
+        .after(|state| state.remove_action(1))
         .then(add(
             200,
             FaultKind::Recovers,

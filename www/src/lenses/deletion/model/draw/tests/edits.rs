@@ -1,5 +1,4 @@
 use super::*;
-use crate::lenses::deletion::model::Workspace;
 use crate::lenses::deletion::model::tests::{open_sample, prepare};
 
 #[test]
@@ -55,12 +54,12 @@ fn missing_namespace_is_created_on_request() {
         ..elsewhere.clone()
     };
     let applied = apply(&document, &Edit::Add(Box::new(both))).unwrap();
-    assert_eq!(applied.name, EditName::Add("ConfigMap shop/a".to_owned()));
+    assert_eq!(applied.name, ChangeName::Add("ConfigMap shop/a".to_owned()));
     let names: Vec<&str> = applied
-        .document
+        .state
         .objects
         .iter()
-        .map(|object| text(&applied.document, object.meta.name))
+        .map(|object| text(&applied.state, object.meta.name))
         .collect();
     assert_eq!(names, ["default", "shop", "a"]);
     // Without Namespaces in the document, every namespace is assumed to exist.
@@ -169,12 +168,12 @@ fn duplicate_has_its_own_name_and_uid() {
 #[test]
 fn ids_are_mapped_across_an_edit() {
     let (mut document, [web, set, _, map]) = chain();
-    let before = document.source();
+    let before = source_of(&document);
     let id = |key: &ObjectKey| before.catalog.by_key(key).unwrap();
     let (web_id, set_id, map_id) = (id(&web), id(&set), id(&map));
     make(&mut document, &Edit::Remove(web));
     let renamed = change(&mut document, map, Change::Name("b".to_owned()));
-    let after = document.source();
+    let after = source_of(&document);
     let carried = |id: ObjectId| after.catalog.carried(&before.catalog, id);
     assert_eq!(carried(set_id), after.catalog.by_key(&set));
     assert_eq!(carried(map_id), after.catalog.by_key(&renamed));
@@ -187,8 +186,8 @@ fn ids_are_mapped_across_an_edit() {
 #[test]
 fn editing_a_dump_keeps_its_other_objects() {
     let workspace = open_sample(Sample::STUCK);
-    let before = workspace.document();
-    let again = Workspace::from_document(before.clone());
+    let before = workspace.initial_state();
+    let again = Workspace::from_initial_state(before.clone());
     assert_eq!(workspace.world().digest(), prepare(again).world().digest());
 
     let mut document = before.clone();
@@ -230,10 +229,10 @@ fn editing_a_dump_keeps_its_other_objects() {
     );
     let last = text(&before, before.get(&held).unwrap().meta.finalizers[0]).to_owned();
     let applied = apply(&before, &Edit::Change(held, Change::RemoveFinalizer(last))).unwrap();
-    assert_eq!((applied.focus, applied.document.get(&held)), (None, None));
+    assert_eq!((applied.focus, applied.state.get(&held)), (None, None));
 }
 
-fn add_to(document: &mut Document, word: &str, name: &str) -> ObjectKey {
+fn add_to(document: &mut InitialState, word: &str, name: &str) -> ObjectKey {
     let namespace = document
         .namespaces()
         .into_iter()

@@ -1,7 +1,9 @@
 use super::*;
-use crate::state::scenario;
+use crate::lenses::deletion::model::tests::open;
+use crate::state::{Inputs, SharedCluster};
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_core::object::Duration;
 use kubeloupe_core::object::{Object, builtin_kinds};
 use kubeloupe_formats::Source as File;
 use kubeloupe_formats::dump::{Options, read_dump};
@@ -55,7 +57,7 @@ fn all_written(cluster: &Cluster, objects: &[Arc<Object>]) -> Vec<String> {
 }
 
 /// A document that uses every type of edit.
-fn rich() -> Document {
+fn rich() -> InitialState {
     let (mut document, [web, set, pod, map]) = chain();
     change(
         &mut document,
@@ -99,7 +101,7 @@ fn rich() -> Document {
 #[test]
 fn exported_scenario_has_the_same_objects() {
     let document = rich();
-    let saved = scenario(&document.source(), &[], Cascade::Background).to_string();
+    let saved = document.to_scenario(&[], Cascade::Background).to_string();
     let file = File {
         name: "drawn.json",
         bytes: saved.as_bytes(),
@@ -126,15 +128,15 @@ fn exported_scenario_has_the_same_objects() {
         assert_eq!(identity(&read.cluster, one), identity(&document.cluster, other));
     }
     // The stored form is the same scenario.
-    let stored = StoredDrawing::parse(&StoredDrawing::text(&document, 7).unwrap()).unwrap();
+    let stored = StoredDrawing::parse(&StoredDrawing::text(&document_of(&document), 7).unwrap()).unwrap();
     assert_eq!((stored.cluster.epoch, stored.updated), (Some(document.epoch), 7));
     assert_eq!(stored.cluster.scenario.to_string(), saved);
     assert!(StoredDrawing::parse("{}").is_none() && StoredDrawing::parse("no JSON").is_none());
-    let large = Document {
-        title: "x".repeat(MAX_STORED_BYTES),
+    let large = InitialState {
+        title: "x".repeat(stored::MAX_STORED_BYTES),
         ..document
     };
-    assert_eq!(StoredDrawing::text(&large, 7), None);
+    assert_eq!(StoredDrawing::text(&document_of(&large), 7), None);
 }
 
 #[test]
@@ -204,7 +206,42 @@ fn manifests_include_ownership_cycles() {
 #[test]
 fn the_object_count_of_a_drawing_omits_its_namespace() {
     for (document, expected) in [(blank(), 0), (chain().0, 4)] {
-        let stored = StoredDrawing::parse(&StoredDrawing::text(&document, 0).unwrap()).unwrap();
+        let stored = StoredDrawing::parse(&StoredDrawing::text(&document_of(&document), 0).unwrap()).unwrap();
         assert_eq!([document.object_count(), stored.object_count()], [expected; 2]);
     }
+}
+
+#[test]
+fn claim_and_operator_are_exported_and_restored() {
+    let (mut state, [.., pod, _]) = chain();
+    change(&mut state, pod, Change::UseClaim("data".to_owned()));
+    change(
+        &mut state,
+        pod,
+        Change::TimedFinalizer("example.com/a".to_owned(), Some(Duration::from_secs(5))),
+    );
+    let scenario = state.to_scenario(&[], Cascade::Background);
+    assert_eq!(scenario["finalizers"]["example.com/a"]["after"], "5s");
+    assert!(scenario["controllers"].to_string().contains("pvc-protection"));
+    assert!(manifest(&state, "").contains("claimName: data"));
+    assert!(!state.is_unfiltered());
+    let shared = SharedCluster {
+        epoch: Some(state.epoch),
+        ..SharedCluster::of_scenario(scenario.clone())
+    };
+    let restored = open(Inputs::of_shared(&shared)).initial_state();
+    assert_eq!(restored.to_scenario(&[], Cascade::Background), scenario);
+}
+
+#[test]
+fn environment_of_a_scenario_marks_it_as_unfiltered() {
+    let is_unfiltered = |spec: serde_json::Value| {
+        let pod = serde_json::json!({ "apiVersion": "v1", "kind": "Pod", "metadata": { "name": "a", "namespace": "n" }, "spec": spec });
+        let shared = SharedCluster::of_scenario(serde_json::json!({ "objects": [pod] }));
+        open(Inputs::of_shared(&shared)).initial_state().is_unfiltered()
+    };
+    assert!(!is_unfiltered(serde_json::json!({ "nodeName": "node-1" })));
+    assert!(is_unfiltered(
+        serde_json::json!({ "containers": [{ "env": [{ "name": "A", "value": "b" }] }] })
+    ));
 }

@@ -2,19 +2,29 @@
 
 mod edits;
 mod export;
-mod history;
 mod rejections;
 
 use super::*;
 use crate::cluster::{ObjectId, Sample};
+use crate::lenses::deletion::model::{DeletionDocument, Setup, Workspace};
 use kubeloupe_core::object::{Facts, KindId, KindSource, Name, ObjectKey};
+use kubeloupe_engine::document::initial::*;
+use kubeloupe_engine::document::{ChangeName, Document};
 use kubeloupe_formats::text::Lang;
 
-fn blank() -> Document {
-    Document::blank("drawn".to_owned(), 37)
+fn blank() -> InitialState {
+    InitialState::blank("drawn".to_owned(), 37)
 }
 
-fn kind(document: &Document, word: &str) -> KindId {
+fn source_of(state: &InitialState) -> std::rc::Rc<crate::cluster::Source> {
+    Workspace::from_initial_state(state.clone()).source().clone()
+}
+
+fn document_of(state: &InitialState) -> DeletionDocument {
+    Document::new(Setup::new(state.clone()))
+}
+
+fn kind(document: &InitialState, word: &str) -> KindId {
     kind_choices(&document.cluster, word)
         .into_iter()
         .find(|choice| choice.kind == word)
@@ -22,7 +32,7 @@ fn kind(document: &Document, word: &str) -> KindId {
         .id
 }
 
-fn draft(document: &Document, word: &str, namespace: &str, name: &str) -> Draft {
+fn draft(document: &InitialState, word: &str, namespace: &str, name: &str) -> Draft {
     Draft {
         kind: KindDraft::Known(kind(document, word)),
         namespace: namespace.to_owned(),
@@ -33,7 +43,7 @@ fn draft(document: &Document, word: &str, namespace: &str, name: &str) -> Draft 
     }
 }
 
-fn add(document: &mut Document, word: &str, name: &str, owner: Option<ObjectKey>) -> ObjectKey {
+fn add(document: &mut InitialState, word: &str, name: &str, owner: Option<ObjectKey>) -> ObjectKey {
     let draft = Draft {
         owner: owner.map(Owner::Object),
         ..draft(document, word, "default", name)
@@ -41,17 +51,17 @@ fn add(document: &mut Document, word: &str, name: &str, owner: Option<ObjectKey>
     make(document, &Edit::Add(Box::new(draft))).unwrap()
 }
 
-fn make(document: &mut Document, edit: &Edit) -> Option<ObjectKey> {
+fn make(document: &mut InitialState, edit: &Edit) -> Option<ObjectKey> {
     let applied = apply(document, edit).unwrap_or_else(|rejection| panic!("{edit:?}: {rejection:?}"));
-    *document = applied.document;
+    *document = applied.state;
     applied.focus
 }
 
-fn change(document: &mut Document, key: ObjectKey, change: Change) -> ObjectKey {
+fn change(document: &mut InitialState, key: ObjectKey, change: Change) -> ObjectKey {
     make(document, &Edit::Change(key, change)).unwrap()
 }
 
-fn rejected(document: &Document, edit: &Edit) -> Rejection {
+fn rejected(document: &InitialState, edit: &Edit) -> Rejection {
     apply(document, edit).unwrap_err()
 }
 
@@ -62,12 +72,12 @@ fn message(rejection: &Rejection) -> &str {
     }
 }
 
-fn text(document: &Document, name: Name) -> &str {
+fn text(document: &InitialState, name: Name) -> &str {
     document.cluster.names.text(name)
 }
 
 /// Deployment web owns ReplicaSet web-1, which owns Pod web-1-a. ConfigMap a has no owner.
-fn chain() -> (Document, [ObjectKey; 4]) {
+fn chain() -> (InitialState, [ObjectKey; 4]) {
     let mut document = blank();
     let web = add(&mut document, "Deployment", "web", None);
     let set = add(&mut document, "ReplicaSet", "web-1", Some(web));

@@ -22,14 +22,9 @@ fn rejected_edit_names_the_field_and_changes_nothing() {
     );
     assert_eq!(nameless.field, Some(ObjectField::Name));
 
-    let scoped = rejected(
-        &document,
-        &Edit::Add(Box::new(draft(&document, "Node", "default", "n1"))),
-    );
-    assert_eq!(
-        message(&scoped),
-        "the server could not find the requested resource"
-    );
+    // As kubectl does, the request leaves out the namespace of a cluster-scoped object.
+    let node = Edit::Add(Box::new(draft(&document, "Node", "default", "n1")));
+    assert_eq!(make(&mut document.clone(), &node).unwrap().namespace, Name::EMPTY);
 
     // A second controller.
     let mut other = document.clone();

@@ -1,6 +1,6 @@
 //! The kinds that a drawing can use, and custom kinds.
 
-use super::{CustomDraft, Document, ObjectField, Rejection, RejectionReason};
+use super::{CustomDraft, InitialState, ObjectField, Rejection, RejectionReason};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{DefaultPolicy, Kind, KindId, KindSource, Scope, ServedVersion};
 use kubeloupe_core::sorted::sort_by;
@@ -74,7 +74,7 @@ pub fn kind_choices(cluster: &Cluster, typed: &str) -> Vec<KindChoice> {
 }
 
 /// Validates and adds a custom kind.
-pub(super) fn add_kind(document: &mut Document, draft: &CustomDraft) -> Result<KindId, Rejection> {
+pub(super) fn add_kind(state: &mut InitialState, draft: &CustomDraft) -> Result<KindId, Rejection> {
     let CustomDraft {
         api_version,
         kind,
@@ -107,10 +107,10 @@ pub(super) fn add_kind(document: &mut Document, draft: &CustomDraft) -> Result<K
         ));
     }
     let (group, _) = version.unwrap_or_default();
-    let (group_name, kind_name) = (document.intern(group), document.intern(kind));
-    let kinds = &document.cluster.kinds;
+    let (group_name, kind_name) = (state.intern(group), state.intern(kind));
+    let kinds = &state.cluster.kinds;
     let same_resource = kinds.ids().map(|id| kinds.get(id)).any(|other| {
-        other.group == group_name && document.cluster.names.text(other.resource) == resource.as_str()
+        other.group == group_name && state.cluster.names.text(other.resource) == resource.as_str()
     });
     if kinds.find_by_group(group_name, kind_name).is_some() || same_resource {
         return Err(Rejection::at(
@@ -119,7 +119,7 @@ pub(super) fn add_kind(document: &mut Document, draft: &CustomDraft) -> Result<K
         ));
     }
     Ok(declare_kind(
-        &mut document.cluster,
+        &mut state.cluster,
         api_version,
         kind,
         resource,
@@ -138,7 +138,7 @@ fn is_label(text: &str) -> bool {
 }
 
 /// Adds a custom kind, unless its group already has one with this name.
-pub fn declare_kind(
+fn declare_kind(
     cluster: &mut Cluster,
     api_version: &str,
     kind: &str,

@@ -1,7 +1,6 @@
 //! Why an edit or request fails.
 
 use super::Limit;
-use crate::text::history_error;
 use kubeloupe_core::apiserver::Field;
 use kubeloupe_core::sim::HistoryError;
 use kubeloupe_formats::text::Lang;
@@ -72,7 +71,13 @@ impl RejectionReason {
             RejectionReason::NotResource(_) => tr!(lang, invalid_resource).to_owned(),
             RejectionReason::KindKnown(kind) => tr!(lang, invalid_duplicate_kind, kind = kind),
             RejectionReason::NotARequest => tr!(lang, invalid_during_playback).to_owned(),
-            RejectionReason::History(error) => history_error(lang, *error),
+            RejectionReason::History(HistoryError::TooManySteps | HistoryError::TooManyBranches) => {
+                tr!(lang, history_step_limit).to_owned()
+            }
+            RejectionReason::History(HistoryError::NoSuchStep) => tr!(lang, history_no_such_step).to_owned(),
+            RejectionReason::History(HistoryError::Rejected(_)) => {
+                tr!(lang, history_action_rejected).to_owned()
+            }
         }
     }
 }

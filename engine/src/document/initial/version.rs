@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 /// Names and kinds keep their ids. Built-in kinds are served in the API versions of `minor`, and in those that were
 /// enabled explicitly.
-pub fn as_minor(cluster: &Cluster, minor: u32) -> Cluster {
+pub(super) fn as_minor(cluster: &Cluster, minor: u32) -> Cluster {
     let mut names = (*cluster.names).clone();
     let mut kinds = (*cluster.kinds).clone();
     let was = builtin_kinds(&mut names, cluster.minor);

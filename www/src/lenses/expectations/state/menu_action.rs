@@ -1,4 +1,4 @@
-//! The user's actions, and how scenario files write them.
+//! The actions that the menus offer, and the scenario actions that they become.
 
 use kubeloupe_core::object::{Facts, Name, Names, Object};
 use kubeloupe_engine::workloads::Scene;
@@ -15,7 +15,7 @@ pub const MAX_REPLICAS: i32 = 1_000;
 /// The serialized form is part of the link format.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub enum UserAction {
+pub enum MenuAction {
     LoseAdd,
     LoseDeletion,
     /// Delays watch events by this many milliseconds.
@@ -49,7 +49,7 @@ pub enum WatchedKind {
     ReplicaSet,
 }
 
-impl UserAction {
+impl MenuAction {
     /// Wraps the requests of a kubectl command, if it has any. Active Pods of the shown ReplicaSet are given by index.
     pub fn from_requests(requests: &[Value], scene: &Scene) -> Option<Self> {
         let mut deleted = Vec::new();

@@ -1,9 +1,7 @@
-//! The edits of a document.
+//! The edits of an initial state.
 
-use super::{Rejection, RejectionReason};
-use crate::cluster::{ObjectId, Source};
-use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::object::{KindId, Name, Names, Object, ObjectKey, ObjectMeta, OwnerReference};
+use kubeloupe_core::object::{Duration, KindId, Names, Object, ObjectKey, OwnerReference};
+use serde_json::Value;
 use std::sync::Arc;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -11,11 +9,13 @@ pub enum Edit {
     Add(Box<Draft>),
     /// Adds a copy with another name.
     Duplicate(ObjectKey),
-    /// Takes the object out of the document. Unlike a deletion, this has no effect on other objects.
+    /// Takes the object out of the state. Unlike a deletion, this has no effect on other objects.
     Remove(ObjectKey),
     Change(ObjectKey, Change),
     /// Adds objects that were created during a run.
     Keep(Vec<Arc<Object>>),
+    /// Scenario actions that create, update or patch objects.
+    Requests(Vec<Value>),
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -26,7 +26,11 @@ pub enum Change {
     /// Owner references to the object are updated.
     Uid(String),
     AddFinalizer(String),
+    /// Adds a finalizer that an operator removes this long after a deletion starts, or never.
+    TimedFinalizer(String, Option<Duration>),
     RemoveFinalizer(String),
+    /// Lets a Pod use the claim with this name, which is created if necessary.
+    UseClaim(String),
     /// Replaces all labels.
     Labels(Vec<(String, String)>),
     AddOwner(Owner),
@@ -44,20 +48,6 @@ pub enum Owner {
     Object(ObjectKey),
     /// An owner that exists only in references.
     Absent(OwnerReference),
-}
-
-pub fn owner_of(source: &Source, id: ObjectId) -> Owner {
-    let entry = source.catalog.get(id);
-    match &entry.object {
-        Some(object) => Owner::Object(object.key()),
-        None => Owner::Absent(OwnerReference {
-            api_version: entry.identity.api_version,
-            kind: entry.identity.kind,
-            name: entry.identity.name,
-            uid: entry.identity.uid,
-            ..OwnerReference::default()
-        }),
-    }
 }
 
 /// An owner reference as text.
@@ -104,37 +94,13 @@ pub struct CustomDraft {
 }
 
 impl Change {
-    /// The object's finalizers after this change, if it is one of the finalizers.
-    pub fn finalizers_after(&self, names: &Names, meta: &ObjectMeta) -> Option<Vec<String>> {
-        let except = |finalizer: &String| {
-            let all = meta.finalizers.iter().map(|&name| names.text(name).to_owned());
-            all.filter(|other| other != finalizer).collect::<Vec<_>>()
-        };
-        match self {
-            Change::AddFinalizer(finalizer) => Some([except(finalizer), vec![finalizer.clone()]].concat()),
-            Change::RemoveFinalizer(finalizer) => Some(except(finalizer)),
-            _ => None,
-        }
-    }
-}
-
-impl Owner {
-    /// A reference to this owner, without `controller` and `blockOwnerDeletion`.
-    pub fn reference(
-        &self,
-        cluster: &Cluster,
-        uid_of: impl FnOnce(&ObjectKey) -> Option<Name>,
-    ) -> Result<OwnerReference, Rejection> {
-        match self {
-            Owner::Absent(reference) => Ok(*reference),
-            Owner::Object(key) => Ok(OwnerReference {
-                api_version: cluster.kinds.get(key.kind).preferred_api_version(),
-                kind: cluster.kinds.get(key.kind).kind,
-                name: key.name,
-                uid: uid_of(key).ok_or(RejectionReason::Gone)?,
-                ..OwnerReference::default()
-            }),
-        }
+    /// Whether a patch can make it. The other changes can only edit the initial state.
+    pub fn is_request(&self) -> bool {
+        use Change::{Name, Namespace, TimedFinalizer, Uid, UseClaim};
+        !matches!(
+            self,
+            Name(_) | Namespace(_) | Uid(_) | TimedFinalizer(..) | UseClaim(_)
+        )
     }
 }
 

@@ -1,13 +1,9 @@
 //! The limits of editing.
 
-/// Objects can be added to a document up to this number.
+use super::{ObjectField, Rejection, RejectionReason};
+
+/// Objects can be added to a state up to this number.
 pub const MAX_OBJECTS: usize = 100_000;
-
-/// The number of edits that can be undone.
-pub const MAX_UNDO_STEPS: usize = 100;
-
-/// The total number of objects in the documents of the undo history. Each takes one pointer.
-pub(super) const MAX_UNDO_OBJECTS: usize = 5_000_000;
 
 /// The length of a typed name, UID, finalizer or label.
 pub const MAX_TEXT_BYTES: usize = 1_024;
@@ -17,9 +13,6 @@ pub const MAX_LABELS: usize = 100;
 pub const MAX_FINALIZERS: usize = 100;
 
 pub const MAX_OWNERS: usize = 100;
-
-/// The size of a drawing in the browser's storage.
-pub const MAX_STORED_BYTES: usize = 1 << 20;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Limit {
@@ -40,4 +33,16 @@ impl Limit {
             Limit::Owners => MAX_OWNERS,
         }
     }
+}
+
+/// Checks the length of a text that the user typed.
+pub(super) fn check_text(text: &str, field: ObjectField) -> Result<(), Rejection> {
+    check_count(text.len(), Limit::Text, field)
+}
+
+pub(super) fn check_count(count: usize, limit: Limit, field: ObjectField) -> Result<(), Rejection> {
+    if count > limit.max() {
+        return Err(Rejection::at(field, RejectionReason::Limit(limit)));
+    }
+    Ok(())
 }

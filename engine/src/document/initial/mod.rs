@@ -1,19 +1,43 @@
-//! The editable form of a cluster.
+//! The objects and controllers with which a document starts, and their edits.
 
-use crate::cluster::Source;
-use crate::lenses::deletion::model::version::as_minor;
+mod admission;
+mod apply;
+mod change;
+mod controllers;
+mod dependents;
+mod edit;
+mod identity;
+mod kinds;
+mod limits;
+mod rejection;
+mod scenario;
+mod version;
+
+pub use admission::{read_request, send};
+pub use apply::{Applied, apply};
+pub use change::{UidLookup, manifest_of_copy};
+pub use controllers::needed_controllers;
+pub use edit::{Change, CustomDraft, Draft, Edit, KindDraft, Owner, OwnerDraft};
+pub use kinds::{KindChoice, declare_kinds, kind_choices};
+pub use limits::{Limit, MAX_FINALIZERS, MAX_LABELS, MAX_OBJECTS, MAX_OWNERS, MAX_TEXT_BYTES};
+pub use rejection::{ObjectField, Rejection, RejectionReason};
+pub use scenario::{deletion, target};
+
+use crate::figure::Positions;
 use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{Facts, KindId, Name, Object, ObjectKey, Time, builtin_kinds};
 use kubeloupe_core::sim::Config;
-use kubeloupe_engine::figure::Positions;
 use kubeloupe_formats::dump::{Epoch, Note};
 use kubeloupe_formats::versions::InferredVersion;
 use std::sync::Arc;
+use version::as_minor;
 
-/// The initial state of a cluster: everything that a workspace is built from.
+const DRAWN_UID_PREFIX: &str = "d1a30000-0000-4000-8000-";
+
+/// The initial state of a cluster.
 #[derive(Clone, Debug)]
-pub struct Document {
+pub struct InitialState {
     pub title: String,
     pub cluster: Cluster,
     pub objects: Vec<Arc<Object>>,
@@ -31,7 +55,7 @@ pub struct Document {
     pub positions: Positions,
 }
 
-impl Document {
+impl InitialState {
     /// A cluster of version 1.`minor` with only the Namespace `default`.
     pub fn blank(title: String, minor: u32) -> Self {
         let mut cluster = Cluster {
@@ -40,7 +64,7 @@ impl Document {
         };
         let kinds = builtin_kinds(Arc::make_mut(&mut cluster.names), minor);
         cluster.kinds = Arc::new(kinds);
-        let mut blank = Document {
+        let mut blank = InitialState {
             title,
             cluster,
             objects: Vec::new(),
@@ -55,7 +79,9 @@ impl Document {
             inferred_version: None,
             positions: Positions::default(),
         };
-        super::apply::make_namespace(&mut blank, "default").expect("a namespace can be called default");
+        blank
+            .make_namespace("default")
+            .expect("a namespace can be called default");
         blank
     }
 
@@ -73,25 +99,11 @@ impl Document {
         if self.cluster.minor == minor || !self.listed.is_empty() {
             return self;
         }
-        Document {
+        InitialState {
             cluster: as_minor(&self.cluster, minor),
             config: Config { minor, ..self.config },
             inferred_version: None,
             ..self
-        }
-    }
-
-    pub fn source(&self) -> Source {
-        Source {
-            epoch: self.epoch,
-            inferred_version: self.inferred_version.clone(),
-            silent_nodes: self.silent_nodes.clone(),
-            ..Source::new(
-                self.title.clone(),
-                &self.objects,
-                &self.cluster,
-                self.notes.clone(),
-            )
         }
     }
 
@@ -119,7 +131,7 @@ impl Document {
         }
     }
 
-    pub(super) fn namespace_kind(&self) -> Option<KindId> {
+    pub fn namespace_kind(&self) -> Option<KindId> {
         self.cluster.kinds.find_by_group(Name::EMPTY, Name::NAMESPACE)
     }
 
@@ -129,18 +141,25 @@ impl Document {
         objects.filter(|object| Some(object.kind) == kind).collect()
     }
 
-    /// Assigns an unused UID and resourceVersion.
-    pub(super) fn identify(&mut self, object: &mut Object) {
-        let newest = self
-            .objects
-            .iter()
-            .map(|object| object.meta.resource_version)
-            .max();
-        object.meta.resource_version = newest.unwrap_or(0).saturating_add(1);
+    fn uid_of(&self, key: &ObjectKey) -> Option<Name> {
+        Some(self.get(key)?.meta.uid)
+    }
+
+    fn next_resource_version(&self) -> u64 {
+        let versions = self.objects.iter().map(|object| object.meta.resource_version);
+        versions.max().unwrap_or(0).saturating_add(1)
+    }
+
+    /// Assigns an unused UID and resourceVersion to a new object.
+    fn identify(&mut self, object: &mut Object) -> Result<(), Rejection> {
+        if self.objects.len() >= MAX_OBJECTS {
+            return Err(RejectionReason::Limit(Limit::Objects).into());
+        }
+        object.meta.resource_version = self.next_resource_version();
         object.meta.creation_timestamp = Some(Time::START);
         let mut number = self.objects.len() + 1;
         object.meta.uid = loop {
-            let uid = format!("d1a30000-0000-4000-8000-{number:012x}");
+            let uid = format!("{DRAWN_UID_PREFIX}{number:012x}");
             if self.cluster.names.find(&uid).is_none() {
                 // A removed object may have had this UID before the drawing was loaded.
                 self.positions.remove(&uid);
@@ -148,5 +167,6 @@ impl Document {
             }
             number += 1;
         };
+        Ok(())
     }
 }

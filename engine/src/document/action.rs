@@ -1,0 +1,156 @@
+//! One action of the user, and where in the run it belongs.
+
+use kubeloupe_core::object::Time;
+use kubeloupe_core::sim::Schedule;
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+
+/// The `afterSteps` of an action that follows every step at its time.
+const ALL_STEPS: u32 = u32::MAX;
+
+/// The schedules, with their names in links.
+const SCHEDULES: [(Schedule, &str); 3] = [
+    (Schedule::Fair, "fair"),
+    (Schedule::Random, "random"),
+    (Schedule::Manual, "manual"),
+];
+
+/// What the user did, and when. Its serialized form is part of the link format.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct UserAction {
+    #[serde(rename = "action")]
+    pub operation: Operation,
+    /// The time in nanoseconds.
+    pub(super) at: i64,
+    /// The position on the timeline before the action. If it is `None`, the time places the action.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub step: Option<usize>,
+    /// The `afterSteps` that gives the action the same place in a scenario file.
+    #[serde(default, skip_serializing_if = "is_zero")]
+    pub(super) after_steps: u32,
+    /// Its index among the scenario's actions, once it has been performed at a step.
+    #[serde(skip)]
+    pub(super) index: Option<usize>,
+}
+
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+#[serde(from = "Value", into = "Value")]
+pub enum Operation {
+    /// Entries of a scenario's `actions`, without their time.
+    Requests(Vec<Value>),
+    /// Removes the scenario's upcoming action with this index.
+    Cancel(usize),
+    /// Advances the clock to the action's time.
+    Wait,
+    /// Chooses the later steps with another schedule.
+    Schedule(Schedule),
+    /// Takes the possible step with this id, which is the `action` field of its trace.
+    Choice(String),
+    /// Takes the possible step at this index. Only `#v1/` links have these.
+    Candidate(usize),
+}
+
+impl UserAction {
+    /// An action that precedes the controllers' steps at its time, as in a scenario file.
+    pub fn at(time: Time, operation: Operation) -> Self {
+        UserAction {
+            operation,
+            at: time.0,
+            step: None,
+            after_steps: 0,
+            index: None,
+        }
+    }
+
+    /// An action that follows the steps at its time, for a view that has shown all of them.
+    pub fn after(time: Time, operation: Operation) -> Self {
+        UserAction {
+            after_steps: ALL_STEPS,
+            ..UserAction::at(time, operation)
+        }
+    }
+
+    /// An action at a position of the timeline. It gets its time when it is performed.
+    pub fn at_step(step: usize, operation: Operation) -> Self {
+        UserAction {
+            step: Some(step),
+            ..UserAction::at(Time::START, operation)
+        }
+    }
+
+    pub fn time(&self) -> Time {
+        Time(self.at)
+    }
+
+    /// Its entries without their time. Only [`Operation::Requests`] has any.
+    pub fn requests(&self) -> &[Value] {
+        match &self.operation {
+            Operation::Requests(requests) => requests,
+            _ => &[],
+        }
+    }
+
+    /// Its entries as a scenario file has them.
+    pub fn entries(&self) -> Vec<Value> {
+        let mut entries = self.requests().to_vec();
+        for (index, entry) in entries.iter_mut().filter_map(Value::as_object_mut).enumerate() {
+            entry.insert("at".into(), self.time().to_string().into());
+            match (index, self.after_steps) {
+                (1.., _) | (_, 0) => None,
+                (_, ALL_STEPS) => entry.insert("afterSteps".into(), "all".into()),
+                (_, count) => entry.insert("afterSteps".into(), count.into()),
+            };
+        }
+        entries
+    }
+}
+
+impl Operation {
+    /// A schedule's name in links.
+    pub fn schedule_name(schedule: Schedule) -> Option<&'static str> {
+        Some(SCHEDULES.iter().find(|entry| entry.0 == schedule)?.1)
+    }
+
+    pub fn schedule_named(name: &str) -> Option<Schedule> {
+        Some(SCHEDULES.iter().find(|entry| entry.1 == name)?.0)
+    }
+}
+
+impl From<Value> for Operation {
+    /// Anything unknown is a request, which the scenario reader then rejects.
+    fn from(value: Value) -> Self {
+        let index = |value: &Value| usize::try_from(value.as_u64()?).ok();
+        match value {
+            Value::Array(requests) => Operation::Requests(requests),
+            Value::String(id) => Operation::Choice(id),
+            _ if let Some(index) = index(&value) => Operation::Candidate(index),
+            _ if let Some(index) = index(&value["cancel"]) => Operation::Cancel(index),
+            _ if value["wait"] == true => Operation::Wait,
+            _ if let Some(schedule) = value["schedule"].as_str().and_then(Operation::schedule_named) => {
+                Operation::Schedule(schedule)
+            }
+            _ => Operation::Requests(vec![value]),
+        }
+    }
+}
+
+impl From<Operation> for Value {
+    fn from(operation: Operation) -> Self {
+        match operation {
+            Operation::Requests(mut requests) if requests.len() == 1 && requests[0].is_object() => {
+                requests.remove(0)
+            }
+            Operation::Requests(requests) => requests.into(),
+            Operation::Cancel(index) => json!({ "cancel": index }),
+            Operation::Wait => json!({ "wait": true }),
+            Operation::Schedule(schedule) => json!({ "schedule": Operation::schedule_name(schedule) }),
+            Operation::Choice(id) => id.into(),
+            Operation::Candidate(index) => index.into(),
+        }
+    }
+}
+
+fn is_zero(count: &u32) -> bool {
+    *count == 0
+}

@@ -1,0 +1,116 @@
+//! Writes an initial state as a scenario file, and restores it from one.
+
+use super::{DRAWN_UID_PREFIX, InitialState, Rejection};
+use crate::document::read_duration;
+use kubeloupe_core::analyse::Cascade;
+use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_core::controllers::ControllerSet;
+use kubeloupe_core::object::{Name, Object, ObjectKey};
+use kubeloupe_formats::manifest;
+use kubeloupe_formats::wire::{kind_declaration, object_json};
+use serde_json::{Value, json};
+
+impl InitialState {
+    /// The objects, the controllers, and the deletion of `targets` at time 0.
+    pub fn to_scenario(&self, targets: &[ObjectKey], cascade: Cascade) -> Value {
+        let cluster = &self.cluster;
+        let kinds = cluster
+            .kinds
+            .ids()
+            .filter_map(|id| kind_declaration(cluster, cluster.kinds.get(id)));
+        let objects = self
+            .objects
+            .iter()
+            .map(|object| object_json(cluster, self.epoch, &self.silent_nodes, object));
+        let deletions = targets
+            .iter()
+            .map(|&key| json!({ "at": "0s", "delete": deletion(cluster, key, cascade) }));
+        let mut scenario = json!({
+            "kubeloupe": "v1",
+            "title": self.title,
+            "kubernetes": format!("1.{}", cluster.minor),
+            "kinds": Value::from_iter(kinds),
+            "objects": Value::from_iter(objects),
+            "actions": Value::from_iter(deletions),
+        });
+        if self.config.is_snapshot() {
+            scenario["snapshot"] = true.into();
+        }
+        if let Some(controllers) = self.config.selected() {
+            // Not "*": a release with more controllers must replay the same steps.
+            scenario["controllers"] = controllers.names().collect();
+        }
+        for &(finalizer, delay) in &self.config.finalizer_controllers {
+            scenario["finalizers"][cluster.names.text(finalizer)] = json!({ "after": delay.to_string() });
+        }
+        scenario
+    }
+
+    /// Adds what the reader of dumps skips in a file from [`InitialState::to_scenario`]: whole manifests, the operators
+    /// of finalizers, and the controllers of a drawing.
+    pub fn restore(&mut self, scenario: &Value) -> Result<(), Rejection> {
+        let documents = scenario["objects"].as_array().map_or(&[][..], Vec::as_slice);
+        let (mut trial, objects) = (self.cluster.clone(), self.objects.iter().map(AsRef::as_ref));
+        manifest::keep(&mut trial, objects.clone(), documents.into());
+        // An object that is no more than a dump's stays one of a dump.
+        let whole = Vec::from_iter(objects.filter(|object| {
+            self.is_drawn(object) || manifest::has_unread_fields(&trial, self.epoch, object)
+        }));
+        manifest::keep(&mut self.cluster, whole, documents.into());
+        for (finalizer, operator) in scenario["finalizers"].as_object().into_iter().flatten() {
+            let finalizer = self.intern(finalizer);
+            let delay = read_duration(&operator["after"]).filter(|delay| delay.0 >= 0);
+            self.config
+                .finalizer_controllers
+                .extend(delay.map(|delay| (finalizer, delay)));
+        }
+        let names = scenario["controllers"]
+            .as_array()
+            .filter(|_| !self.config.is_snapshot());
+        let controllers =
+            names.and_then(|names| ControllerSet::from_names(names.iter().filter_map(Value::as_str)).ok());
+        controllers.map_or(Ok(()), |controllers| self.select_controllers(controllers))
+    }
+
+    /// Whether an object that the user did not draw has fields that the reader of dumps would skip, such as environment
+    /// values.
+    pub fn is_unfiltered(&self) -> bool {
+        let mut objects = self.objects.iter();
+        objects.any(|object| {
+            !self.is_drawn(object) && manifest::has_unread_fields(&self.cluster, self.epoch, object)
+        })
+    }
+
+    fn is_drawn(&self, object: &Object) -> bool {
+        self.cluster
+            .names
+            .text(object.meta.uid)
+            .starts_with(DRAWN_UID_PREFIX)
+    }
+}
+
+/// The fields that identify an object in a scenario action.
+pub fn target(cluster: &Cluster, key: ObjectKey) -> Value {
+    let (names, kind) = (&cluster.names, cluster.kinds.get(key.kind));
+    let mut target = json!({
+        "apiVersion": names.text(kind.preferred_api_version()),
+        "kind": names.text(kind.kind),
+        "name": names.text(key.name),
+    });
+    if key.namespace != Name::EMPTY {
+        target["namespace"] = names.text(key.namespace).into();
+    }
+    target
+}
+
+/// The value of a `delete` action.
+pub fn deletion(cluster: &Cluster, key: ObjectKey, cascade: Cascade) -> Value {
+    let mut deletion = target(cluster, key);
+    deletion["propagationPolicy"] = match cascade {
+        Cascade::Background => "Background".into(),
+        Cascade::Foreground => "Foreground".into(),
+        Cascade::Orphan => "Orphan".into(),
+        Cascade::ApiDefault => return deletion,
+    };
+    deletion
+}

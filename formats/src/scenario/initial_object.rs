@@ -1,0 +1,38 @@
+//! Reads one initial object into a cluster that exists already.
+
+use super::resolve::{drop_node_facts, trim_full_json};
+use crate::epoch::Epoch;
+use crate::error::LoadError;
+use crate::manifest;
+use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_core::object::Object;
+use kubeloupe_core::sim::Config;
+use serde_json::Value;
+use std::sync::Arc;
+
+/// Reads a manifest as a scenario with this configuration would. Only the fields that controllers read are kept.
+#[doc(hidden)]
+pub fn read_initial_object(
+    cluster: &mut Cluster,
+    config: &Config,
+    epoch: Epoch,
+    json: &Value,
+) -> Result<Object, LoadError> {
+    let is_whole_cluster = !config.is_snapshot();
+    let (mut object, fields) = manifest::read_with(
+        cluster,
+        epoch,
+        json,
+        (is_whole_cluster, is_whole_cluster),
+        &|draft, names| {
+            trim_full_json(draft, config, names);
+        },
+    )?;
+    if !config.nodes.is_on() {
+        drop_node_facts(&mut object, config.runs_reconcilers());
+    }
+    if let Some(fields) = fields {
+        Arc::make_mut(&mut cluster.names).set_fields(object.meta.uid, fields);
+    }
+    Ok(object)
+}

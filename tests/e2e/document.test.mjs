@@ -1,0 +1,249 @@
+// Every lens changes one kind of document: menus and kubectl agree, and Undo, a reload and a link restore the same state.
+import assert from "node:assert/strict";
+import { after, test } from "node:test";
+import { copied, openApp } from "./helpers/app.mjs";
+import { assertAccessible } from "./helpers/axe.mjs";
+import { startBrowser } from "./helpers/browser.mjs";
+import { box, choose, DESKTOP, expectBox, finish, menuItem } from "./helpers/deletion-stage.mjs";
+import { eventuallyEqual } from "./helpers/eventually.mjs";
+import { chooseSource, dock, idle, next, objectCount, openPasted } from "./helpers/shell.mjs";
+
+const browser = await startBrowser(after);
+const CONTEXT = { ...DESKTOP, permissions: ["clipboard-read", "clipboard-write"] };
+
+const lens = (page) => page.locator("[data-main]:not([hidden])");
+const tool = (page, name) => lens(page).locator(".toolbar").getByRole("button", { name });
+const items = (page) => lens(page).locator('[role^="menuitem"]');
+
+/** The position, and everything that the picture says. */
+const state = (page) =>
+  lens(page).evaluate((root) => ({
+    ...root.querySelector(".dock").dataset,
+    picture: [...root.querySelectorAll(".picture [data-control], .picture [data-arrow]")]
+      .map((part) => `${part.ariaLabel} ${part.ariaDescription}`)
+      .sort(),
+  }));
+
+/** The state once the simulation and the picture have come to rest. */
+async function settled(page) {
+  for (let previous; ; ) {
+    await idle(page);
+    const current = await state(page);
+    if (JSON.stringify(current) === previous && (current.complete === "true" || current.steps === "0")) return current;
+    previous = JSON.stringify(current);
+    await page.waitForTimeout(200);
+  }
+}
+
+async function end(page) {
+  if ((await settled(page)).steps !== "0")
+    await dock(page).getByRole("button", { name: "Back", exact: true }).press("End");
+  return settled(page);
+}
+
+async function kubectl(page, command) {
+  const input = lens(page).getByRole("textbox", { name: "Simulated kubectl command" });
+  await input.fill(command);
+  await input.press("Enter");
+  await input.press("Escape");
+  await input.blur();
+}
+
+async function add(page, kind) {
+  const before = await objectCount(page);
+  await tool(page, /^Add/).click();
+  await menuItem(page, kind).click();
+  await eventuallyEqual(() => objectCount(page), before + 1);
+  await settled(page);
+  await page.keyboard.press("Escape");
+}
+
+/** A drawing in which Deployment web owns a Pod on node-1. */
+async function draw(t) {
+  const page = await openApp(browser, t, CONTEXT);
+  await idle(page);
+  await chooseSource(page, "New drawing");
+  await eventuallyEqual(() => objectCount(page), 1);
+  for (const kind of ["Node", "ReplicaSet"]) await add(page, kind);
+  await choose(page, "ReplicaSet default/replicaset-1", "Add a dependent");
+  await settled(page);
+  await page.keyboard.press("Escape");
+  return page;
+}
+
+const POD = "Pod default/replicaset-1-a";
+
+async function openLens(t, hash) {
+  const page = await openApp(browser, t, { ...CONTEXT, hash });
+  await dock(page, '[data-complete="true"]').waitFor();
+  await next(page);
+  return page;
+}
+
+/** Takes each menu action of the controls that shows a command, undoes it, and then types the command. */
+async function compareMenusWithKubectl(page, controls) {
+  const start = await settled(page);
+  const takeBack = async () => {
+    // A deletion that was only planned is no change of the document.
+    const isPlanned = start.steps === "0" && (await lens(page).locator(".edit-status.run").count()) > 0;
+    await tool(page, isPlanned ? "Start over" : /^Undo/).click();
+    const { step, time } = await settled(page);
+    assert.deepEqual([step, time], [start.step, start.time]);
+  };
+  const commands = [];
+  for (const control of controls) {
+    await control.click();
+    await items(page).first().waitFor();
+    const offered = await items(page).locator(".menu-command").allTextContents();
+    await page.keyboard.press("Escape");
+    // A quota is a fault of the simulation, which the prompt cannot create.
+    for (const [index, command] of offered.map((text) => text.trim()).entries()) {
+      if (command.includes("create quota")) continue;
+      await control.click();
+      await items(page)
+        .filter({ has: page.locator(".menu-command") })
+        .nth(index)
+        .click();
+      const clicked = await end(page);
+      await takeBack();
+      await kubectl(page, command);
+      const typed = await end(page);
+      assert.deepEqual(typed.picture, clicked.picture, command);
+      if (!command.startsWith("kubectl delete")) assert.deepEqual(typed, clicked, command);
+      await takeBack();
+      commands.push(command.split(" ")[1]);
+    }
+  }
+  return commands;
+}
+
+/** Makes each change, and checks that Undo and Redo pass through the same states, also after a reload and in a link. */
+async function assertRestored(t, page, changes) {
+  const states = [await settled(page)];
+  for (const change of changes) {
+    await change();
+    states.push(await settled(page));
+    assert.notDeepEqual(states.at(-1), states.at(-2));
+  }
+  const walk = async (one, key, expected) => {
+    for (const step of expected) {
+      await one.keyboard.press(key);
+      await eventuallyEqual(() => state(one), step);
+    }
+  };
+  await walk(page, "Control+z", states.slice(0, -1).reverse());
+  await walk(page, "Control+y", states.slice(1));
+  await assertAccessible(page);
+  await page.getByRole("button", { name: "Share", exact: true }).click();
+  await page.getByRole("button", { name: "Copy link", exact: true }).click();
+  const { hash } = new URL(await copied(page, /#v3\//));
+  await page.reload();
+  for (const one of [page, await openApp(browser, t, { ...CONTEXT, hash })]) {
+    await dock(one).waitFor();
+    await eventuallyEqual(() => state(one), states.at(-1));
+    await walk(one, "Control+z", [states.at(-2)]);
+  }
+}
+
+test("Deletion: each menu action and its command agree, before and during playback", async (t) => {
+  const page = await draw(t);
+  const controls = ["ReplicaSet default/replicaset-1", POD, "Node node-1"].map((subject) => box(page, subject));
+  const before = await compareMenusWithKubectl(page, controls.slice(1));
+  assert.deepEqual(new Set(before), new Set(["delete", "patch", "taint"]));
+  await choose(page, POD, "Add a finalizer");
+  await settled(page);
+  await choose(page, "ReplicaSet default/replicaset-1", "Foreground");
+  await end(page);
+  assert.ok((await compareMenusWithKubectl(page, controls.slice(1, 2))).length >= 5);
+});
+
+test("Nodes: each menu action and its command agree", async (t) => {
+  const page = await openLens(t, "#/nodes");
+  const node = lens(page).locator('[data-control="node:0"]');
+  assert.deepEqual(await compareMenusWithKubectl(page, [node]), ["drain", "cordon"]);
+});
+
+test("Expectations: each menu action and its command agree", async (t) => {
+  const page = await openLens(t, "#/expectations");
+  await end(page);
+  const controls = ["0:api-server", "0:controller", "0:set:0", "0:pod:0"];
+  const commands = await compareMenusWithKubectl(
+    page,
+    controls.map((id) => lens(page).locator(`[data-control="${id}"]`)),
+  );
+  assert.deepEqual(commands, ["annotate", "scale", "scale", "scale", "delete", "label"]);
+});
+
+test("Deletion: Undo, a reload and a link restore the same state", async (t) => {
+  const page = await openApp(browser, t, CONTEXT);
+  await idle(page);
+  await next(page);
+  await assertRestored(t, page, [
+    () => kubectl(page, "kubectl label deployment api team=shop"),
+    () => kubectl(page, "kubectl delete deployment api"),
+  ]);
+});
+
+test("Nodes: Undo, a reload and a link restore the same state", async (t) => {
+  const page = await openLens(t, "#/nodes");
+  await assertRestored(t, page, [
+    () => lens(page).locator('[data-control="fail:0"]').click(),
+    () => kubectl(page, "kubectl cordon zone-a-01"),
+  ]);
+});
+
+test("Expectations: Undo, a reload and a link restore the same state", async (t) => {
+  const page = await openLens(t, "#/expectations");
+  await assertRestored(t, page, [
+    () => lens(page).locator('[data-control="0:more:0"]').click(),
+    () => kubectl(page, "kubectl scale rs web --replicas=1"),
+  ]);
+});
+
+test("a drawing has a timed finalizer, a claim in use and a taint that evicts, also when it is opened again", async (t) => {
+  const page = await draw(t);
+  await choose(page, POD, "Use PersistentVolumeClaim data");
+  await box(page, "PersistentVolumeClaim default/data").waitFor();
+  await choose(page, POD, "Add an operator’s finalizer…");
+  await page.getByLabel("Seconds until its operator removes it").fill("45");
+  await assertAccessible(page);
+  await page.keyboard.press("Enter");
+  await settled(page);
+  await choose(page, "PersistentVolumeClaim default/data", "Background");
+  await finish(page);
+  await expectBox(page, "PersistentVolumeClaim default/data", /pvc-protection/);
+  await choose(page, "Node node-1", "Taint it to evict its Pods");
+  const evicted = await end(page);
+  for (const subject of [POD, "PersistentVolumeClaim default/data"]) await expectBox(page, subject, /deleted/i);
+  assert.equal(Math.floor(evicted.time / 1e9), 45);
+
+  const other = await page.context().newPage();
+  await other.goto(page.url());
+  await idle(other);
+  await chooseSource(other, "My drawing");
+  await dock(other, `[data-steps="${evicted.steps}"]`).waitFor();
+  assert.deepEqual(await end(other), evicted);
+});
+
+test("the controllers create what a manifest asks for, and that can be undone", async (t) => {
+  const page = await openApp(browser, t, CONTEXT);
+  await idle(page);
+  const pod = { containers: [{ name: "hello", image: "nginx:1.27", env: [{ name: "TOKEN", value: "hunter2" }] }] };
+  const template = { metadata: { labels: { app: "hello" } }, spec: pod };
+  const spec = { replicas: 3, selector: { matchLabels: { app: "hello" } }, template };
+  await openPasted(
+    page,
+    JSON.stringify({ apiVersion: "apps/v1", kind: "Deployment", metadata: { name: "hello" }, spec }),
+  );
+  await page.getByText("the simulated controllers created the 4 missing objects").waitFor();
+  await assertAccessible(page);
+  await box(page, "Deployment default/hello").click();
+  await menuItem(page, "Background").getByText("5 deleted").waitFor();
+  await page.keyboard.press("Escape");
+  await kubectl(page, "kubectl get all -o yaml");
+  assert.doesNotMatch(await lens(page).textContent(), /hunter2/);
+  await page.getByRole("button", { name: "Show only the file" }).click();
+  await eventuallyEqual(() => objectCount(page), 1);
+  await tool(page, /^Redo/).click();
+  await eventuallyEqual(() => objectCount(page), 5);
+});
