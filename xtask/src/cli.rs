@@ -16,7 +16,7 @@ pub(crate) fn run(workspace: &Workspace, args: &[&str]) -> TaskResult<u8> {
     let folder = workspace.target_dir().join("cli");
     // The manifest is written last, so it dates the last complete build.
     let manifest = folder.join("package.json");
-    if files::last_modified(&manifest) <= serve::last_source_change(workspace) {
+    if files::last_modified(&manifest) <= serve::last_change(workspace, &serve::CLI_SOURCES) {
         build(workspace, &folder.join("dist"))?;
         files::write(
             &manifest,

@@ -51,6 +51,7 @@ pub(crate) fn test_package(context: &Context, counts: &mut TestCounts) -> TaskRe
     }
     let mut tests = test_files(&workspace.npm_package_dir().join("test"))?;
     tests.extend(PACKAGE_COMPAT_TESTS.map(|file| workspace.path(file)));
+    tests.push(suite::bundle(workspace, "tests/conformance/test")?);
     run(context, &workspace.npm_package_dir(), &tests, None, counts)
 }
 

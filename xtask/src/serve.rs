@@ -17,8 +17,8 @@ use crate::{
     workspace::Workspace,
 };
 
-/// The sources of the app and the CLI.
-const SOURCE_PATHS: [&str; 15] = [
+/// The sources of the CLI.
+pub(crate) const CLI_SOURCES: [&str; 14] = [
     "locales",
     "engine",
     "puzzle",
@@ -29,12 +29,14 @@ const SOURCE_PATHS: [&str; 15] = [
     "web/lessons",
     "web/yaml",
     "web/npm/src",
-    "www",
-    "content",
-    "index.html",
+    "www/src",
+    "www/Cargo.toml",
     "Cargo.toml",
     "Cargo.lock",
 ];
+
+/// The app's other sources.
+const APP_SOURCES: [&str; 3] = ["www", "content", "index.html"];
 
 struct Options {
     port: u16,
@@ -91,18 +93,26 @@ fn watch(workspace: &Workspace, folder: &Path) -> TaskResult {
     let mut last_build_time = SystemTime::now();
     loop {
         thread::sleep(Duration::from_millis(400));
-        if last_source_change(workspace).is_some_and(|newest| newest > last_build_time) {
+        if last_change(workspace, &[&CLI_SOURCES[..], &APP_SOURCES].concat())
+            .is_some_and(|newest| newest > last_build_time)
+        {
             last_build_time = SystemTime::now();
             match build(workspace, folder, Profile::Watch) {
-                Ok(()) => print_status("Rebuilt", "reload the page to see it"),
+                Ok(()) => {
+                    let seconds = last_build_time.elapsed().unwrap_or_default().as_secs_f64();
+                    print_status(
+                        "Rebuilt",
+                        &format!("in {seconds:.1} s; reload the page to see it"),
+                    );
+                }
                 Err(message) => print_status("Failed", &message),
             }
         }
     }
 }
 
-pub(crate) fn last_source_change(workspace: &Workspace) -> Option<SystemTime> {
-    let times = SOURCE_PATHS
+pub(crate) fn last_change(workspace: &Workspace, sources: &[&str]) -> Option<SystemTime> {
+    let times = sources
         .iter()
         .filter_map(|source| files::last_modified(&workspace.path(source)));
     times.max()
