@@ -126,9 +126,7 @@ for (const [lens, example, control] of [
   test(`${lens}: a link carries the open cluster without its pod templates`, async (t) => {
     const page = await open(t, `#/${lens}`);
     const dump = JSON.stringify(
-      JSON.parse(SHOP, (key, value) =>
-        key === "image" ? SECRET : key === "tolerationSeconds" ? 77 : value,
-      ),
+      JSON.parse(SHOP, (key, value) => (key === "image" ? SECRET : key === "tolerationSeconds" ? 77 : value)),
     );
     await page.locator('a[href="#/deletion"]').click();
     await drop(page, "mine.json", dump);

@@ -71,7 +71,6 @@ async function load(lang: string): Promise<Module> {
   await module.default({ module_or_path: response });
   module.setStageClass(Stage);
   module.setPromptClass(DockPrompt);
-  // biome-ignore lint/correctness/useHookAtTopLevel: not a React hook
   module.useYaml(loadYaml);
   module.setTextLoader(async (name: string) => (await fetchAsset(name)).text());
   watchForCrashes(module.rescue);
