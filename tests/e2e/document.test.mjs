@@ -247,3 +247,35 @@ test("the controllers create what a manifest asks for, and that can be undone", 
   await tool(page, /^Redo/).click();
   await eventuallyEqual(() => objectCount(page), 5);
 });
+
+test("a drawn workload takes a patch of one field, and its Pods still run after a reload", async (t) => {
+  const page = await draw(t);
+  await kubectl(page, `kubectl patch rs replicaset-1 -p '{"spec":{"minReadySeconds":3}}'`);
+  await settled(page);
+  await page.reload();
+  await settled(page);
+  const input = lens(page).getByRole("textbox", { name: "Simulated kubectl command" });
+  const output = async (command, expected) => {
+    await input.fill(command);
+    await input.press("Enter");
+    await lens(page).locator(".prompt").getByText(expected).first().waitFor();
+    await settled(page);
+  };
+  await output("kubectl get rs replicaset-1 -o yaml", /minReadySeconds: 3/);
+  await output("kubectl get pods", /Running/);
+  await output("kubectl taint node node-1 x=y:NoExecute", /node-1 tainted/);
+  assert.doesNotMatch(await lens(page).locator(".prompt").textContent(), /no controller/);
+  await end(page);
+  await expectBox(page, POD, /deleted/i);
+  await input.press("Control+z");
+  await tool(page, /^Redo/).waitFor();
+});
+
+test("the prompt of Expectations reads the shown step", async (t) => {
+  const page = await openApp(browser, t, { ...CONTEXT, hash: "#/expectations" });
+  await dock(page, '[data-complete="true"]').waitFor();
+  const input = lens(page).getByRole("textbox", { name: "Simulated kubectl command" });
+  await input.fill("kubectl get pods");
+  await input.press("Enter");
+  await lens(page).locator(".prompt").getByText("No resources found").first().waitFor();
+});

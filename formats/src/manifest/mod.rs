@@ -3,7 +3,7 @@
 //! An object from a scenario keeps its manifest, apart from the values of a Secret. An object from a dump has only the
 //! fields that controllers read, and whatever a client has written since.
 //!
-//! The core stores a manifest as text. When a request is sent, [`write`] applies its body to the [`current`] manifest,
+//! The core stores a manifest as text. When a request is sent, [`write`] applies its body to the [`current()`] manifest,
 //! validates the result, and reads from it what the controllers see.
 
 mod current;
@@ -23,5 +23,7 @@ pub use initial::{has_unread_fields, keep, keep_current};
 pub use notes::describe_field_note;
 pub use patch::apply_patch;
 pub use stored::redact_secret;
+#[doc(hidden)]
+pub use validation::check_workload;
 pub use write::as_metadata_patch;
 pub(crate) use write::{attach, is_typed_patch, typed_patch};

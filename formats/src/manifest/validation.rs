@@ -1,11 +1,11 @@
 //! Checks the values that a request changes, with the API server's messages. Only common mistakes are detected.
 
 use super::current::CONTAINER_LISTS;
-use super::diff::{Change, at, items};
+use super::diff::{Change, at, changes, items};
 use crate::text::label_key_errors;
 use crate::wire::selector_matches;
 use kubeloupe_core::object::Names;
-use serde_json::Value;
+use serde_json::{Value, json};
 
 /// The keys of `spec` whose values are counts.
 const COUNTS: &str = "backoffLimit completions failedJobsHistoryLimit maxUnavailable minAvailable minReadySeconds \
@@ -34,6 +34,21 @@ pub(super) fn check_metadata(old: &Value, new: &Value) -> Result<(), String> {
         }
     }
     Ok(())
+}
+
+/// Checks the `spec` of a new workload.
+///
+/// # Errors
+///
+/// Returns the API server's cause.
+pub fn check_workload(manifest: &Value) -> Result<(), String> {
+    let old = json!({ "spec": { "template": { "metadata": {} } } });
+    let mut changes = changes(&old, manifest);
+    // The API server generates a missing selector of a Job or ReplicationController.
+    changes.retain(|change| {
+        manifest["spec"]["selector"]["matchLabels"].is_object() || !change.is_in("spec.template")
+    });
+    check_spec(&old, manifest, &changes)
 }
 
 /// Checks the `spec` of a built-in kind.

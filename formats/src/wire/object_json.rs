@@ -22,7 +22,12 @@ pub fn object_json(cluster: &Cluster, epoch: Epoch, unresponsive_nodes: &[Name],
         .map(|manifest| &*manifest.json)
         .or(cluster.names.fields(object.meta.uid));
     if let Some(fields) = json.and_then(|json| serde_json::from_str(json).ok()) {
+        // A Pod's phase can have changed since its manifest was stored.
+        let phase = matches!(object.facts, Facts::Pod(_)).then(|| output["status"].clone());
         kubeloupe_core::object::merge_fields(&mut output, &fields);
+        if let Some(phase) = phase {
+            kubeloupe_core::object::merge_fields(&mut output, &json!({ "status": phase }));
+        }
     }
     // An operator can write anything into a condition's message, including credentials.
     if cluster.kinds.get(object.kind).known_from != KindSource::BuiltIn

@@ -12,6 +12,9 @@ undo_name = rename { $name }
 undo_move = move { $name }
 undo_tidy = tidy the drawing
 
+dependents_invalid = No dependents were created, because an API server would refuse { $object }: { $cause }. Correct the file, and open it again.
+dependents_too_many = No dependents were created, because the workloads have more than { $limit } replicas. Lower the replica counts to see them.
+
 invalid_object_count = The editor supports at most { $limit } objects.
 invalid_length = A name, label or finalizer can have at most { $limit } bytes.
 invalid_label_count = The editor supports at most { $limit } labels per object.

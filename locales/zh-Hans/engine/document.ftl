@@ -12,6 +12,9 @@ undo_name = 重命名 { $name }
 undo_move = 移动 { $name }
 undo_tidy = 整理绘图
 
+dependents_invalid = 未创建任何依赖对象，因为 API 服务器会拒绝 { $object }：{ $cause }。请修正文件后重新打开。
+dependents_too_many = 未创建任何依赖对象，因为工作负载的副本总数超过 { $limit } 个。请减少副本数以查看它们。
+
 invalid_object_count = 编辑器最多支持 { $limit } 个对象。
 invalid_length = 名称、标签或 finalizer 最长为 { $limit } 字节。
 invalid_label_count = 编辑器中每个对象最多有 { $limit } 个标签。

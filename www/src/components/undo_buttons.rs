@@ -67,9 +67,10 @@ pub fn UndoButtons(props: &Props) -> Html {
 }
 
 fn command_of_key(event: &KeyboardEvent) -> Option<HistoryCommand> {
-    // A text field has its own history.
+    // A text field has its own history. The prompt is empty, and keeps the focus, after a command.
     let in_text = event.target_dyn_into::<Element>().is_some_and(|element| {
         element.matches("textarea, input:not([type=range], [type=checkbox], [type=radio])") == Ok(true)
+            && element.matches(".prompt input:placeholder-shown") != Ok(true)
     });
     let is_shortcut = (event.ctrl_key() || event.meta_key()) && !event.alt_key();
     match event.key().as_str() {

@@ -1,8 +1,9 @@
 //! Switches on the controllers that the actions in a drawing need. A drawing starts with the garbage collector, the
 //! namespace controller and the kubelet.
 
-use super::{InitialState, Rejection, RejectionReason};
+use super::{InitialState, Rejection, RejectionReason, required_fields};
 use kubeloupe_core::controllers::ControllerSet;
+use kubeloupe_core::object::merge_fields;
 use kubeloupe_formats::scenario::read_initial_object;
 use kubeloupe_formats::text::{Lang, describe_error};
 use kubeloupe_formats::wire::object_json;
@@ -45,7 +46,7 @@ pub fn needed_controllers(entry: &Value) -> &'static [&'static str] {
 }
 
 impl InitialState {
-    /// Returns whether any controller was missing. The controllers of a snapshot are the user's choice, and stay.
+    /// Returns whether any controller or pod template was missing. The controllers of a snapshot are the user's choice, and stay.
     pub fn switch_on_controllers_for(&mut self, entries: &[Value]) -> Result<bool, Rejection> {
         let running = self
             .config
@@ -54,11 +55,46 @@ impl InitialState {
         let running = running.unwrap_or_default();
         let needed = entries.iter().flat_map(needed_controllers).copied();
         let controllers = ControllerSet::from_names(running.names().chain(needed)).unwrap_or(running);
-        let is_missing = controllers != running && !self.config.is_snapshot();
-        if is_missing {
+        if self.config.is_snapshot() {
+            return Ok(false);
+        }
+        let mut is_changed = controllers != running;
+        for entry in entries {
+            is_changed |= self.complete_workload(entry)?;
+        }
+        if controllers != running {
             self.select_controllers(controllers)?;
         }
-        Ok(is_missing)
+        Ok(is_changed)
+    }
+
+    /// A drawn workload has only metadata. It gets a valid spec before an action changes a part of that spec.
+    fn complete_workload(&mut self, entry: &Value) -> Result<bool, Rejection> {
+        let target = match &entry["patch"] {
+            patch if patch["spec"].is_object() || !patch["body"].is_null() => patch,
+            _ => &entry["scale"],
+        };
+        let (names, kinds) = (&self.cluster.names, &self.cluster.kinds);
+        let found = self.objects.iter().enumerate().find_map(|(index, object)| {
+            let (kind, name) = (kinds.get(object.kind), names.text(object.meta.name));
+            let is_target = target["kind"] == names.text(kind.kind)
+                && target["name"] == name
+                && target["namespace"] == names.text(object.meta.namespace);
+            let required =
+                is_target.then(|| required_fields(names.text(kind.group), names.text(kind.kind), name));
+            Some((index, required??))
+        });
+        let Some((index, mut manifest)) =
+            found.filter(|(_, required)| required["spec"]["template"].is_object())
+        else {
+            return Ok(false);
+        };
+        let drawn = object_json(&self.cluster, self.epoch, &[], &self.objects[index]);
+        if !drawn["spec"]["template"].is_null() {
+            return Ok(false);
+        }
+        merge_fields(&mut manifest, &drawn);
+        self.replace(index, &manifest, true).map(|()| true)
     }
 
     /// Runs exactly these controllers, which need other fields of the objects.

@@ -10,6 +10,7 @@ mod identity;
 mod kinds;
 mod limits;
 mod rejection;
+mod required_fields;
 mod scenario;
 mod version;
 
@@ -17,10 +18,12 @@ pub use admission::{read_request, send};
 pub use apply::{Applied, apply};
 pub use change::{UidLookup, manifest_of_copy};
 pub use controllers::needed_controllers;
+pub use dependents::NoDependents;
 pub use edit::{Change, CustomDraft, Draft, Edit, KindDraft, Owner, OwnerDraft};
 pub use kinds::{KindChoice, declare_kinds, kind_choices};
 pub use limits::{Limit, MAX_FINALIZERS, MAX_LABELS, MAX_OBJECTS, MAX_OWNERS, MAX_TEXT_BYTES};
 pub use rejection::{ObjectField, Rejection, RejectionReason};
+pub use required_fields::required_fields;
 pub use scenario::{deletion, target};
 
 use crate::figure::Positions;

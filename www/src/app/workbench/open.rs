@@ -159,7 +159,11 @@ impl Workbench {
                 .filter(InitialState::lacks_dependents);
             let after = before
                 .as_ref()
-                .and_then(|before| before.with_dependents(manifests.as_ref()?));
+                .and_then(|before| before.with_dependents(manifests.as_ref()?).transpose());
+            let (after, refusal) = match after.transpose() {
+                Ok(after) => (after, None),
+                Err(refusal) => (None, Some(refusal)),
+            };
             let mut created = None;
             if let Some((before, after)) = before.zip(after) {
                 created = Some((
@@ -169,6 +173,9 @@ impl Workbench {
                 workspace = loader.prepare(job, Workspace::from_initial_state(after)).await?;
             }
             stores.install(workspace, origin);
+            if let Some(refusal) = refusal {
+                stores.shell.report(refusal.message(stores.shell.language()));
+            }
             if let Some((count, before)) = created {
                 stores
                     .playback

@@ -5,7 +5,6 @@ use crate::cluster::ObjectId;
 use crate::lenses::deletion::model::{Edit, MenuAction, Rejection, RejectionReason, Workspace};
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::object::Time;
-use kubeloupe_engine::document::initial::needed_controllers;
 use kubeloupe_engine::kubectl::{self, Completion, Outcome};
 use serde_json::Value;
 
@@ -59,31 +58,32 @@ impl DeletionStores {
                     Ok(edit) if self.is_editing() && request.as_ref().map_or(true, is_edit) => {
                         self.drawing.edit(&edit)
                     }
-                    _ => self.send(&[request?]),
+                    _ => self.send(&[request?]).map(drop),
                 }
             }
         }
     }
 
-    /// Performs scenario actions at the shown step, or as an edit before playback.
-    fn send(&self, requests: &[Value]) -> Result<(), Rejection> {
+    /// Performs scenario actions at the shown step, or as an edit before playback. Returns whether a drawing had to be
+    /// played again, with more controllers.
+    fn send(&self, requests: &[Value]) -> Result<bool, Rejection> {
         let time = self
             .playback
             .state()
             .frame
             .as_ref()
             .map_or(Time::START, |frame| frame.time);
+        let is_snapshot = |workspace: &Workspace| workspace.initial_world().config().is_snapshot();
         if self.is_editing() && self.is_edit(requests) {
-            self.drawing.edit(&Edit::Requests(requests.to_vec()))
-        } else if requests
-            .iter()
-            .any(|request| !needed_controllers(request).is_empty())
+            self.drawing.edit(&Edit::Requests(requests.to_vec()))?;
+        } else if self.workspace.read(is_snapshot) == Some(false)
             && self.drawing.send_with_controllers(requests, time)?
         {
-            Ok(())
+            return Ok(true);
         } else {
-            self.playback.perform(requests)
+            self.playback.perform(requests)?;
         }
+        Ok(false)
     }
 
     fn is_editing(&self) -> bool {
@@ -117,14 +117,17 @@ impl DeletionStores {
     /// Runs a command at the shown step.
     pub fn run_kubectl(&self, namespace: &str, line: &str) -> Option<Outcome> {
         let lang = self.shell.language();
-        let outcome = self.workspace.write(|workspace| {
+        let mut outcome = self.workspace.write(|workspace| {
             workspace.return_to_position();
             kubectl::run(workspace.kubectl(namespace, lang), line)
         })?;
-        if !outcome.actions.is_empty()
-            && let Err(rejection) = self.send(&outcome.actions)
-        {
-            self.shell.report(rejection.reason.message(lang));
+        if !outcome.actions.is_empty() {
+            match self.send(&outcome.actions) {
+                // The notes describe a run without those controllers.
+                Ok(true) => outcome.notes.clear(),
+                Ok(false) => {}
+                Err(rejection) => self.shell.report(rejection.reason.message(lang)),
+            }
         }
         Some(outcome)
     }

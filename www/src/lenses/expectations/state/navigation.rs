@@ -62,9 +62,7 @@ impl Comparison {
 
     /// The world of the run with expectations at the position.
     pub fn world(&mut self) -> Result<&World, HistoryError> {
-        if !self.is_complete() {
-            self.session.seek(self.session.position())?;
-        }
+        self.session.seek(self.session.position())?;
         Ok(self.session.primary().world())
     }
 

@@ -1,11 +1,10 @@
 //! Exports a document as manifests.
 
-use super::required_fields::required_fields;
 use super::yaml::emit;
 use kubeloupe_core::object::{Facts, Kind, KindSource, Name, Object, Scope, merge_fields};
 use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_core::{Map, Set};
-use kubeloupe_engine::document::initial::InitialState;
+use kubeloupe_engine::document::initial::{InitialState, required_fields};
 use kubeloupe_formats::reference::ObjectRef;
 use kubeloupe_formats::wire::metadata;
 use serde_json::{Value, json};

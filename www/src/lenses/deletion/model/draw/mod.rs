@@ -1,7 +1,6 @@
 //! The forms of a drawing outside the app: manifests, and the browser's storage.
 
 mod manifest;
-mod required_fields;
 mod stored;
 #[cfg(test)]
 mod tests;

@@ -138,9 +138,8 @@ fn controllers_create_the_dependents_of_a_manifest() {
     let created = |text: String| {
         let inputs = Inputs::one("hello.yaml", text.into_bytes());
         let (files, before) = (inputs.manifests().unwrap(), open(inputs).initial_state());
-        let after = before
-            .with_dependents(&files)
-            .filter(|_| before.lacks_dependents())?;
+        let after = before.with_dependents(&files).ok()?;
+        let after = after.filter(|_| before.lacks_dependents())?;
         assert!(!after.lacks_dependents() && !after.is_unfiltered());
         let workspace = prepare(Workspace::from_initial_state(after.clone()));
         assert_eq!(
@@ -166,7 +165,41 @@ fn controllers_create_the_dependents_of_a_manifest() {
             .unwrap()
             .contains(&"hello-1".to_owned())
     );
-    for replicas in [0, 1_001] {
-        assert_eq!(created(manifest("Deployment", replicas)), None);
+    let after_adding = |other: &str| {
+        let inputs = Inputs::one(
+            "hello.yaml",
+            format!("{}---\n{other}", manifest("Deployment", 2)).into_bytes(),
+        );
+        let (files, before) = (inputs.manifests().unwrap(), open(inputs).initial_state());
+        assert!(before.lacks_dependents());
+        before
+            .with_dependents(&files)
+            .map(|after| after.unwrap().objects.len())
+    };
+    // The Deployment's own Namespace is created too.
+    assert_eq!(
+        after_adding("{ apiVersion: v1, kind: Namespace, metadata: { name: shop } }"),
+        Ok(6)
+    );
+    assert_eq!(
+        after_adding("{ apiVersion: v1, kind: Pod, metadata: { name: unrelated } }"),
+        Ok(5)
+    );
+    let other = manifest("ReplicaSet", 2);
+    for (invalid, cause) in [
+        (
+            other.replace("matchLabels: { app: hello }", "matchLabels: { app: other }"),
+            "does not match",
+        ),
+        (
+            other.replace("replicas: 2", "replicas: -1"),
+            "must be greater than or equal to 0",
+        ),
+        (manifest("ReplicaSet", 999), "more than 1,000 replicas"),
+    ] {
+        let message = after_adding(&invalid)
+            .unwrap_err()
+            .message(kubeloupe_formats::text::Lang::En);
+        assert!(message.contains(cause), "{message}");
     }
 }

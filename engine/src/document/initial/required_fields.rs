@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 /// The smallest valid content for a kind. Workloads have no replicas, so that no controller acts on them. `None` if
 /// the kind needs nothing or is unknown.
-pub(super) fn required_fields(group: &str, kind: &str, name: &str) -> Option<Value> {
+pub fn required_fields(group: &str, kind: &str, name: &str) -> Option<Value> {
     let label = json!({ "app": name });
     let selector = json!({ "matchLabels": label });
     let containers = json!({ "containers": [{ "name": "main", "image": "registry.k8s.io/pause:3.10" }] });
