@@ -76,7 +76,7 @@ export const DEFECTS: Defect[] = [
     check: "foreign objects",
     reason: /1 objects have 0 children/,
     appliesTo: has("fixedName"),
-    editGo: inGo("existing.Labels[ownerKey] == ownerID(req)", 'existing.UID != ""'),
+    editGo: inGo("isChild(req, owner, existing)", 'existing.UID != ""'),
   },
   {
     name: "a deletion by name",

@@ -1,5 +1,7 @@
 //! Writes a program as a controller-runtime reconciler. `cargo xtask conformance puzzles` compiles and runs the result.
 
+mod guard;
+mod rbac;
 mod reconcile;
 mod snippets;
 #[cfg(test)]
@@ -33,6 +35,7 @@ const IMPORTS: [&[&str]; 2] = [
         r#"metav1 "k8s.io/apimachinery/pkg/apis/meta/v1""#,
         r#""k8s.io/apimachinery/pkg/runtime""#,
         r#""k8s.io/apimachinery/pkg/runtime/schema""#,
+        r#""k8s.io/apimachinery/pkg/util/rand""#,
         r#"ctrl "sigs.k8s.io/controller-runtime""#,
         r#""sigs.k8s.io/controller-runtime/pkg/builder""#,
         r#""sigs.k8s.io/controller-runtime/pkg/client""#,
@@ -56,12 +59,19 @@ pub(crate) fn generate_source(level: &Level, program: &Program) -> String {
         ("corev1", "req.Namespace", "req.Name")
     };
     let child_type = format!("{package}.{}", child_kind.map_or("", ChildKind::name));
-    let reconcile_code = reconcile::reconcile_function(program, is_cluster_scoped)
-        .replace("$childNamespace", namespace)
-        .replace("$childName", name);
-    let code = append_declarations(&reconcile_code, &features(level, program))
-        .replace("$Child", &child_type)
-        .replace("$childNamespace", namespace);
+    let features = features(level, program);
+    let fill_names = |code: &str| {
+        code.replace("$childNamespace", namespace)
+            .replace("$childName", name)
+    };
+    let marks_children = features.contains(&"watchesLabel");
+    let reconcile_code = fill_names(&reconcile::reconcile_function(
+        program,
+        is_cluster_scoped,
+        marks_children,
+    ));
+    let code =
+        append_declarations(&reconcile_code, &fill_names(TEMPLATE), &features).replace("$Child", &child_type);
 
     let mut variable = level.vocabulary.variable.clone();
     if contains_identifier(KEYWORDS, &variable) || contains_identifier(&reconcile_code, &variable) {
@@ -70,8 +80,9 @@ pub(crate) fn generate_source(level: &Level, program: &Program) -> String {
     let api_version = Value::from(cluster.text(cluster.api_version(cluster.object_key)));
     // `Level::read` accepts only kinds that are exported identifiers in Go, so the kind needs no escaping.
     format!(
-        "package controller\n\nimport (\n{})\n\n{code}",
-        import_lines(&code)
+        "package controller\n\nimport (\n{})\n\n{}\n{code}",
+        import_lines(&code),
+        rbac::markers(cluster, &code)
     )
     .replace("$object", &variable)
     .replace("$Kind", &cluster.kind_name(cluster.object_key))
@@ -93,7 +104,10 @@ fn features(level: &Level, program: &Program) -> Vec<&'static str> {
     let needs_label_watch = child_kind == Some(ChildKind::ClusterRole)
         || creations.iter().any(|&(_, owned)| !owned)
         || (creations.is_empty() && starts_unowned);
+    let has_generated_name = creations.iter().any(|&(generate_name, _)| generate_name);
     let features = [
+        ("hasGeneratedName", has_generated_name),
+        ("hasNoGeneratedName", !has_generated_name),
         ("hasBucket", level.vocabulary.has_bucket),
         ("hasChild", child_kind.is_some()),
         ("hasPod", child_kind == Some(ChildKind::Pod)),
@@ -110,11 +124,11 @@ fn features(level: &Level, program: &Program) -> Vec<&'static str> {
         .collect()
 }
 
-fn append_declarations(reconcile_code: &str, features: &[&str]) -> String {
+fn append_declarations(reconcile_code: &str, template: &str, features: &[&str]) -> String {
     let mut code = reconcile_code.to_owned();
     // Whether each open section is kept.
     let mut sections = Vec::new();
-    for line in TEMPLATE.lines() {
+    for line in template.lines() {
         if let Some(word) = line.strip_prefix("#if ") {
             sections.push(features.contains(&word) || contains_identifier(&code, word));
         } else if line == "#end" {

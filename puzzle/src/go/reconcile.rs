@@ -1,5 +1,6 @@
 //! Writes the `Reconcile` method. The parent module replaces the placeholders, which start with `$`.
 
+use super::guard;
 use super::snippets::{
     RETURN_ERROR, checked_call, checked_deletion, condition_expression, finalizer_change_code, if_block,
     reader_expression, return_statement,
@@ -23,19 +24,29 @@ const ERROR: Variable = Variable {
     go_type: "error",
 };
 
-pub(super) fn reconcile_function(program: &Program, is_cluster_scoped: bool) -> String {
+pub(super) fn reconcile_function(program: &Program, is_cluster_scoped: bool, marks_children: bool) -> String {
     let lines = reachable_lines(program);
     let mut writer = FunctionWriter {
         is_cluster_scoped,
+        marks_children,
         expects_children: lines.iter().any(|line| line.statement == Statement::ExpectChild),
         ..FunctionWriter::default()
     };
-    let mut rest = &lines[..];
+    let (mut rest, guard_position) = (&lines[..], guard::position(&lines));
     while let [line, later_lines @ ..] = rest {
-        rest = later_lines;
         if !line.nested {
             writer.close_block();
         }
+        if guard_position == Some(lines.len() - rest.len()) {
+            writer.write(
+                "// Without the finalizer, the cleanup is done, or a user wants to keep what is left.",
+            );
+            writer.write_statement(
+                Statement::ExitIf(Condition::HasFinalizer(false), Exit::Return),
+                rest,
+            );
+        }
+        rest = later_lines;
         let return_if_missing = Statement::ExitIf(Condition::ObjectMissing, Exit::Return);
         match (line.statement, later_lines) {
             (Statement::Get(reader), [next_line, later_lines @ ..])
@@ -100,7 +111,7 @@ impl Variable {
             (_, Some(Condition::ExpectationsPending)) => false,
             (DeleteChild { by_uid: true }, _) | (_, Some(Condition::ChildExists(_))) => self == CHILD,
             (UpdateStatus, _) => self == OBJECT || self == BUCKET,
-            (AddFinalizer(_) | RemoveFinalizer(_) | CreateChild { owned: true, .. } | DeleteBucket, _)
+            (AddFinalizer(_) | RemoveFinalizer(_) | FindChild(_) | CreateChild { .. } | DeleteBucket, _)
             | (_, Some(_)) => self == OBJECT,
             _ => false,
         }
@@ -117,6 +128,8 @@ impl Variable {
 struct FunctionWriter {
     /// Whether the children are cluster-scoped.
     is_cluster_scoped: bool,
+    /// Whether an annotation shows ownership, because not every child has a usable owner reference.
+    marks_children: bool,
     expects_children: bool,
     /// The `var` lines, for variables that are first used in a block or read before they are assigned.
     declarations: String,
@@ -144,7 +157,7 @@ impl FunctionWriter {
             ),
             Statement::FindChild(reader) => self.assign(
                 CHILD,
-                &format!("findChild(ctx, {}, req)", reader_expression(reader)),
+                &format!("r.findChild(ctx, {}, req, $object)", reader_expression(reader)),
                 later_lines,
             ),
             Statement::If(condition) => {
@@ -220,11 +233,17 @@ impl FunctionWriter {
 
     fn write_create_child(&mut self, generate_name: bool, owned: bool, later_lines: &[Line]) {
         self.assign_local("desired", "newChild(req)");
-        self.write(if generate_name {
-            r#"desired.GenerateName = $childName + "-""#
-        } else {
-            "desired.Name = $childName"
+        self.write(match (generate_name, self.marks_children) {
+            (false, _) => "desired.Name = $childName",
+            (true, false) => r#"desired.GenerateName = $childName + "-""#,
+            (true, true) => {
+                "// GenerateName would do the same, but markChild needs the name now.\n\
+                 desired.Name = fmt.Sprintf(\"%.58s%s\", $childName+\"-\", rand.String(5))"
+            }
         });
+        if self.marks_children {
+            self.write("markChild($object, desired)");
+        }
         if owned && self.is_cluster_scoped {
             self.write(
                 "// controllerutil.SetControllerReference returns an error here, because a cluster-scoped\n\
@@ -240,7 +259,7 @@ impl FunctionWriter {
         self.write(&checked_call(if generate_name && !self.expects_children {
             "r.Create(ctx, desired)"
         } else {
-            "r.createChild(ctx, req, desired)"
+            "r.createChild(ctx, req, $object, desired)"
         }));
         if CHILD.is_read_in(later_lines) {
             self.declare(CHILD);

@@ -77,14 +77,15 @@ fn handles_reserved_names_early_reads_and_unreachable_lines() {
             }
             desired := newChild(req)
             desired.Name = ownerID(req)
+            markChild(typeObject, desired)
             // controllerutil.SetControllerReference returns an error here, because a cluster-scoped
             // object must not have a namespaced owner. The API server accepts the reference, but
             // the garbage collector cannot resolve it.
             desired.OwnerReferences = []metav1.OwnerReference{*metav1.NewControllerRef(typeObject, gvk)}
-            if err := r.createChild(ctx, req, desired); err != nil {
+            if err := r.createChild(ctx, req, typeObject, desired); err != nil {
                 return ctrl.Result{}, err
             }
-            if _, err := findChild(ctx, r.Client, req); err != nil {
+            if _, err := r.findChild(ctx, r.Client, req, typeObject); err != nil {
                 return ctrl.Result{}, err
             }
             return ctrl.Result{}, nil
@@ -114,13 +115,75 @@ fn cluster_scoped_names_include_the_namespace() {
             ("api.Create(KIND, fixedName, unowned)", "desired.Name = NAME\n"),
             (
                 "api.Create(KIND, generateName, unowned)",
-                "desired.GenerateName = NAME + ",
+                "NAME+\"-\", rand.String(5))",
             ),
             ("api.Delete(KIND, byName)", "Name: NAME}"),
         ] {
             let source = generate_go("App", "app", child_kind, &[&line.replace("KIND", child_kind)]);
             assert!(source.contains(&code.replace("NAME", name)), "{source}");
         }
+    }
+}
+
+#[test]
+fn a_child_is_found_by_its_name_and_owner_but_never_by_its_label_alone() {
+    for (arguments, read, proof) in [
+        (
+            "fixedName, owned",
+            "reader.Get(ctx, key, child)",
+            "IsControlledBy(child, owner)",
+        ),
+        (
+            "generateName, owned",
+            "reader.List(",
+            "IsControlledBy(child, owner)",
+        ),
+        (
+            "fixedName, unowned",
+            "reader.Get(ctx, key, child)",
+            "uid != string(owner.UID)",
+        ),
+        ("generateName, unowned", "reader.List(", "name == child.Name"),
+    ] {
+        let create = format!("api.Create(Pod, {arguments})");
+        let source = generate_go("App", "app", "Pod", &["child = api.Find(Pod)", &create]);
+        for code in [read, proof, "!isChild(req, owner, child)", "corev1.PodFailed"] {
+            assert!(source.contains(code), "{code} is not in {source}");
+        }
+        let checks_cache_first = source.contains("r.findChild(ctx, r.Client, req, owner)");
+        assert_eq!(checks_cache_first, arguments.starts_with("fixedName"));
+    }
+}
+
+#[test]
+fn a_cleanup_gets_one_finalizer_guard() {
+    let cleanup = "cloud.Delete(bucket)\napi.Update(db, remove finalizer)";
+    for (start, indent, count) in [
+        ("if db is Terminating:", "  ", 1),
+        (
+            "if db is Terminating:\n  if db lacks the finalizer: return",
+            "  ",
+            1,
+        ),
+        ("if db is not Terminating: return", "", 1),
+        ("if db is not Terminating:\n  return", "", 1),
+        // These also clean up a live object, which a guard would hide.
+        ("if db is not Terminating:\n  cloud.Ensure(bucket)", "", 0),
+        ("if db.status.bucket is set:", "  ", 0),
+    ] {
+        let program = format!(
+            "{start}\n{indent}{}",
+            cleanup.replace('\n', &format!("\n{indent}"))
+        );
+        let source = generate_go("Database", "db", "Secret", &Vec::from_iter(program.lines()));
+        let (before_cleanup, _) = source.split_once("r.deleteBucket").unwrap();
+        assert_eq!(
+            before_cleanup
+                .matches("!controllerutil.ContainsFinalizer")
+                .count(),
+            count,
+            "{program}"
+        );
     }
 }
 
