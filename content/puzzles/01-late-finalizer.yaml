@@ -20,7 +20,7 @@ puzzle:
   bucket: missing
   actions: [delete]
   fault: crash
-  check: [all]
+  check: [all, cloudRefusal, finalizerRemoved]
   goal: leakedBucket
   program: |
     db = cache.Get(orders)

@@ -20,7 +20,7 @@ puzzle:
   bucket: exists
   actions: [delete]
   fault: cloudError
-  check: [all]
+  check: [all, cloudRefusal, finalizerRemoved]
   goal: leakedBucket
   program: |
     db = cache.Get(orders)

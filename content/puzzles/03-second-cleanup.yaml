@@ -20,7 +20,7 @@ puzzle:
   child: { kind: Secret, start: unowned }
   actions: [delete, reuseName]
   fault: crash
-  check: [all]
+  check: [all, finalizerRemoved]
   goal: foreignDeletion
   program: |
     db = cache.Get(orders)

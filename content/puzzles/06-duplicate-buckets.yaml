@@ -19,7 +19,8 @@ puzzle:
   variable: db
   bucket: missing
   actions: [delete]
-  check: [all]
+  check: [all, cloudRefusal, finalizerRemoved]
+  requireStatus: true
   goal: duplicateBuckets
   program: |
     db = cache.Get(orders)

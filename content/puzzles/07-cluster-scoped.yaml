@@ -20,7 +20,7 @@ puzzle:
   child: { kind: ClusterRole }
   actions: [delete]
   fault: crash
-  check: [all]
+  check: [all, finalizerRemoved]
   goal: leakedChild
   program: |
     app = cache.Get(web)

@@ -19,7 +19,7 @@ puzzle:
   variable: db
   bucket: missing
   actions: [addFinalizer, delete, removeFinalizer]
-  check: [all]
+  check: [all, cloudRefusal, finalizerRemoved]
   goal: droppedFinalizer
   program: |
     db = cache.Get(orders)

@@ -21,7 +21,8 @@ puzzle:
   child: { kind: ClusterRole }
   actions: [delete]
   fault: crash
-  check: [all]
+  check: [all, cloudRefusal, finalizerRemoved]
+  requireStatus: true
   program: |
     db = cache.Get(orders)
     if db is missing: return

@@ -13,6 +13,7 @@ pub(crate) fn is_ready(level: &Level, state: &State, action: Action) -> bool {
         Action::ReuseName => is_absent(&cluster.object_key) && cluster.child_key.iter().all(is_absent),
         Action::Recreate => is_absent(&cluster.object_key),
         Action::DeleteChild => state.stored_child(cluster).is_some(),
+        Action::Delete | Action::DeleteForeground => !state.is_deletion_delayed,
         _ => true,
     }
 }
@@ -40,16 +41,20 @@ pub(crate) fn request(level: &Level, state: &State, action: Action) -> Option<Re
             let child = state.stored_child(cluster)?;
             return Some(cluster.request(child.key(), delete(Policy::Background)));
         }
-        // The backup controller has no race: it reads the stored finalizers, and adds or removes only its own.
-        Action::AddFinalizer | Action::RemoveFinalizer => {
+        // These have no race: they read the stored finalizers, and add or remove only one.
+        Action::AddFinalizer | Action::RemoveFinalizer | Action::StripFinalizer => {
+            let finalizer = match action {
+                Action::StripFinalizer => cluster.finalizer,
+                _ => cluster.backup_finalizer,
+            };
             let stored_meta = state.api.get(&cluster.object_key).map(|object| &object.meta);
             let finalizers = stored_meta
                 .iter()
                 .flat_map(|meta| meta.finalizers.iter().copied());
-            let other_finalizers = finalizers.filter(|&name| name != cluster.backup_finalizer);
-            let own_finalizer = (action == Action::AddFinalizer).then_some(cluster.backup_finalizer);
+            let other_finalizers = finalizers.filter(|&name| name != finalizer);
+            let added_finalizer = (action == Action::AddFinalizer).then_some(finalizer);
             Verb::Patch(Box::new(Patch {
-                finalizers: Some(other_finalizers.chain(own_finalizer).collect()),
+                finalizers: Some(other_finalizers.chain(added_finalizer).collect()),
                 resource_version: stored_meta.map(|meta| meta.resource_version),
                 ..Patch::default()
             }))

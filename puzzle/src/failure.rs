@@ -36,6 +36,8 @@ pub(crate) enum Failure {
     /// The object never gets its bucket or its child.
     #[serde(rename = "incomplete")]
     NeverProvisioned,
+    /// The program has `UpdateStatus`, but the status never gets the bucket's ID. It counts with `requireStatus`.
+    UnrecordedBucket,
     /// The deletion never finishes.
     #[serde(rename = "stuck")]
     StuckDeletion,
@@ -46,5 +48,14 @@ pub(crate) enum Failure {
 impl Failure {
     pub(crate) fn is_leak(self) -> bool {
         matches!(self, Failure::LeakedBucket | Failure::LeakedChild)
+    }
+
+    /// Whether the failure is reported only once the operator has given up or repeats itself.
+    pub(crate) fn is_lack_of_progress(self) -> bool {
+        use Failure::*;
+        matches!(
+            self,
+            NeverProvisioned | UnrecordedBucket | StuckDeletion | NeverSettles
+        )
     }
 }

@@ -5,6 +5,7 @@
 
 use crate::failure::Failure;
 use crate::game::Game;
+use crate::program::Statement;
 use crate::state::State;
 use kubeloupe_core::Map;
 use kubeloupe_core::object::Name;
@@ -112,10 +113,20 @@ pub(crate) fn unfinished_work(game: Game<'_>, state: &State) -> Option<Failure> 
                 .any(|&name| meta.has_finalizer(name))
                 .then_some(Failure::StuckDeletion)
         }
-        // The operator can only report the conflict.
-        Some(_) if state.is_name_taken(cluster) => None,
-        Some(_) => (spec.bucket.is_some() && !has_bucket || spec.child.is_some() && !has_child)
-            .then_some(Failure::NeverProvisioned),
+        // The operator can only report the conflict or the refusal.
+        Some(_) if state.is_name_taken(cluster) || state.cloud_refuses => None,
+        Some(_) if spec.bucket.is_some() && !has_bucket || spec.child.is_some() && !has_child => {
+            Some(Failure::NeverProvisioned)
+        }
+        Some(_) => {
+            let has_update = game
+                .program
+                .0
+                .iter()
+                .any(|line| line.statement == Statement::UpdateStatus);
+            (spec.require_status && has_update && state.status_bucket.is_none())
+                .then_some(Failure::UnrecordedBucket)
+        }
     };
     pending_failure.or(is_busy.then_some(Failure::NeverSettles))
 }

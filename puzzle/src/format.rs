@@ -59,6 +59,9 @@ pub(crate) struct Spec {
     /// What Check tries in addition to the moves that Break it offers.
     #[serde(default)]
     pub check: Vec<Hazard>,
+    /// Whether a program that has `UpdateStatus` must get the bucket's ID into the status.
+    #[serde(default)]
+    pub require_status: bool,
     /// The failure that the learner must cause. Without it, any failure counts.
     pub goal: Option<Failure>,
     /// The reconciler, one statement on each line.
@@ -139,6 +142,9 @@ pub(crate) enum Action {
     DeleteChild,
     /// Once the object is gone, a user creates it again. It has a new UID and no finalizers.
     Recreate,
+    /// A user removes the operator's finalizer. Only the hazard `finalizerRemoved` does this.
+    #[serde(skip)]
+    StripFinalizer,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Deserialize)]
@@ -158,7 +164,7 @@ pub(crate) enum Fault {
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub(crate) enum Hazard {
-    /// Each of the others that applies to the puzzle.
+    /// Each of the others that applies to the puzzle, except `cloudRefusal` and `finalizerRemoved`.
     All,
     /// The object starts without the operator's finalizer, its bucket and its child.
     EmptyStart,
@@ -180,6 +186,10 @@ pub(crate) enum Hazard {
     SecondFinalizer,
     /// Watch events for the object and for the child overtake each other.
     SeparateWatches,
+    /// The cloud refuses to create a bucket, and keeps refusing.
+    CloudRefusal,
+    /// A user removes the operator's finalizer from an object that is not being deleted.
+    FinalizerRemoved,
 }
 
 impl Action {

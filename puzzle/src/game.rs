@@ -79,6 +79,7 @@ impl Game<'_> {
             Move::Recreate => Some(Action::Recreate),
             Move::AddFinalizer => Some(Action::AddFinalizer),
             Move::RemoveFinalizer => Some(Action::RemoveFinalizer),
+            Move::StripFinalizer => Some(Action::StripFinalizer),
             _ => None,
         }
     }
@@ -134,6 +135,9 @@ impl Game<'_> {
                 .is_some_and(|action| actions::is_ready(self.level, state, action)),
             Move::Crash => true,
             Move::FailCloudCall => statement.is_some_and(Statement::calls_cloud),
+            Move::RefuseBucket => {
+                state.buckets.is_empty() && matches!(statement, Some(Statement::CreateBucket { .. }))
+            }
             Move::LoseResponse => {
                 statement.is_some_and(Statement::is_write)
                     && operator::is_at_call(self.level, self.program, state)
@@ -151,6 +155,9 @@ impl Game<'_> {
             }
             Move::AddFinalizer => has_backup_finalizer(false, false),
             Move::RemoveFinalizer => has_backup_finalizer(true, true),
+            Move::StripFinalizer => {
+                object().is_some_and(|meta| !meta.is_deleting() && meta.has_finalizer(cluster.finalizer))
+            }
         }
     }
 
@@ -171,7 +178,8 @@ impl Game<'_> {
         let Level { cluster, hazards, .. } = self.level;
         let mut request = None;
         let event = match next_move {
-            Move::Run | Move::RunToCall | Move::FailCloudCall | Move::LoseResponse => {
+            Move::Run | Move::RunToCall | Move::FailCloudCall | Move::LoseResponse | Move::RefuseBucket => {
+                state.cloud_refuses |= next_move == Move::RefuseBucket;
                 return Some(operator::run(self.level, self.program, state, next_move));
             }
             Move::Dequeue => {
@@ -201,11 +209,13 @@ impl Game<'_> {
             | Move::DeleteForeground
             | Move::Recreate
             | Move::AddFinalizer
-            | Move::RemoveFinalizer => {
+            | Move::RemoveFinalizer
+            | Move::StripFinalizer => {
                 let action = self.action(state, next_move)?;
                 request = Some((Actor::Client, actions::request(self.level, state, action)?));
                 state.actions_done +=
                     usize::from(matches!(next_move, Move::PerformAction | Move::DeleteForeground));
+                state.is_deletion_delayed |= action == Action::StripFinalizer;
                 if action == Action::Recreate {
                     (state.status_bucket, state.children_created_while_terminating) = (None, 0);
                 }

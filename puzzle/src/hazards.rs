@@ -12,7 +12,7 @@ use kubeloupe_engine::lesson::LessonError;
 pub(crate) const MAX_HAZARDS: u8 = 1;
 
 /// Each hazard with its moves.
-const MOVES: [(Hazard, Move); 11] = [
+const MOVES: [(Hazard, Move); 13] = [
     (Hazard::EmptyStart, Move::StartEmpty),
     (Hazard::NameTaken, Move::TakeName),
     (Hazard::Crash, Move::Crash),
@@ -24,7 +24,12 @@ const MOVES: [(Hazard, Move); 11] = [
     (Hazard::SecondFinalizer, Move::AddFinalizer),
     (Hazard::SecondFinalizer, Move::RemoveFinalizer),
     (Hazard::SeparateWatches, Move::DeliverOutOfOrder),
+    (Hazard::CloudRefusal, Move::RefuseBucket),
+    (Hazard::FinalizerRemoved, Move::StripFinalizer),
 ];
+
+/// The hazards that `all` does not select. Released files that list `all` must keep their verdicts.
+const NOT_IN_ALL: [Hazard; 2] = [Hazard::CloudRefusal, Hazard::FinalizerRemoved];
 
 /// The hazards of a level.
 pub(crate) struct Hazards {
@@ -43,7 +48,8 @@ impl Hazards {
             }
         }
         let is_enabled = |hazard| {
-            (spec.check.contains(&hazard) || spec.check.contains(&Hazard::All))
+            (spec.check.contains(&hazard)
+                || spec.check.contains(&Hazard::All) && !NOT_IN_ALL.contains(&hazard))
                 && missing_field(spec, hazard).is_none()
                 && !(hazard == Hazard::SeparateWatches && spec.separate_watches)
         };
@@ -80,7 +86,7 @@ fn missing_field(spec: &Spec, hazard: Hazard) -> Option<&'static str> {
         {
             Some("puzzle.child")
         }
-        Hazard::CloudError if spec.bucket.is_none() => Some("puzzle.bucket"),
+        Hazard::CloudError | Hazard::CloudRefusal if spec.bucket.is_none() => Some("puzzle.bucket"),
         Hazard::DeleteForeground if !spec.actions.contains(&Action::Delete) => {
             Some("puzzle.actions: [delete]")
         }

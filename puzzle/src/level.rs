@@ -225,6 +225,9 @@ fn validate(spec: &Spec) -> Result<(), LessonError> {
     if spec.fault == Some(Fault::CloudError) && spec.bucket.is_none() {
         return needs_field_error("fault", "puzzle.bucket");
     }
+    if spec.require_status && spec.bucket.is_none() {
+        return needs_field_error("requireStatus", "puzzle.bucket");
+    }
     if spec.separate_watches && spec.child.is_none() {
         return needs_field_error("separateWatches", "puzzle.child");
     }

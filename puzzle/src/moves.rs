@@ -57,6 +57,12 @@ pub enum Move {
     /// The backup controller removes its finalizer.
     #[serde(rename = "removeFinalizer")]
     RemoveFinalizer,
+    /// The operator runs its next line, and from then on the cloud refuses to create buckets.
+    #[serde(rename = "refuseBucket")]
+    RefuseBucket,
+    /// A user removes the operator's finalizer.
+    #[serde(rename = "stripFinalizer")]
+    StripFinalizer,
 }
 
 impl Move {

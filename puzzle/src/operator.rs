@@ -101,11 +101,14 @@ fn run_line(
         (Statement::If(_), LineResult::NoEffect) => program.index_after_block(line),
         _ => line + 1,
     };
+    let is_error = matches!(result, LineResult::Error | LineResult::ResponseLost);
     let exit = match (statement, result) {
-        (_, LineResult::Error | LineResult::ResponseLost) => Some(Exit::Requeue),
+        _ if is_error => Some(Exit::Requeue),
         (Statement::Exit(exit) | Statement::ExitIf(_, exit), LineResult::Done) => Some(exit),
         _ => (variables.line == program.0.len()).then_some(Exit::Return),
     };
+    let has_settled = exit.is_some() && !is_error && !state.queued && state.pending_events.is_empty();
+    state.is_deletion_delayed &= !has_settled;
     state.queued |= exit == Some(Exit::Requeue);
     state.reconcile = exit.is_none().then_some(variables);
     (line, result, exit, call)
@@ -144,6 +147,7 @@ impl Operator<'_> {
             Statement::CreateChild { generate_name, owned } => self.create_child(generate_name, owned)?,
             Statement::DeleteChild { by_uid } => self.delete_child(by_uid)?,
             Statement::UpdateStatus => self.update_status()?,
+            Statement::CreateBucket { .. } if self.state.cloud_refuses => LineResult::Error,
             Statement::CreateBucket { idempotent } => self.create_bucket(idempotent),
             Statement::DeleteBucket => self.delete_bucket(),
             Statement::ExpectChild => {

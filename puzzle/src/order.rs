@@ -1,4 +1,4 @@
-//! Plays an order of moves on another program than the one for which it was found.
+//! Prepares an order of moves for a replay.
 
 use crate::game::Game;
 use crate::moves::Move;
@@ -41,4 +41,22 @@ pub(crate) fn adapt(game: Game<'_>, order: &[Move]) -> Vec<Move> {
         play(&mut state, next_move);
     }
     moves
+}
+
+/// Adds fair moves to an order that ends in a cycle, until the cycle is complete and a reconcile has just ended. A replay
+/// then shows each line that repeats.
+pub(crate) fn play_cycle_once(game: Game<'_>, mut state: State, moves: &mut Vec<Move>) {
+    for &next_move in &*moves {
+        game.apply(&mut state, next_move);
+    }
+    let first_key = state.canonical_key(&game.level.cluster);
+    let mut is_complete = false;
+    while let Some(next_move) = game.fair_move(&state).filter(|_| moves.len() < MAX_MOVES) {
+        game.apply(&mut state, next_move);
+        moves.push(next_move);
+        is_complete |= state.canonical_key(&game.level.cluster) == first_key;
+        if is_complete && next_move == Move::RunToCall && state.reconcile.is_none() {
+            break;
+        }
+    }
 }

@@ -63,4 +63,10 @@ impl MoveReport {
             _ => None,
         }
     }
+
+    /// The index of the line with which the move ended the reconcile.
+    pub(crate) fn exit_line(&self) -> Option<usize> {
+        let has_exit = matches!(self.event, MoveEvent::LineRan { exit: Some(_), .. });
+        self.lines().filter(|_| has_exit).map(|(_, last)| last)
+    }
 }

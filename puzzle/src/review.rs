@@ -111,7 +111,7 @@ impl Reviewer<'_> {
         verdict
     }
 
-    /// Checks that `program` can fail, and returns the shortest sequence of moves that causes the failure.
+    /// Checks that `program` can fail, and returns a sequence of moves that causes the failure.
     fn check_fails(
         &mut self,
         field: &str,

@@ -8,6 +8,7 @@ use crate::game::Game;
 use crate::hazards::Hazards;
 use crate::level::Level;
 use crate::moves::Move;
+use crate::order;
 use crate::program::Program;
 use crate::state::State;
 use kubeloupe_core::Map;
@@ -16,21 +17,23 @@ use serde::Serialize;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-pub(crate) const MAX_STATES: usize = 100_000;
+pub(crate) const MAX_STATES: usize = 150_000;
 /// The number of states that one call of [`Search::advance`] examines.
 const STATES_PER_CALL: usize = 24;
 
-/// Finds the shortest sequence of moves that fails. To cancel a search, drop it.
+/// Finds the shortest sequence of moves that fails. Check then prefers one without faults and with fewer hazards, even
+/// if that is longer. To cancel a search, drop it.
 pub struct Search {
     level: Rc<Level>,
     program: Program,
     start: State,
     lang: Lang,
+    is_check: bool,
     /// The current pass, followed by those that run if it finds nothing.
     passes: VecDeque<Pass>,
     /// Whether a pass has shown that the moves of Break it cannot cause the level's goal.
     is_goal_excluded: bool,
-    /// The failure that a pass with hazards has found. Later passes look for an order that needs fewer of them.
+    /// The failure that Check has found. Later passes look for an order that needs fewer faults and hazards.
     found: Option<Finding>,
     detector: FailureDetector,
     /// For each key, the lowest `hazard_count` with which it was reached before and after the level's fault.
@@ -51,6 +54,8 @@ struct Pass {
     goal: Option<Failure>,
     /// The hazards that an order may include. Without a list, it has the moves of Break it.
     hazards: Option<Vec<Hazard>>,
+    /// Whether an order may include a crash, a cloud error or a lost response.
+    allows_faults: bool,
 }
 
 struct Finding {
@@ -76,7 +81,7 @@ pub struct Verdict {
     pub(crate) result: SearchResult,
     #[serde(rename = "states")]
     pub(crate) state_count: usize,
-    /// The shortest failing sequence of moves, after the moves that the search started from.
+    /// The failing sequence of moves, after the moves that the search started from.
     pub(crate) moves: Vec<Move>,
     /// How a failure relates to the puzzle's bug, as a sentence. It is empty for other results.
     pub(crate) heading: String,
@@ -101,17 +106,29 @@ pub(crate) enum SearchResult {
 
 impl Search {
     pub(crate) fn new(level: Rc<Level>, program: Program, start: State, scope: Scope, lang: Lang) -> Self {
-        let pass = |goal| Pass { goal, hazards: None };
+        let pass = |goal| Pass {
+            goal,
+            hazards: None,
+            allows_faults: true,
+        };
         let mut passes = match scope {
             Scope::Offered(goal) => vec![pass(goal)],
             Scope::Check(goal) => {
                 let hazards = (!level.hazards.moves().is_empty()).then(|| vec![Hazard::All]);
-                vec![pass(goal.or(level.spec.goal)), pass(goal), Pass { goal, hazards }]
+                vec![
+                    pass(goal.or(level.spec.goal)),
+                    pass(goal),
+                    Pass {
+                        hazards,
+                        ..pass(goal)
+                    },
+                ]
             }
         };
         passes.dedup();
         let mut search = Search {
             passes: passes.into(),
+            is_check: matches!(scope, Scope::Check(_)),
             is_goal_excluded: false,
             found: None,
             seen_keys: Map::default(),
@@ -151,15 +168,21 @@ impl Search {
                     continue;
                 }
                 let moves = self.moves_to(index);
-                if pass.hazards.is_none() {
+                if !self.is_check {
                     return Some(self.failure_verdict(failure, moves, &[]));
                 }
+                let is_first = self.found.is_none();
                 let tried = self.found.take().map(|found| found.tried).unwrap_or_default();
-                return self.simplify(Finding {
+                let found = Finding {
                     failure,
                     moves,
                     tried,
-                });
+                };
+                // A crash is the fastest way to fill the cache, so the shortest order often has one that is not the cause.
+                if is_first && found.moves.iter().any(|next_move| next_move.fault().is_some()) {
+                    return self.retry(found, pass.hazards, false);
+                }
+                return self.simplify(found);
             }
             if self.state_count() > self.max_states {
                 let message = tr!(lang, search_limit_reached, max = self.max_states);
@@ -176,6 +199,7 @@ impl Search {
             } else {
                 self.max_branching = self.max_branching.max(moves.len());
             }
+            moves.retain(|next_move| pass.allows_faults || next_move.fault().is_none());
             for next_move in moves {
                 let mut next_state = state.clone();
                 game.apply(&mut next_state, next_move);
@@ -206,14 +230,30 @@ impl Search {
     /// The shortest order often has hazards that only save a move. This tries to do without one more of them.
     fn simplify(&mut self, mut found: Finding) -> Option<Verdict> {
         let mut hazards = Hazards::among(&found.moves);
+        hazards.retain(|_| self.passes[0].hazards.is_some());
         let untried = hazards.iter().rposition(|hazard| !found.tried.contains(hazard));
         let Some(index) = untried.filter(|_| hazards.len() > 1) else {
+            if found.failure.is_lack_of_progress() {
+                let (level, program) = (&*self.level, &self.program);
+                order::play_cycle_once(Game { level, program }, self.start.clone(), &mut found.moves);
+            }
             return Some(self.failure_verdict(found.failure, found.moves, &hazards));
         };
         found.tried.push(hazards.remove(index));
+        self.retry(found, Some(hazards), true)
+    }
+
+    /// Searches for the same failure with fewer moves to choose from.
+    fn retry(
+        &mut self,
+        found: Finding,
+        hazards: Option<Vec<Hazard>>,
+        allows_faults: bool,
+    ) -> Option<Verdict> {
         self.passes[0] = Pass {
             goal: Some(found.failure),
-            hazards: Some(hazards),
+            hazards,
+            allows_faults,
         };
         self.found = Some(found);
         self.start_pass();

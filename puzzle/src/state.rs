@@ -32,6 +32,11 @@ pub(crate) struct State {
     pub expects_child: bool,
     pub buckets: Vec<BucketId>,
     pub last_bucket_id: u32,
+    /// Whether the cloud refuses to create buckets. That never ends.
+    pub cloud_refuses: bool,
+    /// Set when a user removes the operator's finalizer, until the operator has settled. The deletion waits for that,
+    /// because no program could prevent a leak before.
+    pub is_deletion_delayed: bool,
     /// The number of the level's actions that have run.
     pub actions_done: usize,
     /// Whether the level's fault, a crash or a cloud error, has happened. It happens at most once.
@@ -220,7 +225,13 @@ impl State {
             bytes: Vec::with_capacity(96),
             seen_ids: Vec::with_capacity(16),
         };
-        let flags = [self.queued, self.expects_child, self.reconcile.is_some()];
+        let flags = [
+            self.queued,
+            self.expects_child,
+            self.reconcile.is_some(),
+            self.cloud_refuses,
+            self.is_deletion_delayed,
+        ];
         encoder.bytes.extend(flags.map(u8::from));
         let failure = self.failure.map_or(0, |failure| failure as u8 + 1);
         encoder.bytes.extend([

@@ -97,7 +97,7 @@ pub struct Turn {
     /// The index of the line that runs next.
     #[serde(rename = "next")]
     next_line: Option<usize>,
-    /// The index of the first line that the last move ran.
+    /// The index of the first line that the last move ran, or of its last line if that is where the operator gives up.
     #[serde(rename = "last")]
     last_line: Option<usize>,
     /// The possible moves with their button labels, primary button first. Empty unless the outcome is `open`.
@@ -189,10 +189,30 @@ impl Puzzle {
             ),
         };
         let (goal, mut possible_moves) = (level.goal(&program), game.possible_moves(&state));
-        let (outcome, outcome_sentence) = match FailureDetector::default().failure(game, &state) {
+        let mut detector = FailureDetector::default();
+        let report = last_move.as_ref().map(|(_, report)| report);
+        let mut last_line = report.and_then(|report| Some(report.lines()?.0));
+        let (outcome, outcome_sentence) = match detector.failure(game, &state) {
+            Some(failure) if failure.is_lack_of_progress() => {
+                // A replay continues through the cycle. The reconcile that leads into it need not be one that repeats.
+                let is_start = report.is_none() || detector.failure(game, before).is_none();
+                let repeats = game.fair_move(&state).is_some();
+                let exit_line = report
+                    .and_then(MoveReport::exit_line)
+                    .filter(|_| !(is_start && repeats));
+                last_line = exit_line.or(last_line);
+                let sentence = captions::progress_explanation(level, failure, exit_line, repeats, lang);
+                let outcome = match goal.is_none_or(|goal| goal == failure) {
+                    true => Outcome::GoalReached,
+                    false => Outcome::OtherFailure,
+                };
+                (outcome, (is_start || exit_line.is_some()).then_some(sentence))
+            }
             Some(failure) if goal.is_none_or(|goal| goal == failure) => (
                 Outcome::GoalReached,
-                Some(captions::failure_explanation(level, &state, failure, lang)),
+                Some(captions::failure_explanation(
+                    level, before, &state, failure, lang,
+                )),
             ),
             Some(failure) => (
                 Outcome::OtherFailure,
@@ -220,7 +240,7 @@ impl Puzzle {
             caption: captions::join_sentences(&sentences, lang),
             goal: captions::goal_message(level, goal, lang),
             next_line: game.next_line(&state).filter(|_| outcome == Outcome::InProgress),
-            last_line: last_move.and_then(|(_, report)| Some(report.lines()?.0)),
+            last_line,
             possible_moves: possible_moves
                 .into_iter()
                 .map(|next_move| (next_move, captions::move_label(game, &state, next_move, lang)))

@@ -26,5 +26,5 @@ check_not_in_palette = The fix holds, but the learner cannot add `{ $line }`. Ad
 check_no_fix = No fix is listed, so the puzzle may have no solution. Add one.
 check_too_many_moves = Some states offer { $count } moves, and the limit is { $max }. Remove the fault, or make the deletion the last action.
 check_no_failure = Nothing else fails either. Check that `actions` and `fault` allow the race.
-check_shortest_sequence = { $failure } Moves in the shortest order: { $count }. { $steps }.
+check_shortest_sequence = { $failure } Moves in this order: { $count }. { $steps }.
 check_step_run_lines = Run program lines { $lines }

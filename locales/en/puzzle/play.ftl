@@ -14,6 +14,7 @@ failure_missing_object = A line uses { $variable }, which is missing or has not 
 failure_no_bucket = The { $kind } never gets its bucket.
 failure_no_child = The { $kind } never gets its { $child }.
 failure_no_bucket_or_child = The { $kind } never gets both its bucket and its { $child }.
+failure_unrecorded_bucket = The program has a line that records the bucket's ID, but the status of the { $kind } never gets it.
 failure_stuck = The deletion of the { $kind } never finishes.
 failure_never_settles = The operator never settles: it keeps making changes, or keeps reconciling after the { $kind } is gone.
 search_no_failure = No order breaks this reconciler within the bounds of the search. States searched: { $states }.
@@ -33,13 +34,15 @@ hazard_delete_foreground = a foreground deletion
 hazard_recreate = a re-created { $kind }
 hazard_second_finalizer = a second finalizer
 hazard_separate_watches = an event that overtakes one of another kind
+hazard_cloud_refusal = a cloud that keeps refusing new buckets
+hazard_finalizer_removed = a user who removes the operator's finalizer
 bound_no_actions = In Break it, nobody else changes the objects.
 bound_actions = In Break it, others do only this, in this order and at any pace: { $actions }.
 bound_crash = In Break it, the operator crashes at most once, and no call fails at random.
 bound_cloud_error = In Break it, at most one call to the cloud fails, and the operator does not crash.
 bound_lost_response = In Break it, at most one response is lost, and the operator does not crash.
 bound_no_fault = In Break it, the operator does not crash, and no call fails at random.
-bound_hazards = Check also tries { $hazards }. It adds at most one crash, error, deletion or finalizer to each order.
+bound_hazards = Check also tries { $hazards }. It adds at most one crash, error, refusal, deletion or change of finalizers to each order.
 bound_watch =
     { $single_watch ->
         [yes] At most { $max } watch events are in transit, and they arrive in the order of their writes. In a real cluster, events for different kinds can overtake each other.
@@ -56,6 +59,8 @@ move_fail_cloud_call = Make line { $line } fail
 move_reuse_name = Reuse the name of the { $child }
 move_add_finalizer = Add the backup finalizer
 move_remove_finalizer = Finish the backup
+move_strip_finalizer = Remove the operator's finalizer
+move_refuse_bucket = Refuse new buckets, starting with line { $line }
 move_deliver_out_of_order = Deliver { $kind } { $change } first
 move_lose_response = Lose the response to line { $line }
 move_delete_child = Delete the { $child }
@@ -92,6 +97,7 @@ action_delete_child = A user deletes the { $child }. The cache does not know yet
 action_recreate = A user creates the { $kind } again. It has the old name, but a new UID.
 action_add_finalizer = A backup controller adds its own finalizer. The cache does not know yet.
 action_remove_finalizer = The backup controller is done, and removes its finalizer.
+action_strip_finalizer = A user removes the operator's finalizer, as kubectl replace can. The { $kind } is not being deleted.
 action_delete_foreground = A user deletes the { $kind } in the foreground. The API server adds the finalizer foregroundDeletion, and it becomes Terminating.
 operator_crashed =
     { $queued ->
@@ -115,6 +121,7 @@ line_request_rejected =
        *[no] The API server refuses line { $line } with { $status }.
     }
 line_cloud_error = The cloud returns an error to line { $line }.
+line_cloud_refuses = The cloud refuses the new bucket of line { $line }, as it does when a quota is used up. No retry will succeed.
 line_response_lost = The call on line { $line } arrives, but its response is lost, so the operator sees an error.
 line_name_taken = Someone else's { $child } has that name, so line { $line } returns an error.
 line_if_missing =
@@ -188,8 +195,8 @@ statement_get =
     }
 statement_find_child =
     { $cached ->
-        [yes] Looks for this operator's { $child } by its label in the cache, which can lag.
-       *[no] Looks for this operator's { $child } by its label on the API server.
+        [yes] Looks for this operator's { $child } in the cache, which can lag.
+       *[no] Looks for this operator's { $child } on the API server.
     }
 statement_if = Runs the indented lines below it only if the condition is true.
 statement_exit_if =
@@ -240,3 +247,11 @@ cause_leak =
        *[no] Nothing can clean up any more, because the operator finds no { $kind }.
     }
 cause_dropped_finalizer = The patch replaced the whole list with one from a stale copy, so { $finalizer } is lost.
+cause_new_finalizer = A Terminating object takes no new finalizers.
+cause_recreated = The { $kind } was created again after the operator read it, so this cleanup deletes what the new one needs. Only a finalizer keeps the old { $kind } until its cleanup is done.
+cause_cycle_starts = From here, the same moves repeat forever.
+cause_last_line =
+    { $repeats ->
+        [yes] This reconcile repeats forever, and ends at line { $line } each time.
+       *[no] The operator stops at line { $line }, and nothing queues another reconcile.
+    }

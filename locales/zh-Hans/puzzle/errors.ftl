@@ -26,5 +26,5 @@ check_not_in_palette = 此修复成立，但学习者无法添加 `{ $line }`。
 check_no_fix = 没有列出任何修复，谜题可能无解。请添加一个。
 check_too_many_moves = 某些状态提供 { $count } 个可选动作，上限为 { $max } 个。请去掉故障，或把删除作为最后一个操作。
 check_no_failure = 也没有其他失败。请检查 `actions` 和 `fault` 是否允许这种竞态。
-check_shortest_sequence = { $failure }最短顺序的步数：{ $count }。{ $steps }。
+check_shortest_sequence = { $failure }此顺序的步数：{ $count }。{ $steps }。
 check_step_run_lines = 运行程序的第 { $lines } 行

@@ -14,6 +14,7 @@ failure_missing_object = 某一行使用了 { $variable }，但它不存在或�
 failure_no_bucket = { $kind } 永远得不到它的存储桶。
 failure_no_child = { $kind } 永远得不到它的 { $child }。
 failure_no_bucket_or_child = { $kind } 永远无法同时拥有存储桶和 { $child }。
+failure_unrecorded_bucket = 程序中有一行用于记录存储桶的 ID，但 { $kind } 的状态永远得不到它。
 failure_stuck = { $kind } 的删除永远无法完成。
 failure_never_settles = Operator 永远停不下来：它不断做出改动，或在 { $kind } 消失后仍不断调谐。
 search_no_failure = 在搜索范围内，没有任何顺序能让这个调谐器出错。已搜索的状态数：{ $states }。
@@ -33,13 +34,15 @@ hazard_delete_foreground = 前台删除
 hazard_recreate = { $kind } 被重建
 hazard_second_finalizer = 第二个 Finalizer
 hazard_separate_watches = 事件超越了另一种类对象的事件
+hazard_cloud_refusal = 云持续拒绝创建存储桶
+hazard_finalizer_removed = 用户移除了 Operator 的 Finalizer
 bound_no_actions = 在“制造故障”中，没有其他人修改这些对象。
 bound_actions = 在“制造故障”中，其他人只按此顺序做这些操作，快慢任意：{ $actions }。
 bound_crash = 在“制造故障”中，Operator 最多崩溃一次，调用不会随机失败。
 bound_cloud_error = 在“制造故障”中，对云的调用最多失败一次，Operator 不会崩溃。
 bound_lost_response = 在“制造故障”中，最多丢失一次响应，Operator 不会崩溃。
 bound_no_fault = 在“制造故障”中，Operator 不会崩溃，调用不会随机失败。
-bound_hazards = “检查”还会尝试：{ $hazards }。它在每种顺序中最多额外加入一次崩溃、错误、删除或 Finalizer。
+bound_hazards = “检查”还会尝试：{ $hazards }。它在每种顺序中最多额外加入一次崩溃、错误、拒绝、删除或 Finalizer 变更。
 bound_watch =
     { $single_watch ->
         [yes] 在途的 Watch 事件最多 { $max } 个，并按写入顺序到达。在真实集群中，不同种类对象的事件可能互相超越。
@@ -56,6 +59,8 @@ move_fail_cloud_call = 让第 { $line } 行失败
 move_reuse_name = 重用 { $child } 的名称
 move_add_finalizer = 添加备份 Finalizer
 move_remove_finalizer = 完成备份
+move_strip_finalizer = 移除 Operator 的 Finalizer
+move_refuse_bucket = 从第 { $line } 行起拒绝创建存储桶
 move_deliver_out_of_order = 先投递 { $kind } { $change }
 move_lose_response = 让第 { $line } 行的响应丢失
 move_delete_child = 删除 { $child }
@@ -92,6 +97,7 @@ action_delete_child = 用户删除了 { $child }。缓存还不知道。
 action_recreate = 用户重新创建了 { $kind }。名称没变，但 UID 是新的。
 action_add_finalizer = 备份控制器添加了自己的 Finalizer。缓存还不知道。
 action_remove_finalizer = 备份控制器完成工作，移除了自己的 Finalizer。
+action_strip_finalizer = 用户移除了 Operator 的 Finalizer，kubectl replace 就可能造成这种情况。{ $kind } 并未被删除。
 action_delete_foreground = 用户以前台方式删除 { $kind }。API 服务器添加了 Finalizer foregroundDeletion，它进入 Terminating 状态。
 operator_crashed =
     { $queued ->
@@ -115,6 +121,7 @@ line_request_rejected =
        *[no] API 服务器以 { $status } 拒绝了第 { $line } 行。
     }
 line_cloud_error = 云向第 { $line } 行返回了错误。
+line_cloud_refuses = 云拒绝为第 { $line } 行创建存储桶，就像配额用尽时那样。重试也不会成功。
 line_response_lost = 第 { $line } 行的调用已送达，但响应丢失了，所以 Operator 看到的是错误。
 line_name_taken = 别人的 { $child } 占用了这个名称，所以第 { $line } 行返回错误。
 line_if_missing =
@@ -188,8 +195,8 @@ statement_get =
     }
 statement_find_child =
     { $cached ->
-        [yes] 按标签在缓存中查找本 Operator 的 { $child }，缓存可能滞后。
-       *[no] 按标签在 API 服务器上查找本 Operator 的 { $child }。
+        [yes] 在缓存中查找本 Operator 的 { $child }，缓存可能滞后。
+       *[no] 在 API 服务器上查找本 Operator 的 { $child }。
     }
 statement_if = 仅当条件成立时，才运行下方缩进的行。
 statement_exit_if =
@@ -240,3 +247,11 @@ cause_leak =
        *[no] 再也无法清理了，因为 Operator 找不到 { $kind }。
     }
 cause_dropped_finalizer = 补丁用过时副本中的列表替换了整个列表，{ $finalizer } 因此丢失。
+cause_new_finalizer = 处于 Terminating 状态的对象不能再添加新的 Finalizer。
+cause_recreated = Operator 读取之后，{ $kind } 被重新创建了，所以这次清理删除了新对象所需的资源。只有 Finalizer 才能把旧的 { $kind } 保留到清理完成。
+cause_cycle_starts = 从这里开始，同样的步骤会永远重复。
+cause_last_line =
+    { $repeats ->
+        [yes] 这次调谐会永远重复，每次都在第 { $line } 行结束。
+       *[no] Operator 停在第 { $line } 行，之后不会再有调谐入队。
+    }

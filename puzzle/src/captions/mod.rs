@@ -67,6 +67,7 @@ pub(crate) fn failure_message(level: &Level, failure: Failure, lang: Lang) -> St
             tr!(lang, failure_no_child, kind = kind, child = child_kind)
         }
         Failure::NeverProvisioned => tr!(lang, failure_no_bucket_or_child, kind = kind, child = child_kind),
+        Failure::UnrecordedBucket => tr!(lang, failure_unrecorded_bucket, kind = kind),
         Failure::NeverSettles => tr!(lang, failure_never_settles, kind = kind),
         Failure::StuckDeletion => tr!(lang, failure_stuck, kind = kind),
     }
@@ -74,8 +75,16 @@ pub(crate) fn failure_message(level: &Level, failure: Failure, lang: Lang) -> St
 
 /// The caption for a failed state. It gives the cause of the failure if the last move does not make that obvious, and
 /// otherwise describes the failure.
-pub(crate) fn failure_explanation(level: &Level, state: &State, failure: Failure, lang: Lang) -> String {
+pub(crate) fn failure_explanation(
+    level: &Level,
+    before: &State,
+    state: &State,
+    failure: Failure,
+    lang: Lang,
+) -> String {
     let (kind, child_kind) = kind_names(level);
+    let stored_uid = |state: &State| Some(state.api.get(&level.cluster.object_key)?.meta.uid);
+    let read_uid = || Some(before.reconcile.as_ref()?.object.as_ref()?.object.meta.uid);
     match failure {
         _ if failure == Failure::LeakedChild
             && state
@@ -93,9 +102,32 @@ pub(crate) fn failure_explanation(level: &Level, state: &State, failure: Failure
                 cached = state.cached_snapshot(level.cluster.object_key).is_some()
             )
         }
+        Failure::EarlyCleanup
+            if ![stored_uid(&level.initial_state), read_uid()].contains(&stored_uid(state)) =>
+        {
+            tr!(lang, cause_recreated, kind = kind)
+        }
         Failure::DroppedFinalizer => tr!(lang, cause_dropped_finalizer, finalizer = BACKUP_FINALIZER),
         _ => failure_message(level, failure, lang),
     }
+}
+
+/// The caption for a lack of progress. `exit_line` is set if the last move ended a reconcile, and `repeats` unless the
+/// operator is idle.
+pub(crate) fn progress_explanation(
+    level: &Level,
+    failure: Failure,
+    exit_line: Option<usize>,
+    repeats: bool,
+    lang: Lang,
+) -> String {
+    let message = failure_message(level, failure, lang);
+    let cause = match exit_line {
+        Some(index) => tr!(lang, cause_last_line, line = index + 1, repeats = repeats),
+        None if repeats => tr!(lang, cause_cycle_starts).to_owned(),
+        None => return message,
+    };
+    join_sentences(&[cause, message], lang)
 }
 
 pub(crate) fn goal_message(level: &Level, goal: Option<Failure>, lang: Lang) -> String {
@@ -161,6 +193,8 @@ pub(crate) fn hazard_list(level: &Level, hazards: &[Hazard], lang: Lang) -> Stri
             Hazard::Recreate => tr!(lang, hazard_recreate, kind = kind),
             Hazard::SecondFinalizer => tr!(lang, hazard_second_finalizer).to_owned(),
             Hazard::SeparateWatches => tr!(lang, hazard_separate_watches).to_owned(),
+            Hazard::CloudRefusal => tr!(lang, hazard_cloud_refusal).to_owned(),
+            Hazard::FinalizerRemoved => tr!(lang, hazard_finalizer_removed).to_owned(),
         })
     };
     match &Vec::from_iter(hazards.iter().filter_map(name))[..] {
@@ -183,6 +217,7 @@ fn action_label(level: &Level, action: Action, lang: Lang) -> String {
         Action::Recreate => tr!(lang, move_recreate, name = object_name),
         Action::AddFinalizer => tr!(lang, move_add_finalizer).to_owned(),
         Action::RemoveFinalizer => tr!(lang, move_remove_finalizer).to_owned(),
+        Action::StripFinalizer => tr!(lang, move_strip_finalizer).to_owned(),
     }
 }
 
@@ -216,6 +251,7 @@ pub(crate) fn move_label(game: Game<'_>, state: &State, next_move: Move, lang: L
         Move::CollectGarbage => tr!(lang, move_collect_garbage).to_owned(),
         Move::Crash => tr!(lang, move_crash).to_owned(),
         Move::FailCloudCall => tr!(lang, move_fail_cloud_call, line = line),
+        Move::RefuseBucket => tr!(lang, move_refuse_bucket, line = line),
         Move::LoseResponse => tr!(lang, move_lose_response, line = line),
         Move::StartEmpty => tr!(lang, move_start_empty).to_owned(),
         Move::TakeName
@@ -224,7 +260,8 @@ pub(crate) fn move_label(game: Game<'_>, state: &State, next_move: Move, lang: L
         | Move::DeleteForeground
         | Move::Recreate
         | Move::AddFinalizer
-        | Move::RemoveFinalizer => {
+        | Move::RemoveFinalizer
+        | Move::StripFinalizer => {
             let action = game.action(state, next_move);
             action
                 .map(|action| action_label(game.level, action, lang))

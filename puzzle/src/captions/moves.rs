@@ -8,7 +8,7 @@ use crate::level::Level;
 use crate::program::{Condition, ReadSource, Statement};
 use crate::report::{Call, LineResult, MoveEvent, MoveReport};
 use crate::state::{State, triggers_reconcile};
-use kubeloupe_core::apiserver::{Reason, Verb};
+use kubeloupe_core::apiserver::{CauseReason, Field, Reason, Verb};
 use kubeloupe_core::object::ObjectKey;
 use kubeloupe_core::sim::Change;
 use kubeloupe_formats::text::Lang;
@@ -22,6 +22,13 @@ pub(crate) fn caption(game: Game<'_>, state: &State, report: &MoveReport, lang: 
         .as_ref()
         .map(|call| &call.response)
         .filter(|response| !response.is_success());
+    let mut causes = error_response
+        .and_then(|response| response.as_status())
+        .into_iter()
+        .flat_map(|status| &status.causes);
+    let refusal_reason = causes
+        .any(|cause| (cause.reason, cause.field) == (CauseReason::FieldValueForbidden, Field::Finalizers))
+        .then(|| tr!(lang, cause_new_finalizer).to_owned());
     match (&report.event, &report.call) {
         (MoveEvent::StartedEmpty, _) => vec![tr!(lang, start_empty, kind = kind)],
         (MoveEvent::Dequeued, _) => vec![tr!(lang, reconcile_starts, name = name)],
@@ -36,6 +43,7 @@ pub(crate) fn caption(game: Game<'_>, state: &State, report: &MoveReport, lang: 
         ) => {
             let mut sentences =
                 Vec::from_iter(line_caption(game, state, *line, *result, call.as_ref(), lang));
+            sentences.extend(refusal_reason);
             for &(line, result) in later_lines {
                 // The caption of the read has already said whether it found the object.
                 let condition = game.program.0[line].statement.condition();
@@ -78,11 +86,10 @@ pub(crate) fn caption(game: Game<'_>, state: &State, report: &MoveReport, lang: 
             _ => tr!(lang, collector_removes_finalizer, kind = kind),
         }],
         (MoveEvent::ActionPerformed(_), _) if error_response.is_some() => {
-            vec![tr!(
-                lang,
-                action_rejected,
-                status = error_response.map(status_text).unwrap_or_default()
-            )]
+            let status = error_response.map(status_text).unwrap_or_default();
+            let mut sentences = vec![tr!(lang, action_rejected, status = status)];
+            sentences.extend(refusal_reason);
+            sentences
         }
         (MoveEvent::ActionPerformed(action), _) => vec![match action {
             Action::Delete => tr!(
@@ -98,6 +105,7 @@ pub(crate) fn caption(game: Game<'_>, state: &State, report: &MoveReport, lang: 
             Action::Recreate => tr!(lang, action_recreate, kind = kind),
             Action::AddFinalizer => tr!(lang, action_add_finalizer).to_owned(),
             Action::RemoveFinalizer => tr!(lang, action_remove_finalizer).to_owned(),
+            Action::StripFinalizer => tr!(lang, action_strip_finalizer, kind = kind),
         }],
         (MoveEvent::Crashed, _) => vec![tr!(lang, operator_crashed, name = name, queued = state.queued)],
     }
@@ -145,6 +153,9 @@ fn line_caption(
                 status = status_text(&call.response),
                 conflict = call.response.code == 409
             ),
+            None if state.cloud_refuses && game.program.0[index].statement != Statement::DeleteBucket => {
+                tr!(lang, line_cloud_refuses, line = line)
+            }
             None => tr!(lang, line_cloud_error, line = line),
         },
         Statement::Get(reader) => read_caption(

@@ -13,7 +13,7 @@ use crate::{Puzzle, Viewport, captions, order};
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 
-const VIEWPORT: Viewport = Viewport {
+pub(super) const VIEWPORT: Viewport = Viewport {
     width: 805.0,
     height: Some(480.0),
 };
@@ -28,7 +28,7 @@ fn released_puzzle(name: &str) -> String {
     repository_file(&format!("tests/compat/b0935944/puzzles/{name}.yaml"))
 }
 
-fn search(level: &Rc<Level>, program: &Program, scope: Scope) -> Verdict {
+pub(super) fn search(level: &Rc<Level>, program: &Program, scope: Scope) -> Verdict {
     Search::new(
         level.clone(),
         program.clone(),
@@ -258,12 +258,15 @@ fn every_wrong_fix_is_replayed_to_its_failure() {
             );
             let lines = level.vocabulary.program_lines(program);
             for count in 0..=verdict.moves.len() {
-                let turn = puzzle.play(&lines, &verdict.moves[..count], VIEWPORT).unwrap();
-                assert_eq!(
-                    turn.outcome == Outcome::GoalReached,
-                    count == verdict.moves.len(),
-                    "{lines:#?}"
-                );
+                let (played, rest) = verdict.moves.split_at(count);
+                let turn = puzzle.play(&lines, played, VIEWPORT).unwrap();
+                // Only a cycle is played after the failure.
+                let is_cycle = failure.is_lack_of_progress()
+                    && rest.iter().all(|next_move| next_move.hazard().is_none());
+                match turn.outcome {
+                    Outcome::GoalReached => assert!(rest.is_empty() || is_cycle, "{lines:#?}"),
+                    _ => assert!(!rest.is_empty(), "{lines:#?}"),
+                }
                 assert!(!turn.caption.is_empty());
             }
         }

@@ -3,6 +3,7 @@ mod errors;
 mod generated;
 mod levels;
 mod play;
+mod programs;
 mod search;
 
 use crate::level::Level;

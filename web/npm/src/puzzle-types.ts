@@ -39,7 +39,7 @@ export interface Line {
 }
 
 /** One step of one actor. */
-export type Move = "run" | "deliver" | "overtake" | "collect" | "act" | "crash" | "fail" | "take" | "call" | "lose" | "startEmpty" | "takeName" | "deleteChild" | "deleteForeground" | "recreate" | "addFinalizer" | "removeFinalizer";
+export type Move = "run" | "deliver" | "overtake" | "collect" | "act" | "crash" | "fail" | "take" | "call" | "lose" | "startEmpty" | "takeName" | "deleteChild" | "deleteForeground" | "recreate" | "addFinalizer" | "removeFinalizer" | "refuseBucket" | "stripFinalizer";
 
 /**
  * `open`: play continues. `broken`: the goal failure happened. `other`: another failure ended the run. `ended`: no
@@ -67,7 +67,7 @@ export interface Turn {
   readonly goal: string,
   /** The index of the line that runs next. */
   readonly next: number | null,
-  /** The index of the first line that the last move ran. */
+  /** The index of the first line that the last move ran, or of its last line if that is where the operator gives up. */
   readonly last: number | null,
   /** The possible moves with their button labels, primary button first. Empty unless the outcome is `open`. */
   readonly offers: ReadonlyArray<[Move, string]>,
@@ -78,7 +78,7 @@ export interface Turn {
 export interface Verdict {
   readonly result: SearchResult,
   readonly states: number,
-  /** The shortest failing sequence of moves, after the moves that the search started from. */
+  /** The failing sequence of moves, after the moves that the search started from. */
   readonly moves: ReadonlyArray<Move>,
   /** How a failure relates to the puzzle's bug, as a sentence. It is empty for other results. */
   readonly heading: string,
