@@ -99,7 +99,7 @@ impl World {
         let fields_json = write.changed_fields.or(request_fields);
         let fields_json = fields_json.and_then(|fields_json| self.fields_after(&request, fields_json));
         let created_key = match &request.verb {
-            Verb::Create(create) if self.config.is_snapshot() => Some(ObjectKey {
+            Verb::Create(create) => Some(ObjectKey {
                 name: create.object.meta.name,
                 ..request.target.key()
             }),
@@ -116,7 +116,7 @@ impl World {
             self.store_write(object, write);
         }
         // The new object may be a missing dependency of pods that were rejected or cannot start.
-        if created_key.is_some() {
+        if is_recreated || created_key.is_some() && self.config.is_snapshot() {
             let (controllers, mut cx) = self.controllers_and_context(effects);
             controllers.reconcilers.requeue_rejected_workloads(&mut cx);
             if is_recreated {

@@ -85,10 +85,17 @@ impl World {
             }
             ExtendedAction::UseMemory(bytes) => {
                 self.fill_reconciler_cache();
+                let manifest = self.api.get(&key).and_then(|pod| self.manifest(pod));
+                let manifest: serde_json::Value = manifest
+                    .and_then(|manifest| serde_json::from_str(&manifest.json).ok())
+                    .unwrap_or_default();
+                // A new pod has the manifest of its controller.
+                let spec = &manifest.pointer("/spec/template").unwrap_or(&manifest)["spec"];
+                let restarts = spec["restartPolicy"] != "Never";
                 let (controllers, mut cx) = self.controllers_and_context(effects);
                 controllers.memory_managers.id = cx.cluster.reconciler_id(NODE_PRESSURE);
                 let mut cx = controllers.reconcilers.reconcile_context(0, &mut cx);
-                controllers.memory_managers.set_use(&mut cx, key, bytes);
+                controllers.memory_managers.set_use(&mut cx, key, bytes, restarts);
                 let plan = cx.plan;
                 self.run_plan(NODE_PRESSURE, Actor::Kubelet, plan, None, effects);
             }

@@ -88,6 +88,20 @@ impl World {
         }
     }
 
+    /// Sets the Unix time at which the simulation starts, to which timestamps in [`World::fields`] are related.
+    #[doc(hidden)]
+    pub fn set_epoch(&mut self, unix_s: i64) {
+        self.controllers.reconcilers.epoch_unix_s = Some(unix_s);
+    }
+
+    /// Whether the event removes a ConfigMap or Secret in a simulation that starts pods.
+    pub(super) fn can_block_pod_starts(&self, event: &WatchEvent) -> bool {
+        let is_kind = |kind| self.cluster.is_kind(event.object.kind, ("", kind));
+        event.change == Change::Deleted
+            && self.config.pod_start.and(self.config.selected()).is_some()
+            && (is_kind("ConfigMap") || is_kind("Secret"))
+    }
+
     /// Whether a pod's node can depend on other pods. `#v1/` permalinks select no controllers, and keep their steps.
     pub(super) fn has_placement_fields(&self, object: &Object) -> bool {
         let fields = self.cluster.names.fields(object.meta.uid).unwrap_or_default();

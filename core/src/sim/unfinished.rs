@@ -13,6 +13,8 @@ use crate::workloads::controller_of;
 use crate::workloads::deployment::{has_finished_rollout, replica_set_with_stale_annotation};
 use alloc::vec::Vec;
 
+pub use crate::controllers::scheduling::NodeRejection;
+
 /// A workload whose pods do not all run its current template.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct UnfinishedRollout {
@@ -113,6 +115,16 @@ impl World {
             blocked_pods
                 .map(|pod| (pod.key(), pending_reason(cx, pod)))
                 .collect()
+        })
+    }
+
+    /// For each of these pods and each node, why the scheduler rejects the node. Takes no step.
+    #[doc(hidden)]
+    pub fn node_rejections(&self, pods: &[&Object]) -> Vec<Vec<Vec<NodeRejection>>> {
+        let mut world = self.clone();
+        world.fill_reconciler_cache();
+        world.with_reconcile_context(|cx| {
+            Vec::from_iter(pods.iter().map(|pod| scheduling::rejections(cx, pod)))
         })
     }
 }

@@ -432,6 +432,9 @@ impl World {
         let arrival = self.now + self.config.watch_latency;
         for event in events {
             self.informers.send(event, arrival);
+            if self.can_block_pod_starts(event) {
+                self.fill_reconciler_cache();
+            }
             self.notify_controllers(event, false);
             self.retry_after_failure_ends(event);
             self.unregister_api_service(event);

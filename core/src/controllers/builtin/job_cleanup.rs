@@ -1,20 +1,28 @@
 //! The controllers that delete finished Jobs (upstream: `processJob` in `ttlafterfinished`, and `cleanupFinishedJobs`
-//! in `cronjob`). They react only to Jobs that finish during the simulation. CronJob schedules do not fire.
+//! in `cronjob`). In a snapshot, they react only to what changes during the simulation. CronJob schedules do not fire.
 
 use super::{job, job_policy, pods};
 use crate::controllers::reconcile::{ReconcileContext, Reconciler, json_array, json_str, kinds::*};
 use crate::model::{DeleteOptions, Policy, Rule};
-use crate::object::{Duration, Object, ObjectKey, Time};
+use crate::object::{Duration, Object, ObjectKey, Time, parse_api_time};
 use alloc::vec::Vec;
 use serde_json::json;
 
 const CRON_JOB: GroupKind = ("batch", "CronJob");
+const HISTORY_LIMITS: [&str; 2] = ["failedJobsHistoryLimit", "successfulJobsHistoryLimit"];
+const TTL: &str = "ttlSecondsAfterFinished";
 /// The longest TTL that is simulated. A longer one would outlast the default time limit of a simulation run.
 const MAX_TTL_S: i64 = 28 * 24 * 3600;
 
 pub(super) const TTL_AFTER_FINISHED: Reconciler = Reconciler {
     name: "ttl-after-finished",
-    reads: &[(JOB, &["spec.ttlSecondsAfterFinished"])],
+    reads: &[(
+        JOB,
+        &[
+            "spec.ttlSecondsAfterFinished",
+            "status.conditions.lastTransitionTime",
+        ],
+    )],
     related_keys: job_key,
     sync: delete_after_ttl,
     ..Reconciler::DEFAULT
@@ -29,13 +37,32 @@ pub(super) const CRON_JOBS: Reconciler = Reconciler {
         ),
         (JOB, &["status.startTime"]),
     ],
-    related_keys: job_key,
+    related_keys: history_keys,
     sync: trim_history,
     ..Reconciler::DEFAULT
 };
 
 fn job_key(cx: &mut ReconcileContext<'_>, object: &Object) -> Vec<ObjectKey> {
     Vec::from_iter(cx.own_or_controller_key(object, JOB))
+}
+
+/// Like [`job_key`], and for a CronJob with a changed limit, its Jobs.
+fn history_keys(cx: &mut ReconcileContext<'_>, object: &Object) -> Vec<ObjectKey> {
+    if !cx.is_kind(object.kind, CRON_JOB) || !has_changed(cx, object, &HISTORY_LIMITS) {
+        return job_key(cx, object);
+    }
+    let jobs = cx.list(JOB, Some(object.meta.namespace));
+    Vec::from_iter(
+        jobs.filter(|job| pods::is_controlled_by(job, object))
+            .map(Object::key),
+    )
+}
+
+/// Whether one of these fields of `spec` differs from what was loaded.
+fn has_changed(cx: &mut ReconcileContext<'_>, object: &Object, keys: &[&str]) -> bool {
+    let (initial, current) = (cx.initial_fields(object), cx.fields(object));
+    keys.iter()
+        .any(|key| initial["spec"][key] != current["spec"][key])
 }
 
 /// Returns `Some(true)` if the Job failed, `Some(false)` if it succeeded, and `None` if it has not finished. A Job is
@@ -61,23 +88,41 @@ fn has_failed_if_finished(cx: &mut ReconcileContext<'_>, job: &Object) -> Option
     (!related_pods.any(|pod| pods::is_controlled_by(pod, job) && is_unfinished(pod))).then_some(failed)
 }
 
-/// The Job, if it was created during the run or one of its pods has ended during the run.
-fn job_changed_in_run<'a>(cx: &mut ReconcileContext<'a>, key: ObjectKey) -> Option<&'a Object> {
+/// Whether the Job is not from a snapshot, or one of its pods has ended during the run.
+fn has_run(cx: &mut ReconcileContext<'_>, job: &Object) -> bool {
     // The Job controller sets the simulation-only field `status.backoff` when it records a finished pod in the status.
-    cx.get_active(key)
-        .filter(|job| !cx.is_from_snapshot(job) || cx.fields(job)["status"]["backoff"].is_number())
+    !cx.is_from_snapshot(job) || cx.fields(job)["status"]["backoff"].is_number()
+}
+
+/// When a finished Job finished (upstream: `jobFinishTime`). If no condition says so, that is when it was first found
+/// finished, or the start for a Job that a snapshot has as finished.
+fn finish_time(cx: &mut ReconcileContext<'_>, job: &Object) -> Time {
+    let fields = cx.fields(job);
+    let stated_time = json_array(&fields["status"]["conditions"])
+        .iter()
+        .find_map(|condition| {
+            let is_final = ["Complete", "Failed"].contains(&json_str(&condition["type"]))
+                && condition["status"] == "True";
+            let unix_s = parse_api_time(condition["lastTransitionTime"].as_str().filter(|_| is_final)?)?;
+            Some(Time::START + Duration::from_secs(unix_s.saturating_sub(cx.epoch_unix_s?)))
+        });
+    let first_seen = if has_run(cx, job) { cx.now } else { Time::START };
+    stated_time.unwrap_or(*cx.job_finish_times.entry(job.meta.uid).or_insert(first_seen))
 }
 
 fn delete_after_ttl(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
-    let job = job_changed_in_run(cx, key)?;
-    let fields = cx.fields(job);
-    let ttl_s = fields["spec"]["ttlSecondsAfterFinished"]
+    let job = cx
+        .get_active(key)
+        .filter(|job| has_run(cx, job) || has_changed(cx, job, &[TTL]))?;
+    has_failed_if_finished(cx, job)?;
+    // The time is needed if a TTL is added later.
+    let (finish_time, fields) = (finish_time(cx, job), cx.fields(job));
+    let ttl_s = fields["spec"][TTL]
         .as_i64()
         .filter(|ttl_s| (0..=MAX_TTL_S).contains(ttl_s))?;
-    has_failed_if_finished(cx, job)?;
     // `status.finishedAt` exists only in the simulation. It records when the TTL starts.
     let Some(finished_at) = fields["status"]["finishedAt"].as_i64() else {
-        cx.update_fields(None, job, &json!({ "status": { "finishedAt": cx.now.0 } }));
+        cx.update_fields(None, job, &json!({ "status": { "finishedAt": finish_time.0 } }));
         return None;
     };
     cx.wait_until(Time(finished_at) + Duration::from_secs(ttl_s))?;
@@ -86,10 +131,13 @@ fn delete_after_ttl(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()>
 }
 
 fn trim_history(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
-    let job = job_changed_in_run(cx, key)?;
+    let job = cx.get_active(key)?;
     let cron_job = cx
         .controller(job)
         .filter(|owner| cx.is_kind(owner.kind, CRON_JOB))?;
+    if !has_run(cx, job) && !has_changed(cx, cron_job, &HISTORY_LIMITS) {
+        return None;
+    }
     let fields = cx.fields(cron_job);
     // The API server sets both limits, so a snapshot that has neither has only the CronJob's metadata.
     if fields["spec"].is_null() && cx.is_from_snapshot(cron_job) {

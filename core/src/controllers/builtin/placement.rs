@@ -7,7 +7,6 @@ use crate::object::{
     ConditionStatus, Expression, Facts, LabelSelector, List, Name, Object, Operator, Taint, Toleration,
     TolerationOperator,
 };
-use alloc::vec::Vec;
 use serde_json::Value;
 
 /// `spec.selector` of a workload or Service, unless it is empty or invalid.
@@ -86,6 +85,28 @@ pub(super) fn taints(node: &Object) -> &[Taint] {
     }
 }
 
+/// The first of the node's taints with one of `effects` that a pod with this spec does not tolerate.
+pub(super) fn untolerated_taint(
+    cx: &mut ReconcileContext<'_>,
+    spec: &Value,
+    node: &Object,
+    effects: &[Name],
+) -> Option<Taint> {
+    // The scheduler treats a cordoned node as tainted, even before the taint is added.
+    let cordon = matches!(&node.facts, Facts::Node(facts) if facts.unschedulable).then_some(CORDON);
+    let taints = cordon.into_iter().chain(taints(node).iter().copied());
+    let mut taints = taints.filter(|taint| effects.contains(&taint.effect)).peekable();
+    taints.peek()?;
+    let tolerations = tolerations(cx, spec);
+    // The `Lt` and `Gt` operators need the string table to parse their values. Without it, they never match.
+    let names = names_if_comparison_operators_enabled(cx.cluster);
+    taints.find(|taint| {
+        !tolerations
+            .iter()
+            .any(|toleration| tolerates(toleration, taint, names))
+    })
+}
+
 /// Whether a pod with this spec matches the node and tolerates the node's taints that have one of `effects`.
 pub(super) fn pod_fits_node(
     cx: &mut ReconcileContext<'_>,
@@ -93,19 +114,9 @@ pub(super) fn pod_fits_node(
     node: &Object,
     effects: &[Name],
 ) -> bool {
-    // The scheduler treats a cordoned node as tainted, even before the taint is added.
-    let cordon = matches!(&node.facts, Facts::Node(facts) if facts.unschedulable).then_some(CORDON);
-    let taints: Vec<Taint> = taints(node)
-        .iter()
-        .copied()
-        .chain(cordon)
-        .filter(|taint| effects.contains(&taint.effect))
-        .collect();
-    let tolerations = if taints.is_empty() {
-        List::EMPTY
-    } else {
-        tolerations(cx, spec)
-    };
+    if untolerated_taint(cx, spec, node, effects).is_some() {
+        return false;
+    }
     let name = cx.text(node.meta.name);
     let node_affinity = &spec["affinity"]["nodeAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"];
     ["", name].contains(&json_str(&spec["nodeName"]))
@@ -115,16 +126,6 @@ pub(super) fn pod_fits_node(
             .flatten()
             .all(|(key, value)| cx.label(node, key) == value.as_str())
         && matches_node_selector(cx, node_affinity, node)
-        && taints.iter().all(|taint| {
-            tolerations.iter().any(|toleration| {
-                tolerates(
-                    toleration,
-                    taint,
-                    // The `Lt` and `Gt` operators need the string table to parse their values. Without it, they never match.
-                    names_if_comparison_operators_enabled(cx.cluster),
-                )
-            })
-        })
 }
 
 /// The status of the node's Ready condition: the simulated one, or else that in the input.

@@ -39,6 +39,14 @@ pub(super) const WORKLOAD_FIELDS: &[&str] = &[
 /// running cluster).
 pub(super) const READS: &[(GroupKind, &[&str])] = &[
     (POD, &["status.conditions.type", "status.conditions.status"]),
+    // `matchFields` is left out, because it differs for each pod of a DaemonSet.
+    (
+        POD,
+        &[
+            "spec.nodeSelector",
+            "spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms.matchExpressions",
+        ],
+    ),
     (
         NODE,
         &[

@@ -48,13 +48,20 @@ impl StartupBlocker {
     }
 }
 
-/// What keeps a pending pod from becoming ready. Unless the simulation started from a snapshot, this checks only claims
-/// and nodes, because a scenario file need not define everything that its pods refer to.
+/// What keeps a pending pod from becoming ready. Unless the simulation started from a snapshot, an object that the pod
+/// refers to is missing only once it has been deleted, because a scenario file need not define all of them.
 pub(crate) fn startup_blocker(cx: &mut ReconcileContext<'_>, pod: &Object) -> Option<StartupBlocker> {
     if !placement::is_schedulable(cx, pod) {
         return Some(StartupBlocker::Unschedulable);
     }
-    let blocker = snapshot_blocker(cx, pod);
+    let blocker = match cx.snapshot_gaps {
+        Some(_) => snapshot_blocker(cx, pod),
+        None => {
+            let mut required = required_objects(cx, pod, Some(Purpose::Startup)).into_iter();
+            let is_deleted = required.any(|(key, _)| cx.last_known(key).is_some() && cx.get(key).is_none());
+            is_deleted.then_some(StartupBlocker::ConfigurationMissing)
+        }
+    };
     blocker.or_else(|| {
         super::attachments::is_attached_to_dead_node(cx, pod).then_some(StartupBlocker::VolumeAttached)
     })

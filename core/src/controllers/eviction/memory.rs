@@ -71,12 +71,14 @@ impl MemoryManagers {
         ranking
     }
 
-    /// Sets a pod's use. Above the pod's limit, the kernel kills its container instead, which then starts again.
+    /// Sets a pod's use. Above the pod's limit, the kernel kills its container instead, which starts again if
+    /// the pod `restarts` its containers.
     pub(crate) fn set_use(
         &mut self,
         cx: &mut ReconcileContext<'_>,
         key: ObjectKey,
         bytes: i64,
+        restarts: bool,
     ) -> Option<()> {
         let pod = cx.get(key).filter(|pod| pods::phase(pod) == PodPhase::Running)?;
         let fields = cx.fields(pod);
@@ -96,12 +98,17 @@ impl MemoryManagers {
                     .iter()
                     .map(|_| json!({ "ready": true, "restartCount": 0 })),
             );
-            statuses[0] = json!({ "ready": true, "restartCount": restart_count, "lastState": last_state });
-            cx.update_fields(
-                Some(Rule("CTL-48")),
-                pod,
-                &json!({ "status": { "containerStatuses": statuses } }),
-            );
+            statuses[0] = match restarts {
+                true => json!({ "ready": true, "restartCount": restart_count, "lastState": last_state }),
+                false => json!({ "ready": false, "restartCount": 0, "state": last_state }),
+            };
+            let changes = json!({ "status": { "containerStatuses": statuses } });
+            cx.update_fields(restarts.then_some(Rule("CTL-48")), pod, &changes);
+            if !restarts {
+                // Other containers keep the pod running.
+                let patch = not_ready_patch(cx, containers.len() == 1);
+                cx.patch(Rule("CTL-48"), pod, patch);
+            }
             self.uses.push((pod.meta.uid, 0));
             return Some(());
         }
@@ -162,24 +169,31 @@ impl MemoryManagers {
     }
 }
 
+/// The status patch for a pod with a container that has stopped for good.
+fn not_ready_patch(cx: &mut ReconcileContext<'_>, has_failed: bool) -> Patch {
+    let mut patch = pods::disruption_patch(
+        cx,
+        if has_failed {
+            "PodFailed"
+        } else {
+            "ContainersNotReady"
+        },
+        "",
+    );
+    patch.pod_phase = has_failed.then_some(PodPhase::Failed);
+    if let Some(condition) = &mut patch.pod_condition {
+        (condition.kind, condition.status) = (Name::READY, ConditionStatus::False);
+    }
+    patch
+}
+
 fn evict(cx: &mut ReconcileContext<'_>, pod: &Object) {
     let patch = pods::disruption_patch(
         cx,
         "TerminationByKubelet",
         "The node was low on resource: memory. ",
     );
-    let not_ready = patch.pod_condition.map(|condition| crate::object::PodCondition {
-        kind: Name::READY,
-        status: ConditionStatus::False,
-        reason: cx.intern("PodFailed"),
-        message: Name::EMPTY,
-        ..condition
-    });
-    let failure = Patch {
-        pod_phase: Some(PodPhase::Failed),
-        pod_condition: not_ready,
-        ..patch.clone()
-    };
+    let failure = not_ready_patch(cx, true);
     cx.update_fields(
         None,
         pod,

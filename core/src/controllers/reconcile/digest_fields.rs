@@ -5,21 +5,27 @@ use alloc::string::ToString;
 use core::hash::Hasher;
 use serde_json::Value;
 
-/// The hash of an object's fields, without `added_paths`, which are paths in a workload.
+/// The hash of an object's fields, without `added_paths`, which are paths in a workload, and without the times of a
+/// Job's conditions.
 pub(super) fn hash_of_fields(
     names: &Names,
     fields_json: Name,
     added_paths: impl Iterator<Item = &'static str>,
+    is_job: bool,
 ) -> u64 {
     let has_added_fields = |text: &&str| {
         ["ontainers\"", "emptyDir", "AntiAffinity"]
             .iter()
             .any(|key| text.contains(key))
+            || is_job && text.contains("lastTransitionTime")
     };
     let text = Some(names.text(fields_json)).filter(has_added_fields);
     let Some(mut fields) = text.and_then(|text| serde_json::from_str::<Value>(text).ok()) else {
         return names.hash_of(fields_json);
     };
+    if is_job {
+        remove(&mut fields, "status.conditions.lastTransitionTime", false);
+    }
     for path in added_paths {
         let path = path.trim_end_matches('!');
         remove(&mut fields, path, false);

@@ -37,6 +37,10 @@ pub(crate) struct Reconcilers {
     parsed_fields: Map<Name, Arc<Value>>,
     /// See [`ReconcileContext::requests_by_fields`].
     requests_by_fields: Map<(Name, Name), List<(Name, i64)>>,
+    /// See [`ReconcileContext::job_finish_times`].
+    job_finish_times: Map<Name, Time>,
+    /// See [`ReconcileContext::epoch_unix_s`].
+    pub(crate) epoch_unix_s: Option<i64>,
     /// Whether the cache is maintained although no reconciler needs it.
     pub(crate) is_cache_forced: bool,
     /// The tasks that the writes of the current step affect. [`Reconcilers::schedule`] decides whether to queue them.
@@ -127,6 +131,8 @@ impl Reconcilers {
             unfinalizable_uids: &self.unfinalizable_uids,
             argo_tracked_objects: &mut self.argo_tracked_objects,
             requests_by_fields: &mut self.requests_by_fields,
+            job_finish_times: &mut self.job_finish_times,
+            epoch_unix_s: self.epoch_unix_s,
             plan: Plan::default(),
             cache: &self.cache,
             frequent_kinds: &self.frequent_kinds,
@@ -376,7 +382,13 @@ impl Reconcilers {
             {
                 digester.number(*hashes.entry(entry.fields_json).or_insert_with(|| {
                     let added_paths = crate::controllers::limits::unreleased_template_fields();
-                    super::digest_fields::hash_of_fields(&cluster.names, entry.fields_json, added_paths)
+                    let is_job = cluster.is_kind(entry.object.kind, JOB);
+                    super::digest_fields::hash_of_fields(
+                        &cluster.names,
+                        entry.fields_json,
+                        added_paths,
+                        is_job,
+                    )
                 }));
             }
         }

@@ -25,6 +25,10 @@ pub(crate) struct ReconcileContext<'a> {
     pub(crate) argo_tracked_objects: &'a mut Option<Map<Name, Vec<ObjectKey>>>,
     /// Caches what pods request, by their interned fields and, for a new pod, its controller.
     pub(crate) requests_by_fields: &'a mut Map<(Name, Name), List<(Name, i64)>>,
+    /// When each finished Job finished, by its UID.
+    pub(crate) job_finish_times: &'a mut Map<Name, Time>,
+    /// The Unix time at [`Time::START`], if it is known.
+    pub(crate) epoch_unix_s: Option<i64>,
     pub(crate) plan: Plan,
     pub(super) cache: &'a Cache,
     pub(super) frequent_kinds: &'a [(GroupKind, KindId)],

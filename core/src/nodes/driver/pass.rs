@@ -134,7 +134,15 @@ impl Nodes {
         // runs first (ND-4), so nodes queued by this pass wait for the loop's next run.
         self.last_tick = self.last_tick.max(Some(latest_tick));
         let duration = progress.elapsed.max(MIN_PASS_DURATION);
-        self.next_pass_at = now.max(progress.start + duration) + self.config.flags.monitor_period;
+        // A pass that waited for the taint loop ends at a tick. If another zone goes on tainting, every later taint
+        // would coincide with a pass, whose stale cache would queue that node again. Real passes are not in step with
+        // the loop, so the wait does not delay the next one.
+        let goes_on_tainting = (self.lifecycle.as_ref()).is_some_and(|it| it.next_token(now).is_some());
+        let end = match progress.awaited_tick.is_some() && goes_on_tainting {
+            true => progress.start + duration,
+            false => now.max(progress.start + duration),
+        };
+        self.next_pass_at = now.max(end + self.config.flags.monitor_period);
         if self.zone_states() != progress.initial_zone_states {
             self.record_change(now);
         }
