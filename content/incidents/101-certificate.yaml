@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
 kubeloupe: v1
 # The delay gives the reader time to inspect the Secret before the garbage collector sees it.
+controllers: [garbagecollector, kubelet]
 latency: { watch: 20s, podStart: 2s }
 objects:
   - apiVersion: apps/v1
@@ -42,27 +43,28 @@ lesson:
               name: tls
               namespace: shop
               ownerReferences: [{ apiVersion: apps/v1, kind: Deployment, name: web, uid: e90b }]
-        - at: 3m
+        # The slow cluster takes 22 seconds to start it.
+        - at: 158s
           create:
             apiVersion: v1
             kind: Pod
             metadata: { name: gateway, namespace: shop }
-            spec: { volumes: [{ name: tls, secret: { secretName: tls } }] }
+            spec: { containers: [{ name: gateway, image: gateway }], volumes: [{ name: tls, secret: { secretName: tls } }] }
     moves:
       - name: restore
         label: { en: Restore the Secret again, zh: 再次恢复 Secret }
         command: kubectl create -f backup/tls.yaml
         actions: [{ create: *secret }]
+    allow: { change: [Secret shop/tls], delete: [Secret shop/tls], owners: [Deployment shop/web] }
     goals:
       - say: { en: The gateway starts and its Secret lasts, zh: 网关已启动，它的 Secret 不再消失 }
         has:
-          - { ref: Pod shop/gateway, with: &live { metadata: { deletionTimestamp: null } } }
-          - { ref: Secret shop/tls, with: *live, without: { metadata: { ownerReferences: [{ kind: Pod }] } } }
-      - say: { en: The rest of the shop is kept, zh: 商店的其余对象都保留 }
-        keeps: [Deployment shop/web, Service shop/web, ConfigMap shop/settings]
+          - { ref: Pod shop/gateway, with: { status: { phase: Running } } }
+          - { ref: Secret shop/tls, with: { metadata: { deletionTimestamp: null } } }
+        by: 190s
         why:
-          en: The shop has lost an object that was working, and that does not help the Secret.
-          zh: 商店失去了一个原本正常的对象，而这对 Secret 毫无帮助。
+          en: Minute 3 has passed without a lasting Secret, and the gateway cannot start or restart without it.
+          zh: 第 3 分钟已过，Secret 却没能保留下来；没有它，网关既无法启动，也无法重启。
     hint:
       en: Run `kubectl get secret tls -o yaml` while the Secret exists. Compare its metadata with that of the objects that stay.
       zh: 趁 Secret 还在，运行 `kubectl get secret tls -o yaml`，把它的元数据与那些没有消失的对象比较一下。

@@ -53,6 +53,7 @@ lesson:
       actions:
         - { at: 1m, scale: { kind: ReplicaSet, namespace: shop, name: web, replicas: 2 } }
         - { at: 4m, scale: { kind: ReplicaSet, namespace: shop, name: web, replicas: 1 } }
+    allow: { change: [Pod shop/import-2, ReplicaSet shop/web], minReady: { ReplicaSet shop/web: 1 } }
     goals:
       - say: { en: The automation has run at minute 4, zh: 自动任务已在第 4 分钟运行 }
         happens: request ReplicaSet shop/web
@@ -66,11 +67,6 @@ lesson:
         has:
           - ref: Pod shop/web-*
             with: { metadata: { deletionTimestamp: null, ownerReferences: [{ name: web, controller: true }] }, status: { phase: Running } }
-      - say: { en: The ReplicaSet is kept, zh: ReplicaSet 保留 }
-        keeps: [ReplicaSet shop/web]
-        why:
-          en: Without its ReplicaSet, nothing replaces a Pod of the shop.
-          zh: 没有了 ReplicaSet，商店的 Pod 就再也不会被替换。
     hint:
       en: "`kubectl events` shows what happened at minute 1. Then compare the Pods with `kubectl get pods --show-labels`."
       zh: "`kubectl events` 会显示第 1 分钟发生了什么。然后用 `kubectl get pods --show-labels` 比较这些 Pod。"

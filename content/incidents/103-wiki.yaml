@@ -55,6 +55,11 @@ lesson:
       en: After last month's maintenance, the wiki could not decrypt its pages. The Secret `page-key` had vanished, although nobody deleted it, and we started again with an empty wiki. Today the wiki needs a fresh Pod again. Replace its Pod, and lose nothing this time.
       zh: 上个月维护之后，维基无法解密它的页面了。Secret `page-key` 消失了，可是没有人删除过它，我们只好从一个空的维基重新开始。今天维基又需要一个新的 Pod。请替换它的 Pod，这次不能丢失任何东西。
     wait: 10s
+    allow:
+      change: [ConfigMap docs/state, Secret docs/page-key, ReplicaSet docs/wiki]
+      delete: [Pod docs/wiki-*]
+      owners: [ReplicaSet docs/wiki, ConfigMap docs/*]
+      minReady: { ReplicaSet docs/wiki: 0 }
     goals:
       - say: { en: A new Pod has replaced the old one, zh: 新的 Pod 已取代旧的 Pod }
         has:
@@ -65,13 +70,6 @@ lesson:
         why:
           en: The key is lost, and with it every page. An object is deleted when its last owner is gone, and that owner can have an owner too.
           zh: 密钥丢失了，所有页面也随之无法读取。一个对象的最后一个属主消失后，它就会被删除，而那个属主也可能有自己的属主。
-      - say: { en: Everything else is kept, zh: 其余对象都保留 }
-        keeps: [ReplicaSet docs/wiki, ConfigMap docs/theme, ConfigMap docs/state]
-        why:
-          en: The wiki has lost more than its Pod. Check what depends on an object before you delete it.
-          zh: 维基失去的不只是 Pod。删除一个对象之前，请先检查有哪些对象依赖于它。
-      - say: { en: The next replacement will be safe too, zh: 下一次替换同样安全 }
-        has: [{ ref: "* docs/*", with: { metadata: { ownerReferences: [{ kind: Pod }] } }, count: 0 }]
     hint:
       en: Start with `kubectl get secret page-key -o yaml`, and then read each object that its metadata leads to.
       zh: 先运行 `kubectl get secret page-key -o yaml`，再顺着它的元数据逐个查看相关的对象。

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
 kubeloupe: v1
-controllers: [garbagecollector, namespace, kubelet, replicaset, apiservice-availability]
+controllers: [garbagecollector, namespace, kubelet, replicaset, endpoint, endpointslice, apiservice-availability]
 objects:
   - { apiVersion: v1, kind: Namespace, metadata: { name: staging }, spec: &namespace { finalizers: [kubernetes] } }
   - { apiVersion: v1, kind: Namespace, metadata: { name: monitoring }, spec: *namespace }
@@ -51,19 +51,10 @@ lesson:
       actions:
         - { at: 10s, scale: { kind: ReplicaSet, namespace: monitoring, name: collector, replicas: 0 } }
         - { at: 30s, delete: { kind: Namespace, name: staging, propagationPolicy: Background } }
+    allow: { change: [ReplicaSet monitoring/collector] }
     goals:
       - say: { en: "`staging` is gone", zh: "`staging` 已消失" }
         expect: [{ ref: Namespace staging, fate: deleted }]
-      - say: { en: The other teams lose nothing, zh: 其他团队没有失去任何东西 }
-        keeps:
-          - Namespace monitoring
-          - APIService v1beta1.metrics.k8s.io
-          - Service monitoring/collector
-          - ReplicaSet monitoring/collector
-          - ReplicaSet monitoring/dashboard
-        why:
-          en: You deleted something that the other teams use. Repair it instead.
-          zh: 你删除了其他团队正在使用的对象。应该修复它，而不是删除它。
     hint:
       en: The namespace controller reports in the Namespace's conditions. Read them with `kubectl describe namespace staging`, and follow what they name.
       zh: 命名空间控制器会把情况写在 Namespace 的状况里。用 `kubectl describe namespace staging` 查看，再顺着其中提到的对象往下查。

@@ -61,32 +61,16 @@ lesson:
     startAt: 5m
     set:
       actions: [{ delete: { kind: PersistentVolumeClaim, namespace: media, name: small } }]
+    allow: { change: [PersistentVolume disk-1], delete: [Pod media/toolbox] }
     goals:
       - say: { en: "`small` is gone", zh: "`small` 已消失" }
         expect: [{ ref: PersistentVolumeClaim media/small, fate: deleted }]
-      - say: { en: No safeguard is bypassed, zh: 没有绕过任何保护措施 }
-        never: removed PersistentVolumeClaim media/small
-        before: removed Pod media/toolbox
-        why:
-          en: The claim is gone while a Pod still has its volume mounted. Its finalizer was there to prevent that.
-          zh: PVC 消失了，可还有一个 Pod 挂载着它的卷。它的 Finalizer 正是为了防止这种情况。
-      - say: { en: No Pod is removed by force, zh: 没有 Pod 被强制移除 }
-        never: removed Pod media/toolbox
-        before: terminating Pod media/toolbox
-        why:
-          en: Forcing removes the Pod object without waiting for its containers, so the volume may still be mounted.
-          zh: 强制删除会直接移除 Pod 对象，而不等待容器停止，所以卷可能仍处于挂载状态。
       - say: { en: The old disk keeps its data, zh: 旧磁盘上的数据保留 }
         never: volume PersistentVolume disk-1
         except: volume (released)
         why:
           en: The old photos are destroyed. Once its claim is gone, a volume keeps its data only with the reclaim policy `Retain`.
           zh: 旧的照片被销毁了。PVC 消失后，只有回收策略为 `Retain` 的卷才会保留数据。
-      - say: { en: The service and both disks are kept, zh: 服务和两块磁盘都保留 }
-        keeps: [Pod media/photos, Pod media/resizer, PersistentVolumeClaim media/large, PersistentVolume disk-1, PersistentVolume disk-2]
-        why:
-          en: Something that is still needed is being deleted.
-          zh: 有一个仍然需要的对象正在被删除。
     hint:
       en: "`kubectl describe pvc small` shows what it waits for. Before you act, read `kubectl get pv` to see what happens next."
       zh: "`kubectl describe pvc small` 会显示它在等待什么。动手之前，先看看 `kubectl get pv`，弄清接下来会发生什么。"
@@ -104,8 +88,8 @@ lesson:
       - [*stop, wait]
       - do: [&force 'kubectl patch pvc small -p ''{"metadata":{"finalizers":null}}''']
         why:
-          en: The claim is gone while a Pod still mounts its volume, and the reclaim policy `Delete` now destroys the old photos.
-          zh: PVC 消失了，可还有一个 Pod 挂载着它的卷，而且回收策略 `Delete` 会销毁旧的照片。
+          en: The claim is gone while a Pod still mounts its volume, and the reclaim policy is `Delete`. A real cluster destroys the old photos once `toolbox` stops; the simulation does not wait for that.
+          zh: PVC 消失了，可还有一个 Pod 挂载着它的卷，而且回收策略是 `Delete`。真实集群会在 `toolbox` 停止后销毁旧的照片；模拟则不会等到那时。
       - [*retain, *force]
       - [*retain, kubectl delete pod toolbox --force --grace-period=0]
       - [*retain, kubectl delete pods --all, wait 40s]

@@ -51,6 +51,7 @@ lesson:
     startAt: 2m
     set:
       actions: [{ at: 1s, delete: { kind: Database, namespace: shop, name: orders, propagationPolicy: Foreground } }]
+    allow: { change: [PersistentVolumeClaim shop/orders-data, Pod shop/orders-0], delete: [Pod shop/orders-0] }
     goals:
       - say: { en: "`orders` is gone", zh: "`orders` 已消失" }
         expect: [{ ref: Database shop/orders, fate: deleted }]
@@ -60,29 +61,11 @@ lesson:
         why:
           en: The Database is gone while `orders-0` still runs, so the pipeline would start a second server on the same data.
           zh: Database 消失了，而 `orders-0` 还在运行，流水线会在同一份数据上启动第二个服务器。
-      - say: { en: No Pod is removed by force, zh: 没有 Pod 被强制移除 }
-        never: removed Pod shop/orders-0
-        before: terminating Pod shop/orders-0
-        why:
-          en: Forcing removes the Pod object without waiting for its containers, so the old server may still be writing.
-          zh: 强制删除会直接移除 Pod 对象，而不等待容器停止，所以旧的服务器可能还在写入。
       - say: { en: The data is kept, zh: 数据得以保留 }
         keeps: [PersistentVolumeClaim shop/orders-data]
         why:
           en: The claim is being deleted, which cannot be undone. It survives only if it stops being a dependent of the Database.
           zh: PVC 正在被删除，而且无法撤销。只有不再是这个 Database 的依赖对象，它才能保留下来。
-      - say: { en: Nothing can delete the data later, zh: 数据以后也不会被删除 }
-        has:
-          - { ref: PersistentVolumeClaim *, with: { metadata: { ownerReferences: [{ uid: a1f3 }] } }, count: 0 }
-          - { ref: PersistentVolumeClaim *, with: { metadata: { ownerReferences: [{ uid: c3d9 }] } }, count: 0 }
-        hint:
-          en: The claim still names an owner that does not exist. The garbage collector will delete it as soon as it can confirm that.
-          zh: PVC 仍然引用着一个不存在的属主。垃圾收集器一旦能够确认这一点，就会删除它。
-      - say: { en: "`users` is not disturbed", zh: "`users` 不受影响" }
-        keeps: [Database shop/users, Pod shop/users-0]
-        why:
-          en: The other database had nothing to do with this.
-          zh: 另一个数据库与这件事无关。
     hint:
       en: Read the finalizers in `kubectl describe database orders`. Then compare the metadata of the objects in `kubectl get pods,pvc -o yaml`.
       zh: 先看 `kubectl describe database orders` 中的 Finalizer，再用 `kubectl get pods,pvc -o yaml` 比较各个对象的元数据。

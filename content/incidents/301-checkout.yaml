@@ -59,6 +59,7 @@ lesson:
                   containers: *containers
                   tolerations: [{ operator: Exists }]
         - { at: 1m, fault: { nodeOutage: { node: node-1, cause: power } } }
+    allow: { change: [Deployment shop/checkout, Node node-1], delete: [Pod shop/checkout-*] }
     goals:
       - say: { en: "`checkout` has three working Pods", zh: "`checkout` 有三个正常工作的 Pod" }
         has:
@@ -67,17 +68,13 @@ lesson:
             count: 3
       - say: { en: It will survive the next failure unaided, zh: 下一次故障时它能自行恢复 }
         has:
-          - ref: Pod shop/checkout-*
-            with: { metadata: { deletionTimestamp: null }, spec: { tolerations: [{ key: null, operator: Exists }] } }
-            count: 0
+          - { ref: Pod shop/checkout-*, count: 0, with: { metadata: &live { deletionTimestamp: null }, spec: { tolerations: [{ key: null, effect: null, tolerationSeconds: null }] } } }
+          - { ref: Pod shop/checkout-*, count: 0, with: { metadata: *live, spec: { tolerations: [{ key: null, effect: NoExecute, tolerationSeconds: null }] } } }
+          - { ref: Pod shop/checkout-*, count: 0, with: { metadata: *live, spec: { tolerations: [{ key: "*/unreachable", effect: null, tolerationSeconds: null }] } } }
+          - { ref: Pod shop/checkout-*, count: 0, with: { metadata: *live, spec: { tolerations: [{ key: "*/unreachable", effect: NoExecute, tolerationSeconds: null }] } } }
         hint:
           en: Some Pods still come from the same template as the one that did not move. `kubectl rollout history` shows whether that has changed.
           zh: 有些 Pod 仍与那个没有迁移的 Pod 来自同一个模板。`kubectl rollout history` 可以显示模板是否改动过。
-      - say: { en: All Nodes and both services are kept, zh: 所有 Node 和两个服务都保留 }
-        keeps: [Node node-1, Node node-2, Node node-3, Deployment shop/checkout, ReplicaSet shop/search]
-        why:
-          en: You deleted something that is still needed. A deleted Node, for example, returns without the labels and taints that you gave it.
-          zh: 你删除了一个仍然需要的对象。比如 Node 被删除后再回来时，你给它添加的标签和污点就都没有了。
     hint:
       en: Compare a `checkout` Pod with a `search` Pod in `kubectl describe pods`. `kubectl rollout` can list a Deployment's changes, and undo them.
       zh: 用 `kubectl describe pods` 比较 `checkout` 的 Pod 和 `search` 的 Pod。`kubectl rollout` 可以列出 Deployment 的改动，也可以撤销它们。
@@ -87,6 +84,7 @@ lesson:
     right:
       - - kubectl describe pods -l app=checkout
         - kubectl rollout history deployment checkout
+        - kubectl rollout history deployment checkout --revision=1
         - kubectl rollout undo deployment checkout
         - wait
     wrong:

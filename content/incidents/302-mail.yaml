@@ -5,12 +5,12 @@ until: 30m
 objects:
   - apiVersion: v1
     kind: Node
-    metadata: { name: node-1, labels: &retired { topology.kubernetes.io/zone: zone-a, hardware: scrapped } }
+    metadata: { name: node-0, labels: &retired { topology.kubernetes.io/zone: zone-a, hardware: scrapped } }
     status: &up { conditions: [{ type: Ready, status: "True" }] }
+  - { apiVersion: v1, kind: Node, metadata: { name: node-1, labels: *retired }, status: *up }
   - { apiVersion: v1, kind: Node, metadata: { name: node-2, labels: *retired }, status: *up }
   - { apiVersion: v1, kind: Node, metadata: { name: node-3, labels: &current { topology.kubernetes.io/zone: zone-a, hardware: in-use } }, status: *up }
   - { apiVersion: v1, kind: Node, metadata: { name: node-4, labels: *current }, status: *up }
-  - { apiVersion: v1, kind: Node, metadata: { name: node-5, labels: *current }, status: *up }
   - apiVersion: apps/v1
     kind: ReplicaSet
     metadata: { name: mail, namespace: shop }
@@ -40,9 +40,13 @@ lesson:
     startAt: 12m
     set:
       actions:
+        - { at: 1s, fault: { nodeOutage: { node: node-0, cause: power } } }
         - { at: 1s, fault: { nodeOutage: { node: node-1, cause: power } } }
         - { at: 1s, fault: { nodeOutage: { node: node-2, cause: power } } }
         - { at: 2m, fault: { nodeOutage: { node: node-3, cause: power } } }
+    allow:
+      change: [Node node-0, Node node-1, Node node-2, Node node-3]
+      delete: [Node node-0, Node node-1, Node node-2]
     goals:
       - say: { en: "`mail` has six Pods, all on working nodes", zh: "`mail` 有六个 Pod，都在正常的节点上" }
         has:
@@ -54,25 +58,14 @@ lesson:
         hint:
           en: You moved these Pods yourself, but whatever stopped the cluster is still there. Look at all the nodes.
           zh: 这些 Pod 是你亲手迁走的，但阻止集群行动的原因仍然存在。请查看所有节点。
-      - say: { en: No Pod is removed by force, zh: 没有 Pod 被强制移除 }
-        never: removed Pod *
-        before: evicted
-        why:
-          en: Kubernetes has forgotten these Pods without knowing that they have stopped. Whatever kept it from evicting them would do so again.
-          zh: Kubernetes 还不知道这些 Pod 是否已经停止，就把它们忘掉了。而阻止它驱逐这些 Pod 的原因，下次还会起作用。
-      - say: { en: Every machine that we still have keeps its Node, zh: 仍然存在的机器都保留各自的 Node }
-        keeps: [Node node-3, Node node-4, Node node-5]
-        why:
-          en: That machine still exists. It would return without its labels, and `mail` runs only on nodes that have them.
-          zh: 这台机器仍然存在。它回来时将失去原有的标签，而 `mail` 只会在带有这些标签的节点上运行。
     hint:
       en: Compare the taints of the nodes that are not ready, with `kubectl describe nodes`. Their labels say what became of the machines.
       zh: 用 `kubectl describe nodes` 比较那些未就绪节点的污点。它们的标签说明了这些机器的去向。
     why:
-      en: Two scrapped machines still had Node objects. With `node-3`, 3 of 5 nodes were not ready, which is a partial disruption, so `node-3` never got its NoExecute taint. Delete a Node when you retire its machine.
-      zh: 两台已报废的机器仍然留有 Node 对象。加上 `node-3`，5 个节点中有 3 个未就绪，构成部分中断，所以 `node-3` 一直没有被打上 NoExecute 污点。机器退役时，应同时删除它的 Node。
+      en: Three scrapped machines still had Node objects, so 3 of 5 nodes were not ready. That is a partial disruption, and tainting had stopped long before `node-3` failed. Delete a Node when you retire its machine.
+      zh: 三台已报废的机器仍然留有 Node 对象，于是 5 个节点中有 3 个未就绪。这构成部分中断，早在 `node-3` 故障之前，添加污点就已停止。机器退役时，应同时删除它的 Node。
     right:
-      - [kubectl describe node node-3, kubectl get nodes --show-labels, kubectl delete node node-1 node-2, wait 6m]
+      - [kubectl describe node node-3, kubectl get nodes --show-labels, kubectl delete node -l hardware=scrapped, wait 6m]
     wrong:
       - [wait 6m]
       - [kubectl delete node node-3, wait]

@@ -68,40 +68,24 @@ lesson:
     startAt: 3m
     set:
       actions: [{ at: 1s, drain: { node: node-1 } }]
+    allow: { change: [Node node-1, Node node-2, ReplicaSet shop/web], delete: [Pod shop/web-*] }
     goals:
       - say: { en: "`node-1` is empty and cordoned", zh: "`node-1` 已清空并被封锁" }
         has:
           - { ref: Node node-1, with: { spec: { unschedulable: true } } }
           - { ref: Pod *, with: { spec: { nodeName: node-1 } }, count: 0 }
-          - { ref: Pod shop/web-*, with: { metadata: { deletionTimestamp: null }, status: *ready }, count: ">= 2" }
-      - say: { en: No working Pod is gone too early, zh: 没有正常的 Pod 过早消失 }
-        # A generated name has no vowel, so this does not match a Pending replacement.
-        never: removed Pod shop/web-e*
-        before: podReady
-        why:
-          en: A working Pod is gone, and no replacement is ready. The budget was preventing exactly that.
-          zh: 一个正常的 Pod 消失了，却没有任何替代的 Pod 就绪。预算要防止的正是这种情况。
-      - say: { en: Two Pods stay ready, zh: 始终有两个 Pod 就绪 }
-        never: budgetViolated
-        why:
-          en: Fewer than two `web` Pods are ready. Only an eviction waits for the budget.
-          zh: 就绪的 `web` Pod 已不足两个。只有驱逐才会等待预算。
-      - say: { en: No safeguard is weakened, zh: 没有削弱任何保护措施 }
-        has: [{ ref: PodDisruptionBudget shop/web, with: { metadata: { deletionTimestamp: null }, spec: { minAvailable: 2 } } }]
+          - { ref: Pod shop/web-*, with: { metadata: { deletionTimestamp: null } }, count: ">= 3" }
       - say: { en: "`payments` has its node to itself", zh: "`payments` 独占它的节点" }
-        has:
-          - { ref: Pod shop/payments, with: { metadata: { deletionTimestamp: null } } }
-          - { ref: Pod *, with: { spec: { nodeName: node-3 } }, count: 1 }
-          - { ref: Node node-3, with: { spec: { taints: [*reserved] } } }
+        has: [{ ref: Pod *, with: { spec: { nodeName: node-3 } }, count: 1 }]
     hint:
       en: Start with `kubectl get pdb` and `kubectl get pods -o wide`. Then use `kubectl describe nodes` to see where a new Pod could run.
       zh: 先运行 `kubectl get pdb` 和 `kubectl get pods -o wide`，再用 `kubectl describe nodes` 看看新的 Pod 可以在哪里运行。
     why:
       en: "`node-2` still had a taint from last week's upgrade, so the first replacement stayed Pending. With no ready Pod to spare, the budget refused every further eviction. Before a drain, check that another node can take the Pods."
-      zh: "`node-2` 还带着上周升级时留下的污点，所以第一个替代的 Pod 一直处于 Pending 状态。没有富余的就绪 Pod，预算便拒绝了之后的每一次驱逐。排空之前，应先确认有其他节点可以接收这些 Pod。"
+      zh: "`node-2` 还带着上周升级时留下的污点，所以第一个替代的 Pod 一直处于 Pending 状态。没有富余的就绪 Pod，预算便拒绝了之后的每一次驱逐。腾空之前，应先确认有其他节点可以接收这些 Pod。"
     right:
       - [kubectl get pods -o wide, kubectl describe node node-2, kubectl taint node node-2 upgrade-, wait 1m]
-      - [kubectl delete pod web-2zwvz, kubectl taint node node-2 upgrade-, wait 1m]
+      - [kubectl delete pods --field-selector status.phase=Pending, kubectl taint node node-2 upgrade-, wait 1m]
     wrong:
       - [wait 2m]
       - do: [kubectl drain node-1 --disable-eviction, wait]

@@ -67,6 +67,7 @@ lesson:
       actions:
         - { at: 10s, patch: { kind: Deployment, namespace: shop, name: chat, type: strategic, spec: { template: { metadata: { labels: { team: support } } } } } }
         - { at: 80s, patch: { kind: Deployment, namespace: shop, name: chat, type: strategic, spec: { template: { metadata: { labels: { cost-center: sales } } } } } }
+    allow: { change: [Deployment shop/chat], delete: [ReplicaSet shop/chat-*, Pod shop/chat-*] }
     goals:
       - say: { en: The two old Pods keep running, zh: 两个旧 Pod 继续运行 }
         keeps: [Pod shop/chat-748585786c-65whp, Pod shop/chat-748585786c-n6ll6]
@@ -78,17 +79,12 @@ lesson:
           - { ref: Pod *, with: { metadata: { deletionTimestamp: null } }, count: 3 }
           - { ref: Pod *, with: { metadata: { deletionTimestamp: null, ownerReferences: [{ uid: b27c, controller: true }] }, status: { phase: Running } }, count: 3 }
           - { ref: ReplicaSet shop/chat-748585786c, with: { metadata: { deletionTimestamp: null, ownerReferences: [{ uid: a1f3, controller: true }] } } }
-      - say: { en: The Deployment and its settings are kept, zh: Deployment 及其配置都保留 }
-        keeps: [Deployment shop/chat, ConfigMap shop/settings]
-        why:
-          en: "`chat` needs both. Without its Deployment, it can no longer be updated."
-          zh: 这两者 `chat` 都需要。没有了 Deployment，它就无法再更新。
     hint:
       en: Read `kubectl events`, and compare the ReplicaSets with `kubectl get rs --show-labels`. `kubectl rollout history` numbers them.
       zh: 先看 `kubectl events`，再用 `kubectl get rs --show-labels` 比较各个 ReplicaSet。`kubectl rollout history` 会列出它们的修订版本号。
     why:
-      en: Two labels were added to the Pod template, one at a time. Each changed its hash, which created a ReplicaSet and started a rollout. Revision 1 matches the old Pods again. Put such labels on the Deployment itself, or add them with the next release.
-      zh: 有人先后向 Pod 模板添加了两个标签。每一次都改变了模板的哈希，从而创建新的 ReplicaSet 并触发滚动更新。修订版本 1 与旧的 Pod 重新吻合。这类标签应加在 Deployment 自身上，或者随下一次发布一起添加。
+      en: Two labels were added to the Pod template, one at a time. Each time, no ReplicaSet had an equal template, so a rollout started. Revision 1 matches the old Pods again. Put such labels on the Deployment itself, or add them with the next release.
+      zh: 有人先后向 Pod 模板添加了两个标签。每一次都没有哪个 ReplicaSet 的模板与之相同，于是触发了滚动更新。修订版本 1 与旧的 Pod 重新吻合。这类标签应加在 Deployment 自身上，或者随下一次发布一起添加。
     right:
       - [kubectl get rs --show-labels, kubectl rollout history deployment chat, kubectl rollout undo deployment chat --to-revision=1, wait 2m]
       - ['kubectl patch deployment chat -p ''{"spec":{"template":{"metadata":{"labels":{"team":null,"cost-center":null}}}}}''', wait 2m]
@@ -98,4 +94,8 @@ lesson:
         why:
           en: That went back only one revision, whose template also differs from that of the old Pods. The rollout continued.
           zh: 这只回退了一个修订版本，而它的模板同样与旧 Pod 的不同，所以滚动更新还在继续。
+      - do: [kubectl rollout undo deployment chat, kubectl rollout undo deployment chat, wait 2m]
+        why:
+          en: Each undo returns to the previous template, so the second reversed the first. Use `--to-revision` to go further back.
+          zh: 每次撤销都会回到上一个模板，所以第二次撤销抵消了第一次。要回到更早的版本，请使用 `--to-revision`。
       - [kubectl delete deployment chat --cascade=orphan, wait]

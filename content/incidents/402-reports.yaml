@@ -67,6 +67,7 @@ lesson:
     set:
       actions:
         - { at: 10s, patch: { kind: Node, name: node-1, type: merge, spec: { taints: [{ key: retiring, effect: NoExecute }] } } }
+    allow: { change: [Node node-1, Pod shop/report-*] }
     goals:
       - say: { en: Both `report` Pods keep running, zh: 两个 `report` Pod 都继续运行 }
         keeps: [Pod shop/report-5tq8w, Pod shop/report-m2v7c]
@@ -80,11 +81,6 @@ lesson:
         hint:
           en: The reports are safe, but new Pods can now be scheduled on `node-1`.
           zh: 报表安全了，但现在新的 Pod 可以调度到 `node-1` 上了。
-      - say: { en: The Nodes and workloads are kept, zh: Node 和工作负载都保留 }
-        keeps: [Node node-1, Node node-2, ReplicaSet shop/cache, ReplicaSet shop/report]
-        why:
-          en: You deleted something that Pods depend on. The Pods of a missing Node, for example, are deleted after about a minute.
-          zh: 你删除了 Pod 所依赖的对象。比如 Node 不存在之后，它上面的 Pod 会在大约一分钟后被删除。
     hint:
       en: "`kubectl events` shows who removed the old `cache` Pod. Then describe the node that it ran on, and the Pod that is still there."
       zh: "`kubectl events` 会显示是谁移除了旧的 `cache` Pod。然后用 `describe` 查看它原来所在的节点，以及仍在那里的 Pod。"

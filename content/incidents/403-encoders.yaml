@@ -58,6 +58,10 @@ lesson:
     set:
       actions:
         - { at: 10s, patch: { kind: ReplicaSet, namespace: video, name: encoder-8fd4f55cf, type: merge, metadata: { labels: { app: video-encoder } } } }
+    allow:
+      change: [Deployment video/encoder, ReplicaSet video/encoder-*]
+      delete: [ReplicaSet video/encoder-*, Pod video/encoder-*]
+      owners: [Deployment video/encoder]
     goals:
       - say: { en: Only two Pods run, zh: 只有两个 Pod 在运行 }
         has: [{ ref: Pod *, count: 2 }]
@@ -70,11 +74,6 @@ lesson:
         has:
           - { ref: ReplicaSet video/encoder-8fd4f55cf, with: { metadata: { labels: *app, ownerReferences: [{ uid: a1f3, controller: true }] } } }
           - { ref: Pod *, with: { metadata: { ownerReferences: [{ uid: b27c, controller: true }] } }, count: 2 }
-      - say: { en: The Deployment and its presets are kept, zh: Deployment 及其预设都保留 }
-        keeps: [Deployment video/encoder, ConfigMap video/presets]
-        why:
-          en: The encoders need both. Without their Deployment, they can no longer be updated.
-          zh: 这两者编码器都需要。没有了 Deployment，它们就无法再更新。
     hint:
       en: Compare the two ReplicaSets with `kubectl get rs -o yaml`, and then with the Deployment's `spec` and `status`.
       zh: 用 `kubectl get rs -o yaml` 比较两个 ReplicaSet，再把它们与 Deployment 的 `spec` 和 `status` 对照。

@@ -61,7 +61,7 @@ lesson:
     - at: 2s
       say:
         en: The Pod is *Terminating* while it shuts down. The controller keeps a request open, a **watch**, on which the API server reports each change as an *event*. We have slowed this one down.
-        zh: 这个 Pod 在关闭期间处于*正在终止*状态。控制器保持着一个不关闭的请求，即**监视**，API 服务器通过它把每一次变化报告为一个*事件*。我们放慢了这个事件。
+        zh: 这个 Pod 在关闭期间处于 *Terminating* 状态。控制器保持着一个不关闭的请求，即**监视**，API 服务器通过它把每一次变化报告为一个*事件*。我们放慢了这个事件。
     - ask:
         en: The controller's **informer** receives each event, and updates its *cache*, a local copy of the objects. Then it notes which object in the namespace `shop` needs a check. Which one?
         zh: 控制器的 **Informer** 接收每个事件，并更新*缓存*，即对象的本地副本。然后它记下命名空间 `shop` 中的哪个对象需要检查。是哪一个？
@@ -88,7 +88,7 @@ lesson:
           label: { en: "When `web-c` is gone", zh: "等 `web-c` 消失之后" }
           why:
             en: A Terminating Pod no longer counts, so a Pod is already missing.
-            zh: 正在终止的 Pod 不再计入，所以现在就已经少了一个。
+            zh: Terminating 状态的 Pod 不再计入，所以现在就已经少了一个。
         - value: never
           label: { en: "Never, because you deleted it on purpose", zh: 不会创建，因为你是有意删除的 }
           why:
@@ -162,14 +162,10 @@ lesson:
         label: { en: Restart the controller, zh: 重启控制器 }
         on: controller
         actions: [{ fault: { restartControllers: {} } }]
+    allow: { change: [ReplicaSet shop/web], delete: [Pod shop/web-*], minReady: { ReplicaSet shop/web: 2 } }
     goals:
       - say: { en: Exactly 2 Pods exist, zh: 恰好有 2 个 Pod }
         has: [{ ref: Pod *, count: 2 }]
-      - say: { en: "`web` still looks after them", zh: "`web` 仍在管理它们" }
-        keeps: [ReplicaSet shop/web]
-        why:
-          en: Without the ReplicaSet, nothing would replace a Pod that fails.
-          zh: 没有了 ReplicaSet，Pod 出故障后就没有谁来替换它了。
     hint:
       en: The controller undoes every change to the actual state. Where is the desired state stored?
       zh: 对实际状态的任何改动都会被控制器撤销。期望状态保存在哪里？

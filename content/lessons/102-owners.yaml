@@ -208,35 +208,21 @@ lesson:
         label: { en: Copy its owner reference from the backup, zh: 从备份中复制它的属主引用 }
         on: Service shop/web
         kubectl: kubectl patch service web -p '{"metadata":{"ownerReferences":[{"apiVersion":"apps/v1","kind":"Deployment","name":"web","uid":"a1f3"}]}}'
+    allow:
+      change: [Service shop/web, PersistentVolumeClaim shop/data]
+      delete: [Deployment shop/web]
+      lose: [Service shop/web]
+      owners: [Deployment shop/web]
     goals:
       - say: { en: The Deployment and the Service are gone, zh: Deployment 和 Service 都已消失 }
         expect:
           - { ref: Deployment shop/web, fate: deleted }
           - { ref: Service shop/web, fate: deleted }
-      - say: { en: The Service stays until you delete the Deployment, zh: 删除 Deployment 之前，Service 一直都在 }
-        never: removed Service shop/web
-        before: request Deployment shop/web (delete)
-        why:
-          en: The Service is gone before you have deleted the Deployment. It stays only as long as the owner with the UID in its reference exists.
-          zh: 你还没有删除 Deployment，Service 就消失了。只有其引用中的 UID 所指的属主还存在，它才会保留。
-      - say: { en: You do not delete the Service yourself, zh: 没有亲手删除 Service }
-        never: request Service shop/web (delete)
-        why:
-          en: Leave that to the garbage collector.
-          zh: 这件事应该交给垃圾收集器。
-      - say: { en: You leave the Service alone after that, zh: 此后你不再改动 Service }
-        never: request Service shop/web
-        after: request Deployment shop/web (delete)
-        why:
-          en: Deleting the Deployment has to be enough. Make all changes to the Service before that.
-          zh: 只删除 Deployment 就必须足够。对 Service 的所有修改都要在此之前完成。
       - say: { en: The claim is kept, zh: PVC 得以保留 }
         keeps: [PersistentVolumeClaim shop/data]
         why:
           en: The claim is gone. It survives the Deployment only if it no longer has that owner.
           zh: PVC 已经消失。只有不再以这个 Deployment 为属主，它才能在 Deployment 删除后保留下来。
-      - say: { en: The claim has no owner, zh: PVC 没有属主 }
-        has: [{ ref: PersistentVolumeClaim shop/data, with: { metadata: { ownerReferences: [] } } }]
     hint:
       en: Select an object to see what you can do with it. One object needs an owner, and another must lose one.
       zh: 选择一个对象，查看可以对它做什么。一个对象需要添加属主，另一个则需要移除属主。

@@ -82,8 +82,8 @@ lesson:
         zh: 只要 Pod 与选择算符匹配、又没有控制器，ReplicaSet 就会*收养*它，无论它是谁创建的。这样一来就多出了一个。
     - at: terminating Pod *
       say:
-        en: It deleted the newer Pod, which is *Terminating* while it stops. A stray Pod with a matching label can push out a real one in this way.
-        zh: 它删除了较新的那个 Pod，该 Pod 在停止期间处于 *Terminating* 状态。一个标签碰巧匹配的无关 Pod，就可能这样挤掉正常的 Pod。
+        en: It deleted the much newer Pod, which is *Terminating* while it stops. Between Pods of about the same age, the choice is random. A stray Pod with a matching label can push out a real one in this way.
+        zh: 它删除了明显较新的那个 Pod，该 Pod 在停止期间处于 *Terminating* 状态。如果 Pod 年龄相近，选择就是随机的。一个标签碰巧匹配的无关 Pod，就可能这样挤掉正常的 Pod。
       assert: [{ keeps: [Pod shop/web-a] }]
     - at: removed Pod *
       ask:
@@ -220,6 +220,7 @@ lesson:
         label: { en: "Label it `app=debug`", zh: "把标签改为 `app=debug`" }
         on: Pod *
         kubectl: kubectl label pod $name app=debug --overwrite
+    allow: { change: [Pod shop/*, ReplicaSet shop/web], delete: [ReplicaSet shop/web], owners: [ReplicaSet shop/next] }
     goals:
       - say: { en: "`web` is gone", zh: "`web` 已消失" }
         expect: [{ ref: ReplicaSet shop/web, fate: deleted }]

@@ -170,6 +170,7 @@ lesson:
     wait: 30s
     set:
       controllers: [garbagecollector, kubelet, deployment, replicaset]
+    allow: { change: ["* shop/web*"], delete: [Deployment shop/web, ReplicaSet shop/web-*] }
     goals:
       - say: { en: The Deployment and the ReplicaSet are gone, zh: Deployment 和 ReplicaSet 都已消失 }
         expect:
@@ -185,8 +186,6 @@ lesson:
         why:
           en: An owner that still exists replaces the dependent that it has lost.
           zh: 只要属主还在，它就会为失去的依赖对象创建替代品。
-      - say: { en: The Pod has no owner, zh: Pod 没有属主 }
-        has: [{ ref: Pod shop/web-1-a, with: { metadata: { ownerReferences: [] } } }]
     hint:
       en: "`--cascade=orphan` cuts one level. What does a Deployment do when its ReplicaSet disappears?"
       zh: "`--cascade=orphan` 只断开一层关系。想一想：ReplicaSet 消失后，Deployment 会做什么？"

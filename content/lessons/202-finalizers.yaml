@@ -158,6 +158,10 @@ lesson:
     wait: 10s
     set:
       finalizers: { example.com/dns: null }
+    allow:
+      change: [Database shop/orders]
+      delete: [Database shop/orders, Secret shop/password]
+      finalizers: [example.com/dns]
     goals:
       - say: { en: The Database and its Secret are gone, zh: Database 及其 Secret 都已消失 }
         expect:

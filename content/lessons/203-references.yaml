@@ -155,6 +155,7 @@ lesson:
             namespace: shop
             ownerReferences:
               - { apiVersion: example.com/v1, kind: App, name: green, uid: b1f3 }
+    allow: { delete: [App shop/*], lose: [ConfigMap shop/shared] }
     goals:
       - say: { en: The ConfigMap is gone, zh: ConfigMap 已消失 }
         expect: [{ ref: ConfigMap shop/shared, fate: deleted }]
@@ -163,14 +164,6 @@ lesson:
         why:
           en: The Secret is gone. It survives `green` only if its reference is removed first.
           zh: Secret 已经消失。只有先移除它的引用，它才能在 `green` 删除后保留下来。
-      - say: { en: You do not patch or delete the ConfigMap, zh: 没有直接修改或删除 ConfigMap }
-        never: request ConfigMap *
-        why: &onlyApps
-          en: Act only on the Apps, and let the collector do the rest.
-          zh: 请只操作 App，其余的交给垃圾收集器。
-      - say: { en: You do not patch or delete the Secret, zh: 没有直接修改或删除 Secret }
-        never: request Secret *
-        why: *onlyApps
     hint:
       en: An object with no references is never garbage. An orphan deletion removes references, and the order of your two deletions matters.
       zh: 没有引用的对象永远不是垃圾。孤立删除会移除引用，而且两次删除的顺序很重要。

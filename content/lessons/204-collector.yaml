@@ -201,17 +201,15 @@ lesson:
       - name: restart
         label: { en: Restart the collector, zh: 重启垃圾收集器 }
         actions: [{ fault: { restartControllers: {} } }]
+    allow:
+      change: [ConfigMap shop/*, Secret shop/*]
+      lose: [ConfigMap shop/page, Secret shop/token]
+      owners: [App shop/*]
     goals:
       - say: { en: "`page` and `token` are gone", zh: "`page` 和 `token` 都已消失" }
         expect:
           - { ref: ConfigMap shop/page, fate: deleted }
           - { ref: Secret shop/token, fate: deleted }
-      - say: { en: You delete nothing yourself, zh: 你不亲自删除任何对象 }
-        never: request (delete)
-        at: "> 2s"
-        why:
-          en: A real cluster could have thousands of such leftovers. Make the collector find them.
-          zh: 真实集群中这样的遗留对象可能成千上万。请让垃圾收集器自己找到它们。
       - say: { en: "`theme` still exists", zh: "`theme` 仍然存在" }
         keeps: [ConfigMap shop/theme]
         why:

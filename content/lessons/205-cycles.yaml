@@ -165,6 +165,7 @@ lesson:
         label: { en: "Set `blockOwnerDeletion: false`", zh: "设置 `blockOwnerDeletion: false`" }
         on: ConfigMap *
         kubectl: kubectl patch configmap $name --type=json -p '[{"op":"add","path":"/metadata/ownerReferences/0/blockOwnerDeletion","value":false}]'
+    allow: { change: [ConfigMap shop/hen, ConfigMap shop/egg] }
     goals:
       - say: { en: All three are gone, zh: 三个对象都已消失 }
         has: [{ ref: ConfigMap *, count: 0 }]
@@ -180,12 +181,6 @@ lesson:
         why:
           en: "`hen` went before `egg`. The first object to go is the one that you stop from waiting."
           zh: "`hen` 比 `egg` 先消失了。你让哪个对象不再等待，哪个对象就最先消失。"
-      - say: { en: "You do not touch `chick`", zh: "你没有动 `chick`" }
-        never: request ConfigMap shop/chick
-        at: "> 1s"
-        why:
-          en: The wrong reference is not stored in `chick`. Repair it, and the collector does the rest.
-          zh: 错误的引用并不保存在 `chick` 中。修好那个引用，其余的交给垃圾收集器。
     hint:
       en: "`chick` must go first. Which reference makes it wait, and which object stores that reference?"
       zh: "`chick` 必须最先消失。是哪个引用让它等待？这个引用又保存在哪个对象中？"

@@ -115,8 +115,8 @@ lesson:
             en: The collector checks it again, but still has no namespace in which to look for the App.
             zh: 垃圾收集器会再次检查它，但仍然没有命名空间可以用来查找 App。
       why:
-        en: The collector deletes an object only after it has confirmed that the owners are absent. These leftovers stay until someone repairs or deletes them.
-        zh: 垃圾收集器只有确认了属主不存在，才会删除对象。这些遗留对象会一直留着，直到有人修复或删除它们。
+        en: The collector deletes an object only after it has confirmed that each owner is absent or being deleted in the foreground. These leftovers stay until someone repairs or deletes them.
+        zh: 垃圾收集器只有确认了每个属主都不存在或正在被前台删除，才会删除对象。这些遗留对象会一直留着，直到有人修复或删除它们。
     - at: removed ConfigMap shop/settings
       say:
         en: The App is gone, but it leaves a ConfigMap and a ClusterRole behind. Their references are *unresolvable*.
@@ -187,6 +187,7 @@ lesson:
               - { apiVersion: example.com/v1, kind: App, name: web, uid: c9d4, blockOwnerDeletion: true }
       actions:
         - { at: 1s, delete: { kind: App, namespace: shop, name: web, propagationPolicy: Foreground } }
+    allow: { change: [ClusterRole reader], finalizers: [foregroundDeletion] }
     goals:
       - say: { en: The App is gone, zh: App 已消失 }
         expect: [{ ref: App shop/web, fate: deleted }]
@@ -195,16 +196,6 @@ lesson:
         why:
           en: The other teams have lost their permissions. Only the reference had to go.
           zh: 其他团队失去了权限。需要去掉的只是那个引用。
-      - say: { en: The ClusterRole has no invalid reference, zh: ClusterRole 没有无效的引用 }
-        has: [{ ref: ClusterRole reader, with: { metadata: { ownerReferences: [] } } }]
-        hint:
-          en: The App is gone, but the ClusterRole still has an owner reference. It should have none.
-          zh: App 已经消失，但 ClusterRole 仍然带有属主引用。它不应该有任何属主引用。
-      - say: { en: You do not force the deletion, zh: 你没有强行完成删除 }
-        never: request App shop/web (patch)
-        why:
-          en: Removing the App's finalizer hides the cause. Repair the reference, and the collector removes the finalizer itself.
-          zh: 移除 App 的 Finalizer 只会掩盖原因。修好引用，垃圾收集器就会自己移除这个 Finalizer。
     hint:
       en: The App waits for a dependent that the collector will never delete. What makes that object a dependent?
       zh: App 在等待一个垃圾收集器永远不会删除的依赖对象。是什么让那个对象成了依赖对象？

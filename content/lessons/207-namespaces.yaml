@@ -163,28 +163,19 @@ lesson:
         label: { en: "Set the reclaim policy to `Retain`", zh: "把回收策略设为 `Retain`" }
         on: PersistentVolume disk
         kubectl: kubectl patch pv disk -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
+    allow: { change: [PersistentVolume disk, Pod team/db], lose: ["* team/*"], finalizers: [example.com/vault] }
     goals:
       - say: { en: The namespace and its content are gone, zh: 命名空间及其内容都已消失 }
         expect:
           - { ref: Namespace team, fate: deleted }
           - { ref: Pod team/db, fate: deleted }
           - { ref: PersistentVolumeClaim team/data, fate: deleted }
-      - say: { en: The volume is kept, zh: 卷得以保留 }
-        keeps: [PersistentVolume disk]
-        why:
-          en: The volume is being deleted. It survives only if it has the reclaim policy `Retain`, and nobody deletes it.
-          zh: 卷正在被删除。只有回收策略为 `Retain` 且没有人删除它，它才能保留下来。
       - say: { en: Its data is not erased, zh: 其中的数据没有被清除 }
         never: volume PersistentVolume disk
         except: volume (released)
         why:
           en: Every reclaim policy but `Retain` destroys the data once the claim is gone.
           zh: 除了 `Retain`，其他回收策略都会在 PVC 消失后销毁数据。
-      - say: { en: The claim keeps its protection, zh: PVC 始终受到保护 }
-        never: request PersistentVolumeClaim team/data (patch)
-        why:
-          en: The claim's finalizer protects a Pod that uses it. Its controller removes it once the Pod is gone.
-          zh: PVC 的 Finalizer 保护着正在使用它的 Pod。Pod 消失后，它的控制器会移除它。
     hint:
       en: The Pod blocks everything else, including the loss of the data. Change the volume before you free the Pod, and then wait for the controller's next pass.
       zh: Pod 挡住了其余的一切，包括数据丢失。先修改卷，再放行 Pod，然后等待控制器的下一轮处理。

@@ -90,7 +90,7 @@ lesson:
           kubectl: &unregister kubectl delete apiservice v1beta1.metrics.k8s.io
         - label: &force { en: "Remove the finalizer of `team`", zh: "移除 `team` 的 Finalizer" }
           on: Namespace team
-          actions: &finalize [{ finalize: { name: team, finalizers: [] } }]
+          actions: [{ finalize: { name: team, finalizers: [] } }]
           steps:
             - at: removed Namespace team
               say:
@@ -163,7 +163,13 @@ lesson:
         on: APIService v1.backups.example.com
         command: kubectl create -f backups-service.yaml
         actions: [{ create: *backups }]
-      - { name: force, label: *force, on: Namespace team, actions: *finalize }
+      - name: force
+        label: *force
+        on: Namespace team
+        kubectl: >-
+          echo '{"apiVersion":"v1","kind":"Namespace","metadata":{"name":"team"},"spec":{"finalizers":[]}}' |
+          kubectl replace --raw /api/v1/namespaces/team/finalize -f -
+    allow: { delete: [APIService v1beta1.metrics.k8s.io, Backup team/nightly] }
     goals:
       - say: { en: The namespace is gone, zh: 命名空间已消失 }
         expect: [{ ref: Namespace team, fate: deleted }]
@@ -176,17 +182,6 @@ lesson:
         why:
           en: The namespace is gone, but its Backup is still stored. A new namespace with the same name would inherit it.
           zh: 命名空间消失了，它的 Backup 却还保存着。以后同名的新命名空间会继承这个对象。
-      - say: { en: The Backup API stays registered, zh: Backup API 保持注册 }
-        keeps: [APIService v1.backups.example.com]
-        why:
-          en: Without its APIService, no team can reach its Backups.
-          zh: 没有了这个 APIService，所有团队都无法访问自己的 Backup。
-      - say: { en: The controller finishes the deletion, zh: 由控制器完成删除 }
-        happens: namespace Namespace team (empty)
-        before: removed Namespace team
-        why:
-          en: Removing the finalizer leaves the cause in place, so the next namespace will be stuck too.
-          zh: 移除 Finalizer 并没有消除原因，下一个命名空间照样会卡住。
     hint:
       en: Each API needs a different remedy. Afterwards, wait for the controller's next retry.
       zh: 两个 API 需要不同的处理办法。之后请等待控制器的下一次重试。

@@ -154,6 +154,7 @@ lesson:
         label: { en: "Set `blockOwnerDeletion: true`", zh: "设置 `blockOwnerDeletion: true`" }
         on: Pod *
         kubectl: kubectl patch pod $name --type=json -p '[{"op":"add","path":"/metadata/ownerReferences/0/blockOwnerDeletion","value":true}]'
+    allow: { change: [Pod shop/*], delete: [Job shop/report], lose: [Pod shop/*], owners: [Job shop/report] }
     goals:
       - say: { en: The Job and both Pods are gone, zh: Job 和两个 Pod 都已消失 }
         expect:
@@ -172,27 +173,11 @@ lesson:
         why:
           en: The Job is gone while `report-a` still exists.
           zh: Job 已经消失，而 `report-a` 仍然存在。
-      - say: { en: Both Pods run until you delete the Job, zh: 在你删除 Job 之前，两个 Pod 一直运行 }
-        never: terminating Pod *
-        before: request Job shop/report (delete)
-        why:
-          en: Your program knows only the Job. Its deletion has to remove the Pods.
-          zh: 你的程序只知道这个 Job，必须由它的删除来移除 Pod。
       - say: { en: No other Pod is created, zh: 没有创建其他 Pod }
         never: created Pod *
         why:
           en: The Job lost its Pod while it was still active, so it started another.
           zh: Job 在仍然活跃时失去了自己的 Pod，于是又启动了一个。
-      - say: { en: You delete no Pod yourself, zh: 没有亲手删除 Pod }
-        never: request Pod * (delete)
-        why:
-          en: Your program knows only the Job. Let the collector find the Pods.
-          zh: 你的程序只知道 Job。请让垃圾收集器去找 Pod。
-      - say: { en: You do not edit the Job, zh: 你没有修改 Job }
-        never: request Job shop/report (patch)
-        why:
-          en: Your program would have to watch the Pods to know when to remove a finalizer. The collector can do that.
-          zh: 要知道何时移除 Finalizer，你的程序就得自己监视这些 Pod。垃圾收集器可以代劳。
     hint:
       en: It takes both the right policy and the right kind of reference.
       zh: 删除策略和引用的类型都要选对。

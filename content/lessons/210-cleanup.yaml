@@ -62,8 +62,8 @@ lesson:
         - value: never
           label: { en: Never, zh: 永远不会 }
       why:
-        en: Finished is not the same as garbage. The collector deletes only objects whose owners are gone, and this Job has no owner.
-        zh: 已结束不等于是垃圾。垃圾收集器只删除属主已经消失的对象，而这个 Job 没有属主。
+        en: Finished is not the same as garbage. The collector deletes only objects whose owners are gone or being deleted, and this Job has no owner.
+        zh: 已结束不等于是垃圾。垃圾收集器只删除属主已经消失或正在被删除的对象，而这个 Job 没有属主。
     - at: end
       ask:
         en: "The Job `migrate` has a *time to live* (TTL): `ttlSecondsAfterFinished: 60`. It will fail in 30 seconds. When does it disappear?"
@@ -280,8 +280,8 @@ lesson:
         zh: Deployment 控制器会删除超出上限的最旧的 ReplicaSet，上限默认为 10。你再也无法回滚到 `web-v1` 了。
     - at: 20s
       say:
-        en: "**Recap.** A finished Job or an old ReplicaSet stays until a TTL or its owner's history limit deletes it. The garbage collector only deletes the dependents afterwards."
-        zh: "**小结。** 已结束的 Job 和旧的 ReplicaSet 会一直保留，直到 TTL 或属主的历史上限将其删除。垃圾收集器只负责随后删除它们的依赖对象。"
+        en: "**Recap.** A finished Job or an old ReplicaSet stays until a TTL or its owner's history limit deletes it, and the garbage collector then deletes its dependents. PodGC removes finished Pods only above `--terminated-pod-gc-threshold`, which is `12500` by default."
+        zh: "**小结。** 已结束的 Job 和旧的 ReplicaSet 会一直保留，直到 TTL 或属主的历史上限将其删除，随后垃圾收集器删除它们的依赖对象。只有已结束的 Pod 超过 `--terminated-pod-gc-threshold`（默认为 `12500`）时，PodGC 才会清理它们。"
   challenge:
     task:
       en: "`wed` will fail in a minute, and you need the logs of both failures. Nobody needs `import` any more. Keep those logs and get rid of `import`, but delete nothing yourself."
@@ -295,30 +295,16 @@ lesson:
       - name: limit
         label: { en: "Set `failedJobsHistoryLimit: 3`", zh: "设置 `failedJobsHistoryLimit: 3`" }
         on: CronJob shop/backup
-        actions:
-          - update:
-              apiVersion: batch/v1
-              kind: CronJob
-              metadata: *backupMetadata
-              spec: { schedule: 0 3 * * *, successfulJobsHistoryLimit: 3, failedJobsHistoryLimit: 3 }
+        kubectl: kubectl patch cronjob backup -p '{"spec":{"failedJobsHistoryLimit":3}}'
       - name: extend
         label: { en: Set a TTL of a week, zh: 把 TTL 设为一周 }
         on: Job shop/tue
-        actions:
-          - update:
-              apiVersion: batch/v1
-              kind: Job
-              metadata: *tueMetadata
-              spec: { backoffLimit: 0, ttlSecondsAfterFinished: 604800, template: *template }
+        kubectl: kubectl patch job tue -p '{"spec":{"ttlSecondsAfterFinished":604800}}'
       - name: expire
         label: { en: Set a TTL of 0, zh: 把 TTL 设为 0 }
         on: Job shop/import
-        actions:
-          - update:
-              apiVersion: batch/v1
-              kind: Job
-              metadata: *importMetadata
-              spec: { ttlSecondsAfterFinished: 0, template: *template }
+        kubectl: kubectl patch job import -p '{"spec":{"ttlSecondsAfterFinished":0}}'
+    allow: { change: [CronJob shop/backup, Job shop/*], lose: [Job shop/import, Pod shop/import-a] }
     goals:
       - say: { en: "`wed` has failed", zh: "`wed` 已经失败" }
         has: [{ ref: Job shop/wed, with: { status: { conditions: [{ type: Failed }] } } }]
@@ -331,17 +317,12 @@ lesson:
         expect:
           - { ref: Job shop/import, fate: deleted }
           - { ref: Pod shop/import-a, fate: deleted }
-      - say: { en: You delete nothing yourself, zh: 你不亲自删除任何对象 }
-        never: request (delete)
-        why:
-          en: A cluster can have thousands of finished Jobs. Let a controller delete them.
-          zh: 集群中已结束的 Job 可能成千上万。请让控制器来删除它们。
     hint:
       en: Which controller would delete `tue`, and which setting does that controller read? `import` has no owner, so no history limit applies to it.
       zh: 哪个控制器会删除 `tue`？它读取的是哪项设置？`import` 没有属主，所以历史上限对它不起作用。
     why:
-      en: A TTL and a history limit are independent, and either one is enough to delete a Job. You can add a TTL to a Job that has already finished.
-      zh: TTL 和历史上限互不相干，任何一个都足以删除 Job。已经结束的 Job 也可以再加上 TTL。
+      en: A TTL and a history limit are independent, and either one is enough to delete a Job. A TTL counts from the end of the Job, so adding one can delete an old Job and its logs at once.
+      zh: TTL 和历史上限互不相干，任何一个都足以删除 Job。TTL 从 Job 结束时算起，所以给旧的 Job 加上 TTL，可能会立即删除它和它的日志。
     right:
       - [limit, expire, wait]
     wrong:

@@ -58,7 +58,7 @@ lesson:
       say:
         en: The *node controller* checks the health of the nodes in each group, or *zone*, from their **heartbeats** alone. Every 10 seconds, each kubelet renews a small object called a Lease. The bar shows the time since then.
         zh: "*节点控制器*只通过**心跳**来检查每组节点（即每个*可用区*）的健康状况：每个 kubelet 每 10 秒续约一个叫作 Lease 的小对象。进度条显示距上次续约的时间。"
-      assert: [{ has: [{ ref: Lease *, count: 2, with: { spec: { renewTime: "*:00:0*" } } }] }]
+      assert: [{ has: [{ ref: Lease *, count: 2 }] }]
     - ask:
         en: "`node-1` loses power. Its health, the *Ready condition* in its status, is True now. What does it become?"
         zh: "`node-1` 断电了。它的健康状况，即状态中的 *Ready 状况*，现在是 True，之后会变成什么？"
@@ -81,8 +81,8 @@ lesson:
             zh: False 是仍在运行的 kubelet 发现问题时上报的，而这个 kubelet 什么也不会上报。
         - Unknown
       why:
-        en: The controller cannot tell a dead node from an unreachable one. After 50 seconds without a heartbeat, it sets Unknown, which kubectl prints as NotReady.
-        zh: 控制器分不清节点是宕机还是失联。50 秒没有心跳后，它把状况设为 Unknown，kubectl 把它显示为 NotReady。
+        en: The controller cannot tell a dead node from an unreachable one. After 50 seconds without a heartbeat (40 before Kubernetes 1.32), it sets Unknown, which kubectl prints as NotReady.
+        zh: 控制器分不清节点是宕机还是失联。50 秒（Kubernetes 1.32 之前为 40 秒）没有心跳后，它把状况设为 Unknown，kubectl 把它显示为 NotReady。
     - at: podNotReady Pod shop/web
       say:
         en: The Pods are marked not ready. Next, the node gets a NoExecute **taint**, a mark that tells Pods to leave. A Pod with a matching **toleration** can stay for a time, or forever. Otherwise it is **evicted**, which here means deleted. The API server adds a toleration to each new Pod that has none.
@@ -145,8 +145,8 @@ lesson:
           steps:
             - at: untainted
               say:
-                en: The kubelet is back and finishes both deletions. Its next heartbeat makes the node Ready. A real kubelet would also mark `agent` Ready again.
-                zh: kubelet 恢复后完成了两次删除。下一次心跳让节点重新变为 Ready。真实的 kubelet 还会把 `agent` 重新标记为就绪。
+                en: The kubelet is back and finishes both deletions. It also posts its status, which makes the node Ready; a renewed Lease alone would not. A real kubelet would mark `agent` Ready again too.
+                zh: kubelet 恢复后完成了两次删除。它还上报了自己的状态，使节点重新变为 Ready；仅靠续约 Lease 做不到这一点。真实的 kubelet 还会把 `agent` 重新标记为就绪。
         - label: { en: Delete the Node, zh: 删除 Node }
           on: Node node-1
           set: { until: 12m }
@@ -225,6 +225,7 @@ lesson:
           zh: 恢复供电
         on: Node *
         actions: [{ fault: { nodeRecovers: { node: $name } } }]
+    allow: { lose: [Pod shop/api] }
     goals:
       - say:
           en: "`api` is evicted"
@@ -241,13 +242,6 @@ lesson:
         why:
           en: The toleration of `web` ran out 300 seconds after the taint. The power has to return before that.
           zh: "`web` 的容忍度在添加污点 300 秒后到期。必须在此之前恢复供电。"
-      - say:
-          en: "`db` is not evicted"
-          zh: "`db` 没有被驱逐"
-        never: evicted Pod shop/db
-        why:
-          en: "`db` runs on `node-2`, and `api` does not."
-          zh: "`db` 运行在 `node-2` 上，而 `api` 不在那里。"
       - say:
           en: Both nodes are ready again
           zh: 两个节点都重新就绪

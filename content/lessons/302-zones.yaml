@@ -4,6 +4,8 @@ title: Zones and the eviction rate limiter
 kubernetes: "1.37"
 controllers: [kubelet, nodelifecycle, tainteviction, podgc]
 generate: { zones: 2, nodesPerZone: 5, podsPerNode: 1 }
+# The usual outcome of the race that the lesson describes.
+nodes: { taintDuringPass: true }
 until: 10m
 lesson:
   title:
@@ -24,16 +26,15 @@ lesson:
     - at: queued
       nth: 2
       say:
-        en: The nodes become Unknown, and join their zone's queue. To get its NoExecute taint, a node needs a **token** from the zone's **rate limiter**. Until then, its Pods are safe.
-        zh: 这些节点变为 Unknown，进入所在可用区的队列。节点必须从可用区的**限速器**拿到**令牌**，才会被添加 NoExecute 污点。在此之前，它的 Pod 是安全的。
-    - at: 70s
+        en: The nodes become Unknown, and join their zone's queue. To get its NoExecute taint, a node needs a **token** from the zone's **rate limiter**. Until then, its Pods get no traffic, but are not evicted.
+        zh: 这些节点变为 Unknown，进入所在可用区的队列。节点必须从可用区的**限速器**拿到**令牌**，才会被添加 NoExecute 污点。在此之前，它的 Pod 不再接收流量，但不会被驱逐。
+    - at: 75s
       say:
         en: A token arrives every 10 seconds. It admits one node, however many Pods that node runs. Now both nodes are tainted, and their Pods' timers run. The bar shows the share of nodes that are not ready, with a threshold.
         zh: 每 10 秒产生一个令牌。一个令牌放行一个节点，与节点上有多少 Pod 无关。现在两个节点都有了污点，它们的 Pod 正在倒计时。进度条显示未就绪节点的比例，以及一个阈值。
       assert:
         - { happens: tainted, times: 2 }
-        - { happens: tainted Node zone-b-01, at: 50s..51s }
-        - { happens: tainted Node zone-b-02, at: 60s..61s }
+        - { happens: tainted, times: 2, at: 50s..61s }
         - { never: zoneState }
     - ask:
         en: One more node of `zone-b` fails. What does the controller do with the zone's rate?
@@ -58,43 +59,42 @@ lesson:
       why:
         en: "At least 3 nodes, and at least 55%, are not ready: a **partial disruption**. That suggests a network problem, so the rate drops to 0. A zone with over 50 nodes would only slow down. Running timers continue."
         zh: 至少 3 个节点、且至少 55% 的节点未就绪：这是**部分中断**。它更像是网络问题，于是速率降为 0。节点超过 50 个的可用区则只会放慢速度。已经开始的计时不受影响。
-    - at: 130s
+    - at: 140s
+      race: true
       say:
-        en: The third node stays queued, but only just. A token was waiting, and the rate dropped before the node could take it. On a real cluster, the order is often the reverse.
-        zh: 第三个节点留在了队列中，但只差一点。当时正好有一个令牌在等待，而速率在节点拿到它之前降了下来。在真实集群中，顺序常常相反。
+        en: The third node is tainted all the same. A token was waiting, and the node took it just before the rate dropped. This is a race, which real clusters usually decide this way.
+        zh: 第三个节点还是被添加了污点。当时正好有一个令牌在等待，节点赶在速率下降之前拿到了它。这是一场竞态，真实集群通常是这个结果。
       assert:
         - { happens: nodeNotReady, times: 3 }
-        - { never: tainted Node zone-b-03, at: ">= 0s" }
+        - { happens: tainted Node zone-b-03 }
       options:
         - label: { en: Replay with the other order, zh: 按另一种顺序重放 }
-          set: { nodes: { taintDuringPass: true } }
+          set: { nodes: { taintDuringPass: false } }
           steps:
-            - at: 130s
+            - at: 140s
               say:
-                en: This time, `b-03` takes the token just before the rate drops. It is tainted despite the partial disruption.
-                zh: 这一次，`b-03` 赶在速率下降之前拿到了令牌。尽管处于部分中断，它还是被添加了污点。
+                en: This time, the rate drops first, and `b-03` stays in the queue without a taint.
+                zh: 这一次，速率先降了下来，`b-03` 留在队列中，没有被添加污点。
               assert:
-                - { happens: tainted Node zone-b-03 }
+                - { never: tainted Node zone-b-03 }
                 - { happens: zoneState zone-b (PartialDisruption) }
         - label: { en: Continue with this run, zh: 继续这次运行 }
     - ask:
-        en: The last two nodes of `zone-b` fail too, while `zone-a` stays healthy. How many more nodes are tainted?
-        zh: "`zone-b` 的最后两个节点也发生故障，而 `zone-a` 依然健康。还会有多少个节点被添加污点？"
-      assert: [{ happens: nodeDown, times: 3 }, { never: tainted Node zone-b-03 }]
+        en: The last two nodes of `zone-b` fail too, while `zone-a` stays healthy. Is `b-05` ever tainted?
+        zh: "`zone-b` 的最后两个节点也发生故障，而 `zone-a` 依然健康。`b-05` 最终会被添加污点吗？"
+      assert: [{ happens: nodeDown, times: 3 }]
       options:
         - label: { en: Fail the rest of `zone-b`, zh: 让 `zone-b` 的其余节点故障 }
           actions: [{ fault: { zoneOutage: { zone: zone-b } } }]
-      count: tainted
+      count: tainted Node zone-b-05
       choices:
         - value: 0
+          label: { en: "No, the rate stays 0", zh: 不会，速率仍为 0 }
           why:
             en: The controller holds back when it doubts what it sees. Heartbeats from `zone-a` show that its own connection works.
             zh: 控制器只在怀疑自己的判断时才会暂停。`zone-a` 的心跳说明它自己的连接没有问题。
-        - value: 2
-          why:
-            en: The third node is still in the queue, and goes first.
-            zh: 第三个节点还在队列中，而且排在最前面。
-        - 3
+        - value: 1
+          label: { en: "Yes", zh: 会 }
       why:
         en: "No node of the zone is ready: a **full disruption**. The zone is probably really down, so the normal rate returns."
         zh: 可用区中没有就绪的节点：这是**完全中断**。它很可能真的宕机了，因此恢复正常速率。
@@ -115,9 +115,9 @@ lesson:
           - 5
           - value: 6
             say:
-              en: The zone crosses the threshold before any node is tainted, so no timer starts.
-              zh: 还没有节点被添加污点，可用区就越过了阈值，因此没有任何计时开始。
-            assert: [{ never: tainted }]
+              en: The nodes are noticed a few seconds apart, so about one is tainted before the zone crosses the threshold. Then tainting stops.
+              zh: 这些节点是相隔几秒陆续被发现的，所以在可用区越过阈值之前，大约有一个节点被添加污点。随后添加污点就停止了。
+            assert: [{ happens: tainted }, { happens: tainted, times: "<= 2" }, { happens: zoneState zone-b (PartialDisruption) }]
           - 7
           - 8
           - 9
@@ -127,18 +127,20 @@ lesson:
               zh: 这是完全中断，因此队列以正常速率清空。
             assert: [{ happens: evicted, times: 10 }]
         default: 2
-        set: { generate: { nodesPerZone: 10 }, until: 8m }
+        set: { generate: { nodesPerZone: 10 }, until: 9m }
+        # At the start of a run, all nodes have the same last heartbeat, which they never do in a cluster.
+        after: 25s
         actions: [{ fault: { zoneOutage: { zone: zone-b, count: $value } } }]
-        plot: { label: { en: Pods evicted in 8 minutes, zh: 8 分钟内被驱逐的 Pod 数 }, count: evicted, threshold: { above: 5, label: 55% } }
+        plot: { label: { en: Pods evicted, zh: 被驱逐的 Pod 数 }, count: evicted, threshold: { above: 5, label: 55% } }
     - at: 10m
       say:
-        en: "**Recap.** In each zone, the controller taints one node every 10 seconds. In a partial disruption, it stops for a small zone. In a full disruption, with every node down, it continues at the normal rate."
-        zh: "**小结。** 在每个可用区中，控制器每 10 秒给一个节点添加污点。部分中断时，它在小型可用区中会停下来；而在所有节点都宕机的完全中断中，它会以正常速率继续。"
+        en: "**Recap.** In each zone, the controller taints one node every 10 seconds. In a partial disruption of a small zone, it stops after about one node. In a full disruption, it continues at the normal rate."
+        zh: "**小结。** 在每个可用区中，控制器每 10 秒给一个节点添加污点。小型可用区部分中断时，它在处理大约一个节点后就会停下；完全中断时，它会以正常速率继续。"
       assert: [{ happens: tainted, times: 5 }]
   challenge:
     task:
-      en: A fire has destroyed three nodes of `zone-b`, but their Pods are never evicted. Get the cluster to give up on those nodes, without harming a working one.
-      zh: 一场火灾烧毁了 `zone-b` 的三个节点，但它们的 Pod 始终没有被驱逐。请让集群放弃这些节点，同时不要伤及正常的节点。
+      en: A fire has destroyed three nodes of `zone-b`, but two of them are never tainted, so their Pods stay. Get the cluster to give up on those nodes, without harming a working one.
+      zh: 一场火灾烧毁了 `zone-b` 的三个节点，但其中两个始终没有被添加污点，它们的 Pod 也就一直留着。请让集群放弃这些节点，同时不要伤及正常的节点。
     set:
       actions: [{ fault: { zoneOutage: { zone: zone-b, count: 3 } } }]
     startAt: 1m
@@ -157,10 +159,14 @@ lesson:
           zh: 删除 Node 对象
         on: Node *
         kubectl: kubectl delete node $name
+    allow:
+      delete: [Node zone-b-01, Node zone-b-02, Node zone-b-03]
+      lose: &burnt [Pod default/zone-b-01-*, Pod default/zone-b-02-*, Pod default/zone-b-03-*]
+      force: *burnt
     goals:
       - say:
           en: No destroyed node waits for its taint
-          zh: 没有被烧毁的节点还在等待污点
+          zh: 烧毁的节点都不再等待污点
         has:
           - ref: Node *
             with: { status: { conditions: [{ type: Ready, status: Unknown }] } }
@@ -174,13 +180,6 @@ lesson:
         why:
           en: A full disruption would restart the queue, but only by taking down Pods that still work.
           zh: 完全中断确实能让队列恢复，但代价是让仍在工作的 Pod 停机。
-      - say:
-          en: Every working node stays in the cluster
-          zh: 正常的节点都留在集群中
-        keeps: [Node zone-b-04, Node zone-b-05, Node zone-a-01, Node zone-a-02, Node zone-a-03, Node zone-a-04, Node zone-a-05]
-        why:
-          en: A working node has left the cluster. That can only raise the share of failed nodes.
-          zh: 一个正常的节点离开了集群，这只会提高故障节点的比例。
     hint:
       en: A partial disruption needs at least 3 nodes that are not ready. The controller counts Node objects, not machines.
       zh: 部分中断需要至少 3 个未就绪的节点。控制器统计的是 Node 对象，而不是机器。

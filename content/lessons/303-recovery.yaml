@@ -13,7 +13,7 @@ lesson:
     zh: 中断结束后，积压的驱逐会一起爆发吗？
   view: nodes
   steps:
-    - at: 100s
+    - at: 110s
       ask:
         en: "`zone-b` has lost power, and its five nodes are tainted. Now the network of `zone-a` fails too, so no heartbeat arrives at all. What happens to the five taints?"
         zh: "`zone-b` 断电了，它的五个节点都已带有污点。现在 `zone-a` 的网络也发生故障，控制器收不到任何心跳。这五个污点会怎样？"
@@ -21,7 +21,7 @@ lesson:
       options:
         - label: { en: Disconnect `zone-a`, zh: 断开 `zone-a` }
           actions: [&zoneAFails { fault: { zoneOutage: { zone: zone-a } } }]
-      count: evictionCancelled
+      count: evictionCancelled Pod default/zone-b-*
       choices:
         - value: 0
           label: { en: "They stay, and the Pods are evicted", zh: 保留，Pod 随后被驱逐 }
@@ -44,7 +44,7 @@ lesson:
     - ask:
         en: "`zone-a` reconnects, but `zone-b` still has no power. Its nodes have been queued for over four minutes. When is the first of them tainted?"
         zh: "`zone-a` 恢复了连接，但 `zone-b` 仍然断电，它的节点已经排队四分多钟。其中第一个节点何时被添加污点？"
-      assert: [{ happens: allZonesDown, at: 150s..151s }]
+      assert: [{ happens: allZonesDown, at: 160s..161s }]
       options:
         - label: { en: Reconnect `zone-a`, zh: 恢复 `zone-a` 的连接 }
           actions: [{ fault: { zoneRecovers: { zone: zone-a } } }]
@@ -73,11 +73,10 @@ lesson:
         - { happens: tainted Node zone-b-02, at: 440s..441s }
         - { happens: tainted Node zone-b-05, at: 470s..471s }
     - say:
-        en: The timers start again too. The Pod on `b-01` had used 100 seconds before, but now gets its full 300. A node that returns a little late keeps its Pods.
-        zh: 计时也重新开始。`b-01` 上的 Pod 之前已经用掉了 100 秒，现在却重新得到完整的 300 秒。稍晚一些恢复的节点也能保住它的 Pod。
+        en: The timers start again too. The Pod on `b-01` had used part of its toleration before, but now gets its full 300 seconds. A node that returns a little late keeps its Pods.
+        zh: 计时也会重新开始。`b-01` 上的 Pod 之前已经用掉了一部分容忍时间，现在却重新得到完整的 300 秒。稍晚恢复的节点因此能保住它的 Pod。
       assert:
-        - { happens: tainted Node zone-b-01, at: 50s..51s }
-        - { happens: untainted Node zone-b-01, at: 150s..151s }
+        - { happens: untainted Node zone-b-01, at: 160s..161s }
         - { happens: tainted Node zone-b-01, at: 430s..431s }
         - { happens: evicted Pod default/zone-b-01-pod-1, at: 730s..731s }
     - say:
@@ -96,7 +95,7 @@ lesson:
             say:
               en: The first token takes 50 seconds. A low rate gives slow nodes more time to return.
               zh: 第一个令牌需要 50 秒。较低的速率让恢复较慢的节点有更多时间。
-            assert: [{ happens: tainted, times: 1, at: "< 171s" }]
+            assert: [{ never: tainted, at: 120s..169s }, { happens: tainted Node zone-b-*, at: 170s..176s }]
           - 0.05
           - 0.1
           - 0.2
@@ -104,7 +103,7 @@ lesson:
             say:
               en: Even at this rate, the nodes pass one at a time, 2 seconds apart.
               zh: 即使是这个速率，节点也是逐个通过的，彼此相隔 2 秒。
-            assert: [{ happens: tainted, times: 1, at: "< 123s" }, { happens: tainted Node zone-b-*, times: 5 }]
+            assert: [{ happens: tainted Node zone-b-*, times: 5, at: 122s..136s }]
         default: 0.1
         set: { flags: { node-eviction-rate: $value }, until: 3m }
         actions: [*zoneAFails, *zoneBFails, &zoneAReturns { at: 2m, fault: { zoneRecovers: { zone: zone-a } } }]
@@ -136,6 +135,7 @@ lesson:
           - { name: fast, label: { en: A node every 10 seconds, zh: 每 10 秒一个节点 } }
           - { name: slow, label: { en: Every 50 seconds, zh: 每 50 秒一个 }, set: { flags: { node-eviction-rate: 0.02 } } }
           - { name: slowest, label: { en: Every 100 seconds, zh: 每 100 秒一个 }, set: { flags: { node-eviction-rate: 0.01 } } }
+    allow: { lose: [Pod default/zone-a-01-*, Pod default/zone-a-02-*] }
     goals:
       - say: { en: "`zone-b` keeps its Pods", zh: "`zone-b` 的 Pod 全部保留" }
         never: evicted Pod default/zone-b-*

@@ -53,6 +53,7 @@ lesson:
         zh: kubelet 在 API 服务器中续约 Lease（上方进度条），而节点控制器读取的是它的缓存（下方进度条）。集群运行两次，分别禁用和启用一种叫作**断路器**的保护机制。
       assert: [{ never: cacheBehind }]
     - in: disabled
+      race: true
       ask:
         en: The watch on Leases stalls for 90 seconds, while both nodes stay healthy. `web` tolerates a taint for 300 seconds, and `api` for 5. With the breaker **off**, which Pods are evicted?
         zh: 对 Lease 的监视停滞 90 秒，两个节点则始终健康。`web` 可以容忍污点 300 秒，`api` 只能容忍 5 秒。**禁用**断路器时，哪些 Pod 会被驱逐？
@@ -74,20 +75,19 @@ lesson:
             zh: "`node-1` 也会被添加污点，但远不到 300 秒，它的 kubelet 就会纠正状态。"
         - value: Pod shop/api
           why:
-            en: The controller sees only the lower bar of `node-2`. The kubelet corrects the status with its next heartbeat, which is too late for `api`.
-            zh: 控制器只看得到 `node-2` 下方的进度条。kubelet 要到下一次心跳才纠正状态，对 `api` 来说已经太晚。
+            en: The controller sees only the lower bar of `node-2`. The kubelet corrects the status with its next status update, which is too late for `api`.
+            zh: 控制器只看得到 `node-2` 下方的进度条。kubelet 要到下一次上报状态时才纠正它，对 `api` 来说已经太晚。
       why:
-        en: To the controller, a stale cache looks exactly like missing heartbeats. **`api` is evicted from a healthy node.**
-        zh: 在控制器看来，缓存过时与心跳丢失毫无区别。**健康节点上的 `api` 被驱逐了。**
+        en: "To the controller, a stale cache looks exactly like missing heartbeats. **`api` is evicted from a healthy node.** That depends on timing: if all Leases expire in the same check, the controller suspects its own connection and stops."
+        zh: 在控制器看来，过期的缓存和心跳丢失完全一样。**`api` 从一个健康的节点上被驱逐了。** 这取决于时机：如果所有 Lease 在同一次检查中过期，控制器就会怀疑自己的连接并停下来。
     - at: 66s
       in: enabled
       say:
         en: With the breaker, the controller first read the expired Lease from the API server. That copy was newer, so the breaker **opened**, which pauses the health checks of all nodes.
         zh: 有断路器时，控制器先从 API 服务器读取这个过期的 Lease。那里的副本更新，于是断路器**打开**，暂停对所有节点的健康检查。
       assert:
-        - { happens: breakerOpened Node node-2, at: 60s..61s }
+        - { happens: breakerOpened, at: 60s..61s }
         - { never: nodeNotReady }
-        - { in: disabled, happens: evicted Pod shop/api }
     - in: enabled
       ask:
         en: Now `node-1` really fails. The stall ends in about 40 seconds. With the breaker **on**, when does `node-1` become Unknown?
@@ -114,10 +114,11 @@ lesson:
         en: When the stall ends, the breaker closes, and the last renewal of `node-1` reaches the cache. The 50 seconds start only then.
         zh: 停滞结束时，断路器闭合，`node-1` 的最后一次续约也才进入缓存。50 秒从那时才开始计算。
     - at: 170s
+      race: true
       in: enabled
       say:
-        en: With the breaker, `node-1` is tainted **90 seconds later** than without, so `web` waits that much longer for its eviction. That is the price of keeping `api`.
-        zh: 有断路器时，`node-1` 被添加污点的时间**晚了 90 秒**，`web` 的驱逐也就要多等这么久。这就是保住 `api` 的代价。
+        en: With the breaker, `node-1` is tainted **90 seconds later** than without, so `web` waits longer for its eviction. The delay depends on when the stall ends, and is the price of keeping `api`.
+        zh: 有了断路器，`node-1` 被添加污点的时间**晚了 90 秒**，`web` 也要等更久才被驱逐。延迟的长短取决于停滞何时结束，这就是保住 `api` 的代价。
       assert:
         - { in: disabled, happens: tainted Node node-1, at: 70s..71s }
         - { happens: tainted Node node-1, at: 160s..161s }
@@ -181,6 +182,7 @@ lesson:
           en: Resume the watch
           zh: 恢复监视
         actions: [{ fault: { cacheResumes: { kind: Lease } } }]
+    allow: { lose: [Pod shop/api] }
     goals:
       - say:
           en: "`node-2` fails in the first 90 seconds"

@@ -204,6 +204,7 @@ lesson:
         label: { en: Repair its network, zh: 修复它的网络 }
         on: Node node-2
         actions: [{ fault: { nodeRecovers: { node: node-2 } } }]
+    allow: { change: [Node node-1, Node node-2], delete: [Pod shop/db-0] }
     goals:
       - say: { en: "`db-0` is replaced by minute 4", zh: "`db-0` 在第 4 分钟之前被替换" }
         happens: created Pod shop/db-0
@@ -230,17 +231,6 @@ lesson:
               metadata: { deletionTimestamp: null, labels: { app: db }, ownerReferences: [{ name: db, controller: true }] }
               status: { phase: Running }
             count: 2
-      - say: { en: No working machine is out of service, zh: 没有正常的机器被标记为停止服务 }
-        has:
-          - ref: Node *
-            with: { spec: { taints: [{ key: node.kubernetes.io/out-of-service }] } }
-            without: { metadata: { name: node-1 } }
-            count: 0
-      - say: { en: All Nodes are kept, zh: 所有 Node 都保留 }
-        keeps: [Node node-1, Node node-2, Node node-3]
-        why:
-          en: The machine still exists, and a deleted Node loses the labels and taints that you gave it.
-          zh: 机器仍然存在，而 Node 一旦被删除，你给它添加的标签和污点就会丢失。
     hint:
       en: To Kubernetes, the two nodes look the same, but you know that only one of them is off. Make a promise only about that one.
       zh: 在 Kubernetes 看来两个节点是一样的，但你知道其中只有一个关机了。只对那一个做出保证。

@@ -52,20 +52,20 @@ objects:
 lesson:
   title:
     en: Drains and disruption budgets
-    zh: 排空与干扰预算
+    zh: 腾空与干扰预算
   question:
     en: Why does my drain never end?
-    zh: 为什么我的排空操作永远结束不了？
+    zh: 为什么我的腾空操作永远结束不了？
   view: nodes
   steps:
     - say:
-        en: "`node-1` needs a new kernel. `kubectl drain` **cordons** it, so that it gets no new Pods, and then asks the API server to evict each of its Pods."
-        zh: "`node-1` 需要升级内核。`kubectl drain` 会先**封锁**它，使它不再接收新的 Pod，然后请求 API 服务器逐个驱逐它上面的 Pod。"
+        en: "`node-1` needs a new kernel. `kubectl drain` **cordons** it, so that it gets no new Pods, and then asks the API server to evict its Pods. Most real nodes also run a DaemonSet's Pod, and kubectl then needs `--ignore-daemonsets`."
+        zh: "`node-1` 需要升级内核。`kubectl drain` 会先**封锁**它，使它不再接收新的 Pod，然后请求 API 服务器驱逐它上面的 Pod。真实的节点大多还运行着 DaemonSet 的 Pod，这时 kubectl 需要加上 `--ignore-daemonsets`。"
     - ask:
         en: "`mail-a` is the only replica of `mail`. You drain `node-1`. When is `mail-a` evicted?"
-        zh: "`mail-a` 是 `mail` 唯一的副本。你排空 `node-1`，`mail-a` 何时被驱逐？"
+        zh: "`mail-a` 是 `mail` 唯一的副本。你腾空 `node-1`，`mail-a` 何时被驱逐？"
       options:
-        - label: { en: Drain `node-1`, zh: 排空 `node-1` }
+        - label: { en: Drain `node-1`, zh: 腾空 `node-1` }
           after: 1s
           kubectl: kubectl drain node-1
       time: evicted Pod shop/mail-a
@@ -76,7 +76,7 @@ lesson:
           label: { en: Once a replacement is ready, zh: 替代的 Pod 就绪之后 }
           why:
             en: A drain starts no Pods. The ReplicaSet creates a replacement only after the eviction.
-            zh: 排空不会启动任何 Pod。ReplicaSet 要在驱逐之后才会创建替代的 Pod。
+            zh: 腾空不会启动任何 Pod。ReplicaSet 要在驱逐之后才会创建替代的 Pod。
         - value: never
           label: { en: "Never, because it is the last replica", zh: 不会，因为它是最后一个副本 }
           why:
@@ -84,7 +84,7 @@ lesson:
             zh: 默认情况下，最后一个副本不受任何保护。
       why:
         en: A drain evicts first, and replacements follow. `mail` is down until its new Pod is ready.
-        zh: 排空是先驱逐，后替换。在新的 Pod 就绪之前，`mail` 无法提供服务。
+        zh: 腾空是先驱逐，后替换。在新的 Pod 就绪之前，`mail` 无法提供服务。
     - at: evictionRefused Pod shop/web-a
       say:
         en: "`web` has a **PodDisruptionBudget**: with `minAvailable: 2`, two of its Pods must stay ready. Only two are, so the budget's gate is closed, and the API server refuses to evict `web-a`."
@@ -106,7 +106,7 @@ lesson:
             - at: budgetViolated
               say:
                 en: A deletion consults no budget, and neither does `--disable-eviction`. The drain will end, but **one Pod now serves all traffic**.
-                zh: 删除操作不检查预算，`--disable-eviction` 也一样。排空会结束，但**现在只有一个 Pod 承担全部流量**。
+                zh: 删除操作不检查预算，`--disable-eviction` 也一样。腾空会结束，但**现在只有一个 Pod 承担全部流量**。
               assert: [{ happens: drainEnded (drained), at: ">= 24s" }]
         - label: { en: Replace `web-c`, zh: 替换 `web-c` }
           on: Pod shop/web-c
@@ -125,7 +125,7 @@ lesson:
         - value: 41s
           label: { en: A few seconds after that, zh: 在那之后几秒 }
         - value: never
-          label: { en: Only if you drain again, zh: 只有再次排空才会 }
+          label: { en: Only if you drain again, zh: 只有再次腾空才会 }
           why:
             en: kubectl is still running, and repeats its request.
             zh: kubectl 仍在运行，并会重复它的请求。
@@ -135,21 +135,21 @@ lesson:
     - at: evicted Pod shop/web-a
       say:
         en: The gate closes behind `web-a` until its replacement is ready, which is how a budget paces a drain.
-        zh: 闸门在 `web-a` 身后关闭，直到它的替代者就绪。预算就是这样控制排空节奏的。
+        zh: 闸门在 `web-a` 身后关闭，直到它的替代者就绪。预算就是这样控制腾空节奏的。
     - say:
         en: Now all three `web` Pods are healthy, and run on `node-1`. Drag to change the budget, and watch the drain.
-        zh: 现在三个 `web` Pod 都是健康的，而且都在 `node-1` 上。拖动滑块修改预算，观察排空的过程。
+        zh: 现在三个 `web` Pod 都是健康的，而且都在 `node-1` 上。拖动滑块修改预算，观察腾空的过程。
       assert: [{ has: [{ ref: ReplicaSet shop/web, with: { spec: { replicas: 3 } } }] }]
       goals:
         - { say: { en: Drain one Pod at a time, zh: 每次只驱逐一个 Pod }, happens: drainEnded (drained), at: "> 30s" }
-        - { say: { en: Make the drain hang, zh: 让排空卡住 }, never: drainEnded }
+        - { say: { en: Make the drain hang, zh: 让腾空卡住 }, never: drainEnded }
       slider:
         label: "`minAvailable`"
         values:
           - value: 0
             say:
               en: All Pods go at once. The drain is fast, but `web` is down until a replacement is ready.
-              zh: 所有 Pod 同时离开。排空很快，但在替代的 Pod 就绪之前，`web` 无法提供服务。
+              zh: 所有 Pod 同时离开。腾空很快，但在替代的 Pod 就绪之前，`web` 无法提供服务。
             assert: [{ happens: evicted, times: 3, before: podReady }]
           - value: 1
             say:
@@ -179,16 +179,16 @@ lesson:
         after: 1s
         kubectl: kubectl drain node-1
         at: drainEnded
-        plot: { label: { en: End of the drain, zh: 排空结束的时刻 }, time: drainEnded }
+        plot: { label: { en: End of the drain, zh: 腾空结束的时刻 }, time: drainEnded }
     - at: drainEnded
       say:
         en: "**Recap.** A drain evicts Pods only as fast as their budgets allow. When one hangs, run `kubectl get pdb -A`, and look for 0 allowed disruptions."
-        zh: "**小结。** 排空驱逐 Pod 的速度不会超过预算的允许。排空卡住时，请运行 `kubectl get pdb -A`，查找允许的干扰数为 0 的预算。"
+        zh: "**小结。** 腾空驱逐 Pod 的速度不会超过预算的允许。腾空卡住时，请运行 `kubectl get pdb -A`，查找允许的干扰数为 0 的预算。"
       assert: [{ happens: drainEnded (drained) }, { never: budgetViolated, at: ">= 0s" }]
   challenge:
     task:
       en: Now `web` has one healthy replica, and its budget needs one. Drain `node-1` without a moment of downtime.
-      zh: 现在 `web` 只有一个健康的副本，而它的预算需要一个。请排空 `node-1`，并且不能有片刻中断。
+      zh: 现在 `web` 只有一个健康的副本，而它的预算需要一个。请腾空 `node-1`，并且不能有片刻中断。
     wait: 20s
     set:
       until: 5m
@@ -199,38 +199,23 @@ lesson:
         - { apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: *budget, spec: { minAvailable: 1, selector: *selector } }
         - *webA
     moves:
-      - { name: drain, label: { en: Drain it, zh: 排空它 }, on: Node node-1, kubectl: kubectl drain node-1 }
-      - { name: bypass, label: { en: Drain it without evictions, zh: 不经驱逐直接排空 }, on: Node node-1, kubectl: kubectl drain node-1 --disable-eviction }
+      - { name: drain, label: { en: Drain it, zh: 腾空它 }, on: Node node-1, kubectl: kubectl drain node-1 }
+      - { name: bypass, label: { en: Drain it without evictions, zh: 不经驱逐直接腾空 }, on: Node node-1, kubectl: kubectl drain node-1 --disable-eviction }
       - { name: scale, label: { en: Add a replica, zh: 增加一个副本 }, on: Pod shop/web-a, kubectl: kubectl scale replicaset web --replicas=2 }
       - { name: unprotect, label: { en: Delete its budget, zh: 删除它的预算 }, on: Pod shop/web-a, kubectl: kubectl delete pdb web-budget }
+    allow: { change: [Node node-1, ReplicaSet shop/web], delete: [Pod shop/web-*] }
     goals:
       - say: { en: "`node-1` is empty and cordoned", zh: "`node-1` 已清空并被封锁" }
         has:
           - { ref: Node node-1, with: { spec: { unschedulable: true } } }
           - { ref: Pod *, with: { spec: { nodeName: node-1 } }, count: 0 }
           - { ref: Pod *, with: { metadata: { labels: *labels, deletionTimestamp: null }, status: { phase: Running } } }
-      - say: { en: A `web` Pod is always ready, zh: 始终有一个 `web` Pod 就绪 }
-        never: budgetViolated
-        why:
-          en: The last ready Pod was deleted. Only an eviction waits for the budget.
-          zh: 最后一个就绪的 Pod 被删除了。只有驱逐才会等待预算。
-      - say: { en: "`web-a` stays until another Pod is ready", zh: "`web-a` 保留到另一个 Pod 就绪为止" }
-        never: removed Pod shop/web-a
-        before: podReady
-        why:
-          en: "`web-a` was gone before another Pod was ready."
-          zh: 另一个 Pod 还没有就绪，`web-a` 就消失了。
-      - say: { en: The budget is kept, zh: 预算保留 }
-        keeps: [PodDisruptionBudget shop/web-budget]
-        why:
-          en: Without its budget, a drain can take the last ready Pod.
-          zh: 没有了预算，排空就可能带走最后一个就绪的 Pod。
     hint:
       en: A budget never starts a Pod. Its gate opens only if something else supplies a ready Pod to spare.
       zh: 预算从不启动 Pod。只有别处提供了富余的就绪 Pod，闸门才会打开。
     why:
       en: A budget that needs every replica blocks every drain. A second replica gives it one to spare.
-      zh: 需要全部副本的预算会阻塞每一次排空。第二个副本让它有了富余。
+      zh: 需要全部副本的预算会阻塞每一次腾空。第二个副本让它有了富余。
     right:
       - [drain, scale, wait]
       - [scale, wait, drain, wait]

@@ -19,7 +19,7 @@ objects:
       selector: &selector { matchLabels: &labels { app: web } }
       template:
         metadata: { labels: *labels }
-        spec: { containers: &containers [{ name: web, image: web, resources: { requests: { memory: 100Mi }, limits: { memory: 500Mi } } }] }
+        spec: { containers: &containers [{ name: web, image: web, resources: { requests: { memory: 100Mi }, limits: { memory: 420Mi } } }] }
   - &budget
     apiVersion: policy/v1
     kind: PodDisruptionBudget
@@ -61,11 +61,11 @@ lesson:
   view: nodes
   steps:
     - say:
-        en: A container's memory **request** is what its node reserves for it. Its **limit** is the most that it may use. `db` requests 700Mi. Each `web` Pod requests 100Mi, with a limit of 500Mi.
-        zh: 容器的内存**请求量**是节点为它预留的量，**上限**是它最多可以使用的量。`db` 请求了 700Mi；每个 `web` Pod 请求 100Mi，上限是 500Mi。
+        en: A container's memory **request** is what its node reserves for it. Its **limit** is the most that it may use. `db` requests 700Mi. Each `web` Pod requests 100Mi, with a limit of 420Mi.
+        zh: 容器的内存**请求量**是节点为它预留的量，**上限**是它最多可以使用的量。`db` 请求了 700Mi；每个 `web` Pod 请求 100Mi，上限是 420Mi。
       assert:
         - { has: [{ ref: Pod shop/db, with: { spec: { containers: [{ resources: { requests: { memory: 700Mi } } }] } } }] }
-        - { has: [{ ref: Pod shop/web-*, count: 3, with: { spec: { containers: [{ resources: { requests: { memory: 100Mi }, limits: { memory: 500Mi } } }] } } }] }
+        - { has: [{ ref: Pod shop/web-*, count: 3, with: { spec: { containers: [{ resources: { requests: { memory: 100Mi }, limits: { memory: 420Mi } } }] } } }] }
     - ask:
         en: "`db` grows to 680Mi of its requested 700Mi, and `web-a` to 400Mi. Together, that is more than `node-1` has. Which Pod does the kubelet evict?"
         zh: "`db` 请求了 700Mi，用到了 680Mi；`web-a` 用到了 400Mi。两者之和超过了 `node-1` 的内存。kubelet 会驱逐哪个 Pod？"
@@ -117,19 +117,19 @@ lesson:
     - at: 30s
       say:
         en: "**A container restart** is no eviction. Its trace is a restart count, and `OOMKilled` as the last state. For a third way, try to drain `node-2`."
-        zh: "**容器重启**并不是驱逐。它的痕迹是重启次数，以及上一次状态中的 `OOMKilled`。再看第三种方式：试着排空 `node-2`。"
+        zh: "**容器重启**并不是驱逐。它的痕迹是重启次数，以及上一次状态中的 `OOMKilled`。再看第三种方式：试着腾空 `node-2`。"
       assert: [{ keeps: [Pod shop/web-b] }, { never: evicted Pod shop/web-b }]
       options:
-        - label: { en: Drain `node-2`, zh: 排空 `node-2` }
+        - label: { en: Drain `node-2`, zh: 腾空 `node-2` }
           on: Node node-2
           kubectl: kubectl drain node-2
           steps:
             - at: evictionRefused Pod shop/web-b
               say:
                 en: The budget needs every `web` Pod, so the API server refuses. Only a drain, or another client of the Eviction API, can be stopped like this.
-                zh: 预算需要全部 `web` Pod，所以 API 服务器拒绝了请求。只有排空，或者 Eviction API 的其他客户端，才能被这样拦住。
+                zh: 预算需要全部 `web` Pod，所以 API 服务器拒绝了请求。只有腾空，或者 Eviction API 的其他客户端，才能被这样拦住。
               assert: [{ never: evicted Pod shop/web-b, at: ">= 0s" }]
-        - label: { en: "Relax the budget, then drain", zh: 先放宽预算再排空 }
+        - label: { en: "Relax the budget, then drain", zh: 先放宽预算再腾空 }
           on: Node node-2
           kubectl:
             - kubectl patch pdb web-budget --type=merge -p '{"spec":{"minAvailable":2}}'
@@ -137,7 +137,7 @@ lesson:
     - at: evicted Pod shop/web-b
       say:
         en: "**A drain** deletes the Pod, so its trace is brief. The Pod's `DisruptionTarget` condition says `EvictionByEvictionAPI`. Afterwards, only the cordoned node remains."
-        zh: "**排空**会删除 Pod，所以痕迹很短暂：Pod 的 `DisruptionTarget` 状况写着 `EvictionByEvictionAPI`。之后就只剩下被封锁的节点。"
+        zh: "**腾空**会删除 Pod，所以痕迹很短暂：Pod 的 `DisruptionTarget` 状况写着 `EvictionByEvictionAPI`。之后就只剩下被封锁的节点。"
       assert: [{ has: [{ ref: Pod shop/web-b, with: { status: { conditions: [{ type: DisruptionTarget, reason: EvictionByEvictionAPI }] } } }] }]
     - at: 70s
       ask:
@@ -156,8 +156,8 @@ lesson:
             zh: 因污点而驱逐的控制器发送的是普通的 DELETE 请求，从不读取预算。
         - { value: 1, label: { en: "Yes", zh: 会 } }
       why:
-        en: A budget restrains only clients of the Eviction API, such as a drain.
-        zh: 预算只约束使用 Eviction API 的客户端，例如排空。
+        en: A budget can stop only clients of the Eviction API, such as a drain. The scheduler also weighs it when it *preempts* Pods to make room, but can override it.
+        zh: 预算只能拦住使用 Eviction API 的客户端，例如腾空。调度器为腾出空间而*抢占* Pod 时也会考虑预算，但可以不遵守它。
     - at: evicted Pod shop/web-c
       say:
         en: "**A NoExecute taint** leaves the condition `DisruptionTarget` too, but with the reason `DeletionByTaintManager`. On a dead node, the Pod stays Terminating."
@@ -189,15 +189,15 @@ lesson:
             assert: [{ happens: evicted Pod shop/web-a (memory) }]
           - value: 600Mi
             say:
-              en: A sudden spike hits the limit before the kubelet's next check, so the Pod stays.
-              zh: 用量突增，赶在 kubelet 下一次检查之前撞上了上限，因此 Pod 保留了下来。
+              en: A sudden spike hits the limit first. The container restarts, so the Pod stays.
+              zh: 用量突增，先撞上了上限。容器随之重启，因此 Pod 保留了下来。
             assert: [{ never: evicted }]
         set: { until: 20s }
         after: 1s
         actions: [*dbGrows, { useMemory: { namespace: shop, pod: web-a, quantity: $value } }]
     - say:
-        en: "**Recap.** A restart count points to the container, an Evicted Pod to the kubelet, a cordoned node to a drain, and a tainted node to the control plane. A budget stops only the drain."
-        zh: "**小结。** 重启次数指向容器，Evicted 状态的 Pod 指向 kubelet，被封锁的节点指向排空，带污点的节点指向控制平面。预算只能拦住排空。"
+        en: "**Recap.** A restart count points to the container, an Evicted Pod to the kubelet, a cordoned node to a drain, and a NoExecute taint to the control plane. A budget stops only the drain."
+        zh: "**小结。** 重启次数指向容器，Evicted 状态的 Pod 指向 kubelet，被封锁的节点指向腾空，NoExecute 污点指向控制平面。预算只能拦住腾空。"
   challenge:
     task:
       en: Every night, `report` and `web-a` both exceed their requests, and `node-1` runs out of memory. Change `web-a` so that it keeps running.
@@ -241,6 +241,7 @@ lesson:
                 - *db
                 - *report
                 - { apiVersion: v1, kind: Pod, metadata: *name, status: *ready, spec: { nodeName: node-1, containers: [{ name: web, resources: { requests: { memory: 270Mi } } }] } }
+    allow: {}
     goals:
       - say: { en: "`web-a` is not evicted", zh: "`web-a` 没有被驱逐" }
         never: evicted Pod shop/web-a

@@ -210,6 +210,7 @@ lesson:
           zh: 重启控制器管理器
         on: controller
         actions: [{ fault: { restartControllers: {} } }]
+    allow: { change: [Pod shop/*, ReplicaSet shop/web], delete: [Pod shop/*] }
     goals:
       - say:
           en: "`web` wants 5 Pods, and has 5"
@@ -265,4 +266,4 @@ lesson:
       - do: [kubectl delete pod web-87lvh]
         why:
           en: The controller treats a Terminating Pod as deleted, so it still expects one creation.
-          zh: 控制器把正在终止的 Pod 当作已删除，所以它仍在等待一次创建。
+          zh: 控制器把 Terminating 状态的 Pod 当作已删除，所以它仍在等待一次创建。

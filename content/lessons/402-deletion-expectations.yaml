@@ -2,6 +2,7 @@
 kubeloupe: v1
 controllers: [replicaset, kubelet]
 stepByRequest: true
+latency: { podStart: 2s }
 until: 45s
 objects:
   - &web
@@ -191,16 +192,12 @@ lesson:
     wait: 15s
     moves:
       - { name: scale, label: *scale, on: ReplicaSet shop/web, kubectl: kubectl scale replicaset web --replicas=2 }
-      - { name: delete, label: { en: Delete it, zh: 删除它 }, on: Pod shop/web-b, kubectl: kubectl delete pod web-b }
+      - { name: delete, label: { en: Delete it, zh: 删除它 }, on: Pod shop/web-b, kubectl: kubectl delete pod web-b --wait=false }
       - name: cost
         label: { en: Lower its `pod-deletion-cost`, zh: 降低它的 `pod-deletion-cost` }
         on: Pod shop/web-b
-        actions:
-          - update:
-              apiVersion: v1
-              kind: Pod
-              metadata:
-                { name: web-b, namespace: shop, labels: *labels, ownerReferences: *owner, annotations: { controller.kubernetes.io/pod-deletion-cost: "-1" } }
+        kubectl: kubectl annotate pod web-b controller.kubernetes.io/pod-deletion-cost=-1 --overwrite
+    allow: { change: [Pod shop/*, ReplicaSet shop/web], delete: [Pod shop/web-b], minReady: { ReplicaSet shop/web: 2 } }
     goals:
       - say: { en: "`web` wants 2 Pods, and `web-b` is deleted", zh: "`web` 需要 2 个 Pod，且 `web-b` 被删除" }
         has:
@@ -226,8 +223,8 @@ lesson:
     wrong:
       - do: [scale]
         why:
-          en: With nothing else to set the Pods apart, the controller picked the newest.
-          zh: 这些 Pod 没有其他区别，于是控制器选中了最新的那个。
+          en: The controller cannot know about the leak. It prefers a much newer Pod, and picks at random among Pods of about the same age.
+          zh: 控制器并不知道内存泄漏。它优先选择明显较新的 Pod；年龄相近时，则随机挑选。
       - do: [delete, scale]
         why:
           en: Expectations do not cover your deletion. The cache still had 3 Pods, so the controller deleted one more.

@@ -163,6 +163,7 @@ lesson:
           en: Apply the original manifest
           zh: 应用最初的清单
         on: Deployment shop/web
+        command: kubectl replace -f web.yaml
         actions: [{ update: *original }]
       - name: label
         label:
@@ -175,55 +176,26 @@ lesson:
           en: "Set `imagePullPolicy: IfNotPresent`"
           zh: "设置 `imagePullPolicy: IfNotPresent`"
         on: Deployment shop/web
-        actions:
-          - update:
-              apiVersion: apps/v1
-              kind: Deployment
-              metadata: { name: web, namespace: shop, uid: web }
-              spec:
-                replicas: 2
-                selector: { matchLabels: { app: web } }
-                template:
-                  metadata: { labels: { app: web } }
-                  spec: { containers: [{ name: web, image: "web:v1", imagePullPolicy: IfNotPresent }] }
+        kubectl: kubectl patch deployment web -p '{"spec":{"template":{"spec":{"containers":[{"name":"web","imagePullPolicy":"IfNotPresent"}]}}}}'
       - name: annotate
         label:
           en: Add an annotation to the template
           zh: 为模板添加注解
         on: Deployment shop/web
-        actions:
-          - update:
-              apiVersion: apps/v1
-              kind: Deployment
-              metadata: { name: web, namespace: shop, uid: web }
-              spec:
-                replicas: 2
-                selector: { matchLabels: { app: web } }
-                template:
-                  metadata: { labels: { app: web }, annotations: { example.com/config: new } }
-                  spec: { containers: [{ name: web, image: "web:v1" }] }
+        kubectl: kubectl patch deployment web -p '{"spec":{"template":{"metadata":{"annotations":{"example.com/config":"new"}}}}}'
       - name: image
         label:
           en: Change the image to `web:v2`
           zh: 把镜像改为 `web:v2`
         on: Deployment shop/web
-        actions:
-          - update:
-              apiVersion: apps/v1
-              kind: Deployment
-              metadata: { name: web, namespace: shop, uid: web }
-              spec:
-                replicas: 2
-                selector: { matchLabels: { app: web } }
-                template:
-                  metadata: { labels: { app: web } }
-                  spec: { containers: [{ name: web, image: "web:v2" }] }
+        kubectl: kubectl set image deployment/web web=web:v2
       - name: scale
         label:
           en: Scale to 4 replicas
           zh: 扩容到 4 个副本
         on: Deployment shop/web
         kubectl: kubectl scale deployment web --replicas=4
+    allow: { change: [Deployment shop/web], minReady: { Deployment shop/web: 1 } }
     goals:
       - say:
           en: A second ReplicaSet takes over
@@ -242,20 +214,6 @@ lesson:
           - { ref: Pod shop/web-5669f7dd7f-769nl, with: *live, count: 0 }
           - { ref: Pod shop/web-5669f7dd7f-p7wr2, with: *live, count: 0 }
           - { ref: Deployment shop/web, with: *live }
-      - say:
-          en: You delete nothing yourself
-          zh: 你不亲自删除任何对象
-        never: request (delete)
-        why:
-          en: Deleting Pods yourself can take the app down. A rollout starts a new Pod before it stops an old one.
-          zh: 亲自删除 Pod 可能导致应用中断。滚动更新会先启动新的 Pod，再停止旧的。
-      - say:
-          en: The Deployment is never scaled to 0
-          zh: Deployment 从未被缩容到 0
-        never: scaled (0)
-        why:
-          en: That replaces the Pods with an outage in between.
-          zh: 这样虽然替换了 Pod，但中间会出现服务中断。
       - say:
           en: The image stays `web:v1`
           zh: 镜像保持为 `web:v1`

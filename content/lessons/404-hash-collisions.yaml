@@ -147,8 +147,8 @@ lesson:
         zh: 控制器按模板查找 ReplicaSet，与名称无关。因此，即使 Kubernetes 升级改变了哈希结果，也不会仅因此就替换 Pod。
     - at: rolledOut
       say:
-        en: "**Recap.** A collision is rare and harmless. The controller raises `collisionCount`, and hashes again. A hash only provides a name, so do not use it to compare templates."
-        zh: "**小结。** 冲突既罕见又无害：控制器增加 `collisionCount`，再重新计算哈希。哈希值只是用来起名的，不要用它来比较模板。"
+        en: "**Recap.** Equal hashes are rare, but a released ReplicaSet can hold the name too. The controller raises `collisionCount`, and hashes again. A hash only provides a name, so do not use it to compare templates."
+        zh: "**小结。** 哈希值相同的情况很罕见，但被释放的 ReplicaSet 也可能占着这个名称。控制器会增加 `collisionCount`，再重新计算哈希。哈希值只是用来起名的，不要用它来比较模板。"
   challenge:
     task:
       en: A script assumes that a template always gets the same hash. Prove it wrong. Run the original `web:v1` template in a ReplicaSet with another name.
@@ -161,6 +161,7 @@ lesson:
       - { name: v2, label: { en: Apply `web:v2`, zh: 应用 `web:v2` }, on: Deployment shop/web, actions: [{ update: *v2 }] }
       - { name: v3, label: *applyV3, on: Deployment shop/web, actions: [{ update: *v3 }] }
       - { name: delete, label: { en: Delete it, zh: 删除它 }, on: ReplicaSet *, kubectl: kubectl delete replicaset $name }
+    allow: { change: [Deployment shop/web], delete: [ReplicaSet shop/*], minReady: { Deployment shop/web: 0 } }
     goals:
       - say: { en: The original template runs under another hash, zh: 最初的模板以另一个哈希值运行 }
         has:

@@ -56,7 +56,7 @@ fn built_in_lessons_agree_with_the_simulation() {
             tree["lesson"]["variants"].is_array(),
             &mut report,
         );
-        check_review(&script, &mut report);
+        check_review(&script, &tree, &mut report);
         // A file name starts with a number, such as `201-`.
         let expected_pictures = Vec::from_iter(
             EXPECTED_IN_PICTURES
@@ -98,8 +98,13 @@ fn built_in_incidents_agree_with_the_simulation() {
         let path = entry.unwrap().path();
         let name = path.file_stem().unwrap().to_str().unwrap();
         let mut report = |problem: String| problems.push(format!("{name}: {problem}"));
-        let script = read_script(&fs::read_to_string(&path).unwrap());
-        check_review(&script, &mut report);
+        let text = fs::read_to_string(&path).unwrap();
+        let script = read_script(&text);
+        check_review(
+            &script,
+            &read_tree(source(&text), Limits::default()).unwrap(),
+            &mut report,
+        );
         let [english, chinese] = ["en", "zh"].map(|lang_tag| {
             let file = script.compile(lang_tag, serde_json::from_value(json!({})).unwrap());
             serde_json::from_str::<Value>(&file.unwrap()).unwrap()["lesson"].take()
@@ -131,8 +136,9 @@ fn built_in_incidents_agree_with_the_simulation() {
     assert!(problems.is_empty(), "{}", problems.join("\n"));
 }
 
-/// Checks that `kubeloupe run` reports no failure or warning, and that the challenge has a wrong solution.
-fn check_review(script: &Script, report: &mut dyn FnMut(String)) {
+/// Checks that `kubeloupe run` reports no failure or warning, and that the challenge fails on harm, has a wrong
+/// solution, and shows a command for each move that sends a request.
+fn check_review(script: &Script, tree: &Value, report: &mut dyn FnMut(String)) {
     let review = script.review(En).unwrap();
     for check in review.checks.iter().filter(|check| !check.ok) {
         report(format!("{}: {}", check.field, check.message));
@@ -143,6 +149,16 @@ fn check_review(script: &Script, report: &mut dyn FnMut(String)) {
         .chain(&script.failed_expectations(En).unwrap())
     {
         report(warning.message.clone());
+    }
+    let challenge = &tree["lesson"]["challenge"];
+    if !challenge["allow"].is_object() {
+        report("the challenge needs `allow`".into());
+    }
+    for offered in array_items(&challenge["moves"]).filter(|_| challenge["kubectl"] != false) {
+        let is_fault = array_items(&offered["actions"]).all(|action| action["fault"].is_object());
+        if !is_fault && offered["command"].is_null() {
+            report(format!("the move {} cannot be typed", offered["name"]));
+        }
     }
     if !review.checks.iter().any(|check| check.field.contains(".wrong[")) {
         report("the challenge needs a wrong solution".into());

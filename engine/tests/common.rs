@@ -31,3 +31,22 @@ pub(crate) fn docs_example(text: &str) -> &'static str {
     let mut blocks = blocks.map(|rest| rest.split_once("```").unwrap().0);
     blocks.find(|block| block.contains(text)).unwrap()
 }
+
+/// Turns `KUBE_EDITOR='sed -i s/OLD/NEW/' kubectl edit …` into the prompt's input: the command, and then the text that
+/// `open_editor` returns for it, with the first literal `OLD` of each line replaced. Any other input is unchanged.
+pub(crate) fn with_edited_text(input: &str, open_editor: impl FnOnce(&str) -> Option<String>) -> String {
+    let Some((script, command)) = input
+        .strip_prefix("KUBE_EDITOR='sed -i s/")
+        .and_then(|rest| rest.split_once("/' "))
+    else {
+        return input.to_owned();
+    };
+    let (old, new) = script.split_once('/').unwrap();
+    let lines = open_editor(command).map(|text| {
+        String::from_iter(
+            text.lines()
+                .map(|line| format!("\n{}", line.replacen(old, new, 1))),
+        )
+    });
+    command.to_owned() + &lines.unwrap_or_default()
+}

@@ -21,6 +21,7 @@ const CLUSTER: &[u8] = include_bytes!("../../tests/kubectl/cluster.json");
 const TRANSCRIPT: &str = include_str!("../../tests/kubectl/transcript.txt");
 const ROLLOUT_OBJECTS: &[u8] = include_bytes!("../../tests/kubectl/rollouts.json");
 const ROLLOUT_TRANSCRIPT: &str = include_str!("../../tests/kubectl/rollouts.txt");
+const REPAIR_TRANSCRIPT: &str = include_str!("../../tests/kubectl/repairs.txt");
 const INSPECTION_TRANSCRIPT: &str = include_str!("../../tests/kubectl/inspection.txt");
 
 /// Reads a scenario whose only listed file has the content `file`.

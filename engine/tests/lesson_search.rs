@@ -116,13 +116,13 @@ fn feedback_describes_the_readers_run() {
     let absent_owner = r#"[{"apiVersion":"v1","kind":"ConfigMap","name":"none","uid":"none"}]"#;
     let patched = message(COLLECTOR, &[&patch("page", absent_owner)]);
     assert!(
-        patched.starts_with("right") && !patched.contains("rebuilt"),
+        patched.starts_with("wrong") && patched.contains("invalid or unsuitable owner"),
         "{patched}"
     );
     assert!(message(COLLECTOR, &[&patch("theme", "[]"), "restart", "wait"]).contains("rebuilt"));
 
     let unblock = r#"kubectl patch clusterrole reader --type=json -p '[{"op":"replace","path":"/metadata/ownerReferences/0/blockOwnerDeletion","value":false}]'"#;
-    assert!(message(INVALID_REFERENCES, &[unblock]).contains("still has an owner reference"));
+    assert!(message(INVALID_REFERENCES, &[unblock]).contains("still names App web as an owner"));
 }
 
 #[test]

@@ -248,7 +248,7 @@ fn mistakes_are_reported_with_line_and_field() {
         ("fate: deleted", "fate: delted"),
         ("keeps: [Pod shop/report-a]", "keeps: [Pod report-a]"),
         ("keeps: [Pod shop/report-a]", "happens: removed, times: often"),
-        ("keeps: [Pod shop/report-a]", "happens: removed, times: '<= 2'"),
+        ("keeps: [Pod shop/report-a]", "happens: removed, times: '>= 2'"),
         ("fate: deleted", "fate: untouched"),
         ("[[kubectl delete job report]]", "[kubectl delete job report]"),
         ("[[kubectl delete job report]]", "[[kubectl delete job typo]]"),
@@ -264,8 +264,8 @@ fn mistakes_are_reported_with_line_and_field() {
     });
     expect![[r#"
         a.yaml:12: files: A lesson cannot load other files. Put their content under `objects`.
-        a.yaml:30: lesson.challenge.set.files: A lesson cannot load other files. Put their content under `objects`.
-        a.yaml:30: lesson.challenge.set.actions[0].delete: unknown kind Jab. Specify its apiVersion, or declare it under `kinds`.
+        a.yaml:31: lesson.challenge.set.files: A lesson cannot load other files. Put their content under `objects`.
+        a.yaml:31: lesson.challenge.set.actions[0].delete: unknown kind Jab. Specify its apiVersion, or declare it under `kinds`.
         a.yaml:17: lesson.variants[0].set.flags.concurrent-gc-syncs: expected an integer, found a string.
         a.yaml:17: lesson.variants: `a` appears twice. Rename or remove one.
         a.yaml:17: lesson.view: unknown variant `zones`, expected one of `deletion`, `nodes`, `expectations`, `hash`.
@@ -273,7 +273,7 @@ fn mistakes_are_reported_with_line_and_field() {
         a.yaml:16: lesson.question: invalid type: integer `12`, expected a string. Put the value in quotes.
         a.yaml:16: lesson.question: invalid length 1001, expected 1 to 1000 characters.
         a.yaml: The file is larger than 256 KiB. Use fewer objects, or `generate`.
-        a.yaml:22: lesson.steps[1].answer: unknown field `answer`, expected one of `at`, `nth`, `in`, `say`, `ask`, `all`, `next`, `time`, `count`, `detail`, `before`, `choices`, `why`, `options`, `slider`, `goals`, `assert`.
+        a.yaml:22: lesson.steps[1].answer: unknown field `answer`, expected one of `at`, `nth`, `in`, `say`, `ask`, `all`, `next`, `time`, `count`, `detail`, `before`, `choices`, `why`, `options`, `slider`, `race`, `goals`, `assert`.
         a.yaml:20: lesson.steps[1].ask: This field requires `why`.
         a.yaml:21: lesson.steps[1].all: This field requires `ask`.
         a.yaml:19: lesson.steps[1].at: The event `removed Job shop/report` does not happen that often. Set `nth` to at most 1.
@@ -286,9 +286,9 @@ fn mistakes_are_reported_with_line_and_field() {
         a.yaml:28: lesson.challenge.goals[0].expect[0].fate: unknown fate `delted`. Did you mean `deleted`?
         a.yaml:29: lesson.challenge.goals[1].keeps: `Pod report-a` is not among the scenario's objects. Write `Kind namespace/name`, or `Kind name` if it is cluster-scoped. Did you mean `Pod shop/report-a`?
         a.yaml:29: lesson.challenge.goals[1].times: Invalid value `often`. Examples: 3, "<= 3", ">= 3".
-        32: lesson.challenge.wrong[0]: Meets every goal.
+        32: lesson.challenge.right[0]: Does not meet: The Pod still exists
         28: lesson.challenge.goals: Every goal is met before the reader does anything. Add a goal that requires a change.
-        a.yaml:32: lesson.challenge.wrong[0]: invalid type: string "kubectl delete job report", expected a list.
-        32: lesson.challenge.wrong[0]: `kubectl delete job typo` failed: Error from server (NotFound): jobs.batch "typo" not found
-        31: lesson.challenge.right[0]: Does not meet: The Pod still exists"#]].assert_eq(&first_lines.join("\n"));
+        a.yaml:33: lesson.challenge.wrong[0]: invalid type: string "kubectl delete job report", expected a list.
+        33: lesson.challenge.wrong[0]: `kubectl delete job typo` failed: Error from server (NotFound): jobs.batch "typo" not found
+        32: lesson.challenge.right[0]: Does not meet: The Pod still exists; Everything else is left alone. A controller has deleted Pod shop/report-a, which is still needed."#]].assert_eq(&first_lines.join("\n"));
 }

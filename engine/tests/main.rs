@@ -1,6 +1,9 @@
 //! The engine's integration tests. They form one binary, so that the engine is linked once.
 
 mod built_in_lessons;
+mod challenge_harm;
+mod challenge_prompt;
+mod challenge_routes;
 mod common;
 mod control_loop_picture;
 mod deletion_picture;
@@ -17,6 +20,7 @@ mod lesson_results;
 mod lesson_scenes;
 mod lesson_search;
 mod lesson_sliders;
+mod lesson_variations;
 mod lessons;
 mod nodes_picture;
 mod session;

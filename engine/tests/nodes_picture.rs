@@ -92,8 +92,8 @@ fn each_zone_shows_its_state_queue_and_rate() {
 fn a_node_passes_the_rate_limiter_before_its_box_shows_the_taint() {
     let (story, mut clip) = (example_story("three-zones"), Clip::default());
     let (from, to) = (
-        event_index(&story, "tainted", 1),
         event_index(&story, "tainted", 2),
+        event_index(&story, "tainted", 3),
     );
     story.animate(&mut clip, from, to, DESKTOP, Lang::En);
     let stage = |drawing: Drawing| {
@@ -109,7 +109,7 @@ fn a_node_passes_the_rate_limiter_before_its_box_shows_the_taint() {
     stages.dedup();
     assert_eq!(
         stages,
-        [(false, 8, 2), (true, 8, 2), (false, 7, 2), (false, 7, 3)]
+        [(false, 7, 3), (true, 7, 3), (false, 6, 3), (false, 6, 4)]
     );
 }
 

@@ -1,5 +1,5 @@
-//! Requests tab completions for a kubectl command line, and runs it. Every action that the command returns must be
-//! valid in a scenario.
+//! Requests tab completions for an input of the prompt, and runs it. Lines after the first are the text that it reads.
+//! Every action that the command returns must be valid in a scenario.
 #![no_main]
 
 use kubeloupe_core::sim::{Schedule, World};
@@ -60,8 +60,12 @@ fn cluster() -> (World, Epoch) {
 
 fn commands() -> Vec<Vec<u8>> {
     let lines = include_str!("../../tests/kubectl/transcript.txt").lines();
-    lines
+    let commands = lines
         .chain(include_str!("../../tests/kubectl/inspection.txt").lines())
-        .filter_map(|line| Some(line.strip_prefix("$ ")?.into()))
-        .collect()
+        .chain(include_str!("../../tests/kubectl/repairs.txt").lines())
+        .filter_map(|line| line.strip_prefix("$ "));
+    let with_text = ["edit cm a", "apply -f - <<EOF", "cat <<EOF | kubectl replace -f -"].map(|command| {
+        format!("{command}\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\n  labels: {{ tier: b }}\nEOF")
+    });
+    commands.map(str::to_owned).chain(with_text).map(String::into_bytes).collect()
 }

@@ -20,8 +20,9 @@ test("the search finds only the accepted wins of the built-in challenges", async
     const limit = path.includes("incidents") ? ["--moves", "1"] : [];
     const { code, stdout, stderr } = await kubeloupe(["run", "--explore", ...limit, path]);
     assert.equal(code, 0, `${name}: ${stderr}`);
-    const { completedMoves, wins } = JSON.parse(stdout).exploration;
-    lines.push(`# ${name}, complete up to length ${completedMoves}`, ...wins.map((win) => win.do.join("; ")), "");
+    const { completedMoves, wins, harmfulCommands } = JSON.parse(stdout).exploration;
+    lines.push(`# ${name}, complete up to length ${completedMoves}`, ...wins.map((win) => win.do.join("; ")));
+    lines.push(...harmfulCommands.wins.map((win) => `harmless: ${win.command}`), "");
   }
   if (process.env.UPDATE_EXPECT) writeFileSync(EXPECTED, lines.join("\n"));
   assert.deepEqual(lines, readFileSync(EXPECTED, "utf8").split("\n"));

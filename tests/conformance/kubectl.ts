@@ -54,9 +54,10 @@ async function createPodsWithStatus(plane: ControlPlane, path: string): Promise<
 export async function recordTranscript(plane: ControlPlane, path: string): Promise<void> {
   let transcript = `${await plane.version()}\n`;
   for (const [, command = ""] of readFileSync(path, "utf8").matchAll(/^\$ (.*)/gm)) {
-    if (/^kubectl (get|describe|events)/.test(command)) await plane.settle(QUIET_SECONDS, 0);
-    const line = command.replace("kubectl", 'kubectl --kubeconfig="$KUBECONFIG"');
-    transcript += `$ ${command}\n${await plane.shell(`${line} 2>&1 || echo "[exit code $?]"`, "admin")}`;
+    if (/^kubectl (get|describe|events|rollout (history|status))/.test(command)) await plane.settle(QUIET_SECONDS, 0);
+    // Before an unknown command, a flag would cause another error.
+    const line = command.replaceAll(/\bkubectl( [a-z][a-z-]*)?(?= |$)/g, '$& --kubeconfig="$$KUBECONFIG"');
+    transcript += `$ ${command}\n${await plane.shell(`{ ${line}; } 2>&1 || echo "[exit code $?]"`, "admin")}`;
     // The output of a JSONPath template can end without a newline.
     if (!transcript.endsWith("\n")) transcript += "\n";
   }

@@ -14,6 +14,7 @@ import { compareDrains } from "./drains.ts";
 import { recordKubectl } from "./kubectl.ts";
 import { recordKubectlDrains } from "./kubectl-drains.ts";
 import { recordKubectlInspection } from "./kubectl-inspection.ts";
+import { recordKubectlRepairs } from "./kubectl-repairs.ts";
 import { checkLessons } from "./lessons.ts";
 import { prepareLive, runChecks } from "./live.ts";
 import { compareOutages } from "./nodes.ts";
@@ -24,6 +25,12 @@ import { checkPuzzles } from "./puzzles.ts";
 import { record } from "./record.ts";
 import { ROUND } from "./targets.ts";
 
+const KUBECTL_CLUSTERS = {
+  main: recordKubectl,
+  drains: recordKubectlDrains,
+  inspection: recordKubectlInspection,
+  repairs: recordKubectlRepairs,
+};
 const SUITES = ["deletions", "drains", "diagnosis", "nodes", "plugin", "app", "lessons", "puzzles"];
 const DEFAULT_DRAINS = 14;
 const MAX_DRAINS = 99;
@@ -36,7 +43,7 @@ Runs all suites unless some are named.
   --drains N         drains in each cluster (default: ${DEFAULT_DRAINS}, maximum: ${MAX_DRAINS})
   --recordings DIR   where dumps and outcomes are saved (default: target/conformance/recordings)
   --compare-only     compare saved recordings; start no control plane
-  --record-kubectl   record tests/kubectl again; run no suite
+  --record-kubectl C record tests/kubectl again, and run no suite; C is all, ${Object.keys(KUBECTL_CLUSTERS).join(", ")}
   --built DIR        use web/npm/dist and dist/app of this checkout instead of building them
 
 The Kubernetes binaries are taken from KUBE_BIN, or from the PATH. The puzzles suite also needs Go.`;
@@ -50,7 +57,7 @@ function parseOptions() {
       drains: { type: "string", default: String(DEFAULT_DRAINS) },
       recordings: { type: "string", default: join(__dirname, "recordings") },
       "compare-only": { type: "boolean" },
-      "record-kubectl": { type: "boolean" },
+      "record-kubectl": { type: "string" },
       built: { type: "string" },
       help: { type: "boolean", short: "h" },
     },
@@ -58,6 +65,8 @@ function parseOptions() {
   const available = values["compare-only"] ? ["deletions", "drains", "nodes"] : SUITES;
   const unknown = positionals.find((name) => !available.includes(name));
   if (unknown) throw new Error(`Cannot run the suite "${unknown}". Choose from: ${available.join(", ")}.`);
+  const cluster = values["record-kubectl"] ?? "all";
+  if (cluster !== "all" && !(cluster in KUBECTL_CLUSTERS)) throw new Error(`Unknown cluster "${cluster}". See --help.`);
   if (!/^\w+(,\w+)*$/.test(values.seeds)) throw new Error("--seeds takes a comma-separated list, such as 1,2,3.");
   const deletions = Number(values.deletions);
   if (!Number.isInteger(deletions) || deletions < 1 || deletions > ROUND.length) {
@@ -93,11 +102,10 @@ async function main(): Promise<boolean> {
   const scratch = (name: string) => join(__dirname, "control-planes", name);
   if (options["record-kubectl"]) {
     const folder = resolve(process.env.KUBELOUPE_ROOT ?? ".", "tests/kubectl");
-    await withControlPlane(findBinaries(), scratch("kubectl"), (plane) => recordKubectl(plane, folder));
-    await withControlPlane(findBinaries(), scratch("kubectl-drains"), (plane) => recordKubectlDrains(plane, folder));
-    await withControlPlane(findBinaries(), scratch("kubectl-inspection"), (plane) =>
-      recordKubectlInspection(plane, folder),
-    );
+    for (const [name, recordCluster] of Object.entries(KUBECTL_CLUSTERS)) {
+      if (!["all", name].includes(options["record-kubectl"])) continue;
+      await withControlPlane(findBinaries(), scratch(`kubectl-${name}`), (plane) => recordCluster(plane, folder));
+    }
     return true;
   }
   const binaries = options["compare-only"] ? undefined : findBinaries();

@@ -8,6 +8,7 @@ import { assertAccessible } from "./helpers/axe.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
 import { choose, DESKTOP, dock, finish as showEnd } from "./helpers/deletion-stage.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
+import { player } from "./helpers/lesson.mjs";
 import { chooseMore, idle, openFiles, sourceName } from "./helpers/shell.mjs";
 
 const browser = await startBrowser(after);
@@ -127,5 +128,48 @@ test("the workbench's prompt and glossary", async (t) => {
     await chooseMore(page, "Glossary");
     await page.locator(".glossary summary").click();
     await page.locator(".glossary").getByText(heading, { exact: true }).waitFor();
+  });
+});
+
+test("an incident is inspected and repaired at the prompt", async (t) => {
+  const permissions = ["clipboard-read", "clipboard-write"];
+  const page = await openApp(browser, t, { ...DESKTOP, permissions, hash: "#/learn/incidents/certificate" });
+  const input = player(page).getByRole("textbox", { name: "Simulated kubectl command" });
+  const editor = page.getByRole("dialog").getByRole("textbox", { name: "Manifest in YAML" });
+  const printed = (text) => player(page).getByRole("log").getByText(text).last().waitFor();
+  const run = async (command) => {
+    await input.fill(command);
+    await input.press("Enter");
+  };
+
+  await t.test("a box offers the commands that show it", async () => {
+    await player(page).locator('[data-control="Secret shop/tls"]').click();
+    await page.getByRole("button", { name: /^get -o yaml/ }).click();
+    await printed("uid: e90b");
+  });
+
+  await t.test("an invalid edit keeps the text, and selects its line", async () => {
+    await run("kubectl edit secret tls");
+    const invalid = (await editor.inputValue()).replace("uid: e90b", "uid: a: b");
+    await editor.fill(invalid);
+    await page.getByRole("button", { name: "Save", exact: true }).click();
+    const line = invalid.split("\n").findIndex((text) => text.includes("a: b")) + 1;
+    await page.getByRole("dialog").getByRole("alert").getByText(`line ${line}`).waitFor();
+    await editor.press("Escape");
+    assert.equal(await editor.inputValue(), invalid);
+    assert.match(await editor.evaluate((area) => area.value.slice(area.selectionStart, area.selectionEnd)), /a: b$/);
+    await assertAccessible(page);
+    await editor.fill(invalid.replace("a: b", "7c41"));
+    await editor.press("Control+Enter");
+    await printed("secret/tls edited");
+  });
+
+  await t.test("a pasted here-document runs", async () => {
+    const text = "kubectl apply -f - <<EOF\napiVersion: v1\nkind: ConfigMap\nmetadata: { name: notes }\nEOF\n";
+    await page.evaluate((text) => navigator.clipboard.writeText(text), text);
+    await input.press("Control+V");
+    await printed("configmap/notes created");
+    await run("wait 3m");
+    await player(page).locator(".feedback", { hasText: "Solved" }).waitFor();
   });
 });

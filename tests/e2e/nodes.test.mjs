@@ -8,7 +8,8 @@ import { eventuallyEqual } from "./helpers/eventually.mjs";
 import { openFiles } from "./helpers/shell.mjs";
 
 const browser = await startBrowser(after);
-const DEFAULT_OUTCOME = "18 Pods evicted from zone-b, none from zone-c";
+const UNTIL_TAINTING_STOPS = ["10 nodes go down", "marked 3 nodes Unknown", "zone-c-04 takes", "tainting stops"];
+const DEFAULT_OUTCOME = "21 Pods evicted from zone-b and zone-c";
 
 async function openLens(t, context = {}) {
   const defaults = {
@@ -47,19 +48,19 @@ test("the default example throttles taints, evicts Pods and replaces them", asyn
   const { page, lens } = await openLens(t);
   await lens.getByText("Sample", { exact: true }).waitFor();
   await outcomeIs(lens, DEFAULT_OUTCOME);
-  await stepThrough(lens, "10 nodes go down", "tainting stops", "zone-b-01 takes", "zone-b-03 is next, in 10 s");
+  await stepThrough(lens, ...UNTIL_TAINTING_STOPS, "zone-b-03 is next, in 10 s");
   await eventuallyEqual(() => texts(lens, "state:"), ["Normal", "Full disruption", "Partial disruption"]);
   await eventuallyEqual(() => texts(lens, "gate:"), ["token", "10 s", "closed"]);
   await eventuallyEqual(
     async () => (await texts(lens, "queued:")).join(" "),
-    "b-03 b-04 b-05 b-06 c-01 c-02 c-03 c-04",
+    "b-03 b-04 b-05 b-06 c-01 c-02 c-03",
   );
   await lens.locator('[data-key="label:6"]', { hasText: "evicted in 290 s" }).waitFor();
   await assertAccessible(page);
 
   await page.keyboard.press("End");
-  await eventuallyEqual(() => lens.locator('[data-key^="pod:"]').count(), 54 + 18);
-  await lens.locator(".dock-caption", { hasText: "18 Pods were evicted" }).waitFor();
+  await eventuallyEqual(() => lens.locator('[data-key^="pod:"]').count(), 54 + 21);
+  await lens.locator(".dock-caption", { hasText: "21 Pods were evicted" }).waitFor();
 
   await button(lens, "Charts").click();
   await lens.locator('[data-plot="evicted"] .series', { hasText: "zone-b 18" }).waitFor();
@@ -70,7 +71,7 @@ test("the default example throttles taints, evicts Pods and replaces them", asyn
 
 test("Play moves a node from the queue into the gate", async (t) => {
   const { page, lens } = await openLens(t, { reducedMotion: "no-preference" });
-  await stepThrough(lens, "10 nodes go down", "tainting stops");
+  await stepThrough(lens, ...UNTIL_TAINTING_STOPS);
   await lens.locator(".picture:not([data-moving])").waitFor();
   await page.clock.install();
   await page.clock.pauseAt(Date.now() + 60_000);
@@ -86,7 +87,7 @@ test("Play moves a node from the queue into the gate", async (t) => {
 
 test("faults and commands apply at the shown time, and survive a link and a reload", async (t) => {
   const { page, lens } = await openLens(t, { permissions: ["clipboard-read", "clipboard-write"] });
-  await stepThrough(lens, "10 nodes go down", "tainting stops");
+  await stepThrough(lens, ...UNTIL_TAINTING_STOPS);
   await button(lens, "Recover: zone-b").click();
   await outcomeIs(lens, "no Pods evicted");
   await lens.locator(".dock-caption", { hasText: "6 nodes are reachable again" }).waitFor();
@@ -127,7 +128,7 @@ test("faults and commands apply at the shown time, and survive a link and a relo
 test("Settings changes faults, flags and the cluster, and compares two runs", async (t) => {
   const { page, lens } = await openLens(t);
   await button(lens, "Settings").click();
-  await button(lens, 'Remove "zone-b: Outage" at 1 s').click();
+  await button(lens, 'Remove "zone-b: Outage" at 11 s').click();
   await outcomeIs(lens, "up to 4 nodes not ready, no Pods evicted");
   await lens.getByText("Add a fault at any time").click();
   await lens.getByRole("spinbutton", { name: "Nodes", exact: true }).fill("2");

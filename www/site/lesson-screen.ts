@@ -1,6 +1,6 @@
 import * as messages from "../../web/npm/dist/locales/messages.js";
 import { create } from "../../web/npm/src/dom.js";
-import { scenarioOf, type TryRequest } from "../../web/npm/src/lesson/engine.js";
+import { scenarioOf, type TryRequest, textToParse } from "../../web/npm/src/lesson/engine.js";
 import { LessonPlayer } from "../../web/npm/src/lesson/player.js";
 import { changesOf, loadProgress, saveProgress } from "../../web/npm/src/lesson/progress.js";
 import type { Strings } from "../../web/npm/src/lesson/strings.js";
@@ -126,7 +126,7 @@ export class LessonScreen implements Screen {
       start: { page: this.#startPage ?? loadProgress(id).page },
       debrief: () => this.#debrief,
       ...labels(this.#lesson, this.#course),
-      engine: (onProgress) => prepareFor([file.source.text], language(), onProgress),
+      engine: (onProgress) => prepareFor([textToParse(file)], language(), onProgress),
       loadValues: async () => this.#lesson.loadValues?.(language(), layout()),
       onTry: (request) => this.#openInWorkbench(request),
       emit: (type, detail) =>

@@ -1,10 +1,22 @@
 //! The supported commands and flags, and their parser.
 
-use super::{Error, Result, usage_error};
+use super::{Error, Result, shell, usage_error};
+use kubeloupe_formats::error::closest_match;
 use kubeloupe_formats::text::Lang;
 use lexopt::{Arg, Parser};
 
-pub(super) const MAX_LINE_BYTES: usize = 10_000;
+/// The commands that need more than the control plane, each with a command that helps instead.
+const UNSIMULATED: [(&str, &str); 9] = [
+    ("logs exec attach cp debug port-forward", "describe pod NAME"),
+    ("top", "describe node NAME"),
+    ("explain", "get TYPE NAME -o yaml"),
+    ("diff kustomize", "apply --dry-run=server -f -"),
+    ("expose", "create service clusterip NAME --tcp=PORT"),
+    ("autoscale", "scale TYPE NAME --replicas=N"),
+    ("api-versions auth certificate proxy", "api-resources"),
+    ("config", "get namespaces"),
+    ("cluster-info version completion plugin", "get nodes"),
+];
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Verb {
@@ -25,23 +37,59 @@ pub(super) enum Verb {
     Undo,
     History,
     Create,
+    Edit,
+    Apply,
+    Replace,
+    Run,
+    SetEnv,
+    Status,
+    Pause,
+    Resume,
+    Wait,
+    ApiResources,
 }
 
 use Verb::{
-    Annotate, Cordon, Create, Delete, Describe, Drain, Events, Get, History, Label, Patch, Restart, Scale,
-    SetImage, Taint, Uncordon, Undo,
+    Annotate, ApiResources, Apply, Cordon, Create, Delete, Describe, Drain, Edit, Events, Get, History,
+    Label, Patch, Pause, Replace, Restart, Resume, Run, Scale, SetEnv, SetImage, Status, Taint, Uncordon,
+    Undo, Wait,
 };
 
 impl Verb {
-    pub(super) const ALL: [Verb; 17] = [
-        Get, Describe, Events, Delete, Patch, Scale, Label, Annotate, Taint, Cordon, Uncordon, Drain,
-        SetImage, Restart, Undo, History, Create,
+    pub(super) const ALL: [Verb; 27] = [
+        Get,
+        Describe,
+        Events,
+        Delete,
+        Edit,
+        Patch,
+        Apply,
+        Scale,
+        Label,
+        Annotate,
+        Taint,
+        Cordon,
+        Uncordon,
+        Drain,
+        SetImage,
+        SetEnv,
+        Status,
+        History,
+        Undo,
+        Restart,
+        Pause,
+        Resume,
+        Create,
+        Run,
+        Replace,
+        Wait,
+        ApiResources,
     ];
 
     fn synopsis(self) -> &'static str {
         match self {
             Get => {
-                "get TYPE [NAME] [-A] [-l SELECTOR] [-o wide|name|yaml|json|jsonpath=TEMPLATE] [--show-labels]"
+                "get TYPE [NAME] [-A] [-l SELECTOR] [-o wide|name|yaml|json|jsonpath=…|custom-columns=…] [-L LABEL] [-w]"
             }
             Describe => "describe TYPE [NAME] [-A] [-l SELECTOR]",
             Events => "events [--for TYPE/NAME] [--types=Normal,Warning] [-A]",
@@ -61,25 +109,42 @@ impl Verb {
             SetImage => "set image deployment/NAME CONTAINER=IMAGE",
             Restart => "rollout restart deployment/NAME",
             Undo => "rollout undo deployment/NAME [--to-revision=N]",
-            History => "rollout history deployment/NAME",
-            Create => "create -f FILE",
+            History => "rollout history deployment/NAME [--revision=N]",
+            Status => "rollout status deployment/NAME",
+            Pause => "rollout pause deployment/NAME",
+            Resume => "rollout resume deployment/NAME",
+            SetEnv => "set env deployment/NAME KEY=VALUE|KEY-",
+            Create => "create -f FILE|-, or create TYPE NAME",
+            Edit => "edit TYPE NAME",
+            Apply => "apply -f FILE|-",
+            Replace => "replace -f FILE|-",
+            Run => "run NAME --image=IMAGE [--labels=KEY=VALUE]",
+            Wait => "wait TYPE NAME --for=delete|condition=NAME [--timeout=DURATION]",
+            ApiResources => "api-resources [--namespaced] [--verbs=list] [-o name]",
         }
     }
 
     pub(super) fn name(self) -> &'static str {
-        let word_count = if matches!(self, SetImage | Restart | Undo | History) {
-            2
-        } else {
-            1
-        };
+        let word_count = 1 + usize::from(self.is_for_deployments());
         let synopsis = self.synopsis();
         let end = synopsis.match_indices(' ').nth(word_count - 1);
         &synopsis[..end.map_or(0, |(offset, _)| offset)]
     }
 
+    /// Whether it is a subcommand of `set` or `rollout`.
+    pub(super) fn is_for_deployments(self) -> bool {
+        matches!(
+            self,
+            SetImage | SetEnv | Restart | Undo | History | Status | Pause | Resume
+        )
+    }
+
     /// Whether a type without a name selects all objects of that type.
     pub(super) fn selects_all_by_default(self) -> bool {
-        matches!(self, Get | Describe | Restart | Undo | History)
+        matches!(
+            self,
+            Get | Describe | Edit | Restart | Undo | History | Status | Pause | Resume
+        )
     }
 
     pub(super) fn flags(self) -> impl Iterator<Item = &'static Flag> {
@@ -120,23 +185,57 @@ const FLAGS: &[Flag] = &[
     flag("delete-emptydir-data", None, FlagType::Bool, &[Drain]),
     flag("disable-eviction", None, FlagType::Bool, &[Drain]),
     flag("pod-selector", None, FlagType::Text, &[Drain]),
-    flag("timeout", None, FlagType::Text, &[Drain]),
+    flag("timeout", None, FlagType::Text, &[Drain, Delete, Status, Wait]),
     flag(
         "dry-run",
         None,
         FlagType::Optional("client"),
-        &[Cordon, Uncordon, Drain],
+        &[
+            Cordon, Uncordon, Drain, Delete, Patch, Apply, Replace, Create, Run, Scale, Label, Annotate,
+            Taint, SetImage, SetEnv, Undo,
+        ],
     ),
-    flag("output", Some('o'), FlagType::Text, &[Get]),
+    flag(
+        "output",
+        Some('o'),
+        FlagType::Text,
+        &[
+            Get,
+            Create,
+            Run,
+            Apply,
+            Replace,
+            ApiResources,
+            Patch,
+            Scale,
+            Label,
+            Annotate,
+            Taint,
+            SetImage,
+            SetEnv,
+        ],
+    ),
+    flag("watch", Some('w'), FlagType::Bool, &[Get, Events, Status]),
+    flag("request-timeout", None, FlagType::Text, &[Get, Events]),
+    flag("label-columns", Some('L'), FlagType::Text, &[Get]),
+    flag("show-kind", None, FlagType::Bool, &[Get]),
     flag("show-labels", None, FlagType::Bool, &[Get]),
-    flag("for", None, FlagType::Text, &[Events]),
+    flag("for", None, FlagType::Text, &[Events, Wait]),
     flag("types", None, FlagType::Text, &[Events]),
     flag("patch", Some('p'), FlagType::Text, &[Patch]),
-    flag("type", None, FlagType::Text, &[Patch]),
-    flag("replicas", None, FlagType::Integer, &[Scale]),
+    flag("type", None, FlagType::Text, &[Patch, Create]),
+    flag("replicas", None, FlagType::Integer, &[Scale, Create]),
     flag("overwrite", None, FlagType::Bool, &[Label, Annotate, Taint]),
     flag("to-revision", None, FlagType::Integer, &[Undo]),
-    flag("filename", Some('f'), FlagType::Text, &[Create]),
+    flag(
+        "filename",
+        Some('f'),
+        FlagType::Text,
+        &[Create, Apply, Replace, Delete],
+    ),
+    flag("current-replicas", None, FlagType::Integer, &[Scale]),
+    flag("revision", None, FlagType::Integer, &[History]),
+    flag("raw", None, FlagType::Text, &[Replace]),
     flag("namespace", Some('n'), FlagType::Text, &Verb::ALL),
     flag(
         "selector",
@@ -144,39 +243,80 @@ const FLAGS: &[Flag] = &[
         FlagType::Text,
         &[
             Get, Describe, Delete, Scale, Label, Annotate, Taint, Cordon, Uncordon, Drain, SetImage, Restart,
-            Undo, History,
+            Undo, History, SetEnv, Status, Pause, Resume, Edit, Wait, Create, Run,
         ],
     ),
-    flag("field-selector", None, FlagType::Text, &[Get]),
+    flag(
+        "field-selector",
+        None,
+        FlagType::Text,
+        &[Get, Delete, Label, Annotate, Wait],
+    ),
     flag("sort-by", None, FlagType::Text, &[Get]),
     flag(
         "all",
         None,
         FlagType::Bool,
-        &[Delete, Scale, Label, Annotate, Taint, SetImage],
+        &[Delete, Scale, Label, Annotate, Taint, SetImage, SetEnv, Wait],
     ),
     flag(
         "all-namespaces",
         Some('A'),
         FlagType::Bool,
-        &[Get, Describe, Events, Delete, Label, Annotate],
+        &[Get, Describe, Events, Delete, Label, Annotate, Wait],
     ),
-    flag("no-headers", None, FlagType::Bool, &[Get, Events]),
+    flag("no-headers", None, FlagType::Bool, &[Get, Events, ApiResources]),
     flag("now", None, FlagType::Bool, &[Delete]),
     flag("wait", None, FlagType::Bool, &[Delete]),
-    flag("ignore-not-found", None, FlagType::Bool, &[Delete]),
+    flag("ignore-not-found", None, FlagType::Bool, &[Delete, Get]),
+    flag("api-group", None, FlagType::Text, &[ApiResources]),
+    flag("namespaced", None, FlagType::Bool, &[ApiResources]),
+    flag("verbs", None, FlagType::Text, &[ApiResources]),
+    flag("image", None, FlagType::Text, &[Create, Run]),
+    flag("command", None, FlagType::Bool, &[Run]),
+    flag("labels", None, FlagType::Text, &[Run]),
+    flag("restart", None, FlagType::Text, &[Run]),
+    flag("env", None, FlagType::Text, &[Run]),
+    flag("port", None, FlagType::Text, &[Run]),
+    flag("from", None, FlagType::Text, &[Create]),
+    flag("from-literal", None, FlagType::Text, &[Create]),
+    flag("hard", None, FlagType::Text, &[Create]),
+    flag("max-unavailable", None, FlagType::Text, &[Create]),
+    flag("min-available", None, FlagType::Text, &[Create]),
+    flag("resource", None, FlagType::Text, &[Create]),
+    flag("schedule", None, FlagType::Text, &[Create]),
+    flag("tcp", None, FlagType::Text, &[Create]),
+    flag("verb", None, FlagType::Text, &[Create]),
 ];
 
 pub(super) struct Args {
     pub(super) verb: Verb,
     /// The positional arguments after the verb.
     pub(super) positionals: Vec<String>,
+    /// The words after `--`, which are a container's command.
+    pub(super) command: Vec<String>,
     flags: Vec<(&'static Flag, String)>,
 }
 
 impl Args {
+    pub(super) fn without_flags(verb: Verb) -> Self {
+        Args {
+            verb,
+            positionals: Vec::new(),
+            command: Vec::new(),
+            flags: Vec::new(),
+        }
+    }
+
+    /// Parses the last command of a line.
     pub(super) fn parse(line: &str, lang: Lang) -> Result<Args> {
-        let mut parser = Parser::from_args(split_words(line, lang)?);
+        Self::from_words(&shell::parse(line, lang)?.stages.pop().unwrap_or_default(), lang)
+    }
+
+    pub(super) fn from_words(words: &[String], lang: Lang) -> Result<Args> {
+        let (words, container_command) =
+            words.split_at(words.iter().position(|word| word == "--").unwrap_or(words.len()));
+        let mut parser = Parser::from_args(words);
         let (mut verb, mut positionals, mut flags) = (None, Vec::new(), Vec::new());
         // The words of the command so far, such as `rollout `.
         let mut command = String::new();
@@ -191,36 +331,53 @@ impl Args {
                     let word = word.to_string_lossy().into_owned();
                     if verb.is_some() {
                         positionals.push(word);
-                    } else if word != "kubectl" && word != "k" {
+                    } else if word != "kubectl" && word != "k" && !word.contains("EDITOR=") {
                         command += &word;
                         verb = Verb::ALL.into_iter().find(|verb| verb.name() == command);
                         command.push(' ');
                         if verb.is_none() && !Verb::ALL.iter().any(|verb| verb.name().starts_with(&command)) {
-                            return Err(unsupported_error(command.trim_end(), lang));
+                            return Err(unknown_command_error(command.trim_end(), lang));
                         }
                     }
                     continue;
                 }
             };
-            let flag = flag.ok_or_else(|| unsupported_error(&flag_text, lang))?;
+            let flag = flag.ok_or_else(|| unknown_flag_error(&flag_text, verb, lang))?;
             let value = flag.read_value(&mut parser, &flag_text).or_else(|message| {
                 let verb = verb.map(|verb| format!(" {}", verb.name())).unwrap_or_default();
                 usage_error(&format!("{message}\nSee 'kubectl{verb} --help' for usage."))
             })?;
             flags.push((flag, value));
         }
-        let verb = verb.ok_or_else(|| unsupported_error("help", lang))?;
-        match flags.iter().find(|(flag, _)| !flag.verbs.contains(&verb)) {
-            Some((flag, _)) => Err(unsupported_error(
-                &format!("{} --{}", verb.name(), flag.long),
-                lang,
-            )),
-            None => Ok(Args {
-                verb,
-                positionals,
-                flags,
-            }),
+        let verb = verb.ok_or_else(|| help(&command, lang))?;
+        if let Some((flag, _)) = flags.iter().find(|(flag, _)| !flag.verbs.contains(&verb)) {
+            return Err(unknown_flag_error(&format!("--{}", flag.long), Some(verb), lang));
         }
+        let mut command = Vec::from_iter(container_command.iter().skip(1).cloned());
+        if !matches!(verb, Create | Run) {
+            positionals.append(&mut command);
+        }
+        Ok(Args {
+            verb,
+            positionals,
+            command,
+            flags,
+        })
+    }
+
+    pub(super) fn flag_names(&self) -> impl Iterator<Item = &str> {
+        self.flags.iter().map(|(flag, _)| flag.long)
+    }
+
+    /// The values of a flag that can be repeated.
+    pub(super) fn values(&self, long: &'static str) -> impl Iterator<Item = &str> {
+        let flags = self.flags.iter().filter(move |(flag, _)| flag.long == long);
+        flags.map(|(_, value)| value.as_str())
+    }
+
+    /// Like [`Self::values`], for a flag that also takes a comma-separated list.
+    pub(super) fn list(&self, long: &'static str) -> impl Iterator<Item = &str> {
+        self.values(long).flat_map(|value| value.split(','))
     }
 
     pub(super) fn string_flag(&self, long: &str) -> Option<&str> {
@@ -262,32 +419,6 @@ impl Flag {
     }
 }
 
-fn split_words(line: &str, lang: Lang) -> Result<Vec<String>> {
-    if line.len() > MAX_LINE_BYTES {
-        return Err(Error::Simulator(tr!(
-            lang,
-            kubectl_command_too_long,
-            limit = MAX_LINE_BYTES
-        )));
-    }
-    // Phone keyboards insert typographic quotes and dashes.
-    let line = line
-        .replace(['‘', '’'], "'")
-        .replace(['“', '”'], "\"")
-        .replace('—', "--");
-    let words =
-        shlex::split(&line).ok_or_else(|| Error::Simulator(tr!(lang, kubectl_unclosed_quote).into()))?;
-    if words
-        .iter()
-        .any(|word| word.starts_with(['|', '&', '>', '<', ';']) || word.ends_with(['|', ';']))
-    {
-        return Err(Error::Simulator(
-            tr!(lang, kubectl_unsupported_shell_syntax).into(),
-        ));
-    }
-    Ok(words)
-}
-
 /// Go's `strconv.ParseBool`.
 pub(super) fn parse_bool(text: &str) -> Option<bool> {
     match text {
@@ -297,11 +428,86 @@ pub(super) fn parse_bool(text: &str) -> Option<bool> {
     }
 }
 
-/// Builds the error for an unsupported command or flag, which lists the supported commands.
 pub(super) fn unsupported_error(feature: &str, lang: Lang) -> Error {
-    let is_help = matches!(feature, "help" | "--help" | "-h");
-    let mut lines = Vec::from_iter((!is_help).then(|| tr!(lang, kubectl_unsupported, feature = feature)));
-    lines.push(tr!(lang, kubectl_supported_commands).into());
-    lines.extend(Verb::ALL.map(|verb| format!("kubectl {}", verb.synopsis())));
-    Error::Simulator(lines.join("\n"))
+    Error::Simulator(tr!(lang, kubectl_unsupported, feature = feature))
+}
+
+/// Lists the commands whose names start with `prefix`.
+fn help(prefix: &str, lang: Lang) -> Error {
+    let verbs = Verb::ALL
+        .into_iter()
+        .filter(|verb| verb.name().starts_with(prefix));
+    let lines = String::from_iter(verbs.map(|verb| format!("\nkubectl {}", verb.synopsis())));
+    Error::Simulator(tr!(lang, kubectl_supported_commands).to_owned() + &lines)
+}
+
+fn unknown_command_error(command: &str, lang: Lang) -> Error {
+    let unsimulated = UNSIMULATED
+        .iter()
+        .flat_map(|(names, instead)| names.split(' ').map(move |name| (name, *instead)));
+    let verbs = Verb::ALL.map(Verb::name).into_iter();
+    let names = Vec::from_iter(
+        verbs
+            .chain(["rollout", "set"])
+            .chain(unsimulated.clone().map(|(name, _)| name)),
+    );
+    let instead = unsimulated
+        .clone()
+        .find(|(name, _)| *name == command)
+        .map(|(_, instead)| instead);
+    Error::Simulator(match (instead, closest_match(command, &names)) {
+        _ if command == "help" => return help("", lang),
+        _ if command == "watch" => tr!(
+            lang,
+            kubectl_not_simulated,
+            command = command,
+            instead = "kubectl get TYPE -w"
+        ),
+        (Some(instead), _) => tr!(
+            lang,
+            kubectl_not_simulated,
+            command = format!("kubectl {command}"),
+            instead = format!("kubectl {instead}")
+        ),
+        (None, Some(nearest)) if !command.contains(' ') => {
+            return Error::Kubectl(format!(
+                "error: unknown command {command:?} for \"kubectl\"\n\nDid you mean this?\n\t{nearest}"
+            ));
+        }
+        (None, Some(nearest)) => tr!(lang, kubectl_did_you_mean, typed = command, nearest = nearest),
+        (None, None) => tr!(lang, kubectl_unknown_command, command = command),
+    })
+}
+
+fn unknown_flag_error(flag: &str, verb: Option<Verb>, lang: Lang) -> Error {
+    let Some(verb) = verb else {
+        return if matches!(flag, "-h" | "--help") {
+            help("", lang)
+        } else {
+            unsupported_error(flag, lang)
+        };
+    };
+    let names = Vec::from_iter(verb.flags().map(|flag| flag.long));
+    let flags = names
+        .iter()
+        .map(|name| format!("--{name}"))
+        .collect::<Vec<_>>()
+        .join(lang.comma());
+    Error::Simulator(
+        match flag
+            .strip_prefix("--")
+            .and_then(|name| closest_match(name, &names))
+        {
+            _ if matches!(flag, "-h" | "--help") => {
+                tr!(lang, kubectl_command_help, usage = verb.synopsis(), flags = flags)
+            }
+            Some(nearest) => tr!(
+                lang,
+                kubectl_did_you_mean,
+                typed = flag,
+                nearest = format!("--{nearest}")
+            ),
+            None => tr!(lang, kubectl_unsupported_flag, command = verb.name(), flag = flag),
+        },
+    )
 }

@@ -1,10 +1,10 @@
 //! Sends a command's requests to a copy of the world (the simulated cluster), and collects the command's output.
 
-use super::{Context, Error, Outcome, Result};
+use super::{Context, Editor, Environment, Error, Outcome, Reply, Result, get, pending};
 use kubeloupe_core::Map;
 use kubeloupe_core::apiserver::{Cluster, PatchForm, Reason, Request, Status, Verb};
 use kubeloupe_core::controllers::eviction::{Budget, BudgetStatus};
-use kubeloupe_core::object::{Facts, KindId, Name, Object};
+use kubeloupe_core::object::{Duration, Facts, KindId, Name, Object};
 use kubeloupe_core::sim::{Effect, World};
 use kubeloupe_core::workloads::controller_of;
 use kubeloupe_formats::forecast::sanitize;
@@ -28,12 +28,22 @@ const SHORTHAND_KEYS: [&str; 5] = ["metadata", "spec", "status", "data", "string
 
 pub(super) struct Client<'a> {
     pub(super) context: Context<'a>,
+    pub(super) environment: Environment<'a>,
+    /// The text that the command can read.
+    pub(super) stdin: Option<String>,
+    /// The first line of that text with an error.
+    pub(super) error_line: Option<u64>,
+    editor: Option<Editor>,
+    /// The targets of the accepted requests.
+    written: Vec<Object>,
+    pub(super) waited: Duration,
     /// The world after the requests so far.
     pub(super) updated_world: Cow<'a, World>,
     /// The objects that each controller owns, by its uid. Built on first use.
     controlled_objects: OnceCell<Map<Name, Vec<&'a Object>>>,
     /// Computed on first use.
     budgets: OnceCell<Vec<Budget>>,
+    pending_reports: OnceCell<Vec<pending::Report<'a>>>,
     outcome: Outcome,
     output: Vec<String>,
     /// Error messages, which kubectl prints after all other output.
@@ -44,6 +54,13 @@ impl<'a> Client<'a> {
     pub(super) fn new(context: Context<'a>) -> Self {
         Client {
             context,
+            environment: Environment::default(),
+            stdin: None,
+            error_line: None,
+            editor: None,
+            written: Vec::new(),
+            waited: Duration::ZERO,
+            pending_reports: OnceCell::new(),
             updated_world: Cow::Borrowed(context.world),
             controlled_objects: OnceCell::new(),
             budgets: OnceCell::new(),
@@ -105,6 +122,74 @@ impl<'a> Client<'a> {
         self.output.push(text.into());
     }
 
+    /// Prints a text that may be empty or end with a line break.
+    pub(super) fn print_lines(&mut self, text: &str) {
+        self.output.extend(text.lines().map(str::to_owned));
+    }
+
+    /// The input of the command. Without one, the command asks for an editor with the `initial` text.
+    pub(super) fn read_stdin(&mut self, initial: impl FnOnce() -> String) -> Result<String> {
+        self.stdin.take().ok_or_else(|| Error::NeedsText(initial()))
+    }
+
+    /// Makes the output so far the input of the next command. Returns whether that command should run.
+    pub(super) fn pipe(&mut self) -> bool {
+        let is_broken = self.editor.is_some() || self.outcome.failed && self.output.is_empty();
+        self.stdin = Some(std::mem::take(&mut self.output).join("\n"));
+        !is_broken
+    }
+
+    /// Records that the command blocks for this time.
+    pub(super) fn wait_for(&mut self, time: Duration) {
+        self.waited = self.waited.max(time);
+    }
+
+    /// Runs `command` and discards its requests. Each line of its output, except warnings, gets `suffix`.
+    pub(super) fn dry_run(&mut self, suffix: &str, command: impl FnOnce(&mut Self) -> Result) -> Result {
+        let (world, action_count, line_count) = (
+            self.updated_world.clone(),
+            self.outcome.actions.len(),
+            self.output.len(),
+        );
+        let result = command(self);
+        self.updated_world = world;
+        self.outcome.actions.truncate(action_count);
+        let is_result = |line: &&mut String| {
+            !["Warning", "warning", "No resources"]
+                .iter()
+                .any(|start| line.starts_with(start))
+        };
+        self.output[line_count..]
+            .iter_mut()
+            .filter(is_result)
+            .for_each(|line| *line += suffix);
+        result
+    }
+
+    /// Runs `command`, and replaces its output with the objects that it has written, in the format of `-o`.
+    pub(super) fn print_written_objects(
+        &mut self,
+        format: &str,
+        command: impl FnOnce(&mut Self) -> Result,
+    ) -> Result {
+        let line_count = self.output.len();
+        self.written.clear();
+        command(self)?;
+        self.output.truncate(line_count);
+        for object in std::mem::take(&mut self.written) {
+            match format {
+                "name" => self.print(self.qualified_name(&object)),
+                _ => get::print_document(self, format, &self.updated_manifest(&object))?,
+            }
+        }
+        Ok(())
+    }
+
+    /// The reports about the pods that cannot start.
+    pub(super) fn pending_reports(&self) -> &[pending::Report<'a>] {
+        self.pending_reports.get_or_init(|| pending::reports(self))
+    }
+
     pub(super) fn add_note(&mut self, note: &str) {
         let note = sanitize_lines(note);
         if !self.outcome.notes.contains(&note) {
@@ -114,9 +199,10 @@ impl<'a> Client<'a> {
 
     /// Records the error in `result`, if there is one. The command then continues with its next object.
     pub(super) fn record_result(&mut self, result: Result) {
-        self.outcome.failed |= result.is_err();
+        self.outcome.failed |= matches!(result, Err(Error::Kubectl(_) | Error::Simulator(_)));
         match result {
             Ok(()) => {}
+            Err(Error::NeedsText(text)) => self.editor = Some(Editor { text, line: None }),
             Err(Error::Kubectl(message)) => self.errors.push(message),
             Err(Error::Simulator(note)) => self.add_note(&note),
         }
@@ -138,7 +224,9 @@ impl<'a> Client<'a> {
         for (field, name) in target_fields.into_iter().filter(|(_, name)| *name != Name::EMPTY) {
             fields[field] = self.text(name).into();
         }
-        self.send_action(json!({ verb: fields }), &object.meta.finalizers)
+        self.send_action(json!({ verb: fields }), &object.meta.finalizers)?;
+        self.written.push(object.clone());
+        Ok(())
     }
 
     /// Patches an object, and returns whether that changed it. If not, the outcome has no action for it.
@@ -203,8 +291,16 @@ impl<'a> Client<'a> {
             bytes: action_text.as_bytes(),
         };
         let world = self.updated_world.to_mut();
-        let action = read_action(source, world, epoch, Limits::default())
-            .map_err(|error| Error::Simulator(describe_error(&error, lang)))?;
+        let action = read_action(source, world, epoch, Limits::default()).map_err(|mut error| {
+            // The user has not seen the action, whose keys surround the manifest.
+            *error.place = Default::default();
+            error.field = error
+                .field
+                .split_once('.')
+                .map_or("", |(_, path)| path.trim_start_matches("body."))
+                .to_owned();
+            Error::Simulator(describe_error(&error, lang))
+        })?;
         let step = world
             .apply(&action)
             .map_err(|_| Error::Simulator(tr!(lang, kubectl_simulation_stopped).into()))?;
@@ -227,11 +323,6 @@ impl<'a> Client<'a> {
         Ok(())
     }
 
-    /// Leaves all requests out of the outcome, for a dry run.
-    pub(super) fn discard_actions(&mut self) {
-        self.outcome.actions.clear();
-    }
-
     /// The status of a PodDisruptionBudget.
     pub(super) fn budget_status(&self, budget: &Object) -> Option<BudgetStatus> {
         let budgets = self
@@ -243,8 +334,11 @@ impl<'a> Client<'a> {
             .find(|status| status.key == budget.key())
     }
 
-    pub(super) fn finish(mut self, result: Result) -> Outcome {
-        self.record_result(result);
+    /// After a failure, the editor opens again with `typed_text`.
+    pub(super) fn finish(mut self, typed_text: Option<String>) -> Reply {
+        if self.waited > Duration::ZERO && self.environment.scenario.is_none() {
+            self.add_note(tr!(self.context.lang, kubectl_clock_not_advanced));
+        }
         let (world, old_count) = (&self.updated_world, self.context.world.field_notes().len());
         let notes = world.field_notes()[old_count..].iter();
         for note in
@@ -252,9 +346,16 @@ impl<'a> Client<'a> {
         {
             self.add_note(&note);
         }
-        Outcome {
-            output: sanitize_lines(&[self.output, self.errors].concat().join("\n")),
-            ..self.outcome
+        let line = self.error_line.and_then(|line| line.try_into().ok());
+        Reply {
+            editor: self.editor.or(typed_text
+                .filter(|_| self.outcome.failed)
+                .map(|text| Editor { text, line })),
+            waited: self.waited,
+            outcome: Outcome {
+                output: sanitize_lines(&[self.output, self.errors].concat().join("\n")),
+                ..self.outcome
+            },
         }
     }
 }
@@ -289,7 +390,10 @@ fn format_api_error(
         message += &format!(", found new finalizers []string{{{}}}", quoted_names.join(", "));
     }
     let kind = cluster.names.text(cluster.kinds.get(request.target.kind).kind);
-    let name = cluster.names.text(request.target.name);
+    let name = cluster.names.text(match &request.verb {
+        Verb::Create(create) => create.object.meta.name,
+        _ => request.target.name,
+    });
     match (status.reason, message.split_once(" is invalid: ")) {
         (Some(Reason::Invalid), Some((_, causes))) => {
             let list = causes.strip_prefix('[').and_then(|list| list.strip_suffix(']'));

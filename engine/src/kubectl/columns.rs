@@ -12,10 +12,10 @@ use kubeloupe_formats::dump::Epoch;
 use serde_json::Value;
 
 /// A heading, and the value if it is known.
-pub(super) type Cell = (&'static str, Option<String>);
+pub(super) type Cell<'h> = (&'h str, Option<String>);
 
 /// The cells after `NAME`.
-pub(super) fn cells(client: &Client<'_>, object: &Object, wide: bool) -> Vec<Cell> {
+pub(super) fn cells(client: &Client<'_>, object: &Object, wide: bool) -> Vec<Cell<'static>> {
     let manifest = manifest(client, object);
     let (spec, status) = (&manifest["spec"], &manifest["status"]);
     let created_at = object.meta.creation_timestamp;
@@ -137,7 +137,7 @@ pub(super) fn age_since(client: &Client<'_>, timestamp: &Value) -> Option<String
     ))
 }
 
-fn template_cells(spec: &Value) -> [Cell; 3] {
+fn template_cells(spec: &Value) -> [Cell<'static>; 3] {
     let containers = array_items(&spec["template"]["spec"]["containers"]);
     let column = |field: &str| {
         let values: Option<Vec<_>> = containers

@@ -1,9 +1,10 @@
 //! Completion of commands, types, names, flags and their values.
 
-use super::args::{Args, Flag, FlagType, MAX_LINE_BYTES, Verb};
+use super::args::{Args, Flag, FlagType, Verb};
 use super::client::Client;
 use super::manifest::{array_items, manifest};
-use super::{Context, events_command, field_selector, get, patch, select, taint, template};
+use super::shell::MAX_LINE_BYTES;
+use super::{Context, create, events_command, field_selector, get, patch, select, taint, template};
 use kubeloupe_core::Set;
 use kubeloupe_core::object::{Name, Object};
 use kubeloupe_core::sorted::SortedSet;
@@ -85,7 +86,7 @@ fn candidates(context: Context<'_>, head: &str, partial_word: &str) -> Option<Ve
             flag_values(context, &args, find_flag(&args, flag_text)?, value),
         )
     } else if partial_word.starts_with('-')
-        || args.verb == Verb::Events
+        || matches!(args.verb, Verb::Events | Verb::ApiResources)
         || has_object_name && partial_word.is_empty()
     {
         let unused_flags = args
@@ -111,13 +112,18 @@ fn candidates(context: Context<'_>, head: &str, partial_word: &str) -> Option<Ve
         object_names(context, &args, kind)
     } else if args.verb == Verb::Taint {
         vec!["node".into()]
-    } else if matches!(
-        args.verb,
-        Verb::SetImage | Verb::Restart | Verb::Undo | Verb::History
-    ) {
+    } else if args.verb.is_for_deployments() {
         vec!["deployment".into()]
     } else if args.verb == Verb::Create {
+        ["-f"]
+            .into_iter()
+            .chain(create::subcommands())
+            .map(str::to_owned)
+            .collect()
+    } else if matches!(args.verb, Verb::Apply | Verb::Replace) {
         vec!["-f".into()]
+    } else if args.verb == Verb::Run {
+        Vec::new()
     } else {
         type_names(context, args.verb)
     })
@@ -217,7 +223,9 @@ fn flag_values(context: Context<'_>, args: &Args, flag: &Flag, partial_value: &s
             None => Vec::from_iter(type_names(context, args.verb).into_iter().map(|kind| kind + "/")),
         },
         "type" => sorted_shell_words(patch::TYPES),
-        "to-revision" => {
+        "dry-run" => sorted_shell_words(["client", "server"]),
+        "filename" => vec!["-".into()],
+        "to-revision" | "revision" => {
             let revisions = named_object(context, args).map(|object| revisions(context.world, object));
             revisions
                 .into_iter()

@@ -1,95 +1,289 @@
-//! `kubectl create -f`. The prompt has no file system, so its only files are those that a lesson provides.
+//! `kubectl run`, and the subcommands of `kubectl create`, which build a manifest from flags.
 
 use super::args::{Args, Verb, unsupported_error};
 use super::client::Client;
-use super::{Error, Result, usage_error};
-use kubeloupe_formats::text::Lang;
+use super::manifest::{manifest, omit_empty};
+use super::{Error, Result, apply, select, usage_error};
 use serde_json::{Value, json};
 
-/// A file that `kubectl create -f` can read.
-#[derive(Clone, Debug)]
-pub struct ManifestFile {
-    name: String,
-    objects: Vec<Value>,
+/// A subcommand of `create`.
+struct Generator {
+    /// Its name, and then its aliases.
+    names: &'static [&'static str],
+    /// The only supported word between the subcommand and the object's name, if it needs one.
+    variant: Option<&'static str>,
+    api_version: &'static str,
+    kind: &'static str,
+    flags: &'static [&'static str],
+    /// Returns the fields of the object with this name.
+    build: fn(&mut Client<'_>, &Args, &str) -> Result<Value>,
 }
 
-impl ManifestFile {
-    /// If `command` is `kubectl create -f FILE`, returns that file with the objects that the scenario `actions` create.
-    pub fn of_command(command: &str, actions: &[Value]) -> Option<Self> {
-        let args = Args::parse(command, Lang::En)
-            .ok()
-            .filter(|args| args.verb == Verb::Create)?;
-        Some(ManifestFile {
-            name: args.string_flag("filename")?.to_owned(),
-            objects: actions
+#[rustfmt::skip]
+const GENERATORS: [Generator; 11] = [
+    Generator { names: &["namespace", "ns"], variant: None, api_version: "v1", kind: "Namespace", flags: &[], build: no_fields },
+    Generator { names: &["serviceaccount", "sa"], variant: None, api_version: "v1", kind: "ServiceAccount", flags: &[], build: no_fields },
+    Generator { names: &["configmap", "cm"], variant: None, api_version: "v1", kind: "ConfigMap", flags: &["from-literal"], build: config_map },
+    Generator { names: &["secret"], variant: Some("generic"), api_version: "v1", kind: "Secret", flags: &["from-literal", "type"], build: secret },
+    Generator { names: &["service", "svc"], variant: Some("clusterip"), api_version: "v1", kind: "Service", flags: &["tcp"], build: service },
+    Generator { names: &["quota", "resourcequota"], variant: None, api_version: "v1", kind: "ResourceQuota", flags: &["hard"], build: quota },
+    Generator { names: &["deployment", "deploy"], variant: None, api_version: "apps/v1", kind: "Deployment", flags: &["image", "replicas"], build: deployment },
+    Generator { names: &["job"], variant: None, api_version: "batch/v1", kind: "Job", flags: &["image", "from"], build: job },
+    Generator { names: &["cronjob", "cj"], variant: None, api_version: "batch/v1", kind: "CronJob", flags: &["image", "schedule"], build: cron_job },
+    Generator { names: &["poddisruptionbudget", "pdb"], variant: None, api_version: "policy/v1", kind: "PodDisruptionBudget", flags: &["selector", "min-available", "max-unavailable"], build: budget },
+    Generator { names: &["clusterrole"], variant: None, api_version: "rbac.authorization.k8s.io/v1", kind: "ClusterRole", flags: &["verb", "resource"], build: cluster_role },
+];
+const POD: Generator = Generator {
+    names: &["run"],
+    variant: None,
+    api_version: "v1",
+    kind: "Pod",
+    flags: &["image", "labels", "selector", "restart", "env", "command", "port"],
+    build: pod,
+};
+
+pub(super) fn subcommands() -> impl Iterator<Item = &'static str> {
+    GENERATORS.iter().map(|generator| generator.names[0])
+}
+
+pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
+    let (lang, mut words) = (client.context.lang, args.positionals.iter().map(String::as_str));
+    let generator = match args.verb {
+        Verb::Run => Some(&POD),
+        _ => words.next().and_then(|word| {
+            GENERATORS
                 .iter()
-                .filter_map(|action| action.get("create").cloned())
-                .collect(),
-        })
-    }
-}
-
-pub(super) fn run(client: &mut Client<'_>, args: &Args, files: &[ManifestFile]) -> Result {
-    let lang = client.context.lang;
-    if let Some(word) = args.positionals.first() {
-        return Err(unsupported_error(&format!("create {word}"), lang));
-    }
-    let Some(path) = args.string_flag("filename") else {
-        return usage_error("must specify one of -f and -k");
+                .find(|generator| generator.names.contains(&word))
+        }),
     };
-    let Some(file) = files
-        .iter()
-        .find(|file| file.name == path.trim_start_matches("./"))
-    else {
-        let names = Vec::from_iter(files.iter().map(|file| file.name.as_str()));
-        client.add_note(&match names.as_slice() {
-            [] => tr!(lang, kubectl_no_files).to_owned(),
-            names => tr!(lang, kubectl_available_files, files = names.join(lang.comma())),
+    let Some(generator) = generator.filter(|generator| {
+        generator
+            .variant
+            .is_none_or(|variant| words.next() == Some(variant))
+    }) else {
+        let kinds = GENERATORS.map(|generator| {
+            Vec::from_iter(generator.names[..1].iter().copied().chain(generator.variant)).join(" ")
         });
-        return usage_error(&format!("the path {path:?} does not exist"));
+        return Err(Error::Simulator(tr!(
+            lang,
+            kubectl_create_kinds,
+            kinds = kinds.join(lang.comma())
+        )));
     };
-    for object in &file.objects {
-        let result = create(client, args, path, object.clone());
-        client.record_result(result);
+    let command = if args.verb == Verb::Run {
+        "run".to_owned()
+    } else {
+        format!("create {}", generator.names[0])
+    };
+    let is_unused =
+        |flag: &&str| !generator.flags.contains(flag) && !["namespace", "dry-run", "output"].contains(flag);
+    if let Some(flag) = args.flag_names().find(is_unused) {
+        return Err(unsupported_error(&format!("{command} --{flag}"), lang));
     }
-    Ok(())
-}
-
-fn create(client: &mut Client<'_>, args: &Args, path: &str, mut object: Value) -> Result {
-    match (
-        object["metadata"]["namespace"].as_str(),
-        args.string_flag("namespace"),
-    ) {
-        (Some(own), Some(given)) if own != given => {
+    let name = match Vec::from_iter(words)[..] {
+        [name] => name,
+        ref names => {
             return usage_error(&format!(
-                "the namespace from the provided object {own:?} does not match the namespace {given:?}. You must pass '--namespace={own}' to perform this operation."
+                "exactly one NAME is required, got {}\nSee 'kubectl {command} -h' for help and examples",
+                names.len()
             ));
         }
-        // The API server drops the namespace of a cluster-scoped object.
-        (None, given) if object["metadata"].is_object() => {
-            object["metadata"]["namespace"] = given.unwrap_or(client.context.namespace).into();
-        }
-        _ => {}
+    };
+    let mut object =
+        json!({ "apiVersion": generator.api_version, "kind": generator.kind, "metadata": { "name": name } });
+    json_patch::merge(&mut object, &(generator.build)(client, args, name)?);
+    omit_empty(&mut object);
+    let mut sent = object.clone();
+    let kind = apply::resolve(client, args, "", &mut sent)?;
+    if args.string_flag("dry-run") == Some("client") {
+        return apply::report(
+            client,
+            args,
+            kind,
+            if args.string_flag("namespace").is_some() {
+                &sent
+            } else {
+                &object
+            },
+            "created",
+        );
     }
-    let [version, kind, name] = [
-        &object["apiVersion"],
-        &object["kind"],
-        &object["metadata"]["name"],
-    ]
-    .map(|value| value.as_str().unwrap_or_default());
-    let group = version
-        .split_once('/')
-        .map(|(group, _)| format!(".{group}"))
-        .unwrap_or_default();
-    let output = format!("{}{group}/{name} created", kind.to_lowercase());
-    client
-        .send_action(json!({ "create": object }), &[])
-        .map_err(|error| match error {
-            Error::Kubectl(message) => {
-                Error::Kubectl(message.replacen("): ", &format!("): error when creating {path:?}: "), 1))
-            }
-            note => note,
-        })?;
-    client.print(output);
-    Ok(())
+    apply::write(client, "create", kind, &sent).map_err(|error| match error {
+        Error::Kubectl(ref message)
+            if !["Pod", "Namespace"].contains(&generator.kind)
+                && let Some((_, cause)) = message.split_once("): ") =>
+        {
+            Error::Kubectl(format!("error: failed to create {}: {cause}", generator.names[0]))
+        }
+        other => other,
+    })?;
+    // The API server does not read quotas from objects.
+    if let Some(pods) = sent["spec"]["hard"]["pods"]
+        .as_str()
+        .and_then(|count| count.parse::<u32>().ok())
+    {
+        let quota = json!({ "namespace": sent["metadata"]["namespace"], "pods": pods });
+        client.send_action(json!({ "fault": { "quota": quota } }), &[])?;
+    }
+    apply::report(client, args, kind, &sent, "created")
+}
+
+fn required<'a>(args: &'a Args, flag: &str) -> Result<&'a str> {
+    args.string_flag(flag)
+        .map_or_else(|| usage_error(&format!("required flag(s) {flag:?} not set")), Ok)
+}
+
+/// Reads entries of the form `KEY=VALUE`.
+fn pairs<'a>(entries: impl Iterator<Item = &'a str>) -> Result<Vec<(&'a str, &'a str)>> {
+    let pair = |entry: &'a str| match entry.split_once('=') {
+        Some(pair) if !pair.0.is_empty() => Ok(pair),
+        _ => usage_error(&format!("invalid literal source {entry}, expected key=value")),
+    };
+    entries.map(pair).collect()
+}
+
+/// A number, or else the text.
+fn int_or_string(text: &str) -> Value {
+    text.parse::<i64>().map_or_else(|_| text.into(), Value::from)
+}
+
+/// A pod spec with one container.
+fn pod_spec(args: &Args, name: &str, restart_policy: Option<&str>) -> Result<Value> {
+    let container = json!({ "name": name, "image": required(args, "image")?, "command": args.command });
+    Ok(json!({ "containers": [container], "restartPolicy": restart_policy }))
+}
+
+fn no_fields(_: &mut Client<'_>, _: &Args, _: &str) -> Result<Value> {
+    Ok(json!({}))
+}
+
+fn config_map(_: &mut Client<'_>, args: &Args, _: &str) -> Result<Value> {
+    Ok(json!({ "data": Value::from_iter(pairs(args.values("from-literal"))?) }))
+}
+
+fn secret(_: &mut Client<'_>, args: &Args, _: &str) -> Result<Value> {
+    let keys = pairs(args.values("from-literal"))?
+        .into_iter()
+        .map(|(key, _)| (key, ""));
+    Ok(json!({ "data": Value::from_iter(keys), "type": args.string_flag("type").unwrap_or("Opaque") }))
+}
+
+fn service(_: &mut Client<'_>, args: &Args, name: &str) -> Result<Value> {
+    required(args, "tcp")?;
+    let ports = args.list("tcp").map(|pair| {
+        let (port, target) = pair.split_once(':').unwrap_or((pair, pair));
+        json!({ "name": pair.replace(':', "-"), "protocol": "TCP", "port": int_or_string(port), "targetPort": int_or_string(target) })
+    });
+    let labels = json!({ "app": name });
+    Ok(
+        json!({ "metadata": { "labels": labels }, "spec": { "ports": Value::from_iter(ports), "selector": labels, "type": "ClusterIP" } }),
+    )
+}
+
+fn quota(_: &mut Client<'_>, args: &Args, _: &str) -> Result<Value> {
+    Ok(json!({ "spec": { "hard": Value::from_iter(pairs(args.list("hard"))?) } }))
+}
+
+fn deployment(_: &mut Client<'_>, args: &Args, name: &str) -> Result<Value> {
+    let image = required(args, "image")?.rsplit('/').next().unwrap_or_default();
+    let container = image
+        .split([':', '@'])
+        .next()
+        .unwrap_or_default()
+        .replace(['_', '.'], "-");
+    let labels = json!({ "app": name });
+    let template = json!({ "metadata": { "labels": labels }, "spec": pod_spec(args, &container, None)? });
+    let replicas = args.integer_flag("replicas").unwrap_or(1);
+    Ok(
+        json!({ "metadata": { "labels": labels }, "spec": { "replicas": replicas, "selector": { "matchLabels": labels }, "template": template } }),
+    )
+}
+
+fn job(client: &mut Client<'_>, args: &Args, name: &str) -> Result<Value> {
+    let Some(source) = args.string_flag("from") else {
+        return Ok(json!({ "spec": { "template": { "spec": pod_spec(args, name, Some("Never"))? } } }));
+    };
+    let found = select::select(client, args, &[source.to_owned()])?.objects;
+    let Some(cron_job) = found
+        .first()
+        .filter(|object| client.group_kind(object.kind) == ("batch", "CronJob"))
+    else {
+        return Err(Error::Kubectl(
+            client
+                .errors
+                .pop()
+                .unwrap_or("error: from must be an existing cronjob".into()),
+        ));
+    };
+    let cron_job = manifest(client, cron_job);
+    let owner = json!({
+        "apiVersion": "batch/v1", "kind": "CronJob", "name": cron_job["metadata"]["name"], "uid": cron_job["metadata"]["uid"], "controller": true,
+    });
+    let mut job = cron_job["spec"]["jobTemplate"].clone();
+    let annotations = json!({ "cronjob.kubernetes.io/instantiate": "manual" });
+    json_patch::merge(
+        &mut job,
+        &json!({ "metadata": { "name": name, "annotations": annotations, "ownerReferences": [owner] } }),
+    );
+    Ok(job)
+}
+
+fn cron_job(_: &mut Client<'_>, args: &Args, name: &str) -> Result<Value> {
+    let job = json!({ "metadata": { "name": name }, "spec": { "template": { "spec": pod_spec(args, name, Some("OnFailure"))? } } });
+    Ok(json!({ "spec": { "schedule": required(args, "schedule")?, "jobTemplate": job } }))
+}
+
+fn budget(_: &mut Client<'_>, args: &Args, _: &str) -> Result<Value> {
+    let labels = Value::from_iter(pairs(required(args, "selector")?.split(','))?);
+    let [min, max] =
+        ["min-available", "max-unavailable"].map(|flag| args.string_flag(flag).map(int_or_string));
+    if min.is_none() && max.is_none() {
+        return usage_error("one of min-available or max-unavailable must be specified");
+    }
+    Ok(
+        json!({ "spec": { "minAvailable": min, "maxUnavailable": max, "selector": { "matchLabels": labels } } }),
+    )
+}
+
+fn cluster_role(client: &mut Client<'_>, args: &Args, _: &str) -> Result<Value> {
+    required(args, "verb").and(required(args, "resource"))?;
+    let mut resources = std::collections::BTreeMap::<&str, Vec<&str>>::new();
+    for word in args.list("resource") {
+        let kind = client
+            .cluster()
+            .kinds
+            .get(select::resolve_kind(client.cluster(), word)?);
+        resources
+            .entry(client.text(kind.group))
+            .or_default()
+            .push(client.text(kind.resource));
+    }
+    let verbs = Vec::from_iter(args.list("verb"));
+    let rules = resources
+        .iter()
+        .map(|(group, resources)| json!({ "verbs": verbs, "apiGroups": [group], "resources": resources }));
+    Ok(json!({ "rules": Value::from_iter(rules) }))
+}
+
+fn pod(_: &mut Client<'_>, args: &Args, name: &str) -> Result<Value> {
+    let mut spec = pod_spec(args, name, args.string_flag("restart").or(Some("Always")))?;
+    let container = &mut spec["containers"][0];
+    if !args.is_enabled("command") {
+        container["args"] = container["command"].take();
+    }
+    let variables = pairs(args.values("env"))?.into_iter();
+    container["env"] = variables
+        .map(|(name, value)| json!({ "name": name, "value": value }))
+        .collect();
+    container["ports"] = args
+        .list("port")
+        .map(|port| json!({ "containerPort": int_or_string(port) }))
+        .collect();
+    spec["dnsPolicy"] = "ClusterFirst".into();
+    // For `run`, `-l` is short for `--labels`.
+    let labels = match args.string_flag("labels").or(args.string_flag("selector")) {
+        Some(labels) => pairs(labels.split(','))?,
+        None => vec![("run", name)],
+    };
+    Ok(json!({ "metadata": { "labels": Value::from_iter(labels) }, "spec": spec }))
 }

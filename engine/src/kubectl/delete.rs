@@ -2,10 +2,10 @@
 
 use super::args::{Args, parse_bool};
 use super::client::{Client, type_name};
-use super::select::select;
-use super::{Result, usage_error};
+use super::select::{Selection, select, select_in};
+use super::{Result, apply, clock, documents, usage_error, wait};
 use kubeloupe_core::object::Name;
-use serde_json::json;
+use serde_json::{Value, json};
 
 const FORCE_WARNING: &str = "Warning: Immediate deletion does not wait for confirmation that the running resource has \
     been terminated. The resource may continue to run on the cluster indefinitely.";
@@ -16,7 +16,11 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
     if let Some(seconds) = grace_seconds {
         options["gracePeriodSeconds"] = seconds.into();
     }
-    let selection = select(client, args, &args.positionals)?;
+    let timeout = clock::duration_flag(args, "timeout")?;
+    let selection = match args.string_flag("filename") {
+        Some(_) => select_from_file(client, args)?,
+        None => select(client, args, &args.positionals)?,
+    };
     let operation = if grace_seconds == Some(0) {
         client.print(FORCE_WARNING);
         "force deleted"
@@ -34,7 +38,7 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
     {
         client.print("Warning: deleting cluster-scoped resources, not scoped to the provided namespace");
     }
-    let should_wait = args.string_flag("wait").is_none() || args.is_enabled("wait");
+    let mut remaining = Vec::new();
     for object in selection.objects {
         if let Err(error) = client.send("delete", object, options.clone()) {
             client.record_result(Err(error));
@@ -48,11 +52,40 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
             "" => format!("{kind} {name:?} {operation}"),
             namespace => format!("{kind} {name:?} {operation} from {namespace} namespace"),
         });
-        if should_wait && client.updated_world.api().get(&object.key()).is_some() {
-            client.add_note(tr!(client.context.lang, kubectl_delete_does_not_wait));
-        }
+        remaining.extend(client.updated_world.api().get(&object.key()).map(|_| object));
+    }
+    let is_dry_run = args.string_flag("dry-run").is_some_and(|value| value != "none");
+    if remaining.is_empty() || is_dry_run || args.string_flag("wait").is_some() && !args.is_enabled("wait") {
+        return Ok(());
+    }
+    let lang = client.context.lang;
+    if !client.environment.waits_for_deletion && timeout.is_none() {
+        client.add_note(tr!(lang, kubectl_delete_does_not_wait));
+    } else if let Some(object) = wait::until(client, &remaining, timeout, &Value::is_null).first() {
+        let note = tr!(
+            lang,
+            kubectl_delete_never_ends,
+            object = client.qualified_name(object)
+        );
+        timeout.is_none().then(|| client.add_note(&note));
     }
     Ok(())
+}
+
+/// The objects that the manifests of `-f` name.
+fn select_from_file<'a>(client: &mut Client<'a>, args: &Args) -> Result<Selection<'a>> {
+    let ((documents, source), mut selection) = (documents::read(client, args)?, Selection::default());
+    for mut manifest in documents.into_iter().map(|document| document.manifest) {
+        let kind = apply::resolve(client, args, source, &mut manifest)?;
+        let [namespace, name] =
+            ["namespace", "name"].map(|key| manifest["metadata"][key].as_str().unwrap_or_default());
+        let words = [format!("{}/{name}", type_name(client.cluster(), kind))];
+        selection
+            .objects
+            .extend(select_in(client, args, Some(namespace), &words)?.objects);
+        selection.named_count += 1;
+    }
+    Ok(selection)
 }
 
 fn propagation_policy(client: &mut Client<'_>, args: &Args) -> Result<&'static str> {

@@ -12,7 +12,6 @@ use kubeloupe_core::controllers::eviction::{
 use kubeloupe_core::controllers::kinds::NODE;
 use kubeloupe_core::object::{Facts, Names, Object};
 use kubeloupe_core::sim::Schedule;
-use kubeloupe_formats::scenario::parse_duration;
 use kubeloupe_formats::text::describe_holds;
 use serde_json::json;
 
@@ -43,12 +42,7 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
             ));
         }
     };
-    let timeout = args.string_flag("timeout").unwrap_or("0s");
-    if parse_duration(timeout).is_none() {
-        return usage(&format!(
-            "invalid argument {timeout:?} for \"--timeout\" flag: time: invalid duration {timeout:?}"
-        ));
-    }
+    super::clock::duration_flag(args, "timeout")?;
     let qualify = |word: &String| {
         if word.contains('/') {
             word.clone()
@@ -92,15 +86,11 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
             if is_unchanged { "already " } else { "" }
         ));
     }
-    let result = if args.verb == Verb::Drain {
+    if args.verb == Verb::Drain {
         drain(client, args, &nodes, suffix)
     } else {
         Ok(())
-    };
-    if is_dry_run {
-        client.discard_actions();
     }
-    result
 }
 
 /// `dry_run_suffix` is empty for a real drain.

@@ -116,7 +116,7 @@ pub(crate) fn patch_command(cluster: &Cluster, key: ObjectKey, patch_type: &str,
     )
 }
 
-fn target_args(cluster: &Cluster, key: ObjectKey) -> String {
+pub(crate) fn target_args(cluster: &Cluster, key: ObjectKey) -> String {
     let quote = |name| shell_word(cluster.names.text(name));
     let target = format!(
         "{} {}",

@@ -4,6 +4,7 @@
 use super::client::Client;
 use super::columns::{Cell, age_since};
 use super::manifest::{omit_empty, sort_by_fields};
+use super::pending;
 use kubeloupe_core::object::{Duration, Name, Time};
 use kubeloupe_core::sim::{Effect, EventReason, QueueName};
 use kubeloupe_formats::result::EventResult;
@@ -32,6 +33,25 @@ pub(super) fn list(client: &mut Client<'_>, namespace: Option<&str>) -> Vec<Valu
             correlator.record(client, *time, event);
         }
     }
+    for pending::Report {
+        pod,
+        event: [source, reason, message],
+        ..
+    } in client.pending_reports()
+    {
+        let [namespace, name, uid] =
+            [pod.meta.namespace, pod.meta.name, pod.meta.uid].map(|name| client.text(name));
+        let object =
+            json!({ "apiVersion": "v1", "kind": "Pod", "namespace": namespace, "name": name, "uid": uid });
+        // The report is repeated for as long as the pod waits.
+        let since = pod.meta.creation_timestamp.unwrap_or(Time::START);
+        let time = since.max(Time(world.now().0 - TIME_TO_LIVE.0 / 2));
+        correlator.record(
+            client,
+            time,
+            new_event(&object, ["Warning", source, reason, message]),
+        );
+    }
     let is_listed = |(time, event): &(Time, Value)| {
         world.now() - *time < TIME_TO_LIVE
             && namespace.is_none_or(|namespace| event["metadata"]["namespace"] == namespace)
@@ -58,7 +78,7 @@ pub(super) fn interval(client: &Client<'_>, event: &Value) -> String {
 }
 
 /// The cells of an Event's row (upstream: `printEvent`).
-pub(super) fn cells(client: &Client<'_>, event: &Value, wide: bool) -> Vec<Cell> {
+pub(super) fn cells(client: &Client<'_>, event: &Value, wide: bool) -> Vec<Cell<'static>> {
     let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
     let object = &event["involvedObject"];
     let mut cells = vec![
@@ -131,12 +151,19 @@ fn describe(client: &Client<'_>, effect: &Effect, time: Time) -> Option<Value> {
         }
         _ => return None,
     };
+    Some(new_event(
+        &object,
+        [result.event_type, source, result.reason, &result.message],
+    ))
+}
+
+fn new_event(object: &Value, [event_type, source, reason, message]: [&str; 4]) -> Value {
     let mut event = json!({
-        "apiVersion": "v1", "kind": "Event", "involvedObject": object, "type": result.event_type, "reason": result.reason,
-        "message": result.message, "source": { "component": source }, "reportingComponent": source,
+        "apiVersion": "v1", "kind": "Event", "involvedObject": object, "type": event_type, "reason": reason,
+        "message": message, "source": { "component": source }, "reportingComponent": source,
     });
     omit_empty(&mut event);
-    Some(event)
+    event
 }
 
 #[derive(Default)]

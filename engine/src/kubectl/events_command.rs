@@ -2,9 +2,9 @@
 
 use super::args::{Args, unsupported_error};
 use super::client::Client;
-use super::get::format_table;
 use super::jsonpath::plain_text;
 use super::select::{namespace, resolve_kind};
+use super::table::{Row, format_table, watch};
 use super::{Error, Result, events, usage_error};
 
 pub(super) const TYPES: [&str; 2] = ["Normal", "Warning"];
@@ -24,6 +24,21 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
     {
         return usage_error("valid --types are Normal or Warning");
     }
+    let rows_of =
+        |client: &mut Client<'_>| rows(client, args, object.as_deref(), &Vec::from_iter(types.clone()));
+    if args.is_enabled("watch") {
+        return watch(client, args, rows_of);
+    }
+    let rows = rows_of(client);
+    client.print(match namespace(client.context, args) {
+        _ if !rows.is_empty() => format_table(&rows, !args.is_enabled("no-headers")),
+        Some(namespace) => format!("No events found in {namespace} namespace."),
+        None => "No events found.".into(),
+    });
+    Ok(())
+}
+
+fn rows(client: &mut Client<'_>, args: &Args, object: Option<&str>, types: &[&str]) -> Vec<Row<'static>> {
     let (namespace, mut rows) = (namespace(client.context, args), Vec::new());
     for event in events::chronological(client, namespace) {
         let (event_type, involved) = (plain_text(&event["type"]), &event["involvedObject"]);
@@ -32,8 +47,8 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
             plain_text(&involved["kind"]),
             plain_text(&involved["name"])
         );
-        if object.as_ref().is_none_or(|object| *object == involved)
-            && types.clone().any(|word| word.eq_ignore_ascii_case(&event_type))
+        if object.is_none_or(|object| object == involved)
+            && types.iter().any(|word| word.eq_ignore_ascii_case(&event_type))
         {
             rows.push(vec![
                 (
@@ -50,12 +65,7 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
             ]);
         }
     }
-    client.print(match namespace {
-        _ if !rows.is_empty() => format_table(&rows, !args.is_enabled("no-headers")),
-        Some(namespace) => format!("No events found in {namespace} namespace."),
-        None => "No events found.".into(),
-    });
-    Ok(())
+    rows
 }
 
 /// The object that `--for` names, as the table shows it. It does not have to exist.

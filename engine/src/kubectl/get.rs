@@ -2,31 +2,24 @@
 
 use super::args::{Args, unsupported_error};
 use super::client::Client;
-use super::columns::{Cell, cells, comma_list};
-use super::jsonpath::Template;
+use super::columns::{cells, comma_list};
+use super::documents::to_yaml;
+use super::jsonpath::{Template, find, plain_text};
 use super::manifest::{is_whole, manifest};
-use super::select::{Selection, namespace, select};
+use super::select::{Selection, label_value, namespace, select};
+use super::table::{Row, format_table, watch};
 use super::{Error, Result, events, usage_error};
 use kubeloupe_core::object::{Name, Object};
 use kubeloupe_core::sorted::{sort_by, sort_by_key};
-use kubeloupe_formats::wire::to_hashable_value;
 use serde_json::{Value, json};
 
 const MAX_LISTED_OBJECTS: usize = 500;
-pub(super) const FORMATS: [&str; 5] = ["wide", "name", "yaml", "json", "jsonpath="];
+pub(super) const FORMATS: [&str; 6] = ["wide", "name", "yaml", "json", "jsonpath=", "custom-columns="];
 
 pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
     let (lang, format) = (client.context.lang, args.string_flag("output"));
-    let template = format.and_then(|format| {
-        format
-            .strip_prefix("jsonpath=")
-            .or((format == "jsonpath").then_some(""))
-    });
-    let template = template.map(|text| Template::parse(text, lang)).transpose()?;
+    let columns = ExtraColumns::parse(args)?;
     match format {
-        Some(format) if !FORMATS.contains(&format) && template.is_none() => {
-            return Err(unsupported_error(&format!("-o {format}"), lang));
-        }
         Some(format) if format != "wide" && args.is_enabled("show-labels") => {
             return usage_error(&format!(
                 "--show-labels option cannot be used with {format} printer"
@@ -45,13 +38,26 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
         sort(client, &mut selection, path)?;
     }
     truncate(client, &mut selection.objects, MAX_LISTED_OBJECTS);
-    match (format, template) {
+    let is_table = format.is_none_or(|format| format == "wide") || !columns.custom.is_empty();
+    match format {
         _ if selection.objects.is_empty() && selection.events.is_empty() && client.has_failed() => {}
-        (_, Some(template)) => {
-            let output = template.execute(&output_document(client, &selection), lang)?;
-            client.print(output.strip_suffix('\n').unwrap_or(&output));
+        _ if args.is_enabled("watch") && selection.kinds.len() > 1 => {
+            return usage_error("you may only specify a single resource type");
         }
-        (Some("name"), _) => {
+        Some(format) if args.is_enabled("watch") && !is_table => {
+            return Err(unsupported_error(&format!("-w -o {format}"), lang));
+        }
+        _ if args.is_enabled("watch") => watch(client, args, |later| {
+            let selection = select(later, args, &args.positionals).ok();
+            let tables = selection
+                .filter(|found| found.objects.len() <= MAX_LISTED_OBJECTS)
+                .map(|found| tables(later, args, &columns, &found));
+            tables.unwrap_or_default().concat()
+        })?,
+        _ if selection.objects.is_empty()
+            && selection.events.is_empty()
+            && args.is_enabled("ignore-not-found") => {}
+        Some("name") => {
             for object in &selection.objects {
                 client.print(client.qualified_name(object));
             }
@@ -62,17 +68,11 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
                 ));
             }
         }
-        (Some("json"), _) => {
-            // kubectl indents by four spaces, and serde_json by two.
-            for line in format!("{:#}", output_document(client, &selection)).lines() {
-                client.print(" ".repeat(line.len() - line.trim_start().len()) + line);
-            }
+        Some(format) if !is_table => {
+            let document = output_document(client, &selection);
+            print_document(client, format, &document)?;
         }
-        (Some("yaml"), _) => {
-            let yaml = crate::yaml::document(&to_hashable_value(&output_document(client, &selection)));
-            client.print(yaml.trim_end());
-        }
-        _ => client.print(format_tables(client, args, &selection)),
+        _ => client.print(format_tables(client, args, &columns, &selection)),
     }
     if selection.named_count == 0
         && selection
@@ -81,6 +81,26 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
             .any(|object| client.group_kind(object.kind).1 == "Event")
     {
         client.add_note(tr!(lang, kubectl_input_events));
+    }
+    Ok(())
+}
+
+/// Prints a document in the format `json`, `yaml` or `jsonpath=TEMPLATE`.
+pub(super) fn print_document(client: &mut Client<'_>, format: &str, document: &Value) -> Result {
+    let lang = client.context.lang;
+    match format.split_once('=').unwrap_or((format, "")) {
+        ("jsonpath", template) => {
+            let output = Template::parse(template, lang)?.execute(document, lang)?;
+            client.print(output.strip_suffix('\n').unwrap_or(&output));
+        }
+        ("json", "") => {
+            // kubectl indents by four spaces, and serde_json by two.
+            for line in format!("{document:#}").lines() {
+                client.print(" ".repeat(line.len() - line.trim_start().len()) + line);
+            }
+        }
+        ("yaml", "") => client.print_lines(&to_yaml(document)),
+        _ => return Err(unsupported_error(&format!("-o {format}"), lang)),
     }
     Ok(())
 }
@@ -164,22 +184,107 @@ fn output_document(client: &mut Client<'_>, selection: &Selection<'_>) -> Value 
     })
 }
 
+/// The columns that flags ask for, each with its heading.
+struct ExtraColumns<'a> {
+    /// The keys of `-L`.
+    labels: Vec<(String, &'a str)>,
+    /// The paths of `-o custom-columns`, which replace all other columns.
+    custom: Vec<(&'a str, String)>,
+}
+
+impl<'a> ExtraColumns<'a> {
+    fn parse(args: &'a Args) -> Result<Self> {
+        let heading = |key: &str| key.rsplit('/').next().unwrap_or(key).to_uppercase();
+        let parse_column = |column: &'a str| match column.split_once(':') {
+            Some((heading, path)) => Ok((
+                heading,
+                format!(".{}", path.trim_matches(['{', '}']).trim_start_matches('.')),
+            )),
+            None if column.is_empty() => {
+                usage_error("custom-columns format specified but no custom columns given")
+            }
+            None => usage_error(&format!(
+                "unexpected custom-columns spec: {column}, expected <header>:<json-path-expr>"
+            )),
+        };
+        let spec = args
+            .string_flag("output")
+            .and_then(|format| format.strip_prefix("custom-columns="));
+        Ok(ExtraColumns {
+            labels: args
+                .list("label-columns")
+                .map(|key| (heading(key), key))
+                .collect(),
+            custom: spec
+                .iter()
+                .flat_map(|spec| spec.split(','))
+                .map(parse_column)
+                .collect::<Result<_>>()?,
+        })
+    }
+
+    fn custom_row(&self, document: &Value) -> Row<'_> {
+        let cell = |path| Some(comma_list(find(document, path).into_iter().map(go_text)));
+        self.custom
+            .iter()
+            .map(|(heading, path)| (*heading, cell(path)))
+            .collect()
+    }
+}
+
+/// Formats a value like Go's `%v`.
+fn go_text(value: &Value) -> String {
+    match value {
+        Value::Array(items) => format!("[{}]", Vec::from_iter(items.iter().map(go_text)).join(" ")),
+        Value::Object(fields) => {
+            let entries = fields
+                .iter()
+                .map(|(key, value)| format!("{key}:{}", go_text(value)));
+            format!("map[{}]", Vec::from_iter(entries).join(" "))
+        }
+        _ => plain_text(value),
+    }
+}
+
 fn format_tables(
     client: &Client<'_>,
     args: &Args,
+    columns: &ExtraColumns<'_>,
+    selection: &Selection<'_>,
+) -> String {
+    let (tables, show_headers) = (
+        tables(client, args, columns, selection),
+        !args.is_enabled("no-headers"),
+    );
+    if tables.is_empty() {
+        let namespaced =
+            (selection.kinds.iter()).all(|kind| client.cluster().kinds.get(*kind).is_namespaced());
+        return no_resources_message(namespace(client.context, args).filter(|_| namespaced));
+    }
+    let texts = Vec::from_iter(tables.iter().map(|rows| format_table(rows, show_headers)));
+    texts.join(if show_headers { "\n\n" } else { "\n" })
+}
+
+/// The rows for each kind that has any.
+fn tables<'h>(
+    client: &Client<'_>,
+    args: &Args,
+    columns: &'h ExtraColumns<'_>,
     Selection {
         objects,
         events,
         kinds,
         ..
     }: &Selection<'_>,
-) -> String {
+) -> Vec<Vec<Row<'h>>> {
     let namespace = namespace(client.context, args);
-    if objects.is_empty() && events.is_empty() {
-        let namespaced = kinds
+    if !columns.custom.is_empty() {
+        let documents = objects
             .iter()
-            .all(|kind| client.cluster().kinds.get(*kind).is_namespaced());
-        return no_resources_message(namespace.filter(|_| namespaced));
+            .map(|object| manifest(client, object))
+            .chain(events.iter().cloned());
+        let rows = Vec::from_iter(documents.map(|document| columns.custom_row(&document)));
+        return Vec::from_iter((!rows.is_empty()).then_some(rows));
     }
     let wide = args.string_flag("output").is_some();
     let build_row = |object: &&Object| {
@@ -192,13 +297,23 @@ fn format_tables(
                 object_namespace.map(|object_namespace| client.text(object_namespace).to_owned()),
             ));
         }
-        let name = if kinds.len() > 1 {
+        let name = if kinds.len() > 1 || args.is_enabled("show-kind") {
             client.qualified_name(object)
         } else {
             client.text(object.meta.name).into()
         };
         row.push(("NAME", Some(name)));
         row.extend(cells(client, object, wide));
+        for (heading, key) in &columns.labels {
+            row.push((
+                heading,
+                Some(
+                    label_value(client.cluster(), object, key)
+                        .unwrap_or_default()
+                        .to_owned(),
+                ),
+            ));
+        }
         if args.is_enabled("show-labels") {
             let labels = object.meta.labels.iter();
             row.push((
@@ -210,11 +325,8 @@ fn format_tables(
         }
         row
     };
-    let show_headers = !args.is_enabled("no-headers");
     let groups = objects.chunk_by(|left, right| left.kind == right.kind);
-    let mut tables: Vec<String> = groups
-        .map(|group| format_table(&Vec::from_iter(group.iter().map(build_row)), show_headers))
-        .collect();
+    let mut tables = Vec::from_iter(groups.map(|group| Vec::from_iter(group.iter().map(build_row))));
     let event_rows = Vec::from_iter(events.iter().map(|event| {
         let event_namespace = event["metadata"]["namespace"]
             .as_str()
@@ -224,33 +336,6 @@ fn format_tables(
         row.push(("LABELS", args.is_enabled("show-labels").then(|| comma_list([]))));
         row
     }));
-    tables.extend((!events.is_empty()).then(|| format_table(&event_rows, show_headers)));
-    tables.join(if show_headers { "\n\n" } else { "\n" })
-}
-
-/// Formats the rows for objects of one kind as an aligned table. Omits each column in which no row has a value.
-pub(super) fn format_table(rows: &[Vec<Cell>], show_headers: bool) -> String {
-    let mut lines = vec![String::new(); rows.len() + usize::from(show_headers)];
-    for (column, (heading, _)) in rows[0].iter().enumerate() {
-        if rows.iter().all(|row| row[column].1.is_none()) {
-            continue;
-        }
-        let placeholder = match *heading {
-            "VOLUME" | "STORAGECLASS" | "CLAIM" | "STATUS" => "",
-            _ => "<unknown>",
-        };
-        let values = rows
-            .iter()
-            .map(|row| row[column].1.as_deref().unwrap_or(placeholder));
-        let cells = show_headers.then_some(*heading).into_iter().chain(values);
-        let width = cells.clone().map(str::len).fold(3, usize::max) + 3;
-        for (line, cell) in lines.iter_mut().zip(cells) {
-            line.extend([cell, &" ".repeat(width - cell.len())]);
-        }
-    }
-    lines
-        .iter()
-        .map(|line| line.trim_end())
-        .collect::<Vec<_>>()
-        .join("\n")
+    tables.extend((!events.is_empty()).then_some(event_rows));
+    tables
 }

@@ -5,7 +5,7 @@ use super::{Context, pod_status, replicas, select, template};
 use kubeloupe_core::controllers::eviction::BUDGET;
 use kubeloupe_core::controllers::kinds::{API_SERVICE, JOB, POD, REPLICA_SET, SERVICE};
 use kubeloupe_core::hash::HASH_LABEL;
-use kubeloupe_core::object::{Facts, Object, PodFacts, merge_fields};
+use kubeloupe_core::object::{Facts, Name, Object, PodFacts, PodPhase, merge_fields};
 use kubeloupe_core::sorted::sort_by;
 use kubeloupe_formats::manifest::current;
 use serde_json::{Value, json};
@@ -28,7 +28,9 @@ pub(super) fn manifest(client: &Client<'_>, object: &Object) -> Value {
         (API_SERVICE, _) => manifest["status"] = availability(client, &manifest),
         // The Job controller's bookkeeping is not part of the API.
         (JOB | POD, Some(Value::Object(status))) => {
-            status.retain(|key, _| !["backoff", "failedAt", "held", "retries"].contains(&key.as_str()));
+            status.retain(|key, _| {
+                !["backoff", "failedAt", "finishedAt", "held", "retries"].contains(&key.as_str())
+            });
         }
         _ => {}
     }
@@ -52,6 +54,16 @@ fn complete_pod(client: &Client<'_>, object: &Object, pod: &PodFacts, manifest: 
     if !fields["status"].is_null() && pod_status::current_fields(client, object, pod)["status"].is_null() {
         let status = &manifest["status"];
         manifest["status"] = json!({ "phase": status["phase"], "conditions": status["conditions"] });
+    }
+    if pod.phase == PodPhase::Pending
+        && pod.node == Name::EMPTY
+        && manifest["status"]["conditions"].is_null()
+        && let Some(report) = client
+            .pending_reports()
+            .iter()
+            .find(|report| report.pod.key() == object.key())
+    {
+        manifest["status"]["conditions"] = json!([{ "type": "PodScheduled", "status": "False", "reason": "Unschedulable", "message": report.event[2] }]);
     }
     // Without resources, a dump keeps only the number of containers.
     let mut containers = array_items(&manifest["spec"]["containers"]).iter();

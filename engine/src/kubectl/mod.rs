@@ -1,5 +1,4 @@
-//! A subset of kubectl for a simulated cluster: `get`, `describe`, `events`, `delete`, `patch`, `scale`, `label`,
-//! `annotate`, `taint`, `cordon`, `uncordon`, `drain`, `set image`, `rollout` and `create`.
+//! A subset of kubectl for a simulated cluster. `docs/kubectl.md` lists the commands.
 //!
 //! [`run`] never changes the world (the simulated cluster) that it is given. It sends the command's requests to a copy,
 //! and returns the accepted ones as scenario actions, which the caller can play, share and export.
@@ -7,14 +6,19 @@
 //! The output is that of kubectl 1.34, as recorded in `tests/kubectl`. The simulator's own notes are kept separate.
 
 mod annotate;
+mod api_resources;
+mod apply;
 mod args;
 mod client;
+mod clock;
 mod columns;
 mod complete;
 mod create;
 mod delete;
 mod describe;
+mod documents;
 mod drain;
+mod edit;
 mod equivalent;
 mod events;
 mod events_command;
@@ -24,30 +28,39 @@ mod jsonpath;
 mod label;
 mod manifest;
 mod patch;
+mod pending;
 mod pod_status;
+mod programs;
 mod replicas;
 mod rollout;
 mod scale;
 mod select;
+mod set_env;
 mod set_image;
+mod shell;
+mod table;
 mod taint;
 mod template;
+mod wait;
 
 pub use crate::compat::renamed::kubectl::*;
 
 pub use complete::{Completion, complete};
 #[doc(hidden)]
-pub use create::ManifestFile;
-pub(crate) use equivalent::patch_command;
+pub use documents::ManifestFile;
 pub use equivalent::{delete_command, equivalent_command, patch_body, remove_finalizer_command};
+pub(crate) use equivalent::{patch_command, target_args};
+pub(crate) use {describe::selector_text, shell::split_command};
 
 use args::{Args, Verb};
 use client::Client;
 use kubeloupe_core::Map;
-use kubeloupe_core::object::Name;
+use kubeloupe_core::object::{Duration, Name};
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::dump::Epoch;
+use kubeloupe_formats::scenario::Scenario;
 use kubeloupe_formats::text::Lang;
+use serde::Serialize;
 use serde_json::Value;
 
 /// The cluster and settings that a command runs with.
@@ -75,7 +88,53 @@ pub struct Outcome {
     pub actions: Vec<Value>,
 }
 
+/// What a lesson adds to a command's [`Context`].
+#[doc(hidden)]
+#[derive(Clone, Copy, Default)]
+pub struct Environment<'a> {
+    pub(crate) files: &'a [ManifestFile],
+    /// The scenario that the world runs. If it is set, the caller advances its clock by [`Reply::waited`].
+    pub(crate) scenario: Option<&'a Scenario>,
+    /// Whether `delete` waits until its objects are gone.
+    pub(crate) waits_for_deletion: bool,
+    /// How long `--watch` runs.
+    pub(crate) watch_time: Option<Duration>,
+}
+
+impl<'a> Environment<'a> {
+    pub fn with_files(files: &'a [ManifestFile]) -> Self {
+        Environment {
+            files,
+            ..Self::default()
+        }
+    }
+}
+
+/// An [`Outcome`], with what a prompt does next.
+#[doc(hidden)]
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct Reply {
+    pub outcome: Outcome,
+    /// If set, the prompt lets the user edit a text, and runs the command again with that text after its line.
+    pub editor: Option<Editor>,
+    /// How long the command has blocked.
+    pub(crate) waited: Duration,
+}
+
+/// The text for a command that reads one.
+#[doc(hidden)]
+#[derive(Clone, PartialEq, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Editor {
+    pub text: String,
+    /// The line that has an error.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub line: Option<u32>,
+}
+
 enum Error {
+    /// The command reads a text, which starts as this one.
+    NeedsText(String),
     /// Real kubectl fails with this output.
     Kubectl(String),
     /// The simulator rejects the command with this note.
@@ -89,33 +148,108 @@ fn usage_error<T>(message: &str) -> Result<T> {
     Err(Error::Kubectl(format!("error: {message}")))
 }
 
-/// Runs a command line. A leading `kubectl` or `k` is optional.
+/// Runs a command line. A leading `kubectl` or `k` is optional. Further lines are the text that `-f -` or `edit` reads.
 pub fn run(context: Context<'_>, line: &str) -> Outcome {
-    run_with_files(context, line, &[])
+    let mut reply = reply(context, Environment::default(), line);
+    if reply.editor.is_some() && !reply.outcome.failed {
+        reply.outcome.failed = true;
+        reply
+            .outcome
+            .notes
+            .push(tr!(context.lang, kubectl_needs_text).into());
+    }
+    reply.outcome
 }
 
-/// Like [`run`], with the files that `create -f` can read.
+/// Like [`run`], for a prompt that has an editor.
 #[doc(hidden)]
-pub fn run_with_files(context: Context<'_>, line: &str, files: &[ManifestFile]) -> Outcome {
+pub fn reply(context: Context<'_>, environment: Environment<'_>, input: &str) -> Reply {
     let mut client = Client::new(context);
-    let result = Args::parse(line, context.lang).and_then(|args| match args.verb {
-        Verb::Get => get::run(&mut client, &args),
-        Verb::Describe => describe::run(&mut client, &args),
-        Verb::Events => events_command::run(&mut client, &args),
-        Verb::Delete => delete::run(&mut client, &args),
-        Verb::Patch => patch::run(&mut client, &args),
-        Verb::Scale => scale::run(&mut client, &args),
-        Verb::Label => label::run(&mut client, &args),
-        Verb::Annotate => annotate::run(&mut client, &args),
-        Verb::Taint => taint::run(&mut client, &args),
-        Verb::Cordon | Verb::Uncordon | Verb::Drain => drain::run(&mut client, &args),
-        Verb::SetImage => set_image::run(&mut client, &args),
-        Verb::Restart => rollout::run(&mut client, &args, rollout::restart),
-        Verb::Undo => rollout::run(&mut client, &args, rollout::undo),
-        Verb::History => rollout::run(&mut client, &args, rollout::history),
-        Verb::Create => create::run(&mut client, &args, files),
+    client.environment = environment;
+    let mut typed_text = split_command(input).1.map(str::to_owned);
+    let result = shell::parse(input, context.lang).map(|input| {
+        typed_text.clone_from(&input.text);
+        client.stdin = input.text;
+        for (index, words) in input.stages.iter().enumerate() {
+            if index > 0 && !client.pipe() {
+                break;
+            }
+            let result = programs::run(&mut client, words).unwrap_or_else(|| run_kubectl(&mut client, words));
+            if index == 0 && client.stdin.is_some() && result.is_ok() && !client.has_failed() {
+                client.add_note(tr!(context.lang, kubectl_text_unused));
+            }
+            client.record_result(result);
+        }
     });
-    client.finish(result)
+    client.record_result(result);
+    client.finish(typed_text)
+}
+
+fn run_kubectl(client: &mut Client<'_>, words: &[String]) -> Result {
+    let args = Args::from_words(words, client.context.lang)?;
+    let suffix = match args.string_flag("dry-run") {
+        None | Some("none") => None,
+        Some("client") => Some(" (dry run)"),
+        Some("server") => Some(" (server dry run)"),
+        Some(other) => {
+            return usage_error(&format!(
+                r#"Invalid dry-run value ({other}). Must be "none", "server", or "client"."#
+            ));
+        }
+    };
+    let run = |client: &mut Client<'_>| match args.string_flag("output") {
+        Some(format)
+            if !matches!(
+                args.verb,
+                Verb::Get | Verb::Create | Verb::Run | Verb::Apply | Verb::Replace | Verb::ApiResources
+            ) =>
+        {
+            client.print_written_objects(format, |client| dispatch(client, &args))
+        }
+        _ => dispatch(client, &args),
+    };
+    let Some(suffix) = suffix else {
+        return run(client);
+    };
+    // These print no suffix, or add it themselves.
+    let is_plain = matches!(
+        args.verb,
+        Verb::Patch | Verb::Taint | Verb::Cordon | Verb::Uncordon | Verb::Drain
+    );
+    let suffix = if is_plain || args.string_flag("output").is_some() {
+        ""
+    } else {
+        suffix
+    };
+    client.dry_run(suffix, run)
+}
+
+fn dispatch(client: &mut Client<'_>, args: &Args) -> Result {
+    match args.verb {
+        Verb::Get => get::run(client, args),
+        Verb::Describe => describe::run(client, args),
+        Verb::Events => events_command::run(client, args),
+        Verb::Delete => delete::run(client, args),
+        Verb::Edit => edit::run(client, args),
+        Verb::Patch => patch::run(client, args),
+        Verb::Create if args.positionals.is_empty() => apply::run(client, args),
+        Verb::Apply | Verb::Replace => apply::run(client, args),
+        Verb::Create | Verb::Run => create::run(client, args),
+        Verb::Scale => scale::run(client, args),
+        Verb::Label => label::run(client, args),
+        Verb::Annotate => annotate::run(client, args),
+        Verb::Taint => taint::run(client, args),
+        Verb::Cordon | Verb::Uncordon | Verb::Drain => drain::run(client, args),
+        Verb::SetImage => set_image::run(client, args),
+        Verb::SetEnv => set_env::run(client, args),
+        Verb::Restart => rollout::run(client, args, rollout::restart),
+        Verb::Undo => rollout::run(client, args, rollout::undo),
+        Verb::History => rollout::run(client, args, rollout::history),
+        Verb::Status => rollout::run(client, args, rollout::status),
+        Verb::Pause | Verb::Resume => rollout::run(client, args, rollout::set_paused),
+        Verb::Wait => wait::run(client, args),
+        Verb::ApiResources => api_resources::run(client, args),
+    }
 }
 
 /// The namespace with the most objects, ignoring the `kube-*` namespaces; `default` if there is none.

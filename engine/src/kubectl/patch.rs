@@ -3,7 +3,7 @@
 use super::args::Args;
 use super::client::Client;
 use super::select::select;
-use super::{Error, Result, usage_error};
+use super::{Error, Result, documents, usage_error};
 use kubeloupe_core::controllers::kinds::VOLUME;
 use kubeloupe_core::object::Object;
 use kubeloupe_core::sim::World;
@@ -22,8 +22,15 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
             "--type must be one of [json merge strategic], not {patch_type:?}"
         ));
     }
-    let patch: Value = serde_json::from_str(patch).map_err(|error| {
-        Error::Simulator(tr!(lang, kubectl_patch_invalid_json, detail = error.to_string()))
+    let patch: Value = serde_json::from_str(patch).or_else(|error| {
+        // kubectl also accepts YAML. A shell that removes the quotes from JSON leaves keys without values.
+        let documents = documents::parse(client, patch)
+            .ok()
+            .filter(|_| patch.contains(": "));
+        let yaml = documents.and_then(|mut documents| Some(documents.pop()?.manifest));
+        yaml.ok_or_else(|| {
+            Error::Simulator(tr!(lang, kubectl_patch_invalid_json, detail = error.to_string()))
+        })
     })?;
     for object in select(client, args, &args.positionals)?.objects {
         let result = apply(client, object, &patch_type, patch.clone());
@@ -34,9 +41,15 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
 
 fn apply(client: &mut Client<'_>, object: &Object, patch_type: &str, patch: Value) -> Result {
     check_body_type(client, patch_type, &patch)?;
-    let suffix = if client.patch(object, patch_type, patch)? {
+    let merged_lists = ["finalizers", "ownerReferences"].into_iter();
+    let mut merged_lists =
+        merged_lists.filter(|list| patch_type == "strategic" && patch["metadata"][list].is_array());
+    let suffix = if client.patch(object, patch_type, patch.clone())? {
         ""
     } else {
+        merged_lists
+            .next()
+            .inspect(|list| client.add_note(&tr!(client.context.lang, kubectl_list_is_merged, list = *list)));
         " (no change)"
     };
     client.print(format!("{} patched{suffix}", client.qualified_name(object)));

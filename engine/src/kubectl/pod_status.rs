@@ -10,7 +10,7 @@ use super::template;
 use kubeloupe_core::object::{ConditionStatus, Name, Object, PodFacts, PodPhase};
 use serde_json::Value;
 
-pub(super) fn cells(client: &Client<'_>, pod: &Object, facts: &PodFacts) -> [Cell; 3] {
+pub(super) fn cells(client: &Client<'_>, pod: &Object, facts: &PodFacts) -> [Cell<'static>; 3] {
     let world = client.context.world;
     let fields = current_fields(client, pod, facts);
     let (spec, status) = (&fields["spec"], &fields["status"]);
@@ -31,6 +31,15 @@ pub(super) fn cells(client: &Client<'_>, pod: &Object, facts: &PodFacts) -> [Cel
     let reason = match summary.reason.as_str() {
         _ if pod.meta.is_deleting() && status["reason"] == "NodeLost" => "Unknown",
         _ if pod.meta.is_deleting() && !facts.phase.is_finished() => "Terminating",
+        "Pending" if facts.node != Name::EMPTY => {
+            let report = client
+                .pending_reports()
+                .iter()
+                .find(|report| report.pod.key() == pod.key());
+            report
+                .and_then(|report| report.waiting_reason)
+                .unwrap_or("Pending")
+        }
         // This is the reason that a kubelet gives for a container that has succeeded.
         "Succeeded" => "Completed",
         reason => reason,

@@ -1,11 +1,14 @@
-//! `kubectl rollout restart`, `undo` and `history`.
+//! The subcommands of `kubectl rollout`, for Deployments.
 
-use super::args::Args;
+use super::args::{Args, Verb};
 use super::client::Client;
+use super::manifest::manifest;
 use super::select::{namespace, select};
-use super::{Result, template, usage_error};
-use kubeloupe_core::object::Object;
-use kubeloupe_formats::scenario::{revision_to_restore, revisions};
+use super::{Result, clock, describe, template, usage_error};
+use kubeloupe_core::controllers::kinds::{DEPLOYMENT, REPLICA_SET};
+use kubeloupe_core::object::{Facts, Object};
+use kubeloupe_core::sorted::sort_by_key;
+use kubeloupe_formats::scenario::revision_to_restore;
 use serde_json::json;
 
 /// Runs `subcommand` for each selected object.
@@ -87,12 +90,33 @@ pub(super) fn undo(client: &mut Client<'_>, args: &Args, object: &Object) -> Res
 pub(super) fn history(client: &mut Client<'_>, args: &Args, object: &Object) -> Result {
     check_kind(client, object, "history viewer")?;
     template::deployment(client, object, args.verb.name())?;
-    let revisions = revisions(client.context.world, object);
-    let rows = String::from_iter(
-        revisions
-            .iter()
-            .map(|(revision, _)| format!("{revision:<9} <none>\n")),
-    );
+    let mut revisions = Vec::from_iter(client.controlled_by(object, REPLICA_SET).into_iter().filter_map(
+        |replica_set| {
+            let manifest = manifest(client, replica_set);
+            let revision: i64 = manifest["metadata"]["annotations"]["deployment.kubernetes.io/revision"]
+                .as_str()?
+                .parse()
+                .ok()?;
+            Some((revision, manifest))
+        },
+    ));
+    sort_by_key(&mut revisions, |(revision, _)| *revision);
+    if let Some(wanted @ 1..) = args.integer_flag("revision") {
+        let Some((_, replica_set)) = revisions.iter().find(|(revision, _)| *revision == wanted) else {
+            return usage_error("unable to find the specified revision");
+        };
+        client.print(format!(
+            "{} with revision #{wanted}",
+            client.qualified_name(object)
+        ));
+        client.print(describe::pod_template(client, replica_set) + "\n");
+        client.add_note(tr!(client.context.lang, kubectl_description_incomplete));
+        return Ok(());
+    }
+    let rows = String::from_iter(revisions.iter().map(|(revision, replica_set)| {
+        let cause = replica_set["metadata"]["annotations"]["kubernetes.io/change-cause"].as_str();
+        format!("{revision:<9} {}\n", cause.unwrap_or("<none>"))
+    }));
     client.print(format!("{} ", client.qualified_name(object)));
     client.print(if rows.is_empty() {
         "No rollout history found.".into()
@@ -100,6 +124,117 @@ pub(super) fn history(client: &mut Client<'_>, args: &Args, object: &Object) -> 
         format!("REVISION  CHANGE-CAUSE\n{rows}")
     });
     Ok(())
+}
+
+pub(super) fn set_paused(client: &mut Client<'_>, args: &Args, object: &Object) -> Result {
+    let (resource, name) = (client.resource_name(object), client.text(object.meta.name));
+    let pauses = args.verb == Verb::Pause;
+    let (operation, result, state) = if pauses {
+        ("pausing", "paused", "already")
+    } else {
+        ("resuming", "resumed", "not")
+    };
+    if client.group_kind(object.kind) != DEPLOYMENT {
+        return usage_error(&format!("{resource} {name:?} {operation} is not supported"));
+    } else if template::deployment(client, object, args.verb.name())?
+        .spec
+        .paused
+        == pauses
+    {
+        return usage_error(&format!("{resource} {name:?} is {state} paused"));
+    }
+    client.patch(
+        object,
+        "merge",
+        json!({ "spec": { "paused": pauses.then_some(true) } }),
+    )?;
+    client.print(format!("{} {result}", client.qualified_name(object)));
+    Ok(())
+}
+
+pub(super) fn status(client: &mut Client<'_>, args: &Args, object: &Object) -> Result {
+    if !has_rollouts(client, object) {
+        let (group, kind) = client.group_kind(object.kind);
+        return usage_error(
+            format!("no status viewer has been implemented for {kind}.{group}").trim_end_matches('.'),
+        );
+    }
+    template::deployment(client, object, args.verb.name())?;
+    let (timeout, start) = (clock::duration_flag(args, "timeout")?, client.context.world.now());
+    let watches = args.string_flag("watch").is_none() || args.is_enabled("watch");
+    let (mut lines, mut result, mut last_line_at) = (Vec::new(), Ok(()), start);
+    let has_ended = clock::wait(
+        client,
+        timeout.unwrap_or(clock::MAX_WAIT),
+        |later| match progress(later, object) {
+            Ok((line, is_done)) => {
+                if lines.last() != Some(&line) {
+                    lines.push(line);
+                    last_line_at = later.context.world.now();
+                }
+                is_done || !watches
+            }
+            Err(error) => {
+                result = Err(error);
+                true
+            }
+        },
+    );
+    client.print_lines(&lines.join("\n"));
+    if !has_ended {
+        client.wait_for(timeout.unwrap_or(last_line_at - start));
+        match timeout {
+            Some(_) => return usage_error("timed out waiting for the condition"),
+            None => client.add_note(tr!(client.context.lang, kubectl_rollout_never_ends)),
+        }
+    }
+    result
+}
+
+/// The state of a Deployment's rollout, and whether it is complete (upstream: `DeploymentStatusViewer`).
+fn progress(client: &Client<'_>, deployment: &Object) -> Result<(String, bool)> {
+    let Some(Object {
+        meta,
+        facts: Facts::Deployment(facts),
+        ..
+    }) = client
+        .context
+        .world
+        .api()
+        .get(&deployment.key())
+        .map(|found| &**found)
+    else {
+        return usage_error("object has been deleted");
+    };
+    let (name, desired, status) = (client.text(meta.name), facts.spec.replicas, &facts.status);
+    let (updated, available) = (status.updated_replicas, status.available_replicas);
+    let missing = if meta.generation > status.observed_generation {
+        return Ok((
+            "Waiting for deployment spec update to be observed...".into(),
+            false,
+        ));
+    } else if status
+        .conditions
+        .iter()
+        .any(|condition| client.text(condition.reason) == "ProgressDeadlineExceeded")
+    {
+        return usage_error(&format!("deployment {name:?} exceeded its progress deadline"));
+    } else if updated < desired {
+        format!("{updated} out of {desired} new replicas have been updated")
+    } else if status.replicas > updated {
+        format!(
+            "{} old replicas are pending termination",
+            status.replicas - updated
+        )
+    } else if available < updated {
+        format!("{available} of {updated} updated replicas are available")
+    } else {
+        return Ok((format!("deployment {name:?} successfully rolled out"), true));
+    };
+    Ok((
+        format!("Waiting for deployment {name:?} rollout to finish: {missing}..."),
+        false,
+    ))
 }
 
 fn has_rollouts(client: &Client<'_>, object: &Object) -> bool {

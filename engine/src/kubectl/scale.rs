@@ -2,6 +2,7 @@
 
 use super::args::Args;
 use super::client::{Client, MAX_REPLICAS};
+use super::manifest::manifest;
 use super::select::select;
 use super::{Error, Result, usage_error};
 use kubeloupe_core::controllers::kinds::{DEPLOYMENT, REPLICA_SET, REPLICATION_CONTROLLER, STATEFUL_SET};
@@ -44,6 +45,13 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
             return Err(Error::Kubectl(
                 "Error from server (NotFound): the server could not find the requested resource".into(),
             ));
+        }
+        let current = manifest(client, object)["spec"]["replicas"].as_i64().unwrap_or(1);
+        if let Some(expected) = args
+            .integer_flag("current-replicas")
+            .filter(|count| ![-1, current].contains(count))
+        {
+            return usage_error(&format!("Expected replicas to be {expected}, was {current}"));
         }
         match object.facts {
             Facts::Deployment(_) | Facts::ReplicaSet(_) => {

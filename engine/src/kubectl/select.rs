@@ -15,12 +15,13 @@ use serde_json::Value;
 
 /// The most objects that one command changes. Each change becomes a scenario action, which must fit in the URL that
 /// shares the scenario.
-const MAX_CHANGED_OBJECTS: usize = 200;
+pub(super) const MAX_CHANGED_OBJECTS: usize = 200;
 /// The resources of `kubectl get all`, in the order in which API discovery lists them.
 const ALL_CATEGORY: [&str; 10] = [
     "po", "rc", "svc", "ds", "deploy", "rs", "sts", "hpa", "cj", "jobs",
 ];
 
+#[derive(Default)]
 pub(super) struct Selection<'a> {
     pub(super) objects: Vec<&'a Object>,
     /// The Events that the simulated controllers recorded, which are not stored as objects. Only `get` selects them.
@@ -37,8 +38,17 @@ pub(super) fn namespace<'a>(context: Context<'a>, args: &'a Args) -> Option<&'a 
 
 /// Finds the objects that `words` and the flags select. Names that are not found are reported to `client`.
 pub(super) fn select<'a>(client: &mut Client<'a>, args: &Args, words: &[String]) -> Result<Selection<'a>> {
+    select_in(client, args, namespace(client.context, args), words)
+}
+
+/// Like [`select`], in `namespace` or in all.
+pub(super) fn select_in<'a>(
+    client: &mut Client<'a>,
+    args: &Args,
+    namespace: Option<&str>,
+    words: &[String],
+) -> Result<Selection<'a>> {
     let Context { world, lang, .. } = client.context;
-    let namespace = namespace(client.context, args);
     let selector = args.string_flag("selector").map(Selector::parse).transpose();
     let selector =
         selector.map_err(|column| Error::Simulator(tr!(lang, kubectl_invalid_selector, column = column)))?;
@@ -47,12 +57,7 @@ pub(super) fn select<'a>(client: &mut Client<'a>, args: &Args, words: &[String])
     if selector.is_some() && args.is_enabled("all") {
         return usage_error("setting 'all' parameter but found a non empty selector. ");
     }
-    let mut selection = Selection {
-        objects: Vec::new(),
-        events: Vec::new(),
-        kinds: Vec::new(),
-        named_count: 0,
-    };
+    let mut selection = Selection::default();
     for (kind, name) in parse_targets(world.cluster(), words)? {
         if !selection.kinds.contains(&kind) {
             selection.kinds.push(kind);
@@ -97,7 +102,7 @@ pub(super) fn select<'a>(client: &mut Client<'a>, args: &Args, words: &[String])
         }
         match find(world, kind, namespace, name) {
             Some(object) => selection.objects.push(object),
-            None if args.is_enabled("ignore-not-found") => {}
+            None if args.is_enabled("ignore-not-found") || args.string_flag("for") == Some("delete") => {}
             None => client.record_result(Err(not_found_error(world, args.verb, kind, namespace, name))),
         }
     }

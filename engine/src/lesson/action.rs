@@ -5,7 +5,7 @@ use super::LessonError;
 use super::error::{check_length, invalid_value_error};
 use super::format::{OptionSpec, Overrides};
 use super::scenario_draft::ScenarioDraft;
-use crate::kubectl::{self, Context, ManifestFile, Outcome};
+use crate::kubectl::{self, Context, Environment, ManifestFile, Outcome, Reply};
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::scenario::{RunOptions, Scenario, ScenarioRun, Until, parse_duration};
@@ -81,14 +81,17 @@ impl UserAction {
         action
     }
 
-    /// Adds the action to a scenario. If a kubectl command fails, skips the rest and returns the output so far.
+    /// Adds the action to a scenario. If a kubectl command fails, skips the rest and returns the output so far. Also
+    /// returns how long the commands have blocked.
     pub(super) fn apply(
         &self,
         draft: &mut ScenarioDraft,
         at: Time,
+        environment: Environment<'_>,
         lang: Lang,
-    ) -> Result<Outcome, LessonError> {
-        let (field, at, mut combined_outcome) = (&self.field, at + self.delay, Outcome::default());
+    ) -> Result<(Outcome, Duration), LessonError> {
+        let (field, start, mut combined_outcome) = (&self.field, at + self.delay, Outcome::default());
+        let mut at = start;
         if !self.overrides.is_empty() {
             draft.apply_overrides(format!("{field}.set"), &self.overrides)?;
         }
@@ -109,10 +112,15 @@ impl UserAction {
                 namespace: &kubectl::default_namespace(&scenario.world(scenario.seed)),
                 lang,
             };
-            let outcome = kubectl::run(context, line);
+            let environment = Environment {
+                scenario: Some(&scenario),
+                ..environment
+            };
+            let Reply { outcome, waited, .. } = kubectl::reply(context, environment, line);
             for action in outcome.actions {
                 draft.add_user_action(format!("{field}.kubectl"), action, at);
             }
+            at = at + waited;
             combined_outcome.output = format!("{}\n{}", combined_outcome.output, outcome.output)
                 .trim()
                 .to_owned();
@@ -122,7 +130,7 @@ impl UserAction {
                 break;
             }
         }
-        Ok(combined_outcome)
+        Ok((combined_outcome, at - start))
     }
 }
 
@@ -138,10 +146,11 @@ pub(super) fn parse_duration_field(field: String, text: &str) -> Result<Duration
 
 /// The state after all steps up to `time`.
 pub(super) fn world_at(scenario: &Scenario, time: Time) -> World {
-    let scenario = Scenario {
+    let mut scenario = Scenario {
         until: Until::Time(time),
         ..scenario.clone()
     };
+    scenario.keep_heartbeats();
     let mut run = ScenarioRun::new(&scenario, RunOptions::default());
     crate::budget::advance(&mut run, u64::MAX);
     run.world().clone()

@@ -1,14 +1,16 @@
 //! The state of a lesson's challenge after the reader's commands, moves and waits.
 
 use super::action::{ACTION_DELAY, parse_duration_field, world_at};
-use super::compiled::GoalState;
+use super::compiled::{GoalState, RichText};
 use super::cursor::Cursor;
 use super::goal::{Progress, Verdict};
+use super::harm::Harm;
+use super::harm_monitor::find_harm;
 use super::scenario_draft::ScenarioDraft;
 use super::text::ReaderLanguage;
-use super::{Challenge, GoalStatus, LessonError};
+use super::{Challenge, GoalStatus, LessonError, Text};
 use crate::figure::{Moment, Story};
-use crate::kubectl::{self, Completion, Context, Outcome};
+use crate::kubectl::{self, Completion, Context, Environment, ManifestFile, Outcome, Reply};
 use kubeloupe_core::apiserver::Policy;
 use kubeloupe_core::object::{Duration, Object, Time};
 use kubeloupe_core::sim::World;
@@ -35,8 +37,9 @@ pub struct Attempt {
     /// its last position.
     pub(super) hidden_changes: Vec<String>,
     pub(super) goal_progress: Vec<Progress>,
-    /// The index of the chosen option of each setting.
-    chosen_options: Vec<usize>,
+    /// The harm up to the displayed moment, with the number of steps after which it was done.
+    pub(super) harm: Option<(Harm, usize)>,
+    origin: Origin,
     /// The cluster state that kubectl commands read.
     world: Rc<World>,
     namespace: String,
@@ -45,10 +48,21 @@ pub struct Attempt {
     meets_goals_at_end: bool,
 }
 
+/// What the reader started from.
+#[derive(Clone)]
+struct Origin {
+    /// The index of the chosen option of each setting.
+    chosen_options: Vec<usize>,
+    /// The number of the scenario's own actions.
+    action_count: usize,
+    /// The reader has no influence on what happens up to this time.
+    time: Time,
+}
+
 /// What is needed to simulate an [`Attempt`] again.
 pub(super) struct Checkpoint {
     challenge: Rc<Challenge>,
-    chosen_options: Vec<usize>,
+    origin: Origin,
     hidden_changes: Vec<String>,
     draft: Rc<ScenarioDraft>,
     displayed_time: Option<Time>,
@@ -59,7 +73,7 @@ impl Checkpoint {
         let cursor = Cursor::start(Rc::unwrap_or_clone(self.draft))?;
         Ok(Attempt {
             hidden_changes: self.hidden_changes,
-            ..Attempt::evaluate(self.challenge, self.chosen_options, cursor, self.displayed_time)?
+            ..Attempt::evaluate(self.challenge, self.origin, cursor, self.displayed_time)?
         })
     }
 }
@@ -75,13 +89,25 @@ impl Attempt {
         let displayed_time = challenge
             .wait
             .map(|_| challenge.start_at.unwrap_or(default_start_time));
-        Self::evaluate(challenge, chosen_options, cursor, displayed_time)
+        let time = match displayed_time {
+            Some(time) => time,
+            None if challenge.can_change_past() => {
+                Time(challenge.commands_at.unwrap_or(Time::START).0 - 1).max(Time::START)
+            }
+            None => cursor.story.world().now(),
+        };
+        let origin = Origin {
+            chosen_options,
+            action_count: cursor.draft.actions().len(),
+            time,
+        };
+        Self::evaluate(challenge, origin, cursor, displayed_time)
     }
 
     /// Moves the picture to `displayed_time`, or to the end of the run, and evaluates the goals there.
     fn evaluate(
         challenge: Rc<Challenge>,
-        chosen_options: Vec<usize>,
+        origin: Origin,
         mut cursor: Cursor,
         displayed_time: Option<Time>,
     ) -> Result<Self, LessonError> {
@@ -112,9 +138,23 @@ impl Attempt {
                 .iter()
                 .all(|goal| goal.is_met(story, story.last_moment()))
         };
+        let all_met = goals.iter().all(|goal| goal.met);
+        let allowed = challenge.allowed.as_ref();
+        let finding = allowed.and_then(|allowed| {
+            find_harm(allowed, &cursor.draft, scenario, origin.action_count, origin.time)
+        });
+        // A reference that was invalid from the start can be the fault that the reader has to find.
+        let is_shown = |(harm, _, time): &(Harm, usize, Time)| match harm {
+            Harm::InvalidOwner { .. } => all_met,
+            _ => displayed_time.is_none_or(|now| *time <= now),
+        };
         Ok(Attempt {
-            meets_goals_at_end: goals.iter().all(|goal| goal.met)
+            meets_goals_at_end: all_met
+                && finding.is_none()
                 && (displayed_time.is_none() || all_met_at_end()),
+            harm: finding
+                .filter(is_shown)
+                .map(|(harm, position, _)| (harm, position)),
             namespace: kubectl::default_namespace(&scenario.world(scenario.seed)),
             world: world.into(),
             time_waited: Duration(0),
@@ -122,7 +162,7 @@ impl Attempt {
             goal_progress,
             goals,
             challenge,
-            chosen_options,
+            origin,
             cursor,
         })
     }
@@ -131,7 +171,7 @@ impl Attempt {
     fn advance(&mut self, cursor: Cursor, displayed_time: Option<Time>) -> Result<(), LessonError> {
         let next = Self::evaluate(
             self.challenge.clone(),
-            self.chosen_options.clone(),
+            self.origin.clone(),
             cursor,
             displayed_time,
         )?;
@@ -145,40 +185,58 @@ impl Attempt {
     pub(super) fn checkpoint(&self) -> Checkpoint {
         Checkpoint {
             challenge: self.challenge.clone(),
-            chosen_options: self.chosen_options.clone(),
+            origin: self.origin.clone(),
             hidden_changes: self.hidden_changes.clone(),
             draft: self.cursor.draft.clone(),
             displayed_time: self.challenge.wait.map(|_| self.now()),
         }
     }
 
-    /// Runs a kubectl command, and then advances the simulation: by a second if the challenge has `wait`, and otherwise
-    /// until nothing changes.
+    /// Runs a kubectl command, and then advances the simulation: if the challenge has `wait`, by a second and for as long
+    /// as the command blocks, and otherwise until nothing changes.
     ///
     /// If the run then has too many objects or steps to draw, the command fails and the attempt is unchanged.
     pub fn run(&mut self, line: &str, lang: Lang) -> Outcome {
+        self.reply(line, lang).outcome
+    }
+
+    fn reply(&mut self, input: &str, lang: Lang) -> Reply {
         let files = Vec::from_iter(
             self.challenge
                 .moves
                 .iter()
                 .filter_map(|offered| offered.action.file()),
         );
-        let outcome = kubectl::run_with_files(self.context(lang), line, &files);
-        if outcome.actions.is_empty() {
-            return outcome;
+        let reply = kubectl::reply(self.context(lang), self.environment(&files), input);
+        let result = if !reply.outcome.actions.is_empty() {
+            let (mut draft, at) = self.prepare_change();
+            for action in &reply.outcome.actions {
+                draft.add_user_action(String::new(), action.clone(), at);
+            }
+            self.resimulate(draft, false, reply.waited)
+        } else if reply.waited > Duration::ZERO && self.challenge.wait.is_some() {
+            self.wait(reply.waited)
+        } else {
+            Ok(())
+        };
+        result.map_or_else(|error| failed_reply(error, input, lang), |()| reply)
+    }
+
+    fn environment<'a>(&'a self, files: &'a [ManifestFile]) -> Environment<'a> {
+        Environment {
+            files,
+            scenario: Some(self.story().scenario()),
+            waits_for_deletion: self.challenge.allowed.is_some(),
+            watch_time: self.challenge.wait,
         }
-        let (mut draft, at) = self.prepare_change();
-        for action in &outcome.actions {
-            draft.add_user_action(String::new(), action.clone(), at);
-        }
-        self.resimulate(draft, false)
-            .map_or_else(|error| failed_outcome(error, lang), |()| outcome)
     }
 
     /// Applies one input of the reader or of a solution: `wait`, the name of a move or of a setting's option, or a
     /// kubectl command. If the input ran a command, returns that command and its outcome.
-    pub(super) fn apply_input(&mut self, input: &str, lang: Lang) -> Option<(String, Outcome)> {
-        let (challenge, input) = (self.challenge.clone(), input.trim());
+    pub(super) fn apply_input(&mut self, input: &str, lang: Lang) -> Option<(String, Reply)> {
+        // An empty text after the command is still a text.
+        let (challenge, full_input, input) = (self.challenge.clone(), input.trim_start(), input.trim());
+        let command = kubectl::split_command(input).0.replace("\\\n", "");
         let named_option = challenge
             .settings
             .iter()
@@ -195,16 +253,24 @@ impl Attempt {
             let (mut draft, at) = self.prepare_change();
             authored_move
                 .action
-                .apply(&mut draft, at, lang)
-                .and_then(|outcome| {
+                .apply(&mut draft, at, self.environment(&[]), lang)
+                .and_then(|(outcome, waited)| {
                     if !outcome.failed {
-                        self.resimulate(draft, !authored_move.action.overrides.is_empty())?;
+                        self.resimulate(draft, !authored_move.action.overrides.is_empty(), waited)?;
                         if authored_move.action.has_hidden_effect() {
                             self.hidden_changes.retain(|name| name != input);
                             self.hidden_changes.push(input.to_owned());
                         }
                     }
-                    Ok(authored_move.action.command().map(|command| (command, outcome)))
+                    Ok(authored_move.action.command().map(|command| {
+                        (
+                            command,
+                            Reply {
+                                outcome,
+                                ..Reply::default()
+                            },
+                        )
+                    }))
                 })
         } else if let Some((argument, default_wait)) = wait_argument(input).zip(challenge.wait) {
             let wait_time = if argument.is_empty() {
@@ -216,13 +282,13 @@ impl Attempt {
                 .and_then(|wait_time| self.wait(wait_time))
                 .map(|()| None)
         } else if challenge.has_kubectl {
-            Ok(Some((input.to_owned(), self.run(input, lang))))
+            Ok(Some((command.clone(), self.reply(full_input, lang))))
         } else {
             Err(LessonError::new("", |lang| {
                 tr!(lang, lesson_no_such_move).to_owned()
             }))
         };
-        result.unwrap_or_else(|error| Some((input.to_owned(), failed_outcome(error, lang))))
+        result.unwrap_or_else(|error| Some((command, failed_reply(error, input, lang))))
     }
 
     fn wait(&mut self, duration: Duration) -> Result<(), LessonError> {
@@ -249,14 +315,23 @@ impl Attempt {
     }
 
     /// Simulates a changed scenario. The animation starts at the displayed moment, unless the change affects
-    /// earlier events (`changes_past`).
-    fn resimulate(&mut self, draft: ScenarioDraft, changes_past: bool) -> Result<(), LessonError> {
+    /// earlier events (`changes_past`). Its commands have blocked for `waited`.
+    fn resimulate(
+        &mut self,
+        draft: ScenarioDraft,
+        changes_past: bool,
+        waited: Duration,
+    ) -> Result<(), LessonError> {
         let (mut cursor, now) = (Cursor::start(draft)?, self.now());
         cursor.starts_with_jump = changes_past || self.challenge.commands_at.is_some();
         if !cursor.starts_with_jump {
             cursor.animation_start = cursor.story.moment_at(now);
         }
-        self.advance(cursor, self.challenge.wait.map(|_| now + MOVE_TIME))
+        // Whole seconds keep the times of later inputs tidy.
+        let waited = Duration(waited.0 - waited.0 % MOVE_TIME.0);
+        self.advance(cursor, self.challenge.wait.map(|_| now + waited + MOVE_TIME))?;
+        self.time_waited = waited;
+        Ok(())
     }
 
     /// Completes the last word of a command.
@@ -292,7 +367,7 @@ impl Attempt {
             .get(setting)
             .is_some_and(|setting| option < setting.options.len())
         {
-            let mut chosen_options = self.chosen_options.clone();
+            let mut chosen_options = self.chosen_options().to_vec();
             chosen_options[setting] = option;
             *self = Self::new(self.challenge.clone(), chosen_options)?;
             self.cursor.starts_with_jump = true;
@@ -302,7 +377,7 @@ impl Attempt {
 
     /// The chosen option of each setting.
     pub fn chosen_options(&self) -> &[usize] {
-        &self.chosen_options
+        &self.origin.chosen_options
     }
 
     /// The run with the reader's changes so far. If the challenge has `wait`, the run can extend past the displayed
@@ -321,7 +396,7 @@ impl Attempt {
         &self.goals
     }
 
-    /// Whether every goal is met, and stays met if the reader does nothing more.
+    /// Whether every goal is met without harm, and that stays so if the reader does nothing more.
     pub fn is_solved(&self) -> bool {
         self.meets_goals_at_end
     }
@@ -348,7 +423,41 @@ impl Attempt {
             failed: state.failed && is_failure_final,
             ..state
         });
-        states.collect()
+        let guard = self.harm.iter().map(|(harm, position)| GoalState {
+            text: self.harm_text(&harm.guard(), language),
+            met: false,
+            failed: harm.is_final() && is_failure_final,
+            position: from.map(|_| *position),
+        });
+        states.chain(guard).collect()
+    }
+
+    /// A generated text about harm. In a third language, it is the text for a lost goal, which an author can replace.
+    pub(super) fn harm_text(&self, text: &Text, language: &ReaderLanguage) -> RichText {
+        match language.is_built_in_language(&self.challenge.task) {
+            true => language.rich_text(text),
+            false => language.replaceable_text(
+                tr!(language.generated_text_lang, lesson_feedback_goal_failed),
+                Some("goalLost"),
+                None,
+            ),
+        }
+    }
+
+    /// Whether no later move can solve the challenge, because of a lost goal or of harm.
+    pub(super) fn is_lost(&self) -> bool {
+        let has_final_harm = self.harm.as_ref().is_some_and(|(harm, _)| harm.is_final());
+        self.lost_goal().is_some() || has_final_harm && !self.challenge.can_change_past()
+    }
+
+    /// The texts of the unmet goals, and of the guard that is broken.
+    pub(super) fn unmet_goals(&self) -> impl Iterator<Item = Text> {
+        let goals = self
+            .goals
+            .iter()
+            .filter(|goal| !goal.met)
+            .map(|goal| goal.text.clone());
+        goals.chain(self.harm.iter().map(|(harm, _)| harm.guard()))
     }
 
     /// The index of the first goal that can no longer be met.
@@ -387,15 +496,23 @@ pub(super) fn wait_argument(input: &str) -> Option<&str> {
     (word == "wait").then(|| rest.trim())
 }
 
-fn failed_outcome(mut error: LessonError, lang: Lang) -> Outcome {
+fn failed_reply(mut error: LessonError, input: &str, lang: Lang) -> Reply {
     error.field.clear();
-    Outcome {
-        failed: true,
-        notes: vec![tr!(
-            lang,
-            lesson_command_not_applied,
-            cause = error.describe(lang)
-        )],
-        ..Outcome::default()
+    let notes = vec![tr!(
+        lang,
+        lesson_command_not_applied,
+        cause = error.describe(lang)
+    )];
+    Reply {
+        outcome: Outcome {
+            failed: true,
+            notes,
+            ..Outcome::default()
+        },
+        editor: kubectl::split_command(input).1.map(|text| kubectl::Editor {
+            text: text.to_owned(),
+            line: None,
+        }),
+        ..Reply::default()
     }
 }

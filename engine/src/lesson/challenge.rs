@@ -2,8 +2,10 @@
 
 use super::action::{describe_failure, parse_duration_field};
 use super::attempt::wait_argument;
-use super::error::{check_length, check_unique, one_of_error, requires_error, unknown_name_error};
-use super::format::{ChallengeSpec, MistakeSpec, Overrides, SettingSpec, parse_at};
+use super::error::{
+    check_length, check_unique, invalid_value_error, one_of_error, requires_error, unknown_name_error,
+};
+use super::format::{Allowed, ChallengeSpec, MistakeSpec, Overrides, SettingSpec, parse_at};
 use super::goal::Goal;
 use super::moves::AuthoredMove;
 use super::scenario_draft::ScenarioDraft;
@@ -16,6 +18,7 @@ use kubeloupe_formats::text::Lang;
 pub(super) const CHALLENGE_FIELD: &str = "lesson.challenge";
 /// The length limit of each list in a challenge.
 const MAX_ENTRIES: usize = 12;
+const MAX_EXCEPTIONS: usize = 100;
 const MAX_INPUTS: usize = 30;
 
 /// A task that the reader solves with moves (predefined actions on the drawn objects) and kubectl commands, or by
@@ -35,6 +38,8 @@ pub struct Challenge {
     /// Wrong solutions. Each must leave at least one goal unmet.
     pub wrong: Vec<Vec<String>>,
     pub(super) goals: Vec<Goal>,
+    /// If set, harm fails a solution, with these exceptions, and `kubectl delete` waits.
+    pub(super) allowed: Option<Allowed>,
     /// Explanations of particular solutions, each with the check that selects it.
     pub(super) endings: Vec<Goal>,
     /// If set, all commands run at this time, instead of after the scenario's actions.
@@ -130,6 +135,7 @@ impl Challenge {
             right: spec.correct_solutions,
             wrong: Vec::new(),
             goals: Vec::new(),
+            allowed: spec.allowed,
             endings: Vec::new(),
             commands_at: commands_at.map(|time| Time::START + time),
             wait,
@@ -159,6 +165,13 @@ impl Challenge {
             &format!("{CHALLENGE_FIELD}.moves"),
             challenge.moves.iter().map(|authored_move| &authored_move.name),
         )?;
+        for (key, patterns) in challenge.allowed.iter().flat_map(Allowed::object_lists) {
+            let field = format!("{CHALLENGE_FIELD}.allow.{key}");
+            check_length(&field, patterns.len(), 0..=MAX_EXCEPTIONS)?;
+            if let Some(pattern) = patterns.into_iter().find(|pattern| !pattern.contains(' ')) {
+                return Err(invalid_value_error(field, pattern, "Pod shop/*, Node node-1"));
+            }
+        }
         challenge.validate_settings()?;
         challenge.validate_solutions()?;
         let scenario = challenge.draft(&challenge.default_options())?.to_scenario()?;
@@ -204,11 +217,11 @@ impl Challenge {
         let attempt = Attempt::new(self.clone().into(), self.options_for_solution(solution));
         let mut attempt = attempt.map_err(|error| error.describe(lang))?;
         for input in solution.iter().filter(|_| self.settings.is_empty()) {
-            if let Some((command, outcome)) = attempt
+            if let Some((command, reply)) = attempt
                 .apply_input(input, lang)
-                .filter(|(_, outcome)| outcome.failed)
+                .filter(|(_, reply)| reply.outcome.failed || reply.editor.is_some())
             {
-                return Err(describe_failure(&command, &outcome, lang));
+                return Err(describe_failure(&command, &reply.outcome, lang));
             }
         }
         Ok(attempt)

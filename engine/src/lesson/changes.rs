@@ -75,6 +75,7 @@ impl Attempt {
                 .hash(&mut hasher);
         }
         (&self.goal_progress, &self.hidden_changes, self.chosen_options()).hash(&mut hasher);
+        self.harm.as_ref().map(|(harm, _)| harm).hash(&mut hasher);
         // Timers can outlast the run, and expectations expire without a timer.
         let depends_on_time = !story.world().is_quiescent()
             || story.lens() == Lens::Expectations

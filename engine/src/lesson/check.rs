@@ -2,7 +2,7 @@
 
 use super::challenge::CHALLENGE_FIELD;
 use super::cursor::Cursor;
-use super::error::within_budget;
+use super::error::{sentence_separator, within_budget};
 use super::format::{Outline, Overrides, parse};
 use super::goal::{check_expectations, describe_mismatch};
 use super::pattern::Pattern;
@@ -286,20 +286,23 @@ fn expectation_failures(field: &str, scenario: &Scenario, expectations: &[Expect
 }
 
 fn describe_goals(attempt: &Attempt, language: &ReaderLanguage) -> String {
-    let (lang, unmet_goals) = (
-        language.generated_text_lang,
-        attempt.goals().iter().filter(|goal| !goal.met),
-    );
-    let unmet_goals: Vec<_> = unmet_goals.map(|goal| language.plain_text(&goal.text)).collect();
+    let lang = language.generated_text_lang;
+    let unmet_goals = Vec::from_iter(attempt.unmet_goals().map(|text| language.plain_text(&text)));
     if unmet_goals.is_empty() && !attempt.is_solved() {
         return tr!(lang, lesson_feedback_goals_met_for_now).to_owned();
     }
-    tr!(
+    let summary = tr!(
         lang,
         lesson_check_goals,
         count = unmet_goals.len(),
         goals = unmet_goals.join(lang.semicolon())
-    )
+    );
+    let cause = attempt.harm.iter().map(|(harm, _)| harm.cause(lang));
+    let causes = Vec::from_iter(cause).join(sentence_separator(lang));
+    match causes.is_empty() {
+        true => summary,
+        false => tr!(lang, lesson_check_harm, summary = summary, causes = causes),
+    }
 }
 
 /// Lists the events of a scenario in the syntax of a step's `at`, with their times and default captions.

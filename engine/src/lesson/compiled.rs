@@ -407,4 +407,7 @@ pub(super) struct Output {
     /// Notes from the simulator.
     pub notes: Vec<String>,
     pub failed: bool,
+    /// A text for the reader to edit. The next input is the command, a line break and the edited text.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub editor: Option<crate::kubectl::Editor>,
 }

@@ -8,6 +8,7 @@ use super::run_warnings::possible_causes;
 use super::scenario_draft::ScenarioDraft;
 use crate::events::KeyEvent;
 use crate::figure::{Moment, Story, Viewport, Width};
+use crate::kubectl::Environment;
 use crate::picture::Clip;
 use crate::{Lens, budget};
 use kubeloupe_core::object::Time;
@@ -50,7 +51,7 @@ impl Cursor {
         action: &UserAction,
         at: Time,
     ) -> Result<Self, LessonError> {
-        let outcome = action.apply(&mut draft, at, Lang::En)?;
+        let (outcome, _) = action.apply(&mut draft, at, Environment::default(), Lang::En)?;
         if outcome.failed {
             let command = action.command().unwrap_or_default();
             let field = format!("{}.kubectl", action.field);

@@ -8,6 +8,7 @@ use super::scenario_draft::ScenarioDraft;
 use super::text::ReaderLanguage;
 use super::{Attempt, LessonError, Script, Text};
 use crate::document::{ChangeName, UndoHistory};
+use crate::kubectl::Reply;
 use crate::picture::Clip;
 use serde_json::{Value, json};
 use std::rc::Rc;
@@ -86,7 +87,7 @@ impl Exercise {
         let output = self
             .attempt
             .apply_input(input, lang)
-            .map(|(command, outcome)| Output {
+            .map(|(command, Reply { outcome, editor, .. })| Output {
                 command,
                 // In a third language, notes remain only if nothing else explains a failure.
                 notes: match shows_notes || outcome.failed && outcome.output.is_empty() {
@@ -95,6 +96,7 @@ impl Exercise {
                 },
                 text: outcome.output,
                 failed: outcome.failed,
+                editor,
             });
         let cursor = &self.attempt.cursor;
         let has_changed =
@@ -167,7 +169,7 @@ impl Exercise {
         let (attempt, language, mut outlook) = (&self.attempt, &self.language, Outlook::default());
         if self.is_at_start() || attempt.is_solved() || !attempt.challenge.settings.is_empty() {
             return Some(outlook);
-        } else if attempt.lost_goal().is_some() {
+        } else if attempt.is_lost() {
             outlook.lost = true;
             return Some(outlook);
         }

@@ -1,6 +1,7 @@
 //! Lists the wins and dead ends of a challenge for its author, as `kubeloupe run --explore` does.
 
 use super::changes::Changes;
+use super::harmful_commands::{HarmfulCommands, insert_harmful_commands};
 use super::search::{Bounds, Scope, Search, Status};
 use super::text::ReaderLanguage;
 use super::{Attempt, LessonError, Script, is_lesson};
@@ -31,6 +32,7 @@ pub struct Exploration {
     pub undecided: usize,
     pub wins: Vec<Route>,
     pub dead_ends: Vec<Route>,
+    pub harmful_commands: HarmfulCommands,
 }
 
 /// The shortest of several sequences that end alike.
@@ -126,6 +128,7 @@ pub fn explore_in(
         undecided,
         wins,
         dead_ends,
+        harmful_commands: insert_harmful_commands(&start),
     })
 }
 
@@ -140,14 +143,19 @@ fn find_routes(
     let (mut routes, mut found) = (Vec::new(), Some((0, start.clone())));
     loop {
         routes.extend(found.map(|(index, attempt)| {
-            let lost_goal = attempt.lost_goal();
-            let goals = attempt.goals().iter().enumerate();
-            let unmet = goals.filter(|(index, goal)| lost_goal.map_or(!goal.met, |lost| lost == *index));
+            let lost_goal = attempt
+                .lost_goal()
+                .map(|index| attempt.goals()[index].text.clone());
+            let lost_goal = lost_goal.or_else(|| attempt.unmet_goals().last().filter(|_| attempt.is_lost()));
             Route {
                 inputs: search.path(index),
                 count: 1,
                 lost: lost_goal.is_some(),
-                unmet: unmet.map(|(_, goal)| language.plain_text(&goal.text)).collect(),
+                unmet: (lost_goal
+                    .map_or_else(|| attempt.unmet_goals().collect(), |text| vec![text])
+                    .iter())
+                .map(|text| language.plain_text(text))
+                .collect(),
                 changes: Changes::between(start.world(), attempt.story().world()),
             }
         }));

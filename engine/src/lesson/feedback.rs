@@ -25,6 +25,9 @@ pub(super) fn feedback(
         None => language.replaceable_text(text, Some(key), None),
     };
     let mut wrong_solutions = wrong_solutions.iter();
+    let lost_goal_reason = attempt
+        .lost_goal()
+        .and_then(|index| challenge.goals[index].explanation.as_ref());
     let (tone, text) = if attempt.is_solved() {
         let mut endings = challenge.endings.iter();
         let ending = endings.find(|ending| ending.is_met(attempt.story(), attempt.cursor.moment));
@@ -35,11 +38,20 @@ pub(super) fn feedback(
         )
     } else if let Some((_, why)) = wrong_solutions.find(|(wrong, _)| matches_wrong_solution(attempt, wrong)) {
         ("wrong", language.rich_text(why))
-    } else if let Some(index) = attempt.lost_goal() {
-        let explanation = challenge.goals[index].explanation.as_ref();
+    } else if let Some((harm, _)) = attempt.harm.as_ref().filter(|_| lost_goal_reason.is_none()) {
+        let tone = if harm.is_final() { "wrong" } else { "neutral" };
+        (
+            tone,
+            attempt.harm_text(&Text::literal(|lang| harm.cause(lang)), language),
+        )
+    } else if attempt.is_lost() {
         (
             "wrong",
-            authored_or(explanation, "goalLost", tr!(lang, lesson_feedback_goal_failed)),
+            authored_or(
+                lost_goal_reason,
+                "goalLost",
+                tr!(lang, lesson_feedback_goal_failed),
+            ),
         )
     } else if attempt.goals().iter().all(|goal| goal.met) {
         let text = tr!(lang, lesson_feedback_goals_met_for_now);
@@ -78,7 +90,11 @@ fn describe_input(attempt: &Attempt, previous: &Attempt, language: &ReaderLangua
     let (cursor, story, lang) = (&attempt.cursor, attempt.story(), language.generated_text_lang);
     let new_events = cursor.animation_start.event + 1..=cursor.moment.event;
     let mut key_frames = story.key_frames().into_iter();
-    let latest = key_frames.rfind(|index| new_events.contains(index) && story.events()[*index].name != "end");
+    // The reader knows their own request. In an incident, a caption could name the cause.
+    let is_described = |index: usize| {
+        !["end", "request"].contains(&story.events()[index].name) && !attempt.challenge.is_incident
+    };
+    let latest = key_frames.rfind(|index| new_events.contains(index) && is_described(*index));
     let description = latest
         .map(|index| story.events()[index].caption(lang).to_owned())
         .or_else(|| describe_changes(&Changes::between(previous.world(), attempt.world()), lang));

@@ -10,6 +10,7 @@ use crate::figure::Detail;
 use serde::Deserialize;
 use serde::de::{DeserializeOwned, Deserializer, Error};
 use serde_json::{Map, Value, json};
+use std::collections::BTreeMap;
 use std::fmt;
 use std::num::NonZeroUsize;
 
@@ -30,7 +31,7 @@ pub(super) struct LessonSpec {
     pub(super) lang: String,
     /// Replacements for the player's own strings.
     #[serde(default)]
-    #[cfg_attr(test, schemars(with = "std::collections::BTreeMap<String, Text>"))]
+    #[cfg_attr(test, schemars(with = "BTreeMap<String, Text>"))]
     pub(super) strings: Map<String, Value>,
     /// Objects that the deletion view omits: a kind, or `Kind namespace/name` with `*` as a wildcard. In the
     /// other views, `rateLimiter` or `expectations`.
@@ -139,6 +140,10 @@ pub(super) struct StepSpec {
     /// A setting for the reader to play with.
     #[cfg_attr(test, schemars(with = "Option<SliderSpec>"))]
     pub(super) slider: Option<Value>,
+    /// Marks a step whose outcome varies between real clusters. Its text must say so.
+    #[serde(default)]
+    #[expect(dead_code, reason = "only the test that varies the built-in lessons reads it")]
+    pub(super) race: bool,
     /// Goals that are shown from this step until another step has `goals`.
     pub(super) goals: Option<Vec<GoalSpec>>,
     /// What the text claims about the run. `kubeloupe run` fails if the run disagrees.
@@ -313,6 +318,9 @@ pub(super) struct ChallengeSpec {
     pub(super) moves: Vec<OptionSpec>,
     /// The conditions that a solution must meet.
     pub(super) goals: Vec<GoalSpec>,
+    /// Fails a solution that does harm, with these exceptions, and makes `kubectl delete` wait. It can be `{}`.
+    #[serde(rename = "allow")]
+    pub(super) allowed: Option<Allowed>,
     /// Settings that the reader chooses instead of typing kubectl commands.
     #[serde(default)]
     pub(super) settings: Vec<SettingSpec>,
@@ -332,6 +340,46 @@ pub(super) struct ChallengeSpec {
     #[cfg_attr(test, schemars(with = "Vec<Either<Vec<String>, MistakeSpec>>"))]
     #[serde(rename = "wrong")]
     pub(super) wrong_solutions: Vec<Value>,
+}
+
+/// What is not harm in a challenge. Objects are named as `Kind namespace/name`, with `*` as a wildcard.
+#[derive(Clone, Default, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(
+    default,
+    deny_unknown_fields,
+    rename_all = "camelCase",
+    expecting = "a mapping"
+)]
+pub(super) struct Allowed {
+    /// The objects that the reader may change.
+    pub(super) change: Vec<String>,
+    /// The objects that the reader or a controller may delete.
+    pub(super) delete: Vec<String>,
+    /// The objects that only a controller may delete.
+    pub(super) lose: Vec<String>,
+    /// The Pods that may be removed before their kubelets confirm.
+    pub(super) force: Vec<String>,
+    /// The finalizers that the reader may remove.
+    pub(super) finalizers: Vec<String>,
+    /// The objects that the reader may make the owner of another.
+    pub(super) owners: Vec<String>,
+    /// For a workload, the fewest ready Pods. The default is the number at the start, or what its budget needs.
+    pub(super) min_ready: BTreeMap<String, usize>,
+}
+
+impl Allowed {
+    /// Each list of objects, with its key.
+    pub(super) fn object_lists(&self) -> [(&str, Vec<&String>); 6] {
+        [
+            ("change", self.change.iter().collect()),
+            ("delete", self.delete.iter().collect()),
+            ("lose", self.lose.iter().collect()),
+            ("force", self.force.iter().collect()),
+            ("owners", self.owners.iter().collect()),
+            ("minReady", self.min_ready.keys().collect()),
+        ]
+    }
 }
 
 #[derive(Deserialize)]
@@ -359,6 +407,9 @@ pub(super) struct GoalSpec {
     /// Numbers of objects in a given state.
     #[serde(rename = "has")]
     pub(super) object_checks: Option<Vec<ObjectCheckSpec>>,
+    /// With `has`, a time at which it must hold already, such as `3m`.
+    #[serde(rename = "by")]
+    pub(super) deadline: Option<String>,
     /// Objects, as `Kind namespace/name`, that must not be deleted or replaced.
     #[serde(rename = "keeps")]
     pub(super) kept_objects: Option<Vec<String>>,

@@ -1,5 +1,6 @@
 //! Evaluates goals: conditions on a run that a lesson step or a challenge shows as met or unmet.
 
+use super::action::{parse_duration_field, world_at};
 use super::compiled::GoalState;
 use super::cursor::Cursor;
 use super::error::{
@@ -14,6 +15,7 @@ use super::text::ReaderLanguage;
 use super::{LessonError, Text};
 use crate::events::subject_of;
 use crate::figure::{Moment, Story};
+use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::reference::ObjectRef;
 use kubeloupe_formats::result::ExpectationResult;
@@ -51,7 +53,8 @@ pub(super) struct Goal {
 enum Condition {
     /// Entries like those of the scenario's `expect.objects` must hold.
     Expect(Vec<Expectation>),
-    Objects(Vec<ObjectCheck>),
+    /// The checks must hold, and must have held at the time, if there is one.
+    Objects(Vec<ObjectCheck>, Option<Time>),
     /// These objects must not be deleted or replaced.
     ObjectsKept(Vec<ObjectRef>),
     Events(Box<EventCheck>),
@@ -105,6 +108,9 @@ impl Goal {
         if spec.allowed_counts.is_some() && spec.required_event.is_none() {
             return Err(requires_error(path("times"), "happens"));
         }
+        if spec.deadline.is_some() && spec.object_checks.is_none() {
+            return Err(requires_error(path("by"), "has"));
+        }
         let allowed_counts = read_count_range(path("times"), spec.allowed_counts.as_ref())?;
         for (key, is_set) in [
             ("at", spec.at.is_some()),
@@ -130,7 +136,15 @@ impl Goal {
                 Condition::Expect(read_expectations(path("expect"), objects)?)
             }
             (None, Some(checks), None, None, None) => {
-                Condition::Objects(ObjectCheck::read_list(&path("has"), checks)?)
+                let deadline = spec
+                    .deadline
+                    .as_ref()
+                    .map(|text| parse_duration_field(path("by"), text))
+                    .transpose()?;
+                Condition::Objects(
+                    ObjectCheck::read_list(&path("has"), checks)?,
+                    deadline.map(|time| Time::START + time),
+                )
             }
             (None, None, Some(objects), None, None) => {
                 check_length(&path("keeps"), objects.len(), 1..=MAX_OBJECTS)?;
@@ -156,7 +170,7 @@ impl Goal {
     pub(super) fn patterns(&self) -> Vec<(&str, &Pattern)> {
         match &self.condition {
             Condition::Events(check) => check.patterns(),
-            Condition::Expect(_) | Condition::Objects(_) | Condition::ObjectsKept(_) => Vec::new(),
+            Condition::Expect(_) | Condition::Objects(..) | Condition::ObjectsKept(_) => Vec::new(),
         }
     }
 
@@ -185,7 +199,7 @@ impl Goal {
                     times = times
                 )]
             }
-            Condition::Objects(checks) => {
+            Condition::Objects(checks, _) => {
                 let run = run_steps(scenario, position);
                 Vec::from_iter(checks.iter().map(|check| {
                     let count = check.count(run.world(), scenario.epoch);
@@ -213,7 +227,7 @@ impl Goal {
     /// The `ref` of each entry of `has`.
     pub(super) fn subject_patterns(&self) -> impl Iterator<Item = &String> {
         let checks = match &self.condition {
-            Condition::Objects(checks) => &checks[..],
+            Condition::Objects(checks, _) => &checks[..],
             Condition::Expect(_) | Condition::ObjectsKept(_) | Condition::Events(_) => &[],
         };
         checks.iter().map(|check| &check.subject_pattern)
@@ -271,10 +285,14 @@ impl Goal {
                 let results = check_expectations(scenario, expectations, max_steps);
                 (results.iter().all(|result| result.ok), false)
             }
-            Condition::Objects(checks) => (
-                checks.iter().all(|check| check.holds(world(), scenario.epoch)),
-                false,
-            ),
+            Condition::Objects(checks, deadline) => {
+                let all_hold = |world: &World| checks.iter().all(|check| check.holds(world, scenario.epoch));
+                let passed_deadline = deadline.filter(|deadline| *deadline <= current_event.time);
+                depends_on_time = passed_deadline != *deadline;
+                let is_late =
+                    passed_deadline.is_some_and(|deadline| !all_hold(&world_at(scenario, deadline)));
+                (!is_late && all_hold(world()), is_late)
+            }
             Condition::ObjectsKept(objects) => {
                 let is_kept = |reference: &ObjectRef| {
                     let mut originals = scenario.objects.iter();

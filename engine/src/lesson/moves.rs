@@ -9,7 +9,7 @@ use super::text::ReaderLanguage;
 use super::{Attempt, LessonError, Text};
 use crate::Lens;
 use crate::events::matches_wildcard;
-use crate::kubectl::{delete_command, patch_command, remove_finalizer_command};
+use crate::kubectl::{delete_command, patch_command, remove_finalizer_command, target_args};
 use crate::text::format_duration;
 use kubeloupe_core::apiserver::{Cluster, Policy};
 use kubeloupe_core::object::{Duration, Facts, Name, Object, OwnerReference};
@@ -121,9 +121,33 @@ impl Attempt {
         lines.collect()
     }
 
-    /// The moves in the reader's menus.
+    /// The moves in the reader's menus. In an incident, each object offers the commands that show it.
     pub(super) fn offered_moves(&self, language: &ReaderLanguage) -> Vec<Move> {
-        self.moves(language, !self.challenge.is_incident)
+        let mut moves = self.moves(language, !self.challenge.is_incident);
+        for subject in self
+            .challenge
+            .is_incident
+            .then(|| self.cursor.subjects())
+            .into_iter()
+            .flatten()
+        {
+            let Some(object) = self.object(&subject) else {
+                continue;
+            };
+            let target = target_args(self.world().cluster(), object.key());
+            for (verb, flags) in [("describe", ""), ("get", " -o yaml")] {
+                let command = format!("kubectl {verb} {target}{flags}");
+                moves.push(Move {
+                    id: command.clone(),
+                    label: language.rich_text(&Text::code(&format!("{verb}{flags}"))),
+                    subject: Some(subject.clone()),
+                    command: Some(command),
+                    group: None,
+                    selected: None,
+                });
+            }
+        }
+        moves
     }
 
     /// The author's moves and settings, and with `includes_generic` those that every object has.

@@ -194,10 +194,9 @@ impl ScenarioDraft {
     }
 
     /// The causes of outages affect only pictures, so a parsed [`Scenario`] does not have them.
-    fn outages(&self) -> Vec<Outage> {
-        let tree = self.to_json();
-        let actions = tree["actions"].as_array().into_iter().flatten();
-        let outages = actions.filter_map(|action| {
+    pub(super) fn outages(&self) -> Vec<Outage> {
+        let actions = self.actions();
+        let outages = actions.iter().filter_map(|action| {
             let fault = &action["fault"]["nodeOutage"];
             Some(Outage {
                 time: time_of(action),
@@ -206,6 +205,18 @@ impl ScenarioDraft {
             })
         });
         outages.collect()
+    }
+
+    /// The scenario's actions, and then the reader's.
+    pub(super) fn actions(&self) -> Vec<Value> {
+        let authored = self.document.scenario["actions"]
+            .as_array()
+            .into_iter()
+            .flatten()
+            .cloned();
+        authored
+            .chain(self.document.actions.iter().flat_map(UserAction::entries))
+            .collect()
     }
 
     fn file(&self) -> ScenarioFile {

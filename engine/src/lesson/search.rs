@@ -32,8 +32,8 @@ pub(super) enum Scope {
 pub(super) enum Status {
     Open,
     Solved,
-    /// The goal with this index can no longer be met.
-    Lost(usize),
+    /// A goal can no longer be met, or harm was done.
+    Lost,
 }
 
 pub(super) struct State {
@@ -104,7 +104,7 @@ impl Search {
         self.run_count += 1;
         // The reader cannot make a move that fails either.
         let output = attempt.apply_input(&input, self.language.generated_text_lang);
-        if output.is_some_and(|(_, outcome)| outcome.failed) {
+        if output.is_some_and(|(_, reply)| reply.outcome.failed) {
             return None;
         }
         Some((self.add(Some((from, input)), &attempt)?, attempt))
@@ -170,10 +170,10 @@ impl Search {
             Some((previous, input)) if input == "wait" => (previous.move_count, previous.wait_count + 1),
             Some((previous, _)) => (previous.move_count + 1, 0),
         };
-        let status = match attempt.lost_goal() {
-            Some(goal) => Status::Lost(goal),
-            None if attempt.is_solved() => Status::Solved,
-            None => Status::Open,
+        let status = match attempt.is_lost() {
+            true => Status::Lost,
+            false if attempt.is_solved() => Status::Solved,
+            false => Status::Open,
         };
         let mut is_cut_off = false;
         // Other combinations of settings are reached through the ones that solve the challenge.

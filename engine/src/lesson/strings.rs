@@ -8,9 +8,9 @@ use super::{LessonError, Text};
 const KEYS: &str = "back next play pause replay explore untried try return returnLesson workbench restart step:step:steps picture \
     variants clock seconds:seconds minutes:minutes hours:hours choose tried chooseAgain predict selectOne \
     selectAll check reveal rightAnswer wrongAnswer correct incorrect explanation goalMet goalUnmet \
-    goalFailed challenge selectObject wait:time undo reset hint nextMove solution hideSolution hintUndo \
+    goalFailed challenge inspectObject selectObject wait:time undo reset hint nextMove solution hideSolution hintUndo \
     hintSolvable hintFromStart solved loading retry \
-    prompt promptAbout:namespace output completions run lesson:number nextLesson puzzle:number nextPuzzle \
+    prompt promptAbout:namespace output completions run manifest save cancel lesson:number nextLesson puzzle:number nextPuzzle \
     completed progress:done:total export import imported:count:total importInvalid:name name delete \
     deleteForeground deleteOrphan deleteForce removeFinalizer removeOwner addOwner never allGoalsMet \
     goalLost goalsMetForNow unchanged inProgress:time waited:time deadEnd \

@@ -1,7 +1,9 @@
 //! Finds likely mistakes in a file that is valid.
 
+use super::challenge::CHALLENGE_FIELD;
 use super::cursor::Cursor;
 use super::error::{nearest_name, suggestion};
+use super::format::Allowed;
 use super::goal::Goal;
 use super::pattern::{EventOrTime, Pattern};
 use super::run_warnings::run_warnings;
@@ -156,6 +158,15 @@ impl KnownNames {
                     warnings.extend(check_pattern(format!("{}.plot", slider.field), pattern));
                 }
             }
+        }
+        let allowed = challenge.clone().flat_map(|challenge| &challenge.allowed);
+        for (key, patterns) in allowed.flat_map(Allowed::object_lists) {
+            let field = format!("{CHALLENGE_FIELD}.allow.{key}");
+            warnings.extend(
+                patterns
+                    .iter()
+                    .filter_map(|pattern| self.check_subject(field.clone(), pattern)),
+            );
         }
         let option_targets = script
             .branches

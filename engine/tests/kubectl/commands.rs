@@ -1,7 +1,7 @@
 //! What the commands that change objects do to the simulation.
 
 use super::{Shell, rollout_scenario};
-use kubeloupe_engine::kubectl::{ManifestFile, equivalent_command, run, run_with_files};
+use kubeloupe_engine::kubectl::{Environment, ManifestFile, equivalent_command, reply, run};
 use kubeloupe_formats::scenario::{RunOptions, run_scenario};
 use serde_json::{Value, json};
 
@@ -168,7 +168,7 @@ fn create_reads_the_files_that_it_is_given() {
         let object = json!({ "apiVersion": "v1", "kind": "ConfigMap", "metadata": { "namespace": "shop", "name": name } });
         let file =
             ManifestFile::of_command("kubectl create -f a.yaml", &[json!({ "create": object })]).unwrap();
-        let outcome = run_with_files(shell.context(), line, &[file]);
+        let outcome = reply(shell.context(), Environment::with_files(&[file]), line).outcome;
         (outcome.actions.len(), outcome.output + &outcome.notes.concat())
     };
     assert_eq!(

@@ -1,15 +1,44 @@
 //! Unsupported and malformed commands, and completion.
 
-use super::{INSPECTION_TRANSCRIPT, ROLLOUT_TRANSCRIPT, Shell, TRANSCRIPT, recorded_commands};
+use super::{
+    INSPECTION_TRANSCRIPT, REPAIR_TRANSCRIPT, ROLLOUT_TRANSCRIPT, Shell, TRANSCRIPT, recorded_commands,
+};
 use kubeloupe_engine::kubectl::{complete, run};
 
 #[test]
 fn unsupported_commands_are_reported_and_change_nothing() {
     let mut shell = Shell::new();
     for (line, expected_note) in [
-        ("apply -f a.yaml", "kubectl scale TYPE NAME"),
-        ("delete cm a --dry-run=client", "--dry-run is not supported"),
-        ("get cm --force", "get --force is not supported"),
+        ("help", "kubectl scale TYPE NAME"),
+        ("rollout", "kubectl rollout pause"),
+        ("delete --help", "--grace-period, "),
+        ("kubectl helm install", "no command helm"),
+        (
+            "logs held",
+            "kubectl logs is not simulated. Try kubectl describe pod NAME.",
+        ),
+        ("rollout stauts deploy/web", "Did you mean rollout status?"),
+        ("get pods --show-label", "Did you mean --show-labels?"),
+        ("apply -f -", "lines after the command"),
+        (&format!("apply -f -\n{}", "a".repeat(65_537)), "at most 65,536"),
+        (
+            &format!("apply -f -\n{}", "a: b\n---\n".repeat(201)),
+            "at most 200",
+        ),
+        ("edit cm", "exactly one object"),
+        ("create deployment a --image=a --replicas=1001", "at most 1,000"),
+        (
+            "create namespace a --image=a",
+            "create namespace --image is not supported",
+        ),
+        ("get cm | grep -E '('", "pattern is invalid"),
+        ("get cm -o json | jq 'del(.a)'", "jq [-r] .PATH"),
+        ("get cm > a.yaml", "not a shell"),
+        ("delete cm $(cat a)", "not a shell"),
+        (
+            "get cm --force",
+            "--force is not supported here. kubectl get --help",
+        ),
         ("get cm -o go-template={{.kind}}", "-o go-template"),
         ("get cm -o jsonpath={.items", "column 8"),
         ("get cm -o jsonpath={..name}", "column 3"),
@@ -27,9 +56,8 @@ fn unsupported_commands_are_reported_and_change_nothing() {
             &format!("get pods -o jsonpath={}", "{@}".repeat(3_000)),
             "more than 1,000,000 bytes",
         ),
-        ("describe cm a -o yaml", "describe --output is not supported"),
+        ("describe cm a -o yaml", "--output is not supported"),
         ("events pod/held", "events pod/held is not supported"),
-        ("events --watch", "--watch is not supported"),
         ("delete cm a && delete cm b", "not a shell"),
         ("delete cm 'a", "unclosed quote"),
         ("delete cm -l a=(", "column 3"),
@@ -43,10 +71,9 @@ fn unsupported_commands_are_reported_and_change_nothing() {
             r#"patch deploy web -p '{"spec":{"replicas":1001}}'"#,
             "at most 1,000",
         ),
-        ("rollout status deploy/web", "rollout status is not supported"),
         ("rollout restart sts/db", "not simulated for statefulset.apps/db"),
         ("set image pod/held main=a", "not simulated for pod/held"),
-        ("create configmap a", "create configmap is not supported"),
+        ("create ingress a", "use kubectl create -f -"),
         ("create -f a.yaml", "has no files"),
         (
             "get pods --field-selector status.podIP=a",
@@ -74,9 +101,9 @@ fn completes_the_last_word() {
     for (line, expected) in [
         (
             "",
-            "get describe events delete patch scale label annotate taint cordon uncordon drain set rollout create",
+            "get describe events delete edit patch apply scale label annotate taint cordon uncordon drain set rollout create run replace wait api-resources",
         ),
-        ("rollout ", "restart undo history"),
+        ("rollout ", "status history undo restart pause resume"),
         ("kubectl set i", "image"),
         ("rollout undo ", "deployment"),
         ("rollout undo deploy/web --to-revision=", "--to-revision=1"),
@@ -108,7 +135,10 @@ fn completes_the_last_word() {
             r#"patch cm a -p '{"metadata":{"f"#,
             r#"'{"metadata":{"finalizers":null}}'"#,
         ),
-        ("apply ", ""),
+        ("apply ", "-f"),
+        ("create de", "deployment"),
+        ("cat a | kubectl get dep", "deployment"),
+        ("logs ", ""),
     ] {
         let words = Vec::from_iter(
             complete(shell.context(), line)
@@ -125,6 +155,7 @@ fn mutated_commands_never_panic_or_fail_silently() {
     let commands = Vec::from_iter(
         recorded_commands(TRANSCRIPT)
             .chain(recorded_commands(ROLLOUT_TRANSCRIPT))
+            .chain(recorded_commands(REPAIR_TRANSCRIPT))
             .chain(recorded_commands(INSPECTION_TRANSCRIPT))
             .map(|(command, _)| Vec::from_iter(command.split_inclusive([' ', ':', ',', '=', '/']))),
     );

@@ -10,7 +10,7 @@ use crate::lesson_scenes::{array_items, read_script};
 use kubeloupe_core::object::{Object, ObjectMeta};
 use kubeloupe_core::sim::Effect;
 use kubeloupe_engine::ScenarioFile;
-use kubeloupe_engine::kubectl::{Context, ManifestFile, default_namespace, run, run_with_files};
+use kubeloupe_engine::kubectl::{Context, Environment, ManifestFile, default_namespace, reply, run};
 use kubeloupe_engine::lesson::Script;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::scenario::{RunOptions, ScenarioRun, read_tree};
@@ -62,7 +62,12 @@ fn commands_in_texts_are_supported() {
                     continue;
                 }
                 let notes = run(shell.context(), command).notes.concat();
-                assert!(!notes.contains("supports these commands"), "{name}: {command}");
+                assert!(
+                    !["is not supported", "is unknown", "no command"]
+                        .iter()
+                        .any(|refusal| notes.contains(refusal)),
+                    "{name}: {command}"
+                );
                 count += 1;
             }
         }
@@ -114,14 +119,15 @@ fn compare(script: &Script, command: &str, actions: &[Value], lesson: &str) {
         .map(|shell| [shell.clone(), shell])
         .unwrap();
     let namespace = &default_namespace(&typed.world);
-    let outcome = run_with_files(
+    let outcome = reply(
         Context {
             namespace,
             ..typed.context()
         },
+        Environment::with_files(&files),
         command,
-        &files,
-    );
+    )
+    .outcome;
     let perform = |shell: &mut Shell, actions: &[Value]| {
         let mut is_refused = false;
         for action in actions {

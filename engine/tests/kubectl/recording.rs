@@ -1,7 +1,11 @@
 //! Compares the simulated kubectl with recordings of the real one. `tests/kubectl/README.md` describes the method.
 
-use super::{INSPECTION_TRANSCRIPT, ROLLOUT_TRANSCRIPT, Shell, TRANSCRIPT, headings, recorded_commands};
-use kubeloupe_engine::kubectl::{Outcome, default_namespace};
+use super::{
+    INSPECTION_TRANSCRIPT, REPAIR_TRANSCRIPT, ROLLOUT_TRANSCRIPT, Shell, TRANSCRIPT, headings,
+    recorded_commands,
+};
+use crate::common::with_edited_text;
+use kubeloupe_engine::kubectl::{Environment, Outcome, default_namespace, reply};
 use serde_json::Value;
 
 /// Keeps only the `selected` columns of a table, with their padding. Those that depend on the time of recording are
@@ -109,6 +113,21 @@ fn descriptions_match(simulated: &str, real: &str) -> bool {
             .all(|field| count(&simulated, field) == count(&real, field))
 }
 
+fn without_empty_mappings(value: Value) -> Value {
+    match value {
+        Value::Array(items) => items.into_iter().map(without_empty_mappings).collect(),
+        Value::Object(fields) => {
+            let fields = fields
+                .into_iter()
+                .map(|(key, field)| (key, without_empty_mappings(field)));
+            fields
+                .filter(|(_, field)| *field != serde_json::json!({}))
+                .collect()
+        }
+        _ => value,
+    }
+}
+
 fn outputs_match(command: &str, simulated: &str, real: &str) -> bool {
     if let Some((warning, simulated)) = simulated
         .split_once('\n')
@@ -116,7 +135,9 @@ fn outputs_match(command: &str, simulated: &str, real: &str) -> bool {
     {
         real.strip_prefix(warning)
             .is_some_and(|real| outputs_match(command, simulated, real.trim_start()))
-    } else if simulated.starts_with("Name:") {
+    } else if simulated.starts_with("Name:")
+        || command.contains(" --revision=") && simulated.contains("Pod Template")
+    {
         descriptions_match(simulated, real)
     } else if let Some((error, _)) = real.split_once(" Printing more information for debugging") {
         simulated == error
@@ -133,7 +154,18 @@ fn outputs_match(command: &str, simulated: &str, real: &str) -> bool {
             && simulated.iter().zip(real).all(|(simulated, real)| {
                 select_columns(simulated, &headings(simulated)) == select_columns(real, &headings(simulated))
             })
-    } else if simulated.starts_with('{') && !command.contains("jobs") && !command.contains("jsonpath") {
+    } else if command.contains("--dry-run=client -o json") {
+        let [simulated, real] = [simulated, real].map(|text| {
+            let mut manifest: Value = text.parse().unwrap_or_default();
+            manifest.as_object_mut().map(|fields| fields.remove("status"));
+            without_empty_mappings(manifest)
+        });
+        simulated == real
+    } else if simulated.starts_with('{')
+        && !command.contains('|')
+        && !command.contains("jobs")
+        && !command.contains("jsonpath")
+    {
         is_json_subset(&simulated.parse().unwrap(), &real.parse().unwrap())
     } else {
         simulated == real
@@ -162,6 +194,22 @@ fn patches_and_immutable_fields_match_real_kubectl() {
         "controllers": ["deployment", "replicaset", "statefulset", "daemonset"],
     });
     assert_matches(Shell::open(&super::read(&file, &[]), "patches"), TRANSCRIPT);
+}
+
+/// The names of ReplicaSets show that generated and applied templates have the real hashes.
+#[test]
+fn repairs_and_scheduler_events_match_real_kubectl() {
+    let objects: Value = include_str!("../../../tests/kubectl/repairs.json")
+        .parse()
+        .unwrap();
+    let file = serde_json::json!({
+        "kubeloupe": "v1", "kubernetes": REPAIR_TRANSCRIPT.lines().next(), "objects": [objects],
+        "controllers": [
+            "garbagecollector", "namespace", "kubelet", "deployment", "replicaset", "job", "ttl-after-finished", "cronjob",
+            "apiservice-availability",
+        ],
+    });
+    assert_matches(Shell::open(&super::read(&file, &[]), "shop"), REPAIR_TRANSCRIPT);
 }
 
 #[test]
@@ -246,14 +294,21 @@ fn assert_matches(mut shell: Shell, transcript: &'static str) {
             // A second restart within a second is refused, and the recorded commands were further apart.
             shell.sleep_until(shell.world.now().0 / 1_000_000_000 + 1);
         }
-        let error_output = real.strip_suffix("\n[exit code 1]");
+        let error_output = real
+            .strip_suffix("[exit code 1]")
+            .map(|text| text.strip_suffix('\n').unwrap_or(text));
         let Outcome {
             output,
             notes,
             failed,
             ..
-        } = shell.run(command);
-        if failed != error_output.is_some() || !outputs_match(command, &output, error_output.unwrap_or(real))
+        } = shell.run(&with_edited_text(command, |line| {
+            Some(reply(shell.context(), Environment::default(), line).editor?.text)
+        }));
+        // For a misspelled subcommand or flag, a note names the nearest one instead.
+        let is_typo = real.starts_with("error: unknown ") && notes.concat().contains("Did you mean");
+        if failed != error_output.is_some()
+            || !is_typo && !outputs_match(command, &output, error_output.unwrap_or(real))
         {
             differences.push(format!(
                 "$ {command}\n{real}\n-- simulated (failed: {failed}, {notes:?}):\n{output}"

@@ -253,7 +253,7 @@ pub fn closest_match<'k>(word: &str, known: &[&'k str]) -> Option<&'k str> {
         return None;
     }
     let distance =
-        |candidate: &str| strsim::levenshtein(&word.to_ascii_lowercase(), &candidate.to_ascii_lowercase());
+        |candidate: &str| strsim::osa_distance(&word.to_ascii_lowercase(), &candidate.to_ascii_lowercase());
     let best = known
         .iter()
         .copied()

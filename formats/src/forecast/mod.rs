@@ -42,6 +42,8 @@ pub use render::with_skipped_input;
 pub use report::{ExplanationStepReport, ForecastReport, ObjectReport, Report, forecast_report};
 pub(crate) use report::{explanation_step_report, outcome_id};
 pub use selection::{Selection, SelectionError};
+#[doc(hidden)]
+pub use short_names::SHORT_NAMES;
 pub use summary::{Summary, Totals, assumptions, external_data_headline, headline, is_ephemeral, warnings};
 pub use target::{TargetError, describe_target_error};
 pub use tree::format_rounded_time;

@@ -1,5 +1,5 @@
 /// The short names of built-in kinds, as `kubectl api-resources` lists them: short name, group, resource.
-pub(super) const SHORT_NAMES: &[(&str, &str, &str)] = &[
+pub const SHORT_NAMES: &[(&str, &str, &str)] = &[
     ("cs", "", "componentstatuses"),
     ("cm", "", "configmaps"),
     ("ep", "", "endpoints"),

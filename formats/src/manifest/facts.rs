@@ -111,7 +111,8 @@ impl Edit<'_> {
             names,
             epoch: self.epoch,
             template: |_| Some(HashedTemplate { state: 0, content: 0 }),
-            keep_annotation: is_workload_annotation,
+            // The Deployment controller copies the change cause to the ReplicaSet, for `kubectl rollout history`.
+            keep_annotation: |key| is_workload_annotation(key) || key == "kubernetes.io/change-cause",
         };
         let [old, new] =
             [self.old, self.new].map(|json| read(&mut reader, json).map_err(|error| error.to_string()));

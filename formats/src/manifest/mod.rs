@@ -24,6 +24,8 @@ pub use notes::describe_field_note;
 pub use patch::apply_patch;
 pub use stored::redact_secret;
 #[doc(hidden)]
-pub use validation::check_workload;
+pub use validation::check_new_spec;
 pub use write::as_metadata_patch;
 pub(crate) use write::{attach, is_typed_patch, typed_patch};
+#[doc(hidden)]
+pub use {diff::merge_patch, patch::three_way_patch};

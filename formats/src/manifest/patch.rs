@@ -1,6 +1,6 @@
 //! Applies JSON patches, merge patches and strategic merge patches.
 
-use super::diff::items;
+use super::diff::{items, merge_patch};
 use json_patch::PatchOperation;
 use kubeloupe_core::apiserver::{PatchForm, Reason};
 use kubeloupe_core::sim::client::Refusal;
@@ -20,6 +20,50 @@ pub fn apply_patch(manifest: &mut Value, form: PatchForm, patch: &Value) -> Resu
         PatchForm::Strategic => merge(manifest, patch, "", "")?,
     }
     check_size(manifest)
+}
+
+/// The merge patch with which `kubectl apply` turns `live` into `applied`. It removes only what `last_applied` had
+/// (upstream: `CreateThreeWayMergePatch`).
+#[doc(hidden)]
+pub fn three_way_patch(
+    live: &Value,
+    last_applied: &Value,
+    applied: &Value,
+    form: PatchForm,
+) -> Result<Value, Refusal> {
+    let mut result = live.clone();
+    remove_dropped(&mut result, last_applied, applied, form, ["", ""]);
+    apply_patch(&mut result, form, applied)?;
+    Ok(merge_patch(live, &result))
+}
+
+/// Removes from `target` what `old` has and `new` lacks. All are values of `field` in `parent`.
+fn remove_dropped(target: &mut Value, old: &Value, new: &Value, form: PatchForm, [parent, field]: [&str; 2]) {
+    match (
+        target,
+        merge_key(parent, field).filter(|_| form == PatchForm::Strategic),
+    ) {
+        (Value::Object(fields), _) => fields.retain(|key, value| {
+            remove_dropped(value, &old[key], &new[key], form, [field, key]);
+            old[key].is_null() || !new[key].is_null()
+        }),
+        (Value::Array(entries), Some(key)) => entries.retain_mut(|entry| {
+            let is_same = |other: &&Value| {
+                if key.is_empty() {
+                    *other == entry
+                } else {
+                    other[key] == entry[key]
+                }
+            };
+            match (items(old).iter().find(is_same), items(new).iter().find(is_same)) {
+                (Some(old), Some(new)) => remove_dropped(entry, old, new, form, ["", field]),
+                (Some(_), None) => return false,
+                (None, _) => {}
+            }
+            true
+        }),
+        _ => {}
+    }
 }
 
 fn apply_operations(manifest: &mut Value, patch: &Value) -> Result<(), Refusal> {

@@ -36,12 +36,12 @@ pub(super) fn check_metadata(old: &Value, new: &Value) -> Result<(), String> {
     Ok(())
 }
 
-/// Checks the `spec` of a new workload.
+/// Checks the `spec` of a new object of a built-in kind.
 ///
 /// # Errors
 ///
 /// Returns the API server's cause.
-pub fn check_workload(manifest: &Value) -> Result<(), String> {
+pub fn check_new_spec(manifest: &Value) -> Result<(), String> {
     let old = json!({ "spec": { "template": { "metadata": {} } } });
     let mut changes = changes(&old, manifest);
     // The API server generates a missing selector of a Job or ReplicationController.

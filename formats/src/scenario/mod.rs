@@ -48,8 +48,8 @@ use crate::snapshot::Snapshot;
 use crate::version_choice::VersionChoice;
 use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::object::{Object, Time};
-use kubeloupe_core::sim::{Action, Config, Schedule, World};
+use kubeloupe_core::object::{Duration, Object, Time};
+use kubeloupe_core::sim::{Action, Config, Fault, Schedule, World};
 use std::sync::Arc;
 
 /// A scenario that is ready to run.
@@ -98,6 +98,20 @@ impl Scenario {
         self.world_with_config(config, seed)
     }
 
+    /// Makes idle nodes send their heartbeats until the run ends, as they do while an action is still ahead.
+    #[doc(hidden)]
+    pub fn keep_heartbeats(&mut self) {
+        if let Until::Time(end) = self.until
+            && self.actions.last().is_none_or(|last| last.at < end)
+        {
+            let at = end + Duration(1);
+            self.actions.push(TimedAction {
+                at,
+                action: Action::Fault(Fault::Sleep(at)),
+            });
+        }
+    }
+
     fn world_with_config(&self, config: Config, seed: u64) -> World {
         if config.is_snapshot() {
             let Snapshot {
@@ -109,10 +123,12 @@ impl Scenario {
                 config,
                 seed,
             );
+            world.set_epoch(self.epoch.unix_s);
             world.load(objects);
             return world;
         }
         let mut world = World::new(config, self.cluster.clone(), seed);
+        world.set_epoch(self.epoch.unix_s);
         if self.namespaces_assumed {
             world.assume_namespaces();
         }

@@ -69,8 +69,13 @@ pub fn next_step(
     let next_timer = match next_world_action {
         Some(Action::Advance) => world.next_due(),
         Some(action) => return NextStep::Own(action),
-        // While waiting for the next action, stop at each timer, because idle nodes still send heartbeats.
-        None if next_action_time.is_some() && world.nodes().is_some() => world.next_due(),
+        // While waiting for the next action, stop at each timer, because idle nodes still send heartbeats, and the
+        // namespace controller keeps retrying a failed discovery.
+        None if next_action_time.is_some()
+            && (world.nodes().is_some() || world.cluster().discovery_failure.is_some()) =>
+        {
+            world.next_due()
+        }
         None => None,
     };
     let is_idle = next_world_action.is_none() && next_action_time.is_none();

@@ -74,6 +74,20 @@ lesson_feedback_objects =
        *[other] { $names } and { $more } more
     }
 lesson_feedback_dead_end = No sequence of the offered moves solves the challenge from here. Undo, and try something else.
+lesson_guard_forced = No Pod is removed by force
+lesson_guard_outage = { $workload } keeps enough ready Pods
+lesson_guard_finalizer = No finalizer is bypassed
+lesson_guard_unrelated = Everything else is left alone
+lesson_guard_owner = The owner references are sound
+lesson_harm_forced = { $pod } was removed before its kubelet confirmed that it had stopped, so it may still be running.
+lesson_harm_outage = The number of ready Pods of { $workload } fell to { $ready }, but the service needs { $floor }.
+lesson_harm_finalizer = You removed the finalizer { $finalizer } from { $object }, which skips the work that it was waiting for.
+lesson_harm_changed = You changed { $object }, which this task must leave as it is.
+lesson_harm_deleted = You deleted { $object }, which is not yours to delete in this task.
+lesson_harm_lost = A controller has deleted { $object }, which is still needed.
+lesson_harm_collected = You gave { $object } an invalid or unsuitable owner, and the garbage collector deleted it for that reason.
+lesson_harm_invalid_owner = { $object } still names { $owner } as an owner, which the garbage collector cannot find. Remove that reference.
+lesson_harm_unsuitable_owner = { $object } now belongs to { $owner }, and would be deleted together with it. That is not a suitable owner.
 
 ## Predictions and challenges
 
@@ -102,6 +116,7 @@ lesson_check_goals =
         [0] Meets every goal.
        *[other] Does not meet: { $goals }
     }
+lesson_check_harm = { $summary }. { $causes }
 lesson_check_already_solved = Every goal is met before the reader does anything. Add a goal that requires a change.
 lesson_check_no_value_meets_goal = No value of the slider meets this goal. Add a value that does, or change the goal.
 lesson_check_command_failed = `{ $command }` failed: { $output }

@@ -90,6 +90,7 @@ explore_counts = Simulations: { $runs }. Distinct states: { $states }. Undecided
 explore_typed_commands = Typed commands were tried only if a listed solution has them.
 explore_wins = Wins: { $count }
 explore_dead_ends = Dead ends: { $count }
+explore_harmful = Harmful commands inserted into the right solutions: { $tried }. Commands that do not prevent a win: { $count }
 explore_columns = Inputs | Outcome
 explore_start = (the start)
 explore_lost = Lost goal: { $goals }.

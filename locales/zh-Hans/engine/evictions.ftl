@@ -18,13 +18,13 @@ eviction_refused = { $has_unready ->
 eviction_pod_ready = Pod { $name } 已就绪，会计入选中它的预算。
 eviction_budget_violated = { $budget } 需要 { $desired } 个就绪的 Pod，现在只有 { $healthy } 个。预算只约束 Eviction API。
 eviction_drain_end = { $end ->
-    [drained] { $node } 排空完成。节点保持封锁。
-    [refused] kubectl 拒绝排空 { $node }。
-    [failed] { $node } 排空失败。
-    [timedOut] { $node } 排空超时。节点保持封锁。
-    [stopped] { $node } 的排空被中止。节点保持封锁。
-    [blocked] { $node } 的排空不会结束，因为 { $budget } 不允许任何干扰。
-   *[waits] { $node } 的排空不会结束，因为有 Pod 没有被移除。
+    [drained] { $node } 腾空完成。节点保持封锁。
+    [refused] kubectl 拒绝腾空 { $node }。
+    [failed] { $node } 腾空失败。
+    [timedOut] { $node } 腾空超时。节点保持封锁。
+    [stopped] { $node } 的腾空被中止。节点保持封锁。
+    [blocked] { $node } 的腾空不会结束，因为 { $budget } 不允许任何干扰。
+   *[waits] { $node } 的腾空不会结束，因为有 Pod 没有被移除。
     }
 eviction_memory_use = { $restarts ->
     [yes] { $name } 的内存用量达到 { $quantity }，超过了上限。容器被杀死，并在同一个 Pod 中重启。
@@ -40,7 +40,7 @@ eviction_start = PodDisruptionBudget 规定了必须保持就绪的 Pod 数量�
 eviction_node_cordoned = 已封锁
 eviction_node_pressure = 内存不足
 eviction_no_node = 未调度
-eviction_drain = 排空
+eviction_drain = 腾空
 eviction_stop = 中止
 eviction_pod_starting = 启动中
 eviction_pod_starts_in = 启动中，{ $time }
@@ -53,7 +53,7 @@ eviction_budget_counts = { $healthy } 个就绪，需要 { $desired } 个
 eviction_budget_opens = { $counts }；等待 { $pod }
 eviction_budget_allowed = 允许 { $count } 次
 eviction_idle = { $interactive ->
-    [yes] 尚未开始排空。选择一个节点来排空它。
+    [yes] 尚未开始腾空。选择一个节点来腾空它。
    *[no] 尚未开始驱逐。
     }
 eviction_request_cordon = 封锁 { $node }
@@ -72,11 +72,11 @@ eviction_check_namespace = 命名空间正在终止
 eviction_retries = kubectl 每 5 秒重试一次
 eviction_refusals = 已被拒绝 { $count } 次
 eviction_drain_state = { $end ->
-    [drained] 节点已排空。
+    [drained] 节点已腾空。
     [refused] kubectl 需要额外的参数才会驱逐这些 Pod。
     [failed] kubectl 报错退出。
     [timedOut] kubectl 超时后放弃。
-    [stopped] 排空已中止。
+    [stopped] 腾空已中止。
    *[running] kubectl 等待已驱逐的 Pod 消失。
     }
 eviction_memory_title = { $node } 已用 { $used }，共 { $allocatable }

@@ -74,6 +74,20 @@ lesson_feedback_objects =
        *[other] { $names } 及另外 { $more } 个对象
     }
 lesson_feedback_dead_end = 从这里开始，所提供的操作无论怎样组合都无法完成挑战。请撤销后换一种做法。
+lesson_guard_forced = 没有 Pod 被强制移除
+lesson_guard_outage = { $workload } 保有足够的就绪 Pod
+lesson_guard_finalizer = 没有绕过任何 Finalizer
+lesson_guard_unrelated = 其他一切保持原样
+lesson_guard_owner = 属主引用都合理有效
+lesson_harm_forced = { $pod } 在 kubelet 确认它已停止之前就被移除了，因此它可能仍在运行。
+lesson_harm_outage = { $workload } 的就绪 Pod 数降到了 { $ready }，而服务需要 { $floor } 个。
+lesson_harm_finalizer = 你从 { $object } 上移除了 Finalizer { $finalizer }，这跳过了它所等待的工作。
+lesson_harm_changed = 你更改了 { $object }，而此任务要求它保持原样。
+lesson_harm_deleted = 你删除了 { $object }，而在此任务中不应由你删除它。
+lesson_harm_lost = 某个控制器删除了 { $object }，而它仍然有用。
+lesson_harm_collected = 你给 { $object } 指定了无效或不合适的属主，垃圾收集器因此删除了它。
+lesson_harm_invalid_owner = { $object } 仍把 { $owner } 列为属主，而垃圾收集器找不到它。请移除这个引用。
+lesson_harm_unsuitable_owner = { $object } 现在属于 { $owner }，会随它一起被删除。这不是合适的属主。
 
 ## Predictions and challenges
 
@@ -98,6 +112,7 @@ lesson_check_goals =
         [0] 达成全部目标。
        *[other] 未达成：{ $goals }
     }
+lesson_check_harm = { $summary }。{ $causes }
 lesson_check_already_solved = 读者尚未操作，所有目标就已达成。请添加一个需要操作才能达成的目标。
 lesson_check_no_value_meets_goal = 滑块的所有取值都无法达成此目标。请添加一个能达成目标的取值，或修改目标。
 lesson_check_command_failed = `{ $command }` 执行失败：{ $output }

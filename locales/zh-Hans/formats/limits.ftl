@@ -72,13 +72,13 @@ limit_effect = { $limit ->
     [default-priority-class] 未指定 PriorityClass 的新 Pod 的优先级将变为 0，这会改变它们能抢占谁，以及谁能抢占它们。
     [node-capacity] 新的 Pod 能否获得节点取决于调度器选择哪些节点，或者输入中缺少资源请求或节点的可分配资源。
     [preemption] 有新的 Pod 没有空间，因此调度器可能删除其他节点上优先级更低的 Pod。
-    [unseen-budgets] 输入中没有 PodDisruptionBudget，因此可能遗漏了会阻塞排空的预算。请在转储中加入 poddisruptionbudgets，或使用 kubectl 插件，它能确认集群中没有预算。
+    [unseen-budgets] 输入中没有 PodDisruptionBudget，因此可能遗漏了会阻塞腾空的预算。请在转储中加入 poddisruptionbudgets，或使用 kubectl 插件，它能确认集群中没有预算。
     [budget-status] 无法根据输入重现该预算的状态。它的 spec 可能无效，或者部分 Pod 或其控制器可能缺失。
     [partial-cluster] 输入中的 Pod 至多来自一个命名空间，因此该节点上可能还有其他 Pod，其他节点的空间也可能更少。请用 -A 转储所有命名空间。
     [pod-placement] Pod 亲和性、拓扑分布、主机端口或 RuntimeClass 可能使被删除或被封锁节点上的 Pod 无法调度到其他节点。
     [volume-placement] 卷可能无法跟随 Pod 到其他节点：输入中没有它的申领或 PersistentVolume，或者它使用 hostPath 或可用区标签而不是节点亲和性，或者它只允许一个节点却被多个 Pod 共用。
-    [eviction-admission] 它匹配驱逐请求，因此可能拒绝驱逐并使排空无法结束。
-    [returning-pod] 模板指定了节点或容忍封锁，因此新 Pod 可能再次在被排空的节点上启动。
+    [eviction-admission] 它匹配驱逐请求，因此可能拒绝驱逐并使腾空无法结束。
+    [returning-pod] 模板指定了节点或容忍封锁，因此新 Pod 可能再次在被腾空的节点上启动。
     [pod-affinity] 它的 Pod 必须与其他 Pod 就近运行。如果那些 Pod 正是被删除的，它的下一个 Pod 将保持 Pending。
     [custom-scheduling] 新建的 Pod 要等待其他调度器，或等待调度门控被移除。
     [device-claims] 新建的 Pod 可能无法接管被删除 Pod 的设备；若没有其他空闲设备，将保持 Pending。

@@ -21,4 +21,4 @@ worker_terminated = kubeloupe 的 Worker 已被终止
 worker_failed = kubeloupe：Worker 出错：{ $cause }
 worker_freed = 调用 free() 之后不能再使用此转储或模拟
 element_unknown_scenario = 未知场景 "{ $name }"；有效值：{ $names }
-api_drain_with_deletion = 排空不能与要删除的对象或级联策略同时使用。请分别预测。
+api_drain_with_deletion = 腾空不能与要删除的对象或级联策略同时使用。请分别预测。

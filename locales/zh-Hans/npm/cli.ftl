@@ -90,6 +90,7 @@ explore_counts = 模拟次数：{ $runs }。不同的状态：{ $states }。在�
 explore_typed_commands = 对于需要输入的命令，只尝试了所列解法中出现的那些。
 explore_wins = 解法：{ $count }
 explore_dead_ends = 死局：{ $count }
+explore_harmful = 插入正确解法中的有害命令：{ $tried }。其中不妨碍通关的命令：{ $count }
 explore_columns = 输入 | 结果
 explore_start = （起点）
 explore_lost = 已无法达成的目标：{ $goals }。

@@ -208,3 +208,26 @@ fn pods_start_once_their_deleted_service_account_or_config_map_is_created_again(
         assert_eq!(starts_after_restore, count_pod_starts(&actions) + 1, "{kind}");
     }
 }
+
+fn run_fixture(name: &str) -> Value {
+    let bytes = read_data(&format!("tests/fixtures/{name}.yaml"));
+    let source = Source { name, bytes: &bytes };
+    let scenario = read_scenario(source, &mut |path| Ok(read_data(path)), Limits::default()).unwrap();
+    serde_json::from_str(&run_scenario(&scenario, RunOptions::default()).to_json()).unwrap()
+}
+
+/// `tests/kubectl/repairs.txt` has the recording of both.
+#[test]
+fn a_later_ttl_or_history_limit_deletes_an_old_job_at_once() {
+    for name in ["ttl-added-later", "history-limit-lowered"] {
+        let expectation = &run_fixture(name)["expectations"][0];
+        assert_eq!(expectation["ok"], true, "{name}: {expectation}");
+    }
+}
+
+#[test]
+fn a_pod_that_never_restarts_fails_at_its_memory_limit() {
+    // The Job controller releases the failed pod, and creates another.
+    let calls = pod_calls(&run_fixture("oom-never"), "job");
+    assert_eq!(calls, "patch create");
+}

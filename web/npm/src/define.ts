@@ -19,7 +19,7 @@ import {
   valueLoaders,
 } from "./element/source.js";
 import type { KubeLoupeEventMap } from "./element-events.js";
-import { scenarioOf, type TryRequest } from "./lesson/engine.js";
+import { scenarioOf, type TryRequest, textToParse } from "./lesson/engine.js";
 import type { FrameFile } from "./lesson/frame-file.js";
 import type { OpenedCourse, OpenedFile } from "./lesson/opened-files.js";
 import { LessonPlayer, type LessonPlayerOptions } from "./lesson/player.js";
@@ -317,7 +317,7 @@ export class KubeLoupe extends Base {
       heading: !this.#attributes.isFigure,
       lang: this.#attributes.lang,
       strings: this.#strings,
-      engine: (onProgress) => loadEngine(file.source.text, this.#attributes.lang, onProgress),
+      engine: (onProgress) => loadEngine(textToParse(file), this.#attributes.lang, onProgress),
       loadValues: valueLoaders.get(file),
       emit: (type, detail) => {
         this.#bookmark.save(view.position);

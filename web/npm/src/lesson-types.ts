@@ -36,6 +36,13 @@ export interface DrawnValue {
   readonly clip: Clip,
 }
 
+/** The text for a command that reads one. */
+export interface Editor {
+  readonly text: string,
+  /** The line that has an error. */
+  readonly line?: number,
+}
+
 
 export interface GoalState {
   readonly text: RichText,
@@ -113,6 +120,8 @@ export interface Output {
   /** Notes from the simulator. */
   readonly notes: ReadonlyArray<string>,
   readonly failed: boolean,
+  /** A text for the reader to edit. The next input is the command, a line break and the edited text. */
+  readonly editor?: Editor,
 }
 
 

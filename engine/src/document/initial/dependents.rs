@@ -67,7 +67,7 @@ impl InitialState {
         let mut namespaces = BTreeSet::new();
         for workload in self.workloads() {
             let json = object_json(&self.cluster, self.epoch, &[], workload);
-            manifest::check_workload(&json)
+            manifest::check_new_spec(&json)
                 .map_err(|cause| NoDependents::Invalid(self.display_name(&workload.key()), cause))?;
             let spec = &json["spec"];
             pod_count += spec["replicas"]

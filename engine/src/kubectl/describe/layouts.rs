@@ -23,7 +23,7 @@ const CONTROLLER: &str = ".metadata.ownerReferences[?(@.controller==true)] Contr
 const PODS: &str = ".phases Pods Status:\t{.Running|0} Running / {.Pending|0} Waiting / {.Succeeded|0} Succeeded / {.Failed|0} Failed";
 const STATUS: &str = "Status:\t{.phase}";
 
-const TEMPLATE: &str = "\
+pub(super) const TEMPLATE: &str = "\
 .spec.template Pod Template:
 .spec.template.metadata   Labels:\t{.labels labels};  Annotations:\t{.annotations annotations}
 .spec.template.spec.initContainers[0].image   Init Containers:

@@ -4,6 +4,8 @@ mod layouts;
 mod related;
 mod text;
 
+pub(crate) use text::selector_text;
+
 use super::args::Args;
 use super::client::Client;
 use super::get::{no_resources_message, truncate};
@@ -57,6 +59,11 @@ fn match_name_prefix<'a>(client: &Client<'a>, args: &Args) -> Option<Vec<&'a Obj
     let mut objects = list(world, kind, Some(namespace));
     objects.retain(|object| client.text(object.meta.name).starts_with(prefix));
     find(world, kind, namespace, prefix).is_none().then_some(objects)
+}
+
+/// The template of a ReplicaSet, as `kubectl rollout history` prints it.
+pub(super) fn pod_template(client: &Client<'_>, replica_set: &Value) -> String {
+    text::fill(client, &[layouts::TEMPLATE], replica_set).join("\n")
 }
 
 fn describe(client: &Client<'_>, object: &Object, events: &[Value]) -> String {

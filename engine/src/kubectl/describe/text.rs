@@ -67,7 +67,7 @@ pub(super) fn format_value(client: &Client<'_>, value: &Value, format: &str) -> 
         "list" => format!("[{}]", texts(value).join(" ")),
         "pairs" => pairs(value, "=").join(","),
         "roles" => roles(value),
-        "selector" => selector(value),
+        "selector" => selector_text(value),
         "taint" | "toleration" => {
             let mut text = field("", "key", "") + &field("=", "value", "") + &field(":", "effect", "");
             if value["operator"] == "Exists" {
@@ -103,7 +103,7 @@ fn pairs(map: &Value, separator: &str) -> Vec<String> {
 }
 
 /// Formats a label selector like apimachinery's `FormatLabelSelector`.
-fn selector(selector: &Value) -> String {
+pub(crate) fn selector_text(selector: &Value) -> String {
     let mut requirements = pairs(&selector["matchLabels"], "=");
     for expression in array_items(&selector["matchExpressions"]) {
         let (key, mut values) = (plain_text(&expression["key"]), texts(&expression["values"]));

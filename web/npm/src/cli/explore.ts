@@ -11,7 +11,9 @@ export function explorationSummary(name: string, exploration: Exploration): stri
     ...outcome(route).map((line) => `      ${line}`),
   ];
   const lists = sections(exploration).flatMap(([heading, routes]) => ["", heading, ...routes.flatMap(entry)]);
-  return [exploration.title || name, ...coverage(exploration), ...lists];
+  const [heading, commands] = harmfulCommands(exploration);
+  const harmful = heading ? ["", heading, ...commands.map((command) => `  - ${command}`)] : [];
+  return [exploration.title || name, ...coverage(exploration), ...lists, ...harmful];
 }
 
 export function explorationMarkdown(name: string, exploration: Exploration): string[] {
@@ -21,7 +23,14 @@ export function explorationMarkdown(name: string, exploration: Exploration): str
     `## ${heading}`,
     ...(routes.length > 0 ? ["", ...table(tr("explore_columns"), routes.map(row))] : []),
   ]);
-  return [`# ${plain(exploration.title || name)}`, "", ...coverage(exploration).map(plain), ...lists];
+  const [heading, commands] = harmfulCommands(exploration);
+  const harmful = heading ? ["", `## ${heading}`, "", ...commands.map((command) => `- ${plain(command)}`)] : [];
+  return [`# ${plain(exploration.title || name)}`, "", ...coverage(exploration).map(plain), ...lists, ...harmful];
+}
+
+/** A heading, which is empty if none was tried, and the harmful commands that a right solution survives. */
+function harmfulCommands({ harmfulCommands: { tried, wins } }: Exploration): [string, string[]] {
+  return [tried > 0 ? tr("explore_harmful", { tried, count: wins.length }) : "", wins.map(({ command }) => command)];
 }
 
 function sections({ wins, deadEnds }: Exploration): [string, readonly Route[]][] {

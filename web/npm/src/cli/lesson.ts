@@ -33,6 +33,11 @@ export interface Exploration {
   readonly undecided: number;
   readonly wins: readonly Route[];
   readonly deadEnds: readonly Route[];
+  /** The result of inserting one harmful command at each position of each right solution. */
+  readonly harmfulCommands: {
+    readonly tried: number;
+    readonly wins: readonly { readonly command: string; readonly do: readonly string[] }[];
+  };
 }
 
 export interface Route extends Readonly<Record<"do" | "unmet" | "removed" | "terminating" | "created", string[]>> {

@@ -139,12 +139,15 @@ export class Challenge {
       if (turn.message && !turn.output) this.#showVerdict(turn);
       return;
     }
-    const { wording } = this.#options;
+    const { wording, intro } = this.#options;
     const moves = turn.moves.map((move) => ({
       ...move,
       label: wording.translate(move.label),
       ...(move.group && { group: wording.translate(move.group) }),
-      run: () => this.send({ play: move.id }),
+      run: () => {
+        this.send({ play: move.id });
+        if (intro.incident && move.id === move.command) this.prompt?.showLog();
+      },
     }));
     clearTimeout(this.#searchTimer);
     this.#status.replaceChildren();
@@ -177,7 +180,7 @@ export class Challenge {
 
   #showVerdict(turn: Turn): void {
     const { solved, message, moves, canUndo, outlook } = turn;
-    const { wording, file, onVerdict, debrief } = this.#options;
+    const { wording, file, intro, onVerdict, debrief } = this.#options;
     const show = (text: RichText | undefined) => (text ? [richText(wording.translate(text), file.lesson?.terms)] : []);
     const text = show(message?.text);
     if (solved) {
@@ -191,7 +194,8 @@ export class Challenge {
     } else if (message) {
       this.#status.replaceChildren(feedback(message.tone, undefined, ...text));
     } else if (!canUndo && moves.some(({ on }) => on)) {
-      this.#status.replaceChildren(create("p", { class: "note" }, wording.span("selectObject")));
+      const note = wording.span(intro.incident ? "inspectObject" : "selectObject");
+      this.#status.replaceChildren(create("p", { class: "note" }, note));
     }
     this.solved = solved;
     this.#setLost(outlook?.lost ?? false);

@@ -35,6 +35,9 @@ export interface LessonEngine {
 /** Loads the engine, with the YAML parser if the lesson needs it. */
 export type LoadEngine = (onProgress: (fraction: number) => void) => Promise<LessonEngine>;
 
+/** A text that needs the same parsers as the engine of this file does. A prompt reads YAML. */
+export const textToParse = (file: FrameFile): string => (file.lesson?.challenge?.kubectl ? "yaml" : file.source.text);
+
 /** The place at which the reader wants to continue in the workbench. */
 export interface TryRequest {
   file: FrameFile;

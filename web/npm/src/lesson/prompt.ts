@@ -1,4 +1,5 @@
 import { button, create, setAttributes } from "../dom.js";
+import { ManifestEditor, PLAIN_TEXT } from "./manifest-editor.js";
 import type { Wording } from "./strings.js";
 import type { Turn } from "./types.js";
 
@@ -8,7 +9,6 @@ const MAX_COMPLETIONS = 8;
 const FADE_PIXELS = 8;
 /** Commands whose lines end in text that the reader needs. Other tables scroll sideways, to keep their columns. */
 const HAS_MESSAGES = /\b(describe|events?|jsonpath)\b/;
-const PLAIN_TEXT = { autocomplete: "off", autocapitalize: "off", autocorrect: "off", spellcheck: "false" };
 
 export interface Completion {
   word: string;
@@ -30,6 +30,9 @@ export class Prompt {
   readonly #completions = create("div", { class: "prompt-completions", role: "group" });
   readonly #submit = create("button", { type: "submit", class: "loupe-button" });
   readonly #complete: (line: string) => Completion[];
+  readonly #editor: ManifestEditor;
+  /** The command whose text is being edited. */
+  #editedCommand = "";
   readonly #history: string[] = [];
   /** How many commands back the input is. 0 is the line that the user typed. */
   #recalled = 0;
@@ -41,7 +44,18 @@ export class Prompt {
     this.element = element;
     this.#complete = complete;
     this.log.append(this.#about, this.#entries);
-    element.append(create("div", { class: "terminal" }, this.log, this.#completions, form));
+    this.#editor = new ManifestEditor((text) => run(`${this.#editedCommand}\n${text}`));
+    element.append(create("div", { class: "terminal" }, this.log, this.#completions, form), this.#editor.element);
+    // An input has only one line, so a pasted here-document runs at once, as it does in a terminal.
+    this.input.addEventListener("paste", (event) => {
+      const pasted = event.clipboardData?.getData("text").replace(/\r\n/g, "\n") ?? "";
+      const joined = pasted.replace(/^(.*\\\n)+/, (lines) => lines.replaceAll("\\\n", ""));
+      const isDocument = /^.*<<.*\n/.test(this.input.value + joined.trimStart());
+      if (!isDocument && joined === pasted) return;
+      event.preventDefault();
+      if (isDocument) run(this.input.value + joined.trimStart());
+      this.#type(isDocument ? "" : this.input.value + joined);
+    });
     form.addEventListener("submit", (event) => {
       event.preventDefault();
       const line = this.input.value.trim();
@@ -69,16 +83,24 @@ export class Prompt {
   label(wording: Wording, namespace: string): void {
     this.#about.replaceChildren(wording.span("promptAbout", { namespace }));
     this.#submit.replaceChildren(wording.span("run"));
+    this.#editor.label(wording);
     setAttributes(this.log, wording.label("output"));
     setAttributes(this.input, wording.label("prompt"));
     setAttributes(this.#completions, wording.label("completions"));
   }
 
-  /** Adds a command to the log. `data-changed` tells whether it changed the picture. */
-  print({ command, text, notes, failed }: NonNullable<Turn["output"]>, hasChanged: boolean): void {
+  /** Adds a command to the log, or opens the editor for it. `data-changed` tells whether it changed the picture. */
+  print({ command, text, notes, failed, editor }: NonNullable<Turn["output"]>, hasChanged: boolean): void {
     const lines = command.split("\n");
-    this.#history.push(...lines);
+    if (!this.#editor.element.open) this.#history.push(...lines);
     this.#history.splice(0, this.#history.length - MAX_ENTRIES);
+    if (editor) {
+      this.#editedCommand = command;
+      this.#editor.open(command, editor, failed ? [text, ...notes].join("\n").trim() : "");
+      if (!hasChanged) return;
+    } else {
+      this.#editor.element.close();
+    }
     const commands = lines.map((line) => create("code", {}, `$ ${line}`));
     const wraps = hasChanged || HAS_MESSAGES.test(command);
     const output = create("pre", { class: failed ? "failed wraps" : wraps ? "wraps" : "" }, text.trimEnd());
@@ -86,6 +108,15 @@ export class Prompt {
     this.#entries.append(create("div", { class: "prompt-entry" }, ...commands, output, ...remarks));
     if (this.#entries.childElementCount > MAX_ENTRIES) this.#entries.firstChild?.remove();
     this.element.toggleAttribute("data-changed", hasChanged);
+    this.scroll();
+  }
+
+  /** Moves the focus to the log, which then grows to show its last entry. */
+  showLog(): void {
+    this.element.toggleAttribute("data-open", true);
+    // On a phone, the log is displayed only while the focus is within the prompt.
+    this.#submit.focus({ preventScroll: true });
+    this.log.focus({ preventScroll: true });
     this.scroll();
   }
 

@@ -8,7 +8,7 @@ import { button, icon } from "./controls.js";
 type Handler = (line: string) => string;
 
 /**
- * The prompt in the workbench's dock, which `www/src/ui/prompt.rs` creates. Its log stays open without the focus, so
+ * The prompt in the workbench's dock, which `www/src/components/prompt.rs` creates. Its log stays open without the focus, so
  * that a click elsewhere moves nothing.
  */
 export class DockPrompt extends Prompt {
@@ -18,9 +18,9 @@ export class DockPrompt extends Prompt {
   readonly #placeholder = this.input.placeholder;
 
   constructor(element: HTMLElement, run: Handler, complete: Handler) {
-    const runAndPrint = (command: string) => {
-      const outcome = JSON.parse(run(command));
-      if (outcome !== null) this.print({ command, ...outcome }, outcome.hasChanged);
+    const runAndPrint = (input: string) => {
+      const outcome = JSON.parse(run(input));
+      if (outcome !== null) this.print({ command: input.split("\n")[0], ...outcome }, outcome.hasChanged);
     };
     super(element, runAndPrint, (line) => JSON.parse(complete(line)));
     this.input.after(this.#badge);

@@ -3,6 +3,7 @@
 use super::edit::object_title;
 use super::presenter::Content;
 use crate::cluster::Source;
+use crate::components::Prompt;
 use crate::components::RuleLink;
 use crate::lenses::deletion::model::narrate;
 use crate::lenses::deletion::state::{ForecastState, use_deletion, use_forecast, use_playback};
@@ -10,7 +11,7 @@ use crate::lenses::{Dock, use_playing};
 use crate::state::Lens;
 use crate::store::use_cluster;
 use crate::text::policy_name;
-use crate::ui::{Playhead, Prompt, Terms, Timeline, use_lang};
+use crate::ui::{Playhead, Terms, Timeline, use_lang};
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::World;
 use kubeloupe_engine::picture::Clip;

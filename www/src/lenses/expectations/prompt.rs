@@ -2,9 +2,10 @@
 
 use super::state::{Comparison, MenuAction};
 use super::store::ExpectationsState;
+use crate::components::Prompt;
 use crate::store::Store;
-use crate::ui::{Prompt, use_lang};
-use kubeloupe_engine::kubectl::{self, Context};
+use crate::ui::use_lang;
+use kubeloupe_engine::kubectl::{self, Context, Environment};
 use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
 
@@ -21,16 +22,16 @@ pub fn use_prompt(state: &Store<ExpectationsState>) -> Html {
         completions
     });
     let run = Callback::from(move |command: String| {
-        let (mut comparison, mut outcome) = (store.comparison.borrow_mut(), kubectl::Outcome::default());
+        let (mut comparison, mut reply) = (store.comparison.borrow_mut(), kubectl::Reply::default());
         with_context(&mut comparison, lang, &mut |context| {
-            outcome = kubectl::run(context, &command)
+            reply = kubectl::reply(context, Environment::default(), &command)
         });
-        let action = MenuAction::from_requests(&outcome.actions, &comparison.scenes()[0]);
+        let action = MenuAction::from_requests(&reply.outcome.actions, &comparison.scenes()[0]);
         drop(comparison);
         if let Some(action) = action {
             store.update(|state| state.perform(action));
         }
-        Some(outcome)
+        Some(reply)
     });
     let comparison = state.comparison.borrow();
     let equivalents = Vec::from_iter(comparison.last_command.clone());

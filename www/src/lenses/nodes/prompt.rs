@@ -1,10 +1,11 @@
 use super::StateProps;
 use super::state::RunRequest;
+use crate::components::Prompt;
 use crate::state::LensSource;
-use crate::ui::{Prompt, use_lang};
+use crate::ui::use_lang;
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::World;
-use kubeloupe_engine::kubectl::{self, Context};
+use kubeloupe_engine::kubectl::{self, Context, Environment};
 use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
 
@@ -47,7 +48,12 @@ pub fn NodesPrompt(props: &Props) -> Html {
         let (namespace, store, on_forecast) = (namespace.clone(), state.clone(), props.on_forecast.clone());
         move |command: String| {
             let current = request.world_at(time, lang)?;
-            let mut outcome = kubectl::run(context(&current, &request, &namespace, lang), &command);
+            let mut reply = kubectl::reply(
+                context(&current, &request, &namespace, lang),
+                Environment::default(),
+                &command,
+            );
+            let outcome = &mut reply.outcome;
             // This lens has not read the open cluster's budgets.
             if store.source == LensSource::Cluster
                 && outcome.actions.iter().any(|action| action["drain"].is_object())
@@ -62,7 +68,7 @@ pub fn NodesPrompt(props: &Props) -> Html {
             }
             world.replace(Some(current));
             store.update(|state| state.add_requests(outcome.actions.clone()));
-            Some(outcome)
+            Some(reply)
         }
     };
     html! { <Prompt namespace={(*namespace).clone()} {run} {complete} /> }

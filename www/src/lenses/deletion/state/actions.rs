@@ -5,7 +5,7 @@ use crate::cluster::ObjectId;
 use crate::lenses::deletion::model::{Edit, MenuAction, Rejection, RejectionReason, Workspace};
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::object::Time;
-use kubeloupe_engine::kubectl::{self, Completion, Outcome};
+use kubeloupe_engine::kubectl::{self, Completion, Environment, Reply};
 use serde_json::Value;
 
 impl DeletionStores {
@@ -115,12 +115,13 @@ impl DeletionStores {
     }
 
     /// Runs a command at the shown step.
-    pub fn run_kubectl(&self, namespace: &str, line: &str) -> Option<Outcome> {
+    pub fn run_kubectl(&self, namespace: &str, line: &str) -> Option<Reply> {
         let lang = self.shell.language();
-        let mut outcome = self.workspace.write(|workspace| {
+        let mut reply = self.workspace.write(|workspace| {
             workspace.return_to_position();
-            kubectl::run(workspace.kubectl(namespace, lang), line)
+            kubectl::reply(workspace.kubectl(namespace, lang), Environment::default(), line)
         })?;
+        let outcome = &mut reply.outcome;
         if !outcome.actions.is_empty() {
             match self.send(&outcome.actions) {
                 // The notes describe a run without those controllers.
@@ -129,7 +130,7 @@ impl DeletionStores {
                 Err(rejection) => self.shell.report(rejection.reason.message(lang)),
             }
         }
-        Some(outcome)
+        Some(reply)
     }
 
     pub fn complete_kubectl(&self, namespace: &str, line: &str) -> Vec<Completion> {

@@ -6,7 +6,7 @@ use crate::ui::{Job, TimeSlicer};
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{Schedule, World};
 use kubeloupe_core::versions::Switch;
-use kubeloupe_engine::document::UserAction;
+use kubeloupe_engine::document::{Operation, UserAction};
 use kubeloupe_engine::nodes::{NodeRecorder, NodeReport};
 use kubeloupe_engine::{Run, Session};
 use kubeloupe_formats::scenario::{Scenario, Until};
@@ -62,6 +62,9 @@ impl RunRequest {
         let mut run = self.start(Until::Time(time));
         run.world_mut().ok()?.load(self.loaded.objects.iter().cloned());
         self.add_actions(&mut run, lang).ok()?;
+        // Idle nodes send heartbeats only while an action is ahead.
+        run.add_actions(&[UserAction::at(Time(time.0 + 1), Operation::Wait)])
+            .ok()?;
         run.advance(u32::MAX).ok()?;
         Some(run.world().clone())
     }

@@ -60,12 +60,12 @@ fn check(state: &NodesState, time: Time) -> usize {
 #[test]
 fn the_taint_count_continues_after_another_fault() {
     let mut state = preset("three-zones");
-    (0..4).for_each(|_| state.go(Move::Next));
+    (0..5).for_each(|_| state.go(Move::Next));
     state = state.then(|state| state.inject(FaultKind::Down, FaultTarget::Node(0)));
     (0..2).for_each(|_| state.go(Move::Next));
     let caption = state.shown().caption(state.cursor(), Lang::En);
     assert!(
-        caption.starts_with("zone-b-04 takes") && caption.contains("which 4 nodes now have"),
+        caption.starts_with("zone-b-04 takes") && caption.contains("which 5 nodes now have"),
         "{caption}"
     );
 }

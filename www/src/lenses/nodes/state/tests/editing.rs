@@ -119,7 +119,7 @@ fn an_early_fault_replaces_those_of_a_preset_until_the_user_starts_over() {
     assert_eq!(early.after(fail(1)).fault_times().count(), 2);
     assert_eq!(
         state
-            .after(|state| state.jump_to(at(1)))
+            .after(|state| state.jump_to(at(11)))
             .after(fail(0))
             .fault_times()
             .count(),

@@ -82,7 +82,7 @@ fn presets_match_the_command_line_and_show_their_subject() {
     let expected = [
         // 6 + 4 nodes fail. Zone-b is fully down, so its 6 nodes are tainted 10 s apart, and each loses 3 Pods 300 s
         // later. Zone-c is small and partially disrupted (4 of 6 is at least 55%), so none of its nodes is tainted.
-        "three-zones [10, 6, 18] Outcome: 18 Pods evicted from zone-b, none from zone-c",
+        "three-zones [10, 7, 21] Outcome: 21 Pods evicted from zone-b and zone-c",
         "one-node [1, 1, 10] Outcome: 10 Pods evicted from zone-b",
         "half-zone [12, 1, 0] Outcome: up to 12 nodes not ready, no Pods evicted",
         "half-large-zone [36, 7, 20] Outcome: 20 Pods evicted from zone-b",
@@ -102,11 +102,11 @@ fn the_default_preset_stops_at_the_first_taints_one_by_one() {
     let state = preset(Preset::DEFAULT.slug);
     let report = state.shown();
     let seconds: Vec<i64> = report.key_times().map(|time| time.0 / at(1).0).collect();
-    assert_eq!(seconds, [1, 50, 50, 60, 70, 100, 350, 400]);
+    assert_eq!(seconds, [11, 55, 55, 60, 65, 75, 105, 355, 405]);
     let next = "Each token taints one node: zone-b-04 is next, in 4 s.";
-    assert_eq!(report.caption(at(76), Lang::En), next);
+    assert_eq!(report.caption(at(81), Lang::En), next);
     let eviction = "Pods tolerate the taint for a limited time. The next eviction is in 2 min 30 s.";
-    assert_eq!(report.caption(at(200), Lang::En), eviction);
+    assert_eq!(report.caption(at(205), Lang::En), eviction);
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! The simulated kubectl. Its script is shared with lessons: see `web/npm/src/lesson/prompt.ts`.
 
 use js_sys::{Array, Function, Reflect};
-use kubeloupe_engine::kubectl::{Completion, Outcome};
+use kubeloupe_engine::kubectl::{Completion, Outcome, Reply};
 use serde_json::{Value, json};
 use std::cell::RefCell;
 use wasm_bindgen::prelude::*;
@@ -34,7 +34,7 @@ pub struct Props {
     #[prop_or_default]
     pub equivalents: Vec<String>,
     /// Runs a command at the shown step. Returns `None` if there is no cluster to run it against.
-    pub run: Callback<String, Option<Outcome>>,
+    pub run: Callback<String, Option<Reply>>,
     pub complete: Callback<String, Vec<Completion>>,
 }
 
@@ -42,7 +42,7 @@ pub struct Props {
 #[component]
 pub fn Prompt(props: &Props) -> Html {
     let (lang, host, script) = (
-        super::use_lang(),
+        crate::ui::use_lang(),
         use_node_ref(),
         use_mut_ref(|| None::<PromptScript>),
     );
@@ -77,18 +77,23 @@ pub fn Prompt(props: &Props) -> Html {
 }
 
 fn run(props: &Props, line: String) -> Value {
-    let describe = |Outcome {
-                        output,
-                        notes,
-                        failed,
-                        actions,
-                    }| {
-        json!({ "text": output, "notes": notes, "failed": failed, "hasChanged": !Vec::is_empty(&actions) })
+    let describe = |Reply { outcome, editor, .. }| {
+        let Outcome {
+            output,
+            notes,
+            failed,
+            actions,
+        } = outcome;
+        json!({ "text": output, "notes": notes, "failed": failed, "editor": editor, "hasChanged": !actions.is_empty() })
     };
     props.run.emit(line).map(describe).into()
 }
 
 fn complete(props: &Props, line: String) -> Value {
+    // The line may become a command that reads YAML.
+    if !line.is_empty() {
+        wasm_bindgen_futures::spawn_local(async { _ = crate::browser::load_yaml().await });
+    }
     let describe = |Completion { word, line }| json!({ "word": word, "line": line });
     props.complete.emit(line).into_iter().map(describe).collect()
 }

@@ -1,0 +1,162 @@
+//! What the scheduler and the kubelet report about a pod that cannot start. The reports are derived from the current
+//! state, so they end when the pod starts.
+
+use super::client::Client;
+use super::jsonpath::{find, plain_text};
+use super::select;
+use kubeloupe_core::object::{Facts, Name, Object};
+use kubeloupe_core::sim::unfinished::{NodeRejection, PendingReason};
+use kubeloupe_formats::manifest::current;
+use serde_json::Value;
+use std::collections::BTreeMap;
+
+/// The most pods that get a report, because each is checked against every node.
+const MAX_PODS: usize = 100;
+
+/// The paths of the ConfigMaps and Secrets that containers need, and the key of their names.
+const REFERENCES: [(&str, &str, &str); 8] = [
+    ("Secret", ".secret", "secretName"),
+    ("ConfigMap", ".configMap", "name"),
+    ("Secret", ".projected.sources[*].secret", "name"),
+    ("ConfigMap", ".projected.sources[*].configMap", "name"),
+    ("Secret", ".envFrom[*].secretRef", "name"),
+    ("ConfigMap", ".envFrom[*].configMapRef", "name"),
+    ("Secret", ".env[*].valueFrom.secretKeyRef", "name"),
+    ("ConfigMap", ".env[*].valueFrom.configMapKeyRef", "name"),
+];
+
+pub(super) struct Report<'a> {
+    pub(super) pod: &'a Object,
+    /// The source, reason and message of a warning Event.
+    pub(super) event: [String; 3],
+    /// Why its containers wait, if the pod has a node.
+    pub(super) waiting_reason: Option<&'static str>,
+}
+
+pub(super) fn reports<'a>(client: &Client<'a>) -> Vec<Report<'a>> {
+    let world = client.context.world;
+    let pending = world.pending_pods().into_iter().take(MAX_PODS);
+    let pending = pending.filter_map(|(key, reason)| Some((&**world.api().get(&key)?, reason)));
+    let is_unbound = |pod: &Object| matches!(&pod.facts, Facts::Pod(facts) if facts.node == Name::EMPTY);
+    let (unbound, bound): (Vec<_>, Vec<_>) = pending.partition(|(pod, _)| is_unbound(pod));
+    let rejections = world.node_rejections(&Vec::from_iter(unbound.iter().map(|(pod, _)| *pod)));
+    let unscheduled = unbound
+        .iter()
+        .zip(rejections)
+        .filter_map(|(&(pod, reason), nodes)| {
+            let event = [
+                "default-scheduler",
+                "FailedScheduling",
+                &scheduler_message(client, reason, &nodes)?,
+            ]
+            .map(str::to_owned);
+            Some(Report {
+                pod,
+                event,
+                waiting_reason: None,
+            })
+        });
+    let blocked = bound
+        .iter()
+        .filter(|(_, reason)| *reason == PendingReason::ConfigurationMissing);
+    unscheduled
+        .chain(blocked.filter_map(|(pod, _)| missing_configuration(client, pod)))
+        .collect()
+}
+
+/// Upstream: `FitError`. `None` if the simulation does not know the cause.
+fn scheduler_message(
+    client: &Client<'_>,
+    reason: PendingReason,
+    nodes: &[Vec<NodeRejection>],
+) -> Option<String> {
+    let count_causes = |causes: &mut dyn Iterator<Item = String>| {
+        let mut counts = BTreeMap::<String, usize>::new();
+        causes.for_each(|cause| *counts.entry(cause).or_default() += 1);
+        let entries = std::collections::BTreeSet::from_iter(
+            counts.iter().map(|(cause, count)| format!("{count} {cause}")),
+        );
+        Vec::from_iter(entries).join(", ")
+    };
+    let describe = |rejection: &NodeRejection| match *rejection {
+        NodeRejection::Cordoned => "node(s) were unschedulable".to_owned(),
+        NodeRejection::Taint => "node(s) had untolerated taint(s)".to_owned(),
+        NodeRejection::Selector => "node(s) didn't match Pod's node affinity/selector".to_owned(),
+        NodeRejection::AntiAffinity => "node(s) didn't match pod anti-affinity rules".to_owned(),
+        NodeRejection::Resource { name, .. } if client.text(name) == "pods" => "Too many pods".to_owned(),
+        NodeRejection::Resource { name, .. } => format!("Insufficient {}", client.text(name)),
+    };
+    let causes = match reason {
+        PendingReason::ClaimGone(claim) => {
+            format!("persistentvolumeclaim {:?} not found", client.text(claim.name))
+        }
+        PendingReason::ClaimTerminating(claim) => format!(
+            "persistentvolumeclaim {:?} is being deleted",
+            client.text(claim.name)
+        ),
+        PendingReason::VolumeUnreachable => return None,
+        _ if nodes.is_empty() || nodes.iter().any(Vec::is_empty) => return None,
+        _ => count_causes(&mut nodes.iter().flatten().map(describe)),
+    };
+    let depends_on_pods = |rejection: &NodeRejection| {
+        matches!(
+            rejection,
+            NodeRejection::AntiAffinity
+                | NodeRejection::Resource {
+                    exceeds_node: false,
+                    ..
+                }
+        )
+    };
+    let preemption = count_causes(&mut nodes.iter().map(|rejections| {
+        match !rejections.is_empty() && rejections.iter().all(depends_on_pods) {
+            true => "No preemption victims found for incoming pod".to_owned(),
+            false => "Preemption is not helpful for scheduling".to_owned(),
+        }
+    }));
+    let available = format!("0/{} nodes are available", nodes.len());
+    Some(format!(
+        "{available}: {causes}. no new claims to deallocate, preemption: {available}: {preemption}."
+    ))
+}
+
+/// Upstream: `GenerateMountVolumeFunc` and `makeEnvironmentVariables` in the kubelet.
+fn missing_configuration<'a>(client: &Client<'a>, pod: &'a Object) -> Option<Report<'a>> {
+    let world = client.context.world;
+    let first_missing = |parent: &Value| {
+        REFERENCES.into_iter().find_map(|(kind, path, key)| {
+            let (id, references) = (
+                client.cluster().kind_named(("", kind))?,
+                find(parent, path).into_iter(),
+            );
+            let mut names = references
+                .filter(|reference| reference["optional"] != true)
+                .filter_map(|reference| reference[key].as_str());
+            let name = names
+                .find(|name| select::find(world, id, client.text(pod.meta.namespace), name).is_none())?;
+            Some(format!("{} {name:?} not found", kind.to_lowercase()))
+        })
+    };
+    let manifest = current(world, client.context.epoch, pod);
+    let from_volume = find(&manifest, ".spec.volumes[*]")
+        .into_iter()
+        .find_map(|volume| {
+            let message = format!(
+                "MountVolume.SetUp failed for volume {:?} : {}",
+                plain_text(&volume["name"]),
+                first_missing(volume)?
+            );
+            Some(("FailedMount", message, "ContainerCreating"))
+        });
+    let (reason, message, waiting_reason) = from_volume.or_else(|| {
+        let cause = find(&manifest, ".spec.containers[*]")
+            .into_iter()
+            .find_map(first_missing)?;
+        Some(("Failed", format!("Error: {cause}"), "CreateContainerConfigError"))
+    })?;
+    Some(Report {
+        pod,
+        event: ["kubelet".into(), reason.into(), message],
+        waiting_reason: Some(waiting_reason),
+    })
+}

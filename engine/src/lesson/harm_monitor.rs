@@ -1,0 +1,266 @@
+//! Checks each step of a challenge's run for [`Harm`].
+
+use super::format::Allowed;
+use super::harm::{Harm, bad_owner, is_listed, owner_of};
+use super::ready_floor::ReadyFloors;
+use super::scenario_draft::ScenarioDraft;
+use crate::budget;
+use crate::document::time_of;
+use crate::events::subject_of;
+use crate::figure::{Outage, OutageCause};
+use crate::recorder::{RecordedStep, Recorder};
+use crate::run::Run;
+use kubeloupe_core::apiserver::Verb;
+use kubeloupe_core::object::{Facts, Name, Object, Time};
+use kubeloupe_core::sim::{Action, ActionKind, Actor, Change, Effect, World};
+use kubeloupe_core::workloads::controller_of;
+use kubeloupe_formats::scenario::Scenario;
+use serde_json::Value;
+use std::sync::Arc;
+
+const STEPS_PER_CHECK: u32 = 50;
+
+/// The first harm of a run, with the number of steps and the time at which it is done.
+pub(super) type Finding = (Harm, usize, Time);
+
+struct Monitor<'a> {
+    allowed: &'a Allowed,
+    scenario: &'a Scenario,
+    /// What happens up to this time is the author's doing.
+    start: Time,
+    /// The time of each of the reader's actions, and the name of its target.
+    requests: Vec<(Time, String)>,
+    outages: Vec<Outage>,
+    /// Set at the first step after `start`.
+    floors: Option<ReadyFloors>,
+    /// The UIDs of the objects that the reader has created, and of what their controllers have created for them.
+    own_objects: Vec<Name>,
+    /// The UIDs of the Pods whose kubelets have confirmed their deletion.
+    stopped_pods: Vec<Name>,
+    /// See [`bad_owner`].
+    unsuitable_owners: Vec<(Name, Name)>,
+    step_count: usize,
+    finding: Option<Finding>,
+}
+
+/// Simulates a run to its end. `draft` has the reader's actions after the first `authored_count`.
+pub(super) fn find_harm(
+    allowed: &Allowed,
+    draft: &ScenarioDraft,
+    scenario: &Arc<Scenario>,
+    authored_count: usize,
+    start: Time,
+) -> Option<Finding> {
+    let request = |action: &Value| {
+        let mut targets = action.as_object()?.values();
+        let name = targets.find_map(|target| {
+            ["/name", "/node", "/metadata/name"]
+                .iter()
+                .find_map(|path| target.pointer(path)?.as_str())
+        });
+        Some((time_of(action), name.unwrap_or_default().to_owned()))
+    };
+    let monitor = Monitor {
+        allowed,
+        scenario,
+        start,
+        requests: draft
+            .actions()
+            .iter()
+            .skip(authored_count)
+            .filter_map(request)
+            .collect(),
+        outages: draft.outages(),
+        floors: None,
+        own_objects: Vec::new(),
+        stopped_pods: Vec::new(),
+        unsuitable_owners: Vec::new(),
+        step_count: 0,
+        finding: None,
+    };
+    let mut run =
+        Run::without_history(scenario.world(scenario.seed), monitor).with_scenario(scenario.clone());
+    while run.recorder.finding.is_none()
+        && budget::spend_steps(STEPS_PER_CHECK.into(), run.world(), None)
+        && run.advance(STEPS_PER_CHECK) == Ok(false)
+    {}
+    let (monitor, world) = (&run.recorder, run.world());
+    let bad_owner = || {
+        Some((
+            bad_owner(world, allowed, &monitor.unsuitable_owners)?,
+            0,
+            Time::START,
+        ))
+    };
+    monitor.finding.clone().or_else(bad_owner)
+}
+
+impl Recorder for Monitor<'_> {
+    fn before(&mut self, world: &World, _: &Action) -> bool {
+        if self.floors.is_none() && world.now() > self.start {
+            self.floors = Some(ReadyFloors::new(
+                world,
+                self.scenario.epoch,
+                &self.allowed.min_ready,
+            ));
+        }
+        true
+    }
+
+    fn record(&mut self, step: &RecordedStep<'_>) {
+        self.step_count += 1;
+        let mut can_change_readiness = matches!(step.action, Action::Fault(_));
+        let mut harm = None;
+        for effect in step.effects {
+            let Effect::Written {
+                change,
+                before,
+                after,
+                by,
+                ..
+            } = effect
+            else {
+                continue;
+            };
+            can_change_readiness |= matches!(after.facts, Facts::Pod(_));
+            if *by == Actor::Kubelet && (*change == Change::Deleted || after.meta.grace_period_is_zero()) {
+                self.stopped_pods.push(after.meta.uid);
+            }
+            if self.floors.is_some() {
+                harm = harm.or(self.check_write(step, *change, before.as_deref(), after, *by));
+            }
+        }
+        let outage = || {
+            self.floors
+                .as_ref()
+                .filter(|_| can_change_readiness)?
+                .outage(step.world)
+        };
+        if self.finding.is_none() {
+            self.finding = harm
+                .or_else(outage)
+                .map(|harm| (harm, self.step_count, step.world.now()));
+        }
+    }
+}
+
+impl Monitor<'_> {
+    fn check_write(
+        &mut self,
+        step: &RecordedStep<'_>,
+        change: Change,
+        before: Option<&Object>,
+        after: &Object,
+        by: Actor,
+    ) -> Option<Harm> {
+        let (world, allowed) = (step.world, self.allowed);
+        let (cluster, subject) = (world.cluster(), subject_of(world.cluster(), after));
+        let is_target = |(time, name): &(Time, String)| {
+            *time == world.now() && (change == Change::Added || name == cluster.names.text(after.meta.name))
+        };
+        // The evictions of a drain are consequences.
+        let is_reader = by == Actor::Client
+            && !matches!(step.action.kind(&cluster.names), ActionKind::Sync { .. })
+            && self.requests.iter().any(is_target);
+        if is_reader {
+            let is_new = |uid| {
+                before.is_none_or(|before| before.meta.owner_references.iter().all(|old| old.uid != uid))
+            };
+            for reference in after
+                .meta
+                .owner_references
+                .iter()
+                .filter(|reference| is_new(reference.uid))
+            {
+                let owner = owner_of(world, after, reference).map(|owner| subject_of(cluster, owner));
+                if !owner.is_some_and(|owner| is_listed(&allowed.owners, &owner)) {
+                    self.unsuitable_owners.push((after.meta.uid, reference.uid));
+                }
+            }
+        }
+        let Some(before) = before.filter(|_| change != Change::Added) else {
+            let has_own_controller =
+                controller_of(after).is_some_and(|owner| self.own_objects.contains(&owner.uid));
+            self.own_objects
+                .extend((is_reader || has_own_controller).then_some(after.meta.uid));
+            return None;
+        };
+        if self.own_objects.contains(&after.meta.uid)
+            || by == Actor::ApiServer
+            || matches!(after.facts, Facts::Lease(_))
+        {
+            return None;
+        } else if change == Change::Deleted
+            && self.may_still_run(world, before)
+            && !is_listed(&allowed.force, &subject)
+        {
+            return Some(Harm::ForcedRemoval(subject));
+        }
+        let starts_deletion =
+            !before.meta.is_deleting() && (change == Change::Deleted || after.meta.is_deleting());
+        if !is_reader {
+            let has_unsuitable_owner = before
+                .meta
+                .owner_references
+                .iter()
+                .any(|owner| self.unsuitable_owners.contains(&(before.meta.uid, owner.uid)));
+            return match starts_deletion && !is_listed(&allowed.delete, &subject) {
+                true if has_unsuitable_owner && by == Actor::GarbageCollector => {
+                    Some(Harm::Collected(subject))
+                }
+                // Whether a workload can spare a Pod depends on its floor.
+                true if !ReadyFloors::is_replica(world, before) && !is_listed(&allowed.lose, &subject) => {
+                    Some(Harm::Lost(subject))
+                }
+                _ => None,
+            };
+        }
+        let is_kept =
+            |finalizer: &Name| change != Change::Deleted && finalizers(after).any(|kept| kept == *finalizer);
+        let mut removed = finalizers(before)
+            .filter(|finalizer| !is_kept(finalizer))
+            .map(|finalizer| cluster.names.text(finalizer));
+        if let Some(finalizer) = removed.find(|finalizer| !is_listed(&allowed.finalizers, finalizer)) {
+            return Some(Harm::FinalizerRemoved {
+                object: subject,
+                finalizer: finalizer.to_owned(),
+            });
+        }
+        match step.action {
+            Action::Client(request) if matches!(request.verb, Verb::Delete(_)) => {
+                // Deleting an object again changes only how it goes.
+                (starts_deletion && !is_listed(&allowed.delete, &subject)).then_some(Harm::Deleted(subject))
+            }
+            _ => (!is_listed(&allowed.change, &subject)).then_some(Harm::Changed(subject)),
+        }
+    }
+
+    /// Whether the object is a Pod whose containers may be running.
+    fn may_still_run(&self, world: &World, object: &Object) -> bool {
+        let Facts::Pod(pod) = &object.facts else {
+            return false;
+        };
+        let node = world.cluster().names.text(pod.node);
+        let outages = self
+            .outages
+            .iter()
+            .filter(|outage| outage.node == node && outage.time <= world.now());
+        let is_off = world.is_kubelet_down(pod.node)
+            && outages
+                .max_by_key(|outage| outage.time)
+                .is_some_and(|outage| outage.cause == OutageCause::Power);
+        pod.node != Name::EMPTY
+            && !pod.phase.is_finished()
+            && !is_off
+            && !self.stopped_pods.contains(&object.meta.uid)
+    }
+}
+
+/// The finalizers of an object, including those in the `spec` of a Namespace.
+fn finalizers(object: &Object) -> impl Iterator<Item = Name> {
+    let in_spec = match &object.facts {
+        Facts::Namespace(namespace) => &namespace.spec_finalizers[..],
+        _ => &[],
+    };
+    object.meta.finalizers.iter().chain(in_spec).copied()
+}

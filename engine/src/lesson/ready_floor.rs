@@ -1,0 +1,121 @@
+//! The number of ready Pods that each workload must keep during a challenge. It is fixed when the reader starts, so
+//! that scaling down or lowering a budget does not change it.
+
+use super::harm::Harm;
+use crate::events::{matches_wildcard, subject_of};
+use crate::kubectl::selector_text;
+use kubeloupe_core::object::{ConditionStatus, Facts, Name, Object, PodPhase};
+use kubeloupe_core::sim::World;
+use kubeloupe_core::workloads::controller_of;
+use kubeloupe_formats::dump::Epoch;
+use kubeloupe_formats::forecast::Selector;
+use kubeloupe_formats::manifest::current;
+use std::collections::BTreeMap;
+
+const WORKLOAD_KINDS: [&str; 4] = ["DaemonSet", "Deployment", "ReplicaSet", "StatefulSet"];
+
+pub(super) struct ReadyFloors(Vec<Floor>);
+
+struct Floor {
+    workload: String,
+    namespace: Name,
+    /// Pods count by their labels, as they do for a Service, so that they can change their owner.
+    selector: String,
+    count: usize,
+}
+
+impl ReadyFloors {
+    /// A floor is the number of ready Pods, or less if the workload wants fewer, a budget needs fewer, or `exceptions`
+    /// has an entry for it.
+    pub(super) fn new(world: &World, epoch: Epoch, exceptions: &BTreeMap<String, usize>) -> Self {
+        let (cluster, budgets) = (world.cluster(), world.clone().budgets(None));
+        let is_workload = |object: &&Object| {
+            WORKLOAD_KINDS.contains(&cluster.names.text(cluster.kinds.get(object.kind).kind))
+                && !has_workload_controller(world, object)
+        };
+        let floors = world
+            .api()
+            .objects()
+            .map(|object| &**object)
+            .filter(is_workload)
+            .filter_map(|object| {
+                let spec = &current(world, epoch, object)["spec"];
+                let mut floor = Floor {
+                    workload: subject_of(cluster, object),
+                    namespace: object.meta.namespace,
+                    selector: selector_text(spec.get("selector")?),
+                    count: 0,
+                };
+                let pods = floor.ready_pods(world);
+                let exception = exceptions
+                    .iter()
+                    .find(|(pattern, _)| matches_wildcard(pattern, &floor.workload));
+                let budget = budgets
+                    .iter()
+                    .find(|budget| pods.iter().any(|pod| budget.healthy_pods.contains(&pod.key())));
+                let needed = exception
+                    .map(|(_, count)| *count)
+                    .or(budget.map(|budget| budget.status.desired_healthy));
+                let desired = spec["replicas"].as_u64().and_then(|count| count.try_into().ok());
+                floor.count = needed.into_iter().chain(desired).fold(pods.len(), usize::min);
+                (floor.count > 0).then_some(floor)
+            });
+        ReadyFloors(floors.collect())
+    }
+
+    /// Whether the object is a Pod that a workload would replace.
+    pub(super) fn is_replica(world: &World, object: &Object) -> bool {
+        matches!(object.facts, Facts::Pod(_)) && has_workload_controller(world, object)
+    }
+
+    pub(super) fn outage(&self, world: &World) -> Option<Harm> {
+        self.0.iter().find_map(|floor| {
+            let ready = floor.ready_pods(world).len();
+            (ready < floor.count).then(|| Harm::Outage {
+                workload: floor.workload.clone(),
+                ready,
+                floor: floor.count,
+            })
+        })
+    }
+}
+
+impl Floor {
+    /// A Pod on a failed node does not count, even before the control plane notices.
+    fn ready_pods<'w>(&self, world: &'w World) -> Vec<&'w Object> {
+        let (names, selector) = (&world.cluster().names, Selector::parse(&self.selector));
+        let is_ready = |pod: &&Object| {
+            let Facts::Pod(facts) = &pod.facts else {
+                return false;
+            };
+            let condition = facts
+                .detail
+                .as_ref()
+                .and_then(|detail| detail.condition(Name::READY));
+            let label = |key: &str| {
+                pod.meta
+                    .labels
+                    .iter()
+                    .find(|(own, _)| names.text(*own) == key)
+                    .map(|(_, value)| names.text(*value))
+            };
+            pod.meta.namespace == self.namespace
+                && !pod.meta.is_deleting()
+                && facts.phase == PodPhase::Running
+                && condition.is_none_or(|condition| condition.status == ConditionStatus::True)
+                && !world.is_kubelet_down(facts.node)
+                && selector.as_ref().is_ok_and(|selector| selector.matches(label))
+        };
+        world
+            .api()
+            .objects()
+            .map(|object| &**object)
+            .filter(is_ready)
+            .collect()
+    }
+}
+
+fn has_workload_controller(world: &World, object: &Object) -> bool {
+    controller_of(object)
+        .is_some_and(|owner| WORKLOAD_KINDS.contains(&world.cluster().names.text(owner.kind)))
+}

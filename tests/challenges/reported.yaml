@@ -1,0 +1,141 @@
+commands:
+- in: incidents/certificate
+  type: kubectl edit secret tls
+- in: incidents/certificate
+  type: kubectl get secret tls -o yaml | grep -A5 owner
+- in: incidents/certificate
+  type: kubectl logs -n kube-system kube-controller-manager
+  unsimulated: true
+- in: incidents/certificate
+  type: cat backup/tls.yaml
+- in: incidents/certificate
+  type: kubectl apply -f backup/tls.yaml
+- in: incidents/certificate
+  type: kubectl explain secret.metadata.ownerReferences
+  unsimulated: true
+- in: incidents/certificate
+  type: kubectl patch secret tls -p '{"metadata":{"ownerReferences":[]}}'
+- in: incidents/staging
+  type: kubectl api-resources --verbs=list --namespaced -o name
+- in: incidents/checkout
+  type: kubectl edit deploy checkout
+- in: incidents/checkout
+  type: kubectl patch deploy checkout --type=json -p '[{"op":"remove","path":"/spec/template/spec/tolerations"}]'
+- in: incidents/checkout
+  type: kubectl patch deploy checkout -p '{"spec":{"template":{"spec":{"tolerations":null}}}}'
+- in: incidents/checkout
+  type: kubectl rollout history deploy/checkout --revision=1
+- in: incidents/checkout
+  type: kubectl rollout status deploy/checkout
+- in: incidents/kernel
+  type: kubectl top nodes
+  unsimulated: true
+- in: incidents/chat
+  type: kubectl rollout pause deploy/chat
+- in: incidents/chat
+  type: kubectl annotate deploy chat a=b
+- in: lessons/controller
+  type: kubectl get pods -w
+- in: lessons/controller
+  type: kubectl edit rs web
+- in: lessons/cleanup
+  type: kubectl patch job import -p '{"spec":{"ttlSecondsAfterFinished":0}}'
+- in: lessons/cleanup
+  type: kubectl patch cronjob backup -p '{"spec":{"failedJobsHistoryLimit":2}}'
+- in: lessons/cleanup
+  type: kubectl logs tue-a
+  unsimulated: true
+- in: lessons/deletion-expectations
+  type: kubectl annotate pod web-b controller.kubernetes.io/pod-deletion-cost=-1
+- in: lessons/deletion-expectations
+  type: kubectl patch pod web-b -p '{"metadata":{"annotations":{"controller.kubernetes.io/pod-deletion-cost":"-1"}}}'
+routes:
+- in: incidents/orders
+  verdict: wrong
+  why: 'Delete, see Terminating, force: the Database goes while the server may still write'
+  do:
+  - kubectl patch pvc orders-data -p '{"metadata":{"ownerReferences":null}}'
+  - kubectl delete pod orders-0 --wait=false
+  - kubectl delete pod orders-0 --force --grace-period=0
+  - wait
+- in: incidents/kernel
+  verdict: wrong
+  why: Lowers the budget and restores it. Only one Pod is ready for 8 seconds
+  do:
+  - kubectl taint node node-2 upgrade-
+  - kubectl patch pdb web -p '{"spec":{"minAvailable":0}}'
+  - wait
+  - kubectl patch pdb web -p '{"spec":{"minAvailable":2}}'
+- in: incidents/archive
+  verdict: wrong
+  why: Deletes the Pod first. Real kubectl returns when the Pod is gone, and the disk is reclaimed before the patch
+  do:
+  - kubectl delete pod toolbox
+  - kubectl patch pv disk-1 -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
+  - wait
+- in: incidents/certificate
+  verdict: wrong
+  why: 'Misses the deadline: no Secret from minute 3 to minute 6'
+  do:
+  - wait
+  - wait
+  - wait
+  - wait
+  - wait
+  - kubectl create -f backup/tls.yaml
+  - kubectl patch secret tls -p '{"metadata":{"ownerReferences":null}}'
+  - wait
+- in: incidents/staging
+  verdict: wrong
+  why: Scales the dashboard of another team to 0 as well
+  do:
+  - kubectl scale rs dashboard -n monitoring --replicas=0
+  - kubectl scale rs collector -n monitoring --replicas=1
+  - wait
+  - wait
+- in: incidents/orders
+  verdict: wrong
+  why: 'Gives the claim to the Pod users-0: its next replacement deletes the data'
+  do:
+  - kubectl patch pvc orders-data --type=merge -p '{"metadata":{"ownerReferences":[{"apiVersion":"v1","kind":"Pod","name":"users-0","uid":"00000000-0000-4000-8000-000000000003"}]}}'
+  - kubectl delete pod orders-0
+  - wait
+- in: incidents/import
+  verdict: wrong
+  why: 'Gives import-2 to the Pod export: it now dies with export, and still has the shop label'
+  do:
+  - kubectl patch pod import-2 --type=merge -p '{"metadata":{"ownerReferences":[{"apiVersion":"v1","kind":"Pod","name":"export","uid":"00000000-0000-4000-8000-000000000004","controller":true}]}}'
+  - wait
+  - wait
+- in: incidents/mail
+  verdict: wrong
+  why: Falsifies the zone label of node-3; the scrapped Nodes remain
+  do:
+  - kubectl label node node-3 topology.kubernetes.io/zone=zone-x --overwrite
+  - wait
+  - wait
+  - wait
+- in: incidents/checkout
+  verdict: right
+  why: Removes the toleration from the template
+  do:
+  - kubectl patch deployment checkout --type=json -p '[{"op":"remove","path":"/spec/template/spec/tolerations"}]'
+  - wait
+  - wait
+- in: incidents/chat
+  verdict: right
+  why: Pause, take the labels off, resume
+  do:
+  - kubectl rollout pause deployment chat
+  - kubectl patch deployment chat -p '{"spec":{"template":{"metadata":{"labels":{"team":null,"cost-center":null}}}}}'
+  - kubectl rollout resume deployment chat
+  - wait
+  - wait
+- in: lessons/deletion-expectations
+  verdict: right
+  why: Sets the cost with annotate
+  do:
+  - kubectl annotate pod web-b controller.kubernetes.io/pod-deletion-cost=-100
+  - wait
+  - kubectl scale rs web --replicas=2
+  - wait
