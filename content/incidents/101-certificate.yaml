@@ -43,6 +43,7 @@ lesson:
               name: tls
               namespace: shop
               ownerReferences: [{ apiVersion: apps/v1, kind: Deployment, name: web, uid: e90b }]
+            type: kubernetes.io/tls
         # The slow cluster takes 22 seconds to start it.
         - at: 158s
           create:
@@ -60,7 +61,7 @@ lesson:
       - say: { en: The gateway starts and its Secret lasts, zh: 网关已启动，它的 Secret 不再消失 }
         has:
           - { ref: Pod shop/gateway, with: { status: { phase: Running } } }
-          - { ref: Secret shop/tls, with: { metadata: { deletionTimestamp: null } } }
+          - { ref: Secret shop/tls, with: { metadata: { deletionTimestamp: null }, type: kubernetes.io/tls } }
         by: 190s
         why:
           en: Minute 3 has passed without a lasting Secret, and the gateway cannot start or restart without it.

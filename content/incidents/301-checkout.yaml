@@ -59,19 +59,21 @@ lesson:
                   containers: *containers
                   tolerations: [{ operator: Exists }]
         - { at: 1m, fault: { nodeOutage: { node: node-1, cause: power } } }
-    allow: { change: [Deployment shop/checkout, Node node-1], delete: [Pod shop/checkout-*] }
+    allow: { change: [Deployment shop/checkout, Node node-1], delete: [Pod shop/checkout-*, Node node-1] }
     goals:
       - say: { en: "`checkout` has three working Pods", zh: "`checkout` 有三个正常工作的 Pod" }
         has:
           - ref: Pod shop/checkout-*
             with: { metadata: { deletionTimestamp: null }, status: { conditions: [{ type: Ready, status: "True" }] } }
             count: 3
-      - say: { en: It will survive the next failure unaided, zh: 下一次故障时它能自行恢复 }
+      - say: { en: It will recover from the next failure within minutes, zh: 下一次故障时它能在几分钟内自行恢复 }
         has:
           - { ref: Pod shop/checkout-*, count: 0, with: { metadata: &live { deletionTimestamp: null }, spec: { tolerations: [{ key: null, effect: null, tolerationSeconds: null }] } } }
           - { ref: Pod shop/checkout-*, count: 0, with: { metadata: *live, spec: { tolerations: [{ key: null, effect: NoExecute, tolerationSeconds: null }] } } }
           - { ref: Pod shop/checkout-*, count: 0, with: { metadata: *live, spec: { tolerations: [{ key: "*/unreachable", effect: null, tolerationSeconds: null }] } } }
           - { ref: Pod shop/checkout-*, count: 0, with: { metadata: *live, spec: { tolerations: [{ key: "*/unreachable", effect: NoExecute, tolerationSeconds: null }] } } }
+          - { ref: Pod shop/checkout-*, count: 0, with: { metadata: *live, spec: { tolerations: [{ key: null, tolerationSeconds: ">= 901" }] } } }
+          - { ref: Pod shop/checkout-*, count: 0, with: { metadata: *live, spec: { tolerations: [{ key: "*/unreachable", tolerationSeconds: ">= 901" }] } } }
         hint:
           en: Some Pods still come from the same template as the one that did not move. `kubectl rollout history` shows whether that has changed.
           zh: 有些 Pod 仍与那个没有迁移的 Pod 来自同一个模板。`kubectl rollout history` 可以显示模板是否改动过。

@@ -29,8 +29,8 @@ impl Example {
     /// load the YAML parser.
     pub const ALL: &[Example] = examples! {
         Deletion "lessons" ".yaml": "foreground" "finalizer" "recreated" "namespace" "rollout" "outage";
-        Nodes "nodes" ".json": "three-zones" "one-node" "half-zone" "half-large-zone" "one-zone" "all-zones"
-            "stale-breaker" "stale-no-breaker" "drain" "blocked-drain" "memory-pressure";
+        Nodes "nodes" ".json": "two-outages" "one-node" "half-zone" "half-large-zone" "one-zone" "all-zones"
+            "three-zones" "stale-breaker" "stale-no-breaker" "drain" "blocked-drain" "memory-pressure";
         Expectations "expectations" ".json": "behind" "lost-add" "expiry" "quota" "scale-down" "lost-deletion"
             "same-name" "two-sets" "label-away" "restart" "burst";
         Hash "hash" ".yaml": "template-hash" "collision";

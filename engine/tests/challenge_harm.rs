@@ -114,6 +114,14 @@ fn harm_fails_a_challenge_unless_it_is_allowed_or_the_file_has_not_opted_in() {
 }
 
 #[test]
+fn a_listed_finalizer_of_a_terminating_object_can_be_removed() {
+    let allow = "allow: { delete: [ConfigMap *, Secret *], finalizers: [example.com/backup] }";
+    let strip = r#"kubectl patch cm data -p '{"metadata":{"finalizers":null}}'"#;
+    let inputs = ["kubectl delete cm data --wait=false", strip, SOLUTION];
+    assert_eq!(play(&mut start_exercise(&lesson(allow)), &inputs)["solved"], true);
+}
+
+#[test]
 fn machines_that_are_off_own_objects_and_repaired_owners_are_no_harm() {
     let mut exercise = start_exercise(&lesson(
         "allow: { delete: [ConfigMap shop/old, Pod shop/db], change: [Secret *] }",
@@ -177,6 +185,9 @@ fn mistakes_in_the_exceptions_are_reported() {
             .unwrap()
             .contains("allow.delete")
     );
+    assert!(check("allow: { force: [Secret shop/key] }").is_err());
+    let finalizer = check("allow: { finalizers: [example.com/bakcup] }").unwrap();
+    assert!(finalizer.warnings[0].message.contains("example.com/backup"));
     let misspelled = check("allow: { delete: [ConfigMap shop/odl] }").unwrap();
     assert!(misspelled.warnings[0].message.contains("ConfigMap shop/old"));
     assert!(

@@ -167,3 +167,15 @@ fn a_box_of_an_incident_offers_the_commands_that_show_it() {
         "Removed: Secret shop/tls."
     );
 }
+
+#[test]
+fn an_invalid_toleration_is_refused() {
+    let tolerations = r#"{"tolerations":[{"operator":"Exists","tolerationSeconds":60}]}"#;
+    let command =
+        format!(r#"kubectl patch deploy checkout -p '{{"spec":{{"template":{{"spec":{tolerations}}}}}}}'"#);
+    let refusal = output(&mut start_built_in("incidents/checkout"), &command);
+    assert!(
+        refusal.contains(r#"tolerations[0].effect: Invalid value: "": effect must be 'NoExecute'"#),
+        "{refusal}"
+    );
+}

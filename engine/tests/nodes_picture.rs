@@ -71,7 +71,7 @@ fn repeated_events_are_all_listed_but_only_the_first_and_last_are_frames() {
 
 #[test]
 fn each_zone_shows_its_state_queue_and_rate() {
-    let story = example_story("three-zones");
+    let story = example_story("two-outages");
     let drawing = story.draw_in_viewport(event_index(&story, "tainted", 2), DESKTOP, Lang::En);
     assert_eq!(
         texts(&drawing, "state:"),
@@ -90,7 +90,7 @@ fn each_zone_shows_its_state_queue_and_rate() {
 
 #[test]
 fn a_node_passes_the_rate_limiter_before_its_box_shows_the_taint() {
-    let (story, mut clip) = (example_story("three-zones"), Clip::default());
+    let (story, mut clip) = (example_story("two-outages"), Clip::default());
     let (from, to) = (
         event_index(&story, "tainted", 2),
         event_index(&story, "tainted", 3),
@@ -115,7 +115,7 @@ fn a_node_passes_the_rate_limiter_before_its_box_shows_the_taint() {
 
 #[test]
 fn replacement_pods_are_drawn_as_soon_as_they_are_created() {
-    let story = example_story("three-zones");
+    let story = example_story("two-outages");
     let pod_count_at = |index| groups(&story.draw(index, Width::Wide, Lang::En), "pod:").count();
     assert_eq!(
         [0, event_index(&story, "created", 17)].map(pod_count_at),
@@ -156,7 +156,7 @@ fn a_stalled_cache_ages_while_the_live_leases_are_renewed() {
 
 #[test]
 fn clips_are_short_and_end_with_the_drawing_of_their_event() {
-    for name in ["three-zones", "stale-no-breaker"] {
+    for name in ["two-outages", "stale-no-breaker"] {
         let story = example_story(name);
         for frame_pair in story.key_frames().windows(2) {
             let mut clip = Clip::default();

@@ -139,3 +139,23 @@ routes:
   - wait
   - kubectl scale rs web --replicas=2
   - wait
+- in: incidents/checkout
+  verdict: wrong
+  why: The Pods would stay on a dead node for a day
+  do:
+  - kubectl patch deploy checkout -p '{"spec":{"template":{"spec":{"tolerations":[{"operator":"Exists","effect":"NoExecute","tolerationSeconds":86400}]}}}}'
+  - wait 2m
+- in: incidents/checkout
+  verdict: right
+  why: The machine is off, and registers again when it returns
+  do:
+  - kubectl delete node node-1
+  - kubectl rollout undo deploy/checkout
+  - wait 3m
+- in: incidents/certificate
+  verdict: wrong
+  why: The new Secret has no certificate
+  do:
+  - kubectl delete secret tls
+  - kubectl create secret generic tls --from-literal=a=b
+  - wait 3m

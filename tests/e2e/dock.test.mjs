@@ -97,7 +97,7 @@ test("the clock never runs backwards, and a result is not stated before its time
     ).observe(element, { subtree: true, childList: true, characterData: true });
   });
   const { time } = await next(page);
-  await eventuallyEqual(() => dock(page).locator(".dock-clock").textContent(), "50 s");
+  await eventuallyEqual(() => dock(page).locator(".dock-clock").textContent(), "55 s");
   await page.locator(".nodes-lens .picture:not([data-moving])").waitFor();
   assert.equal((await dockState(page)).time, time);
   const readings = await page.evaluate(() => globalThis.readings);
@@ -106,15 +106,15 @@ test("the clock never runs backwards, and a result is not stated before its time
     seconds,
     seconds.toSorted((a, b) => a - b),
   );
-  for (const [clock, caption] of readings.filter(([clock]) => clock > 1 && clock < 49)) {
+  for (const [clock, caption] of readings.filter(([clock]) => clock > 11 && clock < 54)) {
     assert.match(caption, /^10 nodes send no heartbeats, but stay Ready/, `${clock} s`);
   }
-  assert.match(readings.at(-1)[1], /^zone-c is partially disrupted/);
+  assert.match(readings.at(-1)[1], /^The controller has now marked 3 nodes Unknown/);
 });
 
 for (const [lens, caption, key, width, height] of [
   ["deletion", "A worker deletes the ReplicaSet", "check:3", 390, 740],
-  ["nodes", "zone-c is partially disrupted", "name:2", 640, 360],
+  ["nodes", "zone-c-04 takes", "rate:2", 640, 360],
   ["nodes", "zone-b-02 takes its zone's token", "rate:1", 640, 360],
   ["expectations", "A sync of web counts", "0:decision", 390, 740],
   ["expectations", "Without expectations: Slow start", "1:api-server", 640, 360],

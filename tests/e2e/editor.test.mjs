@@ -259,7 +259,7 @@ test("a figure of a dump has only the drawn objects and their kept fields, and s
 });
 
 for (const [lens, answer] of [
-  ["nodes", "18"],
+  ["nodes", "21"],
   ["expectations", "3"],
 ]) {
   test(`the ${lens} lens gives a figure, whose count comes from the run`, async (t) => {

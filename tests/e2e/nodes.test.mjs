@@ -51,10 +51,7 @@ test("the default example throttles taints, evicts Pods and replaces them", asyn
   await stepThrough(lens, ...UNTIL_TAINTING_STOPS, "zone-b-03 is next, in 10 s");
   await eventuallyEqual(() => texts(lens, "state:"), ["Normal", "Full disruption", "Partial disruption"]);
   await eventuallyEqual(() => texts(lens, "gate:"), ["token", "10 s", "closed"]);
-  await eventuallyEqual(
-    async () => (await texts(lens, "queued:")).join(" "),
-    "b-03 b-04 b-05 b-06 c-01 c-02 c-03",
-  );
+  await eventuallyEqual(async () => (await texts(lens, "queued:")).join(" "), "b-03 b-04 b-05 b-06 c-01 c-02 c-03");
   await lens.locator('[data-key="label:6"]', { hasText: "evicted in 290 s" }).waitFor();
   await assertAccessible(page);
 
@@ -76,20 +73,20 @@ test("Play moves a node from the queue into the gate", async (t) => {
   await page.clock.install();
   await page.clock.pauseAt(Date.now() + 60_000);
   await button(lens, "Play").click();
-  const left = async () => (await lens.locator('[data-key="queued:6"]').boundingBox()).x;
+  const left = async () => (await lens.locator('[data-key="queued:7"]').boundingBox()).x;
   const start = await left();
   await eventuallyEqual(async () => {
     await page.clock.runFor(100);
     return (await left()) > start + 20;
   }, true);
-  assert.equal(await lens.locator('[data-key="label:6"]', { hasText: "Unknown" }).count(), 1);
+  assert.equal(await lens.locator('[data-key="label:7"]', { hasText: "Unknown" }).count(), 1);
 });
 
 test("faults and commands apply at the shown time, and survive a link and a reload", async (t) => {
   const { page, lens } = await openLens(t, { permissions: ["clipboard-read", "clipboard-write"] });
   await stepThrough(lens, ...UNTIL_TAINTING_STOPS);
   await button(lens, "Recover: zone-b").click();
-  await outcomeIs(lens, "no Pods evicted");
+  await outcomeIs(lens, "3 Pods evicted from zone-c");
   await lens.locator(".dock-caption", { hasText: "6 nodes are reachable again" }).waitFor();
 
   await lens.locator('[data-control="node:0"]').focus();
@@ -97,7 +94,7 @@ test("faults and commands apply at the shown time, and survive a link and a relo
   await lens.getByRole("menu", { name: "zone-a-01" }).getByText("Pod zone-a-01-pod-3").waitFor();
   await assertAccessible(page);
   await page.keyboard.press("Enter");
-  await outcomeIs(lens, "3 Pods evicted from zone-a, none from zone-b and zone-c");
+  await outcomeIs(lens, "6 Pods evicted from zone-a and zone-c, none from zone-b");
 
   const run = async (command, hasText) => {
     await lens.locator(".prompt input").fill(command);
@@ -115,7 +112,7 @@ test("faults and commands apply at the shown time, and survive a link and a relo
     await time(lens),
     await lens.locator('.outcome [data-complete="true"], .picture').allTextContents(),
   ];
-  await outcomeIs(lens, "3 Pods evicted");
+  await outcomeIs(lens, "6 Pods evicted");
   const expected = await shown(lens);
   await button(page, "Share").click();
   await button(page, "Copy link").click();
@@ -129,19 +126,19 @@ test("Settings changes faults, flags and the cluster, and compares two runs", as
   const { page, lens } = await openLens(t);
   await button(lens, "Settings").click();
   await button(lens, 'Remove "zone-b: Outage" at 11 s').click();
-  await outcomeIs(lens, "up to 4 nodes not ready, no Pods evicted");
+  await outcomeIs(lens, "3 Pods evicted from zone-c");
   await lens.getByText("Add a fault at any time").click();
   await lens.getByRole("spinbutton", { name: "Nodes", exact: true }).fill("2");
   await lens.getByLabel("Start time").fill("20");
   await button(lens, "Add fault").click();
-  await outcomeIs(lens, "6 Pods evicted from zone-a, none from zone-c");
+  await outcomeIs(lens, "9 Pods evicted from zone-a and zone-c");
   await assertAccessible(page);
 
   await lens.getByLabel("Compare two sets of settings").check();
   await lens.getByRole("slider", { name: "--unhealthy-zone-threshold" }).press("End");
   await outcomeIs(lens, "18 Pods evicted from zone-a and zone-c");
   await lens.getByRole("radio", { name: "Settings A" }).click();
-  await outcomeIs(lens, "6 Pods evicted");
+  await outcomeIs(lens, "9 Pods evicted");
 
   await lens.getByLabel("Nodes per zone").fill("9000");
   await button(lens, "Generate cluster").click();
@@ -211,7 +208,7 @@ test("zones stack on a phone, in Chinese and in the dark, and respond to touch",
   await outcomeIs(lens, "36");
   await eventuallyEqual(() => lens.locator('[data-key^="pod:"]').count(), 54);
   await button(lens, "重新开始").tap();
-  await outcomeIs(lens, "18");
+  await outcomeIs(lens, "21");
   await button(lens, "重新开始").waitFor({ state: "detached" });
 });
 

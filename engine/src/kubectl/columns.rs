@@ -58,7 +58,10 @@ pub(super) fn cells(client: &Client<'_>, object: &Object, wide: bool) -> Vec<Cel
                 join_with_slash(&status["readyReplicas"], &spec["replicas"]),
             ),
             ("UP-TO-DATE", scalar_text(&status["updatedReplicas"])),
-            ("AVAILABLE", scalar_text(&status["availableReplicas"])),
+            (
+                "AVAILABLE",
+                scalar_text(&spec["replicas"]).and(scalar_text(&status["availableReplicas"])),
+            ),
             age,
         ],
         REPLICA_SET | REPLICATION_CONTROLLER => vec![

@@ -168,8 +168,13 @@ impl Challenge {
         for (key, patterns) in challenge.allowed.iter().flat_map(Allowed::object_lists) {
             let field = format!("{CHALLENGE_FIELD}.allow.{key}");
             check_length(&field, patterns.len(), 0..=MAX_EXCEPTIONS)?;
-            if let Some(pattern) = patterns.into_iter().find(|pattern| !pattern.contains(' ')) {
-                return Err(invalid_value_error(field, pattern, "Pod shop/*, Node node-1"));
+            let is_valid = |pattern: &str| {
+                pattern
+                    .split_once(' ')
+                    .is_some_and(|(kind, _)| key != "force" || matches!(kind, "Pod" | "*"))
+            };
+            if let Some(pattern) = patterns.into_iter().find(|pattern| !is_valid(pattern)) {
+                return Err(invalid_value_error(field, pattern, "Pod shop/web-1, Pod shop/*"));
             }
         }
         challenge.validate_settings()?;

@@ -398,7 +398,7 @@ pub(super) fn read_count_range(
     parse_count_range(&text).ok_or_else(|| invalid_value_error(field, &text, r#"3, "<= 3", ">= 3""#))
 }
 
-fn parse_count_range(text: &str) -> Option<RangeInclusive<usize>> {
+pub(super) fn parse_count_range(text: &str) -> Option<RangeInclusive<usize>> {
     let (operator, number) = text.split_at(text.find(|character: char| character.is_ascii_digit())?);
     let number = number.trim().parse().ok()?;
     match operator.trim() {

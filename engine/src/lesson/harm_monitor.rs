@@ -217,14 +217,18 @@ impl Monitor<'_> {
         }
         let is_kept =
             |finalizer: &Name| change != Change::Deleted && finalizers(after).any(|kept| kept == *finalizer);
-        let mut removed = finalizers(before)
+        let removed = finalizers(before)
             .filter(|finalizer| !is_kept(finalizer))
             .map(|finalizer| cluster.names.text(finalizer));
-        if let Some(finalizer) = removed.find(|finalizer| !is_listed(&allowed.finalizers, finalizer)) {
+        let (listed, unlisted): (Vec<_>, Vec<_>) =
+            removed.partition(|finalizer| is_listed(&allowed.finalizers, finalizer));
+        if let Some(&finalizer) = unlisted.first() {
             return Some(Harm::FinalizerRemoved {
                 object: subject,
                 finalizer: finalizer.to_owned(),
             });
+        } else if !listed.is_empty() && before.meta.is_deleting() && is_listed(&allowed.delete, &subject) {
+            return None;
         }
         match step.action {
             Action::Client(request) if matches!(request.verb, Verb::Delete(_)) => {

@@ -3,7 +3,7 @@
 use super::LessonError;
 use super::error::{check_length, invalid_value_error};
 use super::format::ObjectCheckSpec;
-use super::goal::read_count_range;
+use super::goal::{parse_count_range, read_count_range};
 use crate::events::{matches_wildcard, subject_of};
 use crate::kubectl::{self, Context};
 use kubeloupe_core::object::Object;
@@ -114,6 +114,10 @@ fn contains(value: &Value, part: &Value) -> bool {
             .all(|part| items.iter().any(|item| contains(item, part))),
         Value::String(pattern) if pattern.contains('*') => {
             value.as_str().is_some_and(|text| matches_wildcard(pattern, text))
+        }
+        Value::String(range) if range.starts_with(['<', '>']) && value.is_u64() => {
+            let number = value.as_u64().and_then(|number| usize::try_from(number).ok());
+            parse_count_range(range).is_some_and(|range| range.contains(&number.unwrap_or(usize::MAX)))
         }
         Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => value == part,
     }

@@ -160,6 +160,17 @@ impl KnownNames {
             }
         }
         let allowed = challenge.clone().flat_map(|challenge| &challenge.allowed);
+        for finalizer in allowed.clone().flat_map(|allowed| &allowed.finalizers) {
+            // The reader may be expected to add it, so warn only if it looks like a misspelling.
+            let is_known = self
+                .details
+                .iter()
+                .any(|known| matches_wildcard(finalizer, known));
+            if !is_known && nearest_name(finalizer, &self.details).is_some() {
+                let field = format!("{CHALLENGE_FIELD}.allow.finalizers");
+                warnings.push(unknown_name_warning(field, finalizer, &self.details));
+            }
+        }
         for (key, patterns) in allowed.flat_map(Allowed::object_lists) {
             let field = format!("{CHALLENGE_FIELD}.allow.{key}");
             warnings.extend(

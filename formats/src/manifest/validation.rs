@@ -100,7 +100,37 @@ pub(super) fn check_spec(old: &Value, new: &Value, changes: &[Change<'_>]) -> Re
             "spec.template.metadata.labels: Invalid value: {labels}: `selector` does not match template `labels`"
         ));
     }
+    for path in ["spec.tolerations", "spec.template.spec.tolerations"] {
+        if at(old, path) != at(new, path) {
+            check_tolerations(path, at(new, path))?;
+        }
+    }
     check_containers(&old["spec"]["template"], &spec["template"])
+}
+
+/// Upstream: `ValidateTolerations`.
+fn check_tolerations(path: &str, tolerations: &Value) -> Result<(), String> {
+    for (index, toleration) in items(tolerations).iter().enumerate() {
+        let text = |key: &str| toleration[key].as_str().unwrap_or_default();
+        let (key, error) = if text("key").is_empty() && text("operator") != "Exists" {
+            (
+                "operator",
+                r#"operator must be Exists when `key` is empty, which means "match all values and all keys""#,
+            )
+        } else if !toleration["tolerationSeconds"].is_null() && text("effect") != "NoExecute" {
+            (
+                "effect",
+                "effect must be 'NoExecute' when `tolerationSeconds` is set",
+            )
+        } else {
+            continue;
+        };
+        return Err(format!(
+            "{path}[{index}].{key}: Invalid value: {:?}: {error}",
+            text(key)
+        ));
+    }
+    Ok(())
 }
 
 /// A template that had no images, as in a dump, needs none.

@@ -136,10 +136,10 @@ export async function solve(page, { moves = [], settings, wait }, solution) {
       await page.keyboard.insertText(line);
       await page.keyboard.press("Enter");
     } else if (name === "wait") {
-      await tabTo(page, player(page).locator("button.wait"));
       for (let waited = 0; waited < seconds(argument || wait); waited += seconds(wait)) {
         // The button gives way to Next lesson once the challenge is solved.
-        if ((await player(page).locator("button.wait").count()) > 0) await page.keyboard.press("Enter");
+        const button = player(page).locator("button.wait");
+        if ((await button.count()) > 0) await activate(page, button);
       }
     } else if (move?.on) {
       await arrowTo(page, argument || move.on);

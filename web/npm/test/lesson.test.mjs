@@ -47,7 +47,7 @@ test("run reports the answers and solutions of the guide's example", async () =>
 test("a right solution that misses a goal gives exit code 1", async () => {
   const { code, stdout } = await run(example.replace(" --cascade=orphan", ""), "--markdown");
   assert.equal(code, 1);
-  assert.match(stdout, /✗.*31.*right.*Does not meet: The Pod still exists/);
+  assert.match(stdout, /✗.*32.*right.*Does not meet: The Pod still exists/);
 });
 
 test("an assertion that the run contradicts gives exit code 1", async () => {

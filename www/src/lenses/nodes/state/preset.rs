@@ -22,7 +22,7 @@ macro_rules! preset {
 impl Preset {
     pub const DEFAULT: Preset = Preset::ALL[0];
     pub const ALL: [Preset; 11] = [
-        preset!("three-zones", nodes_preset_three_zones),
+        preset!("two-outages", nodes_preset_three_zones),
         preset!("one-node", nodes_preset_one_node),
         preset!("half-zone", nodes_preset_half_zone),
         preset!("half-large-zone", nodes_preset_half_large_zone),
@@ -34,9 +34,14 @@ impl Preset {
         preset!("blocked-drain", nodes_preset_blocked_drain),
         preset!("memory-pressure", nodes_preset_memory_pressure),
     ];
+    /// Only released links and pages open it, because its nodes all fail within one monitor pass, which is rare.
+    const UNLISTED: Preset = preset!("three-zones", nodes_preset_three_zones);
 
     pub fn find(slug: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|preset| preset.slug == slug)
+        Self::ALL
+            .into_iter()
+            .chain([Self::UNLISTED])
+            .find(|preset| preset.slug == slug)
     }
 
     pub fn file(self) -> &'static str {

@@ -59,7 +59,7 @@ fn check(state: &NodesState, time: Time) -> usize {
 
 #[test]
 fn the_taint_count_continues_after_another_fault() {
-    let mut state = preset("three-zones");
+    let mut state = preset("two-outages");
     (0..5).for_each(|_| state.go(Move::Next));
     state = state.then(|state| state.inject(FaultKind::Down, FaultTarget::Node(0)));
     (0..2).for_each(|_| state.go(Move::Next));
@@ -74,7 +74,7 @@ fn the_taint_count_continues_after_another_fault() {
 fn counts_are_those_of_the_shown_time_after_random_faults() {
     let mut checked = 0;
     for seed in 0..6 {
-        let (mut random, mut state) = (Random::new(seed), preset("three-zones"));
+        let (mut random, mut state) = (Random::new(seed), preset("two-outages"));
         for _ in 0..4 {
             let kind = [FaultKind::Down, FaultKind::Down, FaultKind::Recovers][random.below(3)];
             let target = [
@@ -93,7 +93,7 @@ fn counts_are_those_of_the_shown_time_after_random_faults() {
 #[test]
 fn an_outcome_says_that_the_run_ends_before_its_evictions() {
     let outcome = |state: &NodesState| crate::lenses::nodes::text::outcome(Lang::En, &state.shown().history);
-    let whole = preset("three-zones");
+    let whole = preset("two-outages");
     let cut_short = whole.then(|state| state.document.scenario.until = Some(365));
     assert!(outcome(&cut_short).ends_with("More evictions are due after the end of the run."));
     assert!(!outcome(&whole).contains("More"));

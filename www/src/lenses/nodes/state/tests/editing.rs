@@ -58,7 +58,7 @@ fn invalid_options_of_a_link_are_rejected() {
         let document: Document<Options> = from_value(options).unwrap();
         assert!(document.scenario.check(&document.actions, Lang::En).is_err());
     }
-    let state = preset("three-zones").then(|state| state.add_requests(vec![json!({ "explode": {} })]));
+    let state = preset("two-outages").then(|state| state.add_requests(vec![json!({ "explode": {} })]));
     assert!(state.error.as_ref().unwrap().contains("explode"));
     assert_eq!(state.then(|state| state.run(HistoryCommand::Undo)).error, None);
 }
@@ -100,7 +100,7 @@ fn edits_keep_what_still_applies() {
 
 #[test]
 fn a_fault_at_the_end_extends_the_run_and_next_waits_for_it() {
-    let ended = preset("three-zones").after(|state| state.go(Move::End));
+    let ended = preset("two-outages").after(|state| state.go(Move::End));
     let failed = ended.after(|state| state.inject(FaultKind::Down, FaultTarget::Node(0)));
     assert_eq!((failed.cursor(), failed.until()), (at(480), at(960)));
     assert_eq!(failed.after(|state| state.go(Move::Next)).cursor(), at(480));
@@ -111,7 +111,7 @@ fn a_fault_at_the_end_extends_the_run_and_next_waits_for_it() {
 
 #[test]
 fn an_early_fault_replaces_those_of_a_preset_until_the_user_starts_over() {
-    let (state, fail) = (preset("three-zones"), |zone| {
+    let (state, fail) = (preset("two-outages"), |zone| {
         move |state: &mut NodesState| state.inject(FaultKind::Down, FaultTarget::Zone(zone))
     });
     let early = state.then(fail(0));
@@ -139,7 +139,7 @@ fn an_early_fault_replaces_those_of_a_preset_until_the_user_starts_over() {
 
 #[test]
 fn a_recovery_reports_only_what_it_changes() {
-    let state = preset("three-zones").then(add(200, FaultKind::Recovers, FaultTarget::Zone(2)));
+    let state = preset("two-outages").then(add(200, FaultKind::Recovers, FaultTarget::Zone(2)));
     assert_eq!(
         state.shown().caption(at(200), Lang::En),
         "4 nodes are reachable again."
