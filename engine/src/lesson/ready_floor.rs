@@ -4,7 +4,8 @@
 use super::harm::Harm;
 use crate::events::{matches_wildcard, subject_of};
 use crate::kubectl::selector_text;
-use kubeloupe_core::object::{ConditionStatus, Facts, Name, Object, PodPhase};
+use kubeloupe_core::controllers::is_healthy;
+use kubeloupe_core::object::{Facts, Name, Object};
 use kubeloupe_core::sim::World;
 use kubeloupe_core::workloads::controller_of;
 use kubeloupe_formats::dump::Epoch;
@@ -88,10 +89,6 @@ impl Floor {
             let Facts::Pod(facts) = &pod.facts else {
                 return false;
             };
-            let condition = facts
-                .detail
-                .as_ref()
-                .and_then(|detail| detail.condition(Name::READY));
             let label = |key: &str| {
                 pod.meta
                     .labels
@@ -100,9 +97,7 @@ impl Floor {
                     .map(|(_, value)| names.text(*value))
             };
             pod.meta.namespace == self.namespace
-                && !pod.meta.is_deleting()
-                && facts.phase == PodPhase::Running
-                && condition.is_none_or(|condition| condition.status == ConditionStatus::True)
+                && is_healthy(pod)
                 && !world.is_kubelet_down(facts.node)
                 && selector.as_ref().is_ok_and(|selector| selector.matches(label))
         };

@@ -81,7 +81,7 @@ fn presets_match_the_command_line_and_show_their_subject() {
     }
     let expected = [
         // 6 + 4 nodes fail. Zone-b is fully down, so its 6 nodes are tainted 10 s apart, and each loses 3 Pods 300 s
-        // later. Zone-c is small and partially disrupted (4 of 6 is at least 55%), so none of its nodes is tainted.
+        // later. Zone-c is small and partially disrupted (4 of 6 is at least 55%), so tainting stops after one node.
         "two-outages [10, 7, 21] Outcome: 21 Pods evicted from zone-b and zone-c",
         "one-node [1, 1, 10] Outcome: 10 Pods evicted from zone-b",
         "half-zone [12, 1, 0] Outcome: up to 12 nodes not ready, no Pods evicted",
