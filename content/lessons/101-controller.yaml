@@ -48,10 +48,11 @@ lesson:
   steps:
     - at: 1s
       say:
-        en: The **API server** stores every object, and kubectl talks only to it. Here it stores a ReplicaSet, `rs/web`, that asks for 3 Pods (`replicas`), and those Pods.
-        zh: "**API 服务器**保存所有对象，kubectl 只与它通信。这里它保存着一个要求有 3 个 Pod（`replicas`）的 ReplicaSet `rs/web`，以及这些 Pod。"
+        en: The **API server** stores every object, and kubectl talks only to it. Here it stores a ReplicaSet, `web`, that asks for 3 Pods (`replicas`), and those Pods.
+        zh: "**API 服务器**保存所有对象，kubectl 只与它通信。这里它保存着一个要求有 3 个 Pod（`replicas`）的 ReplicaSet `web`，以及这些 Pod。"
       assert: [{ has: [{ ref: Pod *, count: 3 }] }]
-    - say:
+    - reveal: [controller]
+      say:
         en: A ReplicaSet is only data. A separate program, a **controller**, keeps making the actual state match the desired state. Give it some work.
         zh: ReplicaSet 只是数据。另有一个程序不断让实际状态符合期望状态，它就是**控制器**。请给它找点事做。
       options:
@@ -59,12 +60,14 @@ lesson:
           on: Pod shop/web-c
           kubectl: kubectl delete pod web-c
     - at: 2s
+      reveal: [watch]
       say:
         en: The Pod is *Terminating* while it shuts down. The controller keeps a request open, a **watch**, on which the API server reports each change as an *event*. We have slowed this one down.
         zh: 这个 Pod 在关闭期间处于 *Terminating* 状态。控制器保持着一个不关闭的请求，即**监视**，API 服务器通过它把每一次变化报告为一个*事件*。我们放慢了这个事件。
-    - ask:
-        en: The controller's **informer** receives each event, and updates its *cache*, a local copy of the objects. Then it notes which object in the namespace `shop` needs a check. Which one?
-        zh: 控制器的 **Informer** 接收每个事件，并更新*缓存*，即对象的本地副本。然后它记下命名空间 `shop` 中的哪个对象需要检查。是哪一个？
+    - reveal: [cache, queues]
+      ask:
+        en: The controller's **informer** receives each event, and updates its *cache*, a local copy of the objects. Then it adds an object of the namespace `shop` to the **work queue**, the list of objects to check. Which one?
+        zh: 控制器的 **Informer** 接收每个事件，并更新*缓存*，即对象的本地副本。然后它把命名空间 `shop` 中的一个对象加入**工作队列**，即待检查对象的列表。是哪一个？
       next: queued
       choices:
         - value: Pod shop/web-c
@@ -73,9 +76,10 @@ lesson:
             zh: 变化的是 Pod，但它并没有说明应该有多少个 Pod。
         - ReplicaSet shop/web
       why:
-        en: The ReplicaSet's name goes into the **work queue**, the list of objects to check. The queue does not say what happened.
-        zh: ReplicaSet 的名称进入**工作队列**，即待检查对象的列表。队列并不记录发生了什么。
+        en: The queue gets only the ReplicaSet's name. It does not say what happened.
+        zh: 进入队列的只有 ReplicaSet 的名称。队列并不记录发生了什么。
     - at: queued
+      reveal: [worker]
       ask:
         en: A *worker* takes the name, and counts the Pods in the cache. `web-c` has up to 30 seconds to shut down. When is its replacement created?
         zh: "*工作线程*取出这个名称，并统计缓存中的 Pod。`web-c` 最多有 30 秒的时间来关闭。替代它的 Pod 何时被创建？"
@@ -98,6 +102,7 @@ lesson:
         en: The worker finds fewer Pods than desired, and sends a request (POST) to create one. This pass of comparing and acting is a **sync**.
         zh: 工作线程发现 Pod 比期望的少，于是发出请求（POST）再创建一个。这样一轮比较和行动称为一次**同步**。
     - at: podReady
+      focus: [apiServer]
       say:
         en: The controller created only an object. The Pod is assigned to a node, whose agent, the **kubelet**, starts the container and reports that it is ready.
         zh: 控制器只是创建了一个对象。Pod 被分配到某个节点，该节点上的代理 **kubelet** 启动容器，并报告它已就绪。

@@ -60,10 +60,12 @@ lesson:
         en: One owner is enough to keep an object, even if that owner is Terminating.
         zh: 只要还有一个属主，对象就会保留，哪怕这个属主正处于 Terminating 状态。
     - at: classified ConfigMap shop/shared (dangling)
+      focus: [App, ConfigMap]
       say:
         en: The garbage collector classifies each reference. It is **solid** if the owner exists, and **dangling** if it does not.
         zh: 垃圾收集器会给每个引用分类：属主存在就是**有效**（solid），不存在就是**悬空**（dangling）。
     - at: referenceRemoved ConfigMap shop/shared
+      focus: [App, ConfigMap]
       say:
         en: One reference is solid, so the collector keeps the ConfigMap, and only removes the dangling reference.
         zh: 有一个引用是有效的，所以垃圾收集器保留 ConfigMap，只移除悬空的引用。

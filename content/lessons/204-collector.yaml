@@ -51,6 +51,7 @@ lesson:
           on: App shop/blue
           kubectl: kubectl delete app blue
     - at: queued App shop/blue (graphChanges)
+      reveal: [queues]
       ask:
         en: The graph still has `blue`, and its watch event waits in `graphChanges`. The *graph builder* will handle it. Which objects does it put into the work queue `attemptToDelete`?
         zh: 图中仍然有 `blue`，它的监视事件正在 `graphChanges` 中等待。*图构建器*将处理这个事件。它会把哪些对象放入工作队列 `attemptToDelete`？
@@ -73,6 +74,7 @@ lesson:
         en: The graph lets the builder follow arrows backwards, one level for each event. It also records `blue` in `absentOwnerCache`.
         zh: 有了这张图，图构建器就能逆着箭头查找，每个事件只查一层。它还把 `blue` 记入 `absentOwnerCache`。
     - at: removed ConfigMap shop/page
+      reveal: [worker]
       say:
         en: The graph can be stale, so a worker first reads `page` with a GET. `absentOwnerCache` saves it a request for the owner, and it sends the DELETE.
         zh: 图可能已经过时，所以工作线程先用 GET 读取 `page`。`absentOwnerCache` 让它省去了查询属主的请求，随后它发出 DELETE。

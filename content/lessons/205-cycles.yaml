@@ -101,7 +101,7 @@ lesson:
         en: A script deletes `hen` in the foreground, and `egg` a little later. Meanwhile, the collector's watch is down. Change how long that lasts.
         zh: 一个脚本以前台方式删除 `hen`，稍后又同样删除 `egg`。与此同时，垃圾收集器的监视中断了。请改变中断的时长。
       goals:
-        - say: { en: Make both objects wait forever, zh: 让两个对象永远等待下去 }
+        - say: { en: Both objects wait forever, zh: 两个对象永远等待下去 }
           expect: [{ ref: ConfigMap shop/hen, fate: stuck }, { ref: ConfigMap shop/egg, fate: stuck }]
       slider:
         label: { en: The watch is down for, zh: 监视中断的时长 }

@@ -43,7 +43,8 @@ lesson:
     - say:
         en: The data of this Pod's claim is on a *volume*, outside the namespace. The finalizer `kubernetes` keeps a namespace until it is empty. The Secret's finalizer belongs to an operator that was uninstalled.
         zh: 这个 Pod 的 PVC 把数据存放在命名空间之外的一个*卷*上。Finalizer `kubernetes` 会把命名空间保留到清空为止。Secret 的 Finalizer 属于一个已被卸载的 Operator。
-    - ask:
+    - reveal: [controller]
+      ask:
         en: You delete the namespace, and the *namespace controller* starts to empty it. What does it delete in its first pass?
         zh: 你删除这个命名空间，*命名空间控制器*随即开始清空它。第一轮处理会删除哪些对象？
       options:

@@ -31,6 +31,7 @@ lesson:
           after: 1s
           kubectl: kubectl delete service metrics -n addons
     - at: 10s
+      reveal: [controller]
       ask:
         en: The APIService is now unavailable. The namespace `team` never used it, and holds only a ConfigMap. You delete `team`. Which objects disappear?
         zh: APIService 现在不可用了。命名空间 `team` 从未用过它，里面只有一个 ConfigMap。你删除 `team`，哪些对象会消失？

@@ -135,6 +135,7 @@ lesson:
         en: "The collector deletes every dependent, but an owner waits only for thick arrows, which have `blockOwnerDeletion: true`."
         zh: "垃圾收集器会删除所有依赖对象，但属主只等待粗箭头，也就是带有 `blockOwnerDeletion: true` 的引用。"
     - at: removed Job shop/report
+      focus: [Pod shop/upload]
       say:
         en: The next run would now start **while `upload` is still stopping**. The Job controller sets `blockOwnerDeletion` on its own Pods, but the script left it out.
         zh: 下一轮此时就会开始，**而 `upload` 还没有停下来**。Job 控制器会给自己的 Pod 设置 `blockOwnerDeletion`，脚本却没有写这个字段。

@@ -83,10 +83,10 @@ lesson:
       why:
         en: The controller cannot tell a dead node from an unreachable one. After 50 seconds without a heartbeat (40 before Kubernetes 1.32), it sets Unknown, which kubectl prints as NotReady.
         zh: 控制器分不清节点是宕机还是失联。50 秒（Kubernetes 1.32 之前为 40 秒）没有心跳后，它把状况设为 Unknown，kubectl 把它显示为 NotReady。
-    - at: podNotReady Pod shop/web
+    - at: tainted Node node-1
       say:
-        en: The Pods are marked not ready. Next, the node gets a NoExecute **taint**, a mark that tells Pods to leave. A Pod with a matching **toleration** can stay for a time, or forever. Otherwise it is **evicted**, which here means deleted. The API server adds a toleration to each new Pod that has none.
-        zh: Pod 被标记为未就绪。接下来，节点会被添加 NoExecute **污点**，这个标记要求 Pod 离开。带有匹配**容忍度**的 Pod 可以留下一段时间，或一直留下；否则就会被**驱逐**，在这里也就是被删除。API 服务器会给没有容忍度的新 Pod 添加一个。
+        en: The Pods are marked not ready, and the node gets a NoExecute **taint**, a mark that tells Pods to leave. A Pod with a matching **toleration** can stay for a time, or forever. Otherwise it is **evicted**, which here means deleted. The API server adds a toleration to each new Pod that has none.
+        zh: Pod 被标记为未就绪，节点被添加 NoExecute **污点**，这个标记要求 Pod 离开。带有匹配**容忍度**的 Pod 可以留下一段时间，或一直留下；否则就会被**驱逐**，在这里也就是被删除。API 服务器会给没有容忍度的新 Pod 添加一个。
     - ask:
         en: "`api` has a toleration of 60 seconds, `agent` one without a time, and `web` has the one that the API server added. Which is evicted first?"
         zh: "`api` 的容忍度是 60 秒，`agent` 的容忍度没有写时间，而 `web` 的容忍度是 API 服务器添加的。哪个 Pod 最先被驱逐？"

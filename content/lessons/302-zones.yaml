@@ -25,10 +25,12 @@ lesson:
           actions: [{ fault: { zoneOutage: { zone: zone-b, count: 2 } } }]
     - at: queued
       nth: 2
+      reveal: [rateLimiter]
       say:
         en: The nodes become Unknown, and join their zone's queue. To get its NoExecute taint, a node needs a **token** from the zone's **rate limiter**. Until then, its Pods get no traffic, but are not evicted.
         zh: 这些节点变为 Unknown，进入所在可用区的队列。节点必须从可用区的**限速器**拿到**令牌**，才会被添加 NoExecute 污点。在此之前，它的 Pod 不再接收流量，但不会被驱逐。
     - at: 75s
+      reveal: [threshold]
       say:
         en: A token arrives every 10 seconds. It admits one node, however many Pods that node runs. Now both nodes are tainted, and their Pods' timers run. The bar shows the share of nodes that are not ready, with a threshold.
         zh: 每 10 秒产生一个令牌。一个令牌放行一个节点，与节点上有多少 Pod 无关。现在两个节点都有了污点，它们的 Pod 正在倒计时。进度条显示未就绪节点的比例，以及一个阈值。
@@ -103,8 +105,8 @@ lesson:
         zh: 现在每个可用区有十个节点。拖动滑块，让更多节点同时故障。每试一个值，就会多出一根柱子。
       assert: [{ has: [{ ref: Node zone-b-*, count: 10 }] }]
       goals:
-        - { say: { en: Make the evictions stop, zh: 让驱逐停止 }, happens: zoneState zone-b (PartialDisruption) }
-        - { say: { en: Make them start again, zh: 让驱逐重新开始 }, happens: zoneState zone-b (FullDisruption) }
+        - { say: { en: The evictions stop, zh: 驱逐停止 }, happens: zoneState zone-b (PartialDisruption) }
+        - { say: { en: They start again, zh: 驱逐重新开始 }, happens: zoneState zone-b (FullDisruption) }
       slider:
         label: { en: Failed nodes in `zone-b`, zh: "`zone-b` 中故障的节点数" }
         values:

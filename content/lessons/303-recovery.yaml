@@ -66,6 +66,7 @@ lesson:
         en: After a stop, the limiter starts **empty**. Even the first node waits for a new token.
         zh: 停止之后，限速器从**空**的状态开始。即使是第一个节点，也要等待新的令牌。
     - at: 471s
+      focus: [rateLimiter]
       say:
         en: There is no burst. The limiter never holds more than one token, so the others follow 10 seconds apart, however long they have waited.
         zh: 没有出现突发。限速器最多只持有一个令牌，所以无论等了多久，其余节点都是每隔 10 秒放行一个。

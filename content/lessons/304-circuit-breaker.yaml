@@ -71,8 +71,8 @@ lesson:
       choices:
         - value: Pod shop/web
           why:
-            en: "`node-1` is tainted too, but its kubelet corrects the status long before 300 seconds have passed."
-            zh: "`node-1` 也会被添加污点，但远不到 300 秒，它的 kubelet 就会纠正状态。"
+            en: "`node-1` gets a taint only briefly. Its kubelet corrects the status long before 300 seconds have passed."
+            zh: "`node-1` 只会短暂地带有污点。远不到 300 秒，它的 kubelet 就会纠正状态。"
         - value: Pod shop/api
           why:
             en: The controller sees only the lower bar of `node-2`. The kubelet corrects the status with its next status update, which is too late for `api`.
@@ -127,7 +127,7 @@ lesson:
         en: The breaker is on, and `node-1` fails shortly after the watch stalls. Drag to change how long the stall lasts.
         zh: 断路器已启用，`node-1` 在监视停滞后不久发生故障。拖动滑块，改变停滞的时长。
       assert: [{ happens: nodeDown Node node-1, after: cacheStalled, before: cacheResumed }]
-      goals: [{ say: { en: Open the breaker, zh: 让断路器打开 }, happens: breakerOpened }]
+      goals: [{ say: { en: The breaker opens, zh: 断路器打开 }, happens: breakerOpened }]
       slider:
         label: { en: Length of the stall, zh: 停滞时长 }
         values:

@@ -144,7 +144,7 @@ lesson:
     - say:
         en: Here, you add the taint without checking the machine. Switch what really happened to it.
         zh: 这一次，你没有检查机器就添加了污点。切换一下它实际遇到的情况。
-      goals: [{ say: { en: Run two databases at once, zh: 让两个数据库同时运行 }, happens: secondCopy }]
+      goals: [{ say: { en: Two databases run at once, zh: 两个数据库同时运行 }, happens: secondCopy }]
       slider:
         label: { en: "`node-1` has lost", zh: "`node-1` 失去了" }
         values:

@@ -86,6 +86,7 @@ lesson:
         en: A drain evicts first, and replacements follow. `mail` is down until its new Pod is ready.
         zh: 腾空是先驱逐，后替换。在新的 Pod 就绪之前，`mail` 无法提供服务。
     - at: evictionRefused Pod shop/web-a
+      reveal: [budgets, evictions]
       say:
         en: "`web` has a **PodDisruptionBudget**: with `minAvailable: 2`, two of its Pods must stay ready. Only two are, so the budget's gate is closed, and the API server refuses to evict `web-a`."
         zh: "`web` 有一个 **PodDisruptionBudget**（干扰预算）：`minAvailable: 2` 要求始终有两个 Pod 就绪。现在恰好只有两个，所以预算的闸门关着，API 服务器拒绝驱逐 `web-a`。"
@@ -141,8 +142,8 @@ lesson:
         zh: 现在三个 `web` Pod 都是健康的，而且都在 `node-1` 上。拖动滑块修改预算，观察腾空的过程。
       assert: [{ has: [{ ref: ReplicaSet shop/web, with: { spec: { replicas: 3 } } }] }]
       goals:
-        - { say: { en: Drain one Pod at a time, zh: 每次只驱逐一个 Pod }, happens: drainEnded (drained), at: "> 30s" }
-        - { say: { en: Make the drain hang, zh: 让腾空卡住 }, never: drainEnded }
+        - { say: { en: One Pod is evicted at a time, zh: 每次只驱逐一个 Pod }, happens: drainEnded (drained), at: "> 30s" }
+        - { say: { en: The drain hangs, zh: 腾空卡住 }, never: drainEnded }
       slider:
         label: "`minAvailable`"
         values:

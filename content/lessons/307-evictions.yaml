@@ -66,7 +66,8 @@ lesson:
       assert:
         - { has: [{ ref: Pod shop/db, with: { spec: { containers: [{ resources: { requests: { memory: 700Mi } } }] } } }] }
         - { has: [{ ref: Pod shop/web-*, count: 3, with: { spec: { containers: [{ resources: { requests: { memory: 100Mi }, limits: { memory: 420Mi } } }] } } }] }
-    - ask:
+    - reveal: [budgets]
+      ask:
         en: "`db` grows to 680Mi of its requested 700Mi, and `web-a` to 400Mi. Together, that is more than `node-1` has. Which Pod does the kubelet evict?"
         zh: "`db` 请求了 700Mi，用到了 680Mi；`web-a` 用到了 400Mi。两者之和超过了 `node-1` 的内存。kubelet 会驱逐哪个 Pod？"
       assert: [{ has: [{ ref: Node node-1, with: { status: { allocatable: { memory: 1024Mi } } } }] }]
@@ -170,8 +171,8 @@ lesson:
         zh: 回到 `node-1`：节点共有 1024Mi，`db` 用了 680Mi。拖动滑块，改变 `web-a` 的用量。
       assert: [{ happens: memoryUsed Pod shop/db }]
       goals:
-        - { say: { en: Get it evicted, zh: 让它被驱逐 }, happens: evicted Pod shop/web-a }
-        - { say: { en: Get its container restarted, zh: 让它的容器重启 }, happens: containerRestarted Pod shop/web-a }
+        - { say: { en: It is evicted, zh: 它被驱逐 }, happens: evicted Pod shop/web-a }
+        - { say: { en: Its container restarts, zh: 它的容器重启 }, happens: containerRestarted Pod shop/web-a }
       slider:
         label: { en: Memory used by `web-a`, zh: "`web-a` 的内存用量" }
         values:

@@ -55,6 +55,7 @@ lesson:
           on: ReplicaSet shop/web
           kubectl: kubectl scale replicaset web --replicas=3
     - at: batch (2)
+      reveal: [counters]
       say:
         en: "Both controllers have created 3 Pods, and both caches are still empty. The real one has also recorded its **expectations**: 3 creations that it has not observed yet."
         zh: 两个控制器都创建了 3 个 Pod，两边的缓存也都还是空的。真实的控制器还记下了它的**预期**：有 3 次创建尚未观察到。
@@ -111,6 +112,7 @@ lesson:
         - label: { en: Stay on 1.35, zh: 继续使用 1.35 }
     - at: 20s
       in: real
+      reveal: [slowStart]
       ask:
         en: A quota now limits the namespace to 8 Pods, and the controller does not know. You scale `web` to 100. How many requests does the API server reject in the first sync?
         zh: 现在有一个配额把命名空间限制为 8 个 Pod，而控制器并不知道。你把 `web` 扩容到 100。第一次同步中，API 服务器会拒绝多少个请求？
@@ -150,7 +152,7 @@ lesson:
         en: Expectations are on. You scale `web` to 3, and a change to its labels starts another sync at 5 min 30 s. Drag to slow the watch down.
         zh: 预期已启用。你把 `web` 扩容到 3，之后在 5 分 30 秒时，它的标签变化又触发了一次同步。拖动滑块，让监视变慢。
       assert: [{ happens: scaled (3) }]
-      goals: [{ say: { en: Get duplicate Pods anyway, zh: 仍然得到重复的 Pod }, happens: created, times: ">= 4" }]
+      goals: [{ say: { en: Duplicate Pods are created anyway, zh: 仍然创建出重复的 Pod }, happens: created, times: ">= 4" }]
       slider:
         label: { en: Watch delay, zh: 监视延迟 }
         values:

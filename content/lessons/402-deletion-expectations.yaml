@@ -82,6 +82,7 @@ lesson:
         en: The controller ranks the Pods in its cache. Pending Pods go first, then unready ones, then those with the lowest `pod-deletion-cost` annotation.
         zh: 控制器给缓存中的 Pod 排序：Pending 的最先删除，其次是未就绪的，然后是 `pod-deletion-cost` 注解值最低的。
     - at: 5s
+      reveal: [counters]
       say:
         en: "`web-c` is Terminating, but both caches still count 3 Pods. The real controller has recorded that it expects the deletion of `web-c`."
         zh: "`web-c` 已进入 Terminating，但两边的缓存仍然数到 3 个 Pod。真实的控制器已经记下：它预期 `web-c` 会被删除。"
@@ -149,7 +150,7 @@ lesson:
         en: Expectations are off here, and you scale down 2 seconds after `web-c` becomes ready. Drag to change the delay of the watch.
         zh: 这里停用了预期，而你在 `web-c` 就绪 2 秒后缩容。拖动滑块，改变监视的延迟。
       assert: [{ happens: scaled (2), at: 4s..5s }]
-      goals: [{ say: { en: Delete one Pod too many, zh: 多删掉一个 Pod }, happens: terminating, times: 2 }]
+      goals: [{ say: { en: One Pod too many is deleted, zh: 多删掉了一个 Pod }, happens: terminating, times: 2 }]
       slider:
         label: { en: Watch delay, zh: 监视延迟 }
         values:

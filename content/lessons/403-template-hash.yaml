@@ -48,6 +48,7 @@ lesson:
         en: Only the **Pod template**, `spec.template`, is hashed. A Deployment has one ReplicaSet for each version of it.
         zh: 参与哈希的只有 **Pod 模板**，即 `spec.template`。模板的每个版本对应一个 ReplicaSet。
     - at: 20s
+      reveal: [hash]
       say:
         en: The image is part of the template. Change it, and follow the new name down the picture.
         zh: 镜像是模板的一部分。修改它，然后顺着图往下看新名称是怎么来的。
@@ -67,15 +68,18 @@ lesson:
                     metadata: { labels: { app: web } }
                     spec: { containers: [{ name: web, image: "web:v2" }] }
     - at: hashed
+      focus: [hash]
       say:
         en: The controller prints the template as text, with the API server's defaults. FNV-1a, a simple hash function, reduces that text to a 32-bit sum.
         zh: 控制器把模板输出为文本，其中包括 API 服务器填入的默认值。FNV-1a 是一种简单的哈希函数，它把这段文本算成 32 位校验和。
       assert: [{ happens: hashed (4235143802) }]
     - at: named
+      focus: [hash]
       say:
         en: Each digit maps to a character that is not a vowel, so the hash cannot spell a word. It ends the ReplicaSet's name, and becomes the **label** `pod-template-hash`.
         zh: 每一位数字都映射为一个非元音字符，因此哈希值不会拼成单词。它既是 ReplicaSet 名称的后缀，也是**标签** `pod-template-hash` 的值。
     - at: created
+      focus: [ReplicaSet]
       say:
         en: Both versions have the label `app=web`, so that alone would select the Pods of both. The controller adds the hash label to each ReplicaSet's **selector** and Pods, so that the selectors never overlap.
         zh: 两个版本都带有标签 `app=web`，只靠它会同时选中两者的 Pod。控制器把哈希标签加到每个 ReplicaSet 的**选择器**和 Pod 上，使这些选择器互不重叠。

@@ -39,7 +39,8 @@ lesson:
         en: "`web` has gone from `web:v1` to `web:v2`. The sum has only 32 bits, so different templates can have the same hash. That is a **collision**."
         zh: "`web` 已经从 `web:v1` 更新到了 `web:v2`。校验和只有 32 位，所以不同的模板可能得到相同的哈希值，这就是**冲突**。"
       assert: [{ happens: hashed (4235143802) }, { has: [{ ref: ReplicaSet *, count: 2 }] }]
-    - ask:
+    - reveal: [collisionCount]
+      ask:
         en: You apply `web:v3`, with an annotation that was chosen to give it the hash of `web:v1`. What does the controller do?
         zh: 你应用 `web:v3`，它带有一个特意挑选的注解，使它的哈希值与 `web:v1` 相同。控制器会怎么做？
       options:
@@ -80,7 +81,7 @@ lesson:
         en: "`revisionHistoryLimit` is how many old ReplicaSets are kept. Here, two more versions come between `web:v1` and `web:v3`."
         zh: "`revisionHistoryLimit` 是保留的旧 ReplicaSet 数量。这里，`web:v1` 和 `web:v3` 之间还有两个版本。"
       assert: [{ happens: template, times: 4 }]
-      goals: [{ say: { en: Avoid the collision, zh: 避免冲突 }, has: [{ ref: ReplicaSet shop/web-5669f7dd7f, with: { spec: { replicas: 2 } } }] }]
+      goals: [{ say: { en: There is no collision, zh: 不发生冲突 }, has: [{ ref: ReplicaSet shop/web-5669f7dd7f, with: { spec: { replicas: 2 } } }] }]
       slider:
         label: "`revisionHistoryLimit`"
         values:

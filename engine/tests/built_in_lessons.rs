@@ -20,7 +20,7 @@ const EXPECTED_IN_PICTURES: &[(&str, &str, &str)] = &[
     ("adoption", "no longer matches", "Pod shop/web-a, app=debug"),
     ("references", "classifies each reference", "App shop/green owns ConfigMap shop/shared, blockOwnerDeletion, dangling"),
     ("collector", "missed two deletions", "graph: app/blue stale"),
-    ("invalid-references", "only a warning Event", "ns: blog, OwnerRefInvalidNamespace"),
+    ("invalid-references", "only a warning Event", "Secret blog/copy, deleted, OwnerRefInvalidNamespace"),
     ("namespaces", "outside the namespace", "Namespace team"),
     ("collector", "keeps this graph", "graph: secret/token"),
     ("collector", "returns 404", "graph: app/red virtual"),

@@ -70,11 +70,11 @@ fn a_sync_waits_while_events_are_in_flight() {
     };
     assert_eq!(
         state("expectsCreations"),
-        "0 Pods, 0 Pods, 3|creations, ▸|Create 3, "
+        "0 Pods, 0 Pods, 3|creations, Create 3, "
     );
     assert_eq!(
         state("syncWaits"),
-        "3 Pods, 0 Pods, 3|creations, ▸|Wait, ADD|ADD|ADD"
+        "3 Pods, 0 Pods, 3|creations, Wait, ADD|ADD|ADD"
     );
     assert!(state("fulfilled").starts_with("3 Pods, 3 Pods, 0|creations"));
 }
@@ -91,12 +91,12 @@ fn batches_double_one_at_a_time_until_the_quota_rejects_requests() {
     let expected = [
         "POST, 0 Pods, ",
         "POST, 1 Pod, ",
-        "POST ×2, 1 Pod, ",
-        "POST ×2, 3 Pods, ",
-        "POST ×4, 3 Pods, ",
-        "POST ×4, 7 Pods, ",
-        "POST ×8, 7 Pods, ",
-        "POST ×8, 10 Pods, 5 rejected",
+        "POST ×3, 1 Pod, ",
+        "POST ×3, 3 Pods, ",
+        "POST ×7, 3 Pods, ",
+        "POST ×7, 7 Pods, ",
+        "POST ×15, 7 Pods, ",
+        "POST ×15, 10 Pods, 5 rejected",
     ];
     assert_eq!(states[1..], expected);
     let drawing = draw_key_frame(&story, "batchFailed");
@@ -131,7 +131,7 @@ fn a_lost_event_stays_visible_and_leads_to_an_extra_pod() {
     assert!(group_texts(&draw_key_frame(&story, "eventLost"), "event:").starts_with("lost|"));
     let expired_drawing = draw_key_frame(&story, "expired");
     assert_eq!(group_texts(&expired_drawing, "stored-count"), "4 Pods|1 too many");
-    assert_eq!(group_texts(&expired_drawing, "check"), "!|Expectations expired");
+    assert_eq!(group_texts(&expired_drawing, "check"), "Expectations expired");
     assert_eq!(
         group_texts(&draw_key_frame(&story, "terminating"), "request:"),
         "DELETE"

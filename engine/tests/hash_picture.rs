@@ -54,7 +54,7 @@ fn the_figure_computes_the_replica_set_names_that_the_controller_uses() {
             "Image:(string)web:v3",
             "collisionCount: 1",
             "web-|5669f7dd7f|already taken",
-            "AlreadyExists|ReplicaSet|web-5669f7dd7f",
+            "rs|AlreadyExists|web-5669f7dd7f",
         ],
     );
 

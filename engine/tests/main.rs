@@ -16,6 +16,7 @@ mod kubectl;
 mod lesson_challenges;
 mod lesson_limits;
 mod lesson_mistakes;
+mod lesson_pictures;
 mod lesson_results;
 mod lesson_scenes;
 mod lesson_search;

@@ -119,7 +119,7 @@ test("the examples show the whole loop without scrolling", async (t) => {
   await nextUntil(page, part(page, "0:totals").filter({ hasText: "10 created, 5 rejected, 85 not sent" }));
   await eventuallyEqual(() => texts(lens(page).locator('[data-key^="0:batch:"]')), ["1", "2", "4", "8"]);
   await jump(page, "End");
-  await shows(page, "0:stored", "✓ ×100");
+  await shows(page, "0:stored", "×100");
   await button(page, "Charts").click();
   await page
     .getByRole("cell", { name: /Created 0 of 90 Pods/ })
@@ -141,7 +141,7 @@ test("Next plays the requests, and Play reaches the next key steps", async (t) =
     await page.clock.runFor(250);
     for (const text of await texts(lens(page).locator('[data-key^="0:request:"]'))) requests.add(text);
     return [...requests];
-  }, ["POST", "POST ×2", "POST ×4", "POST ×8"]);
+  }, ["POST", "POST ×3", "POST ×7", "POST ×15"]);
 });
 
 test("an event can be dropped in flight, and a short link keeps the actions", async (t) => {

@@ -12,7 +12,7 @@ export const LIST_FILE = "lessons/list.json";
 export type BuiltInList = ({ id: string } & Record<"title" | "question", Record<Language, string>>)[];
 
 /** The space for the picture on a phone and at 1280x720, in pixels. The player scales it to other windows. */
-const LESSON_STAGES = { narrow: { width: 366, height: 440 }, wide: { width: 900, height: 560 } };
+const LESSON_STAGES = { narrow: { width: 366, height: 420 }, wide: { width: 900, height: 560 } };
 const HOME_STAGES = { narrow: { width: 356, height: 280 }, wide: { width: 680, height: 360 } };
 
 export const fileName = (id: string, lang: Language, layout: Layout): string => `lessons/${id}.${lang}.${layout}.json`;

@@ -3,7 +3,6 @@
 //! A [`Story`] plays a scenario and draws its events. A [`FrameFile`] stores the drawings of the important events
 //! (the key frames), so that a page can show them without the simulator.
 
-mod control_loop;
 mod deletion;
 mod error;
 mod frame_file;
@@ -13,6 +12,7 @@ mod moment;
 mod nodes;
 mod options;
 mod painter;
+mod staging;
 mod still;
 mod story;
 mod workloads;
@@ -31,6 +31,12 @@ pub(crate) use moment::Moment;
 pub use nodes::{ZoneControl, ZonePicture};
 pub(crate) use options::{Appearance, Outage, OutageCause};
 pub use options::{StoryOptions, Viewport, Width};
+pub(crate) use staging::Staging;
 pub use still::Theme;
+#[cfg(test)]
+pub(crate) use still::themed_svg;
 pub use story::Story;
 pub use workloads::ExpectationsPicture;
+
+/// In a narrower picture of a control loop, the worker is below the controller's other parts instead of beside them.
+const MIN_WIDE_LAYOUT_WIDTH: f64 = 560.0;

@@ -78,7 +78,9 @@ impl Story {
         // The hash view draws events by their indexes, and the other views by their simulation steps and times.
         let draws_by_index = self.lens() == Lens::Hash;
         if is_forward && !draws_by_index {
+            let first = clip.keyframes_mut().len();
             self.painter.animate(clip, &endpoints, (0, 1), viewport, lang);
+            self.name_keyframes(&mut clip.keyframes_mut()[first..], from.event, to.event, lang);
         } else if from.event < to.event && draws_by_index {
             self.animate(clip, from.event, to.event, viewport, lang);
         }

@@ -33,6 +33,11 @@ pub(super) trait Painter {
         );
     }
 
+    /// Whether a scrubber stops at the keyframe that shows an event.
+    fn is_stop(&self, event: &KeyEvent) -> bool {
+        event.name != "heartbeat"
+    }
+
     /// The layout, if the view can share it with other runs.
     fn shared_layout(&self) -> Option<&SharedLayout> {
         None

@@ -3,7 +3,7 @@ use super::{Appearance, FigureError, StoryOptions, Viewport, Width, deletion, ha
 use crate::budget;
 use crate::events::{EventLog, KeyEvent, names_in};
 use crate::lens::Lens;
-use crate::picture::{Clip, Drawing};
+use crate::picture::{Clip, Drawing, Keyframe};
 use crate::run::Run;
 use crate::scenario_file::ScenarioFile;
 use kubeloupe_core::object::Time;
@@ -132,8 +132,36 @@ impl Story {
     /// Appends the animation from the event `from` to the later event `to`.
     pub fn animate(&self, clip: &mut Clip, from: usize, to: usize, viewport: Viewport, lang: Lang) {
         let to = to.min(self.events.len() - 1);
+        let first = clip.keyframes_mut().len();
         self.painter
             .animate(clip, &self.events, (from.min(to), to), viewport, lang);
+        self.name_keyframes(&mut clip.keyframes_mut()[first..], from.min(to), to, lang);
+    }
+
+    /// Gives each event after `from` and up to `to` to the keyframe that completes it. Of several events in one
+    /// keyframe, the last important one is kept.
+    pub(super) fn name_keyframes(&self, keyframes: &mut [Keyframe], from: usize, to: usize, lang: Lang) {
+        let events = self.events.get(from + 1..=to).unwrap_or_default().iter();
+        let events = events.filter(|event| event.name != "end" && self.painter.is_stop(event));
+        let (important, others): (Vec<_>, Vec<_>) = events.partition(|event| event.important);
+        // The hash view has several keyframes for one simulation step, and names them itself.
+        for event in others
+            .into_iter()
+            .chain(important)
+            .filter(|_| self.lens() != Lens::Hash)
+        {
+            let has_happened = |keyframe: &Keyframe| keyframe.position >= event.position && !keyframe.elapses;
+            let Some(first) = keyframes.iter().position(has_happened) else {
+                continue;
+            };
+            let moment = |keyframe: &Keyframe| (keyframe.position, keyframe.seconds);
+            let later = keyframes[first + 1..].iter();
+            let last = first
+                + later
+                    .take_while(|keyframe| moment(keyframe) == moment(&keyframes[first]))
+                    .count();
+            keyframes[last].event = Some(event.caption(lang).to_owned());
+        }
     }
 
     /// The simulated cluster at the end of the run.

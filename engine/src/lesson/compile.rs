@@ -9,7 +9,7 @@ use super::steps::Scene;
 use super::text::ReaderLanguage;
 use super::{Attempt, LessonError, Prediction, Script};
 use crate::budget;
-use crate::figure::{Frame, FrameFile, Sheet, Viewport, Width, to_json};
+use crate::figure::{Frame, FrameFile, Sheet, Staging, Viewport, Width, to_json};
 use crate::picture::{Clip, Keyframe, synchronize};
 use kubeloupe_formats::text::Lang;
 
@@ -109,9 +109,10 @@ impl Script {
         let language = self.language(language_tag);
         let draw_sheet = |width: Width| {
             let (mut sheet, mut clip) = (Sheet::default(), Clip::default());
-            for cursor in self.top_level_scenes().map(Scene::cursor) {
-                let (story, [_, to]) = cursor.story_and_moments();
-                let drawing = story.draw_moment(to, width.into(), language.generated_text_lang);
+            for scene in self.top_level_scenes() {
+                let (story, [_, to]) = scene.cursor().story_and_moments();
+                let mut drawing = story.draw_moment(to, width.into(), language.generated_text_lang);
+                scene.staging.apply(self.view, &mut drawing);
                 (sheet.width, sheet.height) = (drawing.width, drawing.height.max(sheet.height));
                 sheet.frames.push(clip.intern(drawing.groups));
             }
@@ -175,12 +176,24 @@ impl Script {
             if let Some(slider) = &scene.slider {
                 viewport = slider.shrink(viewport);
             }
-            let mut draw = |cursors, is_animated| {
-                draw_variants(&mut clip, cursors, viewport, lang, is_animated, columns > 1)
+            let mut draw = |cursors, staging: &Staging, is_animated| {
+                draw_variants(
+                    &mut clip,
+                    (cursors, staging),
+                    viewport,
+                    lang,
+                    is_animated,
+                    columns > 1,
+                )
             };
-            let clips = draw(&scene.cursors, is_animated && index > 0);
+            let clips = draw(&scene.cursors, &scene.staging, is_animated && index > 0);
             if scene.reveal.is_some() {
-                let results = draw(scene.revealed_cursors(), is_animated);
+                // The result of a question can be anywhere in the picture.
+                let staging = Staging {
+                    focused: Vec::new(),
+                    ..scene.staging.clone()
+                };
+                let results = draw(scene.revealed_cursors(), &staging, is_animated);
                 for last_keyframe in results.iter().filter_map(|keyframes| keyframes.last()) {
                     sheet.height = sheet.height.max(last_keyframe.height);
                 }
@@ -304,22 +317,21 @@ impl Script {
 /// Draws each variant into `clip`, and returns its keyframes.
 fn draw_variants(
     clip: &mut Clip,
-    cursors: &[Cursor],
+    (cursors, staging): (&[Cursor], &Staging),
     viewport: Viewport,
     lang: Lang,
     is_animated: bool,
     is_side_by_side: bool,
 ) -> Vec<Vec<Keyframe>> {
     let mut clips = Vec::from_iter(cursors.iter().map(|cursor| {
-        match is_animated {
-            true => cursor.animate(clip, viewport, lang),
-            false => cursor.append_static_drawing(clip, viewport, lang),
-        }
+        cursor.append_staged(clip, staging, is_animated, viewport, lang);
         clip.take_keyframes()
     }));
     if is_animated && is_side_by_side {
         for cursor in cursors {
-            cursor.append_start_drawing(clip, viewport, lang);
+            staging.append(cursor.story.lens(), clip, &|clip| {
+                cursor.append_start_drawing(clip, viewport, lang)
+            });
         }
         synchronize(&mut clips, &clip.take_keyframes());
     }

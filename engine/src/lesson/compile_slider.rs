@@ -104,7 +104,13 @@ impl Script {
         };
         let (language, mut clip) = (self.language(language_tag), Clip::default());
         let viewport = layout.variant_viewport(1).0;
-        (slider.cursor(value)?).animate(&mut clip, viewport, language.generated_text_lang);
+        (slider.cursor(value)?).append_staged(
+            &mut clip,
+            &scene.staging,
+            true,
+            viewport,
+            language.generated_text_lang,
+        );
         Ok(to_json(&DrawnValue {
             value: slider.compile_value(value, scene, &language)?,
             clip,
@@ -124,10 +130,7 @@ impl Script {
                 .take_while(|_| !crate::budget::is_exhausted())
             {
                 let cursor = slider.cursor(value).ok()?;
-                match is_animated {
-                    true => cursor.animate(&mut clip, viewport, lang),
-                    false => cursor.append_static_drawing(&mut clip, viewport, lang),
-                }
+                cursor.append_staged(&mut clip, &scene.staging, is_animated, viewport, lang);
                 scenes[index].push(clip.take_keyframes());
             }
         }

@@ -7,7 +7,7 @@ use super::pattern::Pattern;
 use super::run_warnings::possible_causes;
 use super::scenario_draft::ScenarioDraft;
 use crate::events::KeyEvent;
-use crate::figure::{Moment, Story, Viewport, Width};
+use crate::figure::{Moment, Staging, Story, Viewport, Width};
 use crate::kubectl::Environment;
 use crate::picture::Clip;
 use crate::{Lens, budget};
@@ -206,6 +206,21 @@ impl Cursor {
             ),
             None => (&self.story, [self.animation_start, self.moment]),
         }
+    }
+
+    /// Appends the animation to the displayed moment, or only its drawing, as a step shows it.
+    pub(super) fn append_staged(
+        &self,
+        clip: &mut Clip,
+        staging: &Staging,
+        is_animated: bool,
+        viewport: Viewport,
+        lang: Lang,
+    ) {
+        staging.append(self.story.lens(), clip, &|clip| match is_animated {
+            true => self.animate(clip, viewport, lang),
+            false => self.append_static_drawing(clip, viewport, lang),
+        });
     }
 
     /// Appends the drawing of the displayed moment to `clip`, without an animation.

@@ -135,6 +135,12 @@ pub(super) struct StepSpec {
     /// The explanation that follows the answer.
     #[serde(rename = "why")]
     pub(super) explanation: Option<Text>,
+    /// Parts of the picture, such as `controller`, or objects, that are hidden before this step.
+    #[serde(rename = "reveal", default)]
+    pub(super) revealed_parts: Vec<String>,
+    /// The parts or objects that this step is about. Everything else is dimmed.
+    #[serde(rename = "focus", default)]
+    pub(super) focused_parts: Vec<String>,
     /// What the reader can do at this step. A question can have one option, which is taken when it is checked.
     pub(super) options: Option<Vec<OptionSpec>>,
     /// A setting for the reader to play with.

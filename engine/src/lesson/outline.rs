@@ -16,7 +16,13 @@ impl Script {
         let viewport = layout.variant_viewport(1).0;
         let steps = Value::from_iter(self.top_level_scenes().map(|scene| {
             let cursor = scene.cursor();
-            cursor.append_static_drawing(&mut clip, viewport, language.generated_text_lang);
+            cursor.append_staged(
+                &mut clip,
+                &scene.staging,
+                false,
+                viewport,
+                language.generated_text_lang,
+            );
             let first_variant = &scene.cursors[0];
             let between_events = if first_variant.moment.time.is_some() {
                 0.5

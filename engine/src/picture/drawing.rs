@@ -56,6 +56,9 @@ pub struct Group {
     /// For a line or its label, the keys of the groups at the start and at the end of the line.
     #[serde(default, skip_serializing_if = "is_default")]
     ends: Option<[String; 2]>,
+    /// Whether the group lies on an actor's panel, where each colour has its value for a dark background.
+    #[serde(rename = "dark", default, skip_serializing_if = "is_default")]
+    pub(crate) is_dark: bool,
     /// The opacity of the shapes that are added next. `None` is opaque.
     #[serde(skip)]
     opacity: Option<f64>,
@@ -222,6 +225,38 @@ impl Group {
     /// Makes a line or its label follow the groups with these keys, which are at the line's start and end.
     pub(crate) fn attach_to(&mut self, ends: [String; 2]) {
         self.ends = Some(ends);
+    }
+
+    /// Fades everything that the group has so far.
+    pub(crate) fn dim(&mut self, factor: f64) {
+        for shape in &mut self.shapes {
+            let (Shape::Rect { opacity, .. } | Shape::Path { opacity, .. } | Shape::Text { opacity, .. }) =
+                shape;
+            *opacity = Some((opacity.unwrap_or(1.0) * factor * 100.0).round() / 100.0);
+        }
+        for dial in &mut self.dials {
+            dial.stroke.ink = Ink::Border;
+        }
+    }
+
+    /// Moves the group vertically, with the curve along which it arrives.
+    pub(crate) fn move_down(&mut self, distance: f64) {
+        self.y += distance;
+        self.via = self.via.map(|[x, y]| [x, y + distance]);
+    }
+
+    /// The area of the group's rectangles in the drawing. Without any, it is the point at which its first shape starts.
+    pub(crate) fn extent(&self) -> Rect {
+        let (x, y) = match self.shapes.first() {
+            Some(&Shape::Text { x, y, .. }) => (x, y),
+            Some(Shape::Path { d, .. }) => {
+                let mut numbers = d.split(['M', 'L', 'C', ' ']).filter_map(|word| word.parse().ok());
+                (numbers.next().unwrap_or(0.0), numbers.next().unwrap_or(0.0))
+            }
+            _ => (0.0, 0.0),
+        };
+        let rect = self.bounds().unwrap_or(Rect::new(x, y, 0.0, 0.0));
+        Rect::new(self.x + rect.x, self.y + rect.y, rect.width, rect.height)
     }
 
     /// The bounding box of the group's rectangles, without its offset.

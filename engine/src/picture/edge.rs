@@ -1,5 +1,6 @@
 //! Draws an owner reference as an edge, whose polyline runs from the owner to the dependent.
 
+use super::symbols::{draw_circle, reference_stroke, relation_stroke};
 use super::{Ink, Line, MIN_DETAIL_SCALE, MIN_TEXT_SCALE, PathSegment, Pen, Point, Rect, Stroke, text_width};
 
 /// How an edge is drawn.
@@ -21,13 +22,12 @@ impl EdgeStyle {
         let (Some(&first), Some(&last)) = (polyline.first(), polyline.last()) else {
             return;
         };
-        let (width, dash, arrowhead_size) = match self {
-            EdgeStyle { removed: true, .. } => (1.0, 4.0, 0.0),
-            EdgeStyle { dotted: true, .. } => (1.4, 2.0, 7.0),
-            EdgeStyle { blocks: true, .. } => (2.8, 0.0, 10.0),
-            _ => (1.2, 0.0, 7.0),
-        };
         let ink = self.label.map_or(Ink::Kind, |(_, ink)| ink);
+        let (Stroke { width, dash, .. }, arrowhead_size) = match *self {
+            EdgeStyle { removed: true, .. } => (Stroke::new(ink, 1.0).dashed(4.0), 0.0),
+            EdgeStyle { dotted: true, .. } => (relation_stroke(ink), 0.0),
+            EdgeStyle { blocks, .. } => (reference_stroke(ink, blocks), if blocks { 10.0 } else { 7.0 }),
+        };
         let mut segments = if scale < MIN_DETAIL_SCALE {
             vec![PathSegment::Move(last), PathSegment::Line(first)]
         } else if is_loop {
@@ -35,7 +35,9 @@ impl EdgeStyle {
         } else {
             edge_segments(polyline)
         };
-        if arrowhead_size > 0.0 && scale >= MIN_TEXT_SCALE / 2.0 {
+        if self.dotted && !self.removed {
+            draw_circle(pen, first, 3.5, Some(ink), None);
+        } else if arrowhead_size > 0.0 && scale >= MIN_TEXT_SCALE / 2.0 {
             pen.path(&arrowhead(&segments, arrowhead_size), Some(ink), None);
             // End the line just short of the arrow's tip, which a thick line would blunt.
             if let Some(PathSegment::Curve(_, control, tip)) = segments.last_mut() {

@@ -1,5 +1,7 @@
 use serde::Serialize;
 
+const TOKENS: &str = include_str!("../../style/tokens.css");
+
 macro_rules! inks {
     ($($ink:ident $name:tt $doc:literal)*) => {
         /// A colour, named after its CSS custom property.
@@ -54,25 +56,85 @@ inks! {
 impl Ink {
     /// Returns the colour in the light and in the dark theme, as `style/tokens.css` defines them.
     pub fn colours(self) -> (&'static str, &'static str) {
-        let mut lines = include_str!("../../style/tokens.css").lines();
-        let colours = lines.find_map(|line| {
-            let value = line
-                .trim()
-                .strip_prefix(self.token())?
-                .strip_prefix(": light-dark(")?;
-            value.strip_suffix(");")?.split_once(", ")
-        });
-        colours.unwrap_or_default()
+        let colours = self.value_in_tokens("--").strip_prefix("light-dark(");
+        (colours.and_then(|colours| colours.strip_suffix(')')?.split_once(", "))).unwrap_or_default()
+    }
+
+    /// The colour on an actor's panel, which is the same in both themes.
+    pub(super) fn colour_on_actor(self) -> &'static str {
+        self.value_in_tokens("--actor-")
+    }
+
+    fn value_in_tokens(self, prefix: &str) -> &'static str {
+        let value = |line: &'static str| {
+            line.trim()
+                .strip_prefix(prefix)?
+                .strip_prefix(self.token().trim_start_matches("--"))?
+                .strip_prefix(": ")?
+                .strip_suffix(';')
+        };
+        TOKENS.lines().find_map(value).unwrap_or_default()
     }
 }
 
 #[cfg(test)]
 mod tests {
+    use super::Ink;
+
     #[test]
     fn the_style_sheet_defines_every_ink() {
-        for ink in super::Ink::ALL {
+        for ink in Ink::ALL {
             let (light, dark) = ink.colours();
-            assert!(light.starts_with('#') && dark.starts_with('#'), "{ink:?}");
+            let colours = [light, dark, ink.colour_on_actor()];
+            assert!(colours.iter().all(|colour| colour.starts_with('#')), "{ink:?}");
+            // An image's dark theme replaces each light value, which must not also change an actor.
+            assert!(
+                Ink::ALL.iter().all(|other| other.colour_on_actor() != light),
+                "{ink:?}"
+            );
+        }
+    }
+
+    /// The contrast ratio of WCAG 2.
+    fn contrast(first: &str, second: &str) -> f64 {
+        let luminance = |colour: &str| {
+            let channel = |start: usize| {
+                let value = f64::from(u8::from_str_radix(&colour[start..start + 2], 16).unwrap()) / 255.0;
+                if value <= 0.04045 {
+                    value / 12.92
+                } else {
+                    ((value + 0.055) / 1.055).powf(2.4)
+                }
+            };
+            0.2126 * channel(1) + 0.7152 * channel(3) + 0.0722 * channel(5) + 0.05
+        };
+        let ratio = luminance(first) / luminance(second);
+        ratio.max(1.0 / ratio)
+    }
+
+    #[test]
+    fn text_is_readable_in_both_themes_and_on_actors() {
+        use Ink::*;
+        let tints = [
+            (Accent, AccentBg),
+            (Deleted, DeletedBg),
+            (Stuck, StuckBg),
+            (Waiting, WaitingBg),
+            (Orphaned, OrphanedBg),
+            (Kept, KeptBg),
+            (Heading, Sunk),
+        ];
+        let palettes: [fn(Ink) -> &'static str; 3] =
+            [|ink| ink.colours().0, |ink| ink.colours().1, Ink::colour_on_actor];
+        for colour in palettes {
+            for (ink, tint) in tints {
+                let on_plain = [Bg, Panel, Sunk].map(|background| [(ink, background), (Kind, background)]);
+                let on_tint = [(ink, tint), (Text, tint), (Kind, tint), (OnAccent, ink)];
+                for &(text, background) in on_plain.as_flattened().iter().chain(&on_tint) {
+                    let (text, background) = (colour(text), colour(background));
+                    assert!(contrast(text, background) >= 4.5, "{text} on {background}");
+                }
+            }
         }
     }
 }

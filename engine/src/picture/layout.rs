@@ -60,6 +60,11 @@ impl Rect {
         Point::new(self.x + self.width / 2.0, self.y + self.height / 2.0)
     }
 
+    /// The same size, with its corner at the origin.
+    pub(crate) fn at_origin(&self) -> Rect {
+        Rect::new(0.0, 0.0, self.width, self.height)
+    }
+
     /// Returns the rectangle with a margin added on every side.
     #[must_use]
     pub fn expanded(&self, margin: f64) -> Rect {

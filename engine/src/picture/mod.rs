@@ -17,6 +17,8 @@ mod pen;
 mod route;
 mod status;
 mod svg;
+#[doc(hidden)]
+pub mod symbols;
 mod synchronize;
 mod tidy;
 mod tone;

@@ -33,11 +33,14 @@ pub(crate) struct Keyframe {
     /// The real time that the transition takes, in milliseconds.
     pub(super) millis: u32,
     /// Whether virtual time elapses. If so, motion is linear, numbers count up or down, and other changes come last.
-    pub(super) elapses: bool,
+    pub(crate) elapses: bool,
     /// The position on the timeline.
-    pub(super) position: usize,
+    pub(crate) position: usize,
     /// The virtual time, in seconds.
-    pub(super) seconds: f64,
+    pub(crate) seconds: f64,
+    /// The caption of the key event that this drawing shows, if any. A scrubber stops here.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) event: Option<String>,
 }
 
 /// The transition to a drawing from the previous one. Both variants hold its duration in real milliseconds.
@@ -83,6 +86,7 @@ impl Clip {
             elapses: matches!(transition, Transition::Elapse(_)),
             position,
             seconds: time.0 as f64 / 1e9,
+            event: None,
         });
     }
 
@@ -107,6 +111,22 @@ impl Clip {
     /// The groups of all drawings, for editing.
     pub fn groups_mut(&mut self) -> &mut [Group] {
         &mut self.groups
+    }
+
+    pub(crate) fn keyframes_mut(&mut self) -> &mut [Keyframe] {
+        &mut self.keyframes
+    }
+
+    /// Appends the keyframes of `other`, with `edit` applied to each drawing.
+    pub(crate) fn append_edited(&mut self, other: &Clip, edit: &dyn Fn(&mut Drawing)) {
+        for (mut drawing, keyframe) in other.drawings().zip(&other.keyframes) {
+            edit(&mut drawing);
+            let groups = self.intern(drawing.groups);
+            self.keyframes.push(Keyframe {
+                groups,
+                ..keyframe.clone()
+            });
+        }
     }
 
     pub(crate) fn has_keyframes(&self) -> bool {

@@ -1,14 +1,16 @@
-//! Draws the box of an object.
+//! The box of an object in a large graph, which can be zoomed.
 
+use super::symbols::{
+    BoxMetrics, ObjectSymbol, PodSymbol, StateLabel, centred_line, draw_finalizer, draw_tag, finalizer_width,
+};
 use super::{Ink, Line, MIN_TEXT_SCALE, Pen, Point, Rect, Size, Stroke, Tone, fit, text_width};
-use crate::text::short_kind;
 
-const HEIGHT: f64 = 44.0;
+const METRICS: BoxMetrics = BoxMetrics::new(12.0, 13.0, false);
+/// The width that a state such as "will be deleted" needs.
+const MIN_WIDTH: f64 = 148.0;
 const COMPACT_HEIGHT: f64 = 28.0;
-const ROW_HEIGHT: f64 = 19.0;
+const COMPACT_ICON_SIZE: f64 = 15.0;
 const PADDING: f64 = 8.0;
-/// The font size for measuring a name, which is bold and therefore 14% wider than regular 13 px text.
-const NAME_MEASURING_SIZE: f64 = 13.0 * 1.14;
 
 /// The text in an object's box.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -32,17 +34,15 @@ impl Label {
 
     /// The smallest box that shows the whole label.
     pub fn size(&self) -> Size {
-        let (width, height) = if self.compact {
-            (text_width(&self.name, 12.0), COMPACT_HEIGHT)
-        } else {
-            (
-                text_width(&self.kind, 12.0).max(text_width(&self.name, NAME_MEASURING_SIZE)),
-                HEIGHT,
-            )
-        };
-        Size {
-            width: (width + 2.0 * PADDING).ceil(),
-            height,
+        match self.compact {
+            true => Size {
+                width: (text_width(&self.name, 12.0) + COMPACT_ICON_SIZE + 2.0 * PADDING).ceil(),
+                height: COMPACT_HEIGHT,
+            },
+            false => Size {
+                width: METRICS.width_for(&self.kind, &self.name, 0.0).max(MIN_WIDTH),
+                height: METRICS.box_height(0),
+            },
         }
     }
 }
@@ -52,7 +52,7 @@ impl Label {
 pub enum Row {
     /// Plain text.
     Note(String),
-    /// A finalizer's name, drawn as a badge.
+    /// A finalizer's name, drawn with a lock.
     Finalizer(String),
 }
 
@@ -64,7 +64,7 @@ impl Row {
 
     /// The width of a box that shows the whole text.
     pub fn width(&self) -> f64 {
-        (text_width(self.text(), 12.0) + 2.0 * PADDING).ceil()
+        (finalizer_width(self.text(), 12.0) + 2.0 * METRICS.padding()).ceil()
     }
 }
 
@@ -73,7 +73,7 @@ impl Row {
 pub struct NodeStyle {
     /// The object's state, which selects the colours.
     pub tone: Tone,
-    /// The badge on the top border.
+    /// The state in the top right corner.
     pub tag: Option<&'static str>,
     /// Each row extends the box downwards.
     pub rows: Vec<Row>,
@@ -89,12 +89,12 @@ pub struct NodeStyle {
 impl NodeStyle {
     /// The height that the rows add.
     pub fn extra_height(&self) -> f64 {
-        self.rows.len() as f64 * ROW_HEIGHT
+        self.rows.len() as f64 * METRICS.row_height()
     }
 
-    /// How far the badge (`tag`) extends above the box.
+    /// How far `tag` extends above the box. It is 0, because the state is written inside.
     pub fn tag_height(&self) -> f64 {
-        if self.tag.is_some() { 11.0 } else { 0.0 }
+        0.0
     }
 
     /// Keeps at most `limit` rows. The last one then shows how many were dropped.
@@ -110,6 +110,19 @@ impl NodeStyle {
 
     /// Draws the box. `rect` excludes the rows, and `scale` is the zoom factor.
     pub fn draw(&self, label: &Label, rect: Rect, scale: f64, pen: &mut dyn Pen) {
+        self.draw_with_pod(label, None, rect, scale, pen);
+    }
+
+    /// Like [`Self::draw`], with the state of a Pod. Without it, a Pod is drawn as its `tone` suggests.
+    #[doc(hidden)]
+    pub fn draw_with_pod(
+        &self,
+        label: &Label,
+        pod: Option<PodSymbol>,
+        rect: Rect,
+        scale: f64,
+        pen: &mut dyn Pen,
+    ) {
         let (fill, ink) = self.tone.colours();
         let outline = Rect {
             height: rect.height + self.extra_height(),
@@ -140,20 +153,18 @@ impl NodeStyle {
         if scale < MIN_TEXT_SCALE {
             return;
         }
-        self.draw_text(label, rect, pen);
-        if let Some(tag) = self.tag {
-            let corner = Point::new(
-                rect.x + rect.width - text_width(tag, 12.0) - 12.0,
-                rect.y - self.tag_height(),
-            );
-            // The object will be deleted (`Doomed`), is unaffected (`Plain`) or was deleted (`Gone`).
-            let (text_ink, background) = match self.tone {
-                Tone::Doomed => (ink, Ink::DeletedBg),
-                Tone::Plain | Tone::Gone => (Ink::OnAccent, Ink::Virtual),
-                _ => (Ink::OnAccent, ink),
-            };
-            badge(pen, corner, tag, text_ink, background);
-        }
+        let mut symbol = ObjectSymbol::new(&label.kind, &label.name, self.tone);
+        symbol.pod = pod.or((label.kind == "Pod").then_some(match self.tone {
+            Tone::Gone | Tone::Virtual => PodSymbol::Removed,
+            Tone::Stopping | Tone::Waiting => PodSymbol::Terminating,
+            _ => PodSymbol::Ready,
+        }));
+        symbol.state = self.tag.map(|tag| match self.tone {
+            Tone::Doomed => StateLabel::new(tag, ink, Some(Ink::DeletedBg)),
+            Tone::Plain | Tone::Gone => StateLabel::new(tag, Ink::Kind, None),
+            _ => StateLabel::new(tag, ink, None),
+        });
+        self.draw_text(&symbol, label.compact, rect, pen);
     }
 
     fn border(&self, scale: f64) -> Stroke {
@@ -166,39 +177,30 @@ impl NodeStyle {
         Stroke::new(ink, f64::max(width, 1.0 / scale)).dashed(if is_absent { 3.0 } else { 0.0 })
     }
 
-    fn draw_text(&self, label: &Label, rect: Rect, pen: &mut dyn Pen) {
-        let (x, max_width) = (rect.x + PADDING, rect.width - 2.0 * PADDING);
-        let fits = |text: &str| text_width(text, 12.0) <= max_width;
-        let is_struck_through = self.tone == Tone::Gone;
-        let ink = if is_struck_through { Ink::Kind } else { Ink::Text };
-        if label.compact {
-            return pen.text(Line {
-                struck: is_struck_through,
-                ..Line::new(&label.name, x, rect.y + 18.5, ink)
-            });
+    fn draw_text(&self, symbol: &ObjectSymbol<'_>, is_compact: bool, rect: Rect, pen: &mut dyn Pen) {
+        let (x, y) = (rect.x + PADDING, rect.centre().y);
+        if is_compact {
+            symbol.draw_icon(pen, Point::new(x + 5.0, y), COMPACT_ICON_SIZE);
+            return pen.text(symbol.name_line(symbol.name, x + COMPACT_ICON_SIZE + 2.0, y, 12.0));
         }
-        let kind = if fits(&label.kind) {
-            &label.kind
-        } else {
-            &fit(&short_kind(&label.kind), 12.0, max_width)
-        };
-        pen.text(Line::new(kind, x, rect.y + 18.0, Ink::Kind));
-        let name = fit(&label.name, NAME_MEASURING_SIZE, max_width);
-        pen.text(Line {
-            struck: is_struck_through,
-            bold: !is_struck_through,
-            ..Line::new(&name, x, rect.y + 34.0, ink).size(13.0)
-        });
+        if self.tone == Tone::Group {
+            // A group has a heading and a count instead of a kind and a name.
+            let fit = |text, size| fit(text, size, rect.width - 2.0 * PADDING);
+            pen.text(Line::new(&fit(symbol.kind, 12.0), x, rect.y + 18.0, Ink::Kind));
+            return pen.text(
+                Line::new(&fit(symbol.name, 14.0), x, rect.y + 34.0, Ink::Text)
+                    .size(13.0)
+                    .bold(),
+            );
+        }
+        symbol.draw_heading(pen, rect, METRICS);
         for (index, row) in self.rows.iter().enumerate() {
-            let y = rect.y + HEIGHT - 4.0 + index as f64 * ROW_HEIGHT;
-            let text = match row.text().split_once('/') {
-                Some((_, name)) if !fits(row.text()) => fit(&format!("…/{name}"), 12.0, max_width),
-                _ => fit(row.text(), 12.0, max_width),
-            };
+            let area = METRICS.row(rect, index);
             match row {
-                Row::Note(_) => pen.text(Line::new(&text, x, y + 12.0, Ink::Heading)),
-                Row::Finalizer(_) => {
-                    badge(pen, Point::new(x - 4.0, y), &text, Ink::OnAccent, Ink::Heading);
+                Row::Finalizer(name) => draw_finalizer(pen, area, name, 12.0),
+                Row::Note(text) => {
+                    let text = fit(text, 12.0, area.width - 4.0);
+                    pen.text(centred_line(&text, x, area.centre().y, 12.0, Ink::Heading));
                 }
             }
         }
@@ -208,12 +210,12 @@ impl NodeStyle {
 /// Draws text on a rounded background, 17 px high, with its top left corner at `corner`. Returns its width.
 pub fn badge(pen: &mut dyn Pen, corner: Point, text: &str, ink: Ink, background: Ink) -> f64 {
     let width = text_width(text, 12.0) + 8.0;
-    pen.rect(
+    draw_tag(
+        pen,
         Rect::new(corner.x, corner.y, width, 17.0),
-        5.0,
-        Some(background),
-        None,
+        text,
+        12.0,
+        (ink, background),
     );
-    pen.text(Line::new(text, corner.x + width / 2.0, corner.y + 12.5, ink).centred());
     width
 }

@@ -81,6 +81,8 @@ impl Shape {
             attributes.push(("stroke", colour_of(stroke.ink).into()));
             attributes.push(("stroke-width", stroke.width.to_string()));
             attributes.extend((stroke.dash > 0.0).then(|| ("stroke-dasharray", stroke.dash.to_string())));
+            let has_round_ends = stroke.dash == 0.0 && matches!(self, Shape::Path { .. });
+            attributes.extend(has_round_ends.then(|| ("stroke-linecap", "round".into())));
         }
         attributes.extend(opacity.map(|opacity| ("opacity", opacity.to_string())));
         attributes
@@ -97,13 +99,17 @@ pub fn svg_file<'a>(
     let Rect { x, y, width, height } = bounds;
     let mut file = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"{x:.1} {y:.1} {width:.1} {height:.1}\" \
-         width=\"{width:.0}\" height=\"{height:.0}\" role=\"img\" xml:space=\"preserve\" \
+         width=\"{width:.0}\" height=\"{height:.0}\" role=\"img\" xml:space=\"preserve\" stroke-linejoin=\"round\" \
          font-family=\"Inter, Segoe UI, system-ui, sans-serif\">{head}"
     );
     for group in groups
         .iter()
         .filter(|group| !group.shapes.is_empty() || !group.dials().is_empty())
     {
+        let colour_of = &|ink: Ink| match group.is_dark {
+            true => ink.colour_on_actor(),
+            false => colour_of(ink),
+        };
         // Writing to a string cannot fail.
         let _ = write!(file, "<g transform=\"translate({} {})\">", group.x, group.y);
         for shape in &group.shapes {

@@ -89,6 +89,7 @@ impl<'a> Track<'a> {
             let current = self.timed.last().map_or(self.start, |(keyframe, _)| keyframe);
             let pause = Keyframe {
                 elapses: false,
+                event: None,
                 ..current.clone()
             };
             self.timed.push((pause, time));

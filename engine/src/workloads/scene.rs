@@ -1,7 +1,8 @@
 //! A *scene*: everything that the expectations picture shows of one run at one moment.
 
-use super::recording::{Batch, Recording, RequestKind, SyncRecord};
+use super::recording::{Batch, Recording, RequestKind, SyncRecord, stored_pods};
 use super::run_view::{PodState, ReplicaSetView, RunView, event_type};
+use crate::picture::symbols::PodSymbol;
 use crate::run::Run;
 use kubeloupe_core::Map;
 use kubeloupe_core::controllers::kinds::POD;
@@ -10,6 +11,7 @@ use kubeloupe_core::object::{Duration, Name, Object, Time};
 use kubeloupe_core::sim::{InformerId, Watcher, World};
 use kubeloupe_core::workloads::{ControlleeExpectations, ExpectationsCheck, controller_of};
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 /// How long a sync stays highlighted and its requests stay drawn, measured from the sync's start.
 pub(crate) const SYNC_HIGHLIGHT_TIME: Duration = Duration::from_millis(200);
@@ -62,6 +64,7 @@ pub struct ScenePod {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct PodCopy {
     pub state: PodState,
+    pub symbol: PodSymbol,
     /// The index of the owner in [`Scene::replica_sets`].
     pub owner_index: Option<usize>,
 }
@@ -118,9 +121,8 @@ pub(crate) struct Requests {
     pub planned_creations: usize,
     pub batches: Vec<Batch>,
     pub deletion_count: usize,
-    /// Set while the latest group of requests (a batch of creations, or the deletions) is drawn. It holds the number of
-    /// requests that the sync has sent so far, and the size of the group.
-    pub drawn_requests_progress: Option<(usize, usize)>,
+    /// The number of requests that the sync has sent, while they are drawn.
+    pub drawn_requests_progress: Option<usize>,
 }
 
 impl Scene {
@@ -238,13 +240,8 @@ impl Requests {
             deletion_count: sync.results(RequestKind::Delete, position).count(),
             drawn_requests_progress: None,
         };
-        let mut sent_counts = requests.batches.iter().map(|batch| batch.sent_count());
-        let group_size = sent_counts
-            .rfind(|&sent_count| sent_count > 0)
-            .unwrap_or(requests.deletion_count);
-        if group_size > 0 && is_current {
-            requests.drawn_requests_progress = Some((requests.sent_count(), group_size));
-        }
+        requests.drawn_requests_progress =
+            Some(requests.sent_count()).filter(|&count| count > 0 && is_current);
         requests
     }
 
@@ -257,26 +254,43 @@ impl Requests {
     }
 }
 
-fn scene_pods(world: &World, view: &RunView) -> Vec<ScenePod> {
+fn scene_pods<'w>(world: &'w World, view: &RunView) -> Vec<ScenePod> {
     let names = &world.cluster().names;
     let owner_index = |pod: &Object| {
         let owner = names.text(controller_of(pod)?.name);
         view.sets.iter().position(|replica_set| replica_set.name == owner)
     };
-    let cache = world.workloads().cache().pods.iter();
-    let cached_owner_indexes: Map<Name, usize> = cache
-        .filter_map(|pod| Some((pod.meta.uid, owner_index(pod)?)))
-        .collect();
-    let pod_copy = |state, owner_index| (state != PodState::Absent).then_some(PodCopy { state, owner_index });
-    let pods = view.pods.iter().map(|pod| ScenePod {
-        name: pod.name.clone(),
-        index: pod.index,
-        uid: names.text(pod.uid).to_owned(),
-        // Lane 0 is the API server, and lane 2 is the cache.
-        copies: [
-            pod_copy(pod.lanes[0], pod.set),
-            pod_copy(pod.lanes[2], cached_owner_indexes.get(&pod.uid).copied()),
-        ],
+    let by_uid = |pod: &'w Arc<Object>| (pod.meta.uid, &**pod);
+    let stored_pods: Map<Name, &Object> = stored_pods(world).map(by_uid).collect();
+    let cached_pods: Map<Name, &Object> = world.workloads().cache().pods.iter().map(by_uid).collect();
+    let pod_copy = |state, object: Option<&&Object>, owner_index| {
+        let symbol = match PodSymbol::of(object?)? {
+            // The controller counts a Pod without a Ready condition as not ready.
+            PodSymbol::Ready if state == PodState::Pending => PodSymbol::NotReady,
+            symbol => symbol,
+        };
+        (state != PodState::Absent).then_some(PodCopy {
+            state,
+            symbol,
+            owner_index,
+        })
+    };
+    let pods = view.pods.iter().map(|pod| {
+        let cached_pod = cached_pods.get(&pod.uid);
+        ScenePod {
+            name: pod.name.clone(),
+            index: pod.index,
+            uid: names.text(pod.uid).to_owned(),
+            // Lane 0 is the API server, and lane 2 is the cache.
+            copies: [
+                pod_copy(pod.lanes[0], stored_pods.get(&pod.uid), pod.set),
+                pod_copy(
+                    pod.lanes[2],
+                    cached_pod,
+                    cached_pod.and_then(|pod| owner_index(pod)),
+                ),
+            ],
+        }
     });
     pods.collect()
 }

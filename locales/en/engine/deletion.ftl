@@ -56,6 +56,57 @@ deletion_sender =
        *[other] { $sender } controller
     }
 
+## Other controllers
+
+deletion_namespace_controller = Namespace controller
+deletion_namespace_discover = Discover the kinds
+deletion_namespace_answers =
+    { $count ->
+        [0] all APIs answer
+        [1] 1 API fails
+       *[other] { $count } APIs fail
+    }
+deletion_namespace_delete = Delete the objects
+deletion_namespace_objects_left =
+    { $count ->
+        [0] none left
+       *[other] { $count } left
+    }
+deletion_namespace_pods_left =
+    { $count ->
+        [1] 1 Pod left
+       *[other] { $count } Pods left
+    }
+deletion_namespace_finalize = Remove the finalizer
+deletion_built_in_apis = Built-in APIs
+deletion_api_unavailable = no answer
+deletion_operator = Operator
+deletion_operator_holds = Waits for the deletion of { $object }
+deletion_operator_cleans = Cleans up after { $object }
+deletion_operator_released = Holds no object
+deletion_deployment_controller = Deployment controller
+deletion_rollout_pods =
+    { $limit ->
+        [surge] All Pods
+       *[floor] Available Pods
+    }
+deletion_rollout_bound =
+    { $limit ->
+        [surge] at most { $count }
+       *[floor] at least { $count }
+    }
+deletion_rollout_room =
+    { $count ->
+        [0] No room for a new Pod
+       *[other] Room for { $count } more
+    }
+deletion_rollout_spare =
+    { $count ->
+        [0] No Pod to spare
+       *[other] { $count } to spare
+    }
+deletion_rollout_limit = { $title }: { $count }, { $bound }. { $verdict }
+
 ## The garbage collector
 
 deletion_collector = Garbage collector

@@ -168,7 +168,6 @@ node_rate_reason = { $cause ->
    *[idle] Nothing is waiting.
     }
 node_legend_cached = Lease age in the cache
-node_legend_new_pod = New Pod
 nodes_no_zone = (no zone)
 
 ## Labels

@@ -55,6 +55,50 @@ deletion_sender =
        *[other] { $sender } 控制器
     }
 
+deletion_namespace_controller = 命名空间控制器
+deletion_namespace_discover = 发现资源类别
+deletion_namespace_answers =
+    { $count ->
+        [0] 所有 API 均有应答
+       *[other] { $count } 个 API 失败
+    }
+deletion_namespace_delete = 删除其中的对象
+deletion_namespace_objects_left =
+    { $count ->
+        [0] 已删完
+       *[other] 还剩 { $count } 个
+    }
+deletion_namespace_pods_left = 还剩 { $count } 个 Pod
+deletion_namespace_finalize = 移除 finalizer
+deletion_built_in_apis = 内置 API
+deletion_api_unavailable = 无应答
+deletion_operator = Operator
+deletion_operator_holds = 等待 { $object } 被删除
+deletion_operator_cleans = 正在为 { $object } 做清理
+deletion_operator_released = 未持有任何对象
+deletion_deployment_controller = Deployment 控制器
+deletion_rollout_pods =
+    { $limit ->
+        [surge] 全部 Pod
+       *[floor] 可用的 Pod
+    }
+deletion_rollout_bound =
+    { $limit ->
+        [surge] 最多 { $count } 个
+       *[floor] 至少 { $count } 个
+    }
+deletion_rollout_room =
+    { $count ->
+        [0] 不能再创建 Pod
+       *[other] 还能创建 { $count } 个
+    }
+deletion_rollout_spare =
+    { $count ->
+        [0] 没有多余的 Pod
+       *[other] 多出 { $count } 个
+    }
+deletion_rollout_limit = { $title }：{ $count } 个，{ $bound }。{ $verdict }
+
 ## The garbage collector
 
 deletion_collector = 垃圾收集器

@@ -164,7 +164,6 @@ node_rate_reason = { $cause ->
    *[idle] 没有等待中的节点。
     }
 node_legend_cached = 缓存中距上次续约
-node_legend_new_pod = 新 Pod
 nodes_no_zone = （无可用区）
 
 ## Labels

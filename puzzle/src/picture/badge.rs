@@ -6,7 +6,8 @@ use crate::program::Statement;
 use crate::report::{LineResult, MoveEvent, MoveReport};
 use crate::state::State;
 use kubeloupe_core::apiserver::Verb;
-use kubeloupe_engine::picture::{Drawing, Ink, Line, Pen, Rect, text_width};
+use kubeloupe_engine::picture::symbols::{Pill, REFUSAL, REQUEST};
+use kubeloupe_engine::picture::{Drawing, Rect};
 
 /// A badge that shows a request on its target.
 pub(super) struct RequestBadge {
@@ -103,25 +104,28 @@ impl Painter<'_> {
             Some(result) => format!("{} {result}", badge.text),
             None => badge.text.clone(),
         };
+        let pill = Pill::new(
+            &text,
+            13.0,
+            if badge.is_error && show_result {
+                REFUSAL
+            } else {
+                REQUEST
+            },
+        );
         let (width, height) = (
-            text_width(&text, 12.0) + 16.0,
-            if self.layout.is_narrow { 17.0 } else { 21.0 },
+            pill.width(),
+            if self.layout.is_narrow {
+                17.0
+            } else {
+                pill.height()
+            },
         );
         let x = (badge.target.x + badge.target.width - width - 4.0).max(2.0);
         let group = drawing.group(format!("request-{move_number}"), x, badge.target.y - height + 5.0);
         if let Some(sender_key) = badge.sender_key {
             group.enter_from(sender_key);
         }
-        let fill = if badge.is_error && show_result {
-            Ink::Deleted
-        } else {
-            Ink::Accent
-        };
-        group.rect(Rect::new(0.0, 0.0, width, height), height / 2.0, Some(fill), None);
-        group.text(
-            Line::new(&text, width / 2.0, height / 2.0 + 4.5, Ink::OnAccent)
-                .size(13.0)
-                .centred(),
-        );
+        pill.draw_in(group, Rect::new(0.0, 0.0, width, height));
     }
 }

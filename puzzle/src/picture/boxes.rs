@@ -6,7 +6,8 @@ use crate::game::Game;
 use crate::program::{Condition, Statement};
 use crate::state::{ObjectSnapshot, State};
 use kubeloupe_core::object::ObjectKey;
-use kubeloupe_engine::picture::{Group, Ink, Line, Pen, Rect, Stroke, Tone, fit, text_width};
+use kubeloupe_engine::picture::symbols::{ObjectSymbol, StateLabel, centred_line, draw_finalizer};
+use kubeloupe_engine::picture::{Group, Ink, Pen, Rect, Tone, fit, text_width};
 use kubeloupe_formats::text::Lang;
 
 /// The box that shows an object or a bucket.
@@ -16,7 +17,7 @@ pub(super) struct Card {
     pub name: String,
     /// The colour scheme.
     pub tone: Tone,
-    /// Drawn on the bottom border.
+    /// The states. A narrow box shows only the last one.
     pub tags: Vec<StyledText>,
     pub rows: Vec<StyledText>,
     /// Whether the last move changed it.
@@ -45,7 +46,7 @@ impl Card {
             kind: cluster.kind_name(key),
             name: cluster.text(key.name),
             tone: Tone::Gone,
-            rows: vec![styled_text(tr!(lang, card_deleted), Ink::Deleted)],
+            tags: vec![styled_text(tr!(lang, card_deleted), Ink::Virtual)],
             ..Card::default()
         }
     }
@@ -94,14 +95,14 @@ impl Card {
             object
                 .meta
                 .is_deleting()
-                .then(|| styled_text("Terminating", Ink::Deleted)),
-            is_stale.then(|| styled_text(tr!(lang, card_stale), Ink::Stuck)),
+                .then(|| styled_text("Terminating", Ink::Stuck)),
+            is_stale.then(|| styled_text(tr!(lang, card_stale), Ink::Deleted)),
         ];
         Card {
             kind: cluster.kind_name(object.key()),
             name: cluster.text(object.meta.name),
             tone: if object.meta.is_deleting() {
-                Tone::Stopping
+                Tone::Stuck
             } else {
                 Tone::Plain
             },
@@ -121,70 +122,34 @@ impl Card {
             format!("{panel_title}: {}", accessible_text.join(", ")),
         );
 
-        let is_gone = self.tone == Tone::Gone;
-        let (fill, border) = self.tone.colours();
-        let border = match self.is_changed {
-            true => Stroke::new(Ink::Accent, 2.5),
-            false => Stroke::new(border, 1.5).dashed(if is_gone { 4.0 } else { 0.0 }),
+        let metrics = layout.metrics;
+        let rect = Rect {
+            height: metrics.box_height(self.rows.len()),
+            ..slot
         };
-        let height = slot.height
-            + self.rows.len() as f64 * layout.row_height
-            + if self.tags.is_empty() { 4.0 } else { 10.0 };
-        group.rect(Rect { height, ..slot }, 9.0, fill, Some(border));
-        let inset = if layout.is_narrow { 6.0 } else { 12.0 };
-        let (x, max_width, font_size) = (slot.x + inset, slot.width - 2.0 * inset, layout.font_size);
-        // `fit` shortens text to a width. It assumes a wider font than the usual ones, so pass it a smaller font size.
-        let shorten = |text: &str, font_size: f64, max_width| fit(text, font_size * 0.92, max_width);
-        let name_line = |text, x, y, font_size| Line {
-            struck: is_gone,
-            ..Line::new(text, x, y, Ink::Text).size(font_size).bold()
-        };
-        if layout.is_narrow {
-            let kind = shorten(&self.kind, font_size, max_width * 0.55);
-            let name = shorten(
-                &self.name,
-                font_size * 1.1,
-                max_width - text_width(&kind, font_size * 0.92) - 4.0,
-            );
-            group.text(Line::new(&kind, x, slot.y + 19.0, Ink::Heading).size(font_size));
-            group.text(name_line(&name, x + max_width, slot.y + 19.0, font_size).right());
-        } else {
-            let name = shorten(&self.name, 17.0 * 1.14, max_width);
-            group.text(
-                Line::new(
-                    &shorten(&self.kind, font_size, max_width),
-                    x,
-                    slot.y + 23.0,
-                    Ink::Heading,
-                )
-                .size(font_size),
-            );
-            group.text(name_line(&name, x, slot.y + 44.0, 17.0));
-        }
+        let mut symbol = ObjectSymbol::new(&self.kind, &self.name, self.tone);
+        symbol.is_marked = self.is_changed;
+        let states = Vec::from_iter(self.tags.iter().map(|tag| tag.text.as_str())).join(" · ");
+        symbol.state = self.tags.last().map(|tag| {
+            let fits = text_width(&states, 1.1 * metrics.font_size) < slot.width - 60.0;
+            StateLabel::new(if fits { &states } else { &tag.text }, tag.ink, None)
+        });
+        symbol.draw(group, rect, metrics);
         for (index, row) in self.rows.iter().enumerate() {
-            let y = slot.y + slot.height + index as f64 * layout.row_height;
-            let text = shorten(&row.text, 13.0, max_width);
+            let (area, size) = (metrics.row(rect, index), metrics.font_size);
             if row.is_finalizer {
-                let width = (text_width(&text, 13.0) + 10.0).min(max_width + 6.0);
-                group.rect(
-                    Rect::new(x - 3.0, y - 1.0, width, layout.row_height - 2.0),
-                    5.0,
-                    Some(Ink::Sunk),
-                    None,
-                );
+                draw_finalizer(group, area, &row.text, size);
+            } else {
+                // `fit` assumes a wider font than the usual ones.
+                let text = fit(&row.text, 0.92 * size, area.width);
+                group.text(centred_line(
+                    &text,
+                    area.x + 2.0,
+                    area.y + area.height / 2.0,
+                    size,
+                    row.ink,
+                ));
             }
-            group.text(Line::new(&text, x, y + layout.row_height / 2.0 + 3.0, row.ink).size(13.0));
-        }
-        let mut left = slot.x + 6.0;
-        for tag in &self.tags {
-            let (width, y) = (text_width(&tag.text, 12.5) + 10.0, slot.y + height - 9.0);
-            group.rect(Rect::new(left, y, width, 18.0), 5.0, Some(tag.ink), None);
-            group.text(
-                Line::new(&tag.text, left + width / 2.0, y + 13.5, Ink::OnAccent)
-                    .size(13.0)
-                    .centred(),
-            );
-            left += width + 4.0;
         }
     }
 }

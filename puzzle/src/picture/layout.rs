@@ -1,5 +1,6 @@
 //! Where the parts of the picture are. Nothing here depends on the state, so the parts stay in place during a run.
 
+use kubeloupe_engine::picture::symbols::BoxMetrics;
 use kubeloupe_engine::picture::{Point, Rect};
 use serde::Deserialize;
 
@@ -30,6 +31,7 @@ pub(super) struct Layout {
     pub font_size: f64,
     pub row_height: f64,
     pub padding: f64,
+    pub metrics: BoxMetrics,
     /// The height of a box that has only a kind and a name.
     pub heading_height: f64,
     /// The distance from the top of a panel to its first box.
@@ -52,14 +54,22 @@ impl Layout {
     pub(super) fn new(viewport: Viewport, content: ContentSize) -> Self {
         let width = viewport.width.clamp(280.0, 4000.0);
         let is_narrow = width < NARROW_WIDTH;
-        let (font_size, row_height, padding, heading_height, mut top_margin, spacing) = match is_narrow {
-            true => (13.0, 17.0, 6.0, 24.0, 36.0, 24.0),
-            false => (14.0, 22.0, 14.0, 54.0, 58.0, 28.0),
+        let (font_size, row_height, padding, metrics, mut top_margin, spacing) = match is_narrow {
+            true => (13.0, 17.0, 6.0, BoxMetrics::new(13.0, 13.0, true), 36.0, 14.0),
+            false => (
+                14.0,
+                22.0,
+                14.0,
+                BoxMetrics::new(13.0, 16.0, width < 760.0),
+                58.0,
+                28.0,
+            ),
         };
-        let object_space = heading_height + content.object_rows as f64 * row_height + 6.0 + spacing;
-        let child_space = heading_height + row_height + 6.0 + spacing;
+        let heading_height = metrics.box_height(0);
+        let object_space = metrics.box_height(content.object_rows) + spacing;
+        let child_space = metrics.box_height(1) + spacing;
         let boxes_height =
-            top_margin + object_space + content.child_count as f64 * child_space - spacing + padding + 10.0;
+            top_margin + object_space + content.child_count as f64 * child_space - spacing + padding;
         let memory_height = content.memory_rows as f64 * row_height + 14.0;
         let has_cloud = content.bucket_count > 0;
         let (api_panel, cache_panel, cloud_panel, memory, oldest_event, event_offset, height);
@@ -135,6 +145,7 @@ impl Layout {
             font_size,
             row_height,
             padding,
+            metrics,
             heading_height,
             top_margin,
             object_space,

@@ -12,6 +12,9 @@ use crate::report::MoveReport;
 use crate::state::{ObjectSnapshot, State};
 use boxes::{Card, StyledText};
 use kubeloupe_core::object::{Object, Time};
+use kubeloupe_engine::picture::symbols::{
+    Glyph, WATCH_EVENT, darken, draw_actor, draw_actor_title, draw_arrowhead, draw_server, draw_well,
+};
 use kubeloupe_engine::picture::{
     Clip, Drawing, Ink, Line, PathSegment, Pen, Point, Rect, Stroke, Tone, Transition, fit, text_width,
 };
@@ -145,17 +148,22 @@ impl<'a> Painter<'a> {
         for (panel_key, panel, title) in panels {
             let Some(panel) = panel else { continue };
             let group = drawing.group(panel_key, 0.0, 0.0);
-            group.rect(panel, 12.0, Some(Ink::Panel), Some(Stroke::new(Ink::Line, 1.5)));
-            let font_size = if layout.is_narrow { 13.0 } else { 16.0 };
-            let title_position = Point::new(
+            let size = if layout.is_narrow { 13.0 } else { 16.0 };
+            let start = Point::new(
                 panel.x + layout.padding + 3.0,
-                panel.y + layout.padding + font_size,
+                panel.y + layout.padding + 0.65 * size,
             );
-            group.text(
-                Line::new(title, title_position.x, title_position.y, Ink::Text)
-                    .size(font_size)
-                    .bold(),
-            );
+            if panel_key == "cache" {
+                draw_actor(group, panel);
+                draw_actor_title(group, Glyph::GEAR, title, start, size);
+            } else {
+                draw_server(group, panel);
+                group.text(
+                    Line::new(title, start.x, start.y + 0.35 * size, Ink::Text)
+                        .size(size)
+                        .bold(),
+                );
+            }
         }
         for (panel_key, panel, snapshots, previous_snapshots) in [
             (
@@ -269,7 +277,11 @@ impl<'a> Painter<'a> {
             .map(|(name, value)| format!("{name}: {}", value.text))
             .collect();
         group.describe("", accessible_text.join(self.lang.comma()));
-        group.rect(area, 8.0, Some(Ink::Sunk), None);
+        match layout.is_narrow {
+            true => draw_actor(group, area),
+            false => draw_well(group, area, false),
+        }
+        darken(std::slice::from_mut(group));
         for (index, (name, StyledText { text, ink, .. })) in rows.iter().enumerate() {
             let y = area.y + 4.0 + layout.row_height * (index + 1) as f64 - 3.0;
             let max_width = area.width - 22.0 - text_width(name, font_size);
@@ -291,7 +303,7 @@ impl<'a> Painter<'a> {
         let (layout, cluster) = (&self.layout, &self.game.level.cluster);
         let (first_event, watch_label) = (layout.oldest_event, tr!(self.lang, watch_label));
         let group = drawing.group("watch", 0.0, 0.0);
-        let (line, arrowhead) = if layout.is_narrow {
+        let (line, (tip, direction)) = if layout.is_narrow {
             let (left, right) = (
                 layout.api_panel.x + 24.0,
                 layout.cache_panel.x + layout.cache_panel.width - 24.0,
@@ -306,14 +318,7 @@ impl<'a> Painter<'a> {
                     .size(13.0)
                     .right(),
             );
-            (
-                line,
-                [
-                    (right, top + 1.0),
-                    (right - 5.0, top + 10.0),
-                    (right + 5.0, top + 10.0),
-                ],
-            )
+            (line, (Point::new(right, top + 1.0), (0.0, -1.0)))
         } else {
             let (y, end) = (first_event.y - 16.0, layout.cache_panel.x - 2.0);
             group.text(
@@ -328,7 +333,7 @@ impl<'a> Painter<'a> {
             );
             (
                 vec![(first_event.x, y), (end - 8.0, y)],
-                [(end, y), (end - 10.0, y - 5.0), (end - 10.0, y + 5.0)],
+                (Point::new(end, y), (1.0, 0.0)),
             )
         };
         group.path(
@@ -336,7 +341,7 @@ impl<'a> Painter<'a> {
             None,
             Some(Stroke::new(Ink::Kind, 1.5).dashed(4.0)),
         );
-        group.path(&polyline(&arrowhead), Some(Ink::Kind), None);
+        draw_arrowhead(group, tip, direction, Ink::Kind);
 
         for (index, (change, ObjectSnapshot { object, .. })) in state.pending_events.iter().enumerate().rev()
         {
@@ -355,15 +360,15 @@ impl<'a> Painter<'a> {
                 "",
                 tr!(self.lang, watch_event_description, change = change, kind = kind),
             );
-            let border = Stroke::new(Ink::Waiting, if index == 0 { 2.0 } else { 1.0 });
+            let border = Stroke::new(Ink::Panel, 1.0);
             group.rect(
                 Rect {
                     x: 0.0,
                     y: 0.0,
                     ..first_event
                 },
-                8.0,
-                Some(Ink::WaitingBg),
+                12.0,
+                Some(WATCH_EVENT.1),
                 Some(border),
             );
             let lines = if layout.is_narrow {
@@ -378,7 +383,7 @@ impl<'a> Painter<'a> {
             for (row, text) in lines.iter().enumerate() {
                 let (text, y) = (fit(text, 12.0, first_event.width - 4.0), 17.0 + 17.0 * row as f64);
                 group.text(
-                    Line::new(&text, first_event.width / 2.0, y, Ink::Text)
+                    Line::new(&text, first_event.width / 2.0, y, WATCH_EVENT.0)
                         .size(13.0)
                         .centred(),
                 );

@@ -96,6 +96,8 @@ export interface Group {
   readonly movable?: boolean,
   /** For a line or its label, the keys of the groups at the start and at the end of the line. */
   readonly ends?: [string, string],
+  /** Whether the group lies on an actor's panel, where each colour has its value for a dark background. */
+  readonly dark?: boolean,
 }
 
 /** A colour, named after its CSS custom property. */
@@ -115,6 +117,8 @@ export interface Keyframe {
   readonly position: number,
   /** The virtual time, in seconds. */
   readonly seconds: number,
+  /** The caption of the key event that this drawing shows, if any. A scrubber stops here. */
+  readonly event?: string,
 }
 
 /** The text of a scenario and of the files that it names. */

@@ -32,7 +32,9 @@ test("the manual's images are stills of their scenarios, whose claims hold", asy
     assertGenerated(`docs/figures/${name}.svg`, svg);
   }
   const used = new Set(pages.flatMap(links).filter((link) => link.endsWith(".svg")));
-  assert.deepEqual([...used].sort(), sources.map(([name]) => `figures/${name}.svg`).sort());
+  // A test of the engine draws the sheet of symbols.
+  const names = [...sources.map(([name]) => name), "symbols"];
+  assert.deepEqual([...used].sort(), names.map((name) => `figures/${name}.svg`).sort());
   for (const scenario of list("docs/figures", ".yaml")) await node([program, "run", path(scenario)]);
 });
 

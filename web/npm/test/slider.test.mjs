@@ -1,4 +1,4 @@
-// Sliders, results and replays in the element, under a strict Content Security Policy.
+// Sliders, results and the scrubber in the element, under a strict Content Security Policy.
 import assert from "node:assert/strict";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -25,7 +25,7 @@ lesson:
       why: Each node has one Pod.
     - say: Both Pods are gone.
     - say: Fail more nodes.
-      goals: [{ say: Stop the evictions, never: evicted }]
+      goals: [{ say: The evictions stop, never: evicted }]
       slider:
         label: Failed nodes
         values: [1, 2, { value: 3, say: "The rate is <b>0</b>." }, 4]
@@ -80,14 +80,14 @@ test("a figure's slider loads its values on demand, and needs no engine", async 
   assert.deepEqual(await bars(), ["1: 1", "2: 2", "3: 0", "4: 4"]);
   assert.equal(await player.locator(".threshold").textContent(), "Threshold");
   assert.equal(await player.locator(".goals li").getAttribute("data-met"), "true");
-  assert.equal(await player.locator(".goals li").textContent(), "Stop the evictions (3)");
+  assert.equal(await player.locator(".goals").textContent(), "Find a value at which…The evictions stop Found at 3");
   assert.doesNotMatch(site.requests.join(), /wasm|player/);
 });
 
 test("the engine draws a value whose file is missing, and text that the reader types", async (t) => {
   const files = { "/figures/zones.json": FILES["/figures/zones.json"] };
   const { page, player } = await open(t, 'lesson="figures/zones.json" step="2"', { files });
-  await player.getByRole("slider").press("End");
+  await player.getByRole("slider", { name: "Failed nodes" }).press("End");
   await player.locator(".picture", { hasText: "Full disruption" }).waitFor();
   await player.locator(".next").click();
   const field = player.getByRole("textbox", { name: "Node" });
@@ -101,20 +101,51 @@ test("the engine draws a value whose file is missing, and text that the reader t
 
 test("Check plays the result before the explanation, and the motion can be paused and replayed", async (t) => {
   const { page, player } = await open(t, 'lesson="figures/zones.json"', { reducedMotion: "no-preference" });
-  const [control, clock] = [player.locator(".replay"), () => player.locator(".clock").textContent()];
+  const [control, clock] = [player.locator(".play"), () => player.locator(".clock").textContent()];
   await player.locator(".options button").last().click();
   assert.equal(await control.getAttribute("aria-disabled"), "true");
   // One task, so that the motion cannot end between the two clicks.
-  await player.evaluate((one) => [".next", ".replay"].map((button) => one.querySelector(button).click()));
+  await player.evaluate((one) => [".next", ".play"].map((button) => one.querySelector(button).click()));
   const paused = await clock();
   await page.waitForTimeout(200);
-  assert.deepEqual([await clock(), await control.textContent()], [paused, "Play"]);
+  assert.deepEqual([await clock(), await control.getAttribute("aria-label")], [paused, "Play"]);
   assert.equal(await player.locator("[data-result]").count(), 0);
   await control.click();
   await player.locator('.feedback[data-result="right"]').waitFor();
-  assert.deepEqual([await clock(), await control.textContent()], ["6 min", "Replay"]);
+  assert.deepEqual([await clock(), await control.getAttribute("aria-label")], ["6 min", "Play this step again"]);
   await control.click();
   await player.locator(".clock", { hasNotText: "6 min" }).waitFor();
-  await player.locator(".replay", { hasText: "Replay" }).waitFor();
+  await player.getByRole("button", { name: "Play this step again" }).waitFor();
   assert.equal(await clock(), "6 min");
+});
+
+test("the scrubber rests at each key event, and names it in place of the caption", async (t) => {
+  const { page, player, picture } = await open(t, 'lesson="figures/zones.json"');
+  const [scrubber, event] = [player.getByRole("slider", { name: "Events of this step" }), player.locator(".event")];
+  assert.ok(await scrubber.isDisabled());
+  await player.locator(".next").click();
+  const [end, names] = [await picture(), []];
+  await scrubber.press("Home");
+  assert.equal(await player.locator(".clock").textContent(), "0 s");
+  while (await event.isVisible()) {
+    names.push(await event.textContent());
+    assert.equal(await scrubber.getAttribute("aria-valuetext"), names.at(-1));
+    assert.equal(await player.locator(".caption").evaluate((one) => getComputedStyle(one).opacity), "0");
+    await scrubber.press("ArrowRight");
+  }
+  assert.match(names.join("|"), /^Before this step\|.*zone-b-01.*Unknown.*\|.*taint/);
+  assert.equal(await picture(), end);
+  await scrubber.click({ position: { x: 4, y: 18 } });
+  assert.notEqual(await picture(), end);
+  await assertAccessible(page);
+  await player.locator(".next").click();
+  assert.deepEqual([await picture(), await player.getAttribute("data-page")], [end, "0"]);
+});
+
+test("during a long motion, the current event is shown until the caption is true", async (t) => {
+  const { player } = await open(t, 'src="figures/zones.json" controls="figure"', { reducedMotion: "no-preference" });
+  await player.locator(".next").click();
+  await player.locator(".event", { hasText: /taint/ }).waitFor();
+  await player.locator(".feedback").waitFor();
+  assert.ok(await player.locator(".event").isHidden());
 });

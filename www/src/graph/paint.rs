@@ -91,7 +91,6 @@ fn visible_edges(scene: &Scene, styles: &Styles, region: Region) -> Vec<(EdgeSty
             first.y += styles.boxes[owner].node.extra_height();
         } else if last.y < first.y {
             last.y += styles.boxes[dependent].node.extra_height();
-            first.y -= styles.boxes[owner].node.tag_height();
         }
         let length = (first.x - last.x).hypot(first.y - last.y) * region.scale;
         (length >= MIN_EDGE_LENGTH).then_some((style, line, owner == dependent))
@@ -110,7 +109,7 @@ fn paint_box(label: &Label, rect: Rect, style: &BoxStyle, scale: f64, pen: &mut 
             Some(Stroke::new(Ink::Border, (0.7 / scale).max(1.0))),
         );
     }
-    style.node.draw(label, rect, scale, pen);
+    style.node.draw_with_pod(label, style.pod, rect, scale, pen);
     paint_shares(rect, style, 1.0, pen);
     if let Some((_, count)) = style.counts().find(|&(mark, _)| readable && mark == style.mark) {
         let (x, y) = (rect.x + rect.width - 22.0, rect.y + 18.0);
@@ -126,7 +125,12 @@ fn paint_box(label: &Label, rect: Rect, style: &BoxStyle, scale: f64, pen: &mut 
             pen,
         );
     } else if style.node.tone != Tone::Doomed || style.node.tag.is_none() {
-        let y = if label.compact { rect.height / 2.0 } else { 14.0 };
+        // A state has the top right corner.
+        let y = match style.node.tag {
+            _ if label.compact => rect.height / 2.0,
+            Some(_) => 30.0,
+            None => 14.0,
+        };
         paint_mark(
             style.mark,
             Point::new(rect.x + rect.width - 14.0, rect.y + y),

@@ -5,6 +5,7 @@ use crate::cluster::{Catalog, Mark, ObjectId, ObjectStatus, Outcomes, StuckState
 use kubeloupe_core::object::Object;
 use kubeloupe_core::sim::{Effect, Item, World};
 use kubeloupe_engine::events::EdgeStates;
+use kubeloupe_engine::picture::symbols::PodSymbol;
 use kubeloupe_engine::picture::{EdgeStyle, NodeStyle, ReferenceStatus, Tone};
 use kubeloupe_formats::text::Lang;
 use std::collections::{BTreeMap, BTreeSet};
@@ -23,6 +24,7 @@ pub struct Styles {
 #[derive(Debug)]
 pub struct BoxStyle {
     pub node: NodeStyle,
+    pub(super) pod: Option<PodSymbol>,
     /// The forecast. For a group, the most frequent outcome.
     pub mark: Mark,
     pub(super) total: usize,
@@ -36,6 +38,7 @@ impl BoxStyle {
         let counts = Default::default();
         BoxStyle {
             node,
+            pod: None,
             mark,
             total,
             counts,
@@ -95,7 +98,14 @@ impl Styling<'_> {
                     Mark::Untouched,
                 ),
             };
-            BoxStyle::new(node, mark, item.total)
+            let pod = match item.node {
+                Node::Object(id) => self.stored(id).and_then(PodSymbol::of),
+                Node::Group(_) => None,
+            };
+            BoxStyle {
+                pod,
+                ..BoxStyle::new(node, mark, item.total)
+            }
         });
         let mut boxes: Vec<BoxStyle> = boxes.collect();
         self.count_outcomes(graph, &mut boxes);

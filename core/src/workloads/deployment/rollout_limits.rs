@@ -42,6 +42,16 @@ pub(super) fn resolve_rollout_limits(names: &Names, spec: &DeploymentSpec) -> Ro
     }
 }
 
+/// The fewest Pods that a rolling update keeps available, and the most that it runs. `None` for another strategy.
+#[doc(hidden)]
+pub fn rolling_update_bounds(names: &Names, spec: &DeploymentSpec) -> Option<(i32, i32)> {
+    let limits = resolve_rollout_limits(names, spec);
+    (spec.strategy.kind == StrategyKind::RollingUpdate).then_some((
+        spec.replicas.saturating_sub(limits.max_unavailable),
+        spec.replicas.saturating_add(limits.max_surge),
+    ))
+}
+
 /// `NewRSNewReplicas` (DP-7): the next size of the new ReplicaSet. `current` is its size, and `total` is the sum over
 /// all ReplicaSets.
 pub(super) fn new_replica_set_size(

@@ -7,7 +7,7 @@ use crate::text::short_kind;
 use kubeloupe_core::apiserver::{Change, Verb};
 use kubeloupe_core::gc::{GraphChangeKind, Identity};
 use kubeloupe_core::object::{Name, ObjectKey, Time};
-use kubeloupe_core::sim::{ActionKind, Actor, Call, Effect, Item, QueueName, World};
+use kubeloupe_core::sim::{Action, ActionKind, Actor, Agent, Call, Effect, Item, QueueName, World};
 
 /// The maximum number of items that are examined in each queue. This bounds the work for a drawing in a large
 /// cluster.
@@ -125,6 +125,8 @@ pub(super) struct Request {
     pub sender: Actor,
     /// The name of the built-in controller, where `sender` does not identify it.
     pub controller: Option<&'static str>,
+    /// The finalizer that an operator removes.
+    pub finalizer: Option<Name>,
     /// Whether it is a DELETE without a propagation policy, which kubectl never sends.
     pub omits_policy: bool,
     pub verb: &'static str,
@@ -240,6 +242,10 @@ impl Activity {
             Some(ActionKind::Sync { controller, .. }) => Some(controller),
             _ => None,
         };
+        let finalizer = match step.action {
+            Some(&Action::Wake(Agent::Finalizer { finalizer, .. })) => Some(finalizer),
+            _ => None,
+        };
         let omits_policy = matches!(&call.request.verb, Verb::Delete(options) if options.policy.is_none());
         for target in targets {
             // A failed request, such as a conflict, does not replace a successful one to the same object.
@@ -259,6 +265,7 @@ impl Activity {
                     call.by
                 },
                 controller,
+                finalizer,
                 omits_policy,
                 verb: http_method(&call.request.verb),
                 code: call.response.code,

@@ -3,9 +3,10 @@
 //! `select` and `model` choose the objects, and `layout` places them. `state` reads one step of the simulation, which
 //! `draw` turns into a drawing. `motion` derives the states between two steps. [`DeletionPicture`] does this for a
 //! live run, and `story` for the finished run of a figure or lesson. `details` adds the text that only figures and
-//! lessons show, and `symptoms` removes what would give an incident away.
+//! lessons show, `actors` the other controllers, and `symptoms` removes what would give an incident away.
 
 mod activity;
+mod actors;
 mod containers;
 mod details;
 mod draw;

@@ -1,18 +1,28 @@
 //! The boxes and edges of a whole run. They are the same at every step, so the layout is stable.
 
+use super::actors::ActorKind;
 use super::select::is_omitted_by_default;
 use crate::events::{KeySteps, ObjectRecord, finalizers};
+use crate::picture::symbols::finalizer_width;
 use crate::picture::text_width;
 use crate::text::short_uid;
 use kubeloupe_core::Map;
-use kubeloupe_core::controllers::kinds::{CLAIM, NAMESPACE, NODE, POD, VOLUME};
-use kubeloupe_core::object::{Facts, Name, ObjectKey, OwnerReference};
+use kubeloupe_core::controllers::kinds::{API_SERVICE, CLAIM, NAMESPACE, NODE, POD, SERVICE, VOLUME};
+use kubeloupe_core::object::{Facts, Name, ObjectKey, OwnerReference, StrategyKind};
 use kubeloupe_core::sim::World;
 use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_formats::reference::ObjectRef;
 
 /// The width of a countdown or a status at a font size of 1.
 const STATUS_WIDTH_EM: f64 = 8.6;
+
+/// The width of a state such as "will be deleted" at a font size of 1.
+const STATE_WIDTH_EM: f64 = 7.7;
+
+/// The width of a finalizer's row at a font size of 1.
+pub(super) fn row_width_em(finalizer: &str) -> f64 {
+    (finalizer_width(finalizer, 12.0) - 4.0) / 12.0
+}
 
 const OBJECT_PREFIX: &str = "object:";
 
@@ -28,7 +38,10 @@ pub(super) struct Entity {
     /// The simulation step from which it is drawn.
     pub first_position: usize,
     pub is_namespace: bool,
+    pub is_node: bool,
     pub is_volume: bool,
+    /// Whether it is a Pod of a rolling update, which is drawn as a circle alone.
+    pub is_replica: bool,
     /// Whether the picture needs to show its namespace.
     pub shows_namespace: bool,
     /// The text rows with its namespace and UID, where the name alone is ambiguous.
@@ -37,11 +50,21 @@ pub(super) struct Entity {
     pub text_row_count: usize,
     /// The width of the longest row at a font size of 1.
     pub text_row_width_em: f64,
+    /// The width of the longest state, such as Terminating, at a font size of 1.
+    pub state_width_em: f64,
 }
 
 impl Entity {
     pub(super) fn uid_text(&self) -> &str {
         &self.id[OBJECT_PREFIX.len()..]
+    }
+
+    fn add_note(&mut self, note: Option<String>) {
+        if let Some(note) = note {
+            self.text_row_count += 1;
+            self.text_row_width_em = self.text_row_width_em.max(text_width(&note, 1.0));
+            self.notes.push(note);
+        }
     }
 
     /// The name, with the namespace if that is shown.
@@ -93,6 +116,9 @@ pub(super) struct Model {
     pub edges: Vec<Edge>,
     /// Whether there is a reference without `blockOwnerDeletion` (index 0), and one with it (index 1).
     pub reference_types_present: [bool; 2],
+    /// The Deployment whose rolling update is drawn.
+    pub rollout: Option<usize>,
+    pub actors: Vec<ActorKind>,
     preview: Preview,
     records: Vec<ObjectRecord>,
     by_uid: Map<Name, usize>,
@@ -122,10 +148,12 @@ impl Model {
                 key: Some(object.key()),
                 first_position: *position,
                 is_namespace: is_kind(NAMESPACE),
+                is_node: is_kind(NODE),
                 is_volume: is_kind(VOLUME),
+                state_width_em: STATE_WIDTH_EM,
                 text_row_count: finalizers(object).count() + extra_rows,
                 text_row_width_em: finalizer_names
-                    .map(|name| text_width(name, 1.0))
+                    .map(row_width_em)
                     .fold(extra_rows as f64 * STATUS_WIDTH_EM, f64::max),
                 ..Entity::default()
             });
@@ -143,6 +171,7 @@ impl Model {
         model.add_api_edges();
         model.add_effect_edges();
         model.add_notes(world);
+        model.add_rollout(world, &records);
         Some(Model { records, ..model })
     }
 
@@ -285,7 +314,7 @@ impl Model {
             // Reserve a row for `foregroundDeletion`, which any owner can get.
             let owner = &mut self.entities[owner];
             owner.text_row_count = owner.text_row_count.max(1);
-            owner.text_row_width_em = owner.text_row_width_em.max(text_width("foregroundDeletion", 1.0));
+            owner.text_row_width_em = owner.text_row_width_em.max(row_width_em("foregroundDeletion"));
         }
     }
 
@@ -320,6 +349,15 @@ impl Model {
         }
         if let Some(node) = record.node() {
             add_edges_to(Relation::Runs, NODE, Name::EMPTY, cluster.names.text(node));
+        }
+        if cluster.is_kind(record.object.kind, API_SERVICE) {
+            let service = &world.fields(&record.object)["spec"]["service"];
+            let namespace = service["namespace"]
+                .as_str()
+                .and_then(|name| cluster.names.find(name));
+            if let Some((namespace, name)) = namespace.zip(service["name"].as_str()) {
+                add_edges_to(Relation::Uses, SERVICE, namespace, name);
+            }
         }
         for name in &record.storage_names {
             match record.node() {
@@ -373,6 +411,11 @@ impl Model {
 
     /// Whether `from` is `to`, or a path of edges leads there.
     fn leads_to(&self, from: usize, to: usize) -> bool {
+        self.reachable_from(from).contains(&to)
+    }
+
+    /// An entity, and those to which a path of edges leads from it.
+    pub(super) fn reachable_from(&self, from: usize) -> Vec<usize> {
         let (mut reached, mut next) = (vec![from], 0);
         while let Some(&entity) = reached.get(next) {
             for edge in self.edges.iter().filter(|edge| edge.from == entity) {
@@ -382,7 +425,45 @@ impl Model {
             }
             next += 1;
         }
-        reached.contains(&to)
+        reached
+    }
+
+    /// Finds a Deployment that has Pods in more than one ReplicaSet during the run, and notes the ReplicaSets' images.
+    fn add_rollout(&mut self, world: &World, records: &[ObjectRecord]) {
+        let is_rolling = |record: &&ObjectRecord| matches!(&record.object.facts, Facts::Deployment(facts) if facts.spec.strategy.kind == StrategyKind::RollingUpdate);
+        let mut deployments = records
+            .iter()
+            .filter(is_rolling)
+            .map(|record| self.by_uid[&record.object.meta.uid]);
+        let has_pods = |&replica_set: &usize| self.dependents(replica_set).next().is_some();
+        let deployment =
+            deployments.find(|&deployment| self.dependents(deployment).filter(has_pods).count() > 1);
+        if deployment.is_none() || self.preview.target.is_some() {
+            return;
+        }
+        (self.rollout, self.actors) = (deployment, vec![ActorKind::DeploymentController]);
+        for record in records {
+            let index = self.by_uid[&record.object.meta.uid];
+            let owner = self.first_owner(index);
+            let is_replica = owner.and_then(|owner| self.first_owner(owner)) == self.rollout
+                && self.edges.iter().all(|edge| edge.from != index);
+            let entity = &mut self.entities[index];
+            entity.is_replica = is_replica;
+            if let Facts::ReplicaSet(facts) = &record.object.facts
+                && owner == self.rollout
+            {
+                let template = world
+                    .cluster()
+                    .names
+                    .template_json(&facts.spec.template)
+                    .unwrap_or_default();
+                let image = template["spec"]["containers"][0]["image"].as_str();
+                let note = image
+                    .and_then(|image| image.rsplit('/').next())
+                    .map(|image| format!("image: {image}"));
+                entity.add_note(note.filter(|note| !entity.notes.contains(note)));
+            }
+        }
     }
 
     /// Fills in [`Entity::notes`].
@@ -392,7 +473,6 @@ impl Model {
         for index in 0..self.entities.len() {
             let Entity { uid, object_ref, .. } = &self.entities[index];
             let others = || self.entities.iter().map(|other| &other.object_ref);
-            let mut notes = Vec::new();
             let is_in_other_namespace =
                 |other: &ObjectRef| !other.namespace.is_empty() && other.namespace != object_ref.namespace;
             let has_namespace_box = (0..self.entities.len())
@@ -400,19 +480,14 @@ impl Model {
             let shows_namespace = !object_ref.namespace.is_empty()
                 && !has_namespace_box
                 && (has_cluster_scoped_target || others().any(is_in_other_namespace));
-            if shows_namespace {
-                notes.push(format!("ns: {}", object_ref.namespace));
-            }
-            if others().filter(|&other| other == object_ref).count() > 1 {
-                notes.push(format!("uid: {}", short_uid(world.cluster().names.text(*uid))));
-            }
+            let is_ambiguous = others().filter(|&other| other == object_ref).count() > 1;
+            let notes = [
+                shows_namespace.then(|| format!("ns: {}", object_ref.namespace)),
+                is_ambiguous.then(|| format!("uid: {}", short_uid(world.cluster().names.text(*uid)))),
+            ];
             let entity = &mut self.entities[index];
-            entity.text_row_count += notes.len();
-            entity.text_row_width_em = notes
-                .iter()
-                .map(|note| text_width(note, 1.0))
-                .fold(entity.text_row_width_em, f64::max);
-            (entity.notes, entity.shows_namespace) = (notes, shows_namespace);
+            entity.shows_namespace = shows_namespace;
+            notes.into_iter().for_each(|note| entity.add_note(note));
         }
     }
 }

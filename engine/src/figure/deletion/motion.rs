@@ -161,7 +161,15 @@ impl<'a> KeyframePlan<'a> {
         if idle_time < MIN_IDLE_INTERVAL {
             return;
         }
-        self.add_keyframe(self.current.between_steps(), FADE_OUT_MS);
+        // The fade belongs to the idle period, so that a scrubber stops at the previous step before it.
+        let time = self.current.time + Duration::from_millis(1);
+        self.add_keyframe(
+            State {
+                time,
+                ..self.current.between_steps()
+            },
+            FADE_OUT_MS,
+        );
         let transition = match self.current.has_countdown() {
             true => Transition::for_idle_period(idle_time),
             false => Transition::Elapse(TRAVEL_MS),

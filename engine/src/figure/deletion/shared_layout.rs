@@ -38,6 +38,7 @@ impl SharedLayout {
         for (entity, &index) in own.borrow().entities.iter().zip(&indexes) {
             let shared = &mut template.borrow_mut().entities[index];
             shared.text_row_count = shared.text_row_count.max(entity.text_row_count);
+            shared.state_width_em = shared.state_width_em.max(entity.state_width_em);
             shared.text_row_width_em = shared.text_row_width_em.max(entity.text_row_width_em);
         }
         self.template.replace(template);
@@ -57,9 +58,6 @@ impl SharedLayout {
         let mut layout = Layout::clone(&layout);
         let graph = &mut layout.graph;
         graph.placements = indexes.iter().map(|&index| graph.placements[index]).collect();
-        graph.namespace_border = (graph.namespace_border).and_then(|(namespace, border)| {
-            Some((indexes.iter().position(|&index| index == namespace)?, border))
-        });
         layout.into()
     }
 }
@@ -77,5 +75,6 @@ fn find_in_template(model: &Model, template: &Model) -> Option<Vec<usize>> {
         let ends = (indexes[edge.from], indexes[edge.to]);
         template.edges.iter().any(|other| (other.from, other.to) == ends)
     };
-    model.edges.iter().all(has_edge).then_some(indexes)
+    let has_actors = model.actors.iter().all(|actor| template.actors.contains(actor));
+    (has_actors && model.edges.iter().all(has_edge)).then_some(indexes)
 }

@@ -2,11 +2,13 @@
 
 use super::Step;
 use super::activity::{Activity, QueueItem, read_queues};
+use super::actors::{ActorStates, Rollout};
 use super::memory::Memory;
 use super::model::{Entity, Model, Relation};
 use super::select::is_unavailable_api;
 use crate::events::{EdgeState, finalizers};
 use crate::picture::Tone;
+use crate::picture::symbols::PodSymbol;
 use kubeloupe_core::object::{ConditionStatus, Duration, Facts, Name, Object, Time};
 use kubeloupe_core::sim::{Agent, World};
 
@@ -57,6 +59,7 @@ pub(super) struct ObjectState {
     pub presence: Presence,
     /// Selects the colours of the object's box.
     pub tone: Tone,
+    pub pod: Option<PodSymbol>,
     /// `Terminating`, `NotReady` or `Unavailable`.
     pub status: Option<&'static str>,
     /// Whether the garbage collector has a virtual node for it.
@@ -85,6 +88,7 @@ pub(super) struct State {
     pub activity: Activity,
     /// Empty unless the garbage collector is drawn as a control loop.
     pub memory: Memory,
+    pub actors: ActorStates,
 }
 
 impl State {
@@ -125,6 +129,10 @@ impl State {
             }),
             activity: Activity::read(model, step, &is_shown),
             memory: Memory::default(),
+            actors: ActorStates {
+                rollout: Rollout::read(model, step.world),
+                ..ActorStates::default()
+            },
         }
     }
 
@@ -141,6 +149,8 @@ impl State {
         let mut rows = self.objects.iter().flat_map(|object| &object.rows);
         rows.any(|row| matches!(row, Row::Countdown(countdown) if countdown.end > self.time))
             || self.queues.iter().flatten().any(|item| item.due.is_some())
+            || self.actors.namespace.is_some()
+            || (self.actors.operators.iter()).any(|operator| matches!(operator.held, Some((_, Some(_)))))
     }
 
     /// Whether only the time has changed since `earlier`.
@@ -152,11 +162,16 @@ impl State {
                 &earlier.queues,
                 &earlier.memory,
             )
+            && self.actors == earlier.actors
             && self.activity == earlier.activity.between_steps()
     }
 }
 
 impl ObjectState {
+    pub(super) fn is_deleted(&self) -> bool {
+        self.presence == Presence::Deleted
+    }
+
     fn read(entity: &Entity, step: Step<'_>) -> Self {
         let stored_object = entity.key.and_then(|key| step.world.api().get(&key));
         let mut state = ObjectState {
@@ -183,7 +198,18 @@ impl ObjectState {
 
     fn read_stored(&mut self, entity: &Entity, world: &World, object: &Object) {
         let (meta, names) = (&object.meta, &world.cluster().names);
-        self.presence = Presence::Stored;
+        (self.presence, self.pod) = (Presence::Stored, PodSymbol::of(object));
+        if let Facts::Pod(pod) = &object.facts
+            && self.pod == Some(PodSymbol::Pending)
+            && entity.first_position == 0
+            && pod
+                .detail
+                .as_ref()
+                .is_none_or(|detail| detail.conditions.is_empty())
+        {
+            // A manifest without a status describes a Pod that runs. A real pending Pod has conditions.
+            self.pod = Some(PodSymbol::Ready);
+        }
         self.owners = meta
             .owner_references
             .iter()
@@ -283,7 +309,7 @@ fn termination_countdown(entity: &Entity, world: &World, object: &Object) -> Opt
 }
 
 /// The time left until an operator finishes its cleanup and removes `finalizer`.
-fn cleanup_countdown(world: &World, object: &Object, finalizer: Name) -> Option<Countdown> {
+pub(super) fn cleanup_countdown(world: &World, object: &Object, finalizer: Name) -> Option<Countdown> {
     let mut controllers = world.config().finalizer_controllers.iter();
     let &(_, cleanup_delay) = controllers.find(|(name, _)| *name == finalizer)?;
     let key = object.key();

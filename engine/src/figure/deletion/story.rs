@@ -6,7 +6,7 @@ use super::containers::Containers;
 use super::details::{Annotator, Detail};
 use super::draw::Scene;
 use super::layout::CollectorParts;
-use super::model::Model;
+use super::model::{Model, row_width_em};
 use super::state::{Row, State};
 use super::{Overlays, Scope, SharedLayout, Step, memory, motion, select, symptoms};
 use crate::events::KeyEvent;
@@ -14,6 +14,7 @@ use crate::figure::painter::{FinishedRun, Painter};
 use crate::figure::{FigureError, StoryOptions, Viewport};
 use crate::lens::Lens;
 use crate::nodes::NodeEvents;
+use crate::picture::symbols::BOLD_WIDTH_FACTOR;
 use crate::picture::{Clip, Drawing, text_width};
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sorted::sort_by_key;
@@ -62,6 +63,8 @@ pub(in crate::figure) fn new_painter(
             memory::read(&model, step.world, &mut state);
         } else if conceals_causes {
             symptoms::conceal_causes(&model, step.world, &mut state);
+        } else {
+            state.read_story_actors(&model, step.world);
         }
         if states.last().is_none_or(|last| !state.is_idle_since(last)) {
             states.push(state);
@@ -70,16 +73,22 @@ pub(in crate::figure) fn new_painter(
     if adds_events {
         merge_events(finished_run.events, containers.events);
     }
-    reserve_rows(&mut model, &states);
     let mut parts = used_parts(&states, finished_run.options);
     parts.is_loop = is_loop;
     // A challenge can start with an idle collector, which must not appear only after the reader's first move.
     if is_loop && !parts.shows_queues() {
         parts.lanes = [true, true, false, true];
     }
-    states
-        .iter_mut()
-        .for_each(|state| parts.clear_hidden_parts(state));
+    if model.rollout.is_some() && !is_loop {
+        parts = CollectorParts::default();
+    } else if !parts.shows_queues() {
+        model.actors = model.actors_of_story(&states);
+    }
+    for state in &mut states {
+        parts.clear_hidden_parts(state);
+        state.move_countdowns_to(&model.actors);
+    }
+    reserve_rows(&mut model, &states);
     Ok(StoryPainter {
         parts,
         layout: SharedLayout::new(&model),
@@ -118,11 +127,21 @@ fn read_model(finished_run: &mut FinishedRun<'_>) -> Result<Model, FigureError> 
     run.seek(run.length())?;
     match model
         .with_affected_objects(run.world(), run.recorder.key_steps(), 4 * MAX_BOXES)
-        .and_then(|model| model.without_hidden(run.world(), &is_hidden, conceals_causes, limit))
+        .and_then(|model| model.without_hidden(run.world(), &is_hidden, conceals_causes, 4 * MAX_BOXES))
+        .filter(|model| model.entities.iter().filter(|entity| !entity.is_replica).count() <= limit)
         .ok_or_else(too_many_objects_error)?
     {
         model if model.entities.is_empty() => Err(FigureError::NothingToShow(Lens::Deletion)),
-        model if model.edges.len() > MAX_EDGES => Err(FigureError::TooManyEdges(MAX_EDGES)),
+        model
+            if (model
+                .edges
+                .iter()
+                .filter(|edge| !model.entities[edge.to].is_replica))
+            .count()
+                > MAX_EDGES =>
+        {
+            Err(FigureError::TooManyEdges(MAX_EDGES))
+        }
         model => Ok(model),
     }
 }
@@ -133,8 +152,11 @@ fn reserve_rows(model: &mut Model, states: &[State]) {
         let rows = states.iter().map(|state| &state.objects[index].rows);
         entity.text_row_count = rows.clone().map(Vec::len).max().unwrap_or(0);
         let widths = rows.flatten().map(|row| match row {
-            Row::Note(text) | Row::Condition(text) | Row::Finalizer(text) => text_width(text, 1.0),
-            Row::Container { pod, .. } => text_width(&tr!(Lang::En, deletion_container, pod = pod), 1.0),
+            Row::Note(text) | Row::Condition(text) => text_width(text, 1.0),
+            Row::Finalizer(name) => row_width_em(name),
+            Row::Container { pod, .. } => {
+                text_width(&tr!(Lang::En, deletion_container, pod = pod), 1.0) + 1.4
+            }
             Row::DataLoss | Row::DataKept => text_width(tr!(Lang::En, deletion_data_at_risk), 1.0),
             Row::Warning(warning) => text_width(&tr!(Lang::En, deletion_warning, warning = *warning), 1.0),
             Row::Countdown(countdown) => text_width(
@@ -151,6 +173,13 @@ fn reserve_rows(model: &mut Model, states: &[State]) {
             ),
         });
         entity.text_row_width_em = widths.fold(0.0, f64::max);
+        let labels = states.iter().filter_map(|state| match &state.objects[index] {
+            object if object.is_deleted() || entity.key.is_none() => Some(tr!(Lang::En, figure_deleted)),
+            object => object.status,
+        });
+        entity.state_width_em = labels
+            .map(|label| text_width(label, BOLD_WIDTH_FACTOR))
+            .fold(0.0, f64::max);
     }
 }
 
@@ -240,6 +269,15 @@ impl Painter for StoryPainter {
         (0..events.len())
             .filter(|&index| events[index].important && is_visible(&events[index]))
             .collect()
+    }
+
+    fn is_stop(&self, event: &KeyEvent) -> bool {
+        match event.name {
+            "queued" => {
+                self.parts.shows_queues() && (event.important || event.detail.starts_with("attemptTo"))
+            }
+            _ => event.important,
+        }
     }
 
     fn draw(&self, _index: usize, event: &KeyEvent, viewport: Viewport, lang: Lang) -> Drawing {

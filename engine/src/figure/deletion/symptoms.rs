@@ -18,7 +18,7 @@ pub(super) fn conceal_causes(model: &Model, world: &World, state: &mut State) {
         requests,
         ..Activity::default()
     };
-    state.queues = Default::default();
+    (state.queues, state.actors) = Default::default();
     state.edge_states.fill(EdgeState::Unclassified);
     for (entity, object) in model.entities.iter().zip(&mut state.objects) {
         let is_stored = object.presence == Presence::Stored;

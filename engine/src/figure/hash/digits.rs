@@ -2,8 +2,9 @@
 //! `SafeEncodeString`).
 
 use super::layout::{Layout, MAX_SUM_DIGITS};
-use super::shapes::{Style, add_card, label};
+use super::shapes::{Style, add_card};
 use super::steps::{PipelineScene, Progress, RADIUS};
+use crate::picture::symbols::centred_line;
 use crate::picture::{Drawing, Ink, Pen, Rect};
 use kubeloupe_core::hash::safe_encode;
 
@@ -50,7 +51,7 @@ impl PipelineScene<'_> {
                     _ => (Style::ACCENT, format!("sum {index} {}", &sum[index..=index])),
                 };
                 let tile = add_card(drawing, &format!("{key} {index} {character}"), rect, 6.0, style);
-                let line = label(
+                let line = centred_line(
                     character,
                     rect.width / 2.0,
                     rect.height / 2.0,
@@ -77,16 +78,16 @@ impl PipelineScene<'_> {
         let group = add_card(drawing, "mapping", rect, RADIUS, Style::PLAIN);
         group.describe("", format!("{heading}: {ALL_DIGITS} → {characters}"));
         let row_y = |index: f64| height / 2.0 + index * (height / 4.0).max(layout.line_height);
-        group.text(label(heading, width / 2.0, row_y(-1.0), font_size, Ink::Kind).centred());
+        group.text(centred_line(heading, width / 2.0, row_y(-1.0), font_size, Ink::Kind).centred());
         for index in 0..ALL_DIGITS.len() {
             let x = width * (index as f64 + 1.0) / 11.0;
             group.text(
-                label(&ALL_DIGITS[index..=index], x, row_y(0.1), font_size, Ink::Text)
+                centred_line(&ALL_DIGITS[index..=index], x, row_y(0.1), font_size, Ink::Text)
                     .mono()
                     .centred(),
             );
             group.text(
-                label(&characters[index..=index], x, row_y(1.0), font_size, Ink::Accent)
+                centred_line(&characters[index..=index], x, row_y(1.0), font_size, Ink::Accent)
                     .mono()
                     .bold()
                     .centred(),

@@ -4,6 +4,7 @@ use super::HashPipeline;
 use super::pipeline::images;
 use super::steps::Progress;
 use crate::events::{KeyEvent, subject_of};
+use crate::picture::symbols::PodSymbol;
 use crate::recorder::RecordedStep;
 use kubeloupe_core::apiserver::{Change, Verb};
 use kubeloupe_core::hash::{
@@ -34,6 +35,9 @@ pub(super) struct ReplicaSet {
     pub(super) name: String,
     pub(super) image: String,
     pub(super) replicas: i32,
+    pub(super) pods: Vec<PodSymbol>,
+    /// The value of `pod-template-hash` in its selector.
+    pub(super) hash_label: String,
     /// Whether the ReplicaSet's template equals the Deployment's.
     pub(super) is_current: bool,
 }
@@ -86,6 +90,13 @@ impl HashEvents {
             .any(|effect| matches!(effect, Effect::Written { .. }))
         {
             self.observe(world_at);
+            // A frame is shown until the next event, so one that ends a change has the Pods that settle after it.
+            if let Some((_, frame)) = self.events.last_mut()
+                && !self.is_rolling_out
+                && frame.replica_sets.len() == self.frame.replica_sets.len()
+            {
+                frame.replica_sets.clone_from(&self.frame.replica_sets);
+            }
         }
         for effect in step.effects {
             if let Effect::Written {
@@ -273,10 +284,7 @@ impl HashEvents {
     fn replica_sets(&self, world: &World, owner: &Object, facts: &DeploymentFacts) -> Vec<ReplicaSet> {
         let names = &world.cluster().names;
         let hash_label = names.find(HASH_LABEL).unwrap_or(Name::EMPTY);
-        let owned_objects = world.api().objects().filter(|replica_set| {
-            controller_of(replica_set).is_some_and(|reference| reference.uid == owner.meta.uid)
-        });
-        let mut owned_objects: Vec<_> = owned_objects.collect();
+        let mut owned_objects = Vec::from_iter(dependents_of(world, owner));
         sort_by_key(&mut owned_objects, |replica_set| {
             replica_set.meta.creation_timestamp
         });
@@ -297,6 +305,14 @@ impl HashEvents {
                 name: names.text(object.meta.name).to_owned(),
                 image: image(replica_set).unwrap_or_default(),
                 replicas: replica_set.spec.replicas,
+                pods: Vec::from_iter(dependents_of(world, object).filter_map(|pod| PodSymbol::of(pod))),
+                hash_label: (replica_set
+                    .spec
+                    .selector
+                    .iter()
+                    .flat_map(|selector| &selector.labels))
+                .find_map(|&(key, value)| (key == hash_label).then(|| names.text(value).to_owned()))
+                .unwrap_or_default(),
                 is_current: replica_set
                     .spec
                     .template
@@ -305,4 +321,10 @@ impl HashEvents {
         });
         replica_sets.collect()
     }
+}
+
+fn dependents_of<'w>(world: &'w World, owner: &Object) -> impl Iterator<Item = &'w Arc<Object>> {
+    let uid = owner.meta.uid;
+    (world.api().objects())
+        .filter(move |object| controller_of(object).is_some_and(|reference| reference.uid == uid))
 }

@@ -2,6 +2,7 @@
 
 use crate::figure::Viewport;
 use crate::picture::Rect;
+use crate::picture::symbols::BoxMetrics;
 
 /// The most digits that a 32-bit sum has.
 pub(super) const MAX_SUM_DIGITS: usize = 10;
@@ -40,6 +41,7 @@ pub(super) struct Layout {
     pub name: Rect,
     /// The box of each ReplicaSet.
     pub replica_sets: Vec<Rect>,
+    pub replica_set_metrics: BoxMetrics,
 }
 
 impl Layout {
@@ -128,9 +130,10 @@ impl Layout {
             true => ((panel.width / MIN_REPLICA_SET_WIDTH) as usize).min(count.max(3)),
             false => 1,
         };
-        let (spacing, lines) = if is_wide { (12.0, 3.0) } else { (4.0, 2.0) };
+        let (spacing, rows) = if is_wide { (12.0, 2) } else { (4.0, 1) };
+        let replica_set_metrics = BoxMetrics::new(font_size.min(13.0), font_size.min(14.0) + 1.0, false);
         let replica_set_width = ((panel.width + spacing) / columns as f64 - spacing).floor();
-        let replica_set_height = lines * line_height + 2.0 * padding;
+        let replica_set_height = replica_set_metrics.box_height(rows);
         let replica_sets_top = top + panel.height + if is_wide { zoomed_size(24.0, 14.0) } else { 8.0 };
         let replica_set_rect = |index: usize| {
             let x = margin + (index % columns) as f64 * (replica_set_width + spacing);
@@ -159,6 +162,7 @@ impl Layout {
             hash,
             name,
             replica_sets,
+            replica_set_metrics,
         }
     }
 

@@ -3,12 +3,12 @@
 use super::events::Frame;
 use super::layout::Layout;
 use super::replica_sets::draw_replica_sets;
-use super::shapes::{Style, add_pill, label};
 use super::steps::{NAME_KEY, Progress, draw_steps};
 use crate::events::KeyEvent;
 use crate::figure::Viewport;
 use crate::figure::painter::Painter;
-use crate::picture::{Clip, Drawing, Ink, Pen, Rect, Transition, fit};
+use crate::picture::symbols::{ObjectSymbol, Pill, REQUEST, centred_line};
+use crate::picture::{Clip, Drawing, Ink, Pen, Point, Rect, Tone, Transition, fit, text_width};
 use crate::text::format_time;
 use kubeloupe_formats::text::Lang;
 
@@ -32,7 +32,7 @@ impl HashPainter {
         )
     }
 
-    /// Draws the state before the event `index`, with a CREATE label over the ReplicaSet that has the computed name.
+    /// Draws the state before the event `index`, with a POST over the ReplicaSet that has the computed name.
     fn draw_request(
         &self,
         index: usize,
@@ -45,27 +45,10 @@ impl HashPainter {
             .replica_sets
             .iter()
             .position(|replica_set| replica_set.name == frame.pipeline.name)?;
-        let (target_rect, width, height) = (
-            layout.replica_sets[target],
-            layout.font_size * 6.5,
-            layout.pill_height,
-        );
-        let rect = Rect::new(
-            target_rect.x + (target_rect.width - width) / 2.0,
-            target_rect.y + (target_rect.height - height) / 2.0,
-            width,
-            height,
-        );
         let mut drawing = self.draw(index - 1, &events[index - 1], viewport, lang);
-        add_pill(
-            &mut drawing,
-            "request",
-            rect,
-            "CREATE",
-            layout.font_size,
-            Style::REQUEST,
-        )
-        .enter_from(NAME_KEY);
+        let centre = layout.replica_sets[target].centre();
+        let group = drawing.group("request", centre.x, centre.y).enter_from(NAME_KEY);
+        Pill::new("POST", layout.font_size, REQUEST).draw(group, Point::default());
         Some(drawing)
     }
 }
@@ -75,20 +58,43 @@ impl Painter for HashPainter {
         let (frame, layout) = (&self.frames[index], self.layout(viewport));
         let mut drawing = Drawing::new(layout.width, layout.height);
         let (panel, size, middle) = (layout.panel, layout.font_size + 1.0, layout.line_height / 2.0);
-        let title = fit(&frame.deployment, size * 1.14, panel.width - 7.0 * size);
-        drawing
-            .group("title", panel.x, 0.0)
-            .text(label(&title, 2.0, middle, size, Ink::Text).bold());
+        let title = fit(&frame.deployment, size * 1.14, panel.width - 9.0 * size);
+        let group = drawing.group("title", panel.x, 0.0);
+        group.describe(&frame.deployment, &frame.deployment);
+        group.rect(
+            Rect::new(
+                0.0,
+                0.0,
+                text_width(&title, size * 1.14) + 24.0,
+                layout.line_height,
+            ),
+            0.0,
+            None,
+            None,
+        );
+        ObjectSymbol::new("Deployment", "", Tone::Plain).draw_icon(
+            group,
+            Point::new(10.0, middle),
+            size + 2.0,
+        );
+        group.text(centred_line(&title, 24.0, middle, size, Ink::Text).bold());
         let time = format_time(lang, event.time);
         drawing
             .group("clock", panel.x + panel.width - 2.0, 0.0)
             .describe("", tr!(lang, figure_time, time = time))
             .text(
-                label(&time, 0.0, middle, layout.font_size, Ink::Heading)
+                centred_line(&time, 0.0, middle, layout.font_size, Ink::Heading)
                     .bold()
                     .right(),
             );
         draw_steps(&mut drawing, &frame.pipeline, frame.progress, &layout, lang);
+        if self
+            .frames
+            .iter()
+            .all(|frame| frame.pipeline.collision_count.is_none())
+        {
+            drawing.groups.retain(|group| !group.key.starts_with("collision"));
+        }
         if let Some(template) = drawing.groups.iter_mut().find(|group| group.key == "template") {
             template.subject = Some(frame.deployment.clone());
         }
@@ -111,14 +117,21 @@ impl Painter for HashPainter {
             if is_request && index > from {
                 keyframes.extend(
                     self.draw_request(index, events, viewport, lang)
-                        .map(|drawing| (drawing, event)),
+                        .map(|drawing| (drawing, event, false)),
                 );
             }
-            keyframes.push((self.draw(index, event, viewport, lang), event));
+            keyframes.push((
+                self.draw(index, event, viewport, lang),
+                event,
+                index > from && event.name != "end",
+            ));
         }
         let transition = Transition::Change(TRANSITION_MS.min(MAX_CLIP_MS / keyframes.len() as u32));
-        for (drawing, event) in keyframes {
+        for (drawing, event, is_stop) in keyframes {
             clip.push(drawing, transition, event.position, event.time);
+            if let Some(keyframe) = clip.keyframes_mut().last_mut().filter(|_| is_stop) {
+                keyframe.event = Some(event.caption(lang).to_owned());
+            }
         }
     }
 }

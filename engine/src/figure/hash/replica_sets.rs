@@ -2,13 +2,13 @@
 
 use super::events::{Frame, ReplicaSet};
 use super::layout::Layout;
-use super::shapes::{Style, add_card, draw_arrow, label};
 use super::steps::Progress;
-use crate::picture::{Drawing, Ink, Pen, Point, Rect, Stroke, fit, text_width};
+use crate::picture::symbols::{ObjectSymbol, StateLabel, centred_line, draw_arrow};
+use crate::picture::{Drawing, Ink, Pen, Point, Rect, Tone, fit, text_width};
 use kubeloupe_formats::text::Lang;
 
-/// The most replicas that are drawn as circles. A larger count is shown as a number.
-const MAX_PODS: i32 = 5;
+/// The most Pods that are drawn as circles. A larger count is shown as a number.
+const MAX_PODS: usize = 5;
 
 /// Draws the ReplicaSets and marks the one that has the current template. `is_searching` omits the mark, because the
 /// controller has not found that ReplicaSet yet.
@@ -21,20 +21,29 @@ pub(super) fn draw_replica_sets(
 ) {
     for (replica_set, &rect) in frame.replica_sets.iter().zip(&layout.replica_sets) {
         let has_computed_name = frame.progress >= Progress::Named && replica_set.name == frame.pipeline.name;
-        let (style, status) = match (replica_set.is_current, has_computed_name) {
-            (true, _) if !is_searching => (Style::SUCCESS, tr!(lang, hash_figure_current)),
-            (false, true) if frame.progress == Progress::Collided => (Style::ERROR, "AlreadyExists"),
-            (false, true) => (Style::WARNING, tr!(lang, hash_figure_same_name)),
-            _ => (Style::PLAIN, ""),
+        let (tone, ink, status) = match (replica_set.is_current, has_computed_name) {
+            (true, _) if !is_searching => (Tone::Plain, Ink::Kept, tr!(lang, hash_figure_current)),
+            (false, true) if frame.progress == Progress::Collided => {
+                (Tone::Stopping, Ink::Deleted, "AlreadyExists")
+            }
+            (false, true) => (Tone::Stuck, Ink::Stuck, tr!(lang, hash_figure_same_name)),
+            _ => (Tone::Plain, Ink::Kind, ""),
         };
         // An arrow to a later row would cross the rows above it.
         if has_computed_name && layout.is_wide && rect.y == layout.replica_sets[0].y {
-            let from = Point::new(layout.arrow_x(), layout.name.y + layout.name.height + 4.0);
-            let x = from.x.clamp(rect.x + 24.0, rect.x + rect.width - 24.0);
+            let x = (rect.right() - 24.0).max(layout.name.x + 12.0);
             let group = drawing.group(format!("arrow {}", replica_set.name), 0.0, 0.0);
-            draw_arrow(group, from, Point::new(x, rect.y - 3.0), style.ink);
+            draw_arrow(
+                group,
+                Point::new(x, layout.panel.bottom() + 2.0),
+                Point::new(x, rect.y - 2.0),
+                ink,
+            );
         }
-        draw_replica_set(drawing, replica_set, rect, (style, status), layout, lang);
+        let mut symbol = ObjectSymbol::new("ReplicaSet", &replica_set.name, tone);
+        symbol.state = (!status.is_empty()).then(|| StateLabel::new(status, ink, None));
+        symbol.border = (!status.is_empty()).then_some(ink);
+        draw_replica_set(drawing, replica_set, rect, (&symbol, status), layout, lang);
     }
 }
 
@@ -42,63 +51,58 @@ fn draw_replica_set(
     drawing: &mut Drawing,
     replica_set: &ReplicaSet,
     rect: Rect,
-    (style, status): (Style, &str),
+    (symbol, status): (&ObjectSymbol<'_>, &str),
     layout: &Layout,
     lang: Lang,
 ) {
-    let (size, left) = (layout.font_size, layout.padding + 4.0);
-    let right = rect.width - left;
-    let row_y = |index: f64| layout.padding + (index + 0.5) * layout.line_height;
+    let metrics = layout.replica_set_metrics;
+    let (size, row) = (metrics.font_size, metrics.row(rect.at_origin(), 0).expanded(-2.0));
     let replicas_label = tr!(lang, hash_figure_replicas, count = replica_set.replicas);
-    let group = add_card(drawing, &replica_set.subject, rect, 10.0, style);
+    let group = drawing.group(&replica_set.subject, rect.x, rect.y);
     let description = format!(
         "ReplicaSet {}, {}, {replicas_label}, {status}",
         replica_set.name, replica_set.image
     );
     group.describe(replica_set.subject.clone(), description.trim_end_matches(", "));
-    group.text(label(status, right, row_y(0.0), size, style.ink).right());
-    let (name_row, name_width) = if layout.is_wide {
-        group.text(label("ReplicaSet", left, row_y(0.0), size, Ink::Heading));
-        (1.0, right - left)
+    symbol.draw(group, rect.at_origin(), metrics);
+    if layout.is_wide && !replica_set.hash_label.is_empty() {
+        let selector = |key| format!("selector: {key}={}", replica_set.hash_label);
+        let texts = [selector("pod-template-hash"), selector("…hash")];
+        let text = texts
+            .iter()
+            .find(|text| text_width(text, size) <= row.width)
+            .unwrap_or(&texts[1]);
+        group.text(centred_line(
+            &fit(text, size, row.width),
+            row.x,
+            row.centre().y + metrics.row_height(),
+            size,
+            Ink::Heading,
+        ));
+    }
+    let (y, pitch) = (row.centre().y, size + 6.0);
+    let pods = if replica_set.pods.len() <= MAX_PODS {
+        &replica_set.pods[..]
     } else {
-        (0.0, right - left - text_width(status, size) - 6.0)
+        &[]
     };
-    let name = fit(&replica_set.name, (size + 1.0) * 1.14, name_width);
-    group.text(label(&name, left, row_y(name_row), size + 1.0, Ink::Text).bold());
-
-    let (middle, pitch) = (row_y(name_row + 1.0), size + 3.0);
-    let pod_count = if replica_set.replicas <= MAX_PODS {
-        replica_set.replicas
-    } else {
-        0
-    };
-    let count_label = if pod_count > 0 {
-        ""
-    } else {
+    let count_label = if pods.is_empty() {
         replicas_label.as_str()
+    } else {
+        ""
     };
-    group.text(label(count_label, right, middle, size, Ink::Heading).right());
-    let used_width = text_width(count_label, size) + f64::from(pod_count) * pitch + 6.0;
-    group.text(label(
-        &fit(&replica_set.image, size, right - left - used_width),
-        left,
-        middle,
+    group.text(centred_line(count_label, row.right(), y, size, Ink::Heading).right());
+    let used_width = text_width(count_label, size) + pods.len() as f64 * pitch + 6.0;
+    group.text(centred_line(
+        &fit(&replica_set.image, size, row.width - used_width),
+        row.x,
+        y,
         size,
         Ink::Heading,
     ));
-    for pod in 0..pod_count {
-        let x = rect.x + right - size - f64::from(pod) * pitch;
-        let group = drawing.group(
-            format!("pod {pod} {}", replica_set.subject),
-            x,
-            rect.y + middle - size / 2.0,
-        );
-        let border = Stroke::new(style.ink, 1.5);
-        group.rect(
-            Rect::new(0.0, 0.0, size, size),
-            size / 2.0,
-            Some(Ink::Panel),
-            Some(border),
-        );
+    for (index, pod) in pods.iter().enumerate() {
+        let x = rect.x + row.right() - (index as f64 + 0.4) * pitch;
+        let group = drawing.group(format!("pod {index} {}", replica_set.subject), x, rect.y + y);
+        pod.draw(group, Point::default(), pitch / 2.0 - 1.0);
     }
 }

@@ -3,7 +3,8 @@
 
 use super::HashPipeline;
 use super::layout::Layout;
-use super::shapes::{Style, add_card, add_pill, draw_arrow, label, mono_width, split_mono, truncate_mono};
+use super::shapes::{Style, add_card, mono_width, split_mono, truncate_mono};
+use crate::picture::symbols::{centred_line, darken, draw_actor, draw_arrow};
 use crate::picture::{Drawing, Group, Ink, Pen, Point, Rect, text_width};
 use kubeloupe_formats::text::Lang;
 use std::cmp::Ordering;
@@ -39,9 +40,8 @@ pub(super) fn draw_steps(
         layout,
         lang,
     };
-    drawing
-        .group("panel", 0.0, 0.0)
-        .rect(layout.panel, 14.0, Some(Ink::Sunk), None);
+    let first = drawing.groups.len();
+    draw_actor(drawing.group("panel", 0.0, 0.0), layout.panel);
     scene.draw_headings(drawing);
     scene.draw_template(drawing);
     scene.draw_text(drawing);
@@ -49,6 +49,7 @@ pub(super) fn draw_steps(
     scene.draw_name(drawing);
     scene.draw_tiles(drawing);
     scene.draw_parameters(drawing);
+    darken(&mut drawing.groups[first..]);
 }
 
 /// The inputs for drawing the steps of the hash computation.
@@ -107,9 +108,15 @@ impl PipelineScene<'_> {
                 (false, None) => (rect.x, rect.y - layout.line_height / 2.0 - 4.0),
                 (false, Some(_)) => (rect.x + 20.0, rect.y - layout.gap / 2.0),
             };
-            group.text(label(heading, x, middle, size + 1.0, Ink::Text).bold());
+            group.text(centred_line(heading, x, middle, size + 1.0, Ink::Text).bold());
             if layout.is_wide && !note.is_empty() {
-                group.text(label(note, x, middle + layout.line_height, size, Ink::Kind));
+                group.text(centred_line(
+                    note,
+                    x,
+                    middle + layout.line_height,
+                    size,
+                    Ink::Kind,
+                ));
             }
             if let Some(top) = previous_bottom.replace(rect.y + rect.height) {
                 let digit_count = self.pipeline.sum.to_string().len();
@@ -150,7 +157,7 @@ impl PipelineScene<'_> {
             };
             group.rect(Rect::new(x, y, width, height), 6.0, Some(fill), None);
             group.text(
-                label(&text, x + width / 2.0, y + height / 2.0, size, ink)
+                centred_line(&text, x + width / 2.0, y + height / 2.0, size, ink)
                     .mono()
                     .centred(),
             );
@@ -159,7 +166,13 @@ impl PipelineScene<'_> {
         }
         if pipeline.field_count > visible_fields.len() {
             let overflow_label = format!("+{}", pipeline.field_count - visible_fields.len());
-            group.text(label(&overflow_label, x, y + height / 2.0, size, Ink::Kind));
+            group.text(centred_line(
+                &overflow_label,
+                x,
+                y + height / 2.0,
+                size,
+                Ink::Kind,
+            ));
         }
         group.describe(
             "",
@@ -200,7 +213,7 @@ impl PipelineScene<'_> {
                 pipeline.highlight.as_ref().filter(|_| row == highlight_row)
             {
                 let field = truncate_mono(field, size, remaining_width(x) - size);
-                group.text(label(&field, x, middle, size, Ink::Accent).mono().bold());
+                group.text(centred_line(&field, x, middle, size, Ink::Accent).mono().bold());
                 (x, rest) = (x + mono_width(&field, size), following_text.as_str());
             }
             let (line, remainder) = split_mono(rest, size, remaining_width(x));
@@ -210,7 +223,7 @@ impl PipelineScene<'_> {
             } else {
                 line.to_owned()
             };
-            group.text(label(&line, x, middle, size, Ink::Kind).mono());
+            group.text(centred_line(&line, x, middle, size, Ink::Kind).mono());
             rest = remainder;
         }
         self.add_card_control(drawing, "input", layout.text, tr!(self.lang, hash_figure_text));
@@ -238,15 +251,15 @@ impl PipelineScene<'_> {
         // The name's prefix and the hash are both anchored at the point where they meet, so that they join in any font.
         let join_x = left + mono_width(&prefix, size);
         group.text(
-            label(&prefix, join_x, middle, size, Ink::Text)
+            centred_line(&prefix, join_x, middle, size, Ink::Text)
                 .mono()
                 .bold()
                 .right(),
         );
-        group.text(label(hash, join_x, middle, size, ink).mono().bold());
+        group.text(centred_line(hash, join_x, middle, size, ink).mono().bold());
         if join_x + mono_width(hash, size) + 12.0 + text_width(note, layout.font_size) <= right {
             let ink = if style == Style::ERROR { ink } else { Ink::Kind };
-            group.text(label(note, right, middle, layout.font_size, ink).right());
+            group.text(centred_line(note, right, middle, layout.font_size, ink).right());
         }
     }
 
@@ -291,7 +304,7 @@ impl PipelineScene<'_> {
         };
         let group = self.draw_parameter(
             drawing,
-            &count_label,
+            &format!("collision {count_text}"),
             self.layout.sum,
             &count_label,
             &explanation,
@@ -325,8 +338,8 @@ impl PipelineScene<'_> {
         };
         let middle = step_rect.y - layout.gap / 2.0;
         if layout.is_wide && x + width + 10.0 + text_width(explanation, size) <= right {
-            let group = drawing.group(format!("about {key}"), x + width + 10.0, middle);
-            group.text(label(explanation, 0.0, 0.0, size, Ink::Heading));
+            let group = drawing.group(format!("about-{key}"), x + width + 10.0, middle);
+            group.text(centred_line(explanation, 0.0, 0.0, size, Ink::Heading));
         }
         let rect = Rect::new(x, middle - layout.pill_height / 2.0, width, layout.pill_height);
         // A label that can be clicked has the colour of a link.
@@ -335,7 +348,9 @@ impl PipelineScene<'_> {
         } else {
             style.ink
         };
-        add_pill(drawing, key, rect, text, size, Style { ink, ..style })
+        let group = add_card(drawing, key, rect, rect.height / 2.0, style);
+        group.text(centred_line(text, rect.width / 2.0, rect.height / 2.0, size, ink).centred());
+        group
     }
 
     /// Adds a button on top of a step's box. The box itself is not the button, because its accessible name would have

@@ -2,11 +2,11 @@
 //! the API server, that cache and the circuit breaker that pauses health checks.
 
 use super::pods::visible_sample;
-use super::scene::{BAD, GOOD, NEUTRAL, PAUSED, Scene, WARNING};
-use crate::figure::control_loop::Glyph;
+use super::scene::Scene;
 use crate::nodes::NodeHistory;
 use crate::nodes::history::PodHistory;
-use crate::picture::{Drawing, Ink, Line, PathSegment, Pen, Point, Stroke};
+use crate::picture::symbols::{BAD, GOOD, Glyph, NEUTRAL, PAUSED, WARNING, draw_arrow};
+use crate::picture::{Drawing, Group, Ink, Line, Pen, Point};
 use crate::text::format_time;
 use kubeloupe_core::object::Time;
 use kubeloupe_formats::text::Lang;
@@ -15,6 +15,7 @@ const ROW_HEIGHT: f64 = 26.0;
 /// In a picture narrower than this, the circuit breaker has its own row and the API server is omitted.
 const ONE_ROW_WIDTH: f64 = 760.0;
 const ARROW_WIDTH: f64 = 44.0;
+const GLYPH_WIDTH: f64 = 20.0;
 
 pub(super) fn height(history: &NodeHistory, is_interactive: bool, width: f64) -> f64 {
     match (history.has_stale_cache(), is_interactive) {
@@ -59,16 +60,36 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing) {
     let group = drawing.group("cache", layout.margin, 2.0);
     group.describe("cache", cache_text.clone());
     let (is_one_row, mut x) = (layout.width - 2.0 * layout.margin >= ONE_ROW_WIDTH, 0.0);
+    let draw_link = |group: &mut Group, x: f64, ink| {
+        draw_arrow(
+            group,
+            Point::new(x + 5.0, 11.0),
+            Point::new(x + ARROW_WIDTH - 5.0, 11.0),
+            ink,
+        );
+    };
     if is_one_row {
-        x += scene.draw_pill(group, x, tr!(lang, node_api_server), NEUTRAL);
-        draw_arrow(group, x, cache.is_stalled);
+        x += scene
+            .pill(tr!(lang, node_api_server), NEUTRAL)
+            .draw_from(group, x, 11.0);
+        draw_link(
+            group,
+            x,
+            if cache.is_stalled {
+                Ink::Line
+            } else {
+                Ink::Orphaned
+            },
+        );
         x += ARROW_WIDTH;
     }
-    Glyph::Cache.draw(group, Point::new(x, 11.0), Ink::Kind);
-    x += Glyph::WIDTH;
-    x += scene.draw_pill(group, x, &cache_text, if cache.is_stalled { BAD } else { GOOD });
+    Glyph::CACHE.draw(group, Point::new(x + 8.0, 11.0), 14.0, Ink::Kind);
+    x += GLYPH_WIDTH;
+    x += scene
+        .pill(&cache_text, if cache.is_stalled { BAD } else { GOOD })
+        .draw_from(group, x, 11.0);
     if is_one_row {
-        draw_arrow(group, x, false);
+        draw_link(group, x, Ink::Kind);
     }
     let (x, y) = if is_one_row {
         (x + ARROW_WIDTH, 0.0)
@@ -76,13 +97,13 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing) {
         (0.0, ROW_HEIGHT)
     };
     let group = drawing.group("breaker", layout.margin + x, 2.0 + y);
-    Glyph::Loop.draw(group, Point::new(0.0, 11.0), Ink::Kind);
-    scene.draw_pill(
-        group.describe("", breaker.clone()),
-        Glyph::WIDTH,
-        &breaker,
-        colours,
+    Glyph::GEAR.draw(
+        group.describe("", &breaker),
+        Point::new(8.0, 11.0),
+        14.0,
+        Ink::Kind,
     );
+    scene.pill(&breaker, colours).draw_from(group, GLYPH_WIDTH, 11.0);
 }
 
 /// Counts the Pods that have no node, and so are in no tile.
@@ -93,27 +114,9 @@ fn draw_unscheduled_pods(scene: &Scene<'_>, drawing: &mut Drawing) {
     if count > 0 {
         let text = tr!(scene.lang, node_pending_pods, count = count);
         let group = drawing.group("unscheduled", scene.layout.margin, 1.0);
-        scene.draw_pill(group.describe("", &text), 0.0, &text, WARNING);
-    }
-}
-
-/// An arrow from `x` to the next label, crossed out if `is_broken` is set.
-fn draw_arrow(pen: &mut impl Pen, x: f64, is_broken: bool) {
-    let point = |dx: f64, dy: f64| Point::new(x + dx, 11.0 + dy);
-    let line = |from: Point, to: Point| [PathSegment::Move(from), PathSegment::Line(to)];
-    let tip = point(ARROW_WIDTH - 5.0, 0.0);
-    let shaft = [
-        line(point(5.0, 0.0), tip),
-        line(point(ARROW_WIDTH - 10.0, -4.0), tip),
-        line(point(ARROW_WIDTH - 10.0, 4.0), tip),
-    ];
-    pen.path(shaft.as_flattened(), None, Some(Stroke::new(Ink::Kind, 1.5)));
-    if is_broken {
-        let cross = [
-            line(point(15.0, -6.0), point(27.0, 6.0)),
-            line(point(27.0, -6.0), point(15.0, 6.0)),
-        ];
-        pen.path(cross.as_flattened(), None, Some(Stroke::new(Ink::Deleted, 2.5)));
+        scene
+            .pill(&text, WARNING)
+            .draw_from(group.describe("", &text), 0.0, 11.0);
     }
 }
 

@@ -1,9 +1,10 @@
 //! The legend for the symbols in the nodes' boxes, shown if the boxes are too small for labels.
 
-use super::scene::{draw_bar, draw_circle, mark_colours, node_states_in_run};
+use super::scene::{mark_colours, node_states_in_run};
+use super::tile;
 use super::tile_layout::Detail;
-use super::{pods, tile};
 use crate::nodes::{Mark, NodeHistory};
+use crate::picture::symbols::{PodSymbol, draw_bar};
 use crate::picture::{Drawing, Ink, Line, Pen, Point, Rect, Stroke, text_width};
 use kubeloupe_formats::text::Lang;
 
@@ -19,9 +20,7 @@ pub(super) struct Legend {
 #[derive(Clone, Copy)]
 enum Symbol {
     Lease(Ink),
-    Pod {
-        is_new: bool,
-    },
+    Pod(PodSymbol),
     /// The symbol of a node state, such as Unknown.
     Mark(Mark),
 }
@@ -54,12 +53,7 @@ impl Legend {
                 Symbol::Lease(tile::CACHED_LEASE_INK),
                 tr!(lang, node_legend_cached),
             ),
-            (!pods.is_empty(), Symbol::Pod { is_new: false }, "Pod"),
-            (
-                pods.iter().any(|pod| pod.is_new),
-                Symbol::Pod { is_new: true },
-                tr!(lang, node_legend_new_pod),
-            ),
+            (!pods.is_empty(), Symbol::Pod(PodSymbol::Ready), "Pod"),
         ];
         let marks =
             node_states_in_run(history).filter(|mark| detail == Detail::Small && *mark != Mark::Ready);
@@ -94,20 +88,7 @@ impl Legend {
                 Symbol::Lease(ink) => {
                     draw_bar(group, Rect::new(x, y + 6.0, 24.0, 5.0), 0.5, (ink, Ink::Line))
                 }
-                Symbol::Pod { is_new } => {
-                    let (fill, ink) = if is_new {
-                        (pods::NEW_POD_INK, pods::NEW_POD_INK)
-                    } else {
-                        (Ink::Panel, Ink::Kept)
-                    };
-                    draw_circle(
-                        group,
-                        Point::new(x + 8.0, y + 8.5),
-                        6.0,
-                        Some(fill),
-                        Some(Stroke::new(ink, 1.5)),
-                    );
-                }
+                Symbol::Pod(pod) => pod.draw(group, Point::new(x + 8.0, y + 8.5), 7.0),
                 Symbol::Mark(mark) => {
                     let (ink, fill) = mark_colours(mark);
                     group.rect(

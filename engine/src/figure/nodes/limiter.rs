@@ -2,11 +2,13 @@
 //! lets one queued node pass through the ring.
 
 use super::layout::Density;
-use super::scene::{BOLD_WIDTH_FACTOR, Scene, WARNING, draw_circle};
+use super::scene::Scene;
 use super::{pods, tile, zone};
-use crate::figure::control_loop::Glyph;
 use crate::nodes::{Mark, ZoneSample, describe_rate, round_to_seconds, taint_rate};
-use crate::picture::{Drawing, Group, Ink, Line, PathSegment, Pen, Point, Rect, Stroke, fit, text_width};
+use crate::picture::symbols::{
+    BOLD_WIDTH_FACTOR, Glyph, NodeSymbol, WARNING, darken, draw_actor, draw_arrowhead, draw_circle, draw_well,
+};
+use crate::picture::{Drawing, Group, Ink, Line, Pen, Point, Rect, Stroke, fit, text_width};
 use kubeloupe_core::nodes::{Limiter, ZoneState};
 
 /// The rectangle of the queue and the ring of the rate limiter, in the drawing's coordinates.
@@ -20,9 +22,9 @@ impl Geometry {
     fn new(scene: &Scene<'_>, zone: usize) -> Self {
         let (layout, origin) = (scene.layout, scene.layout.origin(zone));
         let (top_margin, height, radius, arrow_width) = match layout.density {
-            Density::Tight => (5.0, 26.0, 14.0, 16.0),
-            Density::Compact => (8.0, 32.0, 18.0, 16.0),
-            Density::Spacious => (34.0, 48.0, 29.0, 24.0),
+            Density::Tight => (7.0, 26.0, 13.0, 16.0),
+            Density::Compact => (10.0, 30.0, 16.0, 16.0),
+            Density::Spacious => (38.0, 44.0, 27.0, 24.0),
         };
         let (x, y) = (
             origin.x + layout.padding,
@@ -61,28 +63,24 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
         .clone()
         .unwrap_or_else(|| Limiter::bucket(scene.history.controller_flags.eviction_rate.get()));
 
+    let (first, origin) = (drawing.groups.len(), layout.origin(zone));
+    let top = layout.body.bottom() + if layout.is_spacious() { 8.0 } else { 3.0 };
+    let panel = Rect::new(0.0, top, layout.zone_size.width, layout.zone_size.height - top);
+    draw_actor(
+        drawing.group(format!("limiter:{zone}"), origin.x, origin.y),
+        panel,
+    );
     let group = drawing.group(format!("queue:{zone}"), queue_rect.x, queue_rect.y);
     group.describe("", tr!(lang, node_queue_description, count = queued_count));
-    group.rect(
-        Rect::new(0.0, 0.0, queue_rect.width, queue_rect.height),
-        9.0,
-        Some(Ink::Sunk),
-        Some(Stroke::new(Ink::Line, 1.0)),
-    );
+    draw_well(group, queue_rect.at_origin(), false);
     let (tip_x, middle_y) = (
         ring_centre.x - radius - queue_rect.x - 5.0,
         queue_rect.height / 2.0,
     );
-    let arrow = [
-        PathSegment::Move(Point::new(tip_x - 8.0, middle_y - 4.5)),
-        PathSegment::Line(Point::new(tip_x, middle_y)),
-        PathSegment::Line(Point::new(tip_x - 8.0, middle_y + 4.5)),
-        PathSegment::Close,
-    ];
-    group.path(&arrow, Some(Ink::Border), None);
+    draw_arrowhead(group, Point::new(tip_x, middle_y), (0.85, 0.0), Ink::Border);
     let mut draw_title = |title, x, y, ink| {
-        Glyph::Queue.draw(group, Point::new(x, y - 4.5), Ink::Kind);
-        group.text(scene.text_line(title, x + Glyph::WIDTH, y, ink));
+        Glyph::QUEUE.draw(group, Point::new(x + 7.0, y - 4.5), 13.0, Ink::Kind);
+        group.text(scene.text_line(title, x + 19.0, y, ink));
     };
     if layout.is_spacious() {
         draw_title(tr!(lang, node_queue_title), 0.0, -8.0, Ink::Heading);
@@ -142,6 +140,7 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
             .describe("", text.clone())
             .text(scene.text_line(&text, 0.0, 0.0, Ink::Deleted).right());
     }
+    darken(&mut drawing.groups[first..]);
 }
 
 /// Draws the nodes in the queue, from right to left, starting with its head next to the rate limiter's ring.
@@ -172,7 +171,7 @@ pub(super) fn draw_queued_nodes(scene: &Scene<'_>, drawing: &mut Drawing, zone: 
     let labels: Vec<String> = sample.queue.iter().map(|&node| label(node)).collect();
     let width = labels
         .iter()
-        .map(|label| scene.pill_width(label) - 2.0)
+        .map(|label| text_width(label, layout.font_size).ceil() + 12.0)
         .fold(0.0, f64::max);
     let (height, pitch) = ((queue_rect.height - 8.0).clamp(20.0, 28.0), width + 4.0);
     let mut visible_count = sample
@@ -185,6 +184,7 @@ pub(super) fn draw_queued_nodes(scene: &Scene<'_>, drawing: &mut Drawing, zone: 
         let text = format!("+{}", sample.queue_length - visible_count);
         let group = drawing.group(format!("more:{zone}"), queue_rect.x + 8.0, ring_centre.y + 4.5);
         group.text(scene.text_line(&text, 0.0, 0.0, WARNING.0).bold());
+        darken(std::slice::from_mut(group));
     }
     for (queue_index, (&node, label)) in sample.queue.iter().zip(&labels).enumerate().take(visible_count) {
         let x = match queue_index {
@@ -203,12 +203,12 @@ pub(super) fn draw_queued_nodes(scene: &Scene<'_>, drawing: &mut Drawing, zone: 
             .enter_from(source_key)
             .exit_to(destination_key);
         let rect = Rect::new(-width / 2.0, -height / 2.0, width, height);
-        group.rect(
-            rect,
-            height / 2.0,
-            Some(WARNING.1),
-            Some(Stroke::new(WARNING.0, 1.5)),
-        );
+        let node = NodeSymbol {
+            colours: Some(WARNING),
+            is_dashed: false,
+            header_height: None,
+        };
+        node.draw(group, rect);
         group.text(scene.text_line(label, 0.0, 4.5, Ink::Text).centred());
     }
 }

@@ -1,11 +1,12 @@
 //! Draws a node's box, its *tile*: its name, its state and the age of its Lease.
 
-use super::scene::{Colours, Scene, draw_bar, mark_colours};
+use super::scene::{Scene, card_colours, mark_colours};
 use super::tile_layout::{Detail, TileLayout};
 use super::{ZoneControl, pods};
 use crate::nodes::history::PodSample;
 use crate::nodes::{Mark, NodeStateFlags, round_to_seconds};
-use crate::picture::{Drawing, Group, Ink, Line, Pen, Point, Rect, Stroke, fit};
+use crate::picture::symbols::{Colours, NodeSymbol, draw_bar, draw_heartbeat};
+use crate::picture::{Drawing, Group, Ink, Line, Pen, Point, Rect, fit, text_width};
 
 pub(super) const CACHED_LEASE_INK: Ink = Ink::Orphaned;
 
@@ -67,7 +68,7 @@ pub(super) fn draw_all(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Dra
 }
 
 fn draw(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Drawing, node: usize, tile: &Tile) {
-    let (key, flags, (ink, fill)) = (key(scene, node), tile.flags, tile.colours);
+    let (key, flags, (ink, _)) = (key(scene, node), tile.flags, tile.colours);
     let group = drawing.group(key.clone(), tile.origin.x, tile.origin.y);
     group.describe(
         key,
@@ -77,24 +78,13 @@ fn draw(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Drawing, node: usi
         group.make_button(ZoneControl::Node(node).id());
     }
     let (width, height, left) = (layout.size.width, layout.size.height, layout.padding);
-    // The outline is dashed if the node is still Ready although its kubelet sends no heartbeats.
-    let dash_length = if flags.has(NodeStateFlags::SILENT) && flags.is_ready() {
-        4.0
-    } else {
-        0.0
+    let symbol = NodeSymbol {
+        colours: card_colours(flags.mark()),
+        is_dashed: flags.has(NodeStateFlags::SILENT) && flags.is_ready(),
+        header_height: (layout.detail != Detail::Small)
+            .then_some((layout.title.1 + 0.5 * layout.title.0).round()),
     };
-    let (radius, outline_width) = if layout.detail == Detail::Small {
-        (5.0, 1.0)
-    } else {
-        (9.0, 1.5)
-    };
-    let stroke = Stroke::new(ink, outline_width).dashed(dash_length);
-    group.rect(
-        Rect::new(0.0, 0.0, width, height),
-        radius,
-        Some(fill),
-        Some(stroke),
-    );
+    symbol.draw(group, Rect::new(0.0, 0.0, width, height));
 
     // Put the text in a separate group. If it were inside the tile's button, it would have to be part of the button's
     // accessible name.
@@ -121,7 +111,19 @@ fn draw(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Drawing, node: usi
         return group.text(Line { at: centre, ..line }.centred());
     }
     group.text(title);
-    if layout.has_state_beside_name {
+    // A node that is Ready has only its heartbeat, unless there is room for the word too.
+    let has_heartbeat = layout.detail == Detail::Labelled
+        || flags.is_ready() && state == flags.status_mark().label(scene.lang);
+    if layout.detail != Detail::Small && layout.has_state_beside_name && has_heartbeat {
+        let word_width = if layout.detail == Detail::Labelled {
+            text_width(state, layout.font_size) + 6.0
+        } else {
+            0.0
+        };
+        let centre = Point::new(width - left - word_width - 9.0, baseline - 0.35 * size);
+        draw_heartbeat(group, centre, !flags.has(NodeStateFlags::SILENT));
+    }
+    if layout.has_state_beside_name && (layout.detail != Detail::Card || !has_heartbeat) {
         group.text(
             Line {
                 bold: layout.detail == Detail::Small,
@@ -199,7 +201,7 @@ fn draw_leases(scene: &Scene<'_>, layout: &TileLayout, group: &mut Group, node: 
             group,
             track,
             age.0 as f64 / grace_period.0.max(1) as f64,
-            (ink, Ink::Bg),
+            (ink, Ink::Line),
         );
         if layout.detail == Detail::Labelled {
             let (age, grace) = (

@@ -1,8 +1,8 @@
 //! The size of each node's box, its *tile*, and what fits in one.
 
 use super::layout::Density;
-use super::scene::BOLD_WIDTH_FACTOR;
 use crate::nodes::{NodeHistory, RosterNode};
+use crate::picture::symbols::BOLD_WIDTH_FACTOR;
 use crate::picture::{Point, Rect, Size, fit, text_width};
 
 /// The most Pods that are animated individually. With more, the Pods of a node share one group of the drawing.
@@ -157,13 +157,13 @@ impl TileLayout {
             Detail::Labelled => (
                 10.0 * scale,
                 (15.0 * scale, 22.0 * scale),
-                36.0 * scale,
+                39.0 * scale,
                 8.0 * scale,
                 20.0 * scale,
                 20.0 * scale,
             ),
-            Detail::Card if width < 140.0 => (6.0, (13.0, 20.0), 28.0, 5.0, 8.0, 20.0),
-            Detail::Card => (9.0, (15.0, 22.0), 31.0, 6.0, 9.0, 20.0),
+            Detail::Card if width < 140.0 => (6.0, (13.0, 17.0), 29.0, 4.0, 7.0, 20.0),
+            Detail::Card => (9.0, (15.0, 20.0), 34.0, 5.0, 8.0, 20.0),
             Detail::Small if height >= 40.0 => (4.0, (font_size, 16.0), 21.0, 3.0, 5.0, 3.0),
             Detail::Small if height < MIN_LEASE_HEIGHT => {
                 (1.0, (font_size, height / 2.0 + 4.5), height, 0.0, 0.0, 0.0)
@@ -248,7 +248,7 @@ impl PodGrid {
         let (columns, cell) = best_grid(pod_slot_count, area, 0.0, &score);
         let radius = (score(cell) * if score(cell) > 24.0 { 0.72 } else { 0.8 })
             .floor()
-            .min(if label_size.is_some() { 64.0 } else { 32.0 })
+            .min(if label_size.is_some() { 52.0 } else { 36.0 })
             / 2.0;
         // Pods that are created during the run can crowd a tile. If the initial Pods fit, allow a smaller radius
         // instead of omitting all Pods.

@@ -2,12 +2,12 @@
 //! draws the number of nodes in each state, instead of a box for each node.
 
 use super::layout::{COUNT_ROW_HEIGHT, Density};
-use super::scene::{
-    BAD, BOLD_WIDTH_FACTOR, Colours, GOOD, NEUTRAL, PAUSED, Scene, WARNING, draw_bar, mark_colours,
-    node_states_in_run,
-};
+use super::scene::{Scene, mark_colours, node_states_in_run};
 use super::{ZoneControl, limiter};
 use crate::nodes::{Mark, zone_state_label};
+use crate::picture::symbols::{
+    BAD, BOLD_WIDTH_FACTOR, Colours, GOOD, NEUTRAL, PAUSED, WARNING, draw_bar, draw_zone,
+};
 use crate::picture::{Drawing, Ink, Line, PathSegment, Pen, Point, Rect, Stroke, fit, text_width};
 use kubeloupe_core::nodes::ZoneState;
 
@@ -31,13 +31,8 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
         _ => (zone_state_label(lang, state), NEUTRAL),
     };
     let name = scene.history.roster.zones[zone].name(lang);
-    let border = if [WARNING, BAD].contains(&colours) {
-        colours.0
-    } else {
-        Ink::Border
-    };
     let zone_rect = Rect::new(0.0, 0.0, layout.zone_size.width, layout.zone_size.height);
-    drawing
+    let group = drawing
         .group(
             format!("zone:{zone}:{}", state.map_or("", ZoneState::text)),
             origin.x,
@@ -49,8 +44,12 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
                 "" => name.to_owned(),
                 _ => tr!(lang, nodes_name_with_detail, name = name, detail = label),
             },
-        )
-        .rect(zone_rect, 12.0, None, Some(Stroke::new(border, 1.5)));
+        );
+    draw_zone(
+        group,
+        zone_rect,
+        [WARNING, BAD].contains(&colours).then_some(colours.0),
+    );
     let short_label = match state {
         Some(ZoneState::PartialDisruption) => tr!(lang, nodes_state_partial_short),
         Some(ZoneState::FullDisruption) => tr!(lang, nodes_state_full_short),
@@ -94,7 +93,7 @@ fn draw_heading(
     let (button_width, chevron_width) = match layout.is_interactive {
         true => (
             button_labels
-                .map(|label| scene.pill_width(label))
+                .map(|label| scene.pill(label, colours).width())
                 .into_iter()
                 .fold(0.0, f64::max)
                 + height
@@ -103,7 +102,7 @@ fn draw_heading(
         ),
         false => (0.0, 0.0),
     };
-    let room = |state| width - button_width - chevron_width - scene.pill_width(state) - 6.0;
+    let room = |state| width - button_width - chevron_width - scene.pill(state, colours).width() - 6.0;
     let state = if text_width(name, size * BOLD_WIDTH_FACTOR) <= room(long) {
         long
     } else {
@@ -139,7 +138,7 @@ fn draw_heading(
     if state.is_empty() {
         return;
     }
-    let spare_width = width - title_width - chevron_width - button_width - scene.pill_width(state);
+    let spare_width = width - title_width - chevron_width - button_width - scene.pill(state, colours).width();
     let state_offset = title_width
         + chevron_width
         + if layout.is_interactive {
@@ -147,16 +146,12 @@ fn draw_heading(
         } else {
             spare_width
         };
-    scene.draw_pill(
-        drawing.group(
-            format!("state:{zone}:{state}"),
-            x + state_offset,
-            y + height / 2.0 - 11.0,
-        ),
-        0.0,
-        state,
-        colours,
+    let group = drawing.group(
+        format!("state:{zone}:{state}"),
+        x + state_offset,
+        y + height / 2.0,
     );
+    scene.pill(state, colours).draw_from(group, 0.0, 0.0);
     if layout.is_interactive {
         let (control, button_label) = match scene.zone_sample(zone, scene.frame.nodes_step).counts.faulty {
             0 => (ZoneControl::FailZone(zone), button_labels[0]),

@@ -1,9 +1,8 @@
 //! The API server's panel with its ReplicaSets, and the requests that travel to it.
 
-use super::canvas::{Canvas, draw_pill};
-use super::layout::{bottom, middle_y, right};
-use crate::figure::control_loop::centred_line;
-use crate::picture::{Ink, Pen, Point, Rect, Stroke, fit, text_width};
+use super::canvas::Canvas;
+use crate::picture::symbols::{BoxMetrics, ObjectSymbol, Pill, REFUSAL, REQUEST, centred_line, draw_server};
+use crate::picture::{Ink, Pen, Point, Rect, Stroke, Tone, fit, text_width};
 use crate::workloads::ReplicaSetView;
 
 const BUTTON_SIZE: f64 = 28.0;
@@ -12,14 +11,17 @@ pub(super) fn draw_panel(canvas: &mut Canvas<'_>) {
     let (layout, scene, lang) = (canvas.layout, canvas.scene, canvas.lang);
     let (area, title) = (layout.api_server, tr!(lang, expectations_label_api_server));
     let y = area.y + layout.header_height / 2.0 + 1.0;
-    canvas.add_card("api-server", area, Ink::Sunk, Some(Stroke::new(Ink::Line, 1.0)));
+    draw_server(
+        canvas.group_at("api-server", area),
+        area.at_origin().expanded(-0.5),
+    );
     canvas.draw_title("api-server", title, area.x + layout.padding, y);
     if let Some(quota) = scene.quota {
         let text = tr!(lang, expectations_figure_quota, count = quota);
         let x = if layout.is_wide {
-            right(layout.replica_set)
+            layout.replica_set.right()
         } else {
-            right(area) - layout.padding - 2.0
+            area.right() - layout.padding - 2.0
         };
         let group = canvas.group("quota", x, y).describe("", &text);
         group.text(
@@ -33,11 +35,11 @@ pub(super) fn draw_panel(canvas: &mut Canvas<'_>) {
     }
 }
 
-/// Draws the arrow from the controller to the API server, the latest requests at the arrow's tip, and the number of
+/// Draws the arrow from the controller to the API server, the requests of its latest sync at the arrow's tip, and the number of
 /// rejected requests.
 pub(super) fn draw_requests(canvas: &mut Canvas<'_>) {
     let (layout, requests, lang) = (canvas.layout, &canvas.scene.requests, canvas.lang);
-    let (x, top, watch_bottom) = (layout.requests_x, layout.watch.y, bottom(layout.watch));
+    let (x, top, watch_bottom) = (layout.requests_x, layout.watch.y, layout.watch.bottom());
     // `drawn_requests_progress` is set while a batch of create requests, or the delete requests, are in flight.
     let ink = if requests.drawn_requests_progress.is_some() {
         Ink::Accent
@@ -53,11 +55,11 @@ pub(super) fn draw_requests(canvas: &mut Canvas<'_>) {
     // An empty group that marks where requests enter the API server. New Pods start their animation there.
     canvas.group("inlet", x, top + 26.0);
     if requests.drawn_requests_progress.is_none() {
-        let group = canvas.group("request-label", x, middle_y(layout.watch) + 3.0);
+        let group = canvas.group("request-label", x, layout.watch.centre().y + 3.0);
         let (text, size) = (tr!(lang, expectations_figure_requests), layout.small_font_size);
-        draw_pill(group, 0.0, 0.0, text, size, (Ink::Kind, Ink::Panel));
+        Pill::new(text, size, (Ink::Kind, Ink::Panel)).draw(group, Point::default());
     }
-    let Some((sent_count, request_count)) = requests.drawn_requests_progress else {
+    let Some(sent_count) = requests.drawn_requests_progress else {
         return;
     };
     let with_count = |text: &str, count: usize| {
@@ -78,7 +80,7 @@ pub(super) fn draw_requests(canvas: &mut Canvas<'_>) {
             } else {
                 "DELETE"
             },
-            request_count,
+            sent_count,
         ),
         canvas.key(&name),
     );
@@ -87,14 +89,7 @@ pub(super) fn draw_requests(canvas: &mut Canvas<'_>) {
         .enter_from(sync_key)
         .curve_via(Point::new(x, watch_bottom + 20.0))
         .describe("", &text);
-    draw_pill(
-        group,
-        0.0,
-        0.0,
-        &text,
-        layout.small_font_size,
-        (Ink::OnAccent, Ink::Accent),
-    );
+    Pill::new(&text, layout.small_font_size, REQUEST).draw(group, Point::default());
     if requests.rejected_count() > 0 {
         let text = tr!(
             lang,
@@ -106,14 +101,8 @@ pub(super) fn draw_requests(canvas: &mut Canvas<'_>) {
             x,
             watch_bottom - 14.0,
         );
-        draw_pill(
-            group.enter_from(request_key).describe("", &text),
-            0.0,
-            0.0,
-            &text,
-            layout.small_font_size,
-            (Ink::OnAccent, Ink::Deleted),
-        );
+        group.enter_from(request_key).describe("", &text);
+        Pill::new(&text, layout.small_font_size, REFUSAL).draw(group, Point::default());
     }
 }
 
@@ -143,25 +132,16 @@ fn draw_replica_set(canvas: &mut Canvas<'_>, index: usize, replica_set: &Replica
         cached = counts.cached
     );
     group.describe(subject, label);
-    let outline = Stroke::new(if index == 0 { Ink::Panel } else { Ink::Orphaned }, 1.0);
-    group.rect(
-        Rect::new(0.0, 0.0, width, height),
-        8.0,
-        Some(Ink::Panel),
-        Some(outline),
-    );
+    let name = replica_set.name.as_str();
+    let mut symbol = ObjectSymbol::new("ReplicaSet", name, Tone::Plain);
+    symbol.border = (index > 0).then_some(Ink::Orphaned);
+    symbol.draw_outline(group, layout.replica_set.at_origin(), 8.0);
     let group = canvas.group(&format!("set-text:{index}"), x, y);
     let (indent, size) = (layout.padding, layout.font_size);
+    let metrics = BoxMetrics::new(layout.small_font_size, size + 1.0, false);
     if layout.is_wide && height >= 46.0 {
-        group.text(centred_line(
-            "ReplicaSet",
-            indent,
-            height / 2.0 - 10.0,
-            layout.small_font_size,
-            Ink::Kind,
-        ));
-        let name = fit(&replica_set.name, size + 3.0, name_width);
-        group.text(centred_line(&name, indent, height / 2.0 + 9.0, size + 2.0, Ink::Text).bold());
+        let y = ((height - metrics.box_height(0)) / 2.0).round();
+        symbol.draw_heading(group, Rect::new(0.0, y, name_width + 20.0, height), metrics);
     } else {
         let y = height
             * if layout.is_wide {
@@ -171,8 +151,9 @@ fn draw_replica_set(canvas: &mut Canvas<'_>, index: usize, replica_set: &Replica
             } else {
                 0.3
             };
-        let name = fit(&format!("rs/{}", replica_set.name), size + 1.0, name_width);
-        group.text(centred_line(&name, indent, y, size, Ink::Text).bold());
+        symbol.draw_icon(group, Point::new(indent + 7.0, y), 15.0);
+        let name = fit(&format!("rs/{name}"), size + 1.0, name_width - 18.0);
+        group.text(centred_line(&name, indent + 18.0, y, size, Ink::Text).bold());
     }
     if !interactive {
         return group.text(match layout.is_wide {

@@ -1,7 +1,7 @@
 //! Drawing helpers for the picture of the ReplicaSet controller's expectations, which shows one run or compares two.
 
 use super::layout::Layout;
-use crate::figure::control_loop::{Glyph, centred_line, draw_arrow, draw_arrowhead};
+use crate::picture::symbols::{Glyph, centred_line, draw_actor_title, draw_arrow, draw_arrowhead};
 use crate::picture::{Drawing, Group, Ink, Pen, Point, Rect, Stroke, text_width};
 use crate::workloads::Scene;
 use kubeloupe_core::object::Duration;
@@ -37,18 +37,9 @@ impl Canvas<'_> {
         }
     }
 
-    /// Adds a group with a rounded box. The group's origin is the box's top left corner.
-    pub(super) fn add_card(
-        &mut self,
-        name: &str,
-        rect: Rect,
-        fill: Ink,
-        outline: Option<Stroke>,
-    ) -> &mut Group {
-        let group = self.group(name, rect.x, rect.y);
-        let inner = Rect::new(0.0, 0.0, rect.width, rect.height).expanded(-0.5);
-        group.rect(inner, 10.0, Some(fill), outline);
-        group
+    /// Adds a group whose origin is the top left corner of `rect`.
+    pub(super) fn group_at(&mut self, name: &str, rect: Rect) -> &mut Group {
+        self.group(name, rect.x, rect.y)
     }
 
     /// The width that [`Self::draw_title`] takes.
@@ -73,7 +64,8 @@ impl Canvas<'_> {
             draw_arrowhead(group, Point::new(width - 14.0, 3.0), (0.0, 0.6), Ink::Heading);
         }
         if id == "controller" && !interactive {
-            return Glyph::Loop.draw_title(group, text, Point::default(), size);
+            draw_actor_title(group, Glyph::GEAR, text, Point::default(), size);
+            return;
         }
         let indent = if interactive { 10.0 } else { 2.0 };
         group.text(centred_line(text, indent, 0.0, size, Ink::Text).bold());
@@ -83,22 +75,6 @@ impl Canvas<'_> {
     pub(super) fn draw_arrow(&mut self, name: &str, from: Point, to: Point, ink: Ink) {
         draw_arrow(self.group(name, 0.0, 0.0), from, to, ink);
     }
-}
-
-pub(super) fn pill_width(text: &str, size: f64) -> f64 {
-    (1.1 * text_width(text, size) + 14.0).round()
-}
-
-/// Text on a rounded background, with its centre at `x`, `y`.
-pub(super) fn draw_pill(group: &mut Group, x: f64, y: f64, text: &str, size: f64, (ink, fill): (Ink, Ink)) {
-    let (width, height) = (pill_width(text, size), size + 9.0);
-    group.rect(
-        Rect::new(x - width / 2.0, y - height / 2.0, width, height),
-        height / 2.0,
-        Some(fill),
-        None,
-    );
-    group.text(centred_line(text, x, y, size, ink).bold().centred());
 }
 
 /// Formats the time left in whole seconds, so that the number can be animated. A time below one second is formatted as

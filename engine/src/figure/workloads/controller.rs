@@ -1,17 +1,25 @@
 //! The ReplicaSet controller's panel: its cache, its expectations, and its last sync with the slow start batches.
 
-use super::canvas::{Canvas, draw_pill, format_countdown, pill_width};
-use super::layout::{bottom, middle_y, right};
+use super::canvas::{Canvas, format_countdown};
 use super::work_queue;
-use crate::figure::control_loop::{Glyph, centred_line};
+use crate::picture::symbols::{
+    Check, Glyph, Mark, Pill, WATCH_EVENT, centred_line, darken, draw_actor, draw_actor_title, draw_well,
+};
 use crate::picture::{Ink, Pen, Point, Rect, Stroke, fit, text_width};
 use crate::workloads::{Decision, SYNC_HIGHLIGHT_TIME, verdict_label};
 use kubeloupe_core::workloads::{EXPECTATIONS_TIMEOUT, ExpectationsCheck};
 
 pub(super) fn draw_panel(canvas: &mut Canvas<'_>) {
+    let first = canvas.drawing.groups.len();
+    draw_parts(canvas);
+    darken(&mut canvas.drawing.groups[first..]);
+    work_queue::draw_items(canvas);
+}
+
+fn draw_parts(canvas: &mut Canvas<'_>) {
     let (layout, lang) = (canvas.layout, canvas.lang);
     let (area, cache, size) = (layout.controller, layout.cache, layout.font_size);
-    canvas.add_card("controller", area, Ink::Sunk, Some(Stroke::new(Ink::Line, 1.0)));
+    draw_actor(canvas.group_at("controller", area), area.at_origin());
     let y = area.y + layout.header_height / 2.0 + 1.0;
     canvas.draw_title(
         "controller",
@@ -29,21 +37,22 @@ pub(super) fn draw_panel(canvas: &mut Canvas<'_>) {
     } else {
         tr!(lang, expectations_figure_cache)
     };
-    let group = canvas.add_card("cache", cache, Ink::Panel, None);
-    Glyph::Cache.draw_title(group, title, Point::new(layout.padding, y), size);
+    let group = canvas.group_at("cache", cache);
+    draw_well(group, cache.at_origin(), false);
+    draw_actor_title(group, Glyph::CACHE, title, Point::new(layout.padding, y), size);
     let queued_names = canvas.scene.work_queue.as_deref();
     if layout.is_wide || queued_names.is_some() {
         let (expectations_rect, x) = (layout.expectations, cache.x + cache.width / 2.0);
         canvas.draw_arrow(
             "observes",
-            Point::new(x, bottom(cache) + 2.0),
+            Point::new(x, cache.bottom() + 2.0),
             Point::new(x, expectations_rect.y - 2.0),
             Ink::Border,
         );
         let endpoints = match layout.is_wide {
-            true => [expectations_rect.x - 2.0, right(layout.sync) + 2.0]
-                .map(|x| Point::new(x, middle_y(expectations_rect))),
-            false => [bottom(expectations_rect) + 2.0, layout.sync.y - 2.0].map(|y| Point::new(x, y)),
+            true => [expectations_rect.x - 2.0, layout.sync.right() + 2.0]
+                .map(|x| Point::new(x, expectations_rect.centre().y)),
+            false => [expectations_rect.bottom() + 2.0, layout.sync.y - 2.0].map(|y| Point::new(x, y)),
         };
         canvas.draw_arrow("gate", endpoints[0], endpoints[1], Ink::Border);
     }
@@ -73,14 +82,7 @@ pub(super) fn draw_observations(canvas: &mut Canvas<'_>) {
         let group = canvas
             .group(&format!("observed:{index}"), position.x + 44.0, position.y)
             .enter_from(cache_key);
-        draw_pill(
-            group,
-            0.0,
-            0.0,
-            &format!("−{observed_count}"),
-            size,
-            (Ink::OnAccent, Ink::Accent),
-        );
+        Pill::new(&format!("−{observed_count}"), size, WATCH_EVENT).draw(group, Point::default());
     }
 }
 
@@ -125,28 +127,22 @@ fn draw_expectations(canvas: &mut Canvas<'_>) {
         verdict_label(lang, counters.verdict).1,
         (0.22 * area.height).clamp(13.5, 22.0),
     );
-    let badge_width = pill_width(&verdict, small_font_size);
+    let badge = Pill::new(&verdict, small_font_size, colours);
     let title = title_with_replica_set(
         canvas,
         tr!(lang, expectations_figure_expectations),
-        area.width - badge_width - 20.0,
+        area.width - badge.width() - 20.0,
     );
-    let group = canvas.add_card(
-        "expectations",
-        area,
-        counters.verdict.map_or(Ink::Sunk, |_| Ink::Panel),
+    let group = canvas.group_at("expectations", area);
+    group.rect(
+        area.at_origin(),
+        8.0,
+        counters.verdict.map(|_| Ink::Panel),
         outline,
     );
     group.describe("controller", format!("{title}: {verdict}"));
     group.text(centred_line(&title, layout.padding, y, layout.font_size, Ink::Text).bold());
-    draw_pill(
-        group,
-        area.width - 6.0 - badge_width / 2.0,
-        y,
-        &verdict,
-        small_font_size,
-        colours,
-    );
+    badge.draw_until(group, area.width - 6.0, y);
     let size = (0.27 * area.height).clamp(16.0, 32.0).round();
     let label_y = size / 2.0 + 0.5 * small_font_size + 1.0;
     let values = counters.expected.map(|expected| [expected.add, expected.del]);
@@ -229,7 +225,8 @@ fn draw_sync(canvas: &mut Canvas<'_>) {
     };
     let title = title_with_replica_set(canvas, title, 0.58 * area.width);
     let (pitch, y) = sync_row(canvas, 0);
-    let group = canvas.add_card("sync", area, Ink::Panel, None);
+    let group = canvas.group_at("sync", area);
+    draw_well(group, area.at_origin(), false);
     group.text(centred_line(&title, indent, y - area.y, size, Ink::Text).bold());
     if let Some(due) = scene.expectations.retry_at {
         let text = tr!(
@@ -237,7 +234,9 @@ fn draw_sync(canvas: &mut Canvas<'_>) {
             expectations_figure_retry,
             time = format_countdown(lang, due - scene.time)
         );
-        let group = canvas.group("retry", right(area) - indent, y).describe("", &text);
+        let group = canvas
+            .group("retry", area.right() - indent, y)
+            .describe("", &text);
         group.text(centred_line(&text, 0.0, 0.0, layout.small_font_size, Ink::Stuck).right());
     }
     let Some(sync) = scene.sync else {
@@ -250,11 +249,11 @@ fn draw_sync(canvas: &mut Canvas<'_>) {
             Ink::Kind,
         ));
     };
-    let (symbol, ink) = match sync.verdict {
-        Some(ExpectationsCheck::Waiting) => ("✕", Ink::Deleted),
-        Some(ExpectationsCheck::Expired) => ("!", Ink::Stuck),
-        Some(_) => ("✓", Ink::Kept),
-        None => ("–", Ink::Kind),
+    let mark = match sync.verdict {
+        Some(ExpectationsCheck::Waiting) => Mark::Failed,
+        Some(ExpectationsCheck::Expired) => Mark::Warned,
+        Some(_) => Mark::Passed,
+        None => Mark::Later,
     };
     let check_result = match sync.decision {
         Decision::Requeue => "stale",
@@ -275,22 +274,21 @@ fn draw_sync(canvas: &mut Canvas<'_>) {
         Decision::Requeue => ("requeue", 0),
         Decision::Nothing => ("nothing", 0),
     };
+    let is_acting = is_recent && sync.decision != Decision::Nothing;
     let mut rows = [
         (
             "check",
-            symbol,
-            ink,
+            mark,
             Some(tr!(
                 lang,
                 expectations_figure_check_result,
                 verdict = check_result
             )),
         ),
-        ("count", "•", Ink::Kind, count_text),
+        ("count", Mark::Note, count_text),
         (
             "decision",
-            "▸",
-            if is_recent { Ink::Accent } else { Ink::Kind },
+            if is_acting { Mark::Current } else { Mark::Note },
             Some(tr!(
                 lang,
                 expectations_figure_decision,
@@ -302,34 +300,18 @@ fn draw_sync(canvas: &mut Canvas<'_>) {
     if has_work_queue {
         let counts = sync.pod_counts;
         let desired = counts.map(|(_, count)| tr!(lang, expectations_figure_desired, count = count));
-        rows[0] = ("desired", "•", Ink::Kind, desired);
-        rows[1].3 = counts.map(|(count, _)| tr!(lang, expectations_figure_actual, count = count));
+        rows[0] = ("desired", Mark::Note, desired);
+        rows[1].2 = counts.map(|(count, _)| tr!(lang, expectations_figure_actual, count = count));
     }
-    for (row, (name, symbol, ink, text)) in (1..).zip(rows) {
+    for (row, (name, mark, text)) in (1..).zip(rows) {
         let Some(text) = text else { continue };
-        let group = canvas
-            .group(name, area.x + indent, y + f64::from(row) * pitch)
-            .describe("", &text);
-        let mut line = centred_line(
-            &text,
-            size + 4.0,
-            0.0,
-            size,
-            if is_recent { Ink::Text } else { Ink::Kind },
-        );
-        if name == "decision" && sync.decision != Decision::Nothing {
+        let group = canvas.group(name, area.x + indent, y + f64::from(row) * pitch);
+        if mark == Mark::Current {
             let height = pitch.min(32.0);
             let highlight = Rect::new(5.0 - indent, -height / 2.0, area.width - 10.0, height);
-            let (ink, fill) = if is_recent {
-                (Ink::Accent, Ink::AccentBg)
-            } else {
-                (Ink::Heading, Ink::Bg)
-            };
-            group.rect(highlight, 6.0, Some(fill), None);
-            (line.ink, line.bold) = (ink, true);
+            group.rect(highlight, 6.0, Some(Ink::AccentBg), None);
         }
-        group.text(centred_line(symbol, size / 2.0 - 1.0, 0.0, size, ink).centred());
-        group.text(line);
+        Check::new(mark, text, "").draw(group, area.width - indent, size);
     }
 }
 

@@ -4,8 +4,8 @@
 //! events come down to the cache. Each event that arrives there lowers the expectations' counters, which the next sync
 //! checks.
 
+use crate::figure::MIN_WIDE_LAYOUT_WIDTH;
 use crate::figure::Viewport;
-use crate::figure::control_loop::MIN_WIDE_LAYOUT_WIDTH;
 use crate::picture::Rect;
 
 /// The most height that the picture uses beyond its minimum. More would only widen the gaps.
@@ -87,10 +87,10 @@ impl Layout {
             (area.height - api_height - watch_height - controller_height).clamp(0.0, MAX_EXTRA_HEIGHT);
 
         let api_server = Rect::new(x, y, width, (api_height + 0.1 * spare_height).round());
-        let top = bottom(api_server) + (watch_height + 0.45 * spare_height).round();
+        let top = api_server.bottom() + (watch_height + 0.45 * spare_height).round();
         let controller = Rect::new(x, top, width, (controller_height + 0.45 * spare_height).floor());
         let (left, inner_width, content_bottom) =
-            (x + padding, width - 2.0 * padding, bottom(controller) - padding);
+            (x + padding, width - 2.0 * padding, controller.bottom() - padding);
         let replica_set_width = match (is_wide, viewport.interactive) {
             (true, _) => (0.46 * inner_width).min(420.0).round(),
             (false, true) => 116.0,
@@ -104,7 +104,7 @@ impl Layout {
                 left + inner_width - right_column_x,
             );
             cache = Rect::new(right_column_x, top + padding, width, (0.48 * height).round());
-            expectations = Rect::new(right_column_x, bottom(cache) + gap, width, height - cache.height);
+            expectations = Rect::new(right_column_x, cache.bottom() + gap, width, height - cache.height);
             sync = Rect::new(
                 left,
                 top + header_height,
@@ -120,15 +120,15 @@ impl Layout {
             );
             expectations = Rect::new(
                 left,
-                bottom(cache) + gap,
+                cache.bottom() + gap,
                 inner_width,
                 (expectations_height + 0.1 * spare_height).round(),
             );
             sync = Rect::new(
                 left,
-                bottom(expectations) + gap,
+                expectations.bottom() + gap,
                 inner_width,
-                content_bottom - bottom(expectations) - gap,
+                content_bottom - expectations.bottom() - gap,
             );
         }
         let row = |y: f64, height: f64| {
@@ -145,7 +145,7 @@ impl Layout {
             replica_set_width,
             api_server.height - header_height - padding,
         );
-        let pod_names_height = if is_wide { small_font_size + 3.0 } else { 0.0 };
+        let pod_names_height = small_font_size + if is_wide { 3.0 } else { 0.0 };
         Layout {
             is_wide,
             font_size,
@@ -164,7 +164,7 @@ impl Layout {
                     cache.height - 8.0 - if is_wide { font_size + 8.0 } else { 0.0 },
                 ),
             ],
-            watch: row(bottom(api_server), top - bottom(api_server)),
+            watch: row(api_server.bottom(), top - api_server.bottom()),
             requests_x: x + if is_wide { 60.0 } else { 54.0 },
             controller,
             cache,
@@ -175,23 +175,11 @@ impl Layout {
 
     /// The `y` at which the Pods' columns end. In a narrow picture, the watch's title is below them.
     pub(super) fn column_end_y(&self) -> f64 {
-        bottom(self.watch)
+        self.watch.bottom()
             - if self.is_wide {
                 4.0
             } else {
                 self.header_height - 4.0
             }
     }
-}
-
-pub(super) fn bottom(rect: Rect) -> f64 {
-    rect.y + rect.height
-}
-
-pub(super) fn right(rect: Rect) -> f64 {
-    rect.x + rect.width
-}
-
-pub(super) fn middle_y(rect: Rect) -> f64 {
-    rect.y + rect.height / 2.0
 }

@@ -14,13 +14,13 @@ mod work_queue;
 pub(super) use story::painter;
 
 use super::Viewport;
-use super::control_loop::centred_line;
+use crate::picture::symbols::centred_line;
 use crate::picture::{Drawing, Ink, Pen, Rect};
 use crate::text::format_time;
 use crate::workloads::Scene;
 use canvas::Canvas;
 use kubeloupe_formats::text::Lang;
-use layout::{Layout, bottom};
+use layout::Layout;
 
 /// In a viewport narrower than this, compared runs are stacked.
 const MIN_SIDE_BY_SIDE_WIDTH: f64 = 740.0;
@@ -85,7 +85,7 @@ impl ExpectationsPicture {
                 replica_set_count,
                 scene.work_queue.is_some(),
             );
-            drawing.height = (bottom(layout.controller) + footer_height).ceil();
+            drawing.height = (layout.controller.bottom() + footer_height).ceil();
             let canvas = &mut Canvas {
                 drawing: &mut drawing,
                 run_index,

@@ -194,11 +194,10 @@ fn send_requests(scene: &mut Scene, target: &Scene, batch_index: usize) {
             .sent_count()
             .saturating_sub(requests.batches[batch_index].sent_count());
         if newly_sent > 0 {
-            requests.drawn_requests_progress = Some((requests.sent_count() + newly_sent, batch.sent_count()));
+            requests.drawn_requests_progress = Some(requests.sent_count() + newly_sent);
         }
     } else if target.requests.deletion_count > requests.deletion_count {
-        requests.drawn_requests_progress =
-            Some((target.requests.deletion_count, target.requests.deletion_count));
+        requests.drawn_requests_progress = Some(target.requests.deletion_count);
     }
 }
 

@@ -1,8 +1,7 @@
 //! The Pods in the API server and in the cache: one column for each, or totals if the columns do not fit.
 
-use super::canvas::{Canvas, draw_pill, pill_width};
-use super::layout::{bottom, middle_y, right};
-use crate::figure::control_loop::centred_line;
+use super::canvas::Canvas;
+use crate::picture::symbols::{Pill, PodSymbol, centred_line, darken, draw_circle};
 use crate::picture::{Group, Ink, PathSegment, Pen, Point, Rect, Stroke, text_width};
 use crate::workloads::{PodCopy, PodState, Scene, ScenePod};
 use kubeloupe_formats::text::Lang;
@@ -113,35 +112,32 @@ fn draw_column(
         None,
         Some(dotted_stroke),
     );
-    if layout.is_wide && column_width >= 3.2 * layout.small_font_size {
-        let suffix: String = pod
-            .name
-            .chars()
-            .skip(pod.name.chars().count().saturating_sub(NAME_SUFFIX_LENGTH))
-            .collect();
-        let y = middle_y(layout.pod_rows[0]) - radius - 0.5 * layout.small_font_size - 4.0;
+    if column_width >= 3.0 * layout.small_font_size {
+        let suffix = String::from_iter(
+            pod.name
+                .chars()
+                .skip(pod.name.chars().count().saturating_sub(NAME_SUFFIX_LENGTH)),
+        );
+        let y = layout.pod_rows[0].centre().y - radius - 0.5 * layout.small_font_size - 4.0;
         let mut line = centred_line(&suffix, 0.0, y, layout.small_font_size, Ink::Kind)
             .mono()
             .centred();
         line.struck = pod_styles[0].is_none();
-        group.text(line);
+        canvas.group(&format!("name:{}", pod.uid), x, 0.0).text(line);
     }
     for row in 0..2 {
-        let y = middle_y(layout.pod_rows[row]);
+        let y = layout.pod_rows[row].centre().y;
         let slot_group = canvas.group(&format!("slot:{row}:{}", pod.uid), x, y);
         let Some((pod_style, copy)) = pod_styles[row].zip(pod.copies[row]) else {
-            // A Pod can be missing from the API server only because it was removed.
-            let ink = [Ink::Deleted, Ink::Border][row];
-            draw_circle(slot_group, 0.0, radius, None, Stroke::new(ink, 1.0).dashed(3.0));
-            if row == 0 {
-                slot_group.text(centred_line("×", 0.0, 0.0, radius.max(13.0), ink).centred());
-            }
+            slot_group.is_dark = row == 1;
+            PodSymbol::Removed.draw(slot_group, Point::default(), radius);
             continue;
         };
         let subject = format!("Pod {}/{}", canvas.scene.namespace, pod.name);
         let id = pod.index.filter(|_| row == 0).map(|index| format!("pod:{index}"));
         let group = canvas.add_control(&format!("{}:{}", ROW_KEYS[row], pod.uid), id.as_deref(), x, y);
-        pod_style.draw(group, 0.0, radius, copy.owner_index == Some(1));
+        group.is_dark = row == 1;
+        pod_style.draw(group, copy.symbol, 0.0, radius, copy.owner_index == Some(1));
         if row == 0 {
             group.describe(
                 subject,
@@ -158,12 +154,13 @@ fn draw_column(
         }
     }
     if canvas.scene.started_pod.as_ref() == Some(&pod.name) {
-        let size = layout.small_font_size;
-        let width = pill_width("kubelet", size);
-        let left = (x + radius + 3.0).min(right(layout.api_server) - width - 2.0);
-        let group = canvas.group("kubelet", left + width / 2.0, middle_y(layout.pod_rows[0]));
+        let pill = Pill::new("kubelet", layout.small_font_size, (Ink::Text, Ink::Sunk));
+        let width = pill.width();
+        let left = (x + radius + 3.0).min(layout.api_server.right() - width - 2.0);
+        let group = canvas.group("kubelet", left + width / 2.0, layout.pod_rows[0].centre().y);
         group.describe("", tr!(lang, expectations_event_pod_ready, name = pod.name));
-        draw_pill(group, 0.0, 0.0, "kubelet", size, (Ink::OnAccent, Ink::Accent));
+        darken(std::slice::from_mut(group));
+        pill.draw(group, Point::default());
     }
 }
 
@@ -177,17 +174,26 @@ fn draw_summary(canvas: &mut Canvas<'_>, row: usize, pod_styles: &[PodStyle]) {
     if row == 1 {
         let (cache, size) = (layout.cache, layout.font_size);
         let line = match layout.is_wide {
-            true => centred_line(&text, right(cache) - 12.0, bottom(cache) - size, size, Ink::Text).right(),
+            true => centred_line(
+                &text,
+                cache.right() - 12.0,
+                cache.bottom() - size,
+                size,
+                Ink::Text,
+            )
+            .right(),
             false => centred_line(
                 &text,
                 cache.x + 8.0,
-                middle_y(cache) + 0.7 * size,
+                cache.centre().y + 0.7 * size,
                 size,
                 Ink::Text,
             ),
         };
         let label = format!("{}: {text}", tr!(lang, expectations_label_informer_cache));
-        return canvas.group(&name, 0.0, 0.0).describe("", label).text(line);
+        let group = canvas.group(&name, 0.0, 0.0);
+        group.is_dark = true;
+        return group.describe("", label).text(line);
     }
     let (area, has_quota) = (layout.pod_rows[0], canvas.scene.quota.is_some());
     let group = canvas.group(
@@ -211,15 +217,9 @@ fn draw_summary(canvas: &mut Canvas<'_>, row: usize, pod_styles: &[PodStyle]) {
         );
         if text_width(&text, layout.font_size) + text_width(&note, layout.font_size) < area.width + 12.0 {
             group.text(
-                centred_line(
-                    &note,
-                    area.width,
-                    0.0,
-                    layout.font_size,
-                    pod_style.symbol_and_colours().1,
-                )
-                .bold()
-                .right(),
+                centred_line(&note, area.width, 0.0, layout.font_size, pod_style.ink())
+                    .bold()
+                    .right(),
             );
         }
         label = format!("{label}, {note}");
@@ -259,6 +259,7 @@ fn draw_totals(canvas: &mut Canvas<'_>, row: usize, pod_styles: &[PodStyle]) {
         .describe("", label_parts.join(", "))
         .rect(area, 8.0, None, None);
     let group = canvas.group(ROW_KEYS[row], area.x, area.y + area.height / 2.0 - 5.0);
+    group.is_dark = row == 1;
     let (radius, mut x) = ((area.height / 2.0 - 7.0).min(13.0).floor(), 0.0);
     let bar = |x, width| Rect::new(x, radius + 5.0, width, 6.0);
     group.rect(bar(0.0, area.width), 3.0, Some(Ink::Border), None);
@@ -266,7 +267,7 @@ fn draw_totals(canvas: &mut Canvas<'_>, row: usize, pod_styles: &[PodStyle]) {
         group.rect(
             bar(x, width_per_pod * count as f64),
             3.0,
-            Some(pod_style.symbol_and_colours().1),
+            Some(pod_style.ink()),
             None,
         );
         x += width_per_pod * count as f64;
@@ -275,7 +276,7 @@ fn draw_totals(canvas: &mut Canvas<'_>, row: usize, pod_styles: &[PodStyle]) {
 
     for (index, (pod_style, count)) in nonzero_counts.into_iter().enumerate() {
         let (x, text) = (index as f64 * spacing + radius + 1.0, format!("×{count}"));
-        pod_style.draw(group, x, radius, false);
+        pod_style.draw(group, pod_style.usual_symbol(), x, radius, false);
         group.text(centred_line(
             &text,
             x + radius + 4.0,
@@ -284,15 +285,6 @@ fn draw_totals(canvas: &mut Canvas<'_>, row: usize, pod_styles: &[PodStyle]) {
             Ink::Text,
         ));
     }
-}
-
-fn draw_circle(group: &mut Group, x: f64, radius: f64, fill: Option<Ink>, stroke: Stroke) {
-    group.rect(
-        Rect::new(x - radius, -radius, 2.0 * radius, 2.0 * radius),
-        radius,
-        fill,
-        Some(stroke),
-    );
 }
 
 impl PodStyle {
@@ -324,32 +316,58 @@ impl PodStyle {
         tr!(lang, expectations_state, state = self.id())
     }
 
-    /// Returns the symbol, the outline colour and the fill colour.
-    fn symbol_and_colours(self) -> (&'static str, Ink, Ink) {
+    /// The symbol that stands for all Pods of this style in a total.
+    fn usual_symbol(self) -> PodSymbol {
         match self {
-            Self::Ready => ("✓", Ink::Kept, Ink::KeptBg),
-            Self::Pending => ("", Ink::Kept, Ink::KeptBg),
-            Self::Surplus => ("!", Ink::Stuck, Ink::StuckBg),
-            Self::Terminating => ("×", Ink::Deleted, Ink::DeletedBg),
-            Self::Finished => ("–", Ink::Kind, Ink::Sunk),
-            Self::Unowned => ("?", Ink::Kind, Ink::Panel),
+            Self::Ready | Self::Surplus | Self::Unowned => PodSymbol::Ready,
+            Self::Pending => PodSymbol::Pending,
+            Self::Terminating => PodSymbol::Terminating,
+            Self::Finished => PodSymbol::Succeeded,
         }
     }
 
-    /// Draws a Pod. `in_second_replica_set` adds an outer ring, which marks the Pods of the second ReplicaSet.
-    fn draw(self, group: &mut Group, x: f64, radius: f64, in_second_replica_set: bool) {
-        let (symbol, ink, fill) = self.symbol_and_colours();
-        let dash = if self == Self::Terminating { 4.0 } else { 0.0 };
-        draw_circle(group, x, radius, Some(fill), Stroke::new(ink, 1.5).dashed(dash));
-        if in_second_replica_set {
-            draw_circle(group, x, radius + 2.0, None, Stroke::new(Ink::Orphaned, 1.5));
+    fn ink(self) -> Ink {
+        match self {
+            Self::Surplus => Ink::Stuck,
+            Self::Unowned => Ink::Kind,
+            _ => self.usual_symbol().ink(),
         }
-        if !symbol.is_empty() {
-            group.text(
-                centred_line(symbol, x, 0.0, radius.max(13.0), ink)
-                    .bold()
-                    .centred(),
+    }
+
+    /// Draws a Pod. A surplus or ownerless one gets a mark, and one of the second ReplicaSet an outer ring.
+    fn draw(self, group: &mut Group, symbol: PodSymbol, x: f64, radius: f64, in_second_replica_set: bool) {
+        let centre = Point::new(x, 0.0);
+        symbol.draw(
+            group,
+            centre,
+            radius - if in_second_replica_set { 2.0 } else { 0.0 },
+        );
+        if in_second_replica_set {
+            draw_circle(
+                group,
+                centre,
+                radius + 1.0,
+                None,
+                Some(Stroke::new(Ink::Orphaned, 1.5)),
             );
         }
+        let mark = match self {
+            Self::Surplus => "+",
+            Self::Unowned => "?",
+            _ => return,
+        };
+        let corner = Point::new(x + 0.7 * radius, 0.7 * radius);
+        draw_circle(
+            group,
+            corner,
+            7.0,
+            Some(self.ink()),
+            Some(Stroke::new(Ink::Panel, 1.0)),
+        );
+        group.text(
+            centred_line(mark, corner.x, corner.y, 13.0, Ink::OnAccent)
+                .bold()
+                .centred(),
+        );
     }
 }

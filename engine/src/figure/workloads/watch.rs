@@ -1,10 +1,9 @@
 //! The watch, and the events that travel along it as virtual time passes.
 
-use super::canvas::{Canvas, format_countdown, pill_width};
-use super::layout::{bottom, middle_y, right};
+use super::canvas::{Canvas, format_countdown};
 use super::pods::{column_width, column_x};
-use crate::figure::control_loop::centred_line;
-use crate::picture::{Group, Ink, Pen, Point, Rect, Stroke, fit};
+use crate::picture::symbols::{Pill, REFUSAL, WATCH_EVENT, centred_line};
+use crate::picture::{Group, Ink, Pen, Point, Rect, fit};
 use crate::text::format_duration;
 use crate::workloads::{PodEvent, PodState};
 use kubeloupe_core::informer::EventLoss;
@@ -43,7 +42,7 @@ pub(super) fn draw_labels(canvas: &mut Canvas<'_>) {
         None => None,
     };
     let ink = if next_arrival.is_some() {
-        Ink::Accent
+        Ink::Orphaned
     } else {
         Ink::Border
     };
@@ -51,12 +50,12 @@ pub(super) fn draw_labels(canvas: &mut Canvas<'_>) {
     canvas.draw_arrow(
         "watch-track",
         Point::new(x, area.y + 3.0),
-        Point::new(x, bottom(area) - 3.0),
+        Point::new(x, area.bottom() - 3.0),
         ink,
     );
     let lines = [
         ("loss", loss, Ink::Deleted),
-        ("arrival", next_arrival, Ink::Accent),
+        ("arrival", next_arrival, Ink::Orphaned),
         ("delay", delay, Ink::Stuck),
     ];
     let lines = lines
@@ -66,14 +65,14 @@ pub(super) fn draw_labels(canvas: &mut Canvas<'_>) {
     if layout.is_wide {
         let title = tr!(lang, expectations_label_watch_events);
         (right_x, y, max_width, max_lines) =
-            (x - 12.0, middle_y(area) - 18.0, x - layout.requests_x - 56.0, 2);
+            (x - 12.0, area.centre().y - 18.0, x - layout.requests_x - 56.0, 2);
         canvas.draw_title("watch", title, right_x - canvas.title_width(title), y);
         y += if canvas.interactive { 26.0 } else { 19.0 };
     } else {
         let title = tr!(lang, expectations_figure_watch);
         (right_x, y) = (
-            right(area) + 10.0,
-            bottom(area) - layout.header_height / 2.0 + 2.0,
+            area.right() + 10.0,
+            area.bottom() - layout.header_height / 2.0 + 2.0,
         );
         (max_width, max_lines) = (area.width + 16.0 - canvas.title_width(title), 1);
         canvas.draw_title("watch", title, x + 9.0, y);
@@ -129,7 +128,7 @@ fn draw_single_events(canvas: &mut Canvas<'_>, column_width: f64) {
             ];
             let mut widths = candidates
                 .into_iter()
-                .map(|text| (text, pill_width(text, size) - 8.0));
+                .map(|text| (text, Pill::new(text, size, WATCH_EVENT).width() - 4.0));
             let first_fit = widths.find(|(_, width)| width + 3.0 <= column_width);
             let (text, width) = first_fit.unwrap_or((symbol(event), EVENT_HEIGHT.min(column_width - 1.0)));
             let label = tr!(
@@ -175,7 +174,7 @@ fn draw_grouped_events(canvas: &mut Canvas<'_>) {
             format!("{type_label} ×{count}"),
             ["stored", "cached"].map(|row| canvas.key(row)),
         );
-        let fits = pill_width(&label, layout.small_font_size) <= lane_width + 16.0;
+        let fits = Pill::new(&label, layout.small_font_size, WATCH_EVENT).width() <= lane_width + 12.0;
         let text = if fits {
             label.clone()
         } else {
@@ -193,7 +192,7 @@ fn draw_grouped_events(canvas: &mut Canvas<'_>) {
             event,
             &text,
             &label,
-            pill_width(&text, layout.small_font_size) - 4.0,
+            Pill::new(&text, layout.small_font_size, WATCH_EVENT).width(),
             layout.small_font_size,
         );
     }
@@ -237,15 +236,8 @@ fn draw_event(group: &mut Group, event: &PodEvent, text: &str, label: &str, widt
             label.to_owned()
         },
     );
-    let (ink, fill, dash) = match event.event_type {
-        _ if event.arrives_at.is_none() => (Ink::Deleted, Ink::Panel, 3.0),
-        PodState::Added => (Ink::Accent, Ink::AccentBg, 0.0),
-        PodState::Modified => (Ink::Heading, Ink::Sunk, 0.0),
-        _ => (Ink::Deleted, Ink::DeletedBg, 0.0),
-    };
     let area = Rect::new(-width / 2.0, -EVENT_HEIGHT / 2.0, width, EVENT_HEIGHT);
-    group.rect(area, 6.0, Some(fill), Some(Stroke::new(ink, 1.0).dashed(dash)));
-    group.text(centred_line(text, 0.0, 0.0, size, ink).centred());
+    Pill::new(text, size, event.arrives_at.map_or(REFUSAL, |_| WATCH_EVENT)).draw_in(group, area);
 }
 
 fn symbol(event: &PodEvent) -> &'static str {

@@ -6,6 +6,7 @@
 
 mod question;
 mod seek;
+mod staging;
 
 use super::action::{UserAction, parse_duration_field};
 use super::assertion::Assertion;
@@ -18,7 +19,7 @@ use super::pattern::EventOrTime;
 use super::scenario_draft::ScenarioDraft;
 use super::slider::Slider;
 use super::{Attempt, LessonError, Prediction, Text};
-use crate::figure::{FigureError, Moment};
+use crate::figure::{FigureError, Moment, Staging};
 use kubeloupe_core::object::Time;
 use kubeloupe_formats::scenario::Expectation;
 use question::Reveal;
@@ -46,6 +47,7 @@ pub(super) struct Scene {
     pub prediction: Option<Prediction>,
     pub reveal: Option<Reveal>,
     pub slider: Option<Slider>,
+    pub staging: Staging,
     /// The options of a choice, as indexes into [`ResolvedSteps::branches`].
     pub options: Vec<usize>,
     pub next_scene: Option<usize>,
@@ -79,6 +81,7 @@ impl Scene {
             prediction: None,
             reveal: None,
             slider: None,
+            staging: Staging::default(),
             options: Vec::new(),
             next_scene: None,
             return_scene: None,
@@ -128,6 +131,8 @@ struct StepState {
     depth: usize,
     /// The result of the preceding question, which is on the screen when the next step begins.
     revealed: Option<Reveal>,
+    /// The entries of `reveal` that later steps have.
+    hidden_parts: Vec<String>,
 }
 
 struct Resolver<'a> {
@@ -158,6 +163,7 @@ pub(super) fn resolve(
         goals: Rc::default(),
         depth: 0,
         revealed: None,
+        hidden_parts: staging::revealed_in(specs.unwrap_or_default()),
     };
     let exits = match specs {
         Some(specs) => resolver.add_steps("lesson.steps", specs, state)?,
@@ -202,7 +208,8 @@ impl Resolver<'_> {
             self.link_exits(&exits);
             self.record_step_start(&state);
             if spec.slider.is_some() {
-                let scene = self.slider_scene(field, spec, text, (state.depth == 0).then_some(index))?;
+                let mut scene = self.slider_scene(field, spec, text, (state.depth == 0).then_some(index))?;
+                scene.stage(spec, &mut state.hidden_parts)?;
                 exits = vec![self.add_scene(scene)?];
                 state
                     .cursors
@@ -231,6 +238,7 @@ impl Resolver<'_> {
             let scene = self.push_scene(field, text, index, &moments, &mut state)?;
             self.result.scenes[scene].variant = variant;
             self.result.scenes[scene].assertions = assertions;
+            self.result.scenes[scene].stage(spec, &mut state.hidden_parts)?;
             scenes.push(scene);
             exits = vec![scene];
             if spec.question.is_some() {
@@ -358,6 +366,7 @@ impl Resolver<'_> {
                 goals: state.goals.clone(),
                 depth: state.depth + 1,
                 revealed: None,
+                hidden_parts: state.hidden_parts.clone(),
             };
             for exit in self.add_steps(&format!("{field}.steps"), steps, side_state)? {
                 self.result.scenes[exit].return_scene = Some(choice_scene);

@@ -2,6 +2,7 @@
 import * as messages from "../../dist/locales/messages.js";
 import type { Keyframe } from "../figure-types.js";
 import { blendTo, sceneMs } from "../lesson/script.js";
+import { durationOf, LONG_MOTION_MS, type Stop, stopsOf } from "../lesson/stops.js";
 import type { FrameFile } from "../lesson/types.js";
 import { atRest, blend } from "../stage/blend.js";
 import { blockText } from "./caption.js";
@@ -32,6 +33,8 @@ interface Timed {
   /** For each column, all keyframes that play. */
   readonly motions: readonly (readonly Keyframe[])[];
   readonly start: number;
+  /** What takes the place of the caption until `captionStart`. */
+  readonly events: readonly Stop[];
   readonly captionStart: number;
   readonly end: number;
 }
@@ -61,10 +64,17 @@ function draw(file: FrameFile, { theme, width }: ImageOptions, hasMotion: boolea
     const attributes = { x: 4, y: page.dividerY, width: share * (page.width - 8), height: 2, rx: 1 };
     return svg.shape({ tag: "rect", attributes, fill });
   };
-  const texts = timeline.map(({ slide, start, captionStart, end }, index) => {
-    const caption = bar((index + 1) / slides.length, "accent") + page.caption(slide);
+  const texts = timeline.map(({ slide, start, captionStart, end, events }, index) => {
+    const lines = events.map(({ millis, event }, at) =>
+      during(start + millis, events[at + 1] ? start + (events[at + 1]?.millis ?? 0) : captionStart, page.event(event)),
+    );
+    const caption = page.caption(slide);
+    // Without motion, the picture is at its end at once.
+    const moving = hasMotion && events.length > 0;
     return (
-      during(start, end, page.labels(slide)) + during(captionStart, timeline[index + 1]?.captionStart ?? end, caption)
+      during(start, end, page.labels(slide) + bar((index + 1) / slides.length, "accent")) +
+      (moving ? element("g", { class: "motion" }, lines.join("") + during(captionStart, end, caption)) : "") +
+      element("g", { class: moving ? "cuts" : undefined }, during(start, end, caption))
     );
   });
   const content = [
@@ -84,11 +94,14 @@ function schedule(slides: readonly Slide[], lang: FrameFile["lang"]): Timed[] {
   return slides.map((slide, index) => {
     const before = slides[index - 1]?.columns;
     const motions = slide.columns.map((column, at) => motionOf(column, before?.[at]));
-    const motionMs = Math.max(...motions.map((motion) => motion.reduce((sum, { millis }) => sum + millis, 0)));
-    const [start, delay] = [end, slide.kind === "answer" ? motionMs : 0];
+    const motionMs = Math.max(...motions.map(durationOf));
+    const [start, delay] = [end, slide.kind === "answer" || motionMs > LONG_MOTION_MS ? motionMs : 0];
+    const subject = motions.find((_, at) => !slide.columns[at]?.isSecondary) ?? [];
+    const events =
+      delay > 0 ? stopsOf(subject).filter(({ millis, event }) => millis < delay && (event || !millis)) : [];
     const pause = slide.kind === "question" || index === slides.length - 1 ? PAUSE_MS : 0;
     end += delay + sceneMs(slide.caption.map(blockText).join(""), lang, motionMs - delay) + pause;
-    return { slide, motions, start, captionStart: start + delay, end };
+    return { slide, motions, start, events, captionStart: start + delay, end };
   });
 }
 

@@ -32,7 +32,11 @@ export class Page {
     const labelHeight = largest(columns.map((column) => this.#label(column).height));
     this.#pictureTop = labelHeight && labelHeight + LABEL_GAP;
     this.dividerY = this.#pictureTop + largest(keyframes.map(({ height }) => height)) + CAPTION_GAP / 2;
-    const captionHeight = largest(slides.map(({ caption }) => layOut(svg, caption, this.width).height));
+    const captions = [
+      ...slides.map(({ caption }) => caption),
+      ...keyframes.flatMap(({ event }) => (event ? [source.eventCaption(event)] : [])),
+    ];
+    const captionHeight = largest(captions.map((caption) => layOut(svg, caption, this.width).height));
     this.height = this.dividerY + CAPTION_GAP / 2 + captionHeight;
   }
 
@@ -50,8 +54,13 @@ export class Page {
     return columns.map((column, index) => (column.label ? label(column, index) : "")).join("");
   }
 
-  caption({ caption }: Slide): string {
+  caption({ caption }: Pick<Slide, "caption">): string {
     return translated(0, this.dividerY + CAPTION_GAP / 2, layOut(this.#svg, caption, this.width).markup);
+  }
+
+  /** The line that takes the place of a caption during its motion. */
+  event(event: string | undefined): string {
+    return this.caption({ caption: this.#source.eventCaption(event) });
   }
 
   /** A whole slide at rest. */

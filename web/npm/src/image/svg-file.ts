@@ -29,6 +29,8 @@ const COLOURS = new Map(
     { light: ink === "on-accent" ? "white" : light, dark },
   ]),
 );
+/** The colours of a dark panel, in both themes. */
+const DARK_COLOURS = new Map([...tokens.matchAll(/--actor-([\w-]+): ?(#\w+)/g)].map(([, ink, hex]) => [ink, hex]));
 
 export function escapeXml(text: string): string {
   const representable = text.replace(/[^\t\n\r -\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu, "\ufffd");
@@ -60,8 +62,9 @@ export class SvgFile {
   }
 
   /** `children` is markup that follows the shape's own text. */
-  shape({ tag, attributes, fill, stroke, text = "" }: Markup, children = ""): string {
-    const paint = { fill: this.colour(fill), stroke: this.colour(stroke) };
+  shape({ tag, attributes, fill, stroke, dark, text = "" }: Markup, children = ""): string {
+    const colour = (ink: Ink | undefined) => (dark ? DARK_COLOURS.get(ink) : this.colour(ink));
+    const paint = { fill: colour(fill), stroke: colour(stroke) };
     return element(tag, { ...attributes, ...paint }, escapeXml(text) + children);
   }
 
@@ -102,6 +105,7 @@ export class SvgFile {
       "font-family": FONT,
       "font-size": FONT_SIZE,
       fill: "none",
+      "stroke-linejoin": "round",
     };
     return element("svg", { ...root, role: "img", ...inherited }, head.join("") + background + content);
   }

@@ -52,6 +52,7 @@ const group = object({
   key: string,
   label: optional(string),
   subject: optional(string),
+  dark: flag,
   shapes: list(shape),
   dials: optional(list(object({ ...point, radius: length, fraction: between(0, 1), stroke }))),
   from: optional(string),
@@ -60,7 +61,14 @@ const group = object({
 });
 const indexes = list(matching(Number.isInteger));
 const moment = { position: between(0, 2 ** 31), seconds: between(0, 1e10) };
-const keyframe = object({ ...size, ...moment, groups: indexes, millis: between(0, 10_000), elapses: flag });
+const keyframe = object({
+  ...size,
+  ...moment,
+  groups: indexes,
+  millis: between(0, 10_000),
+  elapses: flag,
+  event: optional(string),
+});
 const sheet = { ...size, groups: list(group), frames: list(indexes) };
 const common = {
   title: string,

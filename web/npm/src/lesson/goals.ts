@@ -4,37 +4,49 @@ import type { Wording } from "./strings.js";
 import { richText } from "./text.js";
 import type { GoalState } from "./types.js";
 
+/** `note` follows the goal's text. */
+type Goal = GoalState & { note?: HTMLElement | undefined };
+
 /** A list of goals. Each changes its mark when the picture reaches the moment at which its state changed. */
 export class Goals {
-  readonly element = create("ul", { class: "goals" });
-  #rows: { goal: GoalState; element: HTMLElement; mark: HTMLElement }[] = [];
+  readonly #heading = create("p", { class: "note" });
+  readonly #list = create("ul", {});
+  readonly element = create("div", { class: "goals", hidden: "" }, this.#heading, this.#list);
+  #rows: { goal: Goal; before?: Goal; element: HTMLElement; mark: HTMLElement; note: HTMLElement }[] = [];
   #wording: Wording | undefined;
 
   /** Sets the states at the end of the motion that follows. */
-  show(goals: readonly GoalState[], wording: Wording): void {
+  show(goals: readonly Goal[], wording: Wording, heading?: HTMLElement): void {
     const known = wording === this.#wording ? this.#rows : [];
     this.#wording = wording;
+    this.element.hidden = goals.length === 0;
+    this.#heading.replaceChildren(heading ?? "");
     this.#rows = goals.map((goal, index) => {
       const row = known[index];
-      if (row && plain(row.goal.text) === plain(goal.text)) return { ...row, goal };
-      const mark = create("i", { role: "img", ...wording.label("goalUnmet") });
+      if (row && plain(row.goal.text) === plain(goal.text)) return { ...row, goal, before: row.goal };
+      const [mark, note] = [create("i", { role: "img", ...wording.label("goalUnmet") }), create("b", {})];
       const attributes = { "data-met": "false", "aria-live": "polite", "aria-atomic": "true" };
-      return { goal, mark, element: create("li", attributes, mark, richText(goal.text)) };
+      return { goal, mark, note, element: create("li", attributes, mark, richText(goal.text), note) };
     });
+    for (const { goal, note } of this.#rows) {
+      if (note.textContent.trim() !== (goal.note?.textContent ?? ""))
+        note.replaceChildren(...(goal.note ? [" ", goal.note] : []));
+    }
     // Inserting a row again would restart its animation.
     const rows = this.#rows.map(({ element }) => element);
-    const { children } = this.element;
+    const { children } = this.#list;
     if (rows.length !== children.length || rows.some((row, index) => row !== children[index])) {
-      this.element.replaceChildren(...rows);
+      this.#list.replaceChildren(...rows);
     }
   }
 
-  /** Shows the changes up to a position on the timeline. */
+  /** Shows the states at a position on the timeline. */
   reach(position: number): void {
-    for (const { goal, element, mark } of this.#rows) {
-      const label = this.#wording?.label(goal.met ? "goalMet" : goal.failed ? "goalFailed" : "goalUnmet") ?? {};
-      if ((goal.position ?? 0) > position || mark.ariaLabel === label["aria-label"]) continue;
-      setAttributes(element, { "data-met": !!goal.met, "data-failed": !!goal.failed });
+    for (const { goal, before, element, mark } of this.#rows) {
+      const { met, failed } = ((goal.position ?? 0) > position ? before : goal) ?? {};
+      const label = this.#wording?.label(met ? "goalMet" : failed ? "goalFailed" : "goalUnmet") ?? {};
+      if (mark.ariaLabel === label["aria-label"]) continue;
+      setAttributes(element, { "data-met": !!met, "data-failed": !!failed });
       setAttributes(mark, label);
     }
   }

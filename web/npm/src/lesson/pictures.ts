@@ -1,8 +1,9 @@
 // The pictures of one scene: a single one, or variants side by side or behind tabs.
 import { button, create, setAttributes } from "../dom.js";
-import type { Clip, Group } from "../figure-types.js";
+import type { Clip, Drawing, Group } from "../figure-types.js";
 import { bounds } from "../stage/blend.js";
-import type { Progress } from "../stage/picture.js";
+import { matchingKeys, topShowing } from "../stage/follow.js";
+import { drawingOf, type Progress, prefersReducedMotion } from "../stage/picture.js";
 import { Stage } from "../stage/stage.js";
 import { blendTo, plain } from "./script.js";
 import type { Wording } from "./strings.js";
@@ -13,6 +14,10 @@ const COLUMN_GAP = 16;
 const LABEL_HEIGHT = 36;
 /** A picture that would have to be smaller than this scrolls instead. */
 const MIN_SCALE = 0.7;
+/** In a space that is narrower than `PHONE_WIDTH`, a picture scrolls before its text becomes smaller than this. */
+const MIN_TEXT_SIZE = 12;
+const PHONE_WIDTH = 600;
+const WARNING_INK = /^(deleted|stuck)/;
 
 export interface Showing {
   /** One clip for each variant. */
@@ -24,7 +29,7 @@ export interface Showing {
   /** The subjects that are buttons. */
   controls?: readonly (string | undefined)[];
   /** Called during the motion, and with `undefined` once all pictures are at rest. */
-  onProgress?(progress?: Progress): void;
+  onProgress?(progress?: Progress, elapsedMs?: number): void;
 }
 
 export class Pictures {
@@ -40,6 +45,8 @@ export class Pictures {
   #showing: Showing = { clips: [] };
   #tab = 0;
   #end: Progress | undefined;
+  /** The drawing at the end of the last clip. */
+  #drawing: Drawing | undefined;
   #selected: string[] = [];
 
   /** Pictures that fill their space are scaled to it. The others keep their size. */
@@ -49,10 +56,15 @@ export class Pictures {
     this.element.append(this.#content);
   }
 
-  show(showing: Showing, wording: Wording): void {
+  /** The variant that is shown. Of variants side by side, the one that the caption is about. */
+  get tab(): number {
+    return this.#tab;
+  }
+
+  show(showing: Showing, wording: Wording, keepsTab: boolean): void {
     const { clips, labels = [], sideBySide, current } = showing;
     this.#showing = showing;
-    this.#tab = Math.min(current ?? 0, clips.length - 1);
+    if (!keepsTab) this.#tab = Math.min(current ?? 0, clips.length - 1);
     const tabs = clips.length > 1 && !sideBySide ? labels : [];
     this.#tabs.replaceChildren(...tabs.map((label, tab) => button("", richText(label), () => this.#showTab(tab))));
     setAttributes(this.#tabs, wording.label("variants"));
@@ -85,12 +97,12 @@ export class Pictures {
       const across = (this.element.clientWidth - 16 - (columns - 1) * COLUMN_GAP) / columns / width;
       const down =
         (this.element.clientHeight - 8 - (clips.length > 1 ? LABEL_HEIGHT + (sideBySide ? 0 : 8) : 0)) / height;
-      const scale = Math.min(across, Math.max(down, MIN_SCALE));
-      this.element.style.setProperty("--scaled-width", `${Math.floor(width * scale)}px`);
+      const minScale = this.element.clientWidth < PHONE_WIDTH ? MIN_TEXT_SIZE / smallestText(clips) : MIN_SCALE;
+      const scale = Math.min(across, Math.max(down, minScale));
+      this.element.style.setProperty("--scaled-width", `${Math.ceil(width * scale)}px`);
     }
     // A picture that overflows needs a tab stop, so that it can be scrolled by keyboard.
-    if (this.#fills && this.element.scrollHeight > this.element.clientHeight) this.element.tabIndex = 0;
-    else this.element.removeAttribute("tabindex");
+    this.element.tabIndex = this.#fills && this.element.scrollHeight > this.element.clientHeight ? 0 : -1;
   }
 
   pause(isPaused: boolean): void {
@@ -109,7 +121,10 @@ export class Pictures {
   }
 
   #play(clips: Clip[], onProgress: Showing["onProgress"]): void {
-    const { labels, sideBySide, current, controls = [] } = this.#showing;
+    const { labels, sideBySide, current } = this.#showing;
+    // An object keeps the focus even if it offers no further move.
+    const focused = this.#row.querySelector<SVGElement>("[data-control]:focus")?.dataset.control;
+    const controls = [...(this.#showing.controls ?? []), focused];
     const shown = sideBySide ? [...clips.keys()] : [this.#tab];
     for (const { element, stage } of this.#columns.splice(shown.length)) {
       stage.close();
@@ -129,10 +144,33 @@ export class Pictures {
       if (!name) element.removeAttribute("aria-label");
       element.classList.toggle("current", variant === current);
       const clip = withControls(clips[variant] as Clip, variant === (current ?? 0) ? controls : []);
-      stage.play(clip, start, (progress) => {
-        if (progress ? variant === this.#tab : --moving === 0) onProgress?.(progress);
+      stage.play(clip, start, (progress, elapsedMs) => {
+        // The last object that could take the focus has been removed.
+        if (focused && document.activeElement === document.body) this.element.focus({ preventScroll: true });
+        if (progress ? variant === this.#tab : --moving === 0) onProgress?.(progress, elapsedMs);
       });
       stage.select(this.#selected);
+    });
+    this.#follow(clips[this.#tab]);
+  }
+
+  /** Scrolls a picture that overflows to the groups that the clip changes. Those with a warning come first. */
+  #follow(clip: Clip | undefined): void {
+    const [before, last] = [this.#drawing, clip?.keyframes.at(-1)];
+    const { scrollHeight, clientHeight, scrollTop } = this.element;
+    this.#drawing = clip && last && drawingOf(clip, last);
+    if (!this.#fills || !this.#drawing || scrollHeight <= clientHeight) return;
+    const offset = this.#row.offsetTop;
+    const scale = this.#row.offsetHeight / this.#drawing.height;
+    const changed = matchingKeys(["*"], before, this.#drawing).filter((key) => key !== "clock");
+    const warnings = this.#drawing.groups.filter(({ shapes }) =>
+      shapes.some(({ fill = "" }) => WARNING_INK.test(fill)),
+    );
+    const keys = [...warnings.map(({ key }) => key).filter((key) => changed.includes(key)), ...changed];
+    const top = topShowing(keys, this.#drawing, Math.max(0, scrollTop - offset) / scale, clientHeight / scale);
+    this.element.scrollTo({
+      top: top && offset + scale * top,
+      behavior: prefersReducedMotion() ? "instant" : "smooth",
     });
   }
 
@@ -148,6 +186,12 @@ export class Pictures {
     this.#columns.push({ element, label, stage });
     this.#row.append(element);
   }
+}
+
+function smallestText(clips: readonly Clip[]): number {
+  const groups = clips.flatMap(({ groups, keyframes }) => keyframes.at(-1)?.groups.map((index) => groups[index]) ?? []);
+  const shapes = groups.flatMap((group) => group?.shapes ?? []);
+  return shapes.reduce((size, shape) => (shape.type === "text" ? Math.min(size, shape.size) : size), Infinity);
 }
 
 /** Makes the largest group of each subject a button, and no other group, whatever the file says. */

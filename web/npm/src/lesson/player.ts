@@ -7,7 +7,7 @@ import type { MainAction } from "./navigation.js";
 import { QuestionView } from "./question.js";
 import { linksTo, Route } from "./route.js";
 import { SceneView } from "./scene-view.js";
-import { plain, sceneMs, scriptOf } from "./script.js";
+import { longestEventOf, plain, sceneMs, scriptOf } from "./script.js";
 import { type Strings, Wording } from "./strings.js";
 import { richText } from "./text.js";
 import type { ChallengeIntro, FrameFile } from "./types.js";
@@ -106,16 +106,21 @@ export class LessonPlayer {
 
   play(): void {
     if (this.#timer !== undefined) return;
-    this.#view.showPlaying(true);
-    if (this.#route.isAtEnd) this.#move(() => this.#route.seek(0));
+    const { playback } = this.#scenes;
+    this.#view.isAdvancing = true;
+    if (playback.isPending) playback.resume();
+    else if (this.#route.isAtEnd) this.#move(() => this.#route.seek(0));
     else this.#advance();
     this.#playOn();
+    playback.update();
   }
 
   pause(): void {
-    if (this.#timer !== undefined) this.#view.showPlaying(false);
+    if (this.#timer === undefined) return;
     clearTimeout(this.#timer);
     this.#timer = undefined;
+    this.#view.isAdvancing = false;
+    this.#scenes.playback.update();
   }
 
   /** Shows a step of the main line. */
@@ -172,10 +177,14 @@ export class LessonPlayer {
       wording: this.#wording,
       isPage: layout === "page",
       hasClock: !!file.lesson && (file.lens !== "hash" || !!script.challenge?.incident),
+      longestEvent: longestEventOf(file),
       onActivate: (subject) => this.#activate(subject),
       onBack: () => this.#back(),
-      onPlay: () => (this.#timer === undefined ? this.play() : this.pause()),
-      onReplay: () => this.#scenes.replay(),
+      onPlay: () => this.#togglePlay(),
+      onSeek: (stop) => {
+        this.pause();
+        this.#scenes.playback.seek(stop);
+      },
       onRestart: () => this.#restart(),
       onTry:
         onTry &&
@@ -237,9 +246,20 @@ export class LessonPlayer {
     this.#move(() => this.#route.back());
   }
 
+  /** The reader sees the caption of a step before leaving it. */
   #forward(): void {
     this.pause();
-    this.#advance();
+    if (this.#scenes.playback.isPending) this.#scenes.playback.finish();
+    else this.#advance();
+  }
+
+  #togglePlay(): void {
+    const { playback } = this.#scenes;
+    if (this.#timer !== undefined || playback.isPlaying) {
+      this.pause();
+      playback.pause();
+    } else if (this.#options.heading || this.#route.scene.slider) playback.resume();
+    else this.play();
   }
 
   #advance(): void {

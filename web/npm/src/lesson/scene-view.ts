@@ -1,11 +1,12 @@
-// Draws scenes and turns at the width that fits, and keeps the goals, the clock and the actions in step with the motion.
+// Draws scenes, slider values and turns at the width that fits.
 import { create } from "../dom.js";
-import type { Clip, Keyframe } from "../figure-types.js";
 import type { Action } from "./actions.js";
 import type { Challenge } from "./challenge.js";
+import { type Motion, Playback } from "./playback.js";
 import type { Route } from "./route.js";
-import { blendTo, sheetOf } from "./script.js";
+import { BLEND_MS, plain, sheetOf } from "./script.js";
 import { SliderView } from "./slider.js";
+import { durationOf } from "./stops.js";
 import type { Wording } from "./strings.js";
 import { feedback, richText } from "./text.js";
 import type { FrameFile, Layout, SceneSheet, Turn } from "./types.js";
@@ -20,8 +21,6 @@ const MIN_EMBEDDED_SCALE = 600 / 640;
 const LABELS_HEIGHT = 44;
 /** The time in which the picture follows a slider. */
 const FOLLOW_MS = 60;
-/** A replay shows its first picture for this long. */
-const REWIND_MS = 400;
 
 /** The keyframes of each variant. */
 type Motions = SceneSheet["scenes"][number];
@@ -40,24 +39,25 @@ export interface SceneViewOptions {
 }
 
 export class SceneView {
+  readonly playback: Playback;
   readonly #options: SceneViewOptions;
   readonly #narrow: SceneSheet | undefined;
   readonly #wide: SceneSheet | undefined;
   #sheet: SceneSheet | undefined;
-  #isMoving = false;
   #slider: SliderView | undefined;
   /** Counts the requests to draw, so that a value that arrives late is dropped. */
   #request = 0;
 
   constructor(options: SceneViewOptions) {
     this.#options = options;
+    this.playback = new Playback(options.view, options.wording);
     this.#narrow = sheetOf(options.file, "narrow");
     this.#wide = sheetOf(options.file, "wide");
   }
 
   /** The duration of the motion that leads to the current picture. */
   get motionMs(): number {
-    return this.#motions(this.#options.route.index)?.[0]?.reduce((sum, { millis }) => sum + millis, 0) ?? 0;
+    return durationOf(this.#motions(this.#options.route.index)?.[0] ?? []);
   }
 
   /** Whether checking the current scene's question plays its result. */
@@ -67,11 +67,11 @@ export class SceneView {
 
   /** Adapts to a new size. */
   refit(challenge: Challenge | undefined): void {
-    const { pictures, actions } = this.#options.view;
+    const { pictures } = this.#options.view;
     if (!pictures.element.isConnected) return;
     if (this.#chooseSheet() !== this.#sheet) this.draw(false, challenge);
     pictures.fit();
-    if (!this.#isMoving) actions.place();
+    this.playback.placeActions();
   }
 
   /** The slider of the current scene, if it has one. Also starts to download the values of the next scene's slider. */
@@ -81,7 +81,7 @@ export class SceneView {
     const onChange = (name: string) => {
       route.trial.current = name;
       this.#slider?.element.toggleAttribute("data-changed", true);
-      void this.#showValue(false);
+      void this.#showValue();
     };
     const onEdit = () => void values.startEngine().catch(() => {});
     if (slider || route.script.scenes[route.following ?? -1]?.slider) void values.download();
@@ -100,21 +100,14 @@ export class SceneView {
     if (!sheet || !motions) return;
     const reserved = sheet.height + (script.variants?.[1] ? LABELS_HEIGHT : 0);
     view.pictures.element.parentElement?.style.setProperty("--sheet-height", `${reserved}px`);
-    view.replay.enable(!challenge && (!!scene.slider || this.#replay().length > 0));
-    if (!challenge?.isRunning) this.#playScene(animates ? motions : motions.map((keyframes) => blendTo(keyframes)));
-    if (scene.slider) void this.#showValue(false);
+    if (!challenge?.isRunning) this.#playScene(motions, animates);
+    if (scene.slider) void this.#showValue();
     challenge?.show(isPage ? this.#layout : { width: this.#layout.width });
   }
 
   drawTurn({ clip, goals, seconds }: Turn, moves: Action[], onRest: () => void): void {
     this.#options.view.goals.show(goals, this.#options.wording);
-    this.#play([clip], moves, seconds, onRest);
-  }
-
-  /** Plays the motion that led to the current picture again. */
-  replay(): void {
-    if (this.#options.route.scene.slider) void this.#showValue(true);
-    else this.#playScene(this.#replay());
+    this.#play({ groups: clip.groups, variants: [clip.keyframes], starts: [], actions: moves, seconds, onRest });
   }
 
   /** The size of the current scene's picture. */
@@ -129,20 +122,7 @@ export class SceneView {
     return result?.length ? result : this.#sheet?.scenes[scene];
   }
 
-  /** The current motion with the picture before it. Empty if nothing moves. */
-  #replay(): Motions {
-    const { index, previous } = this.#options.route;
-    const [own, motions = []] = [this.#sheet?.scenes[index], this.#motions(index)];
-    const starts = motions === own ? this.#motions(previous ?? -1) : own;
-    const replays = motions.map((keyframes, variant) => {
-      const start = starts?.[variant] ?? starts?.[0] ?? [];
-      return [...blendTo(start, FOLLOW_MS), ...blendTo(start, REWIND_MS), ...keyframes];
-    });
-    const moves = (keyframes: readonly Keyframe[]) => new Set(keyframes.map(({ groups }) => groups.join())).size > 1;
-    return replays.some(moves) ? replays : [];
-  }
-
-  #playScene(motions: Motions): void {
+  #playScene(motions: Motions, animates: boolean): void {
     const { route, view, wording, heading, onChoose, onRest } = this.#options;
     const { scene, index } = route;
     const options = scene.options?.filter((option) => !heading || option !== route.buttonOption) ?? [];
@@ -156,11 +136,16 @@ export class SceneView {
     const seconds = showsResult ? motions[scene.variant ?? 0]?.at(-1)?.seconds : undefined;
     if (scene.slider) this.#showTriedGoals();
     else view.goals.show((showsResult ? scene.question?.goals : scene.goals) ?? [], wording);
-    const clips = motions.map((keyframes) => ({ groups: this.#sheet?.groups ?? [], keyframes }));
-    this.#play(clips, choices, seconds ?? scene.seconds, onRest);
+    const before = showsResult ? this.#sheet?.scenes[index] : this.#motions(route.previous ?? -1);
+    const starts = motions.map((_, variant) => (before?.[variant] ?? before?.[0])?.at(-1));
+    const motion = { groups: this.#sheet?.groups ?? [], variants: motions, starts: route.isChallenge ? [] : starts };
+    this.#play(
+      { ...motion, actions: choices, seconds: seconds ?? scene.seconds, onRest },
+      animates ? undefined : BLEND_MS,
+    );
   }
 
-  async #showValue(replays: boolean): Promise<void> {
+  async #showValue(): Promise<void> {
     const { route, view, wording, values } = this.#options;
     const [{ trial, index, scene, script }, request] = [route, ++this.#request];
     const listed = scene.slider?.values.find(({ name }) => name === trial.current);
@@ -181,10 +166,8 @@ export class SceneView {
       const { groups, keyframes } = drawn.clip;
       const { text } = drawn.value;
       view.status.replaceChildren(text ? feedback("neutral", undefined, richText(text, script.terms)) : "");
-      const motion = replays
-        ? [...blendTo(keyframes.slice(0, 1), FOLLOW_MS), ...keyframes]
-        : blendTo(keyframes, FOLLOW_MS);
-      this.#play([{ groups, keyframes: motion }], [], keyframes.at(-1)?.seconds ?? 0);
+      const seconds = keyframes.at(-1)?.seconds ?? 0;
+      this.#play({ groups, variants: [keyframes], starts: keyframes.slice(0, 1), actions: [], seconds }, FOLLOW_MS);
     } catch (error) {
       if (error instanceof WebAssembly.RuntimeError) reportError(error);
       const message = new Text(error instanceof Error ? error.message : String(error));
@@ -194,17 +177,21 @@ export class SceneView {
     }
   }
 
-  /** A slider's goal is met once any tried value meets it. It names that value while the picture shows another. */
+  /** A slider's goal is met once any tried value meets it, and then names the first such value. */
   #showTriedGoals(): void {
     const { route, view, wording } = this.#options;
-    const tried = route.scene.slider?.values.filter(({ name }) => route.trial.tried.has(name)) ?? [];
+    const tried = [...route.trial.tried].flatMap(
+      (one) => route.scene.slider?.values.find(({ name }) => name === one) ?? [],
+    );
     const goals = route.scene.goals?.map(({ text }, goal) => {
-      const meeting = tried.filter(({ metGoals }) => metGoals.includes(goal));
-      const other = meeting.some(({ name }) => name === route.trial.current) ? undefined : meeting[0];
-      const suffix = other ? [{ text: " (" }, ...other.label.spans, { text: ")" }] : [];
-      return { text: { ...text, spans: [...text.spans, ...suffix] }, met: meeting.length > 0 };
+      const found = tried.find(({ metGoals }) => metGoals.includes(goal));
+      return {
+        text,
+        met: !!found,
+        note: found && wording.span("found", { value: plain(wording.translate(found.label)) }),
+      };
     });
-    view.goals.show(goals ?? [], wording);
+    view.goals.show(goals ?? [], wording, wording.span("findValue"));
     view.goals.reach(Infinity);
   }
 
@@ -217,31 +204,10 @@ export class SceneView {
       : (wide ?? narrow);
   }
 
-  #play(clips: Clip[], actions: Action[], seconds: number, onRest?: () => void): void {
-    const { view, route, wording } = this.#options;
-    const { scene, script, isChallenge } = route;
-    this.#isMoving = true;
-    view.actions.show(actions, !isChallenge);
-    // A change of value is too short to pause.
-    view.replay.show(clips.some(({ keyframes }) => keyframes.length > 1) ? "moving" : "resting");
-    view.pictures.show(
-      {
-        clips,
-        labels: script.variants,
-        sideBySide: (this.#sheet?.columns ?? 1) > 1,
-        current: scene.variant,
-        controls: [...actions, ...(scene.question?.answers ?? [])].map(({ on }) => on),
-        onProgress: (progress) => {
-          view.goals.reach(progress?.position ?? Infinity);
-          view.showTime(progress?.seconds ?? seconds);
-          if (progress) return;
-          this.#isMoving = false;
-          view.replay.show("resting");
-          view.actions.place();
-          onRest?.();
-        },
-      },
-      wording,
-    );
+  #play(motion: Omit<Motion, "hasCards">, blendMs?: number): void {
+    const { scene, script, isChallenge } = this.#options.route;
+    const controls = [...motion.actions, ...(scene.question?.answers ?? [])].map(({ on }) => on);
+    const variants = { labels: script.variants, sideBySide: (this.#sheet?.columns ?? 1) > 1, current: scene.variant };
+    this.playback.start({ ...motion, ...variants, controls, hasCards: !isChallenge }, blendMs);
   }
 }

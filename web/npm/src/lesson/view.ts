@@ -4,8 +4,8 @@ import { Actions } from "./actions.js";
 import { Goals } from "./goals.js";
 import { Navigation } from "./navigation.js";
 import { Pictures } from "./pictures.js";
-import { ReplayButton } from "./replay.js";
 import { plain } from "./script.js";
+import { Scrubber, type ScrubberState } from "./scrubber.js";
 import type { StringKey, Wording } from "./strings.js";
 import { richText, unbrokenWords } from "./text.js";
 import type { RichText, Scene, Script } from "./types.js";
@@ -14,14 +14,16 @@ export interface ViewOptions {
   script: Script;
   wording: Wording;
   isPage: boolean;
-  /** A lesson has a heading and Restart. A figure has Play instead. */
+  /** A lesson has a heading and Restart. A figure can play all of its steps instead. */
   heading: boolean;
   kicker: string | undefined;
   hasClock: boolean;
+  /** The longest caption of a key event, for which the text keeps room. */
+  longestEvent: string;
   onActivate(subject: string): void;
   onBack(): void;
   onPlay(): void;
-  onReplay(): void;
+  onSeek(stop: number): void;
   onRestart(): void;
   onTry: (() => void) | undefined;
 }
@@ -32,7 +34,6 @@ export class View {
   readonly pictures: Pictures;
   readonly actions: Actions;
   readonly navigation: Navigation;
-  readonly replay: ReplayButton;
   readonly goals = new Goals();
   /** Holds a slider, or the prompt of a challenge. */
   readonly below = create("div", { class: "below" });
@@ -43,30 +44,33 @@ export class View {
   readonly status = create("div", { role: "status" });
   readonly #kind = create("p", { class: "kind" });
   readonly #caption = create("p", { class: "caption", part: "caption" });
+  readonly #event = create("p", { class: "event", "aria-hidden": "true", hidden: "" });
   readonly #command = create("pre", { class: "command" });
   readonly #chosen = create("p", { class: "note chosen" });
   readonly #time = create("span", {});
   readonly #text: HTMLElement;
-  readonly #play: HTMLElement;
+  readonly #scrubber: Scrubber;
   readonly #try: HTMLElement;
   readonly #options: ViewOptions;
+  /** Whether the steps advance by themselves. */
+  isAdvancing = false;
 
   constructor(options: ViewOptions) {
     const { script, wording, isPage, heading, kicker, hasClock, onTry } = options;
     this.#options = options;
     this.pictures = new Pictures(isPage, options.onActivate);
     this.actions = new Actions(this.pictures);
-    this.#play = button("play", wording.span("play"), options.onPlay);
     this.#try = button("try", wording.span(heading ? "workbench" : "try"), () => onTry?.());
     this.#try.hidden = !onTry;
     const clock = create("span", { class: "clock", role: "timer", ...wording.label("clock") }, this.#time);
     clock.hidden = !hasClock;
     const restart = button("restart", "", options.onRestart);
     restart.title = restart.ariaLabel = wording.text("restart");
-    this.replay = new ReplayButton(wording, options.onReplay, (isPaused) => this.pictures.pause(isPaused));
+    this.#scrubber = new Scrubber(wording, options.onPlay, options.onSeek, heading ? [] : [clock]);
+    const scrubber = this.#scrubber.element;
     this.navigation = heading
-      ? new Navigation(wording, options.onBack, [], [this.replay.element])
-      : new Navigation(wording, options.onBack, [this.#play, this.replay.element], [clock, this.#try]);
+      ? new Navigation(wording, options.onBack, [], [])
+      : new Navigation(wording, options.onBack, [scrubber], [this.#try]);
 
     const [title, question] = script.question ? [script.title, script.question] : [undefined, script.title];
     const titles = create(
@@ -79,10 +83,11 @@ export class View {
 
     const announced = create(
       "div",
-      { "aria-live": "polite", "aria-atomic": "true" },
+      { class: "announced", "aria-live": "polite", "aria-atomic": "true" },
       this.#chosen,
       this.#kind,
       this.#caption,
+      this.#event,
     );
     const current = create(
       "div",
@@ -105,9 +110,9 @@ export class View {
       "div",
       { class: "panel" },
       this.#text,
-      create("div", { class: "foot" }, this.tools, this.navigation.element),
+      create("div", { class: "foot" }, this.tools, heading && !isPage ? scrubber : "", this.navigation.element),
     );
-    this.body = [this.pictures.element, this.below, panel];
+    this.body = [this.pictures.element, ...(heading && isPage ? [scrubber] : []), this.below, panel];
   }
 
   /** `command` is what the reader's choice stood for. */
@@ -133,8 +138,15 @@ export class View {
     if (this.#time.textContent !== text) this.#time.textContent = text;
   }
 
-  showPlaying(isPlaying: boolean): void {
-    this.#play.replaceChildren(this.#options.wording.span(isPlaying ? "pause" : "play"));
+  /** `event` takes the place of the caption. */
+  showPlayback(state: ScrubberState, event: HTMLElement | string | undefined): void {
+    const text = typeof event === "string" ? event : (event?.textContent ?? "");
+    const { action } = state;
+    // In a figure, the button continues with the next step instead of repeating this one.
+    const advances = !this.#options.heading && !this.below.querySelector(".slider") && action !== "pause";
+    this.#scrubber.update({ ...state, action: this.isAdvancing ? "pause" : advances ? "play" : action });
+    this.#event.hidden = event === undefined;
+    if (this.#event.textContent !== text) this.#event.replaceChildren(event ?? "");
   }
 
   /** A lesson offers the workbench only at its end. */
@@ -145,7 +157,7 @@ export class View {
 
   /** Invisible copies of the captions share a grid cell with the current one, so that stepping moves no button. */
   #spacers(): HTMLElement[] {
-    const { script, heading } = this.#options;
+    const { script, heading, longestEvent } = this.#options;
     const commands = new Map(
       script.scenes.flatMap(({ options = [] }) => options.map((one) => [one.scene, one.command])),
     );
@@ -161,8 +173,10 @@ export class View {
             commands.get(index)
               ? create("pre", { "data-copy": "command" }, unbrokenWords(commands.get(index) ?? ""))
               : "",
-            goals.length > 0 ? create("div", {}, ...goals.map((goal) => copy("goal", plain(goal.text)))) : "",
+            goals.length > 0
+              ? create("div", {}, copy("goals", slider && "."), ...goals.map((goal) => copy("goal", plain(goal.text))))
+              : "",
           );
-    return script.scenes.flatMap(spacer);
+    return [...script.scenes.flatMap(spacer), create("div", { class: "spacer" }, copy("event", longestEvent))];
   }
 }

@@ -17,7 +17,7 @@ export interface Layer {
 
 export const prefersReducedMotion = (): boolean => matchMedia("(prefers-reduced-motion: reduce)").matches;
 
-const drawingOf = (clip: Clip, { width, height, groups }: Keyframe): Drawing => ({
+export const drawingOf = (clip: Clip, { width, height, groups }: Keyframe): Drawing => ({
   width,
   height,
   groups: groups.flatMap((index) => clip.groups[index] ?? []),
@@ -26,7 +26,13 @@ const drawingOf = (clip: Clip, { width, height, groups }: Keyframe): Drawing => 
 /** An SVG element that plays clips. It has the attribute `data-moving` while it plays. */
 export class Picture {
   /** It starts without a size, because growing from the default size would count as a layout shift. */
-  readonly element = createSvg("svg", { class: "picture", part: "picture", width: 0, height: 0 });
+  readonly element = createSvg("svg", {
+    class: "picture",
+    part: "picture",
+    width: 0,
+    height: 0,
+    "stroke-linejoin": "round",
+  });
   protected readonly layers = new Map<string, Layer>();
   #drawing: Drawing | undefined;
   #frame = 0;
@@ -49,9 +55,9 @@ export class Picture {
 
   /**
    * Plays a clip from the end of the previous one, which is cut short. `start` is where that one ended on the timeline.
-   * `onProgress` is called in every frame, and with `undefined` at the end.
+   * `onProgress` is called in every frame with the real time that has played, and with `undefined` at the end.
    */
-  play(clip: Clip, start?: Progress, onProgress: (progress?: Progress) => void = () => {}): void {
+  play(clip: Clip, start?: Progress, onProgress: (progress?: Progress, elapsedMs?: number) => void = () => {}): void {
     const [initial, last] = [this.#drawing, clip.keyframes.at(-1)];
     if (!last) return;
     const final = drawingOf(clip, last);
@@ -71,6 +77,7 @@ export class Picture {
     cancelAnimationFrame(this.#frame);
     this.element.setAttribute("data-moving", "");
     let index = 0;
+    let completeMs = 0;
     let since = performance.now();
     let sprites: ((progress: number) => Sprite[]) | undefined;
     let now = since;
@@ -83,6 +90,7 @@ export class Picture {
       let keyframe = clip.keyframes[index];
       while (keyframe && now - since >= keyframe.millis) {
         since += keyframe.millis;
+        completeMs += keyframe.millis;
         sprites = undefined;
         keyframe = clip.keyframes[++index];
       }
@@ -92,11 +100,14 @@ export class Picture {
       const t = (now - since) / keyframe.millis;
       this.#render(keyframe, sprites(t));
       const { position, seconds } = previous ?? start ?? keyframe;
-      onProgress({
-        position: position + (keyframe.position - position) * t,
-        seconds: seconds + (keyframe.seconds - seconds) * t,
-      });
       this.#frame = requestAnimationFrame(tick);
+      onProgress(
+        {
+          position: position + (keyframe.position - position) * t,
+          seconds: seconds + (keyframe.seconds - seconds) * t,
+        },
+        completeMs + now - since,
+      );
     };
     tick();
   }
@@ -131,6 +142,7 @@ export class Picture {
     for (const [key, { element }] of this.layers) {
       if (!keys.has(key) && this.layers.delete(key)) element.remove();
     }
+    const focused = this.element.querySelector<SVGElement>(":focus");
     let next = this.element.firstChild;
     for (const sprite of sprites) {
       const { group, x, y, opacity } = sprite;
@@ -147,6 +159,8 @@ export class Picture {
       if (element === next) next = element.nextSibling;
       else this.element.insertBefore(element, next);
     }
+    // An element loses the focus when its place in the stacking order changes.
+    if (focused?.isConnected && !focused.matches(":focus")) focused.focus({ preventScroll: true });
     this.rendered();
   }
 }

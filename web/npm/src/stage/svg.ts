@@ -8,6 +8,8 @@ export interface Markup {
   attributes: Attributes;
   fill?: Ink;
   stroke?: Ink;
+  /** Whether the inks are those of a dark panel. */
+  dark?: boolean | undefined;
   text?: string;
 }
 
@@ -37,12 +39,9 @@ function shapeMarkup(shape: Shape): Markup {
       ? { d: shape.d }
       : { x: shape.x, y: shape.y, width: shape.width, height: shape.height, rx: shape.radius };
   const { ink, width, dash } = shape.stroke ?? {};
-  return {
-    tag,
-    fill,
-    stroke: ink,
-    attributes: { ...outline, opacity, "stroke-width": width, "stroke-dasharray": dash },
-  };
+  const cap = tag === "path" && ink && !dash ? "round" : undefined;
+  const line = { "stroke-width": width, "stroke-dasharray": dash, "stroke-linecap": cap };
+  return { tag, fill, stroke: ink, attributes: { ...outline, opacity, ...line } };
 }
 
 function dialMarkup({ x, y, radius, fraction, stroke }: Dial): Markup {
@@ -51,16 +50,19 @@ function dialMarkup({ x, y, radius, fraction, stroke }: Dial): Markup {
   return { tag: "circle", stroke: stroke.ink, attributes };
 }
 
-export function groupMarkup({ shapes, dials = [] }: Group): Markup[] {
-  return [...shapes.map(shapeMarkup), ...dials.map(dialMarkup)];
+export function groupMarkup({ shapes, dials = [], dark }: Group): Markup[] {
+  const markup = [...shapes.map(shapeMarkup), ...dials.map(dialMarkup)];
+  return dark ? markup.map((one) => ({ ...one, dark })) : markup;
 }
 
-const colour = (ink: Ink | undefined) => (ink ? `var(--${ink})` : "none");
+/** With forced colours, a dark panel has no palette of its own. */
+const colour = (ink: Ink | undefined, dark = false) =>
+  ink ? (dark ? `var(--actor-${ink}, var(--${ink}))` : `var(--${ink})`) : "none";
 
 /** Makes the children of `parent` show the shapes and dials of `group`. Existing elements are reused. */
 export function drawGroup(parent: SVGElement, group: Group): void {
   const children = groupMarkup(group);
-  children.forEach(({ tag, attributes, fill, stroke, text }, index) => {
+  children.forEach(({ tag, attributes, fill, stroke, dark, text }, index) => {
     let element = parent.children[index] as SVGElement | undefined;
     if (element?.tagName !== tag) {
       const created = createSvg(tag);
@@ -70,8 +72,8 @@ export function drawGroup(parent: SVGElement, group: Group): void {
       element = created;
     }
     update(element, attributes);
-    element.style.fill = colour(fill);
-    element.style.stroke = colour(stroke);
+    element.style.fill = colour(fill, dark);
+    element.style.stroke = colour(stroke, dark);
     if (text !== undefined && element.textContent !== text) element.textContent = text;
   });
   while (parent.children.length > children.length) parent.lastChild?.remove();

@@ -3,13 +3,15 @@
 use super::Scene;
 use crate::figure::deletion::Forecast;
 use crate::figure::deletion::state::{ObjectState, Presence};
+use crate::picture::symbols::{Colours, StateLabel};
 use crate::picture::{Ink, fit, text_width};
 
 #[derive(Clone, Copy)]
 pub(super) struct Badge {
     pub text: &'static str,
     pub ink: Ink,
-    pub fill: Ink,
+    /// A forecast has a background, and a state has none.
+    pub fill: Option<Ink>,
     /// The colour of the object's border, if the badge shows a forecast.
     pub border: Option<Ink>,
     /// What replaces the text on a tile, if the badge shows a forecast.
@@ -17,13 +19,25 @@ pub(super) struct Badge {
     pub is_root_blocker: bool,
 }
 
+impl Badge {
+    pub(super) fn label(self, text: &str) -> StateLabel<'_> {
+        StateLabel::new(text, self.ink, self.fill)
+    }
+
+    /// The colours on a container's border, where text needs a background.
+    pub(super) fn pill_colours(self) -> Colours {
+        self.fill
+            .map_or((Ink::OnAccent, self.ink), |fill| (self.ink, fill))
+    }
+}
+
 impl Scene<'_> {
     pub(super) fn badge(&self, object: &ObjectState, forecast: Option<Forecast>) -> Option<Badge> {
         let (lang, is_terminating) = (self.lang, object.status == Some("Terminating"));
-        let state_badge = |text, fill| Badge {
+        let state_badge = |text, ink| Badge {
             text,
-            ink: Ink::OnAccent,
-            fill,
+            ink,
+            fill: None,
             border: None,
             symbol: None,
             is_root_blocker: false,
@@ -36,6 +50,7 @@ impl Scene<'_> {
             return match object.presence {
                 _ if object.is_virtual => Some(state_badge(tr!(lang, figure_virtual), Ink::Virtual)),
                 Presence::Absent => Some(state_badge(tr!(lang, figure_absent), Ink::Virtual)),
+                Presence::Deleted => Some(state_badge(tr!(lang, figure_deleted), Ink::Virtual)),
                 _ => Some(state_badge(object.status?, object.tone.colours().1)),
             };
         };
@@ -61,7 +76,7 @@ impl Scene<'_> {
         Some(Badge {
             text,
             ink: if is_root_blocker { Ink::OnAccent } else { ink },
-            fill: if is_root_blocker { ink } else { fill },
+            fill: Some(if is_root_blocker { ink } else { fill }),
             border: Some(ink),
             symbol: Some(symbol),
             is_root_blocker,

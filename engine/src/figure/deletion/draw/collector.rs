@@ -1,9 +1,10 @@
 //! Draws the garbage collector: its queues, the graph builder and the absent-owner cache.
 
 use super::routes::Route;
-use super::{Scene, at_origin, baseline};
+use super::{Scene, baseline};
 use crate::figure::deletion::activity::{Lane, QueueItem};
 use crate::figure::deletion::state::{Countdown, State};
+use crate::picture::symbols::{Glyph, WATCH_EVENT, darken, draw_actor, draw_actor_title};
 use crate::picture::{Drawing, Group, Ink, Line, Pen, Point, Rect, Stroke, fit, text_width};
 use crate::text::format_duration;
 use kubeloupe_core::gc::GraphChangeKind;
@@ -44,20 +45,22 @@ impl Scene<'_> {
         if let Some(control_loop) = &layout.control_loop {
             self.draw_control_loop(control_loop, state, drawing);
         }
+        let first = drawing.groups.len();
         let group = drawing.group("collector", layout.panel.x, layout.panel.y);
         if layout.control_loop.is_none() {
-            let radius = if layout.is_column { 12.0 } else { 8.0 };
-            group.rect(at_origin(layout.panel), radius, Some(Ink::Sunk), None);
+            draw_actor(group, layout.panel.at_origin());
         }
         if let Some(position) = layout.title_position {
-            let title = Line::new(
+            let start = Point::new(position.x, position.y - 5.0);
+            draw_actor_title(
+                group,
+                Glyph::GEAR,
                 tr!(self.lang, deletion_collector),
-                position.x,
-                position.y,
-                Ink::Text,
+                start,
+                layout.font_size + 2.0,
             );
-            group.text(title.size(layout.font_size + 2.0).bold());
         }
+        let group = drawing.group("queue-names", layout.panel.x, layout.panel.y);
         for lane_layout in &layout.lane_layouts {
             let name = Line::new(
                 lane_layout.lane.name(),
@@ -78,6 +81,7 @@ impl Scene<'_> {
                 foreground,
             );
         }
+        darken(&mut drawing.groups[first..]);
         self.draw_current_items(state, foreground);
     }
 
@@ -146,10 +150,10 @@ impl Scene<'_> {
             .group(lane.name(), lane_rect.x, lane_rect.y)
             .describe("", label);
         lane_group.rect(
-            at_origin(lane_rect),
+            lane_rect.at_origin(),
             7.0,
             Some(if is_on_card { Ink::Sunk } else { Ink::Panel }),
-            Some(Stroke::new(Ink::Line, 1.0)),
+            None,
         );
 
         let row_pitch = layout.item_height + 3.0;
@@ -193,9 +197,10 @@ impl Scene<'_> {
             );
             chip_group.enter_from(self.animation_source(item, lane, state));
             let colours = match (lane, item.due) {
-                (Lane::AbsentOwnerCache, _) => (Ink::Deleted, Stroke::new(Ink::Deleted, 1.0), Ink::Panel),
+                (Lane::AbsentOwnerCache, _) => (Ink::Heading, Stroke::new(Ink::Virtual, 1.0), Ink::Sunk),
+                (Lane::GraphChanges, _) => (WATCH_EVENT.0, Stroke::new(WATCH_EVENT.1, 1.0), WATCH_EVENT.1),
                 (_, Some(_)) => (Ink::Heading, Stroke::new(Ink::Kind, 1.0).dashed(3.0), Ink::Panel),
-                _ => (Ink::Text, Stroke::new(Ink::Kind, 1.0), Ink::Panel),
+                _ => (Ink::Text, Stroke::new(Ink::Border, 1.0), Ink::Panel),
             };
             self.draw_chip(&chip, colours, chip_group);
             x += chip.width + 4.0;
@@ -311,7 +316,7 @@ impl Scene<'_> {
         }
         group.text(Line::new(&chip.name, 0.35 * height, y, ink).size(font_size));
         group.text(
-            Line::new(&chip.suffix, chip.width - 0.35 * height, y, Ink::Kind)
+            Line::new(&chip.suffix, chip.width - 0.35 * height, y, ink)
                 .size(font_size)
                 .right(),
         );

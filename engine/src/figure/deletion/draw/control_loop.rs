@@ -1,12 +1,14 @@
 //! Draws the parts of the garbage collector's control loop: the panels, the arrows between them, and the graph in the
 //! collector's memory.
 
+use super::Scene;
 use super::routes::Route;
-use super::{Scene, at_origin};
-use crate::figure::control_loop::{Glyph, centred_line, draw_arrow};
 use crate::figure::deletion::activity::Lane;
 use crate::figure::deletion::layout::LoopLayout;
 use crate::figure::deletion::state::State;
+use crate::picture::symbols::{
+    Glyph, centred_line, darken, draw_actor, draw_actor_title, draw_arrow, draw_server, draw_well,
+};
 use crate::picture::{Drawing, Group, Ink, Pen, Point, Rect, Stroke, fit, text_width};
 use crate::text::short_kind;
 use kubeloupe_core::sim::Actor;
@@ -15,30 +17,29 @@ impl Scene<'_> {
     pub(super) fn draw_control_loop(&self, layout: &LoopLayout, state: &State, drawing: &mut Drawing) {
         let (collector, lang) = (&self.layout.collector, self.lang);
         let (size, indent) = (collector.font_size, if layout.is_wide { 12.0 } else { 7.0 });
-        let group = drawing.group("loop", 0.0, 0.0);
+        let group = drawing.group("api-server", 0.0, 0.0);
         let title_y = if layout.is_wide { 19.0 } else { 12.5 };
-        for panel in [layout.api_server, collector.panel] {
-            group.rect(
-                panel.expanded(-0.5),
-                10.0,
-                Some(Ink::Sunk),
-                Some(Stroke::new(Ink::Line, 1.0)),
-            );
-        }
+        draw_server(group, layout.api_server.expanded(-0.5));
         let title_size = if layout.is_wide { size + 2.0 } else { size };
         let title = tr!(lang, expectations_label_api_server);
         group.text(centred_line(title, indent, title_y, title_size, Ink::Text).bold());
         let (title, y) = (tr!(lang, deletion_collector), collector.panel.y + title_y);
-        Glyph::Loop.draw_title(group, title, Point::new(indent, y), title_size);
+        let first = drawing.groups.len();
+        let group = drawing.group("loop", 0.0, 0.0);
+        draw_actor(group, collector.panel);
+        draw_actor_title(group, Glyph::GEAR, title, Point::new(indent, y), title_size);
         let LoopLayout { memory, queues, .. } = *layout;
-        group.rect(memory, 10.0, Some(Ink::Panel), None);
+        let group = drawing.group("memory", 0.0, 0.0);
+        draw_well(group, memory, false);
         let position = Point::new(memory.x + 8.0, memory.y + 13.0);
-        Glyph::Cache.draw_title(group, tr!(lang, deletion_memory), position, size);
+        draw_actor_title(group, Glyph::CACHE, tr!(lang, deletion_memory), position, size);
         if layout.is_wide {
-            group.rect(queues, 10.0, Some(Ink::Panel), None);
+            let group = drawing.group("work-queues", 0.0, 0.0);
+            draw_well(group, queues, false);
             let y = queues.centre().y;
-            Glyph::Queue.draw_title(
+            draw_actor_title(
                 group,
+                Glyph::QUEUE,
                 tr!(lang, deletion_work_queues),
                 Point::new(queues.x + 8.0, y),
                 size,
@@ -57,6 +58,7 @@ impl Scene<'_> {
                 Ink::Border,
             );
         }
+        darken(&mut drawing.groups[first..]);
         self.draw_traffic(layout, state, drawing.group("traffic", 0.0, 0.0));
         self.draw_memory(layout, state, drawing);
     }
@@ -90,7 +92,12 @@ impl Scene<'_> {
             };
         let has_event = !state.queues[Lane::GraphChanges as usize].is_empty();
         let Some(entity) = state.memory.unwatched_entity else {
-            draw_arrow(group, Point::new(x, top), Point::new(x, bottom), ink(has_event));
+            draw_arrow(
+                group,
+                Point::new(x, top),
+                Point::new(x, bottom),
+                if has_event { Ink::Orphaned } else { Ink::Border },
+            );
             let title = tr!(lang, expectations_label_watch_events);
             return group.text(centred_line(title, x - 12.0, y, size, Ink::Kind).right());
         };
@@ -128,6 +135,7 @@ impl Scene<'_> {
                     Point::new(target.centre().x, to_y),
                 );
                 let group = drawing.group(format!("memory:{}:{}", entity.id, entities[owner].id), 0.0, 0.0);
+                darken(std::slice::from_mut(group));
                 route.draw(Stroke::new(Ink::Kind, 1.3), true, group);
             }
             let (note, stroke, fill) = match (node.is_virtual, node.is_stale) {
@@ -141,7 +149,7 @@ impl Scene<'_> {
                     Stroke::new(Ink::Stuck, 1.6),
                     Ink::StuckBg,
                 ),
-                _ => ("", Stroke::new(Ink::Border, 1.0), Ink::Sunk),
+                _ => ("", Stroke::new(Ink::Border, 1.0), Ink::Panel),
             };
             let (object, size) = (&entity.object_ref, collector.font_size);
             let full_name = format!("{}/{}", short_kind(&object.kind), object.name);
@@ -154,7 +162,7 @@ impl Scene<'_> {
             let group = drawing.group(format!("memory:{}", entity.id), rect.x, rect.y);
             let label = tr!(lang, deletion_memory_node, name = full_name, note = note);
             group.describe("", label.trim_end());
-            group.rect(at_origin(rect), 5.0, Some(fill), Some(stroke));
+            group.rect(rect.at_origin(), 5.0, Some(fill), Some(stroke));
             group.text(centred_line(&name, 6.0, rect.height / 2.0, size, Ink::Text));
             if !note.is_empty() {
                 group.text(centred_line(note, rect.width - 4.0, rect.height / 2.0, size, stroke.ink).right());

@@ -8,6 +8,7 @@ use crate::events::{EdgeState, Operation};
 use crate::figure::deletion::layout::{Form, LABELLED_INDENT};
 use crate::figure::deletion::model::{Edge, Relation};
 use crate::figure::deletion::state::{Presence, State};
+use crate::picture::symbols::{reference_stroke, relation_stroke};
 use crate::picture::{Drawing, Group, Ink, Line, Pen, Rect, Stroke, text_width};
 
 /// The maximum number of edges in the list layout, which draws the objects as small tiles, sorted by kind.
@@ -36,10 +37,6 @@ impl RoutedEdge {
     pub(super) fn is_arrowhead_hidden_by(&self, rect: Rect) -> bool {
         !self.style.is_removed && self.route.is_arrowhead_hidden_by(rect)
     }
-}
-
-pub(super) fn reference_stroke(ink: Ink, blocks_owner_deletion: bool) -> Stroke {
-    Stroke::new(ink, if blocks_owner_deletion { 2.8 } else { 1.3 })
 }
 
 impl Scene<'_> {
@@ -79,17 +76,10 @@ impl Scene<'_> {
                 }
             }
         }
-        let obstacles: Vec<Rect> = (0..boxes.len()).map(outline).collect();
+        let is_box = |&entity: &usize| !graph.placements[entity].is_heading;
+        let obstacles: Vec<Rect> = (0..boxes.len()).filter(is_box).map(outline).collect();
         let routed_edges = links.iter().enumerate().filter_map(|(index, link)| {
             let (edge, style) = (link.edge, styles[index]?);
-            let target = if edge.relation == Relation::Owns {
-                edge.from
-            } else {
-                edge.to
-            };
-            let badge_overhang = boxes[target]
-                .as_ref()
-                .map_or(0.0, |object| object.rect.y - object.outline().y);
             let route = match graph.form {
                 Form::List => link.route_in_list(graph),
                 Form::Outline if self.is_tree_edge(edge) => link.route_to_child(),
@@ -99,7 +89,7 @@ impl Scene<'_> {
                     let span = link.ends[0].union(&link.ends[1]);
                     let mut obstacles = obstacles.clone();
                     obstacles.retain(|rect| !graph.is_arranged || rect.intersects(&span));
-                    route_link(&links, index, badge_overhang, &obstacles, self.layout.graph_area)
+                    route_link(&links, index, &obstacles, self.layout.graph_area)
                 }
             };
             // An owner reference points from the dependent to its owner.
@@ -117,14 +107,14 @@ impl Scene<'_> {
         self.layout.graph.tree_parents.get(edge.to) == Some(&Some(edge.from))
     }
 
-    /// Whether the layout shows an edge. A border around a Namespace's contents replaces the edges to them. The list
+    /// Whether the layout shows an edge. A container replaces the edges to its contents. The list
     /// layout shows only the edges of the selected object and of the item that the garbage collector's worker is
     /// processing.
     fn shows_edge(&self, edge: Edge, state: &State) -> bool {
         let graph = &self.layout.graph;
-        if edge.relation == Relation::Contains
-            && (graph.form == Form::List || graph.namespace_border.is_some())
-        {
+        let is_contained = graph.placements[edge.from].is_heading
+            && matches!(edge.relation, Relation::Contains | Relation::Runs);
+        if is_contained || edge.relation == Relation::Contains && graph.form == Form::List {
             return false;
         }
         if edge.relation == Relation::Affects && graph.form == Form::List {
@@ -150,7 +140,7 @@ impl Scene<'_> {
             let exists = owner.presence == Presence::Stored && dependent.presence == Presence::Stored;
             // An outline keeps the line that explains an indent.
             return (exists || self.is_tree_edge(edge)).then(|| Style {
-                stroke: Stroke::new(if exists { Ink::Kind } else { Ink::Border }, 1.3).dashed(2.0),
+                stroke: relation_stroke(if exists { Ink::Kind } else { Ink::Border }),
                 label: exists.then(|| self.relation_label(edge.relation)),
                 blocks_owner_deletion: false,
                 is_removed: !exists,
@@ -260,7 +250,11 @@ impl Scene<'_> {
                 route.draw(Stroke::new(Ink::Accent, CLICK_WIDTH), false, group);
                 group.opacity(1.0);
             }
-            route.draw(style.stroke, !style.is_removed, group.describe("", description));
+            group.describe("", description);
+            match edge.relation == Relation::Owns || style.is_removed {
+                true => route.draw(style.stroke, !style.is_removed, group),
+                false => route.draw_to_dot(style.stroke, group),
+            }
         }
     }
 

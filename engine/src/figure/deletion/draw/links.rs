@@ -2,7 +2,8 @@
 
 use super::routes::Route;
 use crate::figure::deletion::layout::GraphLayout;
-use crate::figure::deletion::model::{Edge, Relation};
+use crate::figure::deletion::model::Edge;
+use crate::picture::symbols::TAB_HEIGHT;
 use crate::picture::{Point, Rect};
 
 /// The distance between a column of tiles and an edge that runs beside it.
@@ -39,7 +40,10 @@ impl Link {
         let (mut points, mut rest) = (exit(from, to.1.x < from.1.x), exit(to, from.1.x < to.1.x));
         if (points[1].x - rest[1].x).abs() > GUTTER_OFFSET {
             let tops = graph.frames.iter().map(|frame| frame.rect.y + 2.0);
-            let border_top = graph.namespace_border.map(|(_, border)| border.y + 3.0);
+            let border_top = graph
+                .places
+                .first()
+                .map(|place| place.rect.y + TAB_HEIGHT / 2.0 + 3.0);
             let y = tops.chain(border_top).fold(f64::MAX, f64::min);
             points.extend([Point::new(points[1].x, y), Point::new(rest[1].x, y)]);
         } else {
@@ -100,41 +104,27 @@ fn attachment_x(links: &[Link], index: usize, end_index: usize) -> f64 {
     (rect.centre().x + (rank - (count - 1.0) / 2.0) * (0.8 * rect.width / count).min(40.0)).round()
 }
 
-/// The route from `edge.from` to `edge.to`. An arrow that points at the top of a box ends `badge_overhang` above the
-/// box, clear of its badge.
-pub(super) fn route_link(
-    links: &[Link],
-    index: usize,
-    badge_overhang: f64,
-    obstacles: &[Rect],
-    area: Rect,
-) -> Route {
-    let Link {
-        edge,
-        ends: [from, to],
-        ..
-    } = links[index];
+/// The route from `edge.from` to `edge.to`.
+pub(super) fn route_link(links: &[Link], index: usize, obstacles: &[Rect], area: Rect) -> Route {
+    let Link { ends: [from, to], .. } = links[index];
     let (start_x, end_x) = (attachment_x(links, index, 0), attachment_x(links, index, 1));
     let end_x = if (end_x - start_x).abs() <= 4.0 {
         start_x
     } else {
         end_x
     };
-    let is_reference = edge.relation == Relation::Owns;
     if from.bottom() + MIN_VERTICAL_GAP <= to.y {
-        let top = to.y - if is_reference { 0.0 } else { badge_overhang };
         return Route::downwards(
             Point::new(start_x, from.bottom()),
-            Point::new(end_x, top),
+            Point::new(end_x, to.y),
             obstacles,
             area,
         );
     }
     if to.bottom() + MIN_VERTICAL_GAP <= from.y {
-        let top = from.y - if is_reference { badge_overhang } else { 0.0 };
         return Route::downwards(
             Point::new(end_x, to.bottom()),
-            Point::new(start_x, top),
+            Point::new(start_x, from.y),
             obstacles,
             area,
         )

@@ -1,22 +1,26 @@
 //! Turns a [`State`], which describes one simulation step, into a drawing.
 
+mod actors;
 mod badges;
 mod collector;
 mod control_loop;
 mod edges;
 mod links;
 mod objects;
+mod places;
 mod requests;
+mod rollout;
 mod routes;
 mod tiles;
 mod worker;
 
 use super::Overlays;
-use super::layout::{Form, Layout};
+use super::layout::Layout;
 use super::model::Model;
 use super::state::State;
-use crate::picture::{Drawing, Group, Ink, Line, Pen, Point, Rect, Stroke, fit, text_width};
-use crate::text::{format_time, short_kind};
+use crate::picture::symbols::reference_stroke;
+use crate::picture::{Drawing, Ink, Line, Pen, Point, text_width};
+use crate::text::format_time;
 use kubeloupe_formats::text::Lang;
 use routes::Route;
 use std::rc::Rc;
@@ -47,13 +51,15 @@ impl Scene<'_> {
         if !self.layout.viewport.interactive {
             self.draw_header(state, drawing);
         }
-        self.draw_frames(drawing);
+        self.draw_places(state, drawing);
+        self.draw_frames(state, drawing);
         let boxes = self.object_boxes(state);
+        self.draw_actors(state, &boxes, drawing);
         let edges = self.route_edges(state, &boxes);
         let mut occupied_rects = self.draw_requests(state, &boxes, &edges, drawing, foreground);
         self.draw_edges(&edges, drawing);
         self.draw_objects(state, &boxes, drawing);
-        occupied_rects.extend(boxes.iter().flatten().map(objects::ObjectBox::outline));
+        occupied_rects.extend(boxes.iter().flatten().map(|object| object.rect));
         occupied_rects.extend(self.layout.graph.frames.iter().map(|frame| frame.rect));
         self.draw_labels(&edges, occupied_rects, drawing);
     }
@@ -94,7 +100,7 @@ impl Scene<'_> {
                     (true, false) => tr!(lang, figure_blocking_reference),
                 };
                 let route = Route::straight(Point::new(x, 9.0), Point::new(x + 22.0, 9.0));
-                route.draw(edges::reference_stroke(Ink::Kind, is_blocking), true, group);
+                route.draw(reference_stroke(Ink::Kind, is_blocking), true, group);
                 group.text(Line::new(text, x + 27.0, 13.0, Ink::Kind).size(font_size));
                 x += text_width(text, font_size) + 40.0;
             }
@@ -110,75 +116,9 @@ impl Scene<'_> {
                     .right(),
             );
     }
-
-    /// Draws the border around a Namespace's contents, and the frames around grouped siblings.
-    fn draw_frames(&self, drawing: &mut Drawing) {
-        let (graph, font_size) = (&self.layout.graph, self.font_size());
-        if let Some((_, border)) = graph.namespace_border {
-            let stroke = Stroke::new(Ink::Border, 1.2);
-            drawing
-                .group("namespace", 0.0, 0.0)
-                .rect(border, 12.0, None, Some(stroke));
-        }
-        for (index, frame) in graph.frames.iter().enumerate() {
-            let group = drawing.group(format!("frame:{index}"), frame.rect.x, frame.rect.y);
-            let inset = if graph.form == Form::List { 1.0 } else { 8.0 };
-            if graph.form != Form::List {
-                group.rect(
-                    at_origin(frame.rect),
-                    10.0,
-                    Some(Ink::Sunk),
-                    Some(Stroke::new(Ink::Line, 1.0)),
-                );
-            }
-            let count_suffix = match frame.count {
-                None => format!(" {}", tr!(self.lang, deletion_continued)),
-                Some(0 | 1) => String::new(),
-                Some(count) => format!(" ×{count}"),
-            };
-            let width = frame.rect.width - 2.0 * inset - text_width(&count_suffix, font_size);
-            let heading = match &frame.namespace {
-                None => fit_kind(&frame.kind, font_size, width) + &count_suffix,
-                Some(namespace) => {
-                    let kind_width = (width - text_width(namespace, font_size) - font_size).max(0.45 * width);
-                    let kind = fit_kind(&frame.kind, font_size, kind_width);
-                    let namespace = fit(
-                        namespace,
-                        font_size,
-                        width - text_width(&kind, font_size) - font_size,
-                    );
-                    format!("{kind}{count_suffix} · {namespace}")
-                }
-            };
-            group.text(Line::new(&heading, inset, 18.0, Ink::Kind).size(font_size));
-        }
-    }
-}
-
-fn at_origin(rect: Rect) -> Rect {
-    Rect::new(0.0, 0.0, rect.width, rect.height)
 }
 
 /// The baseline that centres text of this size on `y`.
 fn baseline(y: f64, font_size: f64) -> f64 {
     y + 0.35 * font_size
-}
-
-/// The name of a kind, or its short name if the full name is wider than `width`.
-fn fit_kind(kind: &str, font_size: f64, width: f64) -> String {
-    if text_width(kind, font_size) <= width {
-        kind.to_owned()
-    } else {
-        fit(&short_kind(kind), font_size, width)
-    }
-}
-
-/// Draws centred text on a rounded background.
-fn draw_badge(group: &mut Group, rect: Rect, text: &str, font_size: f64, ink: Ink, fill: Ink) {
-    group.rect(rect, 5.0, Some(fill), None);
-    group.text(
-        Line::new(text, rect.centre().x, baseline(rect.centre().y, font_size), ink)
-            .size(font_size)
-            .centred(),
-    );
 }

@@ -1,10 +1,13 @@
 //! Draws the objects.
 
 use super::badges::Badge;
-use super::{Scene, at_origin, baseline, draw_badge, fit_kind};
-use crate::figure::deletion::layout::{BADGE_OVERHANG, Form};
+use super::{Scene, baseline};
+use crate::figure::deletion::layout::Form;
 use crate::figure::deletion::state::{Countdown, Presence, Row, State};
-use crate::picture::{Drawing, Group, Ink, Label, Line, Pen, Rect, Stroke, Tone, fit, text_width};
+use crate::picture::symbols::{
+    BAD, BOLD_WIDTH_FACTOR, GOOD, ObjectSymbol, PodSymbol, centred_line, draw_finalizer, draw_tag,
+};
+use crate::picture::{Drawing, Group, Ink, Label, Line, Pen, Point, Rect, Tone, fit, text_width};
 use kubeloupe_core::object::Time;
 
 /// The appearance of an object in one drawing.
@@ -12,29 +15,23 @@ pub(super) struct ObjectBox {
     pub rect: Rect,
     /// Whether it is drawn as a small cell with only its name.
     pub is_tile: bool,
-    /// The badge on the top border.
+    /// The state or the forecast.
     pub badge: Option<Badge>,
     /// The object's state, which selects the colours of its box.
     pub tone: Tone,
     /// The text rows below the object's name.
     pub rows: Vec<Row>,
     /// The rows that fit in the box.
-    visible_rows: Vec<Row>,
+    pub visible_rows: Vec<Row>,
 }
 
 impl ObjectBox {
-    /// The rectangle that covers the box and its badge.
-    pub(super) fn outline(&self) -> Rect {
-        let overhang = if self.badge.is_some() && !self.is_tile {
-            BADGE_OVERHANG
-        } else {
-            0.0
-        };
-        Rect {
-            y: self.rect.y - overhang,
-            height: self.rect.height + overhang,
-            ..self.rect
-        }
+    /// The share of its grace period or toleration that remains.
+    pub(super) fn fraction_left(&self, now: Time) -> Option<f64> {
+        self.rows.iter().find_map(|row| match row {
+            Row::Countdown(countdown) => countdown.fraction_left(now),
+            _ => None,
+        })
     }
 }
 
@@ -88,9 +85,15 @@ impl Scene<'_> {
             rows.push(Row::DataLoss);
         }
         let placement = self.layout.graph.placements[index];
+        if placement
+            .place
+            .is_some_and(|place| !self.layout.graph.places[place].is_node)
+        {
+            rows.retain(|row| !matches!(row, Row::Note(note) if note.starts_with("ns: ")));
+        }
         let visible_rows = limit_rows(&rows, placement.max_text_rows.unwrap_or(0));
         let mut rect = placement.rect;
-        if placement.max_text_rows.is_some() {
+        if placement.max_text_rows.is_some() && !placement.is_heading {
             rect.height = self.layout.graph.metrics.box_height(visible_rows.len());
         }
         Some(ObjectBox {
@@ -121,35 +124,48 @@ impl Scene<'_> {
                     group.make_movable();
                 }
             }
-            let (fill, ink) = object.tone.colours();
-            let ink = object.badge.and_then(|badge| badge.border).unwrap_or(ink);
-            let stroke = match object.tone {
-                Tone::Gone | Tone::Virtual => Stroke::new(ink, 1.2).dashed(4.0),
-                _ => Stroke::new(ink, 1.2),
+            let (metrics, placement) = (self.layout.graph.metrics, self.layout.graph.placements[index]);
+            let mut symbol = ObjectSymbol {
+                pod: state.objects[index].pod,
+                border: object.badge.and_then(|badge| badge.border),
+                is_marked: state.activity.highlighted_entities.contains(&index),
+                ..ObjectSymbol::new(&entity.object_ref.kind, &entity.object_ref.name, object.tone)
             };
-            let stroke = match state.activity.highlighted_entities.contains(&index) {
-                true if object.tone == Tone::Plain => Stroke::new(Ink::Accent, 2.4),
-                true => Stroke { width: 2.4, ..stroke },
-                false => stroke,
-            };
-            let radius = if object.is_tile {
-                5.0
-            } else {
-                self.layout.graph.metrics.padding()
-            };
-            // Fill even a deleted object's box, so that a Namespace's border does not show through it.
-            group.rect(
-                at_origin(object.rect),
-                radius,
-                fill.or(Some(Ink::Panel)),
-                Some(stroke),
-            );
-            if self.layout.graph.form == Form::Outline {
-                self.draw_outline_line(index, object, state.time, group);
+            if let Some(place) = placement.place.filter(|_| placement.is_heading) {
+                self.draw_heading(
+                    &self.layout.graph.places[place],
+                    (&symbol, object),
+                    state.time,
+                    group,
+                );
+            } else if self.layout.graph.form == Form::Outline {
+                self.draw_outline_line(index, (&symbol, object), state.time, group);
             } else if object.is_tile {
-                self.draw_tile(index, object, state.time, group);
+                self.draw_tile(index, (&symbol, object), state.time, group);
             } else {
-                self.draw_box(index, object, state.time, group);
+                let rect = object.rect.at_origin();
+                let name = self.fit_name(
+                    index,
+                    metrics.name_font_size * BOLD_WIDTH_FACTOR,
+                    metrics.name_width(rect.width),
+                );
+                let room = if metrics.is_compact {
+                    rect.width - 8.0
+                } else {
+                    metrics.name_width(rect.width) - 6.0
+                };
+                let text = object
+                    .badge
+                    .map(|badge| self.fit_badge_text(badge, room))
+                    .unwrap_or_default();
+                (symbol.name, symbol.state) = (&name, object.badge.map(|badge| badge.label(&text)));
+                symbol.draw(group, rect, metrics);
+                if let Some(fraction) = object.fraction_left(state.time) {
+                    symbol.draw_timer(group, rect, metrics, fraction);
+                }
+                for (row_index, row) in object.visible_rows.iter().enumerate() {
+                    self.draw_row(row, object, state.time, metrics.row(rect, row_index), group);
+                }
             }
         }
     }
@@ -158,7 +174,7 @@ impl Scene<'_> {
         let deleted_label = (object.tone == Tone::Gone).then(|| tr!(self.lang, figure_deleted));
         let badge = object
             .badge
-            .filter(|badge| Some(badge.text) != status)
+            .filter(|badge| ![status, deleted_label].contains(&Some(badge.text)))
             .map(|badge| self.badge_text(badge));
         let labels = [Some(subject), deleted_label, status, badge.as_deref()]
             .into_iter()
@@ -198,114 +214,65 @@ impl Scene<'_> {
         fit(&Label::relative_name(name, owner), font_size, width)
     }
 
-    fn draw_box(&self, index: usize, object: &ObjectBox, now: Time, group: &mut Group) {
-        let metrics = self.layout.graph.metrics;
-        let (font_size, padding) = (metrics.font_size, metrics.padding());
-        let (width, header_height) = (object.rect.width - 2.0 * padding, metrics.box_height(0));
-        let kind = fit_kind(&self.model.entities[index].object_ref.kind, font_size, width);
-        group.text(Line::new(&kind, padding, (0.42 * header_height).round(), Ink::Kind).size(font_size));
-        let name = self.fit_name(index, metrics.name_font_size * 1.1, width);
-        let is_struck_through = object.tone == Tone::Gone;
-        let ink = if matches!(object.tone, Tone::Gone | Tone::Virtual) {
-            Ink::Kind
-        } else {
-            Ink::Text
-        };
-        group.text(Line {
-            struck: is_struck_through,
-            bold: !is_struck_through,
-            ..Line::new(&name, padding, (0.79 * header_height).round(), ink).size(metrics.name_font_size)
-        });
-        for (row_index, row) in object.visible_rows.iter().enumerate() {
-            let y = metrics.box_height(row_index) - 4.0;
-            let rect = Rect::new(padding - 4.0, y, width + 8.0, metrics.row_height() - 3.0);
-            self.draw_row(row, object, now, rect, group);
-        }
-        if let Some(badge) = object.badge {
-            let text = self.fit_badge_text(badge, object.rect.width);
-            let width = (text_width(&text, font_size) + 8.0).ceil();
-            let x = (object.rect.width - width - 6.0).max((object.rect.width - width) / 2.0);
-            draw_badge(
-                group,
-                Rect::new(x, -BADGE_OVERHANG, width, font_size + 5.0),
-                &text,
-                font_size,
-                badge.ink,
-                badge.fill,
-            );
-        }
-    }
-
     pub(super) fn draw_row(&self, row: &Row, object: &ObjectBox, now: Time, rect: Rect, group: &mut Group) {
-        let (font_size, width) = (self.font_size(), rect.width - 8.0);
-        match row {
+        let (size, lang, y) = (self.font_size(), self.lang, rect.centre().y);
+        let (text, colours) = match row {
             Row::Note(text) | Row::Condition(text) => {
+                let width = rect.width - 4.0;
                 let text = match text.split_once(": ") {
-                    Some((_, value)) if text_width(text, font_size) > width + 0.01 => value,
+                    Some((_, value)) if text_width(text, size) > width + 0.01 => value,
                     _ => text,
                 };
-                let y = baseline(rect.centre().y, font_size);
-                group.text(
-                    Line::new(&fit(text, font_size, width), rect.x + 4.0, y, Ink::Heading).size(font_size),
-                );
-            }
-            Row::Finalizer(name) => {
-                let text = match name.split_once('/') {
-                    Some((_, rest)) if text_width(name, font_size) > width + 0.01 => format!("…/{rest}"),
-                    _ => name.clone(),
-                };
-                draw_badge(
-                    group,
-                    rect,
-                    &fit(&text, font_size, width),
-                    font_size,
-                    Ink::OnAccent,
+                return group.text(centred_line(
+                    &fit(text, size, width),
+                    rect.x + 2.0,
+                    y,
+                    size,
                     Ink::Heading,
-                );
+                ));
             }
-            Row::DataLoss => {
-                let text = fit(self.data_loss_label(object), font_size, rect.width);
-                draw_badge(group, rect, &text, font_size, Ink::OnAccent, Ink::Deleted);
-            }
-            Row::DataKept => {
-                draw_badge(
-                    group,
-                    rect,
-                    tr!(self.lang, deletion_data_kept),
-                    font_size,
-                    Ink::Kept,
-                    Ink::KeptBg,
-                );
-            }
-            Row::Warning(warning) => {
-                let mut text = tr!(self.lang, deletion_warning, warning = *warning);
-                if *warning == "reference" && text_width(&text, font_size) > rect.width {
-                    text = tr!(self.lang, deletion_warning, warning = "event");
-                }
-                draw_badge(
-                    group,
-                    rect,
-                    &fit(&text, font_size, rect.width),
-                    font_size,
-                    Ink::OnAccent,
-                    if *warning == "running" {
-                        Ink::Deleted
-                    } else {
-                        Ink::Stuck
-                    },
-                );
+            Row::Finalizer(name) => return draw_finalizer(group, rect, name, size),
+            Row::Countdown(countdown) => {
+                return self.draw_countdown(countdown, now, rect, object.tone, group);
             }
             Row::Container { pod, has_object } => {
                 let text = fit(
-                    &tr!(self.lang, deletion_container, pod = pod),
-                    font_size,
-                    rect.width,
+                    &tr!(lang, deletion_container, pod = pod),
+                    size,
+                    rect.width - size - 4.0,
                 );
-                let fill = if *has_object { Ink::Kept } else { Ink::Deleted };
-                draw_badge(group, rect, &text, font_size, Ink::OnAccent, fill);
+                let (symbol, ink) = if *has_object {
+                    (PodSymbol::Ready, GOOD.0)
+                } else {
+                    (PodSymbol::NotReady, BAD.0)
+                };
+                symbol.draw(group, Point::new(rect.x + size / 2.0, y), size / 2.0);
+                return group.text(centred_line(&text, rect.x + size + 4.0, y, size, ink));
             }
-            Row::Countdown(countdown) => self.draw_countdown(countdown, now, rect, object.tone, group),
-        }
+            Row::DataLoss => (
+                self.data_loss_label(object).to_owned(),
+                (Ink::OnAccent, Ink::Deleted),
+            ),
+            Row::DataKept => (tr!(lang, deletion_data_kept).to_owned(), GOOD),
+            Row::Warning(warning) => {
+                let mut text = tr!(lang, deletion_warning, warning = *warning);
+                if *warning == "reference" && text_width(&text, size) > rect.width {
+                    text = tr!(lang, deletion_warning, warning = "event");
+                }
+                (
+                    text,
+                    (
+                        Ink::OnAccent,
+                        if *warning == "running" {
+                            Ink::Deleted
+                        } else {
+                            Ink::Stuck
+                        },
+                    ),
+                )
+            }
+        };
+        draw_tag(group, rect, &fit(&text, size, rect.width), size, colours);
     }
 
     /// Draws a bar that shrinks as time passes, labelled with the remaining seconds.

@@ -1,15 +1,15 @@
 //! Draws requests as pills (rounded labels) that travel from their sender to their object.
 
+use super::Scene;
 use super::edges::RoutedEdge;
 use super::objects::ObjectBox;
 use super::routes::Route;
-use super::{Scene, baseline};
-use crate::figure::control_loop::Glyph;
 use crate::figure::deletion::activity::Request;
-use crate::figure::deletion::layout::{BADGE_OVERHANG, Form};
+use crate::figure::deletion::actors::ActorKind;
 use crate::figure::deletion::model::Relation;
 use crate::figure::deletion::state::State;
-use crate::picture::{Drawing, Ink, Line, Pen, Point, Rect, Stroke, text_width};
+use crate::picture::symbols::{Glyph, Pill, REFUSAL, REQUEST, centred_line, draw_actor};
+use crate::picture::{Drawing, Ink, Pen, Point, Rect, Stroke, text_width};
 use kubeloupe_core::sim::Actor;
 
 /// The maximum number of requests that are drawn for one step.
@@ -33,6 +33,7 @@ impl Scene<'_> {
         for request in state.activity.requests.iter().take(MAX_PILLS) {
             let is_from_worker =
                 request.sender == Actor::GarbageCollector && self.layout.collector.worker.is_some();
+            let has_panel = is_from_worker || self.sender_panel(request, state).is_some();
             let is_rejected = request.code >= 300;
             let verb = if is_rejected {
                 format!("{} {}", request.verb, request.code)
@@ -40,7 +41,7 @@ impl Scene<'_> {
                 request.verb.to_owned()
             };
             let sender_name = self.sender_name(request);
-            let (verb_width, height) = ((text_width(&verb, font_size) + 16.0).ceil(), font_size + 8.0);
+            let (verb_width, height) = (Pill::new(&verb, font_size, REQUEST).width(), font_size + 8.0);
             let target = self.layout.graph.placements[request.target].rect;
             let candidate_rects = |width: f64| {
                 let centre = target.centre();
@@ -51,19 +52,14 @@ impl Scene<'_> {
                     self.find_free_rect(request.target, rect_on_target, boxes, edges, &pills),
                 )
             };
-            let is_controller = !matches!(
-                request.sender,
-                Actor::Client | Actor::Kubelet | Actor::CrdCleanup | Actor::ApiServer
-            );
-            let glyph_width = if is_controller { Glyph::WIDTH - 3.0 } else { 0.0 };
-            let name_width = (text_width(&sender_name, font_size) + glyph_width + 14.0).ceil();
+            let name_width = (text_width(&sender_name, font_size) + 28.0).ceil();
             // Omit the sender's name from a request drawn above its object, where it would cover the edges
             // and their labels, and from one that only fits without it.
             let lacks_room = match candidate_rects(name_width + verb_width).1 {
                 Some(free_rect) => free_rect.y < target.y,
                 None => candidate_rects(verb_width).1.is_some(),
             };
-            let (sender_label, sender_width) = if is_from_worker || lacks_room || !pills.is_empty() {
+            let (sender_label, sender_width) = if has_panel || lacks_room || !pills.is_empty() {
                 ("", 0.0)
             } else {
                 (sender_name.as_str(), name_width)
@@ -77,7 +73,7 @@ impl Scene<'_> {
 
             // The key includes the step, so that the request is animated again if a later step repeats it.
             let key = format!("{}:{}:{}", state.position, request.target, request.verb);
-            let (start, end) = (self.sender_position(request, rect, boxes), rect.centre());
+            let (start, end) = (self.sender_position(request, rect, state, boxes), rect.centre());
             let bend = 0.18 * (end.x - start.x).abs().min(300.0);
             // In the control loop, a worker's request first follows the arrow to the API server.
             let follows_loop = is_from_worker && self.layout.collector.parts.is_loop;
@@ -88,9 +84,9 @@ impl Scene<'_> {
                     f64::midpoint(start.y, end.y) + bend,
                 ),
             };
-            let (ink, verb) = match is_rejected && !in_flight {
-                true => (Ink::Deleted, verb.as_str()),
-                false => (Ink::Accent, request.verb),
+            let (ink, colours, verb) = match is_rejected && !in_flight {
+                true => (Ink::Deleted, REFUSAL, verb.as_str()),
+                false => (Ink::Accent, REQUEST, request.verb),
             };
             let trail_group = drawing.group(format!("trail:{key}"), start.x, start.y);
             if is_from_worker && !follows_loop {
@@ -101,6 +97,27 @@ impl Scene<'_> {
                     relative_to_start(end),
                 );
                 route.draw(Stroke::new(ink, 1.3).dashed(3.0), false, trail_group);
+            }
+            let outline = Rect::new(0.0, 0.0, width, height);
+            if !sender_label.is_empty() {
+                let group = foreground.group(format!("request:{key}:sender"), rect.x, rect.y);
+                draw_actor(
+                    group.enter_from(format!("trail:{key}")).curve_via(control_point),
+                    outline,
+                );
+                let glyph = if request.sender == Actor::Client {
+                    Glyph::PROMPT
+                } else {
+                    Glyph::GEAR
+                };
+                glyph.draw(group, Point::new(13.0, height / 2.0), font_size - 1.0, Ink::Kind);
+                group.text(centred_line(
+                    sender_label,
+                    23.0,
+                    height / 2.0,
+                    font_size,
+                    Ink::Text,
+                ));
             }
             let group = foreground.group(format!("request:{key}"), rect.x, rect.y);
             group.enter_from(format!("trail:{key}")).curve_via(control_point);
@@ -115,35 +132,10 @@ impl Scene<'_> {
                     object = object
                 ),
             );
-            let y = baseline(height / 2.0, font_size);
-            if !sender_label.is_empty() {
-                group.rect(
-                    Rect::new(0.0, 0.0, width, height),
-                    height / 2.0,
-                    Some(Ink::Panel),
-                    Some(Stroke::new(ink, 1.2)),
-                );
-                if is_controller {
-                    Glyph::Loop.draw(group, Point::new(6.0, height / 2.0), ink);
-                }
-                group.text(
-                    Line::new(sender_label, (glyph_width + sender_width) / 2.0 + 2.0, y, ink)
-                        .size(font_size)
-                        .centred(),
-                );
-            }
-            group.rect(
-                Rect::new(sender_width, 0.0, verb_width, height),
-                height / 2.0,
-                Some(ink),
-                None,
-            );
-            group.text(
-                Line::new(verb, sender_width + verb_width / 2.0, y, Ink::OnAccent)
-                    .size(font_size)
-                    .bold()
-                    .centred(),
-            );
+            // Both parts have the same outline, so that they move as one.
+            group.rect(outline, 0.0, None, None);
+            Pill::new(verb, font_size, colours)
+                .draw_in(group, Rect::new(sender_width, 0.0, verb_width, height));
         }
         pills
     }
@@ -166,18 +158,9 @@ impl Scene<'_> {
         let (graph, Rect { width, height, .. }) = (&self.layout.graph, pill);
         let outline = |index: usize| {
             let reserved_rect = graph.placements[index].rect;
-            let rect_with_badge = reserved_rect.union(&Rect {
-                y: reserved_rect.y
-                    - if graph.form == Form::Outline {
-                        0.0
-                    } else {
-                        BADGE_OVERHANG
-                    },
-                ..reserved_rect
-            });
             boxes[index]
                 .as_ref()
-                .map_or(rect_with_badge, |object| rect_with_badge.union(&object.rect))
+                .map_or(reserved_rect, |object| reserved_rect.union(&object.rect))
         };
         let other_entities = (0..boxes.len()).filter(|&other| other != entity && boxes[other].is_some());
         let frames = graph.frames.iter().map(|frame| frame.rect);
@@ -229,8 +212,29 @@ impl Scene<'_> {
         })
     }
 
+    /// The panel of the actor that sends a request, if it is drawn.
+    fn sender_panel(&self, request: &Request, state: &State) -> Option<Rect> {
+        let mut panels = self.layout.actors.panels.iter();
+        let panel = panels.rfind(|(kind, _)| match kind {
+            ActorKind::NamespaceController => request.sender == Actor::NamespaceController,
+            ActorKind::DeploymentController => request.sender == Actor::DeploymentController,
+            ActorKind::Operator(name) => request.finalizer.is_some_and(|finalizer| {
+                let mut operators = state.actors.operators.iter();
+                operators.any(|operator| operator.name == finalizer && operator.finalizer == *name)
+            }),
+            ActorKind::Discovery(_) => false,
+        });
+        Some(panel?.1)
+    }
+
     /// Where a request starts.
-    fn sender_position(&self, request: &Request, pill: Rect, boxes: &[Option<ObjectBox>]) -> Point {
+    fn sender_position(
+        &self,
+        request: &Request,
+        pill: Rect,
+        state: &State,
+        boxes: &[Option<ObjectBox>],
+    ) -> Point {
         let (model, area) = (self.model, self.layout.graph_area);
         if let Some(worker) = self
             .layout
@@ -249,6 +253,9 @@ impl Scene<'_> {
                 ),
                 false => Point::new(worker.right() - 30.0, worker.y),
             };
+        }
+        if let Some(panel) = self.sender_panel(request, state) {
+            return Point::new(panel.x + pill.width / 2.0, panel.y + pill.height);
         }
         let mut incoming_edges = model.edges.iter().filter(|edge| edge.to == request.target);
         let sender_entity = match request.sender {

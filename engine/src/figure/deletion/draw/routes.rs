@@ -1,5 +1,6 @@
 //! The curves between boxes.
 
+use crate::picture::symbols::draw_circle;
 use crate::picture::{PathSegment, Pen, Point, Rect, Stroke};
 
 /// The straight part at each end of a vertical route, for the arrowhead.
@@ -144,6 +145,18 @@ impl Route {
             true => point_on(curves.next().unwrap_or(&self.0[0]), t),
             false => point_on(curves.next_back().unwrap_or(&self.0[0]), 1.0 - t),
         }
+    }
+
+    /// Draws a relation other than an owner reference, which ends in a dot.
+    pub(super) fn draw_to_dot(&self, stroke: Stroke, pen: &mut dyn Pen) {
+        self.draw(stroke, false, pen);
+        let [.., control, end] = self.0[self.0.len() - 1];
+        let centre = lerp(
+            end,
+            control,
+            3.0 / (end.x - control.x).hypot(end.y - control.y).max(3.0),
+        );
+        draw_circle(pen, centre, 3.5, Some(stroke.ink), None);
     }
 
     pub(super) fn draw(&self, stroke: Stroke, has_arrowhead: bool, pen: &mut dyn Pen) {

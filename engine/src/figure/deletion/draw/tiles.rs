@@ -1,43 +1,91 @@
 //! Draws an object as a tile, a small cell that replaces its box when there are many objects, or as a line of an outline.
 
 use super::objects::{ObjectBox, limit_rows};
-use super::{Scene, baseline, draw_badge, fit_kind};
+use super::{Scene, baseline};
 use crate::figure::deletion::layout::OUTLINE_NAME_WIDTH;
 use crate::figure::deletion::state::Row;
+use crate::picture::symbols::{ObjectSymbol, PodSymbol, draw_tag, finalizer_width, fit_kind};
 use crate::picture::{Group, Ink, Line, Pen, Point, Rect, Stroke, Tone, fit, text_width};
 use kubeloupe_core::object::Time;
 
 /// The space at the right end of a tile for its symbol.
 const SYMBOL_WIDTH: f64 = 22.0;
+/// The space at the left end for the icon.
+const ICON_WIDTH: f64 = 22.0;
 /// The space in an outline's line for a badge, and the largest space for a text row.
 const BADGE_WIDTH: f64 = 116.0;
 const MAX_ROW_WIDTH: f64 = 210.0;
+/// A narrower tile leaves its space to the name.
+const MIN_WIDTH_WITH_ICON: f64 = 96.0;
 
 impl Scene<'_> {
-    /// Draws the name if it fits, and a symbol or a countdown ring for the object's state.
-    pub(super) fn draw_tile(&self, index: usize, object: &ObjectBox, now: Time, group: &mut Group) {
-        let Rect { width, height, .. } = object.rect;
-        let symbol_width = self.draw_symbol(object, now, width - 70.0, group);
-        if width > 2.0 * height {
+    /// Draws the icon and the name if they fit, and a mark or a countdown ring for the object's state. A Pod without a
+    /// name or a forecast is only its circle.
+    pub(super) fn draw_tile(
+        &self,
+        index: usize,
+        (symbol, object): (&ObjectSymbol<'_>, &ObjectBox),
+        now: Time,
+        group: &mut Group,
+    ) {
+        let (rect, has_name) = (
+            object.rect.at_origin(),
+            object.rect.width > 2.0 * object.rect.height,
+        );
+        if symbol.kind == "Pod" && !has_name && symbol.border.is_none() {
+            group.rect(
+                rect,
+                rect.height / 2.0,
+                None,
+                symbol.is_marked.then_some(Stroke::new(Ink::Accent, 2.0)),
+            );
+            let (pod, radius) = (symbol.pod.unwrap_or(PodSymbol::Removed), rect.height / 2.0 - 2.0);
+            return match object.fraction_left(now) {
+                Some(fraction) => pod.draw_with_timer(group, rect.centre(), radius, fraction),
+                None => pod.draw(group, rect.centre(), radius),
+            };
+        }
+        symbol.draw_outline(group, rect, 5.0);
+        let mark_width = self.draw_mark(object, now, rect.width - 70.0, group);
+        if has_name {
+            let x = if rect.width >= MIN_WIDTH_WITH_ICON {
+                ICON_WIDTH
+            } else {
+                6.0
+            };
+            if x == ICON_WIDTH {
+                symbol.draw_icon(group, Point::new(11.0, rect.height / 2.0), 14.0);
+            }
             // In a list, the heading has the namespace.
-            let is_qualified = self.layout.graph.placements[index].frame.is_some();
-            let name = self.fit_tile_name(index, is_qualified, self.font_size(), width - symbol_width - 6.0);
-            group.text(self.tile_name(&name, 6.0, object));
+            let placement = self.layout.graph.placements[index];
+            let is_qualified = placement.frame.is_some() && placement.place.is_none();
+            let name = self.fit_tile_name(index, is_qualified, self.font_size(), rect.width - mark_width - x);
+            group.text(symbol.name_line(&name, x, rect.height / 2.0, self.font_size()));
         }
     }
 
-    /// Draws the kind and the name, followed by the most important text row and the badge as far as they fit.
-    pub(super) fn draw_outline_line(&self, index: usize, object: &ObjectBox, now: Time, group: &mut Group) {
+    /// Draws the icon, the kind and the name, followed by the most important text row and the state as far as they fit.
+    pub(super) fn draw_outline_line(
+        &self,
+        index: usize,
+        (symbol, object): (&ObjectSymbol<'_>, &ObjectBox),
+        now: Time,
+        group: &mut Group,
+    ) {
+        symbol.draw_outline(group, object.rect.at_origin(), 5.0);
+        symbol.draw_icon(group, Point::new(12.0, object.rect.height / 2.0), 14.0);
         let (entity, font_size) = (&self.model.entities[index], self.font_size());
         let Rect { width, height, .. } = object.rect;
         let (bold_size, kind) = (1.1 * font_size, &entity.object_ref.kind);
         let name_width = text_width(&entity.qualified_name(), bold_size);
-        let room_beside_badge = width - text_width(kind, font_size) - BADGE_WIDTH - 34.0;
+        let room_beside_badge = width - text_width(kind, font_size) - BADGE_WIDTH - ICON_WIDTH - 27.0;
         let name_width = name_width.min(room_beside_badge.max(OUTLINE_NAME_WIDTH));
-        let kind_space = (width - name_width - BADGE_WIDTH - 20.0).max(74.0_f64.min(0.35 * width));
+        let kind_space =
+            (width - name_width - BADGE_WIDTH - ICON_WIDTH - 13.0).max(74.0_f64.min(0.3 * width));
         let kind = fit_kind(kind, font_size, kind_space);
-        let name_x = (text_width(&kind, font_size) + 13.0).ceil();
-        group.text(Line::new(&kind, 7.0, baseline(height / 2.0, font_size), Ink::Kind).size(font_size));
+        let name_x = (text_width(&kind, font_size) + ICON_WIDTH + 6.0).ceil();
+        group
+            .text(Line::new(&kind, ICON_WIDTH, baseline(height / 2.0, font_size), Ink::Kind).size(font_size));
 
         // The name is as long in every state, so its space does not depend on the badge.
         let spare_width = width - name_x - name_width - 6.0;
@@ -48,10 +96,10 @@ impl Scene<'_> {
         let name = self.fit_tile_name(index, true, bold_size, name_space);
         group.text(Line {
             bold: object.tone != Tone::Gone,
-            ..self.tile_name(&name, name_x, object)
+            ..symbol.name_line(&name, name_x, height / 2.0, font_size)
         });
         if spare_width < BADGE_WIDTH {
-            self.draw_symbol(
+            self.draw_mark(
                 object,
                 now,
                 width - name_x - text_width(&name, bold_size) - 6.0,
@@ -73,14 +121,15 @@ impl Scene<'_> {
         let mut row_width = width - 3.0 - end;
         if let Some(badge) = object.badge.filter(|_| has_badge_space) {
             let text = self.fit_badge_text(badge, spare_width - 11.0);
-            let rect = take((text_width(&text, font_size) + 8.0).ceil());
-            draw_badge(group, rect, &text, font_size, badge.ink, badge.fill);
+            let rect = take(badge.label(&text).width(font_size) + 2.0);
+            badge
+                .label(&text)
+                .draw(group, Point::new(rect.right() - 2.0, height / 2.0), font_size);
             row_width -= rect.width + 4.0;
         }
         let natural_width = match &row {
-            Some(Row::Note(text) | Row::Condition(text) | Row::Finalizer(text)) => {
-                text_width(text, font_size) + 9.0
-            }
+            Some(Row::Note(text) | Row::Condition(text)) => text_width(text, font_size) + 9.0,
+            Some(Row::Finalizer(name)) => finalizer_width(name, font_size) + 1.0,
             _ => 130.0,
         };
         if let Some(row) = row.filter(|_| row_width >= natural_width.min(100.0)) {
@@ -108,21 +157,9 @@ impl Scene<'_> {
         prefix + &name
     }
 
-    fn tile_name<'a>(&self, name: &'a str, x: f64, object: &ObjectBox) -> Line<'a> {
-        let ink = match object.tone {
-            Tone::Gone | Tone::Virtual => Ink::Kind,
-            _ => Ink::Text,
-        };
-        let y = baseline(object.rect.height / 2.0, self.font_size());
-        Line {
-            struck: object.tone == Tone::Gone,
-            ..Line::new(name, x, y, ink).size(self.font_size())
-        }
-    }
-
     /// Draws the object's state at the right end of its tile, and returns the width that this takes. Lost data is
     /// spelled out if the text is at most `max_text_width` wide.
-    fn draw_symbol(&self, object: &ObjectBox, now: Time, max_text_width: f64, group: &mut Group) -> f64 {
+    fn draw_mark(&self, object: &ObjectBox, now: Time, max_text_width: f64, group: &mut Group) -> f64 {
         let (font_size, Rect { width, height, .. }) = (self.font_size(), object.rect);
         let warning = if object.rows.contains(&Row::DataLoss) {
             let text = self.data_loss_label(object);
@@ -130,7 +167,7 @@ impl Scene<'_> {
             Some((if fits { text } else { "!" }, Ink::Deleted))
         } else {
             let blocker = object.badge.filter(|badge| badge.is_root_blocker);
-            blocker.map(|badge| ("!", badge.fill))
+            blocker.and_then(|badge| Some(("!", badge.fill?)))
         };
         if let Some((text, fill)) = warning {
             let badge_width = (text_width(text, font_size) + 8.0).ceil().max(16.0);
@@ -140,19 +177,15 @@ impl Scene<'_> {
                 badge_width,
                 16.0,
             );
-            draw_badge(group, rect, text, font_size, Ink::OnAccent, fill);
+            draw_tag(group, rect, text, font_size, (Ink::OnAccent, fill));
             return badge_width + 6.0;
         }
         let centre = Point::new(width - SYMBOL_WIDTH / 2.0, height / 2.0);
-        let remaining_fraction = object.rows.iter().find_map(|row| match row {
-            Row::Countdown(countdown) => countdown.fraction_left(now),
-            _ => None,
-        });
         let ink = object.badge.and_then(|badge| badge.border);
         let ink = ink.unwrap_or(object.tone.colours().1);
         let symbol = match (
             object.badge.and_then(|badge| badge.symbol),
-            remaining_fraction,
+            object.fraction_left(now),
             object.tone,
         ) {
             (Some(symbol), ..) => symbol,

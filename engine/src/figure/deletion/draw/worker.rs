@@ -1,11 +1,12 @@
 //! Draws a garbage collector worker, with one line for each operation on its current item: a request, a classification
 //! or a decision.
 
-use super::{Scene, at_origin, baseline};
+use super::{Scene, baseline};
 use crate::events::Operation;
 use crate::figure::deletion::activity::Attempt;
 use crate::figure::deletion::state::State;
-use crate::picture::{Drawing, Ink, Line, Pen, Rect, Stroke, fit, text_width};
+use crate::picture::symbols::draw_well;
+use crate::picture::{Drawing, Ink, Line, Pen, Rect, fit, text_width};
 use kubeloupe_core::object::Name;
 use kubeloupe_core::sim::{Decision, QueueReason, ReferenceClass, ReferenceClassReason};
 
@@ -76,12 +77,7 @@ impl Scene<'_> {
             operations = label_parts.join(lang.comma())
         );
         let group = drawing.group("worker", worker.x, worker.y).describe("", label);
-        let border = if attempt.is_some() {
-            Stroke::new(Ink::Accent, 1.8)
-        } else {
-            Stroke::new(Ink::Line, 1.0)
-        };
-        group.rect(at_origin(worker), 9.0, Some(Ink::Panel), Some(border));
+        draw_well(group, worker.at_origin(), attempt.is_some());
         let y = baseline(header.centre().y - worker.y, font_size);
         group.text(Line::new(tr!(lang, deletion_worker), header.x - worker.x, y, Ink::Kind).size(font_size));
         if attempt.is_none() {

@@ -1,14 +1,13 @@
 //! Moves boxes from their automatic places to the positions that the user chose.
 
-use super::boxes::namespace_border;
-use super::{BADGE_OVERHANG, GraphLayout};
+use super::{GraphLayout, TOP_MARGIN};
 use crate::figure::deletion::model::Model;
 use crate::figure::deletion::positions::Positions;
 use crate::picture::{Point, Rect};
 use kubeloupe_core::sorted::sort_by_key;
 
-/// The smallest distance between boxes that the user placed. Vertically, it has room for a badge.
-const CLEARANCE: Point = Point::new(6.0, BADGE_OVERHANG + 4.0);
+/// The smallest distance between boxes that the user placed. Vertically, it has room for an arrowhead.
+const CLEARANCE: Point = Point::new(6.0, 15.0);
 /// The distance between a new box and the others. It has room for an edge with a label.
 const NEW_BOX_CLEARANCE: Point = Point::new(24.0, 40.0);
 
@@ -98,9 +97,6 @@ pub(super) fn arrange(
         placement.max_text_rows =
             Some((((height - metrics.box_height(0)) / metrics.row_height()) as usize).min(4));
     }
-    layout.namespace_border = namespace_border(model, &layout).filter(|(_, border)| {
-        border.x >= 0.0 && border.right() <= area.right() + area.x && border.bottom() <= bottom
-    });
     layout
 }
 
@@ -120,7 +116,7 @@ fn nearest_free(wanted: Rect, clearance: Point, min_y: f64, others: &[Option<Rec
     let others = || others.iter().flatten();
     let place_at = |x: f64, y: f64| Rect {
         x: x.min((area.right() - wanted.width).floor()).max(area.x),
-        y: y.max(min_y).max(area.y + BADGE_OVERHANG + 2.0),
+        y: y.max(min_y).max(area.y + TOP_MARGIN),
         ..wanted
     };
     let is_free = |rect: Rect| {

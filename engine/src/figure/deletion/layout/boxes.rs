@@ -2,21 +2,32 @@
 //! the area.
 
 use super::layers::{GAP, Graph};
+use super::places::{PADDING, Place, SECTION_GAP, Section, arrange_bands, band_width, find_places};
 use super::spacing::{max_growth, spread_columns, spread_rows};
 use super::tiles::{Grid, TILE_HEIGHT};
-use super::{BoxMetrics, Form, Frame, GraphLayout, ObjectPlacement};
+use super::{BoxMetrics, Form, Frame, GraphLayout, ObjectPlacement, PlaceLayout, SMALLEST_METRICS};
 use crate::figure::Viewport;
 use crate::figure::deletion::model::{Entity, Model, Relation};
-use crate::picture::{Rect, text_width};
+use crate::picture::Rect;
 
 /// The minimum number of siblings that are drawn as a grid of small cells (tiles) under one heading (a frame).
 const MIN_GROUP_SIZE: usize = 5;
 /// With more boxes and frames than this, the layered layout is not tried.
 pub(super) const MAX_BLOCKS: usize = 40;
-/// The distance between a Namespace's border and its contents.
-pub(super) const BORDER_PADDING: f64 = 9.0;
-/// The width of a box that is wide enough for a badge such as "will be deleted".
-const FORECAST_WIDTH: f64 = 112.0;
+/// The most that a container is wider than its contents need.
+const MAX_EXTRA_WIDTH: f64 = 110.0;
+/// The sizes for static figures, whose height is not limited, and for viewports with a fixed height, from large to small.
+const FIGURE_METRICS: [BoxMetrics; 2] = [
+    BoxMetrics::new(12.0, 13.0, false),
+    BoxMetrics::new(12.0, 13.0, true),
+];
+const FIXED_HEIGHT_METRICS: [BoxMetrics; 5] = [
+    BoxMetrics::new(15.0, 19.0, false),
+    BoxMetrics::new(14.0, 17.0, false),
+    BoxMetrics::new(13.0, 15.0, false),
+    BoxMetrics::new(13.0, 14.0, false),
+    SMALLEST_METRICS,
+];
 /// The space below the last row, for a self-reference.
 const SELF_REFERENCE_HEIGHT: f64 = 34.0;
 
@@ -28,18 +39,26 @@ struct Sizing {
     max_text_rows: usize,
     /// The largest width of a tile, or `None` if siblings are not grouped.
     tile_width: Option<f64>,
+    /// Whether a box has room for its kind beside its state.
+    is_generous: bool,
+    /// Whether objects can be drawn inside their namespaces or nodes, and the Pods of a rolling update as circles.
+    has_containers: bool,
 }
 
-/// The width of a box that shows all its text.
-fn natural_width(entity: &Entity, metrics: BoxMetrics) -> f64 {
-    let name_width = text_width(&entity.object_ref.name, metrics.name_font_size * 1.1);
-    let kind_width = text_width(&entity.object_ref.kind, metrics.font_size);
-    let content_width = name_width
-        .max(kind_width)
-        .max(entity.text_row_width_em * metrics.font_size);
-    (content_width + 2.0 * metrics.padding())
-        .ceil()
-        .max(metrics.min_width)
+/// The width of a box that shows all its text. Unless it `is_generous`, its state can replace its kind.
+fn natural_width(entity: &Entity, metrics: BoxMetrics, is_generous: bool) -> f64 {
+    let (kind, name) = (&entity.object_ref.kind, &entity.object_ref.name);
+    let state_width = entity.state_width_em * metrics.font_size + 8.0;
+    let heading_width = match (is_generous, metrics.is_compact) {
+        (true, _) => metrics.width_for(kind, name, state_width),
+        (false, false) => metrics
+            .width_for(kind, name, 0.0)
+            .max(metrics.width_for("", "", state_width)),
+        (false, true) => metrics.width_for(kind, name, 0.0).max(state_width + 4.0),
+    };
+    let row_width = entity.text_row_width_em * metrics.font_size + 2.0 * metrics.padding();
+    let min_width = metrics.name_font_size * if metrics.is_compact { 6.6 } else { 9.5 };
+    heading_width.max(row_width).max(min_width).ceil()
 }
 
 /// Uses the first [`Sizing`] that fits the area, or else the one that needs the least height. Also returns whether it
@@ -51,28 +70,29 @@ pub(super) fn place(
     groups_siblings: bool,
 ) -> (GraphLayout, bool) {
     let metrics_candidates = match viewport.height {
-        None => &[BoxMetrics::FIGURE][..],
-        Some(_) => &BoxMetrics::FIXED_HEIGHT_SIZES[usize::from(viewport.interactive)..],
+        None => &FIGURE_METRICS[usize::from(area.width < 320.0)..],
+        Some(_) => &FIXED_HEIGHT_METRICS[usize::from(viewport.interactive)..],
     };
     let smallest_metrics = metrics_candidates[metrics_candidates.len() - 1];
-    let new_sizing = |mut metrics: BoxMetrics, max_width: f64, max_text_rows, tile_width| {
-        if viewport.interactive {
-            metrics.min_width = metrics.min_width.max(FORECAST_WIDTH);
-        }
-        Sizing {
-            metrics,
-            max_width: max_width
-                .max(metrics.min_width)
-                .min(area.width - 2.0 * BORDER_PADDING),
-            max_text_rows,
-            tile_width,
-        }
+    let new_sizing = |metrics, max_width: f64, max_text_rows, tile_width| Sizing {
+        metrics,
+        max_width: (max_width.max(if viewport.interactive { 112.0 } else { 86.0 }))
+            .min(area.width - 2.0 * PADDING),
+        max_text_rows,
+        tile_width,
+        is_generous: false,
+        has_containers: groups_siblings,
     };
     let full_row_count = if viewport.interactive { 3 } else { 4 };
-    let mut candidates: Vec<_> = metrics_candidates
-        .iter()
-        .map(|&metrics| new_sizing(metrics, 300.0, full_row_count, None))
-        .collect();
+    let mut candidates = Vec::new();
+    for &metrics in metrics_candidates {
+        let sizing = new_sizing(metrics, 320.0, full_row_count, None);
+        candidates.extend([true, false].map(|is_generous| Sizing {
+            is_generous,
+            ..sizing
+        }));
+    }
+    let full_size_count = candidates.len();
     let column_width = |columns: f64| ((area.width + GAP) / columns - GAP).floor();
     let widths = [190.0, column_width(2.0).min(160.0), column_width(3.0).min(124.0)];
     // Increasingly compact pairs of `max_text_rows` and `tile_width`.
@@ -98,8 +118,8 @@ pub(super) fn place(
         let Some((layout, wraps)) = sizing.place(model, area, viewport) else {
             continue;
         };
-        if layout.fits(area) && (!wraps || index + 1 >= metrics_candidates.len()) {
-            let shortens_preview = index >= metrics_candidates.len() && model.target().is_some();
+        if layout.fits(area) && (!wraps || index + 1 >= full_size_count) {
+            let shortens_preview = index >= full_size_count && model.target().is_some();
             return (layout, wraps || shortens_preview);
         }
         if shortest
@@ -115,112 +135,160 @@ pub(super) fn place(
     )
 }
 
-/// Divides the objects into blocks, the units that the layout places. Each object is its own block, except that
-/// `groups_siblings` combines leaves of one kind that have the same owners.
-fn group_into_blocks(model: &Model, groups_siblings: bool) -> Vec<Vec<usize>> {
-    let mut blocks: Vec<Vec<usize>> = Vec::new();
-    if !groups_siblings {
-        return (0..model.entities.len()).map(|entity| vec![entity]).collect();
-    }
-    let group_keys: Vec<_> = (model.entities.iter().enumerate())
-        .map(|(index, entity)| {
-            let sources: Vec<usize> = model
-                .edges
-                .iter()
-                .filter(|edge| edge.to == index)
-                .map(|edge| edge.from)
-                .collect();
-            let is_leaf = model.edges.iter().all(|edge| edge.from != index) && !entity.is_volume;
-            is_leaf.then_some((&entity.object_ref.kind, sources))
-        })
-        .collect();
-    for (entity, group_key) in group_keys.iter().enumerate() {
-        let is_similar = |&other: &usize| group_key.is_some() && group_keys[other] == *group_key;
-        let siblings: Vec<usize> = (0..group_keys.len()).filter(is_similar).collect();
-        if siblings.len() < MIN_GROUP_SIZE {
-            blocks.push(vec![entity]);
-        } else if siblings[0] == entity {
-            blocks.push(siblings);
-        }
-    }
-    blocks
+/// Objects that the layout places as one unit: a box, or a grid of tiles.
+struct Block {
+    entities: Vec<usize>,
+    grid: Option<Grid>,
+    width: f64,
+    height: f64,
 }
 
 impl Sizing {
+    /// Each object is its own block, except for leaves of one kind that have the same owners and the same place.
+    fn group_entities(self, model: &Model, places: &[Place]) -> Vec<Vec<usize>> {
+        let group_keys = Vec::from_iter(model.entities.iter().enumerate().map(|(index, entity)| {
+            let is_leaf = model.edges.iter().all(|edge| edge.from != index) && !entity.is_volume;
+            let is_heading = places.iter().any(|place| place.heading == Some(index));
+            (is_leaf && !is_heading && (self.tile_width.is_some() || self.is_circle(entity))).then(|| {
+                let sources = model
+                    .edges
+                    .iter()
+                    .filter(|edge| edge.to == index)
+                    .map(|edge| edge.from);
+                let place = places.iter().position(|place| place.contents.contains(&index));
+                (&entity.object_ref.kind, Vec::from_iter(sources), place)
+            })
+        }));
+        let mut groups = Vec::new();
+        for (entity, group_key) in group_keys.iter().enumerate() {
+            let is_similar = |&other: &usize| group_key.is_some() && group_keys[other] == *group_key;
+            let siblings: Vec<usize> = (0..group_keys.len()).filter(is_similar).collect();
+            if siblings.len()
+                < if self.is_circle(&model.entities[entity]) {
+                    1
+                } else {
+                    MIN_GROUP_SIZE
+                }
+            {
+                groups.push(vec![entity]);
+            } else if siblings[0] == entity {
+                groups.push(siblings);
+            }
+        }
+        groups
+    }
+
+    fn is_circle(self, entity: &Entity) -> bool {
+        self.has_containers && entity.is_replica
+    }
+
+    /// `None` if there are too many blocks.
+    fn blocks(self, model: &Model, places: &[Place], width: f64, viewport: Viewport) -> Option<Vec<Block>> {
+        let groups = Some(self.group_entities(model, places)).filter(|groups| groups.len() <= MAX_BLOCKS)?;
+        let is_grid = |entities: &[usize]| entities.len() > 1 || self.is_circle(&model.entities[entities[0]]);
+        let grid_count = groups.iter().filter(|group| is_grid(group)).count().clamp(1, 3) as f64;
+        let min_grid_width = if model.rollout.is_some() {
+            0.0
+        } else {
+            width.min(260.0)
+        };
+        let grid_width = ((width + GAP) / grid_count - GAP).max(min_grid_width);
+        let has_namespaces = places.iter().any(|place| !place.is_node);
+        let blocks = groups.into_iter().map(|entities| {
+            let entity = &model.entities[entities[0]];
+            let grid = is_grid(&entities).then(|| {
+                Grid::new(
+                    model,
+                    &entities,
+                    self.metrics,
+                    grid_width,
+                    self.tile_width.unwrap_or(0.0),
+                )
+            });
+            // A container replaces the row that names the namespace.
+            let row_count = entity
+                .text_row_count
+                .saturating_sub(usize::from(has_namespaces && entity.shows_namespace));
+            let row_count = row_count
+                .min(self.max_text_rows)
+                .max(usize::from(viewport.interactive));
+            let box_width = natural_width(entity, self.metrics, self.is_generous).min(self.max_width);
+            let (width, height) = (grid.as_ref())
+                .map_or((box_width, self.metrics.box_height(row_count)), |grid| {
+                    (grid.width, grid.height)
+                });
+            Block {
+                entities,
+                grid,
+                width,
+                height,
+            }
+        });
+        Some(blocks.collect())
+    }
+
     /// Returns the layout, and whether a level of the graph had to wrap onto further rows. `None` if there are too
     /// many blocks.
     fn place(self, model: &Model, area: Rect, viewport: Viewport) -> Option<(GraphLayout, bool)> {
-        let (metrics, blocks) = (self.metrics, group_into_blocks(model, self.tile_width.is_some()));
-        if blocks.len() > MAX_BLOCKS {
-            return None;
-        }
-        let has_border = model.entities.iter().filter(|entity| entity.is_namespace).count() == 1;
-        let inset = if has_border { BORDER_PADDING } else { 0.0 };
-        let width = area.width - 2.0 * inset;
-        let group_count = blocks.iter().filter(|block| block.len() > 1).count().clamp(1, 3) as f64;
-        let grid_width = ((width + GAP) / group_count - GAP).max(width.min(260.0));
-        let grids: Vec<Option<Grid>> = (blocks.iter())
-            .map(|block| {
-                (block.len() > 1)
-                    .then(|| Grid::new(model, block, metrics, grid_width, self.tile_width.unwrap_or(0.0)))
-            })
-            .collect();
-        let first_entity = |block: usize| &model.entities[blocks[block][0]];
-        let text_row_count = |block| {
-            first_entity(block)
-                .text_row_count
-                .min(self.max_text_rows)
-                .max(usize::from(viewport.interactive))
+        let places = if self.has_containers {
+            find_places(model)
+        } else {
+            Vec::new()
         };
-        let (mut widths, heights): (Vec<f64>, Vec<f64>) = (grids.iter().enumerate())
-            .map(|(block, grid)| match grid {
-                Some(grid) => (grid.width, grid.height),
-                None => (
-                    natural_width(first_entity(block), metrics).min(self.max_width),
-                    metrics.box_height(text_row_count(block)),
-                ),
-            })
-            .unzip();
-
+        let inset = if places.is_empty() { 0.0 } else { PADDING };
+        let blocks = self.blocks(model, &places, area.width - 2.0 * inset, viewport)?;
         let mut block_of = vec![0; model.entities.len()];
-        for (block, block_entities) in blocks.iter().enumerate() {
-            block_entities.iter().for_each(|&entity| block_of[entity] = block);
+        for (index, block) in blocks.iter().enumerate() {
+            block.entities.iter().for_each(|&entity| block_of[entity] = index);
         }
         // A claim that a Pod uses is placed below that Pod, not below its Namespace.
-        let is_used_by_pod = |entity: usize| {
-            model
-                .edges
-                .iter()
-                .any(|edge| edge.to == entity && edge.relation == Relation::Uses)
+        let is_used = |entity: usize| {
+            (model.edges.iter()).any(|edge| edge.to == entity && edge.relation == Relation::Uses)
         };
-        let layout_edges = model
-            .edges
-            .iter()
-            .filter(|edge| edge.relation != Relation::Contains || !is_used_by_pod(edge.to));
-        let mut edges: Vec<_> = layout_edges
-            .map(|edge| (block_of[edge.from], block_of[edge.to]))
-            .collect();
+        let layout_edges =
+            (model.edges.iter()).filter(|edge| edge.relation != Relation::Contains || !is_used(edge.to));
+        let mut edges = Vec::from_iter(layout_edges.map(|edge| (block_of[edge.from], block_of[edge.to])));
         edges.dedup();
-        let pinned_to_bottom: Vec<bool> = (0..blocks.len())
-            .map(|block| has_border && first_entity(block).is_volume)
-            .collect();
         let graph = Graph {
-            widths: &widths,
+            widths: &Vec::from_iter(blocks.iter().map(|block| block.width)),
             edges: &edges,
-            pinned_to_bottom: &pinned_to_bottom,
         };
-        let arrangement = graph.arrange(width);
+        let mut bands = arrange_bands(model, places, (&graph, &block_of), self.metrics, area.width);
 
-        let mut row_heights = vec![0.0; arrangement.rows.iter().max().map_or(0, |last| last + 1)];
-        for (&row, &height) in arrangement.rows.iter().zip(&heights) {
-            row_heights[row] = height.max(row_heights[row]);
+        // A band's first row includes the headings of its containers, and its last row their padding.
+        let (mut row_heights, mut row_of, mut band_rows) = (Vec::new(), vec![None; blocks.len()], Vec::new());
+        for band in &mut bands {
+            let spare_width = (area.width - band_width(band)) / band.len() as f64;
+            let (first_row, mut heading_height) = (row_heights.len(), 0.0_f64);
+            row_heights.push(0.0);
+            for section in band.iter_mut() {
+                section.width = (section.width
+                    + section
+                        .place
+                        .as_ref()
+                        .map_or(spare_width, |_| spare_width.min(MAX_EXTRA_WIDTH)))
+                .floor();
+                let place = section.place.as_ref();
+                heading_height = heading_height.max(place.map_or(0.0, |place| {
+                    place.heading_height(model, self.metrics, section.width)
+                }));
+                for (&block, &row) in section.blocks.iter().zip(&section.rows) {
+                    row_heights.resize(row_heights.len().max(first_row + row + 1), 0.0);
+                    row_heights[first_row + row] = blocks[block].height.max(row_heights[first_row + row]);
+                    row_of[block] = Some(first_row + row);
+                }
+            }
+            let last_row = row_heights.len() - 1;
+            row_heights[first_row] += heading_height;
+            row_heights[last_row] += if band[0].place.is_some() { PADDING } else { 0.0 };
+            band_rows.push((first_row, last_row, heading_height));
         }
         // A row needs a gap below it, for edges and their labels, only if an edge crosses that gap or has both ends in
         // the row.
         let needs_gap = |row: usize| {
             let mut ends = edges
                 .iter()
-                .map(|&(from, to)| (arrangement.rows[from], arrangement.rows[to]));
+                .filter_map(|&(from, to)| row_of[from].zip(row_of[to]));
             viewport.interactive
                 || ends.any(|(a, b)| a.min(b) <= row && row < a.max(b) || a == row && b == row)
         };
@@ -229,100 +297,120 @@ impl Sizing {
         let bottom_padding = if has_self_reference {
             SELF_REFERENCE_HEIGHT
         } else {
-            inset + 2.0
+            2.0
         };
         let (rows, bottom) = spread_rows(
-            metrics,
-            row_heights,
+            self.metrics,
+            row_heights.clone(),
             &needs_gap_below,
             bottom_padding,
             area,
             viewport,
         );
-        let mut left_edges = spread_columns(&arrangement.centres, &widths, width, viewport.height.is_some());
-        for block in (0..blocks.len()).filter(|&block| grids[block].is_none()) {
-            let growth = (natural_width(first_entity(block), metrics) - widths[block]) / 2.0;
-            let growth = growth
-                .min(max_growth(block, &left_edges, &widths, &arrangement.rows, width))
-                .max(0.0);
-            left_edges[block] -= growth;
-            widths[block] += 2.0 * growth;
-        }
-
         let mut layout = GraphLayout {
             bottom,
             bottom_padding,
-            ..GraphLayout::new(model, metrics, Form::Boxes)
+            ..GraphLayout::new(model, self.metrics, Form::Boxes)
         };
-        for (block, block_entities) in blocks.iter().enumerate() {
-            let (y, max_text_rows) = rows[arrangement.rows[block]];
+        for (band, (first_row, last_row, heading_height)) in bands.iter().zip(band_rows) {
+            let mut x = area.x + ((area.width - band_width(band)) / 2.0).floor();
+            let (top, bottom) = (rows[first_row].0, rows[last_row].0 + row_heights[last_row]);
+            let mut rows = rows[first_row..=last_row].to_vec();
+            rows[0].0 += heading_height;
+            for section in band {
+                let rect = Rect::new(x, top, section.width, bottom - top);
+                self.place_section(model, (section, &blocks), rect, &rows, viewport, &mut layout);
+                x += section.width + SECTION_GAP;
+            }
+        }
+        let is_cramped = bands.iter().flatten().any(|section| section.wraps);
+        Some((layout, is_cramped))
+    }
+
+    /// `rows` has the top of each row of the section, with the number of text rows that fit there.
+    fn place_section(
+        self,
+        model: &Model,
+        (section, blocks): (&Section, &[Block]),
+        area: Rect,
+        rows: &[(f64, usize)],
+        viewport: Viewport,
+        layout: &mut GraphLayout,
+    ) {
+        let (metrics, inset) = (self.metrics, section.place.as_ref().map_or(0.0, |_| PADDING));
+        let mut placement = ObjectPlacement::default();
+        if let Some(place) = &section.place {
+            placement.place = Some(layout.places.len());
+            layout.places.push(PlaceLayout {
+                rect: area,
+                name: place.name.clone(),
+                is_node: place.is_node,
+                cell_width: (place.heading)
+                    .map_or(0.0, |entity| Place::cell_width(&model.entities[entity], metrics)),
+            });
+            if let Some(entity) = place.heading {
+                layout.placements[entity] = ObjectPlacement {
+                    rect: Rect {
+                        height: place.heading_height(model, metrics, area.width) - 4.0,
+                        ..area
+                    },
+                    max_text_rows: Some(model.entities[entity].text_row_count),
+                    is_heading: true,
+                    ..placement
+                };
+            }
+        }
+        let (width, blocks) = (
+            area.width - 2.0 * inset,
+            Vec::from_iter(section.blocks.iter().map(|&block| &blocks[block])),
+        );
+        let mut widths = Vec::from_iter(blocks.iter().map(|block| block.width));
+        let mut left_edges = spread_columns(&section.centres, &widths, width, viewport.height.is_some());
+        for (index, block) in blocks.into_iter().enumerate() {
+            let entity = &model.entities[block.entities[0]];
+            if block.grid.is_none() {
+                let growth = ((natural_width(entity, metrics, true) - widths[index]) / 2.0)
+                    .min(max_growth(index, &left_edges, &widths, &section.rows, width))
+                    .max(0.0);
+                left_edges[index] -= growth;
+                widths[index] += 2.0 * growth;
+            }
+            let (y, mut max_text_rows) = rows[section.rows[index]];
+            if section.place.is_some() {
+                max_text_rows =
+                    ((block.height - metrics.box_height(0)).max(0.0) / metrics.row_height()) as usize;
+            }
             let rect = Rect::new(
-                (area.x + inset + left_edges[block]).round(),
+                (area.x + inset + left_edges[index]).round(),
                 y,
-                widths[block],
-                heights[block],
+                widths[index],
+                block.height,
             );
-            let Some(grid) = &grids[block] else {
-                layout.placements[block_entities[0]] = ObjectPlacement {
+            let Some(grid) = &block.grid else {
+                layout.placements[block.entities[0]] = ObjectPlacement {
                     rect,
                     max_text_rows: Some(max_text_rows),
-                    frame: None,
+                    ..placement
                 };
                 continue;
             };
-            for (index, &entity) in block_entities.iter().enumerate() {
+            for (index, &entity) in block.entities.iter().enumerate() {
                 layout.placements[entity] = ObjectPlacement {
                     rect: grid.tile(rect, index),
-                    max_text_rows: None,
                     frame: Some(layout.frames.len()),
+                    ..placement
                 };
             }
             layout.frames.push(Frame {
                 rect,
-                kind: first_entity(block).object_ref.kind.clone(),
+                kind: if entity.is_replica {
+                    String::new()
+                } else {
+                    entity.object_ref.kind.clone()
+                },
                 namespace: None,
-                count: Some(block_entities.len()),
+                count: Some(block.entities.len()),
             });
         }
-        layout.namespace_border = namespace_border(model, &layout);
-        Some((layout, arrangement.wraps))
     }
-}
-
-/// The border around a Namespace's contents. Returns `None` if the model does not have exactly one Namespace, if the
-/// contents are not all below its box, or if the border would overlap other objects.
-pub(super) fn namespace_border(model: &Model, layout: &GraphLayout) -> Option<(usize, Rect)> {
-    let namespace = model
-        .edges
-        .iter()
-        .find(|edge| edge.relation == Relation::Contains)?
-        .from;
-    let outline = |entity: usize| {
-        let placement = layout.placements[entity];
-        placement
-            .frame
-            .map_or(placement.rect, |frame| layout.frames[frame].rect)
-    };
-    let (inside, outside): (Vec<usize>, Vec<usize>) = (0..model.entities.len())
-        .partition(|&entity| entity == namespace || model.is_in_namespace(entity, namespace));
-    let content = inside
-        .iter()
-        .map(|&entity| outline(entity))
-        .reduce(|a, b| a.union(&b))?;
-    let namespace_rect = outline(namespace);
-    // The border starts behind the Namespace's box.
-    let top = namespace_rect.y + layout.metrics.box_height(0) / 2.0;
-    let border = Rect {
-        y: top,
-        height: content.bottom() + BORDER_PADDING - top,
-        ..content.expanded(BORDER_PADDING)
-    };
-    let is_above_contents = inside
-        .iter()
-        .all(|&entity| entity == namespace || outline(entity).y > namespace_rect.y);
-    let is_only_namespace = model.entities.iter().filter(|entity| entity.is_namespace).count() == 1;
-    (is_only_namespace
-        && is_above_contents
-        && outside.iter().all(|&entity| !outline(entity).intersects(&border)))
-    .then_some((namespace, border))
 }

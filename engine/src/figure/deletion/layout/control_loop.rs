@@ -5,10 +5,9 @@
 use super::collector::LaneLayout;
 use super::tiles::TILE_HEIGHT;
 use super::{CollectorLayout, CollectorParts, GraphLayout, boxes};
-use crate::figure::Viewport;
-use crate::figure::control_loop::MIN_WIDE_LAYOUT_WIDTH;
 use crate::figure::deletion::activity::Lane;
 use crate::figure::deletion::model::Model;
+use crate::figure::{MIN_WIDE_LAYOUT_WIDTH, Viewport};
 use crate::picture::{Point, Rect};
 
 /// The height of a panel's title row.
@@ -55,10 +54,7 @@ pub(super) fn place(
     let mut area = Rect::new(left + 4.0, top, column_width - 8.0, spare_height.max(0.0));
     let (mut graph, _) = boxes::place(model, area, viewport, false);
     let mut rows = row_tops(&graph);
-    if viewport.height.is_some()
-        && graph.bottom > area.bottom() + MAX_OVERFLOW
-        && graph.namespace_border.is_none()
-    {
+    if viewport.height.is_some() && graph.bottom > area.bottom() + MAX_OVERFLOW {
         let pitch = (area.height / rows.len() as f64).floor().max(TILE_HEIGHT + 15.0);
         for placement in &mut graph.placements {
             let row = rows.partition_point(|&y| y < placement.rect.y);

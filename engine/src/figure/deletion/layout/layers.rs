@@ -10,8 +10,6 @@ pub(super) const GAP: f64 = 10.0;
 pub(super) struct Graph<'a> {
     pub widths: &'a [f64],
     pub edges: &'a [(usize, usize)],
-    /// For each node, whether it goes below all others of its component.
-    pub pinned_to_bottom: &'a [bool],
 }
 
 pub(super) struct Arrangement {
@@ -104,9 +102,6 @@ impl Graph<'_> {
         }
         for node in (0..count).filter(is_root) {
             levels[node] = children(node).map(|child| levels[child] - 1).min().unwrap_or(0);
-        }
-        for node in (0..count).filter(|&node| self.pinned_to_bottom[node]) {
-            levels[node] = count;
         }
         (levels, preorder)
     }

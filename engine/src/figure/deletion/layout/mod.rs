@@ -1,75 +1,41 @@
 //! Divides the viewport between the ownership graph and the garbage collector's panel, and places the objects' boxes.
 
+mod actors;
 mod arranged;
 mod boxes;
 mod collector;
 mod control_loop;
 mod layers;
 mod outline;
+mod places;
 mod spacing;
 mod tiles;
 
 pub(super) use collector::{CollectorLayout, CollectorParts};
 pub(super) use control_loop::LoopLayout;
 pub(super) use outline::{LABELLED_INDENT, OUTLINE_NAME_WIDTH};
+pub(super) use places::PADDING as PLACE_PADDING;
 
+use super::actors::ActorKind;
 use super::model::{Edge, Entity, Model};
 use super::{Arrangement, Positions};
 use crate::figure::Viewport;
+use crate::picture::symbols::BoxMetrics;
 use crate::picture::{Point, Rect};
+use actors::ActorsLayout;
 use kubeloupe_core::object::Name;
 use std::cell::RefCell;
 use std::rc::Rc;
 
 /// The height of the legend and the clock.
 const HEADER_HEIGHT: f64 = 20.0;
-/// How far a badge extends above its box.
-pub(super) const BADGE_OVERHANG: f64 = 11.0;
+/// The space above the first row of boxes, for the ring around a selected one.
+const TOP_MARGIN: f64 = 6.0;
+/// The smallest boxes in a viewport with a fixed height.
+const SMALLEST_METRICS: BoxMetrics = BoxMetrics::new(13.0, 14.0, true);
 
 /// A stage below this height shows at most two rows of boxes.
 const SHORT_STAGE_HEIGHT: f64 = 320.0;
-
-/// The sizes of a box's parts.
-#[derive(Clone, Copy, PartialEq, Debug)]
-pub(super) struct BoxMetrics {
-    /// The font size of everything but the object's name.
-    pub font_size: f64,
-    pub name_font_size: f64,
-    pub min_width: f64,
-}
-
-impl BoxMetrics {
-    /// The sizes for static figures, whose height is not limited.
-    const FIGURE: Self = Self::new(12.0, 13.0, 86.0);
-    /// The sizes for viewports with a fixed height, from large to small.
-    const FIXED_HEIGHT_SIZES: [Self; 4] = [
-        Self::new(16.0, 20.0, 170.0),
-        Self::new(14.0, 17.0, 144.0),
-        Self::new(13.0, 15.0, 116.0),
-        Self::new(13.0, 14.0, 96.0),
-    ];
-
-    const fn new(font_size: f64, name_font_size: f64, min_width: f64) -> Self {
-        BoxMetrics {
-            font_size,
-            name_font_size,
-            min_width,
-        }
-    }
-
-    pub(super) fn padding(self) -> f64 {
-        self.name_font_size - 5.0
-    }
-
-    pub(super) fn row_height(self) -> f64 {
-        self.font_size + self.name_font_size - 6.0
-    }
-
-    /// The height of a box with this many rows below its name.
-    pub(super) fn box_height(self, rows: usize) -> f64 {
-        (self.font_size + 2.5 * self.name_font_size).floor() + rows as f64 * self.row_height()
-    }
-}
 
 /// Where an object is drawn.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
@@ -80,12 +46,28 @@ pub(super) struct ObjectPlacement {
     pub max_text_rows: Option<usize>,
     /// The index of the frame that the object shares with its siblings. The object's edges end at that frame.
     pub frame: Option<usize>,
+    /// The index of the namespace or node that is drawn around the object.
+    pub place: Option<usize>,
+    /// Whether the object is that namespace or node itself.
+    pub is_heading: bool,
+}
+
+/// A namespace or a node that is drawn around its contents.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub(super) struct PlaceLayout {
+    pub rect: Rect,
+    /// Empty if a box in the container names it.
+    pub name: String,
+    pub is_node: bool,
+    /// The width of a text row of its heading.
+    pub cell_width: f64,
 }
 
 /// An area with a heading that groups objects of one kind. They are drawn as tiles: small cells with only a name.
 #[derive(Clone, PartialEq, Debug)]
 pub(super) struct Frame {
     pub rect: Rect,
+    /// Empty for the Pods of a rolling update, which have no heading.
     pub kind: String,
     /// The namespace of the objects, if the heading shows it.
     pub namespace: Option<String>,
@@ -110,8 +92,7 @@ pub(super) struct GraphLayout {
     /// Indexed like [`Model::entities`].
     pub placements: Vec<ObjectPlacement>,
     pub frames: Vec<Frame>,
-    /// The border around a Namespace's contents, with the Namespace's index in `placements`.
-    pub namespace_border: Option<(usize, Rect)>,
+    pub places: Vec<PlaceLayout>,
     /// In an outline, the entity below which each one is indented.
     pub tree_parents: Vec<Option<usize>>,
     /// Whether the user's positions have moved a box.
@@ -129,7 +110,7 @@ impl GraphLayout {
             metrics,
             placements: vec![ObjectPlacement::default(); model.entities.len()],
             frames: Vec::new(),
-            namespace_border: None,
+            places: Vec::new(),
             tree_parents: Vec::new(),
             is_arranged: false,
             bottom: 0.0,
@@ -151,6 +132,7 @@ pub(super) struct Layout {
     pub graph_area: Rect,
     pub graph: GraphLayout,
     pub collector: CollectorLayout,
+    pub actors: ActorsLayout,
     /// Whether the user can move the boxes.
     pub is_movable: bool,
     /// The part of `graph_area` that is visible without scrolling.
@@ -158,6 +140,7 @@ pub(super) struct Layout {
     /// What was laid out, to detect changes.
     entities: Vec<Entity>,
     edges: Vec<Edge>,
+    actor_kinds: Vec<ActorKind>,
     target: Option<usize>,
     arrangement: Arrangement,
 }
@@ -178,28 +161,38 @@ impl Layout {
             .height
             .map_or(0.0, |height| (height - top - bottom).max(0.0));
         let content = Rect::new(margin, top, viewport.width - 2.0 * margin, height);
+        let mut actors = ActorsLayout::default();
         let (visible_area, graph, mut collector) = if parts.is_loop {
             control_loop::place(model, parts, viewport)
         } else {
-            let (area, collector) = CollectorLayout::split_area(content, parts, viewport);
+            let (mut area, collector) = CollectorLayout::split_area(content, parts, viewport);
+            if !parts.collector_only {
+                (area, actors) = ActorsLayout::split_area(area, &model.actors, viewport);
+            }
             (area, place_graph(model, area, viewport, arrangement), collector)
         };
         let mut area = visible_area;
         if !parts.collector_only {
             area.height = area.height.max(graph.bottom - area.y);
-            collector.move_below(area);
+        }
+        let used_area = actors.move_below(area);
+        if !parts.collector_only {
+            collector.move_below(used_area);
         }
         Layout {
             viewport,
-            height: (area.bottom().max(collector.panel.bottom()) + bottom)
+            height: (used_area.bottom().max(collector.panel.bottom()) + bottom)
                 .max(viewport.height.filter(|_| parts.is_loop).unwrap_or(0.0)),
             graph_area: area,
             is_movable: viewport.interactive
                 && arrangement.positions.is_some()
                 && graph.form == Form::Boxes
-                && graph.frames.is_empty(),
+                && graph.frames.is_empty()
+                && graph.places.is_empty(),
             graph,
             collector,
+            actors,
+            actor_kinds: model.actors.clone(),
             visible_area,
             entities: model.entities.clone(),
             edges: model.edges.clone(),
@@ -261,7 +254,11 @@ fn place_graph(model: &Model, area: Rect, viewport: Viewport, arrangement: &Arra
         return arranged::arrange(&graph, model, positions, area);
     }
     let (is_small, fits) = (count <= MAX_SMALL_GRAPH, graph.fits(area));
-    if keeps_boxes || viewport.height.is_none() || fits && (is_small || !is_cramped) {
+    if keeps_boxes
+        || viewport.height.is_none()
+        || model.rollout.is_some()
+        || fits && (is_small || !is_cramped)
+    {
         return graph;
     }
     let is_short = viewport.height.is_some_and(|height| height < SHORT_STAGE_HEIGHT);
@@ -304,6 +301,7 @@ impl LayoutCache {
         let cached = self.latest().filter(|layout| {
             (layout.viewport, layout.collector.parts, layout.target) == (viewport, parts, model.target())
                 && (&layout.entities, &layout.edges) == (&model.entities, &model.edges)
+                && layout.actor_kinds == model.actors
                 && layout.arrangement == *arrangement
         });
         let layout = cached.unwrap_or_else(|| Rc::new(Layout::new(model, parts, viewport, arrangement)));

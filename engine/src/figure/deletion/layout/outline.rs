@@ -1,10 +1,9 @@
 //! The layout as an indented tree, with one line for each object. It suits graphs that are too deep for rows of boxes.
 
-use super::{BoxMetrics, Form, GraphLayout, ObjectPlacement};
+use super::{Form, GraphLayout, ObjectPlacement, SMALLEST_METRICS as METRICS};
 use crate::figure::deletion::model::{Model, Relation};
 use crate::picture::{Rect, find_root, text_width};
 
-const METRICS: BoxMetrics = BoxMetrics::FIXED_HEIGHT_SIZES[3];
 /// The distance from one line to the next.
 const MIN_PITCH: f64 = 23.0;
 const MAX_PITCH: f64 = 44.0;
@@ -58,7 +57,7 @@ pub(super) fn place(model: &Model, area: Rect) -> GraphLayout {
                 line.depth as f64 * indent
                     + text_width(&entity.object_ref.kind, METRICS.font_size)
                     + name_width
-                    + 20.0
+                    + 38.0
             });
             widths.fold(0.0, f64::max).ceil()
         };

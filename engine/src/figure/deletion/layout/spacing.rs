@@ -1,7 +1,7 @@
 //! Spreads the ownership graph's rows and columns of boxes over the available space.
 
 use super::layers::GAP;
-use super::{BADGE_OVERHANG, BoxMetrics};
+use super::{BoxMetrics, TOP_MARGIN};
 use crate::figure::Viewport;
 use crate::picture::Rect;
 
@@ -23,14 +23,14 @@ pub(super) fn spread_rows(
         (3.0 * metrics.name_font_size - 10.0).max(if viewport.height.is_some() { 32.0 } else { 34.0 });
     let gap_after = |row: usize| {
         if needs_gap_below.get(row) == Some(&false) {
-            BADGE_OVERHANG + 5.0
+            14.0
         } else {
             min_gap
         }
     };
     let required_height = |heights: &[f64]| {
         let gaps: f64 = (1..heights.len()).map(|row| gap_after(row - 1)).sum();
-        BADGE_OVERHANG + 2.0 + heights.iter().sum::<f64>() + gaps + bottom_padding
+        TOP_MARGIN + heights.iter().sum::<f64>() + gaps + bottom_padding
     };
     while viewport.interactive
         && heights.len() < MIN_INTERACTIVE_ROWS
@@ -44,7 +44,7 @@ pub(super) fn spread_rows(
         .min(MAX_ROW_GAP - min_gap)
         .floor();
     let margin = ((spare_height - extra_gap * heights.len().saturating_sub(1) as f64) / 2.0).floor();
-    let (mut rows, mut y, mut bottom) = (Vec::new(), area.y + BADGE_OVERHANG + 2.0 + margin, area.y);
+    let (mut rows, mut y, mut bottom) = (Vec::new(), area.y + TOP_MARGIN + margin, area.y);
     for (row, height) in heights.iter().enumerate() {
         let max_height = height
             + if row + 1 == heights.len() {

@@ -1,9 +1,12 @@
 //! Two layouts for many objects: a grid of siblings, and a list of all objects by kind. Both draw objects as tiles,
 //! which are small cells with only a name.
 
-use super::boxes::BORDER_PADDING;
-use super::{BADGE_OVERHANG, BoxMetrics, Form, Frame, GraphLayout, ObjectPlacement};
+use super::places::PADDING as BORDER_PADDING;
+use super::{
+    BoxMetrics, Form, Frame, GraphLayout, ObjectPlacement, PlaceLayout, SMALLEST_METRICS as METRICS,
+};
 use crate::figure::deletion::model::Model;
+use crate::picture::symbols::TAB_HEIGHT;
 use crate::picture::{Rect, text_width};
 use kubeloupe_core::sorted::sort_by_key;
 
@@ -18,7 +21,6 @@ const MIN_COLUMN_WIDTH: f64 = 104.0;
 const MIN_NAMESPACED_COLUMN_WIDTH: f64 = 160.0;
 /// Tiles can shrink to squares without names only in a group of at least this many siblings.
 const MIN_SIBLINGS_FOR_SQUARES: usize = 20;
-const METRICS: BoxMetrics = BoxMetrics::FIXED_HEIGHT_SIZES[3];
 
 /// A grid of sibling objects under one heading.
 pub(super) struct Grid {
@@ -26,6 +28,9 @@ pub(super) struct Grid {
     pub height: f64,
     columns: usize,
     tile_width: f64,
+    tile_height: f64,
+    /// The distance from the top to the first row of tiles.
+    top: f64,
 }
 
 impl Grid {
@@ -45,27 +50,39 @@ impl Grid {
             max_tile_width
         };
         let inner_width = max_width - 2.0 * GRID_PADDING;
-        let tile_width = (name_widths.fold(60.0, f64::max) + 28.0)
-            .ceil()
-            .min(max_tile_width)
-            .min(inner_width);
+        let named_width = (name_widths.fold(50.0, f64::max) + 46.0).ceil();
+        let (tile_width, tile_height, top) = match model.entities[entities[0]].is_replica {
+            true if metrics.is_compact => (TILE_HEIGHT, TILE_HEIGHT, GRID_PADDING),
+            true => (
+                2.0 * metrics.name_font_size,
+                2.0 * metrics.name_font_size,
+                GRID_PADDING,
+            ),
+            false => (
+                named_width.min(max_tile_width).min(inner_width),
+                TILE_HEIGHT,
+                HEADING_HEIGHT,
+            ),
+        };
         let max_columns = (((inner_width + GAP) / (tile_width + GAP)) as usize).max(1);
         let rows = entities.len().div_ceil(max_columns);
         let columns = entities.len().div_ceil(rows);
         Grid {
             width: columns as f64 * (tile_width + GAP) - GAP + 2.0 * GRID_PADDING,
-            height: HEADING_HEIGHT + rows as f64 * (TILE_HEIGHT + GAP) - GAP + GRID_PADDING,
+            height: top + rows as f64 * (tile_height + GAP) - GAP + GRID_PADDING,
             columns,
             tile_width,
+            tile_height,
+            top,
         }
     }
 
     pub(super) fn tile(&self, frame: Rect, index: usize) -> Rect {
         Rect::new(
             frame.x + GRID_PADDING + (index % self.columns) as f64 * (self.tile_width + GAP),
-            frame.y + HEADING_HEIGHT + (index / self.columns) as f64 * (TILE_HEIGHT + GAP),
+            frame.y + self.top + (index / self.columns) as f64 * (self.tile_height + GAP),
             self.tile_width,
-            TILE_HEIGHT,
+            self.tile_height,
         )
     }
 }
@@ -126,13 +143,18 @@ impl ListBuilder<'_> {
         let others = (0..count).filter(|&entity| entity != namespace);
         let (inside, outside): (Vec<usize>, Vec<usize>) =
             others.partition(|&entity| model.is_in_namespace(entity, namespace));
-        let top = area.y + BADGE_OVERHANG + 6.0;
+        let top = area.y + BORDER_PADDING;
         let namespace_box_height = list.add_box(namespace, 0, top) - top;
         let mut bottom = list.add_section(&inside, top, namespace_box_height) + BORDER_PADDING;
-        list.layout.namespace_border =
-            Some((namespace, Rect::new(area.x, area.y, area.width, bottom - area.y)));
+        // The container has no tab, so its border starts at the top of the area.
+        let y = area.y - TAB_HEIGHT / 2.0;
+        list.layout.places.push(PlaceLayout {
+            rect: Rect::new(area.x, y, area.width, bottom - y),
+            ..PlaceLayout::default()
+        });
+        list.layout.placements[namespace].place = Some(0);
         if outside.len() <= columns {
-            let top = bottom + BADGE_OVERHANG + 6.0;
+            let top = bottom + BORDER_PADDING;
             for (column, &entity) in outside.iter().enumerate() {
                 bottom = list.add_box(entity, column, top);
             }
@@ -163,7 +185,7 @@ impl ListBuilder<'_> {
         self.layout.placements[entity] = ObjectPlacement {
             rect,
             max_text_rows: Some(rows),
-            frame: None,
+            ..ObjectPlacement::default()
         };
         rect.bottom()
     }

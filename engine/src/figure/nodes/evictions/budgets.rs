@@ -1,11 +1,10 @@
 //! Draws each budget as a row of its Pods with a gate. The Pods that must stay ready stand before the gate, which is
 //! open while a ready Pod stands beyond it.
 
-use super::super::scene::{BAD, GOOD, WARNING, draw_circle};
 use super::Scene;
-use super::cards::STARTING;
 use crate::nodes::history::PodSample;
-use crate::picture::{Drawing, Ink, Pen, Point, Rect, Stroke};
+use crate::picture::symbols::{BAD, GOOD, ObjectSymbol, PodSymbol};
+use crate::picture::{Drawing, Ink, Pen, Point, Rect, Tone};
 
 /// A narrower row has its sentence on a second line.
 const ONE_LINE_WIDTH: f64 = 680.0;
@@ -34,22 +33,15 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing) {
         return;
     }
     let group = drawing.group("budgets", area.x, area.y);
-    group.rect(
-        Rect {
-            x: 0.0,
-            y: 0.0,
-            ..area
-        },
-        12.0,
-        Some(Ink::Sunk),
-        None,
-    );
+    let symbol = ObjectSymbol::new("PodDisruptionBudget", "", Tone::Plain);
+    symbol.draw_outline(group, area.at_origin(), 12.0);
     let (shown_count, count) = (
         scene.sample.budgets.len().min(MAX_ROWS),
         scene.sample.budgets.len(),
     );
     let title = tr!(lang, eviction_budgets, hidden = count - shown_count);
-    group.text(scene.line(&title, 12.0, 1.7 * size, Ink::Text).bold());
+    symbol.draw_icon(group, Point::new(19.0, 1.35 * size), size + 2.0);
+    group.text(scene.line(&title, 32.0, 1.7 * size, Ink::Text).bold());
 
     let is_narrow = area.width < ONE_LINE_WIDTH;
     let name_width = if is_narrow { 0.34 * area.width } else { 10.0 * size };
@@ -100,7 +92,7 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing) {
                 .bold(),
         );
         let right = area.width - 10.0;
-        let pill_width = scene.draw_pill(group, right, 0.0, &allowed, colours);
+        let pill_width = scene.pill(&allowed, colours).draw_until(group, right, 0.0);
         let (x, text_y, end) = match is_narrow {
             true => (12.0, 34.0, right),
             false => (
@@ -116,7 +108,7 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing) {
             1.4 * size,
         );
         let length = if status.allowed > 0 { 0.45 * reach } else { reach };
-        let group = drawing.group(format!("gate:{row}"), gate_x, y);
+        let group = drawing.group(format!("budget-gate:{row}"), gate_x, y);
         for top in [-reach, reach - length] {
             group.rect(Rect::new(0.0, top, 4.0, length), 1.0, Some(colours.0), None);
         }
@@ -144,31 +136,15 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing) {
                 slot_x(slot),
                 y,
             );
-            if slot < budget.healthy_pods.len() {
-                draw_circle(
-                    group,
-                    Point::default(),
-                    radius,
-                    Some(GOOD.1),
-                    Some(Stroke::new(GOOD.0, 1.5)),
-                );
-                if radius >= 8.0 {
-                    group.text(scene.line("✓", 0.0, 0.36 * size, GOOD.0).centred());
-                }
-            } else {
-                let ink = match state {
-                    Some(PodSample::Pending) => STARTING.0,
-                    Some(_) => WARNING.0,
-                    None => Ink::Border,
-                };
-                draw_circle(
-                    group,
-                    Point::default(),
-                    radius,
-                    Some(Ink::Panel),
-                    Some(Stroke::new(ink, 1.5).dashed(3.0)),
-                );
-            }
+            let symbol = match state {
+                _ if slot < budget.healthy_pods.len() => PodSymbol::Ready,
+                Some(PodSample::Pending) => PodSymbol::Pending,
+                Some(PodSample::Terminating) => PodSymbol::Terminating,
+                Some(PodSample::Failed) => PodSymbol::Failed,
+                Some(_) => PodSymbol::NotReady,
+                None => PodSymbol::Removed,
+            };
+            symbol.draw(group, Point::default(), radius);
         }
     }
 }

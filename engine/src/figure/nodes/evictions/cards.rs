@@ -1,15 +1,15 @@
-//! The card of each node, and the boxes of its Pods.
+//! The card of each node, and its Pods.
 
 use super::super::ZoneControl;
-use super::super::scene::{BAD, Colours, GOOD, NEUTRAL, WARNING, mark_colours};
+use super::super::scene::mark_colours;
 use super::{GAP, Scene};
 use crate::nodes::evictions::PodDetail;
 use crate::nodes::history::PodSample;
 use crate::nodes::{Mark, NodeHistory, NodeStateFlags};
+use crate::picture::symbols::{BAD, Colours, GOOD, NEUTRAL, NodeSymbol, WARNING, draw_heartbeat};
 use crate::picture::{Drawing, Ink, Pen, Point, Rect, Size, Stroke};
 
-pub(super) const STARTING: Colours = (Ink::Accent, Ink::AccentBg);
-/// In a narrower card, a Pod's state stands below its name, and so does the node's.
+/// In a narrower card, the node's state stands below its name.
 const ONE_LINE_WIDTH: f64 = 190.0;
 
 pub(super) struct Layout {
@@ -48,12 +48,12 @@ impl Layout {
         let width = ((area.width + gap) / columns as f64).floor() - gap;
         let is_narrow = width < ONE_LINE_WIDTH * font_size / 12.0 - 30.0;
         let (header_height, min_pitch) = if is_narrow {
-            (48.0, 2.0 * font_size + 14.0)
+            (46.0, 2.0 * font_size + 10.0)
         } else {
-            (7.0 * font_size - 48.0, font_size + 20.0)
+            (3.0 * font_size, 2.0 * font_size + 10.0)
         };
         let spare_height = area.height / line_count as f64 - header_height - GAP;
-        let pod_pitch = (spare_height / row_count as f64).floor().clamp(min_pitch, 68.0);
+        let pod_pitch = (spare_height / row_count as f64).floor().clamp(min_pitch, 58.0);
         let height = header_height + (pod_pitch * row_count as f64 + 4.0).max(spare_height.min(300.0));
         Layout {
             origin: Point::new(area.x, area.y),
@@ -110,7 +110,7 @@ pub(super) fn draw_nodes(scene: &Scene<'_>, drawing: &mut Drawing) {
         let middle = if layout.is_narrow {
             14.0
         } else {
-            layout.header_height / 2.0
+            layout.header_height / 2.0 - 2.0
         };
         let Some(node) = history.roster.nodes.get(index) else {
             let group = drawing.group("unscheduled", corner.x, corner.y);
@@ -130,8 +130,12 @@ pub(super) fn draw_nodes(scene: &Scene<'_>, drawing: &mut Drawing) {
         let state = node_state(scene, flags);
         let group = drawing.group(key.clone(), corner.x, corner.y);
         group.describe(key, flags.describe(lang, &node.name));
-        let stroke = state.map_or(Stroke::new(Ink::Line, 1.5), |(_, (ink, _))| Stroke::new(ink, 2.0));
-        group.rect(outline, 12.0, Some(Ink::Panel), Some(stroke));
+        let symbol = NodeSymbol {
+            colours: state.map(|(_, colours)| colours),
+            is_dashed: flags.has(NodeStateFlags::SILENT) && flags.is_ready(),
+            header_height: Some(layout.header_height - 4.0),
+        };
+        symbol.draw(group, outline);
         let mut right = width - layout.padding();
         if scene.picture.is_interactive {
             group.make_button(ZoneControl::Node(index).id());
@@ -153,10 +157,18 @@ pub(super) fn draw_nodes(scene: &Scene<'_>, drawing: &mut Drawing) {
             right -= button.width + 6.0;
         }
         let group = drawing.group(format!("label:{index}"), corner.x, corner.y);
+        if width >= 110.0 {
+            draw_heartbeat(
+                group,
+                Point::new(right - 11.0, middle),
+                !flags.has(NodeStateFlags::SILENT),
+            );
+            right -= 24.0;
+        }
         if let Some((text, colours)) = state {
             match layout.is_narrow {
-                true => group.text(scene.line(&scene.fit(text, width - 2.0 * left), left, 36.0, colours.0)),
-                false => right -= scene.draw_pill(group, right, middle, text, colours),
+                true => group.text(scene.line(&scene.fit(text, width - 2.0 * left), left, 35.0, colours.0)),
+                false => right -= scene.pill(text, colours).draw_until(group, right, middle),
             }
         }
         group.text(
@@ -181,11 +193,11 @@ fn pod_state(scene: &Scene<'_>, pod: &PodDetail, sample: PodSample) -> (String, 
         PodSample::Failed => ("Failed", BAD),
         PodSample::Succeeded => ("Succeeded", NEUTRAL),
         PodSample::Pending => match scene.picture.history.place_of(pod).1 {
-            Some(_) if scene.picture.cards.is_narrow => (tr!(lang, eviction_pod_starting), STARTING),
+            Some(_) if scene.picture.cards.is_narrow => (tr!(lang, eviction_pod_starting), NEUTRAL),
             Some(ready) => {
                 return (
                     tr!(lang, eviction_pod_starts_in, time = scene.countdown(ready)),
-                    STARTING,
+                    NEUTRAL,
                 );
             }
             None => ("Pending", WARNING),
@@ -206,10 +218,7 @@ fn pod_state(scene: &Scene<'_>, pod: &PodDetail, sample: PodSample) -> (String, 
 pub(super) fn draw_pods(scene: &Scene<'_>, drawing: &mut Drawing) {
     let (history, layout) = (scene.picture.history, &scene.picture.cards);
     let (padding, mut rows) = (layout.padding(), vec![0.0; history.roster.nodes.len() + 1]);
-    let (width, height) = (
-        layout.card.width - 2.0 * padding,
-        layout.pod_pitch - (layout.pod_pitch / 6.0).round().min(padding),
-    );
+    let (width, height) = (layout.card.width - 2.0 * padding, layout.pod_pitch - 4.0);
     for detail in &scene.sample.pods {
         let (pod, card) = (
             &history.pods[detail.index],
@@ -222,7 +231,7 @@ pub(super) fn draw_pods(scene: &Scene<'_>, drawing: &mut Drawing) {
         else {
             continue;
         };
-        let (corner, (state, (ink, fill))) = (layout.corner(card), pod_state(scene, detail, sample));
+        let (corner, (state, (ink, _))) = (layout.corner(card), pod_state(scene, detail, sample));
         let y = corner.y + layout.header_height + rows[card] * layout.pod_pitch;
         rows[card] += 1.0;
         let group = drawing.group(format!("pod:{}", detail.index), corner.x + padding, y);
@@ -233,40 +242,32 @@ pub(super) fn draw_pods(scene: &Scene<'_>, drawing: &mut Drawing) {
         if let Some(replaced_pod) = pod.replaces {
             group.enter_from(format!("pod:{replaced_pod}"));
         }
-        let is_leaving = sample == PodSample::Terminating;
-        let stroke = Stroke::new(ink, 1.2).dashed(if is_leaving { 4.0 } else { 0.0 });
-        group.rect(
-            Rect::new(0.0, 0.0, width, height),
-            7.0,
-            Some(if is_leaving { Ink::Panel } else { fill }),
-            Some(stroke),
-        );
         let (middle, size) = (height / 2.0, scene.picture.font_size);
-        let (name_y, name_width, state_line) = match layout.is_narrow {
+        let node = (card < history.roster.nodes.len())
+            .then(|| history.node_at_position(card, scene.moment.position));
+        // In a narrow card, the state has the whole width, and the circle is as high as the name.
+        let (centre, radius, state_x) = match width < 10.5 * size {
             true => (
-                middle - 2.0,
-                width - 8.0,
-                scene.line(&state, padding, middle + size, ink),
+                Point::new(size / 2.0 + 1.0, middle - 0.55 * size),
+                size / 2.0 + 0.5,
+                0.0,
             ),
-            false => {
-                let y = middle + 0.36 * size;
-                (
-                    y,
-                    width - 24.0 - scene.width_of(&state),
-                    scene.line(&state, width - padding, y, ink).right(),
-                )
-            }
+            false => (
+                Point::new(0.38 * height, middle),
+                0.38 * height,
+                0.76 * height + 7.0,
+            ),
         };
-        group.text(
-            scene
-                .line(
-                    &scene.fit(&pod.name, name_width / 1.1),
-                    padding,
-                    name_y,
-                    Ink::Text,
-                )
-                .bold(),
-        );
-        group.text(state_line);
+        group.rect(Rect::new(0.0, 0.0, width, height), 7.0, None, None);
+        sample.draw(group, centre, radius, node.unwrap_or_default(), scene.moment.time);
+        let name_x = state_x.max(size + 6.0);
+        let name = scene.fit(&pod.name, (width - name_x) / 1.1);
+        group.text(scene.line(&name, name_x, middle - 0.2 * size, Ink::Text).bold());
+        group.text(scene.line(
+            &scene.fit(&state, width - state_x + padding),
+            state_x,
+            middle + size,
+            ink,
+        ));
     }
 }

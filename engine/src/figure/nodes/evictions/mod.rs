@@ -5,12 +5,12 @@ mod budgets;
 mod cards;
 mod panel;
 
-use super::scene::Colours;
 use crate::figure::Viewport;
 use crate::nodes::NodeHistory;
 use crate::nodes::evictions::EvictionSample;
 use crate::nodes::history::Moment;
-use crate::picture::{Clip, Drawing, Group, Ink, Line, Pen, Rect, Size, Transition, text_width};
+use crate::picture::symbols::{Colours, Pill};
+use crate::picture::{Clip, Drawing, Ink, Line, Rect, Size, Transition};
 use kubeloupe_core::object::{Duration, ObjectKey, Time};
 use kubeloupe_formats::text::Lang;
 
@@ -64,6 +64,8 @@ impl<'a> EvictionPicture<'a> {
             };
         let font_size = if viewport.width >= TWO_COLUMN_WIDTH {
             14.0
+        } else if viewport.height.is_some() {
+            13.0
         } else {
             12.0
         };
@@ -211,21 +213,8 @@ impl Scene<'_> {
         crate::picture::fit(text, self.picture.font_size, width)
     }
 
-    fn width_of(&self, text: &str) -> f64 {
-        text_width(text, self.picture.font_size)
-    }
-
-    /// Draws a label with round ends that is centred on `y` and ends at `right`. Returns its width.
-    fn draw_pill(&self, group: &mut Group, right: f64, y: f64, text: &str, (ink, fill): Colours) -> f64 {
-        let width = (self.width_of(text) + 14.0).ceil();
-        group.rect(
-            Rect::new(right - width, y - 11.0, width, 22.0),
-            11.0,
-            Some(fill),
-            None,
-        );
-        group.text(self.line(text, right - width / 2.0, y + 4.5, ink).centred());
-        width
+    fn pill<'t>(&self, text: &'t str, colours: Colours) -> Pill<'t> {
+        Pill::new(text, self.picture.font_size, colours)
     }
 
     /// The index in the history, and the name, of the latest Pod with this key.

@@ -1,10 +1,13 @@
 //! The panel of whatever evicts: kubectl's requests with the API server's checks, or a kubelet's ranking of its Pods.
 
-use super::super::scene::{BAD, GOOD, draw_bar, draw_circle};
 use super::{GAP, Scene};
 use crate::nodes::evictions::NodeMemory;
 use crate::nodes::{NodeHistory, end_id, format_bytes};
-use crate::picture::{Drawing, Group, Ink, Line, PathSegment, Pen, Point, Rect, Stroke, wrap};
+use crate::picture::symbols::{
+    BAD, Check, GOOD, Glyph, Mark, REQUEST, darken, draw_actor, draw_actor_title, draw_arrow, draw_bar,
+    draw_circle, draw_server, draw_well,
+};
+use crate::picture::{Drawing, Group, Ink, Line, Pen, Point, Rect, Stroke, wrap};
 use kubeloupe_core::controllers::eviction::{
     Answer, Drain, DrainedPod, EvictionOutcome, PodState, RETRY_INTERVAL,
 };
@@ -21,9 +24,6 @@ pub(super) struct Layout {
     requests: Rect,
     server: Rect,
 }
-
-/// A line in one of the boxes: a symbol, a text, a result at the right, and the colour of symbol and result.
-type Row = (&'static str, String, String, Ink);
 
 fn listed_pods(drain: &Drain) -> impl Iterator<Item = &DrainedPod> {
     let is_rejected = drain.pods.iter().any(|pod| pod.state == PodState::Rejected);
@@ -81,21 +81,18 @@ pub(super) fn draw(scene: &Scene<'_>, layout: &Layout, drawing: &mut Drawing) {
         &scene.picture.history.roster,
     );
     let group = drawing.group("panel", area.x, area.y);
-    group.rect(
-        Rect {
-            x: 0.0,
-            y: 0.0,
-            ..area
-        },
-        12.0,
-        Some(Ink::Sunk),
-        None,
-    );
-    let mut draw_title = |title: &str, is_mono| {
-        let title = scene.fit(title, (area.width - 24.0) / 1.12);
-        let mut line = scene.line(&title, 12.0, 1.7 * size, Ink::Text).bold();
-        line.mono = is_mono;
-        group.text(line);
+    match scene.sample.memory.is_some() || scene.sample.drain.is_some() {
+        true => draw_actor(group, area.at_origin()),
+        false => group.rect(
+            area.at_origin(),
+            12.0,
+            None,
+            Some(Stroke::new(Ink::Line, 1.0).dashed(4.0)),
+        ),
+    }
+    let mut draw_title = |glyph, title: &str| {
+        let title = scene.fit(title, (area.width - 31.0 - size) / 1.1);
+        draw_actor_title(group, glyph, &title, Point::new(12.0, 1.35 * size), size);
     };
     match (&scene.sample.memory, &scene.sample.drain) {
         (Some(memory), _) => {
@@ -122,14 +119,16 @@ pub(super) fn draw(scene: &Scene<'_>, layout: &Layout, drawing: &mut Drawing) {
                     allocatable = allocatable
                 ),
             };
-            draw_title(&title, false);
+            draw_title(Glyph::GEAR, &title);
+            let first = drawing.groups.len();
             draw_ranking(scene, layout, memory, drawing);
+            darken(&mut drawing.groups[first..]);
         }
         (None, Some(drain)) => {
             let node = roster
                 .node_index(drain.node.name)
                 .map_or("", |node| &roster.nodes[node].name);
-            draw_title(&format!("kubectl drain {node}"), true);
+            draw_title(Glyph::PROMPT, &format!("kubectl drain {node}"));
             draw_drain(scene, layout, drain, node, drawing);
         }
         (None, None) => {
@@ -156,46 +155,25 @@ fn draw_lines(scene: &Scene<'_>, group: &mut Group, start: Point, text: &str, wi
     }
 }
 
-/// Draws a box of rows. Each row is a group with the key `name:index`.
-fn draw_box(
+/// Draws the lines of a checklist. Each is a group with the key `name:index`.
+fn draw_checks(
     scene: &Scene<'_>,
     layout: &Layout,
-    (name, area, ink): (&str, Rect, Ink),
-    rows: &[Row],
+    (name, area): (&str, Rect),
+    checks: &[Check],
     drawing: &mut Drawing,
 ) {
-    let group = drawing.group(name, area.x, area.y);
-    group.rect(
-        Rect {
-            x: 0.0,
-            y: 0.0,
-            ..area
-        },
-        9.0,
-        Some(Ink::Panel),
-        Some(Stroke::new(ink, 1.5)),
-    );
-    for (index, (symbol, text, result, ink)) in rows.iter().enumerate() {
-        let group = drawing.group(
-            format!("{name}:{index}"),
-            area.x,
-            area.y + 5.0 + (index as f64 + 0.5) * layout.row_height,
-        );
-        let (y, width) = (
-            0.36 * scene.picture.font_size,
-            area.width - 44.0 - 1.1 * scene.width_of(result),
-        );
-        group.describe("", format!("{text} {result}").trim_end());
-        group.text(scene.line(symbol, 15.0, y, *ink).centred());
-        group.text(scene.line(&scene.fit(text, width), 28.0, y, Ink::Text));
-        group.text(scene.line(result, area.width - 10.0, y, *ink).bold().right());
+    for (index, check) in checks.iter().enumerate() {
+        let y = area.y + 5.0 + (index as f64 + 0.5) * layout.row_height;
+        let group = drawing.group(format!("{name}:{index}"), area.x + 8.0, y);
+        check.draw(group, area.width - 18.0, scene.picture.font_size);
     }
 }
 
 /// The checks behind an answer, in the API server's order.
-fn checks(scene: &Scene<'_>, pod: &str, answer: Answer) -> Vec<Row> {
+fn checks(scene: &Scene<'_>, pod: &str, answer: Answer) -> Vec<Check> {
     let lang = scene.lang;
-    let step = |text: String| ("·", text, String::new(), Ink::Heading);
+    let step = |text: String| Check::new(Mark::Note, text, "");
     let mut rows = vec![step(tr!(
         lang,
         eviction_check_pod,
@@ -227,12 +205,12 @@ fn checks(scene: &Scene<'_>, pod: &str, answer: Answer) -> Vec<Row> {
             last = format!("disruptionsAllowed: {}", status.allowed);
         }
     }
-    let (symbol, ink) = if answer.outcome.is_accepted() {
-        ("✓", GOOD.0)
+    let mark = if answer.outcome.is_accepted() {
+        Mark::Passed
     } else {
-        ("✕", BAD.0)
+        Mark::Failed
     };
-    rows.push((symbol, last, answer.outcome.code().to_string(), ink));
+    rows.push(Check::new(mark, last, answer.outcome.code().to_string()));
     rows
 }
 
@@ -252,11 +230,10 @@ fn draw_drain(scene: &Scene<'_>, layout: &Layout, drain: &Drain, node: &str, dra
         .last()
         .and_then(|entry| Some((&drain.pods[entry.pod], entry.answer?)));
     let (mut rows, mut current) = (
-        vec![(
-            "✓",
+        vec![Check::new(
+            Mark::Passed,
             tr!(lang, eviction_request_cordon, node = node),
-            String::new(),
-            GOOD.0,
+            "",
         )],
         0,
     );
@@ -264,80 +241,64 @@ fn draw_drain(scene: &Scene<'_>, layout: &Layout, drain: &Drain, node: &str, dra
         let code = pod
             .last_answer
             .map_or(String::new(), |answer| answer.outcome.code().to_string());
-        let (symbol, ink) = match pod.state {
-            PodState::Gone => ("✓", GOOD.0),
-            PodState::Terminating => ("…", GOOD.0),
-            PodState::Due(_) if pod.last_answer.is_none() => ("·", Ink::Heading),
-            _ => ("✕", BAD.0),
+        let mark = match pod.state {
+            PodState::Gone => Mark::Passed,
+            PodState::Terminating => Mark::Current,
+            PodState::Due(_) if pod.last_answer.is_none() => Mark::Later,
+            _ => Mark::Failed,
         };
         if last.is_some_and(|(other, _)| other.uid == pod.uid) {
             current = rows.len();
         }
-        rows.push((
-            symbol,
+        rows.push(Check::new(
+            mark,
             tr!(lang, eviction_request_evict, pod = scene.pod(pod.key).1),
             code,
-            ink,
         ));
     }
     let first = (current + 1).saturating_sub(layout.row_count);
     let rows = &rows[first..rows.len().min(first + layout.row_count)];
-    draw_box(scene, layout, ("request", *requests, Ink::Line), rows, drawing);
-    let rows = last.map_or(Vec::new(), |(pod, answer)| {
-        checks(scene, scene.pod(pod.key).1, answer)
-    });
-    draw_box(
-        scene,
-        layout,
-        ("check", *server, rows.last().map_or(Ink::Line, |row| row.3)),
-        &rows,
-        drawing,
+    let first_group = drawing.groups.len();
+    draw_well(
+        drawing.group("requests", requests.x, requests.y),
+        requests.at_origin(),
+        false,
     );
-
+    draw_checks(scene, layout, ("eviction", *requests), rows, drawing);
     let is_beside = server.y == requests.y;
-    let (start, end, wing) = match is_beside {
+    let (start, end) = match is_beside {
         true => (
             Point::new(requests.right() + 4.0, server.y + 46.0),
             Point::new(server.x - 4.0, server.y + 46.0),
-            Point::new(-6.0, 4.0),
         ),
         false => (
-            Point::new(server.centre().x, requests.bottom() + 4.0),
-            Point::new(server.centre().x, server.y - 4.0),
-            Point::new(4.0, -6.0),
+            Point::new(server.centre().x - 20.0, requests.bottom() + 4.0),
+            Point::new(server.centre().x - 20.0, server.y - 4.0),
         ),
     };
-    let other_wing = if is_beside {
-        Point::new(wing.x, -wing.y)
-    } else {
-        Point::new(-wing.x, wing.y)
-    };
-    let tip = |offset: Point| {
-        [
-            PathSegment::Move(Point::new(end.x + offset.x, end.y + offset.y)),
-            PathSegment::Line(end),
-        ]
-    };
     let group = drawing.group("arrow", 0.0, 0.0);
-    let arrow = [
-        [PathSegment::Move(start), PathSegment::Line(end)],
-        tip(wing),
-        tip(other_wing),
-    ];
-    group.path(arrow.as_flattened(), None, Some(Stroke::new(Ink::Accent, 1.5)));
+    draw_arrow(group, start, end, Ink::Accent);
     group.text(scene.line(
         tr!(lang, node_api_server),
         server.x + 2.0,
         server.y - 8.0,
         Ink::Heading,
     ));
+    darken(&mut drawing.groups[first_group..]);
+
+    draw_server(drawing.group("check", server.x, server.y), server.at_origin());
+    let rows = last.map_or(Vec::new(), |(pod, answer)| {
+        checks(scene, scene.pod(pod.key).1, answer)
+    });
+    draw_checks(scene, layout, ("check", *server), &rows, drawing);
     if let Some((_, answer)) = last {
         let text = if answer.outcome == EvictionOutcome::Deleted {
             "DELETE"
         } else {
             "POST eviction"
         };
-        let width = scene.width_of(text) + 14.0;
+        let pill = scene.pill(text, REQUEST);
+        let width = pill.width();
         let at = if is_beside {
             Point::new((start.x + end.x + width) / 2.0, end.y - 20.0)
         } else {
@@ -346,9 +307,9 @@ fn draw_drain(scene: &Scene<'_>, layout: &Layout, drain: &Drain, node: &str, dra
         // Each request has its own key, so that a retry moves too.
         let group = drawing.group(format!("post:{}", scene.sample.request_count), at.x, at.y);
         group
-            .enter_from(format!("request:{}", current - first))
+            .enter_from(format!("eviction:{}", current - first))
             .exit_to("check");
-        scene.draw_pill(group, 0.0, 0.0, text, (Ink::OnAccent, Ink::Accent));
+        pill.draw_until(group, 0.0, 0.0);
     }
 
     let group = drawing.group(
@@ -356,6 +317,7 @@ fn draw_drain(scene: &Scene<'_>, layout: &Layout, drain: &Drain, node: &str, dra
         area.x + GAP,
         requests.bottom().max(server.bottom()) + 2.0 + FOOTER_HEIGHT / 2.0,
     );
+    darken(std::slice::from_mut(group));
     let retry = drain.pods.iter().find_map(|pod| match pod.state {
         PodState::Due(due) if pod.refusal_count > 0 => Some((due, pod.refusal_count)),
         _ => None,

@@ -17,6 +17,7 @@ pub struct CanvasPen<'a> {
 
 impl<'a> CanvasPen<'a> {
     pub fn new(context: &'a CanvasRenderingContext2d, palette: &'a Palette) -> Self {
+        context.set_line_join("round");
         CanvasPen {
             context,
             palette,
@@ -47,6 +48,8 @@ impl<'a> CanvasPen<'a> {
                 .into_iter()
                 .collect();
             let _ = self.context.set_line_dash(&dashes);
+            self.context
+                .set_line_cap(if stroke.dash > 0.0 { "butt" } else { "round" });
         }
     }
 

@@ -1,0 +1,167 @@
+//! What the steps of compiled lessons show: revealed and dimmed parts, actors, and the stops of their motion.
+
+use crate::common::source;
+use crate::lesson_scenes::{array_items, compile, job_lesson};
+use kubeloupe_engine::lesson::Script;
+use serde_json::Value;
+
+fn compile_file(path: &str) -> Value {
+    let path = format!("{}/../{path}.yaml", env!("CARGO_MANIFEST_DIR"));
+    compile(&std::fs::read_to_string(path).unwrap(), "en")
+}
+
+fn last_keyframe(file: &Value, scene: usize) -> &Value {
+    array_items(&file["wide"]["scenes"][scene][0])
+        .next_back()
+        .unwrap()
+}
+
+fn groups<'f>(file: &'f Value, keyframe: &'f Value) -> impl Iterator<Item = &'f Value> {
+    array_items(&keyframe["groups"]).map(|index| &file["wide"]["groups"][index.as_u64().unwrap() as usize])
+}
+
+/// The texts that are not dimmed in the groups whose keys have this prefix, joined by `|`.
+fn texts(file: &Value, keyframe: &Value, prefix: &str) -> String {
+    let groups = groups(file, keyframe).filter(|group| group["key"].as_str().unwrap().starts_with(prefix));
+    let shapes = groups.flat_map(|group| array_items(&group["shapes"]));
+    let visible = shapes.filter(|shape| shape["opacity"].is_null());
+    Vec::from_iter(visible.filter_map(|shape| shape["text"].as_str())).join("|")
+}
+
+#[track_caller]
+fn assert_shows(file: &Value, scene: usize, expected: &[&str]) {
+    let texts = texts(file, last_keyframe(file, scene), "");
+    assert!(expected.iter().all(|text| texts.contains(text)), "{texts}");
+}
+
+#[test]
+fn the_first_lesson_adds_one_part_at_a_time() {
+    let file = compile_file("content/lessons/101-controller");
+    let parts = [
+        "API server",
+        "ReplicaSet controller",
+        "Watch events",
+        "Work queue",
+        "Worker",
+    ];
+    let shown = |scene| {
+        let texts = texts(&file, last_keyframe(&file, scene), "");
+        Vec::from_iter(parts.into_iter().filter(|part| texts.contains(part)))
+    };
+    for scene in 0..parts.len() {
+        assert_eq!(shown(scene), parts[..=scene]);
+    }
+    assert_eq!(shown(5), ["API server"], "the step's focus dims the rest");
+}
+
+#[test]
+fn reveal_and_focus_accept_objects() {
+    let steps = "  steps:\n    - say: a\n    - { say: b, reveal: [Pod] }\n    - { say: c, focus: [Pod shop/report-*] }\n";
+    let file = compile(&job_lesson(steps), "en");
+    let shown = [0, 1, 2].map(|scene| {
+        let texts = texts(&file, last_keyframe(&file, scene), "object:");
+        ["Job|", "Pod|"].map(|kind| texts.contains(kind))
+    });
+    assert_eq!(shown, [[true, false], [true, true], [false, true]]);
+}
+
+#[test]
+fn an_unknown_part_is_refused_with_its_place() {
+    let text = job_lesson("  steps:\n    - { say: a, reveal: [workr] }\n");
+    let error = Script::read(source(&text), None).err().unwrap().to_string();
+    assert!(
+        error.contains("lesson.steps[0].reveal[0]: Unknown name `workr`"),
+        "{error}"
+    );
+    assert!(error.contains("queues, worker"), "{error}");
+}
+
+#[test]
+fn the_collector_lesson_stops_at_each_queued_item() {
+    let file = compile_file("content/lessons/204-collector");
+    let motions = ["scenes", "results"].map(|field| array_items(&file["wide"][field]));
+    let keyframes = motions
+        .into_iter()
+        .flatten()
+        .flat_map(|scene| array_items(&scene[0]));
+    let stops = Vec::from_iter(keyframes.filter(|keyframe| keyframe["event"].is_string()));
+    for (queue, item) in [
+        ("attemptToDelete", "cm/page"),
+        ("attemptToDelete", "secret/token"),
+        ("attemptToDelete", "app/red"),
+        ("attemptToDelete", "cm/stray"),
+        ("attemptToOrphan", "app/green"),
+    ] {
+        let holds_item = |stop: &&Value| {
+            let queue = groups(&file, stop).find(|group| group["key"] == queue);
+            queue
+                .and_then(|queue| queue["label"].as_str())
+                .is_some_and(|label| label.contains(item))
+        };
+        assert!(stops.iter().any(holds_item), "{item} in {queue}");
+    }
+}
+
+#[test]
+fn namespaces_discovery_and_operators_are_drawn() {
+    let file = compile_file("content/lessons/208-discovery");
+    assert_shows(
+        &file,
+        2,
+        &[
+            "Namespace controller",
+            "GET /apis",
+            "DiscoveryFailed",
+            "metrics.k8s.io/v1beta1|no answer",
+        ],
+    );
+    let file = compile_file("content/lessons/206-invalid-references");
+    assert_eq!(
+        texts(&file, last_keyframe(&file, 2), "place:"),
+        "Namespace|shop|Namespace|blog"
+    );
+    let file = compile_file("content/lessons/202-finalizers");
+    assert_shows(
+        &file,
+        2,
+        &[
+            "Operator|example.com/backup",
+            "Cleans up after orders",
+            "Holds no object",
+        ],
+    );
+}
+
+#[test]
+fn a_rolling_update_shows_the_limits_of_its_own_deployment() {
+    let text = include_str!("../../docs/figures/rolling-update.yaml");
+    let file = compile(text, "en");
+    assert_shows(
+        &file,
+        1,
+        &[
+            "image: shop:1.4",
+            "image: shop:1.5",
+            "No room for a new Pod|at most 5",
+            "No Pod to spare|at least 3",
+        ],
+    );
+    // The surge rounds up, and the number of unavailable Pods rounds down.
+    let text = text.replace("replicas: 4", "replicas: 6");
+    let file = compile(
+        &text.replace(
+            "maxSurge: 1, maxUnavailable: 1",
+            "maxSurge: 25%, maxUnavailable: 25%",
+        ),
+        "en",
+    );
+    assert_shows(
+        &file,
+        1,
+        &[
+            "replicas: 6, maxSurge: 2, maxUnavailable: 1",
+            "at most 8",
+            "at least 5",
+        ],
+    );
+}

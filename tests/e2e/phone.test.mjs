@@ -1,0 +1,58 @@
+// Lessons on a phone, and the keyboard's focus in their pictures.
+import assert from "node:assert/strict";
+import { after, test } from "node:test";
+import { openApp } from "./helpers/app.mjs";
+import { startBrowser } from "./helpers/browser.mjs";
+import { go } from "./helpers/course.mjs";
+import { eventuallyEqual } from "./helpers/eventually.mjs";
+import { atPage, LESSONS, plain, player } from "./helpers/lesson.mjs";
+
+const browser = await startBrowser(after);
+const PHONE = { viewport: { width: 390, height: 760 }, locale: "en-US", reducedMotion: "reduce", hasTouch: true };
+
+function measure(element) {
+  const texts = [...element.querySelectorAll(".picture text")].filter((text) => text.getBoundingClientRect().width);
+  const { bottom } = element.querySelector(".captions").getBoundingClientRect();
+  const options = [...element.querySelectorAll(".options button")];
+  return {
+    textSize: Math.min(...texts.map((text) => text.getAttribute("font-size") * text.getScreenCTM().a)),
+    hiddenOptions: options.filter((option) => option.getBoundingClientRect().bottom > bottom).length,
+    pictureHeight: element.querySelector(".scene").clientHeight,
+  };
+}
+
+test("every step has legible picture text, and all its options beside the picture", async (t) => {
+  const page = await openApp(browser, t, { ...PHONE, hash: "#/learn" });
+  for (const { id, title, steps } of LESSONS) {
+    await go(page, `#/learn/${id}`);
+    await player(page).getByText(plain(title)).first().waitFor();
+    for (const index of steps.keys()) {
+      while (Number(await player(page).getAttribute("data-page")) < index) await player(page).press("ArrowRight");
+      await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
+      const size = await player(page).evaluate(measure);
+      const isLegible = size.textSize >= 11.95 && size.hiddenOptions === 0 && size.pictureHeight >= 240;
+      assert.ok(isLegible, `${id}, step ${index}: ${JSON.stringify(size)}`);
+    }
+  }
+});
+
+test("a tap on the scrubber rewinds the step", async (t) => {
+  const page = await openApp(browser, t, { ...PHONE, hash: "#/learn/collector" });
+  await atPage(page, 0);
+  await player(page).locator(".next").tap();
+  await page.getByRole("slider").tap({ position: { x: 6, y: 18 } });
+  await player(page).locator(".event", { hasText: "Before this step" }).waitFor();
+});
+
+test("an object keeps the focus after a move from its menu", async (t) => {
+  const context = { viewport: { width: 1280, height: 720 }, locale: "en-US" };
+  const page = await openApp(browser, t, { ...context, hash: "#/learn/owners" });
+  await player(page).press("End");
+  const service = player(page).locator('[data-control="Service shop/web"]');
+  await player(page).locator(".badge").first().waitFor();
+  await service.press("Enter");
+  await player(page).locator(".moves button").first().press("Enter");
+  await player(page).locator('.undo:not([aria-disabled="true"])').first().waitFor();
+  await eventuallyEqual(() => player(page).locator("[data-moving]").count(), 0);
+  assert.equal(await player(page).locator(":focus").getAttribute("data-control"), "Service shop/web");
+});

@@ -1,0 +1,166 @@
+// Plays the motion of one step, and keeps the scrubber, the caption, the goals and the actions in step with it.
+import type { Group, Keyframe } from "../figure-types.js";
+import { prefersReducedMotion } from "../stage/picture.js";
+import type { Action } from "./actions.js";
+import type { Showing } from "./pictures.js";
+import { blendTo } from "./script.js";
+import { durationOf, LONG_MOTION_MS, type Stop, splitAt, stopsOf } from "./stops.js";
+import type { Wording } from "./strings.js";
+import type { View } from "./view.js";
+
+/** The time in which the picture follows the scrubber. */
+const SEEK_MS = 150;
+/** A replay shows its first picture for this long. */
+const REWIND_MS = 400;
+
+export interface Motion extends Omit<Showing, "clips" | "onProgress"> {
+  groups: readonly Group[];
+  /** The keyframes of each variant. */
+  variants: readonly (readonly Keyframe[])[];
+  /** The picture of each variant before the motion. Without one, the motion cannot be rewound. */
+  starts: readonly (Keyframe | undefined)[];
+  actions: readonly Action[];
+  /** Whether actions appear as cards, instead of menus. */
+  hasCards: boolean;
+  /** The virtual time at the end. */
+  seconds: number;
+  /** Called whenever the picture comes to rest at the end. */
+  onRest?: (() => void) | undefined;
+}
+
+export class Playback {
+  readonly #view: View;
+  readonly #wording: Wording;
+  #motion: Motion = { groups: [], variants: [], starts: [], actions: [], hasCards: false, seconds: 0 };
+  /** The stops of each variant. */
+  #stops: Stop[][] = [];
+  /** The real time since the start of the motion. `Infinity` is its end. */
+  #millis = Infinity;
+  /** `paused` is between two keyframes, and `stopped` is at a stop. */
+  #state: "playing" | "paused" | "stopped" = "stopped";
+  /** Whether the caption waits for the end of the motion. */
+  #holdsCaption = false;
+  #isAtRest = true;
+
+  constructor(view: View, wording: Wording) {
+    this.#view = view;
+    this.#wording = wording;
+  }
+
+  get isPlaying(): boolean {
+    return this.#state === "playing";
+  }
+
+  /** Whether the picture is before the end, and an event takes the place of the caption. */
+  get isPending(): boolean {
+    return this.#holdsCaption && this.#millis < Infinity;
+  }
+
+  /** Plays a motion. With `blendMs`, the picture goes straight to its end in that time. */
+  start(motion: Motion, blendMs?: number): void {
+    const { variants, starts } = motion;
+    const moves = variants.some((keyframes, variant) => {
+      const start = starts[variant]?.groups.join();
+      return start !== undefined && keyframes.some(({ groups }) => groups.join() !== start);
+    });
+    this.#motion = motion;
+    this.#stops = moves ? variants.map(stopsOf) : [];
+    this.#holdsCaption = moves && variants.some((keyframes) => durationOf(keyframes) > LONG_MOTION_MS);
+    if (blendMs === undefined) this.#play(variants, 0, "playing", true);
+    else this.#showEnd(blendMs, true);
+  }
+
+  finish(): void {
+    this.#showEnd(SEEK_MS);
+  }
+
+  /** Rests at a stop of the scrubber. */
+  seek(stop: number): void {
+    const { variants, starts } = this.#motion;
+    const millis = this.#shownStops.slice(0, -1)[stop]?.millis;
+    if (millis === undefined) {
+      this.finish();
+      return;
+    }
+    const stills = variants.map((keyframes, variant) =>
+      blendTo([starts[variant] ?? [], millis > 0 ? splitAt(keyframes, millis)[0] : []].flat(), SEEK_MS),
+    );
+    this.#holdsCaption = true;
+    this.#play(stills, millis, "stopped");
+  }
+
+  pause(): void {
+    if (!this.isPlaying) return;
+    this.#view.pictures.pause(true);
+    this.#state = "paused";
+    this.#holdsCaption ||= this.#stops.length > 0;
+    this.update();
+  }
+
+  /** Continues the motion. At its end, plays it again. */
+  resume(): void {
+    const { variants, starts } = this.#motion;
+    if (this.#state === "paused") {
+      this.#state = "playing";
+      this.#view.pictures.pause(false);
+    } else if (this.#millis < Infinity) {
+      const rests = variants.map((keyframes) => {
+        const [, rest] = splitAt(keyframes, this.#millis);
+        return rest.length > 0 ? rest : blendTo(keyframes, 0);
+      });
+      this.#play(rests, this.#millis, "playing");
+    } else if (this.#stops.length > 0) {
+      const replays = variants.map((keyframes, variant) => {
+        const start = [starts[variant] ?? []].flat();
+        return [...blendTo(start, SEEK_MS), ...blendTo(start, REWIND_MS), ...keyframes];
+      });
+      this.#play(replays, -SEEK_MS - REWIND_MS, "playing");
+    }
+  }
+
+  /** Puts the actions on the picture, if it rests at the end. */
+  placeActions(): void {
+    if (this.#isAtRest) this.#view.actions.place();
+  }
+
+  /** Shows the state in the scrubber, and in the place of the caption. */
+  update(): void {
+    const [stops, wording] = [this.#shownStops, this.#wording];
+    const stop = Math.max(0, stops.filter(({ millis }) => millis <= this.#millis).length - 1);
+    const names = stops.map(({ event }, index) => event ?? wording.text(index === 0 ? "before" : "after"));
+    const event = stops[stop]?.event ?? wording.span(this.#state === "stopped" ? "before" : "running");
+    const canPlay = stops.length > 0 && !prefersReducedMotion();
+    const action = this.isPlaying ? "pause" : this.#millis < Infinity ? "play" : "replay";
+    this.#view.showPlayback({ names, stop, action: canPlay ? action : undefined }, this.isPending ? event : undefined);
+  }
+
+  get #shownStops(): Stop[] {
+    return this.#stops[this.#view.pictures.tab] ?? [];
+  }
+
+  #showEnd(blendMs: number, isNew = false): void {
+    const stills = this.#motion.variants.map((keyframes) => blendTo(keyframes, blendMs));
+    this.#play(stills, Infinity, "stopped", isNew);
+  }
+
+  /** `from` is the time in the motion at which `variants` start. A new motion opens the tab of its own variant. */
+  #play(variants: Motion["variants"], from: number, state: "playing" | "stopped", isNew = false): void {
+    const [view, motion] = [this.#view, this.#motion];
+    const clips = variants.map((keyframes) => ({ groups: motion.groups, keyframes: [...keyframes] }));
+    [this.#millis, this.#state, this.#isAtRest] = [from, state, false];
+    view.actions.show(motion.actions, motion.hasCards);
+    const onProgress: Showing["onProgress"] = (progress, elapsedMs = 0) => {
+      if (!progress && this.#state !== "stopped") [this.#millis, this.#state] = [Infinity, "stopped"];
+      else if (this.isPlaying) this.#millis = from + elapsedMs;
+      const moment = progress ?? (this.#millis < Infinity ? variants[view.pictures.tab]?.at(-1) : undefined);
+      view.goals.reach(moment?.position ?? Infinity);
+      view.showTime(moment?.seconds ?? motion.seconds);
+      this.update();
+      this.#isAtRest = !moment;
+      if (moment) return;
+      this.placeActions();
+      motion.onRest?.();
+    };
+    view.pictures.show({ ...motion, clips, onProgress }, this.#wording, !isNew);
+  }
+}

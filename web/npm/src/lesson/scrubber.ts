@@ -1,0 +1,43 @@
+import { button, create, setAttributes } from "../dom.js";
+import type { Wording } from "./strings.js";
+
+export interface ScrubberState {
+  /** The name of each stop. With fewer than two, nothing moves in this step. */
+  names: readonly string[];
+  /** The last stop that the picture has reached. */
+  stop: number;
+  /** What the button does. Without an action, it is disabled. */
+  action: "play" | "pause" | "replay" | undefined;
+}
+
+/** A button that plays or pauses, and a slider with a stop at each key event of the step. */
+export class Scrubber {
+  readonly element: HTMLElement;
+  readonly #button: HTMLElement;
+  readonly #range: HTMLInputElement;
+  readonly #name = create("p", { class: "stop-name", "aria-hidden": "true" });
+  readonly #wording: Wording;
+
+  /** `after` follows the slider. */
+  constructor(wording: Wording, onPlay: () => void, onSeek: (stop: number) => void, after: Node[]) {
+    this.#wording = wording;
+    this.#button = button("play", "", onPlay);
+    this.#range = create("input", { type: "range", min: "0", ...wording.label("scrubber") });
+    this.#range.addEventListener("input", () => onSeek(this.#range.valueAsNumber));
+    this.element = create("div", { class: "scrubber" }, this.#button, this.#range, ...after, this.#name);
+    this.update({ names: [], stop: 0, action: undefined });
+  }
+
+  update({ names, stop, action }: ScrubberState): void {
+    const last = Math.max(1, names.length - 1);
+    const label = this.#wording.label(action ?? "play");
+    const title = this.#wording.text(action ?? "play");
+    setAttributes(this.#button, { ...label, title, "data-action": action ?? "play", "aria-disabled": !action });
+    setAttributes(this.#range, { max: last, "aria-valuetext": names[stop] ?? "" });
+    if (this.#name.textContent !== (names[stop] ?? "")) this.#name.textContent = names[stop] ?? "";
+    this.#range.disabled = names.length < 2;
+    this.#range.value = String(stop);
+    this.#range.style.setProperty("--intervals", String(last));
+    this.#range.style.setProperty("--share", String(stop / last));
+  }
+}
