@@ -133,7 +133,7 @@ test("the scrubber rests at each key event, and names it in place of the caption
     assert.equal(await player.locator(".caption").evaluate((one) => getComputedStyle(one).opacity), "0");
     await scrubber.press("ArrowRight");
   }
-  assert.match(names.join("|"), /^Before this step\|.*zone-b-01.*Unknown.*\|.*taint/);
+  assert.match(names.join("|"), /^Before this step\|2 nodes go down.*\|.*Unknown.*\|Eviction timers start/);
   assert.equal(await picture(), end);
   await scrubber.click({ position: { x: 4, y: 18 } });
   assert.notEqual(await picture(), end);

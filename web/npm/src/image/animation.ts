@@ -2,7 +2,7 @@
 import * as messages from "../../dist/locales/messages.js";
 import type { Keyframe } from "../figure-types.js";
 import { blendTo, sceneMs } from "../lesson/script.js";
-import { durationOf, LONG_MOTION_MS, type Stop, stopsOf } from "../lesson/stops.js";
+import { captionDelayOf, durationOf, type Stop, stopsOf } from "../lesson/stops.js";
 import type { FrameFile } from "../lesson/types.js";
 import { atRest, blend } from "../stage/blend.js";
 import { blockText } from "./caption.js";
@@ -68,14 +68,10 @@ function draw(file: FrameFile, { theme, width }: ImageOptions, hasMotion: boolea
     const lines = events.map(({ millis, event }, at) =>
       during(start + millis, events[at + 1] ? start + (events[at + 1]?.millis ?? 0) : captionStart, page.event(event)),
     );
-    const caption = page.caption(slide);
-    // Without motion, the picture is at its end at once.
-    const moving = hasMotion && events.length > 0;
-    return (
-      during(start, end, page.labels(slide) + bar((index + 1) / slides.length, "accent")) +
-      (moving ? element("g", { class: "motion" }, lines.join("") + during(captionStart, end, caption)) : "") +
-      element("g", { class: moving ? "cuts" : undefined }, during(start, end, caption))
-    );
+    const progress = bar((index + 1) / slides.length, "accent");
+    // The events cover the caption. Without motion, the picture is at its end at once.
+    const cover = hasMotion && lines.length > 0 ? element("g", { class: "motion" }, lines.join("")) : "";
+    return during(start, end, page.labels(slide)) + during(start, end, progress + page.caption(slide)) + cover;
   });
   const content = [
     bar(1, "line"),
@@ -95,7 +91,7 @@ function schedule(slides: readonly Slide[], lang: FrameFile["lang"]): Timed[] {
     const before = slides[index - 1]?.columns;
     const motions = slide.columns.map((column, at) => motionOf(column, before?.[at]));
     const motionMs = Math.max(...motions.map(durationOf));
-    const [start, delay] = [end, slide.kind === "answer" || motionMs > LONG_MOTION_MS ? motionMs : 0];
+    const [start, delay] = [end, slide.kind === "answer" || motions.some(captionDelayOf) ? motionMs : 0];
     const subject = motions.find((_, at) => !slide.columns[at]?.isSecondary) ?? [];
     const events =
       delay > 0 ? stopsOf(subject).filter(({ millis, event }) => millis < delay && (event || !millis)) : [];

@@ -56,10 +56,13 @@ function groupMarkup(svg: SvgFile, { samples }: Appearance, attributes = {}, vis
   const [x = first.x, y = first.y] = base?.numbers ?? [];
   const offset = ([toX = 0, toY = 0]: readonly number[]) => `${Math.round(toX - x)} ${Math.round(toY - y)}`;
   const animations = visibility + animate("animateMotion", { calcMode: "linear" }, points, offset);
-  const shapes = first.shapes.map((_, index) => shapeMarkup(svg, samples, index)).join("");
-  // Browsers differ in how they animate the copies that `<use>` makes.
-  if (/<(set|animate) /.test(shapes)) return translated(x, y, animations + shapes, attributes);
-  return element("use", { href: svg.define(shapes), x, y, ...attributes }, animations);
+  const shapes = first.shapes.map((_, index) => shapeMarkup(svg, samples, index));
+  // Browsers differ in how they animate the copies that `<use>` makes, so only the shapes before that are shared.
+  const animated = shapes.findIndex((shape) => /<(set|animate) /.test(shape));
+  if (animated < 0) return element("use", { href: svg.define(shapes.join("")), x, y, ...attributes }, animations);
+  const shared = shapes.slice(0, animated).join("");
+  const use = shared && element("use", { href: svg.define(shared) });
+  return translated(x, y, animations + use + shapes.slice(animated).join(""), attributes);
 }
 
 function shapeMarkup(svg: SvgFile, samples: readonly Sample[], index: number): string {

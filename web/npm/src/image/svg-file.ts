@@ -17,8 +17,9 @@ const MARGIN = 12;
 const FONT = "Inter, Segoe UI, system-ui, sans-serif";
 const FONT_SIZE = "12";
 /** The values that an element has without the attribute. */
-const DEFAULTS: Attributes = { x: "0", y: "0", "stroke-width": "1", "font-size": FONT_SIZE };
-const TEXT_STYLES =
+const DEFAULTS: Attributes = { x: "0", y: "0", rx: "0", "stroke-width": "1", "font-size": FONT_SIZE };
+const STYLES =
+  "path:not([stroke-dasharray]){stroke-linecap:round}" +
   ".bold{font-weight:600}.italic{font-style:italic}.struck{text-decoration:line-through}" +
   ".mono{font-family:ui-monospace,Menlo,Consolas,monospace}";
 
@@ -51,6 +52,20 @@ export function translated(x: number, y: number, content: string, attributes: At
   return element("g", { transform, ...attributes }, content);
 }
 
+/** Replaces each later copy of a shape with a `<use>` of the first. */
+function shareShapes(markup: string): string {
+  const shapes = /<(?:rect|path) [^>]*\/>|<text [^>]*>[^<]*<\/text>/g;
+  const [seen, ids] = [new Set<string>(), new Map<string, string>()];
+  const shared = markup.replace(shapes, (shape) => {
+    const isFirst = !seen.has(shape);
+    seen.add(shape);
+    if (isFirst) return shape;
+    ids.set(shape, ids.get(shape) ?? `s${ids.size.toString(36)}`);
+    return element("use", { href: `#${ids.get(shape)}` });
+  });
+  return shared.replace(shapes, (shape) => (ids.has(shape) ? shape.replace(" ", ` id="${ids.get(shape)}" `) : shape));
+}
+
 /** Colours are attributes, so that programs without CSS support show the light theme. */
 export class SvgFile {
   readonly #theme: ImageOptions["theme"];
@@ -63,9 +78,11 @@ export class SvgFile {
 
   /** `children` is markup that follows the shape's own text. */
   shape({ tag, attributes, fill, stroke, dark, text = "" }: Markup, children = ""): string {
+    // A shape without paint only gives its group a size.
+    if (!fill && !stroke) return "";
     const colour = (ink: Ink | undefined) => (dark ? DARK_COLOURS.get(ink) : this.colour(ink));
     const paint = { fill: colour(fill), stroke: colour(stroke) };
-    return element(tag, { ...attributes, ...paint }, escapeXml(text) + children);
+    return element(tag, { ...attributes, ...paint, "stroke-linecap": undefined }, escapeXml(text) + children);
   }
 
   group(group: Group): string {
@@ -92,10 +109,12 @@ export class SvgFile {
       return `[fill='${light}']{fill:${dark}}[stroke='${light}']{stroke:${dark}}`;
     });
     const darkTheme = this.#theme === "auto" ? `@media (prefers-color-scheme:dark){${darkRules.join("")}}` : "";
-    const definitions = [...this.#definitions].map(([markup, id]) => element("g", { id }, markup)).join("");
+    const definitions = shareShapes(
+      [...this.#definitions].map(([markup, id]) => element("g", { id }, markup)).join(""),
+    );
     const head = [
       element("title", {}, escapeXml(page.title)),
-      element("style", {}, TEXT_STYLES + darkTheme + (page.style ?? "")),
+      element("style", {}, STYLES + darkTheme + (page.style ?? "")),
       definitions && element("defs", {}, definitions),
     ];
     const root = { xmlns: "http://www.w3.org/2000/svg", viewBox: Object.values(box).join(" "), width, height };

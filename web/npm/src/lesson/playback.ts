@@ -4,7 +4,7 @@ import { prefersReducedMotion } from "../stage/picture.js";
 import type { Action } from "./actions.js";
 import type { Showing } from "./pictures.js";
 import { blendTo } from "./script.js";
-import { durationOf, LONG_MOTION_MS, type Stop, splitAt, stopsOf } from "./stops.js";
+import { captionDelayOf, type Stop, splitAt, stopsOf } from "./stops.js";
 import type { Wording } from "./strings.js";
 import type { View } from "./view.js";
 
@@ -65,7 +65,7 @@ export class Playback {
     });
     this.#motion = motion;
     this.#stops = moves ? variants.map(stopsOf) : [];
-    this.#holdsCaption = moves && variants.some((keyframes) => durationOf(keyframes) > LONG_MOTION_MS);
+    this.#holdsCaption = moves && variants.some((keyframes) => captionDelayOf(keyframes) > 0);
     if (blendMs === undefined) this.#play(variants, 0, "playing", true);
     else this.#showEnd(blendMs, true);
   }

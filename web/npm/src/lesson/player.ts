@@ -7,7 +7,7 @@ import type { MainAction } from "./navigation.js";
 import { QuestionView } from "./question.js";
 import { linksTo, Route } from "./route.js";
 import { SceneView } from "./scene-view.js";
-import { longestEventOf, plain, sceneMs, scriptOf } from "./script.js";
+import { plain, scriptOf } from "./script.js";
 import { type Strings, Wording } from "./strings.js";
 import { richText } from "./text.js";
 import type { ChallengeIntro, FrameFile } from "./types.js";
@@ -177,7 +177,6 @@ export class LessonPlayer {
       wording: this.#wording,
       isPage: layout === "page",
       hasClock: !!file.lesson && (file.lens !== "hash" || !!script.challenge?.incident),
-      longestEvent: longestEventOf(file),
       onActivate: (subject) => this.#activate(subject),
       onBack: () => this.#back(),
       onPlay: () => this.#togglePlay(),
@@ -305,11 +304,10 @@ export class LessonPlayer {
   /** Playback stops where the reader has to act. */
   #playOn(): void {
     const { scene, isAtEnd, isAsking } = this.#route;
-    const delay = sceneMs(plain(scene.text), this.#options.file.lang, this.#scenes.motionMs);
     this.#timer = window.setTimeout(() => {
       this.#advance();
       this.#playOn();
-    }, delay);
+    }, this.#scenes.sceneMs);
     if (isAtEnd || isAsking || scene.slider || (scene.options?.length ?? 0) > 1) this.pause();
   }
 

@@ -4,9 +4,9 @@ import type { Action } from "./actions.js";
 import type { Challenge } from "./challenge.js";
 import { type Motion, Playback } from "./playback.js";
 import type { Route } from "./route.js";
-import { BLEND_MS, plain, sheetOf } from "./script.js";
+import { BLEND_MS, plain, sceneMs, sheetOf } from "./script.js";
 import { SliderView } from "./slider.js";
-import { durationOf } from "./stops.js";
+import { captionDelayOf, durationOf } from "./stops.js";
 import type { Wording } from "./strings.js";
 import { feedback, richText } from "./text.js";
 import type { FrameFile, Layout, SceneSheet, Turn } from "./types.js";
@@ -55,9 +55,12 @@ export class SceneView {
     this.#wide = sheetOf(options.file, "wide");
   }
 
-  /** The duration of the motion that leads to the current picture. */
-  get motionMs(): number {
-    return durationOf(this.#motions(this.#options.route.index)?.[0] ?? []);
+  /** How long playback shows the current scene. */
+  get sceneMs(): number {
+    const { route, file } = this.#options;
+    const keyframes = this.#motions(route.index)?.[0] ?? [];
+    const delay = captionDelayOf(keyframes);
+    return delay + sceneMs(plain(route.scene.text), file.lang, durationOf(keyframes) - delay);
   }
 
   /** Whether checking the current scene's question plays its result. */

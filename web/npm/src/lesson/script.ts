@@ -1,6 +1,5 @@
 // Gives figures and lessons one form: a script of scenes, and a sheet of pictures for each width.
 import type { Keyframe, Sheet } from "../figure-types.js";
-import { LONG_MOTION_MS } from "./stops.js";
 import type { FrameFile, RichText, SceneSheet, Script, Width } from "./types.js";
 
 /** The time to blend two pictures that have no motion between them. */
@@ -8,10 +7,9 @@ export const BLEND_MS = 350;
 const SCENE_MS = 1200;
 const CHARACTER_MS = { en: 35, "zh-Hans": 70 };
 
-/** How long playback shows a scene: a pause, plus the time to watch its motion and to read its caption. */
+/** How long playback shows a scene: a pause, plus the time to read its caption or to watch its motion. */
 export function sceneMs(caption: string, lang: FrameFile["lang"], motionMs: number): number {
-  const readingMs = caption.length * CHARACTER_MS[lang];
-  return SCENE_MS + (motionMs > LONG_MOTION_MS ? motionMs + readingMs : Math.max(motionMs, readingMs));
+  return SCENE_MS + Math.max(caption.length * CHARACTER_MS[lang], motionMs);
 }
 
 export const plain = (text: RichText | undefined): string => text?.spans.map((span) => span.text).join("") ?? "";
@@ -37,12 +35,6 @@ export function sheetOf(file: FrameFile, width: Width): SceneSheet | undefined {
     return [motion?.length ? motion : [{ ...still, groups }]];
   });
   return { ...sheet, columns: 1, scenes };
-}
-
-export function longestEventOf(file: FrameFile): string {
-  const { scenes = [], results = [] } = sheetOf(file, "wide") ?? sheetOf(file, "narrow") ?? {};
-  const events = [...scenes, ...results].flat(2).map(({ event = "" }) => event);
-  return events.reduce((longest, event) => (event.length > longest.length ? event : longest), "");
 }
 
 /** One keyframe that leads straight to the last picture of a motion. */

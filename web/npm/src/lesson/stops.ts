@@ -1,8 +1,8 @@
 // Finds the key events in a step's motion. Nothing here touches the DOM.
 import type { Keyframe } from "../figure-types.js";
 
-/** A caption describes the end of its motion. During a longer one, the current event takes its place. */
-export const LONG_MOTION_MS = 1200;
+const LONG_MOTION_MS = 1200;
+const LONG_WAIT_MS = 600;
 
 /** A moment at which a motion can rest. */
 export interface Stop {
@@ -14,6 +14,16 @@ export interface Stop {
 
 export const durationOf = (keyframes: readonly Keyframe[]): number =>
   keyframes.reduce((sum, { millis }) => sum + millis, 0);
+
+/**
+ * The time for which the current event takes the place of a caption, which describes the end of the motion. A short
+ * motion needs none, and neither does one that only shows the caption's own event.
+ */
+export function captionDelayOf(keyframes: readonly Keyframe[]): number {
+  const [motionMs, waitMs] = [durationOf(keyframes), durationOf(keyframes.filter(({ elapses }) => elapses))];
+  const hasEarlierEvent = keyframes.filter(({ event }) => event).length > 1;
+  return motionMs > LONG_MOTION_MS && (hasEarlierEvent || waitMs > LONG_WAIT_MS) ? motionMs : 0;
+}
 
 /** The start, each key event and the end. */
 export function stopsOf(keyframes: readonly Keyframe[]): Stop[] {

@@ -18,8 +18,6 @@ export interface ViewOptions {
   heading: boolean;
   kicker: string | undefined;
   hasClock: boolean;
-  /** The longest caption of a key event, for which the text keeps room. */
-  longestEvent: string;
   onActivate(subject: string): void;
   onBack(): void;
   onPlay(): void;
@@ -157,7 +155,7 @@ export class View {
 
   /** Invisible copies of the captions share a grid cell with the current one, so that stepping moves no button. */
   #spacers(): HTMLElement[] {
-    const { script, heading, longestEvent } = this.#options;
+    const { script, heading } = this.#options;
     const commands = new Map(
       script.scenes.flatMap(({ options = [] }) => options.map((one) => [one.scene, one.command])),
     );
@@ -177,6 +175,6 @@ export class View {
               ? create("div", {}, copy("goals", slider && "."), ...goals.map((goal) => copy("goal", plain(goal.text))))
               : "",
           );
-    return [...script.scenes.flatMap(spacer), create("div", { class: "spacer" }, copy("event", longestEvent))];
+    return script.scenes.flatMap(spacer);
   }
 }
