@@ -58,7 +58,8 @@ lesson:
       assert:
         - { happens: namespace Namespace team (discoveryFails), times: ">= 2" }
         - { has: [{ ref: Namespace team }, { ref: "* team/*", count: 0 }] }
-    - ask:
+    - reveal: [Namespace scratch]
+      ask:
         en: You also delete `scratch`, a namespace in which nobody has ever created anything. When does it disappear?
         zh: 你又删除了 `scratch`。从来没有人在这个命名空间中创建过任何对象。它何时消失？
       options:

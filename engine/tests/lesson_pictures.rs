@@ -66,14 +66,14 @@ fn reveal_and_focus_accept_objects() {
 }
 
 #[test]
-fn an_unknown_part_is_refused_with_its_place() {
-    let text = job_lesson("  steps:\n    - { say: a, reveal: [workr] }\n");
+fn a_part_that_is_not_drawn_is_refused_with_its_place() {
+    let text = job_lesson("  steps:\n    - { say: a, reveal: [worker] }\n");
     let error = Script::read(source(&text), None).err().unwrap().to_string();
     assert!(
-        error.contains("lesson.steps[0].reveal[0]: Unknown name `workr`"),
+        error.contains("lesson.steps[0].reveal[0]: Unknown name `worker`"),
         "{error}"
     );
-    assert!(error.contains("queues, worker"), "{error}");
+    assert!(error.contains("Use one of: Job shop/report"), "{error}");
 }
 
 #[test]
@@ -163,5 +163,36 @@ fn a_rolling_update_shows_the_limits_of_its_own_deployment() {
             "at most 8",
             "at least 5",
         ],
+    );
+}
+
+#[test]
+fn a_recreated_deployment_has_its_images_but_no_limits() {
+    let text = include_str!("../../docs/figures/rolling-update.yaml");
+    let file = compile(
+        &text.replace(
+            "rollingUpdate: { maxSurge: 1, maxUnavailable: 1 }",
+            "type: Recreate",
+        ),
+        "en",
+    );
+    assert_shows(&file, 2, &["image: shop:1.4", "image: shop:1.5"]);
+    assert_eq!(texts(&file, last_keyframe(&file, 2), "rollout"), "");
+}
+
+#[test]
+fn an_operator_is_drawn_beside_the_namespace_controller() {
+    let text = "kubeloupe: v1
+finalizers: { example.com/backup: { after: 20s } }
+objects:
+  - { apiVersion: v1, kind: Namespace, metadata: { name: shop } }
+  - { apiVersion: v1, kind: ConfigMap, metadata: { name: a, namespace: shop, finalizers: [example.com/backup] } }
+actions: [{ delete: { kind: Namespace, name: shop } }]
+lesson: { steps: [{ at: 10s, say: a }] }
+";
+    assert_shows(
+        &compile(text, "en"),
+        0,
+        &["Namespace controller", "Cleans up after a"],
     );
 }

@@ -56,3 +56,14 @@ test("an object keeps the focus after a move from its menu", async (t) => {
   await eventuallyEqual(() => player(page).locator("[data-moving]").count(), 0);
   assert.equal(await player(page).locator(":focus").getAttribute("data-control"), "Service shop/web");
 });
+
+test("another variant is shown at the same moment of the step", async (t) => {
+  const page = await openApp(browser, t, { ...PHONE, hash: "#/learn/cascade" });
+  for (let press = 0; press < 5; press++) await player(page).press("ArrowRight");
+  await page.getByRole("slider").press("Home");
+  const time = await player(page).locator(".clock").textContent();
+  await player(page).getByRole("button", { name: "Orphan" }).tap();
+  await player(page).locator('.tabs [aria-pressed="true"]', { hasText: "Orphan" }).waitFor();
+  assert.equal(await player(page).locator(".clock").textContent(), time);
+  assert.equal(await player(page).locator(".event").textContent(), "Before this step");
+});

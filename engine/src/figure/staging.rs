@@ -42,8 +42,13 @@ pub(crate) struct Staging {
 }
 
 impl Staging {
-    pub(crate) fn part_names(lens: Lens) -> impl Iterator<Item = &'static str> {
-        PARTS.iter().filter(move |part| part.0 == lens).map(|part| part.1)
+    /// The parts that a drawing of this view has.
+    pub(crate) fn parts_in(lens: Lens, drawing: &Drawing) -> impl Iterator<Item = &'static str> {
+        let is_drawn = |keys: &[&str]| drawing.groups.iter().any(|group| keys.contains(&name_of(group)));
+        let parts = PARTS
+            .iter()
+            .filter(move |part| part.0 == lens && is_drawn(part.2));
+        parts.map(|part| part.1)
     }
 
     pub(crate) fn matches_subject(entry: &str, subject: &str) -> bool {

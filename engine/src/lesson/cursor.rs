@@ -125,6 +125,15 @@ impl Cursor {
         subjects
     }
 
+    /// The parts and subjects in the picture.
+    pub(super) fn stageable_names(&self) -> Vec<String> {
+        let drawing = self.story.draw_moment(self.moment, Width::Wide.into(), Lang::En);
+        let parts = Staging::parts_in(self.story.lens(), &drawing).map(String::from);
+        parts
+            .chain(drawing.groups.iter().filter_map(|group| group.subject.clone()))
+            .collect()
+    }
+
     /// Makes the next animation start at the displayed moment.
     pub(super) fn reset_animation(&mut self) {
         (self.animation_start, self.starts_with_jump) = (self.moment, false);

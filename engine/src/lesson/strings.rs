@@ -5,7 +5,7 @@ use super::{LessonError, Text};
 
 /// The valid keys, each followed by its placeholders as `key:first:second`. A test compares these keys with those of
 /// the lesson player.
-const KEYS: &str = "back next play pause replay scrubber before running after findValue found:value explore untried \
+const KEYS: &str = "back next play pause replay skip scrubber before running after findValue found:value explore untried \
     try return returnLesson workbench restart step:step:steps picture \
     variants clock seconds:seconds minutes:minutes hours:hours choose tried chooseAgain predict selectOne \
     selectAll check reveal rightAnswer wrongAnswer correct incorrect explanation goalMet goalUnmet \

@@ -134,7 +134,11 @@ impl Card {
             let fits = text_width(&states, 1.1 * metrics.font_size) < slot.width - 60.0;
             StateLabel::new(if fits { &states } else { &tag.text }, tag.ink, None)
         });
-        symbol.draw(group, rect, metrics);
+        // A small icon leaves the whole width to a long name.
+        let is_long = text_width(&self.name, 1.1 * metrics.name_font_size) > metrics.name_width(rect.width);
+        let mut heading = metrics;
+        heading.is_compact |= is_long;
+        symbol.draw(group, rect, heading);
         for (index, row) in self.rows.iter().enumerate() {
             let (area, size) = (metrics.row(rect, index), metrics.font_size);
             if row.is_finalizer {

@@ -138,7 +138,7 @@ test("the scrubber rests at each key event, and names it in place of the caption
   await scrubber.click({ position: { x: 4, y: 18 } });
   assert.notEqual(await picture(), end);
   await assertAccessible(page);
-  await player.locator(".next").click();
+  await player.getByRole("button", { name: "Skip" }).click();
   assert.deepEqual([await picture(), await player.getAttribute("data-page")], [end, "0"]);
 });
 

@@ -13,6 +13,8 @@ const { figure }: typeof import("../src/figure.js") = await import(pathToFileURL
 
 /** The files of the package that the element loads for a figure and for its "Try it yourself". */
 const ELEMENT_FILES = "define.js player.js yaml.js style.css texts wasm/player_bg.wasm wasm/yaml_bg.wasm".split(" ");
+/** The only image that is not the still of a figure. */
+const SYMBOLS = "docs/figures/symbols.svg";
 
 const book = process.argv[2] ?? "";
 const read = (file: string) => readFileSync(file, "utf8");
@@ -60,6 +62,7 @@ function convert(source: string, page: string): string {
     const [path = "", fragment] = node.url.split("#");
     const target = join(dirname(source), path);
     const fail = (cause: string) => new Error(`${source}:${node.position?.start.line}: ${target} ${cause}`);
+    if (target === SYMBOLS) return undefined;
     if (node.type === "image") {
       const attributes = figures.get(target);
       if (attributes === undefined) throw fail("is not a figure; add it to docs/figures/figures.json");
@@ -91,6 +94,7 @@ function convert(source: string, page: string): string {
 for (const [source, page] of pages) write(`src/${page}`, convert(source, page));
 for (const file of ELEMENT_FILES) cpSync(join(PACKAGE, file), join(book, "src/kubeloupe", file), { recursive: true });
 for (const file of ["book.toml", "theme"]) cpSync(join("docs", file), join(book, file), { recursive: true });
+cpSync(SYMBOLS, join(book, "src/figures/symbols.svg"));
 cpSync("www/icon.svg", join(book, "theme/favicon.svg"));
 cpSync("engine/style/tokens.css", join(book, "theme/tokens.css"));
 write("theme/fonts/fonts.css", "/* This file replaces mdBook's web fonts. The manual uses those of the system. */\n");

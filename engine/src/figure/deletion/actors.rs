@@ -8,8 +8,8 @@ use kubeloupe_core::sim::{Actor, World};
 use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_core::workloads::deployment::rolling_update_bounds;
 
-/// A run with more operators draws none of them.
-const MAX_OPERATORS: usize = 3;
+/// A run that would need more panels draws no operator.
+const MAX_PANELS: usize = 3;
 /// The most API group versions that are listed beside the built-in ones.
 const MAX_APIS: usize = 3;
 
@@ -91,8 +91,9 @@ impl Model {
         if states.iter().any(|state| state.actors.namespace.is_some()) {
             actors.push(ActorKind::NamespaceController);
             actors.extend((!apis.is_empty()).then_some(ActorKind::Discovery(apis)));
-        } else if operators.len() <= MAX_OPERATORS {
-            actors = operators;
+        }
+        if actors.len() + operators.len() <= MAX_PANELS {
+            actors.extend(operators);
         }
         actors
     }
@@ -204,11 +205,14 @@ impl Rollout {
                     matches!(pod, PodSymbol::Pending | PodSymbol::NotReady | PodSymbol::Ready)
                 }));
             // A ready Pod becomes available after `minReadySeconds`, which its ReplicaSet's status reports.
-            if let Some(Facts::ReplicaSet(facts)) =
+            if let Some(Facts::ReplicaSet(set_facts)) =
                 stored(&model.entities[replica_set], world).map(|set| &set.facts)
             {
                 let ready_count = own_pods.iter().filter(|&&pod| pod == PodSymbol::Ready).count();
-                available_count += ready_count.min(facts.status.available_replicas.max(0) as usize);
+                available_count += match facts.spec.min_ready_seconds {
+                    0 => ready_count,
+                    _ => ready_count.min(set_facts.status.available_replicas.max(0) as usize),
+                };
             }
             active_set_count += usize::from(!own_pods.is_empty());
             pods.extend(own_pods);

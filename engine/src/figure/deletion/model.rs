@@ -430,10 +430,9 @@ impl Model {
 
     /// Finds a Deployment that has Pods in more than one ReplicaSet during the run, and notes the ReplicaSets' images.
     fn add_rollout(&mut self, world: &World, records: &[ObjectRecord]) {
-        let is_rolling = |record: &&ObjectRecord| matches!(&record.object.facts, Facts::Deployment(facts) if facts.spec.strategy.kind == StrategyKind::RollingUpdate);
         let mut deployments = records
             .iter()
-            .filter(is_rolling)
+            .filter(|record| matches!(record.object.facts, Facts::Deployment(_)))
             .map(|record| self.by_uid[&record.object.meta.uid]);
         let has_pods = |&replica_set: &usize| self.dependents(replica_set).next().is_some();
         let deployment =
@@ -441,12 +440,18 @@ impl Model {
         if deployment.is_none() || self.preview.target.is_some() {
             return;
         }
-        (self.rollout, self.actors) = (deployment, vec![ActorKind::DeploymentController]);
+        self.rollout = deployment;
         for record in records {
             let index = self.by_uid[&record.object.meta.uid];
             let owner = self.first_owner(index);
             let is_replica = owner.and_then(|owner| self.first_owner(owner)) == self.rollout
                 && self.edges.iter().all(|edge| edge.from != index);
+            if let Facts::Deployment(facts) = &record.object.facts
+                && Some(index) == deployment
+                && facts.spec.strategy.kind == StrategyKind::RollingUpdate
+            {
+                self.actors = vec![ActorKind::DeploymentController];
+            }
             let entity = &mut self.entities[index];
             entity.is_replica = is_replica;
             if let Facts::ReplicaSet(facts) = &record.object.facts

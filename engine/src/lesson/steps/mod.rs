@@ -48,6 +48,8 @@ pub(super) struct Scene {
     pub reveal: Option<Reveal>,
     pub slider: Option<Slider>,
     pub staging: Staging,
+    /// The entries of `reveal` and `focus`, each after its field.
+    staged_names: Vec<(String, String)>,
     /// The options of a choice, as indexes into [`ResolvedSteps::branches`].
     pub options: Vec<usize>,
     pub next_scene: Option<usize>,
@@ -82,6 +84,7 @@ impl Scene {
             reveal: None,
             slider: None,
             staging: Staging::default(),
+            staged_names: Vec::new(),
             options: Vec::new(),
             next_scene: None,
             return_scene: None,
@@ -173,6 +176,7 @@ pub(super) fn resolve(
         resolver.link_exits(&exits);
     }
     share_layouts(&resolver.result.scenes);
+    staging::check_names(&resolver.result.scenes)?;
     Ok(resolver.result)
 }
 

@@ -20,6 +20,25 @@ pub(super) fn revealed_in(specs: &[StepSpec]) -> Vec<String> {
     entries
 }
 
+/// Checks that some picture of the lesson has each part or object that a step names.
+pub(super) fn check_names(scenes: &[Scene]) -> Result<(), LessonError> {
+    let mut names: Vec<String> = Vec::new();
+    let mut unseen_scenes = scenes.iter();
+    for (field, entry) in scenes.iter().flat_map(|scene| &scene.staged_names) {
+        while !names.iter().any(|name| Staging::matches_subject(entry, name)) {
+            let Some(scene) = unseen_scenes.next() else {
+                return Err(unknown_name_error(field, entry, names.iter().map(String::as_str)));
+            };
+            for name in scene.cursor().stageable_names() {
+                if !names.contains(&name) {
+                    names.push(name);
+                }
+            }
+        }
+    }
+    Ok(())
+}
+
 impl Scene {
     /// Sets what the scene hides and dims, and removes what it reveals from `hidden_parts`.
     pub(super) fn stage(
@@ -29,26 +48,9 @@ impl Scene {
     ) -> Result<(), LessonError> {
         for (key, entries) in [("reveal", &spec.revealed_parts), ("focus", &spec.focused_parts)] {
             check_length(&format!("{}.{key}", self.field), entries.len(), 0..=MAX_ENTRIES)?;
-            let parts = || Staging::part_names(self.cursor().story.lens());
-            for (index, entry) in entries
-                .iter()
-                .enumerate()
-                .filter(|(_, entry)| !parts().any(|part| part == *entry))
-            {
-                let subjects = self.cursor().subjects();
-                if !subjects
-                    .iter()
-                    .any(|subject| Staging::matches_subject(entry, subject))
-                {
-                    let names = parts()
-                        .map(|part| part as &str)
-                        .chain(subjects.iter().map(String::as_str));
-                    return Err(unknown_name_error(
-                        &format!("{}.{key}[{index}]", self.field),
-                        entry,
-                        names,
-                    ));
-                }
+            for (index, entry) in entries.iter().enumerate() {
+                self.staged_names
+                    .push((format!("{}.{key}[{index}]", self.field), entry.clone()));
             }
         }
         hidden_parts.retain(|part| !spec.revealed_parts.contains(part));

@@ -56,7 +56,7 @@ impl BoxMetrics {
     }
 
     /// The space for the name in a box of this width.
-    pub(crate) fn name_width(self, box_width: f64) -> f64 {
+    pub fn name_width(self, box_width: f64) -> f64 {
         box_width - 2.0 * self.padding() - self.name_indent()
     }
 

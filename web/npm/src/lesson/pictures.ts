@@ -5,7 +5,7 @@ import { bounds } from "../stage/blend.js";
 import { matchingKeys, topShowing } from "../stage/follow.js";
 import { drawingOf, type Progress, prefersReducedMotion } from "../stage/picture.js";
 import { Stage } from "../stage/stage.js";
-import { blendTo, plain } from "./script.js";
+import { plain } from "./script.js";
 import type { Wording } from "./strings.js";
 import { richText } from "./text.js";
 import type { RichText } from "./types.js";
@@ -28,6 +28,8 @@ export interface Showing {
   current?: number;
   /** The subjects that are buttons. */
   controls?: readonly (string | undefined)[];
+  /** Called when the reader selects another variant, which is shown by the next call to `show`. */
+  onTab?(): void;
   /** Called during the motion, and with `undefined` once all pictures are at rest. */
   onProgress?(progress?: Progress, elapsedMs?: number): void;
 }
@@ -66,10 +68,11 @@ export class Pictures {
     this.#showing = showing;
     if (!keepsTab) this.#tab = Math.min(current ?? 0, clips.length - 1);
     const tabs = clips.length > 1 && !sideBySide ? labels : [];
-    this.#tabs.replaceChildren(...tabs.map((label, tab) => button("", richText(label), () => this.#showTab(tab))));
+    const buttons = tabs.map((label, tab) => button("", richText(label), () => this.#showTab(tab)));
+    if (!keepsTab) this.#tabs.replaceChildren(...buttons);
     setAttributes(this.#tabs, wording.label("variants"));
     setAttributes(this.element, { "aria-label": wording.text("picture") });
-    this.#play(showing.clips, showing.onProgress);
+    this.#play();
   }
 
   /** Draws a ring around these subjects. */
@@ -114,14 +117,12 @@ export class Pictures {
   }
 
   #showTab(tab: number): void {
-    const { clips, onProgress } = this.#showing;
     this.#tab = tab;
-    const stills = clips.map(({ groups, keyframes }) => ({ groups, keyframes: blendTo(keyframes) }));
-    this.#play(stills, (progress) => progress || onProgress?.());
+    this.#showing.onTab?.();
   }
 
-  #play(clips: Clip[], onProgress: Showing["onProgress"]): void {
-    const { labels, sideBySide, current } = this.#showing;
+  #play(): void {
+    const { clips, onProgress, labels, sideBySide, current } = this.#showing;
     // An object keeps the focus even if it offers no further move.
     const focused = this.#row.querySelector<SVGElement>("[data-control]:focus")?.dataset.control;
     const controls = [...(this.#showing.controls ?? []), focused];
@@ -154,7 +155,7 @@ export class Pictures {
     this.#follow(clips[this.#tab]);
   }
 
-  /** Scrolls a picture that overflows to the groups that the clip changes. Those with a warning come first. */
+  /** Scrolls a picture that overflows to the groups that the clip changes. Warnings come first, and then objects. */
   #follow(clip: Clip | undefined): void {
     const [before, last] = [this.#drawing, clip?.keyframes.at(-1)];
     const { scrollHeight, clientHeight, scrollTop } = this.element;
@@ -162,11 +163,11 @@ export class Pictures {
     if (!this.#fills || !this.#drawing || scrollHeight <= clientHeight) return;
     const offset = this.#row.offsetTop;
     const scale = this.#row.offsetHeight / this.#drawing.height;
-    const changed = matchingKeys(["*"], before, this.#drawing).filter((key) => key !== "clock");
-    const warnings = this.#drawing.groups.filter(({ shapes }) =>
-      shapes.some(({ fill = "" }) => WARNING_INK.test(fill)),
-    );
-    const keys = [...warnings.map(({ key }) => key).filter((key) => changed.includes(key)), ...changed];
+    const changed = matchingKeys(["*"], before, this.#drawing);
+    const groups = this.#drawing.groups.filter(({ key }) => key !== "clock" && changed.includes(key));
+    const rank = ({ shapes, subject }: Group) =>
+      shapes.some(({ fill = "" }) => WARNING_INK.test(fill)) ? 0 : subject ? 1 : 2;
+    const keys = groups.sort((one, other) => rank(one) - rank(other)).map(({ key }) => key);
     const top = topShowing(keys, this.#drawing, Math.max(0, scrollTop - offset) / scale, clientHeight / scale);
     this.element.scrollTo({
       top: top && offset + scale * top,

@@ -13,7 +13,7 @@ const SEEK_MS = 150;
 /** A replay shows its first picture for this long. */
 const REWIND_MS = 400;
 
-export interface Motion extends Omit<Showing, "clips" | "onProgress"> {
+export interface Motion extends Omit<Showing, "clips" | "onProgress" | "onTab"> {
   groups: readonly Group[];
   /** The keyframes of each variant. */
   variants: readonly (readonly Keyframe[])[];
@@ -36,7 +36,7 @@ export class Playback {
   #stops: Stop[][] = [];
   /** The real time since the start of the motion. `Infinity` is its end. */
   #millis = Infinity;
-  /** `paused` is between two keyframes, and `stopped` is at a stop. */
+  /** `paused` is between two keyframes, and `stopped` is at one. */
   #state: "playing" | "paused" | "stopped" = "stopped";
   /** Whether the caption waits for the end of the motion. */
   #holdsCaption = false;
@@ -67,26 +67,22 @@ export class Playback {
     this.#stops = moves ? variants.map(stopsOf) : [];
     this.#holdsCaption = moves && variants.some((keyframes) => captionDelayOf(keyframes) > 0);
     if (blendMs === undefined) this.#play(variants, 0, "playing", true);
-    else this.#showEnd(blendMs, true);
+    else
+      this.#play(
+        variants.map((keyframes) => blendTo(keyframes, blendMs)),
+        Infinity,
+        "stopped",
+        true,
+      );
   }
 
   finish(): void {
-    this.#showEnd(SEEK_MS);
+    this.#restAt(Infinity);
   }
 
   /** Rests at a stop of the scrubber. */
   seek(stop: number): void {
-    const { variants, starts } = this.#motion;
-    const millis = this.#shownStops.slice(0, -1)[stop]?.millis;
-    if (millis === undefined) {
-      this.finish();
-      return;
-    }
-    const stills = variants.map((keyframes, variant) =>
-      blendTo([starts[variant] ?? [], millis > 0 ? splitAt(keyframes, millis)[0] : []].flat(), SEEK_MS),
-    );
-    this.#holdsCaption = true;
-    this.#play(stills, millis, "stopped");
+    this.#restAt(this.#shownStops.slice(0, -1)[stop]?.millis ?? Infinity);
   }
 
   pause(): void {
@@ -104,11 +100,7 @@ export class Playback {
       this.#state = "playing";
       this.#view.pictures.pause(false);
     } else if (this.#millis < Infinity) {
-      const rests = variants.map((keyframes) => {
-        const [, rest] = splitAt(keyframes, this.#millis);
-        return rest.length > 0 ? rest : blendTo(keyframes, 0);
-      });
-      this.#play(rests, this.#millis, "playing");
+      this.#continue();
     } else if (this.#stops.length > 0) {
       const replays = variants.map((keyframes, variant) => {
         const start = [starts[variant] ?? []].flat();
@@ -127,8 +119,9 @@ export class Playback {
   update(): void {
     const [stops, wording] = [this.#shownStops, this.#wording];
     const stop = Math.max(0, stops.filter(({ millis }) => millis <= this.#millis).length - 1);
-    const names = stops.map(({ event }, index) => event ?? wording.text(index === 0 ? "before" : "after"));
-    const event = stops[stop]?.event ?? wording.span(this.#state === "stopped" ? "before" : "running");
+    const first = this.#millis > 0 ? "running" : "before";
+    const names = stops.map(({ event }, index) => event ?? wording.text(index === 0 ? first : "after"));
+    const event = stops[stop]?.event ?? wording.span(first);
     const canPlay = stops.length > 0 && !prefersReducedMotion();
     const action = this.isPlaying ? "pause" : this.#millis < Infinity ? "play" : "replay";
     this.#view.showPlayback({ names, stop, action: canPlay ? action : undefined }, this.isPending ? event : undefined);
@@ -138,9 +131,26 @@ export class Playback {
     return this.#stops[this.#view.pictures.tab] ?? [];
   }
 
-  #showEnd(blendMs: number, isNew = false): void {
-    const stills = this.#motion.variants.map((keyframes) => blendTo(keyframes, blendMs));
-    this.#play(stills, Infinity, "stopped", isNew);
+  #restAt(millis: number): void {
+    const { variants, starts } = this.#motion;
+    const stills = variants.map((keyframes, variant) =>
+      blendTo([starts[variant] ?? keyframes[0] ?? [], millis > 0 ? splitAt(keyframes, millis)[0] : []].flat(), SEEK_MS),
+    );
+    this.#holdsCaption = true;
+    this.#play(stills, millis, "stopped");
+  }
+
+  #continue(): void {
+    const rests = this.#motion.variants.map((keyframes) => {
+      const [, rest] = splitAt(keyframes, this.#millis);
+      return rest.length > 0 ? rest : blendTo(keyframes, 0);
+    });
+    this.#play(rests, Math.max(0, this.#millis), "playing");
+  }
+
+  #showTab(): void {
+    if (this.isPlaying) this.#continue();
+    else this.#restAt(this.#millis);
   }
 
   /** `from` is the time in the motion at which `variants` start. A new motion opens the tab of its own variant. */
@@ -161,6 +171,6 @@ export class Playback {
       this.placeActions();
       motion.onRest?.();
     };
-    view.pictures.show({ ...motion, clips, onProgress }, this.#wording, !isNew);
+    view.pictures.show({ ...motion, clips, onProgress, onTab: () => this.#showTab() }, this.#wording, !isNew);
   }
 }

@@ -180,6 +180,7 @@ export class LessonPlayer {
       onActivate: (subject) => this.#activate(subject),
       onBack: () => this.#back(),
       onPlay: () => this.#togglePlay(),
+      onSkip: () => this.#forward(),
       onSeek: (stop) => {
         this.pause();
         this.#scenes.playback.seek(stop);
@@ -318,7 +319,7 @@ export class LessonPlayer {
   }
 
   #toggle(answer: number): void {
-    if (!this.#route.isAsking) return;
+    if (!this.#route.isAsking || this.#scenes.playback.isPending) return;
     this.#route.toggle(answer);
     this.#showResponse();
   }

@@ -24,6 +24,9 @@ export class Scrubber {
     this.#button = button("play", "", onPlay);
     this.#range = create("input", { type: "range", min: "0", ...wording.label("scrubber") });
     this.#range.addEventListener("input", () => onSeek(this.#range.valueAsNumber));
+    // Playback also stops if the thumb does not move.
+    this.#range.addEventListener("pointerdown", () => onSeek(this.#range.valueAsNumber));
+    this.#range.addEventListener("keydown", ({ key }) => key === "Home" && onSeek(0));
     this.element = create("div", { class: "scrubber" }, this.#button, this.#range, ...after, this.#name);
     this.update({ names: [], stop: 0, action: undefined });
   }

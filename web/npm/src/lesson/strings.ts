@@ -9,6 +9,7 @@ const DEFAULTS = {
   play: messages.step_bar_play,
   pause: messages.step_bar_pause,
   replay: messages.player_replay,
+  skip: messages.player_skip,
   scrubber: messages.player_scrubber,
   before: messages.player_before,
   running: messages.player_running,

@@ -2,7 +2,7 @@
 import { button, create } from "../dom.js";
 import { Actions } from "./actions.js";
 import { Goals } from "./goals.js";
-import { Navigation } from "./navigation.js";
+import { type MainAction, Navigation } from "./navigation.js";
 import { Pictures } from "./pictures.js";
 import { plain } from "./script.js";
 import { Scrubber, type ScrubberState } from "./scrubber.js";
@@ -21,6 +21,7 @@ export interface ViewOptions {
   onActivate(subject: string): void;
   onBack(): void;
   onPlay(): void;
+  onSkip(): void;
   onSeek(stop: number): void;
   onRestart(): void;
   onTry: (() => void) | undefined;
@@ -48,6 +49,7 @@ export class View {
   readonly #time = create("span", {});
   readonly #text: HTMLElement;
   readonly #scrubber: Scrubber;
+  readonly #skip: MainAction;
   readonly #try: HTMLElement;
   readonly #options: ViewOptions;
   /** Whether the steps advance by themselves. */
@@ -65,6 +67,7 @@ export class View {
     const restart = button("restart", "", options.onRestart);
     restart.title = restart.ariaLabel = wording.text("restart");
     this.#scrubber = new Scrubber(wording, options.onPlay, options.onSeek, heading ? [] : [clock]);
+    this.#skip = { label: wording.span("skip"), run: options.onSkip, quiet: true };
     const scrubber = this.#scrubber.element;
     this.navigation = heading
       ? new Navigation(wording, options.onBack, [], [])
@@ -143,6 +146,7 @@ export class View {
     // In a figure, the button continues with the next step instead of repeating this one.
     const advances = !this.#options.heading && !this.below.querySelector(".slider") && action !== "pause";
     this.#scrubber.update({ ...state, action: this.isAdvancing ? "pause" : advances ? "play" : action });
+    this.navigation.override(event === undefined ? undefined : this.#skip);
     this.#event.hidden = event === undefined;
     if (this.#event.textContent !== text) this.#event.replaceChildren(event ?? "");
   }
