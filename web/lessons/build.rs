@@ -58,7 +58,8 @@ fn list_course() -> Result<()> {
     }
     let out = PathBuf::from(env::var("OUT_DIR")?);
     fs::write(out.join("lessons.json"), Value::from(list).to_string())?;
-    Ok(fs::write(out.join("lessons.rs"), format!("&{files:?}"))?)
+    files.retain(|(id, _)| id.starts_with("puzzles/"));
+    Ok(fs::write(out.join("puzzles.rs"), format!("&{files:?}"))?)
 }
 
 /// The chapters' entries in the list.

@@ -6,6 +6,8 @@ export type Layout = "narrow" | "wide";
 
 /** The id of the home page's figure among the built-in files. */
 export const HOME_FIGURE = "home";
+export const SOURCES_FILE = "lesson-sources.js";
+export type Sources = typeof import("./lesson-sources.js");
 export const LIST_FILE = "lessons/list.json";
 
 /** The content of `LIST_FILE`. */
@@ -19,8 +21,8 @@ export const fileName = (id: string, lang: Language, layout: Layout): string => 
 /** The name of the file that also has the values of a lesson's sliders. */
 export const valuesFileName = (name: string): string => name.replace(/json$/, "values.json");
 
-export function compileBuiltIn(module: Module, id: string, lang: Language, layout: Layout): string {
-  const figure = new module.FigureHandle(id, module.lessonSource(id) ?? "", "", lang, () => "");
+export function compileBuiltIn(module: Module, id: string, source: string, lang: Language, layout: Layout): string {
+  const figure = new module.FigureHandle(id, source, "", lang, () => "");
   try {
     return draw(figure, layout, id === HOME_FIGURE ? HOME_STAGES : LESSON_STAGES);
   } finally {

@@ -4,8 +4,17 @@ import { isIncidentName, isPuzzleName } from "../../web/npm/src/lesson/course-fi
 import { parseFrameFile } from "../../web/npm/src/lesson/frame-file.js";
 import type { Strings } from "../../web/npm/src/lesson/strings.js";
 import type { FrameFile } from "../../web/npm/src/lesson/types.js";
-import { assetBytes, fetchAsset } from "./assets.js";
-import { type BuiltInList, compileBuiltIn, fileName, type Layout, LIST_FILE, valuesFileName } from "./compile.js";
+import { assetBytes, fetchAsset, importAsset } from "./assets.js";
+import {
+  type BuiltInList,
+  compileBuiltIn,
+  fileName,
+  type Layout,
+  LIST_FILE,
+  SOURCES_FILE,
+  type Sources,
+  valuesFileName,
+} from "./compile.js";
 import { type Module, type OnProgress, prepare } from "./module.js";
 import { type Language, language } from "./preferences.js";
 import { LEARN } from "./routes.js";
@@ -134,7 +143,10 @@ function toEntry({ id, title, question }: Listed, number: string): Entry {
 }
 
 export async function loadBuiltIn(id: string, lang: Language, layout: Layout, onProgress: OnProgress) {
-  const compile = (module: Module) => compileBuiltIn(module, id, lang, layout);
+  const compile = async (module: Module) => {
+    const { sources } = await importAsset<Sources>(SOURCES_FILE);
+    return compileBuiltIn(module, id, sources[id] ?? "", lang, layout);
+  };
   return parseFrameFile(id, await read(precomputedName(id, lang, layout), compile, onProgress), lang);
 }
 
@@ -147,10 +159,14 @@ export function prefetch(id: string, lang: Language, layout: Layout): void {
 const precomputedName = (id: string, lang: Language, layout: Layout) =>
   fileName(id.replace("incidents/", ""), lang, layout);
 
-async function read(name: string, compute: (module: Module) => string, onProgress?: OnProgress): Promise<string> {
+async function read(
+  name: string,
+  compute: (module: Module) => string | Promise<string>,
+  onProgress?: OnProgress,
+): Promise<string> {
   const precomputed = await download(name);
   if (precomputed !== undefined) return precomputed;
-  const computed = compute(await prepare(language(), onProgress));
+  const computed = await compute(await prepare(language(), onProgress));
   files.set(name, Promise.resolve(computed));
   return computed;
 }

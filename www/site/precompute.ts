@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { withoutValues } from "../../web/npm/src/lesson/values.js";
-import { compileBuiltIn, fileName, HOME_FIGURE, LIST_FILE, valuesFileName } from "./compile.js";
+import { compileBuiltIn, fileName, LIST_FILE, SOURCES_FILE, type Sources, valuesFileName } from "./compile.js";
 import type { Module } from "./module.js";
 
 const [bindings = "", folder = "", count] = process.argv.slice(2);
@@ -13,10 +13,12 @@ module.setChineseMessages(readFileSync(join(bindings, "zh-Hans.ftl"), "utf8"));
 
 const write = (name: string, json: string) => writeFileSync(join(folder, basename(name)), json);
 write(LIST_FILE, module.lessonList());
-for (const id of [HOME_FIGURE, ...module.lessonNames().slice(0, Number(count ?? Infinity))]) {
+const { sources }: Sources = await import(pathToFileURL(join(bindings, SOURCES_FILE)).href);
+// The home page's figure is first.
+for (const [id, source] of Object.entries(sources).slice(0, 1 + Number(count ?? Infinity))) {
   for (const lang of ["en", "zh-Hans"] as const) {
     for (const layout of ["narrow", "wide"] as const) {
-      const [name, json] = [fileName(id, lang, layout), compileBuiltIn(module, id, lang, layout)];
+      const [name, json] = [fileName(id, lang, layout), compileBuiltIn(module, id, source, lang, layout)];
       const firstPart = withoutValues(json, basename(valuesFileName(name)));
       write(name, firstPart ?? json);
       if (firstPart) write(valuesFileName(name), json);

@@ -9,7 +9,7 @@ use std::{
 use crate::{
     TaskResult, files, npm,
     process::{self, print_status},
-    texts,
+    site, texts,
     workspace::Workspace,
 };
 
@@ -26,6 +26,11 @@ pub(crate) fn precompute(
     // Node would otherwise read the bindings as CommonJS, if the target folder is outside the repository.
     files::write(&bindings.join("package.json"), br#"{ "type": "module" }"#)?;
     texts::write(workspace, bindings)?;
+    let sources = site::bundle_script(workspace, site::LESSON_SOURCES)?;
+    files::write(
+        &bindings.join(format!("{}.js", site::LESSON_SOURCES)),
+        sources.as_bytes(),
+    )?;
     process::run(
         Command::new(npm::bin_path(&workspace.npm_package_dir(), "esbuild"))
             .arg(workspace.path("www/site/precompute.ts"))

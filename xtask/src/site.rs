@@ -19,7 +19,8 @@ use crate::{
 /// The name of the app's script in `index.html`.
 pub(crate) const SCRIPT: &str = "boot.js";
 /// The scripts that the app imports on demand. Each is bundled from the file of that name in `www/site`.
-const LAZY_SCRIPTS: [&str; 3] = ["class-results", "editor", "puzzle-player"];
+const LAZY_SCRIPTS: [&str; 4] = ["class-results", "editor", LESSON_SOURCES, "puzzle-player"];
+pub(crate) const LESSON_SOURCES: &str = "lesson-sources";
 /// The service worker that caches the app for offline use.
 const SERVICE_WORKER: &str = "www/offline/worker.js";
 /// Replaces the service worker during development, and unregisters itself.
@@ -60,15 +61,19 @@ impl Site<'_> {
 
 /// Bundles `www/site`, and returns the name and the code of each script.
 pub(crate) fn bundle_scripts(workspace: &Workspace) -> TaskResult<Vec<(String, String)>> {
-    let package = workspace.npm_package_dir();
-    npm::install_bundler(&package)?;
-    let (node, bundler) = (npm::find_node()?, package.join("bundler/app-script.mjs"));
-    let bundle = |entry| process::read_stdout(Command::new(&node).arg(&bundler).arg(entry));
+    npm::install_bundler(&workspace.npm_package_dir())?;
+    let bundle = |entry| bundle_script(workspace, entry);
     let mut scripts = vec![(SCRIPT.to_owned(), bundle("main")?)];
     for entry in LAZY_SCRIPTS {
         scripts.push((format!("{entry}.js"), bundle(entry)?));
     }
     Ok(scripts)
+}
+
+/// The code of the script that starts at `www/site/ENTRY.ts`. The bundler must be installed.
+pub(crate) fn bundle_script(workspace: &Workspace, entry: &str) -> TaskResult<String> {
+    let bundler = workspace.npm_package_dir().join("bundler/app-script.mjs");
+    process::read_stdout(Command::new(npm::find_node()?).arg(bundler).arg(entry))
 }
 
 /// Writes `index.html` and its assets to `out`. `scripts` comes from [`bundle_scripts`], `bindings` from

@@ -1,10 +1,31 @@
 // Bundles one of the app's scripts from `www/site/ENTRY.ts`, and prints it: `node app-script.mjs ENTRY`.
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
+import { parse } from "yaml";
 import { optionalFluent, writeMessages } from "./message-script.mjs";
 
 const manifest = JSON.parse(readFileSync(new URL("../package.json", import.meta.url), "utf8"));
+
+/** The module `kubeloupe-lessons`, which `www/site/lessons.d.ts` describes. */
+const builtInLessons = {
+  name: "built-in-lessons",
+  setup(bundler) {
+    const content = new URL("../../../content/", import.meta.url);
+    const read = (path) => parse(readFileSync(new URL(path, content), "utf8"), { merge: true, maxAliasCount: -1 });
+    bundler.onResolve({ filter: /^kubeloupe-lessons$/ }, ({ path }) => ({ path, namespace: "lessons" }));
+    bundler.onLoad({ filter: /./, namespace: "lessons" }, () => {
+      const sources = Object.entries({ lessons: "", incidents: "incidents/" }).flatMap(([folder, prefix]) =>
+        readdirSync(new URL(folder, content))
+          .filter((name) => name.endsWith(".yaml"))
+          .sort()
+          .map((name) => [prefix + name.replace(/^\d+-|\.yaml$/g, ""), JSON.stringify(read(`${folder}/${name}`))]),
+      );
+      sources.unshift(["home", readFileSync(new URL("home.json", content), "utf8")]);
+      return { contents: JSON.stringify(Object.fromEntries(sources)), loader: "json" };
+    });
+  },
+};
 
 writeMessages();
 await build({
@@ -22,6 +43,6 @@ await build({
   minifySyntax: true,
   minifyWhitespace: true,
   nodePaths: [fileURLToPath(new URL("../node_modules", import.meta.url))],
-  plugins: [optionalFluent],
+  plugins: [optionalFluent, builtInLessons],
   target: "es2022",
 });
