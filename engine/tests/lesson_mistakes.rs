@@ -148,7 +148,7 @@ fn generated_text_carries_the_key_that_overrides_it() {
     let answers = array_items(&file["lesson"]["scenes"][0]["question"]["answers"]);
     assert_eq!(
         Value::from_iter(answers.map(|answer| key_and_seconds(&answer["label"]))),
-        json!([[null, 350.0], ["never", null], [null, null]])
+        json!([[null, 350], ["never", null], [null, null]])
     );
     let layout = serde_json::from_str(r#"{ "width": 640 }"#).unwrap();
     let mut exercise = read_script(docs_example("$schema"))

@@ -210,7 +210,7 @@ fn operator_example_starts_with_its_pods_and_claims_created() {
     );
     assert_eq!(
         (&file["frames"][0]["seconds"], &file["frames"][2]["seconds"]),
-        (&json!(0.0), &json!(20.02))
+        (&json!(0), &json!(20.02))
     );
     assert!(!file["wide"].to_string().contains("attemptToDelete"));
     let still_image = read_script(text)

@@ -42,7 +42,7 @@ fn of_values(slider: &Value, key: &str) -> Value {
 fn each_value_has_its_own_run_outcome_and_goals() {
     let file = compile(&job_lesson(docs_example("Which policy keeps the logs?")), "en");
     let slider = &file["lesson"]["scenes"][0]["slider"];
-    assert_eq!(of_values(slider, "amount"), json!([2.0, 2.0, 1.0]));
+    assert_eq!(of_values(slider, "amount"), json!([2, 2, 1]));
     assert_eq!(of_values(slider, "metGoals"), json!([[], [], [0]]));
     assert_eq!(
         slider["values"][1]["command"],
@@ -75,7 +75,7 @@ fn values_ignore_the_actions_of_the_scenario_and_can_outlast_it() {
     assert_eq!(outcomes, ["5 min 50 s", "Never", "5 min 50 s"]);
     assert_eq!(
         (&scene["slider"]["default"], &scene["seconds"]),
-        (&json!(1), &json!(420.0))
+        (&json!(1), &json!(420))
     );
     assert_eq!(scene["slider"]["plot"]["threshold"]["above"], 0);
     assert_eq!(Lesson::read(source(ZONES)).unwrap().steps.len(), 1);

@@ -214,7 +214,7 @@ function writeLessons(figure) {
 }
 
 function minifyCss(css) {
-  return transformSync(css, { loader: "css", minifyWhitespace: true }).code;
+  return transformSync(css, { loader: "css", minifyWhitespace: true, minifySyntax: true }).code;
 }
 
 /** Writes each text that the player loads on demand as a module. Returns their names. */

@@ -6,6 +6,8 @@ use crate::picture::{Clip, Drawing, Group, Keyframe};
 use crate::scenario_file::ScenarioFile;
 use kubeloupe_formats::text::Lang;
 use serde::Serialize;
+use serde_json::ser::{Formatter, Serializer};
+use std::io;
 
 const MAX_FRAMES: usize = 120;
 /// The size limit of a file with animations, about 80 kB with gzip. A larger file is written without them, and the
@@ -79,10 +81,22 @@ impl Sheet {
         }
         let animations = event_indexes.windows(2).filter(|_| animated).map(|pair| {
             story.animate(&mut clip, pair[0], pair[1], width.into(), lang);
-            clip.take_keyframes()
+            let (mut keyframes, caption) = (clip.take_keyframes(), story.events()[pair[1]].caption(lang));
+            // The frame has this caption already.
+            let events = keyframes
+                .iter_mut()
+                .filter_map(|keyframe| keyframe.event.as_mut());
+            events.filter(|event| *event == caption).for_each(String::clear);
+            keyframes
         });
-        let motion = animations.collect();
-        sheet.groups = clip.into_groups();
+        let mut motion: Vec<Vec<Keyframe>> = animations.collect();
+        // The versions of a group are alike, so the file compresses better if they are neighbours.
+        let (groups, new_indexes) = clip.into_groups_by_key();
+        let keyframes = motion.iter_mut().flatten().map(|keyframe| &mut keyframe.groups);
+        for index in keyframes.chain(&mut sheet.frames).flatten() {
+            *index = new_indexes[*index];
+        }
+        sheet.groups = groups;
         (sheet, motion)
     }
 }
@@ -102,11 +116,21 @@ struct Motion {
     wide: Vec<Vec<Keyframe>>,
 }
 
+/// Writes whole numbers without a fraction.
+struct ShortNumbers;
+
+impl Formatter for ShortNumbers {
+    fn write_f64<W: ?Sized + io::Write>(&mut self, writer: &mut W, value: f64) -> io::Result<()> {
+        write!(writer, "{value}")
+    }
+}
+
 /// Serializes `file` with `<` escaped, so that the text can be pasted into a `script` element.
 pub(crate) fn to_json(file: &impl Serialize) -> String {
-    serde_json::to_string(file)
-        .unwrap_or_default()
-        .replace('<', "\\u003c")
+    let mut json = Vec::new();
+    // Writing to a vector cannot fail.
+    let _ = file.serialize(&mut Serializer::with_formatter(&mut json, ShortNumbers));
+    String::from_utf8_lossy(&json).replace('<', "\\u003c")
 }
 
 impl FrameFile {

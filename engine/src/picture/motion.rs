@@ -38,7 +38,8 @@ pub(crate) struct Keyframe {
     pub(crate) position: usize,
     /// The virtual time, in seconds.
     pub(crate) seconds: f64,
-    /// The caption of the key event that this drawing shows, if any. A scrubber stops here.
+    /// The caption of the key event that this drawing shows, if any. A scrubber stops here. It is empty for the event of a
+    /// figure's frame.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) event: Option<String>,
 }
@@ -127,6 +128,16 @@ impl Clip {
                 ..keyframe.clone()
             });
         }
+    }
+
+    /// The groups in the order of their keys, and the new index of each.
+    pub(crate) fn into_groups_by_key(self) -> (Vec<Group>, Vec<usize>) {
+        let (mut groups, mut new_indexes) = (Vec::new(), vec![0; self.groups.len()]);
+        for &index in self.by_key.values().flatten() {
+            new_indexes[index] = groups.len();
+            groups.push(self.groups[index].clone());
+        }
+        (groups, new_indexes)
     }
 
     pub(crate) fn has_keyframes(&self) -> bool {

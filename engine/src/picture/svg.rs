@@ -158,7 +158,7 @@ pub(super) fn path_data(segments: &[PathSegment]) -> String {
             PathSegment::Close => write!(data, "z"),
         };
     }
-    data
+    data.replace(".0", "")
 }
 
 pub(crate) fn escape_xml(text: &str) -> String {
@@ -187,7 +187,7 @@ mod tests {
     #[test]
     fn an_edge_ends_at_the_owner() {
         let path = edge_segments(&[Point { x: 0.0, y: 0.0 }, Point { x: 10.0, y: 40.0 }]);
-        assert_eq!(path_data(&path), "M10.0 40.0C10.0 20.0 0.0 20.0 0.0 0.0");
+        assert_eq!(path_data(&path), "M10 40C10 20 0 20 0 0");
     }
 
     #[test]

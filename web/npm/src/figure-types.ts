@@ -117,7 +117,10 @@ export interface Keyframe {
   readonly position: number,
   /** The virtual time, in seconds. */
   readonly seconds: number,
-  /** The caption of the key event that this drawing shows, if any. A scrubber stops here. */
+  /**
+   * The caption of the key event that this drawing shows, if any. A scrubber stops here. It is empty for the event of a
+   * figure's frame.
+   */
   readonly event?: string,
 }
 

@@ -2,9 +2,9 @@
 import { button, create, setAttributes } from "../dom.js";
 import type { Clip, Drawing, Group } from "../figure-types.js";
 import { bounds } from "../stage/blend.js";
+import { ControlPicture } from "../stage/controls.js";
 import { matchingKeys, topShowing } from "../stage/follow.js";
 import { drawingOf, type Progress, prefersReducedMotion } from "../stage/picture.js";
-import { Stage } from "../stage/stage.js";
 import { plain } from "./script.js";
 import type { Wording } from "./strings.js";
 import { richText } from "./text.js";
@@ -41,7 +41,7 @@ export class Pictures {
   readonly #tabs = create("div", { class: "tabs", role: "group" });
   readonly #row = create("div", { class: "variants" });
   readonly #content = create("div", { class: "scene-content" }, this.#tabs, this.#row, this.overlay);
-  readonly #columns: { element: HTMLElement; label: HTMLElement; stage: Stage }[] = [];
+  readonly #columns: { element: HTMLElement; label: HTMLElement; stage: ControlPicture }[] = [];
   readonly #fills: boolean;
   readonly #onActivate: (subject: string) => void;
   #showing: Showing = { clips: [] };
@@ -177,10 +177,8 @@ export class Pictures {
 
   #addColumn(): void {
     const [label, host] = [create("p", { class: "variant-label" }), create("div", { class: "variant-picture" })];
-    const stage = new Stage(host, (json) => {
-      const { type, control } = JSON.parse(json);
-      if (type === "activate") this.#onActivate(control);
-    });
+    // The listener runs later, so that it can replace the picture.
+    const stage = new ControlPicture(host, (_, control) => queueMicrotask(() => this.#onActivate(control)));
     // Chromium makes an SVG element with focus listeners a tab stop.
     stage.element.setAttribute("tabindex", "-1");
     const element = create("div", { class: "variant" }, label, host);

@@ -21,7 +21,7 @@ export const durationOf = (keyframes: readonly Keyframe[]): number =>
  */
 export function captionDelayOf(keyframes: readonly Keyframe[]): number {
   const [motionMs, waitMs] = [durationOf(keyframes), durationOf(keyframes.filter(({ elapses }) => elapses))];
-  const hasEarlierEvent = keyframes.filter(({ event }) => event).length > 1;
+  const hasEarlierEvent = keyframes.filter(({ event }) => event !== undefined).length > 1;
   return motionMs > LONG_MOTION_MS && (hasEarlierEvent || waitMs > LONG_WAIT_MS) ? motionMs : 0;
 }
 
