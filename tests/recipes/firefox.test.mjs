@@ -63,7 +63,8 @@ test("firefox: the app plays its demo, opens a lesson and steps a simulation", a
   const page = await open(t, setting("URL"));
   const question = await text(page, ".home-demo >>> .caption");
   await page.locator(".home-demo >>> ::-p-text(Delete the Deployment)").click();
-  await page.waitForSelector(".home-demo >>> ::-p-text(Start over)");
+  // It appears after the motion. Without `visible`, Puppeteer misses a change inside a shadow tree.
+  await page.waitForSelector(".home-demo >>> ::-p-text(Start over)", { visible: true });
   assert.notEqual(await text(page, ".home-demo >>> .caption"), question);
 
   await page.locator('.home-ways a[href="#/learn"]').click();

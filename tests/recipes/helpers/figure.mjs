@@ -60,7 +60,9 @@ export async function openPlayer(element) {
 /** The theme in which a figure is painted, judged by the colour of its text. */
 export function paintedTheme(element) {
   return element.locator("svg.picture").evaluate((picture) => {
-    const greens = [...picture.querySelectorAll("text")].map((text) => getComputedStyle(text).fill.match(/\d+/g)[1]);
+    // The panels of controllers are dark in both themes.
+    const texts = [...picture.querySelectorAll("text:not([style*=actor])")];
+    const greens = texts.map((text) => getComputedStyle(text).fill.match(/\d+/g)[1]);
     return greens.filter((green) => Number(green) > 128).length > greens.length / 2 ? "dark" : "light";
   });
 }
