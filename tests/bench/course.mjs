@@ -1,4 +1,5 @@
-// Measures how soon the picture follows a slider, and whether a challenge waits for the simulator on a slow connection.
+// Measures how soon the picture follows a slider or the scrubber, and whether a challenge waits for the simulator on a
+// slow connection.
 import { fileURLToPath } from "node:url";
 import { serveSite } from "../../web/npm/test/helpers/site.mjs";
 import { launch } from "../e2e/helpers/browser.mjs";
@@ -8,8 +9,8 @@ const APP = `${process.argv[2] ?? fileURLToPath(new URL("../../dist/app", import
 const NETWORK = { offline: false, latency: 150, downloadThroughput: 1.6e6 / 8, uploadThroughput: 750e3 / 8 };
 const READING_MS = 60_000;
 
-/** Runs in the page. For each value, the time from the input to the first frame of the new picture's motion. */
-async function tryValues(player, typed) {
+/** Runs in the page. For each value or stop, the time from the input to the first frame of the new picture's motion. */
+async function tryValues(player, { typed, scrubs } = {}) {
   const follow = async (change) => {
     const frame = () => new Promise(requestAnimationFrame);
     while (player.querySelector("[data-moving]")) await frame();
@@ -26,8 +27,11 @@ async function tryValues(player, typed) {
   const field = player.querySelector('.slider [type="text"]');
   const type = (text) => () => Object.assign(field, { value: text }).dispatchEvent(new Event("input"));
   const marks = [...player.querySelectorAll(".slider :is(.marks > span, button)")];
+  const scrubber = player.querySelector(".scrubber input:enabled");
+  const seek = (_, value) => () => Object.assign(scrubber, { value }).dispatchEvent(new Event("input"));
+  const stops = Array.from({ length: scrubber ? Number(scrubber.max) + 1 : 0 }, seek);
   const times = [];
-  for (const change of typed ? typed.map(type) : marks.map((mark) => () => mark.click()))
+  for (const change of typed?.map(type) ?? (scrubs ? stops : marks.map((mark) => () => mark.click())))
     times.push(await follow(change));
   return times;
 }
@@ -47,7 +51,7 @@ try {
   );
   const open = () =>
     browser.newPage({ viewport: { width: 1280, height: 720 }, locale: "en-US", serviceWorkers: "block" });
-  const [page, listed, typed] = [await open(), [], []];
+  const [page, listed, typed, stops] = [await open(), [], [], []];
   for (const { id, steps } of LESSONS) {
     const index = steps.findIndex(({ slider }) => slider);
     await page.goto(`${url}/#/learn/${id}?step=${index + 1}`);
@@ -55,12 +59,14 @@ try {
     await player.waitFor();
     await page.waitForTimeout(listed.length === 0 ? 4000 : 500);
     listed.push(...(await player.evaluate(tryValues)));
+    stops.push(...(await player.evaluate(tryValues, { scrubs: true })));
     if (!steps[index].slider.editable) continue;
     await player.getByRole("textbox").focus();
     await page.waitForTimeout(2000);
-    typed.push(...(await player.evaluate(tryValues, ["a", "ab", "abc", "abcd", "abcde"])));
+    typed.push(...(await player.evaluate(tryValues, { typed: ["a", "ab", "abc", "abcd", "abcde"] })));
   }
   console.log(`Sliders of ${LESSONS.length} lessons: ${summary(listed)} (target 100 ms)`);
+  console.log(`Their scrubbers: ${summary(stops)} (target 100 ms)`);
   console.log(`Typed text: ${summary(typed)}`);
   await page.close();
 
