@@ -1,6 +1,6 @@
 // Installs the package from its tarball and from git.
 import assert from "node:assert/strict";
-import { readdir, symlink } from "node:fs/promises";
+import { readdir, readFile, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
@@ -28,6 +28,17 @@ async function repository(t) {
   return `git+${pathToFileURL(folder)}`;
 }
 
+/** Installs the working tree into a new project, with the README's command. Returns the project's path. */
+async function installFromGit(t, env) {
+  const readme = await readFile(inCheckout("web/npm/README.md"), "utf8");
+  const [, command] = /^(npm install .*)git\+file:\S+$/m.exec(readme) ?? assert.fail("the README has no such command");
+  const project = await temporaryFolder(t);
+  await writeFile(join(project, "package.json"), '{ "private": true }');
+  const words = [...command.trim().split(" "), await repository(t)];
+  await run(project, [...words, "--no-audit", "--no-fund", "--prefer-offline"], env);
+  return project;
+}
+
 async function checkInstallation(t, project) {
   const dump = inCheckout("tests/dumps/shop-cluster/everything.json");
   const report = await kubeloupe(project, "forecast", dump, "deploy/shop/web", "--cascade=background", "--json");
@@ -43,13 +54,12 @@ test("tarball: installs without Rust, and the CLI and the element work", async (
 });
 
 test("git: builds the same files as the tarball has, and the CLI and the element work", async (t) => {
-  const project = await install(t, { spec: await repository(t) });
+  const project = await installFromGit(t);
   const files = async (folder) => (await readdir(join(folder, "node_modules/kubeloupe"), { recursive: true })).sort();
   assert.deepEqual(await files(project), await files(await install(t)));
   await checkInstallation(t, project);
 });
 
 test("git: reports that Rust is missing", async (t) => {
-  const options = { spec: await repository(t), env: await withoutRust(t) };
-  await assert.rejects(install(t, options), /needs Rust.*rustup.*tarball/s);
+  await assert.rejects(installFromGit(t, await withoutRust(t)), /needs Rust.*rustup.*tarball/s);
 });

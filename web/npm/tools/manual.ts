@@ -1,5 +1,5 @@
 // Prepares `docs` for mdBook in the folder that the argument names: makes the figures live, and adapts the links.
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { appendFileSync, cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { posix } from "node:path";
 import { pathToFileURL } from "node:url";
 import { buildSync } from "esbuild";
@@ -133,6 +133,8 @@ function convert(source: string, page: string): string {
 for (const [source, page] of pages) write(`src/${page}`, convert(source, page));
 for (const file of ELEMENT_FILES) cpSync(join(PACKAGE, file), join(book, "src/kubeloupe", file), { recursive: true });
 for (const file of ["book.toml", "theme"]) cpSync(join("docs", file), join(book, file), { recursive: true });
+// Earlier releases published this address. The redirect keeps its fragment.
+appendFileSync(join(book, "book.toml"), '\n[output.html.redirect]\n"/embedding.html" = "embed.html"\n');
 cpSync(SYMBOLS, join(book, "src/figures/symbols.svg"));
 cpSync("www/icon.svg", join(book, "theme/favicon.svg"));
 cpSync("engine/style/tokens.css", join(book, "theme/tokens.css"));
