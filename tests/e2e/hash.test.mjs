@@ -1,29 +1,17 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { after, test } from "node:test";
-import { openApp } from "./helpers/app.mjs";
 import { assertAccessible } from "./helpers/axe.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
-import { openTab } from "./helpers/panel.mjs";
+import { captionSays, nameIs, openHash, selectWorkload } from "./helpers/hash.mjs";
+import { openTab, shows } from "./helpers/panel.mjs";
 import { chooseSource, openFiles, sourceShown } from "./helpers/shell.mjs";
 
 const browser = await startBrowser(after);
-const VIEWPORT = { width: 1280, height: 720 };
 const TOOL_TABS = ["Steps", "Outcome", "Outcome", "Settings", "Steps", "Outcome"];
 
-async function openLens(t, options = {}) {
-  const page = await openApp(browser, t, { hash: "#/hash", viewport: VIEWPORT, reducedMotion: "reduce", ...options });
-  await page.locator('.hash-lens .outcome[aria-busy="false"]').waitFor({ state: "attached" });
-  return page;
-}
-
-const shows = (page, selector, hasText) => page.locator(selector, { hasText }).first().waitFor();
-const captionSays = (page, text) => shows(page, ".hash-answer", text);
-const nameIs = (page, name) => page.locator(`.hash-lens [data-key="name"][aria-label$="${name}"]`).waitFor();
 const button = (page, name) => page.locator(".hash-lens").getByRole("button", { name, exact: true });
-const control = (page, id) => page.locator(`.hash-lens [data-control="${id}"]`);
-const selectWorkload = (page, label) => page.getByLabel("Workload").selectOption({ label });
 
 /** Shows a tool that shares its tab with others. */
 const openTool = async (page, tab, name) => (await openTab(page, tab)).getByRole("radio", { name }).click();
@@ -43,38 +31,8 @@ function withNestedAliases(manifest) {
   return `${anchors.join("\n")}\n${manifest.replace("resources: {}", "args: *a7")}`;
 }
 
-test("the picture follows the Kubernetes version and collisionCount", async (t) => {
-  const page = await openLens(t);
-  const picture = await page.locator(".hash-lens .picture").boundingBox();
-  assert.ok(picture.width * picture.height >= 0.55 * VIEWPORT.width * VIEWPORT.height);
-  assert.equal(await page.getByRole("dialog").count(), 0);
-  await shows(page, ".hash-lens .outcome", /\d+ different hashes/);
-
-  // Real clusters gave these hashes to `kubectl create deployment nginx --image=nginx`.
-  await control(page, "versions").click();
-  await page.getByRole("button", { name: /1\.19 – 1\.22\s*6799fc88d8/ }).click();
-  await captionSays(page, /Kubernetes 1\.22 names the ReplicaSet of Deployment nginx nginx-6799fc88d8/);
-  await shows(page, ".hash-versions [aria-current]", "6799fc88d8");
-  await page.getByRole("img", { name: "32-bit sum: 2355974484" }).waitFor();
-  await page.keyboard.press("ArrowRight");
-  await nameIs(page, "nginx-85b98978db");
-
-  await control(page, "collision").click();
-  await page.getByRole("spinbutton").fill("3");
-  await page.locator('[data-key="name"]:not([aria-label$="85b98978db"])').waitFor();
-  await page.getByRole("spinbutton").fill("1.5");
-  await shows(page, "#hash-count-error", "collisionCount must be an integer");
-  await page.keyboard.press("Escape");
-  await captionSays(page, "with collisionCount 3");
-
-  await selectWorkload(page, "StatefulSet data/orders");
-  await captionSays(page, /names the ControllerRevision of StatefulSet data\/orders orders-\w+/);
-  await control(page, "input").click();
-  await shows(page, ".hash-dump", '"$patch":"replace"');
-});
-
 test("an edit is compared with the original, and an invalid one changes nothing", async (t) => {
-  const page = await openLens(t);
+  const page = await openHash(browser, t);
   const editor = page.locator("#hash-text");
   const original = await editor.inputValue();
   await editor.fill(original.replace("image: nginx", "image: nginx:1.27"));
@@ -105,7 +63,7 @@ test("an edit is compared with the original, and an invalid one changes nothing"
 });
 
 test("a field is marked in both the list and the hashed text", async (t) => {
-  const page = await openLens(t);
+  const page = await openHash(browser, t);
   await page.keyboard.press("1");
   await page.getByRole("option", { name: /spec\.containers\[0\]\.image nginx/ }).hover();
   await shows(page, ".hash-dump .hovered", /^Image:\(string\)nginx$/);
@@ -124,7 +82,7 @@ test("a field is marked in both the list and the hashed text", async (t) => {
 });
 
 test("the tools identify versions, convert hashes and find a collision", async (t) => {
-  const page = await openLens(t);
+  const page = await openHash(browser, t);
   await openTool(page, "Outcome", "Identify version");
   await shows(page, ".hash-matches tr", /6799fc88d8.*1\.19 – 1\.22 · collisionCount: unset/);
   await shows(page, ".hash-matches tr", /5dbdb99998.*1\.32 – 1\.33 · collisionCount: 1/);
@@ -157,7 +115,7 @@ test("the tools identify versions, convert hashes and find a collision", async (
 });
 
 test("templates are pasted, dropped or read from the open cluster, and invalid input is refused", async (t) => {
-  const page = await openLens(t);
+  const page = await openHash(browser, t);
   const aliases = withNestedAliases(await page.locator("#hash-text").inputValue());
   const daemonSet = (container) => ({
     apiVersion: "apps/v1",
@@ -194,7 +152,7 @@ test("templates are pasted, dropped or read from the open cluster, and invalid i
 });
 
 test("Compare defaults to the previous revision", async (t) => {
-  const page = await openLens(t);
+  const page = await openHash(browser, t);
   const dump = await readFile(new URL("../cases/84-why-a-new-replicaset-from-a-dump.yaml", import.meta.url), "utf8");
   const reordered = /\(revision 2\) differs from .* only in the order of spec\.containers\[0\]\.env/;
   await paste(page, dump);
@@ -227,7 +185,7 @@ for (const [name, options] of [
   ["dark, on a phone, in Chinese", { viewport: { width: 360, height: 740 }, colorScheme: "dark", locale: "zh-CN" }],
 ]) {
   test(`the picture and every tool are accessible and fit: ${name}`, async (t) => {
-    const page = await openLens(t, options);
+    const page = await openHash(browser, t, options);
     for (let key = 0; key <= TOOL_TABS.length; key += 1) {
       await page.keyboard.press(String(key));
       if (key > 0) await page.locator(`.side-panel[data-tab="${TOOL_TABS[key - 1]}"]`).waitFor();

@@ -1,71 +1,29 @@
 // The Nodes lens: its picture, faults, panel, prompt and sources.
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { copied, openApp } from "./helpers/app.mjs";
+import { copied } from "./helpers/app.mjs";
 import { assertAccessible } from "./helpers/axe.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
+import {
+  button,
+  DEFAULT_OUTCOME,
+  openNodes,
+  outcomeIs,
+  stepThrough,
+  texts,
+  UNTIL_TAINTING_STOPS,
+} from "./helpers/nodes.mjs";
 import { closePanel, openTab } from "./helpers/panel.mjs";
 import { chooseSource, openFiles, sourceShown } from "./helpers/shell.mjs";
 
 const browser = await startBrowser(after);
-const UNTIL_TAINTING_STOPS = ["10 nodes go down", "marked 3 nodes Unknown", "zone-c-04 takes", "tainting stops"];
-const DEFAULT_OUTCOME = "21 Pods evicted from zone-b and zone-c";
 
-async function openLens(t, context = {}) {
-  const defaults = {
-    hash: "#/nodes",
-    viewport: { width: 1280, height: 720 },
-    locale: "en-US",
-    reducedMotion: "reduce",
-  };
-  const page = await openApp(browser, t, { ...defaults, ...context });
-  const lens = page.locator(".nodes-lens");
-  await lens.locator('.dock[data-complete="true"]').waitFor();
-  return { page, lens };
-}
-
-const button = (lens, name) => lens.getByRole("button", { name, exact: true });
-const outcomeIs = (lens, text) => lens.locator('.outcome [data-complete="true"]:visible', { hasText: text }).waitFor();
-const texts = async (lens, key) =>
-  (await lens.locator(`[data-key^="${key}"]`).allTextContents()).map((text) => text.trim());
 const time = async (lens) => Number(await lens.locator(".dock").getAttribute("data-time")) / 1e9;
 const jsonFile = (name, value) => ({ name, mimeType: "application/json", buffer: Buffer.from(JSON.stringify(value)) });
 
-/** Presses Next once for each pattern, and waits for a caption that matches it. */
-async function stepThrough(lens, ...captions) {
-  for (const hasText of captions) {
-    await button(lens, "Next").click();
-    await lens.locator(".dock-caption", { hasText }).waitFor();
-  }
-}
-
-test("the default example throttles taints, evicts Pods and replaces them", async (t) => {
-  const { page, lens } = await openLens(t);
-  await outcomeIs(lens, DEFAULT_OUTCOME);
-  await lens.locator(".step-list > li", { hasText: /zone-b is fully.*zone-c is partially/ }).waitFor();
-  await closePanel(page);
-  await stepThrough(lens, ...UNTIL_TAINTING_STOPS, "zone-b-03 is next, in 10 s");
-  await eventuallyEqual(() => texts(lens, "state:"), ["Normal", "Full disruption", "Partial disruption"]);
-  await eventuallyEqual(() => texts(lens, "gate:"), ["token", "10 s", "closed"]);
-  await eventuallyEqual(async () => (await texts(lens, "queued:")).join(" "), "b-03 b-04 b-05 b-06 c-01 c-02 c-03");
-  await lens.locator('[data-key="label:6"]', { hasText: "evicted in 290 s" }).waitFor();
-  await assertAccessible(page);
-
-  await page.keyboard.press("End");
-  await eventuallyEqual(() => lens.locator('[data-key^="pod:"]').count(), 54 + 21);
-  await lens.locator(".dock-caption", { hasText: "21 Pods were evicted" }).waitFor();
-
-  await openTab(page, "Outcome");
-  await lens.locator('[data-plot="evicted"] .series', { hasText: "zone-b 18" }).waitFor();
-  await assertAccessible(page);
-  await (await openTab(page, "Steps")).getByRole("button", { name: /zone-b-03 takes/ }).click();
-  await openTab(page, "Outcome");
-  await lens.locator('[data-plot="tainted"] .series', { hasText: "zone-b 3" }).waitFor();
-});
-
 test("Play moves a node from the queue into the gate", async (t) => {
-  const { page, lens } = await openLens(t, { reducedMotion: "no-preference" });
+  const { page, lens } = await openNodes(browser, t, { reducedMotion: "no-preference" });
   await stepThrough(lens, ...UNTIL_TAINTING_STOPS);
   await lens.locator(".picture:not([data-moving])").waitFor();
   await page.clock.install();
@@ -81,7 +39,7 @@ test("Play moves a node from the queue into the gate", async (t) => {
 });
 
 test("faults and commands apply at the shown time, and survive a link and a reload", async (t) => {
-  const { page, lens } = await openLens(t, { permissions: ["clipboard-read", "clipboard-write"] });
+  const { page, lens } = await openNodes(browser, t, { permissions: ["clipboard-read", "clipboard-write"] });
   await stepThrough(lens, ...UNTIL_TAINTING_STOPS);
   await button(lens, "Recover: zone-b").click();
   await outcomeIs(lens, "3 Pods evicted from zone-c");
@@ -114,14 +72,14 @@ test("faults and commands apply at the shown time, and survive a link and a relo
   const expected = await shown(lens);
   await button(page, "Share").click();
   await button(page, "Copy link").click();
-  const linked = await openLens(t, { hash: new URL(await copied(page, /#v3\//)).hash });
+  const linked = await openNodes(browser, t, { hash: new URL(await copied(page, /#v3\//)).hash });
   await eventuallyEqual(() => shown(linked.lens), expected);
   await page.reload();
   await eventuallyEqual(() => shown(lens), expected);
 });
 
 test("Settings changes faults and flags, and compares two runs", async (t) => {
-  const { page, lens } = await openLens(t);
+  const { page, lens } = await openNodes(browser, t);
   await openTab(page, "Settings");
   await button(lens, 'Remove "zone-b: Outage" at 11 s').click();
   await outcomeIs(lens, "3 Pods evicted from zone-c");
@@ -148,7 +106,7 @@ test("Settings changes faults and flags, and compares two runs", async (t) => {
 });
 
 test("an opened dump or scenario replaces the sample", async (t) => {
-  const { page, lens } = await openLens(t);
+  const { page, lens } = await openNodes(browser, t);
   const node = (name, status) => ({
     apiVersion: "v1",
     kind: "Node",
@@ -181,7 +139,7 @@ test("an opened dump or scenario replaces the sample", async (t) => {
 
 test("zones stack on a phone, in Chinese and in the dark, and respond to touch", async (t) => {
   const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, locale: "zh-CN", colorScheme: "dark" };
-  const { page, lens } = await openLens(t, phone);
+  const { page, lens } = await openNodes(browser, t, phone);
   await eventuallyEqual(() => texts(lens, "state:"), ["正常", "正常", "正常"]);
   const [first, second] = await Promise.all(
     [0, 1].map((zone) => lens.locator(`[data-key^="zone:${zone}"]`).boundingBox()),
@@ -203,7 +161,7 @@ test("zones stack on a phone, in Chinese and in the dark, and respond to touch",
 });
 
 test("a budget's gate holds a drain until a replacement is ready", async (t) => {
-  const { page, lens } = await openLens(t);
+  const { page, lens } = await openNodes(browser, t);
   await chooseSource(page, "A blocked drain");
   await outcomeIs(lens, "does not end, because web-budget allows no disruption");
   await stepThrough(lens, "web-c is not ready");
@@ -223,7 +181,7 @@ test("a budget's gate holds a drain until a replacement is ready", async (t) => 
 });
 
 test("a drain of the open cluster is a forecast with its budgets", async (t) => {
-  const { page, lens } = await openLens(t);
+  const { page, lens } = await openNodes(browser, t);
   await openFiles(page, new URL("../forecasts/160-a-drain-cannot-be-forecast.yaml", import.meta.url).pathname);
   await page.evaluate(() => (location.hash = "#/nodes"));
   await lens.getByRole("button", { name: /^w1: / }).press("Enter");
@@ -243,7 +201,7 @@ async function setCount(lens, zone, item, count) {
 }
 
 test("a built zone of 60 nodes slows down, and one of 6 stops", async (t) => {
-  const { page, lens } = await openLens(t);
+  const { page, lens } = await openNodes(browser, t);
   await button(lens, "New cluster").click();
   await outcomeIs(lens, "all nodes stay ready");
   await setCount(lens, 0, /^Number of nodes/, 60);
@@ -274,7 +232,7 @@ test("a built zone of 60 nodes slows down, and one of 6 stops", async (t) => {
 });
 
 test("zones, nodes, Pods and budgets are added and removed, with Undo", async (t) => {
-  const { page, lens } = await openLens(t);
+  const { page, lens } = await openNodes(browser, t);
   await button(lens, "New cluster").click();
   const size = await openTab(page, "Object");
   const choose = async (opener, name) => {

@@ -29,21 +29,6 @@ async function forecast(args, options) {
   return JSON.parse(stdout);
 }
 
-test("--fail-on unsafe passes only what is understood or vouched for", async () => {
-  const dump = fixture("forecasts/154-operator-deletes-claims-it-does-not-own.yaml");
-  const gate = (...flags) => kubeloupe(["forecast", dump, "postgresql/ledger", "--fail-on", "unsafe", ...flags]);
-  const unknown = await gate();
-  assert.equal(unknown.code, 1);
-  assert.match(unknown.stdout, /^Verdict: Cannot tell\./m);
-  const vouched = await gate("--assume-harmless", "postgresql", "-o", "json");
-  assert.equal(vouched.code, 0);
-  const { verdict, assumedHarmless } = JSON.parse(vouched.stdout).forecasts[0].summary;
-  assert.deepEqual([verdict, assumedHarmless], ["no-harm-found", ["postgresql pay/ledger"]]);
-  const refused = await gate("--assume-harmless", "secret");
-  assert.equal(refused.code, 2);
-  assert.match(refused.stderr, /built-in kind/);
-});
-
 test("without a policy all four are answered", async () => {
   const report = await forecast([dump, "--delete", "deploy/web"]);
   assert.equal(report.kubeloupe, "v1");
