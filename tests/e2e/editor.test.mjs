@@ -1,6 +1,7 @@
 // The figure editor: from a run or a lesson file to its exports.
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
+import { basename } from "node:path";
 import { after, test } from "node:test";
 import { parse } from "yaml";
 import { copied, openApp } from "./helpers/app.mjs";
@@ -22,6 +23,7 @@ import {
 import { eventuallyEqual } from "./helpers/eventually.mjs";
 import { atPage, player } from "./helpers/lesson.mjs";
 import { openDeletion, openFixture, previewDeletion } from "./helpers/panel.mjs";
+import { sample } from "./helpers/sample.mjs";
 import { chooseMore, download, idle, openPasted } from "./helpers/shell.mjs";
 
 const browser = await startBrowser(after);
@@ -297,16 +299,19 @@ test("a step keeps its event when its neighbours change", async (t) => {
   assert.deepEqual((await stepsOf(page)).at(-1), { at: "removed Pod *", say: "D" });
 });
 
-test("every built-in lesson and incident opens, and exports unchanged", async (t) => {
+test("built-in lessons and incidents open, and export unchanged", async (t) => {
+  const content = new URL("../../content/", import.meta.url);
+  const paths = ["lessons", "incidents"].flatMap((folder) =>
+    readdirSync(new URL(folder, content)).map((name) => `${folder}/${name}`),
+  );
   const page = await openApp(browser, t, { ...CONTEXT, hash: "#/figures" });
-  for (const folder of ["lessons", "incidents"].map((name) => new URL(`../../content/${name}/`, import.meta.url))) {
-    for (const name of readdirSync(folder)) {
-      const text = readFileSync(new URL(name, folder), "utf8");
-      await openInEditor(page, name, text);
-      await eventuallyEqual(() => cards(page).count(), parse(text).lesson.steps?.length ?? 1);
-      for (const card of await cards(page).all()) await card.evaluate((element) => element.click());
-      assert.equal(await exported(page), text, name);
-    }
+  // web/npm/test/lesson-file.test.mjs takes all of them through the editor's reader and writer.
+  for (const path of sample(paths, ["lessons/103-adoption.yaml", "incidents/201-staging.yaml"])) {
+    const [name, text] = [basename(path), readFileSync(new URL(path, content), "utf8")];
+    await openInEditor(page, name, text);
+    await eventuallyEqual(() => cards(page).count(), parse(text).lesson.steps?.length ?? 1);
+    for (const card of await cards(page).all()) await card.evaluate((element) => element.click());
+    assert.equal(await exported(page), text, name);
   }
 });
 

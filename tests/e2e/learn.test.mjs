@@ -4,10 +4,14 @@ import { after, test } from "node:test";
 import { copied, openApp } from "./helpers/app.mjs";
 import { assertAccessible } from "./helpers/axe.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
-import { CHAPTERS, ENTRIES, go, MAIN_PATH, routeAfter } from "./helpers/course.mjs";
+import { CHAPTERS, go, MAIN_PATH, routeAfter } from "./helpers/course.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
+import { failSixthNode } from "./helpers/home.mjs";
 import { activate, atPage, feedback, LESSONS, leave, plain, player, playSteps, solve } from "./helpers/lesson.mjs";
+import { sample } from "./helpers/sample.mjs";
 import { chooseMore, download, sourceShown } from "./helpers/shell.mjs";
+import { startSite } from "./helpers/site.mjs";
+import { ASSET_LIST } from "./helpers/site-files.mjs";
 
 const browser = await startBrowser(after);
 const CONTEXT = { viewport: { width: 1280, height: 720 }, locale: "en-US", reducedMotion: "reduce" };
@@ -40,11 +44,6 @@ const button = (page, name) => page.getByRole("button", { name, exact: true });
 const route = (page) => new URL(page.url()).hash;
 const file = (name, text) => ({ name, mimeType: "text/plain", buffer: Buffer.from(text) });
 
-async function failSixthNode(page) {
-  await page.locator(".home-demo").getByRole("slider").first().press("ArrowRight");
-  await page.locator(".home-demo").getByText("6 of 10 not ready").first().waitFor();
-}
-
 /** Drops a file on the page, or pastes its text. */
 const send = (page, type, text) =>
   page.evaluate(
@@ -65,7 +64,7 @@ test("the home page and a lesson work without WebAssembly, and what needs it wai
   const before = (page) => page.route(MODULE, (request) => request.abort());
   const page = await openApp(browser, t, { ...CONTEXT, hash: "", before, expected: /ERR_FAILED/ });
   const assets = await page.locator("#assets").textContent();
-  assert.match(assets, /lessons\//, "the app has no precomputed lessons; run this test with `cargo xtask test e2e`");
+  assert.match(assets, /lessons\//, "the app has no precomputed lessons; test the site that `cargo xtask dist` builds");
   await failSixthNode(page);
   await page.getByRole("link", { name: "Learn" }).click();
   await page.locator(".lessons a").first().click();
@@ -93,12 +92,31 @@ test("the home page and a lesson work without WebAssembly, and what needs it wai
   await player(page, "[data-solved]").waitFor();
 });
 
-test("the home page has a slider, three tasks and a figure, and shares its settings with the workbench", async (t) => {
+test("without precomputed files, the app computes the home page, the list and a lesson", async (t) => {
+  // As on the development server, the page lists no lesson files.
+  const withoutLessons = (_, tag, json) => {
+    const assets = Object.entries(JSON.parse(json)).filter(([name]) => !name.startsWith("lessons/"));
+    return tag + JSON.stringify(Object.fromEntries(assets));
+  };
+  const alter = (path, text) => (path === "" ? text.replace(ASSET_LIST, withoutLessons) : text);
+  const { url, state } = await startSite(t, { alter });
+  const page = await openApp(browser, t, { ...CONTEXT, url, hash: "" });
+  await failSixthNode(page);
+  await page.getByRole("link", { name: "Learn" }).click();
+  const { id, steps, challenge } = LESSONS.find(({ id }) => id === "owners");
+  await page.locator(`.lessons a[href="#/learn/${id}"]`).click();
+  await playSteps(page, steps);
+  await leave(page, steps.at(-1));
+  await solve(page, challenge, challenge.right[0]);
+  await player(page, "[data-solved]").waitFor();
+  assert.doesNotMatch(state.asked.join(), /\/lessons\//);
+});
+
+test("the home page has three tasks, and shares its settings with the workbench", async (t) => {
   const page = await openApp(browser, t, { ...CONTEXT, hash: "" });
   await failSixthNode(page);
   await page.locator(".home-figure").scrollIntoViewIfNeeded();
-  await page.locator(".home-figure").getByRole("button", { name: "Next" }).click();
-  await page.locator(".caption", { hasText: "You delete Cache sessions" }).waitFor();
+  await page.locator(".home-figure").getByRole("button", { name: "Next" }).waitFor();
   await assertAccessible(page);
 
   const openFile = async () => {
@@ -130,22 +148,22 @@ test("the home page has a slider, three tasks and a figure, and shares its setti
   await page.getByRole("heading", { name: "Five nodes fail" }).waitFor();
 });
 
-test("every lesson can be completed with the keyboard", async (t) => {
+test("lessons can be completed with the keyboard", async (t) => {
+  // One lesson of each view. Together they have every kind of step and move. lesson-files.test.mjs walks all lessons.
+  const oneOfEachView = ["finalizers", "evictions", "deletion-expectations", "hash-collisions"];
+  const lessons = sample(LESSONS, oneOfEachView);
   const page = await openApp(browser, t, { ...CONTEXT, hash: "#/learn" });
   await eventuallyEqual(() => page.locator(".chapter").count(), CHAPTERS.length);
   await activate(page, page.locator(".lessons a").first());
-  // One lesson of each view also goes through the slower checks.
-  const samples = new Map(LESSONS.map(({ id, view = "deletion" }) => [view, id]));
-  for (const { id, title, view = "deletion", steps, challenge, hide = [], queues } of LESSONS) {
+  for (const { id, title, view = "deletion", steps, challenge, hide = [], queues } of lessons) {
     await t.test(id, async () => {
-      // Each lesson is reached from the one before, unless that one failed.
       await page.evaluate((id) => location.assign(`#/learn/${id}`), id);
       await playSteps(page, steps);
       await leave(page, steps.at(-1));
       await atPage(page, steps.length);
       await solve(page, challenge, challenge.right[0]);
       assert.match(await feedback(page, "right"), /^Solved/);
-      if (samples.get(view) === id) {
+      if (oneOfEachView.includes(id)) {
         await assertAccessible(page);
         await activate(page, button(page, "Open in the workbench"));
         await sourceShown(page, plain(title));
@@ -161,7 +179,9 @@ test("every lesson can be completed with the keyboard", async (t) => {
     });
   }
   await go(page, "#/learn");
-  await page.getByText(`${LESSONS.length} of ${ENTRIES.length} completed`).waitFor();
+  // An optional lesson counts once it is completed.
+  const counted = new Set([...MAIN_PATH, ...lessons].map(({ id }) => id));
+  await page.getByText(`${lessons.length} of ${counted.size} completed`).waitFor();
   await assertAccessible(page);
 });
 

@@ -1,60 +1,33 @@
-// The pages of the lessons and incidents, and the search.
+// The pages of the lessons and incidents, and the search. page-files.test.mjs reads the files of all pages.
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { observeLayoutShift } from "../../web/npm/test/helpers/figures.mjs";
 import { APP_URL, openApp } from "./helpers/app.mjs";
 import { assertAccessible } from "./helpers/axe.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
-import { CHAPTERS } from "./helpers/course.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
 import { plain, solve } from "./helpers/lesson.mjs";
+import { INCIDENTS, LESSONS, pathOf, textsOf } from "./helpers/pages.mjs";
+import { sample } from "./helpers/sample.mjs";
 import { openSearch, search, searchMisses } from "./helpers/search.mjs";
 
 const browser = await startBrowser(after);
 const WIDE = { viewport: { width: 1280, height: 720 }, locale: "en-US" };
 const NARROW = { viewport: { width: 390, height: 844 }, locale: "en-US", colorScheme: "dark" };
-const LESSONS = CHAPTERS.slice(0, -1).flatMap(({ lessons }) => lessons);
-const INCIDENTS = CHAPTERS.flatMap(({ incidents }) => incidents);
-/** The public address for which the tested site is built. */
-const SITE_URL = "https://example.com/kubeloupe/";
-const pathOf = ({ id }) => `${id.includes("/") ? "" : "learn/"}${id}/`;
 const fits = (page) => page.evaluate(() => document.documentElement.scrollWidth <= innerWidth);
 
-test("without scripts, every page has its question, its text and no broken link, in both languages", async (t) => {
+test("without scripts, a page has its text and fits a phone, in both languages", async (t) => {
   const page = await openApp(browser, t, { ...NARROW, hash: "", javaScriptEnabled: false });
   await page.getByRole("heading", { name: "Five nodes fail" }).waitFor();
-  const urls = new Set();
-  const sitemap = await (await fetch(`${APP_URL}/sitemap.xml`)).text();
-  for (const [folder, lang] of [
-    ["", "en"],
-    ["zh/", "zh"],
-  ]) {
-    for (const entry of [...LESSONS, ...INCIDENTS]) {
+  for (const [lang, folder] of Object.entries({ en: "", zh: "zh/" })) {
+    for (const entry of sample([...LESSONS, ...INCIDENTS], ["discovery", "template-hash", "incidents/staging"])) {
       await page.goto(`${APP_URL}/${folder}${pathOf(entry)}`);
-      const { answer, seen, check } = entry.page;
-      const question = plain(entry.question[lang]);
-      assert.deepEqual(
-        [await page.title(), await page.locator("h1").textContent()],
-        [`${question} · kubeloupe`, question],
-      );
-      const address = SITE_URL + folder + pathOf(entry);
-      assert.equal(await page.locator("link[rel=canonical]").getAttribute("href"), address);
-      assert.ok(sitemap.includes(`<loc>${address}</loc>`), address);
+      await page.getByRole("heading", { level: 1, name: plain(entry.question[lang]) }).waitFor();
       const text = plain(await page.locator("main").textContent());
-      const captions = entry.steps?.flatMap(({ say, ask, heading = [] }) => [say ?? ask, heading].flat());
-      const texts = captions ? [answer, ...captions, ...Object.values(check)] : [entry.challenge.task];
-      for (const part of [...texts.map((one) => one[lang]), ...seen]) assert.ok(text.includes(plain(part)), part);
-      assert.equal(await page.locator("details[open]").count(), 0);
+      for (const part of textsOf(entry, lang)) assert.ok(text.includes(part), part);
       assert.ok(await fits(page), entry.id);
-      const linked = await page.evaluate(() =>
-        [...document.querySelectorAll("a, link[hreflang], img, [property='og:image']")].map(
-          (one) => new URL(one.href ?? one.src ?? one.content, document.baseURI).href.split("#")[0],
-        ),
-      );
-      for (const url of linked) urls.add(url.replace(SITE_URL, `${APP_URL}/`));
     }
   }
-  for (const url of urls) assert.equal((await fetch(url, { method: "HEAD" })).status, 200, url);
 });
 
 for (const [name, context] of Object.entries({ wide: WIDE, narrow: NARROW })) {
@@ -67,7 +40,8 @@ for (const [name, context] of Object.entries({ wide: WIDE, narrow: NARROW })) {
     };
     const page = await openApp(browser, t, { ...context, hash: "learn/", before });
     await assertAccessible(page);
-    for (const entry of LESSONS) {
+    // These have variants, a switch and a plot.
+    for (const entry of sample(LESSONS, ["cascade", "evictions", "expectations"])) {
       await page.goto(`${APP_URL}/${pathOf(entry)}`);
       for (const figure of await page.locator("figure[data-wide]").all()) {
         await figure.scrollIntoViewIfNeeded();
@@ -116,11 +90,11 @@ test("an incident can be read while the simulator loads, and solved on its page"
   await page.getByText("1 of 3 solved without help").waitFor();
 });
 
-test("each incident's symptom is what its prompt prints", async (t) => {
+test("an incident's symptom is what its prompt prints", async (t) => {
   const page = await openApp(browser, t, { ...WIDE, reducedMotion: "reduce", hash: "incidents/" });
   await assertAccessible(page);
   const words = (text) => text.trim().split(/\s+/).join(" ");
-  for (const incident of INCIDENTS) {
+  for (const incident of sample(INCIDENTS, ["incidents/certificate", "incidents/kernel", "incidents/encoders"])) {
     const [command, ...lines] = incident.page.seen;
     await page.goto(`${APP_URL}/${pathOf(incident)}`);
     await page.locator("button.next:not([aria-disabled=true])").waitFor();

@@ -8,6 +8,7 @@ import { eventuallyEqual } from "./helpers/eventually.mjs";
 import { flick } from "./helpers/flick.mjs";
 import { activate, feedback, plain, player } from "./helpers/lesson.mjs";
 import { fixing, PUZZLES, storeWork } from "./helpers/puzzle-files.mjs";
+import { sample } from "./helpers/sample.mjs";
 
 const CONTEXT = { viewport: { width: 1280, height: 720 }, locale: "en-US", reducedMotion: "reduce", hasTouch: true };
 const LEVELS = PUZZLES.filter(({ goal }) => goal);
@@ -118,7 +119,9 @@ test("the puzzle player", async (t) => {
   }
 
   assert.equal(LEVELS.length, FIXES.length);
-  for (const [index, level] of LEVELS.entries()) {
+  // Together, the fixes of these levels have every kind of edit.
+  for (const level of sample(LEVELS, ["late-finalizer", "second-cleanup"])) {
+    const index = LEVELS.indexOf(level);
     await t.test(`${level.id} is broken and fixed by keyboard`, async () => {
       await visit(level);
       const moves = await followHints();

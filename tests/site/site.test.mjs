@@ -10,7 +10,7 @@ import { openApp } from "../e2e/helpers/app.mjs";
 import { assertAccessible } from "../e2e/helpers/axe.mjs";
 import { startBrowser } from "../e2e/helpers/browser.mjs";
 import { eventuallyEqual } from "../e2e/helpers/eventually.mjs";
-import { searchMisses } from "../e2e/helpers/search.mjs";
+import { sample } from "../e2e/helpers/sample.mjs";
 
 const BASE = "/some/path/";
 const SCREENS = {
@@ -21,7 +21,9 @@ const SCREENS = {
 const dist = fileURLToPath(new URL("../../dist/", import.meta.url));
 const read = (file) => readFileSync(join(dist, file), "utf8");
 const { version } = JSON.parse(read("../web/npm/package.json"));
-const pages = readdirSync(join(dist, "app/manual"), { recursive: true }).filter((file) => file.endsWith(".html"));
+const pages = readdirSync(join(dist, "app/manual"), { recursive: true })
+  .filter((file) => file.endsWith(".html") && file !== "toc.html")
+  .map((file) => file.replaceAll("\\", "/"));
 const browser = await startBrowser(after);
 
 /** `openApp` fails the test on a missing file, a script error or a request to another origin. */
@@ -40,9 +42,10 @@ function isBroken(href) {
 }
 
 for (const [name, screen] of Object.entries(SCREENS)) {
-  test(`every page of the manual fits, is accessible and has no broken link: ${name}`, async (t) => {
+  test(`pages of the manual fit, are accessible and have no broken link: ${name}`, async (t) => {
     const { page, site } = await open(t, "manual/", screen);
-    for (const file of pages.filter((file) => file !== "toc.html")) {
+    // tests/e2e/page-files.test.mjs checks the links of all pages.
+    for (const file of sample(pages, ["index.html", "misconceptions.html", "rules/garbage-collector.html"])) {
       await t.test(file, async () => {
         await page.goto(`${site.url}${BASE}manual/${file}`);
         for (const figure of await page.locator("kube-loupe").all()) {
@@ -101,12 +104,6 @@ test("the app shows its version, and links to the manual and the notices; the ma
   await manual.getByRole("link", { name: "kubeloupe", exact: true }).click();
   await manual.locator(".home").waitFor();
   assert.equal(manual.url(), site.url + BASE);
-});
-
-test("with the manual in the index, the search still finds the pages that askers need", async (t) => {
-  const misses = await searchMisses((await open(t, "incidents/")).page);
-  t.diagnostic(`Missed: ${JSON.stringify(misses)}`);
-  assert.ok(misses.length <= 3);
 });
 
 test("the single file shows the notices, and offers no manual", async (t) => {

@@ -17,6 +17,7 @@ import rehypeStringify from "rehype-stringify";
 import { remark } from "remark";
 import remarkRehype from "remark-rehype";
 import { kubeloupe } from "./helpers/cli.mjs";
+import { attributes, elements } from "./helpers/html.mjs";
 
 const OWNER = await readFile(new URL("../examples/owner.yaml", import.meta.url), "utf8");
 const FAILING = OWNER.replace("fate: deleted", "fate: stuck");
@@ -31,9 +32,6 @@ await writeFile(join(folder, "extra.yaml"), `# One more object\n${OBJECT}`);
 
 const cli = (args, input) => kubeloupe(["figure", ...args.split(" ")], { cwd: folder, input });
 const read = (name) => readFile(join(folder, name), "utf8");
-const attributes = (node) => Object.fromEntries(node.attrs.map(({ name, value }) => [name, value]));
-const elements = (node) =>
-  (node.childNodes ?? []).flatMap((child) => (child.tagName ? [child, ...elements(child)] : []));
 
 test("options select the view, the language and the still", async () => {
   const first = figure(OWNER);

@@ -2,18 +2,12 @@
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
-import { fileURLToPath } from "node:url";
-import { buildSync } from "esbuild";
 import { parse } from "yaml";
+import { importSources } from "./helpers/sources.mjs";
 
-const stdin = {
-  contents: ["lesson-file", "yaml-style", "shorten"].map((name) => `export * from "./${name}.ts";`).join(""),
-  resolveDir: fileURLToPath(new URL("../../../www/site/editor", import.meta.url)),
-};
-const alias = { "kubeloupe-tab-keys": fileURLToPath(new URL("../../../www/tab-keys.json", import.meta.url)) };
-const nodePaths = [fileURLToPath(new URL("../node_modules", import.meta.url))];
-const [{ text }] = buildSync({ stdin, alias, nodePaths, bundle: true, format: "esm", write: false }).outputFiles;
-const { editFile, shorten, toYaml, withText } = await import(`data:text/javascript,${encodeURIComponent(text)}`);
+const { editFile, readFile, shorten, textIn, toYaml, withFirstSteps, withText } = await importSources(
+  ...["lesson-file", "yaml-style", "shorten", "from-workbench"].map((name) => `www/site/editor/${name}.ts`),
+);
 
 const LESSON = `# About the file
 kubeloupe: v1
@@ -26,14 +20,51 @@ lesson:
   challenge: { task: Try it. }
 `;
 const editSteps = (source, change) => editFile(source, ({ lesson }) => change(lesson.steps));
+// The library can move line breaks and anchors between a key and its value.
+const words = (source) => source.split(/\s+/).sort();
+
+test("every built-in lesson and incident is opened as it is, and survives a change and its reversal", () => {
+  for (const folder of ["lessons", "incidents"].map((name) => new URL(`../../../content/${name}/`, import.meta.url))) {
+    for (const name of readdirSync(folder)) {
+      const source = readFileSync(new URL(name, folder), "utf8");
+      const data = parse(source, { merge: true });
+      assert.deepEqual(readFile(source), data, name);
+      assert.equal(
+        withFirstSteps(source, () => assert.fail(`${name} gets generated steps`)),
+        source,
+      );
+
+      const textsOf = ({ lesson }) => [lesson.title, ...(lesson.steps ?? []).map(({ say, ask }) => say ?? ask)];
+      const retype = (text, change) =>
+        editFile(text, (file) => {
+          for (const one of textsOf(file))
+            for (const lang of ["en", "zh-Hans"]) withText(one, lang, change(textIn(one, lang)));
+        });
+      assert.equal(
+        retype(source, (text) => text),
+        source,
+        name,
+      );
+      const changed = retype(source, (text) => `New ${text}`);
+      const expected = textsOf(data).map(({ en, zh }) => ({ en: `New ${en}`, zh: `New ${zh}` }));
+      assert.deepEqual(textsOf(parse(changed)), expected, name);
+      assert.deepEqual(
+        parse(
+          retype(changed, (text) => text.slice("New ".length)),
+          { merge: true },
+        ),
+        data,
+        name,
+      );
+    }
+  }
+});
 
 test("a new caption changes nothing else in each built-in lesson", () => {
   const folder = new URL("../../../content/lessons/", import.meta.url);
   for (const name of readdirSync(folder)) {
     const before = readFileSync(new URL(name, folder), "utf8");
     const after = editSteps(before, ([step]) => withText(step.say ?? step.ask, "en", "New"));
-    // The library can move line breaks and anchors between a key and its value.
-    const words = (source) => source.split(/\s+/).sort();
     const expected = before.replace(/(^ {2}steps:[\s\S]*?(say|ask):\s+en: ).*/m, "$1New");
     assert.deepEqual([words(after), parse(after)], [words(expected), parse(expected)], name);
   }

@@ -6,6 +6,7 @@ import { gzipSync } from "node:zlib";
 import { assertAccessible } from "../../../tests/e2e/helpers/axe.mjs";
 import { startBrowser } from "../../../tests/e2e/helpers/browser.mjs";
 import { eventuallyEqual } from "../../../tests/e2e/helpers/eventually.mjs";
+import { sample } from "../../../tests/e2e/helpers/sample.mjs";
 import { figure } from "../dist/figure.js";
 import { observeLayoutShift } from "./helpers/figures.mjs";
 import { serveSite } from "./helpers/site.mjs";
@@ -167,7 +168,8 @@ test("on a phone, a built-in lesson keeps its caption and Next on screen, and ex
       (file) => prefix + file.replace(/^\d+-|\.yaml$/g, ""),
     ),
   );
-  for (const name of names) {
+  // built-in-frames.test.mjs reads all of them.
+  for (const name of sample(names, ["controller", "template-hash", "incidents/staging"])) {
     const text = await page.locator("kube-loupe").evaluate(async (one, name) => {
       one.setAttribute("lesson", name);
       await one.begin();

@@ -6,6 +6,7 @@ import { gzipSync, inflateSync } from "node:zlib";
 import { assertAccessible } from "../../../tests/e2e/helpers/axe.mjs";
 import { startBrowser } from "../../../tests/e2e/helpers/browser.mjs";
 import { eventuallyEqual } from "../../../tests/e2e/helpers/eventually.mjs";
+import { sample } from "../../../tests/e2e/helpers/sample.mjs";
 import { ARTICLE, observeLayoutShift } from "./helpers/figures.mjs";
 import { serveSite } from "./helpers/site.mjs";
 
@@ -17,7 +18,7 @@ const SAMPLES = {
   behind: "expectations/behind.json",
   "template-hash": "hash/template-hash.yaml",
 };
-const sample = (path) => readFileSync(new URL(`../../../engine/samples/${path}`, import.meta.url), "utf8");
+const readSample = (path) => readFileSync(new URL(`../../../engine/samples/${path}`, import.meta.url), "utf8");
 const frames = async (name, lang = "en") =>
   JSON.parse(inflateSync(Buffer.from((await import(`${DIST}frames/${name}.${lang}.js`)).default, "base64")));
 const click = (scope, name) => scope.getByRole("button", { name, exact: true }).click();
@@ -135,7 +136,9 @@ test("a figure works by keyboard, plays, and follows the site's theme, font and 
   await click(element, "下一步");
   assert.equal(await element.locator(".caption").textContent(), (await frames("foreground", "zh")).frames[3].caption);
 
-  for (const file of readdirSync(new URL("frames", DIST))) {
+  // built-in-frames.test.mjs reads all of them.
+  const files = readdirSync(new URL("frames", DIST));
+  for (const file of sample(files, ["behind.en.js", "budget-drain.zh.js", "orphan-deletion.en.js"])) {
     const [scenario, lang] = file.split(".");
     await replace(element, { controls: "figure", scenario, lang });
     assert.equal(await reported(element, "step")(), 0, file);
@@ -184,7 +187,7 @@ test("a frame file's content is only data, and bad sources are reported with the
 });
 
 test("in every view, precomputed frames equal a live run, and the player continues from the frame", async (t) => {
-  const files = Object.fromEntries(Object.entries(SAMPLES).map(([name, path]) => [`/${name}`, sample(path)]));
+  const files = Object.fromEntries(Object.entries(SAMPLES).map(([name, path]) => [`/${name}`, readSample(path)]));
   const { page, element } = await open(t, { files, reducedMotion: "reduce", expected: /503/ });
   let attempts = 0;
   await page.route("**/player_bg.wasm", async (route) => {
