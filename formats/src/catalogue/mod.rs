@@ -29,12 +29,18 @@ use std::sync::{Mutex, OnceLock, PoisonError};
 macro_rules! tr {
     ($lang:expr, $id:ident $(,)?) => {{
         let _ = crate::messages::$id {};
-        crate::messages::$id::FILE.text_at($lang, crate::messages::$id::INDEX)
+        let lang = $lang;
+        crate::messages::$id::FILE.text_at(lang, $crate::message_index!(lang, $id))
     }};
     ($lang:expr, $id:ident, $($name:ident = $value:expr),+ $(,)?) => {{
         use $crate::catalogue::ToVariable as _;
         let _ = crate::messages::$id { $($name: ()),+ };
-        crate::messages::$id::FILE.format_at($lang, crate::messages::$id::INDEX, &[$((stringify!($name), $value.to_variable())),+])
+        let lang = $lang;
+        crate::messages::$id::FILE.format_at(
+            lang,
+            $crate::message_index!(lang, $id),
+            &[$((stringify!($name), $value.to_variable())),+],
+        )
     }};
 }
 
@@ -52,14 +58,49 @@ macro_rules! tr_parts {
         #[allow(unused_imports)]
         use $crate::catalogue::ToVariable as _;
         let _ = crate::messages::$id { $($slot: (),)* $($name: ()),* };
+        let lang = $lang;
         crate::messages::$id::FILE.pieces_at(
-            $lang,
-            crate::messages::$id::INDEX,
+            lang,
+            $crate::message_index!(lang, $id),
             &[$((stringify!($slot), $content)),*],
             &[$((stringify!($name), $value.to_variable())),*],
         )
     }};
 }
+
+/// The position of a message in its file. `locales/build.rs` declares it as `INDEX`. The build script of earlier releases
+/// does not, and keeps the ids in the file instead, so their messages are looked up by id.
+#[doc(hidden)]
+#[macro_export]
+#[allow(
+    clippy::crate_in_macro_def,
+    reason = "the messages are those of the calling crate"
+)]
+macro_rules! message_index {
+    ($lang:expr, $id:ident) => {{
+        #[allow(unused_imports)]
+        use $crate::catalogue::DefaultIndex as _;
+        // Only one branch is compiled into the program, so a module with positions contains no ids.
+        if const { crate::messages::$id::INDEX == $crate::catalogue::NO_INDEX } {
+            crate::messages::$id::FILE
+                .index_of($lang, stringify!($id))
+                .unwrap_or($crate::catalogue::NO_INDEX)
+        } else {
+            crate::messages::$id::INDEX
+        }
+    }};
+}
+
+#[doc(hidden)]
+pub const NO_INDEX: usize = usize::MAX;
+
+/// Provides `INDEX` for a message that does not declare it. A type's own constant takes precedence over a trait's.
+#[doc(hidden)]
+pub trait DefaultIndex {
+    const INDEX: usize = NO_INDEX;
+}
+
+impl<T> DefaultIndex for T {}
 
 /// The value of a variable in a message.
 #[derive(Clone, Copy, Debug)]
@@ -264,7 +305,8 @@ impl Catalogue {
         })
     }
 
-    fn index_of(&self, lang: Lang, id: &str) -> Option<usize> {
+    #[doc(hidden)]
+    pub fn index_of(&self, lang: Lang, id: &str) -> Option<usize> {
         self.messages(lang).position(|message| message.id.name == id)
     }
 
