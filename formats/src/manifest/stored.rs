@@ -82,7 +82,8 @@ fn pod_from_template(template: &Value, mut fields: Value) -> Value {
     fields
 }
 
-/// Leaves a mapping without the fields of an [`Object`], in which `metadata`, `spec` and `status` are mappings too.
+/// Removes the fields that an [`Object`] stores itself. Afterwards, the manifest is a mapping, and so are its `metadata`,
+/// `spec` and `status` if it has them. Values of any other type are dropped.
 fn remove_object_fields(manifest: &mut Value) {
     let Value::Object(fields) = manifest else {
         return *manifest = json!({});

@@ -103,7 +103,7 @@ export class Canvas {
     const owners = others
       .filter((other) => tree.isWritten(lesson.text, other))
       .map((owner) =>
-        menuItem(tree.word(owner), () => context.editObjects((text) => tree.addOwner(text, object, owner))),
+        menuItem(tree.kindAndName(owner), () => context.editObjects((text) => tree.addOwner(text, object, owner))),
       );
     return [
       menuItem(messages.author_rename(lang), () =>

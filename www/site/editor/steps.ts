@@ -80,18 +80,21 @@ export function moveStep(lesson: Lesson, step: number, event: number | undefined
 
 export function removeStep(lesson: Lesson, step: number): string {
   const { at, nth } = lesson.steps[step] ?? {};
-  const heir = lesson.steps.findIndex(({ slider }, index) => index > step && !slider);
-  const inherits = heir >= 0 && !lesson.errors.has(step) && lesson.steps[heir]?.at === undefined;
+  const nextStep = lesson.steps.findIndex(({ slider }, index) => index > step && !slider);
+  const inherits = nextStep >= 0 && !lesson.errors.has(step) && lesson.steps[nextStep]?.at === undefined;
   const text = editLesson(lesson.text, ({ steps = [] }) => {
-    if (inherits) Object.assign(steps[heir] ?? {}, { at, nth });
+    if (inherits) Object.assign(steps[nextStep] ?? {}, { at, nth });
     steps.splice(step, 1);
   });
-  return inherits ? text : keepPlace(lesson, text, heir, heir - 1, step, undefined);
+  return inherits ? text : keepPlace(lesson, text, nextStep, nextStep - 1, step, undefined);
 }
 
 /**
- * Keeps the step that was at index `before`, and is now at `after`, at its event. The step at `changed` now leaves the
- * search at `event`, or where it started. The author's own `at` stays if it still selects the same event.
+ * After an edit, makes a later step show the same event as before. That step was at index `before`, and is now at `after`.
+ *
+ * A step's `at` is searched for from the previous step's event, so the edit can change what it finds. `changed` is the
+ * index of the edited step, and `event` is the event that it now shows, if any. The author's own `at` stays if it still
+ * selects the same event.
  */
 function keepPlace(
   lesson: Lesson,

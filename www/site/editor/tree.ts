@@ -28,11 +28,11 @@ export function objectOf(subject: string): ObjectName {
   return { kind, name: rest.at(-1) ?? "" };
 }
 
-export const word = ({ kind, name }: ObjectName): string => `${kind}/${name}`;
+export const kindAndName = ({ kind, name }: ObjectName): string => `${kind}/${name}`;
 
 const indentOf = (line = "") => Math.max(0, line.search(/\S/));
 const indexOf = (lines: string[], object: ObjectName) =>
-  lines.findIndex((line) => line.trim().split(/\s/)[0] === word(object));
+  lines.findIndex((line) => line.trim().split(/\s/)[0] === kindAndName(object));
 
 /** Whether the file has the object, instead of a controller creating it. */
 export function isWritten(text: string, object: ObjectName): boolean {
@@ -41,12 +41,15 @@ export function isWritten(text: string, object: ObjectName): boolean {
   return isListed || indexOf(tree.split("\n"), object) >= 0;
 }
 
-/** `lineOf` adds a line for an object that is only under `objects`. */
+/**
+ * Lets `change` edit the lines of the file's `tree`, and returns the new text. `lineOf` returns the index of an object's
+ * line, and first adds that line if the object is only listed under `objects`.
+ */
 function editTree(text: string, change: (lines: string[], lineOf: (object: ObjectName) => number) => void): string {
   return editFile(text, (file) => {
     if (!isShortForm(file) && !file.snapshot) file.controllers ??= DEFAULT_CONTROLLERS;
     const lines = file.tree?.trimEnd().split("\n") ?? [];
-    change(lines, (object) => (indexOf(lines, object) + 1 || lines.push(word(object))) - 1);
+    change(lines, (object) => (indexOf(lines, object) + 1 || lines.push(kindAndName(object))) - 1);
     file.tree = `${lines.join("\n")}\n`;
   });
 }
@@ -89,7 +92,7 @@ export function addOwner(text: string, object: ObjectName, owner: ObjectName): s
       ({ kind, metadata }) => kind === object.kind && metadata?.name === object.name,
     );
     if (indentOf(lines[start]) > 0 || (ownerLine > start && ownerLine < end) || listed?.metadata?.ownerReferences) {
-      lines[start] = withMark(lines[start], `owner=${word(owner)}`);
+      lines[start] = withMark(lines[start], `owner=${kindAndName(owner)}`);
       return;
     }
     const moved = lines.splice(start, end - start);

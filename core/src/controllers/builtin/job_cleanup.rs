@@ -94,8 +94,10 @@ fn has_run(cx: &mut ReconcileContext<'_>, job: &Object) -> bool {
     !cx.is_from_snapshot(job) || cx.fields(job)["status"]["backoff"].is_number()
 }
 
-/// When a finished Job finished (upstream: `jobFinishTime`). If no condition says so, that is when it was first found
-/// finished, or the start for a Job that a snapshot has as finished.
+/// The time at which a Job finished, from its `Complete` or `Failed` condition (upstream: `jobFinishTime`).
+///
+/// If no condition has a time, this is when the controller first saw that the Job had finished. For a Job that had
+/// already finished in the snapshot, it is the start of the simulation.
 fn finish_time(cx: &mut ReconcileContext<'_>, job: &Object) -> Time {
     let fields = cx.fields(job);
     let stated_time = json_array(&fields["status"]["conditions"])

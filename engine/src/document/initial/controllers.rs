@@ -97,7 +97,8 @@ impl InitialState {
         self.replace(index, &manifest, true).map(|()| true)
     }
 
-    /// Runs exactly these controllers, which need other fields of the objects.
+    /// Enables exactly these controllers. Each object is read again, because it keeps only the fields that the enabled
+    /// controllers use.
     pub(super) fn select_controllers(&mut self, controllers: ControllerSet) -> Result<(), Rejection> {
         self.config.select(controllers, false);
         (0..self.objects.len()).try_for_each(|index| {

@@ -82,7 +82,8 @@ impl InitialState {
         let documents = scenario["objects"].as_array().map_or(&[][..], Vec::as_slice);
         let (mut trial, objects) = (self.cluster.clone(), self.objects.iter().map(AsRef::as_ref));
         manifest::keep(&mut trial, objects.clone(), documents.into());
-        // An object that is no more than a dump's stays one of a dump.
+        // Objects from a dump stay filtered. An object keeps its whole manifest only if it was drawn, or if the file
+        // has fields that the reader of dumps would have skipped.
         let whole = Vec::from_iter(objects.filter(|object| {
             self.is_drawn(object) || manifest::has_unread_fields(&trial, self.epoch, object)
         }));

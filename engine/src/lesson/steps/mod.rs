@@ -284,8 +284,9 @@ impl Resolver<'_> {
                 continue;
             }
             let (mut variant, mut moments) = self.advance_cursors(&field, spec, &mut state.cursors)?;
-            // After a command, a caption shows the outcome, unless it is the command's own and more captions follow, or
-            // a later one names a moment.
+            // After a command, a step without `at` needs a moment. The step that has the command shows the request if it
+            // asks a question or if a step without a command follows. Otherwise it shows the outcome. A later caption
+            // shows the outcome too, unless a step between it and the next command has an `at`.
             let is_last = specs[index + 1..]
                 .iter()
                 .take_while(|later| !later.has_command())

@@ -24,7 +24,10 @@ export class Stage extends ControlPicture {
   readonly #host: HTMLElement;
   readonly #emit: (event: StageEvent) => void;
   readonly #resized: ResizeObserver;
-  /** Starts a line from the selected control. It outlives the rings, because a finger can be on it. */
+  /**
+   * The handle from which the user drags a line, beside the selected control. It is kept when the selection rings are
+   * redrawn, because replacing it would end a touch that is in progress.
+   */
   readonly #handle = createSvg("g", { class: "handle" });
   #handleSource: Element | undefined;
   /** The drawing in which a dragged control is in its place. */

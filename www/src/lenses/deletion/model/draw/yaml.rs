@@ -11,7 +11,7 @@ pub(super) fn emit(value: &Value, indent: usize, text: &mut String) {
         Value::Object(fields) if !fields.is_empty() => {
             for (key, value) in in_order(fields) {
                 let _ = write!(text, "{pad}{}:", scalar(key));
-                after(value, indent, text);
+                emit_field_value(value, indent, text);
             }
         }
         Value::Array(elements) if !elements.is_empty() => {
@@ -30,7 +30,8 @@ pub(super) fn emit(value: &Value, indent: usize, text: &mut String) {
     }
 }
 
-fn after(value: &Value, indent: usize, text: &mut String) {
+/// Writes the value that follows `key:`, either on the same line or as a block below it.
+fn emit_field_value(value: &Value, indent: usize, text: &mut String) {
     let is_block = matches!(value, Value::Object(fields) if !fields.is_empty())
         || matches!(value, Value::Array(elements) if !elements.is_empty());
     if is_block {
