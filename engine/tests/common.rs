@@ -13,6 +13,12 @@ pub(crate) fn source(text: &str) -> Source<'_> {
     }
 }
 
+/// Every `stride`th item, or all of them under `cargo xtask release`.
+pub(crate) fn sample<T>(items: impl IntoIterator<Item = T>, stride: usize) -> impl Iterator<Item = T> {
+    let is_exhaustive = std::env::var_os("KUBELOUPE_EXHAUSTIVE").is_some();
+    items.into_iter().step_by(if is_exhaustive { 1 } else { stride })
+}
+
 /// Plays a built-in example in the view that it was written for.
 pub(crate) fn example_story(name: &str) -> Story {
     let example = Example::find(name).unwrap();

@@ -1,11 +1,12 @@
 //! Lessons that must not be misread in silence: too much work, unreadable sections, and events of another view.
 
-use crate::common::source;
+use crate::common::{sample, source};
 use crate::lesson_scenes::{compile, job_lesson, read_script, warnings};
 use expect_test::expect;
 use kubeloupe_engine::lesson::{Script, is_lesson, review};
 use kubeloupe_formats::Source;
 use kubeloupe_formats::text::Lang::En;
+use std::collections::BTreeSet;
 use std::fs;
 
 /// A StatefulSet's node fails. The `lesson` section is open for more fields.
@@ -90,8 +91,9 @@ fn a_lesson_that_needs_too_much_simulation_is_refused() {
 #[test]
 fn shipped_lessons_use_at_most_a_quarter_of_the_budget() {
     for folder in ["lessons", "incidents"] {
-        for entry in fs::read_dir(format!("{}/../content/{folder}", env!("CARGO_MANIFEST_DIR"))).unwrap() {
-            let path = entry.unwrap().path();
+        let entries = fs::read_dir(format!("{}/../content/{folder}", env!("CARGO_MANIFEST_DIR"))).unwrap();
+        let paths = BTreeSet::from_iter(entries.map(|entry| entry.unwrap().path()));
+        for path in sample(paths, 6) {
             let percent = read_script(&fs::read_to_string(&path).unwrap())
                 .budget_percent()
                 .unwrap();

@@ -1,7 +1,7 @@
 //! A built-in lesson must teach what happens in any cluster, not what happens in one run. This test runs each file
 //! again with a later start, other UIDs, and both orders of the race for a zone's last taint.
 
-use crate::common::source;
+use crate::common::{sample, source};
 use crate::lesson_scenes::{array_items, plain_text};
 use kubeloupe_core::object::Duration;
 use kubeloupe_engine::lesson::Script;
@@ -221,7 +221,8 @@ fn problems_of(text: &str) -> Vec<String> {
     let races = races(&original["lesson"]["steps"], "lesson.steps");
     let has_nodes = array_items(&original["controllers"]).any(|name| name == "nodelifecycle");
     // Without the node controllers, nothing races and nothing depends on the kubelets' schedules.
-    for (shift_ms, taints_first) in VARIATIONS.into_iter().step_by(if has_nodes { 1 } else { 3 }) {
+    let variations = VARIATIONS.into_iter().step_by(if has_nodes { 1 } else { 3 });
+    for (shift_ms, taints_first) in sample(variations, VARIATIONS.len()) {
         let (mut file, tolerance_ms) = (original.clone(), if has_nodes { KUBELET_PERIOD_MS } else { 0 });
         Variation {
             shift_ms,

@@ -1,7 +1,7 @@
 //! Tests of Check: the hazards, the verdicts on programs that only look right, and the replay of a fix.
 
 use super::levels::failed_checks;
-use super::{built_in_puzzles, puzzle_text, read_level, source, split_lines};
+use super::{built_in_puzzles, puzzle_text, read_level, sample, source, split_lines};
 use crate::failure::Failure;
 use crate::game::Game;
 use crate::level::Level;
@@ -178,7 +178,7 @@ fn an_idle_line_changes_no_verdict() {
         statement: Statement::Get(ReadSource::Cache),
         nested: false,
     };
-    for text in built_in_puzzles() {
+    for text in sample(built_in_puzzles(), 5) {
         let level = read_level(&text);
         let wrong_fixes = level
             .wrong_fixes

@@ -21,6 +21,12 @@ fn built_in_puzzles() -> Vec<String> {
         .collect()
 }
 
+/// Every `stride`th item, or all of them under `cargo xtask release`.
+fn sample<T>(items: impl IntoIterator<Item = T>, stride: usize) -> impl Iterator<Item = T> {
+    let is_exhaustive = std::env::var_os("KUBELOUPE_EXHAUSTIVE").is_some();
+    items.into_iter().step_by(if is_exhaustive { 1 } else { stride })
+}
+
 /// The text of the built-in puzzle with this number.
 fn puzzle_text(number: usize) -> String {
     built_in_puzzles().swap_remove(number - 1)

@@ -188,8 +188,15 @@ fn assert_merging_changes_nothing(level: &Rc<Level>, program: &Program, depth: u
 #[test]
 fn merging_states_changes_no_result_in_the_levels() {
     // Each depth covers the level's shortest failing sequence of moves.
-    for (text, depth) in built_in_puzzles().iter().zip([8, 8, 10, 14, 10, 9, 8, 8]) {
+    let (puzzles, depths) = (built_in_puzzles(), [8, 8, 10, 14, 10, 9, 8, 8, 8, 8]);
+    assert_eq!(puzzles.len(), depths.len(), "each puzzle needs a depth");
+    for (text, depth) in puzzles.iter().zip(depths) {
         let level = read_level(text);
+        let shortest_length = new_search(&level, &level.program).finish().moves.len();
+        assert!(
+            shortest_length <= depth,
+            "a depth of {depth} misses a failure after {shortest_length} moves"
+        );
         assert_merging_changes_nothing(&level, &level.program, depth);
         assert_merging_changes_nothing(&level, &level.fixes[0], 8);
     }

@@ -1,6 +1,7 @@
 //! Less input never gives a better verdict, and more targets never hide a warning.
 
 use super::*;
+use crate::support::sample;
 use kubeloupe_core::Set;
 
 /// A recorded cluster, with the deletions and drains that were recorded on it.
@@ -80,7 +81,8 @@ fn dropping_a_kind_never_improves_a_verdict() {
             .iter()
             .map(|case| (case, severity(&summary(&whole, case).expect(case))));
         let severities = Vec::from_iter(severities.filter(|(_, severity)| *severity > 0));
-        for kind in Set::from_iter(recording.objects.iter().map(|object| text(&object["kind"]))) {
+        let kinds = Set::from_iter(recording.objects.iter().map(|object| text(&object["kind"])));
+        for kind in sample(kinds, 6) {
             let part = recording.without(kind);
             for &(case, expected) in &severities {
                 if summary(&part, case).is_some_and(|summary| severity(&summary) < expected) {

@@ -33,3 +33,9 @@ pub(crate) fn gzip(bytes: &[u8]) -> Vec<u8> {
     encoder.write_all(bytes).expect("writing to memory cannot fail");
     encoder.finish().expect("writing to memory cannot fail")
 }
+
+/// Every `stride`th item, or all of them under `cargo xtask release`.
+pub(crate) fn sample<T>(items: impl IntoIterator<Item = T>, stride: usize) -> impl Iterator<Item = T> {
+    let is_exhaustive = std::env::var_os("KUBELOUPE_EXHAUSTIVE").is_some();
+    items.into_iter().step_by(if is_exhaustive { 1 } else { stride })
+}
