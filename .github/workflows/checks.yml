@@ -6,9 +6,14 @@ on:
     branches-ignore: [main]
   pull_request:
   workflow_call:
+    inputs:
+      release:
+        description: Runs every stage of `cargo xtask release`, instead of `.ci/run`.
+        type: boolean
+        default: false
 
 concurrency:
-  group: checks-${{ github.ref }}
+  group: checks-${{ github.workflow }}-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 permissions: {}
@@ -20,8 +25,10 @@ env:
 
 jobs:
   checks:
+    # The push has already checked a pull request from a branch of this repository.
+    if: github.event_name != 'pull_request' || github.event.pull_request.head.repo.full_name != github.repository
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: ${{ inputs.release && 180 || 90 }}
     permissions:
       contents: read
     env:
@@ -38,5 +45,7 @@ jobs:
           python-version: "3.11"
       - uses: ./.github/actions/setup
       - uses: Swatinem/rust-cache@c19371144df3bb44fab255c43d04cbc2ab54d1c4 # v2.9.1
-      - run: cargo xtask test
-      - run: cargo xtask release
+      - if: ${{ !inputs.release }}
+        run: bash .ci/run
+      - if: inputs.release
+        run: cargo xtask release

@@ -48,6 +48,8 @@ jobs:
     permissions:
       contents: read
     uses: ./.github/workflows/checks.yml
+    with:
+      release: true
 
   npm:
     needs: [build, checks]

@@ -13,6 +13,13 @@ env:
   CARGO_PROFILE_DEV_DEBUG: "false"
 
 jobs:
+  release:
+    permissions:
+      contents: read
+    uses: ./.github/workflows/checks.yml
+    with:
+      release: true
+
   conformance:
     runs-on: ubuntu-24.04
     timeout-minutes: 240

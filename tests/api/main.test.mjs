@@ -1,4 +1,4 @@
-// Runs the checker on small crates. `cargo xtask release api` builds it and sets KUBELOUPE_API_CHECKER.
+// Runs the checker on small crates. `cargo xtask test api` builds it and sets KUBELOUPE_API_CHECKER.
 import assert from "node:assert/strict";
 import { execFileSync, spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
@@ -70,4 +70,11 @@ test("changed types of parameters, results, fields and constants are rejected, e
   const { rejected, unhidden } = check(t, source("A", ""), source("B", "#[doc(hidden)]"));
   assert.deepEqual(rejected, ["C", "E::V::0", "S::field", "S::result()", "parameter()"]);
   assert.doesNotMatch(unhidden, /doc\(hidden\)/);
+});
+
+test("removed items are rejected, unless they were hidden or have an alias", (t) => {
+  const released =
+    "pub fn removed() {} pub fn renamed() {} #[doc(hidden)] pub fn hidden() {} pub struct S { pub a: u8 }";
+  const current = "pub fn other() {} #[doc(hidden)] pub use other as renamed; pub struct S { a: u8 }";
+  assert.deepEqual(check(t, released, current).rejected, ["S::a", "removed()"]);
 });

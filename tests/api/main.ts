@@ -1,4 +1,5 @@
-// The API checks that cargo-semver-checks lacks: `main.ts CURRENT RELEASE…`, each a folder of rustdoc JSON.
+// Compares the paths and signatures of the public API with those of releases:
+// `main.ts CURRENT RELEASE…`, each a folder of rustdoc JSON.
 //
 // It also writes CURRENT/unhidden, a copy without `#[doc(hidden)]`. cargo-semver-checks skips hidden items, but a
 // released item must keep working after it is hidden.
@@ -67,6 +68,12 @@ function signature({ crate, item, parent }: Export, rename: (definition: string)
   });
 }
 
+function removedPaths(current: Exports, release: Exports, name: string): string[] {
+  return [...release]
+    .filter(([path, { hidden }]) => !hidden && !current.has(path))
+    .map(([path]) => `${path} is in ${name}, and has been removed. Restore it, or leave an alias.`);
+}
+
 function changedSignatures(current: Exports, release: Exports, name: string): string[] {
   const pairs = [...release].flatMap(([path, before]) => {
     const after = current.get(path);
@@ -98,6 +105,7 @@ const current = exportsOf(crates.values());
 const releases = new Map(releaseFolders.map((folder) => [basename(folder), exportsOf(readCrates(folder).values())]));
 const problems = [
   ...newExhaustiveTypes(current, [...releases.values()]),
+  ...[...releases].flatMap(([name, release]) => removedPaths(current, release, name)),
   ...[...releases].flatMap(([name, release]) => changedSignatures(current, release, name)),
 ];
 writeUnhidden(crates, join(currentFolder, "unhidden"));

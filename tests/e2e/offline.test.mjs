@@ -21,7 +21,7 @@ const file = (name, content) => ({ name, mimeType: "application/octet-stream", b
 
 /** Only the hosted build has an offline cache. The development server does not. */
 const isHosted = async () => /const FILES/.test(await (await fetch(`${APP_URL}/offline.js`)).text());
-const NEEDS_HOSTED = "the app has no offline cache; run this test with `cargo xtask test e2e`";
+const NEEDS_HOSTED = "the app has no offline cache; run this test with `cargo xtask test tests/e2e/offline.test.mjs`";
 
 const cachedFiles = (page) =>
   page.evaluate(async () => {

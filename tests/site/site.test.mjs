@@ -23,6 +23,7 @@ const read = (file) => readFileSync(join(dist, file), "utf8");
 const { version } = JSON.parse(read("../web/npm/package.json"));
 const pages = readdirSync(join(dist, "app/manual"), { recursive: true })
   .filter((file) => file.endsWith(".html") && file !== "toc.html")
+  .filter((file) => !read(`app/manual/${file}`).includes('http-equiv="refresh"'))
   .map((file) => file.replaceAll("\\", "/"));
 const browser = await startBrowser(after);
 
@@ -84,6 +85,12 @@ for (const [name, screen] of Object.entries(SCREENS)) {
     await figure.getByRole("textbox", { name: "Simulated kubectl command" }).waitFor();
   });
 }
+
+test("the address of a page that has moved leads to its section", async (t) => {
+  const { page } = await open(t, "manual/embedding.html#make-a-course");
+  await page.waitForURL(/manual\/embed\.html#make-a-course$/);
+  await page.getByRole("heading", { name: "Make a course" }).waitFor();
+});
 
 test("the app shows its version, and links to the manual and the notices; the manual links back", async (t) => {
   const { page, site } = await open(t, "");

@@ -4,18 +4,7 @@
 //
 // `node build.mjs FOLDER` bundles only the CLI into that folder, from the modules in FOLDER/wasm.
 import { execFileSync } from "node:child_process";
-import { createHash } from "node:crypto";
-import {
-  copyFileSync,
-  cpSync,
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from "node:fs";
+import { copyFileSync, cpSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { deflateSync } from "node:zlib";
@@ -26,6 +15,9 @@ const folder = fileURLToPath(new URL(".", import.meta.url));
 const [cliFolder] = process.argv.slice(2);
 const outdir = cliFolder ?? join(folder, "dist");
 const manifest = JSON.parse(readFileSync(new URL("package.json", import.meta.url), "utf8"));
+
+/** Whether a built-in lesson or figure is compiled. `cargo xtask test` names a sample of them. */
+const isBuilt = (name) => !process.env.KUBELOUPE_SAMPLE || process.env.KUBELOUPE_SAMPLE.split(" ").includes(name);
 
 const sources = (targets) =>
   [...new Set(targets)]
@@ -105,7 +97,7 @@ async function buildLibrary() {
   cpSync(join(folder, "src/site"), join(folder, "dist/site"), { recursive: true });
   // The element lists the built-in figures, which this entry point draws.
   const { figure } = await import("./dist/figure.js");
-  writeElementData(writeFrames(figure), writeLessons(figure));
+  writeElementData(writeFrames(figure), writeLessons());
   const others = exported.filter((source) => source !== "src/define.ts");
   await build({ ...lazy, entryPoints: others, platform: "neutral" });
   // Readers of a page download these.
@@ -190,41 +182,38 @@ function writeFrames(figure) {
   const out = join(folder, "dist/frames");
   rmSync(out, { recursive: true, force: true });
   mkdirSync(out);
-  return builtInFigures.map(([name, { text, lens = "" }]) => {
-    const styles = ["en", "zh"].map((lang) => {
-      const { frames, attributes } = figure(text, { name, lens, lang });
-      writeFileSync(join(out, `${name}.${lang}.js`), deflatedModule(frames));
-      return attributes.style;
+  return builtInFigures
+    .filter(([name]) => isBuilt(name))
+    .map(([name, { text, lens = "" }]) => {
+      const styles = ["en", "zh"].map((lang) => {
+        const { frames, attributes } = figure(text, { name, lens, lang });
+        writeFileSync(join(out, `${name}.${lang}.js`), deflatedModule(frames));
+        return attributes.style;
+      });
+      return { name, lens, styles };
     });
-    return { name, lens, styles };
-  });
 }
 
-/** Writes each built-in lesson and incident as a module, unless it exists for this engine and text. Returns their ids. */
-function writeLessons(figure) {
+/** Writes each built-in lesson and incident as a module, from its frame files in `wasm/lessons`. Returns their ids. */
+function writeLessons() {
   const out = join(folder, "dist/lessons");
-  const files = Object.entries({ lessons: "", incidents: "incidents/" }).flatMap(([directory, prefix]) =>
+  rmSync(out, { recursive: true, force: true });
+  mkdirSync(out);
+  return Object.entries({ lessons: "", incidents: "incidents/" }).flatMap(([directory, prefix]) =>
     readdirSync(join(folder, "../../content", directory))
       .filter((file) => file.endsWith(".yaml"))
-      .map((file) => [prefix + file.replace(/^\d+-|\.yaml$/g, ""), join(folder, "../../content", directory, file)]),
+      .map((file) => [file.replace(/^\d+-|\.yaml$/g, ""), file])
+      .filter(([name]) => isBuilt(prefix + name))
+      .map(([name, file]) => {
+        for (const [lang, tag] of Object.entries({ en: "en", zh: "zh-Hans" })) {
+          const frames = JSON.parse(readFileSync(join(folder, `dist/wasm/lessons/${name}.${tag}.json`), "utf8"));
+          // The player shows the source, so it gets the YAML that the author wrote.
+          frames.source.text = readFileSync(join(folder, "../../content", directory, file), "utf8");
+          writeFileSync(join(out, `${name}.${lang}.js`), deflatedModule(JSON.stringify(frames)));
+        }
+        return prefix + name;
+      }),
   );
-  const engine = createHash("sha256");
-  for (const input of ["figure.js", "wasm/player_bg.wasm"]) engine.update(readFileSync(join(folder, "dist", input)));
-  mkdirSync(out, { recursive: true });
-  const names = files.map(([name, file]) => {
-    const text = readFileSync(file, "utf8");
-    const stamp = `// ${engine.copy().update(text).digest("hex")}\n`;
-    for (const lang of ["en", "zh"]) {
-      const path = join(out, `${basename(name)}.${lang}.js`);
-      if (existsSync(path) && readFileSync(path, "utf8").startsWith(stamp)) continue;
-      writeFileSync(path, stamp + deflatedModule(figure(text, { name, lang }).frames));
-    }
-    return name;
-  });
-  for (const file of readdirSync(out)) {
-    if (!names.some((name) => basename(name) === file.split(".")[0])) rmSync(join(out, file));
-  }
-  return names;
 }
 
 function minifyCss(css) {

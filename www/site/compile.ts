@@ -17,6 +17,7 @@ export type BuiltInList = ({ id: string } & Record<"title" | "question", Record<
 /** The space for the picture on a phone and at 1280x720, in pixels. The player scales it to other windows. */
 export const LESSON_STAGES = { narrow: { width: 366, height: 420 }, wide: { width: 900, height: 560 } };
 const HOME_STAGES = { narrow: { width: 344 }, wide: { width: 700 } };
+export const stagesOf = (id: string): Record<Layout, object> => (isHomeFigure(id) ? HOME_STAGES : LESSON_STAGES);
 
 export const fileName = (id: string, lang: Language, layout: Layout): string => `lessons/${id}.${lang}.${layout}.json`;
 /** The name of the file that also has the values of a lesson's sliders. */
@@ -25,7 +26,7 @@ export const valuesFileName = (name: string): string => name.replace(/json$/, "v
 export function compileBuiltIn(module: Module, id: string, source: string, lang: Language, layout: Layout): string {
   const figure = new module.FigureHandle(id, source, "", lang, () => "");
   try {
-    return draw(figure, layout, isHomeFigure(id) ? HOME_STAGES : LESSON_STAGES);
+    return draw(figure, layout, stagesOf(id));
   } finally {
     figure.free();
   }

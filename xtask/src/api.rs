@@ -9,6 +9,7 @@ use std::{
 use crate::{
     TaskResult, files, npm,
     process::{self, print_status},
+    releases::{self, LIBRARIES},
     suite, tools,
     workspace::Workspace,
 };
@@ -18,25 +19,18 @@ pub(crate) const SUITE_FOLDER: &str = "tests/api";
 const SEMVER_CHECKS: &str = "cargo-semver-checks";
 const SEMVER_CHECKS_VERSION: &str = "0.51.0";
 
-/// The folders of the library crates. Each package is named `kubeloupe-FOLDER`.
-const LIBRARIES: [&str; 4] = ["core", "yaml", "formats", "engine"];
-
-/// The commit of each release whose API must still be supported.
-const RELEASE_COMMITS: [&str; 4] = ["0a554b4", "ff55295", "b0935944", "7947a94d"];
-
-/// Installs cargo-semver-checks and documents the releases, which [`check`] then reuses.
-pub(crate) fn prepare(workspace: &Workspace) -> TaskResult {
-    tools::install_cargo_tool(workspace, SEMVER_CHECKS, SEMVER_CHECKS_VERSION)?;
-    RELEASE_COMMITS
-        .iter()
-        .try_for_each(|commit| release_api_folder(workspace, commit).map(drop))
-}
-
-pub(crate) fn check(workspace: &Workspace) -> TaskResult {
-    let work_folder = workspace.target_dir().join("api");
-    let current_folder = work_folder.join("current");
+/// Compares paths and signatures with the latest release. If `is_exhaustive`, it compares them with every release, and
+/// also runs cargo-semver-checks, which takes minutes to compile.
+pub(crate) fn check(workspace: &Workspace, is_exhaustive: bool) -> TaskResult {
+    let first = if is_exhaustive {
+        0
+    } else {
+        releases::COMMITS.len() - 1
+    };
+    let commits = &releases::COMMITS[first..];
+    let current_folder = workspace.target_dir().join("api/current");
     generate_rustdoc_json(workspace, workspace.root(), &current_folder)?;
-    let release_folders = RELEASE_COMMITS
+    let release_folders = commits
         .iter()
         .map(|commit| release_api_folder(workspace, commit))
         .collect::<TaskResult<Vec<_>>>()?;
@@ -54,9 +48,12 @@ pub(crate) fn check(workspace: &Workspace) -> TaskResult {
             .arg(&current_folder)
             .args(&release_folders),
     )?;
+    if !is_exhaustive {
+        return Ok(());
+    }
 
     let semver_checks = tools::install_cargo_tool(workspace, SEMVER_CHECKS, SEMVER_CHECKS_VERSION)?;
-    for (commit, release_folder) in RELEASE_COMMITS.iter().zip(&release_folders) {
+    for (commit, release_folder) in commits.iter().zip(&release_folders) {
         for baseline in files::list(release_folder)? {
             let file = baseline.file_name().unwrap_or_default();
             print_status("Comparing", &format!("{} with {commit}", file.display()));
@@ -86,22 +83,11 @@ fn release_api_folder(workspace: &Workspace, commit: &str) -> TaskResult<PathBuf
         return Ok(folder);
     }
     print_status("Documenting", &format!("release {commit}"));
-    // Unpack the sources outside the checkout, so that cargo does not treat them as part of the workspace.
-    let sources = std::env::temp_dir().join(format!("kubeloupe-{commit}-{}", std::process::id()));
-    files::recreate_folder(&sources)?;
-    let archive = sources.join("sources.tar");
-    process::run(
-        Command::new("git")
-            .args(["archive", commit, "--output"])
-            .arg(&archive)
-            .current_dir(workspace.root()),
-    )
-    .map_err(|error| format!("{error}; in a shallow clone, run `git fetch --unshallow` first"))?;
-    process::run(Command::new("tar").arg("-xf").arg(&archive).current_dir(&sources))?;
     let partial_folder = work_folder.join("partial");
-    generate_rustdoc_json(workspace, &sources, &partial_folder)?;
-    fs::remove_dir_all(&sources)
-        .and_then(|()| fs::rename(&partial_folder, &folder))
+    releases::with_sources(workspace, commit, |sources| {
+        generate_rustdoc_json(workspace, sources, &partial_folder)
+    })?;
+    fs::rename(&partial_folder, &folder)
         .map_err(|error| format!("cannot store the API of {commit}: {error}"))?;
     Ok(folder)
 }

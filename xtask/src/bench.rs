@@ -69,21 +69,21 @@ pub(crate) fn run(workspace: &Workspace, options: &[&str]) -> TaskResult {
     }
     for section in [COURSE_SECTION, EDITOR_SECTION, FIGURES_SECTION] {
         if names.contains(&section) {
-            dist::build_app_and_tarball(workspace)?;
+            dist::build_app(workspace)?;
             run_in_browser(workspace, section)?;
         }
     }
     if names.contains(&MOTION_SECTION) {
-        dist::build_app_and_tarball(workspace)?;
+        dist::build_app(workspace)?;
         run_in_browser(workspace, MOTION_SECTION)?;
     }
     // The puzzles run by default, but not with `--dist`, which names a build of the npm package without the app.
     if names.contains(&PUZZLES_SECTION) || options.is_empty() {
-        dist::build_app_and_tarball(workspace)?;
+        dist::build_app(workspace)?;
         run_in_browser(workspace, PUZZLES_SECTION)?;
     }
     if names.contains(&TAB_SECTION) {
-        dist::build_app_and_tarball(workspace)?;
+        dist::build_app(workspace)?;
         npm::install(&workspace.browser_tests_dir())?;
         chromium::find_or_install()?;
         run_in_node(

@@ -40,7 +40,7 @@ fn build(workspace: &Workspace, out: &Path) -> TaskResult {
     npm::install_bundler(&package)?;
     let bindings = modules::build_all(workspace, Profile::Quick)?;
     files::recreate_folder(&out.join("wasm"))?;
-    site::write_modules(workspace, &bindings, &out.join("wasm"))?;
+    site::write_modules(workspace, &bindings.folder, &out.join("wasm"))?;
     process::run_quietly(
         Command::new(npm::find_node()?)
             .arg(package.join("build.mjs"))

@@ -1,12 +1,28 @@
+use std::path::PathBuf;
+
 use crate::{modules::Profile, workspace::Workspace};
 
-/// The settings that all stages of `cargo xtask test` or `cargo xtask release` share.
+/// The environment variable that makes a sampled test cover every case.
+pub(crate) const EXHAUSTIVE_VARIABLE: &str = "KUBELOUPE_EXHAUSTIVE";
+
+/// The settings that all stages of one command share.
 pub(crate) struct Context<'a> {
     pub(crate) workspace: &'a Workspace,
     /// Runs only the tests whose names contain one of these. If empty, runs all tests.
     pub(crate) test_names: Vec<&'a str>,
-    /// The build profile that the `node` and `e2e` stages test.
+    /// Runs only these files of Node's test runner. If empty, runs all files.
+    pub(crate) test_files: Vec<PathBuf>,
+    /// The build that the `node` and `e2e` stages test.
     pub(crate) profile: Profile,
     /// Whether the `cargo` stage is selected, in which case the `clippy` stage shares its build.
     pub(crate) runs_native_tests: bool,
+    /// Whether tests and checks cover every case instead of a sample.
+    pub(crate) is_exhaustive: bool,
+}
+
+impl Context<'_> {
+    /// The environment of a test runner.
+    pub(crate) fn variables(&self) -> Option<(&'static str, &'static str)> {
+        self.is_exhaustive.then_some((EXHAUSTIVE_VARIABLE, "1"))
+    }
 }

@@ -7,8 +7,10 @@ use std::{
 };
 
 use crate::{
-    TaskResult, files, lessons, manual,
-    modules::{self, Profile},
+    TaskResult, files,
+    lessons::{self, Use},
+    manual,
+    modules::{self, Bindings, Profile},
     npm, pages,
     process::{self, print_status},
     site::{self, FileNaming},
@@ -16,6 +18,9 @@ use crate::{
     workspace::Workspace,
 };
 
+pub(crate) const SITE: &str = "dist/app";
+/// The public address that the browser tests expect in canonical links.
+pub(crate) const TESTED_SITE_URL: &str = "https://example.com/kubeloupe";
 const SINGLE_FILE_APP: &str = "dist/kubeloupe.html";
 /// The licences of the third-party code that is shipped.
 const NOTICES: &str = "THIRD-PARTY-NOTICES.txt";
@@ -32,31 +37,38 @@ const WORKER_CEILING_KB: u64 = 21;
 const FIGURE_CEILING_KB: u64 = 100;
 const LESSON_CEILING_KB: u64 = 150;
 
-/// Builds everything that is shipped and prints its size.
-pub(crate) fn run(workspace: &Workspace) -> TaskResult {
-    build(workspace, &["gzip", "brotli"])
-}
-
-/// Like [`run`], but without the Brotli sizes, which are slow to compute and have no ceiling.
-pub(crate) fn check(workspace: &Workspace) -> TaskResult {
-    build(workspace, &["gzip"])
-}
-
-fn build(workspace: &Workspace, encodings: &[&str]) -> TaskResult {
-    build_all(workspace)?;
+/// Builds everything that is published and prints its size. With `--brotli`, the sizes include Brotli's, which take a
+/// minute to compute.
+pub(crate) fn run(workspace: &Workspace, options: &[&str]) -> TaskResult {
+    let encodings: &[&str] = match options {
+        [] => &["gzip"],
+        ["--brotli"] => &["gzip", "brotli"],
+        _ => return Err("the only option is --brotli".into()),
+    };
+    build_all(workspace, None)?;
     report_sizes(workspace, encodings)
 }
 
-/// Builds everything that is published, and returns the path of the npm package's tarball. Several release stages need
-/// this build, so it runs once.
-pub(crate) fn build_all(workspace: &Workspace) -> TaskResult<PathBuf> {
-    static TARBALL: OnceLock<TaskResult<PathBuf>> = OnceLock::new();
-    TARBALL.get_or_init(|| rebuild_all(workspace)).clone()
+/// Builds everything that is published for the tests, and checks its size.
+pub(crate) fn check(workspace: &Workspace) -> TaskResult {
+    build_for_tests(workspace)?;
+    report_sizes(workspace, &["gzip"])
 }
 
-fn rebuild_all(workspace: &Workspace) -> TaskResult<PathBuf> {
+/// Builds everything that is published, with [`TESTED_SITE_URL`] as the site's address. Returns the path of the npm
+/// package's tarball. Several stages need this build, so it runs once.
+pub(crate) fn build_for_tests(workspace: &Workspace) -> TaskResult<PathBuf> {
+    static TARBALL: OnceLock<TaskResult<PathBuf>> = OnceLock::new();
+    TARBALL
+        .get_or_init(|| build_all(workspace, Some(TESTED_SITE_URL)))
+        .clone()
+}
+
+fn build_all(workspace: &Workspace, url: Option<&str>) -> TaskResult<PathBuf> {
     files::recreate_folder(&workspace.path("dist"))?;
-    let tarball = build_app_and_tarball(workspace)?;
+    let site = workspace.path(SITE);
+    build_site(workspace, Profile::Optimised, &site, Edition::Complete { url })?;
+    let tarball = pack(workspace)?;
     build_single_file_app(workspace)?;
     npm::run_tool(
         workspace,
@@ -66,9 +78,53 @@ fn rebuild_all(workspace: &Workspace) -> TaskResult<PathBuf> {
     Ok(tarball)
 }
 
-/// Completes the site. The service worker does not cache these files, and the app finds them through `link` elements.
-fn add_manual_and_notices(workspace: &Workspace) -> TaskResult {
-    let site = workspace.path("dist/app");
+/// Builds the optimised npm package, and the site in `dist/app`.
+pub(crate) fn build_app(workspace: &Workspace) -> TaskResult {
+    let edition = Edition::Complete { url: None };
+    build_site(workspace, Profile::Optimised, &workspace.path(SITE), edition)
+}
+
+/// How much of the site is built.
+#[derive(Clone, Copy)]
+pub(crate) enum Edition<'a> {
+    /// Only the built-in lessons and figures with these names, and no manual. Compiling all of them without
+    /// optimisation takes minutes.
+    Sample(&'static str),
+    /// Everything. `url` is the site's address; see [`pages::add`].
+    Complete { url: Option<&'a str> },
+}
+
+/// Builds the npm package, which the manual's figures use, and a site in `out`.
+pub(crate) fn build_site(
+    workspace: &Workspace,
+    profile: Profile,
+    out: &Path,
+    edition: Edition,
+) -> TaskResult {
+    npm::install_packages(workspace)?;
+    let mut bindings = modules::build_all(workspace, profile)?;
+    if let Edition::Sample(names) = edition {
+        bindings.sample = Some(names);
+    }
+    lessons::compile(workspace, &bindings, &Use::ALL)?;
+    bundle_package(workspace, &bindings, profile)?;
+    site::assemble(
+        workspace,
+        &site::bundle_scripts(workspace)?,
+        &bindings.folder,
+        Some(&lessons::compiled_for(workspace, &bindings, Use::App)?),
+        out,
+        FileNaming::Hashed,
+    )?;
+    let Edition::Complete { url } = edition else {
+        return pages::add(workspace, &bindings, out, None);
+    };
+    add_manual_and_notices(workspace, out)?;
+    pages::add(workspace, &bindings, out, url)
+}
+
+/// The service worker does not cache these files, and the app finds them through `link` elements.
+fn add_manual_and_notices(workspace: &Workspace, site: &Path) -> TaskResult {
     manual::build(workspace, &site.join("manual"))?;
     for file in LICENCES.into_iter().chain([NOTICES]) {
         files::write(
@@ -84,25 +140,8 @@ fn add_manual_and_notices(workspace: &Workspace) -> TaskResult {
     )
 }
 
-/// Builds `dist/app` and the npm package, and returns the path of the package's tarball.
-pub(crate) fn build_app_and_tarball(workspace: &Workspace) -> TaskResult<PathBuf> {
-    let bindings = build_package(workspace, Profile::Optimised)?;
-    site::assemble(
-        workspace,
-        &site::bundle_scripts(workspace)?,
-        &bindings,
-        Some(&lessons::precompute(workspace, &bindings, None)?),
-        &workspace.path("dist/app"),
-        FileNaming::Hashed,
-    )?;
-    add_manual_and_notices(workspace)?;
-    pages::add(
-        workspace,
-        &bindings,
-        Profile::Optimised,
-        &workspace.path("dist/app"),
-        None,
-    )?;
+/// Packs the npm package into `dist`, and returns the path of the tarball.
+fn pack(workspace: &Workspace) -> TaskResult<PathBuf> {
     let name = process::read_stdout(
         Command::new("npm")
             .args(["pack", "--loglevel=error", "--pack-destination"])
@@ -114,15 +153,22 @@ pub(crate) fn build_app_and_tarball(workspace: &Workspace) -> TaskResult<PathBuf
     Ok(workspace.path(&tarball))
 }
 
-/// Builds the npm package in `web/npm/dist`, and returns the folder of the modules' bindings.
-pub(crate) fn build_package(workspace: &Workspace, profile: Profile) -> TaskResult<PathBuf> {
+/// Builds the npm package in `web/npm/dist`.
+pub(crate) fn build_package(workspace: &Workspace, profile: Profile) -> TaskResult {
     npm::install_packages(workspace)?;
-    let bindings = modules::build_all(workspace, profile)?;
+    bundle_package(workspace, &modules::build_all(workspace, profile)?, profile)
+}
+
+fn bundle_package(workspace: &Workspace, bindings: &Bindings, profile: Profile) -> TaskResult {
     let package = workspace.npm_package_dir();
     let modules = package.join("dist/wasm");
     files::recreate_folder(&package.join("dist"))?;
-    files::recreate_folder(&modules)?;
-    site::write_modules(workspace, &bindings, &modules)?;
+    files::recreate_folder(&modules.join("lessons"))?;
+    site::write_modules(workspace, &bindings.folder, &modules)?;
+    for lesson in files::list(&lessons::compiled_for(workspace, bindings, Use::Package)?)? {
+        let copy = modules.join("lessons").join(&*files::name(&lesson));
+        files::write(&copy, &files::read(&lesson)?)?;
+    }
     // npm packs the licence files in a package's root automatically.
     for licence in LICENCES {
         files::write(&package.join(licence), &files::read(&workspace.path(licence))?)?;
@@ -137,12 +183,7 @@ pub(crate) fn build_package(workspace: &Workspace, profile: Profile) -> TaskResu
             Profile::Optimised => "web/npm/dist",
         },
     );
-    let mut bundle = Command::new(npm::find_node()?);
-    if profile == Profile::Quick {
-        npm::tune_for_quick_build(workspace, &mut bundle);
-    }
-    process::run(bundle.arg("build.mjs").current_dir(&package))?;
-    Ok(bindings)
+    process::run(bindings.node(workspace)?.arg("build.mjs").current_dir(&package))
 }
 
 /// Packs `dist/app` into one HTML file that works without a server.
@@ -151,14 +192,14 @@ fn build_single_file_app(workspace: &Workspace) -> TaskResult {
     process::run(
         Command::new(npm::find_node()?)
             .arg(workspace.path("xtask/single.mjs"))
-            .arg(workspace.path("dist/app"))
+            .arg(workspace.path(SITE))
             .arg(workspace.path(SINGLE_FILE_APP)),
     )
 }
 
 fn report_sizes(workspace: &Workspace, encodings: &[&str]) -> TaskResult {
     let package = workspace.npm_package_dir().join("dist");
-    let site = workspace.path("dist/app");
+    let site = workspace.path(SITE);
     let mut app_files = files::list(&site)?;
     app_files.retain(|path| path.is_file());
     let lessons = site.join("lessons");

@@ -44,14 +44,10 @@ pub(crate) fn is_newer(output: &Path, input: &Path) -> bool {
     matches!((output, input), (Ok(output), Ok(input)) if output > input)
 }
 
-/// When a file, or the newest file below a folder, was modified.
+/// When a file was modified, or anything below a folder was modified, added or removed.
 pub(crate) fn last_modified(path: &Path) -> Option<SystemTime> {
-    if !path.is_dir() {
-        return fs::metadata(path).and_then(|metadata| metadata.modified()).ok();
-    }
-    list(path)
-        .ok()?
-        .iter()
-        .filter_map(|entry| last_modified(entry))
-        .max()
+    let own_time = fs::metadata(path).and_then(|metadata| metadata.modified()).ok();
+    let entries = list(path).unwrap_or_default();
+    let times = entries.iter().map(|entry| last_modified(entry));
+    times.fold(own_time, Option::max)
 }

@@ -12,6 +12,7 @@ mod chromium;
 mod cli;
 mod conformance;
 mod context;
+mod cpu_time;
 mod dependencies;
 mod dist;
 mod files;
@@ -27,10 +28,13 @@ mod npm;
 mod page;
 mod pages;
 mod process;
+mod programs;
 mod recipes;
+mod releases;
 mod replay;
 mod runner;
 mod schema;
+mod selection;
 mod serve;
 mod server;
 mod setup;
@@ -49,7 +53,7 @@ mod workspace;
 use std::{env, process::ExitCode};
 
 use modules::Profile;
-use stage::Stage;
+use stage::Tier;
 use workspace::Workspace;
 
 const HELP: &str = "\
@@ -57,9 +61,11 @@ cargo xtask <command>
 
   serve [--port N] [--open] [--watch]   build the app and serve it at http://127.0.0.1:8080
   cli [argument…]                       run the CLI from the same build as serve, which is not optimised
-  test [--keep-going] [filter…]         run the lints and all test suites; a filter is a stage or part of a test's name
-  release [--keep-going] [stage…]       check the optimised build, its size, the Rust API and the recipes
-  dist                                  what is published, in dist: the site, the npm tarball, the app in one file, checksums
+  test [--keep-going] [filter…]         run the lints, the Rust tests and ten journeys, on the quick build;
+                                        a filter is a stage, a *.test.mjs file, or part of a test's name
+  ci [--keep-going] [filter…]           run what .ci/run adds to test: all Node and browser tests, on the optimised build
+  release [--keep-going] [filter…]      run every stage, and make the sampled tests exhaustive
+  dist [--brotli]                       what is published, in dist: the site, the npm tarball, the app in one file, checksums
   package [--quick]                     only the npm package, in web/npm/dist; --quick does not optimise it
   recipes [case…]                       test the site generators, Firefox and both ways to install
   replay PATH…                          replay recordings of the real controllers and compare
@@ -71,8 +77,7 @@ cargo xtask <command>
   audit                                 look for security advisories about the dependencies
   notes TAG                             print the release notes, if TAG names the current version
   bless                                 update generated files and expected output
-  setup                                 find or install the tools that serve, test and dist need
-  setup release                         prepare the tools and optimised modules that release needs
+  setup                                 find or install the tools that serve and test need
 
 Each command sets up what it needs by itself.";
 
@@ -98,13 +103,13 @@ fn main() -> ExitCode {
 fn run(workspace: Workspace, args: &[&str]) -> TaskResult {
     match args {
         ["setup"] => setup::run(&workspace),
-        ["setup", "release"] => setup::prepare_release(&workspace),
         ["serve", options @ ..] => serve::run(&workspace, options),
-        ["test", options @ ..] => runner::run(&workspace, &Stage::TEST, options),
-        ["release", options @ ..] => runner::run(&workspace, &Stage::RELEASE, options),
-        ["dist"] => dist::run(&workspace),
-        ["package"] => dist::build_package(&workspace, Profile::Optimised).map(drop),
-        ["package", "--quick"] => dist::build_package(&workspace, Profile::Quick).map(drop),
+        ["test", options @ ..] => runner::run(&workspace, Tier::Test, options),
+        ["ci", options @ ..] => runner::run(&workspace, Tier::Ci, options),
+        ["release", options @ ..] => runner::run(&workspace, Tier::Release, options),
+        ["dist", options @ ..] => dist::run(&workspace, options),
+        ["package"] => dist::build_package(&workspace, Profile::Optimised),
+        ["package", "--quick"] => dist::build_package(&workspace, Profile::Quick),
         ["recipes", cases @ ..] => recipes::run(&workspace, cases),
         ["replay", paths @ ..] => replay::run(&workspace, paths),
         ["conformance", options @ ..] => conformance::run(&workspace, options),

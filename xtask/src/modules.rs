@@ -4,7 +4,6 @@ use std::{
     env, fs,
     path::{Path, PathBuf},
     process::Command,
-    thread,
 };
 
 use crate::{
@@ -130,22 +129,46 @@ fn quick_rustflags() -> Vec<&'static str> {
     flags
 }
 
-/// Builds all modules, and returns the folder with `NAME.js`, `NAME.d.ts` and `NAME_bg.wasm` for each.
-pub(crate) fn build_all(workspace: &Workspace, profile: Profile) -> TaskResult<PathBuf> {
-    match profile {
-        Profile::Quick | Profile::Watch => {
-            compile(workspace, profile, &[APP_MODULE, YAML_MODULE, ENGINE_MODULE])
+/// The compiled modules of one build.
+pub(crate) struct Bindings {
+    /// Has `NAME.js`, `NAME.d.ts` and `NAME_bg.wasm` for each module.
+    pub(crate) folder: PathBuf,
+    profile: Profile,
+    /// If set, the build compiles only the built-in lessons and figures with these names, which spaces separate.
+    pub(crate) sample: Option<&'static str>,
+}
+
+impl Bindings {
+    /// A Node command for a program that runs these modules.
+    pub(crate) fn node(&self, workspace: &Workspace) -> TaskResult<Command> {
+        let mut node = Command::new(npm::find_node()?);
+        node.env("KUBELOUPE_SAMPLE", self.sample.unwrap_or_default());
+        if self.profile != Profile::Optimised {
+            npm::tune_for_quick_build(workspace, &mut node);
         }
-        Profile::Optimised => build_optimised(workspace),
+        Ok(node)
     }
 }
 
+pub(crate) fn build_all(workspace: &Workspace, profile: Profile) -> TaskResult<Bindings> {
+    build(workspace, profile, &[APP_MODULE, YAML_MODULE, ENGINE_MODULE])
+}
+
 /// Builds the modules that the web app loads. The optimised profile always builds all modules.
-pub(crate) fn build_app(workspace: &Workspace, profile: Profile) -> TaskResult<PathBuf> {
-    match profile {
-        Profile::Quick | Profile::Watch => compile(workspace, profile, &[APP_MODULE, YAML_MODULE]),
+pub(crate) fn build_app(workspace: &Workspace, profile: Profile) -> TaskResult<Bindings> {
+    build(workspace, profile, &[APP_MODULE, YAML_MODULE])
+}
+
+fn build(workspace: &Workspace, profile: Profile, names: &[&str]) -> TaskResult<Bindings> {
+    let folder = match profile {
+        Profile::Quick | Profile::Watch => compile(workspace, profile, names),
         Profile::Optimised => build_optimised(workspace),
-    }
+    }?;
+    Ok(Bindings {
+        folder,
+        profile,
+        sample: None,
+    })
 }
 
 fn compile(workspace: &Workspace, profile: Profile, names: &[&str]) -> TaskResult<PathBuf> {
@@ -163,16 +186,25 @@ fn compile(workspace: &Workspace, profile: Profile, names: &[&str]) -> TaskResul
     process::run(&mut build)?;
     let bindgen = Bindgen::find_or_build(workspace)?;
     let folder = profile.bindings_folder(workspace);
-    for &name in names {
-        let module = profile.compiled_module(workspace, name);
-        // wasm-opt rewrites the optimised output, so only the quick output can be reused.
-        if profile != Profile::Optimised && files::is_newer(&folder.join(format!("{name}_bg.wasm")), &module)
-        {
-            continue;
+    let order_tool = (profile == Profile::Optimised)
+        .then(|| npm::bundle_tool(workspace, "order-functions"))
+        .transpose()?;
+    let finish = |name: &str| {
+        let (module, output) = (
+            profile.compiled_module(workspace, name),
+            folder.join(format!("{name}_bg.wasm")),
+        );
+        if files::is_newer(&output, &module) {
+            return Ok(());
         }
         // All custom elements on a page share the app's module, so it must be able to restart after a panic.
         bindgen.generate(&module, &folder, name, name == APP_MODULE)?;
-    }
+        order_tool
+            .iter()
+            .try_for_each(|tool| optimise(workspace, tool, &output))
+    };
+    // Each of these programs uses one core.
+    process::in_parallel(names, |name| finish(name))?;
     Ok(folder)
 }
 
@@ -202,15 +234,6 @@ fn build_optimised(workspace: &Workspace) -> TaskResult<PathBuf> {
         Profile::Optimised,
         &[APP_MODULE, YAML_MODULE, ENGINE_MODULE],
     )?;
-    let [app, engine, yaml] =
-        [APP_MODULE, ENGINE_MODULE, YAML_MODULE].map(|name| folder.join(format!("{name}_bg.wasm")));
-    thread::scope(|scope| {
-        let app_thread = scope.spawn(|| optimise(workspace, &app));
-        optimise(workspace, &engine)?;
-        optimise(workspace, &yaml)?;
-        app_thread.join().map_err(|_| "wasm-opt panicked")?
-    })?;
-    npm::run_tool(workspace, "order-functions", &[&app, &engine, &yaml])?;
     // Record the fingerprint only if no source changed during the build. An edit may or may not be in the modules.
     if fingerprint::compute(workspace)? == source_fingerprint {
         files::write(&fingerprint_path, source_fingerprint.as_bytes())?;
@@ -218,8 +241,8 @@ fn build_optimised(workspace: &Workspace) -> TaskResult<PathBuf> {
     Ok(folder)
 }
 
-/// Runs wasm-opt on `module`, in place.
-fn optimise(workspace: &Workspace, module: &Path) -> TaskResult {
+/// Runs wasm-opt on `module` and reorders its functions, in place.
+fn optimise(workspace: &Workspace, order_tool: &Path, module: &Path) -> TaskResult {
     let program = tools::find(workspace, "wasm-opt", WASM_OPT_VERSION)
         .unwrap_or_else(|| npm::bin_path(&workspace.npm_package_dir(), "wasm-opt"));
     print_status(
@@ -235,5 +258,6 @@ fn optimise(workspace: &Workspace, module: &Path) -> TaskResult {
             .arg("-o")
             .arg(&output),
     )?;
-    fs::rename(&output, module).map_err(|error| format!("cannot replace {}: {error}", module.display()))
+    fs::rename(&output, module).map_err(|error| format!("cannot replace {}: {error}", module.display()))?;
+    process::run(Command::new(npm::find_node()?).arg(order_tool).arg(module))
 }

@@ -60,6 +60,7 @@ pub(crate) fn test(context: &Context, counts: &mut TestCounts) -> TaskResult {
     let results = [CORE_UNIT_TESTS, NON_CORE_TESTS, DOC_TESTS].map(|selection| {
         let mut tests = cargo_with_clippy(context.workspace, &["test", "--no-fail-fast"]);
         tests.args(selection).arg("--").args(&context.test_names);
+        tests.envs(context.variables());
         process::run_with_line_callback(&mut tests, |line| counts.record_line(line))
     });
     results.into_iter().collect()

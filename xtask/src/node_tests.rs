@@ -1,128 +1,150 @@
 //! Runs the test suites that use Node's test runner.
 
 use std::{
+    fs::File,
     path::{Path, PathBuf},
     process::Command,
     thread,
+    time::SystemTime,
 };
 
 use crate::{
     TaskResult, api, chromium, conformance,
     context::Context,
-    dist, files, lessons, limits,
-    modules::{self, Profile},
-    npm, pages, process,
+    dist::{self, Edition},
+    files, limits,
+    modules::Profile,
+    npm, process, serve,
     server::Server,
-    site::{self, FileNaming},
     suite,
     test_counts::TestCounts,
+    workspace::Workspace,
 };
 
-const PACKAGE_COMPAT_TESTS: [&str; 2] = ["tests/compat/package.test.mjs", "tests/compat/types.test.mjs"];
-const APP_COMPAT_TEST: &str = "tests/compat/app.test.mjs";
-
-/// The tests that also run on the optimised build. Together they load each module and entry point, and compare
-/// digests (hashes of the simulation state) with the native build and with earlier releases. The search of the
-/// challenges runs only here, because it is too slow in the quick build.
-const SMOKE_TESTS: [&str; 9] = [
-    "tests/challenges/wins.test.mjs",
-    "tests/compat/package.test.mjs",
-    "tests/e2e/offline.test.mjs",
-    "tests/e2e/robust.test.mjs",
-    "tests/site/site.test.mjs",
-    "web/npm/test/digest.test.mjs",
-    "web/npm/test/examples.test.mjs",
-    "web/npm/test/pack.test.mjs",
-    "web/npm/test/viewer.test.mjs",
+/// The sources of the tested build that `cargo xtask serve` does not use.
+const OTHER_SOURCES: [&str; 8] = [
+    "CHANGELOG.md",
+    "docs",
+    "web/npm/README.md",
+    "web/npm/build.mjs",
+    "web/npm/bundler",
+    "web/npm/package.json",
+    npm::TOOLS_FOLDER,
+    "xtask/src",
 ];
 
-/// Builds and tests the npm package.
-pub(crate) fn test_package(context: &Context, counts: &mut TestCounts) -> TaskResult {
-    let workspace = context.workspace;
-    dist::build_package(workspace, context.profile)?;
-    for suite in [
+/// The built-in lessons that the journeys use.
+const JOURNEY_CONTENT: &str = "home home-example controller";
+
+/// The test files of one stage.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Suite {
+    Journeys,
+    Package,
+    Site,
+    Published,
+    Challenges,
+}
+
+impl Suite {
+    pub(crate) fn files(self, workspace: &Workspace) -> TaskResult<Vec<PathBuf>> {
+        let (folder, others): (_, &[&str]) = match self {
+            Self::Journeys => ("tests/journeys", &[]),
+            Self::Package => (
+                "web/npm/test",
+                &["tests/compat/package.test.mjs", "tests/compat/types.test.mjs"],
+            ),
+            Self::Site => ("tests/e2e", &["tests/compat/app.test.mjs"]),
+            Self::Published => ("tests/site", &[]),
+            Self::Challenges => ("tests/challenges", &[]),
+        };
+        let mut files = test_files(&workspace.path(folder))?;
+        files.extend(others.iter().map(|file| workspace.path(file)));
+        Ok(files)
+    }
+
+    /// Builds what the suite tests, and runs its selected tests.
+    pub(crate) fn run(self, context: &Context, counts: &mut TestCounts) -> TaskResult {
+        let workspace = context.workspace;
+        let profile = match self {
+            Self::Journeys => Profile::Quick,
+            Self::Package | Self::Site => context.profile,
+            Self::Published | Self::Challenges => Profile::Optimised,
+        };
+        let site = match profile {
+            Profile::Optimised => dist::build_for_tests(workspace).map(|_| workspace.path(dist::SITE))?,
+            Profile::Quick | Profile::Watch => self.build_quick(workspace)?,
+        };
+        let mut tests = self.files(workspace)?;
+        if tests.iter().any(|file| context.test_files.contains(file)) {
+            tests.retain(|file| context.test_files.contains(file));
+        } else if self == Self::Package {
+            tests.push(suite::bundle(workspace, "tests/conformance/test")?);
+        }
+        let folder = match self {
+            Self::Site => workspace.browser_tests_dir(),
+            Self::Journeys | Self::Package | Self::Published | Self::Challenges => {
+                workspace.npm_package_dir()
+            }
+        };
+        let concurrency = thread::available_parallelism().map_or(1, usize::from);
+        let mut runner = command(&folder, &tests, &context.test_names, concurrency)?;
+        if profile == Profile::Quick {
+            npm::tune_for_quick_build(workspace, &mut runner);
+            runner.env("KUBELOUPE_QUICK_BUILD", "1");
+        }
+        // `cargo xtask release` uses the full browser, which is what readers have.
+        if !context.is_exhaustive {
+            runner.env(
+                "KUBELOUPE_CHROMIUM",
+                chromium::find_or_install_fastest(workspace)?,
+            );
+        }
+        runner
+            .envs(context.variables())
+            // These tests contact only their own servers, and parsing the certificates can triple Node's start-up time.
+            .env_remove("NODE_EXTRA_CA_CERTS")
+            .env("KUBELOUPE_URL", Server::spawn(&site)?)
+            .env("KUBELOUPE_SITE_FOLDER", site);
+        process::run_with_line_callback(&mut runner, |line| counts.record_line(line))
+    }
+
+    /// Builds the package and a site without optimisation, unless no source has changed. Returns the site's folder.
+    fn build_quick(self, workspace: &Workspace) -> TaskResult<PathBuf> {
+        let url = Some(dist::TESTED_SITE_URL);
+        let (name, edition) = match self {
+            Self::Journeys => ("journeys", Edition::Sample(JOURNEY_CONTENT)),
+            Self::Package | Self::Site | Self::Published | Self::Challenges => {
+                ("tested", Edition::Complete { url })
+            }
+        };
+        let site = workspace.target_dir().join("site").join(name);
+        // Any other build of the package empties this folder.
+        let marker = workspace.npm_package_dir().join(format!("dist/{name}.built"));
+        let sources = [&serve::CLI_SOURCES[..], &serve::APP_SOURCES, &OTHER_SOURCES].concat();
+        if site.is_dir() && files::last_modified(&marker) > serve::last_change(workspace, &sources) {
+            return Ok(site);
+        }
+        let start = SystemTime::now();
+        dist::build_site(workspace, Profile::Quick, &site, edition)?;
+        File::create(&marker)
+            .and_then(|file| file.set_modified(start))
+            .map_err(|error| format!("cannot write {}: {error}", marker.display()))?;
+        Ok(site)
+    }
+}
+
+/// Type-checks all TypeScript. The package is checked when it is built, and the other projects import its output.
+pub(crate) fn check_types(workspace: &Workspace) -> TaskResult {
+    Suite::Journeys.build_quick(workspace)?;
+    let projects = [
         api::SUITE_FOLDER,
         conformance::SUITE_FOLDER,
         limits::SUITE_FOLDER,
         npm::TOOLS_FOLDER,
         "www/site",
-    ] {
-        suite::type_check(workspace, suite)?;
-    }
-    let mut tests = test_files(&workspace.npm_package_dir().join("test"))?;
-    tests.extend(PACKAGE_COMPAT_TESTS.map(|file| workspace.path(file)));
-    tests.push(suite::bundle(workspace, "tests/conformance/test")?);
-    run(context, &workspace.npm_package_dir(), &tests, None, counts)
-}
-
-/// Builds and tests the app.
-pub(crate) fn test_app(context: &Context, counts: &mut TestCounts) -> TaskResult {
-    let workspace = context.workspace;
-    let bindings = modules::build_app(workspace, context.profile)?;
-    let site = workspace.target_dir().join("site/tested");
-    // Precompute only one lesson, so that the tests cover both precomputed lessons and those that the app computes.
-    let lessons = lessons::precompute(workspace, &bindings, Some(1))?;
-    let scripts = site::bundle_scripts(workspace)?;
-    site::assemble(
-        workspace,
-        &scripts,
-        &bindings,
-        Some(&lessons),
-        &site,
-        FileNaming::Hashed,
-    )?;
-    // `tests/e2e/pages.test.mjs` expects this address. The smoke tests cover a site without one.
-    let url = Some("https://example.com/kubeloupe");
-    pages::add(workspace, &bindings, context.profile, &site, url)?;
-    let mut tests = test_files(&workspace.browser_tests_dir())?;
-    tests.push(workspace.path(APP_COMPAT_TEST));
-    run(
-        context,
-        &workspace.browser_tests_dir(),
-        &tests,
-        Some(&site),
-        counts,
-    )
-}
-
-/// Tests the files that are shipped.
-pub(crate) fn test_smoke(context: &Context, counts: &mut TestCounts) -> TaskResult {
-    let workspace = context.workspace;
-    dist::build_all(workspace)?;
-    let tests = SMOKE_TESTS.map(|file| workspace.path(file));
-    run(
-        context,
-        &workspace.npm_package_dir(),
-        &tests,
-        Some(&workspace.path("dist/app")),
-        counts,
-    )
-}
-
-/// Runs `tests` from `folder`, and serves `site` for them.
-fn run(
-    context: &Context,
-    folder: &Path,
-    tests: &[PathBuf],
-    site: Option<&Path>,
-    counts: &mut TestCounts,
-) -> TaskResult {
-    let concurrency = thread::available_parallelism().map_or(1, usize::from);
-    let mut runner = command(folder, tests, &context.test_names, concurrency)?;
-    if context.profile == Profile::Quick {
-        npm::tune_for_quick_build(context.workspace, &mut runner);
-        runner.env("KUBELOUPE_QUICK_BUILD", "1");
-        runner.env(
-            "KUBELOUPE_CHROMIUM",
-            chromium::find_or_install_fastest(context.workspace)?,
-        );
-    }
-    // These tests contact only their own servers, and parsing the certificates can triple the time Node takes to start.
-    runner.env_remove("NODE_EXTRA_CA_CERTS");
-    if let Some(site) = site {
-        runner.env("KUBELOUPE_URL", Server::spawn(site)?);
-    }
-    process::run_with_line_callback(&mut runner, |line| counts.record_line(line))
+    ];
+    process::in_parallel(&projects, |project| suite::type_check(workspace, project))
 }
 
 pub(crate) fn test_files(folder: &Path) -> TaskResult<Vec<PathBuf>> {

@@ -77,6 +77,16 @@ pub(crate) fn find_npm() -> TaskResult<PathBuf> {
 
 /// Compiles and runs the program `NAME.ts` in [`TOOLS_FOLDER`], from the root of the checkout.
 pub(crate) fn run_tool(workspace: &Workspace, name: &str, args: &[&Path]) -> TaskResult {
+    process::run(
+        Command::new(find_node()?)
+            .arg(bundle_tool(workspace, name)?)
+            .args(args)
+            .current_dir(workspace.root()),
+    )
+}
+
+/// Compiles the program `NAME.ts` in [`TOOLS_FOLDER`], and returns the path of the result.
+pub(crate) fn bundle_tool(workspace: &Workspace, name: &str) -> TaskResult<PathBuf> {
     let package = workspace.npm_package_dir();
     // Node looks for the program's dependencies above this path.
     let program = package.join(format!("dist/tools/{name}.mjs"));
@@ -92,12 +102,7 @@ pub(crate) fn run_tool(workspace: &Workspace, name: &str, args: &[&Path]) -> Tas
             ])
             .arg(format!("--outfile={}", program.display())),
     )?;
-    process::run(
-        Command::new(find_node()?)
-            .arg(program)
-            .args(args)
-            .current_dir(workspace.root()),
-    )
+    Ok(program)
 }
 
 /// Sets the V8 flags that suit the unoptimised WebAssembly build, for a Node process and its children.

@@ -118,6 +118,16 @@ pub(crate) fn run_quietly(command: &mut Command) -> TaskResult {
     Err(format!("`{}` failed ({status})", command_line(command)))
 }
 
+/// Runs `task` for all `items` at once, each in its own thread. Returns the first error.
+pub(crate) fn in_parallel<T: Sync>(items: &[T], task: impl Fn(&T) -> TaskResult + Sync) -> TaskResult {
+    thread::scope(|scope| {
+        let threads = Vec::from_iter(items.iter().map(|item| scope.spawn(|| task(item))));
+        threads
+            .into_iter()
+            .try_for_each(|thread| thread.join().map_err(|_| "a thread panicked")?)
+    })
+}
+
 /// Prints a progress line in cargo's format.
 pub(crate) fn print_status(verb: &str, detail: &str) {
     eprintln!("{verb:>12} {detail}");

@@ -5,7 +5,6 @@ use std::{
     env, fs,
     path::{Path, PathBuf},
     process::Command,
-    thread,
 };
 
 use crate::{
@@ -13,10 +12,10 @@ use crate::{
     workspace::Workspace,
 };
 
-const SUITE_FOLDER: &str = "tests/recipes";
+pub(crate) const SUITE_FOLDER: &str = "tests/recipes";
 
 /// The title of each test starts with one of these names and a colon.
-pub(crate) const CASES: [&str; 9] = [
+const CASES: [&str; 9] = [
     "docusaurus",
     "vitepress",
     "starlight",
@@ -27,6 +26,9 @@ pub(crate) const CASES: [&str; 9] = [
     "tarball",
     "git",
 ];
+
+/// The cases that `cargo xtask ci` runs. They need none of the suite's npm packages, and no second build.
+pub(crate) const CI_CASES: [&str; 3] = ["hugo", "mdbook", "tarball"];
 
 /// Runs the named cases, or all of them.
 pub(crate) fn run(workspace: &Workspace, cases: &[&str]) -> TaskResult {
@@ -41,8 +43,8 @@ pub(crate) fn run(workspace: &Workspace, cases: &[&str]) -> TaskResult {
     let suite = workspace.path(SUITE_FOLDER);
     let pattern = format!("^({}):", cases.join("|"));
     let programs = install_programs(workspace, cases)?;
-    let tarball = dist::build_all(workspace)?;
-    let url = Server::spawn(&workspace.path("dist/app"))?;
+    let tarball = dist::build_for_tests(workspace)?;
+    let url = Server::spawn(&workspace.path(dist::SITE))?;
     let run_in_turn = |files: &[PathBuf]| {
         let mut tests = node_tests::command(&suite, files, &[&pattern], 1)?;
         tests.envs(programs.clone());
@@ -53,22 +55,18 @@ pub(crate) fn run(workspace: &Workspace, cases: &[&str]) -> TaskResult {
     // A site build uses every core, and can make a browser test beside it time out. An installation uses only one.
     let (installations, others): (Vec<_>, Vec<_>) = node_tests::test_files(&suite)?
         .into_iter()
+        // This file imports Puppeteer, which only its own case installs.
+        .filter(|file| cases.contains(&"firefox") || !file.ends_with("firefox.test.mjs"))
         .partition(|file| file.ends_with("install.test.mjs"));
-    thread::scope(|scope| {
-        let installation_thread = scope.spawn(|| run_in_turn(&installations));
-        let result = run_in_turn(&others);
-        result.and(
-            installation_thread
-                .join()
-                .map_err(|_| "the installation tests panicked")?,
-        )
-    })
+    process::in_parallel(&[installations, others], |files| run_in_turn(files))
 }
 
 /// Installs what `cases` need, and returns the environment variables that name the programs.
-pub(crate) fn install_programs(workspace: &Workspace, cases: &[&str]) -> TaskResult<Vec<(String, PathBuf)>> {
+fn install_programs(workspace: &Workspace, cases: &[&str]) -> TaskResult<Vec<(String, PathBuf)>> {
     let suite = workspace.path(SUITE_FOLDER);
-    npm::install(&suite)?;
+    if cases.iter().any(|case| !CI_CASES.contains(case)) {
+        npm::install(&suite)?;
+    }
     let mut variables = Vec::new();
     for &case in cases {
         let variable = format!("KUBELOUPE_{}", case.to_uppercase());

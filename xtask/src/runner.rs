@@ -1,21 +1,52 @@
-//! Runs the stages of `cargo xtask test` and `cargo xtask release`, and prints a summary.
+//! Runs the selected stages one after another, and prints a summary with their times.
 
-use std::{
-    sync::atomic::{AtomicBool, Ordering},
-    thread,
-    time::{Duration, Instant},
-};
+use std::time::{Duration, Instant};
 
 use crate::{
-    TaskResult, context::Context, modules::Profile, npm, stage::Stage, test_counts::TestCounts,
+    TaskResult,
+    context::Context,
+    cpu_time,
+    modules::Profile,
+    selection::Selection,
+    stage::{Stage, Tier},
+    test_counts::TestCounts,
     workspace::Workspace,
 };
+
+/// The time that a task took. The CPU time is unknown on some systems.
+#[derive(Clone, Copy, Default)]
+struct Times {
+    elapsed: Duration,
+    cpu: Option<Duration>,
+}
+
+impl Times {
+    fn of<T>(task: impl FnOnce() -> T) -> (T, Self) {
+        let (start, cpu_before) = (Instant::now(), cpu_time::of_children());
+        let result = task();
+        let cpu = cpu_time::of_children().zip(cpu_before);
+        let times = Self {
+            elapsed: start.elapsed(),
+            cpu: cpu.map(|(after, before)| after - before),
+        };
+        (result, times)
+    }
+
+    /// Pads each number to `width`.
+    fn describe(self, width: usize) -> String {
+        let elapsed = format!("{:width$.1} s", self.elapsed.as_secs_f64());
+        match self.cpu {
+            Some(cpu) => format!("{elapsed}, {:width$.1} s of CPU time", cpu.as_secs_f64()),
+            None => elapsed,
+        }
+    }
+}
 
 struct StageResult {
     stage: Stage,
     outcome: TaskResult,
     test_counts: TestCounts,
-    elapsed: Duration,
+    times: Times,
 }
 
 impl StageResult {
@@ -29,101 +60,75 @@ impl StageResult {
     }
 }
 
-/// Runs the stages that `args` selects, or else `defaults`.
-pub(crate) fn run(workspace: &Workspace, defaults: &[Stage], args: &[&str]) -> TaskResult {
-    let (options, filters): (Vec<&str>, Vec<&str>) = args.iter().partition(|arg| arg.starts_with('-'));
-    if let Some(option) = options.iter().find(|option| **option != "--keep-going") {
-        return Err(format!(
-            "unknown option `{option}`; the only option is --keep-going"
-        ));
-    }
-    let keep_going = !options.is_empty();
-    let (stages, test_names) = select_stages_and_tests(defaults, &filters);
+/// Runs the stages that `args` selects, or else those of `tier`.
+pub(crate) fn run(workspace: &Workspace, tier: Tier, args: &[&str]) -> TaskResult {
+    let Selection {
+        stages,
+        test_files,
+        test_names,
+        keeps_going,
+    } = Selection::parse(workspace, tier, args)?;
     let context = Context {
         workspace,
         test_names,
+        test_files,
         runs_native_tests: stages.contains(&Stage::Native),
-        profile: if stages.contains(&Stage::Dist) {
-            Profile::Optimised
-        } else {
+        profile: if tier == Tier::Test && !stages.contains(&Stage::Dist) {
             Profile::Quick
+        } else {
+            Profile::Optimised
         },
+        is_exhaustive: tier == Tier::Release,
     };
-    if stages.iter().any(|stage| stage.runs_node_tests()) {
-        npm::check_node_for_tests()?;
+    cpu_time::adopt_orphans();
+    let mut results = Vec::new();
+    let (set_up, total_times) = Times::of(|| {
+        // A tool that cannot be installed is reported before the first build, which takes minutes.
+        let (outcome, times) =
+            Times::of(|| stages.iter().try_for_each(|stage| stage.install_tools(workspace)));
+        outcome?;
+        for &stage in &stages {
+            if keeps_going || results.iter().all(|result: &StageResult| result.outcome.is_ok()) {
+                results.push(run_stage(&context, stage));
+            }
+        }
+        TaskResult::Ok(times)
+    });
+    summarise(&stages, &results, set_up?, total_times);
+    results.iter().try_for_each(|result| result.outcome.clone())?;
+    if !context.test_names.is_empty() && results.iter().all(|result| result.test_counts.passed == 0) {
+        return Err(format!(
+            "no test of these stages has `{}` in its name; see docs/testing.md for the names of the stages",
+            context.test_names.join("` or `")
+        ));
     }
-    // Install all tools before stages run in parallel, because rustup and npm do not support concurrent installations.
-    stages
-        .iter()
-        .try_for_each(|stage| stage.install_tools(workspace))?;
-
-    let has_failed = AtomicBool::new(false);
-    let run_all = |stages: Vec<Stage>| -> Vec<StageResult> {
-        let stages = stages
-            .into_iter()
-            .take_while(|_| keep_going || !has_failed.load(Ordering::Relaxed));
-        let results = stages.map(|stage| run_stage(&context, stage));
-        results
-            .inspect(|result| _ = has_failed.fetch_or(result.outcome.is_err(), Ordering::Relaxed))
-            .collect()
-    };
-    // The optimised build has long single-threaded phases, so the stages before it run in parallel with it.
-    let (parallel_stages, rest) =
-        stages.split_at(stages.iter().position(|stage| *stage == Stage::Dist).unwrap_or(0));
-    let (background_stage, rest) = rest.split_at(1);
-    let mut results = thread::scope(|scope| {
-        let background = scope.spawn(|| run_all(background_stage.to_vec()));
-        let mut results = run_all(parallel_stages.to_vec());
-        results.extend(background.join().map_err(|_| "a stage panicked")?);
-        TaskResult::Ok(results)
-    })?;
-    results.extend(run_all(rest.to_vec()));
-    summarise(&stages, &results)
+    Ok(())
 }
 
 fn run_stage(context: &Context, stage: Stage) -> StageResult {
-    let name = stage.name();
-    println!("\n==> {name}: {}", stage.title());
-    let start = Instant::now();
+    let (name, title) = stage.name_and_title();
+    println!("\n==> {name}: {title}");
     let mut test_counts = TestCounts::default();
-    let outcome = stage.run(context, &mut test_counts);
-    let elapsed = start.elapsed();
+    let (outcome, times) = Times::of(|| stage.run(context, &mut test_counts));
     match &outcome {
-        Ok(()) => println!("<== {name} passed in {:.1} s", elapsed.as_secs_f64()),
-        Err(message) => println!(
-            "<== {name} failed after {:.1} s: {message}",
-            elapsed.as_secs_f64()
-        ),
+        Ok(()) => println!("<== {name} passed in {}", times.describe(0)),
+        Err(message) => println!("<== {name} failed after {}: {message}", times.describe(0)),
     }
     StageResult {
         stage,
         outcome,
         test_counts,
-        elapsed,
+        times,
     }
 }
 
-/// Splits `filters` into stages and parts of test names. If all filters are parts of test names, the stages are those
-/// in `defaults` that have tests.
-fn select_stages_and_tests<'a>(defaults: &[Stage], filters: &[&'a str]) -> (Vec<Stage>, Vec<&'a str>) {
-    let is_stage = |filter: &&str| Stage::ALL.iter().any(|stage| stage.name() == *filter);
-    let (stage_names, test_names): (Vec<&str>, Vec<&str>) = filters.iter().copied().partition(is_stage);
-    let is_selected = |stage: &Stage| {
-        if stage_names.is_empty() {
-            defaults.contains(stage) && (test_names.is_empty() || stage.has_tests())
-        } else {
-            stage_names.contains(&stage.name())
-        }
-    };
-    (Stage::ALL.into_iter().filter(is_selected).collect(), test_names)
-}
-
-fn summarise(stages: &[Stage], results: &[StageResult]) -> TaskResult {
+fn summarise(stages: &[Stage], results: &[StageResult], set_up_times: Times, total_times: Times) {
     println!("\n==> summary");
+    println!("{:>10}          {}", "set-up", set_up_times.describe(7));
     for &stage in stages {
         let name = stage.name();
         let Some(result) = results.iter().find(|result| result.stage == stage) else {
-            println!("{name:>8}  not run");
+            println!("{name:>10}  not run");
             continue;
         };
         let (passed, failed) = result.counts();
@@ -132,10 +137,10 @@ fn summarise(stages: &[Stage], results: &[StageResult]) -> TaskResult {
         } else {
             "FAILED"
         };
-        let seconds = result.elapsed.as_secs_f64();
-        println!("{name:>8}  {status}  {seconds:>7.1} s  {passed} passed, {failed} failed");
+        let times = result.times.describe(7);
+        println!("{name:>10}  {status}  {times}  {passed} passed, {failed} failed");
     }
-    println!();
+    println!("{:>10}          {}\n", "total", total_times.describe(7));
     for line in results
         .iter()
         .flat_map(|result| &result.test_counts.summary_lines)
@@ -143,7 +148,6 @@ fn summarise(stages: &[Stage], results: &[StageResult]) -> TaskResult {
         println!("{line}");
     }
     println!("{}", totals(results));
-    results.iter().try_for_each(|result| result.outcome.clone())
 }
 
 fn totals(results: &[StageResult]) -> String {
@@ -164,37 +168,9 @@ mod tests {
                     stage,
                     outcome,
                     test_counts: TestCounts::default(),
-                    elapsed: Duration::ZERO,
+                    times: Times::default(),
                 }
             });
         assert_eq!(totals(&results), "1 passed, 1 failed");
-    }
-
-    #[test]
-    fn each_stage_belongs_to_either_the_test_or_the_release_command() {
-        let (test, release) = (
-            select_stages_and_tests(&Stage::TEST, &[]).0,
-            select_stages_and_tests(&Stage::RELEASE, &[]).0,
-        );
-        for stage in Stage::ALL {
-            assert_ne!(test.contains(&stage), release.contains(&stage), "{stage:?}");
-        }
-    }
-
-    #[test]
-    fn test_command_accepts_the_names_of_release_stages() {
-        let (stages, _) = select_stages_and_tests(&Stage::TEST, &["trunk", "dist", "no_std", "doc"]);
-        assert_eq!(stages, [Stage::Doc, Stage::NoStd, Stage::Dist, Stage::Trunk]);
-    }
-
-    #[test]
-    fn filter_is_a_stage_or_part_of_a_test_name() {
-        assert_eq!(
-            select_stages_and_tests(&Stage::TEST, &["e2e", "orphan"]),
-            (vec![Stage::Browser], vec!["orphan"])
-        );
-        let (stages, names) = select_stages_and_tests(&Stage::TEST, &["orphan"]);
-        assert_eq!(names, ["orphan"]);
-        assert_eq!(stages, [Stage::Native, Stage::Wasm, Stage::Node, Stage::Browser]);
     }
 }

@@ -1,7 +1,7 @@
 //! Builds the app and serves it during development.
 
 use std::{
-    path::{Path, PathBuf},
+    path::Path,
     process::Command,
     thread,
     time::{Duration, Instant, SystemTime},
@@ -9,7 +9,7 @@ use std::{
 
 use crate::{
     TaskResult, files,
-    modules::{self, Profile},
+    modules::{self, Bindings, Profile},
     pages,
     process::{self, print_status},
     server::Server,
@@ -37,7 +37,7 @@ pub(crate) const CLI_SOURCES: [&str; 14] = [
 ];
 
 /// The app's other sources.
-const APP_SOURCES: [&str; 3] = ["www", "content", "index.html"];
+pub(crate) const APP_SOURCES: [&str; 3] = ["www", "content", "index.html"];
 
 struct Options {
     port: u16,
@@ -71,7 +71,7 @@ pub(crate) fn run(workspace: &Workspace, args: &[&str]) -> TaskResult {
         open_in_browser(&url);
     }
     // The pages take half a minute. Until a reload after that, the app links to its own lessons instead.
-    pages::add(workspace, &bindings, profile, &folder, None)?;
+    pages::add(workspace, &bindings, &folder, None)?;
     print_status("Ready", "the pages and the search; reload to see them");
     if options.watch {
         return watch(workspace, &folder);
@@ -79,11 +79,17 @@ pub(crate) fn run(workspace: &Workspace, args: &[&str]) -> TaskResult {
     serving.join().map_err(|_| "the server panicked".to_owned())
 }
 
-/// Returns the folder of the modules' bindings.
-fn build(workspace: &Workspace, folder: &Path, profile: Profile) -> TaskResult<PathBuf> {
+fn build(workspace: &Workspace, folder: &Path, profile: Profile) -> TaskResult<Bindings> {
     let scripts = site::bundle_scripts(workspace)?;
     let bindings = modules::build_app(workspace, profile)?;
-    site::assemble(workspace, &scripts, &bindings, None, folder, FileNaming::Plain)?;
+    site::assemble(
+        workspace,
+        &scripts,
+        &bindings.folder,
+        None,
+        folder,
+        FileNaming::Plain,
+    )?;
     Ok(bindings)
 }
 
@@ -102,7 +108,7 @@ fn watch(workspace: &Workspace, folder: &Path) -> TaskResult {
                     "Rebuilt",
                     &format!("in {seconds:.1} s; reload the page to see it"),
                 );
-                pages::add(workspace, &bindings, Profile::Watch, folder, None)
+                pages::add(workspace, &bindings, folder, None)
             });
             if let Err(message) = result {
                 print_status("Failed", &message);

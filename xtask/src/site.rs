@@ -23,10 +23,9 @@ const LAZY_SCRIPTS: [&str; 5] = [
     "class-results",
     "early",
     "editor",
-    LESSON_SOURCES,
+    "lesson-sources",
     "puzzle-player",
 ];
-pub(crate) const LESSON_SOURCES: &str = "lesson-sources";
 /// The service worker that caches the app for offline use.
 const SERVICE_WORKER: &str = "www/offline/worker.js";
 /// Replaces the service worker during development, and unregisters itself.
@@ -83,7 +82,7 @@ pub(crate) fn bundle_script(workspace: &Workspace, entry: &str) -> TaskResult<St
 }
 
 /// Writes `index.html` and its assets to `out`. `scripts` comes from [`bundle_scripts`], `bindings` from
-/// [`crate::modules::build_app`], and `lessons` from [`crate::lessons::precompute`].
+/// [`crate::modules::build_app`], and `lessons` from [`crate::lessons::compiled_for`].
 pub(crate) fn assemble(
     workspace: &Workspace,
     scripts: &[(String, String)],

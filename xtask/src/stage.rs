@@ -1,18 +1,35 @@
-//! The stages of `cargo xtask test` and `cargo xtask release`; see `docs/testing.md`.
+//! The stages of `cargo xtask test`, `cargo xtask ci` and `cargo xtask release`; see `docs/testing.md`.
 
 use std::process::Command;
 
 use crate::{
     TaskResult, api, chromium,
     context::Context,
-    dependencies, dist, fuzz, native, node_tests, npm,
+    dependencies, dist, fuzz, native,
+    node_tests::{self, Suite},
+    npm,
     process::{self, cargo},
-    recipes,
+    programs, recipes,
     test_counts::TestCounts,
     tools::{self, NO_STD_TARGET, WASM_TARGET},
     trunk, wasm_tests,
     workspace::Workspace,
 };
+
+/// A command that runs stages.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub(crate) enum Tier {
+    Test,
+    Ci,
+    Release,
+}
+
+impl Tier {
+    /// Whether the command runs `stage` by default. `.ci/run` calls both `test` and `ci`, so they share no stage.
+    pub(crate) fn runs(self, stage: Stage) -> bool {
+        self == Self::Release || self == stage.tier()
+    }
+}
 
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(crate) enum Stage {
@@ -20,117 +37,117 @@ pub(crate) enum Stage {
     Biome,
     Lint,
     Native,
+    Wasm,
+    Types,
+    Journeys,
     Doc,
     NoStd,
+    Fuzz,
     Api,
     Licences,
-    Fuzz,
+    Programs,
     Dist,
-    Wasm,
-    Trunk,
     Node,
     Browser,
-    Smoke,
+    Published,
     Recipes,
+    Challenges,
+    Trunk,
 }
 
 impl Stage {
-    /// All stages, in the order in which they run.
-    pub(crate) const ALL: [Self; 16] = [
-        Self::Format,
-        Self::Biome,
-        Self::Lint,
-        Self::Native,
-        Self::Doc,
-        Self::NoStd,
-        Self::Api,
-        Self::Licences,
-        Self::Fuzz,
-        Self::Dist,
-        Self::Wasm,
-        Self::Trunk,
-        Self::Node,
-        Self::Browser,
-        Self::Smoke,
-        Self::Recipes,
-    ];
-
-    pub(crate) const TEST: [Self; 7] = [
+    /// All stages, in the order in which they run. Those of the quick build come first, because the optimised build
+    /// replaces it in `web/npm/dist`.
+    pub(crate) const ALL: [Self; 20] = [
         Self::Format,
         Self::Biome,
         Self::Lint,
         Self::Native,
         Self::Wasm,
-        Self::Node,
-        Self::Browser,
-    ];
-
-    pub(crate) const RELEASE: [Self; 9] = [
+        Self::Types,
+        Self::Journeys,
         Self::Doc,
         Self::NoStd,
+        Self::Fuzz,
         Self::Api,
         Self::Licences,
-        Self::Fuzz,
+        Self::Programs,
         Self::Dist,
-        Self::Trunk,
-        Self::Smoke,
+        Self::Node,
+        Self::Browser,
+        Self::Published,
         Self::Recipes,
+        Self::Challenges,
+        Self::Trunk,
     ];
 
-    /// The name that selects the stage on the command line.
+    /// The first tier that runs the stage by default. `.ci/run` also names a few stages of `Release`.
+    pub(crate) fn tier(self) -> Tier {
+        match self {
+            Self::Format
+            | Self::Biome
+            | Self::Lint
+            | Self::Native
+            | Self::Wasm
+            | Self::Types
+            | Self::Journeys => Tier::Test,
+            Self::Dist | Self::Node | Self::Browser | Self::Published | Self::Recipes => Tier::Ci,
+            Self::Doc
+            | Self::NoStd
+            | Self::Fuzz
+            | Self::Api
+            | Self::Licences
+            | Self::Programs
+            | Self::Challenges
+            | Self::Trunk => Tier::Release,
+        }
+    }
+
+    /// The name that selects the stage on the command line, and its description.
+    pub(crate) fn name_and_title(self) -> (&'static str, &'static str) {
+        match self {
+            Self::Format => ("fmt", "Rust formatting"),
+            Self::Biome => ("biome", "TypeScript and JavaScript lints and formatting"),
+            Self::Lint => ("clippy", "Rust lints"),
+            Self::Native => ("cargo", "native Rust tests"),
+            Self::Wasm => ("wasm", "Rust tests in Chromium"),
+            Self::Types => ("types", "the quick build, and TypeScript's types"),
+            Self::Journeys => ("journeys", "journeys through the app, the element and the CLI"),
+            Self::Doc => ("doc", "API documentation"),
+            Self::NoStd => ("no_std", "the core without a standard library"),
+            Self::Fuzz => ("fuzz", "lints of the fuzz targets"),
+            Self::Api => ("api", "the Rust API against earlier releases"),
+            Self::Licences => ("licences", "the licences of the dependencies"),
+            Self::Programs => ("programs", "released programs against today's libraries"),
+            Self::Dist => ("dist", "the optimised build and its size"),
+            Self::Node => ("node", "the npm package in Node and Chromium"),
+            Self::Browser => ("e2e", "the site in Node and Chromium"),
+            Self::Published => ("published", "the manual and the other files in dist"),
+            Self::Recipes => ("recipes", "site generators and installation"),
+            Self::Challenges => ("challenges", "the search for wins in every challenge"),
+            Self::Trunk => ("trunk", "the app built with Trunk"),
+        }
+    }
+
     pub(crate) fn name(self) -> &'static str {
+        self.name_and_title().0
+    }
+
+    /// The test files that the stage passes to Node's test runner.
+    pub(crate) fn suite(self) -> Option<Suite> {
         match self {
-            Self::Format => "fmt",
-            Self::Biome => "biome",
-            Self::Lint => "clippy",
-            Self::Native => "cargo",
-            Self::Doc => "doc",
-            Self::NoStd => "no_std",
-            Self::Api => "api",
-            Self::Licences => "licences",
-            Self::Fuzz => "fuzz",
-            Self::Dist => "dist",
-            Self::Wasm => "wasm",
-            Self::Trunk => "trunk",
-            Self::Node => "node",
-            Self::Browser => "e2e",
-            Self::Smoke => "smoke",
-            Self::Recipes => "recipes",
+            Self::Journeys => Some(Suite::Journeys),
+            Self::Node => Some(Suite::Package),
+            Self::Browser => Some(Suite::Site),
+            Self::Published => Some(Suite::Published),
+            Self::Challenges => Some(Suite::Challenges),
+            _ => None,
         }
     }
 
-    pub(crate) fn title(self) -> &'static str {
-        match self {
-            Self::Format => "Rust formatting",
-            Self::Biome => "TypeScript and JavaScript lints and formatting",
-            Self::Lint => "Rust lints",
-            Self::Native => "native Rust tests",
-            Self::Doc => "API documentation",
-            Self::NoStd => "the core without a standard library",
-            Self::Api => "the Rust API against earlier releases",
-            Self::Licences => "the licences of the dependencies",
-            Self::Fuzz => "compiling the fuzz targets",
-            Self::Dist => "the optimised build and its size",
-            Self::Wasm => "Rust tests in Chromium",
-            Self::Trunk => "the app built with Trunk",
-            Self::Node => "the npm package in Node and Chromium",
-            Self::Browser => "the app in Chromium",
-            Self::Smoke => "the optimised package and app",
-            Self::Recipes => "site generators, Firefox and installation",
-        }
-    }
-
-    /// Whether the stage runs individually named tests.
+    /// Whether a part of a test's name can select some of the stage's tests.
     pub(crate) fn has_tests(self) -> bool {
-        matches!(
-            self,
-            Self::Native | Self::Wasm | Self::Node | Self::Browser | Self::Smoke
-        )
-    }
-
-    /// Whether the stage uses Node's test runner.
-    pub(crate) fn runs_node_tests(self) -> bool {
-        matches!(self, Self::Node | Self::Browser | Self::Smoke | Self::Recipes)
+        matches!(self, Self::Native | Self::Wasm) || self.suite().is_some()
     }
 
     /// Finds or installs the tools that the stage shares with other stages.
@@ -139,8 +156,9 @@ impl Stage {
             Self::Format | Self::Lint | Self::Doc | Self::Native | Self::Licences | Self::Fuzz => Ok(()),
             Self::Biome => npm::install(&workspace.lint_package_dir()),
             Self::NoStd => tools::install_rust_targets(&[NO_STD_TARGET]),
+            Self::Programs => tools::install_rust_targets(&[WASM_TARGET]),
             Self::Api => npm::install_packages(workspace),
-            Self::Dist | Self::Trunk => {
+            Self::Types | Self::Dist | Self::Trunk => {
                 tools::install_rust_targets(&[WASM_TARGET])?;
                 npm::install_packages(workspace)
             }
@@ -149,10 +167,16 @@ impl Stage {
                 chromium::find_or_install()?;
                 chromium::find_or_install_driver().map(drop)
             }
-            Self::Node | Self::Browser | Self::Smoke | Self::Recipes => {
+            Self::Journeys
+            | Self::Node
+            | Self::Browser
+            | Self::Published
+            | Self::Recipes
+            | Self::Challenges => {
+                npm::check_node_for_tests()?;
                 tools::install_rust_targets(&[WASM_TARGET])?;
                 npm::install_packages(workspace)?;
-                chromium::find_or_install().map(drop)
+                chromium::find_or_install_fastest(workspace).map(drop)
             }
         }
     }
@@ -168,6 +192,9 @@ impl Stage {
             ),
             Self::Lint => native::lint(context),
             Self::Native => native::test(context, counts),
+            Self::Wasm => wasm_tests::run(context, counts),
+            Self::Types => node_tests::check_types(workspace),
+            Self::Journeys => Suite::Journeys.run(context, counts),
             Self::Doc => process::run(
                 cargo(
                     workspace,
@@ -185,16 +212,18 @@ impl Stage {
                 workspace,
                 &["check", "--package", "kubeloupe-core", "--target", NO_STD_TARGET],
             )),
-            Self::Api => api::check(workspace),
-            Self::Licences => dependencies::check_licences(workspace),
             Self::Fuzz => fuzz::lint(workspace),
+            Self::Api => api::check(workspace, context.is_exhaustive),
+            Self::Licences => dependencies::check_licences(workspace),
+            Self::Programs => programs::check(workspace),
             Self::Dist => dist::check(workspace),
-            Self::Wasm => wasm_tests::run(context, counts),
+            Self::Node => Suite::Package.run(context, counts),
+            Self::Browser => Suite::Site.run(context, counts),
+            Self::Published => Suite::Published.run(context, counts),
+            Self::Recipes if context.is_exhaustive => recipes::run(workspace, &[]),
+            Self::Recipes => recipes::run(workspace, &recipes::CI_CASES),
+            Self::Challenges => Suite::Challenges.run(context, counts),
             Self::Trunk => native::lint_bindgen(workspace).and_then(|()| trunk::check(workspace)),
-            Self::Node => node_tests::test_package(context, counts),
-            Self::Browser => node_tests::test_app(context, counts),
-            Self::Smoke => node_tests::test_smoke(context, counts),
-            Self::Recipes => recipes::run(workspace, &[]),
         }
     }
 }

@@ -28,6 +28,11 @@ pub(crate) fn print_notes(workspace: &Workspace, tag: &str) -> TaskResult {
     let changelog = files::read_text(&workspace.path("CHANGELOG.md"))?;
     let notes = section(&changelog, VERSION)
         .ok_or_else(|| format!("CHANGELOG.md has no section `## {VERSION}`; add one"))?;
+    if let Some(link) = relative_link(notes) {
+        return Err(format!(
+            "CHANGELOG.md links to `{link}`, which would be broken in the release notes; name the page in words instead"
+        ));
+    }
     println!("{notes}");
     Ok(())
 }
@@ -50,6 +55,12 @@ fn section<'a>(changelog: &'a str, version: &str) -> Option<&'a str> {
     rest.split("\n## ").next().map(str::trim)
 }
 
+/// The target of the first Markdown link that is not a URL.
+fn relative_link(text: &str) -> Option<&str> {
+    let mut targets = text.split("](").skip(1).filter_map(|rest| rest.split(')').next());
+    targets.find(|target| !target.contains("://"))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -67,6 +78,16 @@ mod tests {
         }
         assert_eq!(print_notes(&workspace, &format!("v{VERSION}")), Ok(()));
         assert!(print_notes(&workspace, "v0.0.9").is_err());
+    }
+
+    #[test]
+    fn relative_links_are_found() {
+        let absolute = "See [this](https://example.com/a).";
+        assert_eq!(relative_link(absolute), None);
+        assert_eq!(
+            relative_link(&format!("{absolute} [b](docs/b.md#c)")),
+            Some("docs/b.md#c")
+        );
     }
 
     #[test]

@@ -82,8 +82,8 @@ await build({
   nodePaths: [fileURLToPath(new URL("../node_modules", import.meta.url))],
   plugins: [optionalFluent, contentModules],
   target: "es2022",
-  // The program that writes the pages runs in Node.
-  ...(process.argv[2].startsWith("pages/") && {
+  // The programs that compile the lessons and write the pages run in Node.
+  ...(["precompute", "pages/build"].includes(process.argv[2]) && {
     platform: "node",
     external: ["@resvg/resvg-js", "esbuild", "markdown-it", "yaml"],
   }),

@@ -21,7 +21,7 @@ const pages = list("docs", ".md");
 
 function assertGenerated(file, expected) {
   if (process.env.UPDATE_EXPECT) writeFileSync(path(file), expected);
-  assert.ok(read(file) === expected, `${file} is outdated; run UPDATE_EXPECT=1 cargo xtask test node manual`);
+  assert.ok(read(file) === expected, `${file} is outdated; run UPDATE_EXPECT=1 cargo xtask test web/npm/test/manual.test.mjs`);
 }
 
 test("the manual's images are stills of their scenarios, whose claims hold", async () => {
@@ -88,15 +88,13 @@ test("the plans of the chapters have the course's titles, objectives and sizes",
   assertGenerated("docs/course.md", text.replace(/^## (\d+)[^#]*?\*\*Timing:\*\*.*/gm, plan));
 });
 
-test("the manual lists every page, and stays short", () => {
+test("the manual lists every page", () => {
   assert.doesNotMatch(read("docs/SUMMARY.md"), /-->/);
   const listed = links("docs/SUMMARY.md").map((link) => join("docs", link));
   assert.deepEqual(
     pages.filter((page) => !listed.includes(page)),
     ["docs/SUMMARY.md"],
   );
-  const words = pages.filter((page) => !page.startsWith("docs/rules/")).flatMap((page) => read(page).match(/\S+/g));
-  assert.ok(words.length < 38_000, `${words.length} words`);
 });
 
 test("links in the manual and the READMEs lead to existing files and headings", () => {

@@ -1,22 +1,21 @@
 // Adds the pages of lessons and incidents, the home page's text and the search to an assembled site:
-// `node build.mjs BINDINGS SITE`, in the repository's root. `xtask/src/pages.rs` runs it.
+// `node build.mjs LESSONS SITE`, in the repository's root. LESSONS has the frame files that `precompute.ts` draws for
+// the pages. `xtask/src/pages.rs` runs it.
 import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
-import { pathToFileURL } from "node:url";
+import { basename, join } from "node:path";
 import { transformSync } from "esbuild";
 import * as messages from "../../../web/npm/dist/locales/messages.js";
 import { plain } from "../../../web/npm/src/lesson/script.js";
-import { LESSON_STAGES } from "../compile.js";
 import { homeMarkup } from "../home-markup.js";
 import { type Html, html } from "../html.js";
-import type { Module } from "../module.js";
+import { isBuilt } from "../sample.js";
 import type { SearchEntry } from "../search-index.js";
 import { languagePath, MANUAL, pagePath } from "../site-map.js";
 import { article } from "./article.js";
 import { INCIDENTS, LESSONS, plainText, type Source } from "./content.js";
 import { bar, head, LANGUAGES, type Metadata, onlyHosted } from "./document.js";
-import { FIGURE_STAGES, type LessonFile, still } from "./figures.js";
+import { type LessonFile, still } from "./figures.js";
 import { incident } from "./incident.js";
 import { incidentList, lessonList } from "./lists.js";
 import { Output } from "./output.js";
@@ -25,11 +24,8 @@ import { galleryEntries, manualEntries, pageEntry } from "./search-entries.js";
 
 type Page = Metadata & { content: Html; isLive?: boolean };
 
-const [bindings = "", folder = ""] = process.argv.slice(2);
+const [lessons = "", folder = ""] = process.argv.slice(2);
 const output = new Output(folder, process.env.KUBELOUPE_SITE_URL);
-const module: Module = await import(pathToFileURL(join(bindings, "kubeloupe-www.js")).href);
-module.initSync({ module: readFileSync(join(bindings, "kubeloupe-www_bg.wasm")) });
-module.setChineseMessages(readFileSync(join(bindings, "zh-Hans.ftl"), "utf8"));
 
 const script = (entry: string) =>
   output.writeAsset(`${entry}.js`, execFileSync(process.execPath, ["web/npm/bundler/app-script.mjs", entry]));
@@ -41,21 +37,15 @@ function styleSheet(name: string, files: string[]): string {
   return output.writeAsset(name, transformSync(css.join(""), { loader: "css", minifyWhitespace: true }).code);
 }
 
-function compile({ id, json }: Source, lang: string): LessonFile {
-  const figure = new module.FigureHandle(id, json, "", lang, () => "");
-  try {
-    return JSON.parse(figure.frames(JSON.stringify(id.startsWith("incidents/") ? LESSON_STAGES : FIGURE_STAGES)));
-  } finally {
-    figure.free();
-  }
-}
+const compiled = ({ id }: Source, lang: string): LessonFile =>
+  JSON.parse(readFileSync(join(lessons, `${basename(id)}.${lang}.json`), "utf8"));
 
 /** Both languages use the English picture, because the machine may have no Chinese font. */
 const previews = new Map<string, string>();
 const entries = new Map<string, SearchEntry[]>(LANGUAGES.map((lang) => [lang, galleryEntries(lang)]));
 
 function sourcePage(source: Source, lang: string): Page {
-  const [{ id }, file] = [source, compile(source, lang)];
+  const [{ id }, file] = [source, compiled(source, lang)];
   const isIncident = INCIDENTS.includes(source);
   if (lang === "en") {
     const slider = file.lesson.scenes.find(({ slider, step }) => slider?.plot && step !== undefined)?.step;
@@ -70,7 +60,8 @@ function sourcePage(source: Source, lang: string): Page {
   return { lang, path, title, description, image, content, isTranslated: true, isLive: true };
 }
 
-const pages = LANGUAGES.flatMap((lang) => [...LESSONS, ...INCIDENTS].map((source) => sourcePage(source, lang)));
+const sources = [...LESSONS, ...INCIDENTS].filter(({ id }) => isBuilt(id));
+const pages = LANGUAGES.flatMap((lang) => sources.map((source) => sourcePage(source, lang)));
 /** The home page opens on this lesson's slider. */
 const image = previews.get("zones") ?? "";
 for (const lang of LANGUAGES) {
@@ -84,6 +75,8 @@ const manualFiles = output.hasManual ? readdirSync(join(folder, MANUAL), { recur
 const manual = manualFiles
   .map((file) => file.replaceAll("\\", "/"))
   .filter((file) => file.endsWith(".html") && file !== "toc.html")
+  // mdBook writes a redirect for each page that has moved.
+  .filter((file) => !output.read(MANUAL + file).includes('http-equiv="refresh"'))
   .map((file) => ({ file, sections: manualEntries(file, output.read(MANUAL + file)) }));
 
 const app = output.read("index.html");

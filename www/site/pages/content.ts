@@ -13,8 +13,6 @@ export interface Source {
   page: { answer?: Translations; seen?: string[]; check?: Record<string, Translations>; incident?: string };
   steps?: { heading?: Translations }[];
   challenge?: { why?: Translations };
-  /** The whole file as JSON, which needs no YAML module. */
-  json: string;
 }
 
 const read = (path: string) => parse(readFileSync(`content/${path}`, "utf8"), { merge: true, maxAliasCount: -1 });
@@ -31,7 +29,6 @@ const sources = (folder: string, prefix: string): Source[] =>
     ...file.lesson,
     id: prefix + id,
     chapter: Number(name[0]),
-    json: JSON.stringify(file),
   }));
 
 export const CHAPTERS: { title: Translations; symptom?: Translations; deeper?: string[] }[] = read("course.yaml");

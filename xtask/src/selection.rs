@@ -1,0 +1,133 @@
+//! Chooses the stages and tests that a command line asks for.
+
+use std::path::PathBuf;
+
+use crate::{
+    TaskResult,
+    stage::{Stage, Tier},
+    workspace::Workspace,
+};
+
+#[derive(PartialEq, Debug, Default)]
+pub(crate) struct Selection<'a> {
+    pub(crate) stages: Vec<Stage>,
+    pub(crate) test_files: Vec<PathBuf>,
+    /// Parts of the names of tests.
+    pub(crate) test_names: Vec<&'a str>,
+    pub(crate) keeps_going: bool,
+}
+
+impl<'a> Selection<'a> {
+    /// Each argument is `--keep-going`, a stage, a test file or a part of a test's name. A file selects its stage.
+    /// Without any stage, the command runs those of its tier, or only those with tests if there are names.
+    pub(crate) fn parse(workspace: &Workspace, tier: Tier, args: &[&'a str]) -> TaskResult<Self> {
+        let (mut selection, mut named_stages) = (Self::default(), Vec::new());
+        for &arg in args {
+            if arg == "--keep-going" {
+                selection.keeps_going = true;
+            } else if arg.starts_with('-') {
+                return Err(format!("unknown option `{arg}`; the only option is --keep-going"));
+            } else if let Some(stage) = Stage::ALL.into_iter().find(|stage| stage.name() == arg) {
+                named_stages.push(stage);
+            } else if arg.ends_with(".mjs") {
+                let file = workspace.path(arg);
+                named_stages.push(stage_of(workspace, &file)?.ok_or_else(|| {
+                    format!(
+                        "no stage runs `{arg}`; name a test file by its path from the root of the checkout, such as \
+                         tests/e2e/nodes.test.mjs, or use `cargo xtask recipes` for tests/recipes"
+                    )
+                })?);
+                selection.test_files.push(file);
+            } else {
+                selection.test_names.push(arg);
+            }
+        }
+        let is_selected = |stage: &Stage| {
+            if named_stages.is_empty() {
+                tier.runs(*stage) && (selection.test_names.is_empty() || stage.has_tests())
+            } else {
+                named_stages.contains(stage)
+            }
+        };
+        selection.stages = Stage::ALL.into_iter().filter(is_selected).collect();
+        Ok(selection)
+    }
+}
+
+fn stage_of(workspace: &Workspace, file: &PathBuf) -> TaskResult<Option<Stage>> {
+    for stage in Stage::ALL {
+        if let Some(suite) = stage.suite()
+            && suite.files(workspace)?.contains(file)
+        {
+            return Ok(Some(stage));
+        }
+    }
+    Ok(None)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{files, recipes};
+
+    fn parse<'a>(tier: Tier, args: &[&'a str]) -> TaskResult<Selection<'a>> {
+        Selection::parse(&Workspace::find().unwrap(), tier, args)
+    }
+
+    #[test]
+    fn test_and_ci_share_no_stage_and_release_runs_all() {
+        let [test, ci, release] =
+            [Tier::Test, Tier::Ci, Tier::Release].map(|tier| parse(tier, &[]).unwrap().stages);
+        assert!(!test.is_empty() && test.iter().all(|stage| !ci.contains(stage)));
+        assert_eq!(release, Stage::ALL);
+    }
+
+    #[test]
+    fn any_command_accepts_any_stage() {
+        let selection = parse(Tier::Test, &["trunk", "dist", "no_std", "doc"]).unwrap();
+        assert_eq!(
+            selection.stages,
+            [Stage::Doc, Stage::NoStd, Stage::Dist, Stage::Trunk]
+        );
+    }
+
+    #[test]
+    fn name_alone_selects_the_stages_that_have_tests() {
+        let selection = parse(Tier::Test, &["orphan"]).unwrap();
+        assert_eq!(selection.test_names, ["orphan"]);
+        assert_eq!(selection.stages, [Stage::Native, Stage::Wasm, Stage::Journeys]);
+    }
+
+    #[test]
+    fn file_selects_its_stage() {
+        let selection = parse(Tier::Test, &["tests/e2e/nodes.test.mjs", "zones"]).unwrap();
+        assert_eq!(
+            (selection.stages, selection.test_files.len()),
+            (vec![Stage::Browser], 1)
+        );
+        let message = parse(Tier::Test, &["nodes.test.mjs"]).unwrap_err();
+        assert!(message.contains("by its path"), "{message}");
+    }
+
+    #[test]
+    fn every_test_file_belongs_to_a_stage() {
+        let workspace = Workspace::find().unwrap();
+        let run_separately =
+            [recipes::SUITE_FOLDER, crate::api::SUITE_FOLDER].map(|folder| workspace.path(folder));
+        let folders = files::list(&workspace.path("tests")).unwrap();
+        for folder in folders
+            .iter()
+            .filter(|path| path.is_dir() && !run_separately.contains(path))
+        {
+            let mut paths = files::list(folder).unwrap();
+            paths.retain(|path| files::name(path).ends_with(".test.mjs"));
+            for path in paths {
+                assert!(
+                    stage_of(&workspace, &path).unwrap().is_some(),
+                    "{}",
+                    path.display()
+                );
+            }
+        }
+    }
+}
