@@ -15,5 +15,5 @@ pub use share::{
     checksum, mermaid, pack_link, scenario, unpack_text,
 };
 #[cfg(test)]
-pub use share::{link, read_link};
+pub use share::{assert_released_states, link, read_link, recorded_cases};
 pub use shell::Sheet;

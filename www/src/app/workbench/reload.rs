@@ -236,3 +236,25 @@ fn take(key: &str) -> Option<String> {
     let text = storage.get_item(key).ok()?;
     storage.remove_item(key).ok().and(text)
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::state::recorded_cases;
+
+    /// The page would silently ignore a record that it cannot parse.
+    #[test]
+    fn released_records_are_parsed() {
+        let cases = recorded_cases("storage");
+        let records = Vec::from_iter(
+            cases
+                .iter()
+                .filter_map(|(name, case)| Some((name, case["storage"]["session"][STATE_KEY].as_str()?))),
+        );
+        assert!(!records.is_empty());
+        for (name, text) in records {
+            let record: Record = serde_json::from_str(text).unwrap_or_else(|error| panic!("{name}: {error}"));
+            assert_ne!(record.address, 0, "{name}");
+        }
+    }
+}

@@ -4,6 +4,8 @@ mod lens_state;
 mod link;
 mod mermaid;
 mod position;
+#[cfg(test)]
+mod releases;
 mod saved;
 mod scenario;
 
@@ -13,5 +15,7 @@ pub use link::{LinkError, SharedCluster, checksum, pack_link, unpack_text};
 pub use link::{link, read_link};
 pub use mermaid::mermaid;
 pub use position::SharedPosition;
+#[cfg(test)]
+pub use releases::{assert_released_states, recorded_cases};
 pub use saved::SavedState;
 pub use scenario::{scenario, snapshot_controllers};

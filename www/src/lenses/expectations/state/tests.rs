@@ -1,5 +1,6 @@
 use super::*;
-use crate::state::{LensSource, ScenarioSource};
+use crate::lenses::deletion::model::opened_sample;
+use crate::state::{Lens, LensSource, LensState, ScenarioSource, assert_released_states};
 use kubeloupe_core::object::Time;
 use kubeloupe_core::workloads::ExpectationsCheck;
 use kubeloupe_engine::document::Document;
@@ -351,4 +352,39 @@ fn a_command_for_several_pods_reaches_the_pods_of_both_runs() {
     run_command(&mut lens, "delete pods -l app=web");
     assert_eq!(stored(&lens), [0, 0]);
     assert_export_matches(&mut lens);
+}
+
+#[test]
+fn released_links_and_stored_states_open_in_the_same_state() {
+    assert_released_states(Lens::Expectations, |saved| {
+        let LensState {
+            source,
+            position,
+            options,
+        } = saved.parsed_lens_state::<Document<Options>>(Lens::Expectations);
+        let cluster = saved.cluster.filter(|_| source == LensSource::Cluster);
+        let cluster = cluster.map(|cluster| opened_sample(cluster.sample().unwrap()));
+        let mut file = scenario_file(&source, cluster.as_deref(), &options.scenario.replica_set, En).unwrap();
+        file.minor = saved.minor;
+        let target = Target::Position(position.try_into().unwrap());
+        let mut lens = Comparison::new(source, file, options, target, En).unwrap();
+        finish(&mut lens);
+        let runs = lens.scenes().iter().map(|scene| {
+            serde_json::json!({
+                "complete": lens.is_complete(),
+                "replicaSets": scene.replica_sets.len(),
+                "storedPods": scene.replica_sets[0].counts.stored,
+                "cachedPods": scene.replica_sets[0].counts.cached,
+            })
+        });
+        serde_json::json!({
+            "kubernetes": format!("1.{}", lens.scenario().config.minor),
+            "position": {
+                "step": lens.session.position().to_string(),
+                "steps": lens.session.length().to_string(),
+                "time": lens.time().0.to_string(),
+            },
+            "runs": Vec::from_iter(runs),
+        })
+    });
 }

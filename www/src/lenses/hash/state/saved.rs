@@ -195,15 +195,20 @@ mod tests {
     use super::super::reader::sample_workloads;
     use super::super::{HashedTemplate, LoadRequest};
     use super::*;
+    use crate::state::{Lens, assert_released_states};
     use kubeloupe_formats::scenario::{RunOptions, run_scenario};
     use kubeloupe_formats::template::RevisionComparison;
     use kubeloupe_formats::text::Lang::En;
 
     fn reopened(source: LensSource, options: HashOptions) -> HashState {
+        opened_in(HashState::default(), source, options)
+    }
+
+    fn opened_in(state: HashState, source: LensSource, options: HashOptions) -> HashState {
         let mut load = LoadRequest::from_source(source, En).unwrap();
         load.options = Some(options);
         let read = load.start(En).0.read_all().unwrap();
-        HashState::default()
+        state
             .after(|state| state.set_load(Some(load.into())))
             .after(|state| state.open(read.workloads, read.notes))
     }
@@ -214,6 +219,30 @@ mod tests {
             .iter()
             .map(|workload| HashedTemplate::new(workload, 37, None).unwrap().result.hash)
             .collect()
+    }
+
+    #[test]
+    fn released_links_and_stored_states_open_in_the_same_state() {
+        assert_released_states(Lens::Hash, |saved| {
+            let (link, minor) = (
+                saved.parsed_lens_state::<HashOptions>(Lens::Hash),
+                saved.minor.unwrap(),
+            );
+            assert_eq!(link.options.invalid(), None);
+            let before = HashState::default().after(|state| state.set_minor(minor));
+            let state = opened_in(before, link.source, link.options);
+            let hashed = HashedTemplate::new(state.workload().unwrap(), state.minor, state.collision_count());
+            let result = hashed.unwrap().result;
+            json!({
+                "kubernetes": format!("1.{minor}"),
+                "template": state.selected,
+                "hashedFor": format!("1.{}", result.minor),
+                "collisionCount": state.count_override.map(|count| count.to_string()).unwrap_or_default(),
+                "comparedWith": state.compare_with.map(CompareWith::key).unwrap_or_default(),
+                "tab": state.panel.id(),
+                "hash": result.hash,
+            })
+        });
     }
 
     #[test]

@@ -7,6 +7,7 @@ mod inputs;
 mod links;
 mod picture;
 mod playback;
+mod releases;
 mod scenarios;
 mod snapshots;
 mod statements;
@@ -23,7 +24,11 @@ use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 
 fn read(inputs: Inputs) -> Result<ParsedDump, String> {
-    let mut parser = DumpParser::new(inputs, 37, Lang::En);
+    read_for(inputs, 37)
+}
+
+fn read_for(inputs: Inputs, minor: u32) -> Result<ParsedDump, String> {
+    let mut parser = DumpParser::new(inputs, minor, Lang::En);
     while !parser.advance(1 << 10)?.done {}
     parser.finish()
 }
@@ -84,7 +89,11 @@ fn delete_web(cascade: Cascade) -> (Workspace, ObjectId) {
 }
 
 fn forecast(workspace: &Workspace, target: ObjectId, cascade: Cascade) -> Outcomes {
-    let mut run = ImpactRun::new(workspace.forecast(&[target], cascade));
+    forecast_all(workspace, &[target], cascade)
+}
+
+fn forecast_all(workspace: &Workspace, targets: &[ObjectId], cascade: Cascade) -> Outcomes {
+    let mut run = ImpactRun::new(workspace.forecast(targets, cascade));
     std::iter::repeat_with(|| workspace.advance(&mut run, 64))
         .flatten()
         .next()
@@ -168,12 +177,17 @@ fn open_link(shared: &SharedCluster) -> Workspace {
         },
         open_scenario,
     );
+    replay_to(&mut workspace, position);
+    workspace
+}
+
+/// Takes the user's actions of a link in a run that has started, and shows the link's step.
+fn replay_to(workspace: &mut Workspace, position: &SharedPosition) -> Frame {
     let mut schedule = position.schedule;
     for action in &position.chosen {
-        simulate(&mut workspace, schedule, 0);
+        simulate(workspace, schedule, 0);
         workspace.replay(action).unwrap();
         schedule = workspace.run().unwrap().schedule;
     }
-    simulate(&mut workspace, schedule, position.step.unwrap());
-    workspace
+    simulate(workspace, schedule, position.step.unwrap())
 }

@@ -2,6 +2,7 @@ mod building;
 mod captions;
 mod dumps;
 mod editing;
+mod releases;
 mod runs;
 
 use super::load::script;

@@ -1,0 +1,91 @@
+//! Reads the links and browser storage that `tests/compat` has recorded from each release. Each lens has a test that
+//! replays them.
+
+use super::{LensState, SavedState, SharedCluster};
+use crate::state::Lens;
+use serde::de::DeserializeOwned;
+use serde_json::Value;
+use std::fs;
+use std::path::Path;
+
+/// The keys of a recorded state that only a browser can check.
+const BROWSER_KEYS: [&str; 4] = ["busy", "cornerBox", "error", "screen"];
+
+/// The name and content of each entry in one section of every release's `app.json`.
+pub fn recorded_cases(section: &str) -> Vec<(String, Value)> {
+    let folders = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/compat")).unwrap();
+    let mut cases = Vec::new();
+    for folder in folders.map(Result::unwrap) {
+        let path = folder.path().join("app.json");
+        if path.exists() {
+            let recorded: Value = serde_json::from_slice(&fs::read(path).unwrap()).unwrap();
+            for (name, case) in recorded[section].as_object().unwrap() {
+                let release = folder.file_name();
+                cases.push((format!("{}: {section}: {name}", release.display()), case.clone()));
+            }
+        }
+    }
+    cases
+}
+
+/// Checks every link and stored state of a lens. `open` returns the state with the keys that `app.json` has for that
+/// lens. Each recorded key must have the same value.
+pub fn assert_released_states(lens: Lens, open: impl Fn(SavedState) -> Value) {
+    let (mut count, mut mismatches) = (0, Vec::new());
+    for (name, case) in ["links", "storage"].into_iter().flat_map(recorded_cases) {
+        if case["state"]["screen"].as_str().unwrap_or("deletion") != lens.slug() {
+            continue;
+        }
+        // The stores that list drawings need the browser's storage, so `app.test.mjs` always opens these cases.
+        if ["unsaved drawing", "saved drawing with actions"]
+            .iter()
+            .any(|drawing| name.ends_with(drawing))
+        {
+            continue;
+        }
+        // A test's output is only shown if it fails. This names the case of a panic.
+        println!("{name}");
+        let state = open(saved_state(&case, lens));
+        for (key, recorded) in case["state"].as_object().unwrap() {
+            if !BROWSER_KEYS.contains(&key.as_str()) && state.get(key) != Some(recorded) {
+                mismatches.push(format!("{name}: {key} is {}, but was {recorded}", state[key]));
+            }
+        }
+        count += 1;
+    }
+    assert!(count > 0, "no release has a case for this lens");
+    assert!(mismatches.is_empty(), "{}", mismatches.join("\n"));
+}
+
+/// Decodes a link, the state that was carried over a crash, or the state before a reload.
+fn saved_state(case: &Value, lens: Lens) -> SavedState {
+    let session = &case["storage"]["session"];
+    if let Some(text) = session["kubeloupe.carried"].as_str() {
+        return SavedState {
+            cluster: SharedCluster::of_content(text),
+            ..SavedState::default()
+        };
+    }
+    if let Some(text) = session["kubeloupe.state"].as_str() {
+        let record: Value = serde_json::from_str(text).unwrap();
+        return SavedState::from_json(&record["state"]).unwrap();
+    }
+    let saved = SavedState::from_link(case["hash"].as_str().unwrap())
+        .unwrap()
+        .unwrap();
+    assert_eq!(saved.lens(), lens);
+    saved
+}
+
+impl SavedState {
+    /// The state of a lens other than Deletion, with its options parsed.
+    pub fn parsed_lens_state<O: DeserializeOwned + Default>(&self, lens: Lens) -> LensState<O> {
+        let (_, state) = self.lenses.iter().find(|(other, _)| *other == lens).unwrap();
+        let options: Option<O> = serde_json::from_value(state.options.clone()).unwrap();
+        LensState {
+            source: state.source.clone(),
+            position: state.position,
+            options: options.unwrap_or_default(),
+        }
+    }
+}
