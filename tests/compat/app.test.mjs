@@ -1,15 +1,18 @@
 // The app opens the links, files, browser storage and routes of each release in the same state as that release.
+// Unless KUBELOUPE_EXHAUSTIVE is set, it opens a sample. Native tests replay all links and stored states of the lenses.
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { openApp, WORKBENCH } from "../e2e/helpers/app.mjs";
+import { APP_URL, openApp, WORKBENCH } from "../e2e/helpers/app.mjs";
 import { startBrowser } from "../e2e/helpers/browser.mjs";
 import { eventuallyEqual } from "../e2e/helpers/eventually.mjs";
 import {
   exportProgress,
+  galleryRoutes,
   importProgress,
   listedRoutes,
   openFile,
   openLessonFile,
+  openSavedCluster,
   openSourceDialog,
   savedDrawings,
   screenName,
@@ -24,6 +27,23 @@ import { navigate, visit } from "./helpers/visit.mjs";
 // All tests share one tab. An error on its console fails this file.
 const page = await openApp(await startBrowser(after), { after }, { viewport: VIEWPORT, hash: "#/learn" });
 
+/** These cases come first in a sample. Only the last one, which has a chosen step, is fully checked by native tests. */
+const PREFERRED_CASES = ["moved box", "unsaved drawing", "saved drawing with actions", "branched"];
+
+/** The entries of `cases` to open: all of them in an exhaustive run, and otherwise one for each screen. */
+function sample(cases) {
+  const entries = Object.entries(cases);
+  if ("KUBELOUPE_EXHAUSTIVE" in process.env) {
+    return entries;
+  }
+  const preferred = PREFERRED_CASES.flatMap((wanted) => entries.filter(([name]) => name === wanted));
+  // The value of an exported scenario is its state. A state of the Deletion lens has no `screen`.
+  const screenOf = ([, value]) => (value.state ?? value).screen;
+  return [...preferred, ...entries].filter(
+    (entry, index, all) => all.findIndex((other) => screenOf(other) === screenOf(entry)) === index,
+  );
+}
+
 async function assertScreen(route, screen) {
   await navigate(page, route);
   await eventuallyEqual(() => screenName(page), screen);
@@ -33,15 +53,27 @@ async function assertScreen(route, screen) {
 const started = ({ lessons }) =>
   lessons
     .filter(({ page, completed, puzzle }) => page > 0 || completed || puzzle)
-    .map(({ id, file, page, completed, help, answers, puzzle: { phase, program, moves, order } = {} }) => ({
-      id,
-      file,
-      page,
-      completed,
-      help,
-      answers: answers?.map(({ step, key, choices, correct, missed }) => ({ step, key, choices, correct, missed })),
-      puzzle: { phase, program, moves, order },
-    }))
+    .map(
+      ({
+        id,
+        file,
+        page,
+        completed,
+        help,
+        answers,
+        moves: challengeMoves,
+        puzzle: { phase, program, moves, order } = {},
+      }) => ({
+        id,
+        file,
+        page,
+        completed,
+        help,
+        challengeMoves,
+        answers: answers?.map(({ step, key, choices, correct, missed }) => ({ step, key, choices, correct, missed })),
+        puzzle: { phase, program, moves, order },
+      }),
+    )
     .sort((one, other) => one.id.localeCompare(other.id));
 
 /** A link to a state that no exported scenario has. The default sample would already match its own export. */
@@ -49,16 +81,26 @@ const UNEXPORTED = frozen("app.json", "ff55295").links.request;
 
 for (const release of RELEASES) {
   const recorded = frozen("app.json", release);
-  const { links, scenarios, storage, settings, drawings, lessons = {}, puzzles, progress = {} } = recorded;
+  const {
+    links,
+    scenarios,
+    storage,
+    settings,
+    drawings,
+    lessons = {},
+    puzzles,
+    progress = {},
+    savedCluster,
+  } = recorded;
 
-  for (const [name, link] of Object.entries(links)) {
+  for (const [name, link] of sample(links)) {
     test(`${release}: a link opens in the same state: ${name}`, async () => {
       await visit(page, link);
       await eventuallyEqual(() => screenState(page, Object.keys(link.state)), link.state);
     });
   }
 
-  for (const [file, state] of Object.entries(scenarios)) {
+  for (const [file, state] of sample(scenarios)) {
     test(`${release}: an exported scenario opens in the same state: ${file}`, async () => {
       await visit(page, UNEXPORTED);
       await eventuallyEqual(() => screenState(page), UNEXPORTED.state);
@@ -73,7 +115,7 @@ for (const release of RELEASES) {
     });
   }
 
-  for (const [name, stored] of Object.entries(storage)) {
+  for (const [name, stored] of sample(storage)) {
     test(`${release}: browser storage is restored: ${name}`, async () => {
       await visit(page, stored);
       // A built-in lesson can gain or lose pages, so their number is not recorded.
@@ -83,16 +125,18 @@ for (const release of RELEASES) {
     });
   }
 
-  test(`${release}: settings are restored`, async () => {
-    await visit(page, { hash: WORKBENCH, storage: settings.storage });
-    await openSourceDialog(page);
-    await eventuallyEqual(() => settingsState(page), settings.state);
-  });
+  if (settings !== undefined) {
+    test(`${release}: settings are restored`, async () => {
+      await visit(page, { hash: WORKBENCH, storage: settings.storage });
+      await openSourceDialog(page);
+      await eventuallyEqual(() => settingsState(page), settings.state);
+    });
+  }
 
   if (Object.keys(lessons).length > 0) {
-    test(`${release}: each lesson keeps its route, and its file opens`, async (t) => {
+    test(`${release}: lessons keep their routes, and their files open`, async (t) => {
       await visit(page, { hash: "#/learn" });
-      for (const [file, { route, state }] of Object.entries(lessons)) {
+      for (const [file, { route, state }] of sample(lessons)) {
         await t.test(file, async () => {
           await assertScreen("#/learn", "lessons");
           await assertScreen(route, "lesson");
@@ -111,10 +155,18 @@ for (const release of RELEASES) {
     });
   }
 
+  if (savedCluster !== undefined) {
+    test(`${release}: a saved cluster opens in the same state`, async () => {
+      await visit(page, savedCluster);
+      await openSavedCluster(page, savedCluster.title);
+      await eventuallyEqual(() => screenState(page), savedCluster.state);
+    });
+  }
+
   if (puzzles !== undefined) {
-    test(`${release}: each puzzle resumes its stored moves, and its file opens`, async (t) => {
+    test(`${release}: puzzles resume their stored moves, and their files open`, async (t) => {
       await visit(page, { hash: "#/learn", storage: recorded.puzzleStorage });
-      for (const [file, { route, state, resumed }] of Object.entries(puzzles)) {
+      for (const [file, { route, state, resumed }] of sample(puzzles)) {
         await t.test(file, async () => {
           await navigate(page, route);
           await eventuallyEqual(() => screenState(page), resumed);
@@ -149,6 +201,31 @@ for (const release of RELEASES) {
   }
 }
 
+for (const [file, state] of Object.entries(frozen("app.json", "5a8a844f").images)) {
+  test(`5a8a844f: an SVG file opens in the editor: ${file}`, async () => {
+    await visit(page, { hash: "#/figures" });
+    await openLessonFile(page, frozenPath(file, "5a8a844f"));
+    await eventuallyEqual(() => screenState(page), state);
+  });
+}
+
+test("5a8a844f: each lesson and incident keeps its page in both languages", async () => {
+  for (const id of frozen("app.json", "5a8a844f").pages) {
+    const path = `${id.includes("/") ? "" : "learn/"}${id}/`;
+    for (const url of [`${APP_URL}/${path}`, `${APP_URL}/zh/${path}`]) {
+      const response = await fetch(url);
+      // The page names its own path in the link to its translation.
+      assert.ok(response.ok && (await response.text()).includes(path), url);
+    }
+  }
+});
+
+test("5a8a844f: each figure of the gallery keeps its route", async () => {
+  const { gallery } = frozen("app.json", "5a8a844f");
+  await visit(page, { hash: gallery[0] });
+  await eventuallyEqual(async () => removed(gallery, await galleryRoutes(page)), []);
+});
+
 test("each route opens its screen", async () => {
   await visit(page, { hash: "" });
   await eventuallyEqual(() => screenName(page), "home");
@@ -156,5 +233,7 @@ test("each route opens its screen", async () => {
     await assertScreen(`#/${view}`, view);
   }
   await assertScreen("#/learn", "lessons");
+  await assertScreen("#/figures", "figures");
+  await assertScreen("#/gallery", "gallery");
   await assertScreen("#/", "home");
 });

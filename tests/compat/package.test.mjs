@@ -80,6 +80,7 @@ const MOVING_VIEWS = ["deletion", "expectations"];
 const FRAME_FILES = [
   ...FIGURE_VIEWS.map((view) => ["ff55295", view]),
   ...MOVING_VIEWS.map((view) => ["b0935944", view]),
+  ["5a8a844f", "short-form"],
 ];
 
 for (const [release, view] of FRAME_FILES) {

@@ -11,11 +11,12 @@ import { frozenPath } from "./helpers/fixtures.mjs";
 import { navigate, visit } from "./helpers/visit.mjs";
 import { chooseMore, chooseSource, chooseVersion, click, LABELS, press, stableState } from "./record/controls.mjs";
 import { DELETION_CASES, draw } from "./record/deletion.mjs";
-import { recordCoursesAndFigures, recordLearning } from "./record/learn.mjs";
+import { recordCoursesAndFigures, recordImages, recordLearning, recordMovesAndPages } from "./record/learn.mjs";
 import { open, recorded, savedFile, storedOver, withState } from "./record/recording.mjs";
-import { builtIn, path, RELEASE, since, writeFixture } from "./record/release.mjs";
+import { builtIn, contentPath, path, RELEASE, since, writeFixture } from "./record/release.mjs";
 import { ACTION_CASES, addObject, drawOnStage, STAGE_CASES } from "./record/stage.mjs";
 import { VIEW_CASES } from "./record/views.mjs";
+import { recordSavedWork, WORKBENCH_CASES } from "./record/workbench.mjs";
 
 /**
  * `prepare` operates the app, starting at `route`. Each case is recorded as a link; also as a scenario file if it is
@@ -26,6 +27,7 @@ const CASES = {
   ff55295: { ...DELETION_CASES, ...VIEW_CASES },
   b0935944: STAGE_CASES,
   "7947a94d": ACTION_CASES,
+  "5a8a844f": WORKBENCH_CASES,
 }[RELEASE];
 
 async function recordExport(t, page, name, route) {
@@ -70,8 +72,11 @@ for (const [name, { route, prepare, exported, stored, details }] of Object.entri
   });
 }
 
+/** Skips the cases whose format in 5a8a844f is that of 7947a94d. */
+const UNCHANGED = { skip: RELEASE === "5a8a844f" };
+
 if (since("b0935944")) {
-  test("saved drawings", async (t) => {
+  test("saved drawings", UNCHANGED, async (t) => {
     const page = await open(t);
     await addObject(page, "Pod");
     await drawOnStage(page);
@@ -98,7 +103,7 @@ if (since("b0935944")) {
   });
 }
 
-test("crash recovery", async (t) => {
+test("crash recovery", UNCHANGED, async (t) => {
   const page = await open(t, (recorded.links.drawn ?? recorded.links["drawn-actions"]).hash);
   await page.evaluate(() => {
     dispatchEvent(new ErrorEvent("error", { error: new WebAssembly.RuntimeError("unreachable") }));
@@ -107,7 +112,7 @@ test("crash recovery", async (t) => {
   recorded.storage["crash recovery"] = await withState(t, { storage });
 });
 
-test("settings", async (t) => {
+test("settings", UNCHANGED, async (t) => {
   const page = await open(t, WORKBENCH, /404/);
   await chooseVersion(page, "1.32");
   if (since("b0935944")) {
@@ -169,12 +174,19 @@ if (RELEASE === "ff55295") {
 
 if (RELEASE === "b0935944") {
   recordLearning();
-} else if (since("7947a94d")) {
+} else if (RELEASE === "7947a94d") {
   recordCoursesAndFigures();
+} else if (RELEASE === "5a8a844f") {
+  recordMovesAndPages();
+  recordImages();
+  recordSavedWork();
 }
 
-/** With the other fixtures, these use every field that the built-in lessons and incidents of 7947a94d use. */
-const SAMPLE = /^lessons.(204|205|206|208|209|305|307|401|403)|^incidents.(203|303)/;
+/** With the other fixtures, these use every field that the release's built-in lessons and incidents use. */
+const SAMPLE = {
+  "7947a94d": /^lessons.(204|205|206|208|209|305|307|401|403)|^incidents.(203|303)/,
+  "5a8a844f": /^lessons.101/,
+}[RELEASE];
 
 if (since("ff55295")) {
   test("lessons", async (t) => {
@@ -185,9 +197,10 @@ if (since("ff55295")) {
     recorded.lessons = {};
     for (const { source, id } of sources) {
       const file = `lessons/${basename(source)}`;
-      writeFixture(file, readFileSync(path(`www/${source}`)));
+      writeFixture(file, readFileSync(contentPath(source)));
       await navigate(page, "#/learn");
       await openLessonFile(page, frozenPath(file, RELEASE));
+      await page.locator(".lesson-screen").waitFor();
       recorded.lessons[file] = { route: `#/learn/${id}`, state: await stableState(page) };
     }
   });

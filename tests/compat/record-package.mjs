@@ -6,7 +6,7 @@ import { isDeepStrictEqual } from "node:util";
 import { kubeloupe } from "../../web/npm/test/helpers/cli.mjs";
 import { frozen, frozenPath, isAtLeast, RELEASES } from "./helpers/fixtures.mjs";
 import { probesOf } from "./helpers/package-probes.mjs";
-import { path, RELEASE, writeFixture, writeJson } from "./record/release.mjs";
+import { builtIn, contentPath, path, RELEASE, writeFixture, writeJson } from "./record/release.mjs";
 
 /** The scenario and the view of each frame file. */
 const FIGURES = {
@@ -23,11 +23,17 @@ const FIGURES = {
     challenge: ["tests/compat/inputs/lesson.yaml", "deletion"],
   },
   "7947a94d": { slider: ["tests/compat/inputs/slider.yaml", "deletion"] },
+  "5a8a844f": { "short-form": ["tests/compat/inputs/short-form.yaml", "deletion"] },
 };
 
 if (RELEASE === "ff55295") {
   for (const name of ["lost-add.json", "lost-deletion.json"]) {
     writeFixture(`scenarios/${name}`, readFileSync(path(`www/samples/expectations/${name}`)));
+  }
+}
+if (RELEASE === "5a8a844f") {
+  for (const { source } of builtIn("gallery")) {
+    writeFixture(source, readFileSync(contentPath(source)));
   }
 }
 for (const [name, [scenario, view]] of Object.entries(FIGURES[RELEASE] ?? {})) {

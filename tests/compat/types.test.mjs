@@ -17,6 +17,7 @@ const CONSUMERS = {
   ff55295: "consumer-ff55295.ts",
   b0935944: "consumer-b0935944.ts",
   "7947a94d": "consumer-7947a94d.ts",
+  "5a8a844f": "consumer-5a8a844f.ts",
 };
 
 const declarations = (release, module) => readFileSync(frozenPath(`types/${module}.d.ts`, release), "utf8");

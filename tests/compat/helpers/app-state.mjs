@@ -127,10 +127,17 @@ const DETAILS = {
   }),
 };
 
-/** The screen that is shown: `home`, `lessons`, `lesson`, `editor`, or the name of a view. */
+/** The screen that is shown: `home`, `gallery`, `figures`, `lessons`, `lesson`, `editor`, or the name of a view. */
 export const screenName = (page) =>
   page.evaluate(() => {
-    const screens = { home: ".home", lessons: ".lesson-list", lesson: ".lesson-screen", editor: ".editor" };
+    const screens = {
+      home: ".home",
+      gallery: ".gallery",
+      figures: ".editor-drafts",
+      lessons: ".lesson-list",
+      lesson: ".lesson-screen",
+      editor: ".editor",
+    };
     const [name] = Object.entries(screens).find(([, selector]) => document.querySelector(selector) !== null) ?? [];
     return name ?? document.querySelector('.lenses [aria-current="page"]')?.hash.slice("#/".length);
   });
@@ -210,13 +217,23 @@ export async function savedDrawings(page) {
   return drawings.sort();
 }
 
+/** Opens one of the clusters that the user has built in the Nodes view. */
+export async function openSavedCluster(page, title) {
+  await page.locator('.nodes-lens .dock[data-complete="true"]').waitFor();
+  await chooseSource(page, title);
+}
+
+/** The routes of the figures in the gallery. */
+export const galleryRoutes = (page) =>
+  page.locator(".gallery-index a").evaluateAll((links) => links.map(({ hash }) => hash));
+
 /** The content of the progress file that the lesson list exports. */
 export const exportProgress = async (page) =>
   JSON.parse((await download(page, page.locator(".loupe-progress .export"))).bytes);
 
 export const importProgress = (page, path) => page.locator('.loupe-progress input[type="file"]').setInputFiles(path);
 
-/** Opens a lesson, a puzzle or the files of a course from the lesson list. */
+/** Opens a lesson, a puzzle or the files of a course from the lesson list, or a figure from the user's figures. */
 export const openLessonFile = (page, path) => page.locator('.lesson-own input[type="file"]').setInputFiles(path);
 
 /** The caption of the figure in a `<kube-loupe>`, and the number of shapes and the texts in its picture. */

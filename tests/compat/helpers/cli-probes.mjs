@@ -1,7 +1,7 @@
 // The probes of `kubeloupe` and `kubectl loupe`: the exit code of each command line, and the shape of its JSON.
 import { execFile } from "node:child_process";
-import { readdirSync } from "node:fs";
-import { mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
+import { existsSync, readdirSync } from "node:fs";
+import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -16,6 +16,7 @@ export const STUCK = "dumps/stuck-cluster/everything.json";
 export const VOLUME = "compat/inputs/volume.json";
 const FULL = "dumps/full-cluster/everything.json.gz";
 const SMALL = "compat/inputs/no-namespaces.json";
+const SERVICE = "compat/inputs/service.yaml";
 const SCENARIO = "compat/v0.1.0/scenarios/drawn.json";
 const VERSION =
   "--kubernetes 1.33 --switch namespace_pods_first=on --feature-gate OrderedNamespaceDeletion=true --lang zh";
@@ -77,6 +78,14 @@ const COMMAND_LINES = {
     `forecast ${VOLUME} -f compat/inputs/pruned.txt -R -n db --cascade=false --wait=false --timeout 5s --assume-harmless Site`,
     "run compat/inputs/lesson.yaml --explore --moves 1 --json",
     "run compat/inputs/page.md --json",
+  ],
+  "5a8a844f": [
+    `forecast ${SERVICE} pod/web -n shop --cascade background --fail-on outage -o json`,
+    "forecast forecasts/database.yaml pod/mysql-0 --cascade background --fail-on interruption -o json",
+    `forecast ${FULL} --drain worker-1 --force --disable-eviction --ignore-daemonsets --delete-emptydir-data=false --grace-period 3 --timeout 1m --pod-selector app=web --chunk-size 1 --skip-wait-for-delete-timeout 1 --accept traffic:service/* -o json`,
+    "hash dumps/shop-cluster/apps.json compat/inputs/deployment.yaml --explain --json",
+    "run compat/inputs/harm.yaml --explore --moves 1 --json",
+    "site mdbook supports html",
   ],
 };
 
@@ -143,6 +152,29 @@ const runLessons = (release) => () =>
 
 const runPuzzles = (release) => () => runEach(release, "puzzles", ({ puzzle }) => ({ passed: hasPassed(puzzle) }));
 
+/** What must not change in the result of a figure or lesson. Its objects are those at the end of the run. */
+const outcome = ({ steps, final, lesson }) => ({
+  steps,
+  objects: final.map(({ kind, metadata: { namespace, name } }) => `${kind} ${namespace ? `${namespace}/` : ""}${name}`),
+  passed: hasPassed(lesson),
+  warnings: lesson.warnings.length,
+});
+
+const runInput = (name) => async () => {
+  const { code, stdout } = await run(["run", `compat/inputs/${name}`]);
+  const results = stdout.trim().split("\n").map(JSON.parse);
+  return { exact: { code, results: results.map(outcome) }, names: shape(results) };
+};
+
+/** The names in a folder, in which each checksum is replaced by `*`. */
+const filesIn = async (folder) =>
+  (await readdir(folder, { recursive: true })).map((name) => name.replace(/[\da-f]{16}/, "*"));
+
+/** The files that the pages and the configuration of a site refer to. */
+const SITE_FILES = /(define\.js|style\.css|kubeloupe\.json|kubeloupe\.html|figures\/\*\.\w+)$/;
+
+const FENCED_PAGE = "```kubeloupe\ntwo-owners\n```\n";
+
 export const cliProbes = {
   "v0.1.0": commandProbes("v0.1.0"),
   ff55295: {
@@ -197,5 +229,51 @@ export const cliProbes = {
     },
     "kubeloupe run of each lesson of 7947a94d": runLessons("7947a94d"),
     "kubeloupe run of each puzzle of 7947a94d": runPuzzles("7947a94d"),
+  },
+  "5a8a844f": {
+    ...commandProbes("5a8a844f"),
+    "kubeloupe run of the short form": runInput("short-form.yaml"),
+    "kubeloupe run of the short form in Markdown": runInput("short-form.md"),
+    "kubeloupe run of a lesson with harm checks": runInput("harm.yaml"),
+    "kubeloupe run of each gallery figure": () => runEach("5a8a844f", "gallery", outcome),
+    "kubeloupe run of each lesson of 5a8a844f": runLessons("5a8a844f"),
+    "kubeloupe run of each puzzle of 5a8a844f": runPuzzles("5a8a844f"),
+    async "kubeloupe figure of an SVG file"(t) {
+      const output = join(await temporaryFolder(t), "frames.json");
+      const source = await readFile(fixture("compat/inputs/short-form.yaml"), "utf8");
+      const exact = {};
+      for (const name of ["still.svg", "animated.svg"]) {
+        await rm(output, { force: true });
+        const { code } = await run(["figure", `compat/5a8a844f/figures/${name}`, "-o", output, "--strict"]);
+        exact[name] = { code, hasSameSource: JSON.parse(await readFile(output, "utf8")).source.text === source };
+      }
+      return { exact };
+    },
+    async "kubeloupe figure of a built-in name"(t) {
+      const folder = await temporaryFolder(t);
+      const { code } = await run(["figure", "two-owners", "-o", join(folder, "still.svg"), "--step", "auto"]);
+      return { exact: { code, files: await readdir(folder) } };
+    },
+    async "kubeloupe site"(t) {
+      const folder = await temporaryFolder(t);
+      await mkdir(join(folder, "hugo/content"), { recursive: true });
+      await writeFile(join(folder, "hugo/content/page.md"), FENCED_PAGE);
+      const book = { items: [{ Chapter: { content: FENCED_PAGE, path: "page.md", sub_items: [] } }] };
+      const input = JSON.stringify([{ root: join(folder, "book"), config: { book: {} } }, book]);
+      const results = [
+        await run(["site", "hugo", join(folder, "hugo"), "--strict"]),
+        await run(["site", "assets", join(folder, "assets"), "--built-in"]),
+        await kubeloupe(["site", "mdbook"], { input }),
+      ];
+      return {
+        exact: {
+          codes: results.map(({ code }) => code),
+          bookHasElement: results[2].stdout.includes("<kube-loupe"),
+          // `mkdocs.yml` names this path.
+          hasMkDocsHook: existsSync(fixture("../web/npm/dist/site/mkdocs.py")),
+        },
+        names: (await filesIn(folder)).filter((name) => SITE_FILES.test(name)).sort(),
+      };
+    },
   },
 };

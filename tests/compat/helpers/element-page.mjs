@@ -10,8 +10,17 @@ const PAGE = `<!doctype html><html lang="en"><title>Figures</title>
 const pages = {};
 const cleanUps = [];
 after(async () => {
+  // A page's clean-up fails if it has logged an error. A browser that stayed open would keep the process alive.
+  const errors = [];
   for (const cleanUp of cleanUps) {
-    await cleanUp();
+    try {
+      await cleanUp();
+    } catch (error) {
+      errors.push(error);
+    }
+  }
+  if (errors.length > 0) {
+    throw errors[0];
   }
 });
 

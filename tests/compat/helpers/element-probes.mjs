@@ -199,3 +199,22 @@ export const sliderProbes = {
     allLessons review reviewTitle nextQuestion copyLink copied linkAbout`.split(/\s+/),
   ),
 };
+
+/** The probes of the additions of 5a8a844f. */
+export const shortFormProbes = {
+  async "element: built-in figures of 5a8a844f"() {
+    const names = `two-outages workers absent-cache new-kind merge-patch virtual-identity ignored revision-collision
+      adoption two-owners`.split(/\s+/);
+    for (const scenario of names) {
+      await (await mount({ controls: "figure", scenario })).event("step");
+    }
+    return { names };
+  },
+  async "element: short form in src"() {
+    const { event } = await mount({ controls: "figure", src: "/compat/inputs/short-form.yaml", step: "2" });
+    return { exact: position(await event("step", { step: 2 })) };
+  },
+  "element: keys of strings of 5a8a844f": stringKeys(
+    "skip scrubber before running after findValue found inspectObject manifest save cancel".split(" "),
+  ),
+};

@@ -3,7 +3,7 @@
 import { createReadStream, readdirSync, readFileSync } from "node:fs";
 import { fixture } from "../../../web/npm/test/helpers/cli.mjs";
 import { cliProbes, SHOP, STUCK, VOLUME } from "./cli-probes.mjs";
-import { elementProbes, learningProbes, sliderProbes } from "./element-probes.mjs";
+import { elementProbes, learningProbes, shortFormProbes, sliderProbes } from "./element-probes.mjs";
 import { frozenPath, isAtLeast, RELEASES } from "./fixtures.mjs";
 import { shape } from "./shape.mjs";
 
@@ -207,6 +207,39 @@ const release7947a94d = {
   },
 };
 
+const release5a8a844f = {
+  ...cliProbes["5a8a844f"],
+  ...shortFormProbes,
+  async "run() of afterSteps, garbageCollector and patch types"() {
+    const result = await (await entry(".")).run(input("after-steps.yaml"));
+    const { steps, digest, objects } = result;
+    return {
+      exact: { steps, digest, objects: objects.map(({ ref, fate, at }) => `${ref} ${fate} ${at}`) },
+      names: shape({ ownerChanges: result.ownerChanges }),
+    };
+  },
+  async "figure() of each gallery figure"() {
+    const { figure } = await entry("./figure");
+    const exact = {};
+    for (const file of readdirSync(frozenPath("gallery", "5a8a844f")).sort()) {
+      const text = readFileSync(frozenPath(`gallery/${file}`, "5a8a844f"), "utf8");
+      const { captions, warnings } = figure(text, { step: "auto" });
+      exact[file] = { captions: captions.length, warnings: warnings.length };
+    }
+    return { exact };
+  },
+  async "names of built-in figures"() {
+    // The error for an unknown name lists the known ones.
+    const { figure } = await entry("./figure");
+    const files = readdirSync(frozenPath("gallery", "5a8a844f")).sort();
+    const { message } = await Promise.resolve("unknown-name")
+      .then(figure)
+      .catch((error) => error);
+    const listed = message.match(/[\w-]+/g);
+    return { names: files.map((file) => file.replace(/^\d+-|\.yaml$/g, "")).filter((name) => listed.includes(name)) };
+  },
+};
+
 /** The probes that each release adds to those of earlier ones. They are functions, because some list fixtures. */
 const ADDED = {
   "v0.1.0": () => ({
@@ -217,6 +250,7 @@ const ADDED = {
   ff55295: () => ({ ...ff55295, ...scenarioProbes("ff55295") }),
   b0935944: () => ({ ...b0935944, ...scenarioProbes("b0935944") }),
   "7947a94d": () => ({ ...release7947a94d, ...scenarioProbes("7947a94d") }),
+  "5a8a844f": () => ({ ...release5a8a844f, ...scenarioProbes("5a8a844f") }),
 };
 
 /** The probes that apply to a release, by name. */

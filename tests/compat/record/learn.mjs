@@ -1,14 +1,22 @@
 // Records puzzles, courses, progress and the editor's figures.
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { mkdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
+import { kubeloupe } from "../../../web/npm/test/helpers/cli.mjs";
 import { copied } from "../../e2e/helpers/app.mjs";
-import { answerQuestion, listedRoutes, openFile, openLessonFile, showHint } from "../helpers/app-state.mjs";
+import {
+  answerQuestion,
+  listedRoutes,
+  openFile,
+  openLessonFile,
+  runInChallenge,
+  showHint,
+} from "../helpers/app-state.mjs";
 import { COURSE_FILES, frozenPath } from "../helpers/fixtures.mjs";
 import { navigate } from "../helpers/visit.mjs";
 import { click, LABELS, press, stableState } from "./controls.mjs";
 import { open, recorded, savedFile, storedOver, withState } from "./recording.mjs";
-import { builtIn, path, RELEASE, writeFixture } from "./release.mjs";
+import { builtIn, contentPath, path, RELEASE, writeFixture } from "./release.mjs";
 
 const localStorageOf = (page) => page.evaluate(() => ({ local: { ...localStorage }, session: {} }));
 
@@ -51,7 +59,7 @@ function recordPuzzles(puzzles) {
     recorded.puzzles = {};
     for (const { source: file, id } of puzzles) {
       const route = `#/learn/${id}`;
-      writeFixture(file, readFileSync(path(`www/${file}`)));
+      writeFixture(file, readFileSync(contentPath(file)));
       await navigate(page, "#/learn");
       await openLessonFile(page, frozenPath(file, RELEASE));
       const state = await stableState(page);
@@ -188,4 +196,53 @@ export function recordCoursesAndFigures() {
       await recordStorage(t, page, `figure of ${source}`);
     });
   }
+}
+
+export function recordMovesAndPages() {
+  // This puzzle has `requireStatus`, `cloudRefusal` and `finalizerRemoved`.
+  recordPuzzles(builtIn("puzzles").filter(({ source }) => /06/.test(source)));
+
+  test("course link", async (t) => {
+    const ids = builtIn("lessons", "incidents", "puzzles").map(({ id }) => id);
+    const page = await open(t, `#/learn/course?lessons=${ids}&title=Week%201`);
+    await recordLink(t, page, "course of every built-in id", ["course"]);
+  });
+
+  test("progress with moves", async (t) => {
+    const page = await open(t, "#/learn/cascade");
+    await press(page, "End");
+    await runInChallenge(page, "kubectl delete deployment web --cascade=orphan");
+    await stableState(page);
+    await navigate(page, "#/learn");
+    recorded.progress = { moves: await recordProgress(page, "moves") };
+  });
+
+  test("routes of pages and gallery figures", () => {
+    recorded.pages = builtIn("lessons", "incidents").map(({ id }) => id);
+    recorded.gallery = builtIn("gallery").map(({ id }) => `#/${id}`);
+  });
+}
+
+/** Exports an SVG file of each kind with the CLI, and opens it in the editor. */
+export function recordImages() {
+  test("SVG files", async (t) => {
+    recorded.images = {};
+    mkdirSync(frozenPath("figures", RELEASE), { recursive: true });
+    for (const [name, flags] of Object.entries({ still: [], animated: ["--animate"] })) {
+      const file = `figures/${name}.svg`;
+      const output = frozenPath(file, RELEASE);
+      const { code, stderr } = await kubeloupe([
+        "figure",
+        path("tests/compat/inputs/short-form.yaml"),
+        "-o",
+        output,
+        ...flags,
+      ]);
+      assert.equal(code, 0, stderr);
+      const page = await open(t, "#/figures");
+      await openLessonFile(page, output);
+      await page.locator(".editor-card").first().waitFor();
+      recorded.images[file] = await stableState(page);
+    }
+  });
 }

@@ -14,10 +14,15 @@ export const since = (first) => isAtLeast(RELEASE, first);
 /** A path relative to the root of the checkout. */
 export const path = (name) => fileURLToPath(new URL(`../../../${name}`, import.meta.url));
 
-/** The path below `www`, and the id, of each built-in lesson, incident or puzzle in these folders. */
+const CONTENT = since("5a8a844f") ? "content" : "www";
+
+/** The path of a built-in lesson, incident, puzzle or gallery figure. */
+export const contentPath = (source) => path(`${CONTENT}/${source}`);
+
+/** The argument for `contentPath`, and the id, of each built-in file in these folders. */
 export const builtIn = (...folders) =>
   folders.flatMap((folder) =>
-    readdirSync(path(`www/${folder}`))
+    readdirSync(contentPath(folder))
       .filter((name) => name.endsWith(".yaml"))
       .sort()
       .map((name) => ({

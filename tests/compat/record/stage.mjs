@@ -15,13 +15,13 @@ async function choose(page, ...labels) {
 }
 
 /** Selects an object or a control in the picture, and chooses items of its menu. */
-async function act(page, name, ...labels) {
+export async function act(page, name, ...labels) {
   await view(page).locator(`[data-control="${name}"], [data-control][data-subject="${name}"]`).first().click();
   await stableState(page);
   await choose(page, ...labels);
 }
 
-async function kubectl(page, ...commands) {
+export async function kubectl(page, ...commands) {
   for (const command of commands) {
     await view(page).getByLabel("Simulated kubectl command").fill(command);
     await page.keyboard.press("Enter");
@@ -31,7 +31,7 @@ async function kubectl(page, ...commands) {
 }
 
 /** Pauses at a position of the timeline. */
-async function seek(page, position) {
+export async function seek(page, position) {
   await stableState(page);
   await view(page).locator(".dock").getByRole("slider").fill(String(position));
   await stableState(page);

@@ -1,0 +1,215 @@
+# yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
+kubeloupe: v1
+title: What is a controller?
+# Later versions also requeue a sync while the cache is behind, which the lesson on expectations explains.
+kubernetes: "1.35"
+controllers: [replicaset, kubelet]
+latency: { podStart: 5s }
+objects:
+  - apiVersion: apps/v1
+    kind: ReplicaSet
+    metadata: { name: web, namespace: shop, uid: web, generation: 1 }
+    spec:
+      replicas: 3
+      selector: { matchLabels: { app: web } }
+      template:
+        metadata: { labels: { app: web } }
+        spec: { containers: [{ name: web, image: nginx }] }
+  - apiVersion: v1
+    kind: Pod
+    metadata:
+      name: web-a
+      namespace: shop
+      labels: { app: web }
+      ownerReferences: &web [{ apiVersion: apps/v1, kind: ReplicaSet, name: web, uid: web, controller: true }]
+    spec: &spec { nodeName: node-1, containers: [{ name: web, image: nginx }] }
+    status: &running { phase: Running, conditions: [{ type: Ready, status: "True" }] }
+  - apiVersion: v1
+    kind: Pod
+    metadata: { name: web-b, namespace: shop, labels: { app: web }, ownerReferences: *web }
+    spec: *spec
+    status: *running
+  - apiVersion: v1
+    kind: Pod
+    metadata: { name: web-c, namespace: shop, labels: { app: web }, ownerReferences: *web }
+    spec: *spec
+    status: *running
+actions:
+  - { at: 0s, fault: { lagEvents: { kind: Pod, by: 2s } } }
+lesson:
+  title:
+    en: What is a controller?
+    zh: 什么是控制器？
+  question:
+    en: You delete a Pod, and another appears. Who creates it?
+    zh: 你删除了一个 Pod，却又冒出来一个。是谁创建的？
+  page:
+    answer:
+      en: A deleted Pod keeps coming back because a controller, usually that of a ReplicaSet, recreates it to match `replicas`. To remove the Pod for good, scale down or delete the Deployment or other workload that owns it.
+      zh: 被删除的 Pod 总是重新出现，是因为控制器（通常是 ReplicaSet 的控制器）为了符合 `replicas` 而重建了它。要彻底删除这个 Pod，请缩容或删除拥有它的 Deployment 或其他工作负载。
+    seen:
+      # recorded
+      - 'SuccessfulCreate  Created pod: web-x7k2p'
+      # pkg/controller/replicaset/replica_set.go
+      - '"Too few replicas" replicaSet="shop/web" need=3 creating=1'
+    check:
+      "kubectl describe pod NAME -n NAMESPACE":
+        en: "`Controlled By` names the object whose controller replaces this Pod."
+        zh: "`Controlled By` 指出了一个对象，替换这个 Pod 的正是它的控制器。"
+      "kubectl get replicasets -n NAMESPACE":
+        en: The controller creates Pods while `CURRENT` is less than `DESIRED`.
+        zh: 只要 `CURRENT` 小于 `DESIRED`，控制器就会创建 Pod。
+      "kubectl get events -n NAMESPACE --field-selector reason=SuccessfulCreate":
+        en: Each Event names a new object, and the workload that it was created for.
+        zh: 每个事件都指出一个新对象，以及它是为哪个工作负载创建的。
+    incident: import
+  view: expectations
+  hide: [expectations]
+  steps:
+    - heading: { en: The API server stores the desired state, zh: API 服务器保存期望状态 }
+      at: 1s
+      say:
+        en: The **API server** stores every object, and kubectl talks only to it. Here it stores a ReplicaSet, `web`, that asks for 3 Pods (`replicas`), and those Pods.
+        zh: "**API 服务器**保存所有对象，kubectl 只与它通信。这里它保存着一个要求有 3 个 Pod（`replicas`）的 ReplicaSet `web`，以及这些 Pod。"
+      assert: [{ has: [{ ref: Pod *, count: 3 }] }]
+    - reveal: [controller]
+      say:
+        en: A ReplicaSet is only data. A separate program, a **controller**, keeps making the actual state match the desired state. Give it some work.
+        zh: ReplicaSet 只是数据。另有一个程序不断让实际状态符合期望状态，它就是**控制器**。请给它找点事做。
+      options:
+        - label: { en: "Delete `web-c`", zh: "删除 `web-c`" }
+          on: Pod shop/web-c
+          kubectl: kubectl delete pod web-c
+    - heading: { en: A watch reports each change, zh: 监视报告每一次变化 }
+      at: 2s
+      reveal: [watch]
+      say:
+        en: The deleted Pod is *Terminating* while it shuts down. The controller keeps a request open, a **watch**, on which the API server reports each change as an *event*. This watch is slowed down.
+        zh: 被删除的 Pod 在关闭期间处于 *Terminating* 状态。控制器保持着一个不关闭的请求，即**监视**，API 服务器通过它把每一次变化报告为一个*事件*。这里的监视被放慢了。
+    - reveal: [cache, queues]
+      ask:
+        en: You have deleted `web-c`. The controller's **informer** receives the event, and updates its *cache*, a local copy of the objects. Then it adds an object of the namespace `shop` to the **work queue**, the list of objects to check. Which one?
+        zh: 你删除了 `web-c`。控制器的 **Informer** 接收这个事件，并更新*缓存*，即对象的本地副本。然后它把命名空间 `shop` 中的一个对象加入**工作队列**，即待检查对象的列表。是哪一个？
+      next: queued
+      choices:
+        - value: Pod shop/web-c
+          why:
+            en: The Pod changed, but it does not say how many Pods there should be.
+            zh: 变化的是 Pod，但它并没有说明应该有多少个 Pod。
+        - ReplicaSet shop/web
+      why:
+        en: The queue gets only the ReplicaSet's name. It does not say what happened.
+        zh: 进入队列的只有 ReplicaSet 的名称。队列并不记录发生了什么。
+    - at: queued
+      reveal: [worker]
+      ask:
+        en: A *worker* takes the name `web` from the queue, and counts the Pods in the cache. The deleted Pod, `web-c`, has up to 30 seconds to shut down. When is its replacement created?
+        zh: "*工作线程*从队列中取出名称 `web`，并统计缓存中的 Pod。被删除的 `web-c` 最多有 30 秒的时间来关闭。替代它的 Pod 何时被创建？"
+      assert: [{ has: [{ ref: Pod shop/web-c, with: { metadata: { deletionGracePeriodSeconds: 30 } } }] }]
+      time: created
+      choices:
+        - value: 3s
+          label: { en: At once, zh: 立即 }
+        - value: 31s
+          label: { en: "When `web-c` is gone", zh: "等 `web-c` 消失之后" }
+          why:
+            en: A Terminating Pod no longer counts, so a Pod is already missing.
+            zh: Terminating 状态的 Pod 不再计入，所以现在就已经少了一个。
+        - value: never
+          label: { en: "Never, because you deleted it on purpose", zh: 不会创建，因为你是有意删除的 }
+          why:
+            en: The controller does not know why a Pod is missing. It only compares numbers.
+            zh: 控制器不知道 Pod 为什么少了，它只比较数量。
+      why:
+        en: The worker finds fewer Pods than desired, and sends a request (POST) to create one. This pass of comparing and acting is a **sync**.
+        zh: 工作线程发现 Pod 比期望的少，于是发出请求（POST）再创建一个。这样一轮比较和行动称为一次**同步**。
+    - heading: { en: The kubelet starts the new Pod, zh: kubelet 启动新的 Pod }
+      at: podReady
+      focus: [apiServer]
+      say:
+        en: The worker's *sync* created a replacement, but only as an object. The Pod is assigned to a node, whose agent, the **kubelet**, starts the container and reports that it is ready.
+        zh: 工作线程的*同步*创建了替代的 Pod，但它还只是一个对象。Pod 被分配到某个节点，该节点上的代理 **kubelet** 启动容器，并报告它已就绪。
+    - ask:
+        en: The kubelet has reported that a new Pod is ready, and the cache does not have that change yet. Its event causes a sync. How many Pods does that sync create?
+        zh: kubelet 报告一个新的 Pod 已经就绪，而缓存中还没有这次变化。它的事件将引起一次同步。这次同步会创建几个 Pod？
+      count: created
+      before: removed
+      choices:
+        - 0
+        - value: 1
+          why:
+            en: An event is not an order. Each sync counts again, and now no Pod is missing.
+            zh: 事件不是命令。每次同步都重新计数，而现在一个 Pod 也不少。
+      why:
+        en: The actual state matches the desired state, so there is nothing to do. An extra sync is harmless.
+        zh: 实际状态已符合期望状态，因此无事可做。多同步一次没有坏处。
+    - heading: { en: The controller acts on its cache, zh: 控制器依据缓存行动 }
+      say:
+        en: The controller knows only what its cache says. The Pod is deleted a second after the start. Change the delay of the watch, and see when it is replaced.
+        zh: 控制器只知道缓存里的内容。Pod 在开始一秒后被删除。请改变监视的延迟，看看它何时被替换。
+      slider:
+        label: { en: Delay of the watch, zh: 监视的延迟 }
+        values:
+          - value: 0s
+            say:
+              en: This is a healthy cluster, where events take milliseconds.
+              zh: 这是健康的集群，事件只需几毫秒。
+          - 2s
+          - 4s
+          - 6s
+          - value: 9s
+            say:
+              en: The cache does not have the new Pod yet. The controller remembers its own request, and waits for it.
+              zh: 缓存中还没有新的 Pod。控制器记得自己发出的请求，并等待它出现。
+            assert: [{ happens: created, times: 1 }, { happens: syncWaits }]
+        actions:
+          - { fault: { lagEvents: { kind: Pod, by: $value } } }
+          - { at: 1s, delete: { kind: Pod, namespace: shop, name: web-c } }
+        at: 12s
+        plot: { label: { en: Replacement created at, zh: 替代 Pod 的创建时间 }, time: created }
+    - at: 40s
+      say:
+        en: Kubernetes runs dozens of controllers with this loop. An **operator** is one that you add, for example to make a real database match a `Database` object.
+        zh: Kubernetes 运行着几十个采用这种循环的控制器。**Operator** 是你自己添加的控制器，例如让真实的数据库符合某个 `Database` 对象。
+    - say:
+        en: "**Recap.** The API server stores the desired state. A watch keeps the controller's cache up to date, and fills its work queue. A worker compares, and sends requests that close the gap."
+        zh: "**小结。** API 服务器保存期望状态。监视使控制器的缓存保持最新，并填充工作队列。工作线程进行比较，并发出请求来消除差距。"
+  challenge:
+    task:
+      en: Traffic has dropped, and 2 Pods are enough. Remove a Pod so that it does not come back.
+      zh: 流量下降了，2 个 Pod 就够用。请去掉一个 Pod，并且让它不再回来。
+    moves:
+      - name: delete
+        label: { en: Delete it, zh: 删除它 }
+        on: Pod *
+        kubectl: kubectl delete pod $name
+      - name: scale
+        label: { en: "Set `replicas` to 2", zh: "把 `replicas` 设为 2" }
+        on: ReplicaSet shop/web
+        kubectl: kubectl scale replicaset web --replicas=2
+      - name: restart
+        label: { en: Restart the controller, zh: 重启控制器 }
+        on: controller
+        actions: [{ fault: { restartControllers: {} } }]
+    allow: { change: [ReplicaSet shop/web], delete: [Pod shop/web-*], minReady: { ReplicaSet shop/web: 2 } }
+    goals:
+      - say: { en: Exactly 2 Pods exist, zh: 恰好有 2 个 Pod }
+        has: [{ ref: Pod *, count: 2 }]
+    hint:
+      en: The controller undoes every change to the actual state. Where is the desired state stored?
+      zh: 对实际状态的任何改动都会被控制器撤销。期望状态保存在哪里？
+    why:
+      en: You changed the desired state, and the controller deleted a Pod for you. That is how you work with any controller.
+      zh: 你修改了期望状态，控制器就替你删除了一个 Pod。与任何控制器打交道都是这样。
+    right:
+      - [scale]
+    wrong:
+      - do: [delete Pod shop/web-a]
+        why:
+          en: "`web` still asks for 3 Pods, so the controller created another."
+          zh: "`web` 仍然要求 3 个 Pod，所以控制器又创建了一个。"
+      - do: [restart]
+        why:
+          en: The controller refilled its cache from the API server, and found the same desired state.
+          zh: 控制器从 API 服务器重新填充了缓存，看到的期望状态并没有变。
+      - [kubectl delete replicaset web]
