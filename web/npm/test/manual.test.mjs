@@ -21,7 +21,10 @@ const pages = list("docs", ".md");
 
 function assertGenerated(file, expected) {
   if (process.env.UPDATE_EXPECT) writeFileSync(path(file), expected);
-  assert.ok(read(file) === expected, `${file} is outdated; run UPDATE_EXPECT=1 cargo xtask test web/npm/test/manual.test.mjs`);
+  assert.ok(
+    read(file) === expected,
+    `${file} is outdated; run UPDATE_EXPECT=1 cargo xtask test web/npm/test/manual.test.mjs`,
+  );
 }
 
 test("the manual's images are stills of their scenarios, whose claims hold", async () => {
