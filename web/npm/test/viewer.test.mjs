@@ -228,7 +228,10 @@ test("in every view, precomputed frames equal a live run, and the player continu
 });
 
 test("attributes, methods and events drive the player in every view", async (t) => {
-  const files = { "/nodes.json": sample("nodes/one-node.json"), "/hash.yaml": sample(SAMPLES["template-hash"]) };
+  const files = {
+    "/nodes.json": readSample("nodes/one-node.json"),
+    "/hash.yaml": readSample(SAMPLES["template-hash"]),
+  };
   const metadata = { name: "node-1", uid: "1", labels: { "topology.kubernetes.io/zone": "only" } };
   files["/dump.json"] = JSON.stringify({ apiVersion: "v1", kind: "Node", metadata });
   const { element } = await open(t, { files, width: 390, reducedMotion: "reduce" });
