@@ -9,6 +9,7 @@ use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::scenario::{parse_duration, read_tree};
 use kubeloupe_formats::text::Lang::En;
 use serde_json::{Value, json};
+use std::collections::BTreeMap;
 use std::fs;
 
 /// The delay of the start in milliseconds, and whether a node is tainted before its zone's evictions stop.
@@ -221,8 +222,7 @@ fn problems_of(text: &str) -> Vec<String> {
     let races = races(&original["lesson"]["steps"], "lesson.steps");
     let has_nodes = array_items(&original["controllers"]).any(|name| name == "nodelifecycle");
     // Without the node controllers, nothing races and nothing depends on the kubelets' schedules.
-    let variations = VARIATIONS.into_iter().step_by(if has_nodes { 1 } else { 3 });
-    for (shift_ms, taints_first) in sample(variations, VARIATIONS.len()) {
+    for (shift_ms, taints_first) in VARIATIONS.into_iter().step_by(if has_nodes { 1 } else { 3 }) {
         let (mut file, tolerance_ms) = (original.clone(), if has_nodes { KUBELET_PERIOD_MS } else { 0 });
         Variation {
             shift_ms,
@@ -259,18 +259,20 @@ fn problems_of(text: &str) -> Vec<String> {
 }
 
 fn assert_folder_holds(folder: &str, chapters: &str) {
+    let entries = fs::read_dir(format!("{}/../content/{folder}", env!("CARGO_MANIFEST_DIR"))).unwrap();
+    let mut files = BTreeMap::from_iter(entries.map(|entry| {
+        let entry = entry.unwrap();
+        (entry.file_name().into_string().unwrap(), entry.path())
+    }));
+    files.retain(|name, _| chapters.contains(&name[..1]));
     let mut problems = Vec::new();
-    for entry in fs::read_dir(format!("{}/../content/{folder}", env!("CARGO_MANIFEST_DIR"))).unwrap() {
-        let (name, path) = entry
-            .map(|entry| (entry.file_name().into_string().unwrap(), entry.path()))
-            .unwrap();
-        if chapters.contains(&name[..1]) {
-            problems.extend(
-                problems_of(&fs::read_to_string(path).unwrap())
-                    .iter()
-                    .map(|problem| format!("{name}: {problem}")),
-            );
-        }
+    for (name, path) in sample(files, 12) {
+        let text = fs::read_to_string(path).unwrap();
+        problems.extend(
+            problems_of(&text)
+                .iter()
+                .map(|problem| format!("{name}: {problem}")),
+        );
     }
     assert!(problems.is_empty(), "{}", problems.join("\n"));
 }

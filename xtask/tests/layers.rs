@@ -247,13 +247,16 @@ fn workspace_crates_have_no_module_cycles() {
     let manifest = fs::read_to_string(root.join("Cargo.toml")).unwrap();
     let (_, members) = manifest.split_once("\nmembers = [").unwrap();
     let (members, _) = members.split_once(']').unwrap();
-    let mut report = String::new();
-    for member in members.split('"').skip(1).step_by(2) {
+    let check = |member: &str| {
         let src = root.join(member).join("src");
-        for line in cyclic_imports(&|file| fs::read_to_string(src.join(file)).ok()) {
-            report += &format!("{member}: {line}\n");
-        }
-    }
+        let lines = cyclic_imports(&|file| fs::read_to_string(src.join(file)).ok());
+        String::from_iter(lines.iter().map(|line| format!("{member}: {line}\n")))
+    };
+    let report: String = std::thread::scope(|scope| {
+        let members = members.split('"').skip(1).step_by(2);
+        let threads = Vec::from_iter(members.map(|member| scope.spawn(move || check(member))));
+        threads.into_iter().map(|thread| thread.join().unwrap()).collect()
+    });
     assert!(report.is_empty(), "these imports form cycles:\n{report}");
 }
 

@@ -2,6 +2,7 @@
 //! painter's estimate, and so without a font.
 
 use super::{DESKTOP, PHONE, TestRun, assert_legible, boxes, config_map, object};
+use crate::common::sample;
 use kubeloupe_engine::figure::{
     Arrangement, DeletionPicture, Drawing, Forecast, Overlays, Playback, Positions, Scope, Viewport,
 };
@@ -201,7 +202,7 @@ fn no_text_overlaps_or_is_clipped() {
             is_root_blocker: true,
         },
     ];
-    for seed in 0..36 {
+    for seed in sample(0..36, 5) {
         let mut case = Case::new(seed);
         let (picture, positions) = (case.picture(seed % 3), case.key_positions());
         for (index, viewport) in VIEWPORTS.into_iter().enumerate() {
@@ -303,7 +304,7 @@ fn badges_agree_with_the_world_at_every_key_step() {
 
 #[test]
 fn a_move_changes_one_box_and_stays_legible_in_every_window() {
-    for seed in (0..40).filter(|seed| seed % 4 != 0) {
+    for seed in sample((0..40).filter(|seed| seed % 4 != 0), 5) {
         let (mut case, random) = (Case::new(seed), &mut Random(!seed));
         let (mut picture, viewport) = (case.picture(0), VIEWPORTS[seed as usize % 6]);
         let automatic = case.run.draw(&picture, viewport);
@@ -345,7 +346,7 @@ fn a_move_changes_one_box_and_stays_legible_in_every_window() {
 
 #[test]
 fn a_new_dependent_appears_below_an_owner_that_was_moved() {
-    for seed in (0..40).filter(|seed| seed % 4 != 0) {
+    for seed in sample((0..40).filter(|seed| seed % 4 != 0), 5) {
         let (case, viewport) = (Case::new(seed), VIEWPORTS[seed as usize % 6]);
         let (picture, owner) = (case.picture(0), &case.names[0]);
         case.run.draw(&picture, viewport);

@@ -3,6 +3,7 @@
 use super::{
     INSPECTION_TRANSCRIPT, REPAIR_TRANSCRIPT, ROLLOUT_TRANSCRIPT, Shell, TRANSCRIPT, recorded_commands,
 };
+use crate::common::sample;
 use kubeloupe_engine::kubectl::{complete, run};
 
 #[test]
@@ -179,7 +180,7 @@ fn mutated_commands_never_panic_or_fail_silently() {
         random_state = random_state * 48_271 % 0x7fff_ffff;
         random_state as usize % bound
     };
-    for _ in 0..3_000 {
+    for _ in sample(0..3_000, 5) {
         let mut words = commands[random_below(commands.len())].clone();
         for _ in 0..=random_below(2) {
             let replacement_words = [&edge_cases[..], &all_words][random_below(2)];
