@@ -36,7 +36,7 @@ const GENERATORS = {
     // A site below a base path covers the root too, and saves a build.
     bases: ["/team/handbook/"],
     // Astro treats a component's path as relative to the site, unless both are below the same top-level folder.
-    parent: dirname(await realpath(TOOLS)),
+    parent: await realpath(dirname(TOOLS)),
     routesInBrowser: false,
     darkSwitch: ["header starlight-theme-select select"],
   },
