@@ -61,7 +61,7 @@ cargo xtask <command>
 
   serve [--port N] [--open] [--watch]   build the app and serve it at http://127.0.0.1:8080
   cli [argument…]                       run the CLI from the same build as serve, which is not optimised
-  test [--keep-going] [filter…]         run the lints, the Rust tests and ten journeys, on the quick build;
+  test [--keep-going] [filter…]         run the lints, the Rust tests and the journeys, on the quick build;
                                         a filter is a stage, a *.test.mjs file, or part of a test's name
   ci [--keep-going] [filter…]           run what .ci/run adds to test: all Node and browser tests, on the optimised build
   release [--keep-going] [filter…]      run every stage, and make the sampled tests exhaustive
@@ -102,6 +102,10 @@ fn main() -> ExitCode {
 
 fn run(workspace: Workspace, args: &[&str]) -> TaskResult {
     match args {
+        [] | ["help" | "--help" | "-h"] | ["test" | "ci" | "release", "--help" | "-h"] => {
+            println!("{HELP}");
+            Ok(())
+        }
         ["setup"] => setup::run(&workspace),
         ["serve", options @ ..] => serve::run(&workspace, options),
         ["test", options @ ..] => runner::run(&workspace, Tier::Test, options),
@@ -123,10 +127,6 @@ fn run(workspace: Workspace, args: &[&str]) -> TaskResult {
         ["audit"] => dependencies::audit(&workspace),
         ["notes", tag] => version::print_notes(&workspace, tag),
         ["bless", filters @ ..] => bless::run(&workspace, filters),
-        [] | ["help" | "--help" | "-h"] => {
-            println!("{HELP}");
-            Ok(())
-        }
         other => Err(format!("unknown command `{}`\n\n{HELP}", other.join(" "))),
     }
 }

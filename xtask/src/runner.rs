@@ -80,6 +80,12 @@ pub(crate) fn run(workspace: &Workspace, tier: Tier, args: &[&str]) -> TaskResul
         },
         is_exhaustive: tier == Tier::Release,
     };
+    if !context.test_names.is_empty() {
+        println!(
+            "Running only the tests whose names contain `{}`.",
+            context.test_names.join("` or `")
+        );
+    }
     cpu_time::adopt_orphans();
     let mut results = Vec::new();
     let (set_up, total_times) = Times::of(|| {
@@ -98,7 +104,7 @@ pub(crate) fn run(workspace: &Workspace, tier: Tier, args: &[&str]) -> TaskResul
     results.iter().try_for_each(|result| result.outcome.clone())?;
     if !context.test_names.is_empty() && results.iter().all(|result| result.test_counts.passed == 0) {
         return Err(format!(
-            "no test of these stages has `{}` in its name; see docs/testing.md for the names of the stages",
+            "`{}` is neither a stage nor part of the name of a test in these stages; check its spelling",
             context.test_names.join("` or `")
         ));
     }
@@ -123,6 +129,13 @@ fn run_stage(context: &Context, stage: Stage) -> StageResult {
 }
 
 fn summarise(stages: &[Stage], results: &[StageResult], set_up_times: Times, total_times: Times) {
+    println!();
+    for line in results
+        .iter()
+        .flat_map(|result| &result.test_counts.summary_lines)
+    {
+        println!("{line}");
+    }
     println!("\n==> summary");
     println!("{:>10}          {}", "set-up", set_up_times.describe(7));
     for &stage in stages {
@@ -132,21 +145,15 @@ fn summarise(stages: &[Stage], results: &[StageResult], set_up_times: Times, tot
             continue;
         };
         let (passed, failed) = result.counts();
-        let status = if result.outcome.is_ok() {
-            "passed"
-        } else {
-            "FAILED"
+        let status = match result.outcome {
+            Ok(()) if passed == 0 => "no test",
+            Ok(()) => "passed",
+            Err(_) => "FAILED",
         };
         let times = result.times.describe(7);
-        println!("{name:>10}  {status}  {times}  {passed} passed, {failed} failed");
+        println!("{name:>10}  {status:<7} {times}  {passed} passed, {failed} failed");
     }
     println!("{:>10}          {}\n", "total", total_times.describe(7));
-    for line in results
-        .iter()
-        .flat_map(|result| &result.test_counts.summary_lines)
-    {
-        println!("{line}");
-    }
     println!("{}", totals(results));
 }
 

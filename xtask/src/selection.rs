@@ -33,7 +33,7 @@ impl<'a> Selection<'a> {
                 let file = workspace.path(arg);
                 named_stages.push(stage_of(workspace, &file)?.ok_or_else(|| {
                     format!(
-                        "no stage runs `{arg}`; name a test file by its path from the root of the checkout, such as \
+                        "`{arg}` is not a test file of any stage; name a test file by its path from the root of the checkout, such as \
                          tests/e2e/nodes.test.mjs, or use `cargo xtask recipes` for tests/recipes"
                     )
                 })?);
