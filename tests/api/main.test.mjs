@@ -78,3 +78,7 @@ test("removed items are rejected, unless they were hidden or have an alias", (t)
   const current = "pub fn other() {} #[doc(hidden)] pub use other as renamed; pub struct S { a: u8 }";
   assert.deepEqual(check(t, released, current).rejected, ["S::a", "removed()"]);
 });
+
+test("a removed alias is rejected, although it was hidden", (t) => {
+  assert.deepEqual(check(t, "#[doc(hidden)] #[deprecated] pub fn alias() {}", "").rejected, ["alias()"]);
+});

@@ -68,9 +68,10 @@ function signature({ crate, item, parent }: Export, rename: (definition: string)
   });
 }
 
+/** A hidden item is still promised if it is deprecated, because it is then the alias of an earlier release's item. */
 function removedPaths(current: Exports, release: Exports, name: string): string[] {
   return [...release]
-    .filter(([path, { hidden }]) => !hidden && !current.has(path))
+    .filter(([path, { hidden, item }]) => (!hidden || item.deprecation !== null) && !current.has(path))
     .map(([path]) => `${path} is in ${name}, and has been removed. Restore it, or leave an alias.`);
 }
 

@@ -14,6 +14,7 @@ interface TypeParameter {
 
 /** The parts of an item that the checks read. `inner` has exactly one key. */
 export interface Item {
+  deprecation: object | null;
   id: Id;
   name: string | null;
   visibility: unknown;
