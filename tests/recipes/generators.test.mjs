@@ -20,6 +20,8 @@ const GENERATORS = {
     command: () => [join(TOOLS, ".bin/docusaurus"), "build", "--out-dir", "out"],
     address: "deletion/",
     routesInBrowser: true,
+    // Until the page is hydrated, a click on a link loads a new document.
+    ready: 'html[data-has-hydrated="true"]',
     darkSwitch: ['button[aria-label^="Switch between dark and light"]'],
   },
   vitepress: {
@@ -89,6 +91,7 @@ for (const [name, generator] of Object.entries(GENERATORS)) {
     bases = ["/", "/team/handbook/"],
     command,
     darkSwitch,
+    ready = "html",
     routesInBrowser,
   } = generator;
   const build = async (site, url) => {
@@ -112,6 +115,7 @@ for (const [name, generator] of Object.entries(GENERATORS)) {
 
       await visit(url.href, async (page) => {
         const [builtIn, own] = [0, 1].map((index) => page.locator("kube-loupe").nth(index));
+        await page.waitForSelector(ready);
         await page.evaluate(() => Object.assign(document, { isFirstDocument: true }).title);
         await page.getByRole("link", { name: "how objects are deleted" }).click();
         await step(builtIn);
