@@ -2,9 +2,9 @@
 
 use super::SendRequest;
 use super::finalizer_controller::remove_finalizer_patch;
+use crate::Set;
 use crate::model::{Body, Cluster, DeleteOptions, Request, Target, Verb};
 use crate::object::{Facts, KindId, Name, Object, ObjectKey};
-use crate::sorted::SortedSet;
 
 /// The kind whose instances must be deleted, if the object is a CRD with the cleanup finalizer.
 pub(super) fn kind_to_clean(object: &Object) -> Option<KindId> {
@@ -42,7 +42,7 @@ pub(super) fn clean_up_crd(cluster: &Cluster, key: ObjectKey, send: SendRequest<
         namespace: Name::EMPTY,
         name: Name::EMPTY,
     };
-    for namespace in namespaces_with_instances(instances, send) {
+    for &namespace in namespaces_with_instances(instances, send).iter() {
         let target = Target {
             namespace,
             ..instances
@@ -60,7 +60,7 @@ pub(super) fn clean_up_crd(cluster: &Cluster, key: ObjectKey, send: SendRequest<
     }
 }
 
-fn namespaces_with_instances(instances: Target, send: SendRequest<'_>) -> SortedSet<Name> {
+fn namespaces_with_instances(instances: Target, send: SendRequest<'_>) -> Set<Name> {
     match send(Request {
         target: instances,
         verb: Verb::List,
@@ -68,6 +68,6 @@ fn namespaces_with_instances(instances: Target, send: SendRequest<'_>) -> Sorted
     .body
     {
         Body::List(objects) => objects.iter().map(|object| object.meta.namespace).collect(),
-        Body::Object(_) | Body::Status(_) => SortedSet::new(),
+        Body::Object(_) | Body::Status(_) => Set::default(),
     }
 }

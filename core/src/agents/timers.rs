@@ -3,8 +3,8 @@ use super::scheduler::Scheduler;
 use super::{crd_cleanup, finalizer_controller, kubelet, pod_start};
 use crate::Map;
 use crate::model::{Agent, Change, Cluster, Config, Digester, Request, Response, WatchEvent};
-use crate::object::{Facts, KindId, Name, Object, ObjectKey, PodFacts, Time};
-use crate::sorted::SortedMap;
+use crate::object::{Facts, KindId, Name, Names, Object, ObjectKey, PodFacts, Time};
+use crate::sorted::{SortedMap, sort_by_key};
 use alloc::vec::Vec;
 
 /// A callback that sends a request to the API server and returns the response.
@@ -147,16 +147,22 @@ impl Agents {
     }
 
     /// Retries the start of the pods that have a node but are not ready.
-    pub(crate) fn resume_bound_pods(&mut self, now: Time) {
-        let pod_starts_by_node = self.suspended.iter().filter(|(node, agents)| {
-            **node != Name::EMPTY
-                && agents
-                    .iter()
-                    .all(|(agent, _)| matches!(agent, Agent::PodStart(_)))
-        });
-        for node in pod_starts_by_node.map(|(node, _)| *node).collect::<Vec<Name>>() {
-            self.resume(node, now);
+    pub(crate) fn resume_bound_pods(&mut self, names: &Names, now: Time) {
+        for node in self.awaited_nodes(names) {
+            let mut agents = self.suspended[&node].iter();
+            if node != Name::EMPTY && agents.all(|(agent, _)| matches!(agent, Agent::PodStart(_))) {
+                self.resume(node, now);
+            }
         }
+    }
+
+    /// The keys of `suspended`, in an order that does not depend on interning.
+    fn awaited_nodes(&self, names: &Names) -> Vec<Name> {
+        let mut nodes = Vec::from_iter(self.suspended.keys().copied());
+        sort_by_key(&mut nodes, |&node| {
+            (node != Name::EMPTY, node != AWAITS_RELEASE, names.text(node))
+        });
+        nodes
     }
 
     /// The earliest timer and its agent.
@@ -262,8 +268,8 @@ impl Agents {
         if self.scheduler.cursor() > 0 {
             digester.number(self.scheduler.cursor());
         }
-        for agents in self.suspended.values() {
-            digester.number(agents.len() as u64);
+        for node in self.awaited_nodes(&cluster.names) {
+            digester.number(self.suspended[&node].len() as u64);
         }
         for (&(due, _), agent) in &self.queue {
             digester.signed(due.0);

@@ -154,13 +154,7 @@ impl Informer {
         // Report deletions in resourceVersion order, oldest first.
         let mut deleted: Vec<&Arc<Object>> = self.store.values().collect();
         deleted.retain(|object| !listed_versions.contains_key(&object.key()));
-        sort_by_key(&mut deleted, |object| {
-            (
-                object.meta.resource_version,
-                object.meta.namespace,
-                object.meta.name,
-            )
-        });
+        sort_by_key(&mut deleted, |object| object.meta.resource_version);
         let deletions = deleted
             .into_iter()
             .map(|object| new_event(Change::Deleted, object));

@@ -2,6 +2,7 @@
 //! fields that the controllers read.
 
 mod api_status;
+mod authorship;
 mod builtin;
 mod condition_status;
 mod deployment;
@@ -28,6 +29,8 @@ mod workload_condition;
 
 pub use crate::compat::renamed::object::*;
 pub use api_status::{Cause, CauseReason, Field, Reason, Status};
+#[doc(hidden)]
+pub use authorship::Authorship;
 pub use builtin::builtin_kinds;
 pub use condition_status::ConditionStatus;
 pub use deployment::{

@@ -10,7 +10,8 @@ use fnv::FnvHasher;
 
 /// An interned string. Use [`Names::text`] to resolve it.
 ///
-/// Names are ordered by when they were interned. Use [`Names::compare`] for lexical order.
+/// Names are ordered by when they were interned. That order must not reach a result, because a scenario's actions are
+/// interned before it runs. Use [`Names::compare`] for lexical order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 pub struct Name(u32);
 
@@ -48,6 +49,9 @@ pub struct Names {
     /// The API version and the elements' kind of each empty typed list in a dump. The released `Dump` cannot hold them.
     #[doc(hidden)]
     pub empty_lists: Vec<(Name, Name)>,
+    /// Set if a user wrote the cluster. The released `Config` cannot hold it.
+    #[doc(hidden)]
+    pub authorship: Option<super::Authorship>,
 }
 
 macro_rules! well_known {
@@ -199,6 +203,7 @@ impl Default for Names {
             steps_before_actions: Vec::new(),
             ignored_resources: Vec::new(),
             empty_lists: Vec::new(),
+            authorship: None,
             text: String::new(),
             ends: Vec::new(),
             hashes: Vec::new(),

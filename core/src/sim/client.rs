@@ -120,7 +120,7 @@ impl World {
             let (controllers, mut cx) = self.controllers_and_context(effects);
             controllers.reconcilers.requeue_rejected_workloads(&mut cx);
             if is_recreated {
-                controllers.agents.resume_bound_pods(cx.now);
+                controllers.agents.resume_bound_pods(&cx.cluster.names, cx.now);
             }
         }
     }

@@ -1,9 +1,11 @@
 use super::controller_of;
+use crate::Map;
 use crate::job::{WorkBudget, run_to_completion};
 use crate::model::{Cluster, Digester};
 use crate::object::{LabelSelector, List, Name, Object};
-use crate::sorted::{SortedMap, SortedSet};
+use crate::sorted::{SortedMap, SortedSet, sort};
 use alloc::sync::Arc;
+use alloc::vec::Vec;
 
 /// The shared informer stores of the workload controllers.
 #[derive(Clone, Debug, Default)]
@@ -17,25 +19,60 @@ pub struct WorkloadCache {
     pub revisions: Collection,
 }
 
+impl WorkloadCache {
+    /// An empty cache that lists objects in the same order as this one.
+    pub(super) fn emptied(&self) -> Self {
+        let emptied = |collection: &Collection| Collection {
+            ranks: collection.ranks.clone(),
+            ..Collection::default()
+        };
+        WorkloadCache {
+            pods: emptied(&self.pods),
+            replica_sets: emptied(&self.replica_sets),
+            deployments: emptied(&self.deployments),
+            stateful_sets: emptied(&self.stateful_sets),
+            daemon_sets: emptied(&self.daemon_sets),
+            revisions: emptied(&self.revisions),
+        }
+    }
+}
+
+/// The namespace and the rank of an object.
+type Key = (Name, usize);
+
 /// One informer's store, with the indexes that the controllers use.
+///
+/// Upstream lists objects in no particular order. Here, those of a namespace are listed in the order in which their
+/// names first existed in the cluster. The order of [`Name`]s cannot be used, because it depends on later actions.
 #[derive(Clone, Debug, Default)]
 pub struct Collection {
-    /// Objects by key: namespace and name.
-    objects: SortedMap<(Name, Name), Arc<Object>>,
+    /// The position in that order, by namespace and name. It outlasts the object.
+    ranks: Map<(Name, Name), usize>,
+    objects: SortedMap<Key, Arc<Object>>,
     /// Object keys by the UID of their controller.
-    by_controller: SortedMap<Name, SortedSet<(Name, Name)>>,
+    by_controller: SortedMap<Name, SortedSet<Key>>,
     /// The keys of objects without a controller.
-    orphans: SortedSet<(Name, Name)>,
-    /// Object names by namespace, label key and label value.
-    by_label: SortedMap<(Name, Name, Name), SortedSet<Name>>,
+    orphans: SortedSet<Key>,
+    /// Ranks by namespace, label key and label value.
+    by_label: SortedMap<(Name, Name, Name), SortedSet<usize>>,
     /// The resource version of the last event, bookmark or relist (RS-30).
     last_seen_version: u64,
 }
 
 impl Collection {
+    /// The key of an object. A new name is ranked last.
+    pub(super) fn assign_key(&mut self, object: &Object) -> Key {
+        let (name, next_rank) = ((object.meta.namespace, object.meta.name), self.ranks.len());
+        (name.0, *self.ranks.entry(name).or_insert(next_rank))
+    }
+
+    fn key(&self, namespace: Name, name: Name) -> Option<Key> {
+        Some((namespace, *self.ranks.get(&(namespace, name))?))
+    }
+
     /// Stores an object and returns the one it replaces.
     pub fn insert(&mut self, object: Arc<Object>) -> Option<Arc<Object>> {
-        let key = (object.meta.namespace, object.meta.name);
+        let key = self.assign_key(&object);
         self.last_seen_version = object.meta.resource_version;
         let controller = controller_of(&object).map(|reference| reference.uid);
         let labels = object.meta.labels.clone();
@@ -74,26 +111,26 @@ impl Collection {
     /// Removes an object. `version` is the resource version of the delete event.
     pub fn remove(&mut self, namespace: Name, name: Name, version: u64) -> Option<Arc<Object>> {
         self.last_seen_version = version;
-        let key = (namespace, name);
+        let key = self.key(namespace, name)?;
         let removed = self.objects.remove(&key)?;
         self.remove_from_owner_index(key, controller_of(&removed).map(|reference| reference.uid));
         self.remove_from_label_index(key, &removed.meta.labels);
         Some(removed)
     }
 
-    fn remove_from_label_index(&mut self, key: (Name, Name), labels: &List<(Name, Name)>) {
+    fn remove_from_label_index(&mut self, key: Key, labels: &List<(Name, Name)>) {
         for &(label, value) in labels {
             let index_key = (key.0, label, value);
-            if let Some(names) = self.by_label.get_mut(&index_key) {
-                names.remove(&key.1);
-                if names.is_empty() {
+            if let Some(ranks) = self.by_label.get_mut(&index_key) {
+                ranks.remove(&key.1);
+                if ranks.is_empty() {
                     self.by_label.remove(&index_key);
                 }
             }
         }
     }
 
-    fn remove_from_owner_index(&mut self, key: (Name, Name), controller: Option<Name>) {
+    fn remove_from_owner_index(&mut self, key: Key, controller: Option<Name>) {
         match controller {
             None => {
                 self.orphans.remove(&key);
@@ -110,15 +147,16 @@ impl Collection {
     }
 
     pub fn get(&self, namespace: Name, name: Name) -> Option<&Arc<Object>> {
-        self.objects.get(&(namespace, name))
+        self.objects.get(&self.key(namespace, name)?)
     }
 
+    /// All objects. The order of the namespaces is unspecified.
     pub fn iter(&self) -> impl ExactSizeIterator<Item = &Arc<Object>> {
         self.objects.values()
     }
 
     pub fn in_namespace(&self, namespace: Name) -> impl Iterator<Item = &Arc<Object>> {
-        let entries = self.objects.range_from(&(namespace, Name::EMPTY));
+        let entries = self.objects.range_from(&(namespace, 0));
         entries
             .take_while(move |((other, _), _)| *other == namespace)
             .map(|(_, object)| object)
@@ -132,9 +170,22 @@ impl Collection {
 
     /// The objects of a namespace that have no controller.
     pub fn orphans(&self, namespace: Name) -> impl Iterator<Item = &Arc<Object>> {
-        let keys = self.orphans.range_from(&(namespace, Name::EMPTY));
+        let keys = self.orphans.range_from(&(namespace, 0));
         keys.take_while(move |(other, _)| *other == namespace)
             .filter_map(|key| self.objects.get(key))
+    }
+
+    /// The objects of a namespace that the controller with this UID can claim: its own, and those without a controller.
+    pub(super) fn claimable_by(&self, namespace: Name, uid: Name) -> impl Iterator<Item = &Arc<Object>> {
+        let sets = self.by_controller.get(&uid).into_iter().chain([&self.orphans]);
+        let in_namespace = |set| {
+            SortedSet::range_from(set, &(namespace, 0)).take_while(move |key: &&Key| key.0 == namespace)
+        };
+        let mut keys: Vec<&Key> = sets.flat_map(in_namespace).collect();
+        if !keys.is_sorted() {
+            sort(&mut keys);
+        }
+        keys.into_iter().filter_map(|key| self.objects.get(key))
     }
 
     /// The objects in a namespace that `selector` matches. Scans only the index of the selector's rarest label.
@@ -144,12 +195,12 @@ impl Collection {
         selector: &'c LabelSelector,
     ) -> impl Iterator<Item = &'c Arc<Object>> {
         let labels = selector.labels.iter();
-        let smallest_name_set = labels
+        let smallest_index = labels
             .map(|&(label, value)| self.by_label.get(&(namespace, label, value)))
-            .min_by_key(|names| names.map_or(0, SortedSet::len));
-        let indexed_names = smallest_name_set.into_iter().flatten().flatten();
-        let indexed_objects = indexed_names.filter_map(move |&name| self.objects.get(&(namespace, name)));
-        let unindexed_objects = smallest_name_set.is_none().then(|| self.in_namespace(namespace));
+            .min_by_key(|ranks| ranks.map_or(0, SortedSet::len));
+        let indexed_ranks = smallest_index.into_iter().flatten().flatten();
+        let indexed_objects = indexed_ranks.filter_map(move |&rank| self.objects.get(&(namespace, rank)));
+        let unindexed_objects = smallest_index.is_none().then(|| self.in_namespace(namespace));
         indexed_objects
             .chain(unindexed_objects.into_iter().flatten())
             .filter(|object| selector.matches(&object.meta.labels))
@@ -177,7 +228,7 @@ impl Collection {
         work_budget: &mut WorkBudget,
     ) {
         digester.number(self.last_seen_version);
-        // The map is in interning order, which must not affect the digest, so the entries are summed.
+        // The namespaces are in interning order, which must not affect the digest, so the entries are summed.
         let mut sum: u128 = 0;
         for (_, object) in &self.objects {
             work_budget.record_work(1).await;

@@ -5,7 +5,8 @@ use super::{WorkloadContext, Workloads};
 use crate::informer::Delivery;
 use crate::interface::{Context, Controller, Workers};
 use crate::model::{
-    Actor, Cluster, Config, DueReason, InformerId, Item, QueueName, Request, Response, Watcher, WorkerId,
+    Actor, Change, Cluster, Config, DueReason, InformerId, Item, QueueName, Request, Response, WatchEvent,
+    Watcher, WorkerId,
 };
 use crate::object::Time;
 use alloc::vec::Vec;
@@ -30,12 +31,26 @@ impl Controller for Workloads {
         self.observe(delivery, relisted, &mut cx.into());
     }
 
+    fn on_write(&mut self, event: &WatchEvent, _: bool, _: &mut Context<'_>) {
+        // An object has its rank even if its watch event is lost.
+        if event.change == Change::Added
+            && self.watched().any(|kind| kind == event.object.kind)
+            && let Some(collection) = self.collection_mut(event.object.kind)
+        {
+            collection.assign_key(&event.object);
+        }
+    }
+
     fn on_clock(&mut self, cx: &mut Context<'_>) {
         self.enqueue_due_keys(&mut cx.into());
     }
 
     fn on_restart(&mut self, cx: &mut Context<'_>) {
-        *self = Self::new(cx.config, cx.cluster);
+        let cache = self.cache.emptied().into();
+        *self = Workloads {
+            cache,
+            ..Self::new(cx.config, cx.cluster)
+        };
     }
 
     fn deadline(&self, now: Time) -> Option<(Time, DueReason)> {

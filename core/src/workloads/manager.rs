@@ -119,7 +119,7 @@ impl Workloads {
         Some((driver, cx))
     }
 
-    fn collection_mut(&mut self, kind: KindId) -> Option<&mut Collection> {
+    pub(super) fn collection_mut(&mut self, kind: KindId) -> Option<&mut Collection> {
         let kinds = self.kinds?;
         let cache = Arc::make_mut(&mut self.cache);
         Some(match kind {

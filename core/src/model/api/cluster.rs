@@ -1,4 +1,4 @@
-use crate::object::{DiscoveryFailure, KindId, Kinds, Names};
+use crate::object::{DiscoveryFailure, KindId, Kinds, Names, Object};
 use crate::versions::{Overrides, Switch};
 use alloc::sync::Arc;
 
@@ -16,6 +16,20 @@ pub struct Cluster {
 }
 
 impl Cluster {
+    /// See [`Names::is_bookkeeping`].
+    #[doc(hidden)]
+    pub fn is_bookkeeping(&self, object: &Object) -> bool {
+        self.names
+            .is_bookkeeping(self.kinds.get(object.kind).kind, object.meta.name)
+    }
+
+    /// See [`Names::is_implied`].
+    #[doc(hidden)]
+    pub fn is_implied(&self, object: &Object) -> bool {
+        self.names
+            .is_implied(self.kinds.get(object.kind).kind, object.meta.name)
+    }
+
     /// The kind with this API group and name.
     pub fn kind_named(&self, (group, kind): (&str, &str)) -> Option<KindId> {
         self.kinds

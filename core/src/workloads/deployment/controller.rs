@@ -3,7 +3,7 @@ use super::sync::{SyncAction, SyncInput, sync};
 use crate::model::{Cluster, Digester, Request, Response};
 use crate::object::{Duration, Facts, KindId, Name, Names, Object, StrategyKind, SyncError, Time};
 use crate::queue::{QueueConfig, RateLimited, WorkQueue};
-use crate::sorted::sort_by_key;
+
 use crate::workloads::key::intern;
 use crate::workloads::sync_queue::{Replay, SyncQueue};
 use crate::workloads::{WorkloadCache, key_of, split_key};
@@ -217,13 +217,11 @@ impl DeploymentController {
             return input;
         };
         input.deployment = Some(deployment.clone());
-        let owned = cache.replica_sets.controlled_by(deployment.meta.uid);
-        let owned = owned.filter(|replica_set| replica_set.meta.namespace == namespace);
-        input.sets = owned
-            .chain(cache.replica_sets.orphans(namespace))
+        input.sets = cache
+            .replica_sets
+            .claimable_by(namespace, deployment.meta.uid)
             .cloned()
             .collect();
-        sort_by_key(&mut input.sets, |replica_set| replica_set.meta.name);
         let Facts::Deployment(facts) = &deployment.facts else {
             return input;
         };

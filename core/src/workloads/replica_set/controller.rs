@@ -3,7 +3,7 @@ use crate::Map;
 use crate::model::{Cluster, Digester, PodKey, Request, Response};
 use crate::object::{Duration, KindId, Name, Names, Object, Stale, SyncError, Time};
 use crate::queue::{QueueConfig, RateLimited, WorkQueue};
-use crate::sorted::sort_by_key;
+
 use crate::workloads::sync_queue::{Replay, SyncQueue};
 use crate::workloads::{
     ConsistencyStore, TrackingExpectations, WorkloadCache, controller_of, is_active, key_of, split_key,
@@ -325,20 +325,15 @@ impl ReplicaSetController {
     /// Lists the ReplicaSet's pods and the orphaned pods in its namespace (RS-11 step 6).
     fn pods_of(&self, cluster: &Cluster, cache: &WorkloadCache, replica_set: &Object) -> Vec<Arc<Object>> {
         let kind = cluster.kinds.get(replica_set.kind).kind;
-        let is_owned = |pod: &&Arc<Object>| {
-            let reference = controller_of(pod);
-            pod.meta.namespace == replica_set.meta.namespace
-                && (!self.config.owner_index
-                    || reference
-                        .is_some_and(|owner| owner.kind == kind && owner.name == replica_set.meta.name))
+        let is_indexed = |pod: &&Arc<Object>| {
+            !self.config.owner_index
+                || controller_of(pod)
+                    .is_none_or(|owner| owner.kind == kind && owner.name == replica_set.meta.name)
         };
-        let owned = cache.pods.controlled_by(replica_set.meta.uid).filter(is_owned);
-        let mut pods: Vec<Arc<Object>> = owned
-            .chain(cache.pods.orphans(replica_set.meta.namespace))
-            .cloned()
-            .collect();
-        sort_by_key(&mut pods, |pod| pod.meta.name);
-        pods
+        let pods = cache
+            .pods
+            .claimable_by(replica_set.meta.namespace, replica_set.meta.uid);
+        pods.filter(is_indexed).cloned().collect()
     }
 
     pub(super) fn key_of(cluster: &mut Cluster, object: &Object) -> Name {

@@ -5,6 +5,7 @@ use kubeloupe_core::hash::Form;
 use kubeloupe_core::object::{
     Facts, KindId, List, Name, Object, ObjectMeta, OwnerReference, PodTemplate, Time, builtin_kinds,
 };
+use kubeloupe_core::workloads::WorkloadCache;
 use kubeloupe_formats::dump::Epoch;
 use kubeloupe_formats::wire::{
     HashedTemplate, WorkloadReader, hash_template, read_deployment, read_pod, read_replica_set,
@@ -28,6 +29,8 @@ pub(super) struct Codec {
     /// The recorded pod templates, keyed by content digest.
     templates: BTreeMap<u128, Value>,
     non_numeric_versions: Vec<String>,
+    /// A cache that has seen all names in sorted order, and therefore lists objects in that order.
+    pub(super) empty_cache: WorkloadCache,
 }
 
 impl Codec {
@@ -37,11 +40,35 @@ impl Codec {
             ..Cluster::default()
         };
         let names = Arc::make_mut(&mut cluster.names);
-        // The recordings break ties by name and the simulation by interning order, so intern the names in sorted order.
+        // The recordings break ties by name, and `MemoryApi` lists objects in the order in which their names were interned.
         let mut sorted_names = BTreeSet::new();
-        collect_names(recording, &mut sorted_names);
-        for name in sorted_names {
-            names.intern(name);
+        collect_texts(recording, "name", &mut sorted_names);
+        let sorted_names = Vec::from_iter(sorted_names.into_iter().map(|name| names.intern(name)));
+        let mut namespaces = BTreeSet::new();
+        collect_texts(recording, "namespace", &mut namespaces);
+        let mut empty_cache = WorkloadCache::default();
+        for namespace in namespaces {
+            let namespace = names.intern(namespace);
+            for &name in &sorted_names {
+                let meta = ObjectMeta {
+                    namespace,
+                    name,
+                    ..ObjectMeta::default()
+                };
+                let object = Arc::new(Object {
+                    meta,
+                    kind: KindId(0),
+                    facts: Facts::default(),
+                });
+                for store in [
+                    &mut empty_cache.pods,
+                    &mut empty_cache.replica_sets,
+                    &mut empty_cache.deployments,
+                ] {
+                    store.insert(object.clone());
+                    store.remove(namespace, name, 0);
+                }
+            }
         }
         cluster.kinds = Arc::new(builtin_kinds(names, 37));
         let find_kind = |group: &str, kind: &str| {
@@ -58,6 +85,7 @@ impl Codec {
             cluster,
             templates: BTreeMap::new(),
             non_numeric_versions: Vec::new(),
+            empty_cache,
         }
     }
 
@@ -216,15 +244,17 @@ impl Codec {
     }
 }
 
-fn collect_names<'r>(value: &'r Value, names: &mut BTreeSet<&'r str>) {
+fn collect_texts<'r>(value: &'r Value, key: &str, names: &mut BTreeSet<&'r str>) {
     match value {
         Value::Object(fields) => {
-            if let Some(name) = fields.get("name").and_then(Value::as_str) {
+            if let Some(name) = fields.get(key).and_then(Value::as_str) {
                 names.insert(name);
             }
-            fields.values().for_each(|field| collect_names(field, names));
+            fields.values().for_each(|field| collect_texts(field, key, names));
         }
-        Value::Array(elements) => elements.iter().for_each(|element| collect_names(element, names)),
+        Value::Array(elements) => elements
+            .iter()
+            .for_each(|element| collect_texts(element, key, names)),
         _ => {}
     }
 }

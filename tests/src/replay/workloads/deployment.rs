@@ -56,7 +56,7 @@ impl Simulation {
         };
         let mut simulation = Simulation {
             api: MemoryApi::new(&recording["faults"]),
-            cache: WorkloadCache::default(),
+            cache: codec.empty_cache.clone(),
             controller: DeploymentController::new(config, QueueConfig::CONTROLLER),
             deployment_key: String::new(),
             now: Time::START,
@@ -235,7 +235,7 @@ impl Simulation {
     fn rebuild_cache_from_api(&mut self) {
         // Keep the Deployments that exist only in the cache.
         let cached_deployments: Vec<Arc<Object>> = self.cache.deployments.iter().cloned().collect();
-        self.cache = WorkloadCache::default();
+        self.cache = self.codec.empty_cache.clone();
         for deployment in cached_deployments {
             if !self.api.objects.contains_key(&deployment.key()) {
                 self.insert_into_cache(deployment);

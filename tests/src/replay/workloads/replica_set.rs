@@ -71,7 +71,7 @@ impl Simulation {
         };
         let mut simulation = Simulation {
             api: MemoryApi::new(&recording["faults"]),
-            cache: WorkloadCache::default(),
+            cache: codec.empty_cache.clone(),
             controller: ReplicaSetController::new(config, QueueConfig::CONTROLLER),
             now: Time::START,
             controller_events: Vec::new(),
@@ -248,8 +248,7 @@ impl Simulation {
     }
 
     fn rebuild_cache_from_api(&mut self) {
-        let mut cache = WorkloadCache::default();
-        std::mem::swap(&mut self.cache, &mut cache);
+        self.cache = self.codec.empty_cache.clone();
         for object in self.api.objects.values().cloned().collect::<Vec<_>>() {
             self.insert_into_cache(object);
         }
