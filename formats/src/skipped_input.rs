@@ -82,6 +82,7 @@ impl SkippedInput {
             // `FileSkipped` also carries warnings about a file that was read.
             Note::FileSkipped(error) if let NoteKind::Warning(issue) = note.kind() => match issue {
                 Issue::WatchEvents | Issue::FieldNotApplied(_) => return None,
+                _ if issue.idle_object().is_some() => return None,
                 Issue::DuplicateKey(_) => entry_at(&error.place, "duplicateKey", 1),
                 _ => entry_at(&error.place, "missing", 1),
             },

@@ -63,6 +63,13 @@ issue_ids! {
     "<tree-unknown-object>" => TreeUnknownObject(object),
     "<tree-repeated>" => TreeRepeated(object),
     "<tree-too-large>" => TreeTooLarge,
+    "<authored-snapshot>" => AuthoredSnapshot,
+    "<object-refused>" => ObjectRefused(text),
+    "<idle-deployment-with-pods>" => IdleDeploymentWithPods(object),
+    "<idle-several-replica-sets>" => IdleSeveralReplicaSets(object),
+    "<idle-pod-names>" => IdlePodNames(object),
+    "<idle-daemon-set>" => IdleDaemonSet(object),
+    "<idle-pod-labels>" => IdlePodLabels(object),
 }
 
 impl Problem {
@@ -92,6 +99,15 @@ impl Vocabulary {
 impl Note {
     /// No longer reported as a [`Note::FlagWithoutEffect`], because a `patch` action applies every field.
     pub const PATCHED_SPEC: &'static str = "patch.spec";
+
+    /// If the note is about an object that no controller acts on, returns it as `Kind namespace/name`.
+    #[doc(hidden)]
+    pub fn idle_object(&self) -> Option<String> {
+        match self.kind() {
+            NoteKind::Warning(issue) => issue.idle_object().map(String::from),
+            NoteKind::Basic => None,
+        }
+    }
 
     pub(crate) fn kind(&self) -> NoteKind {
         match self {

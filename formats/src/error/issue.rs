@@ -73,6 +73,20 @@ pub enum Issue {
     TreeRepeated(String),
     /// `tree` has too many lines, levels or objects.
     TreeTooLarge,
+    /// A scenario has both `authored` and `snapshot`.
+    AuthoredSnapshot,
+    /// Warning: the API server would refuse an object. Holds the object and the cause.
+    ObjectRefused(String),
+    /// Warning: this drawn Deployment is idle, because it owns Pods directly.
+    IdleDeploymentWithPods(String),
+    /// Warning: this drawn Deployment is idle, because several of its ReplicaSets have Pods.
+    IdleSeveralReplicaSets(String),
+    /// Warning: this drawn StatefulSet is idle, because its Pods lack its name or consecutive ordinals.
+    IdlePodNames(String),
+    /// Warning: this drawn DaemonSet is idle, because its Pods are not on different Nodes.
+    IdleDaemonSet(String),
+    /// Warning: this drawn workload is idle, because one of its Pods has other labels.
+    IdlePodLabels(String),
     /// Warning: a dump repeats this key.
     DuplicateKey(String),
     /// Warning: this error message appears among the objects.
@@ -92,6 +106,20 @@ pub enum Issue {
 }
 
 impl Issue {
+    /// If this is about an object that no controller acts on, returns it as `Kind namespace/name`.
+    pub(crate) fn idle_object(&self) -> Option<&str> {
+        use Issue::*;
+        match self {
+            ObjectRefused(text) => text.split(": ").next(),
+            IdleDeploymentWithPods(object)
+            | IdleSeveralReplicaSets(object)
+            | IdlePodNames(object)
+            | IdleDaemonSet(object)
+            | IdlePodLabels(object) => Some(object),
+            _ => None,
+        }
+    }
+
     /// Whether the file was read despite this issue.
     pub(crate) fn is_warning(&self) -> bool {
         use Issue::*;
@@ -105,7 +133,7 @@ impl Issue {
                 | LogsEndMissing
                 | WatchEvents
                 | FieldNotApplied(_)
-        )
+        ) || self.idle_object().is_some()
     }
 
     /// Whether objects may be missing because of the issue.
@@ -114,7 +142,7 @@ impl Issue {
         !matches!(
             self,
             DescribeOutput | Table | NoResources | DuplicateKey(_) | WatchEvents | FieldNotApplied(_)
-        )
+        ) && self.idle_object().is_none()
     }
 
     pub(crate) fn describe(self, lang: Lang) -> String {
@@ -147,6 +175,20 @@ impl Issue {
                 levels = MAX_TREE_DEPTH,
                 objects = MAX_TREE_OBJECTS
             ),
+            Issue::AuthoredSnapshot => tr!(lang, error_authored_snapshot).to_owned(),
+            Issue::ObjectRefused(text) => {
+                let (object, cause) = text.split_once(": ").unwrap_or_default();
+                tr!(lang, note_object_refused, object = object, cause = cause)
+            }
+            Issue::IdleDeploymentWithPods(object) => {
+                tr!(lang, note_idle_deployment_with_pods, object = object)
+            }
+            Issue::IdleSeveralReplicaSets(object) => {
+                tr!(lang, note_idle_several_replica_sets, object = object)
+            }
+            Issue::IdlePodNames(object) => tr!(lang, note_idle_pod_names, object = object),
+            Issue::IdleDaemonSet(object) => tr!(lang, note_idle_daemon_set, object = object),
+            Issue::IdlePodLabels(object) => tr!(lang, note_idle_pod_labels, object = object),
             Issue::DuplicateKey(key) => tr!(lang, note_duplicate_key, key = key),
             Issue::RequestFailed(message) => tr!(lang, note_request_failed, message = message),
             Issue::PagesMissing(0) => tr!(lang, note_pages_missing).to_owned(),

@@ -57,7 +57,8 @@ impl Scenario {
     }
 
     /// The `afterSteps` of the action at `index`.
-    pub(super) fn steps_before(&self, index: usize) -> u32 {
+    #[doc(hidden)]
+    pub fn steps_before(&self, index: usize) -> u32 {
         let all_steps = &self.cluster.names.steps_before_actions;
         all_steps.get(index).copied().unwrap_or(0)
     }

@@ -10,7 +10,7 @@ use super::schema::{DeclaredKind, ScenarioField};
 use super::tree::read_tree;
 use super::{Expectation, Loader, Scenario, Until};
 use crate::dump::{Accumulator, read_listed_file};
-use crate::error::{LoadError, Place, Problem};
+use crate::error::{Issue, LoadError, Place, Problem};
 use crate::input::{Context, ReadError, Seed, Source};
 use crate::limits::{Limit, Limits};
 use crate::manifest::ListedManifest;
@@ -50,7 +50,9 @@ pub(super) struct ScenarioFile {
     /// Whether the objects are a dump of a running cluster.
     is_snapshot: bool,
     /// Whether the controllers create missing objects, such as a Deployment's pods, before the scenario starts.
-    should_settle: bool,
+    should_settle: Option<bool>,
+    /// Whether the objects are applied to an empty cluster.
+    is_authored: bool,
     pub(super) flags: Vec<Flags>,
 }
 
@@ -79,6 +81,9 @@ pub(super) fn read(
         return read(expanded, loader, limits, version, allow_reconcilers)
             .map_err(|error| super::short::relocate(error, source, file.manifests.len()));
     }
+    if file.is_authored {
+        file.controllers.get_or_insert_with(|| vec!["*"]);
+    }
     if file.controllers.is_some() || file.is_snapshot {
         let controller_names =
             file.controllers
@@ -104,12 +109,22 @@ pub(super) fn read(
     if !file.has_format_version {
         return Err(LoadError::for_document(place, Problem::MissingField("kubeloupe")));
     }
+    if file.is_authored && file.is_snapshot {
+        return Err(LoadError::for_field(
+            place,
+            "authored".to_owned(),
+            Issue::AuthoredSnapshot.into(),
+        ));
+    }
     file.version_choice = file.version_choice.merged_with(version);
     read_files(&mut context, &mut file, loader, source.bytes.len() as u64, &place)?;
-    let should_settle = file.should_settle;
+    let (is_authored, should_settle) = (file.is_authored, file.should_settle.unwrap_or(file.is_authored));
     let mut scenario = resolve(file, names, place, limits)?;
-    if should_settle {
-        super::settle::settle(&mut scenario);
+    if is_authored {
+        super::authored::start(&mut scenario, should_settle);
+    } else if should_settle {
+        let config = scenario.config.clone();
+        super::settle::settle(&mut scenario, config);
     }
     Ok(scenario)
 }
@@ -228,7 +243,8 @@ impl ScenarioFile {
             ScenarioField::StepByRequest(enabled) => self.config.set_step_by_request(enabled == Some(true)),
             ScenarioField::Controllers(names) => self.controllers = Some(names),
             ScenarioField::Snapshot(snapshot) => self.is_snapshot = snapshot == Some(true),
-            ScenarioField::Settle(settle) => self.should_settle = settle == Some(true),
+            ScenarioField::Settle(settle) => self.should_settle = settle,
+            ScenarioField::Authored(authored) => self.is_authored = authored == Some(true),
             ScenarioField::Flags(flags) => self.flags.push(flags),
             ScenarioField::Latency(latency) => {
                 set_if_some(&mut self.config.watch_latency, latency.watch);

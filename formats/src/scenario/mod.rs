@@ -2,6 +2,7 @@
 
 mod action;
 mod amend;
+mod authored;
 mod derive;
 mod drain;
 mod duration;
@@ -38,7 +39,7 @@ pub use late_binding::{active_pods, resolve_action, revision_to_restore, revisio
 pub use short::{is_short_form, read_expanded};
 pub use step::{NextStep, ScenarioProgress, next_step};
 #[doc(hidden)]
-pub use tree::has_section;
+pub use tree::{has_section, read_trees};
 pub use tree::{locate, read_tree};
 
 use crate::dump::Note;

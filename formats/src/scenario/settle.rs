@@ -4,14 +4,15 @@
 use super::{NextStep, Scenario, ScenarioProgress, Until, next_step};
 use crate::manifest::keep_current;
 use kubeloupe_core::object::Duration;
-use kubeloupe_core::sim::{Action, Schedule};
+use kubeloupe_core::sim::{Action, Config, Schedule};
 
 /// The step limit for settling. The controllers do any remaining work after the scenario has started.
 const MAX_STEPS: usize = 50_000;
 
-/// Runs the scenario without its actions, and makes the resulting objects its initial ones.
-pub(super) fn settle(scenario: &mut Scenario) {
+/// Runs the scenario with `config` and without its actions, and makes the resulting objects its initial ones.
+pub(super) fn settle(scenario: &mut Scenario, config: Config) {
     let mut setup_scenario = Scenario {
+        config,
         actions: Vec::new(),
         ..scenario.clone()
     };

@@ -2,7 +2,9 @@
 
 use super::derive::read_document;
 use crate::error::{LoadError, Place};
-use crate::input::{Context, MapReader, ReadError, Seed, SeqReader, Source, Token};
+use crate::input::{
+    Context, DocumentSink, Input, MapReader, ReadError, Seed, SeqReader, Source, Token, read_source,
+};
 use crate::limits::Limits;
 use kubeloupe_core::object::Names;
 use serde::Deserialize;
@@ -16,6 +18,26 @@ pub fn read_tree(source: Source<'_>, limits: Limits) -> Result<Value, LoadError>
         Value::deserialize(input).map(|value| tree = value)
     })?;
     Ok(tree)
+}
+
+/// Reads every JSON or YAML document of a source without checking its fields.
+#[doc(hidden)]
+pub fn read_trees(source: Source<'_>, limits: Limits) -> Result<Vec<Value>, LoadError> {
+    let mut names = Names::default();
+    let mut trees = Trees(Context::new(&mut names, limits), Vec::new());
+    read_source(source, &mut trees).map(|()| trees.1)
+}
+
+struct Trees<'n>(Context<'n>, Vec<Value>);
+
+impl<'n> DocumentSink<'n> for Trees<'n> {
+    fn context(&mut self) -> &mut Context<'n> {
+        &mut self.0
+    }
+
+    fn document(&mut self, _: u32, input: Input<'_, '_>) -> Result<(), ReadError> {
+        Value::deserialize(input).map(|tree| self.1.push(tree))
+    }
 }
 
 /// The line of a field such as `expect.objects[2]`, or of its nearest parent if the field does not exist.

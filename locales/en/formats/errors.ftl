@@ -137,3 +137,4 @@ error_tree_kind = This kind is unknown. Did you mean { $kind }? If not, declare 
 error_tree_unknown_object = There is no { $object }. Check the name, or add a line for it.
 error_tree_repeated = { $object } is already in the tree. For a second owner, write owner=Kind/name after its first line.
 error_tree_too_large = A tree can have { $lines } lines and { $levels } levels, and stand for { $objects } objects. Make it smaller, or use "objects" or "generate".
+error_authored_snapshot = A cluster is either written by you or taken from a dump. Remove "authored" or "snapshot".

@@ -125,3 +125,4 @@ error_tree_kind = 未知的类别。你是指 { $kind } 吗？如果不是，请
 error_tree_unknown_object = 没有 { $object }。请检查名称，或为它添加一行。
 error_tree_repeated = { $object } 已经在 tree 中。如需第二个属主，请在它的第一行后面写 owner=Kind/name。
 error_tree_too_large = tree 最多可以有 { $lines } 行、{ $levels } 层，并代表 { $objects } 个对象。请将它缩小，或改用“objects”或“generate”。
+error_authored_snapshot = 集群要么由你编写，要么来自转储。请删除“authored”或“snapshot”。

@@ -65,6 +65,12 @@ impl Assembly<'_> {
     }
 
     pub(super) fn generate_uids(&mut self) {
+        if !self.accumulator.repairs_uids {
+            for meta in self.objects.iter().map(|object| &object.meta) {
+                let owners = meta.owner_references.iter().map(|owner| owner.uid);
+                self.listed_uids.extend(owners.chain([meta.uid]));
+            }
+        }
         for index in 0..self.objects.len() {
             if self.objects[index].meta.uid == Name::EMPTY {
                 self.objects[index].meta.uid = self.next_generated_uid();
@@ -79,7 +85,9 @@ impl Assembly<'_> {
         loop {
             self.generated_uid_count += 1;
             let uid = format!("00000000-0000-4000-8000-{:012x}", self.generated_uid_count);
-            if self.names.find(&uid).is_none() {
+            // A scenario's actions are interned already, and can name the UID that an object is about to get.
+            let is_taken = |uid| self.accumulator.repairs_uids || self.listed_uids.contains(&uid);
+            if !self.names.find(&uid).is_some_and(is_taken) {
                 break self.names.intern(&uid);
             }
         }

@@ -78,6 +78,7 @@ pub(super) async fn assemble_in_slices(
         objects_to_report: ObjectsToReport::default(),
         group_failures: Vec::new(),
         generated_uid_count: 0,
+        listed_uids: Set::default(),
         leases: Leases::default(),
         guessed_owners: Vec::new(),
     };
@@ -212,6 +213,8 @@ struct Assembly<'a> {
     /// The group versions whose APIServices are unavailable.
     group_failures: Vec<GroupFailure>,
     generated_uid_count: u64,
+    /// The UIDs in a scenario's objects and in their owner references.
+    listed_uids: Set<Name>,
     leases: Leases,
     /// See [`AssembledObjects::guessed_owners`].
     guessed_owners: Vec<(Name, Name)>,

@@ -185,26 +185,52 @@ pub(super) fn resolve_draft_action(
     resolver_in(world, &mut draft, epoch, place).resolve_verb("", draft.verb, None)
 }
 
-/// Like [`resolve_draft_action`], for an action that is added to `scenario`. It can name a Node that is yet to be
-/// created.
+/// Like [`resolve_draft_action`], for an action that is added to `scenario`. It has the same meaning as in the file.
 pub(super) fn resolve_entry(
     mut draft: DraftAction,
     scenario: &Scenario,
     world: &mut World,
     place: Place,
 ) -> Result<Vec<PlacedAction>, LoadError> {
-    let nodes: Vec<_> = stored_nodes(world).cloned().collect();
+    let is_node = |object: &&Arc<Object>| scenario.cluster.is_kind(object.kind, ("", "Node"));
+    let mut nodes: Vec<_> = scenario.objects.iter().filter(is_node).cloned().collect();
+    // A large scenario can have handed its objects to the world.
+    if scenario.objects.is_empty() {
+        nodes.extend(stored_nodes(world).cloned());
+    }
     let mut resolver = resolver_in(world, &mut draft, scenario.epoch, place);
-    for timed_action in &scenario.actions {
-        if let (Action::Client(request), Some(known_nodes)) =
-            (&timed_action.action, &mut resolver.known_nodes)
-            && let Verb::Create(create) = &request.verb
-            && resolver.kinds.get(create.object.kind).kind == Name::NODE
-        {
-            known_nodes.add(create.object.meta.name, ZoneKey::of(&create.object));
+    if let Some(known_nodes) = &mut resolver.known_nodes {
+        let created = scenario
+            .actions
+            .iter()
+            .filter_map(|timed_action| match &timed_action.action {
+                Action::Client(request) if let Verb::Create(create) = &request.verb => Some(&create.object),
+                _ => None,
+            });
+        for node in created.chain(nodes.iter().map(Arc::as_ref)) {
+            if resolver.kinds.get(node.kind).kind == Name::NODE {
+                known_nodes.add(node.meta.name, ZoneKey::of(node));
+            }
         }
     }
-    resolver.resolve_entry("", draft, None, nodes.iter().map(Arc::as_ref))
+    // Declaring a kind leaves the table's revision as it is, which the garbage collector would notice.
+    let mut defined_kind = None;
+    if matches!(&draft.verb, DraftVerb::Create(object, _) if matches!(object.facts, DraftFacts::Crd(_))) {
+        let mut kinds = resolver.kinds.clone();
+        defined_kind = resolver.define_future_kind(&draft);
+        kinds.declare_missing_from(resolver.kinds);
+        *resolver.kinds = kinds;
+    }
+    let actions = resolver.resolve_entry("", draft, defined_kind, nodes.iter().map(Arc::as_ref))?;
+
+    let cluster = world.cluster_mut();
+    if let Some(mut authorship) = Arc::make_mut(&mut cluster.names).authorship.take() {
+        actions.iter().for_each(|(timed_action, _)| {
+            super::authored::add_target(&mut authorship, cluster, &timed_action.action)
+        });
+        Arc::make_mut(&mut cluster.names).authorship = Some(authorship);
+    }
+    Ok(actions)
 }
 
 fn stored_nodes(world: &World) -> impl Iterator<Item = &Arc<Object>> {

@@ -1,7 +1,7 @@
 //! Turns the lines of `tree` into manifests.
 
 use super::lines::{Line, LineError, split_object};
-use super::{Expansion, push};
+use super::{Expansion, push, set_default};
 use crate::error::{Issue, MAX_TREE_OBJECTS};
 use crate::scenario::parse_duration;
 use crate::snapshot::nodes::default_tolerations;
@@ -50,7 +50,38 @@ impl Expansion {
                 result.map_err(|issue| (line.number, issue))?;
             }
         }
+        if self.is_authored {
+            self.give_default_replicas(lines);
+        }
         Ok(())
+    }
+
+    /// If one workload of a kind creates its own Pods, those of that kind without dependents have one Pod each.
+    fn give_default_replicas(&mut self, lines: &[Line<'_>]) {
+        for kind in &WORKLOADS[..3] {
+            let has_mark =
+                |line: &Line<'_>| line.kind == *kind && line.marks.iter().any(|mark| mark.0 == "replicas");
+            if !lines.iter().any(has_mark)
+                && self.objects[..self.listed_count]
+                    .iter()
+                    .all(|object| object["kind"] != *kind)
+            {
+                continue;
+            }
+            for index in self.listed_count..self.objects.len() {
+                let metadata = &self.objects[index]["metadata"];
+                let is_below = |other: &Value| {
+                    matches!(other["kind"].as_str(), Some("Pod" | "ReplicaSet"))
+                        && other["metadata"]["ownerReferences"][0]["uid"] == metadata["uid"]
+                };
+                if self.objects[index]["kind"] == *kind
+                    && metadata["ownerReferences"][0]["kind"] != "Deployment"
+                    && !self.objects.iter().any(is_below)
+                {
+                    set_default(&mut self.objects[index]["spec"], "replicas", json!(1));
+                }
+            }
+        }
     }
 
     /// Returns the index of the line's object, and makes `scope` that of its dependents. A zone has no object.
@@ -76,7 +107,9 @@ impl Expansion {
         {
             let is_blocking = line.marks.iter().all(|mark| mark.0 != "nonblocking");
             self.add_owner(index, owner, true, is_blocking);
-            self.count_replica(index);
+            if !self.is_authored {
+                self.count_replica(index);
+            }
         }
         let namespace = self.objects[index]["metadata"]["namespace"].as_str();
         scope.namespace = namespace
@@ -129,7 +162,13 @@ impl Expansion {
                 }
                 // Without a node, a Pod would have no grace period.
                 let node = self.objects.iter().find(|object| object["kind"] == "Node");
+                let is_daemon = self.is_authored
+                    && node.is_some()
+                    && scope
+                        .owner
+                        .is_some_and(|owner| self.objects[owner]["kind"] == "DaemonSet");
                 pod["nodeName"] = match scope.node.as_str() {
+                    "" if is_daemon => Value::Null,
                     "" => node.map_or(json!("node-1"), |node| node["metadata"]["name"].clone()),
                     node => json!(node),
                 };
@@ -152,6 +191,9 @@ impl Expansion {
             _ if WORKLOADS.contains(&kind) => {
                 if kind == "Job" {
                     (pod["restartPolicy"], object["spec"]["manualSelector"]) = (json!("Never"), json!(true));
+                }
+                if self.is_authored {
+                    pod.as_object_mut().and_then(|fields| fields.remove("containers"));
                 }
                 object["spec"]["selector"] = json!({ "matchLabels": labels });
                 object["spec"]["template"] = json!({ "metadata": { "labels": labels }, "spec": pod });
@@ -199,9 +241,6 @@ impl Expansion {
                 return;
             };
             workload["spec"]["replicas"] = json!(workload["spec"]["replicas"].as_u64().unwrap_or(0) + 1);
-            if workload["kind"] == "ReplicaSet" {
-                self.running_kinds.push("ReplicaSet".into());
-            }
         }
     }
 
@@ -325,10 +364,7 @@ impl Expansion {
                 (format!("spec.{key}"), parsed(), false)
             }
             ("replicas", "Deployment" | "ReplicaSet" | "StatefulSet", _)
-            | ("ttlSecondsAfterFinished", "Job", _) => {
-                self.running_kinds.push(line.kind.into());
-                (format!("spec.{key}"), json!(count()?), false)
-            }
+            | ("ttlSecondsAfterFinished", "Job", _) => (format!("spec.{key}"), json!(count()?), false),
             _ if key.starts_with("spec.") || key.starts_with("status.") => (key.to_owned(), parsed(), false),
             _ => return Err(invalid()),
         };

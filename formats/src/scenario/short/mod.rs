@@ -11,23 +11,6 @@ use kubeloupe_core::object::{Kinds, Names, builtin_kinds};
 use kubeloupe_core::versions::DEFAULT_MINOR;
 use serde_json::{Value, json};
 
-/// The controllers that run if a kind is present. A workload's controllers run only if it is meant to create Pods.
-const CONTROLLERS: [(&str, &[&str]); 9] = [
-    ("Deployment", &["deployment", "replicaset"]),
-    ("ReplicaSet", &["replicaset"]),
-    ("StatefulSet", &["statefulset"]),
-    ("DaemonSet", &["daemonset"]),
-    ("Job", &["job", "ttl-after-finished"]),
-    ("CronJob", &["cronjob", "job"]),
-    ("Node", &["nodelifecycle", "tainteviction", "podgc"]),
-    (
-        "PersistentVolumeClaim",
-        &["pvc-protection", "persistentvolume-binder"],
-    ),
-    ("PersistentVolume", &["pv-protection", "persistentvolume-binder"]),
-];
-const WORKLOAD_COUNT: usize = 6;
-
 /// Whether a file is a scenario in the short form. It can still be invalid.
 #[doc(hidden)]
 pub fn is_short_form(source: Source<'_>) -> bool {
@@ -106,8 +89,9 @@ struct Expansion {
     listed_count: usize,
     declared_kinds: Value,
     timed_finalizers: Vec<(String, Value)>,
-    /// The workload kinds whose controllers must run.
-    running_kinds: Vec<String>,
+    /// Whether the file leaves the choice of controllers to kubeloupe. Its workloads are then only drawn, and are
+    /// completed when the cluster starts.
+    is_authored: bool,
     has_nodes: bool,
     has_zones: bool,
     names: Names,
@@ -124,10 +108,9 @@ impl Expansion {
             listed_count: objects.len(),
             has_nodes: !file["generate"].is_null() || objects.iter().any(|object| object["kind"] == "Node"),
             has_zones: !file["generate"].is_null(),
-            running_kinds: objects
-                .iter()
-                .filter_map(|object| object["kind"].as_str().map(String::from))
-                .collect(),
+            is_authored: file["authored"]
+                .as_bool()
+                .unwrap_or(file["controllers"].is_null() && file["snapshot"] != true),
             objects,
             declared_kinds: file["kinds"].take(),
             timed_finalizers: Vec::new(),
@@ -220,28 +203,8 @@ impl Expansion {
             .map(Value::to_string)
             .unwrap_or_default()
             .to_lowercase();
-        let mut controllers = vec!["garbagecollector", "namespace", "kubelet"];
-        let mut has_revisions = false;
-        for (index, (kind, names)) in CONTROLLERS.into_iter().enumerate() {
-            let is_created = [format!("create {kind}"), format!("\"kind\":\"{kind}\"")]
-                .iter()
-                .any(|text| commands.contains(&text.to_lowercase()));
-            let is_needed = match index < WORKLOAD_COUNT {
-                true => {
-                    is_created && !self.has_kind(kind)
-                        || self.running_kinds.iter().any(|running| running == kind)
-                        || kind == "DaemonSet" && self.has_nodes && self.has_kind(kind)
-                }
-                false => self.has_kind(kind),
-            };
-            if is_needed {
-                controllers.extend(names);
-                has_revisions |= matches!(kind, "StatefulSet" | "DaemonSet");
-            }
-        }
-        if file["controllers"].is_null() && file["snapshot"] != true {
-            set_default(file, "settle", json!(controllers.len() > 3));
-            file["controllers"] = json!(controllers);
+        if self.is_authored {
+            set_default(file, "authored", json!(true));
         }
         set_default(file, "kubeloupe", json!("v1"));
         set_default(file, "lesson", json!({}));
@@ -250,7 +213,10 @@ impl Expansion {
         {
             set_default(&mut file["lesson"], "view", json!("nodes"));
         }
-        if has_revisions && file["lesson"]["view"].is_null() {
+        if !self.is_authored
+            && (self.has_kind("StatefulSet") || self.has_kind("DaemonSet"))
+            && file["lesson"]["view"].is_null()
+        {
             set_default(&mut file["lesson"], "hide", json!(["ControllerRevision"]));
         }
         if let Some(steps) = steps {

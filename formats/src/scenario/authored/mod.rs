@@ -1,0 +1,253 @@
+//! Starts a cluster that a user wrote: a drawing, a `tree`, or manifests.
+
+mod drawn;
+mod objects;
+
+use super::Scenario;
+use super::settle::settle;
+use crate::error::Issue;
+use crate::manifest;
+use crate::text::status_message;
+use drawn::is_workload;
+use kubeloupe_core::Set;
+use kubeloupe_core::apiserver::{Cluster, Create, Request, Target, Verb};
+use kubeloupe_core::controllers::ControllerSet;
+use kubeloupe_core::controllers::kinds::{DEPLOYMENT, NAMESPACE, NODE, REPLICA_SET};
+use kubeloupe_core::object::{Authorship, Facts, Name, Names, Object, PodFacts};
+use kubeloupe_core::sim::{Action, ActionKind, Config, Effect, World};
+use kubeloupe_core::workloads::controller_of;
+use objects::Objects;
+use serde_json::{Value, json};
+use std::sync::Arc;
+
+const DEFAULT_CLASS_ANNOTATION: &str = "storageclass.kubernetes.io/is-default-class";
+
+/// The controllers that remove objects which are no longer needed. They first run when the scenario starts, so that its
+/// first state has everything that the user wrote.
+const CLEANING_CONTROLLERS: [&str; 5] = [
+    "garbagecollector",
+    "namespace",
+    "podgc",
+    "ttl-after-finished",
+    "cronjob",
+];
+
+/// Applies the scenario's objects to an empty cluster. With `should_settle`, its controllers then run until it is at
+/// rest.
+pub(super) fn start(scenario: &mut Scenario, should_settle: bool) {
+    let kind_and_name =
+        |object: &Arc<Object>| (scenario.cluster.kinds.get(object.kind).kind, object.meta.name);
+    let named = scenario.objects.iter().map(kind_and_name).collect();
+    let mut objects = Objects::new(scenario);
+    let empty_deployments = drawn::complete(&mut objects);
+    register_nodes(&mut objects);
+    add_usual_objects(&mut objects);
+    admit(&mut objects);
+
+    if should_settle {
+        let config = config_for_settling(scenario);
+        settle(scenario, config);
+    }
+
+    let cluster = &mut scenario.cluster;
+    let replica_sets = scenario
+        .objects
+        .iter()
+        .filter(|object| cluster.is_kind(object.kind, REPLICA_SET));
+    let unused_replica_sets = replica_sets.filter_map(|set| {
+        let owner = controller_of(set).filter(|owner| empty_deployments.contains(&owner.uid))?;
+        Some((owner.name, set.meta.name))
+    });
+    let mut authorship = Authorship {
+        named,
+        unused_replica_sets: unused_replica_sets.collect(),
+    };
+    for timed_action in &scenario.actions {
+        add_target(&mut authorship, cluster, &timed_action.action);
+    }
+    Arc::make_mut(&mut cluster.names).authorship = Some(authorship);
+}
+
+/// Records that the user has named the target of an action.
+pub(super) fn add_target(authorship: &mut Authorship, cluster: &Cluster, action: &Action) {
+    let Action::Client(request) = action else { return };
+    let (target, is_deletion) = match (action.kind(&cluster.names), &request.verb) {
+        (ActionKind::Extended { target, .. }, _) => (target, false),
+        (_, Verb::Create(create)) => (
+            Target {
+                name: create.object.meta.name,
+                ..request.target
+            },
+            false,
+        ),
+        (_, verb) => (request.target, matches!(verb, Verb::Delete(_))),
+    };
+    authorship
+        .named
+        .insert((cluster.kinds.get(target.kind).kind, target.name));
+    if cluster.is_kind(target.kind, DEPLOYMENT) && !is_deletion {
+        authorship
+            .unused_replica_sets
+            .retain(|unused| unused.0 != target.name);
+    }
+}
+
+/// Gives each Node the labels and the condition with which its kubelet registers it.
+fn register_nodes(objects: &mut Objects<'_>) {
+    for index in objects.of_kind(NODE) {
+        let name = objects.name(index);
+        let platform = [("arch", "amd64"), ("os", "linux")].map(|(key, usual)| {
+            (
+                key,
+                objects
+                    .label(index, &format!("kubernetes.io/{key}"))
+                    .unwrap_or_else(|| usual.to_owned()),
+            )
+        });
+        for (key, value) in platform {
+            objects.set_default_label(index, &format!("kubernetes.io/{key}"), &value);
+            objects.set_default_label(index, &format!("beta.kubernetes.io/{key}"), &value);
+        }
+        if name.len() <= drawn::MAX_LABEL_LENGTH {
+            objects.set_default_label(index, "kubernetes.io/hostname", &name);
+        }
+        if !matches!(&objects.get(index).facts, Facts::Node(node) if !node.conditions.is_empty()) {
+            let mut node = objects.manifest(index);
+            objects::merge(
+                &mut node,
+                &json!({ "status": { "conditions": drawn::ready_conditions() } }),
+            );
+            objects.replace(index, &node);
+        }
+    }
+}
+
+/// Adds the Namespace `default` and those that the objects are in, the objects that every Namespace has, and a default
+/// StorageClass.
+fn add_usual_objects(objects: &mut Objects<'_>) {
+    let used = (0..objects.len()).map(|index| objects.get(index).meta.namespace);
+    let listed = objects
+        .of_kind(NAMESPACE)
+        .into_iter()
+        .map(|index| objects.get(index).meta.name);
+    let names: Set<Name> = listed.chain(used).filter(|&name| name != Name::EMPTY).collect();
+    let mut names = Vec::from_iter(names.iter().map(|&name| objects.text(name).to_owned()));
+    names.push("default".into());
+
+    let mut usual = Vec::new();
+    for name in names {
+        usual.push(json!({ "apiVersion": "v1", "kind": "Namespace", "metadata": { "name": name }, "spec": { "finalizers": ["kubernetes"] } }));
+        for (kind, own_name) in [("ServiceAccount", "default"), ("ConfigMap", "kube-root-ca.crt")] {
+            usual.push(json!({ "apiVersion": "v1", "kind": kind, "metadata": { "namespace": name, "name": own_name } }));
+        }
+    }
+    let mut classes = objects.of_kind(("storage.k8s.io", "StorageClass")).into_iter();
+    if !classes
+        .any(|index| objects.manifest(index)["metadata"]["annotations"][DEFAULT_CLASS_ANNOTATION] == "true")
+    {
+        usual.push(json!({
+            "apiVersion": "storage.k8s.io/v1", "kind": "StorageClass",
+            "metadata": { "name": Authorship::STORAGE_CLASS, "annotations": { DEFAULT_CLASS_ANNOTATION: "true" } },
+            "provisioner": "hostpath.csi.k8s.io", "reclaimPolicy": "Delete", "volumeBindingMode": "Immediate",
+        }));
+    }
+    objects.add_missing(usual);
+}
+
+/// Creates each written object through an API server, and takes over its defaults. An object keeps its UID and its
+/// status. One that is refused is kept as it is written, with a note.
+fn admit(objects: &mut Objects<'_>) {
+    let scenario = objects.scenario();
+    let mut world = World::new(scenario.config.clone(), scenario.cluster.clone(), scenario.seed);
+    world.assume_namespaces();
+    let mut refusals = Vec::new();
+    for index in (0..objects.len())
+        .filter(|&index| objects.is_whole(index))
+        .collect::<Vec<_>>()
+    {
+        let written = objects.manifest(index);
+        let spec_check = if is_workload(objects, index) {
+            manifest::check_new_spec(&written)
+        } else {
+            Ok(())
+        };
+        match spec_check.and_then(|()| create(&mut world, objects, index, written)) {
+            Ok(stored) => take_defaults(objects.get_mut(index), &stored),
+            Err(cause) => refusals.push((index, cause)),
+        }
+    }
+    objects.set_names(world.cluster().names.clone());
+    for (index, cause) in refusals {
+        let issue = Issue::ObjectRefused(format!("{}: {cause}", objects.subject(index)));
+        objects.keep_idle(index, issue);
+    }
+}
+
+/// Returns the stored object, or the API server's message.
+fn create(
+    world: &mut World,
+    objects: &Objects<'_>,
+    index: usize,
+    written: Value,
+) -> Result<Arc<Object>, String> {
+    let object = objects.get(index);
+    let target = Target {
+        name: Name::EMPTY,
+        ..Target::object(
+            object.key(),
+            world.cluster().kinds.get(object.kind).preferred_api_version(),
+        )
+    };
+    let mut request = Request {
+        target,
+        verb: Verb::Create(Box::new(Create::new(object.clone()))),
+    };
+    let names: &mut Names = Arc::make_mut(&mut world.cluster_mut().names);
+    // A stored manifest has no Secret values.
+    manifest::attach(names, &mut request, objects.scenario().epoch, written, false);
+    let effects = world
+        .apply(&Action::Client(Box::new(request)))
+        .map(|step| step.effects);
+    let call = effects.into_iter().flatten().find_map(|effect| match effect {
+        Effect::Call(call) => Some(call),
+        _ => None,
+    });
+    let call = call.ok_or_else(String::new)?;
+    match (call.response.as_object(), call.response.as_status()) {
+        (Some(stored), _) => Ok(stored.clone()),
+        (None, status) => Err(status
+            .map(|status| status_message(world.cluster(), &call.request, status))
+            .unwrap_or_default()),
+    }
+}
+
+fn take_defaults(object: &mut Object, stored: &Object) {
+    let meta = &mut object.meta;
+    (meta.labels, meta.finalizers) = (stored.meta.labels.clone(), stored.meta.finalizers.clone());
+    meta.creation_timestamp = meta.creation_timestamp.or(stored.meta.creation_timestamp);
+    meta.generation = meta.generation.max(stored.meta.generation);
+    match (&object.facts, &stored.facts) {
+        (Facts::Pod(written), Facts::Pod(defaulted)) => {
+            object.facts = Facts::Pod(PodFacts {
+                phase: written.phase,
+                ..defaulted.clone()
+            })
+        }
+        (_, Facts::Namespace(_)) if !meta.is_deleting() => object.facts = stored.facts.clone(),
+        _ => {}
+    }
+}
+
+/// The settings with which no controller finishes a deletion that is written as being in progress.
+fn config_for_settling(scenario: &Scenario) -> Config {
+    let mut config = scenario.config.clone();
+    let selected = config.selected().unwrap_or_default().names();
+    let controllers = ControllerSet::from_names(selected.filter(|name| !CLEANING_CONTROLLERS.contains(name)));
+    config.select(controllers.unwrap_or_default(), false);
+    config.finalizer_controllers.clear();
+    let terminating = scenario.objects.iter().filter(|object| object.meta.is_deleting());
+    config
+        .unconfirmed_pods
+        .extend(terminating.map(|object| object.meta.uid));
+    config
+}
