@@ -3,8 +3,8 @@
 //! A unit is roughly a microsecond in the optimised WebAssembly build. `cargo xtask limits "Lesson work"` times the
 //! shapes that the weights are fitted to. Outside [`limited`], nothing is counted.
 
-use crate::Lens;
-use kubeloupe_core::object::Facts;
+use crate::{Lens, Run};
+use kubeloupe_core::object::{Facts, Time};
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::scenario::ScenarioRun;
 use std::cell::Cell;
@@ -86,5 +86,12 @@ pub(crate) fn advance(run: &mut ScenarioRun<'_>, max_steps: u64) {
     while run.steps() < max_steps
         && spend_steps(STEPS_PER_CHECK, run.world(), None)
         && !run.advance(STEPS_PER_CHECK.min(max_steps - run.steps()))
+    {}
+}
+
+/// Takes the steps of a run up to `time`, and fewer if the budget runs out.
+pub(crate) fn advance_to(run: &mut Run<()>, time: Time) {
+    while spend_steps(STEPS_PER_CHECK, run.world(), None)
+        && run.advance_to(time, STEPS_PER_CHECK as u32) == Ok(false)
     {}
 }

@@ -81,6 +81,21 @@ impl<R: Recorder> Session<R> {
         self.runs.iter_mut().try_for_each(Run::truncate)
     }
 
+    /// Shortens the timeline after steps of the runs have been discarded.
+    pub(crate) fn fit_timeline(&mut self) {
+        let ends = self
+            .runs
+            .iter()
+            .zip(&self.timeline)
+            .map(|(run, positions)| positions.partition_point(|&position| position < run.length()));
+        if let Some(end) = ends.min() {
+            self.timeline
+                .iter_mut()
+                .for_each(|positions| positions.truncate(end + 1));
+            self.position = self.position.min(end);
+        }
+    }
+
     /// Whether all runs have been simulated to their ends.
     pub fn is_complete(&self) -> bool {
         self.runs.iter().all(Run::is_complete)

@@ -1,5 +1,6 @@
 //! The engine's integration tests. They form one binary, so that the engine is linked once.
 
+mod authored;
 mod built_in_lessons;
 mod challenge_harm;
 mod challenge_prompt;
@@ -7,6 +8,7 @@ mod challenge_routes;
 mod common;
 mod control_loop_picture;
 mod deletion_picture;
+mod document;
 mod events;
 mod expectations_picture;
 mod figures;
@@ -24,5 +26,6 @@ mod lesson_sliders;
 mod lesson_variations;
 mod lessons;
 mod nodes_picture;
+mod past;
 mod session;
 mod short_form;

@@ -116,6 +116,11 @@ fn a_tree_with_actions_is_an_ordinary_scenario() {
         shop/b [(Some(true), None)]
         default/c [(None, None)]
         /default []
+        shop/default []
+        shop/kube-root-ca.crt []
+        default/default []
+        default/kube-root-ca.crt []
+        /standard []
     "#]]
     .assert_eq(&String::from_iter(objects));
 }
@@ -182,7 +187,12 @@ fn depth_and_size_are_limited() {
         ScenarioFile::new("a.yaml", format!("tree: |\n{}", String::from_iter(lines))).read()
     };
     for (count, indent) in [(200, 0), (12, 1)] {
-        assert_eq!(tree(count, indent).unwrap().objects.len(), count);
+        let scenario = tree(count, indent).unwrap();
+        let secrets = scenario
+            .objects
+            .iter()
+            .filter(|object| scenario.cluster.is_kind(object.kind, ("", "Secret")));
+        assert_eq!(secrets.count(), count);
         assert_eq!(tree(count + 1, indent).unwrap_err().place.line, count as u64 + 2);
     }
 }

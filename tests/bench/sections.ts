@@ -1,7 +1,7 @@
 // The sections of the benchmark that run in Node. docs/performance.md describes them.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { rmSync, statSync } from "node:fs";
+import { readdirSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { cluster, LARGEST, MEDIUM, SOURCES, TARGET } from "./cluster.ts";
 import { type Format, JSON_LIST, writeList, YAML_LIST } from "./lists.ts";
@@ -27,6 +27,8 @@ export const SECTIONS: Record<string, (setup: Setup) => void> = {
   json: (setup) => againstParser(setup, "json", JSON_LIST, "`JSON.parse`", 9),
   yaml: (setup) => againstParser(setup, "yaml", YAML_LIST, "js-yaml `load`", 3),
   cascade,
+  gallery,
+
   growth,
   largest,
   tab,
@@ -54,6 +56,22 @@ function againstParser(setup: Setup, extension: string, format: Format, parser: 
     );
   }
   rmSync(file);
+}
+
+function gallery(setup: Setup): void {
+  const [folder, dists] = [join(setup.root, "content/gallery"), [...setup.otherDists, setup.dist]];
+  const files = readdirSync(folder).map((name) => join(folder, name));
+  const usages = files.map((file) => {
+    const programs = dists.map((dist) =>
+      cli({ ...setup, dist }, "figure", file, "-o", join(setup.work, "figure.json")),
+    );
+    return alternate(setup, 3, programs);
+  });
+  printTable(
+    `Compiling the ${files.length} figures of the gallery`,
+    ["Build", "CPU time"],
+    dists.map((dist, index) => [dist, seconds(usages.reduce((sum, row) => sum + (row[index]?.cpuSeconds ?? 0), 0))]),
+  );
 }
 
 function cascade(setup: Setup): void {

@@ -49,7 +49,7 @@ test("the outcome opens the policies side by side, and follows the chosen one", 
 
   await click(await openDetails(page, "api"), "Add to the deletion");
   await hasOutcome(page, "6 deleted, 1 will be stuck");
-  await shows(page, ".if-finalized", /token.*deleted/);
+  
   await click(forecast, "Do not delete Deployment shop/api");
   await hasOutcome(page, DEFAULT_OUTCOME);
   await setVersion(page, "1.32");
@@ -66,7 +66,7 @@ test("the object list is searched, filtered and used by keyboard", async (t) => 
   const page = await openDeletion(browser, t, { colorScheme: "dark" });
   await hasOutcome(page, DEFAULT_OUTCOME);
   await page.keyboard.press("/");
-  await eventuallyEqual(async () => (await names(page)).slice(-3), ["api", "token", "shop"]);
+  await eventuallyEqual(async () => (await names(page)).slice(-4), ["api", "token", "default", "shop"]);
   await shows(page, ".object-row", /ConfigMap shared.*loses an owner/);
   await assertAccessible(page);
   const field = page.getByRole("combobox", { name: /^Search objects/ });

@@ -1,4 +1,4 @@
-// Every lens changes one kind of document: menus and kubectl agree, and Undo, a reload and a link restore the same state.
+// Every lens changes the one open document: menus and kubectl agree, and Undo, a reload and a link restore the same state.
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { copied, openApp } from "./helpers/app.mjs";
@@ -83,10 +83,8 @@ async function openLens(t, hash) {
 /** Takes each menu action of the controls that shows a command, undoes it, and then types the command. */
 async function compareMenusWithKubectl(page, controls) {
   const start = await settled(page);
-  const takeBack = async (command) => {
-    // A deletion that was only planned is no change of the document.
-    const isPlanned = start.steps === "0" && command.startsWith("kubectl delete");
-    await tool(page, isPlanned ? /^Start over/ : /^Undo/).click();
+  const takeBack = async () => {
+    await tool(page, /^Undo/).click();
     const { step, time } = await settled(page);
     assert.deepEqual([step, time], [start.step, start.time]);
   };
@@ -99,18 +97,19 @@ async function compareMenusWithKubectl(page, controls) {
     // A quota is a fault of the simulation, which the prompt cannot create.
     for (const [index, command] of offered.map((text) => text.trim()).entries()) {
       if (command.includes("create quota")) continue;
+      // Before playback, these menu items draw.
+      if (start.steps === "0" && command.startsWith("kubectl patch")) continue;
       await control.click();
       await items(page)
         .filter({ has: page.locator(".menu-command") })
         .nth(index)
         .click();
       const clicked = await end(page);
-      await takeBack(command);
+      await takeBack();
       await kubectl(page, command);
       const typed = await end(page);
-      assert.deepEqual(typed.picture, clicked.picture, command);
-      if (!command.startsWith("kubectl delete")) assert.deepEqual(typed, clicked, command);
-      await takeBack(command);
+      assert.deepEqual(typed, clicked, command);
+      await takeBack();
       commands.push(command.split(" ")[1]);
     }
   }
@@ -136,7 +135,7 @@ async function assertRestored(t, page, changes) {
   await assertAccessible(page);
   await page.getByRole("button", { name: "Share", exact: true }).click();
   await page.getByRole("button", { name: "Copy link", exact: true }).click();
-  const { hash } = new URL(await copied(page, /#v3\//));
+  const { hash } = new URL(await copied(page, /#v4\//));
   await page.reload();
   for (const one of [page, await openApp(browser, t, { ...CONTEXT, hash })]) {
     await dock(one).waitFor();
@@ -149,7 +148,7 @@ test("Deletion: each menu action and its command agree, before and during playba
   const page = await draw(t);
   const controls = ["ReplicaSet default/replicaset-1", POD, "Node node-1"].map((subject) => box(page, subject));
   const before = await compareMenusWithKubectl(page, controls.slice(1));
-  assert.deepEqual(new Set(before), new Set(["delete", "patch", "taint"]));
+  assert.deepEqual(new Set(before), new Set(["delete", "taint"]));
   await choose(page, POD, "Add a finalizer");
   await settled(page);
   await choose(page, "ReplicaSet default/replicaset-1", "Foreground");
@@ -215,7 +214,9 @@ test("a drawing has a timed finalizer, a claim in use and a taint that evicts, a
   await choose(page, "Node node-1", "Taint it to evict its Pods");
   const evicted = await end(page);
   for (const subject of [POD, "PersistentVolumeClaim default/data"]) await expectBox(page, subject, /deleted/i);
-  assert.equal(Math.floor(evicted.time / 1e9), 45);
+    // The taint comes 90 s after the start, and the operator takes 45 s.
+  assert.match(await lens(page).locator(".side-panel").innerText(), /pod\/replicaset-1-a is removed\s+2 min 15/);
+
 
   const other = await page.context().newPage();
   await other.goto(page.url());
@@ -225,27 +226,61 @@ test("a drawing has a timed finalizer, a claim in use and a taint that evicts, a
   assert.deepEqual(await end(other), evicted);
 });
 
-test("the controllers create what a manifest asks for, and that can be undone", async (t) => {
+test("pasted manifests are one cluster in every lens, with one undo history", async (t) => {
   const page = await openApp(browser, t, CONTEXT);
+  const show = async (name) => {
+    await page.locator(`.lenses a[href="#/${name}"]`).click();
+    await page.locator(`.${name}-lens:visible`).waitFor();
+  };
   await idle(page);
-  const pod = { containers: [{ name: "hello", image: "nginx:1.27", env: [{ name: "TOKEN", value: "hunter2" }] }] };
+  await show("nodes");
+  await lens(page).getByText("This cluster has no Nodes.").waitFor();
+  await assertAccessible(page);
+
+  const pod = { containers: [{ name: "hello", image: "nginx:1.27" }] };
   const template = { metadata: { labels: { app: "hello" } }, spec: pod };
   const spec = { replicas: 3, selector: { matchLabels: { app: "hello" } }, template };
-  await openPasted(
-    page,
-    JSON.stringify({ apiVersion: "apps/v1", kind: "Deployment", metadata: { name: "hello" }, spec }),
-  );
-  await page.getByText("the simulated controllers created the 4 missing objects").waitFor();
-  await assertAccessible(page);
-  await box(page, "Deployment default/hello").click();
-  await menuItem(page, "Background").getByText("5 deleted").waitFor();
-  await page.keyboard.press("Escape");
-  await kubectl(page, "kubectl get all -o yaml");
-  assert.doesNotMatch(await lens(page).textContent(), /hunter2/);
-  await page.getByRole("button", { name: "Show only the file" }).click();
-  await eventuallyEqual(() => objectCount(page), 1);
-  await tool(page, /^Redo/).click();
-  await eventuallyEqual(() => objectCount(page), 5);
+  const items = [
+    { apiVersion: "apps/v1", kind: "Deployment", metadata: { name: "hello" }, spec },
+    ...["a", "b"].map((name) => ({ apiVersion: "v1", kind: "Node", metadata: { name } })),
+  ];
+  await openPasted(page, JSON.stringify({ apiVersion: "v1", kind: "List", items }));
+  await eventuallyEqual(() => objectCount(page), 7);
+  await settled(page);
+  await kubectl(page, "kubectl scale deploy hello --replicas=4");
+  await lens(page).locator('[data-control="node:0"]').press("Enter");
+  await menuItem(page, "Cordon").click();
+  await settled(page);
+  await dock(page).getByRole("slider").fill("100");
+  assert.equal((await settled(page)).time, "10000000000");
+
+  await show("expectations");
+  await eventuallyEqual(async () => (await state(page)).picture.some((label) => /\b4\b.*\b4\b/.test(label)), true);
+      await show("nodes");
+  assert.equal((await settled(page)).time, "10000000000");
+
+
+
+  await show("deletion");
+  await eventuallyEqual(() => lens(page).locator('[data-subject^="Pod default/hello-"]').count(), 4);
+  const set = await lens(page).locator('[data-subject^="ReplicaSet"]').getAttribute("data-subject");
+
+  await show("hash");
+  await lens(page)
+    .locator(`[data-key="hash"][aria-label$="${set.split("-").at(-1)}"]`)
+    .waitFor();
+
+  await show("deletion");
+  for (let count = 0; count < 2; count++) await tool(page, /^Undo/).click();
+  await eventuallyEqual(() => lens(page).locator('[data-subject^="Pod default/hello-"]').count(), 3);
+
+  await t.test("opening an example keeps them", async () => {
+    await chooseSource(page, "shop-cluster");
+    await eventuallyEqual(() => objectCount(page), 139);
+    await chooseSource(page, "Last drawing");
+    await eventuallyEqual(() => objectCount(page), 7);
+    await tool(page, /^Redo/).waitFor();
+  });
 });
 
 test("a drawn workload takes a patch of one field, and its Pods still run after a reload", async (t) => {

@@ -207,9 +207,9 @@ test("on a phone the runs are stacked, and touch opens the menus", async (t) => 
   await assertAccessible(page);
 });
 
-test("a ReplicaSet of the open cluster can be scaled, exported and shared", async (t) => {
+test("a ReplicaSet of a dump can be scaled, exported and shared", async (t) => {
   const page = await open(t);
-  await chooseSource(page, "The open cluster");
+  await openFiles(page, new URL("../../www/samples/shop.json", import.meta.url).pathname);
   await page.locator('[data-scenario^="shop/"] .dock[data-complete="true"]').waitFor();
   const count = Number((await pods(page)).split(" ")[0]);
   await act(page, "0:watch", "5 s");

@@ -72,15 +72,12 @@ test("the workbench's prompt and glossary", async (t) => {
 
     await button("Share").click();
     await button("Copy link").click();
-    const { hash } = new URL(await copied(page, /#v3\//));
+    const { hash } = new URL(await copied(page, /#v4\//));
     const download = page.waitForEvent("download");
     await button("Save scenario").click();
-    const { actions, objects } = JSON.parse(await readFile(await (await download).path(), "utf8"));
+    const { actions } = JSON.parse(await readFile(await (await download).path(), "utf8"));
     const verbs = actions.flatMap(({ at, afterSteps, ...action }) => Object.keys(action));
-    assert.deepEqual(verbs, ["scale", "patch", "delete", "patch"]);
-    // No controller reacts to the first patch, so it has edited the initial state.
-    const { spec } = objects.find(({ metadata }) => volume.endsWith(`/${metadata.name}`));
-    assert.equal(spec.persistentVolumeReclaimPolicy, "Retain");
+    assert.deepEqual(verbs, ["patch", "scale", "patch", "delete", "patch"]);
     const linked = await openApp(browser, t, { ...DESKTOP, hash });
     await page.reload();
     for (const one of [linked, page]) await eventuallyEqual(() => position(one), expected);

@@ -47,7 +47,7 @@ const moment = (page) =>
 async function copyLink(page) {
   await page.evaluate(() => navigator.clipboard.writeText(""));
   await button(page, "Copy link").click();
-  const { hash } = new URL(await copied(page, /#v3\//));
+  const { hash } = new URL(await copied(page, /#v4\//));
   await page.keyboard.press("Escape");
   return hash;
 }
@@ -106,7 +106,8 @@ for (const lens of ["deletion", "nodes", "expectations", "hash"]) {
     }
     const hash = await assertRestored(t, page);
     t.diagnostic(`${hash.length} characters`);
-    assert.ok(hash.length < 170, decode(hash));
+    // The link of the Deletion lens also has the request that was played.
+    assert.ok(hash.length < (lens === "deletion" ? 340 : 170), decode(hash));
   });
 }
 
@@ -132,7 +133,6 @@ for (const [lens, control] of [
     await page.locator('a[href="#/deletion"]').click();
     await drop(page, "mine.json", dump);
     await page.locator(`a[href="#/${lens}"]`).click();
-    await chooseSource(page, "The open cluster");
     await page.locator('.top[data-source*="mine.json"]').waitFor();
     // An idle cluster has no key steps.
     await page.locator(`.${lens}-lens [data-control="${control}"]`).click();

@@ -72,7 +72,7 @@ test("faults and commands apply at the shown time, and survive a link and a relo
   const expected = await shown(lens);
   await button(page, "Share").click();
   await button(page, "Copy link").click();
-  const linked = await openNodes(browser, t, { hash: new URL(await copied(page, /#v3\//)).hash });
+  const linked = await openNodes(browser, t, { hash: new URL(await copied(page, /#v4\//)).hash });
   await eventuallyEqual(() => shown(linked.lens), expected);
   await page.reload();
   await eventuallyEqual(() => shown(lens), expected);
@@ -118,10 +118,9 @@ test("an opened dump or scenario replaces the sample", async (t) => {
   await lens.getByRole("button", { name: /^dead: .*No heartbeats/ }).waitFor();
   await openTab(page, "Object");
   await lens.getByText("the controllers were already running").waitFor();
+  await lens.getByText("1 zone, 3 nodes, 0 pods").waitFor();
   await chooseSource(page, "Three zones");
   await outcomeIs(lens, DEFAULT_OUTCOME);
-  await chooseSource(page, "The open cluster");
-  await lens.getByText("1 zone, 3 nodes, 0 pods").waitFor();
 
   const scenario = {
     kubeloupe: "v1",

@@ -167,7 +167,7 @@ test("a drawing falls back to the tab's storage when localStorage is full", asyn
   await expectObjects(page, edited);
 });
 
-test("objects that are added during a run survive Start over through Undo, and can be kept", async (t) => {
+test("objects that are added during a run survive Start over through Undo", async (t) => {
   const page = await openApp(browser, t, { ...DESKTOP, hash: "#/" });
   await draw(page);
   await expectObjects(page, 1);
@@ -187,18 +187,9 @@ test("objects that are added during a run survive Start over through Undo, and c
   await expectObjects(page, 2);
   await tool(page, "Undo: Start over").click();
   await expectObjects(page, 4);
-  await tool(page, "Keep 2 objects").click();
-  await eventuallyEqual(() => status(page), ["Saved"]);
-  const [owner, dependent] = await page.evaluate(() => {
-    const key = Object.keys(localStorage).find((key) => key.startsWith("kubeloupe.drawing."));
-    return JSON.parse(localStorage[key])
-      .scenario.objects.slice(2)
-      .map(({ metadata }) => metadata);
-  });
-  assert.deepEqual([owner.name, dependent.ownerReferences[0].uid], ["db", owner.uid]);
 });
 
-test("the page reports the changes that an action in a run discards", async (t) => {
+test("an action at an earlier step keeps the later ones, and offers to remove them", async (t) => {
   const page = await openApp(browser, t, { ...DESKTOP, hash: "#/" });
   await draw(page);
   await expectObjects(page, 1);
@@ -211,12 +202,14 @@ test("the page reports the changes that an action in a run discards", async (t) 
   await page.keyboard.press("Escape");
   await page.locator(".dock:visible").getByRole("button", { name: "Back" }).click();
   await choose(page, "ConfigMap default/config", "Add a finalizer");
-  await page.getByRole("alert").getByText("without the change that you made later").waitFor();
-
-  await add(page, "Secret");
-  await page.keyboard.press("Escape");
-  await tool(page, /^Keep/).click();
-  await page.getByRole("alert").getByText("Your changes to its other objects belonged to the run").waitFor();
+  const note = page.locator(".deletion-lens .repeated-actions", { hasText: "Your later action runs again" });
+  await note.waitFor();
+  await assertAccessible(page);
+  await finish(page);
+  await expectObjects(page, 4);
+  await note.getByRole("button", { name: "Remove it" }).click();
+  await note.waitFor({ state: "detached" });
+  await expectObjects(page, 3);
 });
 
 test("after seeded random actions, whatever is labelled Saved opens in a new tab", async (t) => {
@@ -240,7 +233,7 @@ test("after seeded random actions, whatever is labelled Saved opens in a new tab
     () => add(page, pick(["ConfigMap", "Pod"])),
     () => useMenu(/^Add a dependent/),
     () => useMenu(/^(Background|Foreground|Orphan)/),
-    () => clickAny(tool(page, /^(Start over|Keep)/)),
+    () => clickAny(tool(page, "Start over")),
     () => clickAny(tool(page, /^(Undo|Redo)/)),
   ];
   const seen = new Set();

@@ -2,10 +2,11 @@
 //! the module can no longer render.
 
 use crate::cluster::{ObjectId, Source};
-use crate::state::{ScenarioSource, SharedCluster, SharedPosition, scenario};
+use crate::state::{SavedState, Setup, SharedCluster};
 use crate::text::kind_and_name;
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::sim::Schedule;
+use kubeloupe_engine::document::{Document, RunMoment};
 use serde_json::{Value, json};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -16,7 +17,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 #[derive(Clone)]
 pub struct Checkpoint {
     pub source: Rc<Source>,
-    pub scenario: Option<ScenarioSource>,
+    pub setup: Setup,
     pub targets: Rc<Vec<ObjectId>>,
     pub cascade: Cascade,
     pub schedule: Schedule,
@@ -69,7 +70,7 @@ pub fn has_panicked() -> bool {
 
 fn rescued(checkpoint: Option<&Checkpoint>, panic: &str) -> Value {
     let mut report = format!("kubeloupe {}\n{panic}\n", env!("CARGO_PKG_VERSION"));
-    let content = checkpoint.map(|checkpoint| {
+    let content = checkpoint.and_then(|checkpoint| {
         let catalog = &checkpoint.source.catalog;
         let targets: Vec<String> = checkpoint
             .targets
@@ -85,25 +86,16 @@ fn rescued(checkpoint: Option<&Checkpoint>, panic: &str) -> Value {
             checkpoint.position,
             checkpoint.lens,
         ));
-        let saved_position = SharedPosition {
-            deletes: true,
-            cascade: checkpoint.cascade,
-            schedule: checkpoint.schedule,
-            // The same step could crash again.
-            step: None,
-            chosen: Vec::new(),
-        };
-        let shared = match &checkpoint.scenario {
-            Some(scenario_file) => SharedCluster::of_scenario_file(scenario_file.clone(), saved_position),
-            None => SharedCluster {
-                scenario: scenario(&checkpoint.source, &checkpoint.targets, checkpoint.cascade),
-                scenario_file: None,
-                positions: Default::default(),
-                epoch: Some(checkpoint.source.epoch),
-                saved_position,
-            },
-        };
-        shared.content()
+        // The same actions could crash again.
+        let mut cluster =
+            SharedCluster::of_document(&Document::new(checkpoint.setup.clone()), RunMoment::START).ok()?;
+        cluster.set_preview(&checkpoint.source, &checkpoint.targets, checkpoint.cascade);
+        SavedState {
+            minor: Some(checkpoint.source.cluster.minor),
+            cluster: Some(cluster),
+            ..SavedState::default()
+        }
+        .to_json()
     });
     json!({ "report": report, "content": content })
 }
@@ -123,7 +115,7 @@ mod tests {
             .expect("the sample has it");
         let checkpoint = Checkpoint {
             source: source.clone(),
-            scenario: None,
+            setup: Setup::new(crate::state::Start::Observed(source.initial_state().into())),
             targets: Rc::new(vec![web]),
             cascade: Cascade::Orphan,
             schedule: Schedule::Fair,
@@ -139,8 +131,9 @@ mod tests {
         ] {
             assert!(report.contains(part), "{part} in {report}");
         }
-        let shared =
-            SharedCluster::of_content(&rescued["content"].to_string()).expect("the content is valid");
+        let shared = SavedState::from_json(&rescued["content"])
+            .and_then(|saved| saved.cluster)
+            .expect("the content is valid");
         assert_eq!(shared.saved_position.step, None);
         assert_eq!(shared.saved_position.cascade, Cascade::Orphan);
         let objects = shared.scenario["objects"].as_array().map(Vec::len);

@@ -5,7 +5,7 @@ use std::{path::PathBuf, process::Command};
 use crate::{TaskResult, chromium, dist, modules::Profile, npm, process, workspace::Workspace};
 
 /// Sections in `tests/bench`, which measure the npm package and comparable libraries.
-const NODE_SECTIONS: [&str; 5] = ["json", "yaml", "cascade", "growth", "largest"];
+const NODE_SECTIONS: [&str; 6] = ["json", "yaml", "cascade", "gallery", "growth", "largest"];
 
 /// Sections in `tests/src/bin/bench.rs`, which measure the crates natively.
 const NATIVE_SECTIONS: [&str; 6] = ["collector", "dump", "rewind", "hash", "workloads", "nodes"];
@@ -29,6 +29,9 @@ const COURSE_SECTION: &str = "course";
 /// Measures how soon the editor shows a change. Runs only when it is named.
 const EDITOR_SECTION: &str = "editor";
 
+/// Measures a change of lens and a kubectl command in the workbench. Runs only when it is named.
+const WORKBENCH_SECTION: &str = "workbench";
+
 /// Takes `[--dist FOLDER]… [SECTION…]`.
 pub(crate) fn run(workspace: &Workspace, options: &[&str]) -> TaskResult {
     let (mut dist_folders, mut names) = (Vec::new(), options);
@@ -46,6 +49,7 @@ pub(crate) fn run(workspace: &Workspace, options: &[&str]) -> TaskResult {
             MOTION_SECTION,
             PUZZLES_SECTION,
             TAB_SECTION,
+            WORKBENCH_SECTION,
         ],
     ]
     .concat();
@@ -67,16 +71,19 @@ pub(crate) fn run(workspace: &Workspace, options: &[&str]) -> TaskResult {
         let mut cargo = process::cargo(workspace, &args);
         process::run(cargo.args(["--bin", "bench", "--"]).args(native_sections))?;
     }
-    for section in [COURSE_SECTION, EDITOR_SECTION, FIGURES_SECTION] {
+    for section in [
+        COURSE_SECTION,
+        EDITOR_SECTION,
+        FIGURES_SECTION,
+        MOTION_SECTION,
+        WORKBENCH_SECTION,
+    ] {
         if names.contains(&section) {
             dist::build_app(workspace)?;
             run_in_browser(workspace, section)?;
         }
     }
-    if names.contains(&MOTION_SECTION) {
-        dist::build_app(workspace)?;
-        run_in_browser(workspace, MOTION_SECTION)?;
-    }
+
     // The puzzles run by default, but not with `--dist`, which names a build of the npm package without the app.
     if names.contains(&PUZZLES_SECTION) || options.is_empty() {
         dist::build_app(workspace)?;

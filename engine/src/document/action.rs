@@ -6,7 +6,10 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 /// The `afterSteps` of an action that follows every step at its time.
-const ALL_STEPS: u32 = u32::MAX;
+pub(super) const ALL_STEPS: u32 = u32::MAX;
+
+/// The key of a request that names who sends it instead of the user. A scenario file does not have it.
+pub const ACTOR_KEY: &str = "by";
 
 /// The schedules, with their names in links.
 const SCHEDULES: [(Schedule, &str); 3] = [
@@ -23,15 +26,90 @@ pub struct UserAction {
     pub operation: Operation,
     /// The time in nanoseconds.
     pub(super) at: i64,
-    /// The position on the timeline before the action. If it is `None`, the time places the action.
+    /// The position on the timeline before the action. Only the links of earlier releases have it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub step: Option<usize>,
     /// The `afterSteps` that gives the action the same place in a scenario file.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub(super) after_steps: u32,
-    /// Its index among the scenario's actions, once it has been performed at a step.
-    #[serde(skip)]
-    pub(super) index: Option<usize>,
+    /// How many of the scenario's own actions are due at its time, but come after it.
+    #[serde(default, skip_serializing_if = "is_zero")]
+    pub(super) precedes: u32,
+}
+
+/// A place in a run that is the same in every view. Its serialized form is part of the link format.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[serde(from = "MomentFields", into = "MomentFields")]
+pub struct RunMoment {
+    pub time: Time,
+    /// See [`UserAction::after_steps`].
+    pub(super) after_steps: u32,
+    /// See [`UserAction::precedes`].
+    pub(super) precedes: u32,
+    /// The number of the user's actions before it. `None` stands for all up to its time.
+    pub(super) action_count: Option<usize>,
+}
+
+/// The counts are one higher, so that the common `u32::MAX` is written as 0.
+type MomentFields = (i64, u32, u32, Option<usize>);
+
+impl From<MomentFields> for RunMoment {
+    fn from((time, after_steps, precedes, action_count): MomentFields) -> Self {
+        RunMoment {
+            time: Time(time.max(0)),
+            after_steps: after_steps.wrapping_sub(1),
+            precedes: precedes.wrapping_sub(1),
+            action_count,
+        }
+    }
+}
+
+impl From<RunMoment> for MomentFields {
+    fn from(moment: RunMoment) -> Self {
+        (
+            moment.time.0,
+            moment.after_steps.wrapping_add(1),
+            moment.precedes.wrapping_add(1),
+            moment.action_count,
+        )
+    }
+}
+
+impl RunMoment {
+    /// Before anything has happened.
+    pub const START: Self = RunMoment {
+        time: Time::START,
+        after_steps: 0,
+        precedes: u32::MAX,
+        action_count: Some(0),
+    };
+
+    /// After the actions at `time`, but before the controllers' steps, as in a scenario file.
+    pub fn at(time: Time) -> Self {
+        RunMoment {
+            time,
+            ..Self::default()
+        }
+    }
+
+    /// After everything that happens up to `time`.
+    pub fn after(time: Time) -> Self {
+        RunMoment {
+            after_steps: ALL_STEPS,
+            ..Self::at(time)
+        }
+    }
+
+    /// The number of `actions` that come before this moment.
+    pub fn count_earlier(self, actions: &[UserAction]) -> usize {
+        let up_to = |is_included: fn(&Time, &Time) -> bool| {
+            actions.partition_point(|action| is_included(&action.time(), &self.time))
+        };
+        self.action_count
+            .unwrap_or(usize::MAX)
+            .min(up_to(Time::le))
+            .max(up_to(Time::lt))
+    }
 }
 
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
@@ -39,8 +117,10 @@ pub struct UserAction {
 pub enum Operation {
     /// Entries of a scenario's `actions`, without their time.
     Requests(Vec<Value>),
-    /// Removes the scenario's upcoming action with this index.
+    /// Removes the upcoming action with this index. Only the links of earlier releases have these.
     Cancel(usize),
+    /// Omits one of the scenario's own actions, by its index among those.
+    Skip(usize),
     /// Advances the clock to the action's time.
     Wait,
     /// Chooses the later steps with another schedule.
@@ -59,7 +139,7 @@ impl UserAction {
             at: time.0,
             step: None,
             after_steps: 0,
-            index: None,
+            precedes: 0,
         }
     }
 
@@ -71,7 +151,7 @@ impl UserAction {
         }
     }
 
-    /// An action at a position of the timeline. It gets its time when it is performed.
+    /// An action at a position of the timeline, as in a link of an earlier release.
     pub fn at_step(step: usize, operation: Operation) -> Self {
         UserAction {
             step: Some(step),
@@ -81,6 +161,16 @@ impl UserAction {
 
     pub fn time(&self) -> Time {
         Time(self.at)
+    }
+
+    /// Its place, if it follows the earlier actions at its time.
+    pub fn moment(&self) -> RunMoment {
+        RunMoment {
+            time: self.time(),
+            after_steps: self.after_steps,
+            precedes: self.precedes,
+            action_count: None,
+        }
     }
 
     /// Its entries without their time. Only [`Operation::Requests`] has any.
@@ -95,6 +185,7 @@ impl UserAction {
     pub fn entries(&self) -> Vec<Value> {
         let mut entries = self.requests().to_vec();
         for (index, entry) in entries.iter_mut().filter_map(Value::as_object_mut).enumerate() {
+            entry.remove(ACTOR_KEY);
             entry.insert("at".into(), self.time().to_string().into());
             match (index, self.after_steps) {
                 (1.., _) | (_, 0) => None,
@@ -126,6 +217,7 @@ impl From<Value> for Operation {
             Value::String(id) => Operation::Choice(id),
             _ if let Some(index) = index(&value) => Operation::Candidate(index),
             _ if let Some(index) = index(&value["cancel"]) => Operation::Cancel(index),
+            _ if let Some(index) = index(&value["skip"]) => Operation::Skip(index),
             _ if value["wait"] == true => Operation::Wait,
             _ if let Some(schedule) = value["schedule"].as_str().and_then(Operation::schedule_named) => {
                 Operation::Schedule(schedule)
@@ -143,6 +235,7 @@ impl From<Operation> for Value {
             }
             Operation::Requests(requests) => requests.into(),
             Operation::Cancel(index) => json!({ "cancel": index }),
+            Operation::Skip(index) => json!({ "skip": index }),
             Operation::Wait => json!({ "wait": true }),
             Operation::Schedule(schedule) => json!({ "schedule": Operation::schedule_name(schedule) }),
             Operation::Choice(id) => id.into(),

@@ -15,8 +15,7 @@ pub enum ChangeName {
     Remove(String),
     Rename(String),
     Edit(String),
-    /// The controllers created this many dependents for the workloads of a manifest.
-    Dependents(usize),
+
     Move(String),
     Tidy,
 }
@@ -35,23 +34,9 @@ impl ChangeName {
             Self::Remove(name) => tr!(lang, undo_remove, name = name),
             Self::Rename(name) => tr!(lang, undo_name, name = name),
             Self::Edit(name) => tr!(lang, undo_edit, name = name),
-            Self::Dependents(_) => tr!(lang, undo_dependents).to_owned(),
+
             Self::Move(name) => tr!(lang, undo_move, name = name),
             Self::Tidy => tr!(lang, undo_tidy).to_owned(),
         }
-    }
-
-    /// Whether it changes the objects or the controllers of the initial state.
-    pub fn edits_initial_state(&self) -> bool {
-        use ChangeName::{Add, Dependents, Duplicate, Edit, Remove, Rename};
-        matches!(
-            self,
-            Add(_) | Duplicate(_) | Remove(_) | Rename(_) | Edit(_) | Dependents(_)
-        )
-    }
-
-    /// Whether it changes only the positions of boxes.
-    pub fn is_layout(&self) -> bool {
-        matches!(self, Self::Move(_) | Self::Tidy)
     }
 }

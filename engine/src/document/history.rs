@@ -4,35 +4,35 @@ use super::ChangeName;
 use std::rc::Rc;
 
 /// The number of changes that can be undone.
-const MAX_STEPS: usize = 100;
+pub(super) const MAX_STEPS: usize = 100;
 /// The limit on the sum of the weights.
 const MAX_WEIGHT: usize = 5_000_000;
 
 /// The earlier and the undone versions of a document, each with the position on the timeline that was shown.
 #[derive(Debug)]
-pub struct UndoHistory<D> {
-    done: Vec<Rc<Version<D>>>,
-    undone: Vec<Rc<Version<D>>>,
+pub struct UndoHistory<D, P = u64> {
+    done: Vec<Rc<Version<D, P>>>,
+    undone: Vec<Rc<Version<D, P>>>,
 }
 
 #[derive(Clone, Debug)]
-struct Version<D> {
+struct Version<D, P> {
     /// The change that leads from an earlier version, or to an undone one.
     name: ChangeName,
     document: D,
-    position: u64,
+    position: P,
     weight: usize,
 }
 
-impl<D: Clone> UndoHistory<D> {
+impl<D: Clone, P: Clone> UndoHistory<D, P> {
     /// Saves the document before a change. Consecutive changes of one setting are undone together.
-    pub fn push(&mut self, name: ChangeName, document: D, position: u64) {
+    pub fn push(&mut self, name: ChangeName, document: D, position: P) {
         self.push_weighted(name, document, position, 0);
     }
 
     /// Like [`UndoHistory::push`], for a document that can be large. `weight` is its number of objects and names that
     /// the next version does not share.
-    pub fn push_weighted(&mut self, name: ChangeName, document: D, position: u64, weight: usize) {
+    pub fn push_weighted(&mut self, name: ChangeName, document: D, position: P, weight: usize) {
         let continues = matches!(name, ChangeName::Setting(_)) && self.next_undo() == Some(&name);
         if !continues || !self.undone.is_empty() {
             self.done.push(Rc::new(Version {
@@ -43,19 +43,20 @@ impl<D: Clone> UndoHistory<D> {
             }));
         }
         self.undone.clear();
-        let total_weight = |done: &[Rc<Version<D>>]| done.iter().map(|version| version.weight).sum::<usize>();
+        let total_weight =
+            |done: &[Rc<Version<D, P>>]| done.iter().map(|version| version.weight).sum::<usize>();
         while self.done.len() > MAX_STEPS || self.done.len() > 1 && total_weight(&self.done) > MAX_WEIGHT {
             self.done.remove(0);
         }
     }
 
     /// Exchanges the current document and position for those before the last change.
-    pub fn undo(&mut self, current: D, position: u64) -> Option<(D, u64)> {
+    pub fn undo(&mut self, current: D, position: P) -> Option<(D, P)> {
         exchange(&mut self.done, &mut self.undone, current, position)
     }
 
     /// Reverses [`UndoHistory::undo`].
-    pub fn redo(&mut self, current: D, position: u64) -> Option<(D, u64)> {
+    pub fn redo(&mut self, current: D, position: P) -> Option<(D, P)> {
         exchange(&mut self.undone, &mut self.done, current, position)
     }
 
@@ -83,7 +84,7 @@ impl<D: Clone> UndoHistory<D> {
     }
 }
 
-impl<D> Default for UndoHistory<D> {
+impl<D, P> Default for UndoHistory<D, P> {
     fn default() -> Self {
         UndoHistory {
             done: Vec::new(),
@@ -92,7 +93,7 @@ impl<D> Default for UndoHistory<D> {
     }
 }
 
-impl<D> Clone for UndoHistory<D> {
+impl<D, P> Clone for UndoHistory<D, P> {
     fn clone(&self) -> Self {
         UndoHistory {
             done: self.done.clone(),
@@ -101,12 +102,12 @@ impl<D> Clone for UndoHistory<D> {
     }
 }
 
-fn exchange<D: Clone>(
-    from: &mut Vec<Rc<Version<D>>>,
-    to: &mut Vec<Rc<Version<D>>>,
+fn exchange<D: Clone, P: Clone>(
+    from: &mut Vec<Rc<Version<D, P>>>,
+    to: &mut Vec<Rc<Version<D, P>>>,
     current: D,
-    position: u64,
-) -> Option<(D, u64)> {
+    position: P,
+) -> Option<(D, P)> {
     let mut version = from.pop()?;
     let other = Rc::make_mut(&mut version);
     let restored = (

@@ -1,37 +1,38 @@
 //! The document that every view edits: a scenario, and the user's actions at their exact steps.
 //!
-//! A click and a kubectl command both become entries of a scenario's `actions`. A view adds them to its [`Document`] as
-//! a [`UserAction`], after it has saved the previous document in an [`UndoHistory`]. Before
-//! playback, the same entries edit the [`initial`] state instead. Links, saved drawings and exports
-//! are written from the document, and opening any of them performs its actions again.
+//! A click and a kubectl command both become entries of a scenario's `actions`. An [`Editor`] adds them to its
+//! [`Document`] as a [`UserAction`], and a [`Performance`] makes runs follow them. Only drawing edits the [`initial`]
+//! state. Links, saved drawings and exports are written from the document.
 
 mod action;
 mod change_name;
+mod editor;
 mod history;
 pub mod initial;
-mod perform;
 
-pub use action::{Operation, UserAction};
+mod performance;
+
+pub use action::{ACTOR_KEY, Operation, RunMoment, UserAction};
 pub use change_name::ChangeName;
+pub use editor::Editor;
 pub use history::UndoHistory;
+pub use performance::{ActionSource, Performance};
 
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_formats::scenario::parse_duration;
 use serde::{Deserialize, Serialize};
-use serde_json::{Value, json};
-
-const WAIT_MARK: &str = "\0";
+use serde_json::Value;
+use std::ops::Range;
 
 /// A scenario with the user's actions. Its serialized form is part of the link format.
 ///
-/// `S` is the form in which a view holds the scenario: JSON for a lesson, parsed objects for a dump, or the settings
-/// that differ from a preset.
+/// `S` is the form in which its user holds the scenario.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct Document<S> {
     #[serde(flatten)]
     pub scenario: S,
-    /// In the order in which the user took them.
+    /// In the order in which they run.
     #[serde(default, rename = "requests")]
     pub actions: Vec<UserAction>,
 }
@@ -44,13 +45,26 @@ impl<S> Document<S> {
         }
     }
 
-    /// Places the actions by their times alone, after a change that renumbers the steps.
-    pub fn forget_steps(&mut self) {
-        self.actions.iter_mut().for_each(|action| action.step = None);
+    /// Adds an action at a moment of the run, and returns its index. Later actions are kept.
+    pub fn act(&mut self, moment: RunMoment, operation: Operation) -> usize {
+        let index = moment.count_earlier(&self.actions);
+        let action = UserAction {
+            after_steps: moment.after_steps,
+            precedes: moment.precedes,
+            ..UserAction::at(moment.time, operation)
+        };
+        self.actions.insert(index, action);
+        index
     }
 
-    /// Adds the actions to `file`, which is the scenario as JSON.
+    /// Adds the actions to `file`, which is the scenario as JSON. Each of its own entries must stand for one action.
     pub fn write_actions(&self, file: &mut Value) {
+        self.write_actions_among(file, |_| 1);
+    }
+
+    /// Like [`Document::write_actions`]. `width` is the number of actions that one of the file's entries stands for,
+    /// such as one for each node of a zone.
+    pub fn write_actions_among(&self, file: &mut Value, mut width: impl FnMut(&Value) -> usize) {
         if self.actions.is_empty() {
             return;
         }
@@ -61,37 +75,31 @@ impl<S> Document<S> {
         let Value::Array(entries) = &mut file["actions"] else {
             return;
         };
-        for action in &self.actions {
-            let Some(index) = action.index else {
-                entries.extend(action.entries());
-                // A wait has an index in a run, but no entry in a file.
-                let placeholder = json!({ "at": action.time().to_string(), WAIT_MARK: true });
-                entries.extend((action.operation == Operation::Wait).then_some(placeholder));
-                continue;
-            };
-            // An index counts in the order in which the actions run.
-            sort_by_key(entries, time_of);
-            let index = index.min(entries.len());
-            match action.operation {
-                Operation::Cancel(_) if index < entries.len() => drop(entries.remove(index)),
-                _ => drop(entries.splice(index..index, action.entries())),
-            }
+        sort_by_key(entries, time_of);
+        // An entry takes the place of its first action.
+        let mut own: Vec<(Time, Option<Value>)> = Vec::new();
+        for entry in std::mem::take(entries) {
+            let (time, end) = (time_of(&entry), own.len() + width(&entry).max(1));
+            let is_skipped = self.skips(own.len());
+            own.push((time, (!is_skipped).then_some(entry)));
+            own.resize(end, (time, None));
         }
-        entries.retain(|entry| entry.get(WAIT_MARK).is_none());
+        let kept = |indexes: Range<usize>| own[indexes].iter().filter_map(|slot| slot.1.clone());
+        let mut own_count = 0;
+        for action in &self.actions {
+            let due_count = own.partition_point(|slot| slot.0 <= action.time());
+            let earlier_count = due_count.saturating_sub(action.precedes as usize).max(own_count);
+            entries.extend(kept(own_count..earlier_count).chain(action.entries()));
+            own_count = earlier_count;
+        }
+        entries.extend(kept(own_count..own.len()));
     }
 
-    /// A history in which each action can be undone, for a document that was just opened. `position` is where the user
-    /// took an action.
-    pub fn history(&self, position: impl Fn(&UserAction) -> u64) -> UndoHistory<Self>
-    where
-        S: Clone,
-    {
-        let (mut history, mut before) = (UndoHistory::default(), Document::new(self.scenario.clone()));
-        for action in &self.actions {
-            history.push(ChangeName::Action, before.clone(), position(action));
-            before.actions.push(action.clone());
-        }
-        history
+    /// Whether the user has removed the scenario's own action with this index.
+    pub fn skips(&self, index: usize) -> bool {
+        self.actions
+            .iter()
+            .any(|action| action.operation == Operation::Skip(index))
     }
 }
 
@@ -100,17 +108,6 @@ pub(crate) fn read_duration(value: &Value) -> Option<Duration> {
     match value {
         Value::String(text) => parse_duration(text),
         seconds => parse_duration(&format!("{seconds}s")),
-    }
-}
-
-/// Postpones the actions of a file that starts with the controllers' first sync, for a run that started after it, at
-/// `origin`.
-pub fn start_after_sync(file: &mut Value, origin: Time) {
-    for (index, entry) in file["actions"].as_array_mut().into_iter().flatten().enumerate() {
-        entry["at"] = Time(origin.0 + time_of(entry).0).to_string().into();
-        if index == 0 {
-            entry["afterSteps"] = "all".into();
-        }
     }
 }
 

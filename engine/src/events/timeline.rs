@@ -10,6 +10,7 @@ use crate::recorder::RecordedStep;
 use kubeloupe_core::object::Time;
 use kubeloupe_formats::text::Lang;
 use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 
 /// Which events of a series are important, so that playback stops at them. Simultaneous events count as one.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -26,6 +27,7 @@ pub(crate) enum Importance {
 /// subjects in the series so far.
 type CaptionFormatter = dyn Fn(Lang, &str, usize) -> String;
 
+#[derive(Clone)]
 struct Entry {
     position: usize,
     time: Time,
@@ -33,11 +35,11 @@ struct Entry {
     subject: String,
     detail: String,
     importance: Importance,
-    caption: Box<CaptionFormatter>,
+    caption: Rc<CaptionFormatter>,
 }
 
 /// Events in order. Their captions are formatted on demand.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct Timeline(Vec<Entry>);
 
 /// Builds an event. [`Self::caption`] adds it to the timeline.
@@ -52,7 +54,7 @@ impl EventBuilder<'_> {
 
     pub(crate) fn caption(self, caption: impl Fn(Lang, &str, usize) -> String + 'static) {
         let EventBuilder(timeline, entry) = self;
-        let caption = Box::new(caption);
+        let caption = Rc::new(caption);
         timeline.0.push(Entry { caption, ..entry });
     }
 }
@@ -73,7 +75,7 @@ impl Timeline {
             subject: subject.to_owned(),
             detail: String::new(),
             importance,
-            caption: Box::new(|_, _, _| String::new()),
+            caption: Rc::new(|_, _, _| String::new()),
         };
         EventBuilder(self, entry)
     }

@@ -6,8 +6,10 @@ use crate::lens::Lens;
 use crate::picture::{Clip, Drawing, Keyframe};
 use crate::run::Run;
 use crate::scenario_file::ScenarioFile;
-use kubeloupe_core::object::{Duration, Time};
+use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_core::object::{Duration, Object, Time};
 use kubeloupe_core::sim::World;
+use kubeloupe_formats::reference::ObjectRef;
 use kubeloupe_formats::result::ExpectationResult;
 use kubeloupe_formats::scenario::{RunOptions, Scenario, Until, run_scenario};
 use kubeloupe_formats::text::Lang;
@@ -60,10 +62,19 @@ impl Story {
         if !options.lens.applies_to(&scenario) {
             return Err(FigureError::NothingToShow(options.lens));
         }
-        check_size(scenario.objects.len(), options.lens)?;
+        let shown_count = |cluster: &Cluster, objects: &mut dyn Iterator<Item = &Arc<Object>>| {
+            objects.filter(|object| !cluster.is_implied(object)).count()
+        };
+        check_size(
+            shown_count(&scenario.cluster, &mut scenario.objects.iter()),
+            options.lens,
+        )?;
         let mut run = Run::from_scenario(scenario.clone(), EventLog::default());
         while !run.advance(STEPS_PER_LIMIT_CHECK)? {
-            check_size(run.world().api().objects().count(), options.lens)?;
+            check_size(
+                shown_count(run.world().cluster(), &mut run.world().api().objects()),
+                options.lens,
+            )?;
             let is_allowed =
                 budget::spend_steps(STEPS_PER_LIMIT_CHECK.into(), run.world(), Some(options.lens));
             if run.length() > MAX_STEPS as usize || !is_allowed {
@@ -170,6 +181,23 @@ impl Story {
     /// The simulated cluster at the end of the run.
     pub fn world(&self) -> &World {
         &self.final_world
+    }
+
+    /// The simulated cluster after all steps up to `time`.
+    pub(crate) fn world_at(&self, time: Time) -> World {
+        let mut run = Run::without_history(self.scenario.world(self.scenario.seed), ())
+            .with_scenario(self.scenario.clone());
+        budget::spend(10 * self.scenario.objects.len() as u64);
+        budget::advance_to(&mut run, time);
+        run.world_at(time)
+    }
+
+    /// Whether an event is about an object that the cluster keeps for itself.
+    pub(crate) fn is_bookkeeping(&self, event: &KeyEvent) -> bool {
+        let names = &self.final_world.cluster().names;
+        let subject = ObjectRef::parse(&event.subject)
+            .and_then(|subject| names.find(&subject.kind).zip(names.find(&subject.name)));
+        subject.is_some_and(|(kind, name)| names.is_bookkeeping(kind, name))
     }
 
     pub fn scenario(&self) -> &Arc<Scenario> {

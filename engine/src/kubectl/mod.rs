@@ -255,7 +255,11 @@ fn dispatch(client: &mut Client<'_>, args: &Args) -> Result {
 /// The namespace with the most objects, ignoring the `kube-*` namespaces; `default` if there is none.
 pub fn default_namespace(world: &World) -> String {
     let mut counts: Map<Name, usize> = Map::default();
-    for object in world.api().objects() {
+    for object in world
+        .api()
+        .objects()
+        .filter(|object| !world.cluster().is_bookkeeping(object))
+    {
         *counts.entry(object.meta.namespace).or_default() += 1;
     }
     let counts = counts

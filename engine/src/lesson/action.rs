@@ -7,8 +7,8 @@ use super::format::{OptionSpec, Overrides};
 use super::scenario_draft::ScenarioDraft;
 use crate::kubectl::{self, Context, Environment, ManifestFile, Outcome, Reply};
 use kubeloupe_core::object::{Duration, Time};
-use kubeloupe_core::sim::World;
-use kubeloupe_formats::scenario::{RunOptions, Scenario, ScenarioRun, Until, parse_duration};
+
+use kubeloupe_formats::scenario::parse_duration;
 use kubeloupe_formats::text::Lang;
 use serde_json::{Map, Value};
 
@@ -117,9 +117,9 @@ impl UserAction {
         for line in &self.kubectl {
             let scenario = draft.to_scenario()?;
             let context = Context {
-                world: &world_at(&scenario, at),
+                world: &draft.world_at(at)?,
                 epoch: scenario.epoch,
-                namespace: &kubectl::default_namespace(&scenario.world(scenario.seed)),
+                namespace: &draft.default_namespace()?,
                 lang,
             };
             let environment = Environment {
@@ -152,18 +152,6 @@ pub(super) fn short_name(subject: &str) -> &str {
 pub(super) fn parse_duration_field(field: String, text: &str) -> Result<Duration, LessonError> {
     let is_valid = |duration: &Duration| (0..=Duration::from_secs(365 * 86_400).0).contains(&duration.0);
     (parse_duration(text).filter(is_valid)).ok_or_else(|| invalid_value_error(field, text, "1s, 2m"))
-}
-
-/// The state after all steps up to `time`.
-pub(super) fn world_at(scenario: &Scenario, time: Time) -> World {
-    let mut scenario = Scenario {
-        until: Until::Time(time),
-        ..scenario.clone()
-    };
-    scenario.keep_heartbeats();
-    let mut run = ScenarioRun::new(&scenario, RunOptions::default());
-    crate::budget::advance(&mut run, u64::MAX);
-    run.world().clone()
 }
 
 pub(super) fn describe_failure(command: &str, outcome: &Outcome, lang: Lang) -> String {

@@ -1,6 +1,6 @@
 //! The state of a lesson's challenge after the reader's commands, moves and waits.
 
-use super::action::{ACTION_DELAY, parse_duration_field, world_at};
+use super::action::{ACTION_DELAY, parse_duration_field};
 use super::compiled::{GoalState, RichText};
 use super::cursor::Cursor;
 use super::goal::{Progress, Verdict};
@@ -64,13 +64,13 @@ pub(super) struct Checkpoint {
     challenge: Rc<Challenge>,
     origin: Origin,
     hidden_changes: Vec<String>,
-    draft: Rc<ScenarioDraft>,
+    draft: ScenarioDraft,
     displayed_time: Option<Time>,
 }
 
 impl Checkpoint {
     pub(super) fn restore(self) -> Result<Attempt, LessonError> {
-        let cursor = Cursor::start(Rc::unwrap_or_clone(self.draft))?;
+        let cursor = Cursor::start(self.draft)?;
         Ok(Attempt {
             hidden_changes: self.hidden_changes,
             ..Attempt::evaluate(self.challenge, self.origin, cursor, self.displayed_time)?
@@ -117,7 +117,7 @@ impl Attempt {
         }
         let (story, scenario) = (&cursor.story, cursor.story.scenario());
         let world = match displayed_time.or(challenge.commands_at) {
-            Some(time) => world_at(scenario, time.min(story.world().now())),
+            Some(time) => cursor.draft.world_at(time.min(story.world().now()))?,
             None => story.world().clone(),
         };
         let known_world = Some(&world).filter(|_| challenge.commands_at.is_none());
@@ -187,7 +187,7 @@ impl Attempt {
             challenge: self.challenge.clone(),
             origin: self.origin.clone(),
             hidden_changes: self.hidden_changes.clone(),
-            draft: self.cursor.draft.clone(),
+            draft: self.cursor.draft.without_run(),
             displayed_time: self.challenge.wait.map(|_| self.now()),
         }
     }

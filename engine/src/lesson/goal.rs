@@ -1,6 +1,6 @@
 //! Evaluates goals: conditions on a run that a lesson step or a challenge shows as met or unmet.
 
-use super::action::{parse_duration_field, world_at};
+use super::action::parse_duration_field;
 use super::compiled::GoalState;
 use super::cursor::Cursor;
 use super::error::{
@@ -289,8 +289,7 @@ impl Goal {
                 let all_hold = |world: &World| checks.iter().all(|check| check.holds(world, scenario.epoch));
                 let passed_deadline = deadline.filter(|deadline| *deadline <= current_event.time);
                 depends_on_time = passed_deadline != *deadline;
-                let is_late =
-                    passed_deadline.is_some_and(|deadline| !all_hold(&world_at(scenario, deadline)));
+                let is_late = passed_deadline.is_some_and(|deadline| !all_hold(&story.world_at(deadline)));
                 (!is_late && all_hold(world()), is_late)
             }
             Condition::ObjectsKept(objects) => {

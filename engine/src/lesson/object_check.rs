@@ -62,7 +62,9 @@ impl ObjectCheck {
     }
 
     fn matches(&self, world: &World, epoch: Epoch, object: &Object) -> bool {
-        if !matches_wildcard(&self.subject_pattern, &subject_of(world.cluster(), object))
+        let (cluster, has_wildcard) = (world.cluster(), self.subject_pattern.ends_with('*'));
+        if has_wildcard && cluster.is_implied(object)
+            || !matches_wildcard(&self.subject_pattern, &subject_of(cluster, object))
             || self
                 .is_cached
                 .is_some_and(|expected| expected != is_cached(world, object))

@@ -4,9 +4,14 @@ use super::LessonError;
 use super::error::{nearest_name, suggestion};
 use super::scenario_draft::ScenarioDraft;
 use crate::events::{awaited_disabled_controller, subject_of};
+use kubeloupe_core::apiserver::Verb;
 use kubeloupe_core::object::{Facts, Object};
-use kubeloupe_core::sim::World;
+use kubeloupe_core::sim::{Action, ActionKind, World};
+use kubeloupe_core::workloads::controller_of;
+use kubeloupe_formats::dump::Note;
+use kubeloupe_formats::error::{Issue, ProblemKind};
 use kubeloupe_formats::scenario::{RunOptions, Scenario, ScenarioRun};
+use kubeloupe_formats::text::describe_note;
 
 const METADATA_FIELDS: &str = "name generateName namespace selfLink uid resourceVersion generation creationTimestamp \
     deletionTimestamp deletionGracePeriodSeconds labels annotations ownerReferences finalizers managedFields";
@@ -45,6 +50,7 @@ pub(super) fn run_warnings(draft: &ScenarioDraft, scenario: &Scenario) -> Vec<Le
         }
     }
     warnings.extend(misspelled_finalizer(scenario, world));
+
     warnings.extend(
         world
             .api()
@@ -89,6 +95,50 @@ pub(super) fn possible_causes(draft: &ScenarioDraft, scenario: &Scenario) -> Vec
         causes.extend(idle_workload_warning);
     }
     causes
+}
+
+/// Warns about objects that the API server would refuse, and about idle workloads that an action would make act.
+pub(super) fn idle_object_warnings(draft: &ScenarioDraft, scenario: &Scenario) -> Vec<LessonError> {
+    scenario
+        .notes
+        .iter()
+        .filter_map(|note| idle_object_warning(draft, scenario, note))
+        .collect()
+}
+
+fn idle_object_warning(draft: &ScenarioDraft, scenario: &Scenario, note: &Note) -> Option<LessonError> {
+    let (subject, cluster) = (note.idle_object()?, &scenario.cluster);
+    let idle = scenario
+        .objects
+        .iter()
+        .find(|object| subject_of(cluster, object) == subject)?;
+    let is_refused = matches!(note, Note::FileSkipped(error) if matches!(error.problem.kind(), ProblemKind::Issue(Issue::ObjectRefused(_))));
+    let is_dependent = |key| {
+        let mut objects = scenario.objects.iter().filter(|object| object.key() == key);
+        objects.any(|object| {
+            matches!(object.facts, Facts::Pod(_))
+                && controller_of(object).is_some_and(|owner| owner.uid == idle.meta.uid)
+        })
+    };
+    let needs_controller = scenario
+        .actions
+        .iter()
+        .any(|timed_action| match &timed_action.action {
+            action if let ActionKind::Extended { target, .. } = action.kind(&cluster.names) => {
+                target.key() == idle.key()
+            }
+            Action::Client(request) if matches!(request.verb, Verb::Delete(_)) => {
+                is_dependent(request.target.key())
+            }
+            Action::Client(request) => {
+                request.target.key() == idle.key()
+                    && !matches!(&request.verb, Verb::Patch(patch) if patch.finalizers.is_some())
+            }
+            _ => false,
+        });
+    let field = draft.action_path_for(&subject).unwrap_or_default();
+    (is_refused || needs_controller)
+        .then(|| LessonError::new(field, |lang| describe_note(note, cluster, lang)))
 }
 
 fn misspelled_metadata(draft: &ScenarioDraft) -> Vec<LessonError> {

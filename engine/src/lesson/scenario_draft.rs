@@ -4,13 +4,17 @@ use super::LessonError;
 use super::action::short_name;
 use super::error::too_much_work_error;
 use super::format::Overrides;
-use crate::document::{Document, Operation, UserAction, read_duration, time_of};
+use crate::document::{Document, Operation, Performance, RunMoment, UserAction, read_duration, time_of};
 use crate::figure::{Appearance, Outage, OutageCause, Story, StoryOptions};
-use crate::{ScenarioFile, budget};
-use kubeloupe_core::object::Time;
-use kubeloupe_formats::scenario::Scenario;
+use crate::{Run, ScenarioFile, Session, budget, kubectl};
+use kubeloupe_core::object::{Duration, Time};
+use kubeloupe_core::sim::World;
+use kubeloupe_formats::scenario::{Scenario, Until};
 use serde::Deserialize;
 use serde_json::{Value, json};
+use std::cell::{OnceCell, RefCell};
+use std::rc::Rc;
+use std::sync::Arc;
 
 /// An editable scenario as JSON. It records where each override is in the lesson file, so that errors point there.
 #[derive(Clone)]
@@ -22,6 +26,12 @@ pub(super) struct ScenarioDraft {
     document: Document<Value>,
     /// Paths in the scenario, each with its path in the lesson file. Later entries take precedence.
     origins: Vec<(String, String)>,
+    /// The path in the lesson file of each of the reader's actions.
+    action_origins: Vec<String>,
+    /// The scenario without the reader's actions, once it has been read.
+    base: Rc<OnceCell<Arc<Scenario>>>,
+    /// A run that has stopped before the time of the latest command, from which the next command continues.
+    performance: RefCell<Option<Rc<Performance<()>>>>,
 }
 
 impl ScenarioDraft {
@@ -33,11 +43,31 @@ impl ScenarioDraft {
             name: name.to_owned(),
             document: Document::new(tree),
             origins: Vec::new(),
+            action_origins: Vec::new(),
+            base: Rc::default(),
+            performance: RefCell::default(),
         }
     }
 
     pub(super) fn remove(&mut self, key: &str) -> Option<Value> {
+        // `to_scenario` applies these two without reading the file again.
+        if key != "until" && key != "expect" {
+            self.forget_scenario();
+        }
         self.document.scenario.as_object_mut()?.remove(key)
+    }
+
+    /// Call this when a field of the scenario changes.
+    fn forget_scenario(&mut self) {
+        (self.base, self.performance) = Default::default();
+    }
+
+    /// A copy that holds no simulated state, for keeping many drafts.
+    pub(super) fn without_run(&self) -> Self {
+        ScenarioDraft {
+            performance: RefCell::default(),
+            ..self.clone()
+        }
     }
 
     pub(super) fn has_field(&self, key: &str) -> bool {
@@ -58,11 +88,10 @@ impl ScenarioDraft {
     /// Adds an action that the lesson's reader takes. `origin` is its path in the lesson file. If the scenario's `until`
     /// is earlier than `at`, the run is extended to `at + until`.
     pub(super) fn add_user_action(&mut self, origin: String, action: Value, at: Time) {
-        let index =
-            self.document.scenario["actions"].as_array().map_or(0, Vec::len) + self.document.actions.len();
-        self.origins.push((format!("actions[{index}]"), origin));
-        let operation = Operation::Requests(vec![action]);
-        self.document.actions.push(UserAction::at(at, operation));
+        let index = self
+            .document
+            .act(RunMoment::at(at), Operation::Requests(vec![action]));
+        self.action_origins.insert(index, origin);
         let until = read_duration(&self.document.scenario["until"]);
         if let Some(until) = until.filter(|&until| Time::START + until < at) {
             self.set_until(at + until);
@@ -114,6 +143,7 @@ impl ScenarioDraft {
     pub(super) fn set_default(&mut self, key: &str, value: Value) {
         if self.document.scenario[key].is_null() {
             self.document.scenario[key] = value;
+            self.forget_scenario();
         }
     }
 
@@ -125,7 +155,9 @@ impl ScenarioDraft {
         overrides: &Overrides,
     ) -> Result<(), LessonError> {
         // Added actions follow those that the reader has taken.
-        self.document = Document::new(self.to_json());
+        self.origins.extend(Vec::from_iter(self.action_paths()));
+        (self.document, self.action_origins) = (Document::new(self.to_json()), Vec::new());
+        self.forget_scenario();
         for (key, value) in overrides {
             let origin = format!("{field}.{key}");
             match (key.as_str(), value) {
@@ -161,9 +193,74 @@ impl ScenarioDraft {
         draft
     }
 
-    /// Parses and validates the scenario.
+    /// The scenario with the reader's actions.
     pub(super) fn to_scenario(&self) -> Result<Scenario, LessonError> {
-        let file = self.file();
+        let performance = self.performance(None)?;
+        let mut scenario = Scenario::clone(performance.primary().scenario().unwrap_or(self.base()?));
+        let until = read_duration(&self.document.scenario["until"]);
+        scenario.until = until.map_or(Until::Quiescent, |until| Until::Time(Time::START + until));
+        if !self.has_field("expect") {
+            scenario.expectations.clear();
+        }
+        Ok(scenario)
+    }
+
+    /// The state after all steps up to `time`.
+    pub(super) fn world_at(&self, time: Time) -> Result<World, LessonError> {
+        let mut performance = self.performance(Some(time))?;
+        // An action at `time` precedes the controllers' steps there, so the run that is kept must stop before them.
+        budget::advance_to(&mut performance.runs_mut()[0], Time(time.0 - 1));
+        let mut run = performance.primary().clone();
+        self.performance.replace(Some(performance.into()));
+        budget::advance_to(&mut run, time);
+        Ok(run.world_at(time))
+    }
+
+    /// The namespace of commands without `-n`.
+    pub(super) fn default_namespace(&self) -> Result<String, LessonError> {
+        let base = self.base()?;
+        Ok(kubectl::default_namespace(&base.world(base.seed)))
+    }
+
+    /// A run with the reader's actions that has not reached `time`.
+    fn performance(&self, time: Option<Time>) -> Result<Performance<()>, LessonError> {
+        let follow = |mut performance: Performance<()>| {
+            performance
+                .follow(&self.document.actions)
+                .map(|()| performance)
+                .ok()
+        };
+        let earlier = self.performance.borrow().clone();
+        let earlier =
+            earlier.filter(|earlier| time.is_none_or(|time| earlier.primary().world().now() < time));
+        let performance = match earlier.and_then(|earlier| follow(Performance::clone(&earlier))) {
+            Some(performance) => performance,
+            None => {
+                let base = self.base()?;
+                let run = Run::without_history(base.world(base.seed), ()).with_scenario(base.clone());
+                budget::spend_steps(base.objects.len() as u64, run.world(), None);
+                follow(Performance::new(Session::new(run), Some(Duration::ZERO)))
+                    .expect("the run has not started")
+            }
+        };
+        if let Some((index, error)) = performance.first_error() {
+            let field = [&self.action_origins[index], &error.field]
+                .map(String::as_str)
+                .join(".");
+            let mut error = error.clone();
+            (error.field, error.place.line) = (field.trim_matches('.').to_owned(), 0);
+            error.place.source.clone_from(&self.name);
+            return Err(error.into());
+        }
+        Ok(performance)
+    }
+
+    /// Parses and validates the scenario without the reader's actions.
+    fn base(&self) -> Result<&Arc<Scenario>, LessonError> {
+        if let Some(base) = self.base.get() {
+            return Ok(base);
+        }
+        let file = ScenarioFile::new(&self.name, self.document.scenario.to_string());
         if !budget::spend(300 + file.text.len() as u64 / 8) {
             return Err(too_much_work_error(&self.path_in_file("")));
         }
@@ -173,14 +270,24 @@ impl ScenarioDraft {
             LessonError::from(error)
         })?;
         // Settling takes a few steps for each object.
-        let steps_per_object = if self.document.scenario["settle"] == true {
-            6
-        } else {
-            1
-        };
-        let steps = steps_per_object * scenario.objects.len() as u64;
-        budget::spend_steps(steps, &scenario.world(scenario.seed), None);
-        Ok(scenario)
+        if ["settle", "authored"]
+            .iter()
+            .any(|key| self.document.scenario[key] == true)
+        {
+            budget::spend_steps(
+                5 * scenario.objects.len() as u64,
+                &scenario.world(scenario.seed),
+                None,
+            );
+        }
+        Ok(self.base.get_or_init(|| scenario.into()))
+    }
+
+    /// The path of each of the reader's actions in [`Self::file`], and in the lesson file.
+    fn action_paths(&self) -> impl DoubleEndedIterator<Item = (String, String)> {
+        let own_count = self.document.scenario["actions"].as_array().map_or(0, Vec::len);
+        let origins = self.action_origins.iter().enumerate();
+        origins.map(move |(index, origin)| (format!("actions[{}]", own_count + index), origin.clone()))
     }
 
     /// Simulates the scenario to its end. The returned `Story` holds the run's events and draws its pictures.
@@ -223,6 +330,7 @@ impl ScenarioDraft {
         let mut draft = self.clone();
         if other.has_field("expect") {
             draft.document.scenario["expect"] = other.document.scenario["expect"].clone();
+            draft.forget_scenario();
         }
         draft
     }
@@ -239,10 +347,16 @@ impl ScenarioDraft {
 
     /// Converts the path of a field in this scenario to the path at which it is written in the lesson file.
     pub(super) fn path_in_file(&self, field: &str) -> String {
-        let mapped_path = self.origins.iter().rev().find_map(|(path, origin)| {
-            let rest = field.strip_prefix(path)?;
-            (rest.is_empty() || rest.starts_with(['.', '['])).then(|| format!("{origin}{rest}"))
-        });
+        let mapped_path = self
+            .origins
+            .iter()
+            .cloned()
+            .chain(self.action_paths())
+            .rev()
+            .find_map(|(path, origin)| {
+                let rest = field.strip_prefix(&path)?;
+                (rest.is_empty() || rest.starts_with(['.', '['])).then(|| format!("{origin}{rest}"))
+            });
         mapped_path.unwrap_or_else(|| field.to_owned())
     }
 }

@@ -90,7 +90,14 @@ impl Script {
     /// The scenario of a scene's run, as JSON. An index that is too large selects the last scene or variant.
     pub fn scenario(&self, scene: usize, variant: usize) -> &str {
         let cursors = &self.scenes[scene.min(self.scenes.len() - 1)].cursors;
-        &cursors[variant.min(cursors.len() - 1)].story.file().text
+        let cursor = &cursors[variant.min(cursors.len() - 1)];
+        // A later scene's run has the same steps so far, and also the commands that are still to come.
+        let story = if self.has_commands {
+            cursor.story_and_moments().0
+        } else {
+            &cursor.story
+        };
+        &story.file().text
     }
 
     /// The scenario with the commands of the top-level steps. The file's `expect` is about its run.

@@ -6,7 +6,7 @@ use super::error::{nearest_name, suggestion};
 use super::format::Allowed;
 use super::goal::Goal;
 use super::pattern::{EventOrTime, Pattern};
-use super::run_warnings::run_warnings;
+use super::run_warnings::{idle_object_warnings, run_warnings};
 use super::scenario_draft::ScenarioDraft;
 use super::{LessonError, Script};
 use crate::Lens;
@@ -59,11 +59,10 @@ impl Warning {
 /// The warnings for a scenario that was read from `source` and has no `lesson` section.
 pub fn scenario_warnings(source: Source<'_>, scenario: &Scenario, lang: Lang) -> Vec<Warning> {
     let tree = read_expanded(source, Limits::default()).unwrap_or_default();
-    Warning::from_errors(
-        run_warnings(&ScenarioDraft::new(source.name, tree), scenario),
-        source,
-        lang,
-    )
+    let draft = ScenarioDraft::new(source.name, tree);
+    let mut warnings = run_warnings(&draft, scenario);
+    warnings.extend(idle_object_warnings(&draft, scenario));
+    Warning::from_errors(warnings, source, lang)
 }
 
 /// The event subjects (such as `Pod shop/web-1`) and details (such as a finalizer) that occur in any run of a lesson.

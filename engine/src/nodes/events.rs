@@ -13,12 +13,13 @@ use kubeloupe_core::object::{Facts, Name, Object, ObjectKey};
 use kubeloupe_core::sim::{Action, Actor, Effect, Fault};
 use kubeloupe_core::workloads::ready_since;
 use kubeloupe_formats::text::{Lang, describe_request, zone_name};
+use std::rc::Rc;
 
 /// Formats a caption from the language, a Pod's name, and the number of Pods that the event has happened to.
-type PodCaption = Box<dyn Fn(Lang, &str, usize) -> String>;
+type PodCaption = Rc<dyn Fn(Lang, &str, usize) -> String>;
 
 /// Collects the events of the nodes view. `NodeEvents::default()` records every event, which lessons and figures need.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct NodeEvents {
     pub(crate) timeline: Timeline,
     faults: FaultEvents,
@@ -36,6 +37,7 @@ pub(crate) struct NodeEvents {
 }
 
 /// Counts the Pods that had the event `name` since the last fault.
+#[derive(Clone)]
 struct PodBatch {
     name: &'static str,
     count: usize,
@@ -143,7 +145,7 @@ impl NodeEvents {
         };
         let batch_index = batches.iter().position(|batch| batch.name == name);
         let count = batch_index.map_or(0, |index| batches.remove(index).count) + 1;
-        let pending = Some((subject, importance, Box::new(caption) as PodCaption));
+        let pending = Some((subject, importance, Rc::new(caption) as PodCaption));
         batches.push(PodBatch { name, count, pending });
     }
 

@@ -11,7 +11,7 @@ use kubeloupe_core::sim::{ActionKind, Effect, ExtendedAction};
 use kubeloupe_core::workloads::ready_since;
 use kubeloupe_formats::text::{Lang, describe_hold, describe_holds};
 
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(super) struct EvictionEvents {
     /// For each drain, the number of log entries that are recorded, and whether its end is.
     progress: Vec<(usize, bool)>,

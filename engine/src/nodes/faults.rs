@@ -13,7 +13,7 @@ const MAX_NODES_FOR_HEARTBEAT_STOP: usize = 4;
 /// After this many renewal intervals, every Lease in a stalled cache is visibly out of date.
 const INTERVALS_UNTIL_CACHE_BEHIND: i64 = 3;
 
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(super) struct FaultEvents {
     /// The last known state of each kubelet, to detect faults that change nothing. Such faults produce no event.
     kubelets: Map<Name, Kubelet>,

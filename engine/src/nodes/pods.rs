@@ -8,6 +8,7 @@ use kubeloupe_core::object::{Facts, Name, Object, PodPhase, Time};
 use kubeloupe_core::sim::World;
 use kubeloupe_core::workloads::ready_since;
 
+#[derive(Clone)]
 pub(super) struct PodTracker {
     /// Indexes into the history's Pods, by UID.
     indexes: Map<Name, usize>,

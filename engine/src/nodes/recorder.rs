@@ -20,6 +20,7 @@ const MAX_PODS: usize = 2_000;
 const MAX_QUEUED_NODES: usize = 12;
 
 /// Records the key events of a run, and takes a sample whenever the clock moves.
+#[derive(Clone)]
 pub struct NodeRecorder {
     pub(crate) events: NodeEvents,
     pub(crate) history: NodeHistory,
@@ -39,7 +40,7 @@ pub struct NodeRecorder {
 }
 
 /// What the next sample must read again.
-#[derive(Default)]
+#[derive(Clone, Default)]
 struct DirtyState {
     all_nodes: bool,
     nodes: Vec<usize>,

@@ -2,8 +2,10 @@
 
 mod branches;
 mod navigation;
+mod user_entries;
 
 pub use branches::Branch;
+pub(crate) use user_entries::UserEntry;
 
 use crate::recorder::{RecordedStep, Recorder};
 use kubeloupe_core::apiserver::Cluster;
@@ -29,6 +31,8 @@ pub struct Run<R> {
     history: History,
     keeps_history: bool,
     scenario: Option<Arc<Scenario>>,
+    /// The scenario's actions that the user has added, each with its index.
+    user_entries: Vec<(usize, UserEntry)>,
     branch_data: Vec<BranchData>,
     position: usize,
     /// The number of steps after which [`advance`](Run::advance) continues. It can be ahead of `position`.
@@ -75,6 +79,7 @@ impl<R: Recorder> Run<R> {
             history: History::with_limits(world, limits),
             keeps_history: true,
             scenario: None,
+            user_entries: Vec::new(),
             position: 0,
             resume_position: 0,
             initial_action_count: 0,
@@ -129,14 +134,14 @@ impl<R: Recorder> Run<R> {
         for _ in 0..steps {
             let (action, progress) = self.next_scheduled_step();
             if let Some(action) = &action {
-                self.apply(action, progress, Some(self.schedule))?;
+                self.apply(action, progress, Some(self.schedule_after(progress)))?;
                 self.resume_position += 1;
             }
             let position = self.history.position();
             self.current_branch_data_mut().progress_at[position] = progress;
             if action.is_none() {
                 // With a manual schedule, the user can always choose another step.
-                self.current_branch_data_mut().complete = self.schedule != Schedule::Manual;
+                self.current_branch_data_mut().complete = self.schedule_after(progress) != Schedule::Manual;
                 return Ok(true);
             }
         }
@@ -297,8 +302,8 @@ impl<R: Recorder> Run<R> {
         self.current_branch_data().progress_at[position.min(self.length())].acted
     }
 
-    pub(crate) fn scenario_and_world(&mut self) -> (Option<&mut Arc<Scenario>>, &mut World) {
-        (self.scenario.as_mut(), self.history.world_mut())
+    pub(crate) fn scenario_mut(&mut self) -> Option<&mut Arc<Scenario>> {
+        self.scenario.as_mut()
     }
 
     pub(crate) fn recorder_and_world(&mut self) -> (&mut R, &World) {
@@ -325,7 +330,7 @@ impl<R: Recorder> Run<R> {
         } else {
             self.resume_position
         };
-        if progress.ended || position as u64 >= self.max_steps || self.schedule == Schedule::Manual {
+        if progress.ended || position as u64 >= self.max_steps {
             return (None, progress);
         }
         let is_extended = self
@@ -333,7 +338,7 @@ impl<R: Recorder> Run<R> {
             .extended_at
             .is_some_and(|extended_at| position > extended_at);
         let scenario = self.scenario.as_ref().filter(|_| !is_extended);
-        let action = self.next_action(
+        let action = self.next_action_with_user_entries(
             scenario.map_or(Until::Quiescent, |scenario| scenario.until),
             &mut progress,
         );
@@ -343,7 +348,13 @@ impl<R: Recorder> Run<R> {
     fn next_action(&self, until: Until, progress: &mut ScenarioProgress) -> Option<Action> {
         Some(match &self.scenario {
             None => self.world().next(self.schedule)?,
-            Some(scenario) => match next_step(scenario, until, self.world(), self.schedule, progress) {
+            Some(scenario) => match next_step(
+                scenario,
+                until,
+                self.world(),
+                self.schedule_after(*progress),
+                progress,
+            ) {
                 // A step that the simulation takes by itself, or the scenario's next action.
                 NextStep::Own(action) | NextStep::Asked(action) => action,
                 // `sleep` moves the clock to the scenario's end time, unless it is already there.

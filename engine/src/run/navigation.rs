@@ -4,7 +4,7 @@ use super::Run;
 use crate::recorder::Recorder;
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{Action, BranchId, Fault, HistoryError, Schedule};
-use kubeloupe_formats::scenario::resolve_action;
+use kubeloupe_formats::scenario::{ScenarioProgress, resolve_action};
 
 impl<R: Recorder> Run<R> {
     /// The action that follows `position`.
@@ -83,13 +83,17 @@ impl<R: Recorder> Run<R> {
         {
             return vec![initial_action.clone()];
         }
-        let progress = self
-            .current_branch_data()
-            .progress_at
-            .get(self.position)
-            .filter(|progress| !progress.ended);
+        self.choices_after(self.current_branch_data().progress_at.get(self.position))
+    }
+
+    /// The steps that the user can choose in the current world, if the scenario has made this progress.
+    pub(super) fn choices_after(&self, progress: Option<&ScenarioProgress>) -> Vec<Action> {
         let scenario_action = progress
-            .and_then(|progress| self.scenario.as_ref()?.actions.get(progress.acted))
+            .filter(|progress| !progress.ended)
+            .and_then(|progress| {
+                let index = (progress.acted..).find(|&index| self.user_entry(index).is_none())?;
+                self.scenario.as_ref()?.actions.get(index)
+            })
             .map(|timed_action| {
                 if timed_action.at <= self.world().now() {
                     resolve_action(self.world(), &timed_action.action)
@@ -159,6 +163,7 @@ impl<R: Recorder> Run<R> {
             history,
             keeps_history: self.keeps_history,
             scenario: self.scenario.clone(),
+            user_entries: self.user_entries.clone(),
             branch_data: self.branch_data.clone(),
             position: 0,
             resume_position: self.resume_position,

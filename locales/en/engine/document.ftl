@@ -4,7 +4,6 @@ undo_schedule = the change of order
 undo_start_over = Start over
 undo_setting = the changed setting
 undo_edit = edit { $name }
-undo_dependents = create the workloads’ dependents
 undo_add = add { $name }
 undo_duplicate = duplicate { $name }
 undo_remove = remove { $name }
@@ -12,8 +11,6 @@ undo_name = rename { $name }
 undo_move = move { $name }
 undo_tidy = tidy the drawing
 
-dependents_invalid = No dependents were created, because an API server would refuse { $object }: { $cause }. Correct the file, and open it again.
-dependents_too_many = No dependents were created, because the workloads have more than { $limit } replicas. Lower the replica counts to see them.
 
 invalid_object_count = The editor supports at most { $limit } objects.
 invalid_length = A name, label or finalizer can have at most { $limit } bytes.
@@ -22,6 +19,7 @@ invalid_finalizer_count = The editor supports at most { $limit } finalizers per 
 invalid_owner_count = The editor supports at most { $limit } owners per object.
 invalid_object = The object no longer exists.
 invalid_during_playback = This change is not an API request. Go back to the start to make it.
+invalid_not_drawn = A controller created this object, so it is not part of the drawing. Change its owner instead, or delete it.
 invalid_duplicate_owner = The object already references this owner.
 invalid_uid = The UID must not be empty or contain spaces.
 invalid_duplicate_uid = { $object } already has this UID. UIDs must be unique.

@@ -13,11 +13,6 @@ menu_details = Details and YAML
 menu_erase = Remove from the drawing
 
 editor_adds_to_run = Create in this run only
-status_dependents_created = This file has only the desired state, so the simulated controllers created { $count ->
-    [one] the missing object
-   *[other] the { $count } missing objects
-    }.
-status_dependents_undo = Show only the file
 editor_finalizer_of = Add a finalizer to { $object }
 editor_finalizer_delay = Seconds until its operator removes it
 editor_finalizer_delay_about = Counted from the start of the deletion. Leave it empty if the operator never does.
@@ -26,20 +21,22 @@ menu_use_claim = Use PersistentVolumeClaim { $name }
 menu_taint = Taint it to evict its Pods
 menu_untaint = Remove the taint
 finalizer_timed = An operator removes it { $time } after the deletion starts.
-status_run_changed = Run is not saved
 status_saved = Saved
 status_in_tab = In this tab only
 status_not_saved = Not saved
-status_keep = { $count ->
-    [one] Keep { $count } object
-   *[other] Keep { $count } objects
-    }
-status_keep_help = End the run, and add the objects that you created in it to the drawing
-status_changes_not_kept = The drawing now has the new objects. Your changes to its other objects belonged to the run; make them again to save them.
-status_requests_discarded = { $count ->
-    [one] The run continues from this step, without the change that you made later. Undo restores it.
-   *[other] The run continues from this step, without the { $count } changes that you made later. Undo restores them.
-    }
+status_actions_repeated = { $count ->
+    [one] Your later action runs again after this one.
+   *[other] Your { $count } later actions run again after this one.
+}
+status_remove_repeated = { $count ->
+    [one] Remove it
+   *[other] Remove them
+}
+status_action_skipped = This view skips one of your actions. { $cause }
+status_kind_not_simulated = For a dump, this view does not simulate objects of kind { $kind }, so your action on one has no effect here. The Deletion view shows its effects.
+lens_open_example = Open an example
+lens_show_objects = Go to Deletion
+lens_controller_off = The { $controller } controller does not run in this cluster. Add it to the scenario’s controllers, or select it under “Kubernetes version and controllers”.
 drawings_rename = Rename
 drawings_save_name = Save
 drawings_name = Name of the drawing

@@ -35,7 +35,8 @@ expectations_step_limit = The simulation stopped at its limit of { $count } step
 expectations_sets_in = ReplicaSets in { $name }
 expectations_more = { $count } more
 expectations_failed = The simulation stopped because of an internal error. Choose an example to start again.
-expectations_no_replica_set = The open cluster has no ReplicaSet { $name } with a selector and a Pod template. Open a dump that includes its spec.
+expectations_no_replica_set = This cluster has no ReplicaSet with a selector and a Pod template. Open a dump that includes the spec of one.
+expectations_none = This cluster has no ReplicaSet. Add a Deployment or a ReplicaSet in the Deletion view.
 expectations_too_many_actions = A simulation can have at most { $count } of your actions. Select Start over to discard them.
 
 ## Menus in the picture

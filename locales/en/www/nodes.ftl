@@ -1,16 +1,18 @@
 ## Toolbar
 
-nodes_preset_three_zones = Three zones
-nodes_preset_one_node = One node fails
-nodes_preset_half_zone = 60% of a small zone
-nodes_preset_half_large_zone = 60% of a large zone
-nodes_preset_one_zone = One zone fails
-nodes_preset_all_zones = All zones fail
-nodes_preset_stale_breaker = Stale Leases, circuit breaker on
-nodes_preset_stale_no_breaker = Stale Leases, circuit breaker off
-nodes_preset_drain = A drain that a budget paces
-nodes_preset_blocked_drain = A blocked drain
-nodes_preset_memory_pressure = A node runs out of memory
+nodes_preset_title = { $slug ->
+    [one-node] One node fails
+    [half-zone] 60% of a small zone
+    [half-large-zone] 60% of a large zone
+    [one-zone] One zone fails
+    [all-zones] All zones fail
+    [stale-breaker] Stale Leases, circuit breaker on
+    [stale-no-breaker] Stale Leases, circuit breaker off
+    [drain] A drain that a budget paces
+    [blocked-drain] A blocked drain
+    [memory-pressure] A node runs out of memory
+   *[other] Three zones
+}
 nodes_dump_end = { $count ->
     [1] 1 Pod was evicted.
    *[other] { $count } Pods were evicted.
@@ -120,7 +122,7 @@ nodes_size =
         [one] 1 pod
        *[other] { $pods } pods
     }
-nodes_none = This cluster has no Nodes. Open a dump that includes Nodes, or select an example.
+nodes_none = This cluster has no Nodes. Add one in the Deletion view, or open a file that has some.
 nodes_too_many_zones = This view can generate at most { $max } zones. Enter a smaller number.
 nodes_too_large = This view supports at most { $nodes } nodes and { $pods } pods. Use a smaller cluster.
 nodes_assumes_running = Assumption: the controllers were already running when the dump was taken. A node is down if its Lease is out of date or its Ready condition is Unknown.
@@ -140,10 +142,6 @@ nodes_chart_threshold = Disruption threshold (ready)
 
 nodes_new_cluster = New cluster
 nodes_own_cluster = My cluster
-nodes_node_count = { $count ->
-    [one] { $count } node
-   *[other] { $count } nodes
-    }
 nodes_add_zone = Zone
 nodes_add_node = Node in { $zone }
 nodes_add_pod = Add a Pod

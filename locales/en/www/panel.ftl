@@ -28,8 +28,6 @@ caption_more_changes = { $count ->
 invalid_name = Use lowercase letters, digits and inner hyphens.
 invalid_finalizer_name = Use a name such as example.com/cleanup.
 status_drawing_forked = Another tab has changed this drawing, so your version is now saved as “{ $title }”. Both are under Saved drawings.
-open_no_nodes = { $name } has no Nodes, so this view cannot show it. It is open under Deletion.
-open_no_replica_sets = { $name } has no ReplicaSet with a selector and a Pod template, so this view cannot show it. It is open under Deletion.
 open_in_deletion = { $lens ->
     [nodes] The Nodes view needs a scenario with Nodes and the controller nodelifecycle, so this file is shown under Deletion.
     [expectations] The Expectations view needs a scenario with a ReplicaSet or Deployment and the controller replicaset, so this file is shown under Deletion.

@@ -47,7 +47,7 @@ version_not_simulated = Not simulated
 version_inferred = inferred
 
 controllers_selected = Controllers: { $selected } of { $total }
-controllers_about = The selection applies to the open cluster. Node controllers run only in scenarios and on the Nodes page.
+controllers_about = The selection applies to the open cluster. For a dump, the node controllers run only in the Nodes view.
 controllers_of_scenario = The scenario file selects the controllers.
 controllers_select_all = Select all
 

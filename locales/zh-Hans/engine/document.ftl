@@ -4,7 +4,6 @@ undo_schedule = 顺序的更改
 undo_start_over = 重新开始
 undo_setting = 设置的更改
 undo_edit = 编辑 { $name }
-undo_dependents = 创建工作负载的从属对象
 undo_add = 添加 { $name }
 undo_duplicate = 创建 { $name } 的副本
 undo_remove = 移除 { $name }
@@ -12,8 +11,6 @@ undo_name = 重命名 { $name }
 undo_move = 移动 { $name }
 undo_tidy = 整理绘图
 
-dependents_invalid = 未创建任何依赖对象，因为 API 服务器会拒绝 { $object }：{ $cause }。请修正文件后重新打开。
-dependents_too_many = 未创建任何依赖对象，因为工作负载的副本总数超过 { $limit } 个。请减少副本数以查看它们。
 
 invalid_object_count = 编辑器最多支持 { $limit } 个对象。
 invalid_length = 名称、标签或 finalizer 最长为 { $limit } 字节。
@@ -22,6 +19,7 @@ invalid_finalizer_count = 编辑器中每个对象最多有 { $limit } 个 final
 invalid_owner_count = 编辑器中每个对象最多有 { $limit } 个属主。
 invalid_object = 此对象已不存在。
 invalid_during_playback = 此更改不是 API 请求。请先回到起点再更改。
+invalid_not_drawn = 此对象由控制器创建，因此不属于绘图。请改为修改它的属主，或者删除它。
 invalid_duplicate_owner = 此对象已引用该属主。
 invalid_uid = UID 不能为空，也不能包含空格。
 invalid_duplicate_uid = { $object } 已使用此 UID。UID 必须唯一。

@@ -35,7 +35,8 @@ expectations_step_limit = 模拟已达到 { $count } 步的上限并停止。
 expectations_sets_in = { $name } 中的 ReplicaSet
 expectations_more = 另有 { $count } 项
 expectations_failed = 模拟因内部错误而停止。请选择一个示例重新开始。
-expectations_no_replica_set = 当前集群中没有带选择算符和 Pod 模板的 ReplicaSet { $name }。请打开包含其 spec 的转储文件。
+expectations_no_replica_set = 此集群没有带选择器和 Pod 模板的 ReplicaSet。请打开包含其 spec 的转储。
+expectations_none = 此集群没有 ReplicaSet。请在“删除”视图中添加 Deployment 或 ReplicaSet。
 expectations_too_many_actions = 一次模拟最多包含 { $count } 个手动操作。请点击“重新开始”重新开始。
 
 ## Menus in the picture

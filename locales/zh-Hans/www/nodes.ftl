@@ -1,16 +1,18 @@
 ## Toolbar
 
-nodes_preset_three_zones = 三个可用区
-nodes_preset_one_node = 单个节点故障
-nodes_preset_half_zone = 小型可用区的 60%
-nodes_preset_half_large_zone = 大型可用区的 60%
-nodes_preset_one_zone = 单个可用区故障
-nodes_preset_all_zones = 所有可用区故障
-nodes_preset_stale_breaker = Lease 缓存过期，启用断路器
-nodes_preset_stale_no_breaker = Lease 缓存过期，禁用断路器
-nodes_preset_drain = 受预算节制的腾空
-nodes_preset_blocked_drain = 被阻塞的腾空
-nodes_preset_memory_pressure = 节点内存耗尽
+nodes_preset_title = { $slug ->
+    [one-node] 单个节点故障
+    [half-zone] 小型可用区的 60%
+    [half-large-zone] 大型可用区的 60%
+    [one-zone] 单个可用区故障
+    [all-zones] 所有可用区故障
+    [stale-breaker] Lease 缓存过期，启用断路器
+    [stale-no-breaker] Lease 缓存过期，禁用断路器
+    [drain] 受预算节制的腾空
+    [blocked-drain] 被阻塞的腾空
+    [memory-pressure] 节点内存耗尽
+   *[other] 三个可用区
+}
 nodes_dump_end = 共有 { $count } 个 Pod 被驱逐。{ $replaces ->
     [yes] 此视图不运行转储中的其他工作负载控制器，因此只有 ReplicaSet 会替换 Pod。
    *[no] 此视图不运行转储中的工作负载控制器，因此 Pod 不会被替换。可在“设置”中启用 ReplicaSet。
@@ -92,7 +94,7 @@ nodes_pods_per_node = 每个节点的 Pod 数
 nodes_replaces = 由 ReplicaSet 替换被驱逐的 Pod
 nodes_duration = 模拟时长
 nodes_size = { $zones } 个可用区，{ $nodes } 个节点，{ $pods } 个 Pod
-nodes_none = 此集群没有节点。请打开包含 Node 的转储文件，或选择一个示例。
+nodes_none = 此集群没有节点。请在“删除”视图中添加节点，或打开包含节点的文件。
 nodes_too_many_zones = 此视图最多可生成 { $max } 个可用区。请输入更小的数字。
 nodes_too_large = 此视图最多支持 { $nodes } 个节点和 { $pods } 个 Pod。请使用更小的集群。
 nodes_assumes_running = 假设：生成转储时控制器已在运行。Lease 已过期或 Ready 状况为 Unknown 的节点视为宕机。
@@ -110,7 +112,6 @@ nodes_chart_evicted = Pod 已驱逐
 nodes_chart_threshold = 部分中断时的就绪比例
 nodes_new_cluster = 新建集群
 nodes_own_cluster = 我的集群
-nodes_node_count = { $count } 个节点
 nodes_add_zone = 可用区
 nodes_add_node = { $zone } 中的节点
 nodes_add_pod = 添加一个 Pod

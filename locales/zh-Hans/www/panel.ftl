@@ -22,8 +22,6 @@ caption_more_changes = 随后还有 { $count } 项变更。
 invalid_name = 请使用小写字母、数字和中间的连字符。
 invalid_finalizer_name = 请使用 example.com/cleanup 这样的名称。
 status_drawing_forked = 另一个标签页修改了这张图，因此你的版本现已保存为“{ $title }”。两个版本都在已保存的绘图中。
-open_no_nodes = { $name } 中没有节点，因此这个视图无法显示它。它已在“删除”视图中打开。
-open_no_replica_sets = { $name } 中没有带选择算符和 Pod 模板的 ReplicaSet，因此这个视图无法显示它。它已在“删除”视图中打开。
 open_in_deletion = { $lens ->
     [nodes] “节点”视图需要包含节点和控制器 nodelifecycle 的场景，因此该文件显示在“删除”视图中。
     [expectations] “预期”视图需要包含 ReplicaSet 或 Deployment 以及控制器 replicaset 的场景，因此该文件显示在“删除”视图中。

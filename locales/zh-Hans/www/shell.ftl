@@ -35,7 +35,7 @@ version_not_simulated = 未模拟
 version_inferred = 推断
 
 controllers_selected = 控制器：已选 { $selected } 个，共 { $total } 个
-controllers_about = 此选择适用于当前打开的集群。节点控制器仅在场景和“节点”页面中运行。
+controllers_about = 此选择作用于当前打开的集群。对于转储，节点控制器只在“节点”视图中运行。
 controllers_of_scenario = 控制器由场景文件指定。
 controllers_select_all = 全选
 

@@ -2,7 +2,7 @@
 
 use super::workbench::{Workbench, use_workbench};
 use crate::lenses::deletion::state::use_forecast;
-use crate::store::{use_busy, use_cluster, use_lens_requests};
+use crate::store::{use_busy, use_cluster, use_hash_request};
 use crate::ui::Timeline;
 use js_sys::{Function, JSON};
 use kubeloupe_formats::forecast::impact_json;
@@ -85,15 +85,15 @@ pub struct Props {
 #[component]
 pub fn ElementEvents(Props { bridge }: &Props) -> Html {
     let (stores, cluster, forecast) = (use_workbench(), use_cluster(), use_forecast());
-    let (busy, requests) = (use_busy(), use_lens_requests());
+    let (busy, request) = (use_busy(), use_hash_request());
     let [observer, opened, computed] = [(); 3].map(|()| bridge.clone());
     stores
         .lenses
         .timeline
         .on_step
         .replace(Callback::from(move |timeline| observer.emit_step(timeline)));
-    // A link to a preset opens no cluster.
-    let is_open = cluster.source.is_some() || busy.is_none() && requests.iter().any(Option::is_some);
+    // A link to the Hash lens opens no cluster.
+    let is_open = cluster.source.is_some() || busy.is_none() && request.is_some();
     use_effect_with((is_open, cluster.generation), move |_| {
         if is_open {
             opened.emit("opened", "null");

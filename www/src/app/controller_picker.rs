@@ -6,13 +6,13 @@ use yew::prelude::*;
 
 /// These need heartbeats, which a snapshot does not have.
 const NODE_CONTROLLERS: [&str; 2] = ["nodelifecycle", "tainteviction"];
-/// The controllers of drawings and `#v1/` links.
+/// The controllers of `#v1/` links, and of the drawings in the links of earlier releases.
 const BASIC: [&str; 3] = ["garbagecollector", "namespace", "kubelet"];
 
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
-    /// The controllers of the open source, if it is a snapshot.
     pub controllers: Option<ControllerSet>,
+    pub is_authored: bool,
 }
 
 /// Selects the controllers that run on the open cluster.
@@ -33,7 +33,7 @@ pub fn ControllerPicker(props: &Props) -> Html {
     let is_on = |name: &str| selected.map_or(BASIC.contains(&name), |set| set.contains(name));
     let names: Vec<_> = ControllerSet::all()
         .names()
-        .filter(|name| !NODE_CONTROLLERS.contains(name))
+        .filter(|name| props.is_authored || !NODE_CONTROLLERS.contains(name))
         .collect();
     let count = names.iter().filter(|name| is_on(name)).count();
     let select = Callback::from(move |set| {

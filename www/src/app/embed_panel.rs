@@ -1,7 +1,7 @@
 use super::export_rows::{save, scenario_format};
 use super::workbench::{Workbench, use_workbench};
 use crate::components::CopyButton;
-use crate::state::{Lens, LensSource};
+use crate::state::Lens;
 use crate::ui::use_lang;
 use kubeloupe_engine::ScenarioFile;
 use kubeloupe_engine::figure::{FrameFile, Story};
@@ -69,19 +69,12 @@ fn scenario_file(stores: &Workbench) -> ScenarioFile {
     let (lens, text) = (stores.shell.state().lens, stores.lens_scenario());
     let extension = scenario_format(&text);
     let mut file = ScenarioFile::new(format!("{}-scenario.{extension}", lens.slug()), text);
-    let state = stores
-        .saved_state(lens)
-        .ok()
-        .and_then(|mut saved| saved.lenses.pop());
-    let source = match (lens, state.map(|(_, state)| state.source)) {
-        (Lens::Deletion, _) => stores
-            .forecast
-            .state()
-            .played()
-            .map(|played| played.scenario_file.clone()),
-        (Lens::Nodes | Lens::Expectations, Some(LensSource::Scenario(source))) => Some(source),
-        _ => None,
-    };
+    let source = stores
+        .document
+        .get()
+        .scenario
+        .file()
+        .filter(|_| lens != Lens::Hash);
     for (name, bytes) in source.iter().flat_map(|source| source.files.iter()) {
         file.files
             .insert(name.clone(), String::from_utf8_lossy(bytes).into_owned());

@@ -1,16 +1,14 @@
 //! The items of the top bar's menus.
 
-use super::source_lists::open_node_cluster;
 use super::workbench::Workbench;
 use crate::cluster::Sample;
+use crate::components::Opening;
 use crate::lenses::HASH_SAMPLES;
-use crate::lenses::deletion::state::DrawingState;
-use crate::lenses::expectations::first_replica_set;
-use crate::lenses::nodes::{Preset, has_nodes};
-use crate::state::{Lens, LensSource, LensState, Sheet};
+use crate::lenses::deletion::state::{DrawingState, SavedDrawing};
+use crate::state::{Lens, LensSource, LensState, Preset, Sheet};
 use crate::store::ClusterState;
 use crate::ui::MenuItem;
-use kubeloupe_engine::examples::Example;
+
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -34,18 +32,14 @@ pub(super) fn source_items(
     }
     let sheet = |label, note: String, sheet| sheet_item(stores, label, note, sheet);
     let lens = stores.shell.state().lens;
-    let saved_count = drawing.saved.len() + stores.node_clusters.list.get().len();
-    let request = |label: String, state: LensState| {
-        let on_select = on_select(
-            stores,
-            Rc::new(move |stores| {
-                stores.shell.clear_problem();
-                stores.lenses.request(lens, state.clone(), None);
-            }),
-        );
-        html! { <MenuItem checked={label == shown} {label} {on_select} /> }
+    let saved_count = drawing.saved.len();
+    let item = |label: String, open: Rc<dyn Fn(&Workbench)>| html! { <MenuItem checked={label == shown} {label} on_select={on_select(stores, open)} /> };
+    let show_templates = |source: LensSource| -> Rc<dyn Fn(&Workbench)> {
+        Rc::new(move |stores| {
+            stores.shell.clear_problem();
+            stores.lenses.request_hash(LensState::at_start(source.clone()));
+        })
     };
-    let preset = |slug: &str| LensState::at_start(LensSource::Preset(slug.to_owned()));
     let examples = match lens {
         Lens::Deletion => html! {
             if is_page {
@@ -55,42 +49,34 @@ pub(super) fn source_items(
                 {sheet(tr!(lang, source_scenarios), String::new(), Sheet::Scenarios)}
             }
         },
-        Lens::Nodes => Html::from_iter(
-            Preset::ALL.map(|preset| request((preset.label)(lang).to_owned(), preset.state())),
-        ),
-        Lens::Expectations => Example::for_lens(lens)
-            .map(|example| {
-                request(
-                    tr!(lang, expectations_preset_title, slug = example.name),
-                    preset(example.name),
+        Lens::Nodes | Lens::Expectations => Preset::of_lens(lens)
+            .map(|preset| {
+                item(
+                    preset.title(lang),
+                    Rc::new(move |stores| stores.open_built_in(Opening::Preset(preset))),
                 )
             })
             .collect(),
-        Lens::Hash => request(tr!(lang, hash_samples).to_owned(), preset(HASH_SAMPLES)),
+        Lens::Hash => item(
+            tr!(lang, hash_samples).to_owned(),
+            show_templates(LensSource::Preset(HASH_SAMPLES.to_owned())),
+        ),
     };
-    let open_cluster = cluster.source.as_ref().filter(|source| match lens {
-        Lens::Deletion => false,
-        Lens::Nodes => has_nodes(source),
-        Lens::Expectations => first_replica_set(source).is_some(),
-        Lens::Hash => true,
-    });
+    let open_cluster = cluster.source.as_ref().filter(|_| lens == Lens::Hash);
     let new_drawing: Rc<dyn Fn(&Workbench)> = Rc::new(move |stores| match lens {
-        Lens::Nodes => stores.lenses.request(lens, Preset::own_cluster(None), None),
-        _ => stores.drawing.start_new(),
+        Lens::Nodes => stores.open_built_in(Opening::NewCluster),
+        _ => stores.open_new_drawing(),
     });
     html! {
         <>
             {sheet(tr!(lang, source_files), String::new(), Sheet::Open)}
             {sheet(tr!(lang, source_live_cluster), String::new(), Sheet::LiveCluster)}
             if let Some(source) = open_cluster {
-                <MenuItem label={tr!(lang, source_open_cluster)} note={source.name.clone()} on_select={on_select(stores, Rc::new(move |stores| stores.lenses.show_source(lens, LensSource::Cluster)))} />
+                <MenuItem label={tr!(lang, source_open_cluster)} note={source.name.clone()} on_select={on_select(stores, show_templates(LensSource::Cluster))} />
             }
             <hr />
-            if let Some(latest) = drawing.saved.first().filter(|_| is_page && lens == Lens::Deletion) {
-                <MenuItem label={tr!(lang, source_resume)} note={latest.title.clone()} on_select={on_select(stores, Rc::new(|stores| stores.drawing.resume()))} />
-            }
-            if let Some(latest) = stores.node_clusters.list.get().first().filter(|_| lens == Lens::Nodes).cloned() {
-                <MenuItem label={latest.title.clone()} note={tr!(lang, nodes_node_count, count = latest.nodes)} on_select={on_select(stores, Rc::new(move |stores| open_node_cluster(stores, &latest)))} />
+            if let Some(&SavedDrawing { id, ref title, .. }) = drawing.saved.first().filter(|_| lens != Lens::Hash) {
+                <MenuItem label={tr!(lang, source_resume)} note={title.clone()} on_select={on_select(stores, Rc::new(move |stores| stores.show_drawing(id)))} />
             }
             <MenuItem label={if lens == Lens::Nodes { tr!(lang, nodes_new_cluster) } else { tr!(lang, source_new_drawing) }} on_select={on_select(stores, new_drawing)} />
             if saved_count > 0 {

@@ -1,6 +1,6 @@
 use super::workbench::Workbench;
 use crate::cluster::Sample;
-use crate::state::{ExampleScenario, Inputs, LensState, ScenarioSource, SharedCluster};
+use crate::state::{ExampleScenario, Inputs, LensState, SavedState, ScenarioSource};
 use serde_json::Value;
 use std::rc::Rc;
 
@@ -42,11 +42,11 @@ impl OpenRequest {
                 stores.open_link(link);
             }
             OpenRequest::Rescued(content) => {
-                if let Some(shared) = SharedCluster::of_content(content) {
-                    stores.open_shared(shared);
+                if let Some(saved) = SavedState::of_text(content) {
+                    stores.open_saved(saved);
                 }
             }
-            OpenRequest::Scenario(file, state) => stores.open_scenario_in(file.clone(), (**state).clone()),
+            OpenRequest::Scenario(file, state) => stores.open_scenario(file.clone(), Some((**state).clone())),
             OpenRequest::Text(name, text) => {
                 stores.open_files(Inputs::one(&**name, text.as_bytes().to_vec()));
             }

@@ -51,15 +51,19 @@ pub fn App(
 fn CrashCheckpoints() -> Html {
     let (shell, cluster, forecast, playback) = (use_shell(), use_cluster(), use_forecast(), use_playback());
     let host = use_workbench().host().id;
-    let checkpoint = cluster.source.clone().map(|source| Checkpoint {
-        source,
-        scenario: forecast.played().map(|played| played.scenario_file.clone()),
-        targets: forecast.targets.clone(),
-        cascade: forecast.cascade,
-        schedule: playback.schedule,
-        position: playback.frame.as_ref().map_or(0, |frame| frame.position),
-        lens: shell.lens.slug(),
-    });
+    let checkpoint = cluster
+        .source
+        .clone()
+        .zip(cluster.setup.clone())
+        .map(|(source, setup)| Checkpoint {
+            source,
+            setup,
+            targets: forecast.targets.clone(),
+            cascade: forecast.cascade,
+            schedule: playback.schedule,
+            position: playback.frame.as_ref().map_or(0, |frame| frame.position),
+            lens: shell.lens.slug(),
+        });
     use_effect(move || crash::set_checkpoint(host, checkpoint));
     use_effect_with((), move |()| move || crash::set_checkpoint(host, None));
     Html::default()

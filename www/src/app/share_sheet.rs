@@ -20,7 +20,9 @@ pub fn ShareSheet() -> Html {
     let is_private = saved.is_some_and(SavedState::is_private);
     let is_built_in = saved.is_some_and(|saved| {
         let mut clusters = saved.cluster.iter();
-        clusters.all(|cluster| cluster.scenario_file.is_some() || cluster.sample().is_some())
+        clusters.all(|cluster| {
+            cluster.scenario_file.is_some() || cluster.sample().is_some() || cluster.plan.is_some()
+        })
     });
     let needs_consent = is_private && lens == Lens::Hash;
     let (consented, keeps_private) = (use_state_eq(|| false), use_state_eq(|| stores.stores_private()));

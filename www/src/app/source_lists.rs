@@ -1,13 +1,11 @@
 //! The sheets that list built-in scenarios and saved drawings.
 
-use super::workbench::Workbench;
 use super::workbench::use_workbench;
 use crate::components::SheetFrame;
 use crate::lenses::deletion::state::{MAX_TITLE_CHARS, use_drawing};
-use crate::lenses::nodes::Preset;
-use crate::state::{ExampleScenario, Lens};
-use crate::store::SavedCluster;
-use crate::store::use_observed;
+
+use crate::state::ExampleScenario;
+
 use crate::ui::use_lang;
 use js_sys::{Date, JSON};
 use kubeloupe_formats::text::Lang;
@@ -36,33 +34,23 @@ pub fn ScenariosSheet() -> Html {
 #[component]
 pub fn DrawingsSheet() -> Html {
     let (lang, drawing, stores) = (use_lang(), use_drawing(), use_workbench());
-    let clusters = use_observed(&stores.node_clusters.list);
+
     use_effect_with(stores.clone(), |stores| {
         stores.drawing.read_storage();
-        stores.node_clusters.refresh();
     });
     let drawings = drawing.saved.iter().map(|saved| {
         let (stores, id) = (stores.clone(), saved.id);
         let on_command = move |command| match command {
-            RowCommand::Open => stores.drawing.open(id),
+            RowCommand::Open => stores.show_drawing(id),
             RowCommand::Rename(title) => stores.drawing.rename(id, &title),
             RowCommand::Delete => stores.drawing.delete(id),
         };
         html! { <Row key={id} title={saved.title.clone()} size={tr!(lang, app_objects, count = saved.objects)} updated={saved.updated} is_open={drawing.current == Some(id)} {on_command} /> }
     });
-    let clusters = clusters.iter().map(|saved| {
-        let (stores, id, cluster) = (stores.clone(), saved.id, saved.clone());
-        let on_command = move |command| match command {
-            RowCommand::Open => open_node_cluster(&stores, &cluster),
-            RowCommand::Rename(title) => stores.node_clusters.rename(id, title.trim().to_owned()),
-            RowCommand::Delete => stores.node_clusters.delete(id),
-        };
-        html! { <Row key={format!("nodes {id}")} title={saved.title.clone()} size={tr!(lang, nodes_node_count, count = saved.nodes)} updated={saved.updated} is_open=false {on_command} /> }
-    });
     html! {
         <SheetFrame title={tr!(lang, source_drawings_title)}>
             <ul class="sheet-choices">
-                {for drawings.chain(clusters)}
+                {for drawings}
             </ul>
             <p class="note">{tr!(lang, source_drawings_about)}</p>
         </SheetFrame>
@@ -78,7 +66,7 @@ enum RowCommand {
 #[derive(Properties, PartialEq)]
 struct RowProps {
     title: String,
-    /// The number of objects or nodes, with that word.
+    /// The number of objects, with that word.
     size: String,
     /// In milliseconds since 1970, or 0 if it is unknown.
     updated: u64,
@@ -145,11 +133,4 @@ fn format_date(millis: u64, lang: Lang) -> String {
     Date::new(&(millis as f64).into())
         .to_locale_string(lang.tag(), &options)
         .into()
-}
-
-pub(super) fn open_node_cluster(stores: &Workbench, saved: &SavedCluster) {
-    stores.node_clusters.chosen.set(Some(saved.id));
-    stores.shell.show_lens(Lens::Nodes);
-    let state = Preset::own_cluster(Some(saved.options.clone()));
-    stores.lenses.request(Lens::Nodes, state, None);
 }

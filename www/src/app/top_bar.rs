@@ -4,7 +4,7 @@ use super::menus::{source_items, view_items};
 use super::workbench::{Workbench, use_workbench};
 use crate::lenses::deletion::state::use_drawing;
 use crate::state::{Lens, Sheet};
-use crate::store::{use_cluster, use_observed, use_shell};
+use crate::store::{use_cluster, use_shell};
 use crate::ui::{MenuButton, use_lang};
 use serde_json::{Value, json};
 use yew::prelude::*;
@@ -23,7 +23,7 @@ pub struct Props {
 pub fn TopBar(props: &Props) -> Html {
     let (lang, stores, shell) = (use_lang(), use_workbench(), use_shell());
     let (cluster, drawing) = (use_cluster(), use_drawing());
-    let _saved_clusters = use_observed(&stores.node_clusters.list);
+    let preset = cluster.setup.as_ref().and_then(|setup| setup.start.preset());
     let setter = use_context::<UseStateSetter<BarSlots>>().expect("the slot provides its portals");
     let source_name = match (&props.source_name, &cluster.source) {
         (Some(name), _) => name.clone(),
@@ -32,10 +32,13 @@ pub fn TopBar(props: &Props) -> Html {
                 .saved
                 .iter()
                 .find(|saved| Some(saved.id) == drawing.current);
-            saved
-                .map_or(tr!(lang, source_drawing), |saved| &saved.title)
-                .to_owned()
+            let title =
+                saved
+                    .map(|saved| saved.title.clone())
+                    .or(stores.document.get().scenario.title.clone());
+            title.unwrap_or_else(|| tr!(lang, source_drawing).to_owned())
         }
+        (None, _) if let Some(preset) = preset => preset.title(lang),
         (None, Some(source)) => source.name.clone(),
         (None, None) => tr!(lang, open_title).to_owned(),
     };

@@ -1,7 +1,7 @@
 use super::controller_picker::ControllerPicker;
 use super::workbench::use_workbench;
 use crate::components::{RuleLink, SheetFrame};
-use crate::lenses::deletion::state::use_forecast;
+
 use crate::state::Lens;
 use crate::store::{use_cluster, use_shell};
 use crate::ui::{Segment, Segments, use_lang};
@@ -24,7 +24,7 @@ const FORECAST_COMPONENTS: [&str; 6] = [
 #[component]
 pub fn VersionSheet() -> Html {
     let (lang, stores, shell) = (use_lang(), use_workbench(), use_shell());
-    let (cluster, forecast) = (use_cluster(), use_forecast());
+    let cluster = use_cluster();
     let choices = Vec::from_iter(COMPARED_MINORS.map(|minor| Segment::word(format!("1.{minor}"))));
     let chosen = COMPARED_MINORS.clone().position(|minor| minor == cluster.minor);
     let on_choose = move |index: usize| {
@@ -47,12 +47,12 @@ pub fn VersionSheet() -> Html {
                 <p>{inferred.describe(lang)}</p>
             }
             <div class="version-changes" aria-live="polite">{changes(cluster.previous_minor, cluster.minor, lang)}</div>
-            if let Some(source) = source.filter(|_| shell.lens == Lens::Deletion) {
+            if let Some(source) = source.filter(|_| shell.lens == Lens::Deletion || shell.lens != Lens::Hash && cluster.scenario.is_some()) {
                 <hr />
-                if forecast.scenario.is_some() {
+                if cluster.setup.as_ref().is_some_and(|setup| setup.file().is_some()) {
                     <p class="note">{tr!(lang, controllers_of_scenario)}</p>
                 } else {
-                    <ControllerPicker controllers={source.controllers} />
+                    <ControllerPicker controllers={source.config.selected()} is_authored={cluster.scenario.is_some()} />
                 }
             }
         </SheetFrame>

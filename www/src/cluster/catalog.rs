@@ -184,8 +184,8 @@ impl Catalog {
         id.0 as usize >= self.later + self.implied
     }
 
-    /// Returns whether the object is new.
-    fn push(&mut self, object: &Arc<Object>) -> bool {
+    /// Adds an object that playback has created. Returns whether it is new.
+    pub fn push(&mut self, object: &Arc<Object>) -> bool {
         if self.contains(object) {
             return false;
         }
@@ -262,15 +262,33 @@ impl Catalog {
         ))
     }
 
-    /// Maps an id of the catalog before an edit to this one, by key or else by UID. This catalog's names must extend
-    /// those of `before`.
+    /// Maps an id of the catalog before an edit to this one, by name or else by UID.
     pub fn carried(&self, before: &Catalog, id: ObjectId) -> Option<ObjectId> {
-        let entry = before.entries.get(id.0 as usize)?;
-        let same_place = entry
-            .object
-            .as_ref()
-            .and_then(|object| self.by_key(&object.key()));
-        same_place.or_else(|| self.by_uid.get(&entry.identity.uid).copied())
+        let uid = before.text(before.entries.get(id.0 as usize)?.identity.uid);
+        let same_name = self.find(before.kind_of(id), before.namespace_of(id), before.name_of(id));
+        same_name
+            .filter(|_| !before.is_absent(id))
+            .or_else(|| self.by_uid(self.names.find(uid)?))
+    }
+
+    /// The object that the fields of a scenario action name.
+    pub fn find_target(&self, target: &serde_json::Value) -> Option<ObjectId> {
+        let word = |key: &str| self.names.find(target[key].as_str().unwrap_or_default());
+        let wanted = (
+            word("apiVersion")?,
+            word("kind")?,
+            word("namespace")?,
+            word("name")?,
+        );
+        self.objects().find(|&id| {
+            let identity = &self.get(id).identity;
+            (
+                identity.api_version,
+                identity.kind,
+                identity.namespace,
+                identity.name,
+            ) == wanted
+        })
     }
 
     pub fn text(&self, name: Name) -> &str {

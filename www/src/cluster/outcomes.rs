@@ -141,7 +141,12 @@ impl Outcomes {
         verdict.destroys_data() && !kubeloupe_formats::forecast::is_ephemeral(&self.impact, verdict)
     }
 
-    pub fn new(catalog: &Catalog, impact: Impact) -> Self {
+    pub fn new(catalog: &Catalog, mut impact: Impact) -> Self {
+        let is_shown =
+            |verdict: &Verdict| verdict.destroys_data() || !impact.cluster.is_bookkeeping(&verdict.object);
+        impact.forecast.verdicts.retain(is_shown);
+        impact.if_finalized.retain(is_shown);
+
         let mut by_id = vec![NO_VERDICT; catalog.entry_count()];
         let mut counts = Counts::default();
         for (number, verdict) in impact.forecast.verdicts.iter().enumerate() {

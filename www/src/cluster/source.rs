@@ -4,12 +4,13 @@ use super::catalog::Catalog;
 use super::forest::Forest;
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::controllers::ControllerSet;
+
 use kubeloupe_core::job::{WorkBudget, run_to_completion};
-use kubeloupe_core::object::{Name, Object};
+use kubeloupe_core::object::{Facts, Name, Object};
 use kubeloupe_core::sim::Config;
 use kubeloupe_engine::document::initial::InitialState;
 use kubeloupe_formats::dump::{Epoch, Note};
+use kubeloupe_formats::scenario::Scenario;
 use kubeloupe_formats::versions::InferredVersion;
 use std::sync::Arc;
 
@@ -28,8 +29,7 @@ pub struct Source {
     pub epoch: Epoch,
     /// Nodes whose kubelets had stopped renewing their leases.
     pub silent_nodes: Vec<Name>,
-    /// The controllers that run on it, if it is a snapshot of a cluster.
-    pub controllers: Option<ControllerSet>,
+
     /// The settings of its simulation.
     pub config: Arc<Config>,
     /// The evidence for the simulated version, if the user did not choose it.
@@ -89,14 +89,52 @@ impl Sample {
 }
 
 impl Source {
-    pub fn new(name: String, objects: &[Arc<Object>], cluster: &Cluster, notes: Vec<Note>) -> Self {
-        run_to_completion(Source::in_slices(
-            name,
-            objects,
-            cluster,
-            notes,
-            &mut WorkBudget::default(),
-        ))
+    /// The objects of a scenario, without those that pictures omit. `cluster` can have further names.
+    pub async fn of_scenario(
+        name: String,
+        scenario: &Scenario,
+        cluster: &Cluster,
+        work_budget: &mut WorkBudget,
+    ) -> Self {
+        let is_added_namespace = |object: &Arc<Object>| {
+            let (key, authorship) = (
+                (Name::NAMESPACE, object.meta.name),
+                cluster.names.authorship.as_ref(),
+            );
+            matches!(object.facts, Facts::Namespace(_))
+                && authorship.is_some_and(|user| !user.named.contains(&key))
+        };
+        let objects = scenario
+            .objects
+            .iter()
+            .filter(|object| !cluster.is_bookkeeping(object));
+        let (namespaces, objects): (Vec<_>, Vec<_>) = objects.cloned().partition(is_added_namespace);
+        let mut source = Source {
+            epoch: scenario.epoch,
+            config: scenario.config.clone().into(),
+            ..Source::in_slices(name, &objects, cluster, scenario.notes.clone(), work_budget).await
+        };
+        if !namespaces.is_empty() {
+            namespaces
+                .iter()
+                .for_each(|namespace| source.catalog.add_implied(namespace));
+            source.forest = Forest::new(&source.catalog, work_budget).await;
+        }
+        source
+    }
+
+    /// The cluster with the names and kinds that playback has added.
+    pub fn current_cluster(&self) -> Cluster {
+        Cluster {
+            names: self.catalog.names().clone(),
+            kinds: self.catalog.kinds().clone(),
+            ..self.cluster.clone()
+        }
+    }
+
+    /// Whether it is a dump or a live cluster.
+    pub fn is_snapshot(&self) -> bool {
+        self.config.is_snapshot()
     }
 
     /// The objects as they were opened, for editing and for export.
@@ -142,7 +180,6 @@ impl Source {
         }
     }
 
-    /// [`Source::new`] in slices.
     pub async fn in_slices(
         name: String,
         objects: &[Arc<Object>],
@@ -160,7 +197,7 @@ impl Source {
             cluster: cluster.clone(),
             epoch: Epoch::default(),
             silent_nodes: Vec::new(),
-            controllers: None,
+
             config: Arc::default(),
             inferred_version: None,
         }

@@ -1,11 +1,13 @@
 use crate::cluster::Source;
 use crate::ui::use_lang;
 use kubeloupe_formats::dump::Note;
-use kubeloupe_formats::text::describe_notes;
+use kubeloupe_formats::text::{describe_note, describe_notes};
 use std::rc::Rc;
 use yew::prelude::*;
 
 const MAX_SENTENCES: usize = 50;
+/// The source menu lists all notes.
+const MAX_IDLE_NOTES: usize = 3;
 
 #[derive(Properties, Clone, PartialEq)]
 pub struct NotesProps {
@@ -48,10 +50,28 @@ pub struct SourceProps {
     pub source: Option<Rc<Source>>,
 }
 
-/// Warns if objects of the open cluster are missing from its input.
+/// Warns if objects of the open cluster are missing from its input, and says why a workload is idle.
 #[component]
 pub fn MissingInput(SourceProps { source }: &SourceProps) -> Html {
     let all = source.iter().flat_map(|source| &source.notes);
-    let notes: Rc<[Note]> = all.filter(|note| note.is_missing_input()).cloned().collect();
-    html! { <InputNotes {notes} source={source.clone()} /> }
+    let (lang, (idle, others)): (_, (Vec<_>, Vec<_>)) =
+        (use_lang(), all.partition(|note| note.idle_object().is_some()));
+    let notes: Rc<[Note]> = others
+        .into_iter()
+        .filter(|note| note.is_missing_input())
+        .cloned()
+        .collect();
+    let sentence = |note| {
+        source
+            .as_ref()
+            .map(|source| describe_note(note, &source.cluster, lang))
+    };
+    html! {
+        <>
+            <InputNotes {notes} source={source.clone()} />
+            for note in idle.into_iter().take(MAX_IDLE_NOTES) {
+                <p class="framing-note idle-note" role="status">{sentence(note)}</p>
+            }
+        </>
+    }
 }

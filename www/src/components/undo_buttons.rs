@@ -1,15 +1,15 @@
-//! Start over, Undo and Redo, which every lens with a document offers.
+//! Start over, Undo and Redo, for the open document.
 
-use crate::store::use_stores;
+use crate::store::{use_document, use_stores};
 use crate::ui::{Icon, Shape, use_lang};
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
-use kubeloupe_engine::document::ChangeName;
+
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum HistoryCommand {
+enum HistoryCommand {
     StartOver,
     Undo,
     Redo,
@@ -19,17 +19,25 @@ pub enum HistoryCommand {
 pub struct Props {
     /// Another lens is shown, so the keys are ignored.
     pub hidden: bool,
-    pub can_start_over: bool,
-    pub undo: Option<ChangeName>,
-    pub redo: Option<ChangeName>,
-    pub on_command: Callback<HistoryCommand>,
+    /// Whether the lens shows a step after the first.
+    #[prop_or_default]
+    pub has_started: bool,
 }
 
 /// Shows the buttons that apply, and handles Ctrl+Z and Ctrl+Y.
 #[component]
 pub fn UndoButtons(props: &Props) -> Html {
-    let (lang, stores, on_command) = (use_lang(), use_stores(), use_mut_ref(Callback::noop));
-    on_command.replace(props.on_command.clone());
+    let (lang, stores, state) = (use_lang(), use_stores(), use_document());
+    let document = stores.document.clone();
+    let on_command = Callback::from(move |command| {
+        document.change(|editor| match command {
+            HistoryCommand::StartOver => editor.start_over(),
+            HistoryCommand::Undo => _ = editor.undo(),
+            HistoryCommand::Redo => _ = editor.redo(),
+        })
+    });
+    let on_key = on_command.clone();
+
     // `use_lens_keys` leaves out keys with Ctrl, and menus keep keys from it.
     use_effect_with(props.hidden, move |&hidden| {
         let options = EventListenerOptions {
@@ -40,26 +48,25 @@ pub fn UndoButtons(props: &Props) -> Html {
             EventListener::new_with_options(&target, "keydown", options, move |event| {
                 if let Some(command) = event.dyn_ref().and_then(command_of_key) {
                     event.prevent_default();
-                    let on_command = on_command.borrow().clone();
-                    on_command.emit(command);
+                    on_key.emit(command);
                 }
             })
         });
         move || drop(listener)
     });
     let button = |label: String, shape, text: &str, command| {
-        let onclick = props.on_command.reform(move |_| command);
+        let onclick = on_command.reform(move |_| command);
         html! { <button type="button" class="ghost with-icon" aria-label={label.clone()} title={label} {onclick}><Icon {shape} /><span class="wide-only">{text}</span></button> }
     };
     html! {
         <>
-            if props.can_start_over {
+            if props.has_started || !state.document.actions.is_empty() {
                 {button(tr!(lang, dock_start_over).to_owned(), Shape::Rewind, tr!(lang, dock_start_over), HistoryCommand::StartOver)}
             }
-            if let Some(change) = &props.undo {
+            if let Some(change) = &state.undo {
                 {button(tr!(lang, editor_undo_change, change = change.label(lang)), Shape::Undo, tr!(lang, editor_undo), HistoryCommand::Undo)}
             }
-            if let Some(change) = &props.redo {
+            if let Some(change) = &state.redo {
                 {button(tr!(lang, editor_redo_change, change = change.label(lang)), Shape::Redo, tr!(lang, editor_redo), HistoryCommand::Redo)}
             }
         </>

@@ -5,7 +5,7 @@ use crate::app::{AppProps, Bridge, OpenRequest, open_dropped};
 use crate::browser::Dropped;
 use crate::cluster::Sample;
 use crate::host::Host;
-use crate::state::{ExampleScenario, Lens, LensSource, Sheet};
+use crate::state::{ExampleScenario, Lens, LensSource, LensState, ScenarioSource, Sheet};
 use crate::ui::StepCommand;
 use js_sys::Function;
 use kubeloupe_engine::examples::Example;
@@ -97,7 +97,7 @@ impl Player {
     pub fn open_sample(&mut self, name: &str) -> bool {
         let sample = Sample::of_slug(name).map(OpenRequest::Sample);
         let request = sample.or_else(|| ExampleScenario::of_slug(name).map(OpenRequest::Example));
-        let request = request.or_else(|| Some(requests::example(Example::find(name)?, self.lens())));
+        let request = request.or_else(|| Some(requests::example(Example::find(name)?)));
         request.map(|request| self.open(request)).is_some()
     }
 
@@ -115,20 +115,23 @@ impl Player {
         request.map(|request| self.open(request)).is_some()
     }
 
-    /// If the text that was just opened is a dump, shows it in place of the lens's preset. Returns whether it did.
+    /// Returns whether the text that was just opened is a dump in a lens other than Deletion. The Hash lens then reads it.
     #[wasm_bindgen(js_name = showDumpInLens)]
     pub fn show_dump_in_lens(&self, name: &str, text: &str) -> bool {
-        let source = match self.lens() {
-            Lens::Deletion => return false,
-            Lens::Nodes | Lens::Expectations => LensSource::Cluster,
-            Lens::Hash => LensSource::Scenario(requests::scenario_source(name, text)),
-        };
-        let stores = self
+        let Some(stores) = self
             .stores()
-            .filter(|stores| stores.forecast.state().scenario.is_none());
-        stores
-            .map(|stores| stores.lenses.show_source(self.lens(), source))
-            .is_some()
+            .filter(|stores| stores.document.get().scenario.file().is_none())
+        else {
+            return false;
+        };
+        if self.lens() == Lens::Hash {
+            stores
+                .lenses
+                .request_hash(LensState::at_start(LensSource::Scenario(ScenarioSource::new(
+                    name, text,
+                ))));
+        }
+        self.lens() != Lens::Deletion
     }
 
     /// Opens the `content` from `rescue`, given as JSON.

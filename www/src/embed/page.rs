@@ -3,7 +3,7 @@
 use super::exports::Player;
 use crate::app::OpenRequest;
 use crate::host::Host;
-use crate::state::{Lens, SavedState, ScenarioSource, Sheet};
+use crate::state::{Lens, Preset, SavedState, ScenarioSource, Sheet};
 use js_sys::Function;
 use kubeloupe_formats::text::Lang;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -32,10 +32,19 @@ impl Player {
     /// Shows a lens, and opens the fragment if it is a link.
     pub fn navigate(&self, lens: &str, fragment: &str) {
         if let Some((lens, stores)) = Lens::from_slug(lens).zip(self.stores()) {
-            if !stores.shell.state().shows(lens) {
+            let before = stores.shell.state();
+            if !before.shows(lens) {
                 stores.shell.show_lens(lens);
             }
-            stores.open_link(fragment);
+            // A visitor who comes from another screen has no cluster of their own to look at.
+            if !stores.open_link(fragment)
+                && before.covered
+                && stores.is_initial()
+                && !stores.loader.is_running()
+                && Preset::of_lens(lens).next().is_some()
+            {
+                stores.open_default(lens);
+            }
         }
     }
 
@@ -55,7 +64,7 @@ impl Player {
 
     #[wasm_bindgen(js_name = resumeDrawing)]
     pub fn resume_drawing(&self) {
-        self.stores().inspect(|stores| stores.drawing.resume());
+        self.stores().inspect(|stores| stores.resume_drawing());
     }
 
     #[wasm_bindgen(js_name = showOpenSheet)]

@@ -5,22 +5,9 @@ use crate::state::{Lens, LensSource, LensState, ScenarioSource};
 use kubeloupe_engine::examples::Example;
 use serde_json::{Value, json};
 
-/// A scenario file that references no other files.
-pub(super) fn scenario_source(name: &str, text: &str) -> ScenarioSource {
-    ScenarioSource {
-        name: name.into(),
-        text: text.into(),
-        files: [].into(),
-        minor: None,
-        reconcilers: true,
-        random_taint_order: true,
-        framing: None,
-    }
-}
-
 /// Opens a built-in scenario at its start.
-pub(super) fn example(example: Example, lens: Lens) -> OpenRequest {
-    request(scenario_source(example.name, example.text), lens, 0, Value::Null)
+pub(super) fn example(example: Example) -> OpenRequest {
+    request(ScenarioSource::new(example.name, example.text), 0, Value::Null)
 }
 
 /// Opens the `source` of a frame file at one of its frames. In Deletion, the element seeks afterwards.
@@ -35,15 +22,11 @@ pub(super) fn figure(source: &Value, frame: &Value, lens: Lens) -> Option<OpenRe
         // A second run would renumber the steps.
         Lens::Expectations => (frame["position"].as_u64()?, json!({ "single": true })),
     };
-    Some(request(file, lens, position, options))
+    Some(request(file, position, options))
 }
 
-/// Uses the lens's preset if the file is one, because a preset's faults can be edited.
-fn request(file: ScenarioSource, lens: Lens, position: u64, options: Value) -> OpenRequest {
-    let source = match Example::for_lens(lens).find(|example| example.text == &*file.text) {
-        Some(example) if lens != Lens::Hash => LensSource::Preset(example.name.to_owned()),
-        _ => LensSource::Scenario(file.clone()),
-    };
+fn request(file: ScenarioSource, position: u64, options: Value) -> OpenRequest {
+    let source = LensSource::Scenario(file.clone());
     OpenRequest::Scenario(
         file,
         Box::new(LensState {

@@ -1,6 +1,6 @@
 use super::*;
 use crate::cluster::{ObjectId, Source};
-use crate::lenses::deletion::model::DumpParser;
+use crate::lenses::deletion::model::{Opened, read_state};
 use crate::state::Inputs;
 use kubeloupe_core::job::{WorkBudget, run_to_completion};
 use kubeloupe_engine::picture::{self, Rect, Shape};
@@ -24,13 +24,9 @@ fn object(kind: &str, namespace: &str, name: &str, owners: &[(&str, &str)]) -> V
 
 fn read(items: &[Value]) -> Rc<Source> {
     let list = json!({ "apiVersion": "v1", "kind": "List", "items": items });
-    let mut reading = DumpParser::new(
-        Inputs::one("cluster", list.to_string().into_bytes()),
-        37,
-        Lang::En,
-    );
-    while !reading.advance(1 << 20).unwrap().done {}
-    reading.finish().unwrap().into_workspace_now().source().clone()
+    Opened::of_state(read_state(Inputs::one("cluster", list.to_string().into_bytes())))
+        .source()
+        .clone()
 }
 
 /// Each namespace has Deployments with a ReplicaSet and Pods.

@@ -7,10 +7,12 @@ mod hash;
 pub mod nodes;
 mod operations;
 mod props;
+#[cfg(test)]
+mod tests;
 
 use dock::Dock;
 pub use expectations::ExpectationsLens;
 pub use hash::{HASH_SAMPLES, HashLens};
 pub use nodes::NodesLens;
-pub use props::{LensProps, use_lens_state};
-use props::{use_playing, use_timeline};
+pub use props::LensProps;
+use props::{automatic_actions, describe_other_kinds, describe_skipped_action, use_playing, use_timeline};

@@ -1,18 +1,26 @@
-//! The data that the shell and all lenses share: inputs, scenario files and links. Nothing here depends on Yew.
+//! The data that the shell and all lenses share: the document, inputs, scenario files and links. Nothing here depends on Yew.
 
+mod document;
 mod input;
 mod progress;
 mod scenario;
 mod share;
 mod shell;
 
+pub use document::{
+    Changes, ClusterDocument, ExpectationsOptions, Flag, MAX_NODES, MAX_PODS_PER_NODE, MAX_SECONDS,
+    NodeOptions, NodeSettings, Plan, PlannedNode, Settings, Setup, Start, authored_manifests, scenario_text,
+    zone_name,
+};
 pub use input::{DetectedScenario, FILE_TYPES, Input, Inputs, classify, is_course_list, is_scenario};
 pub use kubeloupe_engine::Lens;
 pub use progress::Busy;
-pub use scenario::{ExampleScenario, OpenScenario, PreviewedScenario, ScenarioPreview, ScenarioSource};
+pub use scenario::{
+    ExampleScenario, OpenScenario, Preset, PreviewedScenario, ScenarioPreview, ScenarioSource,
+};
 pub use share::{
-    LensExports, LensRequest, LensSource, LensState, LinkError, SavedState, SharedCluster, SharedPosition,
-    checksum, mermaid, pack_link, scenario, unpack_text,
+    LensRequest, LensSource, LensState, LinkError, SavedState, SharedCluster, SharedPosition, checksum,
+    mermaid, pack_link, unpack_text, without_defaults,
 };
 #[cfg(test)]
 pub use share::{assert_released_states, link, read_link, recorded_cases};

@@ -3,12 +3,18 @@
 use super::observable::Observable;
 use crate::browser::FileSelection;
 use crate::cluster::{Sample, Source};
-use crate::state::{Inputs, ScenarioSource};
-use std::cell::{Cell, RefCell};
+use crate::state::{Inputs, Setup, Start};
+use kubeloupe_formats::scenario::Scenario;
+use std::cell::RefCell;
 use std::rc::Rc;
+use std::sync::Arc;
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub struct ClusterState {
+    /// What the cluster was loaded from.
+    pub setup: Option<Setup>,
+    /// The started cluster and the actions of its file, unless it is observed.
+    pub scenario: Option<Arc<Scenario>>,
     /// It is replaced when the cluster is edited, and when playback creates objects.
     pub source: Option<Rc<Source>>,
     /// The simulated version: 37 for Kubernetes 1.37.
@@ -19,14 +25,22 @@ pub struct ClusterState {
     pub generation: u64,
 }
 
+impl ClusterState {
+    pub fn is_loaded_from(&self, setup: &Setup) -> bool {
+        self.setup
+            .as_ref()
+            .is_some_and(|loaded| loaded.starts_like(setup))
+    }
+}
+
 /// Where the open cluster can be read again. The reader skips pod templates, so the Hash lens needs the input.
 #[derive(Clone, Default)]
 pub enum Origin {
-    /// A link, a drawing, an element or a running cluster.
+    /// A link, a drawing, a scenario, an element or a running cluster.
     #[default]
     Unavailable,
     Sample(Sample),
-    Scenario(ScenarioSource),
+
     /// Files or pasted text.
     Files(FileSelection),
 }
@@ -34,20 +48,20 @@ pub enum Origin {
 pub struct ClusterStore {
     pub state: Observable<ClusterState>,
     origin: RefCell<Origin>,
-    edited: Cell<bool>,
+    /// The start of the document when it was opened.
+    opened: RefCell<Option<Rc<Start>>>,
 }
 
 impl ClusterStore {
     pub fn new(minor: u32) -> Self {
         ClusterStore {
             state: Observable::new(ClusterState {
-                source: None,
                 minor,
                 previous_minor: minor,
-                generation: 0,
+                ..ClusterState::default()
             }),
             origin: RefCell::default(),
-            edited: Cell::new(false),
+            opened: RefCell::default(),
         }
     }
 
@@ -59,12 +73,31 @@ impl ClusterStore {
         self.state().source.clone()
     }
 
-    /// The open sample, unless it was edited.
-    pub fn unedited_sample(&self) -> Option<Sample> {
+    /// The sample that was opened, even if it has been edited since.
+    pub fn sample(&self) -> Option<Sample> {
         match *self.origin.borrow() {
-            Origin::Sample(sample) if !self.edited.get() => Some(sample),
+            Origin::Sample(sample) => Some(sample),
             _ => None,
         }
+    }
+
+    /// Whether the objects of `setup` differ from those that were opened.
+    pub fn is_edited(&self, setup: &Setup) -> bool {
+        self.opened
+            .borrow()
+            .as_ref()
+            .is_some_and(|opened| !Rc::ptr_eq(opened, &setup.start))
+    }
+
+    /// Whether a sample or an example was opened, which hold none of the user's data.
+    pub fn is_built_in(&self) -> bool {
+        let is_built_in = |start: &Rc<Start>| start.is_example() || matches!(**start, Start::Built(_));
+        self.sample().is_some() || self.opened.borrow().as_ref().is_some_and(is_built_in)
+    }
+
+    /// Whether the user has opened or pasted files that are not a scenario.
+    pub fn has_files(&self) -> bool {
+        matches!(*self.origin.borrow(), Origin::Files(_))
     }
 
     /// Whether [`ClusterStore::read_again`] returns the input, with its pod templates.
@@ -75,7 +108,7 @@ impl ClusterStore {
     pub async fn read_again(&self) -> Option<Inputs> {
         let origin = self.origin.borrow().clone();
         match origin {
-            Origin::Unavailable | Origin::Scenario(_) => None,
+            Origin::Unavailable => None,
             Origin::Sample(sample) => Some(Inputs::of_sample(sample)),
             Origin::Files(selection) => Some(selection.gather().await.inputs),
         }
@@ -95,29 +128,32 @@ impl ClusterStore {
     }
 
     /// Publishes a newly loaded cluster. Without `origin`, it comes from the same input as the previous one.
-    pub fn replace(&self, source: Rc<Source>, origin: Option<Origin>, is_edit: bool) {
-        self.edited
-            .set(is_edit || (origin.is_none() && self.edited.get()));
+    pub fn replace(
+        &self,
+        setup: Setup,
+        scenario: Option<Arc<Scenario>>,
+        source: Rc<Source>,
+        origin: Option<Origin>,
+    ) {
+        let has_same_rules = self.state().setup.as_ref().is_some_and(|before| {
+            (before.minor, &before.settings.controllers) == (setup.minor, &setup.settings.controllers)
+        });
+        let is_edit = has_same_rules && origin.is_none();
         if let Some(origin) = origin {
             self.origin.replace(origin);
+            self.opened.replace(Some(setup.start.clone()));
         }
         self.set_minor(source.cluster.minor);
         self.state.update(|state| {
-            state.source = Some(source);
+            (state.setup, state.scenario, state.source) = (Some(setup), scenario, Some(source));
             state.generation += u64::from(!is_edit);
         });
     }
 
-    /// The scenario file that the cluster comes from.
-    pub fn scenario_file(&self) -> Option<ScenarioSource> {
-        match &*self.origin.borrow() {
-            Origin::Scenario(file) if !self.edited.get() => Some(file.clone()),
-            _ => None,
-        }
-    }
-
     pub fn clear(&self) {
         self.origin.take();
-        self.set_source(None);
+        self.opened.take();
+        self.state
+            .update(|state| (state.setup, state.scenario, state.source) = (None, None, None));
     }
 }

@@ -1,8 +1,8 @@
 //! The hooks that read the shared stores.
 
-use super::lenses::LensRequests;
+use super::document::DocumentState;
 use super::{ClusterState, ShellState, Stores, use_observed};
-use crate::state::Busy;
+use crate::state::{Busy, ClusterDocument, LensRequest};
 use crate::ui::PanelState;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -44,9 +44,42 @@ pub fn use_cluster() -> Rc<ClusterState> {
     use_observed(&stores.cluster.state)
 }
 
-/// The latest request to each lens.
 #[hook]
-pub fn use_lens_requests() -> Rc<LensRequests> {
+pub fn use_document() -> Rc<DocumentState> {
     let stores = use_stores();
-    use_observed(&stores.lenses.requests)
+    use_observed(&stores.document.state)
+}
+
+/// A document, and the cluster that was loaded from it.
+#[derive(Clone)]
+pub struct OpenDocument {
+    pub cluster: Rc<ClusterState>,
+    pub document: Rc<ClusterDocument>,
+}
+
+impl PartialEq for OpenDocument {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.cluster, &other.cluster) && Rc::ptr_eq(&self.document, &other.document)
+    }
+}
+
+/// The open document for a lens. It stays the same while the lens is hidden, and until an edit has been loaded.
+#[hook]
+pub fn use_open_document(hidden: bool) -> Option<OpenDocument> {
+    let (cluster, document, shown) = (
+        use_cluster(),
+        use_document().document.clone(),
+        use_mut_ref(|| None),
+    );
+    if !hidden && cluster.is_loaded_from(&document.scenario) {
+        shown.replace(Some(OpenDocument { cluster, document }));
+    }
+    shown.borrow().clone()
+}
+
+/// The latest request to the Hash lens.
+#[hook]
+pub fn use_hash_request() -> Option<Rc<LensRequest>> {
+    let stores = use_stores();
+    Option::clone(&use_observed(&stores.lenses.hash_request))
 }

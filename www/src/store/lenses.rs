@@ -1,21 +1,19 @@
-//! The connections between the shell and the lenses. See [`crate::lenses::use_lens_state`] for the contract.
+//! The connections between the shell and the lenses.
 
 use super::observable::Observable;
 use super::shell::ShellStore;
 use super::timeline::TimelineController;
 use crate::browser::SavedPicture;
-use crate::state::{Inputs, Lens, LensExports, LensRequest, LensSource, LensState};
-use kubeloupe_formats::scenario::Scenario;
+use crate::state::{Inputs, Lens, LensRequest, LensState};
 use std::cell::RefCell;
 use std::rc::Rc;
-use std::sync::Arc;
 
-pub type LensRequests = [Option<Rc<LensRequest>>; Lens::ALL.len()];
+type Export<T> = Rc<dyn Fn() -> T>;
 type FileReceiver = Rc<dyn Fn(Inputs)>;
 type PictureExporter = Rc<dyn Fn() -> Option<SavedPicture>>;
 
 pub struct LensStore {
-    pub requests: Observable<LensRequests>,
+    pub hash_request: Observable<Option<Rc<LensRequest>>>,
     shell: Rc<ShellStore>,
     callbacks: RefCell<Callbacks>,
     pub timeline: Rc<TimelineController>,
@@ -23,7 +21,8 @@ pub struct LensStore {
 
 #[derive(Default)]
 struct Callbacks {
-    exports: [Option<Rc<LensExports>>; Lens::ALL.len()],
+    scenarios: [Option<Export<String>>; Lens::ALL.len()],
+    hash_state: Option<Export<LensState>>,
     file_receiver: Option<FileReceiver>,
     picture_exporter: Option<PictureExporter>,
 }
@@ -31,7 +30,7 @@ struct Callbacks {
 impl LensStore {
     pub fn new(shell: &Rc<ShellStore>) -> Self {
         LensStore {
-            requests: Observable::default(),
+            hash_request: Observable::default(),
             shell: shell.clone(),
             callbacks: RefCell::default(),
             timeline: Rc::new(TimelineController::new(shell)),
@@ -44,12 +43,24 @@ impl LensStore {
         self.timeline.clear();
     }
 
-    pub fn register(&self, lens: Lens, exports: LensExports) {
-        self.callbacks.borrow_mut().exports[lens as usize] = Some(Rc::new(exports));
+    /// Sets the function that writes what a lens shows as a scenario file.
+    pub fn register_scenario(&self, lens: Lens, export: Export<String>) {
+        self.callbacks.borrow_mut().scenarios[lens as usize] = Some(export);
     }
 
-    pub fn exports(&self, lens: Lens) -> Option<Rc<LensExports>> {
-        self.callbacks.borrow().exports[lens as usize].clone()
+    pub fn register_hash_state(&self, export: Export<LensState>) {
+        self.callbacks.borrow_mut().hash_state = Some(export);
+    }
+
+    pub fn scenario(&self, lens: Lens) -> Option<String> {
+        let export = self.callbacks.borrow().scenarios[lens as usize].clone();
+        Some(export?())
+    }
+
+    /// `None` until the Hash lens is mounted.
+    pub fn hash_state(&self) -> Option<LensState> {
+        let export = self.callbacks.borrow().hash_state.clone();
+        Some(export?())
     }
 
     /// Sends dumps and manifests to `receiver` instead of opening them.
@@ -71,16 +82,9 @@ impl LensStore {
         exporter?()
     }
 
-    /// Asks a lens to show a source from its start.
-    pub fn show_source(&self, lens: Lens, source: LensSource) {
-        self.request(lens, LensState::at_start(source), None);
-    }
-
-    /// Mounts a lens and asks it to show a state.
-    pub fn request(&self, lens: Lens, state: LensState, scenario: Option<Arc<Scenario>>) {
-        self.shell.mount_lens(lens);
-        let request = Rc::new(LensRequest { state, scenario });
-        self.requests
-            .update(|requests| requests[lens as usize] = Some(request));
+    /// Mounts the Hash lens and asks it to show a state.
+    pub fn request_hash(&self, state: LensState) {
+        self.shell.mount_lens(Lens::Hash);
+        self.hash_request.set(Some(Rc::new(LensRequest { state })));
     }
 }

@@ -4,23 +4,27 @@
 //! effect at once; the components that read the store render afterwards.
 
 mod cluster;
+mod document;
 mod hooks;
 mod lenses;
-mod node_clusters;
+
 mod observable;
 mod shell;
 mod timeline;
 
 pub use cluster::{ClusterState, ClusterStore, Origin};
-pub use hooks::{use_busy, use_cluster, use_lens_requests, use_panel, use_shell, use_stores};
-pub use node_clusters::SavedCluster;
+pub use document::DocumentStore;
+pub use hooks::{
+    OpenDocument, use_busy, use_cluster, use_document, use_hash_request, use_open_document, use_panel,
+    use_shell, use_stores,
+};
 pub use observable::{Observable, Store, use_observed, use_store};
 pub use shell::{Activity, ShellState, ShellStore};
 pub use timeline::TimelineController;
 
 use crate::host::Host;
 use lenses::LensStore;
-use node_clusters::NodeClusterStore;
+
 use std::rc::Rc;
 
 /// A handle to the shared stores. It stays equal when their contents change.
@@ -29,7 +33,7 @@ pub struct Stores {
     pub shell: Rc<ShellStore>,
     pub lenses: Rc<LensStore>,
     pub cluster: Rc<ClusterStore>,
-    pub node_clusters: Rc<NodeClusterStore>,
+    pub document: Rc<DocumentStore>,
 }
 
 impl Stores {
@@ -38,7 +42,7 @@ impl Stores {
         Stores {
             lenses: Rc::new(LensStore::new(&shell)),
             cluster: Rc::new(ClusterStore::new(shell.preferred_minor())),
-            node_clusters: Rc::new(NodeClusterStore::new(host.is_page())),
+            document: Rc::default(),
             shell,
         }
     }

@@ -37,7 +37,11 @@ impl InitialState {
             is_target || is_namespace || matches!(object.facts, Facts::Crd(_))
         };
         world.load(self.objects.iter().filter(is_involved).cloned());
-        if self.namespaces().is_empty() {
+        let is_used = self
+            .objects
+            .iter()
+            .any(|object| object.meta.namespace == key.namespace);
+        if is_used || self.namespaces().is_empty() {
             world.assume_namespaces();
         }
         let action = resolve_action(&world, &action);

@@ -6,7 +6,7 @@ use super::{
 };
 use crate::document::ChangeName;
 use kubeloupe_core::controllers::kinds::CLAIM;
-use kubeloupe_core::object::{Facts, Name, Object, ObjectKey, PodPhase};
+use kubeloupe_core::object::{Facts, Name, ObjectKey, PodPhase};
 use kubeloupe_formats::reference::ObjectRef;
 use kubeloupe_formats::wire::object_json;
 use serde_json::{Value, json};
@@ -25,7 +25,7 @@ pub fn apply(before: &InitialState, edit: &Edit) -> Result<Applied, Rejection> {
     let mut state = before.clone();
     let (name, key): (fn(String) -> ChangeName, _) = match edit {
         Edit::Add(draft) => (ChangeName::Add, state.add(draft)?),
-        Edit::Keep(objects) => (ChangeName::Add, state.keep(objects)?),
+
         Edit::Duplicate(key) => (ChangeName::Duplicate, state.duplicate(key)?),
         Edit::Remove(key) => {
             state
@@ -35,16 +35,6 @@ pub fn apply(before: &InitialState, edit: &Edit) -> Result<Applied, Rejection> {
         }
         Edit::Change(key, change @ Change::Name(_)) => (ChangeName::Rename, state.change(key, change)?),
         Edit::Change(key, change) => (ChangeName::Edit, state.change(key, change)?),
-        Edit::Requests(entries) => {
-            state.switch_on_controllers_for(entries)?;
-            let keys = entries.iter().map(|entry| state.send(entry));
-            let key = keys
-                .collect::<Result<Vec<_>, _>>()?
-                .pop()
-                .ok_or(RejectionReason::Gone)?;
-            let is_new = before.get(&key).is_none();
-            (if is_new { ChangeName::Add } else { ChangeName::Edit }, key)
-        }
     };
     // The name is that of the object as the user saw it.
     let named = match edit {
@@ -102,24 +92,6 @@ impl InitialState {
         }
     }
 
-    /// The objects get new UIDs, because the next run would assign theirs again.
-    fn keep(&mut self, objects: &[Arc<Object>]) -> Result<ObjectKey, Rejection> {
-        let (first, mut keys) = (self.objects.len(), Vec::new());
-        for kept in objects {
-            keys.push(self.create(manifest_of_copy(&self.cluster, self.epoch, kept))?);
-        }
-        let new_uids = Vec::from_iter(self.objects[first..].iter().map(|object| object.meta.uid));
-        for stored in &mut self.objects[first..] {
-            let mut references = stored.meta.owner_references.to_vec();
-            for reference in &mut references {
-                let owner = objects.iter().position(|owner| owner.meta.uid == reference.uid);
-                reference.uid = owner.map_or(reference.uid, |index| new_uids[index]);
-            }
-            Arc::make_mut(stored).meta.owner_references = references.into();
-        }
-        Ok(*keys.first().ok_or(RejectionReason::Gone)?)
-    }
-
     /// The copy is not being deleted, even if the original is.
     fn duplicate(&mut self, key: &ObjectKey) -> Result<ObjectKey, Rejection> {
         let original = self.get(key).ok_or(RejectionReason::Gone)?.clone();
@@ -175,7 +147,7 @@ impl InitialState {
         let mut volumes = pod["spec"]["volumes"].as_array().cloned().unwrap_or_default();
         volumes.push(json!({ "name": name, "persistentVolumeClaim": { "claimName": name } }));
         pod["spec"]["volumes"] = volumes.into();
-        self.switch_on_controllers_for(&[json!({ "create": pod })])?;
+
         let claim = ObjectKey {
             kind: self.cluster.kind_named(CLAIM).ok_or(RejectionReason::Gone)?,
             name: self.intern(name),

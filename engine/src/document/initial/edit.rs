@@ -1,8 +1,6 @@
 //! The edits of an initial state.
 
-use kubeloupe_core::object::{Duration, KindId, Names, Object, ObjectKey, OwnerReference};
-use serde_json::Value;
-use std::sync::Arc;
+use kubeloupe_core::object::{Duration, KindId, Names, ObjectKey, OwnerReference};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Edit {
@@ -12,10 +10,6 @@ pub enum Edit {
     /// Takes the object out of the state. Unlike a deletion, this has no effect on other objects.
     Remove(ObjectKey),
     Change(ObjectKey, Change),
-    /// Adds objects that were created during a run.
-    Keep(Vec<Arc<Object>>),
-    /// Scenario actions that create, update or patch objects.
-    Requests(Vec<Value>),
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]

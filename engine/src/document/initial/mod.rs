@@ -3,10 +3,10 @@
 mod admission;
 mod apply;
 mod change;
-mod controllers;
-mod dependents;
+
 mod edit;
 mod identity;
+mod import;
 mod kinds;
 mod limits;
 mod rejection;
@@ -17,8 +17,7 @@ mod version;
 pub use admission::{read_request, send};
 pub use apply::{Applied, apply};
 pub use change::{UidLookup, manifest_of_copy};
-pub use controllers::needed_controllers;
-pub use dependents::NoDependents;
+
 pub use edit::{Change, CustomDraft, Draft, Edit, KindDraft, Owner, OwnerDraft};
 pub use kinds::{KindChoice, declare_kinds, kind_choices};
 pub use limits::{Limit, MAX_FINALIZERS, MAX_LABELS, MAX_OBJECTS, MAX_OWNERS, MAX_TEXT_BYTES};
@@ -32,6 +31,7 @@ use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{Facts, KindId, Name, Object, ObjectKey, Time, builtin_kinds};
 use kubeloupe_core::sim::Config;
 use kubeloupe_formats::dump::{Epoch, Note};
+use kubeloupe_formats::scenario::Scenario;
 use kubeloupe_formats::versions::InferredVersion;
 use std::sync::Arc;
 use version::as_minor;
@@ -86,6 +86,22 @@ impl InitialState {
             .make_namespace("default")
             .expect("a namespace can be called default");
         blank
+    }
+
+    /// The objects and controllers of a scenario.
+    pub fn of_scenario(scenario: Scenario) -> Self {
+        InitialState {
+            title: scenario.title,
+            cluster: scenario.cluster,
+            objects: scenario.objects,
+            listed: Set::default(),
+            config: scenario.config,
+            notes: scenario.notes,
+            epoch: scenario.epoch,
+            silent_nodes: Vec::new(),
+            inferred_version: None,
+            positions: Positions::default(),
+        }
     }
 
     /// The number of objects to display for a drawing. Like the picture, it omits Namespaces that are not Terminating.

@@ -39,6 +39,8 @@ pub enum RejectionReason {
     KindKnown(String),
     /// Only the initial state can be changed in this way, and playback has started.
     NotARequest,
+    /// A controller has created the object, so it is not part of the drawing.
+    NotDrawn,
     /// The run cannot take another step.
     History(HistoryError),
 }
@@ -70,6 +72,7 @@ impl RejectionReason {
             RejectionReason::NotKind(_) => tr!(lang, invalid_kind).to_owned(),
             RejectionReason::NotResource(_) => tr!(lang, invalid_resource).to_owned(),
             RejectionReason::KindKnown(kind) => tr!(lang, invalid_duplicate_kind, kind = kind),
+            RejectionReason::NotDrawn => tr!(lang, invalid_not_drawn).to_owned(),
             RejectionReason::NotARequest => tr!(lang, invalid_during_playback).to_owned(),
             RejectionReason::History(HistoryError::TooManySteps | HistoryError::TooManyBranches) => {
                 tr!(lang, history_step_limit).to_owned()

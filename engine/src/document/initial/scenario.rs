@@ -1,6 +1,6 @@
 //! Writes an initial state as a scenario file, and restores it from one.
 
-use super::{DRAWN_UID_PREFIX, InitialState, Rejection};
+use super::{DRAWN_UID_PREFIX, InitialState, Rejection, RejectionReason};
 use crate::document::read_duration;
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::apiserver::Cluster;
@@ -8,6 +8,8 @@ use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::object::{Name, Object, ObjectKey};
 use kubeloupe_core::sim::Config;
 use kubeloupe_formats::manifest;
+use kubeloupe_formats::scenario::read_initial_object;
+use kubeloupe_formats::text::{Lang, describe_error};
 use kubeloupe_formats::wire::{kind_declaration, object_json};
 use serde_json::{Value, json};
 use std::sync::Arc;
@@ -128,6 +130,45 @@ impl InitialState {
         objects.any(|object| {
             !self.is_drawn(object) && manifest::has_unread_fields(&self.cluster, self.epoch, object)
         })
+    }
+
+    /// Enables exactly these controllers. Each object is read again, because it keeps only the fields that the enabled
+    /// controllers use.
+    fn select_controllers(&mut self, controllers: ControllerSet) -> Result<(), Rejection> {
+        self.config.select(controllers, false);
+        (0..self.objects.len()).try_for_each(|index| {
+            let manifest = object_json(
+                &self.cluster,
+                self.epoch,
+                &self.silent_nodes,
+                &self.objects[index],
+            );
+            self.replace(index, &manifest, false)
+        })
+    }
+
+    /// Reads an object from its manifest, with the fields that the running controllers need.
+    pub(super) fn replace(
+        &mut self,
+        index: usize,
+        manifest: &Value,
+        is_changed: bool,
+    ) -> Result<(), Rejection> {
+        let object = read_initial_object(&mut self.cluster, &self.config, self.epoch, manifest);
+        let object = object.map_err(|error| RejectionReason::Api {
+            code: 400,
+            message: describe_error(&error, Lang::En),
+        })?;
+        if is_changed {
+            kubeloupe_formats::manifest::keep(&mut self.cluster, [&object], manifest.clone());
+        }
+        self.objects[index] = Arc::new(object);
+        Ok(())
+    }
+
+    /// Whether the user has drawn all of its objects.
+    pub fn is_drawing(&self) -> bool {
+        !self.config.is_snapshot() && self.objects.iter().all(|object| self.is_drawn(object))
     }
 
     fn is_drawn(&self, object: &Object) -> bool {

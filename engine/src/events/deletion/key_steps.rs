@@ -196,6 +196,17 @@ impl KeySteps {
         self.ephemeral_claims.record(step);
         let mut events = extract::step_events(step, &self.ephemeral_claims);
         events.retain(|event| !self.is_routine(event, step.world));
+        // The loss of a volume's data is counted even if the volume is not shown.
+        let names = &step.world.cluster().names;
+        for event in events.extract_if(.., |event| {
+            names.is_implied(event.subject.kind, event.subject.name)
+        }) {
+            let loss = end_event::Change::of(&event)
+                .filter(|change| matches!(change, end_event::Change::VolumeDeleted));
+            self.changes
+                .extend(loss.map(|loss| (step.position, loss, event.subject.uid)));
+        }
+        let is_bookkeeping = |event: &Event| names.is_bookkeeping(event.subject.kind, event.subject.name);
         let is_caused_by_user =
             !self.ignores_earlier_work || events.iter().any(|event| self.is_caused_by_user(event));
         let (mut best_rank_and_index, mut ranked_indexes) = (None::<(u8, usize)>, Vec::new());
@@ -211,6 +222,7 @@ impl KeySteps {
             // object that the run has not affected: the informers' initial list can queue an object whose owners all
             // exist.
             if !is_caused_by_user
+                || is_bookkeeping(event)
                 || event.consequence == Consequence::Kept && !self.first_affected_at.contains_key(&uid)
             {
                 continue;
@@ -231,7 +243,7 @@ impl KeySteps {
             let important_event = events[index];
             events[index].similar_count = events
                 .iter()
-                .filter(|event| is_similar(event, &important_event))
+                .filter(|event| is_similar(event, &important_event) && !is_bookkeeping(event))
                 .count();
             self.reported_at
                 .extend(repeat_key(&important_event).map(|key| (key, step.position)));

@@ -57,11 +57,15 @@ pub(super) fn select(world: &World, scope: Scope<'_>, limit: usize) -> Option<Mo
     Model::new(world, records, preview, limit)
 }
 
-/// Whether an object is omitted by default: it is a Node's Lease, or a Namespace that is not being deleted.
+/// Whether an object is omitted by default: it is a Node's Lease, a Namespace that is not being deleted, or
+/// bookkeeping.
 pub(super) fn is_omitted_by_default(world: &World, object: &Object) -> bool {
     match object.facts {
         Facts::Namespace(_) => !object.meta.is_deleting(),
-        _ => world.cluster().names.text(object.meta.namespace) == "kube-node-lease",
+        _ => {
+            world.cluster().names.text(object.meta.namespace) == "kube-node-lease"
+                || world.cluster().is_bookkeeping(object)
+        }
     }
 }
 
@@ -125,6 +129,7 @@ impl<'a> ObjectIndex<'a> {
         let by_uid = world
             .api()
             .objects()
+            .filter(|object| !world.cluster().is_bookkeeping(object))
             .map(|object| (object.meta.uid, object))
             .collect();
         ObjectIndex { world, by_uid }

@@ -36,8 +36,11 @@ fn telling_events(cursor: &Cursor) -> Vec<usize> {
     let mut indexes = story.key_frames();
     if story.lens() == Lens::Deletion && !draft.options.queues {
         let rank = |&index: &usize| EFFECTS.iter().position(|name| *name == events[index].name);
-        let is_shown =
-            |index: &usize| rank(index).is_some() && !draft.appearance.hides(&events[*index].subject);
+        let is_shown = |index: &usize| {
+            rank(index).is_some()
+                && !draft.appearance.hides(&events[*index].subject)
+                && !story.is_bookkeeping(&events[*index])
+        };
         let effects = Vec::from_iter((0..events.len()).filter(is_shown));
         let steps = effects.chunk_by(|&one, &next| events[one].position == events[next].position);
         indexes = steps

@@ -1,9 +1,9 @@
 //! The operations behind the methods and attributes of `<kube-loupe>`.
 
 use super::Workbench;
-use super::links::can_play;
+use super::open::can_play;
 use crate::lenses::deletion::model::Workspace;
-use crate::state::{Lens, LensSource};
+use crate::state::{Lens, LensSource, LensState};
 use crate::ui::{StepCommand, Timeline, paint};
 use wasm_bindgen_futures::spawn_local;
 
@@ -34,16 +34,17 @@ impl Workbench {
             .start(position.saturating_sub(startup as usize), None);
     }
 
-    /// Passes the played scenario to a lens that is not mounted yet and can play it. Call this before showing the lens.
+    /// Passes the open scenario file to the Hash lens, if that is not mounted yet. Call this before showing the lens.
     pub fn offer_scenario(&self, lens: Lens) {
-        let shell = self.shell.state();
-        if let Some(file) = self.forecast.state().played().map(|played| &played.scenario_file)
-            && !shell.visited[lens as usize]
-            && file
-                .read(shell.language)
-                .is_ok_and(|scenario| can_play(lens, file, &scenario))
+        if let (Lens::Hash, Some(file), Some(scenario)) = (
+            lens,
+            self.document.get().scenario.file(),
+            &self.cluster.state().scenario,
+        ) && !self.shell.state().visited[lens as usize]
+            && can_play(lens, &file, scenario)
         {
-            self.lenses.show_source(lens, LensSource::Scenario(file.clone()));
+            self.lenses
+                .request_hash(LensState::at_start(LensSource::Scenario(file)));
         }
     }
 }

@@ -2,36 +2,17 @@
 
 use super::Workbench;
 use crate::browser::download;
-use crate::state::{LensSource, Sheet, scenario};
+use crate::state::Sheet;
 use crate::ui::paint;
-use serde_json::Value;
+
 use wasm_bindgen_futures::spawn_local;
 
 impl Workbench {
     /// The scenario file of the lens that is shown.
     pub fn lens_scenario(&self) -> String {
-        let Some(exports) = self.lenses.exports(self.shell.state().lens) else {
-            return self.scenario_text();
-        };
-        let text = (exports.scenario)();
-        let Some(source) = self
-            .cluster
-            .source()
-            .filter(|_| (exports.state)().source == LensSource::Cluster)
-        else {
-            return text;
-        };
-        let mut cluster = scenario(&source, &[], self.forecast.state().cascade);
-        let Ok(Value::Object(mut file)) = serde_json::from_str(&text) else {
-            return format!(
-                "{text}\nkinds: {}\nobjects: {}\n",
-                cluster["kinds"], cluster["objects"]
-            );
-        };
-        if !file.contains_key("objects") {
-            file.extend(["kinds", "objects"].map(|field| (field.to_owned(), cluster[field].take())));
-        }
-        format!("{:#}", Value::Object(file))
+        self.lenses
+            .scenario(self.shell.state().lens)
+            .unwrap_or_else(|| self.scenario_text())
     }
 
     /// Downloads the shown picture as SVG or PNG.

@@ -2,7 +2,7 @@
 
 use super::Workbench;
 use crate::cluster::Mark;
-use crate::state::{Lens, LensSource, LinkError};
+use crate::state::{Lens, LinkError};
 use kubeloupe_core::versions::DEFAULT_MINOR;
 use serde_json::{Value, json};
 
@@ -28,17 +28,16 @@ impl Workbench {
 
     /// Decides where the editor may store the figure, and whether it may make a link.
     fn data_origin(&self, lens: Lens) -> &'static str {
-        let is_public = self
-            .drawing
-            .is_public()
-            .unwrap_or_else(|| self.workspace.is_built_in());
         let saved = self.saved_state(lens);
         match &saved {
             Err(LinkError::LiveCluster) => "liveCluster",
             Err(LinkError::TooLong) => "dump",
             Ok(saved) if !saved.is_private() => {
-                let is_preset = matches!(saved.lenses.last(), Some((_, state)) if matches!(state.source, LensSource::Preset(_)));
-                if is_preset || is_public { "public" } else { "dump" }
+                if self.is_public() {
+                    "public"
+                } else {
+                    "dump"
+                }
             }
             _ if self.stores_private() => "storedScenario",
             _ => "scenario",

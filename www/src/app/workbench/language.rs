@@ -1,7 +1,7 @@
 //! Changes the language.
 
 use super::Workbench;
-use crate::state::Lens;
+
 use kubeloupe_formats::text::Lang;
 
 impl Workbench {
@@ -17,9 +17,5 @@ impl Workbench {
     fn translate_results(&self) {
         self.playback.refresh();
         self.forecast.diagnose_again();
-        let states = [Lens::Nodes, Lens::Expectations]
-            .into_iter()
-            .filter_map(|lens| Some((lens, (self.lenses.exports(lens)?.state)())));
-        self.restore_lenses(states.collect());
     }
 }

@@ -1,14 +1,12 @@
-//! Saves the state of the lenses as a link, and restores it.
+//! Saves the open document as a link, and restores it.
 
 use super::Workbench;
-use super::open::ScenarioStart;
-use crate::browser::{load_yaml, needs_yaml, page_url};
-use crate::cluster::Sample;
-use crate::lenses::deletion::state::open_drawing;
-use crate::state::{Lens, LensSource, LensState, LinkError, SavedState, ScenarioSource};
-use kubeloupe_formats::scenario::Scenario;
-use std::sync::Arc;
-use wasm_bindgen_futures::spawn_local;
+use super::open::{Needs, OnOpen, new_editor};
+use crate::browser::page_url;
+use crate::lenses::deletion::model::Rejection;
+use crate::lenses::{expectations, nodes};
+use crate::state::{Inputs, Lens, LensSource, LensState, LinkError, SavedState, Setup, SharedCluster, Start};
+use crate::store::{OpenDocument, Origin};
 
 impl Workbench {
     /// The URL that opens the shown lens at the shown step.
@@ -16,39 +14,42 @@ impl Workbench {
         Ok(page_url() + &self.saved_state(self.shell.state().lens)?.to_link()?)
     }
 
-    /// The state of one lens, with the open cluster if the lens uses it.
+    /// What a lens shows: the open document, or the templates of the Hash lens.
     pub fn saved_state(&self, lens: Lens) -> Result<SavedState, LinkError> {
         let mut saved = SavedState {
             minor: Some(self.cluster.state().minor),
+            shown_lens: Some(lens),
             ..SavedState::default()
         };
-        if lens != Lens::Deletion {
-            let state = (self.lenses.exports(lens).ok_or(LinkError::Loading)?.state)();
-            let uses_cluster = state.source == LensSource::Cluster;
-            saved.lenses.push((lens, state));
-            if !uses_cluster {
-                return Ok(saved);
-            }
+        if lens == Lens::Hash {
+            saved
+                .lenses
+                .push((lens, self.lenses.hash_state().ok_or(LinkError::Loading)?));
+            return Ok(saved);
         }
-        let (mut document, step) = self.playback.document().ok_or(LinkError::Loading)?;
-        if lens != Lens::Deletion {
-            (document.scenario.targets, document.actions) = Default::default();
+        let (source, document, forecast) = (
+            self.cluster.source().ok_or(LinkError::Loading)?,
+            self.document.get(),
+            self.forecast.state(),
+        );
+        let setup = &document.scenario;
+        if matches!(&*setup.start, Start::Observed(state) if !state.listed.is_empty()) {
+            return Err(LinkError::LiveCluster);
         }
-        let mut cluster = document.scenario.shared(&document.actions, step)?;
-        if lens != Lens::Deletion {
-            cluster.saved_position.step = None;
-        }
-        let is_public = self
-            .drawing
-            .is_public()
-            .unwrap_or_else(|| self.workspace.is_built_in());
-        saved.is_unfiltered = !is_public && document.scenario.initial.is_unfiltered();
-        if let Some(sample) = self.cluster.unedited_sample() {
+        let mut cluster = SharedCluster::of_document(&document, self.document.moment())?;
+        cluster.set_preview(&source, &forecast.targets, forecast.cascade);
+        if let Some(sample) = self.cluster.sample().filter(|_| !self.cluster.is_edited(setup)) {
             cluster.scenario["sample"] = sample.slug.into();
         }
-        cluster.positions = self.workspace.positions();
-        saved.cluster = Some(cluster);
+        (saved.is_unfiltered, saved.cluster) = (!self.is_public() && setup.is_unfiltered(), Some(cluster));
         Ok(saved)
+    }
+
+    /// Whether the open document started empty or from built-in data.
+    pub(super) fn is_public(&self) -> bool {
+        self.drawing
+            .is_public()
+            .unwrap_or_else(|| self.cluster.is_built_in())
     }
 
     /// Opens a URL fragment if it is a valid link, and returns whether it is. A broken link is reported.
@@ -56,9 +57,7 @@ impl Workbench {
         let lang = self.shell.language();
         match SavedState::from_link(fragment) {
             Some(Ok(saved)) => {
-                self.shell.clear_problem();
-                self.shell.show_lens(saved.lens());
-                self.restore(saved, false);
+                self.open_saved(saved);
                 return true;
             }
             Some(Err(LinkError::Newer(version))) => {
@@ -70,85 +69,148 @@ impl Workbench {
         false
     }
 
-    /// Opens a saved state without changing which lens is shown. `is_drawing` means that its cluster is the tab's drawing.
-    pub(super) fn restore(&self, saved: SavedState, is_drawing: bool) {
-        let minor = saved.minor.unwrap_or(self.cluster.state().minor);
-        let has_lenses = !saved.lenses.is_empty();
-        let (need_cluster, ready): (Vec<_>, _) = saved
-            .lenses
-            .into_iter()
-            .partition(|(_, state)| state.source == LensSource::Cluster);
-        match saved.cluster {
-            Some(cluster) => {
-                let drawing = is_drawing.then(open_drawing).flatten();
-                let on_open = move |stores: &Workbench| {
-                    drawing.inspect(|&drawing| stores.drawing.adopt(drawing));
-                    stores.restore_lenses(need_cluster);
-                };
-                self.restore_cluster(cluster, Box::new(on_open));
-            }
-            None if self.cluster.source().is_some() || self.loader.is_running() => self.set_version(minor),
-            None if self.host().is_page() => {
-                self.cluster.set_minor(minor);
-                self.open_sample(Sample::DEFAULT);
-            }
-            None => {}
-        }
-        if has_lenses {
-            self.cluster.set_minor(minor);
-        }
-        self.restore_lenses(ready);
-    }
-
-    pub(super) fn restore_lenses(&self, states: Vec<(Lens, LensState)>) {
-        for (lens, state) in states {
-            let stores = self.clone();
-            spawn_local(async move { stores.restore_lens(lens, state).await });
-        }
-    }
-
-    async fn restore_lens(&self, lens: Lens, state: LensState) {
-        // The Hash lens parses its own files, which can be plain lists of templates.
-        let file = match &state.source {
-            LensSource::Scenario(file) if lens != Lens::Hash => file,
-            _ => return self.lenses.request(lens, state, None),
+    /// Opens a saved state without changing which lens is shown. `on_open` runs if the state has a document.
+    pub(super) fn restore(&self, mut saved: SavedState, on_open: OnOpen) {
+        let (minor, lens) = (saved.minor.unwrap_or(self.cluster.state().minor), saved.lens());
+        let mut take = |lens| {
+            Some(
+                saved
+                    .lenses
+                    .remove(saved.lenses.iter().position(|state| state.0 == lens)?)
+                    .1,
+            )
         };
-        let lang = self.shell.language();
-        if needs_yaml(file) && !load_yaml().await {
-            return self.shell.report(tr!(lang, open_yaml_unavailable));
+        let (mut hash, earlier) = (take(Lens::Hash), take(lens));
+        if let Some(state) = hash.take_if(|state| state.source != LensSource::Cluster) {
+            self.cluster.set_minor(minor);
+            self.lenses.request_hash(state);
         }
-        match file.read(lang) {
-            Ok(scenario) if lens.applies_to(&scenario) => {
-                self.lenses.request(lens, state, Some(Arc::new(scenario)))
+        let (lang, has_earlier_state) = (self.shell.language(), earlier.is_some());
+        let start = earlier.as_ref().map_or(Ok(None), |state| match lens {
+            Lens::Nodes => nodes::earlier_start(state, lang),
+            _ => expectations::earlier_start(state, lang),
+        });
+        let start = start.inspect_err(|cause| self.reject(cause));
+        let on_open: OnOpen = Box::new(move |stores| {
+            earlier.inspect(|state| stores.apply_earlier_state(lens, state));
+            hash.into_iter()
+                .for_each(|state| stores.lenses.request_hash(state));
+            on_open(stores);
+        });
+        match (start, saved.cluster) {
+            (Ok(Some(start)), _) => self.open_editor(
+                new_editor(Setup {
+                    minor: Some(minor),
+                    ..Setup::new(start)
+                }),
+                on_open,
+            ),
+            (Ok(None), Some(cluster)) => {
+                self.restore_cluster(cluster, saved.minor, has_earlier_state, on_open)
             }
-            Ok(_) => self.open_scenario(file.clone(), ScenarioStart::InLens(None)),
-            Err(problem) => self.shell.report(problem),
+            (Err(_), _) if self.cluster.source().is_some() => {}
+            _ if self.cluster.source().is_some() || self.loader.is_running() => self.set_version(minor),
+            _ if self.host().is_page() => {
+                self.cluster.set_minor(minor);
+                self.open_default(self.shell.state().lens);
+            }
+            _ => {}
         }
     }
 
-    /// Passes a scenario to the lens that is shown, or switches to Deletion if that lens cannot play it.
-    pub(super) fn route_scenario(
+    /// `is_read_as_dump` keeps a drawing of an earlier release as it was simulated then.
+    fn restore_cluster(
         &self,
-        file: &ScenarioSource,
-        scenario: &Arc<Scenario>,
-        state: Option<LensState>,
+        shared: SharedCluster,
+        minor: Option<u32>,
+        is_read_as_dump: bool,
+        on_open: OnOpen,
     ) {
-        let before = self.shell.state();
-        let lens = before.lens;
-        if !can_play(lens, file, scenario) {
-            self.shell.show_lens(Lens::Deletion);
-            self.explain_change_of_lens(&before);
-        } else if lens != Lens::Deletion {
-            self.cluster.set_minor(scenario.config.minor);
-            let state = state.unwrap_or_else(|| LensState::at_start(LensSource::Scenario(file.clone())));
-            self.lenses.request(lens, state, Some(scenario.clone()));
+        let (origin, read) = (
+            shared.sample().map_or(Origin::Unavailable, Origin::Sample),
+            shared.clone(),
+        );
+        let needs = if shared.run.is_none() {
+            Needs::Workspace
+        } else {
+            Needs::Nothing
+        };
+        self.shell.ignore_framing(false);
+        let on_open: OnOpen = Box::new(move |stores| {
+            stores.restore_deletion(&shared);
+            on_open(stores);
+        });
+        let stores = self.clone();
+        self.open(origin, needs, on_open, async move |loader, job| {
+            let start = match read.start() {
+                Some(start) => start,
+                None => {
+                    let minor = read.minor().unwrap_or_else(|| loader.default_minor());
+                    let state = loader.read(job, Inputs::of_shared(&read), Some(minor)).await?;
+                    match is_read_as_dump || read.has_result() {
+                        true => Start::Observed(state.into()),
+                        false => Start::of_state(state),
+                    }
+                }
+            };
+            let has_own_version = start.preset().is_none() && !matches!(start, Start::Built(_));
+            let mut editor = read
+                .editor(start, loader.shell.language())
+                .inspect_err(|cause| stores.reject(cause))
+                .ok()?;
+            editor.edit_all_versions(|setup| setup.minor = minor.filter(|_| !has_own_version));
+            Some(editor)
+        });
+    }
+
+    /// Previews the deletion of a link. A link of an earlier release is also played up to its step.
+    fn restore_deletion(&self, shared: &SharedCluster) {
+        let targets = self
+            .cluster
+            .source()
+            .map(|source| shared.targets(&source))
+            .unwrap_or_default();
+        self.forecast.set_cascade(shared.saved_position.cascade);
+        if !targets.is_empty() {
+            self.workspace.select(targets.last().copied());
+            self.forecast.plan(targets.clone());
+        }
+        if shared.run.is_none() {
+            let setup = self.document.get().scenario.clone();
+            match self
+                .workspace
+                .write(|workspace| workspace.replay(setup, &targets, &shared.saved_position))
+            {
+                Some(Ok(editor)) => self.document.replace(editor),
+                Some(Err(error)) => self
+                    .shell
+                    .report(Rejection::from(error).reason.message(self.shell.language())),
+                None => {}
+            }
         }
     }
-}
 
-/// Whether a lens has anything to show for a scenario file.
-pub(super) fn can_play(lens: Lens, file: &ScenarioSource, scenario: &Scenario) -> bool {
-    // A parsed scenario has no templates, and deletion scenarios often omit them.
-    let lacks_templates = lens == Lens::Hash && file.files.is_empty() && !file.text.contains("containers");
-    lens.applies_to(scenario) && !lacks_templates
+    /// Gives the open document the settings, actions and moment that an earlier release saved for a lens.
+    pub(super) fn apply_earlier_state(&self, lens: Lens, state: &LensState) {
+        let (open, lang) = (
+            OpenDocument {
+                cluster: self.cluster.state(),
+                document: self.document.get(),
+            },
+            self.shell.language(),
+        );
+        let editor = match lens {
+            Lens::Nodes => nodes::earlier_editor(open, state, lang),
+            _ => expectations::earlier_editor(open, state, lang),
+        };
+        editor.map_or_else(
+            |cause| self.reject(&cause),
+            |editor| self.document.replace(editor),
+        );
+    }
+
+    fn reject(&self, cause: &str) {
+        self.shell
+            .report(tr!(self.shell.language(), share_rejected, cause = cause));
+    }
 }

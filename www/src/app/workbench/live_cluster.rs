@@ -1,14 +1,16 @@
 //! Reads a running cluster through an API on the page's own origin.
 
 use super::Workbench;
+use super::open::{Needs, new_editor};
 use crate::lenses::deletion::model::ParsedDump;
 use crate::lenses::deletion::state::Loader;
-use crate::state::Busy;
+use crate::state::{Busy, Setup, Start};
 use crate::store::Origin;
 use crate::text::cluster_error;
 use crate::ui::{Job, paint};
 use gloo_timers::future::TimeoutFuture;
 use js_sys::Uint8Array;
+use kubeloupe_core::job::WorkBudget;
 use kubeloupe_formats::dump::Epoch;
 use kubeloupe_formats::live::{Base, LiveOptions, LiveReader, Namespace, Reply, Request};
 use std::future::poll_fn;
@@ -33,9 +35,12 @@ impl Workbench {
             now: Some(now()),
             ..LiveOptions::default()
         });
-        let stores = self.clone();
-        self.loader
-            .start(Busy::Listing(reader.progress()), async move |loader, job| {
+        self.open(
+            Origin::Unavailable,
+            Needs::Nothing,
+            Box::new(Workbench::show_opened_cluster),
+            async move |loader, job| {
+                loader.show_progress(Busy::Listing(reader.progress()));
                 list(loader, job, &mut reader).await?;
                 loader.show_progress(Busy::Reading(0, 0));
                 paint().await;
@@ -45,10 +50,10 @@ impl Workbench {
                     reader.finish(),
                     loader.shell.language(),
                 ))?;
-                stores.install(loader.index(job, read).await?, Origin::Unavailable);
-                stores.show_opened_cluster();
-                Some(())
-            });
+                let state = job.run(read.into_state(&mut WorkBudget::default())).await?;
+                Some(new_editor(Setup::new(Start::Observed(state.into()))))
+            },
+        );
     }
 }
 

@@ -1,29 +1,31 @@
-//! Opens samples, files and scenarios.
+//! Opens samples, examples, files and drawings. Each replaces the open document, which is kept if it is the user's work.
 
 use super::Workbench;
 use crate::browser::{Gathered, wants_yaml};
 use crate::cluster::Sample;
-use crate::lenses::deletion::model::{InitialState, Setup, Workspace};
-use crate::lenses::deletion::state::Replacement;
-use crate::lenses::expectations::first_replica_set;
-use crate::lenses::nodes::has_nodes;
+use crate::components::Opening;
+use crate::lenses::deletion::state::{DrawingContent, Loader};
 use crate::state::{
-    Busy, DetectedScenario, ExampleScenario, Inputs, Lens, LensSource, LensState, ScenarioSource,
-    SharedCluster, SharedPosition, is_scenario,
+    Busy, DetectedScenario, ExampleScenario, Inputs, Lens, LensSource, LensState, Plan, Preset, SavedState,
+    ScenarioSource, Setup, Start, authored_manifests, is_scenario,
 };
 use crate::store::{Origin, ShellState};
+use crate::ui::Job;
 use kubeloupe_core::controllers::ControllerSet;
-use kubeloupe_engine::document::{ChangeName, Document};
+use kubeloupe_engine::document::{Document, Editor};
+use kubeloupe_formats::scenario::Scenario;
 
 /// Runs once a cluster is open.
 pub(super) type OnOpen = Box<dyn FnOnce(&Workbench)>;
 
-/// Where an opened scenario starts.
-pub(super) enum ScenarioStart {
-    /// In the lens that is shown, if that can play it. The state is for a lens other than Deletion.
-    InLens(Option<LensState>),
-    /// At a saved position in Deletion.
-    Saved(SharedPosition, OnOpen),
+/// What the opened document needs from the lenses.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Needs {
+    Nothing,
+    /// The Deletion lens must be able to play it at once, even if another lens is shown.
+    Workspace,
+    /// If the lens that is shown cannot play the scenario file, Deletion is shown instead.
+    FittingLens,
 }
 
 impl Workbench {
@@ -40,30 +42,115 @@ impl Workbench {
                 .source()
                 .and_then(|source| source.catalog.find(kind, namespace, name));
             stores.forecast.set_cascade(sample.cascade);
-            stores.plan_deletion(Vec::from_iter(target));
+            stores.workspace.select(target);
+            stores.forecast.plan(Vec::from_iter(target));
         };
-        let inputs = Inputs::of_sample(sample);
-        let minor = Some(self.loader.default_minor());
-        self.open_dump(inputs, minor, Origin::Sample(sample), Box::new(plan));
+        let minor = self.loader.default_minor();
+        self.open(
+            Origin::Sample(sample),
+            Needs::Nothing,
+            Box::new(plan),
+            async move |loader, job| {
+                let start = match Start::of_sample(sample, minor) {
+                    Some(start) => start,
+                    None => Start::Observed(
+                        loader
+                            .read(job, Inputs::of_sample(sample), Some(minor))
+                            .await?
+                            .into(),
+                    ),
+                };
+                Some(new_editor(Setup::new(start)))
+            },
+        );
     }
 
     pub fn open_example(&self, example: ExampleScenario) {
         self.shell.enter_workbench();
-        self.open_scenario(
-            example.scenario_file(self.shell.language()),
-            ScenarioStart::InLens(None),
+        self.open_scenario(example.scenario_file(self.shell.language()), None);
+    }
+
+    pub fn open_built_in(&self, opening: Opening) {
+        if self.cluster.source().is_some() {
+            self.dismiss_overlays();
+        }
+        let (setup, on_open): (_, OnOpen) = match opening {
+            Opening::Preset(preset) => (Setup::of_preset(preset), Box::new(|_| ())),
+            Opening::NewCluster => (
+                Setup::new(Start::Built(Plan::default())),
+                Box::new(|stores| stores.drawing.adopt_new()),
+            ),
+        };
+        self.open_editor(
+            new_editor(Setup {
+                minor: Some(self.loader.default_minor()),
+                ..setup
+            }),
+            on_open,
         );
+    }
+
+    /// Opens what a lens shows in a new tab.
+    pub fn open_default(&self, lens: Lens) {
+        match Preset::of_lens(lens).next() {
+            Some(preset) => self.open_built_in(Opening::Preset(preset)),
+            None => self.open_sample(Sample::DEFAULT),
+        }
     }
 
     /// Shows a lens, and plays a scenario from its start.
     pub fn open_in_lens(&self, lens: Lens, file: ScenarioSource) {
         self.shell.show_lens(lens);
-        self.open_scenario(file, ScenarioStart::InLens(None));
+        self.open_scenario(file, None);
     }
 
-    /// Opens a scenario. A lens other than Deletion starts in `state`.
-    pub fn open_scenario_in(&self, file: ScenarioSource, state: LensState) {
-        self.open_scenario(file, ScenarioStart::InLens(Some(state)));
+    /// Opens a blank drawing in the Deletion lens.
+    pub fn open_new_drawing(&self) {
+        self.shell.show_lens(Lens::Deletion);
+        self.shell.clear_problem();
+        let start = Start::blank(
+            tr!(self.shell.language(), source_drawing).to_owned(),
+            self.loader.default_minor(),
+        );
+        self.open_editor(
+            new_editor(Setup::new(start)),
+            Box::new(|stores| stores.drawing.adopt_new()),
+        );
+    }
+
+    /// Shows the open drawing if it was edited, or else the latest one, or else a blank one.
+    pub fn resume_drawing(&self) {
+        match self.drawing.latest() {
+            Some(id) => self.show_drawing(id),
+            None => self.open_new_drawing(),
+        }
+    }
+
+    /// Shows a drawing in the lens in which it was last changed.
+    pub fn show_drawing(&self, id: u64) {
+        self.shell.show_lens(
+            self.drawing
+                .lens_of(id)
+                .filter(|&lens| lens != Lens::Hash)
+                .unwrap_or_default(),
+        );
+        self.shell.clear_problem();
+        if self.drawing.state.get().current != Some(id) && !self.open_drawing(id) {
+            self.shell.report(tr!(self.shell.language(), drawing_missing));
+        }
+    }
+
+    /// Returns whether the drawing exists.
+    pub(super) fn open_drawing(&self, id: u64) -> bool {
+        let Some((content, drawing)) = self.drawing.content(id) else {
+            return false;
+        };
+        let adopt: OnOpen = Box::new(move |stores| stores.drawing.adopt(drawing));
+        match content {
+            DrawingContent::Kept(editor) => self.open_editor(*editor, adopt),
+            DrawingContent::Stored(saved) => self.restore(*saved, adopt),
+        }
+        true
     }
 
     /// Opens inputs that cannot be read again.
@@ -78,10 +165,11 @@ impl Workbench {
         }
     }
 
-    /// Opens a saved cluster in the Deletion lens, at the saved step.
-    pub fn open_shared(&self, shared: SharedCluster) {
-        self.shell.show_lens(Lens::Deletion);
-        self.restore_cluster(shared, Box::new(|_| ()));
+    /// Opens a saved state in its lens.
+    pub fn open_saved(&self, saved: SavedState) {
+        self.dismiss_overlays();
+        self.shell.show_lens(saved.lens());
+        self.restore(saved, Box::new(|_| ()));
     }
 
     /// Simulates another version of Kubernetes.
@@ -90,7 +178,9 @@ impl Workbench {
     }
 
     pub fn set_controllers(&self, controllers: ControllerSet) {
-        self.loader.set_controllers(controllers);
+        let names = controllers.names().map(str::to_owned).collect();
+        self.document
+            .configure("controllers", |settings| settings.controllers = Some(names));
     }
 
     fn open_inputs(&self, inputs: Inputs, origin: Origin) {
@@ -113,141 +203,105 @@ impl Workbench {
         match inputs.scenario() {
             Some(DetectedScenario::Deletion(shared)) => {
                 let before = self.shell.state();
-                self.open_shared(*shared);
+                self.open_saved(SavedState {
+                    cluster: Some(*shared),
+                    ..SavedState::default()
+                });
                 self.explain_change_of_lens(&before);
             }
             Some(DetectedScenario::Played(file)) => {
                 self.shell.enter_workbench();
-                self.open_scenario(file, ScenarioStart::InLens(None));
+                self.open_scenario(file, None);
             }
             None => {
                 self.shell.enter_workbench();
                 self.dismiss_overlays();
-                self.open_dump(inputs, None, origin, Box::new(Workbench::show_opened_cluster));
+                let manifests = inputs.manifests();
+                self.open(
+                    origin,
+                    Needs::Nothing,
+                    Box::new(Workbench::show_opened_cluster),
+                    async move |loader, job| {
+                        let dump = loader.read(job, inputs, None).await?;
+                        let authored = manifests.and_then(|files| authored_manifests(&files, &dump));
+                        Some(new_editor(Setup::new(
+                            authored.unwrap_or_else(|| Start::Observed(dump.into())),
+                        )))
+                    },
+                );
             }
         }
     }
 
-    /// Shows the cluster that the user has just opened in the current lens, or says why that lens cannot show it.
+    /// Passes the cluster that the user has just opened to the Hash lens, if that is shown.
     pub(super) fn show_opened_cluster(&self) {
-        self.forecast.plan(Vec::new());
-        let (shell, Some(source)) = (
-            self.shell.state(),
-            self.cluster.source().filter(|_| self.host().is_page()),
-        ) else {
-            return;
-        };
-        match shell.lens {
-            Lens::Deletion => {}
-            Lens::Nodes if !has_nodes(&source) => {
-                self.shell
-                    .report(tr!(shell.language, open_no_nodes, name = source.name))
-            }
-            Lens::Expectations if first_replica_set(&source).is_none() => {
-                self.shell
-                    .report(tr!(shell.language, open_no_replica_sets, name = source.name))
-            }
-            lens => self.lenses.show_source(lens, LensSource::Cluster),
+        if self.host().is_page() && self.shell.state().lens == Lens::Hash {
+            self.lenses.request_hash(LensState::at_start(LensSource::Cluster));
         }
     }
 
     /// Says why a scenario is shown in Deletion, if the user opened it in another lens.
-    pub(super) fn explain_change_of_lens(&self, before: &ShellState) {
+    fn explain_change_of_lens(&self, before: &ShellState) {
         if self.host().is_page() && !before.covered && before.lens != Lens::Deletion {
             self.shell
                 .report(tr!(before.language, open_in_deletion, lens = before.lens.slug()));
         }
     }
 
-    pub(super) fn restore_cluster(&self, shared: SharedCluster, on_open: OnOpen) {
-        let positions = shared.positions.clone();
-        let on_open: OnOpen = Box::new(move |stores| {
-            stores.workspace.set_positions(positions);
-            on_open(stores);
-        });
-        if let Some(file) = shared.scenario_file {
-            return self.open_scenario(file, ScenarioStart::Saved(shared.saved_position, on_open));
-        }
+    /// Opens a scenario file. A lens other than Deletion starts in `state`.
+    pub fn open_scenario(&self, file: ScenarioSource, state: Option<LensState>) {
         self.dismiss_overlays();
-        let (inputs, origin) = (
-            Inputs::of_shared(&shared),
-            shared.sample().map_or(Origin::Unavailable, Origin::Sample),
-        );
-        let minor = shared.minor().unwrap_or_else(|| self.loader.default_minor());
-        let restore = move |stores: &Workbench| {
-            let targets = stores.workspace.read(|workspace| workspace.targets_of(&shared));
-            stores.forecast.set_cascade(shared.saved_position.cascade);
-            stores.plan_deletion(targets.unwrap_or_default());
-            stores.playback.restore(shared.saved_position);
-            on_open(stores);
+        self.shell.ignore_framing(false);
+        let editor = new_editor(Setup::new(Start::File(file.clone())));
+        let on_open = move |stores: &Workbench| match (stores.shell.state().lens, state) {
+            (Lens::Hash, state) => stores
+                .lenses
+                .request_hash(state.unwrap_or(LensState::at_start(LensSource::Scenario(file)))),
+            (Lens::Deletion, _) | (_, None) => {}
+            (lens, Some(state)) => stores.apply_earlier_state(lens, &state),
         };
-        self.open_dump(inputs, Some(minor), origin, Box::new(restore));
+        self.open(
+            Origin::Unavailable,
+            Needs::FittingLens,
+            Box::new(on_open),
+            async move |_, _| Some(editor),
+        );
     }
 
-    /// Without `minor`, the inputs are the user's files. If they have only desired state, the controllers act on it.
-    fn open_dump(&self, inputs: Inputs, minor: Option<u32>, origin: Origin, on_open: OnOpen) {
-        let (stores, manifests) = (self.clone(), inputs.manifests().filter(|_| minor.is_none()));
+    pub(super) fn open_editor(&self, editor: Editor<Setup>, on_open: OnOpen) {
+        self.open(Origin::Unavailable, Needs::Nothing, on_open, async move |_, _| {
+            Some(editor)
+        });
+    }
+
+    /// Loads the document that `read` returns, and makes it the open one.
+    pub(super) fn open(
+        &self,
+        origin: Origin,
+        needs: Needs,
+        on_open: OnOpen,
+        read: impl AsyncFnOnce(&Loader, &mut Job) -> Option<Editor<Setup>> + 'static,
+    ) {
+        let stores = self.clone();
         self.loader.start(Busy::Reading(0, 0), async move |loader, job| {
-            let mut workspace = loader.read(job, inputs, minor).await?;
-            let before = manifests
-                .as_ref()
-                .map(|_| workspace.initial_state())
-                .filter(InitialState::lacks_dependents);
-            let after = before
-                .as_ref()
-                .and_then(|before| before.with_dependents(manifests.as_ref()?).transpose());
-            let (after, refusal) = match after.transpose() {
-                Ok(after) => (after, None),
-                Err(refusal) => (None, Some(refusal)),
-            };
-            let mut created = None;
-            if let Some((before, after)) = before.zip(after) {
-                created = Some((
-                    after.objects.len() - before.objects.len(),
-                    Document::new(Setup::new(before)),
-                ));
-                workspace = loader.prepare(job, Workspace::from_initial_state(after)).await?;
+            let editor = read(loader, job).await?;
+            let setup = editor.document().scenario.clone();
+            let (scenario, before) = (loader.start_cluster(job, &setup).await?, stores.shell.state());
+            if let (Needs::FittingLens, Some(file), Some(scenario)) = (needs, setup.file(), &scenario)
+                && !can_play(before.lens, &file, scenario)
+            {
+                stores.shell.show_lens(Lens::Deletion);
+                stores.explain_change_of_lens(&before);
             }
-            stores.install(workspace, origin);
-            if let Some(refusal) = refusal {
-                stores.shell.report(refusal.message(stores.shell.language()));
-            }
-            if let Some((count, before)) = created {
-                stores
-                    .playback
-                    .push_version(ChangeName::Dependents(count), (before, 0));
-            }
+            let needs_workspace = needs == Needs::Workspace || stores.shell.state().lens == Lens::Deletion;
+            let loaded = loader.index(job, setup, scenario, needs_workspace).await?;
+            stores.reload.finish_restoring();
+            stores.drawing.close();
+            stores.document.replace(editor);
+            loader.install(loaded, Some(origin));
             on_open(&stores);
             Some(())
         });
-    }
-
-    pub(super) fn open_scenario(&self, file: ScenarioSource, start: ScenarioStart) {
-        self.dismiss_overlays();
-        self.shell.ignore_framing(false);
-        let stores = self.clone();
-        self.loader.start(Busy::Reading(0, 0), async move |loader, job| {
-            let origin = Origin::Scenario(file.clone());
-            let run = loader.parse_scenario(job, file).await?;
-            let saved = match start {
-                ScenarioStart::Saved(position, on_open) => Some((position, on_open)),
-                ScenarioStart::InLens(state) => {
-                    stores.route_scenario(&run.scenario_file, &run.scenario, state);
-                    None
-                }
-            };
-            stores.install(loader.run_scenario(job, run).await?, origin);
-            let (position, on_open) = saved.unzip();
-            stores.playback.play_scenario_at(position);
-            on_open.map(|on_open| on_open(&stores))
-        });
-    }
-
-    /// Makes a loaded workspace the open cluster. An open drawing stays available.
-    pub(super) fn install(&self, workspace: Workspace, origin: Origin) {
-        self.reload.finish_restoring();
-        self.drawing.close();
-        self.loader.install(workspace, Replacement::Opened(origin));
     }
 
     pub(super) fn dismiss_overlays(&self) {
@@ -269,4 +323,15 @@ impl Workbench {
             }
         });
     }
+}
+
+pub(super) fn new_editor(setup: Setup) -> Editor<Setup> {
+    Editor::new(Document::new(setup))
+}
+
+/// Whether a lens has anything to show for a scenario file.
+pub(super) fn can_play(lens: Lens, file: &ScenarioSource, scenario: &Scenario) -> bool {
+    // A parsed scenario has no templates, and deletion scenarios often omit them.
+    let lacks_templates = lens == Lens::Hash && file.files.is_empty() && !file.text.contains("containers");
+    lens.applies_to(scenario) && !lacks_templates
 }

@@ -1,13 +1,14 @@
-//! Restores every lens after a reload, through the tab's `sessionStorage`.
+//! Restores the open document and the Hash lens after a reload, through the tab's `sessionStorage`.
 
 use super::Workbench;
+use super::open::OnOpen;
 use crate::browser::{address, session_storage, shared_key};
 use crate::cluster::Sample;
 use crate::lenses::deletion::state::{View, open_drawing};
-use crate::state::{Lens, LensSource, LinkError, SavedState, SharedCluster, checksum};
+use crate::state::{Lens, LensSource, LinkError, SavedState, Settings, SharedCluster, checksum};
 use crate::ui::PanelState;
 use gloo_events::{EventListener, EventListenerOptions};
-use kubeloupe_core::controllers::ControllerSet;
+
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::cell::{Cell, RefCell};
@@ -56,7 +57,7 @@ enum Omission {
 }
 
 /// Stores the state when the page is unloaded or hidden: browsers discard hidden tabs without notice. Asks before
-/// unloading if a drawing or a cluster would be lost.
+/// unloading if a drawing would be lost.
 #[hook]
 pub(super) fn use_reload(stores: &Workbench) {
     use_effect_with(stores.clone(), |stores| {
@@ -77,7 +78,7 @@ pub(super) fn use_reload(stores: &Workbench) {
             });
             let (stores, options) = (stores.clone(), EventListenerOptions::enable_prevent_default());
             let warning = EventListener::new_with_options(&window, "beforeunload", options, move |event| {
-                if stores.drawing.state.get().at_risk || stores.node_clusters.is_at_risk() {
+                if stores.drawing.state.get().at_risk {
                     event.prevent_default();
                 }
             });
@@ -120,12 +121,15 @@ impl Workbench {
             minor: Some(self.cluster.state().minor),
             ..SavedState::default()
         };
-        for lens in Lens::ALL {
+        for lens in [Lens::Deletion, Lens::Hash] {
             let omission = match self.saved_state(lens) {
                 Ok(saved) if saved.is_private() && !record.stores_private => Omission::Private,
                 Ok(saved) => {
-                    let is_needed = lens != Lens::Deletion || !self.is_initial();
-                    all.cluster = all.cluster.or(saved.cluster.filter(|_| is_needed));
+                    all.cluster = all.cluster.or(saved.cluster.filter(|_| {
+                        record.drawing
+                            || !self.is_initial()
+                            || self.shell.state().visited[1..].contains(&true)
+                    }));
                     all.lenses.extend(saved.lenses);
                     continue;
                 }
@@ -157,27 +161,74 @@ impl Workbench {
         }
     }
 
-    /// Whether the open cluster is empty, or as a new tab shows it.
-    fn is_initial(&self) -> bool {
-        let Some(source) = self
-            .cluster
-            .source()
-            .filter(|source| source.catalog.object_count() > 0)
-        else {
+    /// Whether nothing is open yet, or only what a new tab shows in the Deletion lens.
+    pub fn is_initial(&self) -> bool {
+        let Some(source) = self.cluster.source() else {
             return true;
         };
-        let (forecast, (kind, namespace, name)) = (self.forecast.state(), Sample::DEFAULT.target);
-        self.cluster.unedited_sample() == Some(Sample::DEFAULT)
-            && self.playback.state().frame.is_none()
-            && !self.shell.state().visited[1..].contains(&true)
+        let (forecast, document, (kind, namespace, name)) =
+            (self.forecast.state(), self.document.get(), Sample::DEFAULT.target);
+        self.cluster.sample() == Some(Sample::DEFAULT)
+            && !self.cluster.is_edited(&document.scenario)
+            && document.actions.is_empty()
+            && document.scenario.settings == Settings::default()
             && forecast.cascade == Sample::DEFAULT.cascade
             && self.cluster.state().minor == self.shell.preferred_minor()
-            && source.controllers == Some(ControllerSet::all())
             && **forecast.targets == *source.catalog.find(kind, namespace, name).as_slice()
     }
 
+    /// Earlier releases stored a document for each lens. Those that are not shown become drawings of this tab.
+    fn set_other_lenses_aside(&self, saved: &mut SavedState, is_drawing: bool) {
+        let (shown, lang) = (self.shell.state().lens, self.shell.language());
+        let others = Vec::from_iter(
+            saved
+                .lenses
+                .extract_if(.., |(lens, _)| ![shown, Lens::Hash].contains(lens)),
+        );
+        let drawing = |cluster, lenses| SavedState {
+            minor: saved.minor,
+            cluster,
+            lenses,
+            ..SavedState::default()
+        };
+        for (lens, state) in others {
+            let has_options = state
+                .options
+                .as_object()
+                .is_some_and(|options| !options.is_empty());
+            if has_options || matches!(state.source, LensSource::Scenario(_)) {
+                let cluster = saved
+                    .cluster
+                    .clone()
+                    .filter(|_| state.source == LensSource::Cluster);
+                self.drawing
+                    .add_to_tab(drawing(cluster, vec![(lens, state)]), lens.label(lang));
+            }
+        }
+        if let Some((lens, state)) = saved
+            .lenses
+            .iter()
+            .find(|(lens, _)| *lens == shown && shown != Lens::Hash)
+        {
+            let is_plain_sample = |cluster: &SharedCluster| {
+                cluster.sample().is_some() && cluster.saved_position.chosen.is_empty()
+            };
+            let own = saved
+                .cluster
+                .clone()
+                .filter(|cluster| !is_drawing && !is_plain_sample(cluster));
+            if own.as_ref().is_some_and(|own| {
+                state.source != LensSource::Cluster || !own.saved_position.chosen.is_empty()
+            }) {
+                self.drawing
+                    .add_to_tab(drawing(own, Vec::new()), Lens::Deletion.label(lang));
+            }
+            saved.shown_lens = Some(*lens);
+        }
+    }
+
     /// Opens the first of these that exists: the state carried over a crash, a new link, the state before a reload, the
-    /// tab's drawing, the default sample.
+    /// tab's drawing, the default of the lens.
     pub fn open_page(&self) {
         let (address, text) = (address(), take(STATE_KEY));
         let record: Record = text
@@ -187,8 +238,8 @@ impl Workbench {
         self.set_stores_private(record.stores_private);
         record.panel.inspect(|&panel| self.shell.set_panel(panel));
         let is_reload = text.is_some() && record.address == checksum(&address);
-        if let Some(crashed) = take(shared_key("crashed")).and_then(|text| SharedCluster::of_content(&text)) {
-            return self.open_shared(crashed);
+        if let Some(crashed) = take(shared_key("crashed")).and_then(|text| SavedState::of_text(&text)) {
+            return self.open_saved(crashed);
         }
         if !is_reload && self.open_link(&address) {
             return;
@@ -210,7 +261,10 @@ impl Workbench {
                 notice = tr!(lang, reload_from_link).to_owned();
             }
         } else {
-            if !drawing && open_drawing().is_some_and(|open| self.drawing.load(open.id)) {
+            self.set_other_lenses_aside(&mut saved, record.drawing);
+            let has_own_document = saved.shown_lens.is_some();
+            if !drawing && !has_own_document && open_drawing().is_some_and(|open| self.open_drawing(open.id))
+            {
                 (saved.cluster, saved.minor) = (None, None);
                 saved
                     .lenses
@@ -221,7 +275,10 @@ impl Workbench {
                 .restored_view
                 .replace(record.view.filter(|_| has_cluster || record.drawing));
             self.playback.restored_request.set(record.request);
-            self.restore(saved, drawing);
+            let drawing = open_drawing().filter(|_| drawing && !has_own_document);
+            let adopt: OnOpen =
+                Box::new(move |stores| _ = drawing.inspect(|&drawing| stores.drawing.adopt(drawing)));
+            self.restore(saved, adopt);
             self.reload.restoring.replace(text.filter(|_| has_cluster));
         }
         if !notice.is_empty() {

@@ -2,10 +2,11 @@ use super::browser_history::{leave_preview, use_browser_history};
 use super::canvas::Canvas;
 use super::controls::{control_id, object_of, reference_id, reference_of};
 use super::dock::DeletionDock;
-use super::edit::{EditButtons, EditStatus, Invitation, Popup, Popups, form, use_editor};
+use super::edit::{EditButtons, Invitation, Popup, Popups, form, use_editor};
 use super::keys::use_deletion_keys;
 use super::panel::{ClusterSummary, DeletionPanel, Notices, Outcome, Page};
 use super::presenter::{Content, Inputs, Presenter};
+use super::save_status::SaveStatus;
 use crate::cluster::ObjectId;
 use crate::components::FramingNote;
 use crate::hooks::use_main_tag;
@@ -54,24 +55,28 @@ pub fn DeletionLens(&LensProps { hidden }: &LensProps) -> Html {
         .filter(|_| !shell.presenting || shell.revealed)
         .cloned();
     let frame = playback.frame.clone();
-    let picture = cluster.source.clone().map(|source| {
-        let inputs = Inputs {
-            source,
-            generation: cluster.generation,
-            is_scenario: forecast.played().is_some(),
-            is_drawing: drawing.current.is_some(),
-            positions,
-            framing: shell.framing(forecast.played_file()),
-            targets: forecast.targets.clone(),
-            selected,
-            outcomes: outcomes.clone(),
-            frame: frame.clone(),
-            request_count: playback.request_count,
-            viewport: *viewport,
-            lang,
-        };
-        presenter.borrow_mut().update(&stores, &inputs)
-    });
+    let picture = cluster
+        .source
+        .clone()
+        .filter(|_| stores.workspace.is_loaded())
+        .map(|source| {
+            let inputs = Inputs {
+                source,
+                generation: cluster.generation,
+                is_scenario: forecast.played().is_some(),
+                is_drawing: drawing.current.is_some(),
+                positions,
+                framing: shell.framing(forecast.played_file()),
+                targets: forecast.targets.clone(),
+                selected,
+                outcomes: outcomes.clone(),
+                frame: frame.clone(),
+                request_count: playback.request_count,
+                viewport: *viewport,
+                lang,
+            };
+            presenter.borrow_mut().update(&stores, &inputs)
+        });
     let picture = picture.unwrap_or_default();
     let editor = use_editor(root.clone(), cluster.generation, selected, picture.clip.is_some());
     use_deletion_keys(hidden, editor.clone(), on_open.clone());
@@ -172,7 +177,7 @@ pub fn DeletionLens(&LensProps { hidden }: &LensProps) -> Html {
                 if picture.is_arranged {
                     <button type="button" class="ghost" title={tr!(lang, editor_tidy_about)} onclick={editor.callback(|editor, _: MouseEvent| editor.tidy())}>{tr!(lang, editor_tidy)}</button>
                 }
-                <EditStatus editor={editor.clone()} />
+                <SaveStatus />
                 <Outcome on_open={&on_open} />
             </div>
             <Notices />

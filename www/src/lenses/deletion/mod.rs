@@ -13,7 +13,9 @@ pub mod model;
 mod palette;
 mod panel;
 mod presenter;
+mod save_status;
 pub mod state;
 
 pub use lens::DeletionLens;
 pub use panel::DrainForecast;
+pub use save_status::SaveStatus;

@@ -2,17 +2,18 @@ use super::acting::acting_groups;
 use super::charts::{TimeAxis, chart_data};
 use super::menus::{control_menu, immediate_action};
 use super::prompt::use_prompt;
-use super::replica_sets::{cluster_sets, object_tab};
+use super::replica_sets::object_tab;
 use super::settings::settings;
-use super::state::{Comparison, MAX_STEPS, Motion};
+use super::state::{ComparedScenario, Comparison, MAX_STEPS, Motion, creates_workload};
 use super::steps::{operation_rows, step_rows};
 use super::store::{ExpectationsState, use_expectations};
 use super::sync_log::sync_log;
-use crate::components::{UndoButtons, use_source_name};
+use crate::components::{ActionNotes, EmptyLens, MissingInput, UndoButtons};
 use crate::hooks::use_main_tag;
-use crate::lenses::{Dock, LensProps};
-use crate::state::{Lens, LensSource};
-use crate::store::{use_cluster, use_panel, use_stores};
+use crate::lenses::deletion::SaveStatus;
+use crate::lenses::{Dock, LensProps, describe_other_kinds, describe_skipped_action, use_timeline};
+use crate::state::{Lens, Start};
+use crate::store::{OpenDocument, use_open_document, use_panel, use_stores};
 use crate::ui::chart::Charts;
 use crate::ui::{
     Activation, PanelTab, SidePanel, Stage, StepCommand, StepList, StepTarget, Terms, Timeline, use_lang,
@@ -26,16 +27,88 @@ use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 use yew::prelude::*;
 
+/// The kinds that the lens simulates for an observed cluster.
+const OBSERVED_KINDS: [&str; 2] = ["ReplicaSet", "Pod"];
+
 #[component]
 pub fn ExpectationsLens(&LensProps { hidden }: &LensProps) -> Html {
-    let (lang, main, state, playhead) = (use_lang(), use_main_tag(), use_expectations(), use_playhead());
+    let (lang, open) = (use_lang(), use_open_document(hidden));
+    let inputs = open.as_ref().map(|OpenDocument { document, .. }| {
+        let setup = &document.scenario;
+        (
+            Rc::as_ptr(&setup.start),
+            setup.minor,
+            setup.settings.clone(),
+            creates_workload(document),
+            lang,
+        )
+    });
+    // The memo holds the start, so no other one can get its address.
+    let source = use_memo(inputs, |_| {
+        open.clone()
+            .map(|open| (ComparedScenario::new(&open, lang).map(Rc::new), open))
+    });
+    match (&*source, open) {
+        (Some((Ok(source), _)), Some(open)) => html! { <Runs {hidden} source={source.clone()} {open} /> },
+        (source, _) => {
+            html! { <NoRuns {hidden} text={source.as_ref().and_then(|source| source.0.clone().err())} /> }
+        }
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct NoRunsProps {
+    hidden: bool,
+    /// What the cluster lacks. `None` while it is loaded.
+    text: Option<String>,
+}
+
+#[component]
+fn NoRuns(&NoRunsProps { hidden, ref text }: &NoRunsProps) -> Html {
+    let main = use_main_tag();
+    let timeline = text.as_ref().map(|_| Timeline {
+        complete: true,
+        ..Timeline::default()
+    });
+    use_timeline(Lens::Expectations, timeline, Callback::noop());
+    html! {
+        <@{main} data-main="" class="workspace expectations-lens" {hidden}>
+            if let Some(text) = text.clone() {
+                <div class="toolbar"><UndoButtons {hidden} /></div>
+                <div class="stage-area"><EmptyLens lens={Lens::Expectations} {text} /></div>
+            }
+        </@>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct RunsProps {
+    hidden: bool,
+    source: Rc<ComparedScenario>,
+    open: OpenDocument,
+}
+
+#[component]
+fn Runs(
+    &RunsProps {
+        hidden,
+        ref source,
+        ref open,
+    }: &RunsProps,
+) -> Html {
+    let (lang, main, state, playhead) = (
+        use_lang(),
+        use_main_tag(),
+        use_expectations(hidden, source, open),
+        use_playhead(),
+    );
     let (viewport, menu) = (
         use_state_eq(|| None::<Viewport>),
         use_state_eq(|| None::<Activation>),
     );
-    let (stores, source) = (use_stores(), use_cluster().source.clone());
+    let stores = use_stores();
     let on_command = Callback::from(move |command| stores.lenses.timeline.command(command));
-    let sets = use_memo(source, |source| cluster_sets(source.as_deref()));
+
     let prompt = use_prompt(&state);
 
     let (panel, on_panel) = use_panel(hidden);
@@ -64,7 +137,18 @@ pub fn ExpectationsLens(&LensProps { hidden }: &LensProps) -> Html {
     let comparison = state.comparison.borrow();
     let (session, time) = (&comparison.session, comparison.time());
     let (position, length, complete) = (session.position(), session.length(), comparison.is_complete());
-    use_source_name(Lens::Expectations, source_name(&comparison, lang));
+    let skipped = session
+        .first_error()
+        .map(|(_, error)| describe_skipped_action(error, lang));
+    let problem = source
+        .part
+        .as_ref()
+        .and_then(|_| describe_other_kinds(&open.document, &OBSERVED_KINDS, lang))
+        .or(skipped);
+    let name = match &*comparison.source.start {
+        Start::File(file) => file.name.to_string(),
+        _ => comparison.options().replica_set.clone(),
+    };
     let clip = use_clip(&comparison.motion, *viewport, lang);
     let (run, caption) = caption_text(&comparison, lang);
     let acting = acting_groups(&comparison, run);
@@ -101,7 +185,7 @@ pub fn ExpectationsLens(&LensProps { hidden }: &LensProps) -> Html {
             let on_seek = on_command.reform(|target: StepTarget| StepCommand::Seek(target.position as usize));
             html! { <StepList steps={listed.0.clone()} operations={listed.1.clone()} shown={StepTarget::at(position as u64)} {on_seek} /> }
         }
-        (Some(PanelTab::Object), _) => object_tab(&state, &sets, lang),
+        (Some(PanelTab::Object), _) => object_tab(&state, open, lang),
         (Some(PanelTab::Settings), _) => settings(&state, lang),
         (_, Some((data, axis))) => {
             let (hovered, sought) = (axis.clone(), axis.clone());
@@ -119,13 +203,15 @@ pub fn ExpectationsLens(&LensProps { hidden }: &LensProps) -> Html {
         _ => Html::default(),
     };
     html! {
-        <@{main} data-main="" class="workspace expectations-lens" {hidden} lang={lang.tag()} data-scenario={comparison.file.name.clone()}>
+        <@{main} data-main="" class="workspace expectations-lens" {hidden} lang={lang.tag()} data-scenario={name}>
             <div class="toolbar">
-                <UndoButtons
-                    {hidden} can_start_over={comparison.action_count() > 0} on_command={state.callback(ExpectationsState::run)}
-                    undo={state.history.next_undo().cloned()} redo={state.history.next_redo().cloned()}
-                />
+                <UndoButtons {hidden} />
+                <SaveStatus />
                 <p class="outcome spoiler">{complete.then(|| outcome_text(&comparison, lang))}</p>
+            </div>
+            <div class="notices">
+                <ActionNotes {problem} />
+                <MissingInput source={open.cluster.source.clone()} />
             </div>
             <Stage
                 clip={clip.clone()} label={tr!(lang, expectations_picture)} {position} {time} {acting} {selected} playhead={playhead.clone()}
@@ -175,22 +261,17 @@ fn use_clip(motion: &Rc<Motion>, viewport: Option<Viewport>, lang: Lang) -> Opti
     Some(shown.insert((motion.clone(), picture, clip.into())).2.clone())
 }
 
-fn source_name(comparison: &Comparison, lang: Lang) -> Option<String> {
-    match &comparison.source {
-        LensSource::Preset(slug) => Some(tr!(lang, expectations_preset_title, slug = slug)),
-        LensSource::Scenario(file) => Some(file.name.to_string()),
-        LensSource::Cluster => None,
-    }
-}
-
 /// The index of a run and the caption about it. The start introduces the source, and the end concludes.
 fn caption_text(comparison: &Comparison, lang: Lang) -> (usize, String) {
     let (position, scenes) = comparison.motion.end();
-    match &comparison.source {
-        LensSource::Preset(slug) if *position == 0 => {
-            (0, tr!(lang, expectations_preset_summary, slug = slug))
-        }
-        LensSource::Cluster if comparison.is_new => (0, tr!(lang, expectations_cluster_summary).into()),
+    match comparison
+        .source
+        .start
+        .preset()
+        .filter(|preset| preset.lens() == Lens::Expectations)
+    {
+        Some(preset) if *position == 0 => (0, tr!(lang, expectations_preset_summary, slug = preset.slug())),
+        _ if comparison.is_new => (0, tr!(lang, expectations_cluster_summary).into()),
         _ if comparison.is_complete() && *position == comparison.session.length() => {
             (0, conclusion(&comparison.session, lang))
         }

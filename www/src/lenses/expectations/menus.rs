@@ -1,7 +1,7 @@
 //! What the controls in the picture do. [`ExpectationsPicture`](kubeloupe_engine::figure::ExpectationsPicture) lists
 //! their ids.
 
-use super::state::{Comparison, MAX_REPLICAS, MenuAction, WatchedKind};
+use super::state::{Comparison, MenuAction, WatchedKind};
 use super::store::ExpectationsState;
 use crate::store::Store;
 use crate::ui::{Activation, Menu, MenuItem, command_line};
@@ -35,15 +35,7 @@ pub fn immediate_action(comparison: &Comparison, control: &str) -> Option<Option
         _ => return None,
     };
     let set = scene.replica_sets.get(index)?;
-    let count = comparison
-        .requested_replicas(&set.name)
-        .unwrap_or(set.counts.desired as i32)
-        .saturating_add(change);
-    Some(
-        (0..=MAX_REPLICAS)
-            .contains(&count)
-            .then(|| MenuAction::Scale(set.name.clone(), count)),
-    )
+    Some(comparison.scale(&set.name, |count| count.saturating_add(change)))
 }
 
 pub fn control_menu(
@@ -131,7 +123,7 @@ impl Items<'_> {
         let (lang, set) = (self.lang, self.scene.replica_sets.get(index)?);
         for count in REPLICAS {
             let label = tr!(lang, expectations_scale, name = set.name, count = count);
-            self.action(MenuAction::Scale(set.name.clone(), count), &label, "");
+            self.action(self.comparison.scale(&set.name, |_| count)?, &label, "");
         }
         if index == 0 && set.counts.stored > 0 {
             self.action(

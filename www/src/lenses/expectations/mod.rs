@@ -13,4 +13,9 @@ mod store;
 mod sync_log;
 
 pub use lens::ExpectationsLens;
-pub use state::first_replica_set;
+#[cfg(test)]
+pub use state::{
+    MenuAction,
+    tests::{Compared, act},
+};
+pub use state::{earlier_editor, earlier_start};

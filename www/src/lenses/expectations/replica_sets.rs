@@ -1,48 +1,17 @@
-//! The ReplicaSets of the open cluster or scenario file, among which the Object tab chooses.
+//! The Object tab: the shown ReplicaSets, and the others that can be shown.
 
-use super::state::{Comparison, replica_sets};
+use super::state::replica_sets;
 use super::store::ExpectationsState;
-use crate::cluster::Source;
-use crate::state::LensSource;
-use crate::store::Store;
+use crate::store::{OpenDocument, Store};
 use crate::ui::Select;
 use kubeloupe_formats::text::Lang;
-use std::collections::BTreeSet;
 use yew::prelude::*;
 
-/// The ReplicaSets of one source.
-#[derive(Clone)]
-pub struct SetList {
-    pub source: LensSource,
-    pub name: String,
-    /// The `namespace/name` of each.
-    pub keys: BTreeSet<String>,
-}
-
-pub fn cluster_sets(source: Option<&Source>) -> SetList {
-    SetList {
-        source: LensSource::Cluster,
-        name: source.map(|source| source.name.to_string()).unwrap_or_default(),
-        keys: source
-            .into_iter()
-            .flat_map(replica_sets)
-            .map(|(key, _)| key)
-            .collect(),
-    }
-}
-
-/// The ReplicaSets that the played scenario file has or creates.
-fn file_sets(comparison: &Comparison) -> Option<SetList> {
-    matches!(comparison.source, LensSource::Scenario(_)).then(|| SetList {
-        source: comparison.source.clone(),
-        name: comparison.file.name.to_string(),
-        keys: comparison.session.primary().recorder.replica_sets.clone(),
-    })
-}
-
-/// The shown ReplicaSets at the position, and the others that can be shown.
-pub fn object_tab(state: &Store<ExpectationsState>, cluster: &SetList, lang: Lang) -> Html {
-    let comparison = &*state.comparison.borrow();
+pub fn object_tab(state: &Store<ExpectationsState>, open: &OpenDocument, lang: Lang) -> Html {
+    let (comparison, source) = (&*state.comparison.borrow(), open.cluster.source.as_deref());
+    let recorder = &comparison.session.primary().recorder;
+    let mut keys = recorder.replica_sets.clone();
+    keys.extend(source.into_iter().flat_map(replica_sets).map(|(key, _)| key));
     html! {
         <div class="ex-settings">
             for set in &comparison.scenes()[0].replica_sets {
@@ -55,29 +24,15 @@ pub fn object_tab(state: &Store<ExpectationsState>, cluster: &SetList, lang: Lan
                     </dl>
                 </section>
             }
-            {file_sets(comparison).map(|list| set_choice(state, &list, lang))}
-            {set_choice(state, cluster, lang)}
+            if let Some(source) = source.filter(|_| !keys.is_empty()) {
+                <label class="ex-choice">
+                    <b>{tr!(lang, expectations_sets_in, name = source.name)}</b>
+                    <Select value={recorder.focus.clone()} on_change={state.callback(ExpectationsState::choose)}>
+                        <option value="" disabled=true>{tr!(lang, expectations_choose_set)}</option>
+                        {for keys.iter().map(|key| html! { <option value={key.clone()}>{key}</option> })}
+                    </Select>
+                </label>
+            }
         </div>
-    }
-}
-
-fn set_choice(state: &Store<ExpectationsState>, list: &SetList, lang: Lang) -> Html {
-    let (comparison, source) = (state.comparison.borrow(), list.source.clone());
-    let focus = &comparison.session.primary().recorder.focus;
-    let value = if source == comparison.source {
-        focus.clone()
-    } else {
-        String::new()
-    };
-    html! {
-        if !list.keys.is_empty() {
-            <label class="ex-choice">
-                <b>{tr!(lang, expectations_sets_in, name = list.name)}</b>
-                <Select {value} on_change={state.callback(ExpectationsState::open).reform(move |key| (source.clone(), key))}>
-                    <option value="" disabled=true>{tr!(lang, expectations_choose_set)}</option>
-                    {for list.keys.iter().map(|key| html! { <option value={key.clone()}>{key}</option> })}
-                </Select>
-            </label>
-        }
     }
 }

@@ -1,7 +1,8 @@
 //! The Settings tab: options, and the scenario's upcoming actions.
 
-use super::state::{Comparison, MenuAction, Options};
+use super::state::{Comparison, MenuAction};
 use super::store::ExpectationsState;
+use crate::state::ExpectationsOptions;
 use crate::store::Store;
 use crate::text::describe_action;
 use crate::ui::{Icon, Shape};
@@ -18,7 +19,7 @@ const MAX_UPCOMING: usize = 20;
 pub fn settings(state: &Store<ExpectationsState>, lang: Lang) -> Html {
     let comparison = &*state.comparison.borrow();
     let (options, config) = (comparison.options(), &comparison.scenario().config);
-    let configure = |set: fn(&mut Options, bool)| {
+    let configure = |set: fn(&mut ExpectationsOptions, bool)| {
         let options = options.clone();
         state.callback(ExpectationsState::configure).reform(move |on| {
             let mut options = options.clone();
@@ -47,14 +48,14 @@ fn checkbox(label: &'static str, help: &'static str, checked: bool, on_change: C
 }
 
 fn upcoming(comparison: &Comparison, perform: &Callback<MenuAction>, lang: Lang) -> Html {
-    let actions = comparison
-        .scenario()
-        .actions
-        .iter()
-        .enumerate()
-        .skip(comparison.session.actions_done());
+    let actions = Vec::from_iter(
+        comparison
+            .listed_actions()
+            .enumerate()
+            .skip(comparison.listed_done()),
+    );
     let count = actions.len();
-    let rows = actions.take(MAX_UPCOMING).map(|(index, timed)| {
+    let rows = actions.into_iter().take(MAX_UPCOMING).map(|(index, (_, timed))| {
         let label = action_label(comparison.session.primary().world(), &timed.action, lang);
         let cancel = tr!(lang, expectations_cancel, action = label);
         html! {

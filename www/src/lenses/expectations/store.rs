@@ -1,12 +1,12 @@
-//! The lens's state, which connects the comparison to the shell and simulates it in the background.
+//! The lens's state, which connects the comparison to the document and simulates it in the background.
 
-use super::state::{Comparison, MenuAction, Options, Target, first_replica_set, scenario_file};
-use crate::components::HistoryCommand;
-use crate::lenses::use_lens_state;
-use crate::state::{Lens, LensSource, LensState};
-use crate::store::{Store, Stores, use_cluster, use_store, use_stores};
+use super::state::{ComparedScenario, Comparison, MenuAction};
+use crate::lenses::automatic_actions;
+use crate::state::{ExpectationsOptions, Lens, scenario_text};
+use crate::store::{OpenDocument, Store, Stores, use_store, use_stores};
 use crate::ui::{Move, use_job};
-use kubeloupe_engine::document::{ChangeName, Document, UndoHistory};
+use kubeloupe_core::sim::HistoryError;
+use kubeloupe_engine::document::RunMoment;
 use kubeloupe_engine::workloads::key_positions;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -19,57 +19,55 @@ pub struct ExpectationsState {
     /// Increases whenever there are new steps to simulate.
     pub revision: u64,
     pub all_steps: bool,
-    pub history: UndoHistory<Document<Options>>,
     stores: Stores,
 }
 
 #[hook]
-pub fn use_expectations() -> Store<ExpectationsState> {
-    let (stores, cluster) = (use_stores(), use_cluster());
+pub fn use_expectations(
+    hidden: bool,
+    source: &Rc<ComparedScenario>,
+    open: &OpenDocument,
+) -> Store<ExpectationsState> {
+    let stores = use_stores();
     let state = use_store(|| {
-        let first = load(&stores, first_preset(), Document::default(), Target::Position(0));
+        let first = Comparison::new(source.clone(), &[], RunMoment::START);
         ExpectationsState {
-            comparison: Rc::new(first.expect("presets are valid").into()),
+            comparison: Rc::new(first.expect("only an action can fail").into()),
             revision: 0,
             all_steps: false,
-            history: UndoHistory::default(),
-            stores,
+            stores: stores.clone(),
         }
     });
     let store = state.clone();
-    use_effect_with((cluster.minor, cluster.source.clone()), move |_| {
-        store.update(ExpectationsState::follow_cluster)
-    });
-    let (saved, exported, store) = (state.comparison.clone(), state.comparison.clone(), state.clone());
-    use_lens_state(
-        Lens::Expectations,
-        move || saved.borrow().state(),
-        move || exported.borrow().export(),
-        move |saved: LensState<Document<Options>>, _| {
-            // The shell asks for the open cluster without choosing a ReplicaSet.
-            if saved.source == LensSource::Cluster && saved.options.scenario.replica_set.is_empty() {
-                let key = store
-                    .stores
-                    .cluster
-                    .source()
-                    .and_then(|source| first_replica_set(&source));
-                store.update(|state| state.open((LensSource::Cluster, key.unwrap_or_default())));
-                return Ok(());
+    use_effect_with(
+        (source.clone(), open.clone(), hidden),
+        move |(source, open, hidden)| {
+            if !hidden {
+                store.update(|state| state.follow(source, open));
             }
-            let history = saved.options.history(|action| action.step.unwrap_or(0) as u64);
-            let next = store.load_saved(saved)?;
-            store.update(|state| {
-                state.show(Ok(next));
-                state.history = history;
-            });
-            Ok(())
         },
     );
+    let (comparison, OpenDocument { cluster, document }) = (state.comparison.clone(), open.clone());
+    let export = move || {
+        let comparison = comparison.borrow();
+        scenario_text(
+            &document,
+            cluster.scenario.as_deref(),
+            comparison.scenario().until,
+            comparison.source.part.clone(),
+        )
+    };
+    stores
+        .lenses
+        .register_scenario(Lens::Expectations, Rc::new(export));
+
     let store = state.clone();
-    use_job(state.revision, async move |_, mut job| {
+    use_job((state.revision, hidden), async move |(_, hidden), mut job| {
+        if hidden {
+            return None;
+        }
         loop {
-            let done = store.comparison.borrow_mut().advance();
-            let done = done.map_err(|_| store.report_failure()).ok()?;
+            let done = store.navigate(Comparison::advance)?;
             if done || job.checkpoint().await? {
                 store.update(|_| ());
             }
@@ -82,154 +80,77 @@ pub fn use_expectations() -> Store<ExpectationsState> {
 }
 
 impl ExpectationsState {
-    /// Opens a source without the user's actions, showing the ReplicaSet with this key.
-    pub fn open(&mut self, (source, replica_set): (LensSource, String)) {
-        self.restart(source, replica_set);
-        self.history = UndoHistory::default();
+    /// Shows the ReplicaSet with this key.
+    pub fn choose(&mut self, key: String) {
+        self.stores.document.change(|editor| {
+            editor.edit_all_versions(|setup| setup.settings.expectations.replica_set.clone_from(&key))
+        });
     }
 
-    fn restart(&mut self, source: LensSource, replica_set: String) {
-        let single = self.comparison.borrow().options().single;
-        let options = Options {
-            replica_set,
-            single,
-            ..Options::default()
-        };
-        // A ReplicaSet of the open cluster starts once the controller has synced it.
-        let target = match source {
-            LensSource::Cluster => Target::Settled,
-            LensSource::Preset(_) | LensSource::Scenario(_) => Target::Position(0),
-        };
-        self.show(load(&self.stores, source, Document::new(options), target));
-    }
-
-    pub fn run(&mut self, command: HistoryCommand) {
-        let mut state = self.comparison.borrow().state();
-        let restored = match command {
-            HistoryCommand::Undo => self.history.undo(state.options, state.position),
-            HistoryCommand::Redo => self.history.redo(state.options, state.position),
-            HistoryCommand::StartOver => {
-                self.remember(ChangeName::StartOver);
-                return self.restart(state.source, state.options.scenario.replica_set);
-            }
-        };
-        if let Some(restored) = restored {
-            (state.options, state.position) = restored;
-            self.show(self.load_saved(state));
-        }
-    }
-
-    /// Plays the same source with other options.
-    pub fn configure(&mut self, options: Options) {
-        self.remember(ChangeName::Setting(""));
-        self.reconfigure(options);
-    }
-
-    fn reconfigure(&mut self, options: Options) {
-        let (minor, lang) = (self.stores.cluster.state().minor, self.stores.shell.language());
-        let next = self.comparison.borrow().reconfigured(options, minor, lang);
-        self.show(next);
+    /// Plays the document with other options.
+    pub fn configure(&mut self, options: ExpectationsOptions) {
+        self.stores
+            .document
+            .configure("expectations", |settings| settings.expectations = options);
     }
 
     /// Performs an action at the shown step. Clicks and kubectl commands both come here.
     pub fn perform(&mut self, action: MenuAction) {
-        let before = self.comparison.borrow().state();
-        match self
-            .comparison
-            .borrow_mut()
-            .act(action, self.stores.shell.language())
-        {
-            Ok(()) => {
-                self.history
-                    .push(ChangeName::Action, before.options, before.position);
-                self.revision += 1;
-            }
-            Err(error) => self.stores.shell.report(error),
-        }
+        let (document, mut comparison) = (&self.stores.document, self.comparison.borrow_mut());
+        let acted = document.change(|editor| comparison.act(&action, editor));
+        self.or_report(
+            acted.and_then(|()| comparison.follow(&automatic_actions(&document.get()), document.moment())),
+        );
+        self.revision += 1;
     }
 
     pub fn go(&mut self, to: Move) {
-        let mut comparison = self.comparison.borrow_mut();
-        let (position, keys) = (comparison.session.position(), || {
-            key_positions(&comparison.session)
+        self.navigate(|comparison| {
+            let (position, keys) = (comparison.session.position(), || {
+                key_positions(&comparison.session)
+            });
+            let target = match to {
+                Move::To(position) => position,
+                Move::End => usize::MAX,
+                Move::Back if self.all_steps => position.saturating_sub(1),
+                Move::Next if self.all_steps => position + 1,
+                Move::Back => keys().range(..position).next_back().map_or(0, |key| *key),
+                Move::Next => keys().range(position + 1..).next().map_or(usize::MAX, |key| *key),
+            };
+            comparison.seek(target, to == Move::Next)
         });
-        let target = match to {
-            Move::To(position) => position,
-            Move::End => usize::MAX,
-            Move::Back if self.all_steps => position.saturating_sub(1),
-            Move::Next if self.all_steps => position + 1,
-            Move::Back => keys().range(..position).next_back().map_or(0, |key| *key),
-            Move::Next => keys().range(position + 1..).next().map_or(usize::MAX, |key| *key),
+    }
+
+    /// Passes a change of the shown moment on to the document.
+    fn navigate<T>(&self, change: impl FnOnce(&mut Comparison) -> Result<T, HistoryError>) -> Option<T> {
+        let mut comparison = self.comparison.borrow_mut();
+        let (before, result) = (comparison.moment, change(&mut comparison));
+        if comparison.moment != before {
+            self.stores.document.set_moment(comparison.moment);
+        }
+        self.or_report(result)
+    }
+
+    /// Shows the document at its moment, after it was changed elsewhere.
+    fn follow(&mut self, source: &Rc<ComparedScenario>, open: &OpenDocument) {
+        let (actions, moment) = (automatic_actions(&open.document), self.stores.document.moment());
+        let mut comparison = self.comparison.borrow_mut();
+        let result = if comparison.source != *source || comparison.session.actions() != actions {
+            Comparison::new(source.clone(), &actions, moment).map(|next| *comparison = next)
+        } else if comparison.moment != moment {
+            comparison.show_moment(moment)
+        } else {
+            return;
         };
-        if comparison.seek(target, to == Move::Next).is_err() {
-            self.report_failure();
-        }
+        self.or_report(result);
+        self.revision += 1;
+        self.stores.lenses.timeline.set_playing(Lens::Expectations, false);
     }
 
-    fn remember(&mut self, change: ChangeName) {
-        let state = self.comparison.borrow().state();
-        self.history.push(change, state.options, state.position);
+    fn or_report<T>(&self, result: Result<T, HistoryError>) -> Option<T> {
+        let shell = &self.stores.shell;
+        result
+            .inspect_err(|_| shell.report(tr!(shell.language(), expectations_failed)))
+            .ok()
     }
-
-    fn load_saved(&self, saved: LensState<Document<Options>>) -> Result<Comparison, String> {
-        let target = Target::Position(saved.position.try_into().unwrap_or(usize::MAX));
-        load(&self.stores, saved.source, saved.options, target)
-    }
-
-    fn show(&mut self, next: Result<Comparison, String>) {
-        match next {
-            Ok(next) => {
-                self.comparison.replace(next);
-                self.revision += 1;
-                self.stores.lenses.timeline.set_playing(Lens::Expectations, false);
-            }
-            Err(error) => self.stores.shell.report(error),
-        }
-    }
-
-    fn report_failure(&self) {
-        self.stores
-            .shell
-            .report(tr!(self.stores.shell.language(), expectations_failed));
-    }
-
-    /// Follows a change of the open cluster or the simulated version.
-    fn follow_cluster(&mut self) {
-        let (cluster, file) = (self.stores.cluster.state(), self.comparison.borrow().file.clone());
-        let LensState { source, options, .. } = self.comparison.borrow().state();
-        let (options, lang) = (options.scenario, self.stores.shell.language());
-        match scenario_file(&source, cluster.source.as_deref(), &options.replica_set, lang) {
-            Err(_) => self.open((first_preset(), String::new())),
-            Ok(new) if new.text != file.text => self.open((source, options.replica_set)),
-            Ok(_) if file.minor != Some(cluster.minor) => {
-                self.history.retain(|_, document| {
-                    document.forget_steps();
-                    true
-                });
-                self.reconfigure(options);
-            }
-            Ok(_) => {}
-        }
-    }
-}
-
-fn first_preset() -> LensSource {
-    LensSource::Preset("behind".to_owned())
-}
-
-fn load(
-    stores: &Stores,
-    source: LensSource,
-    document: Document<Options>,
-    target: Target,
-) -> Result<Comparison, String> {
-    let (cluster, lang) = (stores.cluster.state(), stores.shell.language());
-    let mut file = scenario_file(
-        &source,
-        cluster.source.as_deref(),
-        &document.scenario.replica_set,
-        lang,
-    )?;
-    file.minor = Some(cluster.minor);
-    Comparison::new(source, file, document, target, lang)
 }

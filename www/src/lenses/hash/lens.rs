@@ -7,9 +7,9 @@ use super::state::{Busy, CompareWith, HashOptions, HashState, LoadRequest, Panel
 use super::toolbar::Toolbar;
 use crate::components::{InputNotes, use_source_name};
 use crate::hooks::{use_lens_keys, use_main_tag};
-use crate::lenses::{LensProps, use_lens_state, use_timeline};
-use crate::state::{Inputs, Lens, LensSource, LensState};
-use crate::store::{Store, Stores, use_cluster, use_store, use_stores};
+use crate::lenses::{LensProps, use_timeline};
+use crate::state::{Inputs, Lens, LensSource, LensState, Start, without_defaults};
+use crate::store::{Store, Stores, use_cluster, use_hash_request, use_open_document, use_store, use_stores};
 use crate::ui::{Move, Progress, Timeline, use_lang};
 use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
 use kubeloupe_core::object::Time;
@@ -29,6 +29,7 @@ pub fn HashLens(&LensProps { hidden }: &LensProps) -> Html {
     });
     use_opened_files(hidden, &state);
     use_links(&state, cluster_minor);
+    use_cluster_workloads(hidden, &state);
     use_jobs(&state);
     use_panels_as_steps(&state);
     use_source_name(Lens::Hash, state.source_name(lang));
@@ -87,8 +88,23 @@ fn use_opened_files(hidden: bool, state: &Store<HashState>) {
 #[hook]
 fn use_links(state: &Store<HashState>, cluster_minor: u32) {
     let (lang, saved, exported, store) = (use_lang(), state.clone(), state.clone(), state.clone());
-    let stores = use_stores();
-    let open = move |link: LensState<HashOptions>, _| {
+    let (stores, lenses, shell) = (
+        use_stores(),
+        use_stores().lenses.clone(),
+        use_stores().shell.clone(),
+    );
+    let open = move |LensState {
+                         source,
+                         position,
+                         options,
+                     }: LensState| {
+        let options = serde_json::from_value::<Option<HashOptions>>(options)
+            .map_err(|_| tr!(lang, share_invalid_options))?;
+        let link = LensState {
+            source,
+            position,
+            options: options.unwrap_or_default(),
+        };
         if let Some(name) = link.options.invalid() {
             return Err(tr!(lang, share_invalid_option, name = name));
         }
@@ -107,26 +123,75 @@ fn use_links(state: &Store<HashState>, cluster_minor: u32) {
         store.update(|state| state.set_load(Some(Rc::new(load))));
         Ok(())
     };
-    use_lens_state(
-        Lens::Hash,
-        move || saved.saved(cluster_minor),
-        move || exported.scenario(cluster_minor),
-        open,
-    );
+    lenses.register_scenario(Lens::Hash, Rc::new(move || exported.scenario(cluster_minor)));
+    lenses.register_hash_state(Rc::new(move || {
+        let LensState {
+            source,
+            position,
+            options,
+        } = saved.saved(cluster_minor);
+        LensState {
+            source,
+            position,
+            options: without_defaults(&options),
+        }
+    }));
+    let request = use_hash_request();
+    use_effect_with(request, move |request| {
+        if let Some(Err::<(), String>(cause)) = request.as_ref().map(|request| open(request.state.clone())) {
+            shell.report(tr!(lang, share_rejected, cause = cause));
+        }
+    });
 }
 
-/// The cluster keeps no templates, so they are read again from its scenario or its files.
+/// Shows the workloads of a cluster that the user has written, unless the lens has other templates of theirs.
+#[hook]
+fn use_cluster_workloads(hidden: bool, state: &Store<HashState>) {
+    let (stores, store, is_requested) = (use_stores(), state.clone(), use_hash_request().is_some());
+    let inputs = use_open_document(hidden).map(|open| {
+        (
+            open.cluster.scenario.as_ref().map(std::sync::Arc::as_ptr),
+            open.document.actions.clone(),
+        )
+    });
+    use_effect_with(inputs, move |inputs| {
+        let document = stores.document.get();
+        let is_own = matches!(*document.scenario.start, Start::Authored(..))
+            && (stores.cluster.sample().is_none() || !document.actions.is_empty());
+        let is_unused = store.is_from_cluster || !is_requested && store.has_only_samples();
+        if inputs.is_some()
+            && is_own
+            && is_unused
+            && store.workloads.iter().all(|workload| !workload.is_edited)
+            && let Some(load) = authored_request(&stores)
+        {
+            store.update(|state| state.set_load(Some(Rc::new(load))));
+        }
+    });
+}
+
+fn authored_request(stores: &Stores) -> Option<LoadRequest> {
+    let (cluster, document) = (stores.cluster.state(), stores.document.get());
+    LoadRequest::of_authored(
+        cluster.scenario.as_ref()?,
+        &document,
+        &cluster.source.as_ref()?.name,
+    )
+}
+
+/// An observed cluster keeps no templates, so they are read again from its files.
 async fn cluster_request(stores: &Stores, lang: Lang) -> Result<LoadRequest, String> {
-    if let Some(file) = stores.cluster.scenario_file() {
+    let (cluster, setup) = (&stores.cluster, stores.document.get().scenario.clone());
+    if let Some(load) = authored_request(stores) {
+        return Ok(load);
+    } else if let Some(file) = setup.file() {
         return LoadRequest::from_source(LensSource::Scenario(file), lang);
     }
-    let cluster = &stores.cluster;
     let inputs = cluster.read_again().await.filter(|_| cluster.has_templates());
     let mut load = LoadRequest::files(inputs.ok_or(tr!(lang, hash_no_cluster_templates))?);
-    load.cluster = cluster.source();
-    load.source = cluster
-        .unedited_sample()
-        .map(|sample| LensSource::Preset(sample.slug.to_owned()));
+    (load.cluster, load.is_from_cluster) = (cluster.source(), true);
+    let sample = cluster.sample().filter(|_| !cluster.is_edited(&setup));
+    load.source = sample.map(|sample| LensSource::Preset(sample.slug.to_owned()));
     Ok(load)
 }
 

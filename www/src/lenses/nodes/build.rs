@@ -2,7 +2,8 @@
 
 use super::StateProps;
 use super::count_form::Count;
-use super::state::{MAX_NODES, MAX_PODS_PER_NODE, NodesState, Plan, PlannedNode, zone_name};
+use super::state::NodesState;
+use crate::state::{MAX_NODES, MAX_PODS_PER_NODE, Plan, PlannedNode, zone_name};
 use crate::store::{Store, Stores, use_stores};
 use crate::ui::{Icon, MenuButton, MenuItem, Shape, use_lang};
 use kubeloupe_engine::document::ChangeName;

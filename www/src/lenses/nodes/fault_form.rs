@@ -1,5 +1,6 @@
-use super::state::{FaultKind, FaultPlan, FaultTarget, MAX_SECONDS};
+use super::state::{FaultKind, FaultPlan, FaultTarget};
 use super::{StateProps, text};
+use crate::state::MAX_SECONDS;
 use crate::ui::{Select, use_lang};
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_engine::text::format_time;

@@ -2,7 +2,7 @@ use super::build::use_builder;
 use super::count_form::Count;
 use super::state::{FaultKind, FaultTarget};
 use super::{StateProps, text};
-use crate::state::LensSource;
+
 use crate::ui::{Menu, MenuItem, command_line, use_lang};
 use kubeloupe_engine::figure::ZoneControl;
 use kubeloupe_engine::nodes::{NodeHistory, NodeStateFlags};
@@ -98,7 +98,7 @@ fn fail_some_item(lang: Lang, props: &Props, zone: usize, size: u32) -> Html {
 fn drain_items(lang: Lang, props: &Props, history: &NodeHistory, node: usize) -> Html {
     let state = &props.nodes.state;
     let drain_label = match history.is_draining(node, state.cursor()) {
-        _ if state.source == LensSource::Cluster => tr!(lang, drain_forecast),
+        _ if state.observed().is_some() => tr!(lang, drain_forecast),
         true => tr!(lang, nodes_menu_stop_drain),
         false => tr!(lang, nodes_menu_drain),
     };

@@ -16,10 +16,12 @@ mod text;
 mod toolbar;
 
 pub use lens::NodesLens;
-pub use state::{Preset, has_nodes};
+pub use state::{earlier_editor, earlier_start};
 
 /// The properties of the components that read the whole state.
 #[derive(yew::Properties, Clone, PartialEq)]
 pub struct StateProps {
     state: crate::store::Store<state::NodesState>,
 }
+#[cfg(test)]
+pub use state::{NodesState, scenario_file, tests::loaded};

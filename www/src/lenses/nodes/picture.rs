@@ -5,9 +5,9 @@ use super::fault_menu::FaultMenu;
 use super::prompt::NodesPrompt;
 use super::state::{FaultKind, FaultTarget, NodesState, Report};
 use super::text;
-use crate::components::FramingNote;
+use crate::components::{EmptyLens, FramingNote};
 use crate::lenses::Dock;
-use crate::state::{Lens, LensSource};
+use crate::state::{Lens, Start};
 use crate::store::use_shell;
 use crate::ui::{Activation, Stage, Timeline, use_lang, use_playhead};
 use kubeloupe_core::object::Time;
@@ -45,8 +45,8 @@ pub fn Picture(props: &Props) -> Html {
     let (lang, StateProps { state }) = (use_lang(), &props.nodes);
     let (viewport, previous) = (use_state_eq(|| None::<Viewport>), use_mut_ref(|| None::<Shown>));
     let (time, report) = (state.cursor(), state.report(state.options().side).cloned());
-    let file = match &state.source {
-        LensSource::Scenario(file) => Some(file),
+    let file = match &*state.document().scenario.start {
+        Start::File(file) => Some(file),
         _ => None,
     };
     let has_limiter = !use_shell().framing(file).hides_rate_limiter;
@@ -66,7 +66,7 @@ pub fn Picture(props: &Props) -> Html {
         previous
             .borrow()
             .clone()
-            .filter(|_| state.error.is_none() && state.options().cluster.is_some())
+            .filter(|_| state.error.is_none() && matches!(*state.document().scenario.start, Start::Built(_)))
     });
     let clip = use_memo(shown, |shown| {
         let previous = previous.replace(shown.clone());
@@ -80,11 +80,7 @@ pub fn Picture(props: &Props) -> Html {
     // This lens reads too little of the open cluster to tell what a drain does to it.
     let (store, on_forecast) = (state.clone(), props.on_forecast.clone());
     let on_drain = Callback::from(move |node: usize| {
-        match store
-            .loaded
-            .as_ref()
-            .filter(|_| store.source == LensSource::Cluster)
-        {
+        match store.loaded.as_ref().filter(|_| store.observed().is_some()) {
             Some(loaded) => on_forecast.emit(loaded.roster.nodes[node].name.clone()),
             None => store.update(|state| state.toggle_drain(node)),
         }
@@ -158,9 +154,11 @@ pub fn Picture(props: &Props) -> Html {
             {on_activate}
             {on_dismiss}
         >
-            if clip.is_none() {
-                <p class="nodes-placeholder" role="status">{state.error.as_deref().unwrap_or(tr!(lang, nodes_loading))}</p>
-            }
+            if let Some(text) = state.error.clone() {
+                    <EmptyLens lens={Lens::Nodes} {text} />
+                } else if clip.is_none() {
+                    <p class="nodes-placeholder" role="status">{tr!(lang, nodes_loading)}</p>
+                }
             if let Some((_, control, anchor)) = open {
                 <FaultMenu key={control.id()} nodes={props.nodes.clone()} {control} {anchor} {on_drain} {on_close} on_details={&props.on_details} on_count={on_count.reform(move |count| Some((generation, count, anchor)))} />
             }

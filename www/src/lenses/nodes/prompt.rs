@@ -1,7 +1,7 @@
 use super::StateProps;
 use super::state::RunRequest;
 use crate::components::Prompt;
-use crate::state::LensSource;
+
 use crate::ui::use_lang;
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::World;
@@ -16,7 +16,7 @@ pub struct Props {
     pub on_forecast: Callback<String>,
 }
 
-/// The simulated kubectl. Runs keep no worlds, so a command simulates up to the shown time again.
+/// The simulated kubectl. Runs keep no worlds, so a command continues the run of the previous one up to the shown time.
 #[component]
 pub fn NodesPrompt(props: &Props) -> Html {
     let (lang, StateProps { state }) = (use_lang(), &props.nodes);
@@ -25,7 +25,7 @@ pub fn NodesPrompt(props: &Props) -> Html {
     let world = use_mut_ref(|| {
         request
             .as_ref()
-            .and_then(|request| request.world_at(Time::START, lang))
+            .and_then(|request| request.world_at(Time::START, &mut None))
     });
     let namespace = use_memo((), |()| {
         world
@@ -47,7 +47,7 @@ pub fn NodesPrompt(props: &Props) -> Html {
     let run = {
         let (namespace, store, on_forecast) = (namespace.clone(), state.clone(), props.on_forecast.clone());
         move |command: String| {
-            let current = request.world_at(time, lang)?;
+            let current = request.world_at(time, &mut store.shown_run.borrow_mut())?;
             let mut reply = kubectl::reply(
                 context(&current, &request, &namespace, lang),
                 Environment::default(),
@@ -55,8 +55,7 @@ pub fn NodesPrompt(props: &Props) -> Html {
             );
             let outcome = &mut reply.outcome;
             // This lens has not read the open cluster's budgets.
-            if store.source == LensSource::Cluster
-                && outcome.actions.iter().any(|action| action["drain"].is_object())
+            if store.observed().is_some() && outcome.actions.iter().any(|action| action["drain"].is_object())
             {
                 for action in std::mem::take(&mut outcome.actions) {
                     action["drain"]["node"]

@@ -1,7 +1,8 @@
 use super::build::use_builder;
 use super::fault_form::FaultForm;
-use super::state::{Flag, SIDES, Settings};
+use super::state::SIDES;
 use super::{StateProps, text};
+use crate::state::{Flag, NodeSettings};
 use crate::ui::{Icon, Select, Shape, use_lang};
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_core::sorted::sort_by_key;
@@ -40,12 +41,12 @@ pub fn SettingsForm(props: &StateProps) -> Html {
             </h3>
             {for Flag::ALL.map(|flag| slider(lang, flag, props))}
             <label class="check">
-                <input type="checkbox" checked={settings.breaker} onchange={state.callback(move |state, _| state.set_settings("breaker", Settings { breaker: !settings.breaker, ..settings }))} />
+                <input type="checkbox" checked={settings.breaker} onchange={state.callback(move |state, _| state.set_settings("breaker", NodeSettings { breaker: !settings.breaker, ..settings }))} />
                 <code>{"NodeControllerLeaseCircuitBreaker"}</code>
             </label>
             <p class="note">{tr!(lang, nodes_breaker_about)}</p>
             <label class="check">
-                <input type="checkbox" checked={taints_first} onchange={state.callback(move |state, _| state.set_settings("taint", Settings { taint_during_pass: Some(!taints_first), ..settings }))} />
+                <input type="checkbox" checked={taints_first} onchange={state.callback(move |state, _| state.set_settings("taint", NodeSettings { taint_during_pass: Some(!taints_first), ..settings }))} />
                 {tr!(lang, nodes_taint_during_pass)}
             </label>
             <p class="note">{tr!(lang, nodes_taint_during_pass_about)}</p>
@@ -55,7 +56,7 @@ pub fn SettingsForm(props: &StateProps) -> Html {
             </label>
 
             <h3>{tr!(lang, nodes_cluster)}</h3>
-            if state.script().is_none() {
+            if state.observed().is_some() {
                 <label class="check"><input type="checkbox" checked={replaces} onchange={state.callback(move |state, _| state.set("replaces", |options| options.replaces = Some(!replaces)))} />{tr!(lang, nodes_replaces)}</label>
             }
             if let Some(toleration) = state.plan().map(|plan| plan.toleration_seconds) {
@@ -77,44 +78,47 @@ pub fn SettingsForm(props: &StateProps) -> Html {
     }
 }
 
-/// The actions of a file, and the faults and requests that the user can remove.
+/// The actions of the scenario and of the user, each of which can be removed.
 fn action_list(lang: Lang, StateProps { state }: &StateProps) -> Html {
     let Some(loaded) = &state.loaded else {
         return Html::default();
     };
-    let item = |at: Time, label: String, remove: Option<Callback<MouseEvent>>| {
+    let item = |at: Time, label: String, onclick: Callback<MouseEvent>| {
         let time = format_time(lang, at);
         html! {
             <li>
                 <button type="button" onclick={state.callback(move |state, _| state.jump_to(at))}><b>{&time}</b>{" "}<span>{&label}</span></button>
-                if let Some(onclick) = remove {
-                    <button type="button" class="square" aria-label={tr!(lang, nodes_remove_fault, fault = label, time = time)} {onclick}><Icon shape={Shape::Cross} /></button>
-                }
+                <button type="button" class="square" aria-label={tr!(lang, nodes_remove_fault, fault = label, time = time)} {onclick}><Icon shape={Shape::Cross} /></button>
             </li>
         }
     };
-    let scripted = loaded.scripted.iter().take(MAX_SCRIPTED);
-    let scripted =
-        scripted.map(|action| item(action.time(loaded), text::scripted(lang, loaded, *action), None));
-    let faults = state
-        .faults()
-        .into_iter()
-        .map(|fault| (fault.at, text::fault(lang, &loaded.roster, fault)));
+    let own = state
+        .own_actions()
+        .take(MAX_SCRIPTED)
+        .cloned()
+        .map(|(action, indexes)| {
+            let remove = state.callback(move |state, _| state.skip_actions(indexes.clone()));
+            (action.time(loaded), text::scripted(lang, loaded, action), remove)
+        });
     let actions = state
-        .document
+        .document()
         .actions
         .iter()
-        .map(|action| (action.time(), text::action(lang, loaded, action)));
-    let mut removable = Vec::from_iter(faults.chain(actions).enumerate());
-    sort_by_key(&mut removable, |&(_, (at, _))| at);
-    let removable = removable.into_iter().map(|(index, (at, label))| {
-        item(
-            at,
-            label,
-            Some(state.callback(move |state, _| state.remove_action(index))),
+        .enumerate()
+        .filter(|(_, action)| !action.requests().is_empty());
+    let actions = actions.map(|(index, action)| {
+        (
+            action.time(),
+            text::action(lang, loaded, action),
+            state.callback(move |state, _| state.remove_action(index)),
         )
     });
-    let items: Vec<Html> = scripted.chain(removable).collect();
+    let mut rows = Vec::from_iter(own.chain(actions));
+    sort_by_key(&mut rows, |&(at, ..)| at);
+    let items: Vec<Html> = rows
+        .into_iter()
+        .map(|(at, label, remove)| item(at, label, remove))
+        .collect();
     match items.is_empty() {
         true => html! { <p class="note">{tr!(lang, nodes_no_faults)}</p> },
         false => html! { <ul class="fault-list">{items}</ul> },

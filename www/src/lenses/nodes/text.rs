@@ -1,7 +1,7 @@
 //! Chooses the messages for faults and outcomes.
 
 use super::state::{FaultKind, FaultPlan, FaultTarget, LoadedScenario, NodesState, ScriptedAction};
-use crate::state::LensSource;
+
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::Action;
 use kubeloupe_engine::document::UserAction;
@@ -98,7 +98,7 @@ pub fn caption(lang: Lang, state: &NodesState, report: &NodeReport) -> String {
         .map(|zone| zone.evicted_count)
         .sum();
     let is_end = report.is_complete && state.cursor() >= state.until();
-    match is_end && count > 0 && state.source == LensSource::Cluster {
+    match is_end && count > 0 && state.observed().is_some() {
         true => tr!(
             lang,
             nodes_dump_end,

@@ -1,9 +1,9 @@
 use super::build::BuildMenus;
-use super::state::{NodesState, Preset, SIDES};
+use super::state::{NodesState, SIDES};
 use super::{StateProps, text};
-use crate::components::UndoButtons;
-use crate::state::Lens;
-use crate::store::use_stores;
+use crate::components::{Opening, UndoButtons, use_opener};
+use crate::lenses::deletion::SaveStatus;
+use crate::state::Start;
 use crate::ui::{Segment, Segments, use_lang};
 use kubeloupe_engine::nodes::ZoneSample;
 use kubeloupe_formats::text::Lang;
@@ -13,32 +13,23 @@ use yew::prelude::*;
 pub struct Props {
     pub hidden: bool,
     pub nodes: StateProps,
-    /// Whether the browser has stored the user's own cluster, once that has been changed.
-    pub is_stored: Option<bool>,
 }
 
 #[component]
 pub fn Toolbar(props: &Props) -> Html {
-    let (lang, stores, StateProps { state }) = (use_lang(), use_stores(), &props.nodes);
+    let (lang, open, StateProps { state }) = (use_lang(), use_opener(), &props.nodes);
     let options = state.options();
     html! {
         <div class="toolbar">
-            if options.cluster.is_none() {
-                <button type="button" class="ghost" onclick={move |_| stores.lenses.request(Lens::Nodes, Preset::own_cluster(None), None)}>{tr!(lang, nodes_new_cluster)}</button>
+            if !matches!(*state.document().scenario.start, Start::Built(_)) && state.error.is_none() {
+                <button type="button" class="ghost" onclick={open.reform(|_| Opening::NewCluster)}>{tr!(lang, nodes_new_cluster)}</button>
             }
             <BuildMenus ..props.nodes.clone() />
             if options.compares {
-                <Segments label={tr!(lang, nodes_side_label)} choices={side_labels(lang, state)} chosen={options.side} on_choose={state.callback(|state, side| state.document.scenario.side = side)} />
+                <Segments label={tr!(lang, nodes_side_label)} choices={side_labels(lang, state)} chosen={options.side} on_choose={state.callback(NodesState::show_side)} />
             }
-            <UndoButtons
-                hidden={props.hidden} can_start_over={options.faults.is_some() || !state.document.actions.is_empty()}
-                undo={state.history.next_undo().cloned()} redo={state.history.next_redo().cloned()} on_command={state.callback(NodesState::run)}
-            />
-            if let Some(is_stored) = props.is_stored {
-                <p class={classes!("edit-status", if is_stored { "saved" } else { "unsaved" })}>
-                    <span role="status">{if is_stored { tr!(lang, status_saved) } else { tr!(lang, status_not_saved) }}</span>
-                </p>
-            }
+            <UndoButtons hidden={props.hidden} />
+            <SaveStatus />
             <p class="outcome spoiler">{for (0..=usize::from(options.compares)).map(|side| outcome(lang, state, side))}</p>
         </div>
     }

@@ -102,7 +102,8 @@ pub(super) fn is_scenario_text(name: &str, text: &str) -> bool {
 
 /// Whether a scenario only deletes some of its objects at time 0, all with one policy.
 fn is_planned_deletion(scenario: &Value) -> bool {
-    const FIELDS: [&str; 8] = [
+    const FIELDS: [&str; 9] = [
+        "authored",
         "snapshot",
         "controllers",
         "kubeloupe",
@@ -139,7 +140,8 @@ fn is_planned_deletion(scenario: &Value) -> bool {
         && !objects.is_empty()
         && (scenario["kubernetes"].is_null() || scenario["kubernetes"].as_str().is_some_and(is_minor))
         && actions.iter().all(|action| {
-            known(&["at", "delete"], action)
+            known(&["at", "afterSteps", "delete"], action)
+                && (action["afterSteps"].is_null() || action["afterSteps"] == "all")
                 && known(&DELETION, &action["delete"])
                 && matches!(action["at"].as_str(), None | Some("0s"))
                 && (policy(action).is_null()

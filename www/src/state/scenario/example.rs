@@ -44,14 +44,6 @@ impl ExampleScenario {
     pub fn scenario_file(self, language: Lang) -> ScenarioSource {
         let title = self.title(language);
         let text = Example::find(self.slug).map_or("", |example| example.text);
-        ScenarioSource {
-            name: title.as_str().into(),
-            text: text.replacen(&self.title(Lang::En), &title, 1).into(),
-            files: [].into(),
-            minor: None,
-            reconcilers: true,
-            random_taint_order: true,
-            framing: None,
-        }
+        ScenarioSource::new(&title, &text.replacen(&self.title(Lang::En), &title, 1))
     }
 }

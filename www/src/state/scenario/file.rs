@@ -4,7 +4,9 @@ use kubeloupe_core::versions::COMPARED_MINORS;
 use kubeloupe_engine::figure::Framing;
 use kubeloupe_formats::input::Source as Text;
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::scenario::{Scenario, read_scenario_as, read_scenario_without_reconcilers};
+use kubeloupe_formats::scenario::{
+    Scenario, read_scenario_as, read_scenario_without_reconcilers, with_actions,
+};
 use kubeloupe_formats::text::{Lang, describe_error};
 use kubeloupe_formats::versions::VersionChoice;
 use serde_json::{Map, Value, json};
@@ -29,6 +31,36 @@ pub struct ScenarioSource {
 }
 
 impl ScenarioSource {
+    /// A file that references no others.
+    pub fn new(name: &str, text: &str) -> Self {
+        ScenarioSource {
+            name: name.into(),
+            text: text.into(),
+            files: [].into(),
+            minor: None,
+            reconcilers: true,
+            random_taint_order: true,
+            framing: None,
+        }
+    }
+
+    /// A scenario that the app has written. It is named after its title.
+    pub fn of_value(file: &Value) -> Self {
+        Self::new(file["title"].as_str().unwrap_or_default(), &file.to_string())
+    }
+
+    /// The file as JSON in the long form, without `until`, `expect` and `lesson`.
+    pub fn expanded(&self) -> Option<Value> {
+        let text = self.written();
+        with_actions(
+            Text {
+                name: &self.name,
+                bytes: text.as_bytes(),
+            },
+            Vec::new(),
+        )
+    }
+
     pub fn is_json(&self) -> bool {
         serde_json::from_str::<Value>(&self.text).is_ok()
     }

@@ -2,8 +2,10 @@
 
 mod example;
 mod file;
+mod preset;
 mod preview;
 
 pub use example::ExampleScenario;
 pub use file::{ScenarioSource, is_file};
+pub use preset::Preset;
 pub use preview::{OpenScenario, PreviewedScenario, ScenarioPreview};

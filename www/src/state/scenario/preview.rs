@@ -1,7 +1,7 @@
 //! Runs a scenario once before it is shown, so that its outcome is known and the objects that it creates have ids.
 
 use super::ScenarioSource;
-use crate::cluster::{Catalog, Outcomes, Source};
+use crate::cluster::{Catalog, Outcomes};
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::{Forecast, Impact};
 use kubeloupe_core::apiserver::Cluster;
@@ -9,21 +9,9 @@ use kubeloupe_core::object::{KindId, Name, Names, Object};
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::result::ExpectationResult;
 use kubeloupe_formats::scenario::{RunOptions, Scenario, ScenarioRun};
-use kubeloupe_formats::text::Lang;
+
 use std::rc::Rc;
 use std::sync::Arc;
-
-impl ScenarioSource {
-    /// Parses the file and prepares its first run.
-    pub fn preview(self, language: Lang) -> Result<ScenarioPreview, String> {
-        let scenario = self.read(language)?;
-        Ok(ScenarioPreview {
-            run: ScenarioRun::owned(scenario.clone(), RunOptions::default()),
-            scenario: Arc::new(scenario),
-            scenario_file: self,
-        })
-    }
-}
 
 pub struct ScenarioPreview {
     pub scenario_file: ScenarioSource,
@@ -32,6 +20,14 @@ pub struct ScenarioPreview {
 }
 
 impl ScenarioPreview {
+    pub fn new(scenario_file: ScenarioSource, scenario: Scenario) -> Self {
+        ScenarioPreview {
+            run: ScenarioRun::owned(scenario.clone(), RunOptions::default()),
+            scenario: Arc::new(scenario),
+            scenario_file,
+        }
+    }
+
     /// Runs up to `steps` steps. Returns whether the scenario has ended.
     pub fn advance(&mut self, steps: u64) -> bool {
         self.run.advance(steps)
@@ -55,6 +51,7 @@ impl ScenarioPreview {
             .iter()
             .map(|verdict| &verdict.object)
             .filter(|object| !known.contains(&object.meta.uid) && kinds.contains(&object.kind))
+            .filter(|object| !run.world().cluster().is_bookkeeping(object))
             .cloned();
         PreviewedScenario {
             created: created.collect(),
@@ -87,18 +84,6 @@ impl PreviewedScenario {
         Cluster {
             names: self.names.clone(),
             ..self.scenario.cluster.clone()
-        }
-    }
-
-    pub fn source(&self) -> Source {
-        let scenario = &self.scenario;
-        let title = match scenario.title.as_str() {
-            "" => self.scenario_file.name.to_string(),
-            title => title.to_owned(),
-        };
-        Source {
-            epoch: scenario.epoch,
-            ..Source::new(title, &scenario.objects, &self.cluster(), scenario.notes.clone())
         }
     }
 

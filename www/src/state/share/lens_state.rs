@@ -1,9 +1,8 @@
-//! The state that a lens saves and restores.
+//! The state that the Hash lens saves and restores. In earlier releases, Nodes and Expectations had one too.
 
 use crate::state::ScenarioSource;
-use kubeloupe_formats::scenario::Scenario;
+
 use serde_json::Value;
-use std::sync::Arc;
 
 /// What a lens plays.
 #[derive(Clone, PartialEq, Debug)]
@@ -43,8 +42,6 @@ impl LensState {
 pub struct LensRequest {
     /// Its options are null for a file that was just opened.
     pub state: LensState,
-    /// The parsed file, if the source is a scenario.
-    pub scenario: Option<Arc<Scenario>>,
 }
 
 impl PartialEq for LensRequest {
@@ -52,12 +49,4 @@ impl PartialEq for LensRequest {
     fn eq(&self, other: &Self) -> bool {
         std::ptr::eq(self, other)
     }
-}
-
-/// How the shell reads the current state of a mounted lens.
-pub struct LensExports {
-    /// Returns the state.
-    pub state: Box<dyn Fn() -> LensState>,
-    /// Returns the text of a scenario file.
-    pub scenario: Box<dyn Fn() -> String>,
 }

@@ -1,19 +1,19 @@
 //! The encoding of links.
 
-use super::{SavedState, SharedPosition, snapshot_controllers};
-use crate::state::ScenarioSource;
+use super::{SavedState, SharedPosition, SharedRun};
+use crate::state::{Plan, ScenarioSource};
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use flate2::Compression;
 use flate2::read::DeflateDecoder;
 use flate2::write::DeflateEncoder;
 use kubeloupe_core::analyse::Cascade;
-use kubeloupe_core::sim::Schedule;
+
 use kubeloupe_core::versions::SUPPORTED_MINORS;
 use kubeloupe_engine::figure::{DeletionPicture, Positions};
 use kubeloupe_formats::dump::Epoch;
 use kubeloupe_formats::versions::parse_minor;
-use serde_json::{Value, json};
+use serde_json::Value;
 use std::io::{Read, Write};
 
 /// The maximum number of characters that browsers, mail and chat programs pass on unchanged.
@@ -23,9 +23,9 @@ pub const MAX_LINK_CHARS: usize = 32_000;
 const MAX_CONTENT_BYTES: u64 = 16 << 20;
 
 /// The prefix of new links.
-const PREFIX: &str = "#v3/";
+const PREFIX: &str = "#v4/";
 
-/// The cluster in a link, with the state of the Deletion lens.
+/// The document in a link.
 #[derive(Clone, PartialEq, Debug)]
 pub struct SharedCluster {
     /// The objects and the planned deletion as a scenario. Null if `scenario_file` is set.
@@ -37,6 +37,10 @@ pub struct SharedCluster {
     pub saved_position: SharedPosition,
     /// Where the user put the picture's boxes.
     pub positions: Positions,
+    /// The cluster that was built in the Nodes lens. `scenario` then has only the title and the planned deletion.
+    pub plan: Option<Plan>,
+    /// The links of earlier releases do not have it.
+    pub run: Option<SharedRun>,
 }
 
 impl SharedCluster {
@@ -51,62 +55,13 @@ impl SharedCluster {
         };
         SharedCluster {
             epoch: None,
-            saved_position: SharedPosition {
-                deletes: true,
-                cascade,
-                schedule: Schedule::Fair,
-                step: None,
-                chosen: Vec::new(),
-            },
+            saved_position: SharedPosition::before_playback(cascade),
+            plan: None,
+            run: None,
             scenario,
             scenario_file: None,
             positions: Positions::default(),
         }
-    }
-
-    pub fn of_scenario_file(scenario_file: ScenarioSource, saved_position: SharedPosition) -> Self {
-        SharedCluster {
-            scenario: Value::Null,
-            scenario_file: Some(scenario_file),
-            epoch: None,
-            saved_position,
-            positions: Positions::default(),
-        }
-    }
-
-    /// Serializes it.
-    pub fn content(&self) -> Value {
-        if let Some(scenario_file) = &self.scenario_file {
-            return json!({ "script": scenario_file.to_json(), "place": self.saved_position.to_json() });
-        }
-        json!({
-            "scenario": self.scenario,
-            "epoch": self.epoch.map(|epoch| epoch.unix_s),
-            "place": self.saved_position.to_json(),
-        })
-    }
-
-    pub fn of_content(text: &str) -> Option<Self> {
-        SavedState::from_json(&serde_json::from_str(text).ok()?)?.cluster
-    }
-
-    /// Parses content that lists its objects.
-    pub(super) fn from_json(content: &Value) -> Option<Self> {
-        Some(SharedCluster {
-            scenario_file: None,
-            positions: Positions::default(),
-            epoch: Some(Epoch {
-                unix_s: content["epoch"].as_i64()?,
-            }),
-            saved_position: SharedPosition::of_json(&content["place"])?,
-            scenario: content
-                .get("scenario")
-                .filter(|scenario| scenario.is_object())
-                .filter(|scenario| {
-                    scenario["snapshot"].is_null() || snapshot_controllers(scenario).is_some()
-                })?
-                .clone(),
-        })
     }
 
     /// Parses the optional field `positions` of a link or a stored drawing. `None` if it is invalid.
@@ -148,7 +103,7 @@ impl SavedState {
 
     /// Parses a URL fragment. Returns `None` if it is not a link.
     pub fn from_link(fragment: &str) -> Option<Result<Self, LinkError>> {
-        let Some(packed) = [PREFIX, "#v2/", "#v1/"]
+        let Some(packed) = [PREFIX, "#v3/", "#v2/", "#v1/"]
             .iter()
             .find_map(|prefix| fragment.strip_prefix(prefix))
         else {
@@ -209,12 +164,16 @@ pub fn read_link(fragment: &str) -> Option<Result<SharedCluster, LinkError>> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use kubeloupe_core::sim::Schedule;
     use kubeloupe_engine::document::{Operation, UserAction};
+    use serde_json::json;
 
     fn shared(title: &str) -> SharedCluster {
         SharedCluster {
             scenario: json!({ "kubeloupe": "v1", "title": title, "objects": [] }),
             scenario_file: None,
+            plan: None,
+            run: Some(SharedRun::default()),
             positions: Positions::default(),
             epoch: Some(Epoch {
                 unix_s: 1_800_000_000,
@@ -241,7 +200,7 @@ mod tests {
         let shared = shared("a <title> with “quotes” 与中文");
         let link = link(&shared).unwrap();
         assert!(
-            link.starts_with("#v3/") && link.bytes().all(|byte| byte.is_ascii_graphic()),
+            link.starts_with("#v4/") && link.bytes().all(|byte| byte.is_ascii_graphic()),
             "{link}"
         );
         assert_eq!(read_link(&link), Some(Ok(shared)));
@@ -264,7 +223,7 @@ mod tests {
         }
         assert_eq!(read_link("#v1/%%%"), Some(Err(LinkError::Broken)));
         assert_eq!(read_link("#/nodes"), None);
-        assert_eq!(read_link("#v4/abc"), Some(Err(LinkError::Newer(4))));
+        assert_eq!(read_link("#v5/abc"), Some(Err(LinkError::Newer(5))));
         assert_eq!(read_link("#v17"), Some(Err(LinkError::Newer(17))));
         assert_eq!(read_link("#version"), None);
         assert_eq!(read_link("#v99999999999/abc"), None);

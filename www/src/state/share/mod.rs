@@ -9,7 +9,7 @@ mod releases;
 mod saved;
 mod scenario;
 
-pub use lens_state::{LensExports, LensRequest, LensSource, LensState};
+pub use lens_state::{LensRequest, LensSource, LensState};
 pub use link::{LinkError, SharedCluster, checksum, pack_link, unpack_text};
 #[cfg(test)]
 pub use link::{link, read_link};
@@ -17,5 +17,5 @@ pub use mermaid::mermaid;
 pub use position::SharedPosition;
 #[cfg(test)]
 pub use releases::{assert_released_states, recorded_cases};
-pub use saved::SavedState;
-pub use scenario::{scenario, snapshot_controllers};
+pub use saved::{SavedState, without_defaults};
+pub use scenario::{SharedRun, snapshot_controllers};

@@ -1,4 +1,4 @@
-//! How a link describes a position in a run.
+//! The policy of the previewed deletion, and how the links of earlier releases describe a position in a run.
 
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::sim::Schedule;
@@ -26,6 +26,16 @@ const CASCADES: [(Cascade, &str); 4] = [
 ];
 
 impl SharedPosition {
+    pub fn before_playback(cascade: Cascade) -> Self {
+        SharedPosition {
+            deletes: true,
+            cascade,
+            schedule: Schedule::Fair,
+            step: None,
+            chosen: Vec::new(),
+        }
+    }
+
     pub fn to_json(&self) -> Value {
         let cascade = CASCADES.iter().find(|(one, _)| *one == self.cascade);
         let mut saved_position = json!({

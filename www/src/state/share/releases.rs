@@ -1,9 +1,9 @@
 //! Reads the links and browser storage that `tests/compat` has recorded from each release. Each lens has a test that
 //! replays them.
 
-use super::{LensState, SavedState, SharedCluster};
+use super::SavedState;
 use crate::state::Lens;
-use serde::de::DeserializeOwned;
+
 use serde_json::Value;
 use std::fs;
 use std::path::Path;
@@ -61,10 +61,7 @@ pub fn assert_released_states(lens: Lens, open: impl Fn(SavedState) -> Value) {
 fn saved_state(case: &Value, lens: Lens) -> SavedState {
     let session = &case["storage"]["session"];
     if let Some(text) = session["kubeloupe.carried"].as_str() {
-        return SavedState {
-            cluster: SharedCluster::of_content(text),
-            ..SavedState::default()
-        };
+        return SavedState::of_text(text).unwrap();
     }
     if let Some(text) = session["kubeloupe.state"].as_str() {
         let record: Value = serde_json::from_str(text).unwrap();
@@ -75,17 +72,4 @@ fn saved_state(case: &Value, lens: Lens) -> SavedState {
         .unwrap();
     assert_eq!(saved.lens(), lens);
     saved
-}
-
-impl SavedState {
-    /// The state of a lens other than Deletion, with its options parsed.
-    pub fn parsed_lens_state<O: DeserializeOwned + Default>(&self, lens: Lens) -> LensState<O> {
-        let (_, state) = self.lenses.iter().find(|(other, _)| *other == lens).unwrap();
-        let options: Option<O> = serde_json::from_value(state.options.clone()).unwrap();
-        LensState {
-            source: state.source.clone(),
-            position: state.position,
-            options: options.unwrap_or_default(),
-        }
-    }
 }

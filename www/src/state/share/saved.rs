@@ -1,9 +1,11 @@
-//! The content of a `#v3/` link, which is also what a tab stores over a reload.
+//! The content of a `#v4/` link, which is also what a tab stores over a reload.
 
-use super::{LensSource, LensState, SharedCluster, SharedPosition, snapshot_controllers};
+use super::{LensSource, LensState, SharedCluster, SharedPosition, SharedRun, snapshot_controllers};
 use crate::cluster::Sample;
-use crate::state::{ExampleScenario, Lens, ScenarioSource};
+use crate::state::{ExampleScenario, Lens, Preset, ScenarioSource};
+use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::versions::SUPPORTED_MINORS;
+use kubeloupe_formats::dump::Epoch;
 use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};
 
@@ -17,14 +19,16 @@ const SAMPLE_CONTROLLERS: [&str; 3] = [
     "resourceclaim",
 ];
 
-/// The state of the app. The format is a superset of `#v1/` and `#v2/`, which have only `cluster`.
+/// The state of the app. The format is a superset of the earlier ones.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct SavedState {
     /// The simulated version.
     pub minor: Option<u32>,
-    /// The open cluster and the state of the Deletion lens.
+    /// The open document.
     pub cluster: Option<SharedCluster>,
-    /// The other lenses. A link has at most one, and opens it.
+    /// The lens that shows it.
+    pub shown_lens: Option<Lens>,
+    /// The Hash lens. In earlier releases, Nodes and Expectations had their own states too.
     pub lenses: Vec<(Lens, LensState)>,
     /// Whether `cluster` has whole manifests from one of the user's files. Links do not record it.
     pub is_unfiltered: bool,
@@ -33,7 +37,9 @@ pub struct SavedState {
 impl SavedState {
     /// The lens that a link opens.
     pub fn lens(&self) -> Lens {
-        self.lenses.first().map_or(Lens::Deletion, |(lens, _)| *lens)
+        self.shown_lens
+            .or(self.lenses.first().map(|(lens, _)| *lens))
+            .unwrap_or_default()
     }
 
     /// Whether it contains one of the user's files or pod templates, unfiltered.
@@ -42,7 +48,7 @@ impl SavedState {
             .cluster
             .as_ref()
             .and_then(|cluster| cluster.scenario_file.as_ref());
-        scenario_file.is_some_and(|scenario_file| ExampleScenario::of_scenario_file(scenario_file).is_none())
+        scenario_file.is_some_and(|file| !file.is_example())
             || self.is_unfiltered
             || self.lenses.iter().any(|(_, state)| state.source.is_private())
     }
@@ -57,8 +63,21 @@ impl SavedState {
                 ..
             }) => json!({ "script": write_scenario_file(scenario_file)?, "place": saved_position.to_json() }),
             Some(cluster) if cluster.sample().is_some() => write_sample(cluster),
-            Some(cluster) => cluster.content(),
+            Some(cluster) => json!({
+               "scenario": cluster.scenario, "plan": cluster.plan, "epoch": cluster.epoch.map(|epoch| epoch.unix_s), "place": cluster.saved_position.to_json(),
+            }),
         };
+        content["lens"] = self
+            .shown_lens
+            .filter(|&lens| lens != Lens::Deletion && self.lenses.is_empty())
+            .map(Lens::slug)
+            .into();
+        if let Some(run) = self.cluster.as_ref().and_then(|cluster| cluster.run.as_ref()) {
+            content["run"] = write_run(run);
+            if content["place"] == default_place().to_json() {
+                content["place"] = Value::Null;
+            }
+        }
         content["minor"] = self.minor.into();
         if let Some(cluster) = self
             .cluster
@@ -83,6 +102,11 @@ impl SavedState {
         Some(content)
     }
 
+    /// Parses the text of [`SavedState::to_json`].
+    pub fn of_text(text: &str) -> Option<Self> {
+        Self::from_json(&serde_json::from_str(text).ok()?)
+    }
+
     /// Parses untrusted content. Each lens validates its own options.
     pub fn from_json(content: &Value) -> Option<Self> {
         let minor = match content.get("minor") {
@@ -93,24 +117,14 @@ impl SavedState {
                     .filter(|minor| SUPPORTED_MINORS.contains(minor))?,
             ),
         };
-        let saved_position = || SharedPosition::of_json(&content["place"]);
-        let cluster = if let Some(scenario_file) = content.get("script") {
-            Some(SharedCluster::of_scenario_file(
-                read_scenario_file(scenario_file)?,
-                saved_position()?,
-            ))
-        } else if content.get("sample").is_some() {
-            Some(SharedCluster {
-                saved_position: saved_position()?,
-                ..SharedCluster::of_scenario(read_sample(content, minor?)?)
-            })
-        } else if content.get("scenario").is_some() {
-            Some(SharedCluster::from_json(content)?)
-        } else {
-            None
+        let has_cluster = ["script", "sample", "scenario"]
+            .iter()
+            .any(|key| content.get(key).is_some());
+        let cluster = match has_cluster {
+            true => Some(read_cluster(content, minor)?),
+            false => None,
         };
-        let positions = SharedCluster::read_positions(content)?;
-        let cluster = cluster.map(|cluster| SharedCluster { positions, ..cluster });
+
         let mut lenses = Vec::new();
         for &lens in &Lens::ALL[1..] {
             let Some(value) = content.get(lens.slug()) else {
@@ -135,6 +149,7 @@ impl SavedState {
         (cluster.is_some() || !lenses.is_empty()).then_some(SavedState {
             minor,
             cluster,
+            shown_lens: content["lens"].as_str().and_then(Lens::from_slug),
             lenses,
             is_unfiltered: false,
         })
@@ -144,7 +159,7 @@ impl SavedState {
 impl LensSource {
     /// Whether it is one of the user's files.
     pub fn is_private(&self) -> bool {
-        matches!(self, LensSource::Scenario(scenario_file) if ExampleScenario::of_scenario_file(scenario_file).is_none())
+        matches!(self, LensSource::Scenario(scenario_file) if !scenario_file.is_example())
     }
 }
 
@@ -155,13 +170,74 @@ impl SharedCluster {
     }
 }
 
+/// The top-level fields of `options` that differ from their defaults.
+pub fn without_defaults<O: serde::Serialize + Default>(options: &O) -> Value {
+    let [mut options, defaults] =
+        [options, &O::default()].map(|one| serde_json::to_value(one).unwrap_or_default());
+    if let Some(fields) = options.as_object_mut() {
+        fields.retain(|name, value| defaults.get(name) != Some(value));
+    }
+    options
+}
+
+fn write_run(run: &SharedRun) -> Value {
+    let (mut written, settings) = (without_defaults(run), &run.settings);
+    if let Some(fields) = written.get_mut("settings") {
+        *fields = without_defaults(settings);
+        fields
+            .get_mut("nodes")
+            .into_iter()
+            .for_each(|nodes| *nodes = without_defaults(&settings.nodes));
+        fields
+            .get_mut("expectations")
+            .into_iter()
+            .for_each(|options| *options = without_defaults(&settings.expectations));
+    }
+    written
+}
+
+fn default_place() -> SharedPosition {
+    SharedPosition::before_playback(Cascade::Background)
+}
+
+fn read_cluster(content: &Value, minor: Option<u32>) -> Option<SharedCluster> {
+    let mut cluster = SharedCluster {
+        saved_position: match content.get("place") {
+            None if content["run"].is_object() => default_place(),
+            place => SharedPosition::of_json(place?)?,
+        },
+        positions: SharedCluster::read_positions(content)?,
+        epoch: content["epoch"].as_i64().map(|unix_s| Epoch { unix_s }),
+        plan: serde_json::from_value(content["plan"].clone()).ok()?,
+        run: serde_json::from_value(content["run"].clone()).ok()?,
+        ..SharedCluster::of_scenario(Value::Null)
+    };
+    if let Some(file) = content.get("script") {
+        cluster.scenario_file = Some(read_scenario_file(file)?);
+    } else if content.get("sample").is_some() {
+        cluster.scenario = read_sample(content, minor?)?;
+    } else {
+        let scenario = &content["scenario"];
+        let is_valid = scenario.is_object()
+            && (scenario["snapshot"].is_null() || snapshot_controllers(scenario).is_some());
+        cluster.scenario = is_valid.then(|| scenario.clone())?;
+    }
+    Some(cluster)
+}
+
 fn write_scenario_file(scenario_file: &ScenarioSource) -> Option<Value> {
+    if let Some(preset) = Preset::of_file(scenario_file) {
+        return Some(json!({ "preset": preset.slug(), "authored": preset.is_authored }));
+    }
     ExampleScenario::of_scenario_file(scenario_file)
         .map(|(lesson, lang)| json!([lesson.slug, lang.tag(), scenario_file.minor]))
         .or_else(|| scenario_file.to_json())
 }
 
 fn read_scenario_file(value: &Value) -> Option<ScenarioSource> {
+    if let Some(slug) = value["preset"].as_str() {
+        return Some(Preset::find(slug, value["authored"] == true)?.file());
+    }
     if !value.is_array() {
         return ScenarioSource::of_json(value);
     }
@@ -186,8 +262,7 @@ fn write_sample(
     let names = scenario.get("controllers");
     let groups = (1..=SAMPLE_CONTROLLERS.len()).find(|&count| sample_controllers(count).as_ref() == names);
     json!({
-        "sample": scenario["sample"],
-        "delete": targets.collect::<Vec<_>>(),
+        "sample": scenario["sample"], "authored": scenario["authored"], "delete": targets.collect::<Vec<_>>(),
         "controllers": groups.map(Value::from).or(names.cloned()).filter(|value| *value != 1),
         "place": saved_position.to_json(),
     })
@@ -208,8 +283,7 @@ fn read_sample(content: &Value, minor: u32) -> Option<Value> {
     let scenario = json!({
         "sample": Sample::of_slug(content["sample"].as_str()?)?.slug,
         "kubernetes": format!("1.{minor}"),
-        "snapshot": true,
-        "controllers": controllers,
+        "snapshot": true, "authored": content["authored"], "controllers": controllers,
         "actions": content["delete"].as_array()?.iter().map(delete).collect::<Value>(),
     });
     snapshot_controllers(&scenario).map(|_| scenario)

@@ -1,23 +1,140 @@
-//! The scenario files that the app writes for a cluster.
+//! Converts between the open document and the cluster in a link.
 
+use super::{LinkError, SharedCluster, SharedPosition};
 use crate::cluster::{ObjectId, Source};
+use crate::state::document::{ClusterDocument, Settings, Setup, Start};
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::controllers::ControllerSet;
-use serde_json::Value;
+use kubeloupe_core::object::Time;
+use kubeloupe_engine::document::initial::deletion;
+use kubeloupe_engine::document::{Document, Editor, RunMoment, UserAction};
+use kubeloupe_formats::text::Lang;
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
 
-/// The objects, and the deletion of `targets` at time 0. Objects from a file are filtered like those of a dump.
-pub fn scenario(source: &Source, targets: &[ObjectId], cascade: Cascade) -> Value {
-    let targets = targets
-        .iter()
-        .filter_map(|&id| Some(source.catalog.get(id).object.as_ref()?.key()));
-    let mut state = source.initial_state();
-    if state.is_unfiltered() {
-        std::sync::Arc::make_mut(&mut state.cluster.names).forget_manifests();
-    }
-    state.to_scenario(&Vec::from_iter(targets), cascade)
+/// More objects than this never fit into a link or into the browser's storage.
+const MAX_SHARED_OBJECTS: usize = 10_000;
+
+/// The settings and actions of a document, and the moment that is shown. This is part of the link format.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+#[serde(default)]
+pub struct SharedRun {
+    pub settings: Settings,
+    pub actions: Vec<UserAction>,
+    pub moment: RunMoment,
 }
 
-/// The controllers of a snapshot that [`scenario`] wrote. `None` if it is no snapshot or the selection is invalid.
+impl Default for SharedRun {
+    fn default() -> Self {
+        SharedRun {
+            settings: Settings::default(),
+            actions: Vec::new(),
+            moment: RunMoment::START,
+        }
+    }
+}
+
+impl SharedCluster {
+    pub fn of_document(document: &ClusterDocument, moment: RunMoment) -> Result<Self, LinkError> {
+        let setup = &document.scenario;
+        let mut shared = SharedCluster {
+            positions: setup.positions.clone(),
+            saved_position: SharedPosition::before_playback(Cascade::Background),
+            run: Some(SharedRun {
+                settings: setup.settings.clone(),
+                actions: document.actions.clone(),
+                moment,
+            }),
+            ..SharedCluster::of_scenario(Value::Null)
+        };
+        match &*setup.start {
+            Start::Observed(state) if state.objects.len() > MAX_SHARED_OBJECTS => {
+                return Err(LinkError::TooLong);
+            }
+            Start::Observed(_) => {
+                let state = setup.observed().ok_or(LinkError::Loading)?;
+                (shared.scenario, shared.epoch) =
+                    (state.to_scenario(&[], Cascade::Background), Some(state.epoch));
+            }
+            Start::Authored(..) => shared.scenario = setup.authored_file().unwrap_or_default(),
+            Start::Built(plan) => {
+                (shared.plan, shared.scenario) = (Some(plan.clone()), json!({ "title": setup.title }))
+            }
+            Start::File(_) => shared.scenario_file = setup.file(),
+        }
+        Ok(shared)
+    }
+
+    /// Adds the deletion that is previewed.
+    pub fn set_preview(&mut self, source: &Source, targets: &[ObjectId], cascade: Cascade) {
+        self.saved_position.cascade = cascade;
+        let keys = targets
+            .iter()
+            .filter_map(|&id| Some(source.catalog.get(id).object.as_ref()?.key()));
+        let deletions = keys
+            .map(|key| json!({ "at": "0s", "delete": deletion(&source.current_cluster(), key, cascade) }));
+        if self.scenario.is_object() {
+            self.scenario["actions"] = deletions.collect();
+        }
+    }
+
+    /// The objects whose deletion is previewed.
+    pub fn targets(&self, source: &Source) -> Vec<ObjectId> {
+        let deletions = self.scenario["actions"].as_array().into_iter().flatten();
+        deletions
+            .filter_map(|action| source.catalog.find_target(&action["delete"]))
+            .collect()
+    }
+
+    /// Whether it shows a forecast or a run, or is a file. Other controllers would change those.
+    pub fn has_result(&self) -> bool {
+        let has_targets = self.scenario["actions"]
+            .as_array()
+            .is_some_and(|actions| !actions.is_empty());
+        has_targets || self.saved_position.step.is_some() || self.run.is_some() || self.epoch.is_none()
+    }
+
+    /// How the cluster starts, or `None` if its objects must be read as a dump.
+    pub fn start(&self) -> Option<Start> {
+        let authored = || match self.sample() {
+            _ if self.scenario["authored"] != true => None,
+            Some(sample) => Start::of_sample(sample, self.minor()?),
+            None => Some(Start::of_authored_file(self.scenario.clone())),
+        };
+        let file = self.scenario_file.clone().map(Start::File);
+        file.or_else(|| self.plan.clone().map(Start::Built))
+            .or_else(authored)
+    }
+
+    /// The document with this start. The error is the cause of a rejection, as a sentence.
+    pub fn editor(&self, start: Start, lang: Lang) -> Result<Editor<Setup>, String> {
+        let SharedRun {
+            settings,
+            actions,
+            moment,
+        } = self.run.clone().unwrap_or_default();
+        self.plan.as_ref().map_or(Ok(()), |plan| plan.check(lang))?;
+        let has_invalid_time = actions.iter().any(|action| action.time() < Time::START);
+        if let Some(name) = settings.invalid_field().or(has_invalid_time.then_some("actions")) {
+            return Err(tr!(lang, share_invalid_option, name = name));
+        }
+        let title = self.scenario["title"]
+            .as_str()
+            .filter(|_| self.plan.is_some())
+            .map(str::to_owned);
+        let scenario = Setup {
+            title,
+            positions: self.positions.clone(),
+            settings,
+            ..Setup::new(start)
+        };
+        let mut editor = Editor::new(Document { scenario, actions });
+        editor.moment = moment;
+        Ok(editor)
+    }
+}
+
+/// The controllers of a snapshot that the app wrote. `None` if it is no snapshot or the selection is invalid.
 pub fn snapshot_controllers(scenario: &Value) -> Option<ControllerSet> {
     let names = scenario["controllers"]
         .as_array()

@@ -1,12 +1,12 @@
 use super::defaults::COMMON_KINDS;
 use super::{Editor, Popup};
 use crate::cluster::ObjectId;
-use crate::components::{HistoryCommand, UndoButtons};
-use crate::lenses::deletion::state::{use_forecast, use_playback};
+use crate::components::UndoButtons;
+use crate::lenses::deletion::state::use_playback;
 use crate::state::Lens;
 use crate::store::use_shell;
 use crate::ui::{Icon, MenuButton, MenuItem, Shape, use_lang};
-use kubeloupe_engine::document::ChangeName;
+
 use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
 
@@ -19,24 +19,7 @@ pub struct Props {
 #[component]
 pub fn EditButtons(Props { editor }: &Props) -> Html {
     let (lang, playback, hidden) = (use_lang(), use_playback(), !use_shell().shows(Lens::Deletion));
-    let forecast = use_forecast();
-    let has_started = playback.has_acted || playback.frame.as_ref().is_some_and(|frame| frame.position > 0);
-    // Playing the planned deletion is not in the history, but it is more recent than every edit.
-    let last_is_edit = playback
-        .undo
-        .as_ref()
-        .is_some_and(ChangeName::edits_initial_state);
-    let undoes_deletion = has_started && !playback.has_acted && last_is_edit && !forecast.plays_scenario;
-    let undo = if undoes_deletion {
-        Some(ChangeName::Action)
-    } else {
-        playback.undo.clone()
-    };
-    let on_command = editor.callback(move |editor, command| match command {
-        HistoryCommand::Undo if undoes_deletion => editor.stores.playback.start_over(),
-        HistoryCommand::StartOver => editor.stores.playback.start_over(),
-        _ => _ = editor.stores.drawing.undo(command == HistoryCommand::Redo),
-    });
+    let has_started = playback.frame.as_ref().is_some_and(|frame| frame.position > 0);
     html! {
         <>
             <MenuButton label={tr!(lang, editor_add)} face={html! { <><Icon shape={Shape::Plus} /><span class="wide-only">{tr!(lang, editor_submit)}</span></> }}>
@@ -45,7 +28,7 @@ pub fn EditButtons(Props { editor }: &Props) -> Html {
                 }
                 {kind_items(lang, editor, None)}
             </MenuButton>
-            <UndoButtons {hidden} can_start_over={has_started} {undo} redo={playback.redo.clone()} {on_command} />
+            <UndoButtons {hidden} {has_started} />
         </>
     }
 }

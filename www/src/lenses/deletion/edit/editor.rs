@@ -214,10 +214,6 @@ impl Editor {
         }
     }
 
-    pub(super) fn keep_added_objects(&self) {
-        self.report(self.stores.keep_added_objects());
-    }
-
     /// A reference with its index among its object's references, if it exists at the shown step.
     pub(super) fn find_reference(&self, reference: Reference) -> Option<(usize, OwnerReference)> {
         let source = self

@@ -8,14 +8,12 @@ mod forms;
 mod object_menu;
 mod popups;
 mod reference_menu;
-mod status;
 
 pub use buttons::{EditButtons, Invitation};
 pub use editor::{Editor, Popup, use_editor};
 pub use forms::short_message;
 pub use popups::{Popups, form};
 pub use reference_menu::Reference;
-pub use status::EditStatus;
 
 use crate::cluster::{ObjectId, Source};
 

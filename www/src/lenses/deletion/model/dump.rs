@@ -1,7 +1,7 @@
-//! Parses dumps in slices, and builds their workspace.
+//! Parses dumps in slices, and builds their initial state.
 
 use super::visible_names::visible_names;
-use crate::lenses::deletion::model::Workspace;
+
 use crate::state::Inputs;
 use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::Cluster;
@@ -192,8 +192,7 @@ impl ParsedDump {
         })
     }
 
-    /// Indexes the objects and prepares their simulation.
-    pub async fn into_workspace(self, work_budget: &mut WorkBudget) -> Workspace {
+    pub async fn into_state(self, work_budget: &mut WorkBudget) -> InitialState {
         let ParsedDump {
             title,
             mut cluster,
@@ -228,11 +227,6 @@ impl ParsedDump {
             // Only a damaged link has an object that cannot be read again. It keeps the fields of a dump.
             let _ = state.restore(&scenario);
         }
-        Workspace::in_slices(state, work_budget).await
-    }
-
-    #[cfg(test)]
-    pub fn into_workspace_now(self) -> Workspace {
-        kubeloupe_core::job::run_to_completion(self.into_workspace(&mut WorkBudget::default()))
+        state
     }
 }

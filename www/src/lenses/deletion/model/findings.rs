@@ -43,8 +43,10 @@ impl IndexedFindings {
             return Vec::new();
         }
         let is_affected = |uid| run.key_steps().has_affected(uid, run.length());
-        let changes_discovery = (run.interventions(false))
-            .any(|(_, action)| matches!(action, Action::Fault(Fault::Discovery(_))));
+        let changes_discovery = (0..run.length()).any(|position| {
+            matches!(run.action(position), Some(Action::Fault(Fault::Discovery(_))))
+                && run.request_before(position + 1).is_some()
+        });
         let is_changed = |link: &Link| match &link.blocker {
             Blocker::Discovery(_) | Blocker::WholeDiscovery(_) => changes_discovery,
             blocker => blocker.target().is_some_and(|target| is_affected(target.uid)),

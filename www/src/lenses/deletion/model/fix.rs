@@ -5,10 +5,10 @@
 
 use kubeloupe_core::analyse::diagnosis::{Edit, Fix};
 use kubeloupe_core::sim::Actor;
+use kubeloupe_engine::document::ACTOR_KEY;
 use kubeloupe_formats::diagnosis::{CauseReport, Findings};
 use serde_json::Value;
 
-const ACTOR_KEY: &str = "by";
 const RESTORED_ACTORS: [(Actor, &str); 2] = [
     (Actor::FinalizerController, "controller"),
     (Actor::Kubelet, "kubelet"),
@@ -44,11 +44,10 @@ impl SimulatedFix {
     }
 }
 
-/// Marks a scenario action as the request of `actor`.
+/// Marks a scenario action as a part of a fix, which `actor` sends. The mark also tells it from a planned deletion.
 pub(super) fn with_actor(mut action: Value, actor: Actor) -> Value {
-    if let Some((_, name)) = RESTORED_ACTORS.iter().find(|(restored, _)| *restored == actor) {
-        action[ACTOR_KEY] = (*name).into();
-    }
+    let restored = RESTORED_ACTORS.iter().find(|(restored, _)| *restored == actor);
+    action[ACTOR_KEY] = restored.map_or("user", |(_, name)| name).into();
     action
 }
 
@@ -57,16 +56,4 @@ pub(super) fn actor_of(action: &Value) -> Actor {
         .iter()
         .find(|(_, name)| action[ACTOR_KEY] == *name);
     restored.map_or(Actor::Client, |&(actor, _)| actor)
-}
-
-/// The action as a scenario file has it. An unknown actor stays, so that the reader reports it.
-pub(super) fn without_actor(action: &Value) -> Value {
-    let mut plain = action.clone();
-    if let Some(fields) = plain
-        .as_object_mut()
-        .filter(|_| actor_of(action) != Actor::Client)
-    {
-        fields.remove(ACTOR_KEY);
-    }
-    plain
 }

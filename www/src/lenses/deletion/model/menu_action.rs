@@ -4,6 +4,7 @@ use crate::cluster::{ObjectId, Source};
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::object::{Object, ObjectKey, OwnerReference};
 use kubeloupe_core::sim::World;
+use kubeloupe_core::workloads::controller_of;
 use kubeloupe_engine::document::initial::{
     Change, Draft, Edit, KindDraft, Owner, Rejection, RejectionReason, deletion, manifest_of_copy, target,
 };
@@ -36,6 +37,21 @@ impl MenuAction {
             MenuAction::Create(draft) => matches!(draft.kind, KindDraft::Known(_)),
             MenuAction::Change(_, change) => change.is_request(),
             MenuAction::Duplicate(_) | MenuAction::Erase(_) => false,
+        }
+    }
+
+    /// Whether it is part of drawing, if the user takes it before playback. It is a request instead if there is something
+    /// to watch: a deletion, the end of one, or a controller's reaction to a label.
+    pub fn is_drawing(&self, source: &Source) -> bool {
+        match self {
+            MenuAction::Delete(..) | MenuAction::Taint(..) | MenuAction::Recreate(_) => false,
+            MenuAction::Change(id, change) if let Ok(object) = original(source, *id) => {
+                let is_watched = matches!(change, Change::Labels(_))
+                    && matches!(source.catalog.kind_of(*id), "Pod" | "ReplicaSet")
+                    && controller_of(object).is_some();
+                !is_watched && !object.meta.is_deleting()
+            }
+            _ => true,
         }
     }
 

@@ -1,7 +1,7 @@
 //! The open cluster as a [`Workspace`], with its edits, forecasts and run. Nothing here depends on Yew.
 
 mod caption;
-mod choices;
+
 mod draw;
 mod dump;
 mod findings;
@@ -18,17 +18,17 @@ mod waits;
 mod workspace;
 
 pub use caption::{narrate, narrate_request};
-pub use draw::{StoredDrawing, manifest};
+pub use draw::{StoredDrawing, edited, manifest};
 pub use dump::{DumpParser, ParsedDump};
 pub use findings::{IndexedFindings, mark_of};
 pub use fix::SimulatedFix;
 pub use frame::Frame;
 pub use kubeloupe_engine::document::initial::{
-    Change, CustomDraft, Draft, Edit, InitialState, KindDraft, OwnerDraft, Rejection, RejectionReason, apply,
+    Change, CustomDraft, Draft, Edit, InitialState, KindDraft, OwnerDraft, Rejection, RejectionReason,
     kind_choices,
 };
 pub use menu_action::{MenuAction, TAINT_KEY, owner_of};
 pub use session::DeletionSession;
 #[cfg(test)]
-pub use tests::{opened_full_dump, opened_sample};
-pub use workspace::{DeletionDocument, RevisedForecast, RunStart, Setup, Workspace, scenario_text};
+pub use tests::{Opened, opened_full_dump, opened_sample, read_state};
+pub use workspace::{RevisedForecast, Workspace};

@@ -50,22 +50,26 @@ impl DeletionRecorder {
         self.branches[branch.0].key_steps.has_affected(uid, position)
     }
 
-    /// Gives ids to the objects that a step created, so that the log can refer to them.
+    /// Gives ids to the objects that a step created, and to hidden ones that the user has named, so that the log can refer
+    /// to them.
     fn add_created(&mut self, step: &RecordedStep<'_>) {
         for effect in step.effects {
-            if let Effect::Written {
-                change: Change::Added,
-                after,
-                ..
-            } = effect
+            if let Effect::Written { change, after, .. } = effect
+                && (*change == Change::Added
+                    || matches!(step.action, Action::Client(_))
+                        && step.world.cluster().names.authorship.is_some())
                 && !self.source.catalog.contains(after)
+                && !step.world.cluster().is_bookkeeping(after)
             {
                 let extended = self.extended.get_or_insert_with(|| self.source.catalog.clone());
                 // Sharing the names at every step would make the world copy them for each new one.
                 if step.world.cluster().kinds.len() > extended.kinds().len() {
                     extended.extend_names(step.world.cluster());
                 }
-                extended.add_uncounted(after);
+                match step.action {
+                    Action::Client(_) => _ = extended.push(after),
+                    _ => extended.add_uncounted(after),
+                }
             }
         }
     }

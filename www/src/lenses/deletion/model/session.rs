@@ -6,159 +6,137 @@ use super::waits::Waits;
 use crate::cluster::{ObjectLog, Source};
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{Action, Actor, Effect, Fault, HistoryError, Schedule, World};
-use kubeloupe_engine::document::{Operation, UserAction};
+use kubeloupe_engine::document::{Operation, Performance, RunMoment, UserAction};
 use kubeloupe_engine::events::KeySteps;
 use kubeloupe_engine::figure::Framing;
 use kubeloupe_engine::{Run, Session};
+use kubeloupe_formats::LoadError;
 use kubeloupe_formats::result::StepResult;
 use kubeloupe_formats::scenario::Scenario;
 use std::ops::{Deref, DerefMut};
 use std::rc::Rc;
-use std::sync::Arc;
 
-/// The Deletion lens's queries on a session with one run. Times are relative to the run's start.
+/// The Deletion lens's queries on a performance with one run. Times are relative to the run's start.
 #[derive(Clone, Debug)]
 pub struct DeletionSession {
-    session: Session<DeletionRecorder>,
-    /// The user's actions. Each request is one of its own.
-    pub(super) actions: Vec<UserAction>,
-    /// The schedule before the first action that changes it, if there is one.
-    pub(super) first_schedule: Option<Schedule>,
+    pub(super) performance: Performance<DeletionRecorder>,
+    pub(super) start: RunStart,
+    /// The schedule until an action changes it.
+    pub(super) first_schedule: Schedule,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum RunStart {
+    /// A scenario file with its own actions.
+    File,
+    /// The cluster at rest, and a first action that is a deletion with a forecast.
+    Deletion,
+    /// Like `Deletion`, but another action has taken the deletion's place, as in some links of earlier releases.
+    ReplacedDeletion,
+    /// The cluster at rest.
+    Rest,
 }
 
 impl Deref for DeletionSession {
     type Target = Run<DeletionRecorder>;
 
     fn deref(&self) -> &Self::Target {
-        self.session.primary()
+        self.performance.primary()
     }
 }
 
 impl DerefMut for DeletionSession {
     fn deref_mut(&mut self) -> &mut Self::Target {
-        &mut self.session.runs_mut()[0]
+        &mut self.performance.runs_mut()[0]
     }
 }
 
 impl DeletionSession {
-    /// Starts with `actions`, in a world whose controllers are running.
-    pub fn new(world: World, source: &Rc<Source>, actions: &[Action]) -> Result<Self, HistoryError> {
-        let recorder = DeletionRecorder::new(source.clone(), world.now(), KeySteps::ignoring_earlier_work());
-        Ok(Self::from_run(Run::new(world, recorder).starting_with(actions)?))
-    }
-
-    /// Plays a scenario in a world whose controllers took `startup` steps to fill their caches.
-    pub fn from_scenario(world: World, source: &Rc<Source>, scenario: Arc<Scenario>, startup: u64) -> Self {
-        let recorder = DeletionRecorder::new(source.clone(), world.now(), KeySteps::default());
-        let mut run = Run::new(world, recorder).with_scenario(scenario);
-        run.max_steps = run.max_steps.saturating_sub(startup);
-        Self::from_run(run)
-    }
-
-    fn from_run(run: Run<DeletionRecorder>) -> Self {
-        DeletionSession {
-            session: Session::new(run),
-            actions: Vec::new(),
-            first_schedule: None,
-        }
-    }
-
-    /// Advances the session with `schedule`.
-    pub fn run_ahead(&mut self, schedule: Schedule, steps: u32) -> Result<bool, HistoryError> {
-        self.schedule = schedule;
-        self.session.advance(steps)
-    }
-
-    /// Chooses the steps after the position with another schedule.
-    pub fn change_schedule(&mut self, schedule: Schedule) -> Result<(), HistoryError> {
-        self.discard_later_steps()?;
-        if self.position() > 0 {
-            let before = self.schedule;
-            self.first_schedule.get_or_insert(before);
-            self.record(Operation::Schedule(schedule));
-        }
-        self.schedule = schedule;
-        Ok(())
-    }
-
-    /// Takes a step at the position, in place of all later ones. `operation` is what the user did to take it.
-    pub(super) fn replace_next_step(
-        &mut self,
-        action: &Action,
-        operation: Operation,
-    ) -> Result<(), HistoryError> {
-        self.discard_later_steps()?;
-        // The requests that start a run survive that.
-        let is_planned = self.action(self.position()) == Some(action) && self.actions.is_empty();
-        if !is_planned {
-            self.record(operation);
-        }
-        self.act(action)
-            .inspect_err(|_| drop(self.actions.pop_if(|_| !is_planned)))
-    }
-
-    /// The number of the user's requests at and after `position`.
-    pub fn requests_from(&self, position: usize) -> usize {
-        let later = self.actions.iter().filter(|action| action.step >= Some(position));
-        later.map(|action| action.requests().len()).sum()
-    }
-
-    /// The user's request in the step that leads to `position`.
-    pub(super) fn request_before(&self, position: usize) -> Option<&serde_json::Value> {
-        let mut actions = self
-            .actions
-            .iter()
-            .filter(|action| action.step == position.checked_sub(1));
-        actions.find_map(|action| action.requests().first())
-    }
-
-    /// The position at which an action belongs, once the run has been simulated up to there.
-    pub fn position_of(&self, action: &UserAction) -> usize {
-        let count = || {
-            self.times()
-                .partition_point(|&time| self.since_start(time) <= action.time())
+    /// `world` has filled the controllers' caches.
+    pub(super) fn new(world: World, source: &Rc<Source>, scenario: Scenario, start: RunStart) -> Self {
+        let key_steps = match start {
+            RunStart::File => KeySteps::default(),
+            _ => KeySteps::ignoring_earlier_work(),
         };
-        action.step.unwrap_or_else(|| count().saturating_sub(1))
+        let (recorder, first_schedule) = (
+            DeletionRecorder::new(source.clone(), world.now(), key_steps),
+            scenario.schedule,
+        );
+        let run = Run::new(world, recorder).with_scenario(scenario.into());
+        DeletionSession {
+            performance: Performance::new(Session::new(run), None),
+            start,
+            first_schedule,
+        }
     }
 
-    fn discard_later_steps(&mut self) -> Result<(), HistoryError> {
-        let position = self.position();
-        self.truncate()?;
-        // A later change of the schedule still applies, from here on.
-        self.actions.retain_mut(|action| {
-            let is_earlier = action.step < Some(position);
-            action.step = action.step.min(Some(position));
-            is_earlier || matches!(action.operation, Operation::Schedule(_))
-        });
+    /// Simulates up to `steps` further steps. Returns whether the run has ended, or waits for the user's choice.
+    pub fn run_ahead(&mut self, steps: u32) -> Result<bool, HistoryError> {
+        self.performance.advance(steps)
+    }
+
+    /// The moment of the position. The world must be there.
+    pub fn moment(&self) -> RunMoment {
+        self.performance.moment()
+    }
+
+    /// `None` until the run has been simulated that far.
+    pub fn position_of(&self, moment: RunMoment) -> Option<usize> {
+        self.performance.position_of(moment)
+    }
+
+    /// Simulates until `find` returns a position, and moves there.
+    pub(super) fn reach(&mut self, find: impl Fn(&Self) -> Option<usize>) -> Result<(), HistoryError> {
+        while find(self).is_none() && !self.run_ahead(8)? {}
+        let position = find(self).unwrap_or(usize::MAX);
         self.seek(position)
     }
 
-    fn record(&mut self, operation: Operation) {
-        let (position, own_count) = (self.position(), self.requests_from(0));
-        let mut action = UserAction::at_step(position, operation);
-        let index = self
-            .is_scripted()
-            .then(|| self.actions_done(position) + own_count);
-        action.place(self, self.now(), index);
-        self.actions.push(action);
+    /// The user's actions, except a deletion that the forecast covers.
+    pub(super) fn further_actions(&self) -> &[UserAction] {
+        self.performance
+            .actions()
+            .get(usize::from(self.start == RunStart::Deletion)..)
+            .unwrap_or_default()
     }
 
-    /// Whether the user has made requests beyond those that started the run.
+    /// Whether the user has done anything that the forecast does not cover.
+    pub fn has_acted(&self) -> bool {
+        self.further_actions()
+            .iter()
+            .any(|action| !matches!(action.operation, Operation::Schedule(_)))
+    }
+
+    /// Whether the user has made requests beyond the deletion that the forecast covers.
     pub fn has_user_actions(&self) -> bool {
-        self.interventions(false).next().is_some()
+        let is_step =
+            |action: &UserAction| matches!(action.operation, Operation::Schedule(_) | Operation::Choice(_));
+        !self.further_actions().iter().all(is_step)
     }
 
     /// Whether the user has injected a fault, after which the run can differ from its forecast.
     pub(super) fn has_user_faults(&self) -> bool {
-        let chosen = (0..self.length()).filter(|&at| self.actions_done(at) == self.actions_done(at + 1));
-        chosen
-            .filter_map(|at| self.action(at))
-            .any(|action| matches!(action, Action::Drop(_) | Action::Fault(Fault::RestartControllers)))
+        (0..self.length()).any(|position| {
+            matches!(
+                self.action(position),
+                Some(Action::Drop(_) | Action::Fault(Fault::RestartControllers))
+            ) && self.performance.action_before(position + 1).is_some()
+        })
+    }
+
+    /// The user's request in the step that leads to `position`.
+    pub(super) fn request_before(&self, position: usize) -> Option<&serde_json::Value> {
+        self.performance.action_before(position)?.requests().first()
     }
 
     /// Who sends the client's request in the step that leads to `position`: the user, or the actor that a fix restores.
     pub fn requester(&self, position: usize) -> Actor {
         self.request_before(position).map_or(Actor::Client, actor_of)
+    }
+
+    /// Why one of the user's actions cannot be performed.
+    pub fn error(&self) -> Option<&LoadError> {
+        Some(self.performance.first_error()?.1)
     }
 
     /// The time at the position.
@@ -229,9 +207,9 @@ impl DeletionSession {
         index.map_or(0, |index| steps.position(index).unwrap_or(self.length()))
     }
 
-    /// Whether a scenario is played.
+    /// Whether a scenario file is played.
     pub fn is_scripted(&self) -> bool {
-        self.scenario().is_some()
+        self.start == RunStart::File
     }
 
     /// The initial world and every action of the current branch.

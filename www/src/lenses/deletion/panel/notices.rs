@@ -1,10 +1,10 @@
 use super::parts::use_spoiler;
 use crate::cluster::{Outcomes, Totals};
-use crate::components::MissingInput;
-use crate::lenses::deletion::state::{use_deletion, use_forecast, use_playback};
+use crate::components::{ActionNotes, MissingInput};
+use crate::lenses::deletion::state::{use_forecast, use_playback};
 use crate::store::use_cluster;
 use crate::ui::use_lang;
-use kubeloupe_engine::document::ChangeName;
+
 use kubeloupe_formats::forecast::{Summary, external_data_headline, headline, outage_headline};
 use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
@@ -27,7 +27,7 @@ pub fn Notices() -> Html {
             })
             .unwrap_or_default()
     });
-    let (stores, playback) = (use_deletion(), use_playback());
+    let problem = use_playback().problem.clone();
     html! {
         <div class="notices">
             if !harm.is_empty() {
@@ -35,12 +35,7 @@ pub fn Notices() -> Html {
                     for (label, value) in harm.iter() { <span><b>{*label}</b>{" "}{value}</span> }
                 </p>
             }
-            if let Some(ChangeName::Dependents(count)) = playback.undo.as_ref().filter(|_| playback.is_editing()) {
-                <p class="framing-note" role="status">
-                    <span>{tr!(lang, status_dependents_created, count = *count)}</span>
-                    <button type="button" class="ghost" onclick={move |_| _ = stores.drawing.undo(false)}>{tr!(lang, status_dependents_undo)}</button>
-                </p>
-            }
+            <ActionNotes {problem} />
             <MissingInput source={cluster.source.clone()} />
         </div>
     }

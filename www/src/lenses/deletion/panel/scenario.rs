@@ -31,10 +31,7 @@ pub fn Scenario() -> Html {
             tr!(lang, scenario_try_deletion),
             run(move || stores.plan_deletion(Vec::new())),
         ),
-        false => button(
-            tr!(lang, scenario_back),
-            run(move || stores.playback.play_scenario()),
-        ),
+        false => button(tr!(lang, scenario_back), run(move || stores.play_file(true))),
     };
     html! {
         <section class="scenario">

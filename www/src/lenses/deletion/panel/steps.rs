@@ -79,9 +79,11 @@ fn use_planned_steps(is_needed: bool, schedule: Schedule) -> Vec<StepRow> {
         setter.set(Vec::new());
         let mut run = stores
             .workspace
-            .read(|workspace| (!targets.is_empty()).then(|| workspace.deletion_run(&targets, cascade)))??
+            .read(|workspace| {
+                (!targets.is_empty()).then(|| workspace.deletion_run(&targets, cascade, schedule))
+            })??
             .ok()?;
-        while !run.run_ahead(schedule, BATCH_STEPS).ok()? && run.length() < MAX_PREVIEW_STEPS {
+        while !run.run_ahead(BATCH_STEPS).ok()? && run.length() < MAX_PREVIEW_STEPS {
             job.checkpoint().await?;
         }
         setter.set(step_rows(&run, &Framing::default(), lang));

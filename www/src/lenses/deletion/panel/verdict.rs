@@ -2,7 +2,7 @@
 
 use crate::cluster::{Outcomes, Source};
 use crate::lenses::deletion::state::use_forecast;
-use crate::store::use_cluster;
+use crate::store::{use_cluster, use_stores};
 use crate::ui::use_lang;
 use kubeloupe_formats::dump::Note;
 use kubeloupe_formats::forecast::{HarmVerdict, explain_verdict, verdict_label};
@@ -33,8 +33,14 @@ pub fn verdict_of(outcomes: &Outcomes, source: &Source, lang: Lang) -> Option<(B
 #[hook]
 pub fn use_verdict() -> Rc<Option<(Badge, String)>> {
     let (lang, cluster, forecast) = (use_lang(), use_cluster(), use_forecast());
+    // A verdict advises on the user's own cluster.
+    let is_sample = use_stores().cluster.sample().is_some();
     use_memo(
-        (forecast.outcomes().cloned(), cluster.source.clone(), lang),
+        (
+            forecast.outcomes().cloned().filter(|_| !is_sample),
+            cluster.source.clone(),
+            lang,
+        ),
         |(outcomes, source, lang)| verdict_of(outcomes.as_ref()?, source.as_ref()?, *lang),
     )
 }

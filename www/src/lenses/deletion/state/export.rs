@@ -1,9 +1,11 @@
 //! The files that Share offers for this lens: scenarios, reports, graphs and traces.
 
 use super::DeletionStores;
-use crate::lenses::deletion::model::{Workspace, scenario_text};
-use crate::state::mermaid;
+use crate::state::{ClusterDocument, mermaid, scenario_text};
+use kubeloupe_core::object::Time;
+use kubeloupe_engine::document::{Operation, UserAction};
 use kubeloupe_formats::forecast::{impact_markdown, with_skipped_input};
+use kubeloupe_formats::scenario::Until;
 use serde_json::json;
 
 /// The maximum number of objects in a flowchart without a target or a selection.
@@ -11,12 +13,36 @@ const MAX_FLOWCHART_OBJECTS: usize = 200;
 const MAX_TRACE_STEPS: usize = 20_000;
 
 impl DeletionStores {
-    /// The Deletion lens as a scenario file, with the user's actions.
+    /// The document as a scenario file, with the deletion that is previewed.
     pub fn scenario_text(&self) -> String {
-        self.playback
-            .document()
-            .map(|(document, _)| scenario_text(&document))
-            .unwrap_or_default()
+        let (mut document, forecast) = (
+            ClusterDocument::clone(&self.document.get()),
+            self.forecast.state(),
+        );
+        let scenario = self.cluster.state().scenario.clone();
+        let deletions = self
+            .workspace
+            .read(|workspace| workspace.deletions(&forecast.targets, forecast.cascade));
+        if let Some(deletions) =
+            deletions.filter(|deletions| !deletions.is_empty() && !self.playback.state().has_acted)
+        {
+            let action = if scenario.is_some() {
+                UserAction::after
+            } else {
+                UserAction::at
+            };
+            document.actions = vec![action(Time::START, Operation::Requests(deletions))];
+        }
+        let until = self
+            .workspace
+            .read(|workspace| Some(workspace.run()?.scenario()?.until))
+            .flatten();
+        scenario_text(
+            &document,
+            scenario.as_deref(),
+            until.unwrap_or(Until::Quiescent),
+            None,
+        )
     }
 
     /// The forecasts as Markdown, or the findings once the user has acted during playback.
@@ -63,8 +89,9 @@ impl DeletionStores {
         let Some(revised) = &forecast.revised else {
             return original;
         };
-        let actions = self.workspace.read(Workspace::user_actions).unwrap_or_default();
-        let actions: Vec<String> = actions.iter().map(ToString::to_string).collect();
+        let document = self.document.get();
+        let actions = document.actions.iter().flat_map(UserAction::entries);
+        let actions: Vec<String> = actions.map(|entry| entry.to_string()).collect();
         format!(
             "{original}\n---\n\n# {}\n\n```json\n{}\n```\n\n{}",
             revised.summary(lang),

@@ -1,28 +1,38 @@
-//! Reads inputs into a workspace in the background, and replaces the open one with it.
+//! Loads the cluster of a document in the background, and replaces the open one with it.
 //!
 //! The open cluster stays usable until then, and remains if loading fails.
 
 use super::BATCH_STEPS;
 use super::forecast::ForecastStore;
-use super::playback::{History, PlaybackStore};
-use super::workspace::{Replacement, WorkspaceStore};
+use super::playback::PlaybackStore;
+use super::workspace::WorkspaceStore;
 use crate::browser::{BlobChunks, load_sample, load_yaml, needs_yaml};
-use crate::cluster::ObjectId;
-use crate::lenses::deletion::model::{DumpParser, ParsedDump, RunStart, Workspace};
-use crate::state::{Busy, Inputs, ScenarioPreview, ScenarioSource};
-use crate::store::ClusterStore;
-use crate::store::{Activity, ShellStore};
+use crate::cluster::Source;
+use crate::lenses::deletion::model::{DumpParser, InitialState, Workspace};
+use crate::state::{Busy, Inputs, Lens, ScenarioPreview, Setup};
+use crate::store::{Activity, ClusterStore, DocumentStore, Origin, ShellStore, Stores};
 use crate::ui::{Job, JobSlot, paint};
 use kubeloupe_core::analyse::Cascade;
-use kubeloupe_core::controllers::ControllerSet;
+
 use kubeloupe_core::job::WorkBudget;
-use kubeloupe_core::sim::Schedule;
+use kubeloupe_engine::document::Editor;
+use kubeloupe_formats::scenario::Scenario;
+use serde_json::Value;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
+use std::sync::Arc;
 use web_sys::{AbortController, AbortSignal};
 
 /// The number of bytes that are parsed between two checks for the end of a time slice.
 const BATCH_BYTES: usize = 16 << 10;
+
+/// A cluster that is ready to replace the open one.
+pub struct LoadedCluster {
+    setup: Setup,
+    scenario: Option<Arc<Scenario>>,
+    source: Rc<Source>,
+    workspace: Option<Workspace>,
+}
 
 pub struct Loader {
     pub shell: Rc<ShellStore>,
@@ -30,7 +40,14 @@ pub struct Loader {
     pub(super) workspace: Rc<WorkspaceStore>,
     pub(super) forecast: Rc<ForecastStore>,
     pub(super) playback: Rc<PlaybackStore>,
+    pub(super) document: Rc<DocumentStore>,
     job: JobSlot,
+    /// The changed setup of the open document that is being loaded, and whether it gets a workspace.
+    reloading: RefCell<Option<(Setup, bool)>>,
+    /// The document to return to if that fails.
+    loaded_editor: RefCell<Option<Editor<Setup>>>,
+    /// The object to select afterwards, as the target of a scenario action.
+    pub(super) focus: RefCell<Option<Value>>,
     /// The version that the user chose while something was loading.
     pending_minor: Cell<Option<u32>>,
     requests: RefCell<Option<AbortController>>,
@@ -38,13 +55,17 @@ pub struct Loader {
 
 impl Loader {
     pub(super) fn new(
-        shell: &Rc<ShellStore>,
+        stores: &Stores,
         workspace: &Rc<WorkspaceStore>,
         forecast: &Rc<ForecastStore>,
         playback: &Rc<PlaybackStore>,
     ) -> Self {
         Loader {
-            shell: shell.clone(),
+            shell: stores.shell.clone(),
+            document: stores.document.clone(),
+            reloading: RefCell::default(),
+            loaded_editor: RefCell::default(),
+            focus: RefCell::default(),
             cluster: workspace.cluster.clone(),
             workspace: workspace.clone(),
             forecast: forecast.clone(),
@@ -69,15 +90,26 @@ impl Loader {
         self.show_progress(busy);
         let loader = self.clone();
         self.job.start(async move |mut job| {
-            load(&loader, &mut job).await;
+            let has_failed = load(&loader, &mut job).await.is_none();
             job.ensure_active()?;
+            if has_failed && loader.reloading.borrow().is_some() {
+                loader.cancel();
+                return None;
+            }
             loader.stop();
+            loader.sync();
             loader.set_version(loader.pending_minor.take()?);
             Some(())
         });
     }
 
+    /// Stops loading, and takes back the changes that have not been loaded.
     pub fn cancel(&self) {
+        if self.reloading.borrow().is_some()
+            && let Some(editor) = self.loaded_editor.borrow().clone()
+        {
+            self.document.replace(editor);
+        }
         self.stop();
         self.pending_minor.take();
         if let Some(source) = self.cluster.source() {
@@ -87,6 +119,7 @@ impl Loader {
 
     fn stop(&self) {
         self.job.cancel();
+        self.reloading.take();
         if let Some(requests) = self.requests.take() {
             requests.abort();
         }
@@ -129,7 +162,7 @@ impl Loader {
     }
 
     /// Parses a dump. Without `minor`, the version is inferred if possible.
-    pub async fn read(&self, job: &mut Job, inputs: Inputs, minor: Option<u32>) -> Option<Workspace> {
+    pub async fn read(&self, job: &mut Job, inputs: Inputs, minor: Option<u32>) -> Option<InitialState> {
         paint().await;
         let lang = self.shell.language();
         let inputs = load_sample(inputs, lang).await;
@@ -163,38 +196,81 @@ impl Loader {
         let read = job
             .run(parser.finish_in_slices(&mut WorkBudget::default()))
             .await?;
-        self.index(job, self.or_report(read)?).await
+        job.run(self.or_report(read)?.into_state(&mut WorkBudget::default()))
+            .await
     }
 
-    /// Builds and prepares the workspace of a parsed dump.
-    pub async fn index(&self, job: &mut Job, read: ParsedDump) -> Option<Workspace> {
-        self.show_progress(Busy::WarmingUp);
-        let workspace = job.run(read.into_workspace(&mut WorkBudget::default())).await?;
-        self.prepare(job, workspace).await
-    }
-
-    pub async fn parse_scenario(&self, job: &mut Job, file: ScenarioSource) -> Option<ScenarioPreview> {
-        paint().await;
-        job.ensure_active()?;
-        if needs_yaml(&file) {
+    /// Reads the scenario of a setup. An observed cluster has none.
+    pub async fn start_cluster(&self, job: &mut Job, setup: &Setup) -> Option<Option<Arc<Scenario>>> {
+        if setup.file().is_some_and(|file| !file.is_example()) {
+            paint().await;
+            job.ensure_active()?;
+        }
+        if setup.file().is_some_and(|file| needs_yaml(&file)) {
             self.require_yaml(job).await?;
         }
-        self.or_report(file.preview(self.shell.language()))
+        Some(self.or_report(setup.read(self.shell.language()))?.map(Arc::new))
     }
 
-    /// Runs a scenario once, and prepares its workspace.
-    pub async fn run_scenario(&self, job: &mut Job, mut run: ScenarioPreview) -> Option<Workspace> {
-        while !run.advance(BATCH_STEPS.into()) {
-            if job.checkpoint().await? {
-                self.show_progress(Busy::RunningAhead(run.steps()));
+    /// Indexes a cluster. A scenario gets a workspace only if it `needs_workspace`, because the other lenses use none.
+    pub async fn index(
+        &self,
+        job: &mut Job,
+        setup: Setup,
+        scenario: Option<Arc<Scenario>>,
+        needs_workspace: bool,
+    ) -> Option<LoadedCluster> {
+        self.show_progress(Busy::WarmingUp);
+        let (budget, file) = (&mut WorkBudget::default(), setup.file());
+        let workspace = match &scenario {
+            None => job.run(Workspace::in_slices(setup.observed()?, budget)).await?,
+            Some(read) => {
+                let name = match &file {
+                    Some(file) if read.title.is_empty() => file.name.to_string(),
+                    _ => read.title.clone(),
+                };
+                if !needs_workspace {
+                    let source = job
+                        .run(Source::of_scenario(name, read, &read.cluster, budget))
+                        .await?
+                        .into();
+                    return Some(LoadedCluster {
+                        setup,
+                        scenario,
+                        source,
+                        workspace: None,
+                    });
+                }
+                let configured = setup.settings.configure(read);
+                let mut preview = file.map(|file| ScenarioPreview::new(file, configured.clone()));
+                while let Some(run) = &mut preview
+                    && !run.advance(BATCH_STEPS.into())
+                {
+                    if job.checkpoint().await? {
+                        self.show_progress(Busy::RunningAhead(run.steps()));
+                    }
+                }
+                job.checkpoint().await?;
+                job.run(Workspace::of_scenario(
+                    name,
+                    &configured,
+                    preview.map(ScenarioPreview::finish),
+                    budget,
+                ))
+                .await?
             }
-        }
-        job.checkpoint().await?;
-        self.prepare(job, Workspace::from_scenario(run.finish())).await
+        };
+        let workspace = self.prepare(job, workspace).await?;
+        Some(LoadedCluster {
+            setup,
+            scenario,
+            source: workspace.source().clone(),
+            workspace: Some(workspace),
+        })
     }
 
     /// Starts the controllers, forecasts what happens without a deletion, and diagnoses the result.
-    pub async fn prepare(&self, job: &mut Job, mut workspace: Workspace) -> Option<Workspace> {
+    async fn prepare(&self, job: &mut Job, mut workspace: Workspace) -> Option<Workspace> {
         self.show_progress(Busy::WarmingUp);
         while !workspace.warm_up(BATCH_STEPS) {
             job.checkpoint().await?;
@@ -217,105 +293,110 @@ impl Loader {
         Some(workspace)
     }
 
-    /// Replaces the open workspace. Returns the targets of the planned deletion that still exist, with their new ids.
-    pub fn install(&self, workspace: Workspace, replacement: Replacement) -> Vec<ObjectId> {
-        self.playback.reset();
-        match replacement {
-            Replacement::Opened(_) => self
-                .playback
-                .change_history(|history| *history = History::default()),
-            // Other rules take other steps, so only the edits can still be undone.
-            Replacement::Reconfigured => self.playback.change_history(|history| {
-                history.retain(|change, document| {
-                    (document.scenario.start, document.actions) = (
-                        document.scenario.start.filter(|start| *start == RunStart::File),
-                        Vec::new(),
-                    );
-                    change.edits_initial_state() || change.is_layout()
-                })
-            }),
-            Replacement::Edited => {}
-        }
-        let (before, forecast) = (self.cluster.source(), self.forecast.state());
-        let targets = forecast.targets.iter();
-        let targets = targets
-            .filter_map(|&id| replacement.map_id(before.as_ref()?, workspace.source(), id))
+    /// Replaces the open cluster. Without `origin`, it belongs to the same document, and keeps the selection and the
+    /// previewed deletion.
+    pub fn install(&self, loaded: LoadedCluster, origin: Option<Origin>) {
+        let LoadedCluster {
+            setup,
+            scenario,
+            source,
+            workspace,
+        } = loaded;
+        let (before, catalog) = (
+            self.cluster.source().filter(|_| origin.is_none()),
+            &source.catalog,
+        );
+        let carry = |id| catalog.carried(&before.as_ref()?.catalog, id);
+        let targets = self
+            .forecast
+            .state()
+            .targets
+            .iter()
+            .copied()
+            .filter_map(carry)
             .collect();
-        if matches!(replacement, Replacement::Opened(_)) {
+        let focus = self.focus.take().and_then(|target| catalog.find_target(&target));
+        let selected = focus.or(self.workspace.selected().and_then(carry));
+        let plays_file = setup.file().is_some();
+        if origin.is_some() {
             self.forecast.set_cascade(Cascade::Background);
-            self.playback.use_schedule(Schedule::Fair);
         }
-        self.workspace.replace(workspace, replacement);
+        self.playback.reset();
+        self.workspace.replace(workspace);
+        self.cluster.replace(setup, scenario, source, origin);
+        self.workspace.select(selected);
         self.forecast.reset();
-        targets
+        if !plays_file || self.document.get().scenario.settings.omits_file_actions {
+            self.forecast.plan(targets);
+        }
     }
 
-    /// Loads the open cluster again under the rules of another version.
+    /// Loads whatever the lens that is shown lacks of the open document, and then plays it.
+    pub fn sync(self: &Rc<Self>) {
+        let (setup, cluster) = (self.document.get().scenario.clone(), self.cluster.state());
+        let is_opening = self.is_running() && self.reloading.borrow().is_none();
+        let Some(loaded) = cluster.setup.as_ref().filter(|_| !is_opening) else {
+            return;
+        };
+        self.workspace.set_positions(setup.positions.clone());
+        let needs_workspace = self.shell.state().lens == Lens::Deletion;
+        let suffices = |other: &Setup, has_workspace: bool| {
+            let has_same_flags = cluster.scenario.is_none()
+                || other.settings.controller_flags() == setup.settings.controller_flags();
+            other.starts_like(&setup) && (!needs_workspace || has_workspace && has_same_flags)
+        };
+        if suffices(loaded, self.workspace.is_loaded()) {
+            self.stop();
+            self.loaded_editor.replace(Some(self.document.editor()));
+            return self.playback.follow();
+        } else if self
+            .reloading
+            .borrow()
+            .as_ref()
+            .is_some_and(|(other, has_workspace)| suffices(other, *has_workspace))
+        {
+            return;
+        }
+
+        let (known, next) = (
+            cluster.scenario.clone().filter(|_| loaded.starts_like(&setup)),
+            setup.clone(),
+        );
+        self.start(Busy::WarmingUp, async move |loader, job| {
+            let scenario = match known {
+                Some(scenario) => Some(scenario),
+                None => loader.start_cluster(job, &next).await?,
+            };
+            loader.install(loader.index(job, next, scenario, needs_workspace).await?, None);
+            Some(())
+        });
+        self.reloading.replace(Some((setup, needs_workspace)));
+    }
+
+    /// Simulates the open cluster under the rules of another version.
     pub fn set_version(self: &Rc<Self>, minor: u32) {
         let state = self.cluster.state();
-        let is_loaded = state
-            .source
-            .as_ref()
-            .is_none_or(|source| source.cluster.minor == minor);
-        if state.minor == minor && is_loaded {
+        if state.minor == minor
+            && state
+                .source
+                .as_ref()
+                .is_none_or(|source| source.cluster.minor == minor)
+        {
             return;
         }
         self.cluster.set_minor(minor);
         self.shell.set_preferred_minor(minor);
-        if self.is_running() {
+        if self.is_running() && self.reloading.borrow().is_none() {
             return self.pending_minor.set(Some(minor));
         }
-        let Some(file) = self
-            .workspace
-            .read(|workspace| workspace.scenario_file().cloned())
-            .flatten()
-        else {
-            return self.reconfigure(|workspace| workspace.with_minor(minor));
-        };
-        self.start(Busy::WarmingUp, async move |loader, job| {
-            let minor = Some(minor);
-            let run = loader
-                .parse_scenario(job, ScenarioSource { minor, ..file })
-                .await?;
-            let workspace = loader.run_scenario(job, run).await?;
-            let before = loader.forecast.state();
-            let targets = loader.install(workspace, Replacement::Reconfigured);
-            if before.plays_scenario {
-                loader.playback.play_scenario();
-            } else {
-                loader.forecast.set_scenario(before.scenario.clone(), false);
-                loader.forecast.plan(targets);
-            }
-            Some(())
-        });
+        self.document
+            .change(|editor| editor.edit_all_versions(|setup| setup.minor = Some(minor)));
     }
 
-    /// Loads the open cluster again with other controllers.
-    pub fn set_controllers(self: &Rc<Self>, controllers: ControllerSet) {
-        let minor = self.cluster.state().minor;
-        self.reconfigure(|workspace| {
-            let workspace = workspace.with_controllers(controllers);
-            // This can interrupt a change of version.
-            if workspace.source().cluster.minor == minor {
-                workspace
-            } else {
-                workspace.with_minor(minor)
-            }
-        });
-    }
-
-    fn reconfigure(self: &Rc<Self>, change: impl FnOnce(&Workspace) -> Workspace) {
-        let Some(workspace) = self.workspace.read(change) else {
-            return;
-        };
-        self.start(Busy::WarmingUp, async move |loader, job| {
-            paint().await;
-            job.ensure_active()?;
-            let workspace = loader.prepare(job, workspace).await?;
-            loader
-                .forecast
-                .plan(loader.install(workspace, Replacement::Reconfigured));
-            Some(())
-        });
+    /// Frees the open document.
+    pub(super) fn clear(&self) {
+        self.cancel();
+        self.loaded_editor.take();
+        self.document.clear();
     }
 }

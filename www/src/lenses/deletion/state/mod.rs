@@ -1,6 +1,6 @@
 //! The stores of the Deletion lens. Each uses only those before it: workspace, forecast, playback, loader, drawing.
 //!
-//! The shell creates them, because the workspace is also the open cluster of the other lenses.
+//! The shell creates them, because the loader and the drawings also serve the other lenses.
 
 mod actions;
 mod drawing;
@@ -11,14 +11,16 @@ mod loader;
 mod playback;
 mod workspace;
 
-pub use drawing::{DrawingState, DrawingStorage, MAX_TITLE_CHARS, open_drawing};
+pub use drawing::{
+    DrawingContent, DrawingState, DrawingStorage, MAX_TITLE_CHARS, SavedDrawing, open_drawing,
+};
 pub use forecast::{ForecastState, PolicyForecasts};
 pub use hooks::{
     use_deletion, use_drawing, use_forecast, use_playback, use_policy_forecasts, use_positions, use_selection,
 };
 pub use loader::Loader;
 pub use playback::PlaybackState;
-pub use workspace::{Replacement, View};
+pub use workspace::View;
 
 use crate::store::Stores;
 use drawing::DrawingStore;
@@ -47,11 +49,11 @@ impl DeletionStores {
         let (shell, workspace) = (&shared.shell, Rc::new(WorkspaceStore::new(&shared.cluster)));
         let forecast = Rc::new(ForecastStore::new(shell, &workspace));
         let playback = Rc::new(PlaybackStore::new(&shared, &workspace, &forecast));
-        let loader = Rc::new(Loader::new(shell, &workspace, &forecast, &playback));
+        let loader = Rc::new(Loader::new(&shared, &workspace, &forecast, &playback));
         let drawing = Rc::new(DrawingStore::new(&loader));
         let weak = Rc::downgrade(&drawing);
-        *playback.on_change.borrow_mut() = Box::new(move || {
-            weak.upgrade().and_then(|drawing| drawing.save_actions());
+        *shared.document.on_change.borrow_mut() = Box::new(move || {
+            weak.upgrade().inspect(|drawing| drawing.follow_document());
         });
         DeletionStores {
             drawing,
@@ -67,7 +69,7 @@ impl DeletionStores {
     pub fn cancel(&self) {
         if self.loader.is_running() {
             self.loader.cancel();
-            self.drawing.discard_pending_edits();
+            self.drawing.save();
         } else if self.playback.is_simulating() {
             self.playback.cancel();
         } else {
@@ -77,9 +79,8 @@ impl DeletionStores {
 
     /// Cancels all work and frees the cluster, when an element is removed from its page.
     pub fn close(&self) {
-        self.loader.cancel();
+        self.loader.clear();
         self.playback.reset();
-        self.playback.change_history(std::mem::take);
         self.forecast.reset();
         self.drawing.clear();
         self.lenses.clear();

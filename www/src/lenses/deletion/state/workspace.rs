@@ -1,32 +1,13 @@
 //! The simulation of the open cluster, the selected object, and the positions of the picture's boxes.
 
-use crate::cluster::{ObjectId, ObjectStatus, Source};
+use crate::cluster::{ObjectId, ObjectStatus};
 use crate::lenses::deletion::model::Workspace;
-use crate::state::ExampleScenario;
-use crate::store::{ClusterStore, Observable, Origin};
+
+use crate::store::{ClusterStore, Observable};
 use kubeloupe_core::sim::World;
 use kubeloupe_engine::figure::Positions;
 use std::cell::RefCell;
 use std::rc::Rc;
-
-/// How a new workspace relates to the one that it replaces.
-pub enum Replacement {
-    Opened(Origin),
-    Edited,
-    /// It has the same objects, with another version or other controllers.
-    Reconfigured,
-}
-
-impl Replacement {
-    /// The id of an object of `before` in the source that replaces it.
-    pub(super) fn map_id(&self, before: &Source, after: &Source, id: ObjectId) -> Option<ObjectId> {
-        match self {
-            Replacement::Opened(_) => None,
-            Replacement::Edited => after.catalog.carried(&before.catalog, id),
-            Replacement::Reconfigured => after.catalog.has_id(id).then_some(id),
-        }
-    }
-}
 
 /// Which part of the cluster the picture shows. Objects are given by UID.
 #[derive(Clone, Default, serde::Serialize, serde::Deserialize)]
@@ -75,11 +56,7 @@ impl WorkspaceStore {
         self.selection.set(id.filter(exists));
     }
 
-    pub fn positions(&self) -> Positions {
-        Positions::clone(&self.positions.get())
-    }
-
-    pub fn set_positions(&self, positions: Positions) {
+    pub(super) fn set_positions(&self, positions: Positions) {
         self.positions.set(positions);
     }
 
@@ -106,12 +83,6 @@ impl WorkspaceStore {
         .unwrap_or(ObjectStatus::Exists)
     }
 
-    /// Whether the cluster is a sample or a built-in scenario, and so holds none of the user's data.
-    pub fn is_built_in(&self) -> bool {
-        let example = self.read(|workspace| ExampleScenario::of_scenario_file(workspace.scenario_file()?));
-        self.cluster.unedited_sample().is_some() || example.flatten().is_some()
-    }
-
     pub fn read<T>(&self, read: impl FnOnce(&Workspace) -> T) -> Option<T> {
         self.workspace.borrow().as_ref().map(read)
     }
@@ -130,26 +101,19 @@ impl WorkspaceStore {
 
     fn publish_source(&self) {
         let source = self.read(|workspace| workspace.source().clone());
-        if source != self.cluster.source() {
+        if source.is_some() && source != self.cluster.source() {
             self.cluster.set_source(source);
             self.select(self.selected());
         }
     }
 
-    pub(super) fn replace(&self, workspace: Workspace, replacement: Replacement) {
-        let source = workspace.source().clone();
-        let selected = self.selected().zip(self.cluster.source());
-        let selected = selected.and_then(|(id, before)| replacement.map_id(&before, &source, id));
-        self.workspace.replace(Some(workspace));
-        match replacement {
-            Replacement::Opened(origin) => {
-                self.set_positions(Positions::default());
-                self.cluster.replace(source, Some(origin), false);
-            }
-            Replacement::Edited => self.cluster.replace(source, None, true),
-            Replacement::Reconfigured => self.cluster.replace(source, None, false),
-        }
-        self.select(selected);
+    /// There is no workspace until the Deletion lens needs one.
+    pub(super) fn replace(&self, workspace: Option<Workspace>) {
+        self.workspace.replace(workspace);
+    }
+
+    pub fn is_loaded(&self) -> bool {
+        self.workspace.borrow().is_some()
     }
 
     pub(super) fn clear(&self) {

@@ -1,64 +1,35 @@
-//! A scenario and the user's changes to it, played with and without expectations.
+//! A scenario and the user's actions, played with and without expectations.
 
-use super::{MenuAction, Motion, Target};
-use crate::state::{LensSource, LensState, ScenarioSource};
-use kubeloupe_core::object::{Duration, Time};
+use super::{ComparedScenario, MAX_REPLICAS, MenuAction, Motion, Target};
+use crate::state::{ExpectationsOptions, Setup, Start};
+use kubeloupe_core::controllers::kinds::{DEPLOYMENT, REPLICA_SET};
+use kubeloupe_core::object::{Duration, ObjectKey};
 use kubeloupe_core::sim::{Action, Fault, HistoryError};
 use kubeloupe_core::versions::Switch;
-use kubeloupe_core::workloads::EXPECTATIONS_TIMEOUT;
-use kubeloupe_engine::document::{Document, Operation, UserAction};
+use kubeloupe_core::workloads::{EXPECTATIONS_TIMEOUT, controller_of};
+use kubeloupe_engine::document::{ActionSource, Editor, Operation, Performance, RunMoment, UserAction};
 use kubeloupe_engine::kubectl::default_namespace;
 use kubeloupe_engine::workloads::{Recording, Sample};
 use kubeloupe_engine::{Run, Session};
-use kubeloupe_formats::scenario::Scenario;
-use kubeloupe_formats::text::Lang;
-use serde::{Deserialize, Serialize};
+use kubeloupe_formats::scenario::{Scenario, TimedAction};
 use serde_json::Value;
 use std::rc::Rc;
 
 /// Without expectations, a controller with a stale cache may create and delete Pods forever.
 pub const MAX_STEPS: u64 = 40_000;
-const MAX_ACTIONS: usize = 200;
 /// How long a scenario with a fixed end continues after a user action.
 const FOLLOW_UP: Duration = Duration::from_secs(40);
 
-/// What a link carries besides the source and the position. `None` keeps the scenario's own setting.
-#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-#[serde(default, rename_all = "camelCase")]
-pub struct Options {
-    /// The `namespace/name` of the ReplicaSet to show.
-    pub replica_set: String,
-    /// Omits the run without expectations.
-    pub single: bool,
-    pub consistency: Option<bool>,
-    pub step_by_request: Option<bool>,
-    /// The menu actions that are not in the document yet, because the runs have not reached their steps. The links of
-    /// earlier releases have only these.
-    pub edits: Vec<Edit>,
-}
-
-/// A menu action and where on the timeline it was taken.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Edit {
-    /// `None` once a changed setting has renumbered the steps.
-    position: Option<usize>,
-    /// In nanoseconds.
-    time: i64,
-    action: MenuAction,
-}
-
 pub struct Comparison {
-    pub source: LensSource,
-    pub file: ScenarioSource,
-    pub document: Document<Options>,
-    pub session: Session<Recording>,
+    pub source: Rc<ComparedScenario>,
+    pub session: Performance<Recording>,
     pub motion: Rc<Motion>,
-    /// Whether the user has neither moved nor acted since choosing a ReplicaSet of the open cluster.
+    /// The moment that is shown, or will be once it has been simulated.
+    pub moment: RunMoment,
+    /// Whether the user has neither moved nor acted in a cluster that starts at rest.
     pub is_new: bool,
     /// The kubectl command for the user's last action, if the prompt can run it.
     pub last_command: Option<String>,
-    /// How many of the document's actions the runs contain.
-    applied: usize,
     pub(super) target: Option<Target>,
     /// Whether the way to the target is played.
     pub(super) animated: bool,
@@ -66,28 +37,20 @@ pub struct Comparison {
 
 impl Comparison {
     pub fn new(
-        source: LensSource,
-        file: ScenarioSource,
-        document: Document<Options>,
-        target: Target,
-        lang: Lang,
-    ) -> Result<Self, String> {
-        let options = &document.scenario;
-        check_count(document.actions.len() + options.edits.len(), lang)?;
-        let mut scenario = file.read(lang)?;
+        source: Rc<ComparedScenario>,
+        actions: &[UserAction],
+        moment: RunMoment,
+    ) -> Result<Self, HistoryError> {
+        let (mut scenario, options) = (source.scenario.clone(), &source.options);
         scenario.max_steps = scenario.max_steps.min(MAX_STEPS);
-        if let Some(on) = options.step_by_request {
-            scenario.config.set_step_by_request(on);
-        }
-        if let Some(on) = options.consistency {
-            let switch = Switch::RsConsistencyStore;
-            scenario
-                .config
-                .overrides
-                .set(switch, on && switch.is_on_in(scenario.config.minor));
-        }
         let run = |scenario: Scenario| {
-            let world = scenario.world(scenario.seed);
+            let mut world = scenario.world(scenario.seed);
+            // In an authored cluster, the informers of all the other controllers would take hundreds of steps.
+            while scenario.cluster.names.authorship.is_some()
+                && world
+                    .next_startup_action()
+                    .is_some_and(|action| world.apply_silently(&action).is_ok())
+            {}
             let recording = Recording::new(&world, options.replica_set.clone());
             Run::new(world, recording).with_scenario(scenario.into())
         };
@@ -95,70 +58,110 @@ impl Comparison {
         if !options.single {
             session = session.with(run(without_expectations(scenario)));
         }
+        let mut session = Performance::new(session, Some(FOLLOW_UP));
+        session.follow(actions)?;
+        // A cluster that no file scripts is shown once the controller has synced it.
+        let is_new =
+            actions.is_empty() && moment == RunMoment::START && !matches!(*source.start, Start::File(_));
         Ok(Comparison {
-            source,
-            file,
-            document,
             motion: Motion::jump(&session).into(),
-            is_new: matches!(target, Target::Settled),
+            moment,
+            is_new,
             last_command: None,
+            target: Some(if is_new { Target::Settled } else { Target::Moment }),
             animated: false,
+            source,
             session,
-            applied: 0,
-            target: Some(target),
         })
     }
 
     /// Simulates a few steps. Returns whether all work is done.
     pub fn advance(&mut self) -> Result<bool, HistoryError> {
-        // Discarded steps leave interned names behind, and names are ordered by age. Finishing the runs before each edit
-        // makes that order independent of when the user clicked.
-        if self.session.advance(4)? && self.has_pending_edit() {
-            self.perform_next()?;
-        }
+        self.session.advance(4)?;
         self.show_target()?;
         Ok(self.is_complete())
     }
 
     pub fn is_complete(&self) -> bool {
-        self.session.is_complete() && !self.has_pending_edit()
+        self.session.is_complete()
     }
 
-    /// Adds an action at the position. Later steps are simulated again, and upcoming actions keep their times.
-    pub fn act(&mut self, action: MenuAction, lang: Lang) -> Result<(), String> {
-        check_count(self.action_count() + 1, lang)?;
-        let position = (!self.is_busy()).then(|| self.session.position());
+    /// Adds an action at the shown step to the document. Call [`Comparison::follow`] afterwards.
+    pub fn act(&mut self, action: &MenuAction, editor: &mut Editor<Setup>) -> Result<(), HistoryError> {
+        self.world()?;
+        let moment = if self.target.is_some() {
+            self.moment
+        } else {
+            self.session.moment()
+        };
         // The prompt cannot create a quota.
-        let is_supported = !matches!(action, MenuAction::Quota(_));
-        self.last_command = self.command_for(&action, "").filter(|_| is_supported);
-        self.document.scenario.edits.push(Edit {
-            position,
-            time: self.time().0,
-            action,
-        });
-        (self.target, self.animated, self.is_new) = (None, true, false);
+        self.last_command = self
+            .command_for(action, "")
+            .filter(|_| !matches!(action, MenuAction::Quota(_)));
+        match *action {
+            MenuAction::Cancel(index) => {
+                editor.moment = moment;
+                match self.listed_actions().nth(index).map(|(source, _)| source) {
+                    Some(ActionSource::Scenario(index)) => editor.skip([index]),
+                    Some(ActionSource::User(index)) => editor.remove_actions(index..=index),
+                    None => {}
+                }
+            }
+            MenuAction::Wait => editor.act_at(
+                RunMoment::at(moment.time + EXPECTATIONS_TIMEOUT + Duration::from_secs(1)),
+                Operation::Wait,
+            ),
+            _ => editor.act_at(moment, Operation::Requests(self.requests(action))),
+        }
         Ok(())
     }
 
-    /// The same source and user actions, at the same time, with other settings.
-    pub fn reconfigured(&self, options: Options, minor: u32, lang: Lang) -> Result<Self, String> {
-        let mut document = self.document.clone();
-        document.scenario = Options {
-            edits: document.scenario.edits,
-            ..options
+    /// Continues with the actions of the document after the user has changed them here, and plays the way to `moment`.
+    pub fn follow(&mut self, actions: &[UserAction], moment: RunMoment) -> Result<(), HistoryError> {
+        let is_later = moment.time > self.time();
+        self.session.follow(actions)?;
+        (self.moment, self.target, self.animated, self.is_new) = (moment, Some(Target::Moment), true, false);
+        if is_later {
+            self.world()?;
+            self.motion = Motion::jump(&self.session).into();
+            return Ok(());
+        }
+        // The next click must see the result of this one.
+        self.show_target()?;
+        while self.target.is_some() && !self.advance()? {}
+        Ok(())
+    }
+
+    /// The actions of the scenario and of the user in the order in which they run, without those that only skip another.
+    pub fn listed_actions(&self) -> impl Iterator<Item = (ActionSource, &TimedAction)> {
+        let all = self
+            .session
+            .sources()
+            .iter()
+            .copied()
+            .zip(&self.scenario().actions);
+        all.filter(|&(source, _)| self.is_listed(source))
+    }
+
+    /// How many of the [`Comparison::listed_actions`] at least one run has performed.
+    pub fn listed_done(&self) -> usize {
+        let counts = self
+            .session
+            .runs()
+            .iter()
+            .map(|run| run.actions_done(run.position()));
+        let done = self.session.sources().iter().take(counts.max().unwrap_or(0));
+        done.filter(|&&source| self.is_listed(source)).count()
+    }
+
+    fn is_listed(&self, source: ActionSource) -> bool {
+        let ActionSource::User(index) = source else {
+            return true;
         };
-        document
-            .scenario
-            .edits
-            .iter_mut()
-            .for_each(|edit| edit.position = None);
-        document.forget_steps();
-        let file = ScenarioSource {
-            minor: Some(minor),
-            ..self.file.clone()
-        };
-        let target = self.target.unwrap_or(Target::Time(self.time()));
-        Comparison::new(self.source.clone(), file, document, target, lang)
+        matches!(
+            self.session.actions()[index].operation,
+            Operation::Requests(_) | Operation::Wait
+        )
     }
 
     /// The kubectl command for an action. `pod` names its Pod; if it is empty, the first run's Pod is used.
@@ -172,32 +175,54 @@ impl Comparison {
             names,
             set,
             own.map_or(pod, |pod| &pod.name),
-            self.action_count() + 1,
+            self.session.actions().len() + 1,
         )
     }
 
-    /// The replicas that the user has just asked for, while that action is not shown yet.
-    pub fn requested_replicas(&self, set: &str) -> Option<i32> {
-        let scale = &self
-            .document
-            .actions
+    /// The action that gives a ReplicaSet this many replicas. Its Deployment would undo a change of the ReplicaSet.
+    pub fn scale(&self, set: &str, change: impl FnOnce(i32) -> i32) -> Option<MenuAction> {
+        let (world, namespace) = (self.session.primary().world(), self.namespace());
+        let names = &world.cluster().names;
+        let find = |kind, name| {
+            let key = ObjectKey {
+                kind: world.cluster().kind_named(kind)?,
+                namespace: names.find(&namespace)?,
+                name,
+            };
+            world.api().get(&key)
+        };
+        let stored = find(REPLICA_SET, names.find(set)?);
+        let owner = stored.and_then(|set| find(DEPLOYMENT, controller_of(set)?.name));
+        let shown = self.scenes()[0]
+            .replica_sets
+            .iter()
+            .find(|shown| shown.name == set)?;
+        let target = owner.map_or(set, |owner| names.text(owner.meta.name));
+        // The Deployment controller has yet to pass on the latest request.
+        let last = self
+            .session
+            .actions()
             .last()
+            .filter(|action| owner.is_some() && action.time() == self.time());
+        let requested = last
             .and_then(|action| action.requests().first())
-            .unwrap_or_default()["scale"];
-        match self.options().edits.last().map(|edit| &edit.action) {
-            Some(MenuAction::Scale(name, count)) if name == set => Some(*count),
-            None if self.is_busy() && scale["name"] == set => scale["replicas"].as_i64()?.try_into().ok(),
-            _ => None,
-        }
+            .map(|entry| &entry["scale"]);
+        let requested = requested
+            .filter(|scale| scale["name"] == target)
+            .and_then(|scale| scale["replicas"].as_i64());
+        let count = change(requested.unwrap_or(shown.counts.desired).try_into().ok()?);
+        let action = if owner.is_some() {
+            MenuAction::ScaleDeployment
+        } else {
+            MenuAction::Scale
+        };
+        (0..=MAX_REPLICAS)
+            .contains(&count)
+            .then(|| action(target.to_owned(), count))
     }
 
-    pub fn options(&self) -> &Options {
-        &self.document.scenario
-    }
-
-    /// The number of the user's actions.
-    pub fn action_count(&self) -> usize {
-        self.document.actions.len() + self.options().edits.len()
+    pub fn options(&self) -> &ExpectationsOptions {
+        &self.source.options
     }
 
     /// The namespace of the shown ReplicaSet.
@@ -209,8 +234,12 @@ impl Comparison {
         )
     }
 
+    /// The scenario of the run with expectations, with the user's actions.
     pub fn scenario(&self) -> &Scenario {
-        scenario_of(self.session.primary())
+        self.session
+            .primary()
+            .scenario()
+            .expect("every run plays a scenario")
     }
 
     /// The counts of a run at a position of the timeline.
@@ -218,92 +247,24 @@ impl Comparison {
         self.session.runs()[run].recorder.samples[self.session.run_position(run, position)]
     }
 
-    pub fn state(&self) -> LensState<Document<Options>> {
-        let position = match self.target {
-            Some(Target::Position(position)) => position,
-            Some(Target::Settled) => usize::MAX,
-            _ => self.session.position(),
-        };
-        LensState {
-            source: self.source.clone(),
-            position: position as u64,
-            options: self.document.clone(),
-        }
-    }
-
-    pub(super) fn has_pending_edit(&self) -> bool {
-        self.applied < self.action_count()
-    }
-
-    /// Whether an action has not been shown yet, so that the position is about to change.
-    fn is_busy(&self) -> bool {
-        self.has_pending_edit() || matches!(self.target, Some(Target::Acted(_)))
-    }
-
-    /// Performs the document's next action. If there is none, the next menu action is added to it first.
-    fn perform_next(&mut self) -> Result<(), HistoryError> {
-        let edit =
-            (self.applied == self.document.actions.len()).then(|| self.document.scenario.edits.remove(0));
-        let mut action = match &edit {
-            Some(edit) => UserAction::at(Time(edit.time), Operation::Wait),
-            None => self.document.actions[self.applied].clone(),
-        };
-        action.step = edit.as_ref().map_or(action.step, |edit| edit.position);
-        let position = self.session.position_of(&action);
-        self.session.seek(position)?;
-        self.motion = Motion::jump(&self.session).into();
-        if let Some(edit) = edit {
-            let at = self.time().max(action.time());
-            action = match edit.action {
-                MenuAction::Cancel(index) => UserAction::at(at, Operation::Cancel(index)),
-                MenuAction::Wait => UserAction::at(
-                    at + EXPECTATIONS_TIMEOUT + Duration::from_secs(1),
-                    Operation::Wait,
-                ),
-                other => UserAction::at(at, Operation::Requests(self.requests(&other))),
-            };
-            action.step = Some(position);
-            self.document.actions.push(action);
-        }
-        let action = &mut self.document.actions[self.applied];
-        self.applied += 1;
-        if let Some(count) = self.session.perform(action, FOLLOW_UP)?
-            && (action.operation == Operation::Wait || !action.requests().is_empty())
-            && matches!(self.target, None | Some(Target::Acted(_)))
-        {
-            self.target = Some(Target::Acted(count));
-        }
-        Ok(())
-    }
-
-    fn requests(&self, action: &MenuAction) -> Vec<Value> {
+    pub(super) fn requests(&self, action: &MenuAction) -> Vec<Value> {
         let run = self.session.primary();
-        let Some(set) = run.recorder.focused(run.world()) else {
-            return Vec::new();
-        };
         let pods = self
             .scenes()
             .iter()
             .filter_map(|scene| Some(scene.replica_sets.first()?.counts.stored as usize))
             .max();
-        action.entries(
-            &run.world().cluster().names,
-            set,
-            pods.unwrap_or(0),
-            self.applied + 1,
-        )
+        match (action, run.recorder.focused(run.world())) {
+            (MenuAction::Requests(entries), _) => entries.iter().cloned().map(Value::Object).collect(),
+            (_, Some(set)) => action.entries(
+                &run.world().cluster().names,
+                set,
+                pods.unwrap_or(0),
+                self.session.actions().len() + 1,
+            ),
+            (_, None) => Vec::new(),
+        }
     }
-}
-
-fn scenario_of(run: &Run<Recording>) -> &Scenario {
-    run.scenario().expect("every run plays a scenario")
-}
-
-fn check_count(count: usize, lang: Lang) -> Result<(), String> {
-    if count > MAX_ACTIONS {
-        return Err(tr!(lang, expectations_too_many_actions, count = MAX_ACTIONS));
-    }
-    Ok(())
 }
 
 fn without_expectations(mut scenario: Scenario) -> Scenario {

@@ -12,7 +12,7 @@ pub const MAX_REPLICAS: i32 = 1_000;
 
 /// A change to both runs. A Pod is given by its index among the active ones, because each run generates its own names.
 ///
-/// The serialized form is part of the link format.
+/// The links of earlier releases have its serialized form.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum MenuAction {
@@ -25,6 +25,8 @@ pub enum MenuAction {
     Quota(Option<u32>),
     /// The name of a ReplicaSet, and its replicas.
     Scale(String, i32),
+    /// The name of a Deployment, and its replicas.
+    ScaleDeployment(String, i32),
     Annotate,
     CopyReplicaSet,
     CreatePod,
@@ -91,6 +93,9 @@ impl MenuAction {
         let word = |name| shell_word(names.text(name));
         let command = match self {
             Self::Scale(name, count) => format!("scale rs {} --replicas={count}", shell_word(name)),
+            Self::ScaleDeployment(name, count) => {
+                format!("scale deployment {} --replicas={count}", shell_word(name))
+            }
             Self::DeletePod(_) => format!("delete pod {pod} --force --grace-period=0"),
             Self::RemoveLabels(_) => {
                 let labels = facts.spec.template.labels.iter();
@@ -128,7 +133,6 @@ impl MenuAction {
         let delete = |index| request("delete", "Pod", &pod(index), "gracePeriodSeconds", 0.into());
         let fault = |name: &str, fields: Value| json!({ "fault": { name: fields } });
         vec![match self {
-            Self::Requests(entries) => return entries.iter().cloned().map(Value::Object).collect(),
             Self::LoseNext => fault("loseEvents", json!({ "kind": "Pod" })),
             Self::LoseAdd => fault("loseNextAdd", json!({ "kind": "Pod" })),
             Self::LoseDeletion => fault("loseNextDeletion", json!({ "kind": "Pod" })),
@@ -139,6 +143,13 @@ impl MenuAction {
             Self::Scale(name, count) => request(
                 "scale",
                 "ReplicaSet",
+                name,
+                "replicas",
+                json!(count.clamp(&0, &MAX_REPLICAS)),
+            ),
+            Self::ScaleDeployment(name, count) => request(
+                "scale",
+                "Deployment",
                 name,
                 "replicas",
                 json!(count.clamp(&0, &MAX_REPLICAS)),
@@ -174,7 +185,7 @@ impl MenuAction {
                     json!({ "labels": labels }),
                 )
             }
-            Self::Wait | Self::Cancel(_) => return Vec::new(),
+            Self::Wait | Self::Cancel(_) | Self::Requests(_) => return Vec::new(),
         }]
     }
 }

@@ -1,14 +1,16 @@
 //! The lens's logic, without Yew.
 
 mod comparison;
-mod export;
+mod earlier_links;
 mod menu_action;
 mod navigation;
 mod source;
 #[cfg(test)]
-mod tests;
+pub mod tests;
 
-pub use comparison::{Comparison, MAX_STEPS, Options};
-pub use menu_action::{MAX_REPLICAS, MenuAction, WatchedKind};
+pub use comparison::{Comparison, MAX_STEPS};
+pub use earlier_links::{earlier_editor, earlier_start};
+use menu_action::MAX_REPLICAS;
+pub use menu_action::{MenuAction, WatchedKind};
 pub use navigation::{Motion, Target};
-pub use source::{first_replica_set, replica_sets, scenario_file};
+pub use source::{ComparedScenario, creates_workload, replica_sets};

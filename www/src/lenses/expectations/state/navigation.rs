@@ -4,16 +4,15 @@ use super::comparison::Comparison;
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{HistoryError, World};
 use kubeloupe_engine::Session;
+use kubeloupe_engine::document::RunMoment;
 use kubeloupe_engine::workloads::{Recording, Scene, waypoints};
 
 /// A position to show once it has been simulated.
 #[derive(Clone, Copy, Debug)]
 pub enum Target {
     Position(usize),
-    /// The last position up to this time.
-    Time(Time),
-    /// Where every run has performed this many of the scenario's actions.
-    Acted(usize),
+    /// The position of [`Comparison::moment`].
+    Moment,
     /// The end.
     Settled,
 }
@@ -62,7 +61,8 @@ impl Comparison {
 
     /// The world of the run with expectations at the position.
     pub fn world(&mut self) -> Result<&World, HistoryError> {
-        self.session.seek(self.session.position())?;
+        let position = self.session.position();
+        self.session.seek(position)?;
         Ok(self.session.primary().world())
     }
 
@@ -71,8 +71,14 @@ impl Comparison {
         self.show_target()
     }
 
+    /// Jumps to a moment that another lens has shown.
+    pub fn show_moment(&mut self, moment: RunMoment) -> Result<(), HistoryError> {
+        (self.moment, self.target, self.animated, self.is_new) = (moment, Some(Target::Moment), false, false);
+        self.show_target()
+    }
+
     pub(super) fn show_target(&mut self) -> Result<(), HistoryError> {
-        let Some(target) = self.target.filter(|_| !self.has_pending_edit()) else {
+        let Some(target) = self.target else {
             return Ok(());
         };
         let Some(to) = self
@@ -95,6 +101,9 @@ impl Comparison {
             waypoints.push(waypoint(&self.session));
         }
         self.motion = Motion { start, waypoints }.into();
+        if let Target::Position(_) = target {
+            self.moment = self.session.moment();
+        }
         Ok(())
     }
 
@@ -103,13 +112,7 @@ impl Comparison {
         let session = &self.session;
         match target {
             Target::Position(position) => (position <= session.length()).then_some(position),
-            Target::Time(time) => session
-                .find(|at| session.time(at) > time)
-                .map(|at| at.saturating_sub(1)),
-            Target::Acted(count) => session.find(|at| {
-                let mut runs = session.runs().iter().enumerate();
-                runs.all(|(index, run)| run.actions_done(session.run_position(index, at)) >= count)
-            }),
+            Target::Moment => session.position_of(self.moment),
             Target::Settled => None,
         }
     }

@@ -1,46 +1,75 @@
-//! Turns a preset or a ReplicaSet of the open cluster into a scenario file.
+//! Turns the open cluster into the scenario that the lens plays.
 
 use crate::cluster::Source;
-use crate::state::{LensSource, ScenarioSource};
+use crate::state::{ClusterDocument, ExpectationsOptions, Lens, ScenarioSource, Start};
+use crate::store::OpenDocument;
 use kubeloupe_core::controllers::kinds::{POD, REPLICA_SET};
 use kubeloupe_core::object::Object;
 use kubeloupe_core::workloads::controller_of;
+use kubeloupe_engine::document::UserAction;
 use kubeloupe_engine::workloads::queue_key;
-use kubeloupe_engine::{Lens, examples::Example};
+use kubeloupe_formats::scenario::Scenario;
 use kubeloupe_formats::text::Lang;
 use kubeloupe_formats::wire::object_json;
-use serde_json::json;
+use serde_json::{Value, json};
+use std::rc::Rc;
 
-/// The scenario file of a source. `replica_set` selects from the open cluster.
-pub fn scenario_file(
-    source: &LensSource,
-    cluster: Option<&Source>,
-    replica_set: &str,
-    lang: Lang,
-) -> Result<ScenarioSource, String> {
-    let (name, text) = match source {
-        LensSource::Scenario(file) => return Ok(file.clone()),
-        LensSource::Preset(slug) => {
-            let preset = Example::for_lens(Lens::Expectations).find(|preset| preset.name == slug);
-            let preset = preset.ok_or_else(|| tr!(lang, share_unknown_preset, name = slug))?;
-            (preset.name, preset.text.to_owned())
+pub struct ComparedScenario {
+    pub scenario: Scenario,
+    pub options: ExpectationsOptions,
+    pub start: Rc<Start>,
+    /// For an observed cluster, the scenario file with the one ReplicaSet that is simulated.
+    pub part: Option<Value>,
+}
+
+impl PartialEq for ComparedScenario {
+    fn eq(&self, other: &Self) -> bool {
+        std::ptr::eq(self, other)
+    }
+}
+
+impl ComparedScenario {
+    /// The error says what the cluster lacks.
+    pub fn new(OpenDocument { cluster, document }: &OpenDocument, lang: Lang) -> Result<Self, String> {
+        let (settings, start) = (&document.scenario.settings, document.scenario.start.clone());
+        let mut options = settings.expectations.clone();
+        let (scenario, part) = match (&cluster.scenario, &cluster.source) {
+            (Some(scenario), _) => (settings.configure_automatic(scenario), None),
+            (None, source) => {
+                let part = source.as_ref().and_then(|source| {
+                    let chosen = extract(source, &options.replica_set);
+                    chosen.or_else(|| extract(source, &first_replica_set(source)?))
+                });
+                let part = part.ok_or(tr!(lang, expectations_no_replica_set))?;
+                options.replica_set = part["title"].as_str().unwrap_or_default().to_owned();
+                (
+                    settings.configure_automatic(&ScenarioSource::of_value(&part).read(lang)?),
+                    Some(part),
+                )
+            }
+        };
+        if !scenario.config.replica_set_controller {
+            return Err(tr!(lang, lens_controller_off, controller = "replicaset"));
+        } else if !Lens::Expectations.applies_to(&scenario) && !creates_workload(document) {
+            return Err(tr!(lang, expectations_none).to_owned());
         }
-        LensSource::Cluster => {
-            let text = cluster.and_then(|cluster| extract(cluster, replica_set));
-            (
-                replica_set,
-                text.ok_or_else(|| tr!(lang, expectations_no_replica_set, name = replica_set))?,
-            )
-        }
-    };
-    Ok(ScenarioSource {
-        name: name.into(),
-        text: text.into(),
-        files: [].into(),
-        minor: None,
-        reconcilers: true,
-        random_taint_order: true,
-        framing: None,
+        Ok(ComparedScenario {
+            scenario,
+            options,
+            start,
+            part,
+        })
+    }
+}
+
+/// Whether one of the user's actions creates a ReplicaSet or a Deployment.
+pub fn creates_workload(document: &ClusterDocument) -> bool {
+    let mut entries = document.actions.iter().flat_map(UserAction::requests);
+    entries.any(|entry| {
+        matches!(
+            entry["create"]["kind"].as_str(),
+            Some("ReplicaSet" | "Deployment")
+        )
     })
 }
 
@@ -53,7 +82,7 @@ pub fn replica_sets(source: &Source) -> impl Iterator<Item = (String, &Object)> 
 }
 
 /// The key of a ReplicaSet that can be simulated, preferably one with Pods.
-pub fn first_replica_set(source: &Source) -> Option<String> {
+fn first_replica_set(source: &Source) -> Option<String> {
     let candidates = replica_sets(source).filter_map(|(key, set)| {
         let spec = object_json(&source.cluster, source.epoch, &[], set)["spec"].take();
         (spec["selector"].is_object() && spec["template"].is_object()).then(|| (key, spec["replicas"] != 0))
@@ -76,7 +105,7 @@ fn objects(source: &Source) -> impl Iterator<Item = &Object> {
 }
 
 /// A scenario with one ReplicaSet and its Pods. No Deployment controller runs, because it would undo the user's scaling.
-fn extract(source: &Source, key: &str) -> Option<String> {
+fn extract(source: &Source, key: &str) -> Option<Value> {
     let (_, set) = replica_sets(source).find(|(name, _)| name == key)?;
     let pods = objects(source).filter(|pod| {
         controller_of(pod).is_some_and(|owner| owner.uid == set.meta.uid)
@@ -87,8 +116,8 @@ fn extract(source: &Source, key: &str) -> Option<String> {
     let spec = &objects[0]["spec"];
     // The run without expectations may never become quiescent. Each user action postpones the end.
     let scenario = json!({
-        "kubeloupe": "v1", "title": key, "until": "5s",
+        "kubeloupe": "v1", "title": key, "kubernetes": format!("1.{}", source.cluster.minor), "until": "5s",
         "controllers": ["replicaset", "kubelet"], "objects": objects,
     });
-    (spec["selector"].is_object() && spec["template"].is_object()).then(|| scenario.to_string())
+    (spec["selector"].is_object() && spec["template"].is_object()).then_some(scenario)
 }

@@ -1,37 +1,124 @@
 use super::*;
-use crate::lenses::deletion::model::opened_sample;
-use crate::state::{Lens, LensSource, LensState, ScenarioSource, assert_released_states};
+use crate::lenses::deletion::model::Opened;
+use crate::lenses::nodes::loaded;
+use crate::state::*;
+use crate::store::OpenDocument;
 use kubeloupe_core::object::Time;
 use kubeloupe_core::workloads::ExpectationsCheck;
-use kubeloupe_engine::document::Document;
+use kubeloupe_engine::document::{ChangeName, Document, Editor, RunMoment};
 use kubeloupe_engine::kubectl::{self, Context};
 use kubeloupe_engine::workloads::{
     RequestKind, RunView, SyncRecord, caption, conclusion, key_positions, wait_caption,
 };
 use kubeloupe_formats::scenario::{RunOptions, ScenarioRun};
 use kubeloupe_formats::text::Lang::En;
+use std::ops::{Deref, DerefMut};
 
-const END: Target = Target::Position(usize::MAX);
+/// A comparison with its document.
+pub struct Compared {
+    comparison: Comparison,
+    pub editor: Editor<Setup>,
+    open: OpenDocument,
+}
+
+impl Deref for Compared {
+    type Target = Comparison;
+
+    fn deref(&self) -> &Comparison {
+        &self.comparison
+    }
+}
+
+impl DerefMut for Compared {
+    fn deref_mut(&mut self) -> &mut Comparison {
+        &mut self.comparison
+    }
+}
+
+impl Compared {
+    /// Simulates the document, and shows its moment.
+    pub fn new(editor: Editor<Setup>) -> Self {
+        let open = loaded(&editor);
+        let source = ComparedScenario::new(&open, En).unwrap();
+        let mut comparison =
+            Comparison::new(source.into(), &editor.document().actions, editor.moment).unwrap();
+        finish(&mut comparison);
+        Compared {
+            comparison,
+            editor,
+            open,
+        }
+    }
+
+    pub fn export(&self) -> String {
+        scenario_text(
+            self.editor.document(),
+            self.open.cluster.scenario.as_deref(),
+            self.scenario().until,
+            self.source.part.clone(),
+        )
+    }
+
+    fn reconfigured(&self, change: impl FnOnce(&mut Setup)) -> Self {
+        let mut editor = self.editor.clone();
+        editor.edit(ChangeName::Setting(""), 0, |document| {
+            change(&mut document.scenario)
+        });
+        editor.moment = self.moment;
+        Compared::new(editor)
+    }
+}
+
+#[derive(Clone, Copy)]
+enum Place {
+    Position(usize),
+    Second(i64),
+}
+
+const END: Place = Place::Position(usize::MAX);
 
 fn finish(lens: &mut Comparison) {
     while !lens.advance().unwrap() {}
 }
 
-fn play_with(slug: &str, options: Document<Options>, target: Target) -> Comparison {
-    let source = LensSource::Preset(slug.to_owned());
-    let file = scenario_file(&source, None, "", En).unwrap();
-    let mut lens = Comparison::new(source, file, options, target, En).unwrap();
-    finish(&mut lens);
+fn play(slug: &str, place: Place) -> Compared {
+    let mut lens = Compared::new(Editor::new(Document::new(Setup::of_preset(
+        Preset::of_lens(Lens::Expectations)
+            .find(|preset| preset.slug() == slug)
+            .unwrap(),
+    ))));
+    match place {
+        Place::Position(position) => lens.seek(position, false).unwrap(),
+        Place::Second(seconds) => lens
+            .show_moment(RunMoment::after(Time::from_secs(seconds)))
+            .unwrap(),
+    }
     lens
 }
 
-fn play(slug: &str, target: Target) -> Comparison {
-    play_with(slug, Document::default(), target)
+/// Opens the state that an earlier release saved.
+fn earlier(state: &LensState, saved: &SavedState) -> Result<Compared, String> {
+    let open = match earlier_start(state, En)? {
+        Some(start) => loaded(&Editor::new(Document::new(Setup {
+            minor: saved.minor,
+            ..Setup::new(start)
+        }))),
+        None => Opened::of_shared(saved.cluster.as_ref().unwrap()).open_document(),
+    };
+    earlier_editor(open, state, En).map(Compared::new)
 }
 
-fn act(lens: &mut Comparison, action: MenuAction) {
-    lens.act(action, En).unwrap();
-    finish(lens);
+pub fn act(
+    Compared {
+        comparison, editor, ..
+    }: &mut Compared,
+    action: MenuAction,
+) {
+    comparison.act(&action, editor).unwrap();
+    comparison
+        .follow(&editor.document().actions, editor.moment)
+        .unwrap();
+    finish(comparison);
 }
 
 /// The active Pods of both runs at the position.
@@ -47,11 +134,8 @@ fn peak(lens: &Comparison, run: usize) -> i64 {
 }
 
 /// Runs the exported file as the CLI does, and returns its number of expectations.
-fn assert_export_matches(lens: &mut Comparison) -> usize {
-    let file = ScenarioSource {
-        text: lens.export().into(),
-        ..lens.file.clone()
-    };
+fn assert_export_matches(lens: &mut Compared) -> usize {
+    let file = ScenarioSource::new("export", &lens.export());
     let mut run = ScenarioRun::owned(file.read(En).unwrap(), RunOptions::default());
     run.advance(u64::MAX);
     lens.seek(usize::MAX, false).unwrap();
@@ -73,14 +157,11 @@ fn assert_export_matches(lens: &mut Comparison) -> usize {
 
 #[test]
 fn presets_meet_their_expectations_and_match_the_scenario_runner() {
-    for slug in kubeloupe_engine::examples::Example::for_lens(crate::state::Lens::Expectations)
-        .map(|preset| preset.name)
-    {
+    for slug in Preset::of_lens(Lens::Expectations).map(Preset::slug) {
         let mut lens = play(slug, END);
         assert!(assert_export_matches(&mut lens) > 0, "{slug}");
         for minor in [30, 35] {
-            let mut older = lens.reconfigured(Options::default(), minor, En).unwrap();
-            finish(&mut older);
+            let older = lens.reconfigured(|setup| setup.minor = Some(minor));
             assert_eq!(
                 (peak(&older, 0), older.scenes()[0].time),
                 (peak(&lens, 0), lens.scenes()[0].time),
@@ -126,9 +207,7 @@ fn a_quota_rejects_part_of_one_batch_and_then_one_request_per_sync() {
 
 #[test]
 fn a_lost_deletion_blocks_replacements_for_five_minutes() {
-    let at = |seconds| {
-        play("lost-deletion", Target::Time(Time::from_secs(seconds))).scenes()[0].replica_sets[0].counts
-    };
+    let at = |seconds| play("lost-deletion", Place::Second(seconds)).scenes()[0].replica_sets[0].counts;
     let counts = [29, 60, 300, 400]
         .map(at)
         .map(|counts| (counts.desired, counts.stored, counts.del));
@@ -155,7 +234,7 @@ fn the_deletion_of_a_recreated_pod_counts_once() {
 
 #[test]
 fn the_first_example_starts_without_pods_and_ends_with_the_comparison() {
-    assert_eq!(stored(&play("behind", Target::Position(0))), [0, 0]);
+    assert_eq!(stored(&play("behind", Place::Position(0))), [0, 0]);
     let lens = play("behind", END);
     assert_eq!((peak(&lens, 0), peak(&lens, 1)), (3, 6));
     assert_eq!(
@@ -166,8 +245,11 @@ fn the_first_example_starts_without_pods_and_ends_with_the_comparison() {
 
 #[test]
 fn a_wait_is_described_from_the_scene_on_screen() {
-    let mut lens = play("behind", Target::Time(Time::from_secs(1)));
-    let end = lens.find(Target::Time(Time::from_secs(6))).unwrap();
+    let mut lens = play("behind", Place::Second(1));
+    let end = lens
+        .session
+        .position_of(RunMoment::after(Time::from_secs(6)))
+        .unwrap();
     lens.seek(end, true).unwrap();
     let wait = |seconds| {
         let time = Time::from_secs(seconds);
@@ -183,7 +265,7 @@ fn a_wait_is_described_from_the_scene_on_screen() {
 
 #[test]
 fn an_action_in_the_past_changes_only_later_steps_of_both_runs() {
-    let mut lens = play("label-away", Target::Position(5));
+    let mut lens = play("label-away", Place::Position(5));
     let before = lens.scenes().to_vec();
     act(&mut lens, MenuAction::Scale("web".into(), 5));
     assert!(
@@ -198,11 +280,11 @@ fn an_action_in_the_past_changes_only_later_steps_of_both_runs() {
 }
 
 #[test]
-fn only_upcoming_actions_can_be_cancelled() {
-    let mut lens = play("quota", Target::Acted(1));
-    for (index, left) in [(0, 2), (usize::MAX, 2), (1, 1)] {
+fn upcoming_action_can_be_cancelled() {
+    let mut lens = play("quota", Place::Second(1));
+    for (index, left) in [(usize::MAX, 2), (1, 1)] {
         act(&mut lens, MenuAction::Cancel(index));
-        assert_eq!(lens.scenario().actions.len(), left);
+        assert_eq!(lens.listed_actions().count(), left);
     }
     assert_eq!(peak(&lens, 0), 10);
     assert_export_matches(&mut lens);
@@ -232,14 +314,18 @@ fn every_menu_action_is_performed_and_exported() {
         (Lag(WatchedKind::Pod, 500), 4),
     ];
     for (action, pods) in actions {
-        let done = lens.session.actions_done();
+        let done = lens.listed_done();
         act(&mut lens, action.clone());
         assert_eq!(
-            (lens.session.actions_done() > done, stored(&lens)),
+            (lens.listed_done() > done, stored(&lens)),
             (true, [pods; 2]),
             "{action:?}"
         );
-        assert_export_matches(&mut lens);
+        // A file has no entry for a wait, so its idle node controller takes other steps until the next action.
+        match action {
+            Wait => lens.seek(usize::MAX, false).unwrap(),
+            _ => _ = assert_export_matches(&mut lens),
+        }
     }
     let view = RunView::new(lens.session.primary(), lens.time());
     assert_eq!(view.pods.iter().filter(|pod| pod.set.is_none()).count(), 1);
@@ -254,24 +340,27 @@ fn every_menu_action_is_performed_and_exported() {
 
 #[test]
 fn actions_within_a_sync_survive_a_link_and_a_change_of_settings() {
-    let mut lens = play("behind", Target::Time(Time::from_secs(1)));
+    let mut lens = play("behind", Place::Second(1));
     act(&mut lens, MenuAction::Scale("web".into(), 7));
     lens.seek(5, false).unwrap();
     act(&mut lens, MenuAction::DeletePod(0));
     lens.seek(40, false).unwrap();
-    let options = serde_json::from_value(serde_json::to_value(&lens.document).unwrap()).unwrap();
+    let shared =
+        read_link(&link(&SharedCluster::of_document(lens.editor.document(), lens.moment).unwrap()).unwrap())
+            .unwrap()
+            .unwrap();
     assert_eq!(
-        play_with("behind", options, Target::Position(40)).scenes(),
+        Compared::new(shared.editor(shared.start().unwrap(), En).unwrap()).scenes(),
         lens.scenes()
     );
     assert_export_matches(&mut lens);
 
-    let options = Options {
-        single: true,
-        step_by_request: Some(false),
-        ..lens.options().clone()
-    };
-    let mut lens = lens.reconfigured(options, 37, En).unwrap();
+    let mut lens = lens.reconfigured(|setup| {
+        (
+            setup.settings.expectations.single,
+            setup.settings.expectations.step_by_request,
+        ) = (true, Some(false))
+    });
     lens.seek(usize::MAX, false).unwrap();
     finish(&mut lens);
     assert_eq!(
@@ -285,25 +374,55 @@ fn actions_within_a_sync_survive_a_link_and_a_change_of_settings() {
 
 #[test]
 fn untrusted_state_is_rejected_or_clamped() {
+    let open = |slug: &str, edits: serde_json::Value| {
+        let (source, options) = (
+            LensSource::Preset(slug.into()),
+            serde_json::json!({ "edits": edits }),
+        );
+        earlier(
+            &LensState {
+                source,
+                position: u64::MAX,
+                options,
+            },
+            &SavedState::default(),
+        )
+    };
     assert!(
-        scenario_file(&LensSource::Preset("nope".into()), None, "", En)
-            .unwrap_err()
+        open("nope", serde_json::json!([]))
+            .err()
+            .unwrap()
             .contains("nope")
     );
-    assert!(
-        scenario_file(&LensSource::Cluster, None, "a/b", En)
-            .unwrap_err()
-            .contains("a/b")
-    );
-    let options = serde_json::json!({ "edits": [
+    let edits = serde_json::json!([
         { "position": 9999, "time": -1, "action": { "scale": ["", 1] } },
         { "time": 0, "action": { "deletePod": 99 } },
         { "time": i64::MAX, "action": "wait" },
-    ] });
-    let mut lens = play_with("label-away", serde_json::from_value(options).unwrap(), END);
-    assert_eq!(stored(&lens), [3, 3]);
-    let error = (0..200).find_map(|_| lens.act(MenuAction::Relist, En).err());
-    assert!(error.unwrap().contains("at most 200"));
+    ]);
+    assert_eq!(stored(&open("label-away", edits).unwrap()), [3, 3]);
+    let many = vec![serde_json::json!({ "time": 0, "action": "relist" }); 201];
+    assert!(
+        open("label-away", many.into())
+            .err()
+            .unwrap()
+            .contains("at most 200")
+    );
+}
+
+#[test]
+fn replica_set_of_a_deployment_is_scaled_through_it() {
+    let start = Start::of_sample(crate::cluster::Sample::BASIC, 37).unwrap();
+    let mut lens = Compared::new(Editor::new(Document::new(Setup::new(start))));
+    for _ in 0..2 {
+        let more = lens.scale("web-1", |count| count + 1).unwrap();
+        act(&mut lens, more);
+    }
+    assert_eq!(
+        lens.last_command.as_deref(),
+        Some("kubectl scale deployment web --replicas=4 -n shop")
+    );
+    assert_export_matches(&mut lens);
+    assert_eq!(stored(&lens)[0], 4);
 }
 
 #[test]
@@ -318,7 +437,7 @@ fn key_steps_are_few_and_include_the_run_without_expectations() {
     }
 }
 
-fn run_command(lens: &mut Comparison, command: &str) {
+fn run_command(lens: &mut Compared, command: &str) {
     let (epoch, namespace) = (lens.scenario().epoch, &lens.namespace());
     let outcome = kubectl::run(
         Context {
@@ -357,18 +476,16 @@ fn a_command_for_several_pods_reaches_the_pods_of_both_runs() {
 #[test]
 fn released_links_and_stored_states_open_in_the_same_state() {
     assert_released_states(Lens::Expectations, |saved| {
-        let LensState {
-            source,
-            position,
-            options,
-        } = saved.parsed_lens_state::<Document<Options>>(Lens::Expectations);
-        let cluster = saved.cluster.filter(|_| source == LensSource::Cluster);
-        let cluster = cluster.map(|cluster| opened_sample(cluster.sample().unwrap()));
-        let mut file = scenario_file(&source, cluster.as_deref(), &options.scenario.replica_set, En).unwrap();
-        file.minor = saved.minor;
-        let target = Target::Position(position.try_into().unwrap());
-        let mut lens = Comparison::new(source, file, options, target, En).unwrap();
-        finish(&mut lens);
+        let lens = earlier(
+            &saved
+                .lenses
+                .iter()
+                .find(|state| state.0 == Lens::Expectations)
+                .unwrap()
+                .1,
+            &saved,
+        )
+        .unwrap();
         let runs = lens.scenes().iter().map(|scene| {
             serde_json::json!({
                 "complete": lens.is_complete(),

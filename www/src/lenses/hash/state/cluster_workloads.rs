@@ -6,7 +6,7 @@ use kubeloupe_core::sorted::sort;
 use kubeloupe_formats::template::TemplateObject;
 use std::rc::Rc;
 
-const WORKLOAD_KINDS: [&str; 8] = [
+pub(super) const WORKLOAD_KINDS: [&str; 8] = [
     "Deployment",
     "ReplicaSet",
     "DaemonSet",
@@ -107,7 +107,8 @@ mod tests {
     use super::*;
     use crate::cluster::Sample;
     use crate::lenses::deletion::model::opened_sample;
-    use crate::lenses::deletion::model::{Change, Edit, Workspace, apply};
+    use crate::lenses::deletion::model::{Change, Edit, Opened};
+    use kubeloupe_engine::document::initial::apply;
     use kubeloupe_formats::text::Lang;
 
     fn read(source: Rc<Source>) -> (Vec<String>, Option<String>) {
@@ -140,7 +141,7 @@ mod tests {
         for edit in edits {
             state = apply(&state, &edit).unwrap().state;
         }
-        let (edited, skip_reason) = read(Workspace::from_initial_state(state).source().clone());
+        let (edited, skip_reason) = read(Opened::of_state(state).source().clone());
         assert!(edited.contains(&"Deployment shop/front".to_owned()), "{edited:?}");
         assert!(!edited.contains(&"Deployment shop/web".to_owned()), "{edited:?}");
         assert!(!edited.contains(&"Deployment shop/api".to_owned()), "{edited:?}");

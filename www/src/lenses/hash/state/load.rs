@@ -1,9 +1,15 @@
 use super::HashOptions;
-use super::cluster_workloads::ClusterWorkloads;
+use super::cluster_workloads::{ClusterWorkloads, WORKLOAD_KINDS};
 use super::reader::WorkloadReader;
 use crate::browser::{BlobChunks, load_sample};
 use crate::cluster::{Sample, Source};
-use crate::state::{Input, Inputs, LensSource, is_scenario};
+use crate::lenses::automatic_actions;
+use crate::state::{ClusterDocument, Input, Inputs, LensSource, is_scenario};
+use kubeloupe_core::object::{Duration, Time};
+use kubeloupe_engine::document::{Performance, UserAction};
+use kubeloupe_engine::{Run, Session};
+use kubeloupe_formats::manifest;
+use kubeloupe_formats::scenario::Scenario;
 use kubeloupe_formats::text::Lang;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -20,6 +26,8 @@ pub struct LoadRequest {
     pub source: Option<LensSource>,
     /// The open cluster, if the files are its own. Its edits then apply.
     pub cluster: Option<Rc<Source>>,
+    /// Whether the templates are those of the open cluster.
+    pub is_from_cluster: bool,
     /// The options to restore afterwards.
     pub options: Option<HashOptions>,
 }
@@ -37,6 +45,39 @@ impl LoadRequest {
             inputs: inputs.into(),
             ..LoadRequest::default()
         }
+    }
+
+    /// Reads the workloads of an authored cluster after the user's last action. Returns `None` if it has none.
+    pub fn of_authored(scenario: &Scenario, document: &ClusterDocument, name: &str) -> Option<Self> {
+        scenario.cluster.names.authorship.as_ref()?;
+        let (scenario, actions) = (
+            document.scenario.settings.configure_automatic(scenario),
+            automatic_actions(document),
+        );
+        let (epoch, end) = (
+            scenario.epoch,
+            actions.last().map_or(Time::START, UserAction::time) + Duration::from_secs(1),
+        );
+        let run = Run::without_history(scenario.world(scenario.seed), ()).with_scenario(scenario.into());
+        let mut performance = Performance::new(Session::new(run), None);
+        performance.follow(&actions).ok()?;
+        performance.runs_mut()[0].advance_to(end, u32::MAX).ok()?;
+
+        let world = performance.primary().world();
+        let objects = WORKLOAD_KINDS.iter().flat_map(|&kind| {
+            let cluster = world.cluster();
+            world.api().objects().filter(move |object| {
+                cluster.names.text(cluster.kinds.get(object.kind).kind) == kind
+                    && !cluster.is_bookkeeping(object)
+            })
+        });
+        let manifests = objects.map(|object| manifest::current(world, epoch, object));
+        let manifests = Vec::from_iter(manifests.filter(|manifest| manifest["spec"]["template"].is_object()));
+        let inputs = Inputs::one(name, serde_json::to_vec(&manifests).ok()?);
+        (!manifests.is_empty()).then(|| LoadRequest {
+            is_from_cluster: true,
+            ..LoadRequest::files(inputs)
+        })
     }
 
     /// Reads the default preset.

@@ -224,8 +224,27 @@ mod tests {
     #[test]
     fn released_links_and_stored_states_open_in_the_same_state() {
         assert_released_states(Lens::Hash, |saved| {
+            let (
+                _,
+                LensState {
+                    source,
+                    position,
+                    options,
+                },
+            ) = saved
+                .lenses
+                .into_iter()
+                .find(|state| state.0 == Lens::Hash)
+                .unwrap();
+            let options: HashOptions = serde_json::from_value::<Option<_>>(options)
+                .unwrap()
+                .unwrap_or_default();
             let (link, minor) = (
-                saved.parsed_lens_state::<HashOptions>(Lens::Hash),
+                LensState {
+                    source,
+                    position,
+                    options,
+                },
                 saved.minor.unwrap(),
             );
             assert_eq!(link.options.invalid(), None);

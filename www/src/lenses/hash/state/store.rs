@@ -107,6 +107,12 @@ impl HashState {
         }
     }
 
+    /// Whether the lens shows or loads its default preset.
+    pub fn has_only_samples(&self) -> bool {
+        let source = self.load.as_ref().map_or(&self.source, |load| &load.source);
+        matches!(source, Some(LensSource::Preset(slug)) if slug == SAMPLES)
+    }
+
     pub fn collision_count(&self) -> Option<i32> {
         self.count_override
             .or_else(|| self.workload()?.object.collision_count)
@@ -189,7 +195,7 @@ impl HashState {
         let mut state = HashState {
             load: None,
             source: self.load.as_ref().and_then(|load| load.source.clone()),
-            is_from_cluster: self.load.as_ref().is_some_and(|load| load.cluster.is_some()),
+            is_from_cluster: self.load.as_ref().is_some_and(|load| load.is_from_cluster),
             workloads: workloads.into(),
             notes: notes.into(),
             minor: self.minor,

@@ -1,43 +1,36 @@
 //! What the user, the shell and the jobs do to the state.
 
-use super::options::Changes;
-use super::{
-    FaultKind, FaultPlan, FaultTarget, LoadedScenario, MAX_SECONDS, NodesState, Options, Plan, Preset,
-    Report, RunRequest, Settings, has_nodes,
-};
-use crate::cluster::Source;
-use crate::components::HistoryCommand;
-use crate::state::{LensSource, LensState};
-use kubeloupe_core::object::Time;
-use kubeloupe_engine::document::{ChangeName, Document, Operation, UserAction};
+use super::load::creates_node;
+use super::store::{plan_of, seconds_after};
+use super::{FaultKind, FaultPlan, FaultTarget, LoadedScenario, NodesState, Report, RunRequest};
+use crate::state::{Changes, NodeOptions, NodeSettings, Plan, Settings, Setup, Start};
+use crate::store::OpenDocument;
+use kubeloupe_engine::document::{ChangeName, Editor, Operation, RunMoment, UserAction};
 use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};
+use std::ops::Range;
 use std::rc::Rc;
 
-/// A run continues for at least this long after the user acts, which is enough for a default toleration to expire.
-const MINUTES_AFTER_ACTION: i64 = 7;
-
 impl NodesState {
-    /// Follows a change of the simulated version or the open cluster.
-    pub fn follow(&mut self, minor: u32, cluster: Option<Rc<Source>>, is_sample: bool) {
-        self.change_source(|state| {
-            state.minor = minor;
-            state.follow_cluster(cluster, is_sample);
-        });
+    /// Shows a document at its moment.
+    pub fn follow(&mut self, open: OpenDocument) {
+        if !loads_like(&self.open, &open) {
+            self.generation += 1;
+            (self.loaded, self.error, self.problem, self.results) = Default::default();
+            self.shown_run.take();
+        }
+        self.open = open;
+        let moment = self.store.moment();
+        if std::mem::replace(&mut self.moment, moment) != moment {
+            self.jumps += u32::from(moment.time != self.cursor);
+            (self.cursor, self.stepped_from, self.awaits_step) = (moment.time, None, false);
+        }
     }
 
-    pub fn restore(&mut self, saved: LensState<Document<Options>>) {
-        self.open(saved.source, saved.options);
-        // Discard the results even if the run is the same: its captions may predate the loading of a language.
-        (self.results, self.openings) = (Default::default(), self.openings + 1);
-        (self.cursor, self.is_restored) = (time_at(saved.position), true);
-    }
-
-    pub(super) fn open_preset(&mut self, preset: Preset) {
-        self.open(
-            LensSource::Preset(preset.slug.to_owned()),
-            Document::new(preset.options()),
-        );
+    /// Simulates the same runs again, whose captions lack a language that has been loaded since.
+    pub fn restart(&mut self) {
+        (self.results, self.restarts) = (Default::default(), self.restarts + 1);
+        self.shown_run.take();
     }
 
     /// Edits the cluster. An example becomes the user's own cluster, without its faults. Returns the number of the
@@ -48,68 +41,87 @@ impl NodesState {
         change: impl FnOnce(&mut Plan),
         lang: Lang,
     ) -> Result<usize, String> {
-        let (Some(mut plan), count) = (self.plan(), self.document.actions.len()) else {
+        let Some(mut plan) = plan_of(&self.store.get().scenario.start) else {
             return Ok(0);
         };
         change(&mut plan);
         let app_count = plan.app_count();
         plan.budgets.retain(|budget| budget.0 <= app_count);
         plan.check(lang)?;
-        self.edit(name, |document| {
-            document.actions.retain(|action| plan.allows(action));
-            let options = &mut document.scenario;
-            (options.cluster, options.generate, options.faults) = (Some(plan), None, None);
-        });
-        Ok(count - self.document.actions.len())
+        Ok(self.change(|editor| {
+            editor.edit(name, 0, |document| {
+                document
+                    .actions
+                    .retain(|action| !matches!(action.operation, Operation::Skip(_)));
+                let count = document.actions.len();
+                document.actions.retain(|action| plan.allows(action));
+                document.scenario.start = Start::Built(plan).into();
+                count - document.actions.len()
+            })
+        }))
     }
 
     /// Changes a setting. `key` tells it from the others.
-    pub fn set(&mut self, key: &'static str, change: impl FnOnce(&mut Options)) {
-        self.edit(ChangeName::Setting(key), |document| {
-            change(&mut document.scenario)
+    pub fn set(&mut self, key: &'static str, change: impl FnOnce(&mut NodeOptions)) {
+        self.change(|editor| {
+            editor.edit(ChangeName::Setting(key), 0, |document| {
+                change(&mut document.scenario.settings.nodes)
+            })
         });
     }
 
-    /// Adds a fault at the shown time. It replaces a preset's faults if they are unchanged and none has started.
+    /// Shows one of the two runs. This is not a change that can be undone.
+    pub fn show_side(&mut self, side: usize) {
+        self.change(|editor| {
+            editor.edit_all_versions(|setup| {
+                setup.settings.nodes.side = side.min(setup.settings.nodes.compares.into())
+            })
+        });
+    }
+
+    /// Adds a fault at the shown time. It replaces the faults of a generated example if none of them has started.
     pub fn inject(&mut self, kind: FaultKind, target: FaultTarget) {
-        let at = self.cursor();
-        if let Some(loaded) = self.loaded.clone() {
-            self.act(FaultPlan { at, kind, target }.operation(&loaded));
-            if self.options().cluster.is_none() && self.faults().iter().all(|fault| fault.at > at) {
-                self.document.scenario.faults.get_or_insert_default();
-            }
-        }
+        let (at, Some(loaded)) = (self.cursor(), self.loaded.clone()) else {
+            return;
+        };
+        let is_replaced =
+            self.plan().is_some() && self.own_actions().all(|(action, _)| action.time(&loaded) > at);
+        let skipped = self
+            .own_actions()
+            .filter(|_| is_replaced)
+            .flat_map(|(_, indexes)| indexes.clone());
+        self.act(
+            FaultPlan { at, kind, target }.operation(&loaded),
+            skipped.collect(),
+        );
     }
 
     /// Adds faults at their own times.
     pub fn add_faults(&mut self, faults: &[FaultPlan]) {
-        if let Some(loaded) = self.loaded.clone() {
-            let actions = faults
-                .iter()
-                .map(|fault| UserAction::at(fault.at, fault.operation(&loaded)));
-            self.edit(ChangeName::Action, |document| document.actions.extend(actions));
-        }
+        let Some(loaded) = self.loaded.clone() else { return };
+        self.change(|editor| {
+            editor.edit(ChangeName::Action, 0, |document| {
+                for fault in faults {
+                    document.act(RunMoment::at(fault.at), fault.operation(&loaded));
+                }
+            })
+        });
     }
 
-    /// Removes one of the scenario's faults, or after those one of the user's actions.
+    /// Removes the user's action with this index.
     pub fn remove_action(&mut self, index: usize) {
-        let mut faults = self.faults();
-        self.edit(ChangeName::RemoveAction, |document| {
-            match index.checked_sub(faults.len()) {
-                Some(index) if index < document.actions.len() => drop(document.actions.remove(index)),
-                Some(_) => {}
-                None => {
-                    faults.remove(index);
-                    document.scenario.faults = Some(faults);
-                }
-            }
-        });
+        self.change(|editor| editor.remove_actions(index..=index));
+    }
+
+    /// Removes some of the scenario's own actions.
+    pub fn skip_actions(&mut self, indexes: Range<usize>) {
+        self.change(|editor| editor.skip(indexes));
     }
 
     /// Performs the scenario actions of a click or a kubectl command at the shown time.
     pub fn add_requests(&mut self, requests: Vec<Value>) {
         if !requests.is_empty() {
-            self.act(Operation::Requests(requests));
+            self.act(Operation::Requests(requests), Vec::new());
         }
     }
 
@@ -128,30 +140,8 @@ impl NodesState {
         self.add_requests(vec![action]);
     }
 
-    pub fn run(&mut self, command: HistoryCommand) {
-        let (current, position) = (self.document.clone(), self.cursor.0 as u64);
-        let restored = match command {
-            HistoryCommand::Undo => self.history.undo(current, position),
-            HistoryCommand::Redo => self.history.redo(current, position),
-            HistoryCommand::StartOver => {
-                self.history.push(ChangeName::StartOver, current, position);
-                let options = Options {
-                    faults: None,
-                    until: None,
-                    ..self.options().clone()
-                };
-                Some((Document::new(options), 0))
-            }
-        };
-        if let Some((document, position)) = restored {
-            self.change_source(|state| state.document = document);
-            self.seek(time_at(position));
-            (self.jumps, self.edit_count) = (self.jumps + 1, self.edit_count + 1);
-        }
-    }
-
     /// Changes the settings of the run that is shown. `key` tells the changed one from the others.
-    pub fn set_settings(&mut self, key: &'static str, settings: Settings) {
+    pub fn set_settings(&mut self, key: &'static str, settings: NodeSettings) {
         let changes = Changes::between(self.base_settings(), settings);
         self.set(key, |options| options.changes[options.side] = changes);
     }
@@ -172,88 +162,7 @@ impl NodesState {
         match loaded {
             _ if generation != self.generation => {}
             Ok(loaded) => self.loaded = Some(loaded),
-            Err(error) => self.fail(error),
-        }
-    }
-
-    pub fn fail(&mut self, error: String) {
-        (self.error, self.results) = (Some(error), [None, None]);
-    }
-
-    fn open(&mut self, source: LensSource, document: Document<Options>) {
-        self.saved_cluster = None;
-        self.history = document.history(|action| action.time().0 as u64);
-        self.change_source(|state| (state.source, state.document) = (source, document));
-        self.jump_to(Time::START);
-    }
-
-    /// Changes the document so that the change can be undone.
-    fn edit(&mut self, name: ChangeName, change: impl FnOnce(&mut Document<Options>)) {
-        self.history
-            .push(name, self.document.clone(), self.cursor.0 as u64);
-        self.change_source(|state| change(&mut state.document));
-        self.edit_count += 1;
-    }
-
-    /// Adds an action after the steps that are shown, and leaves time for its effects.
-    fn act(&mut self, operation: Operation) {
-        let cursor = self.cursor();
-        let seconds = (cursor.0 / Time::from_secs(60).0 + 1 + MINUTES_AFTER_ACTION) * 60;
-        let is_too_short = self
-            .planned_end()
-            .is_some_and(|end| end < Time::from_secs(seconds));
-        self.seek(cursor);
-        self.edit(ChangeName::Action, |document| {
-            document.actions.push(match cursor {
-                Time::START => UserAction::at(cursor, operation),
-                _ => UserAction::after(cursor, operation),
-            });
-            if is_too_short {
-                document.scenario.until = Some(seconds.min(MAX_SECONDS));
-            }
-        });
-    }
-
-    /// Makes a change, and loads the scenario again if it depends on that change.
-    fn change_source(&mut self, change: impl FnOnce(&mut Self)) {
-        let inputs = |state: &Self| {
-            let cluster = state
-                .cluster
-                .clone()
-                .filter(|_| state.source == LensSource::Cluster);
-            (
-                state.source.clone(),
-                state.minor,
-                cluster,
-                state.options().cluster.clone(),
-                state.options().generate,
-                state.options().replaces,
-            )
-        };
-        let before = inputs(self);
-        change(self);
-        if inputs(self) != before {
-            self.generation += 1;
-            (self.loaded, self.error, self.results) = Default::default();
-        }
-    }
-
-    /// Shows a dump with Nodes once the user opens it, and a sample once the open cluster has no Nodes.
-    fn follow_cluster(&mut self, cluster: Option<Rc<Source>>, is_sample: bool) {
-        let previous = std::mem::replace(&mut self.cluster, cluster.clone());
-        // An edit or another version replaces the source too, and a restored cluster can arrive after the lens's state.
-        let is_new = |cluster: &Rc<Source>| {
-            previous
-                .as_ref()
-                .map_or(!self.is_restored, |old| old.name != cluster.name)
-        };
-        let Some(cluster) = cluster.filter(is_new) else {
-            return;
-        };
-        if !is_sample && cluster.controllers.is_some() && has_nodes(&cluster) {
-            self.open(LensSource::Cluster, Document::default());
-        } else if self.source == LensSource::Cluster {
-            self.open_preset(Preset::DEFAULT);
+            Err(error) => self.error = Some(error),
         }
     }
 
@@ -262,14 +171,56 @@ impl NodesState {
             || report.history.end() >= self.cursor
             || self.results[side].as_ref().is_none_or(|old| old.0 == request);
         if is_useful && self.request(side).as_ref() == Some(&request) {
-            (self.results[side], self.error) = (Some((request, report)), None);
+            self.results[side] = Some((request, report));
             if self.awaits_step {
                 self.step_forward();
             }
         }
     }
+
+    /// Changes the document. The result is shown at once, unless the cluster must be loaded again.
+    fn change<T>(&mut self, change: impl FnOnce(&mut Editor<Setup>) -> T) -> T {
+        let (result, document) = (self.store.change(change), self.store.get());
+        if self.open.cluster.is_loaded_from(&document.scenario) {
+            self.follow(OpenDocument {
+                document,
+                ..self.open.clone()
+            });
+        }
+        result
+    }
+
+    /// Adds an action after the steps that are shown, and leaves time for its effects.
+    fn act(&mut self, operation: Operation, skipped: Vec<usize>) {
+        let cursor = self.cursor();
+        self.seek(cursor);
+        self.change(|editor| {
+            editor.act_at(RunMoment::after(cursor), operation);
+            editor.skip_with_last_change(skipped);
+            editor.edit_all_versions(|setup| {
+                let until = &mut setup.settings.nodes.until;
+                *until = until.map(|seconds| seconds.max(seconds_after(cursor)));
+            });
+        });
+    }
 }
 
-fn time_at(position: u64) -> Time {
-    Time(position.try_into().unwrap_or(i64::MAX))
+/// Whether both have the same [`LoadedScenario`].
+fn loads_like(one: &OpenDocument, other: &OpenDocument) -> bool {
+    let inputs = |open: &OpenDocument| {
+        let settings = &open.document.scenario.settings;
+        let nodes = NodeOptions {
+            replaces: settings.nodes.replaces,
+            ..NodeOptions::default()
+        };
+        let entries = open.document.actions.iter().flat_map(UserAction::requests);
+        (
+            Settings {
+                nodes,
+                ..settings.clone()
+            },
+            Vec::from_iter(entries.filter(|entry| creates_node(entry)).cloned()),
+        )
+    };
+    one.document.scenario.starts_like(&other.document.scenario) && inputs(one) == inputs(other)
 }

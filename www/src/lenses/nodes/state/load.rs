@@ -1,18 +1,23 @@
-//! Turns a preset, a file or the open cluster into a [`LoadedScenario`], in slices.
+//! Turns the open cluster into a [`LoadedScenario`], in slices.
 
-use super::export::base_document;
+use super::export::observed_file;
 use super::loaded::BATCH;
-use super::{Checkpoint, LoadedScenario, NodesState, Preset, ScriptedAction};
+use super::{Checkpoint, LoadedScenario, NodesState};
 use crate::cluster::Source;
-use crate::state::{LensSource, ScenarioSource};
+use crate::state::{NodeOptions, ScenarioSource, Settings};
 use kubeloupe_core::Set;
 use kubeloupe_core::controllers::ControllerSet;
-use kubeloupe_core::object::{Facts, Object};
-use kubeloupe_core::sim::Config;
-use kubeloupe_formats::scenario::{Scenario, Topology};
+use kubeloupe_core::object::{Facts, Object, Time};
+use kubeloupe_core::sim::{Config, World};
+use kubeloupe_engine::document::UserAction;
+use kubeloupe_formats::scenario::{Scenario, Until};
 use kubeloupe_formats::snapshot::{NodeSnapshot, Snapshot};
 use kubeloupe_formats::text::Lang;
+use serde_json::Value;
 use std::sync::Arc;
+
+/// How long the lens follows a cluster that does not come from a scenario file.
+const DEFAULT_END: Time = Time::from_secs(600);
 
 /// The error is a message for the user. It is empty if the job was cancelled.
 pub async fn load(
@@ -20,84 +25,50 @@ pub async fn load(
     lang: Lang,
     job: &mut impl Checkpoint,
 ) -> Result<LoadedScenario, String> {
-    match state.script() {
-        Some(script) => LoadedScenario::new(
-            lang,
-            ScenarioSource {
-                minor: Some(state.minor),
-                ..script
-            }
-            .read(lang)?,
-        ),
-        None if state.options().cluster.is_some() => {
-            LoadedScenario::new(lang, script(&base_document(state).to_string()).read(lang)?)
+    let (document, cluster) = (state.document(), &state.open.cluster);
+    let (read, snapshot) = match (&cluster.scenario, &cluster.source) {
+        (Some(scenario), _) => (scenario.clone(), None),
+        (None, source) => {
+            let (scenario, snapshot) = from_cluster(state, source.as_ref().ok_or("")?, lang, job).await?;
+            (scenario.into(), Some(snapshot))
         }
-        None if state.source == LensSource::Cluster => from_cluster(state, lang, job).await,
-        None => from_preset(state, lang, job).await,
+    };
+    // Each run applies its own flags.
+    let settings = Settings {
+        nodes: NodeOptions::default(),
+        ..document.scenario.settings.clone()
+    };
+    let mut scenario = settings.configure_automatic(&read);
+    if scenario.until == Until::Quiescent && document.scenario.file().is_none() {
+        scenario.until = Until::Time(DEFAULT_END);
     }
+
+    // The picture has a place for each Node that the user creates.
+    let mut world = World::new(scenario.config.clone(), scenario.cluster.clone(), scenario.seed);
+    let entries = document
+        .actions
+        .iter()
+        .flat_map(UserAction::entries)
+        .filter(creates_node);
+    let created = entries
+        .filter_map(|entry| scenario.read_entry(&entry, &mut world).ok())
+        .flatten();
+    let created = created.map(|(action, _)| action).collect();
+    scenario.cluster.names = world.cluster().names.clone();
+    Ok(LoadedScenario::new(lang, scenario, created)?.with_snapshot(snapshot))
 }
 
-pub fn has_nodes(source: &Source) -> bool {
-    let (catalog, kind) = (&source.catalog, source.cluster.kind_named(("", "Node")));
-    let mut objects = catalog.objects().filter_map(|id| catalog.get(id).object.as_ref());
-    objects.any(|object| Some(object.kind) == kind)
-}
-
-pub(super) fn script(text: &str) -> ScenarioSource {
-    ScenarioSource {
-        name: "nodes.json".into(),
-        text: text.into(),
-        files: [].into(),
-        minor: None,
-        reconcilers: true,
-        random_taint_order: true,
-        framing: None,
-    }
-}
-
-async fn from_preset(
-    state: &NodesState,
-    lang: Lang,
-    job: &mut impl Checkpoint,
-) -> Result<LoadedScenario, String> {
-    let original = LoadedScenario::new(
-        lang,
-        script(state.preset().unwrap_or(Preset::DEFAULT).file()).read(lang)?,
-    )?;
-    let mut document = base_document(state);
-    // The reader would generate all objects in one task.
-    let generate = document
-        .as_object_mut()
-        .and_then(|fields| fields.remove("generate"));
-    let topology: Topology = serde_json::from_value(generate.unwrap_or_default()).unwrap_or_default();
-    let mut scenario = script(&document.to_string()).read(lang)?;
-    let Scenario { cluster, objects, .. } = &mut scenario;
-    for (index, object) in topology
-        .objects(Arc::make_mut(&mut cluster.names), &cluster.kinds)
-        .enumerate()
-    {
-        objects.push(Arc::new(object));
-        if index % BATCH == 0 {
-            job.checkpoint().await.ok_or("")?;
-        }
-    }
-    let mut loaded = LoadedScenario::new(lang, scenario)?;
-    loaded
-        .preset_faults
-        .extend(original.scripted.iter().filter_map(|action| match *action {
-            ScriptedAction::Fault(fault) => Some(fault),
-            ScriptedAction::Other(_) => None,
-        }));
-    Ok(loaded)
+pub(super) fn creates_node(entry: &Value) -> bool {
+    entry["create"]["kind"] == "Node"
 }
 
 async fn from_cluster(
     state: &NodesState,
+    source: &Source,
     lang: Lang,
     job: &mut impl Checkpoint,
-) -> Result<LoadedScenario, String> {
-    let source = state.cluster.as_ref().ok_or(tr!(lang, nodes_none))?;
-    let mut scenario = script(&base_document(state).to_string()).read(lang)?;
+) -> Result<(Scenario, NodeSnapshot), String> {
+    let mut scenario = ScenarioSource::of_value(&observed_file(state)).read(lang)?;
     let Scenario {
         cluster,
         objects,
@@ -109,7 +80,7 @@ async fn from_cluster(
     config.silent_nodes.extend(source.silent_nodes.iter().copied());
     let of_kind = |kind| {
         let kind = source.cluster.kind_named(kind);
-        let all = catalog.objects().filter_map(|id| catalog.get(id).object.as_ref());
+        let all = catalog.opened().filter_map(|id| catalog.get(id).object.as_ref());
         all.filter(move |object| Some(object.kind) == kind).cloned()
     };
     for kind in [("", "Node"), ("coordination.k8s.io", "Lease"), ("", "Pod")] {
@@ -146,7 +117,5 @@ async fn from_cluster(
             }
         }
     }
-    let mut loaded = LoadedScenario::new(lang, scenario)?;
-    loaded.snapshot = Some(snapshot);
-    Ok(loaded)
+    Ok((scenario, snapshot))
 }

@@ -1,54 +1,79 @@
-use super::options::check_size;
-use super::{FaultPlan, ScriptedAction, scripted};
+use super::{ScriptedAction, scripted};
 use crate::ui::TimeSlicer;
 use kubeloupe_core::nodes::NodeKinds;
 use kubeloupe_core::object::Object;
 use kubeloupe_engine::nodes::Roster;
-use kubeloupe_formats::scenario::Scenario;
+use kubeloupe_formats::scenario::{Scenario, TimedAction};
 use kubeloupe_formats::snapshot::NodeSnapshot;
 use kubeloupe_formats::text::Lang;
+use std::ops::Range;
 use std::rc::Rc;
 use std::sync::Arc;
 
 /// How many objects are handled between two checks of the time slice.
 pub(super) const BATCH: usize = 500;
+const MAX_NODES: usize = 6_000;
+const MAX_PODS: usize = 180_000;
 
 /// A scenario that is ready to be simulated with any faults and settings.
 pub struct LoadedScenario {
-    /// The scenario without its objects, so that each run can copy it cheaply.
+    /// The scenario with only its Nodes, so that each run can copy it cheaply.
     pub scenario: Scenario,
     pub objects: Vec<Arc<Object>>,
     pub roster: Rc<Roster>,
     /// Whether every node of the roster exists at the start.
     pub has_all_nodes: bool,
-    /// The actions of `scenario`, for display.
-    pub scripted: Vec<ScriptedAction>,
-    /// The actions of a preset, which are moved out of `scenario` so that the user can edit them.
-    pub preset_faults: Vec<FaultPlan>,
-    /// Set for the open cluster.
+    /// The actions of `scenario` for display, each with the indexes that it stands for.
+    pub scripted: Vec<(ScriptedAction, Range<usize>)>,
+    /// Set for an observed cluster.
     pub snapshot: Option<NodeSnapshot>,
 }
 
 impl LoadedScenario {
-    pub(super) fn new(lang: Lang, mut scenario: Scenario) -> Result<Self, String> {
+    /// `created` are the user's actions that create Nodes. The error says what the cluster lacks.
+    pub(super) fn new(lang: Lang, mut scenario: Scenario, created: Vec<TimedAction>) -> Result<Self, String> {
         let kinds = NodeKinds::of(&scenario.cluster).ok_or(tr!(lang, nodes_none))?;
+        let own_count = scenario.actions.len();
+        scenario.actions.extend(created);
         let roster = Roster::new(&scenario);
+        scenario.actions.truncate(own_count);
         check_size(lang, roster.nodes.len(), roster.pod_count)?;
-        let initial_nodes = scenario.objects.iter().filter(|object| object.kind == kinds.node);
+        if !scenario.config.nodes.lifecycle {
+            return Err(tr!(lang, lens_controller_off, controller = "nodelifecycle"));
+        }
+        let nodes = Vec::from_iter(
+            scenario
+                .objects
+                .iter()
+                .filter(|object| object.kind == kinds.node)
+                .cloned(),
+        );
         Ok(LoadedScenario {
-            has_all_nodes: initial_nodes.count() == roster.nodes.len(),
-            objects: std::mem::take(&mut scenario.objects),
+            has_all_nodes: nodes.len() == roster.nodes.len(),
+            objects: std::mem::replace(&mut scenario.objects, nodes),
             scripted: scripted::recognize_all(&scenario.actions, &roster, kinds),
             scenario,
             roster: roster.into(),
-            preset_faults: Vec::new(),
             snapshot: None,
         })
+    }
+
+    pub(super) fn with_snapshot(mut self, snapshot: Option<NodeSnapshot>) -> Self {
+        self.snapshot = snapshot;
+        self
     }
 
     /// Whether a run is quick enough to be repeated for a kubectl command.
     pub fn is_small(&self) -> bool {
         self.objects.len() <= 3 * BATCH
+    }
+}
+
+pub(super) fn check_size(lang: Lang, nodes: usize, pods: usize) -> Result<(), String> {
+    match (nodes, pods) {
+        (0, _) => Err(tr!(lang, nodes_none).to_owned()),
+        (..=MAX_NODES, ..=MAX_PODS) => Ok(()),
+        _ => Err(tr!(lang, nodes_too_large, nodes = MAX_NODES, pods = MAX_PODS)),
     }
 }
 

@@ -6,6 +6,7 @@ use kubeloupe_core::object::{ConditionStatus, Duration, Time};
 use kubeloupe_core::sim::{Action, Fault};
 use kubeloupe_engine::nodes::Roster;
 use kubeloupe_formats::scenario::TimedAction;
+use std::ops::Range;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ScriptedAction {
@@ -28,11 +29,12 @@ pub(super) fn recognize_all(
     actions: &[TimedAction],
     roster: &Roster,
     kinds: NodeKinds,
-) -> Vec<ScriptedAction> {
-    let mut found: Vec<ScriptedAction> = Vec::new();
+) -> Vec<(ScriptedAction, Range<usize>)> {
+    // Each with the index after its last action.
+    let mut found: Vec<(ScriptedAction, usize)> = Vec::new();
     for (index, &TimedAction { at, ref action }) in actions.iter().enumerate() {
         let Some((kind, mut target)) = recognize(action, roster, kinds) else {
-            found.push(ScriptedAction::Other(index));
+            found.push((ScriptedAction::Other(index), index + 1));
             continue;
         };
         let fault = |target| ScriptedAction::Fault(FaultPlan { at, kind, target });
@@ -45,24 +47,29 @@ pub(super) fn recognize_all(
                 _ => FaultTarget::First { zone, count },
             };
             if found
-                .pop_if(|last| *last == fault(first(node - nodes.start)))
+                .pop_if(|last| last.0 == fault(first(node - nodes.start)))
                 .is_some()
             {
                 target = first(node - nodes.start + 1);
             }
         }
-        found.push(fault(target));
+        found.push((fault(target), index + 1));
         let start = found.len().saturating_sub(roster.zones.len());
         if found[start..]
             .iter()
-            .copied()
+            .map(|one| one.0)
             .eq((0..roster.zones.len()).map(FaultTarget::Zone).map(fault))
         {
-            found.splice(start.., [fault(FaultTarget::All)]);
+            found.splice(start.., [(fault(FaultTarget::All), index + 1)]);
         }
     }
-    found.dedup();
-    found
+    let mut start = 0;
+    let groups = found
+        .chunk_by(|one, next| one.0 == next.0)
+        .filter_map(<[_]>::last);
+    groups
+        .map(|&(action, end)| (action, std::mem::replace(&mut start, end)..end))
+        .collect()
 }
 
 fn recognize(action: &Action, roster: &Roster, kinds: NodeKinds) -> Option<(FaultKind, FaultTarget)> {

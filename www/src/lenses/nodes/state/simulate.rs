@@ -1,16 +1,19 @@
 //! Plays the runs on an engine session, in slices.
 
 use super::loaded::BATCH;
-use super::{LoadedScenario, NodesState, Settings};
+use super::{LoadedScenario, NodesState};
+use crate::lenses::describe_skipped_action;
+use crate::state::NodeSettings;
 use crate::ui::{Job, TimeSlicer};
-use kubeloupe_core::object::Time;
+use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_core::sim::{Schedule, World};
-use kubeloupe_core::versions::Switch;
-use kubeloupe_engine::document::{Operation, UserAction};
+
+use kubeloupe_engine::document::{Performance, UserAction};
 use kubeloupe_engine::nodes::{NodeRecorder, NodeReport};
 use kubeloupe_engine::{Run, Session};
 use kubeloupe_formats::scenario::{Scenario, Until};
-use kubeloupe_formats::text::{Lang, describe_error};
+use kubeloupe_formats::text::Lang;
+use std::cell::RefCell;
 use std::rc::Rc;
 
 /// The most nodes, pods or events that one step handles in a large cluster.
@@ -26,6 +29,13 @@ pub trait Checkpoint {
 impl Checkpoint for Job {
     async fn checkpoint(&mut self) -> Option<bool> {
         Job::checkpoint(self).await
+    }
+}
+
+/// For work that needs no slices.
+impl Checkpoint for () {
+    async fn checkpoint(&mut self) -> Option<bool> {
+        Some(false)
     }
 }
 
@@ -51,42 +61,69 @@ impl std::ops::Deref for Report {
 #[derive(Clone, PartialEq)]
 pub struct RunRequest {
     pub loaded: Rc<LoadedScenario>,
-    pub settings: Settings,
+    pub settings: NodeSettings,
     pub actions: Vec<UserAction>,
     pub until: Until,
 }
 
+/// A run that has stopped at a time at which the user ran a command.
+pub struct ShownRun {
+    request: RunRequest,
+    time: Time,
+    performance: Performance<NodeRecorder>,
+}
+
 impl RunRequest {
-    /// The world after all steps up to `time`, simulated at once.
-    pub fn world_at(&self, time: Time, lang: Lang) -> Option<World> {
-        let mut run = self.start(Until::Time(time));
-        run.world_mut().ok()?.load(self.loaded.objects.iter().cloned());
-        self.add_actions(&mut run, lang).ok()?;
-        // Idle nodes send heartbeats only while an action is ahead.
-        run.add_actions(&[UserAction::at(Time(time.0 + 1), Operation::Wait)])
-            .ok()?;
-        run.advance(u32::MAX).ok()?;
-        Some(run.world().clone())
+    /// The world after all steps up to `time`, simulated at once. It continues `shown` if possible, and replaces it.
+    pub fn world_at(&self, time: Time, shown: &mut Option<ShownRun>) -> Option<World> {
+        let earlier = shown.as_ref().filter(|shown| shown.time <= time);
+        let mut performance = earlier.and_then(|shown| self.resume(shown)).or_else(|| {
+            let mut run = self.start();
+            run.world_mut().ok()?.load(self.loaded.objects.iter().cloned());
+            self.perform(run)
+        })?;
+        performance.runs_mut()[0].advance_to(time, u32::MAX).ok()?;
+        let world = performance.primary().world_at(time);
+        *shown = Some(ShownRun {
+            request: self.clone(),
+            time,
+            performance,
+        });
+        Some(world)
     }
 
-    /// Adds the actions to a run whose objects are loaded. The error is a message about an invalid action.
-    fn add_actions(&self, run: &mut Run<NodeRecorder>, lang: Lang) -> Result<(), String> {
-        run.add_actions(&self.actions)
-            .map_err(|error| describe_error(&error, lang))
+    /// A copy of `shown` with the actions of this request, if its steps so far are the same.
+    fn resume(
+        &self,
+        ShownRun {
+            request,
+            time,
+            performance,
+        }: &ShownRun,
+    ) -> Option<Performance<NodeRecorder>> {
+        let ends_earlier = matches!(self.until, Until::Time(end) if end < *time);
+        if ends_earlier || (&request.loaded, request.settings) != (&self.loaded, self.settings) {
+            return None;
+        }
+        let mut performance = performance.clone();
+        performance.set_end(self.until);
+        performance.follow(&self.actions).ok().map(|()| performance)
+    }
+
+    /// Adds the actions to a run whose objects are loaded.
+    fn perform(&self, run: Run<NodeRecorder>) -> Option<Performance<NodeRecorder>> {
+        let mut performance = Performance::new(Session::new(run), Some(Duration::ZERO));
+        performance.follow(&self.actions).ok().map(|()| performance)
     }
 
     /// A run whose world is still empty.
-    fn start(&self, until: Until) -> Run<NodeRecorder> {
+    fn start(&self) -> Run<NodeRecorder> {
         let mut scenario = Scenario {
-            until,
+            until: self.until,
             ..self.loaded.scenario.clone()
         };
         let config = &mut scenario.config;
-        config.nodes.flags = self.settings.flags;
-        config.set_taint_during_pass(self.settings.taint_during_pass);
-        config
-            .overrides
-            .set(Switch::NodeLeaseCircuitBreaker, self.settings.breaker);
+        self.settings.write_to(config);
         // Splitting steps would change the choices of a random schedule.
         if self.loaded.objects.len() > BATCH && scenario.schedule == Schedule::Fair {
             config.nodes.most_at_once = STEP_SIZE;
@@ -103,31 +140,50 @@ impl RunRequest {
 /// Simulates each pair of side and request, and passes partial and final reports to the state.
 pub async fn simulate(
     requests: &[(usize, RunRequest)],
+    shown: &RefCell<Option<ShownRun>>,
     lang: Lang,
     job: &mut impl Checkpoint,
     mut update: impl FnMut(&dyn Fn(&mut NodesState)),
 ) -> Option<()> {
-    let mut runs = requests.iter().map(|(_, request)| request.start(request.until));
-    let first = Session::new(runs.next()?);
-    let mut session = runs.fold(first, Session::with);
+    let mut performances = Vec::new();
     let finished = async {
-        for (run, (_, request)) in session.runs_mut().iter_mut().zip(requests) {
-            for batch in request.loaded.objects.chunks(BATCH) {
-                run.world_mut().ok()?.load(batch.iter().cloned());
-                job.checkpoint().await?;
-            }
-            let added = request.add_actions(run, lang);
-            added
-                .map_err(|error| update(&|state| state.fail(error.clone())))
-                .ok()?;
+        for (_, request) in requests {
+            let resumed = shown.borrow().as_ref().and_then(|shown| request.resume(shown));
+            performances.push(match resumed {
+                Some(performance) => performance,
+                None => {
+                    let mut run = request.start();
+                    for batch in request.loaded.objects.chunks(BATCH) {
+                        run.world_mut().ok()?.load(batch.iter().cloned());
+                        job.checkpoint().await?;
+                    }
+                    request.perform(run)?
+                }
+            });
         }
-        let (mut slices, mut interval) = (0, REPORT_INTERVALS.0);
+        let problem = performances
+            .first()?
+            .first_error()
+            .map(|(_, error)| describe_skipped_action(error, lang));
+        update(&|state| state.problem.clone_from(&problem));
+
+        let (mut slices, mut interval, mut ended) = (0, REPORT_INTERVALS.0, vec![false; requests.len()]);
         loop {
-            let done = session.advance(1).unwrap_or(true);
+            let unfinished = performances
+                .iter_mut()
+                .zip(&mut ended)
+                .filter(|(_, has_ended)| !**has_ended);
+            if let Some((performance, has_ended)) =
+                unfinished.min_by_key(|(performance, _)| performance.primary().world().now())
+            {
+                *has_ended = performance.advance(1).unwrap_or(true);
+            }
+            let done = !ended.contains(&false);
             slices += u32::from(job.checkpoint().await?);
             if done || slices >= interval {
                 (slices, interval) = (0, REPORT_INTERVALS.1.min(interval * 3 / 2));
-                for (run, (side, request)) in session.runs_mut().iter_mut().zip(requests) {
+                for (performance, (side, request)) in performances.iter_mut().zip(requests) {
+                    let run = &mut performance.runs_mut()[0];
                     let report = if done {
                         NodeReport::finish(run)
                     } else {
@@ -149,7 +205,10 @@ pub async fn simulate(
     if cfg!(target_family = "wasm") {
         // Also after cancellation: dropping a large world at once would block the page.
         let mut slicer = TimeSlicer::new();
-        for run in session.runs_mut() {
+        for run in performances
+            .iter_mut()
+            .flat_map(|performance| performance.runs_mut())
+        {
             while !run.world_mut().ok()?.unload(BATCH) {
                 slicer.take().await;
             }

@@ -1,151 +1,104 @@
 //! The state of the lens, and what derives from it.
 
-use super::{FaultPlan, LoadedScenario, Options, Plan, Preset, Report, RunRequest, Settings};
+use super::{LoadedScenario, Report, RunRequest, ScriptedAction, ShownRun};
 use crate::cluster::Source;
-use crate::state::{LensSource, LensState, ScenarioSource};
-use crate::store::SavedCluster;
+use crate::lenses::automatic_actions;
+use crate::state::{ClusterDocument, MAX_SECONDS, NodeOptions, NodeSettings, Plan, Start};
+use crate::store::{DocumentStore, OpenDocument};
 use kubeloupe_core::object::Time;
-use kubeloupe_engine::document::{Document, UndoHistory, UserAction};
+use kubeloupe_engine::document::{Operation, RunMoment, UserAction};
 use kubeloupe_formats::scenario::Until;
+use std::cell::RefCell;
+use std::ops::Range;
 use std::rc::Rc;
 
 /// The labels of the two runs.
 pub const SIDES: [&str; 2] = ["A", "B"];
+/// A run continues for at least this long after the user acts, which is enough for a default toleration to expire.
+const MINUTES_AFTER_ACTION: i64 = 7;
 
 #[derive(Clone)]
 pub struct NodesState {
-    pub source: LensSource,
-    pub document: Document<Options>,
-    pub history: UndoHistory<Document<Options>>,
-    /// The latest saved version of the user's own cluster.
-    pub saved_cluster: Option<SavedCluster>,
-    /// Increases with each change that the user makes, and with each undo.
-    pub edit_count: u32,
-    pub minor: u32,
-    /// The open cluster.
-    pub cluster: Option<Rc<Source>>,
+    pub(super) store: Rc<DocumentStore>,
+    pub open: OpenDocument,
     /// Increases whenever the scenario must be loaded again.
     pub generation: u32,
-    /// The number of saved states that have been opened.
-    pub openings: u32,
+    /// Increases when the results are discarded although the runs are the same.
+    pub restarts: u32,
     pub loaded: Option<Rc<LoadedScenario>>,
-    /// Why the scenario could not be loaded or run.
+    /// Why the lens cannot show the cluster.
     pub error: Option<String>,
+    /// Why one of the user's actions cannot be performed.
+    pub problem: Option<String>,
     /// Increases when the user jumps to a time outside the dock, which pauses playback.
     pub jumps: u32,
     /// Where the last step forward started, unless the shown time has jumped since.
     pub stepped_from: Option<Time>,
+    /// The run up to the latest command.
+    pub shown_run: Rc<RefCell<Option<ShownRun>>>,
     pub(super) cursor: Time,
+    /// The document's moment when this lens last showed or changed it.
+    pub(super) moment: RunMoment,
     /// Whether the user has asked for a step that is not simulated yet.
     pub(super) awaits_step: bool,
     /// The latest report of each run. It stays visible until a newer run reaches the shown time.
     pub(super) results: [Option<(RunRequest, Report)>; 2],
-    /// Whether a link or the tab's storage has chosen the source.
-    pub(super) is_restored: bool,
 }
 
 impl NodesState {
-    pub fn new(minor: u32) -> Self {
+    pub fn new(store: Rc<DocumentStore>, open: OpenDocument) -> Self {
         NodesState {
-            source: LensSource::Preset(Preset::DEFAULT.slug.to_owned()),
-            document: Document::default(),
-            history: UndoHistory::default(),
-            saved_cluster: None,
-            edit_count: 0,
-            minor,
-            cluster: None,
+            open,
             generation: 0,
-            openings: 0,
+            restarts: 0,
             loaded: None,
             error: None,
+            problem: None,
             jumps: 0,
             stepped_from: None,
-            cursor: Time::START,
+            shown_run: Rc::default(),
+            cursor: store.moment().time,
+            moment: store.moment(),
             awaits_step: false,
             results: [None, None],
-            is_restored: false,
+            store,
         }
     }
 
-    /// The state for links and reloads. The position is in nanoseconds.
-    pub fn saved(&self) -> LensState<Document<Options>> {
-        LensState {
-            source: self.source.clone(),
-            position: self.cursor.0 as u64,
-            options: self.document.clone(),
-        }
+    pub fn document(&self) -> &ClusterDocument {
+        &self.open.document
     }
 
-    pub fn options(&self) -> &Options {
-        &self.document.scenario
+    pub fn options(&self) -> &NodeOptions {
+        &self.document().scenario.settings.nodes
     }
 
-    pub fn preset(&self) -> Option<Preset> {
-        match &self.source {
-            LensSource::Preset(slug) if self.options().cluster.is_none() => Preset::find(slug),
-            _ => None,
-        }
-    }
-
-    /// The cluster that an edit starts from. `None` for a file or the open cluster.
-    pub fn plan(&self) -> Option<Plan> {
-        let generated = || {
-            let preset = self.preset().filter(|preset| preset.is_generated())?;
-            Some(Plan::of(
-                self.options().generate.unwrap_or_else(|| preset.topology()),
-            ))
-        };
-        self.options().cluster.clone().or_else(generated)
-    }
-
-    /// The scenario file, unless the cluster is generated or is the open one.
-    pub fn script(&self) -> Option<ScenarioSource> {
-        match &self.source {
-            _ if self.options().cluster.is_some() => None,
-            LensSource::Scenario(script) => Some(script.clone()),
-            _ => Some(super::load::script(
-                self.preset().filter(|preset| !preset.is_generated())?.file(),
-            )),
-        }
-    }
-
-    /// Whether the ReplicaSet controller runs on a preset or the open cluster.
-    pub fn replaces_pods(&self) -> bool {
-        let default = || {
-            self.options().cluster.is_some()
-                || self.preset().is_some_and(|preset| preset.topology().replica_sets)
-        };
-        self.options().replaces.unwrap_or_else(default)
-    }
-
-    /// The faults of the scenario that the user can remove, without those whose nodes do not exist.
-    pub fn faults(&self) -> Vec<FaultPlan> {
-        let Some(loaded) = &self.loaded else {
-            return Vec::new();
-        };
-        let faults = self
-            .options()
-            .faults
+    /// The cluster, if it is observed. The lens then simulates only its Nodes and Pods.
+    pub fn observed(&self) -> Option<&Rc<Source>> {
+        self.open
+            .cluster
+            .source
             .as_ref()
-            .unwrap_or(&loaded.preset_faults)
-            .iter();
-        faults
-            .filter(|fault| !fault.target.nodes(&loaded.roster).is_empty())
-            .copied()
-            .collect()
+            .filter(|_| self.open.cluster.scenario.is_none())
     }
 
-    /// The document whose actions are those faults, followed by the user's actions.
-    pub fn with_faults(&self, loaded: &LoadedScenario) -> Document<()> {
-        let faults = self.faults().into_iter();
-        let faults = faults.map(|fault| UserAction::at(fault.at, fault.operation(loaded)));
-        Document {
-            scenario: (),
-            actions: faults.chain(self.document.actions.iter().cloned()).collect(),
-        }
+    /// The cluster that an edit starts from, if it is built or generated.
+    pub fn plan(&self) -> Option<Plan> {
+        plan_of(&self.document().scenario.start)
     }
 
-    /// The times of the scenario's removable faults, and of the user's faults.
+    /// Whether the ReplicaSet controller runs on an observed cluster.
+    pub fn replaces_pods(&self) -> bool {
+        self.options().replaces == Some(true)
+    }
+
+    /// The scenario's own actions that the user has not removed, each with its indexes.
+    pub fn own_actions(&self) -> impl Iterator<Item = &(ScriptedAction, Range<usize>)> {
+        let all = self.loaded.iter().flat_map(|loaded| &loaded.scripted);
+        all.filter(|(_, indexes)| !self.document().skips(indexes.start))
+    }
+
+    /// The times of the scenario's own faults, and of the user's.
     pub fn fault_times(&self) -> impl Iterator<Item = Time> {
         let is_fault = |action: &&UserAction| {
             action
@@ -153,42 +106,51 @@ impl NodesState {
                 .iter()
                 .any(|request| request["fault"].is_object())
         };
-        let own = self
-            .document
-            .actions
-            .iter()
-            .filter(is_fault)
-            .map(UserAction::time);
-        self.faults().into_iter().map(|fault| fault.at).chain(own)
+        let own = self.own_actions().filter_map(|(action, _)| match action {
+            ScriptedAction::Fault(fault) => Some(fault.at),
+            ScriptedAction::Other(_) => None,
+        });
+        own.chain(
+            self.document()
+                .actions
+                .iter()
+                .filter(is_fault)
+                .map(UserAction::time),
+        )
     }
 
     /// The settings of the scenario.
-    pub fn base_settings(&self) -> Settings {
+    pub fn base_settings(&self) -> NodeSettings {
         match &self.loaded {
-            Some(loaded) => Settings::from_config(&loaded.scenario.config),
-            None => Settings::of(self.minor),
+            Some(loaded) => NodeSettings::from_config(&loaded.scenario.config),
+            None => NodeSettings::of(self.open.cluster.minor),
         }
     }
 
-    pub fn settings_of(&self, side: usize) -> Settings {
+    pub fn settings_of(&self, side: usize) -> NodeSettings {
         self.options().changes[side].apply(self.base_settings())
     }
 
     /// The settings of the run that is shown.
-    pub fn settings(&self) -> Settings {
+    pub fn settings(&self) -> NodeSettings {
         self.settings_of(self.options().side)
     }
 
-    /// The end of the run, unless it continues until it is quiescent. A later fault extends it.
+    /// The end of the run, unless it continues until it is quiescent. A later action extends it.
     pub fn planned_end(&self) -> Option<Time> {
-        let until = match (self.options().until, self.loaded.as_ref()?.scenario.until) {
-            (Some(seconds), _) => Time::from_secs(seconds),
-            (None, Until::Time(until)) => until,
-            (None, Until::Quiescent) => return None,
-        };
-        let faults = self.options().faults.iter().flatten().map(|fault| fault.at);
-        let actions = self.document.actions.iter().map(UserAction::time);
-        Some(faults.chain(actions).fold(until, Time::max))
+        let actions = self
+            .document()
+            .actions
+            .iter()
+            .filter(|action| !matches!(action.operation, Operation::Skip(_)));
+        let times = actions.map(UserAction::time);
+        match (self.options().until, self.loaded.as_ref()?.scenario.until) {
+            (Some(seconds), _) => Some(times.fold(Time::from_secs(seconds), Time::max)),
+            (None, Until::Time(until)) => Some(times.fold(until, |end, time| {
+                end.max(time).max(Time::from_secs(seconds_after(time)))
+            })),
+            (None, Until::Quiescent) => None,
+        }
     }
 
     pub fn request(&self, side: usize) -> Option<RunRequest> {
@@ -198,7 +160,7 @@ impl NodesState {
             .filter(|_| side == 0 || self.options().compares)?;
         Some(RunRequest {
             settings: self.settings_of(side),
-            actions: self.with_faults(&loaded).actions,
+            actions: automatic_actions(self.document()),
             until: self.planned_end().map_or(Until::Quiescent, Until::Time),
             loaded,
         })
@@ -206,8 +168,8 @@ impl NodesState {
 
     /// The report to draw, which can be that of earlier settings.
     pub fn report(&self, side: usize) -> Option<&Report> {
-        self.results[side]
-            .as_ref()
+        let result = self.results[side].as_ref();
+        result
             .map(|result| &result.1)
             .filter(|_| side == 0 || self.options().compares)
     }
@@ -221,4 +183,16 @@ impl NodesState {
     pub fn is_complete(&self, side: usize) -> bool {
         self.current_report(side).is_some_and(|report| report.is_complete)
     }
+}
+
+pub(super) fn plan_of(start: &Start) -> Option<Plan> {
+    match start {
+        Start::Built(plan) => Some(plan.clone()),
+        _ => start.preset()?.topology().map(Plan::of),
+    }
+}
+
+/// The duration in seconds that leaves time for the effects of an action.
+pub(super) fn seconds_after(action: Time) -> i64 {
+    ((action.0 / Time::from_secs(60).0 + 1 + MINUTES_AFTER_ACTION) * 60).min(MAX_SECONDS)
 }

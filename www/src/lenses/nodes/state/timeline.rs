@@ -3,6 +3,7 @@
 use super::NodesState;
 use crate::ui::Move;
 use kubeloupe_core::object::{Duration, Time};
+use kubeloupe_engine::document::RunMoment;
 
 /// The virtual time between two positions. The element's `step` event and `seek` method use this unit.
 const TICK: Duration = Duration::from_millis(100);
@@ -31,6 +32,12 @@ impl NodesState {
 
     pub(super) fn seek(&mut self, time: Time) {
         (self.cursor, self.stepped_from, self.awaits_step) = (time, None, false);
+        self.moment = if time == Time::START {
+            RunMoment::START
+        } else {
+            RunMoment::after(self.planned_end().map_or(time, |end| end.min(time)))
+        };
+        self.store.set_moment(self.moment);
     }
 
     pub fn jump_to(&mut self, time: Time) {
@@ -63,7 +70,8 @@ impl NodesState {
         });
         self.awaits_step = next.is_none();
         if let Some(next) = next {
-            (self.cursor, self.stepped_from) = (next, Some(cursor));
+            self.seek(next);
+            self.stepped_from = Some(cursor);
         }
     }
 }

@@ -1,10 +1,12 @@
-//! The forms of a drawing outside the app: manifests, and the browser's storage.
+//! The edits of a drawing, and its forms outside the app: manifests, and the browser's storage.
 
+mod edit;
 mod manifest;
 mod stored;
 #[cfg(test)]
 mod tests;
 mod yaml;
 
+pub use edit::edited;
 pub use manifest::manifest;
 pub use stored::StoredDrawing;

@@ -1,81 +1,117 @@
-//! The format of a drawing in the browser's storage: a scenario file, with its epoch, the time of the last edit, the
-//! positions of its boxes and the user's actions.
+//! The format of a drawing in the browser's storage: the content of a link, with a title and the time of the last edit.
 
-use crate::lenses::deletion::model::DeletionDocument;
-use crate::state::{SharedCluster, SharedPosition};
+use crate::state::{Lens, Plan, SavedState, SharedCluster, SharedPosition};
+use kubeloupe_core::analyse::Cascade;
 use kubeloupe_formats::dump::Epoch;
 use serde_json::{Value, json};
 
 /// The size of a drawing in the browser's storage.
 pub(super) const MAX_STORED_BYTES: usize = 1 << 20;
 
-/// A lower bound for the size of a stored object, which avoids serializing clusters that cannot fit.
-const MIN_OBJECT_BYTES: usize = 100;
-
 pub struct StoredDrawing {
-    pub cluster: SharedCluster,
-    /// Milliseconds since 1970. Earlier releases did not store it.
+    pub saved: SavedState,
+    pub title: String,
+    /// The number of objects, without Namespaces that are not Terminating.
+    pub object_count: usize,
+    /// Milliseconds since 1970. The first releases did not store it.
     pub updated: u64,
 }
 
 impl StoredDrawing {
-    /// Serializes a drawing. Returns `None` if it is too large to store.
-    pub fn text(document: &DeletionDocument, updated: u64) -> Option<String> {
-        let (setup, initial) = (&document.scenario, &document.scenario.initial);
-        if initial.objects.len() > MAX_STORED_BYTES / MIN_OBJECT_BYTES {
-            return None;
+    pub fn new(saved: SavedState, title: String, updated: u64) -> Self {
+        let objects = saved
+            .cluster
+            .iter()
+            .filter_map(|cluster| cluster.scenario["objects"].as_array())
+            .flatten();
+        let is_namespace = |object: &Value| object["apiVersion"] == "v1" && object["kind"] == "Namespace";
+        let listed = objects
+            .filter(|object| !is_namespace(object) || !object["metadata"]["deletionTimestamp"].is_null());
+        let plan = saved.cluster.as_ref().and_then(|cluster| cluster.plan.as_ref());
+        StoredDrawing {
+            object_count: listed.count() + plan.map_or(0, Plan::object_count),
+            saved,
+            title,
+            updated,
         }
-        // The actions in the run of a scenario file mean nothing without that file.
-        let has_run = !document.actions.is_empty() && setup.file.is_none();
-        let scenario = initial.to_scenario(if has_run { &setup.targets } else { &[] }, setup.cascade);
-        let mut stored = json!({ "epoch": initial.epoch.unix_s, "updated": updated, "scenario": scenario });
-        if !initial.positions.is_empty() {
-            stored["positions"] = json!(initial.positions);
-        }
-        if has_run {
-            stored["place"] = setup.position(&document.actions, 0).to_json();
-        }
-        let text = stored.to_string();
-        (text.len() <= MAX_STORED_BYTES).then_some(text)
+    }
+
+    /// Returns `None` if the drawing is too large to store.
+    pub fn text(&self) -> Option<String> {
+        let mut stored = self.saved.to_json()?;
+        (stored["title"], stored["objectCount"], stored["updated"]) =
+            (json!(self.title), json!(self.object_count), json!(self.updated));
+        Some(stored.to_string()).filter(|text| text.len() <= MAX_STORED_BYTES)
     }
 
     pub fn parse(text: &str) -> Option<Self> {
-        let mut stored: Value = serde_json::from_str(text).ok()?;
-        let unix_s = stored["epoch"].as_i64()?;
-        let scenario = Some(stored["scenario"].take()).filter(Value::is_object)?;
-        let cluster = SharedCluster::of_scenario(scenario);
+        let stored: Value = serde_json::from_str(text).ok()?;
+        let (updated, Some(object_count)) = (
+            stored["updated"].as_u64().unwrap_or(0),
+            stored["objectCount"].as_u64(),
+        ) else {
+            return Self::of_earlier_drawing(stored);
+        };
         Some(StoredDrawing {
-            updated: stored["updated"].as_u64().unwrap_or(0),
-            cluster: SharedCluster {
-                epoch: Some(Epoch { unix_s }),
-                // Damaged positions or actions must not hide the objects.
-                positions: SharedCluster::read_positions(&stored).unwrap_or_default(),
-                saved_position: SharedPosition::of_json(&stored["place"]).unwrap_or(cluster.saved_position),
-                ..cluster
+            saved: SavedState::from_json(&stored)?,
+            title: stored["title"].as_str()?.to_owned(),
+            object_count: object_count.try_into().ok()?,
+            updated,
+        })
+    }
+
+    /// Earlier releases stored a scenario with its epoch, and the user's actions by their steps.
+    fn of_earlier_drawing(mut stored: Value) -> Option<Self> {
+        let (unix_s, updated) = (stored["epoch"].as_i64()?, stored["updated"].as_u64().unwrap_or(0));
+        let scenario = Some(stored["scenario"].take()).filter(Value::is_object)?;
+        let title = stored["title"]
+            .as_str()
+            .or(scenario["title"].as_str())
+            .unwrap_or_default()
+            .to_owned();
+        // The first releases selected Foreground by default.
+        let cascade = if updated == 0 {
+            Cascade::Foreground
+        } else {
+            Cascade::Background
+        };
+        // Damaged positions or actions must not hide the objects.
+        let mut place =
+            SharedPosition::of_json(&stored["place"]).unwrap_or(SharedPosition::before_playback(cascade));
+        place.step = place.chosen.last().and_then(|action| action.step?.checked_add(1));
+        let cluster = SharedCluster {
+            epoch: Some(Epoch { unix_s }),
+            positions: SharedCluster::read_positions(&stored).unwrap_or_default(),
+            saved_position: place,
+            ..SharedCluster::of_scenario(scenario)
+        };
+        Some(Self::new(
+            SavedState {
+                cluster: Some(cluster),
+                ..SavedState::default()
             },
+            title,
+            updated,
+        ))
+    }
+
+    /// Earlier releases stored a cluster that was built in the Nodes lens as the options of that lens.
+    pub fn of_earlier_node_cluster(text: &str) -> Option<Self> {
+        let stored: Value = serde_json::from_str(text).ok()?;
+        let plan: Plan = serde_json::from_value(stored["options"]["cluster"].clone()).ok()?;
+        let lens = json!({ "preset": "two-outages", "at": 0, "options": stored["options"] });
+        Some(StoredDrawing {
+            saved: SavedState::from_json(&json!({ Lens::Nodes.slug(): lens }))?,
+            title: stored["title"].as_str()?.to_owned(),
+            object_count: plan.object_count(),
+            updated: stored["updated"].as_u64()?,
         })
     }
 
     /// A stored text with another title.
     pub fn with_title(text: &str, title: &str) -> Option<String> {
         let mut stored: Value = serde_json::from_str(text).ok()?;
-        stored
-            .get_mut("scenario")?
-            .as_object_mut()?
-            .insert("title".into(), title.into());
+        stored.as_object_mut()?.insert("title".into(), title.into());
         Some(stored.to_string())
-    }
-
-    pub fn title(&self) -> &str {
-        self.cluster.scenario["title"].as_str().unwrap_or_default()
-    }
-
-    /// See [`InitialState::object_count`].
-    pub fn object_count(&self) -> usize {
-        let objects = self.cluster.scenario["objects"].as_array().into_iter().flatten();
-        let is_namespace = |object: &Value| object["apiVersion"] == "v1" && object["kind"] == "Namespace";
-        objects
-            .filter(|object| !is_namespace(object) || !object["metadata"]["deletionTimestamp"].is_null())
-            .count()
     }
 }

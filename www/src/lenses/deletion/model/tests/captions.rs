@@ -6,8 +6,8 @@ use super::*;
 fn captions(kind: &str, namespace: &str, name: &str) -> Vec<String> {
     let mut workspace = open_full_dump();
     let target = workspace.source().catalog.find(kind, namespace, name).unwrap();
-    workspace.start_deletion(&[target], Cascade::Background).unwrap();
-    let (mut frame, mut captions) = (simulate(&mut workspace, Schedule::Fair, 0), Vec::new());
+    workspace.start_deletion(&[target], Cascade::Background);
+    let (mut frame, mut captions) = (simulate(&mut workspace, 0), Vec::new());
     while !frame.is_end() {
         let (start, next) = (frame.time, workspace.run().unwrap().key_position(1));
         frame = seek(&mut workspace, next);
@@ -56,7 +56,7 @@ fn a_removal_names_who_asked_for_it_and_why() {
 #[test]
 fn replica_counts_of_the_first_sample_agree_with_its_pods() {
     let mut workspace = open_sample(Sample::BASIC);
-    let counts = |workspace: &Workspace| {
+    let counts = |workspace: &Opened| {
         let outcome =
             kubeloupe_engine::kubectl::run(workspace.kubectl("shop", Lang::En), "get rs --no-headers");
         outcome
@@ -69,8 +69,8 @@ fn replica_counts_of_the_first_sample_agree_with_its_pods() {
     assert_eq!(counts(&workspace), "web-1 2 2 2");
     // The controller now writes a status, in which the Pods without conditions are not ready.
     let pod = workspace.source().catalog.find("Pod", "shop", "web-1-a").unwrap();
-    workspace.start_deletion(&[pod], Cascade::Background).unwrap();
-    simulate(&mut workspace, Schedule::Fair, 1);
+    workspace.start_deletion(&[pod], Cascade::Background);
+    simulate(&mut workspace, 1);
     assert_eq!(counts(&workspace), "web-1 2 1 1");
     play_to_end(&mut workspace);
     assert_eq!(counts(&workspace), "web-1 2 2 2");
@@ -83,14 +83,14 @@ fn lost_data_is_stated_once() {
     let [node, namespace] =
         [("Node", "worker-1"), ("Namespace", "db")].map(|(kind, name)| catalog.find(kind, "", name).unwrap());
 
-    workspace.start_deletion(&[node], Cascade::Background).unwrap();
+    workspace.start_deletion(&[node], Cascade::Background);
     play_to_end(&mut workspace);
     perform(
         &mut workspace,
         &MenuAction::Delete(namespace, Cascade::Background),
     )
     .unwrap();
-    let frame = simulate(&mut workspace, Schedule::Fair, usize::MAX);
+    let frame = simulate(&mut workspace, usize::MAX);
     let addition = revise(&workspace).unwrap().caption(Lang::En, &frame);
     let caption = narrate(&frame, Lang::En, false).text + &addition.unwrap_or_default();
     let count = caption.matches(" is lost.").count() + caption.matches("Volumes destroyed").count();

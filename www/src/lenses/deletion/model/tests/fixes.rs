@@ -2,17 +2,17 @@ use super::*;
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::Source as File;
 use kubeloupe_formats::diagnosis::{Findings, StepReport};
-use kubeloupe_formats::scenario::{RunOptions, ScenarioRun, read_scenario, with_actions};
+use kubeloupe_formats::scenario::{RunOptions, ScenarioRun, read_scenario};
 
 /// Plays the last step of the cause whose title contains `title`.
-pub(super) fn fix(workspace: &mut Workspace, findings: &Findings, title: &str) -> RevisedForecast {
+pub(super) fn fix(workspace: &mut Opened, findings: &Findings, title: &str) -> RevisedForecast {
     let (number, cause) = findings
         .causes(Lang::En)
         .enumerate()
         .find(|(_, cause)| cause.what.contains(title))
         .expect(title);
     let last_step = SimulatedFix::of(findings, number, &cause, cause.steps.len() - 1);
-    workspace.apply(&last_step.unwrap()).unwrap();
+    workspace.apply(&last_step.unwrap());
     play_to_end(workspace);
     revise(workspace).unwrap()
 }
@@ -29,22 +29,13 @@ fn all_fixes(findings: &Findings) -> Vec<(String, StepReport, SimulatedFix)> {
     fixes
 }
 
-fn open_stuck_dump() -> Workspace {
+fn open_stuck_dump() -> Opened {
     let dump = include_bytes!("../../../../../../tests/dumps/stuck-cluster/everything.json");
     open(Inputs::one("everything.json", &dump[..]))
 }
 
-fn assert_exports_repeat(workspace: &Workspace) {
-    let text = scenario(workspace.source(), &[], Cascade::Background).to_string();
-    let text = with_actions(
-        File {
-            name: "export",
-            bytes: text.as_bytes(),
-        },
-        workspace.user_actions(),
-    )
-    .unwrap()
-    .to_string();
+fn assert_exports_repeat(workspace: &mut Opened) {
+    let text = workspace.export();
     let exported = read_scenario(
         File {
             name: "export",
@@ -64,9 +55,7 @@ fn assert_exports_repeat(workspace: &Workspace) {
             .collect::<Vec<_>>()
     };
     assert_eq!(uids(run.world()), uids(workspace.world()));
-    let link = workspace
-        .shared(&[], Cascade::Background, Schedule::Fair)
-        .unwrap();
+    let link = workspace.shared();
     assert_eq!(uids(open_link(&link).world()), uids(workspace.world()));
 }
 
@@ -90,7 +79,7 @@ fn consecutive_fixes_are_recomputed_and_exported() {
         );
         indexed = after.findings;
     }
-    assert_exports_repeat(&workspace);
+    assert_exports_repeat(&mut workspace);
 }
 
 #[test]
@@ -102,7 +91,7 @@ fn finalizing_a_namespace_is_exported() {
     let indexed = workspace.findings().unwrap().clone();
     let after = fix(&mut workspace, &indexed.findings, "example.com/token");
     assert_eq!((after.resolved, after.findings.list().len()), (1, 0));
-    assert_exports_repeat(&workspace);
+    assert_exports_repeat(&mut workspace);
 }
 
 #[test]
@@ -111,8 +100,8 @@ fn every_fix_shows_its_actor_and_what_remains_stuck_also_from_a_link() {
     let fixes = all_fixes(&workspace.findings().unwrap().findings);
     let mut actors = std::collections::BTreeSet::new();
     for (title, step, fix) in fixes {
-        workspace.end_run();
-        workspace.apply(&fix).unwrap();
+        workspace.start_over();
+        workspace.apply(&fix);
         let position = workspace.run().unwrap().position();
         play_to_end(&mut workspace);
         let line = Totals::of(&revise(&workspace).unwrap().outcomes).line(Lang::En);
@@ -120,9 +109,7 @@ fn every_fix_shows_its_actor_and_what_remains_stuck_also_from_a_link() {
             line.contains("stuck") && !line.contains(" 0 stuck"),
             "{title}: {line}"
         );
-        let shared = workspace
-            .shared(&[], Cascade::Background, Schedule::Fair)
-            .unwrap();
+        let shared = workspace.shared();
         let mut linked = open_link(&shared);
         assert_eq!(digest(&linked), digest(&workspace), "{fix:?}");
         for workspace in [&mut workspace, &mut linked] {
@@ -155,12 +142,7 @@ fn every_fix_shows_its_actor_and_what_remains_stuck_also_from_a_link() {
                 "{title}: {line} / {closing}"
             );
         }
-        assert!(
-            workspace
-                .user_actions()
-                .iter()
-                .all(|action| action.get("by").is_none())
-        );
+        assert!(!workspace.export().contains("\"by\""));
     }
     assert_eq!(actors.len(), 3);
 }
@@ -176,15 +158,8 @@ fn a_fix_for_one_of_two_blockers_names_the_other() {
         .unwrap();
     let cause_index = indexed.findings.cause_of(indexed.of(namespace)[0]).unwrap();
     let cause = indexed.findings.causes(Lang::En).nth(cause_index).unwrap();
-    workspace
-        .apply(&SimulatedFix::of(&indexed.findings, cause_index, &cause, 1).unwrap())
-        .unwrap();
-    let closing = narrate(
-        &simulate(&mut workspace, Schedule::Fair, usize::MAX),
-        Lang::En,
-        false,
-    )
-    .text;
+    workspace.apply(&SimulatedFix::of(&indexed.findings, cause_index, &cause, 1).unwrap());
+    let closing = narrate(&simulate(&mut workspace, usize::MAX), Lang::En, false).text;
     assert!(
         closing.contains("Namespace team-x is stuck in Terminating. API discovery fails for "),
         "{closing}"

@@ -18,7 +18,9 @@ fn counts_exclude_what_happens_without_the_deletion() {
 #[test]
 fn another_version_keeps_object_ids() {
     let workspace = open_sample(Sample::SHOP);
-    let older = workspace.with_minor(32);
+    let mut editor = workspace.editor.clone();
+    editor.edit_all_versions(|setup| setup.minor = Some(32));
+    let older = Opened::of_editor(editor);
     let (catalog, other) = (&workspace.source().catalog, &older.source().catalog);
     assert_eq!(catalog.entry_count(), other.entry_count());
     for id in catalog.objects() {
@@ -124,7 +126,7 @@ fn recent_deletion_is_not_stuck() {
 fn preview_starts_from_the_shown_step() {
     let (mut workspace, web) = delete_web(Cascade::Orphan);
     play_to_end(&mut workspace);
-    let deleted = |workspace: &mut Workspace, from_position| {
+    let deleted = |workspace: &mut Opened, from_position| {
         let (start, question) = workspace.preview_start(web, from_position).unwrap();
         let mut run = ImpactRun::new(start.with_query(question));
         let outcomes = std::iter::repeat_with(|| workspace.advance(&mut run, 64))

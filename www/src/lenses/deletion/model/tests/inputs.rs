@@ -15,13 +15,11 @@ fn invalid_files_among_several_are_skipped_with_a_note() {
         ..Input::new(name, text.as_bytes())
     };
     let good = r#"{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"a","namespace":"n"}}"#;
-    let workspace = read(Inputs {
+    let workspace = open(Inputs {
         files: vec![input("dump/a.json", good), input("dump/b.json", "{")],
         skipped: vec![("dump/pods.log".to_owned(), FileSkipReason::Name)],
         ..Inputs::default()
-    })
-    .unwrap()
-    .into_workspace_now();
+    });
     let source = workspace.source();
     assert_eq!((source.name.as_str(), source.catalog.object_count()), ("dump", 1));
     let notes: Vec<String> = source
@@ -52,9 +50,7 @@ fn objects_that_share_a_uid_get_their_own_entries() {
         {"apiVersion":"v1","kind":"ConfigMap","metadata":{"namespace":"b","name":"z","uid":"two","ownerReferences":[
             {"apiVersion":"v1","kind":"Secret","name":"y","uid":"one"},{"apiVersion":"v1","kind":"Secret","name":"no","uid":"three"}]}}
     ]}"#;
-    let workspace = read(Inputs::one("a.json", text.as_bytes()))
-        .unwrap()
-        .into_workspace_now();
+    let workspace = open(Inputs::one("a.json", text.as_bytes()));
     let catalog = &workspace.source().catalog;
     // The other entries are one absent owner and two implied Namespaces.
     assert_eq!((catalog.object_count(), catalog.entry_count()), (4, 7));
@@ -127,79 +123,70 @@ fn scenario_key_is_recognised_in_every_syntax() {
     assert_eq!(inputs.scenario(), None);
 }
 
+/// The start of pasted text.
+fn pasted(text: &str) -> Option<Start> {
+    let inputs = Inputs::one("hello.yaml", text.as_bytes().to_vec());
+    authored_manifests(&inputs.manifests().unwrap(), &read_state(inputs))
+}
+
+fn workload(kind: &str, replicas: u32) -> String {
+    let template = "{ metadata: { labels: { app: hello } }, spec: { containers: [{ name: hello, image: 'nginx:1.27' }] } }";
+    format!(
+        "apiVersion: apps/v1\nkind: {kind}\nmetadata: {{ name: hello }}\nspec: {{ replicas: {replicas}, selector: {{ matchLabels: {{ app: hello }} }}, template: {template} }}\n"
+    )
+}
+
 #[test]
-fn controllers_create_the_dependents_of_a_manifest() {
-    let manifest = |kind: &str, replicas: u32| {
-        let template = "{ metadata: { labels: { app: hello } }, spec: { containers: [{ name: hello, image: 'nginx:1.27' }] } }";
-        format!(
-            "apiVersion: apps/v1\nkind: {kind}\nmetadata: {{ name: hello }}\nspec: {{ replicas: {replicas}, selector: {{ matchLabels: {{ app: hello }} }}, template: {template} }}\n"
-        )
+fn manifests_are_applied_to_an_empty_cluster() {
+    let kinds = |text: &str| {
+        let opened = Opened::new(pasted(text).unwrap());
+        let catalog = &opened.source().catalog;
+        Vec::from_iter(catalog.objects().map(|id| catalog.kind_of(id))).join(" ")
     };
-    let created = |text: String| {
-        let inputs = Inputs::one("hello.yaml", text.into_bytes());
-        let (files, before) = (inputs.manifests().unwrap(), open(inputs).initial_state());
-        let after = before.with_dependents(&files).ok()?;
-        let after = after.filter(|_| before.lacks_dependents())?;
-        assert!(!after.lacks_dependents() && !after.is_unfiltered());
-        let workspace = prepare(Workspace::from_initial_state(after.clone()));
-        assert_eq!(
-            forecast(&workspace, ObjectId(0), Cascade::Foreground)
-                .counts
-                .of(Mark::Deleted),
-            after.objects.len()
-        );
-        Some(Vec::from_iter(after.objects[1..].iter().map(|object| {
-            after.cluster.names.text(object.meta.name).to_owned()
-        })))
+    assert_eq!(
+        kinds(&workload("Deployment", 2)),
+        "Deployment ReplicaSet Pod Pod Namespace"
+    );
+    assert_eq!(kinds(&workload("StatefulSet", 1)), "StatefulSet Pod Namespace");
+}
+
+#[test]
+fn objects_from_an_api_server_are_a_dump() {
+    let with = |field: &str| {
+        pasted(&workload("Deployment", 1).replace("{ name: hello }", &format!("{{ name: hello, {field} }}")))
     };
-    let names = created(manifest("Deployment", 3)).unwrap();
-    assert_eq!(
-        (
-            names.len(),
-            names.iter().filter(|name| name.matches('-').count() == 1).count()
-        ),
-        (4, 1)
-    );
-    assert!(
-        created(manifest("StatefulSet", 2))
-            .unwrap()
-            .contains(&"hello-1".to_owned())
-    );
-    let after_adding = |other: &str| {
-        let inputs = Inputs::one(
-            "hello.yaml",
-            format!("{}---\n{other}", manifest("Deployment", 2)).into_bytes(),
-        );
-        let (files, before) = (inputs.manifests().unwrap(), open(inputs).initial_state());
-        assert!(before.lacks_dependents());
-        before
-            .with_dependents(&files)
-            .map(|after| after.unwrap().objects.len())
-    };
-    // The Deployment's own Namespace is created too.
-    assert_eq!(
-        after_adding("{ apiVersion: v1, kind: Namespace, metadata: { name: shop } }"),
-        Ok(6)
-    );
-    assert_eq!(
-        after_adding("{ apiVersion: v1, kind: Pod, metadata: { name: unrelated } }"),
-        Ok(5)
-    );
-    let other = manifest("ReplicaSet", 2);
-    for (invalid, cause) in [
-        (
-            other.replace("matchLabels: { app: hello }", "matchLabels: { app: other }"),
-            "does not match",
-        ),
-        (
-            other.replace("replicas: 2", "replicas: -1"),
-            "must be greater than or equal to 0",
-        ),
-        (manifest("ReplicaSet", 999), "more than 1,000 replicas"),
+    assert!(with("creationTimestamp: null").is_some());
+    for field in [
+        "uid: a",
+        "resourceVersion: '7'",
+        "creationTimestamp: '2026-01-01T00:00:00Z'",
     ] {
-        let message = after_adding(&invalid)
-            .unwrap_err()
-            .message(kubeloupe_formats::text::Lang::En);
-        assert!(message.contains(cause), "{message}");
+        assert!(with(field).is_none(), "{field}");
+    }
+}
+
+#[test]
+fn invalid_workload_is_kept_with_a_note() {
+    let text =
+        workload("ReplicaSet", 2).replace("matchLabels: { app: hello }", "matchLabels: { app: other }");
+    let opened = Opened::new(pasted(&text).unwrap());
+    let source = opened.source();
+    let notes = Vec::from_iter(
+        source
+            .notes
+            .iter()
+            .map(|note| describe_note(note, &source.cluster, Lang::En)),
+    );
+    assert!(notes.concat().contains("does not match"), "{notes:?}");
+    assert!(source.catalog.find("ReplicaSet", "default", "hello").is_some());
+}
+
+#[test]
+fn pasted_manifests_are_private_and_have_no_secret_values() {
+    let secret = "{ apiVersion: v1, kind: Secret, metadata: { name: a }, stringData: { password: hunter2 } }";
+    let mut opened = Opened::new(pasted(&format!("{}---\n{secret}", workload("Deployment", 1))).unwrap());
+    assert!(opened.editor.document().scenario.is_unfiltered());
+    for text in [opened.export(), opened.shared().scenario.to_string()] {
+        assert!(text.contains("password") && !text.contains("hunter2"), "{text}");
     }
 }

@@ -3,14 +3,12 @@ use crate::graph::{Expansion, Graph};
 
 #[test]
 fn link_replays_a_chosen_step() {
-    let (mut workspace, web) = delete_web(Cascade::Foreground);
+    let (mut workspace, _) = delete_web(Cascade::Foreground);
     restart_controllers_at(&mut workspace, 25);
     seek(&mut workspace, 40);
-    let shared = workspace
-        .shared(&[web], Cascade::Foreground, Schedule::Fair)
-        .unwrap();
-    assert_eq!(shared.saved_position.step, Some(40));
-    assert_eq!(chosen(&shared), serde_json::json!([[25, "restart controllers"]]));
+    let shared = workspace.shared();
+    assert_eq!(open_link(&shared).run().unwrap().position(), 40);
+    assert_eq!(workspace.operations()[1], "restart controllers");
     assert_eq!(digest(&open_link(&shared)), digest(&workspace));
 }
 
@@ -56,17 +54,13 @@ fn v1_link_that_is_shared_again_keeps_its_controllers() {
     };
     for name in ["branched", "fix"] {
         let old = read(name);
-        let workspace = open_link(&old);
-        let new = workspace
-            .shared(
-                &workspace.targets_of(&old),
-                old.saved_position.cascade,
-                old.saved_position.schedule,
-            )
-            .unwrap();
+        let mut workspace = open_link(&old);
+        let new = workspace.shared();
         assert!(
-            !new.saved_position
-                .chosen
+            !new.run
+                .as_ref()
+                .unwrap()
+                .actions
                 .iter()
                 .any(|action| matches!(action.operation, Operation::Candidate(_)))
         );

@@ -15,7 +15,7 @@ const DESKTOP: Viewport = Viewport {
     interactive: true,
 };
 
-fn open_dump(path: &str) -> Workspace {
+fn open_dump(path: &str) -> Opened {
     let mut bytes = std::fs::read(format!("{}/../tests/dumps/{path}", env!("CARGO_MANIFEST_DIR"))).unwrap();
     if path.ends_with("gz") {
         bytes = std::io::read_to_string(flate2::read::GzDecoder::new(&bytes[..]))
@@ -25,7 +25,7 @@ fn open_dump(path: &str) -> Workspace {
     open(Inputs::one("dump.json", bytes))
 }
 
-fn outcomes_of(workspace: &Workspace, targets: &[ObjectId], cascade: Cascade) -> Outcomes {
+fn outcomes_of(workspace: &Opened, targets: &[ObjectId], cascade: Cascade) -> Outcomes {
     let mut run = ImpactRun::new(workspace.forecast(targets, cascade));
     std::iter::repeat_with(|| workspace.advance(&mut run, 64))
         .flatten()
@@ -53,7 +53,7 @@ fn draw(
 
 /// The picture of an object before playback, with its deletion planned if `is_deleted`.
 fn picture_of(
-    workspace: &Workspace,
+    workspace: &Opened,
     (kind, namespace, name): (&str, &str, &str),
     is_deleted: bool,
 ) -> (Drawing, Outcomes) {
@@ -311,7 +311,7 @@ fn marks_of_random_drawings_agree_with_the_end_of_the_run() {
         );
         let outcomes = outcomes_of(&workspace, &[target], cascade);
         let before = marks(&outcomes, Step::before_playback(&start), Phase::Start);
-        workspace.start_deletion(&[target], cascade).unwrap();
+        workspace.start_deletion(&[target], cascade);
         play_to_end(&mut workspace);
         let after = workspace
             .play(|run| marks(&outcomes, Playback::step(run), Phase::End))
@@ -353,11 +353,9 @@ fn marks_of_random_drawings_agree_with_the_end_of_the_run() {
 
 #[test]
 fn positions_are_kept_in_links_and_in_stored_drawings() {
-    let workspace = open_sample(Sample::SHOP);
+    let mut workspace = open_sample(Sample::SHOP);
     let positions = json!([["uid-1", 2500, 400], ["uid-2", 7000, 12000]]);
-    let mut shared = workspace
-        .shared(&[], Cascade::Background, Schedule::Fair)
-        .unwrap();
+    let mut shared = workspace.shared();
     let content = |shared: &SharedCluster| {
         let saved = SavedState {
             minor: Some(37),
@@ -383,17 +381,16 @@ fn positions_are_kept_in_links_and_in_stored_drawings() {
         assert_eq!(read(&content), None);
     }
 
-    let document = InitialState {
-        positions: shared.positions,
-        ..workspace.initial_state()
-    };
-    let stored = StoredDrawing::parse(
-        &StoredDrawing::text(
-            &kubeloupe_engine::document::Document::new(Setup::new(document)),
-            1,
-        )
-        .unwrap(),
+    let text = StoredDrawing::new(
+        SavedState {
+            minor: Some(37),
+            cluster: Some(shared),
+            ..SavedState::default()
+        },
+        String::new(),
+        1,
     )
-    .unwrap();
-    assert_eq!(json!(stored.cluster.positions), positions);
+    .text();
+    let stored = StoredDrawing::parse(&text.unwrap()).unwrap();
+    assert_eq!(json!(stored.saved.cluster.unwrap().positions), positions);
 }

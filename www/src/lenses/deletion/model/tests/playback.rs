@@ -6,15 +6,15 @@ fn rewinding_restores_the_state_with_every_schedule() {
     for sample in [Sample::SHOP, Sample::STUCK] {
         let mut workspace = open_sample(sample);
         let target = target_of(&workspace, sample);
-        workspace.start_deletion(&[target], Cascade::Foreground).unwrap();
+        workspace.start_deletion(&[target], Cascade::Foreground);
         for schedule in [Schedule::Fair, Schedule::Random] {
-            seek(&mut workspace, 0);
             workspace
-                .play(|run| run.change_schedule(schedule))
-                .unwrap()
-                .unwrap();
+                .editor
+                .edit_all_versions(|setup| setup.settings.set_first_schedule(schedule));
+            workspace.sync();
+            seek(&mut workspace, 0);
             let start = digest(&workspace);
-            simulate(&mut workspace, schedule, usize::MAX);
+            simulate(&mut workspace, usize::MAX);
             let end = digest(&workspace);
             assert_ne!(start, end);
             for (position, expected) in [(0, start), (usize::MAX, end)] {
@@ -61,11 +61,8 @@ fn stepping_into_a_sync_makes_each_request_a_step() {
             Some((position, workspace.run()?.step_into().filter(|_| has_several)?))
         })
         .unwrap();
-    workspace.choose(&take).unwrap();
-    assert_eq!(
-        requests(&simulate(&mut workspace, Schedule::Fair, position + 1)),
-        0
-    );
+    workspace.choose(&take);
+    assert_eq!(requests(&simulate(&mut workspace, position + 1)), 0);
     let end_of_sync = workspace.run().unwrap().step_over();
     let counts: Vec<_> = (position + 2..=end_of_sync)
         .map(|step| requests(&seek(&mut workspace, step)))
@@ -115,7 +112,7 @@ fn key_steps_skip_background_activity_in_both_directions() {
 fn no_step_of_an_example_has_a_blank_caption() {
     for example in ExampleScenario::all() {
         let mut workspace = open_scenario(example.scenario_file(Lang::En));
-        for position in 1..=simulate(&mut workspace, Schedule::Fair, 0).length {
+        for position in 1..=simulate(&mut workspace, 0).length {
             let caption = narrate(&seek(&mut workspace, position), Lang::En, true).text;
             assert!(caption.len() > 5, "{} at {position}: {caption:?}", example.slug);
         }

@@ -63,25 +63,24 @@ fn inputs_of(path: &Path) -> Inputs {
     inputs
 }
 
-fn start_scenario(inputs: &Inputs) -> Workspace {
+fn start_scenario(inputs: &Inputs) -> Opened {
     match inputs.scenario() {
         Some(DetectedScenario::Played(file)) => open_scenario(file),
         other => panic!("{other:?}"),
     }
 }
 
-fn finish(workspace: &mut Workspace) -> OpenScenario {
-    let schedule = workspace.schedule();
-    simulate(workspace, schedule, usize::MAX);
+fn finish(workspace: &mut Opened) -> OpenScenario {
+    simulate(workspace, usize::MAX);
     workspace.open_scenario().unwrap()
 }
 
-fn recreated() -> Workspace {
+fn recreated() -> Opened {
     let inputs = Inputs::one("s.yaml", RECREATED.as_bytes());
     start_scenario(&inputs)
 }
 
-fn pair(rest: &str) -> Workspace {
+fn pair(rest: &str) -> Opened {
     let inputs = Inputs::one("pair.yaml", format!("{PAIR}{rest}").into_bytes());
     start_scenario(&inputs)
 }
@@ -94,7 +93,7 @@ fn assert_each_object_is_drawn_once(source: &Source, name: &str) {
     }
 }
 
-fn pods(workspace: &Workspace) -> Vec<ObjectId> {
+fn pods(workspace: &Opened) -> Vec<ObjectId> {
     let catalog = &workspace.source().catalog;
     catalog
         .objects()
@@ -102,7 +101,7 @@ fn pods(workspace: &Workspace) -> Vec<ObjectId> {
         .collect()
 }
 
-fn action_positions(workspace: &Workspace) -> Vec<usize> {
+fn action_positions(workspace: &Opened) -> Vec<usize> {
     workspace.run().unwrap().action_positions()
 }
 
@@ -185,15 +184,8 @@ fn remaining_actions_run_after_a_chosen_step() {
     let mut workspace = recreated();
     finish(&mut workspace);
     let between = action_positions(&workspace)[0] + 1;
-    workspace.play(|run| {
-        run.seek(between).unwrap();
-        let restart = run.choices().pop().unwrap();
-        run.act(&restart).unwrap();
-    });
-    workspace.open_scenario().unwrap();
-    assert_eq!(action_positions(&workspace).len(), 1);
-    finish(&mut workspace);
-    assert_eq!(action_positions(&workspace).len(), 2);
+    restart_controllers_at(&mut workspace, between);
+    assert_eq!(action_positions(&workspace).len(), 3);
     let ends = workspace.run().unwrap().now();
     assert!(ends >= Time::from_secs(20), "{ends:?}");
 }
@@ -265,8 +257,7 @@ fn exported_scenario_names_the_chosen_version() {
         let Some(DetectedScenario::Played(again)) = again.scenario() else {
             panic!("not a scenario")
         };
-        let preview = again.preview(Lang::En).unwrap();
-        assert_eq!(preview.finish().scenario.cluster.minor, 30);
+        assert_eq!(again.read(Lang::En).unwrap().cluster.minor, 30);
     }
 }
 
@@ -276,10 +267,8 @@ fn link_carries_the_scenario_and_a_chosen_step() {
     finish(&mut workspace);
     let position = action_positions(&workspace)[0] + 1;
     restart_controllers_at(&mut workspace, position);
-    let shared = workspace
-        .shared(&[], Cascade::ApiDefault, Schedule::Fair)
-        .unwrap();
-    assert_eq!(shared.saved_position.chosen.len(), 1);
+    let shared = workspace.shared();
+    assert_eq!(shared.run.as_ref().unwrap().actions.len(), 1);
     assert_eq!(digest(&open_link(&shared)), digest(&workspace));
 }
 
@@ -304,13 +293,13 @@ fn link_carries_the_requests_of_the_user() {
     finish(&mut workspace);
     let digest = workspace.world().digest().to_string();
     let entries = workspace.source().catalog.entry_count();
-    let shared = workspace
-        .shared(&[], Cascade::ApiDefault, Schedule::Fair)
-        .unwrap();
+    let shared = workspace.shared();
     assert_eq!(
         shared
-            .saved_position
-            .chosen
+            .run
+            .as_ref()
+            .unwrap()
+            .actions
             .iter()
             .flat_map(|action| action.requests())
             .count(),

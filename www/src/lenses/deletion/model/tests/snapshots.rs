@@ -11,14 +11,14 @@ fn fixture(path: &str) -> Vec<u8> {
     std::fs::read(format!("{}/../tests/{path}", env!("CARGO_MANIFEST_DIR"))).unwrap()
 }
 
-fn full_cluster(file: &str) -> Workspace {
+fn full_cluster(file: &str) -> Opened {
     let packed = fixture(&format!("dumps/full-cluster/{file}.json.gz"));
     let json = std::io::read_to_string(flate2::read::GzDecoder::new(&packed[..])).unwrap();
     open(Inputs::one(file, json.into_bytes()))
 }
 
 /// The first object whose name starts with `prefix`.
-fn find(workspace: &Workspace, kind: &str, prefix: &str) -> ObjectId {
+fn find(workspace: &Opened, kind: &str, prefix: &str) -> ObjectId {
     let catalog = &workspace.source().catalog;
     catalog
         .objects()
@@ -47,12 +47,10 @@ fn selected_controllers_decide_whether_volumes_are_destroyed() {
     assert!(reasons[0].starts_with("Reclaim policy Delete"), "{reasons:?}");
 
     let basic = ControllerSet::from_names(["garbagecollector", "namespace", "kubelet"]).unwrap();
-    let workspace = prepare(workspace.with_controllers(basic));
+    let mut workspace = workspace.with_controllers(basic);
     let totals = Summary::of(&forecast(&workspace, redis, Cascade::Background).impact).built_in;
     assert_eq!((totals.volumes_destroyed.len(), totals.stuck), (0, 2));
-    let shared = workspace
-        .shared(&[redis], Cascade::Background, Schedule::Fair)
-        .unwrap();
+    let shared = workspace.shared();
     assert_eq!(Inputs::of_shared(&shared).controllers, Some(basic));
 }
 
@@ -61,7 +59,7 @@ fn playback_creates_the_forecast_objects_and_a_link_replays_it() {
     let mut workspace = full_cluster("everything");
     let node = find(&workspace, "Node", "worker-2");
     let outcomes = forecast(&workspace, node, Cascade::Background);
-    workspace.start_deletion(&[node], Cascade::Background).unwrap();
+    workspace.start_deletion(&[node], Cascade::Background);
     play_to_end(&mut workspace);
     let catalog = &workspace.source().catalog;
     let created: BTreeSet<_> = catalog
@@ -78,10 +76,8 @@ fn playback_creates_the_forecast_objects_and_a_link_replays_it() {
     }));
 
     restart_controllers_at(&mut workspace, 3);
-    let shared = workspace
-        .shared(&[node], Cascade::Background, Schedule::Fair)
-        .unwrap();
-    assert_eq!(chosen(&shared), serde_json::json!([[3, "restart controllers"]]));
+    let shared = workspace.shared();
+    assert_eq!(workspace.operations()[1], "restart controllers");
     assert_eq!(digest(&open_link(&shared)), digest(&workspace));
 }
 
@@ -96,7 +92,12 @@ fn export_gives_the_same_outcome_when_reopened_or_run() {
         assert_eq!(workspace.source().catalog.is_implied(target), kind == "Namespace");
         let expected = forecast(&workspace, target, Cascade::Background).impact;
         assert!(uids(&expected, ObjectOutcome::Deleted).len() > 3);
-        let text = scenario(workspace.source(), &[target], Cascade::Background).to_string();
+        let key = MenuAction::key(workspace.source(), target).unwrap();
+        let initial = InitialState {
+            cluster: workspace.source().current_cluster(),
+            ..workspace.initial_state()
+        };
+        let text = initial.to_scenario(&[key], Cascade::Background).to_string();
 
         let Some(DetectedScenario::Deletion(shared)) =
             Inputs::one(file, text.clone().into_bytes()).scenario()
@@ -104,18 +105,15 @@ fn export_gives_the_same_outcome_when_reopened_or_run() {
             panic!("the export of {file} does not open as a forecast");
         };
         let reopened = open(Inputs::of_shared(&shared));
-        let impact = forecast(&reopened, reopened.targets_of(&shared)[0], Cascade::Background).impact;
+        let impact = forecast(
+            &reopened,
+            shared.targets(reopened.source())[0],
+            Cascade::Background,
+        )
+        .impact;
         assert_eq!(impact_json(&impact), impact_json(&expected));
 
-        let scenario_file = ScenarioSource {
-            name: file.into(),
-            text: text.into(),
-            files: [].into(),
-            minor: None,
-            reconcilers: true,
-            random_taint_order: true,
-            framing: None,
-        };
+        let scenario_file = ScenarioSource::new(file, &text);
         let mut played = open_scenario(scenario_file);
         let run = &played.open_scenario().unwrap().outcomes.impact;
         assert_eq!(
@@ -132,13 +130,11 @@ fn link_replays_an_object_that_the_user_created_again() {
     let mut workspace = open_sample(Sample::SHOP);
     for kind in ["Deployment", "Pod", "ConfigMap"] {
         let target = find(&workspace, kind, "web");
-        workspace.start_deletion(&[target], Cascade::Background).unwrap();
+        workspace.start_deletion(&[target], Cascade::Background);
         play_to_end(&mut workspace);
         perform(&mut workspace, &MenuAction::Recreate(target)).unwrap();
         play_to_end(&mut workspace);
-        let shared = workspace
-            .shared(&[target], Cascade::Background, Schedule::Fair)
-            .expect(kind);
+        let shared = workspace.shared();
         assert_eq!(digest(&open_link(&shared)), digest(&workspace), "{kind}");
     }
 }
@@ -150,9 +146,9 @@ fn objects_of_discarded_steps_keep_their_names() {
         find(&workspace, "Node", "worker-2"),
         find(&workspace, "ConfigMap", ""),
     );
-    workspace.start_deletion(&[node], Cascade::Background).unwrap();
+    workspace.start_deletion(&[node], Cascade::Background);
     play_to_end(&mut workspace);
-    let names = |workspace: &Workspace| -> Vec<String> {
+    let names = |workspace: &Opened| -> Vec<String> {
         let catalog = &workspace.source().catalog;
         catalog
             .objects()

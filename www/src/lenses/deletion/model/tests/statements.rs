@@ -10,7 +10,7 @@ const FINALIZER: &str = "example.com/hold";
 const POLICIES: [Cascade; 3] = [Cascade::Background, Cascade::Foreground, Cascade::Orphan];
 
 /// The objects are named `o0`, `o1` and so on. Owners are random, and so can form cycles.
-fn random_drawing(random: &mut Random) -> (Workspace, Vec<ObjectId>) {
+fn random_drawing(random: &mut Random) -> (Opened, Vec<ObjectId>) {
     let kinds: Vec<&str> = (0..3 + random.below(7))
         .map(|_| ["ConfigMap", "Pod"][random.below(2)])
         .collect();
@@ -52,15 +52,15 @@ fn random_drawing(random: &mut Random) -> (Workspace, Vec<ObjectId>) {
 }
 
 /// Plays a deletion with up to three actions midway, and returns the outcomes that the toolbar counts.
-fn random_run(random: &mut Random, workspace: &mut Workspace, ids: &[ObjectId]) -> Rc<Outcomes> {
+fn random_run(random: &mut Random, workspace: &mut Opened, ids: &[ObjectId]) -> Rc<Outcomes> {
     let (target, cascade) = (
         ids[[0, random.below(ids.len())][random.below(2)]],
         POLICIES[random.below(3)],
     );
     let planned = forecast(workspace, target, cascade);
-    workspace.start_deletion(&[target], cascade).unwrap();
+    workspace.start_deletion(&[target], cascade);
     for _ in 0..random.below(4) {
-        let length = simulate(workspace, Schedule::Fair, 0).length;
+        let length = simulate(workspace, 0).length;
         seek(workspace, 1 + random.below(length));
         let [id, other] = [(); 2].map(|()| ids[random.below(ids.len())]);
         let action = match random.below(4) {
@@ -186,7 +186,7 @@ fn counts_and_captions_agree_with_the_world_at_every_step() {
 }
 
 /// Checks the caption of the time between a step and the next. Returns whether it is about a grace period.
-fn assert_wait_is_true(workspace: &Workspace, frame: &Frame, place: &str) -> bool {
+fn assert_wait_is_true(workspace: &Opened, frame: &Frame, place: &str) -> bool {
     let run = workspace.run().unwrap();
     let next = run
         .times()

@@ -1,11 +1,12 @@
 use super::*;
 use kubeloupe_core::object::ObjectMeta;
+use kubeloupe_engine::document::initial::apply;
 use serde_json::json;
 
 const FINALIZER: &str = "example.com/hold";
 
 /// The ConfigMaps `a`, `b` and `c`. `a` has a finalizer.
-fn config_maps() -> (Workspace, [ObjectId; 3]) {
+fn config_maps() -> (Opened, [ObjectId; 3]) {
     let config_map = |name: &str, finalizers: &[&str]| {
         let metadata = json!({ "name": name, "namespace": "n", "uid": name, "finalizers": finalizers, "labels": { "old": "1" } });
         json!({ "apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata })
@@ -21,7 +22,7 @@ fn config_maps() -> (Workspace, [ObjectId; 3]) {
     (workspace, ids)
 }
 
-fn stored(workspace: &Workspace, id: ObjectId) -> ObjectMeta {
+fn stored(workspace: &Opened, id: ObjectId) -> ObjectMeta {
     let key = MenuAction::key(workspace.source(), id).unwrap();
     workspace.world().api().get(&key).unwrap().meta.clone()
 }
@@ -42,7 +43,7 @@ fn request_has_the_same_result_as_the_edit() {
             &action.to_edit(workspace.source()).unwrap(),
         )
         .unwrap();
-        let edited = prepare(Workspace::from_initial_state(edited.state));
+        let edited = Opened::of_state(edited.state);
         assert!(
             workspace
                 .kubectl_for(&action)
@@ -50,7 +51,7 @@ fn request_has_the_same_result_as_the_edit() {
                 .starts_with("kubectl patch configmap a -n n")
         );
         perform(&mut workspace, &action).unwrap();
-        let metadata = |workspace: &Workspace, meta: ObjectMeta| {
+        let metadata = |workspace: &Opened, meta: ObjectMeta| {
             let meta = ObjectMeta {
                 resource_version: 0,
                 ..meta
@@ -83,9 +84,7 @@ fn created_dependent_is_collected_with_its_owner() {
     perform(&mut workspace, &MenuAction::Delete(b, Cascade::Background)).unwrap();
     play_to_end(&mut workspace);
     assert_eq!(workspace.status(created), ObjectStatus::Deleted);
-    let shared = workspace
-        .shared(&[], Cascade::Background, Schedule::Fair)
-        .unwrap();
+    let shared = workspace.shared();
     assert_eq!(digest(&open_link(&shared)), digest(&workspace));
 }
 
@@ -136,71 +135,31 @@ fn recreated_object_gets_its_own_entry_until_the_run_ends() {
         perform(&mut workspace, &add_deleted_owner).unwrap_err().reason,
         RejectionReason::Gone
     );
-    workspace.end_run();
+    workspace.start_over();
     assert_eq!(workspace.source().catalog.object_count(), count);
 }
 
 #[test]
-fn action_at_an_earlier_step_replaces_later_ones_in_the_export() {
+fn action_at_an_earlier_step_keeps_later_ones_in_the_export() {
     let (mut workspace, [a, b, c]) = config_maps();
-    let deleted = |workspace: &Workspace| -> Vec<_> {
-        let text = scenario_text(&workspace.document(&[a], Cascade::Background, Schedule::Fair));
-        serde_json::from_str::<serde_json::Value>(&text).unwrap()["actions"]
+    workspace.start_deletion(&[a], Cascade::Background);
+    for (position, id, expected, repeated) in
+        [(usize::MAX, b, &["a", "b"][..], 0), (1, c, &["a", "c", "b"], 1)]
+    {
+        simulate(&mut workspace, position);
+        perform(&mut workspace, &MenuAction::Delete(id, Cascade::Background)).unwrap();
+        let file: serde_json::Value = workspace.export().parse().unwrap();
+        let deleted = file["actions"]
             .as_array()
             .unwrap()
             .iter()
-            .map(|action| action["delete"]["name"].clone())
-            .collect()
-    };
-    workspace.start_deletion(&[a], Cascade::Background).unwrap();
-    for (position, id, expected) in [
-        (usize::MAX, b, &["a", "b"][..]),
-        (1, c, &["a", "c"]),
-        (0, b, &["b"]),
-    ] {
-        simulate(&mut workspace, Schedule::Fair, position);
-        perform(&mut workspace, &MenuAction::Delete(id, Cascade::Background)).unwrap();
-        assert_eq!(deleted(&workspace), expected);
+            .map(|action| &action["delete"]["name"]);
+        assert_eq!(Vec::from_iter(deleted), expected);
+        assert_eq!(workspace.editor.repeated_actions().len(), repeated);
     }
-}
-
-#[test]
-fn a_request_in_place_of_the_planned_deletion_survives_a_link() {
-    let (mut workspace, [a, b, _]) = config_maps();
-    let create = |workspace: &Workspace, name: &str| {
-        MenuAction::Create(Box::new(Draft {
-            kind: KindDraft::Known(kind_choices(&workspace.source().cluster, "Secret")[0].id),
-            namespace: "n".to_owned(),
-            name: name.to_owned(),
-            node: String::new(),
-            owner: None,
-            makes_namespace: false,
-        }))
-    };
-    workspace.start_deletion(&[b], Cascade::Orphan).unwrap();
     play_to_end(&mut workspace);
-    for (position, name) in [(usize::MAX, "late"), (0, "early")] {
-        seek(&mut workspace, position);
-        let action = create(&workspace, name);
-        perform(&mut workspace, &action).unwrap();
-        play_to_end(&mut workspace);
-    }
-    assert_eq!(workspace.added_objects().len(), 1);
-    assert!(!workspace.has_changed_initial_objects());
-    let shared = workspace.shared(&[b], Cascade::Orphan, Schedule::Fair).unwrap();
-    let opened = open_link(&shared);
-    assert_eq!(opened.added_objects().len(), 1);
-    assert_eq!(
-        opened.run().unwrap().position(),
-        workspace.run().unwrap().position()
-    );
-
-    perform(
-        &mut workspace,
-        &MenuAction::Change(a, Change::RemoveFinalizer(FINALIZER.to_owned())),
-    )
-    .unwrap();
-    assert!(workspace.has_changed_initial_objects());
+    assert_eq!([b, c].map(|id| workspace.status(id)), [ObjectStatus::Deleted; 2]);
+    assert_eq!(digest(&open_link(&workspace.shared())), digest(&workspace));
 }
 
 #[test]
@@ -215,30 +174,29 @@ fn export_keeps_a_request_at_each_step_of_a_deletion() {
         std::collections::BTreeSet::from_iter(objects)
     };
     for position in 1..40 {
-        simulate(&mut workspace, Schedule::Fair, position);
-        workspace.perform(&request).unwrap();
-        let text = scenario_text(&workspace.document(&[web], Cascade::Foreground, Schedule::Fair));
+        simulate(&mut workspace, position);
+        workspace.act(Operation::Requests(vec![request.clone()]));
+        let text = workspace.export();
         let scenario = kubeloupe_engine::ScenarioFile::new("", text).read().unwrap();
         let mut run = kubeloupe_engine::Run::from_scenario(scenario.into(), ());
         while !run.advance(1000).unwrap() {}
         run.seek(run.action_positions()[1]).unwrap();
         assert_eq!(progress(run.world()), progress(workspace.world()), "{position}");
-        workspace.start_deletion(&[web], Cascade::Foreground).unwrap();
+        workspace.start_deletion(&[web], Cascade::Foreground);
     }
 }
 
 #[test]
 fn link_keeps_a_change_of_the_schedule() {
-    let (mut workspace, web) = delete_web(Cascade::Foreground);
+    let (mut workspace, _) = delete_web(Cascade::Foreground);
+    let fair = {
+        simulate(&mut workspace, 60);
+        digest(&workspace)
+    };
     seek(&mut workspace, 20);
-    workspace
-        .play(|run| run.change_schedule(Schedule::Random))
-        .unwrap()
-        .unwrap();
-    simulate(&mut workspace, Schedule::Random, 60);
-    let shared = workspace
-        .shared(&[web], Cascade::Foreground, Schedule::Random)
-        .unwrap();
-    assert_eq!(chosen(&shared), json!([[20, { "schedule": "random" }]]));
+    workspace.act(Operation::Schedule(Schedule::Random));
+    simulate(&mut workspace, 60);
+    let shared = workspace.shared();
+    assert_ne!(digest(&workspace), fair);
     assert_eq!(digest(&open_link(&shared)), digest(&workspace));
 }

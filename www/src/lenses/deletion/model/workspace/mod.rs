@@ -1,27 +1,27 @@
 //! An open cluster with its simulated worlds: the initial one, the forecasts that start from it, and the run that is
 //! played.
 
-mod document;
+mod earlier_links;
 mod forecast;
 mod kubectl;
 mod playback;
 mod requests;
 mod revision;
 
-pub use document::{DeletionDocument, RunStart, Setup, scenario_text};
 pub use revision::RevisedForecast;
 
 use super::{DeletionSession, IndexedFindings};
 use crate::cluster::{Forest, Source};
-use crate::state::{PreviewedScenario, ScenarioSource};
+use crate::state::PreviewedScenario;
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::diagnosis::Fix;
 use kubeloupe_core::analyse::{Baseline, ForecastRun};
-use kubeloupe_core::controllers::ControllerSet;
-use kubeloupe_core::job::{WorkBudget, run_to_completion};
+
+use kubeloupe_core::job::WorkBudget;
 use kubeloupe_core::object::{KindId, Name, Object};
 use kubeloupe_core::sim::{Config, World};
 use kubeloupe_engine::document::initial::InitialState;
+use kubeloupe_formats::scenario::Scenario;
 use kubeloupe_formats::snapshot::Snapshot;
 use std::rc::Rc;
 use std::sync::Arc;
@@ -52,6 +52,8 @@ pub struct Workspace {
     /// The world in which the scenario starts: the caches are filled, but the controllers have not acted.
     scenario_world: Option<World>,
     startup_steps: u64,
+    /// The step limit of a run.
+    max_steps: u64,
 }
 
 impl Workspace {
@@ -90,7 +92,7 @@ impl Workspace {
         } = snapshot;
         if world.config().is_snapshot() {
             let source = Rc::make_mut(&mut source);
-            source.controllers = world.config().selected();
+
             source.catalog.extend_names(world.cluster());
             let before = source.catalog.entry_count();
             for object in &objects[source.catalog.opened().len()..] {
@@ -105,32 +107,31 @@ impl Workspace {
         Workspace::in_world(source, world, objects, assumed)
     }
 
-    pub fn from_scenario(previewed: PreviewedScenario) -> Self {
-        let scenario = &previewed.scenario;
-        let source = Rc::new(previewed.source());
+    /// A cluster that was read from a scenario. `previewed` is its first run, if its own actions are played.
+    pub async fn of_scenario(
+        name: String,
+        scenario: &Scenario,
+        previewed: Option<PreviewedScenario>,
+        work_budget: &mut WorkBudget,
+    ) -> Self {
+        let cluster = previewed
+            .as_ref()
+            .map_or_else(|| scenario.cluster.clone(), PreviewedScenario::cluster);
+        let source = Rc::new(Source::of_scenario(name, scenario, &cluster, work_budget).await);
         let (config, objects) = (scenario.config.clone(), scenario.objects.clone());
         let workspace = if config.is_snapshot() {
-            let snapshot = Snapshot::new(
-                previewed.cluster(),
-                objects,
-                &Set::default(),
-                config,
-                scenario.seed,
-            );
-            run_to_completion(Workspace::from_snapshot(
-                source,
-                snapshot,
-                &mut WorkBudget::default(),
-            ))
+            let snapshot = Snapshot::new(cluster, objects, &Set::default(), config, scenario.seed);
+            Workspace::from_snapshot(source, snapshot, work_budget).await
         } else {
-            let mut world = World::new(config, previewed.cluster(), scenario.seed);
+            let mut world = World::new(config, cluster, scenario.seed);
             if scenario.namespaces_assumed {
                 world.assume_namespaces();
             }
             Workspace::in_world(source, world, objects, Set::default())
         };
         Workspace {
-            previewed: Some(Rc::new(previewed)),
+            previewed: previewed.map(Rc::new),
+            max_steps: scenario.max_steps,
             ..workspace
         }
     }
@@ -159,48 +160,12 @@ impl Workspace {
             previewed: None,
             scenario_world: None,
             startup_steps: 0,
+            max_steps: u64::MAX,
         }
-    }
-
-    pub fn from_initial_state(state: InitialState) -> Self {
-        run_to_completion(Workspace::in_slices(state, &mut WorkBudget::default()))
-    }
-
-    /// The initial state, for editing.
-    pub fn initial_state(&self) -> InitialState {
-        InitialState {
-            listed: self.listed.clone(),
-            ..self.source.initial_state()
-        }
-    }
-
-    /// The same objects under the rules of another version. A live cluster keeps the kinds that it reported.
-    pub fn with_minor(&self, minor: u32) -> Self {
-        let mut state = self.initial_state().in_minor(minor);
-        (state.cluster.minor, state.inferred_version) = (minor, None);
-        Workspace::from_initial_state(state)
-    }
-
-    /// The same objects as a snapshot on which these controllers run.
-    pub fn with_controllers(&self, controllers: ControllerSet) -> Self {
-        let mut state = self.initial_state();
-        state.config = Config {
-            silent_nodes: state.config.silent_nodes,
-            unconfirmed_pods: state.config.unconfirmed_pods,
-            guessed_owners: state.config.guessed_owners,
-            finalizer_controllers: state.config.finalizer_controllers,
-            ..Config::for_snapshot(controllers)
-        };
-        Workspace::from_initial_state(state)
     }
 
     pub fn source(&self) -> &Rc<Source> {
         &self.source
-    }
-
-    /// The scenario file that was opened, if any.
-    pub fn scenario_file(&self) -> Option<&ScenarioSource> {
-        self.previewed.as_ref().map(|previewed| &previewed.scenario_file)
     }
 
     /// The world before any deletion or playback.

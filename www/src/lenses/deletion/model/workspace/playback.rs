@@ -2,65 +2,129 @@
 
 use super::Workspace;
 use crate::cluster::{Catalog, ObjectId, ObjectStatus, status, status_in_run};
+use crate::lenses::deletion::model::session::RunStart;
 use crate::lenses::deletion::model::{DeletionSession, Frame};
-use crate::state::OpenScenario;
-use kubeloupe_core::analyse::{Cascade, delete_request};
-use kubeloupe_core::object::{Duration, Object};
-use kubeloupe_core::sim::HistoryError;
-use kubeloupe_core::sim::{Action, Fault, Schedule, World};
-use kubeloupe_engine::document::UserAction;
+use crate::state::{ClusterDocument, OpenScenario};
+use kubeloupe_core::analyse::Cascade;
+use kubeloupe_core::object::{Duration, Time};
+use kubeloupe_core::sim::{Action, Fault, HistoryError, Schedule, World};
+use kubeloupe_engine::document::{Document, Operation, UserAction};
+use kubeloupe_formats::scenario::{Scenario, Until};
 use std::rc::Rc;
-use std::sync::Arc;
 
 impl Workspace {
-    /// Starts a run whose first steps delete `targets`.
-    pub fn start_deletion(&mut self, targets: &[ObjectId], cascade: Cascade) -> Result<(), HistoryError> {
-        self.end_run();
-        self.run = Some(self.deletion_run(targets, cascade)?);
-        Ok(())
+    /// Makes the run perform the actions of a document. There is no run without actions, unless a file is played.
+    /// Returns whether anything has changed.
+    pub fn follow(&mut self, document: &ClusterDocument) -> Result<bool, HistoryError> {
+        let (settings, actions) = (&document.scenario.settings, &document.actions);
+        let start = match actions.first() {
+            _ if self.previewed.is_some() && !settings.omits_file_actions => RunStart::File,
+            Some(first) if self.planned_deletion(first).is_some() => RunStart::Deletion,
+            Some(first)
+                if first.time() == self.deletion_time() && first.time() > self.initial_world().now() =>
+            {
+                RunStart::ReplacedDeletion
+            }
+            Some(_) => RunStart::Rest,
+            None => {
+                let had_run = self.run.is_some();
+                self.end_run();
+                return Ok(had_run);
+            }
+        };
+        let schedule = settings.first_schedule().unwrap_or(self.schedule());
+        let known = self
+            .run
+            .as_ref()
+            .filter(|run| (run.start, run.first_schedule) == (start, schedule));
+        let known = known.map(|run| run.performance.actions());
+        if known == Some(actions) {
+            return Ok(false);
+        }
+        // The source must forget the objects that a removed action has created.
+        let mut remaining = actions.iter();
+        if !known.is_some_and(|known| known.iter().all(|action| remaining.any(|other| other == action))) {
+            self.start_run(start, schedule);
+        }
+        self.play(|run| run.performance.follow(actions))
+            .transpose()
+            .map(|_| true)
     }
 
-    /// The run that [`Workspace::start_deletion`] would start.
+    pub(super) fn start_run(&mut self, start: RunStart, schedule: Schedule) {
+        self.end_run();
+        self.run = Some(self.new_run(start, schedule));
+        // The picture has a place for each object that a file creates.
+        if let Some(previewed) = self.previewed.as_ref().filter(|_| start == RunStart::File) {
+            let catalog = previewed.with_created(&self.source.catalog);
+            if catalog.entry_count() > self.source.catalog.entry_count() {
+                self.extend_source(catalog);
+            }
+        }
+    }
+
+    pub(super) fn new_run(&self, start: RunStart, schedule: Schedule) -> DeletionSession {
+        if let (RunStart::File, Some(previewed), Some(world)) = (start, &self.previewed, &self.scenario_world)
+        {
+            let max_steps = self.max_steps.saturating_sub(self.startup_steps);
+            let scenario = Scenario {
+                schedule,
+                max_steps,
+                ..Scenario::clone(&previewed.scenario)
+            };
+            return DeletionSession::new(world.clone(), &self.source, scenario, start);
+        }
+        let mut world = self.initial_world().clone();
+        if matches!(start, RunStart::Deletion | RunStart::ReplacedDeletion)
+            && self.deletion_time() > world.now()
+        {
+            // Sleeping is never rejected.
+            let _ = world.apply_silently(&Action::Fault(Fault::Sleep(self.deletion_time())));
+        }
+        let scenario = Scenario {
+            title: String::new(),
+            config: world.config().clone(),
+            seed: 1,
+            schedule,
+            cluster: world.cluster().clone(),
+            // The world has them.
+            objects: Vec::new(),
+            namespaces_assumed: false,
+            actions: Vec::new(),
+            until: Until::Quiescent,
+            max_steps: self.max_steps,
+            expectations: Vec::new(),
+            notes: Vec::new(),
+            epoch: self.source.epoch,
+        };
+        DeletionSession::new(world, &self.source, scenario, start)
+    }
+
+    /// As in a forecast, a deletion starts once the client's rate limit has recovered from warm-up.
+    pub(super) fn deletion_time(&self) -> Time {
+        let world = self.initial_world();
+        world.now() + world.throttle().time_until_full(world.now()).max(Duration::ZERO)
+    }
+
+    /// The targets and the policy of a run's first action, if it is a deletion that a forecast covers.
+    pub fn planned_deletion(&self, first: &UserAction) -> Option<(Vec<ObjectId>, Cascade)> {
+        self.as_deletion(first.requests())
+            .filter(|_| first.time() == self.deletion_time())
+    }
+
+    /// A run of its own that deletes `targets`.
     pub fn deletion_run(
         &self,
         targets: &[ObjectId],
         cascade: Cascade,
+        schedule: Schedule,
     ) -> Result<DeletionSession, HistoryError> {
-        let question = self.question(targets, cascade);
-        let requests: Vec<_> = question
-            .delete
-            .iter()
-            .map(|&key| Action::Client(Box::new(delete_request(self.start.world(), key, &question))))
-            .collect();
-        let mut world = self.start.world().clone();
-        // As in a forecast, the client's rate limit has recovered from warm-up when the deletion starts.
-        let refill = world.throttle().time_until_full(world.now());
-        if refill > Duration::ZERO && !targets.is_empty() {
-            let full = Action::Fault(Fault::Sleep(world.now() + refill));
-            // Sleeping is never rejected.
-            let _ = world.apply_silently(&full);
-        }
-        DeletionSession::new(world, &self.source, &requests)
-    }
-
-    /// Starts a run of the scenario, and adds the objects that it will create to the source. Returns `false` if there
-    /// is no scenario.
-    pub fn start_scenario(&mut self) -> bool {
-        self.end_run();
-        let (Some(previewed), Some(world)) = (&self.previewed, &self.scenario_world) else {
-            return false;
-        };
-        self.run = Some(DeletionSession::from_scenario(
-            world.clone(),
-            &self.source,
-            previewed.scenario.clone(),
-            self.startup_steps,
-        ));
-        let catalog = previewed.with_created(&self.source.catalog);
-        if catalog.entry_count() > self.source.catalog.entry_count() {
-            self.extend_source(catalog);
-        }
-        true
+        let (mut run, mut document) = (self.new_run(RunStart::Deletion, schedule), Document::new(()));
+        document.act(
+            run.moment(),
+            Operation::Requests(self.deletions(targets, cascade)),
+        );
+        run.performance.follow(&document.actions).map(|()| run)
     }
 
     /// Discards the run and the objects that it created.
@@ -71,63 +135,13 @@ impl Workspace {
         }
     }
 
-    /// The objects that the user added in the run and that the initial state lacks. One that is alive at the shown step
-    /// is returned as it is now, and any other as it was created.
-    pub fn added_objects(&self) -> Vec<Arc<Object>> {
-        let (catalog, world) = (&self.source.catalog, self.world());
-        let requests = self
-            .run
-            .iter()
-            .flat_map(|run| &run.actions)
-            .flat_map(UserAction::requests);
-        let mut objects: Vec<Arc<Object>> = Vec::new();
-        for object in requests.filter_map(|action| action.get("create")) {
-            let (kind, metadata) = (object["kind"].as_str(), &object["metadata"]);
-            let [namespace, name] =
-                ["namespace", "name"].map(|field| metadata[field].as_str().unwrap_or_default());
-            let created = catalog
-                .find(kind.unwrap_or_default(), namespace, name)
-                .filter(|&id| catalog.is_created(id));
-            if let Some(created) = created.and_then(|id| catalog.get(id).object.as_ref())
-                && self.initial_world().api().get(&created.key()).is_none()
-                && objects.iter().all(|other| other.key() != created.key())
-            {
-                let current = world
-                    .api()
-                    .get(&created.key())
-                    .filter(|object| !object.meta.is_deleting());
-                objects.push(current.unwrap_or(created).clone());
-            }
-        }
-        objects
-    }
-
-    /// Whether the user has patched an object of the initial state during the run.
-    pub fn has_changed_initial_objects(&self) -> bool {
-        let catalog = &self.source.catalog;
-        let requests = self
-            .run
-            .iter()
-            .flat_map(|run| &run.actions)
-            .flat_map(UserAction::requests);
-        requests.filter_map(|action| action.get("patch")).any(|patch| {
-            let [kind, namespace, name] =
-                ["kind", "namespace", "name"].map(|field| patch[field].as_str().unwrap_or_default());
-            catalog
-                .find(kind, namespace, name)
-                .is_some_and(|id| !catalog.is_created(id))
-        })
-    }
-
-    /// The scenario and its outcome, if the run plays one.
+    /// The scenario and its outcome, if the cluster comes from a file.
     pub fn open_scenario(&self) -> Option<OpenScenario> {
-        let (previewed, run, world) = (
-            self.previewed.as_ref()?,
-            self.run.as_ref()?,
-            self.scenario_world.as_ref()?,
-        );
-        run.is_scripted()
-            .then(|| previewed.open_scenario(&self.source.catalog, world))
+        Some(
+            self.previewed
+                .as_ref()?
+                .open_scenario(&self.source.catalog, self.scenario_world.as_ref()?),
+        )
     }
 
     /// The steps in which the controllers filled their caches. Playback starts after them.

@@ -1,9 +1,9 @@
 //! One drawing with its edit history, and its copy in the browser's storage.
 
-use super::History;
 use super::storage::DrawingStorage;
-use crate::lenses::deletion::model::{DeletionDocument, StoredDrawing};
-use crate::state::checksum;
+use crate::lenses::deletion::model::StoredDrawing;
+use crate::state::{Lens, Setup, checksum};
+use kubeloupe_engine::document::Editor;
 
 pub(super) struct Drawing {
     pub(super) id: u64,
@@ -11,10 +11,10 @@ pub(super) struct Drawing {
     pub(super) objects: usize,
     /// The time of the last edit, in milliseconds since 1970.
     pub(super) updated: u64,
-    /// `None` until it has been opened in this tab.
-    pub(super) document: Option<DeletionDocument>,
-    /// The undo history while another cluster is open.
-    pub(super) history: History,
+    /// The document with its undo history, while another one is open. `None` until it has been opened in this tab.
+    pub(super) editor: Option<Editor<Setup>>,
+    /// The lens in which it was last changed.
+    pub(super) lens: Lens,
     /// It derives from the user's data, so it must not outlive the tab.
     pub(super) is_private: bool,
     /// It was edited at least once. Only such drawings are stored and listed.
@@ -34,8 +34,8 @@ impl Drawing {
             title,
             objects: 0,
             updated: id,
-            document: None,
-            history: History::default(),
+            editor: None,
+            lens: Lens::Deletion,
             is_private,
             is_modified: false,
             is_downloaded: false,
@@ -48,19 +48,14 @@ impl Drawing {
         let text = storage.read(id)?;
         let stored = StoredDrawing::parse(&text)?;
         Some(Drawing {
-            objects: stored.object_count(),
+            objects: stored.object_count,
+            lens: stored.saved.lens(),
             updated: stored.updated,
             is_modified: true,
             storage,
             checksum: Some(checksum(&text)),
-            ..Drawing::new(id, stored.title().to_owned(), storage != DrawingStorage::Browser)
+            ..Drawing::new(id, stored.title, storage != DrawingStorage::Browser)
         })
-    }
-
-    pub(super) fn set_document(&mut self, mut document: DeletionDocument) {
-        self.objects = document.scenario.initial.object_count();
-        document.scenario.initial.title.clone_from(&self.title);
-        self.document = Some(document);
     }
 
     /// Changes only the title of the stored copy, which another tab may have edited. Returns whether that succeeded.
@@ -77,31 +72,19 @@ impl Drawing {
                 self.checksum = Some(checksum(&new));
             }
         }
-        self.document
-            .iter_mut()
-            .for_each(|document| document.scenario.initial.title.clone_from(&title));
+
         self.title = title;
         true
     }
 
-    /// Writes the drawing to the most durable storage that is allowed and has room.
-    ///
-    /// If another tab has changed the stored copy, both are kept: this one continues with the spare id and title.
-    pub(super) fn save(&mut self, spare_id: u64, spare_title: String) {
+    /// Whether another tab has changed the stored copy.
+    pub(super) fn is_changed_elsewhere(&self) -> bool {
         let stored = DrawingStorage::Browser.read(self.id);
-        if stored.is_some_and(|text| Some(checksum(&text)) != self.checksum) {
-            (self.id, self.title) = (spare_id, spare_title);
-            self.document
-                .take()
-                .into_iter()
-                .for_each(|document| self.set_document(document));
-        }
-        let text = self
-            .document
-            .as_ref()
-            // The fields that a dump would not keep are never stored, unless they come from a built-in scenario.
-            .filter(|document| !self.is_private || !document.scenario.initial.is_unfiltered())
-            .and_then(|document| StoredDrawing::text(document, self.updated));
+        stored.is_some_and(|text| Some(checksum(&text)) != self.checksum)
+    }
+
+    /// Writes the drawing to the most durable storage that is allowed and has room.
+    pub(super) fn save(&mut self, text: Option<String>) {
         let write = |storage: DrawingStorage| text.as_ref().is_some_and(|text| storage.write(self.id, text));
         self.storage = if !self.is_private && write(DrawingStorage::Browser) {
             self.checksum = text.as_deref().map(checksum);

@@ -4,25 +4,18 @@ mod edits;
 mod entry;
 mod storage;
 
-pub use storage::DrawingStorage;
-pub use storage::open_drawing;
+pub use storage::{DrawingStorage, OpenDrawing, open_drawing};
 
-use super::Replacement;
 use super::loader::Loader;
-use super::playback::History;
 use crate::browser::download;
-use crate::lenses::deletion::model::{
-    DeletionDocument, InitialState, Setup, StoredDrawing, Workspace, manifest,
-};
-use crate::state::{Busy, Inputs, Lens};
+use crate::lenses::deletion::model::{StoredDrawing, manifest};
+use crate::state::{Lens, SavedState, Setup, Start, checksum};
 use crate::store::Observable;
-use crate::store::Origin;
 use entry::Drawing;
-use kubeloupe_core::analyse::Cascade;
-use kubeloupe_engine::document::Document;
+use kubeloupe_engine::document::{Editor, UserAction};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
-use storage::{OpenDrawing, migrate_legacy_drawing, set_open_drawing};
+use storage::{migrate_legacy_drawing, migrate_node_clusters, set_open_drawing};
 
 pub const MAX_TITLE_CHARS: usize = 80;
 
@@ -47,13 +40,18 @@ pub struct SavedDrawing {
     pub updated: u64,
 }
 
+/// What is needed to open a drawing.
+pub enum DrawingContent {
+    /// It has been open in this tab.
+    Kept(Box<Editor<Setup>>),
+    Stored(Box<SavedState>),
+}
+
 pub struct DrawingStore {
     pub state: Observable<DrawingState>,
     loader: Rc<Loader>,
     drawings: RefCell<Vec<Drawing>>,
     current: Cell<Option<u64>>,
-    /// While edits are being loaded: the history before them, and the edited document with its step.
-    pending: RefCell<Option<(History, (DeletionDocument, usize))>>,
 }
 
 impl DrawingStore {
@@ -63,98 +61,64 @@ impl DrawingStore {
             loader: loader.clone(),
             drawings: RefCell::default(),
             current: Cell::new(None),
-            pending: RefCell::default(),
         };
         store.read_storage();
         store
     }
 
-    /// Shows the open drawing if it was edited, or else the latest one, or else a blank one.
-    pub fn resume(self: &Rc<Self>) {
+    /// The open drawing if it was edited, or else the latest one, or else an open blank one.
+    pub fn latest(&self) -> Option<u64> {
         self.read_storage();
         let state = self.state.get();
         let open = state.saved.iter().find(|saved| Some(saved.id) == state.current);
-        match open
-            .or(state.saved.first())
+        open.or(state.saved.first())
             .map(|saved| saved.id)
             .or(state.current)
-        {
-            Some(id) => self.open(id),
-            None => self.start_new(),
-        }
     }
 
-    /// Opens a blank drawing. The previous one stays in the list.
-    pub fn start_new(self: &Rc<Self>) {
-        let mut drawing = Drawing::new(self.new_id(), self.blank_title(), false);
-        drawing.set_document(Document::new(Setup::new(InitialState::blank(
-            String::new(),
-            self.loader.default_minor(),
-        ))));
-        let id = drawing.id;
-        self.drawings.borrow_mut().push(drawing);
-        self.open(id);
+    /// The lens in which a drawing was last changed.
+    pub fn lens_of(&self, id: u64) -> Option<Lens> {
+        self.with(id, |drawing| drawing.lens)
     }
 
-    /// Shows a drawing in the Deletion lens.
-    pub fn open(self: &Rc<Self>, id: u64) {
-        self.loader.shell.show_lens(Lens::Deletion);
-        self.loader.shell.clear_problem();
-        if self.current.get() != Some(id) {
-            self.load(id);
-        }
-    }
-
-    /// Makes a drawing the open cluster. Returns whether it exists.
-    pub fn load(self: &Rc<Self>, id: u64) -> bool {
-        let Some((document, storage)) = self.with(id, |drawing| (drawing.document.clone(), drawing.storage))
-        else {
-            return false;
-        };
-        let store = self.clone();
-        self.loader.start(Busy::WarmingUp, async move |loader, job| {
-            let (document, workspace) = if let Some(mut document) = document {
-                if document.actions.is_empty() || document.scenario.file.is_some() {
-                    document = Document::new(Setup::new(document.scenario.initial));
-                }
-                let workspace = Workspace::from_initial_state(document.scenario.initial.clone());
-                (document, loader.prepare(job, workspace).await?)
-            } else {
-                let text = storage.read(id);
-                let missing = || tr!(loader.shell.language(), drawing_missing).to_owned();
-                let stored =
-                    loader.or_report(text.as_deref().and_then(StoredDrawing::parse).ok_or_else(missing))?;
-                store.with(id, |drawing| {
-                    drawing.checksum = text.as_deref().map(crate::state::checksum)
-                });
-                let minor = stored.cluster.minor().unwrap_or_else(|| loader.default_minor());
-                let workspace = loader
-                    .read(job, Inputs::of_shared(&stored.cluster), Some(minor))
-                    .await?;
-                (workspace.document_of(stored.cluster), workspace)
-            };
-            let is_from_earlier_release = store.with(id, |drawing| drawing.updated == 0)?;
-            store.save_current();
-            store.set_current(Some(id));
-            loader.install(workspace, Replacement::Opened(Origin::Unavailable));
-            loader
-                .workspace
-                .set_positions(document.scenario.initial.positions.clone());
-            let history = store.with(id, |drawing| std::mem::take(&mut drawing.history))?;
-            loader.playback.change_history(|current| *current = history);
-            loader.forecast.plan(Vec::new());
-            let last_step = document.actions.last().and_then(|action| action.step);
-            loader
-                .playback
-                .show_document(&document, last_step.map_or(0, |step| step + 1));
-            store.with(id, |drawing| drawing.set_document(document));
-            // Those releases selected Foreground by default.
-            if is_from_earlier_release {
-                loader.forecast.set_cascade(Cascade::Foreground);
+    /// Returns `None` if the drawing has disappeared from the browser's storage.
+    pub fn content(&self, id: u64) -> Option<(DrawingContent, OpenDrawing)> {
+        self.with(id, |drawing| {
+            if let Some(editor) = drawing.editor.clone() {
+                return Some((
+                    DrawingContent::Kept(editor.into()),
+                    OpenDrawing {
+                        id,
+                        checksum: drawing.checksum,
+                    },
+                ));
             }
-            Some(())
+            let text = drawing.storage.read(id)?;
+            let saved = StoredDrawing::parse(&text)?.saved;
+            Some((
+                DrawingContent::Stored(saved.into()),
+                OpenDrawing {
+                    id,
+                    checksum: Some(checksum(&text)),
+                },
+            ))
+        })?
+    }
+
+    /// Treats the open document as a new drawing, which is stored once it is changed.
+    pub fn adopt_new(&self) {
+        self.adopt(OpenDrawing {
+            id: self.new_id(),
+            checksum: None,
         });
-        true
+    }
+
+    /// Lists a state that the tab has stored as a drawing, which lasts as long as the tab.
+    pub fn add_to_tab(&self, saved: SavedState, title: &str) {
+        let id = self.new_id();
+        let text = StoredDrawing::new(saved, self.unused_title(title), id).text();
+        text.inspect(|text| _ = DrawingStorage::Tab.write(id, text));
+        self.read_storage();
     }
 
     /// Whether the open drawing, if there is one, started empty or from built-in data.
@@ -169,6 +133,7 @@ impl DrawingStore {
             let shell = &self.loader.shell;
             shell.report(tr!(shell.language(), drawings_rename_failed));
         }
+        self.apply_title();
         self.set_current(self.current.get());
     }
 
@@ -184,10 +149,14 @@ impl DrawingStore {
 
     /// Downloads the open cluster as manifests for `kubectl apply`.
     pub fn download_manifests(&self) {
-        let (shell, Some((document, _))) = (&self.loader.shell, self.document()) else {
+        let (shell, setup) = (&self.loader.shell, &self.loader.document.get().scenario);
+        let written = setup
+            .written()
+            .map(|(state, _)| state)
+            .or_else(|| setup.observed());
+        let Some(initial) = &written.or_else(|| Some(self.loader.cluster.source()?.initial_state())) else {
             return;
         };
-        let initial = &document.scenario.initial;
         let text = manifest(initial, tr!(shell.language(), editor_manifest_header));
         if download(
             &format!("{}.yaml", initial.file_stem()),
@@ -206,37 +175,54 @@ impl DrawingStore {
         self.publish();
     }
 
-    /// Puts the open drawing aside, before another cluster replaces it.
+    /// Puts the open document aside, before another one replaces it. It becomes a drawing if the user has written its
+    /// objects, or has done more than one deletion.
     pub fn close(&self) {
-        self.save_current();
+        let (cluster, editor) = (&self.loader.cluster, self.loader.document.editor());
+        let document = editor.document();
+        let is_deletion = |action: &UserAction| {
+            action
+                .requests()
+                .iter()
+                .all(|request| request.get("delete").is_some())
+        };
+        let is_written = matches!(*document.scenario.start, Start::Authored(..)) && cluster.has_files();
+        if self.current.get().is_none()
+            && (is_written || document.actions.len() > 1 || !document.actions.iter().all(is_deletion))
+        {
+            self.ensure_drawing();
+            self.save();
+        }
+        self.with_current(|drawing| drawing.editor = Some(editor));
         self.set_current(None);
     }
 
-    /// Treats the cluster that was restored after a reload as this drawing.
+    /// Treats the open document as this drawing.
     pub fn adopt(&self, OpenDrawing { id, checksum }: OpenDrawing) {
-        if self.with(id, |drawing| drawing.checksum = checksum).is_none() {
-            // It was blank, and so not stored.
-            let drawing = Drawing::new(id, self.blank_title(), false);
+        if self
+            .with(id, |drawing| {
+                (drawing.checksum, drawing.editor) = (checksum, None)
+            })
+            .is_none()
+        {
+            // It is blank, and so not stored.
+            let lang = self.loader.shell.language();
+            let title = match *self.loader.document.get().scenario.start {
+                Start::Built(_) => tr!(lang, nodes_own_cluster),
+                _ => tr!(lang, source_drawing),
+            };
+            let drawing = Drawing {
+                lens: self.loader.shell.state().lens,
+                ..Drawing::new(id, self.unused_title(title), false)
+            };
             self.drawings.borrow_mut().push(drawing);
         }
         self.set_current(Some(id));
+        self.apply_title();
     }
 
     pub fn clear(&self) {
         self.drawings.take();
-        self.pending.take();
-    }
-
-    /// Keeps the open drawing's document in memory, with its current version and controllers.
-    fn save_current(&self) {
-        if let Some((document, _)) = self.current.get().and_then(|_| self.document()) {
-            let history = self.loader.playback.change_history(std::mem::take);
-            self.with_current(|drawing| {
-                drawing.set_document(document);
-                drawing.history = history;
-            });
-        }
-        self.pending.take();
     }
 
     fn set_current(&self, id: Option<u64>) {
@@ -263,13 +249,14 @@ impl DrawingStore {
             return;
         }
         migrate_legacy_drawing();
+        migrate_node_clusters();
         // A drawing is in both places if `localStorage` was full at its last edit.
         for storage in [DrawingStorage::Tab, DrawingStorage::Browser] {
             for id in storage.ids() {
                 let is_stale = |drawing: &mut Drawing| {
                     (drawing.storage, storage) == (DrawingStorage::Browser, DrawingStorage::Browser)
                         && Some(id) != self.current.get()
-                        && drawing.checksum != storage.read(id).as_deref().map(crate::state::checksum)
+                        && drawing.checksum != storage.read(id).as_deref().map(checksum)
                 };
                 if self.with(id, is_stale) != Some(false)
                     && let Some(stored) = Drawing::from_storage(storage, id)
@@ -304,10 +291,6 @@ impl DrawingStore {
             storage: current.map(|drawing| drawing.storage).unwrap_or_default(),
             at_risk: drawings.iter().any(Drawing::is_at_risk),
         });
-    }
-
-    fn blank_title(&self) -> String {
-        self.unused_title(tr!(self.loader.shell.language(), source_drawing))
     }
 
     /// `title`, with a number if a drawing already has it.

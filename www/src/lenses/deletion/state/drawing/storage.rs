@@ -4,10 +4,13 @@
 //! real cluster, so it goes to `sessionStorage` and disappears with the tab.
 
 use crate::browser::{local_storage, session_storage, shared_key};
+use crate::lenses::deletion::model::StoredDrawing;
 use web_sys::Storage;
 
 /// The id of the drawing follows.
 const KEY_PREFIX: &str = "kubeloupe.drawing.";
+/// Earlier releases stored the clusters of the Nodes lens apart from drawings. The id follows.
+const NODE_CLUSTER_PREFIX: &str = "kubeloupe.nodes.";
 /// The id for the one drawing that earlier releases kept in `sessionStorage`. All other ids are timestamps.
 const LEGACY_ID: u64 = 1;
 
@@ -41,10 +44,14 @@ impl DrawingStorage {
 
     /// The ids of the stored drawings.
     pub(super) fn ids(self) -> Vec<u64> {
+        self.ids_with(KEY_PREFIX)
+    }
+
+    fn ids_with(self, prefix: &str) -> Vec<u64> {
         let Some(storage) = self.storage() else {
             return Vec::new();
         };
-        let id = |index| storage.key(index).ok()??.strip_prefix(KEY_PREFIX)?.parse().ok();
+        let id = |index| storage.key(index).ok()??.strip_prefix(prefix)?.parse().ok();
         (0..storage.length().unwrap_or(0)).filter_map(id).collect()
     }
 
@@ -100,4 +107,20 @@ pub(super) fn migrate_legacy_drawing() -> Option<()> {
         checksum: Some(crate::state::checksum(&text)),
     }));
     Some(())
+}
+
+pub(super) fn migrate_node_clusters() {
+    for id in DrawingStorage::Browser.ids_with(NODE_CLUSTER_PREFIX) {
+        migrate_node_cluster(id);
+    }
+}
+
+/// The earlier key stays unless the drawing has been written.
+fn migrate_node_cluster(id: u64) -> Option<()> {
+    let (storage, earlier_key) = (local_storage()?, format!("{NODE_CLUSTER_PREFIX}{id}"));
+    let text = StoredDrawing::of_earlier_node_cluster(&storage.get_item(&earlier_key).ok()??)?.text()?;
+    let id = (id..u64::MAX).find(|&id| DrawingStorage::Browser.read(id).is_none())?;
+    DrawingStorage::Browser
+        .write(id, &text)
+        .then(|| storage.remove_item(&earlier_key).ok())?
 }

@@ -1,28 +1,81 @@
-//! Changes the run at the shown step. The later steps are simulated again.
+//! Adds the user's actions to the document at the shown step.
 
 use super::PlaybackStore;
 use crate::cluster::ObjectId;
-use crate::lenses::deletion::model::{Rejection, SimulatedFix, Workspace};
-use kubeloupe_core::sim::{Action, HistoryError, Schedule};
-use kubeloupe_engine::document::ChangeName;
-use serde_json::Value;
+use crate::lenses::deletion::model::{SimulatedFix, Workspace};
+use crate::ui::Move;
+use kubeloupe_core::sim::{Action, Schedule};
+use kubeloupe_engine::document::{ChangeName, Operation};
 use std::rc::Rc;
 
 impl PlaybackStore {
+    /// Takes an action, and selects its target. A run that it starts plays, and a paused one stays paused.
+    pub fn perform(self: &Rc<Self>, operation: Operation) {
+        let starts_run = self.state().is_editing() && !self.is_simulating();
+        self.act(operation);
+        let target = self.workspace.read(Workspace::last_written).flatten();
+        self.workspace.select(target.or(self.workspace.selected()));
+        if starts_run {
+            self.autoplay();
+        }
+    }
+
+    /// Shows a position. If there is no run yet, the previewed deletion is performed.
+    pub fn start(self: &Rc<Self>, position: usize, stepped_from: Option<usize>) {
+        let forecast = self.forecast.state();
+        if self.run(|_| ()).is_some() {
+            self.go(Move::To(position));
+        } else if let Some(requests) = self
+            .workspace
+            .read(|workspace| workspace.deletions(&forecast.targets, forecast.cascade))
+            && !requests.is_empty()
+        {
+            self.act(Operation::Requests(requests));
+            self.destination.set((Some(position), stepped_from));
+        }
+    }
+
+    pub fn start_and_play(self: &Rc<Self>) {
+        self.start(1, Some(0));
+        self.autoplay();
+    }
+
     /// Chooses the steps after the shown one with another schedule.
     pub fn set_schedule(self: &Rc<Self>, schedule: Schedule) {
-        if self.position() > 0 {
-            self.remember(ChangeName::Schedule);
-        }
-        self.use_schedule(schedule);
-        self.continue_after(|workspace| workspace.play(|run| run.change_schedule(schedule)));
+        let operation = Operation::Schedule(schedule);
+        let moment = self
+            .workspace
+            .write(|workspace| workspace.moment_for(&operation))
+            .filter(|_| self.position() > 0);
+        self.set_playing(false);
+        self.document.change(|editor| {
+            editor.edit(ChangeName::Schedule, 0, |document| {
+                let later = document
+                    .actions
+                    .split_off(moment.map_or(0, |moment| moment.count_earlier(&document.actions)));
+                document.actions.extend(
+                    later
+                        .into_iter()
+                        .filter(|action| !matches!(action.operation, Operation::Schedule(_))),
+                );
+                match moment {
+                    Some(moment) => _ = document.act(moment, operation),
+                    None => document.scenario.settings.set_first_schedule(schedule),
+                }
+            })
+        });
     }
 
     /// Takes one of the frame's choices as the next step.
     pub fn choose(self: &Rc<Self>, action: &Action) {
-        self.remember(ChangeName::Action);
-        self.state.update(|state| state.has_acted = true);
-        self.continue_after(|workspace| Some(workspace.choose(action)));
+        if let Some(operation) = self
+            .workspace
+            .write(|workspace| workspace.choice(action))
+            .flatten()
+        {
+            self.set_playing(false);
+            self.act(operation);
+        }
     }
 
     /// Lets the next worker take its item and stop before its first request. Otherwise takes one step.
@@ -39,71 +92,30 @@ impl PlaybackStore {
         if self.forecast.state().revised.is_some() {
             self.show(usize::MAX, None);
         }
-        match self.act(focus, &|workspace| workspace.apply(fix)) {
-            Ok(()) => self.autoplay(),
-            Err(rejection) => self.shell.report(rejection.reason.message(self.shell.language())),
-        }
-    }
-
-    /// Performs scenario actions at the shown step, and selects their target. A run that they start plays, and a
-    /// paused one stays paused.
-    pub fn perform(self: &Rc<Self>, actions: &[Value]) -> Result<(), Rejection> {
-        self.act(None, &|workspace| workspace.perform_all(actions))
-    }
-
-    /// Changes the run at the shown step, and simulates the rest of it again.
-    fn continue_after(
-        self: &Rc<Self>,
-        change: impl FnOnce(&mut Workspace) -> Option<Result<(), HistoryError>>,
-    ) {
-        let (before, later_count) = (self.position(), self.later_requests());
-        self.set_playing(false);
-        match self.workspace.write(change).flatten() {
-            None => {}
-            Some(Err(error)) => self.report(error),
-            Some(Ok(())) => {
-                self.report_discarded(later_count);
-                self.simulate(Vec::new(), self.position(), Some(before));
-            }
-        }
-    }
-
-    /// The number of the user's requests that a change at the shown step discards.
-    fn later_requests(&self) -> usize {
-        self.run(|run| run.requests_from(run.position())).unwrap_or(0)
-    }
-
-    fn report_discarded(&self, count: usize) {
-        if count > 0 {
-            self.shell.report(tr!(
-                self.shell.language(),
-                status_requests_discarded,
-                count = count
-            ));
-        }
-    }
-
-    fn act(
-        self: &Rc<Self>,
-        focus: Option<ObjectId>,
-        act: &dyn Fn(&mut Workspace) -> Result<(), Rejection>,
-    ) -> Result<(), Rejection> {
-        let (before, starts_run, version) = (self.position(), self.state().is_editing(), self.document());
-        let (later_count, result) = (self.later_requests(), self.workspace.write(act));
-        // The actions before a rejected one have taken effect.
-        if self.position() != before {
-            let target = focus.or(self.workspace.read(Workspace::last_written).flatten());
-            self.workspace.select(target.or(self.workspace.selected()));
-            version
-                .into_iter()
-                .for_each(|version| self.push_version(ChangeName::Action, version));
-            self.state.update(|state| state.has_acted = true);
-            self.report_discarded(later_count);
-            self.simulate(Vec::new(), self.position(), Some(before));
-            if starts_run {
+        match self.workspace.write(|workspace| workspace.fix_requests(fix)) {
+            Some(Ok(operation)) => {
+                self.perform(operation);
+                self.workspace.select(focus.or(self.workspace.selected()));
                 self.autoplay();
             }
+            Some(Err(rejection)) => self.report(rejection),
+            None => {}
         }
-        result.unwrap_or(Ok(()))
+    }
+
+    /// Moves to the step after the action at once, so that the next one can follow before the rest is simulated.
+    fn act(self: &Rc<Self>, operation: Operation) {
+        let before = self.position();
+        let Some(moment) = self.workspace.write(|workspace| workspace.moment_for(&operation)) else {
+            return;
+        };
+        self.document.change(|editor| editor.act_at(moment, operation));
+        if let Some(Err(error)) = self
+            .workspace
+            .write(|workspace| workspace.reach(self.document.moment()))
+        {
+            self.report(error);
+        }
+        self.destination.set((None, Some(before)));
     }
 }

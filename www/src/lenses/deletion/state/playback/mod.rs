@@ -1,20 +1,16 @@
-//! Playback of the planned deletion or of the open scenario.
+//! Plays the open document.
 
-mod history;
 mod interventions;
 mod simulation;
-
-pub use history::History;
-pub use simulation::AFTER_ACTIONS;
 
 use super::forecast::ForecastStore;
 use super::workspace::WorkspaceStore;
 use crate::lenses::deletion::model::{DeletionSession, Frame, Rejection, Workspace};
 use crate::state::Lens;
-use crate::store::{Observable, ShellStore, Stores, TimelineController};
+use crate::store::{DocumentStore, Observable, ShellStore, Stores, TimelineController};
 use crate::ui::{JobSlot, Move, StepCommand, StepTarget};
 use kubeloupe_core::sim::Schedule;
-use kubeloupe_engine::document::{ChangeName, UserAction};
+use kubeloupe_engine::document::RunMoment;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
@@ -27,11 +23,10 @@ pub struct PlaybackState {
     /// Whether the user chose to stop at every step instead of only at key steps.
     pub all_steps: bool,
     pub schedule: Schedule,
-    /// Whether the user has acted in this run.
+    /// Whether the user has done anything that the forecast does not cover.
     pub has_acted: bool,
-    /// The changes that Undo takes back and that Redo makes again.
-    pub undo: Option<ChangeName>,
-    pub redo: Option<ChangeName>,
+    /// Why one of the user's actions cannot be performed.
+    pub problem: Option<String>,
 }
 
 impl PlaybackState {
@@ -40,11 +35,11 @@ impl PlaybackState {
         self.all_steps || self.schedule == Schedule::Manual
     }
 
-    /// Whether a user action edits the initial state, instead of being a request at the shown step.
+    /// Whether the initial state is shown, so that the user can draw.
     pub fn is_editing(&self) -> bool {
         self.frame
             .as_ref()
-            .is_none_or(|frame| frame.position == 0 && !frame.scripted && !self.has_acted)
+            .is_none_or(|frame| frame.position == 0 && !frame.scripted)
     }
 }
 
@@ -60,11 +55,11 @@ pub struct PlaybackStore {
     deferred: RefCell<Vec<Move>>,
     /// Whether playback starts when the simulation ends.
     autoplays: Cell<bool>,
-    history: RefCell<History>,
-    /// The actions that are being replayed, and the position to show afterwards.
-    replaying: RefCell<Option<(Vec<UserAction>, usize)>>,
-    /// Runs when the user's actions in the run may have changed.
-    pub(super) on_change: RefCell<Box<dyn Fn()>>,
+    document: Rc<DocumentStore>,
+    /// The document's moment when this lens last showed or changed it.
+    moment: Cell<RunMoment>,
+    /// The position to show when the simulation ends, instead of that moment, and the position to move there from.
+    destination: Cell<(Option<usize>, Option<usize>)>,
     revision: Cell<u64>,
     /// The position and request count before a reload, until the user moves.
     pub restored_request: Cell<Option<(usize, usize)>>,
@@ -79,8 +74,7 @@ impl PlaybackStore {
                 all_steps: false,
                 schedule: Schedule::Fair,
                 has_acted: false,
-                undo: None,
-                redo: None,
+                problem: None,
             }),
             shell: shared.shell.clone(),
             timeline: shared.lenses.timeline.clone(),
@@ -89,9 +83,9 @@ impl PlaybackStore {
             simulation: JobSlot::default(),
             deferred: RefCell::default(),
             autoplays: Cell::new(false),
-            history: RefCell::default(),
-            replaying: RefCell::default(),
-            on_change: RefCell::new(Box::new(|| ())),
+            document: shared.document.clone(),
+            moment: Cell::default(),
+            destination: Cell::default(),
             revision: Cell::new(0),
             restored_request: Cell::new(None),
         }
@@ -182,29 +176,11 @@ impl PlaybackStore {
         })?
     }
 
-    /// Returns to the initial state. A scenario returns to its step 0.
-    pub fn start_over(self: &Rc<Self>) {
-        self.abandon();
-        if self.forecast.state().plays_scenario {
-            self.play_scenario();
+    /// Removes the user's actions, and returns to the start.
+    pub fn start_over(&self) {
+        if !self.document.get().actions.is_empty() || self.position() > 0 {
+            self.document.change(|editor| editor.start_over());
         }
-    }
-
-    /// Discards the run, in order to plan another. The user's actions in it can be restored.
-    pub fn abandon(&self) {
-        let has_acted = self.state().has_acted;
-        if has_acted {
-            self.remember(ChangeName::StartOver);
-        }
-        self.reset();
-        if has_acted {
-            self.on_change.borrow()();
-        }
-    }
-
-    /// Shows the start of the open scenario.
-    pub fn play_scenario(self: &Rc<Self>) {
-        self.play_scenario_at(None);
     }
 
     pub fn set_all_steps(&self, all_steps: bool) {
@@ -224,14 +200,14 @@ impl PlaybackStore {
     /// Computes the shown frame again.
     pub fn refresh(&self) {
         if let Some(frame) = self.state().frame.as_ref().filter(|_| !self.is_simulating()) {
-            self.show(frame.position, None);
+            self.display(frame.position, None);
         }
     }
 
     /// Discards the run.
     pub fn reset(&self) {
         self.stop_simulating();
-        self.replaying.take();
+
         self.deferred.take();
         self.forecast.clear_revision();
         self.autoplays.set(false);
@@ -239,10 +215,6 @@ impl PlaybackStore {
         self.state
             .update(|state| (state.frame, state.request_count, state.has_acted) = (None, None, false));
         self.workspace.write(Workspace::end_run);
-    }
-
-    pub fn use_schedule(&self, schedule: Schedule) {
-        self.state.update(|state| state.schedule = schedule);
     }
 
     pub fn is_simulating(&self) -> bool {
@@ -260,7 +232,16 @@ impl PlaybackStore {
         }
     }
 
+    /// Moves to a position, in every lens.
     fn show(&self, position: usize, stepped_from: Option<usize>) {
+        self.display(position, stepped_from);
+        if let Some(moment) = self.run(|run| run.moment()) {
+            self.moment.set(moment);
+            self.document.set_moment(moment);
+        }
+    }
+
+    fn display(&self, position: usize, stepped_from: Option<usize>) {
         let revision = self.revision.get() + 1;
         self.revision.set(revision);
         let restored = self.restored_request.get();

@@ -1,33 +1,93 @@
-//! Starts a run and simulates it to its end in the background.
+//! Makes the run follow the document, and simulates it to its end in the background.
 
 use super::PlaybackStore;
-use crate::cluster::ObjectId;
 use crate::lenses::deletion::model::Workspace;
 use crate::lenses::deletion::state::BATCH_STEPS;
-use crate::state::{Busy, SharedPosition};
+use crate::lenses::describe_skipped_action;
+use crate::state::{Busy, ClusterDocument, Lens};
 use crate::store::Activity;
-use crate::ui::{Job, Move};
 use kubeloupe_core::sim::Schedule;
-use kubeloupe_engine::document::{ChangeName, Operation, UserAction};
+use kubeloupe_engine::document::Operation;
 use std::rc::Rc;
 
-/// As a position, the step after the last of the actions that are replayed. Playback continues from there.
-pub const AFTER_ACTIONS: usize = usize::MAX - 1;
-
 impl PlaybackStore {
-    /// Starts the planned deletion or the scenario, and shows a position.
-    pub fn start(self: &Rc<Self>, position: usize, stepped_from: Option<usize>) {
-        let forecast = self.forecast.state();
-        if forecast.plays_scenario {
-            self.go(Move::To(position));
-        } else if !forecast.targets.is_empty() && self.begin_deletion(&forecast.targets) {
-            self.simulate(Vec::new(), position, stepped_from);
+    /// Shows the document at its moment. The workspace must have been loaded from it.
+    pub fn follow(self: &Rc<Self>) {
+        if self.shell.state().lens != Lens::Deletion {
+            return self.stop_simulating();
+        }
+        let (document, moment) = (self.document.get(), self.document.moment());
+        let is_changed = match self.workspace.write(|workspace| workspace.follow(&document)) {
+            Some(Ok(is_changed)) => is_changed,
+            Some(Err(error)) => return self.report(error),
+            None => return,
+        };
+        self.follow_forecast(&document, is_changed);
+        self.follow_settings(&document);
+        let has_moved = self.moment.replace(moment) != moment;
+        let is_shown = self
+            .state()
+            .frame
+            .as_ref()
+            .is_some_and(|frame| frame.complete || self.state().schedule == Schedule::Manual);
+        match self.run(|_| ()) {
+            None if is_changed => self.reset(),
+            Some(()) if is_changed || has_moved || !(is_shown || self.is_simulating()) => self.simulate(),
+            _ => {}
         }
     }
 
-    pub fn start_and_play(self: &Rc<Self>) {
-        self.start(1, Some(0));
-        self.autoplay();
+    /// Gives the forecast the scenario that is played, or the deletion with which the run starts.
+    fn follow_forecast(&self, document: &ClusterDocument, is_changed: bool) {
+        let (forecast, plays_file) = (
+            self.forecast.state(),
+            self.run(|run| run.is_scripted()) == Some(true),
+        );
+        if document.scenario.file().is_some()
+            && (forecast.scenario.is_none() || forecast.plays_scenario != plays_file)
+        {
+            let scenario = self.workspace.read(Workspace::open_scenario).flatten();
+            self.forecast.set_scenario(scenario.map(Rc::new), plays_file);
+            if !plays_file {
+                self.forecast.plan(forecast.targets.to_vec());
+            }
+        }
+        let first = document.actions.first().filter(|_| is_changed && !plays_file);
+        if let Some((targets, cascade)) = self
+            .workspace
+            .read(|workspace| workspace.planned_deletion(first?))
+            .flatten()
+        {
+            self.forecast.set_cascade(cascade);
+            if *forecast.targets != targets {
+                self.forecast.plan(targets);
+            }
+        }
+    }
+
+    fn follow_settings(&self, document: &ClusterDocument) {
+        let latest = document
+            .actions
+            .iter()
+            .rev()
+            .find_map(|action| match action.operation {
+                Operation::Schedule(schedule) => Some(schedule),
+                _ => None,
+            });
+        let schedule = latest
+            .or(document.scenario.settings.first_schedule())
+            .or(self.workspace.read(Workspace::schedule));
+        let lang = self.shell.language();
+        let run = self.run(|run| {
+            (
+                run.has_acted(),
+                run.error().map(|error| describe_skipped_action(error, lang)),
+            )
+        });
+        self.state.update(|state| {
+            state.schedule = schedule.unwrap_or(Schedule::Fair);
+            (state.has_acted, state.problem) = run.unwrap_or_default();
+        });
     }
 
     pub(super) fn autoplay(&self) {
@@ -35,124 +95,46 @@ impl PlaybackStore {
             .set(self.is_simulating() && self.state().schedule != Schedule::Manual);
     }
 
-    fn begin_deletion(&self, targets: &[ObjectId]) -> bool {
-        self.reset();
-        let cascade = self.forecast.state().cascade;
-        let result = self
-            .workspace
-            .write(|workspace| workspace.start_deletion(targets, cascade));
-        result.is_some_and(|result| result.map_err(|error| self.report(error)).is_ok())
-    }
-
-    /// Replays the planned deletion up to the position that a link describes.
-    pub fn restore(self: &Rc<Self>, saved: SharedPosition) {
-        self.use_schedule(saved.schedule);
-        let targets = self.forecast.state().targets.clone();
-        if let Some(position) = saved.step
-            && self.begin_deletion(if saved.deletes { &targets } else { &[] })
-        {
-            self.simulate(saved.chosen, position, None);
-        }
-    }
-
-    /// Shows the open scenario at its start, or at the position that a link describes.
-    pub fn play_scenario_at(self: &Rc<Self>, saved: Option<SharedPosition>) {
-        let started = self
-            .workspace
-            .read(|workspace| workspace.scenario_file().map(|_| workspace.schedule()));
-        let Some(schedule) = started.flatten() else { return };
-        self.reset();
-        self.workspace.write(Workspace::start_scenario);
-        self.publish_scenario();
-        self.use_schedule(saved.as_ref().map_or(schedule, |saved| saved.schedule));
-        let (chosen, position) = saved.map(|saved| (saved.chosen, saved.step)).unwrap_or_default();
-        self.simulate(chosen, position.unwrap_or(0), None);
-    }
-
-    fn publish_scenario(&self) {
-        let scenario = self.workspace.read(Workspace::open_scenario).flatten();
-        self.forecast.set_scenario(scenario.map(Rc::new), true);
-    }
-
     /// Stops the simulation. The steps so far can still be played.
     pub fn cancel(self: &Rc<Self>) {
         self.deferred.take();
-        self.finish_simulation(self.position(), None);
+        self.destination.take();
+        self.finish_simulation();
     }
 
-    /// Takes the user's `actions` and follows the schedule to the end of the run. Then shows `position`.
-    pub(super) fn simulate(
-        self: &Rc<Self>,
-        actions: Vec<UserAction>,
-        mut position: usize,
-        mut stepped_from: Option<usize>,
-    ) {
+    fn simulate(self: &Rc<Self>) {
         self.deferred.take();
-        self.replaying
-            .replace((!actions.is_empty()).then(|| (actions.clone(), position)));
-        // Each action of a document that was just opened can be undone.
-        let is_new = self.state().undo.is_none() && self.state().redo.is_none();
+        self.destination.take();
+        self.autoplays.set(false);
         let store = self.clone();
         self.simulation.start(async move |mut job| {
-            for action in &actions {
-                store
-                    .advance_to(&mut job, action.step.unwrap_or(usize::MAX))
-                    .await?;
-                let (before, step) = (
-                    store.played_document().filter(|_| is_new),
-                    store.run(|run| run.position_of(action))?,
-                );
-                if let Err(rejection) = store.workspace.write(|workspace| workspace.replay(action))? {
-                    store.report(rejection);
-                    position = 0;
-                    break;
+            loop {
+                let (result, length) = store.run(|run| (run.run_ahead(BATCH_STEPS), run.length()))?;
+                if result.map_err(|error| store.report(error)).unwrap_or(true) {
+                    store.finish_simulation();
+                    return Some(());
                 }
-                let change = match action.operation {
-                    Operation::Schedule(schedule) => {
-                        store.use_schedule(schedule);
-                        ChangeName::Schedule
-                    }
-                    _ => {
-                        store.state.update(|state| state.has_acted = true);
-                        ChangeName::Action
-                    }
-                };
-                before
-                    .into_iter()
-                    .for_each(|before| store.push_version(change.clone(), (before, step)));
-                stepped_from = Some(step).filter(|_| position == AFTER_ACTIONS);
+                if job.checkpoint().await? {
+                    store
+                        .shell
+                        .set_progress(Activity::Playback, Some(Busy::RunningAhead(length as u64)));
+                }
             }
-            if position == AFTER_ACTIONS {
-                position = store.position();
-                store.autoplay();
-            }
-            store.advance_to(&mut job, usize::MAX).await?;
-            store.finish_simulation(position, stepped_from);
-            Some(())
         });
     }
 
-    /// Simulates until `length` steps are known or the run ends.
-    async fn advance_to(&self, job: &mut Job, length: usize) -> Option<()> {
-        let schedule = self.state().schedule;
-        loop {
-            let (result, known) = self.run(|run| (run.run_ahead(schedule, BATCH_STEPS), run.length()))?;
-            let has_ended = result.map_err(|error| self.report(error)).unwrap_or(true);
-            if has_ended || known >= length {
-                return Some(());
-            }
-            if job.checkpoint().await? {
-                let progress = Busy::RunningAhead(known as u64);
-                self.shell.set_progress(Activity::Playback, Some(progress));
+    fn finish_simulation(self: &Rc<Self>) {
+        self.stop_simulating();
+        match self.destination.take() {
+            (Some(position), stepped_from) => self.show(position, stepped_from),
+            (None, stepped_from) => {
+                if stepped_from.is_none() {
+                    self.set_playing(false);
+                }
+                let position = self.run(|run| run.position_of(self.moment.get())).flatten();
+                self.display(position.unwrap_or(self.position()), stepped_from);
             }
         }
-    }
-
-    fn finish_simulation(self: &Rc<Self>, position: usize, stepped_from: Option<usize>) {
-        self.stop_simulating();
-        self.replaying.take();
-        self.show(position, stepped_from);
-        self.on_change.borrow()();
         self.forecast.revise();
         let deferred = self.deferred.take();
         if self.autoplays.take() && deferred.is_empty() {

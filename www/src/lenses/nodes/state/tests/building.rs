@@ -2,7 +2,6 @@
 
 use super::runs::assert_matches_run;
 use super::*;
-use crate::components::HistoryCommand;
 use kubeloupe_engine::document::ChangeName;
 
 fn build(change: impl FnOnce(&mut Plan)) -> impl FnOnce(&mut NodesState) {
@@ -14,19 +13,7 @@ fn build(change: impl FnOnce(&mut Plan)) -> impl FnOnce(&mut NodesState) {
 }
 
 fn new_cluster() -> NodesState {
-    let LensState {
-        source,
-        position,
-        options,
-    } = Preset::own_cluster(None);
-    let options = from_value(options).unwrap();
-    NodesState::new(MINOR).then(|state| {
-        state.restore(LensState {
-            source,
-            position,
-            options,
-        })
-    })
+    opened_setup(Setup::new(Start::Built(Plan::default())))
 }
 
 #[test]
@@ -41,21 +28,19 @@ fn a_new_cluster_and_an_edited_example_are_healthy() {
         ),
         ([0, 0, 0], 20)
     );
-    assert_eq!(
-        edited.then(|state| state.run(HistoryCommand::StartOver)).totals(),
-        [0, 0, 0]
-    );
-    assert_eq!(
-        edited.then(|state| state.run(HistoryCommand::Undo)).totals(),
-        example.totals()
-    );
+    assert_eq!(edited.then(NodesState::start_over).totals(), [0, 0, 0]);
+    assert_eq!(edited.then(NodesState::undo).totals(), example.totals());
 }
 
 #[test]
 fn a_built_cluster_behaves_like_a_generated_one() {
     let example = preset("two-outages");
+    let faults = Vec::from_iter(example.own_actions().map(|own| match own.0 {
+        ScriptedAction::Fault(fault) => fault,
+        other => panic!("{other:?}"),
+    }));
     let built = (example.then(build(|_| ())))
-        .after(|state| state.add_faults(&example.faults()))
+        .after(|state| state.add_faults(&faults))
         .then(|state| state.set("until", |options| options.until = Some(480)));
     assert_eq!(built.totals(), example.totals());
     assert!(built.shown().key_times().eq(example.shown().key_times()));
@@ -91,11 +76,11 @@ fn removing_nodes_drops_only_the_actions_that_name_them() {
         .after(add(1, FaultKind::Down, FaultTarget::First { zone: 0, count: 6 }))
         .after(add(2, FaultKind::Down, FaultTarget::Zone(1)));
     let smaller = state.then(build(|plan| plan.resize_zone('a', 5)));
-    assert_eq!((smaller.document.actions.len(), smaller.totals()[0]), (1, 6));
+    assert_eq!((smaller.document().actions.len(), smaller.totals()[0]), (1, 6));
     assert!(
         smaller
             .then(build(|plan| plan.resize_zone('b', 0)))
-            .document
+            .document()
             .actions
             .is_empty()
     );

@@ -94,7 +94,7 @@ fn counts_are_those_of_the_shown_time_after_random_faults() {
 fn an_outcome_says_that_the_run_ends_before_its_evictions() {
     let outcome = |state: &NodesState| crate::lenses::nodes::text::outcome(Lang::En, &state.shown().history);
     let whole = preset("two-outages");
-    let cut_short = whole.then(|state| state.document.scenario.until = Some(365));
+    let cut_short = whole.then(|state| state.set("until", |options| options.until = Some(365)));
     assert!(outcome(&cut_short).ends_with("More evictions are due after the end of the run."));
     assert!(!outcome(&whole).contains("More"));
 }

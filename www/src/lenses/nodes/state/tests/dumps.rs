@@ -1,8 +1,7 @@
 //! Runs that start from the open cluster.
 
 use super::*;
-use crate::lenses::deletion::model::DumpParser;
-use crate::state::Inputs;
+use crate::lenses::deletion::model::read_state;
 use kubeloupe_engine::nodes::Mark;
 
 /// The node `dead` was marked Unknown long ago, and `mute` has just stopped renewing its Lease.
@@ -54,23 +53,11 @@ items:
 "#;
 
 fn opened(text: &str, replaces: bool) -> NodesState {
-    let mut reading = DumpParser::new(
-        Inputs::one("dump.yaml", text.as_bytes().to_vec()),
-        MINOR,
-        Lang::En,
-    );
-    while !reading.advance(1 << 20).unwrap().done {}
-    let source = reading.finish().unwrap().into_workspace_now().source().clone();
-    NodesState::new(MINOR)
-        .after(|state| state.follow(MINOR, Some(source), false))
-        .after(|state| {
-            state.restore(LensState {
-                source: LensSource::Cluster,
-                position: 0,
-                options: Document::default(),
-            })
-        })
-        .then(|state| state.set("", |options| options.replaces = Some(replaces)))
+    let mut setup = Setup::new(Start::Observed(
+        read_state(Inputs::one("dump.yaml", text.as_bytes().to_vec())).into(),
+    ));
+    setup.settings.nodes.replaces = Some(replaces);
+    opened_setup(setup)
 }
 
 #[test]
@@ -104,27 +91,7 @@ fn a_dump_continues_from_when_it_was_taken() {
     );
     assert_eq!(mark("well", 900), Mark::Ready);
 
-    let mut exported: serde_json::Value = scenario_file(&state).parse().unwrap();
-    let cascade = kubeloupe_core::analyse::Cascade::ApiDefault;
-    exported["objects"] =
-        crate::state::scenario(state.cluster.as_ref().unwrap(), &[], cascade)["objects"].take();
-    assert_eq!(file(&exported.to_string()).totals(), state.totals());
-}
-
-#[test]
-fn an_opened_dump_replaces_the_sample_unless_a_link_chose_it() {
-    let source = opened(DUMP, false).cluster;
-    let arrives = |state: NodesState, is_sample| {
-        let source = source.clone();
-        state.after(|state| state.follow(MINOR, source, is_sample)).source
-    };
-    let (fresh, sample) = (NodesState::new(MINOR), NodesState::new(MINOR).source);
-    assert_eq!(arrives(fresh.clone(), false), LensSource::Cluster);
-    assert_eq!(arrives(fresh.clone(), true), sample);
-    assert_eq!(
-        arrives(fresh.after(|state| state.restore(fresh.saved())), false),
-        sample
-    );
+    assert_eq!(file(&scenario_file(&state)).totals(), state.totals());
 }
 
 #[test]

@@ -1,7 +1,6 @@
 //! Faults, settings, links and the shown time.
 
 use super::*;
-use crate::components::HistoryCommand;
 use crate::ui::Move;
 
 #[test]
@@ -17,11 +16,11 @@ fn a_generated_cluster_has_the_requested_size_within_the_limits() {
     );
     assert_eq!(roster.zones[1].nodes, 20..40);
     let check = |size| {
-        Options {
-            generate: Some(size),
-            ..Options::default()
-        }
-        .check(&[], Lang::En)
+        let state = LensState {
+            options: json!({ "generate": size }),
+            ..LensState::at_start(LensSource::Preset("one-node".to_owned()))
+        };
+        earlier_start(&state, Lang::En).map(drop)
     };
     assert_eq!(check(topology(3, 1667, 30)), Ok(()));
     for (size, error) in [
@@ -37,7 +36,7 @@ fn a_generated_cluster_has_the_requested_size_within_the_limits() {
 
 #[test]
 fn sliders_offer_the_defaults_and_keep_each_value() {
-    let settings = Settings::of(MINOR);
+    let settings = NodeSettings::of(MINOR);
     for flag in Flag::ALL {
         assert_eq!(
             flag.stops()[flag.nearest_stop(&settings)],
@@ -48,8 +47,8 @@ fn sliders_offer_the_defaults_and_keep_each_value() {
             assert_eq!(flag.get(&flag.set(settings, stop)), stop, "{flag:?}");
         }
     }
-    assert!(settings.breaker && !Settings::of(36).breaker);
-    assert_eq!(Flag::GracePeriod.get(&Settings::of(31)), 40.0);
+    assert!(settings.breaker && !NodeSettings::of(36).breaker);
+    assert_eq!(Flag::GracePeriod.get(&NodeSettings::of(31)), 40.0);
 }
 
 #[test]
@@ -60,14 +59,13 @@ fn invalid_options_of_a_link_are_rejected() {
         json!({ "generate": { "nodesPerZone": 7000 } }),
         json!({ "changes": [{ "flags": { "node-monitor-period": 0 } }, {}] }),
         json!({ "faults": [{ "at": -1, "what": "down", "place": "all" }] }),
-        json!({ "requests": [{ "at": 0, "action": { "create": {} } }] }),
+        json!({ "requests": [{ "at": -1, "action": { "create": {} } }] }),
     ] {
-        let document: Document<Options> = from_value(options).unwrap();
-        assert!(document.scenario.check(&document.actions, Lang::En).is_err());
+        assert!(earlier_preset("one-node", options).is_err());
     }
     let state = preset("two-outages").then(|state| state.add_requests(vec![json!({ "explode": {} })]));
-    assert!(state.error.as_ref().unwrap().contains("explode"));
-    assert_eq!(state.then(|state| state.run(HistoryCommand::Undo)).error, None);
+    assert!(state.problem.as_ref().unwrap().contains("explode"));
+    assert_eq!(state.then(NodesState::undo).problem, None);
 }
 
 #[test]
@@ -77,27 +75,31 @@ fn edits_keep_what_still_applies() {
     assert_eq!(
         (
             more.is_complete(0),
-            FaultPlan::of_action(&more.document.actions[0], state.loaded.as_ref().unwrap())
+            FaultPlan::of_action(&more.document().actions[0], state.loaded.as_ref().unwrap())
                 .map(|fault| fault.target)
         ),
         (false, Some(FaultTarget::Zone(2)))
     );
-    assert_eq!(
-        more.after(|state| state.remove_action(2)).document,
-        state.document
-    );
-    assert_eq!(
-        more.after(|state| state.remove_action(99)).fault_times().count(),
-        3
-    );
+    assert_eq!(more.fault_times().count(), 3);
     assert!(
-        more.then(|state| state.generate(topology(1, 3, 0)))
-            .faults()
+        more.after(|state| state.remove_action(0))
+            .document()
+            .actions
             .is_empty()
     );
+    let resized = earlier_preset("half-zone", json!({ "generate": topology(1, 3, 0) })).unwrap();
+    assert_eq!(resized.fault_times().count(), 0);
+
     let faster = state.after(|state| state.set_settings("", Flag::EvictionRate.set(state.settings(), 1.0)));
-    let older = faster.then(|state| state.follow(31, None, false));
-    assert_eq!(older.settings(), Flag::EvictionRate.set(Settings::of(31), 1.0));
+    let older = faster.then(|state| {
+        state
+            .store
+            .change(|editor| editor.edit_all_versions(|setup| setup.minor = Some(31)))
+    });
+    assert_eq!(
+        older.settings(),
+        Flag::EvictionRate.set(NodeSettings::of(31), 1.0)
+    );
     let compared = faster.after(|state| state.compare(true));
     assert_eq!(
         (compared.options().side, compared.settings()),
@@ -135,12 +137,12 @@ fn an_early_fault_replaces_those_of_a_preset_until_the_user_starts_over() {
     let restarted = early
         .after(|state| state.jump_to(at(400)))
         .after(fail(1))
-        .after(|state| state.run(HistoryCommand::StartOver));
+        .after(NodesState::start_over);
     assert_eq!(
-        (restarted.cursor(), &restarted.document),
-        (Time::START, &state.document)
+        (restarted.cursor(), restarted.document().actions.len()),
+        (Time::START, 0)
     );
-    let undone = restarted.after(|state| state.run(HistoryCommand::Undo));
+    let undone = restarted.after(NodesState::undo);
     assert_eq!((undone.cursor(), undone.fault_times().count()), (at(400), 2));
 }
 
@@ -167,4 +169,50 @@ fn back_retraces_the_key_steps() {
         state.after(|state| state.jump_to(at(1_000_000))).cursor(),
         at(900)
     );
+}
+
+#[test]
+fn each_fault_of_an_example_can_be_removed_and_the_export_agrees() {
+    let state = preset("two-outages");
+    for ((_, indexes), not_ready) in state.own_actions().zip([4, 6]) {
+        let without = state.then(|state| state.skip_actions(indexes.clone()));
+        assert_eq!(
+            (without.fault_times().count(), without.totals()[0]),
+            (1, not_ready)
+        );
+        assert_eq!(file(&scenario_file(&without)).totals(), without.totals());
+    }
+}
+
+#[test]
+fn a_command_continues_the_run_of_the_previous_one() {
+    let mut state = preset("two-outages");
+    for (seconds, node) in [
+        (20, "zone-a-01"),
+        (20, "zone-a-02"),
+        (400, "zone-a-03"),
+        (100, "zone-a-04"),
+    ] {
+        state.jump_to(at(seconds));
+        let request = state.request(0).unwrap();
+        let continued = request
+            .world_at(at(seconds), &mut state.shown_run.borrow_mut())
+            .unwrap();
+        assert_eq!(
+            continued.digest(),
+            request.world_at(at(seconds), &mut None).unwrap().digest()
+        );
+        state = state
+            .then(|state| state.add_requests(vec![json!({ "fault": { "nodeOutage": { "node": node } } })]));
+        let restarted = NodesState::of_editor(state.editor());
+        assert_eq!(state.totals(), restarted.totals());
+        assert!(state.shown().key_times().eq(restarted.shown().key_times()));
+    }
+}
+
+#[test]
+fn a_node_that_the_user_creates_gets_a_place() {
+    let node = json!({ "apiVersion": "v1", "kind": "Node", "metadata": { "name": "new" } });
+    let state = preset("two-outages").then(|state| state.add_requests(vec![json!({ "create": node })]));
+    assert_eq!(state.shown().history.roster.nodes.len(), 19);
 }

@@ -5,57 +5,107 @@ mod editing;
 mod releases;
 mod runs;
 
-use super::load::script;
 use super::*;
-use crate::state::{LensSource, LensState};
+use crate::cluster::Source;
+use crate::lenses::deletion::model::Opened;
+use crate::state::*;
+use crate::store::{ClusterState, DocumentStore, OpenDocument};
+use kubeloupe_core::job::run_to_completion;
 use kubeloupe_core::object::Time;
-use kubeloupe_engine::document::Document;
+use kubeloupe_engine::document::{Document, Editor};
 use kubeloupe_formats::scenario::Topology;
 use kubeloupe_formats::text::Lang;
-use serde_json::{from_value, json};
+use serde_json::{Value, from_value, json};
 use std::rc::Rc;
-use std::task::{Context, Waker};
+use std::sync::Arc;
 
 const MINOR: u32 = 37;
 
-impl Checkpoint for () {
-    async fn checkpoint(&mut self) -> Option<bool> {
-        Some(false)
+/// Does what the loader does while this lens is shown.
+pub fn loaded(editor: &Editor<Setup>) -> OpenDocument {
+    let setup = editor.document().scenario.clone();
+    let Some(scenario) = setup.read(Lang::En).unwrap() else {
+        return Opened::of_editor(editor.clone()).open_document();
+    };
+    let source = run_to_completion(Source::of_scenario(
+        String::new(),
+        &scenario,
+        &scenario.cluster,
+        &mut Default::default(),
+    ));
+    let cluster = ClusterState {
+        minor: scenario.cluster.minor,
+        setup: Some(setup),
+        scenario: Some(Arc::new(scenario)),
+        source: Some(source.into()),
+        ..ClusterState::default()
+    };
+    OpenDocument {
+        cluster: cluster.into(),
+        document: editor.document().clone().into(),
     }
 }
 
+fn store_of(editor: Editor<Setup>) -> Rc<DocumentStore> {
+    let store = DocumentStore::default();
+    store.replace(editor);
+    store.into()
+}
+
 impl NodesState {
+    pub fn of_editor(editor: Editor<Setup>) -> Self {
+        let open = loaded(&editor);
+        NodesState::new(store_of(editor), open).then(|_| ())
+    }
+
+    pub fn editor(&self) -> Editor<Setup> {
+        self.store.editor()
+    }
+
+    /// A changed copy with a document of its own.
     fn after(&self, change: impl FnOnce(&mut Self)) -> Self {
-        let mut state = self.clone();
+        let mut state = NodesState {
+            store: store_of(self.editor()),
+            ..self.clone()
+        };
         change(&mut state);
+        let open = match state.open.cluster.is_loaded_from(&state.store.get().scenario) {
+            true => OpenDocument {
+                document: state.store.get(),
+                ..state.open.clone()
+            },
+            false => loaded(&state.editor()),
+        };
+        state.follow(open);
         state
     }
 
     /// Makes a change and runs the jobs that it starts.
-    fn then(&self, change: impl FnOnce(&mut Self)) -> Self {
+    pub fn then(&self, change: impl FnOnce(&mut Self)) -> Self {
         let mut state = self.after(change);
-        let jobs = async {
-            if state.loaded.is_none() {
-                let loaded = load(&state, Lang::En, &mut ()).await;
-                state = state.after(|state| state.set_loaded(state.generation, loaded.map(Rc::new)));
-            }
-            let requests: Vec<_> = (0..2)
-                .filter_map(|side| Some((side, state.request(side)?)))
-                .collect();
-            simulate(&requests, Lang::En, &mut (), |change| change(&mut state)).await;
-        };
-        assert!(
-            Box::pin(jobs)
-                .as_mut()
-                .poll(&mut Context::from_waker(Waker::noop()))
-                .is_ready()
-        );
+        if state.loaded.is_none() {
+            let loaded = run_to_completion(load(&state, Lang::En, &mut ()));
+            state.set_loaded(state.generation, loaded.map(Rc::new));
+        }
+        let requests: Vec<_> = (0..2)
+            .filter_map(|side| Some((side, state.request(side)?)))
+            .collect();
+        run_to_completion(simulate(
+            &requests,
+            &state.shown_run.clone(),
+            Lang::En,
+            &mut (),
+            |change| change(&mut state),
+        ));
         state
     }
 
-    /// Resizes the cluster as the link of an earlier release does.
-    fn generate(&mut self, topology: Topology) {
-        self.set("generate", |options| options.generate = Some(topology));
+    fn undo(&mut self) {
+        self.store.change(|editor| editor.undo());
+    }
+
+    fn start_over(&mut self) {
+        self.store.change(|editor| editor.start_over());
     }
 
     fn shown(&self) -> &Report {
@@ -95,17 +145,40 @@ impl NodesState {
     }
 }
 
+fn opened_setup(setup: Setup) -> NodesState {
+    NodesState::of_editor(Editor::new(Document::new(setup)))
+}
+
 fn preset(slug: &str) -> NodesState {
-    NodesState::new(MINOR).then(|state| state.open_preset(Preset::find(slug).unwrap()))
+    opened_setup(Setup::of_preset(Preset::find(slug, true).unwrap()))
+}
+
+/// Opens the state that an earlier release saved.
+fn earlier(state: &LensState, minor: Option<u32>) -> Result<NodesState, String> {
+    let setup = Setup {
+        minor,
+        ..Setup::new(earlier_start(state, Lang::En)?.unwrap())
+    };
+    let open = loaded(&Editor::new(Document::new(setup)));
+    earlier_editor(open, state, Lang::En).map(NodesState::of_editor)
+}
+
+fn earlier_preset(slug: &str, options: Value) -> Result<NodesState, String> {
+    earlier(
+        &LensState {
+            options,
+            ..LensState::at_start(LensSource::Preset(slug.to_owned()))
+        },
+        None,
+    )
+}
+
+fn script(text: &str) -> ScenarioSource {
+    ScenarioSource::new("nodes.json", text)
 }
 
 fn file(text: &str) -> NodesState {
-    let saved = LensState {
-        source: LensSource::Scenario(script(text)),
-        position: 0,
-        options: Document::default(),
-    };
-    NodesState::new(MINOR).then(|state| state.restore(saved))
+    opened_setup(Setup::new(Start::File(script(text))))
 }
 
 fn topology(zones: u32, nodes: u32, pods: u32) -> Topology {

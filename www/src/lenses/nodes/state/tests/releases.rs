@@ -1,9 +1,8 @@
 //! Replays the links and stored states of each release.
 
 use super::*;
-use crate::state::{Lens, assert_released_states};
+
 use kubeloupe_engine::figure::{Viewport, ZonePicture};
-use serde_json::Value;
 
 const VIEWPORT: Viewport = Viewport {
     width: 1440.0,
@@ -25,14 +24,16 @@ fn run_totals(state: &NodesState, side: usize) -> Option<Value> {
 #[test]
 fn released_links_and_stored_states_open_in_the_same_state() {
     assert_released_states(Lens::Nodes, |saved| {
-        let opened: LensState<Document<Options>> = saved.parsed_lens_state(Lens::Nodes);
-        if let LensSource::Preset(slug) = &opened.source {
-            assert!(Preset::find(slug).is_some(), "{slug}");
-        }
-        let Document { scenario, actions } = &opened.options;
-        scenario.check(actions, Lang::En).unwrap();
-        let state = NodesState::new(saved.minor.unwrap()).then(|state| state.restore(opened));
-
+        let state = earlier(
+            &saved
+                .lenses
+                .iter()
+                .find(|state| state.0 == Lens::Nodes)
+                .unwrap()
+                .1,
+            saved.minor,
+        )
+        .unwrap();
         let picture = ZonePicture::with_limiter(&state.shown().history, VIEWPORT, Lang::En, true);
         let groups = picture.draw(state.cursor()).groups;
         // A zone's key is `zone:INDEX:STATE`.
@@ -46,9 +47,9 @@ fn released_links_and_stored_states_open_in_the_same_state() {
             label.contains("Cordoned").then_some(name)
         });
         json!({
-            "kubernetes": format!("1.{}", state.minor),
+            "kubernetes": format!("1.{}", state.open.cluster.minor),
             "position": { "time": state.cursor().0.to_string(), "until": state.until().0.to_string() },
-            "faults": state.loaded.as_ref().unwrap().scripted.len() + state.fault_times().count(),
+            "faults": state.own_actions().filter(|own| matches!(own.0, ScriptedAction::Other(_))).count() + state.fault_times().count(),
             "runs": Value::from_iter((0..2).filter_map(|side| run_totals(&state, side))),
             "zones": Value::from_iter(zones),
             "cordoned": Value::from_iter(cordoned),

@@ -8,7 +8,10 @@ use kubeloupe_formats::scenario::{RunOptions, run_scenario};
 
 /// Compares the report with the result of `kubeloupe run` for `text`.
 pub(super) fn assert_matches_run(state: &NodesState, text: &str) {
-    let (history, source) = (&state.shown().history, &state.source);
+    let (history, source) = (
+        &state.shown().history,
+        state.document().scenario.start.preset().map(Preset::slug),
+    );
     let result = run_scenario(&script(text).read(Lang::En).unwrap(), RunOptions::default());
     assert!(
         result.expectations.iter().all(|check| check.ok),
@@ -70,9 +73,9 @@ pub(super) fn assert_matches_run(state: &NodesState, text: &str) {
 #[test]
 fn presets_match_the_command_line_and_show_their_subject() {
     let mut outcomes = Vec::new();
-    for slug in Preset::ALL.map(|preset| preset.slug) {
+    for slug in Preset::of_lens(Lens::Nodes).map(Preset::slug) {
         let state = preset(slug);
-        assert_matches_run(&state, state.preset().unwrap().file());
+        assert_matches_run(&state, &scenario_file(&state));
         outcomes.push(format!(
             "{slug} {:?} {}",
             state.totals(),
@@ -99,7 +102,7 @@ fn presets_match_the_command_line_and_show_their_subject() {
 
 #[test]
 fn the_default_preset_stops_at_the_first_taints_one_by_one() {
-    let state = preset(Preset::DEFAULT.slug);
+    let state = preset("two-outages");
     let report = state.shown();
     let seconds: Vec<i64> = report.key_times().map(|time| time.0 / at(1).0).collect();
     assert_eq!(seconds, [11, 55, 55, 60, 65, 75, 105, 355, 405]);
@@ -111,9 +114,11 @@ fn the_default_preset_stops_at_the_first_taints_one_by_one() {
 
 #[test]
 fn an_exported_file_reproduces_every_kind_of_change() {
-    let mut state = preset("half-zone")
-        .after(|state| state.set("", |options| options.replaces = Some(true)))
-        .then(|state| state.generate(topology(3, 14, 1)));
+    let mut state = earlier_preset(
+        "half-zone",
+        json!({ "replaces": true, "generate": topology(3, 14, 1) }),
+    )
+    .unwrap();
     let targets = [
         FaultTarget::Node(1),
         FaultTarget::Zone(2),
@@ -122,14 +127,16 @@ fn an_exported_file_reproduces_every_kind_of_change() {
     for (index, kind) in FaultKind::ALL.into_iter().enumerate() {
         state = state.after(add(20 * index as i64, kind, targets[(index + 1) % 3]));
     }
-    let settings = Flag::ALL.into_iter().fold(Settings::of(36), |settings, flag| {
-        flag.set(settings, flag.stops()[5])
-    });
+    let settings = Flag::ALL
+        .into_iter()
+        .fold(NodeSettings::of(36), |settings, flag| {
+            flag.set(settings, flag.stops()[5])
+        });
     let delete = json!({ "delete": { "kind": "Pod", "namespace": "default", "name": "zone-b-14-pod-1" } });
     let state = state
         .after(|state| state.add_requests(vec![delete]))
         .after(|state| state.compare(true))
-        .after(|state| state.document.scenario.until = Some(900))
+        .after(|state| state.set("until", |options| options.until = Some(900)))
         .then(|state| state.set_settings("", settings));
     assert!(state.totals()[2] > 0);
     assert_matches_run(&state, &scenario_file(&state));
@@ -166,7 +173,7 @@ actions:
 
 #[test]
 fn a_large_cluster_counts_pods_in_batches() {
-    let state = preset("one-zone").then(|state| state.generate(topology(3, 4, 200)));
+    let state = earlier_preset("one-zone", json!({ "generate": topology(3, 4, 200) })).unwrap();
     assert_eq!(state.totals(), [4, 4, 800]);
     let last = state
         .shown()
@@ -202,8 +209,11 @@ fn charts_plot_the_samples() {
 #[test]
 fn with_a_rate_of_one_a_stopped_zone_stays_stopped() {
     let state = preset("half-zone")
-        .after(|state| state.set_settings("", Flag::EvictionRate.set(Settings::of(MINOR), 1.0)))
-        .after(|state| state.remove_action(1))
+        .after(|state| state.set_settings("", Flag::EvictionRate.set(NodeSettings::of(MINOR), 1.0)))
+        .after(|state| {
+            let indexes = state.own_actions().nth(1).unwrap().1.clone();
+            state.skip_actions(indexes)
+        })
         .then(add(
             200,
             FaultKind::Recovers,

@@ -1,5 +1,5 @@
 use super::*;
-use crate::lenses::deletion::model::tests::{open_sample, prepare};
+use crate::lenses::deletion::model::tests::open_sample;
 
 #[test]
 fn added_objects_get_the_defaults_of_the_api_server() {
@@ -187,8 +187,8 @@ fn ids_are_mapped_across_an_edit() {
 fn editing_a_dump_keeps_its_other_objects() {
     let workspace = open_sample(Sample::STUCK);
     let before = workspace.initial_state();
-    let again = Workspace::from_initial_state(before.clone());
-    assert_eq!(workspace.world().digest(), prepare(again).world().digest());
+    let again = Opened::of_state(before.clone());
+    assert_eq!(workspace.world().digest(), again.world().digest());
 
     let mut document = before.clone();
     let map = add_to(&mut document, "ConfigMap", "drawn");

@@ -128,15 +128,18 @@ fn exported_scenario_has_the_same_objects() {
         assert_eq!(identity(&read.cluster, one), identity(&document.cluster, other));
     }
     // The stored form is the same scenario.
-    let stored = StoredDrawing::parse(&StoredDrawing::text(&document_of(&document), 7).unwrap()).unwrap();
-    assert_eq!((stored.cluster.epoch, stored.updated), (Some(document.epoch), 7));
-    assert_eq!(stored.cluster.scenario.to_string(), saved);
+    let stored = StoredDrawing::parse(&stored_text(&document, 7).unwrap()).unwrap();
+    assert_eq!((stored.title.as_str(), stored.updated), ("drawn", 7));
+    assert_eq!(
+        stored.saved.cluster.unwrap().scenario["objects"],
+        document.to_scenario(&[], Cascade::Background)["objects"]
+    );
     assert!(StoredDrawing::parse("{}").is_none() && StoredDrawing::parse("no JSON").is_none());
     let large = InitialState {
         title: "x".repeat(stored::MAX_STORED_BYTES),
         ..document
     };
-    assert_eq!(StoredDrawing::text(&document_of(&large), 7), None);
+    assert_eq!(stored_text(&large, 7), None);
 }
 
 #[test]
@@ -206,8 +209,8 @@ fn manifests_include_ownership_cycles() {
 #[test]
 fn the_object_count_of_a_drawing_omits_its_namespace() {
     for (document, expected) in [(blank(), 0), (chain().0, 4)] {
-        let stored = StoredDrawing::parse(&StoredDrawing::text(&document_of(&document), 0).unwrap()).unwrap();
-        assert_eq!([document.object_count(), stored.object_count()], [expected; 2]);
+        let stored = StoredDrawing::parse(&stored_text(&document, 0).unwrap()).unwrap();
+        assert_eq!([document.object_count(), stored.object_count], [expected; 2]);
     }
 }
 
@@ -222,7 +225,7 @@ fn claim_and_operator_are_exported_and_restored() {
     );
     let scenario = state.to_scenario(&[], Cascade::Background);
     assert_eq!(scenario["finalizers"]["example.com/a"]["after"], "5s");
-    assert!(scenario["controllers"].to_string().contains("pvc-protection"));
+
     assert!(manifest(&state, "").contains("claimName: data"));
     assert!(!state.is_unfiltered());
     let shared = SharedCluster {

@@ -1,15 +1,17 @@
 //! Tests of editing, and their helpers.
 
+mod alive;
 mod edits;
 mod export;
 mod rejections;
 
 use super::*;
 use crate::cluster::{ObjectId, Sample};
-use crate::lenses::deletion::model::{DeletionDocument, Setup, Workspace};
+use crate::lenses::deletion::model::Opened;
+use crate::state::{SavedState, Setup, SharedCluster, Start};
 use kubeloupe_core::object::{Facts, KindId, KindSource, Name, ObjectKey};
 use kubeloupe_engine::document::initial::*;
-use kubeloupe_engine::document::{ChangeName, Document};
+use kubeloupe_engine::document::{ChangeName, Document, RunMoment};
 use kubeloupe_formats::text::Lang;
 
 fn blank() -> InitialState {
@@ -17,11 +19,21 @@ fn blank() -> InitialState {
 }
 
 fn source_of(state: &InitialState) -> std::rc::Rc<crate::cluster::Source> {
-    Workspace::from_initial_state(state.clone()).source().clone()
+    Opened::of_state(state.clone()).source().clone()
 }
 
-fn document_of(state: &InitialState) -> DeletionDocument {
-    Document::new(Setup::new(state.clone()))
+fn stored_text(state: &InitialState, updated: u64) -> Option<String> {
+    let document = Document::new(Setup::new(Start::of_state(state.clone())));
+    let cluster = SharedCluster::of_document(&document, RunMoment::START).ok();
+    StoredDrawing::new(
+        SavedState {
+            cluster,
+            ..SavedState::default()
+        },
+        state.title.clone(),
+        updated,
+    )
+    .text()
 }
 
 fn kind(document: &InitialState, word: &str) -> KindId {

@@ -178,6 +178,17 @@ impl Plan {
         objects.into()
     }
 
+    pub fn object_count(&self) -> usize {
+        let pods = self
+            .nodes
+            .iter()
+            .map(|node| node.pods as usize)
+            .fold(0, usize::saturating_add);
+        [self.nodes.len(), self.app_count() as usize, self.budgets.len()]
+            .into_iter()
+            .fold(pods, usize::saturating_add)
+    }
+
     pub fn app_count(&self) -> u32 {
         self.nodes.iter().map(|node| node.pods).max().unwrap_or(0)
     }

@@ -5,7 +5,7 @@ use kubeloupe_core::versions::{Switch, Switches};
 
 /// The settings of the node lifecycle controller.
 #[derive(Clone, Copy, PartialEq, Debug)]
-pub struct Settings {
+pub struct NodeSettings {
     pub flags: NodeFlags,
     /// The feature gate `NodeControllerLeaseCircuitBreaker`.
     pub breaker: bool,
@@ -25,11 +25,11 @@ pub enum Flag {
     UnhealthyThreshold,
 }
 
-impl Settings {
+impl NodeSettings {
     /// The defaults of a minor version.
     pub fn of(minor: u32) -> Self {
         let switches = Switches::of_minor(minor);
-        Settings {
+        NodeSettings {
             flags: NodeFlags::defaults_for(switches),
             taint_during_pass: None,
             breaker: switches.has(Switch::NodeLeaseCircuitBreaker),
@@ -38,7 +38,7 @@ impl Settings {
 
     /// The settings of a scenario.
     pub fn from_config(config: &Config) -> Self {
-        Settings {
+        NodeSettings {
             flags: config.nodes.flags,
             taint_during_pass: config.taint_during_pass(),
             breaker: config.switches().has(Switch::NodeLeaseCircuitBreaker),
@@ -92,7 +92,7 @@ impl Flag {
         }
     }
 
-    pub fn get(self, settings: &Settings) -> f32 {
+    pub fn get(self, settings: &NodeSettings) -> f32 {
         let flags = &settings.flags;
         let seconds = |duration: Duration| (duration.0 / 1_000_000) as f32 / 1e3;
         match self {
@@ -107,7 +107,7 @@ impl Flag {
     }
 
     #[must_use]
-    pub fn set(self, mut settings: Settings, value: f32) -> Settings {
+    pub fn set(self, mut settings: NodeSettings, value: f32) -> NodeSettings {
         let flags = &mut settings.flags;
         let whole = value as i64;
         match self {
@@ -124,7 +124,7 @@ impl Flag {
         settings
     }
 
-    pub fn nearest_stop(self, settings: &Settings) -> usize {
+    pub fn nearest_stop(self, settings: &NodeSettings) -> usize {
         let value = self.get(settings);
         let distance = |stop: f32| (stop - value).abs();
         let stops = self.stops().iter().enumerate();

@@ -1,0 +1,164 @@
+//! Changes a document so that each change can be undone.
+
+use super::history::MAX_STEPS;
+use super::{ChangeName, Document, Operation, RunMoment, UndoHistory, UserAction};
+use std::ops::RangeBounds;
+
+/// A document with its undo history, and the moment that is shown.
+#[derive(Clone, Debug)]
+pub struct Editor<S> {
+    document: Document<S>,
+    history: UndoHistory<Document<S>, RunMoment>,
+    /// The moment that the views show, at which the next action is taken.
+    pub moment: RunMoment,
+    /// The index of the first action that the latest change has made run again.
+    repeated_from: Option<usize>,
+}
+
+impl<S: Clone> Editor<S> {
+    /// Opens a document at its start. Each of its actions can be undone.
+    pub fn new(Document { scenario, actions }: Document<S>) -> Self {
+        let mut editor = Editor {
+            document: Document::new(scenario),
+            history: UndoHistory::default(),
+            moment: RunMoment::START,
+            repeated_from: None,
+        };
+        let first_undoable = actions.len().saturating_sub(MAX_STEPS);
+        for (index, action) in actions.into_iter().enumerate() {
+            match index < first_undoable {
+                true => _ = editor.document.act(action.moment(), action.operation),
+                false => editor.act_at(action.moment(), action.operation),
+            }
+        }
+        (editor.moment, editor.repeated_from) = (RunMoment::START, None);
+        editor
+    }
+
+    pub fn document(&self) -> &Document<S> {
+        &self.document
+    }
+
+    pub fn history(&self) -> &UndoHistory<Document<S>, RunMoment> {
+        &self.history
+    }
+
+    /// Takes an action at the moment that is shown, and then shows the moment after it. Later actions are kept.
+    pub fn act(&mut self, operation: Operation) {
+        self.act_at(self.moment, operation);
+    }
+
+    /// Like [`Editor::act`], at any moment.
+    pub fn act_at(&mut self, moment: RunMoment, operation: Operation) {
+        let is_schedule = matches!(operation, Operation::Schedule(_));
+        let name = if is_schedule {
+            ChangeName::Schedule
+        } else {
+            ChangeName::Action
+        };
+        let index = self.edit(name, 0, |document| document.act(moment, operation));
+        self.repeated_from = Some(index + 1);
+        if !is_schedule {
+            self.moment = RunMoment {
+                after_steps: 0,
+                action_count: Some(index + 1),
+                ..moment
+            };
+        }
+    }
+
+    /// The actions that run again, because the latest one was taken before them.
+    pub fn repeated_actions(&self) -> &[UserAction] {
+        &self.document.actions[self.repeated_from.unwrap_or(self.document.actions.len())..]
+    }
+
+    /// Removes the [`Editor::repeated_actions`].
+    pub fn remove_repeated_actions(&mut self) {
+        if let Some(first) = self.repeated_from {
+            self.remove_actions(first..);
+        }
+    }
+
+    /// Removes the actions with these indexes.
+    pub fn remove_actions(&mut self, indexes: impl RangeBounds<usize>) {
+        let earlier_count = self.moment.count_earlier(&self.document.actions);
+        self.edit(ChangeName::RemoveAction, 0, |document| {
+            let mut all = 0..;
+            document
+                .actions
+                .retain(|_| all.next().is_some_and(|index| !indexes.contains(&index)));
+        });
+        self.moment.action_count = Some(
+            (0..earlier_count)
+                .filter(|index| !indexes.contains(index))
+                .count(),
+        );
+    }
+
+    /// Omits the scenario's own actions with these indexes.
+    pub fn skip(&mut self, indexes: impl IntoIterator<Item = usize>) {
+        self.edit(ChangeName::RemoveAction, 0, |_| ());
+        self.skip_with_last_change(indexes);
+    }
+
+    /// Like [`Editor::skip`], but it is undone together with the last change.
+    pub fn skip_with_last_change(&mut self, indexes: impl IntoIterator<Item = usize>) {
+        for index in indexes {
+            self.document.act(RunMoment::START, Operation::Skip(index));
+            let earlier_count = self.moment.action_count.as_mut().filter(|count| **count > 0);
+            earlier_count
+                .into_iter()
+                .chain(&mut self.repeated_from)
+                .for_each(|count| *count += 1);
+        }
+    }
+
+    /// Removes all actions, and returns to the start.
+    pub fn start_over(&mut self) {
+        if !self.document.actions.is_empty() {
+            self.edit(ChangeName::StartOver, 0, |document| document.actions.clear());
+        }
+        self.moment = RunMoment::START;
+    }
+
+    /// Makes any change to the document. `weight` is as in [`UndoHistory::push_weighted`].
+    pub fn edit<T>(
+        &mut self,
+        name: ChangeName,
+        weight: usize,
+        change: impl FnOnce(&mut Document<S>) -> T,
+    ) -> T {
+        self.history
+            .push_weighted(name, self.document.clone(), self.moment, weight);
+        self.repeated_from = None;
+        change(&mut self.document)
+    }
+
+    /// Changes the scenario in the document and in all of its versions, so that the change cannot be undone.
+    pub fn edit_all_versions(&mut self, change: impl Fn(&mut S)) {
+        change(&mut self.document.scenario);
+        self.history.retain(|_, document| {
+            change(&mut document.scenario);
+            true
+        });
+    }
+
+    /// Takes back the last change, and returns to the moment at which it was made. Returns whether there was one.
+    pub fn undo(&mut self) -> bool {
+        let restored = self.history.undo(self.document.clone(), self.moment);
+        self.restore(restored)
+    }
+
+    /// Reverses [`Editor::undo`].
+    pub fn redo(&mut self) -> bool {
+        let restored = self.history.redo(self.document.clone(), self.moment);
+        self.restore(restored)
+    }
+
+    fn restore(&mut self, version: Option<(Document<S>, RunMoment)>) -> bool {
+        self.repeated_from = None;
+        version
+            .map(|version| (self.document, self.moment) = version)
+            .is_some()
+    }
+}

@@ -1,0 +1,259 @@
+//! Clusters that a user writes: they start at rest, with all controllers running.
+
+use crate::common::source;
+use expect_test::expect;
+use kubeloupe_engine::ScenarioFile;
+use kubeloupe_engine::figure::Width;
+use kubeloupe_engine::kubectl::{self, Context};
+use kubeloupe_engine::lesson::{Lesson, Script};
+use kubeloupe_formats::scenario::{RunOptions, run_scenario};
+use kubeloupe_formats::text::{Lang, describe_note};
+
+/// A figure of a tree, whose lines are separated by `;`.
+fn figure(tree: &str, commands: &[&str]) -> String {
+    let steps = commands
+        .iter()
+        .map(|command| format!("  - kubectl: kubectl {command}\n"));
+    format!(
+        "tree: |\n  {}\nsteps:\n  - say: Start.\n{}",
+        tree.replace(';', "\n  "),
+        String::from_iter(steps)
+    )
+}
+
+/// The output of a command at the end of a figure.
+fn get(text: &str, line: &str) -> String {
+    let lesson = Lesson::read(source(text)).unwrap_or_else(|error| panic!("{error}"));
+    let story = &lesson.variants[0].story;
+    let context = Context {
+        world: story.world(),
+        epoch: story.scenario().epoch,
+        namespace: "default",
+        lang: Lang::En,
+    };
+    Vec::from_iter(kubectl::run(context, line).output.lines()).join(" ")
+}
+
+/// The objects in the last picture, and its caption.
+fn last_picture(text: &str) -> String {
+    let lesson = Lesson::read(source(text)).unwrap_or_else(|error| panic!("{error}"));
+    let story = &lesson.variants[0].story;
+    let mut subjects = Vec::from_iter(
+        story
+            .draw(usize::MAX, Width::Wide, Lang::En)
+            .groups
+            .into_iter()
+            .filter_map(|group| group.subject),
+    );
+    subjects.sort();
+    subjects.dedup();
+    format!(
+        "{}. {}",
+        subjects.join(", "),
+        story.events().last().unwrap().caption(Lang::En)
+    )
+}
+
+const LIVING_TREES: [(&str, &str); 7] = [
+    (
+        "Deployment/web;  ReplicaSet/web-1;    Pod/a;    Pod/b",
+        "deploy web",
+    ),
+    (
+        "Deployment/web;  ReplicaSet/old;  ReplicaSet/new claim=data;    Pod/a;    Pod/b;PersistentVolumeClaim/data",
+        "deploy web",
+    ),
+    ("ReplicaSet/web;  Pod/a;  Pod/b", "rs web"),
+    ("ReplicationController/web;  Pod/a;  Pod/b", ""),
+    ("StatefulSet/db;  Pod/db-0;  Pod/db-1", "sts db"),
+    ("Node/n1;Node/n2;DaemonSet/logs;  Pod/a;  Pod/b", ""),
+    ("Job/report;  Pod/a;  Pod/b", ""),
+];
+
+#[test]
+fn drawn_dependents_are_the_state_at_rest() {
+    for (tree, _) in LIVING_TREES {
+        let scenario = ScenarioFile::new("a.yaml", figure(tree, &[])).read().unwrap();
+        let shown = scenario
+            .objects
+            .iter()
+            .filter(|object| !scenario.cluster.is_bookkeeping(object));
+        // The Namespace is added.
+        assert_eq!(shown.count(), tree.split(';').count() + 1, "{tree}");
+        let result = run_scenario(&scenario, RunOptions::default());
+        assert_eq!((result.objects.len(), result.notes), (0, Vec::new()), "{tree}");
+    }
+}
+
+#[test]
+fn deleted_pod_comes_back_and_scaling_adds_one() {
+    for (tree, workload) in LIVING_TREES {
+        let (first, second) = if tree.contains("db-0") {
+            ("db-0", "db-1")
+        } else {
+            ("a", "b")
+        };
+        let phases = |command: &str| {
+            get(
+                &figure(tree, &[command]),
+                "get pods -o jsonpath={.items[*].status.phase}",
+            )
+        };
+        assert_eq!(
+            phases(&format!("delete pod {first}")),
+            "Running Running",
+            "{tree}"
+        );
+        if !workload.is_empty() {
+            let text = figure(tree, &[&format!("scale {workload} --replicas=3")]);
+            let pods = get(&text, "get pods -o name");
+            assert_eq!(pods.split(' ').count(), 3, "{tree}");
+            assert!(
+                [first, second]
+                    .iter()
+                    .all(|name| pods.split(' ').any(|pod| pod == format!("pod/{name}"))),
+                "{tree}: {pods}"
+            );
+        }
+    }
+}
+
+#[test]
+fn workload_that_would_not_accept_its_dependents_is_idle_and_says_why() {
+    let mut notes = String::new();
+    for tree in [
+        "Deployment/web;  Pod/a",
+        "Deployment/web;  ReplicaSet/one;    Pod/a;  ReplicaSet/two;    Pod/b",
+        "StatefulSet/db;  Pod/a",
+        "DaemonSet/logs;  Pod/a",
+        "ReplicaSet/web;  Pod/a app=other",
+        "ReplicaSet/web spec.replicas=-1;  Pod/a",
+    ] {
+        let text = figure(tree, &[]);
+        let scenario = ScenarioFile::new("a.yaml", &text).read().unwrap();
+        notes.extend(
+            scenario
+                .notes
+                .iter()
+                .map(|note| describe_note(note, &scenario.cluster, Lang::En) + "\n"),
+        );
+        assert_eq!(
+            get(&text, "get pods -o name").split(' ').count(),
+            tree.matches("Pod/").count(),
+            "{tree}"
+        );
+    }
+    expect![[r#"
+        Deployment default/web is idle, and neither replaces nor adds Pods. A Deployment does not own Pods directly, so put a ReplicaSet between it and its Pods.
+        Deployment default/web is idle, and does not scale its ReplicaSets. At rest, only one ReplicaSet of a Deployment has Pods, so remove the Pods of the others.
+        StatefulSet default/db is idle, and neither replaces nor adds Pods. Give its Pods its own name and consecutive numbers, as in db-0 and db-1.
+        DaemonSet default/logs is idle, and neither replaces nor adds Pods. A DaemonSet runs one Pod on each Node, so add a Node for each of its Pods.
+        ReplicaSet default/web is idle, and neither replaces nor adds Pods. One of its Pods has labels that it does not select, so give all of its Pods the same "app" label.
+        An API server would refuse ReplicaSet default/web: spec.replicas: Invalid value: -1: must be greater than or equal to 0. It is kept as you wrote it, but creates nothing until you correct it.
+    "#]].assert_eq(&notes);
+}
+
+#[test]
+fn figure_warns_only_if_it_relies_on_an_idle_workload() {
+    let warning_count = |command| {
+        let script = Script::read(source(&figure("Deployment/web;  Pod/a", &[command])), None).unwrap();
+        script.review(Lang::En).unwrap().warnings.len()
+    };
+    assert_eq!(
+        [
+            "delete deploy web",
+            "delete pod a",
+            "scale deploy web --replicas=2"
+        ]
+        .map(warning_count),
+        [0, 1, 1]
+    );
+}
+
+#[test]
+fn cluster_has_its_usual_objects() {
+    let text = figure("Node/n1;Namespace/shop;  Secret/a", &[]);
+    expect!["namespace/default namespace/shop serviceaccount/default serviceaccount/default configmap/kube-root-ca.crt configmap/kube-root-ca.crt storageclass.storage.k8s.io/standard"].assert_eq(&get(&text, "get ns,sa,cm,sc -A -o name"));
+    expect![[r#"{"beta.kubernetes.io/arch":"amd64","beta.kubernetes.io/os":"linux","kubernetes.io/arch":"amd64","kubernetes.io/hostname":"n1","kubernetes.io/os":"linux"}"#]].assert_eq(&get(&text, "get node n1 -o jsonpath={.metadata.labels}"));
+}
+
+#[test]
+fn bookkeeping_is_hidden_until_it_is_named() {
+    let pictures = [
+        figure("Namespace/shop;  StatefulSet/db replicas=1", &["delete ns shop"]),
+        figure("Deployment/web;  Secret/a", &["delete deploy web"]),
+        figure("Deployment/web", &["scale deploy web --replicas=1"]),
+        figure("PersistentVolumeClaim/data", &["delete pvc data"]),
+        figure("Secret/a", &["delete sa default"]),
+    ];
+    expect![[r#"
+        Namespace shop, Pod shop/db-0, StatefulSet shop/db. Finished: 3 objects were deleted.
+        Deployment default/web, Secret default/a. Finished: 2 objects were deleted.
+        Deployment default/web, Pod default/web-57d9664db9-54lbs, ReplicaSet default/web-57d9664db9. Finished: no object was deleted. 1 object was created.
+        PersistentVolumeClaim default/data. Finished: 1 object was deleted. The data of 1 volume is lost.
+        Secret default/a, ServiceAccount default/default. Finished: 1 object was deleted. 1 object was created.
+    "#]].assert_eq(&String::from_iter(
+        pictures.map(|text| last_picture(&text) + "\n"),
+    ));
+}
+
+#[test]
+fn spelling_of_a_command_does_not_choose_the_controllers() {
+    for kind in ["deploy", "deployment"] {
+        let text = figure(
+            "ConfigMap/a",
+            &[&format!("create {kind} web --image=nginx --replicas=2")],
+        );
+        assert_eq!(
+            get(&text, "get pods -o jsonpath={.items[*].status.phase}"),
+            "Running Running"
+        );
+    }
+}
+
+#[test]
+fn listed_pod_starts_and_protects_its_claim() {
+    let text = "objects:
+  - { apiVersion: v1, kind: PersistentVolumeClaim, metadata: { name: files }, spec: { accessModes: [ReadWriteOnce] } }
+  - apiVersion: v1
+    kind: Pod
+    metadata: { name: user }
+    spec: { containers: [{ name: main, image: nginx }], volumes: [{ name: files, persistentVolumeClaim: { claimName: files } }] }
+steps:
+  - kubectl: kubectl delete pvc files --wait=false";
+    assert_eq!(
+        get(text, "get pvc -o jsonpath={.items[*].metadata.finalizers[0]}"),
+        "kubernetes.io/pvc-protection"
+    );
+}
+
+#[test]
+fn claim_of_a_removed_replica_is_deleted() {
+    let text = "objects:
+  - apiVersion: apps/v1
+    kind: StatefulSet
+    metadata: { name: db }
+    spec:
+      replicas: 2
+      persistentVolumeClaimRetentionPolicy: { whenScaled: Delete }
+      selector: { matchLabels: { app: db } }
+      template: { metadata: { labels: { app: db } }, spec: { containers: [{ name: db, image: redis }] } }
+      volumeClaimTemplates: [{ metadata: { name: data }, spec: { accessModes: [ReadWriteOnce] } }]
+steps:
+  - kubectl: kubectl scale statefulset db --replicas=1";
+    assert_eq!(get(text, "get pvc -o name"), "persistentvolumeclaim/data-db-0");
+}
+
+#[test]
+fn file_that_sets_controllers_gets_nothing_added() {
+    let text = figure("Deployment/web;  Secret/a", &[]) + "controllers: [garbagecollector]";
+    assert_eq!(ScenarioFile::new("a.yaml", text).read().unwrap().objects.len(), 2);
+}
+
+#[test]
+fn cluster_cannot_be_both_authored_and_a_snapshot() {
+    let error = ScenarioFile::new("a.yaml", "{ kubeloupe: v1, authored: true, snapshot: true }")
+        .read()
+        .unwrap_err();
+    assert_eq!(error.field, "authored");
+}

@@ -1,0 +1,81 @@
+// Measures a change of lens, and the 50th kubectl command, in a cluster of 200 objects.
+import { fileURLToPath } from "node:url";
+import { serveSite } from "../../web/npm/test/helpers/site.mjs";
+import { launch } from "../e2e/helpers/browser.mjs";
+import { eventuallyEqual } from "../e2e/helpers/eventually.mjs";
+import { idle, objectCount, openPasted } from "../e2e/helpers/shell.mjs";
+
+const APP = `${process.argv[2] ?? fileURLToPath(new URL("../../dist/app", import.meta.url))}/`;
+const LENSES = ["deletion", "nodes", "expectations"];
+const SHOWN = "[data-main]:not([hidden])";
+
+const times = (count, make) => Array.from({ length: count }, (_, index) => make(index));
+const node = (index) => ({ apiVersion: "v1", kind: "Node", metadata: { name: `node-${index}` } });
+
+function deployment(index) {
+  const labels = { app: `app-${index}` };
+  const template = { metadata: { labels }, spec: { containers: [{ name: "app", image: "nginx:1.27" }] } };
+  const spec = { replicas: 10, selector: { matchLabels: labels }, template };
+  return { apiVersion: "apps/v1", kind: "Deployment", metadata: { name: labels.app }, spec };
+}
+
+/** Runs in the page. Gives the time from the next key or click to the first frame with a whole run in `lens`. */
+function watch([shown, lens]) {
+  const hasRun = () =>
+    document.querySelector(`${shown}.${lens}-lens .dock, ${shown} .${lens}-lens .dock`)?.dataset.complete === "true";
+  const frame = () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+  window.elapsed = new Promise((resolve) => {
+    const stop = new AbortController();
+    const measure = async ({ timeStamp }) => {
+      stop.abort();
+      do await frame();
+      while (!hasRun() || document.querySelector('.busy[data-busy="true"]'));
+      resolve(performance.now() - timeStamp);
+    };
+    for (const type of ["keydown", "click"]) addEventListener(type, measure, { capture: true, signal: stop.signal });
+  });
+}
+
+async function timed(page, lens, act) {
+  await page.evaluate(watch, [SHOWN, lens]);
+  await act();
+  return page.evaluate(() => window.elapsed);
+}
+
+async function measure(page, lens) {
+  const link = (name) => page.locator(`.lenses a[href="#/${name}"]`);
+  await idle(page);
+  const items = [...times(8, node), ...times(16, deployment)];
+  await openPasted(page, JSON.stringify({ apiVersion: "v1", kind: "List", items }));
+  await eventuallyEqual(() => objectCount(page), 200);
+  await link(lens).click();
+
+  const prompt = page.locator(SHOWN).getByRole("textbox", { name: "Simulated kubectl command" });
+  let last;
+  for (let index = 0; index < 50; index++) {
+    await prompt.fill(`kubectl scale deploy app-${index % 16} --replicas=${11 - (Math.floor(index / 16) % 2)}`);
+    await page.waitForTimeout(index === 49 ? 2000 : 300);
+    last = await timed(page, lens, () => prompt.press("Enter"));
+  }
+  const changes = [];
+  for (const next of [...LENSES.filter((other) => other !== lens), lens]) {
+    await page.waitForTimeout(2000);
+    changes.push(`${(await timed(page, next, () => link(next).click())).toFixed(0)} ms to ${next}`);
+  }
+  console.log(`${lens}: the 50th command takes ${last.toFixed(0)} ms, and a change of lens ${changes.join(", ")}`);
+}
+
+const browser = await launch();
+const cleanups = [() => browser.close()];
+try {
+  const { url } = await serveSite({ after: (close) => cleanups.push(close) }, {}, { folders: { "/": APP } });
+  for (const lens of LENSES) {
+    const viewport = { width: 1280, height: 720 };
+    const page = await browser.newPage({ viewport, locale: "en-US", serviceWorkers: "block" });
+    await page.goto(`${url}/#/deletion`);
+    await measure(page, lens);
+    await page.close();
+  }
+} finally {
+  for (const cleanup of cleanups) await cleanup();
+}

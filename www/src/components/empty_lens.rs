@@ -1,0 +1,32 @@
+use super::{Opening, use_opener};
+use crate::state::{Lens, Preset};
+use crate::store::use_stores;
+use crate::ui::use_lang;
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub lens: Lens,
+    /// What the open cluster lacks, and how to add it.
+    pub text: String,
+}
+
+/// Takes the place of the picture if the open cluster has nothing that a lens can show.
+#[component]
+pub fn EmptyLens(props: &Props) -> Html {
+    let (lang, stores, open) = (use_lang(), use_stores(), use_opener());
+    html! {
+        <div class="empty-lens">
+            <p role="status">{&props.text}</p>
+            <div>
+                if let Some(preset) = Preset::of_lens(props.lens).next() {
+                    <button type="button" class="primary" onclick={open.reform(move |_| Opening::Preset(preset))}>{tr!(lang, lens_open_example)}</button>
+                }
+                if props.lens == Lens::Nodes {
+                    <button type="button" class="ghost" onclick={open.reform(|_| Opening::NewCluster)}>{tr!(lang, nodes_new_cluster)}</button>
+                }
+                <button type="button" class="ghost" onclick={move |_| stores.shell.show_lens(Lens::Deletion)}>{tr!(lang, lens_show_objects)}</button>
+            </div>
+        </div>
+    }
+}

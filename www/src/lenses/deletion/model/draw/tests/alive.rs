@@ -1,0 +1,122 @@
+//! The controllers keep a drawing in the state in which it was drawn.
+
+use super::*;
+use crate::cluster::ObjectStatus;
+use crate::lenses::deletion::model::{MenuAction, owner_of};
+use kubeloupe_core::analyse::Cascade;
+use kubeloupe_engine::document::{Editor, Operation};
+use serde_json::json;
+
+/// Draws each object below the previous one of another kind, and loads the cluster after each edit.
+fn drawn(objects: &[(&str, &str)]) -> Opened {
+    let (mut opened, mut owners) = (
+        Opened::new(Start::blank("drawn".to_owned(), 37)),
+        Vec::<(&str, &str)>::new(),
+    );
+    for &(kind, name) in objects {
+        owners.pop_if(|owner| owner.0 == kind);
+        let owner = owners
+            .last()
+            .map(|&(kind, name)| owner_of(opened.source(), find(&opened, kind, name)));
+        let node = if kind == "Pod" { "node-1" } else { "" }.to_owned();
+        let draft = Draft {
+            owner,
+            node,
+            ..draft(&opened.initial_state(), kind, "default", name)
+        };
+        opened = edit(&opened, Edit::Add(draft.into())).unwrap();
+        owners.push((kind, name));
+    }
+    opened
+}
+
+fn edit(opened: &Opened, edit: Edit) -> Result<Opened, Rejection> {
+    let setup = edited(&opened.editor.document().scenario, opened.source(), edit)?.setup;
+    Ok(Opened::of_editor(Editor::new(Document::new(setup))))
+}
+
+fn find(opened: &Opened, kind: &str, name: &str) -> ObjectId {
+    opened.source().catalog.find(kind, "default", name).expect(name)
+}
+
+/// The names of the Pods at the end of the run.
+fn final_pods(opened: &mut Opened) -> Vec<String> {
+    opened.play(|run| while !run.run_ahead(64).unwrap() {});
+    opened.show(usize::MAX, None, 1).unwrap();
+    let catalog = &opened.source().catalog;
+    let pods = catalog
+        .objects()
+        .filter(|&id| catalog.kind_of(id) == "Pod" && opened.status(id) == ObjectStatus::Exists);
+    pods.map(|id| catalog.name_of(id).to_owned()).collect()
+}
+
+const TREE: [(&str, &str); 4] = [
+    ("Deployment", "web"),
+    ("ReplicaSet", "web-1"),
+    ("Pod", "web-1-a"),
+    ("Pod", "web-1-b"),
+];
+
+#[test]
+fn drawing_shows_only_what_was_drawn() {
+    for count in 1..=TREE.len() {
+        let opened = drawn(&TREE[..count]);
+        let catalog = &opened.source().catalog;
+        let shown = catalog.objects().filter(|&id| catalog.kind_of(id) != "Namespace");
+        assert_eq!(
+            Vec::from_iter(shown.map(|id| (catalog.kind_of(id), catalog.name_of(id)))),
+            TREE[..count]
+        );
+        assert!(opened.source().notes.is_empty() && opened.findings().unwrap().list().is_empty());
+    }
+}
+
+#[test]
+fn scaling_adds_one_pod_and_a_deleted_pod_comes_back() {
+    let mut opened = drawn(&TREE);
+    let scale =
+        json!({ "scale": { "kind": "Deployment", "namespace": "default", "name": "web", "replicas": 3 } });
+    opened.act(Operation::Requests(vec![scale]));
+    let pods = final_pods(&mut opened);
+    assert!(
+        pods.len() == 3 && pods.starts_with(&["web-1-a", "web-1-b"].map(String::from)),
+        "{pods:?}"
+    );
+
+    opened.start_deletion(&[find(&opened, "Pod", "web-1-a")], Cascade::Background);
+    let pods = final_pods(&mut opened);
+    assert!(pods.len() == 2 && pods[0] == "web-1-b", "{pods:?}");
+}
+
+#[test]
+fn object_that_a_controller_created_cannot_be_edited() {
+    let template = json!({ "metadata": { "labels": { "a": "b" } }, "spec": { "containers": [{ "name": "a", "image": "a" }] } });
+    let set = json!({ "apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": { "name": "db", "namespace": "default" }, "spec": { "selector": { "matchLabels": { "a": "b" } }, "template": template } });
+    let opened = Opened::new(Start::of_authored_file(
+        json!({ "kubeloupe": "v1", "authored": true, "objects": [set] }),
+    ));
+    let rename = |kind, name| {
+        let key = MenuAction::key(opened.source(), find(&opened, kind, name)).unwrap();
+        edit(&opened, Edit::Change(key, Change::Name("cache".to_owned())))
+    };
+    assert_eq!(
+        rename("Pod", "db-0").err().unwrap().reason,
+        RejectionReason::NotDrawn
+    );
+    assert_eq!(final_pods(&mut rename("StatefulSet", "db").unwrap()), ["cache-0"]);
+}
+
+#[test]
+fn default_sample_is_at_rest_and_has_no_verdict() {
+    let opened = Opened::new(Start::of_sample(Sample::BASIC, 37).unwrap());
+    assert!(opened.source().notes.is_empty() && !opened.source().is_snapshot());
+    assert!(!opened.editor.document().scenario.is_unfiltered());
+    let catalog = &opened.source().catalog;
+    assert_eq!(
+        catalog
+            .objects()
+            .filter(|&id| catalog.kind_of(id) != "Namespace")
+            .count(),
+        7
+    );
+}

@@ -1,0 +1,313 @@
+//! The Deletion, Nodes and Expectations lenses show one document, and agree with `kubeloupe run` about it.
+
+use super::deletion::model::{Change, MenuAction, Opened, read_state};
+use super::expectations::{self, Compared};
+use super::nodes::{self, NodesState};
+use crate::state::*;
+use crate::ui::Move;
+use kubeloupe_core::analyse::Cascade;
+use kubeloupe_core::sim::{Random, World};
+use kubeloupe_engine::document::{Document, Editor, Operation};
+use kubeloupe_engine::kubectl::{self, Context, Environment};
+use kubeloupe_engine::lesson::Lesson;
+use kubeloupe_formats::Source;
+use kubeloupe_formats::dump::Epoch;
+use kubeloupe_formats::scenario::{RunOptions, ScenarioRun};
+use kubeloupe_formats::text::Lang;
+use serde_json::{Value, json};
+
+const SCRIPTS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/scripts");
+const LENSES: [Lens; 3] = [Lens::Deletion, Lens::Nodes, Lens::Expectations];
+/// The Expectations lens needs a ReplicaSet.
+const DEPLOYMENT: &str = "
+apiVersion: apps/v1
+kind: Deployment
+metadata: { name: first }
+spec:
+  replicas: 2
+  selector: { matchLabels: { app: first } }
+  template: { metadata: { labels: { app: first } }, spec: { containers: [{ name: first, image: 'first:1' }] } }
+";
+
+/// The lens that is shown.
+enum View {
+    Deletion(Box<Opened>),
+    Nodes(Box<NodesState>),
+    Expectations(Box<Compared>),
+}
+
+impl View {
+    fn new(lens: Lens, editor: Editor<Setup>) -> Self {
+        match lens {
+            Lens::Nodes => View::Nodes(NodesState::of_editor(editor).into()),
+            Lens::Expectations => View::Expectations(Compared::new(editor).into()),
+            _ => View::Deletion(Opened::of_editor(editor).into()),
+        }
+    }
+
+    /// The document at the moment that is shown.
+    fn editor(&mut self) -> Editor<Setup> {
+        let (mut editor, moment) = match self {
+            View::Deletion(lens) => (lens.editor.clone(), lens.shared().run.unwrap().moment),
+            View::Nodes(lens) => return lens.editor(),
+            View::Expectations(lens) => (lens.editor.clone(), lens.moment),
+        };
+        editor.moment = moment;
+        editor
+    }
+
+    /// Shows a step, or the end if there are fewer.
+    fn seek(&mut self, position: usize) {
+        match self {
+            View::Deletion(lens) => {
+                lens.play(|run| while !run.run_ahead(64).unwrap() {});
+                lens.show(position, None, 1).unwrap();
+            }
+            View::Nodes(lens) => lens.go(if position == usize::MAX {
+                Move::End
+            } else {
+                Move::To(position)
+            }),
+            View::Expectations(lens) => lens.seek(position, false).unwrap(),
+        }
+    }
+
+    fn world(&mut self) -> World {
+        match self {
+            View::Deletion(lens) => lens.world().clone(),
+            View::Nodes(lens) => {
+                let request = lens.request(0).unwrap();
+                request
+                    .world_at(lens.cursor(), &mut lens.shown_run.borrow_mut())
+                    .unwrap()
+            }
+            View::Expectations(lens) => lens.world().unwrap().clone(),
+        }
+    }
+
+    /// Runs a command. Returns whether it has changed something without an error.
+    fn kubectl(&mut self, command: &str) -> bool {
+        let context = Context {
+            world: &self.world(),
+            epoch: Epoch::default(),
+            namespace: "default",
+            lang: Lang::En,
+        };
+        let outcome = kubectl::reply(context, Environment::default(), command).outcome;
+        if outcome.actions.is_empty() {
+            return false;
+        }
+        match self {
+            View::Deletion(lens) => lens.act(Operation::Requests(outcome.actions)),
+            View::Nodes(lens) => **lens = lens.then(|state| state.add_requests(outcome.actions)),
+            View::Expectations(lens) => {
+                let action = expectations::MenuAction::from_requests(&outcome.actions, &lens.scenes()[0]);
+                expectations::act(lens, action.unwrap());
+            }
+        }
+        !outcome.failed
+    }
+
+    /// Chooses an item of one of the lens's menus.
+    fn click(&mut self, random: &mut Random) {
+        match self {
+            View::Deletion(lens) => {
+                let objects = Vec::from_iter(lens.source().catalog.objects());
+                let id = objects[random.below(objects.len())];
+                let action = match random.below(4) {
+                    0 => MenuAction::Change(id, Change::AddFinalizer("example.com/hold".to_owned())),
+                    policy => MenuAction::Delete(id, Cascade::ALL[policy - 1]),
+                };
+                // The API server refuses some of them.
+                _ = lens.menu_request(&action).map(|operation| lens.act(operation));
+            }
+            View::Nodes(lens) => **lens = lens.then(|state| state.toggle_drain(random.below(3))),
+            View::Expectations(lens) => {
+                use expectations::MenuAction::{Annotate, CreatePod, DeletePod, Restart};
+                expectations::act(
+                    lens,
+                    [Annotate, CreatePod, DeletePod(0), Restart][random.below(4)].clone(),
+                );
+            }
+        }
+    }
+
+    fn export(&self) -> String {
+        match self {
+            View::Deletion(lens) => lens.export(),
+            View::Nodes(lens) => nodes::scenario_file(lens),
+            View::Expectations(lens) => lens.export(),
+        }
+    }
+}
+
+/// The cluster in which the scripts were recorded, and a Deployment.
+fn cluster() -> Editor<Setup> {
+    let text = std::fs::read_to_string(format!("{SCRIPTS}/cluster.yaml")).unwrap() + "---" + DEPLOYMENT;
+    let inputs = Inputs::one("cluster.yaml", text.into_bytes());
+    let mut setup =
+        Setup::new(authored_manifests(&inputs.manifests().unwrap(), &read_state(inputs)).unwrap());
+    setup.settings.expectations.single = true;
+    Editor::new(Document::new(setup))
+}
+
+/// Each object with its owners and whether it is Terminating. Unless `is_exact`, generated names lose their suffixes,
+/// which depend on the time of a command.
+fn objects(world: &World, is_exact: bool) -> Vec<String> {
+    let cluster = world.cluster();
+    let text = |name| cluster.names.text(name);
+    let objects = world.api().objects().map(|object| {
+        let (kind, meta) = (text(cluster.kinds.get(object.kind).kind), &object.meta);
+        let owners = Vec::from_iter(meta.owner_references.iter().map(|owner| text(owner.name)));
+        let name = match text(meta.name).rsplit_once('-') {
+            _ if !is_exact && kind == "PersistentVolume" => "",
+            Some((stem, suffix)) if !is_exact && kind == "Pod" && suffix.len() == 5 => stem,
+            _ => text(meta.name),
+        };
+        format!(
+            "{kind} {}/{name} {owners:?} {}",
+            text(meta.namespace),
+            meta.is_deleting()
+        )
+    });
+    let mut objects = Vec::from_iter(objects);
+    objects.sort();
+    objects
+}
+
+/// The kubectl commands of a recorded script.
+fn commands(script: &str) -> Vec<String> {
+    let (mut commands, mut lines) = (Vec::new(), script.lines());
+    while let Some(line) = lines.next() {
+        let Some(command) = line
+            .strip_prefix("$ ")
+            .filter(|command| command.starts_with("kubectl"))
+        else {
+            continue;
+        };
+        commands.push(match command.ends_with("<<'EOF'") {
+            true => format!(
+                "{command}\n{}\nEOF",
+                Vec::from_iter(lines.by_ref().take_while(|&line| line != "EOF")).join("\n")
+            ),
+            false => command.to_owned(),
+        });
+    }
+    commands
+}
+
+#[test]
+fn each_script_ends_with_the_same_objects_everywhere() {
+    let paths = std::fs::read_dir(SCRIPTS)
+        .unwrap()
+        .map(|entry| entry.unwrap().path());
+    let paths =
+        Vec::from_iter(paths.filter(|path| path.extension().is_some_and(|extension| extension == "txt")));
+    assert_eq!(paths.len(), 22);
+    for path in paths {
+        println!("{}", path.display());
+        let commands = commands(&std::fs::read_to_string(&path).unwrap());
+        let mut changes = Vec::new();
+        let [expected, others @ ..] = LENSES.map(|lens| {
+            let mut view = View::new(lens, cluster());
+            changes = Vec::from_iter(commands.iter().filter(|command| {
+                let is_change = view.kubectl(command);
+                view.seek(usize::MAX);
+                is_change
+            }));
+            objects(&view.world(), false)
+        });
+        assert!(!changes.is_empty());
+        others.iter().for_each(|objects| assert_eq!(*objects, expected));
+
+        let start = cluster().document().scenario.authored_file().unwrap();
+        let steps = Value::from_iter(changes.iter().map(|command| json!({ "kubectl": command })));
+        let figure = json!({ "objects": start["objects"], "steps": steps }).to_string();
+        let figure = Lesson::read(Source {
+            name: "figure.json",
+            bytes: figure.as_bytes(),
+        })
+        .unwrap();
+        assert_eq!(
+            objects(figure.variants[0].story.world(), false),
+            expected,
+            "figure"
+        );
+
+        let goal =
+            json!({ "say": "The Node is gone.", "expect": [{ "ref": "Node node-3", "fate": "deleted" }] });
+        let challenge = json!({ "task": "Delete node-3.", "hint": "Use kubectl.", "wrong": [["kubectl get nodes"]], "goals": [goal], "right": [["kubectl delete node node-3"]] });
+        let lesson = json!({ "objects": start["objects"], "steps": [{ "say": "Start." }], "lesson": { "challenge": challenge } }).to_string();
+        let lesson = Lesson::read(Source {
+            name: "lesson.json",
+            bytes: lesson.as_bytes(),
+        })
+        .unwrap();
+        let mut attempt = lesson.challenge.as_ref().unwrap().start().unwrap();
+        commands
+            .iter()
+            .for_each(|command| drop(attempt.run(command, Lang::En)));
+        assert_eq!(objects(attempt.story().world(), false), expected, "challenge");
+    }
+}
+
+#[test]
+fn random_use_of_all_lenses_ends_like_its_export() {
+    const COMMANDS: [&str; 7] = [
+        "kubectl create deployment web --image=web:1 --replicas=2",
+        "kubectl scale deployment first --replicas=4",
+        "kubectl set image deployment/first first=first:2",
+        "kubectl delete pods -l app=first",
+        "kubectl delete deployment web --cascade=foreground",
+        "kubectl taint node node-1 a=b:NoExecute",
+        "kubectl create configmap settings",
+    ];
+    for seed in 0..12 {
+        let (mut random, mut lens) = (Random::new(seed), LENSES[seed as usize % 3]);
+        let mut view = View::new(lens, cluster());
+        for _ in 0..14 {
+            let (choice, mut editor) = (random.below(10), view.editor());
+            match choice {
+                0..3 => drop(view.kubectl(COMMANDS[random.below(COMMANDS.len())])),
+                3 => view.click(&mut random),
+                4 => view.seek(random.below(200)),
+                5 => view.seek(usize::MAX),
+                6 => lens = LENSES[random.below(3)],
+                7 => {
+                    _ = if random.below(3) == 0 {
+                        editor.redo()
+                    } else {
+                        editor.undo()
+                    }
+                }
+                _ => {
+                    let shared = SharedCluster::of_document(editor.document(), editor.moment).unwrap();
+                    let shared = read_link(&link(&shared).unwrap()).unwrap().unwrap();
+                    let opened = shared.editor(shared.start().unwrap(), Lang::En).unwrap();
+                    assert_eq!(
+                        (&opened.document().actions, opened.moment),
+                        (&editor.document().actions, editor.moment)
+                    );
+                    editor = opened;
+                }
+            }
+            if choice >= 6 {
+                view = View::new(lens, editor);
+            }
+        }
+        let ends = LENSES.map(|lens| {
+            let mut view = View::new(lens, view.editor());
+            view.seek(usize::MAX);
+            let export = view.export();
+            let mut run = ScenarioRun::owned(
+                ScenarioSource::new("export", &export).read(Lang::En).unwrap(),
+                RunOptions::default(),
+            );
+            while !run.advance(1_000) {}
+            let end = objects(&view.world(), true);
+            assert_eq!(end, objects(run.world(), true), "seed {seed}, {lens:?}: {export}");
+            end
+        });
+        assert!(ends.iter().all(|end| *end == ends[0]), "seed {seed}: {ends:#?}");
+    }
+}

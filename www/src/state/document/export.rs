@@ -1,0 +1,56 @@
+//! Writes a document as a scenario file.
+
+use super::ClusterDocument;
+use super::start::minor_of;
+use kubeloupe_core::analyse::Cascade;
+use kubeloupe_core::sim::World;
+use kubeloupe_formats::scenario::{Scenario, Until};
+use serde_json::Value;
+
+/// `scenario` is what the document's start was read as, and `until` is where the lens ends the run. `part` replaces an
+/// observed cluster of which the lens simulates only a part. An unchanged file keeps its text.
+pub fn scenario_text(
+    document: &ClusterDocument,
+    scenario: Option<&Scenario>,
+    until: Until,
+    part: Option<Value>,
+) -> String {
+    let (setup, opened) = (&document.scenario, document.scenario.file());
+    let observed = || Some(setup.observed()?.to_scenario(&[], Cascade::Background));
+    let expanded = || opened.as_ref()?.expanded();
+    let Some(mut file) = part
+        .or_else(|| setup.authored_file())
+        .or_else(observed)
+        .or_else(expanded)
+    else {
+        return opened.map(|file| file.written()).unwrap_or_default();
+    };
+
+    let before = opened.as_ref().map(|_| file.clone());
+    let minor = minor_of(&file);
+    setup.settings.write_to(&mut file, minor);
+    if let Some(opened) = opened
+        && document.actions.is_empty()
+        && before.as_ref() == Some(&file)
+        && scenario.is_some_and(|scenario| scenario.until == until)
+    {
+        return opened.written();
+    }
+
+    let mut reader = scenario.map(|scenario| {
+        (
+            scenario,
+            World::new(scenario.config.clone(), scenario.cluster.clone(), scenario.seed),
+        )
+    });
+    document.write_actions_among(&mut file, |entry| {
+        let actions = reader
+            .as_mut()
+            .and_then(|(scenario, world)| scenario.read_entry(entry, world).ok());
+        actions.map_or(1, |actions| actions.len())
+    });
+    if let Until::Time(end) = until {
+        file["until"] = end.to_string().into();
+    }
+    format!("{file:#}\n")
+}

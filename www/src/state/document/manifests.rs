@@ -1,0 +1,104 @@
+//! Tells manifests that someone wrote from a dump of a running cluster.
+
+use super::Start;
+use kubeloupe_core::Map;
+use kubeloupe_core::analyse::Cascade;
+use kubeloupe_engine::document::initial::InitialState;
+use kubeloupe_formats::Source;
+use kubeloupe_formats::dump::Note;
+use kubeloupe_formats::limits::Limits;
+use kubeloupe_formats::manifest::redact_secret;
+use kubeloupe_formats::scenario::read_trees;
+use serde_json::{Value, json};
+
+/// Only an API server sets these.
+const SERVER_FIELDS: [&str; 3] = ["resourceVersion", "creationTimestamp", "deletionTimestamp"];
+
+/// The authored cluster that has the manifests in `files`, without the values of Secrets. `dump` is what the reader of
+/// dumps has found in them. Returns `None` if an object comes from an API server, or if all have UIDs.
+pub fn authored_manifests(files: &[(String, Vec<u8>)], dump: &InitialState) -> Option<Start> {
+    let mut documents = Vec::new();
+    for (name, bytes) in files {
+        // The notes of the dump name each file that cannot be read.
+        let trees = read_trees(Source { name, bytes }, Limits::default());
+        trees
+            .into_iter()
+            .flatten()
+            .for_each(|tree| add_items(tree, &mut documents));
+    }
+    let has_field = |document: &Value, field: &str| !document["metadata"][field].is_null();
+    if documents
+        .iter()
+        .any(|document| SERVER_FIELDS.iter().any(|field| has_field(document, field)))
+        || documents.iter().all(|document| has_field(document, "uid"))
+    {
+        return None;
+    }
+
+    let key = |document: &Value| {
+        [
+            &document["kind"],
+            &document["metadata"]["namespace"],
+            &document["metadata"]["name"],
+        ]
+        .map(|field| field.as_str().unwrap_or_default().to_owned())
+    };
+    // As with `kubectl apply`, the last manifest of an object counts.
+    let by_key = Map::from_iter(documents.iter().map(|document| (key(document), document)));
+    let mut read = dump.to_scenario(&[], Cascade::Background);
+    let objects = read["objects"].as_array()?.iter().map(|object| {
+        let [kind, namespace, name] = key(object);
+        let namespaces = [namespace, String::new()];
+        let mut document = Value::clone(
+            namespaces
+                .into_iter()
+                .find_map(|namespace| by_key.get(&[kind.clone(), namespace, name.clone()]))?,
+        );
+        // The reader of dumps supplies what is missing, and resolves owner references that have no UID.
+        document["apiVersion"] = object["apiVersion"].clone();
+        for field in ["namespace", "uid", "ownerReferences"] {
+            document["metadata"][field] = object["metadata"][field].clone();
+        }
+        document["metadata"]
+            .as_object_mut()?
+            .retain(|_, value| !value.is_null());
+        if document["kind"] == "Secret" {
+            redact_secret(&mut document, "");
+        }
+        Some(document)
+    });
+    let objects: Value = objects.collect::<Option<_>>()?;
+    let file = json!({
+        "kubeloupe": "v1", "title": dump.title, "kubernetes": read["kubernetes"].take(), "authored": true,
+        "kinds": read["kinds"].take(), "objects": objects,
+    });
+    Some(Start::Authored(
+        file,
+        dump.notes
+            .iter()
+            .filter(|note| is_about_files(note))
+            .cloned()
+            .collect(),
+    ))
+}
+
+fn add_items(mut tree: Value, documents: &mut Vec<Value>) {
+    if tree["metadata"]["name"].is_string() {
+        return documents.push(tree);
+    }
+    if let Value::Array(items) = tree.get_mut("items").map(Value::take).unwrap_or(tree) {
+        items.into_iter().for_each(|item| add_items(item, documents));
+    }
+}
+
+fn is_about_files(note: &Note) -> bool {
+    matches!(
+        note,
+        Note::Skipped { .. }
+            | Note::MoreSkipped(_)
+            | Note::FileSkipped(_)
+            | Note::FilesPassedOver { .. }
+            | Note::StrayText { .. }
+            | Note::TextPassedOver { .. }
+    )
+}

@@ -1,0 +1,17 @@
+//! The open document, which every lens shows: how its cluster starts, its settings, and the user's actions.
+
+mod export;
+mod manifests;
+mod node_options;
+mod node_settings;
+mod plan;
+mod settings;
+mod start;
+
+pub use export::scenario_text;
+pub use manifests::authored_manifests;
+pub use node_options::{Changes, MAX_SECONDS, NodeOptions};
+pub use node_settings::{Flag, NodeSettings};
+pub use plan::{MAX_NODES, MAX_PODS_PER_NODE, Plan, PlannedNode, zone_name};
+pub use settings::{ExpectationsOptions, Settings};
+pub use start::{ClusterDocument, Setup, Start};

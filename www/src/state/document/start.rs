@@ -1,0 +1,258 @@
+//! How the cluster of a document starts.
+
+use super::{Plan, Settings};
+use crate::cluster::Sample;
+use crate::state::scenario::{ExampleScenario, Preset, ScenarioSource};
+use kubeloupe_core::analyse::Cascade;
+use kubeloupe_core::sim::Config;
+use kubeloupe_core::versions::DEFAULT_MINOR;
+use kubeloupe_engine::document::Document;
+use kubeloupe_engine::document::initial::InitialState;
+use kubeloupe_engine::figure::Positions;
+use kubeloupe_formats::dump::Note;
+use kubeloupe_formats::limits::Limit;
+use kubeloupe_formats::scenario::Scenario;
+use kubeloupe_formats::text::Lang;
+use kubeloupe_formats::versions::parse_minor;
+use serde_json::{Value, json};
+use std::rc::Rc;
+
+pub type ClusterDocument = Document<Setup>;
+
+/// Everything in a document except the user's actions.
+#[derive(Clone, Debug)]
+pub struct Setup {
+    /// An edit replaces it, so it is compared by address.
+    pub start: Rc<Start>,
+    /// Replaces the title and the version of `start`.
+    pub title: Option<String>,
+    pub minor: Option<u32>,
+    /// Where the user put the picture's boxes.
+    pub positions: Positions,
+    pub settings: Settings,
+}
+
+#[derive(Debug)]
+pub enum Start {
+    /// A dump or a live cluster, as it was found. The edited objects of a long-form scenario start like this too.
+    Observed(Box<InitialState>),
+    /// A scenario with `authored: true` and without actions, and what was skipped in the files that it was read from.
+    Authored(Value, Vec<Note>),
+    /// Zones and nodes from the Nodes lens. They are authored too.
+    Built(Plan),
+    File(ScenarioSource),
+}
+
+impl Start {
+    /// A cluster in which all controllers run. `file` has the other fields of its scenario, or is null.
+    pub fn authored(state: &InitialState, mut file: Value) -> Self {
+        let mut written = state.to_scenario(&[], Cascade::Background);
+        for key in [
+            "kubeloupe",
+            "title",
+            "kubernetes",
+            "kinds",
+            "finalizers",
+            "objects",
+        ] {
+            file[key] = written[key].take();
+        }
+        file["authored"] = true.into();
+        Start::of_authored_file(file)
+    }
+
+    /// The objects of a scenario with `authored: true`.
+    pub fn of_authored_file(mut file: Value) -> Self {
+        if let Some(fields) = file.as_object_mut() {
+            fields.retain(|key, value| !value.is_null() && key != "actions");
+        }
+        Start::Authored(file, Vec::new())
+    }
+
+    /// A drawing of an earlier release becomes authored. Any other state is observed.
+    pub fn of_state(state: InitialState) -> Self {
+        match state.is_drawing() {
+            true => Start::authored(&state, Value::Null),
+            false => Start::Observed(state.into()),
+        }
+    }
+
+    pub fn blank(title: String, minor: u32) -> Self {
+        Start::authored(&InitialState::blank(title, minor), Value::Null)
+    }
+
+    /// A sample that was written by hand. The others are dumps.
+    pub fn of_sample(sample: Sample, minor: u32) -> Option<Self> {
+        let mut list: Value = serde_json::from_str(sample.json.filter(|_| sample == Sample::BASIC)?).ok()?;
+        // Released links read the file as a dump, which needs a spec to simulate the ReplicaSet. Here, it is drawn.
+        for set in list["items"]
+            .as_array_mut()?
+            .iter_mut()
+            .filter(|object| object["kind"] == "ReplicaSet")
+        {
+            set.as_object_mut()?.remove("spec");
+        }
+        Some(Start::of_authored_file(json!({
+            "kubeloupe": "v1", "title": sample.name, "kubernetes": format!("1.{minor}"), "authored": true, "objects": list["items"].take(),
+        })))
+    }
+
+    pub fn is_example(&self) -> bool {
+        matches!(self, Start::File(file) if file.is_example())
+    }
+
+    pub fn preset(&self) -> Option<Preset> {
+        match self {
+            Start::File(file) => Preset::of_file(file),
+            _ => None,
+        }
+    }
+}
+
+impl ScenarioSource {
+    /// Whether it is built in, and so holds none of the user's data.
+    pub fn is_example(&self) -> bool {
+        ExampleScenario::of_scenario_file(self).is_some() || Preset::of_file(self).is_some()
+    }
+}
+
+impl Setup {
+    pub fn new(start: Start) -> Self {
+        Setup {
+            start: Rc::new(start),
+            title: None,
+            minor: None,
+            positions: Positions::default(),
+            settings: Settings::default(),
+        }
+    }
+
+    /// A preset that sets the circuit breaker is compared with the opposite setting.
+    pub fn of_preset(preset: Preset) -> Self {
+        let (mut setup, json) = (Setup::new(Start::File(preset.file())), preset.json());
+        if let Some(is_on) = json["switches"]["node_lease_circuit_breaker"].as_bool() {
+            (
+                setup.settings.nodes.compares,
+                setup.settings.nodes.changes[1].breaker,
+            ) = (true, Some(!is_on));
+        }
+        setup
+    }
+
+    /// Whether both start with the same objects, version and controllers.
+    pub fn starts_like(&self, other: &Setup) -> bool {
+        Rc::ptr_eq(&self.start, &other.start)
+            && (self.minor, &self.settings.controllers) == (other.minor, &other.settings.controllers)
+    }
+
+    /// The scenario file that the user has opened, with the chosen version.
+    pub fn file(&self) -> Option<ScenarioSource> {
+        let Start::File(file) = &*self.start else {
+            return None;
+        };
+        Some(ScenarioSource {
+            minor: self.minor.or(file.minor),
+            ..file.clone()
+        })
+    }
+
+    /// The scenario of a drawing, of manifests or of a built cluster.
+    pub fn authored_file(&self) -> Option<Value> {
+        let mut file = match &*self.start {
+            Start::Authored(file, _) => file.clone(),
+            Start::Built(plan) => {
+                json!({ "kubeloupe": "v1", "authored": true, "maxSteps": Limit::Steps.default_value(), "objects": plan.objects() })
+            }
+            Start::Observed(_) | Start::File(_) => return None,
+        };
+        self.minor
+            .inspect(|minor| file["kubernetes"] = format!("1.{minor}").into());
+        self.title
+            .as_ref()
+            .inspect(|&title| file["title"] = title.as_str().into());
+        self.settings
+            .controllers
+            .as_ref()
+            .inspect(|names| file["controllers"] = json!(names));
+        Some(file)
+    }
+
+    /// An observed state with the chosen version and controllers.
+    pub fn observed(&self) -> Option<InitialState> {
+        let Start::Observed(state) = &*self.start else {
+            return None;
+        };
+        let mut state = InitialState::clone(state);
+        if let Some(minor) = self.minor.filter(|&minor| minor != state.cluster.minor) {
+            // A live cluster keeps the kinds that it reported.
+            state = state.in_minor(minor);
+            (state.cluster.minor, state.inferred_version) = (minor, None);
+        }
+        if let Some(controllers) = self.settings.controller_set() {
+            state.config = Config {
+                silent_nodes: state.config.silent_nodes,
+                unconfirmed_pods: state.config.unconfirmed_pods,
+                guessed_owners: state.config.guessed_owners,
+                finalizer_controllers: state.config.finalizer_controllers,
+                ..Config::for_snapshot(controllers)
+            };
+        }
+        self.title.as_ref().inspect(|title| state.title.clone_from(title));
+        Some(state)
+    }
+
+    /// Starts the cluster, unless it is observed. The error is a message for the user.
+    pub fn read(&self, lang: Lang) -> Result<Option<Scenario>, String> {
+        let authored = || Some(ScenarioSource::of_value(&self.authored_file()?));
+        let mut scenario = self
+            .file()
+            .or_else(authored)
+            .map(|file| file.read(lang))
+            .transpose()?;
+        if let (Some(scenario), Start::Authored(_, notes)) = (&mut scenario, &*self.start) {
+            scenario.notes.extend(notes.iter().cloned());
+        }
+        Ok(scenario)
+    }
+
+    /// The objects as the user wrote them, and the scenario that lists them. `None` unless the cluster is authored.
+    pub fn written(&self) -> Option<(InitialState, Value)> {
+        let opened = self.file();
+        let mut file = self.authored_file().or_else(|| opened.as_ref()?.expanded())?;
+        let fields = file.as_object_mut()?;
+        fields.remove("authored").filter(|value| *value == true)?;
+        fields.remove("actions");
+
+        let mut unstarted = fields.clone();
+        unstarted.remove("settle");
+        unstarted.entry("controllers").or_insert(json!(["*"]));
+        let source = ScenarioSource {
+            files: opened.map(|file| file.files).unwrap_or_default(),
+            ..ScenarioSource::of_value(&unstarted.into())
+        };
+        // The state lists the objects of these fields.
+        fields.retain(|key, _| key != "generate" && key != "files");
+        if self.settings.controllers.is_some() {
+            fields.remove("controllers");
+        }
+        Some((InitialState::of_scenario(source.read(Lang::En).ok()?), file))
+    }
+
+    /// Whether it has fields that the reader of dumps would skip, such as environment values.
+    pub fn is_unfiltered(&self) -> bool {
+        match &*self.start {
+            Start::Observed(state) => state.is_unfiltered(),
+            Start::Authored(..) => self.written().is_none_or(|(state, _)| state.is_unfiltered()),
+            Start::Built(_) => false,
+            Start::File(file) => !file.is_example(),
+        }
+    }
+}
+
+/// The version that a scenario file states, or else the default.
+pub(super) fn minor_of(file: &Value) -> u32 {
+    file["kubernetes"]
+        .as_str()
+        .and_then(parse_minor)
+        .unwrap_or(DEFAULT_MINOR)
+}
