@@ -27,7 +27,31 @@ const withoutPods = ({ objects }) =>
 /** v0.1.0 ignored this scenario's patch of `replicas`, so that two pods outlived it. The workloads keep their fates. */
 const workloadsOf = ({ objects }) => objects.filter((line) => !line.startsWith("Pod "));
 
+/** The objects that every authored cluster has. */
+const USUAL_OBJECTS =
+  /^(Namespace default|StorageClass standard|ServiceAccount \S+\/default|\S+ \S+\/kube-root-ca\.crt)$/;
+
+/** 5a8a844f ran the short form without the usual objects and most controllers. Its own objects keep their fates. */
+const ownObjects = ({ objects, passed, warnings }) => ({
+  objects: objects.filter((name) => !USUAL_OBJECTS.test(name)),
+  passed,
+  warnings,
+});
+const ownResults = ({ code, results }) => ({ code, results: results.map(ownObjects) });
+
 const CORRECTED = {
+  "5a8a844f: kubeloupe run of the short form": ownResults,
+  "5a8a844f: kubeloupe run of the short form in Markdown": ownResults,
+  "5a8a844f: kubeloupe run of a lesson with harm checks": ownResults,
+  // Of two equal Pods, 5a8a844f deleted the one that a command named first. Only their number is compared.
+  "5a8a844f: kubeloupe run of each gallery figure": ({ code, "13-pod-adoption.yaml": adoption, ...figures }) => {
+    const objects = adoption.objects.map((name) => name.replace(/^Pod .*/, "Pod"));
+    return ownResults({ code, results: [{ ...adoption, objects }, ...Object.values(figures)] });
+  },
+
+  // The Service had no Endpoints, whose removal takes one more watch event.
+  "5a8a844f: element: short form in src": ({ seconds, ...position }) => ({ ...position, seconds: seconds.toFixed(1) }),
+
   "v0.1.0: run() of scenario-sets.yaml": withoutPods,
   "v0.1.0: run() of scenario-rollout.yaml": workloadsOf,
   "v0.1.0: Simulation views and action ids": (ids) => {

@@ -214,9 +214,8 @@ test("a drawing has a timed finalizer, a claim in use and a taint that evicts, a
   await choose(page, "Node node-1", "Taint it to evict its Pods");
   const evicted = await end(page);
   for (const subject of [POD, "PersistentVolumeClaim default/data"]) await expectBox(page, subject, /deleted/i);
-    // The taint comes 90 s after the start, and the operator takes 45 s.
+  // The taint comes 90 s after the start, and the operator takes 45 s.
   assert.match(await lens(page).locator(".side-panel").innerText(), /pod\/replicaset-1-a is removed\s+2 min 15/);
-
 
   const other = await page.context().newPage();
   await other.goto(page.url());
@@ -256,10 +255,8 @@ test("pasted manifests are one cluster in every lens, with one undo history", as
 
   await show("expectations");
   await eventuallyEqual(async () => (await state(page)).picture.some((label) => /\b4\b.*\b4\b/.test(label)), true);
-      await show("nodes");
+  await show("nodes");
   assert.equal((await settled(page)).time, "10000000000");
-
-
 
   await show("deletion");
   await eventuallyEqual(() => lens(page).locator('[data-subject^="Pod default/hello-"]').count(), 4);
@@ -271,6 +268,13 @@ test("pasted manifests are one cluster in every lens, with one undo history", as
     .waitFor();
 
   await show("deletion");
+  const prompt = lens(page).getByRole("textbox", { name: "Simulated kubectl command" });
+  await prompt.fill("kubectl get deployments");
+  await prompt.press("Enter");
+  await lens(page)
+    .getByText(/hello\s+4\/4/)
+    .waitFor();
+  await prompt.press("Escape");
   for (let count = 0; count < 2; count++) await tool(page, /^Undo/).click();
   await eventuallyEqual(() => lens(page).locator('[data-subject^="Pod default/hello-"]').count(), 3);
 

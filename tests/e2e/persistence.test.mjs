@@ -206,7 +206,7 @@ test("an action at an earlier step keeps the later ones, and offers to remove th
   await note.waitFor();
   await assertAccessible(page);
   await finish(page);
-  await expectObjects(page, 4);
+  await expectObjects(page, 5);
   await note.getByRole("button", { name: "Remove it" }).click();
   await note.waitFor({ state: "detached" });
   await expectObjects(page, 3);

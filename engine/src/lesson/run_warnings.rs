@@ -136,7 +136,14 @@ fn idle_object_warning(draft: &ScenarioDraft, scenario: &Scenario, note: &Note) 
             }
             _ => false,
         });
-    let field = draft.action_path_for(&subject).unwrap_or_default();
+    let is_idle = |object: &serde_json::Value| {
+        object["kind"] == cluster.names.text(cluster.kinds.get(idle.kind).kind)
+            && object["metadata"]["name"] == cluster.names.text(idle.meta.name)
+    };
+    let index = draft.objects().iter().position(is_idle);
+    let field = index.map_or(String::new(), |index| {
+        draft.path_in_file(&format!("objects[{index}]"))
+    });
     (is_refused || needs_controller)
         .then(|| LessonError::new(field, |lang| describe_note(note, cluster, lang)))
 }

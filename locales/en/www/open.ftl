@@ -55,6 +55,6 @@ source_scenarios = Example scenarios…
 source_sample_small = Two Deployments that share a ConfigMap
 source_version = Kubernetes version and controllers…
 source_drawings_title = Saved drawings
-source_drawings_about = Drawings are stored only in this browser. To keep a copy elsewhere, save it as a scenario under Share.
+source_drawings_about = Drawings are stored only in this browser, and a reload can remove one that was made from your own files. To keep a copy elsewhere, save it as a scenario under Share.
 source_delete = Delete
 source_delete_confirm = Delete permanently

@@ -52,6 +52,6 @@ source_scenarios = 示例场景…
 source_sample_small = 共用一个 ConfigMap 的两个 Deployment
 source_version = Kubernetes 版本和控制器…
 source_drawings_title = 已保存的绘图
-source_drawings_about = 绘图只保存在此浏览器中。如需另存副本，请在“分享”中将其保存为场景。
+source_drawings_about = 绘图只保存在此浏览器中，由你自己的文件生成的绘图可能在刷新后丢失。如需另存副本，请在“分享”中将其保存为场景。
 source_delete = 删除
 source_delete_confirm = 永久删除

@@ -17,6 +17,7 @@ export interface Scenario {
   readonly schedule?: "fair" | "random" | undefined;
   readonly controllers?: readonly Controller[] | undefined;
   readonly snapshot?: boolean | undefined;
+  readonly authored?: boolean | undefined;
   readonly settle?: boolean | undefined;
   readonly flags?: Readonly<Record<string, string | number | boolean>> | undefined;
   readonly latency?: Latency | undefined;

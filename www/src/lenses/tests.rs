@@ -9,7 +9,7 @@ use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::sim::{Random, World};
 use kubeloupe_engine::document::{Document, Editor, Operation};
 use kubeloupe_engine::kubectl::{self, Context, Environment};
-use kubeloupe_engine::lesson::Lesson;
+use kubeloupe_engine::lesson::{Lesson, Script};
 use kubeloupe_formats::Source;
 use kubeloupe_formats::dump::Epoch;
 use kubeloupe_formats::scenario::{RunOptions, ScenarioRun};
@@ -223,11 +223,17 @@ fn each_script_ends_with_the_same_objects_everywhere() {
         let start = cluster().document().scenario.authored_file().unwrap();
         let steps = Value::from_iter(changes.iter().map(|command| json!({ "kubectl": command })));
         let figure = json!({ "objects": start["objects"], "steps": steps }).to_string();
-        let figure = Lesson::read(Source {
+        let source = Source {
             name: "figure.json",
             bytes: figure.as_bytes(),
-        })
-        .unwrap();
+        };
+        let tried =
+            serde_json::from_str(Script::read(source, None).unwrap().scenario(usize::MAX, 0)).unwrap();
+        let tried = Setup::new(Start::File(ScenarioSource::of_value(&tried)));
+        let mut view = View::new(Lens::Deletion, Editor::new(Document::new(tried)));
+        view.seek(usize::MAX);
+        assert_eq!(objects(&view.world(), false), expected, "Try it yourself");
+        let figure = Lesson::read(source).unwrap();
         assert_eq!(
             objects(figure.variants[0].story.world(), false),
             expected,

@@ -293,7 +293,9 @@ impl Workbench {
                 stores.shell.show_lens(Lens::Deletion);
                 stores.explain_change_of_lens(&before);
             }
-            let needs_workspace = needs == Needs::Workspace || stores.shell.state().lens == Lens::Deletion;
+            let needs_workspace = needs == Needs::Workspace
+                || !stores.host().is_page()
+                || stores.shell.state().lens == Lens::Deletion;
             let loaded = loader.index(job, setup, scenario, needs_workspace).await?;
             stores.reload.finish_restoring();
             stores.drawing.close();

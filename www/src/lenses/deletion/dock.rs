@@ -131,11 +131,12 @@ fn KubectlPrompt() -> Html {
         (forecast.cascade, forecast.targets.clone(), typed.setter()),
         |(.., typed)| typed.set(Vec::new()),
     );
-    let size = cluster
+    let opened = cluster
         .source
         .as_ref()
-        .map(|source| source.catalog.opened().len());
-    let namespace = use_memo(size, |_| stores.default_namespace());
+        .filter(|_| stores.workspace.is_loaded())
+        .map(|source| (source.name.clone(), source.catalog.opened().len()));
+    let namespace = use_memo(opened, |_| stores.default_namespace());
     let complete = use_callback(
         (stores.clone(), namespace.clone()),
         |line: String, (stores, namespace)| stores.complete_kubectl(namespace, &line),

@@ -148,6 +148,7 @@ fn use_links(state: &Store<HashState>, cluster_minor: u32) {
 #[hook]
 fn use_cluster_workloads(hidden: bool, state: &Store<HashState>) {
     let (stores, store, is_requested) = (use_stores(), state.clone(), use_hash_request().is_some());
+    let shows_authored = use_mut_ref(|| false);
     let inputs = use_open_document(hidden).map(|open| {
         (
             open.cluster.scenario.as_ref().map(std::sync::Arc::as_ptr),
@@ -159,12 +160,13 @@ fn use_cluster_workloads(hidden: bool, state: &Store<HashState>) {
         let is_own = matches!(*document.scenario.start, Start::Authored(..))
             && (stores.cluster.sample().is_none() || !document.actions.is_empty());
         let is_unused = store.is_from_cluster || !is_requested && store.has_only_samples();
-        if inputs.is_some()
-            && is_own
-            && is_unused
-            && store.workloads.iter().all(|workload| !workload.is_edited)
-            && let Some(load) = authored_request(&stores)
-        {
+        if inputs.is_none() || !is_unused || store.workloads.iter().any(|workload| workload.is_edited) {
+            return;
+        }
+        let load = is_own.then(|| authored_request(&stores)).flatten();
+        // The workloads of the previous cluster give way to the samples.
+        let is_stale = shows_authored.replace(load.is_some()) && store.load.is_none();
+        if let Some(load) = load.or_else(|| is_stale.then(LoadRequest::samples)) {
             store.update(|state| state.set_load(Some(Rc::new(load))));
         }
     });

@@ -71,7 +71,15 @@ impl LoadRequest {
                     && !cluster.is_bookkeeping(object)
             })
         });
-        let manifests = objects.map(|object| manifest::current(world, epoch, object));
+        let manifests = objects.map(|object| {
+            let mut manifest = manifest::current(world, epoch, object);
+            // The template has no defaults yet. With these fields, the reader would assume that it has.
+            if let Some(metadata) = manifest["metadata"].as_object_mut() {
+                metadata.retain(|key, _| key != "uid" && key != "resourceVersion");
+            }
+            manifest
+        });
+
         let manifests = Vec::from_iter(manifests.filter(|manifest| manifest["spec"]["template"].is_object()));
         let inputs = Inputs::one(name, serde_json::to_vec(&manifests).ok()?);
         (!manifests.is_empty()).then(|| LoadRequest {

@@ -144,9 +144,12 @@ impl NodesState {
             .iter()
             .filter(|action| !matches!(action.operation, Operation::Skip(_)));
         let times = actions.map(UserAction::time);
+        // Another lens may have shown a later moment.
+        let shown = self.moment.time.min(Time::from_secs(MAX_SECONDS));
+
         match (self.options().until, self.loaded.as_ref()?.scenario.until) {
             (Some(seconds), _) => Some(times.fold(Time::from_secs(seconds), Time::max)),
-            (None, Until::Time(until)) => Some(times.fold(until, |end, time| {
+            (None, Until::Time(until)) => Some(times.fold(until.max(shown), |end, time| {
                 end.max(time).max(Time::from_secs(seconds_after(time)))
             })),
             (None, Until::Quiescent) => None,

@@ -13,16 +13,25 @@ use std::rc::Rc;
 impl PlaybackStore {
     /// Shows the document at its moment. The workspace must have been loaded from it.
     pub fn follow(self: &Rc<Self>) {
-        if self.shell.state().lens != Lens::Deletion {
+        let (document, moment) = (self.document.get(), self.document.moment());
+        let is_hidden = self.shell.state().lens != Lens::Deletion;
+        // The element reports the verdict of a scenario file in every lens.
+        let needs_verdict = !self.shell.host.is_page()
+            && document.scenario.file().is_some()
+            && self.forecast.state().scenario.is_none();
+        if is_hidden && !needs_verdict {
             return self.stop_simulating();
         }
-        let (document, moment) = (self.document.get(), self.document.moment());
+
         let is_changed = match self.workspace.write(|workspace| workspace.follow(&document)) {
             Some(Ok(is_changed)) => is_changed,
             Some(Err(error)) => return self.report(error),
             None => return,
         };
         self.follow_forecast(&document, is_changed);
+        if is_hidden {
+            return;
+        }
         self.follow_settings(&document);
         let has_moved = self.moment.replace(moment) != moment;
         let is_shown = self
