@@ -49,7 +49,7 @@ test("the outcome opens the policies side by side, and follows the chosen one", 
 
   await click(await openDetails(page, "api"), "Add to the deletion");
   await hasOutcome(page, "6 deleted, 1 will be stuck");
-  
+
   await click(forecast, "Do not delete Deployment shop/api");
   await hasOutcome(page, DEFAULT_OUTCOME);
   await setVersion(page, "1.32");

@@ -28,6 +28,7 @@ test("Share gives the HTML and the frame file of every view", async (t) => {
 
   for (const lens of ["deletion", "nodes", "expectations", "hash"]) {
     await page.locator(`.lenses [href="#/${lens}"]`).click();
+    if (lens === "nodes") await click("Open an example");
     await page.locator(`.${lens}-lens .picture text`).first().waitFor();
     await click("Share");
     await click("Embed");

@@ -201,6 +201,8 @@ test("the single-file app runs from disk", async (t) => {
   await opened.getByLabel("Add progress files").setInputFiles(file("a.json", '{"kubeloupeProgress":1,"lessons":[]}'));
   await opened.getByRole("rowheader", { name: "a.json" }).waitFor();
   await opened.evaluate(() => location.assign("#/expectations"));
+  await opened.getByRole("button", { name: "Open an example" }).click();
+
   await opened.locator('[data-main]:not([hidden]) .dock[data-complete="true"]').waitFor();
   await makeFigure(opened);
   await cards(opened).last().click();

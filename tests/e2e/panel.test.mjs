@@ -67,8 +67,8 @@ test("a file is shown in the current lens, or the reason is given", async (t) =>
     await page.locator(`.lenses [href="#/${lens}"]`).click();
     await page.locator(`.${lens}-lens:visible`).waitFor();
     await dropFiles(page, { [`${lens}.json`]: text });
-    await shows(page, ".problem", `${lens}.json ${reason}`);
-    await page.getByRole("button", { name: "Dismiss" }).click();
+    await isOpen(page, `${lens}.json`);
+    await shows(page, ".empty-lens:visible", `This cluster ${reason}`);
   }
 });
 

@@ -25,7 +25,7 @@ test("texts load when they are needed, and results that were computed before are
   isOnline = true;
   await chooseSource(page, "stuck");
   await isOpen(page, "stuck-cluster");
-  const deletion = await next(page);
+  await next(page);
   await page.evaluate(() => location.assign("#/nodes"));
   await page.locator('.nodes-lens .dock[data-complete="true"]').waitFor();
   const nodes = await next(page);
@@ -35,7 +35,9 @@ test("texts load when they are needed, and results that were computed before are
   await page.evaluate(() => location.assign("#/deletion"));
   await page.locator(".nodes-lens").waitFor({ state: "hidden" });
   await shows(dock(page), ".dock-caption", CHINESE);
-  assert.equal((await dockState(page)).step, deletion.step);
+  // The moment that Nodes showed is after the end of this run.
+  const { step, steps } = await dockState(page);
+  assert.equal(step, steps);
   const findings = await openTab(page, "Outcome");
   await findings.locator(".cause", { hasText: "node-2" }).click();
   await shows(findings, ".cause-details li", CHINESE);

@@ -5,7 +5,9 @@ import type { Manifest, Scenario } from "./shorten.js";
 type Target = { kind: string; name: string; namespace?: string; propagationPolicy?: string };
 
 /** Ways to write a scenario with a `tree`, the shortest first. The caller checks whether one gives the same run. */
-export function shortForms({ objects = [], kubeloupe, kinds, controllers, finalizers, ...rest }: Scenario): Scenario[] {
+export function shortForms(scenario: Scenario): Scenario[] {
+  const { objects = [], kubeloupe, authored, kinds, controllers, finalizers, ...rest } = scenario;
+
   const delays = (finalizers ?? {}) as Record<string, { after: string } | undefined>;
   const ownersOf = ({ metadata }: Manifest) =>
     (metadata.ownerReferences ?? []).flatMap((reference) => {

@@ -58,6 +58,9 @@ const CHANGES: Change[] = [
   ({ actions = [] }) => {
     for (const action of actions.filter(({ at }) => at === "0s")) delete action.at;
   },
+  ({ actions = [] }) => {
+    for (const action of actions) delete action.afterSteps;
+  },
   (scenario) => {
     const text = JSON.stringify([scenario.objects, scenario.actions]);
     scenario.kinds = scenario.kinds?.filter(({ kind }) => text.includes(JSON.stringify(kind)));
