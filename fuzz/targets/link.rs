@@ -29,7 +29,8 @@ use kubeloupe_core::sim::Config;
 use kubeloupe_formats::text::Lang;
 use kubeloupe_fuzz::seeds;
 use lenses::deletion::model::{DumpParser, Workspace};
-use state::{Inputs, SavedState, SharedCluster, unpack_text};
+use state::{Inputs, SavedState, ScenarioPreview, Setup, SharedCluster, Start, unpack_text};
+use std::sync::Arc;
 use www::{cluster, graph, lenses, state, text};
 
 /// The number of steps that each phase of a simulation may take.
@@ -51,38 +52,53 @@ libfuzzer_sys::fuzz_target!(init: seeds::write(links), |text: &str| {
     }
 });
 
-/// Simulates the cluster stored in a link, and replays the first five actions of the link's author.
+/// Simulates the cluster stored in a link, with the actions of the link's author.
 fn replay_link(shared: &SharedCluster) -> Option<()> {
-    let (mut workspace, saved_position) = (open_workspace(shared)?, &shared.saved_position);
+    let start = shared.start().or_else(|| observed_start(shared))?;
+    let mut editor = shared.editor(start, Lang::En).ok()?;
+    let (setup, position) = (editor.document().scenario.clone(), &shared.saved_position);
+    let mut workspace = open_workspace(&setup)?;
     workspace.warm_up(MAX_STEPS).then_some(())?;
-    if shared.scenario_file.is_some() {
-        workspace.start_scenario();
-    } else {
-        let targets = workspace.targets_of(shared);
-        workspace.start_deletion(&targets, saved_position.cascade).ok()?;
+    if shared.run.is_none() {
+        // The links of earlier releases are simulated up to each step that they name.
+        let mut steps = position
+            .chosen
+            .iter()
+            .map(|action| action.step)
+            .chain([position.step]);
+        steps.all(|step| step <= Some(MAX_STEPS as usize)).then_some(())?;
+        let targets = shared.targets(workspace.source());
+        editor = workspace.replay(setup, &targets, position).ok()?;
     }
-    for action in saved_position.chosen.iter().take(5) {
-        workspace
-            .play(|run| run.run_ahead(saved_position.schedule, MAX_STEPS))?
-            .ok()?;
-        workspace.replay(action).ok()?;
-    }
-    Some(())
+    workspace.follow(editor.document()).ok()?;
+    workspace.play(|run| run.run_ahead(MAX_STEPS))?.ok().map(drop)
 }
 
-fn open_workspace(shared: &SharedCluster) -> Option<Workspace> {
-    if let Some(file) = &shared.scenario_file {
-        let mut preview = file.clone().preview(Lang::En).ok()?;
-        let has_ended = preview.advance(MAX_STEPS.into());
-        return has_ended.then(|| Workspace::from_scenario(preview.finish()));
-    }
+fn observed_start(shared: &SharedCluster) -> Option<Start> {
     let minor = shared.minor().unwrap_or(Config::default().minor);
-    let (parser, work_budget) = (
-        DumpParser::new(Inputs::of_shared(shared), minor, Lang::En),
-        &mut WorkBudget::default(),
-    );
-    let dump = run_to_completion(parser.finish_in_slices(work_budget)).ok()?;
-    Some(run_to_completion(dump.into_workspace(work_budget)))
+    let parser = DumpParser::new(Inputs::of_shared(shared), minor, Lang::En);
+    let budget = &mut WorkBudget::default();
+    let dump = run_to_completion(parser.finish_in_slices(budget)).ok()?;
+    Some(Start::Observed(run_to_completion(dump.into_state(budget)).into()))
+}
+
+fn open_workspace(setup: &Setup) -> Option<Workspace> {
+    let budget = &mut WorkBudget::default();
+    let Some(read) = setup.read(Lang::En).ok()?.map(Arc::new) else {
+        return Some(run_to_completion(Workspace::in_slices(setup.observed()?, budget)));
+    };
+    let (scenario, mut previewed) = (setup.settings.configure(&read), None);
+    if let Some(file) = setup.file() {
+        let mut preview = ScenarioPreview::new(file, scenario.clone());
+        preview.advance(MAX_STEPS.into()).then_some(())?;
+        previewed = Some(preview.finish());
+    }
+    Some(run_to_completion(Workspace::of_scenario(
+        read.title.clone(),
+        &scenario,
+        previewed,
+        budget,
+    )))
 }
 
 fn links() -> Vec<Vec<u8>> {
