@@ -9,8 +9,8 @@ mod change_name;
 mod editor;
 mod history;
 pub mod initial;
-
 mod performance;
+mod released;
 
 pub use action::{ACTOR_KEY, Operation, RunMoment, UserAction};
 pub use change_name::ChangeName;

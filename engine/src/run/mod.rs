@@ -302,6 +302,10 @@ impl<R: Recorder> Run<R> {
         self.current_branch_data().progress_at[position.min(self.length())].acted
     }
 
+    pub(crate) fn scenario_and_world(&mut self) -> (Option<&mut Arc<Scenario>>, &mut World) {
+        (self.scenario.as_mut(), self.history.world_mut())
+    }
+
     pub(crate) fn scenario_mut(&mut self) -> Option<&mut Arc<Scenario>> {
         self.scenario.as_mut()
     }
