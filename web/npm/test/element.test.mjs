@@ -283,7 +283,7 @@ test("an element has the app's menu, drops and errors", async (t) => {
   await sourceShown(element, "pair.yaml");
   await chooseMore(element, "中文");
   await chooseMore(element, "节点");
-  await element.locator(".nodes-lens .dock", { hasText: "下一步" }).waitFor();
+  await element.locator(".nodes-lens .empty-lens", { hasText: "打开示例" }).waitFor();
   assert.equal(await page.locator("html").getAttribute("lang"), "en");
 
   const lesson = `kubeloupe: v1
