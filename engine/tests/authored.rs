@@ -6,7 +6,7 @@ use kubeloupe_engine::ScenarioFile;
 use kubeloupe_engine::figure::Width;
 use kubeloupe_engine::kubectl::{self, Context};
 use kubeloupe_engine::lesson::{Lesson, Script};
-use kubeloupe_formats::scenario::{RunOptions, run_scenario};
+use kubeloupe_formats::scenario::{RunOptions, ScenarioRun, run_scenario};
 use kubeloupe_formats::text::{Lang, describe_note};
 
 /// A figure of a tree, whose lines are separated by `;`.
@@ -256,4 +256,37 @@ fn cluster_cannot_be_both_authored_and_a_snapshot() {
         .read()
         .unwrap_err();
     assert_eq!(error.field, "authored");
+}
+
+#[test]
+fn warning_about_a_tree_names_its_line() {
+    let text = figure("Secret/a;Deployment/web;  Pod/a", &["delete pod a"]);
+    let review = Script::read(source(&text), None)
+        .unwrap()
+        .review(Lang::En)
+        .unwrap();
+    assert_eq!((&*review.warnings[0].field, review.warnings[0].line), ("tree", 3));
+}
+
+#[test]
+fn run_ends_when_nothing_is_left_to_happen() {
+    let seconds = |action: &str| {
+        let text = format!(
+            "tree: |\n  Node/a\n  Node/b\n  Deployment/web replicas=2\nactions: [{{ at: 1s, {action} }}]"
+        );
+        let scenario = ScenarioFile::new("a.yaml", &text).read().unwrap();
+        let mut run = ScenarioRun::new(&scenario, RunOptions::default());
+        while !run.advance(1_000) {}
+        run.world().now().0 / 1_000_000_000
+    };
+    let web = "kind: Deployment, namespace: default, name: web";
+    // By then, each kubelet has sent its first heartbeat.
+    assert_eq!(seconds(&format!("scale: {{ {web}, replicas: 3 }}")), 10);
+    // These wait for the progress deadline, and for the default toleration.
+    assert!(
+        seconds(&format!(
+            "patch: {{ {web}, spec: {{ template: {{ spec: {{ nodeSelector: {{ a: b }} }} }} }} }}"
+        )) > 600
+    );
+    assert!(seconds("fault: { nodeOutage: { node: a } }") > 340);
 }

@@ -214,8 +214,8 @@ test("a drawing has a timed finalizer, a claim in use and a taint that evicts, a
   await choose(page, "Node node-1", "Taint it to evict its Pods");
   const evicted = await end(page);
   for (const subject of [POD, "PersistentVolumeClaim default/data"]) await expectBox(page, subject, /deleted/i);
-  // The taint comes 90 s after the start, and the operator takes 45 s.
-  assert.match(await lens(page).locator(".side-panel").innerText(), /pod\/replicaset-1-a is removed\s+2 min 15/);
+  // The taint comes 10 s after the start, and the operator takes 45 s.
+  assert.match(await lens(page).locator(".side-panel").innerText(), /pod\/replicaset-1-a is removed\s+55/);
 
   const other = await page.context().newPage();
   await other.goto(page.url());
@@ -284,6 +284,19 @@ test("pasted manifests are one cluster in every lens, with one undo history", as
     await chooseSource(page, "Last drawing");
     await eventuallyEqual(() => objectCount(page), 7);
     await tool(page, /^Redo/).waitFor();
+  });
+
+  await t.test("the hash lens follows another cluster", async () => {
+    pod.containers[0].image = "nginx:1.28";
+    await openPasted(page, JSON.stringify(items[0]));
+    await eventuallyEqual(() => objectCount(page), 5);
+    await settled(page);
+    const other = await lens(page).locator('[data-subject^="ReplicaSet"]').getAttribute("data-subject");
+    assert.notEqual(other, set);
+    await show("hash");
+    await lens(page)
+      .locator(`[data-key="hash"][aria-label$="${other.split("-").at(-1)}"]`)
+      .waitFor();
   });
 });
 

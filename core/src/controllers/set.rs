@@ -121,6 +121,18 @@ impl Config {
         self.overrides.snapshot
     }
 
+    /// Whether a user wrote the initial objects, and they were applied to an empty cluster.
+    #[doc(hidden)]
+    pub fn is_authored(&self) -> bool {
+        self.overrides.authored
+    }
+
+    /// Sets [`Config::is_authored`].
+    #[doc(hidden)]
+    pub fn set_authored(&mut self, is_authored: bool) {
+        self.overrides.authored = is_authored;
+    }
+
     /// Whether any [reconciler](crate::controllers) is selected: a controller without its own field in [`Config`].
     pub fn runs_reconcilers(&self) -> bool {
         self.selected()

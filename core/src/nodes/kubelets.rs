@@ -116,6 +116,11 @@ impl Kubelets {
         self.by_node.get(&node).is_some_and(|kubelet| kubelet.down)
     }
 
+    pub(super) fn is_healthy(&self, node: Name) -> bool {
+        self.get(node)
+            .is_some_and(|kubelet| !kubelet.down && kubelet.ready == ConditionStatus::True)
+    }
+
     /// The time of the earliest pending heartbeat.
     pub fn next_due(&self) -> Option<Time> {
         self.nodes_by_due_time

@@ -13,6 +13,8 @@ pub struct Overrides {
     pub(crate) controllers: Option<u64>,
     /// Whether the initial objects are a snapshot of a running cluster (`Config::is_snapshot`).
     pub(crate) snapshot: bool,
+    /// Whether the initial objects were applied to an empty cluster (`Config::is_authored`).
+    pub(crate) authored: bool,
     /// Whether one node gets a new NoExecute taint during the health check that stops its zone's evictions
     /// (`Config::taint_during_pass`).
     pub(crate) taint_during_pass: Option<bool>,

@@ -90,6 +90,7 @@ impl Workloads {
                 revisions,
             }),
             history_controllers,
+            skips_met_deadlines: config.is_authored(),
             replica_sets: config.replica_set_controller.then(|| {
                 let mut controller = ReplicaSetController::new(replica_set_config, queue_config);
                 // A snapshot is a dump of a running cluster.

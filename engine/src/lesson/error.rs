@@ -1,7 +1,7 @@
 //! Errors in lesson files.
 
 use kubeloupe_formats::error::closest_match;
-use kubeloupe_formats::scenario::{has_section, locate};
+use kubeloupe_formats::scenario::{has_section, locate, locate_in_tree};
 use kubeloupe_formats::text::{Lang, describe_error};
 use kubeloupe_formats::{LoadError, Source};
 use std::collections::BTreeSet;
@@ -41,6 +41,9 @@ impl LessonError {
         self.file = source.name.to_owned();
         if self.field.starts_with("lesson.steps") && has_section(source, "steps") {
             self.field.replace_range(.."lesson.".len(), "");
+        }
+        if let Some(place) = locate_in_tree(source, &self.field) {
+            (self.field, self.line) = place;
         }
         if self.line == 0 && !self.field.is_empty() {
             self.line = locate(source, &self.field).line;

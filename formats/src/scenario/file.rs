@@ -79,10 +79,11 @@ pub(super) fn read(
             ..source
         };
         return read(expanded, loader, limits, version, allow_reconcilers)
-            .map_err(|error| super::short::relocate(error, source, file.manifests.len()));
+            .map_err(|error| super::short::relocate(error, source));
     }
     if file.is_authored {
         file.controllers.get_or_insert_with(|| vec!["*"]);
+        file.config.set_authored(true);
     }
     if file.controllers.is_some() || file.is_snapshot {
         let controller_names =

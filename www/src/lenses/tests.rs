@@ -317,3 +317,10 @@ fn random_use_of_all_lenses_ends_like_its_export() {
         assert!(ends.iter().all(|end| *end == ends[0]), "seed {seed}: {ends:#?}");
     }
 }
+
+#[test]
+fn nodes_shows_a_moment_after_its_usual_end() {
+    let (mut editor, time) = (cluster(), kubeloupe_core::object::Time::from_secs(900));
+    editor.moment = kubeloupe_engine::document::RunMoment::after(time);
+    assert_eq!(View::new(Lens::Nodes, editor).world().now(), time);
+}

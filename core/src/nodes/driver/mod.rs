@@ -60,6 +60,9 @@ pub struct Nodes {
     last_change: Time,
     /// The number of such changes.
     change_count: u64,
+    /// Whether the cluster is authored, and all its Nodes have been healthy and unchanged since the start. The monitor
+    /// then has nothing to detect, so a run need not wait for the grace period.
+    is_undisturbed: bool,
 }
 
 impl Nodes {
@@ -87,6 +90,9 @@ impl Nodes {
             completed_passes: 0,
             last_change: now,
             change_count: 0,
+            is_undisturbed: config.is_authored()
+                && config.nodes.has_kubelets()
+                && config.nodes.flags.monitor_grace_period.0 / 2 >= config.nodes.renew_interval.0,
         };
         nodes.restart(now);
         // The controllers are assumed to have been running before the objects were loaded.
@@ -170,6 +176,7 @@ impl Nodes {
             && let Some(kubelets) = &mut self.kubelets
         {
             kubelets.observe(cluster, event, now);
+            self.is_undisturbed &= is_initial && kubelets.is_healthy(event.object.meta.name);
         }
         let is_relevant = kind == self.kinds.node || kind == self.kinds.pod;
         if is_relevant && !is_initial {
@@ -340,6 +347,7 @@ impl Nodes {
     /// Starts or ends a fault. Returns the nodes that came back up.
     pub fn apply_fault(&mut self, node_fault: NodeFault, env: &mut NodeEnvironment<'_>) -> Vec<Name> {
         self.record_change(env.now);
+        self.is_undisturbed = false;
         match node_fault {
             NodeFault::Cache { kind, stalls } => {
                 self.stalled_kinds.retain(|&other| other != kind);

@@ -126,11 +126,18 @@ impl Nodes {
         let eviction_pending = self.eviction.as_ref().is_some_and(|eviction| {
             eviction.next_due().is_some() || eviction.queued_nodes().len() + eviction.queued_pods().len() > 0
         });
+        // The first heartbeat of each kubelet creates its Lease.
+        let is_calm = self.is_undisturbed
+            && now >= Time::START + self.config.renew_interval
+            && self
+                .kubelets
+                .iter()
+                .all(|kubelets| kubelets.nodes_under_memory_pressure.is_empty());
         let lifecycle_pending = self.lifecycle.as_ref().is_some_and(|lifecycle| {
             lifecycle.node_queue().len() + lifecycle.pod_queue_len() > 0
                 || lifecycle.next_pod_retry_time().is_some()
                 || lifecycle.next_token(now).is_some()
-                || now <= self.last_change + max_detection_delay
+                || !is_calm && now <= self.last_change + max_detection_delay
         });
         !eviction_pending
             && !lifecycle_pending

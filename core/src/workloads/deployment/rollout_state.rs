@@ -4,7 +4,7 @@ use super::status::is_complete;
 use super::sync::{is_controlled_by, replica_set_facts, spec_replicas};
 use super::{annotations, conditions};
 use crate::model::Cluster;
-use crate::object::{DeploymentFacts, Object};
+use crate::object::{DeploymentFacts, Facts, Object};
 
 /// Whether the rollout has finished. A Deployment that loses pods after its rollout does not start another (DP-12).
 pub(crate) fn has_finished_rollout(cluster: &Cluster, deployment: &Object, facts: &DeploymentFacts) -> bool {
@@ -33,4 +33,9 @@ pub(crate) fn replica_set_with_stale_annotation<'a>(
     let annotations = &replica_set_facts(replica_set)?.annotations;
     let annotated = annotations::replica_count(cluster, annotations, annotations::DESIRED_REPLICAS)?;
     (spec_replicas(replica_set) == desired && annotated != desired).then_some(replica_set)
+}
+
+/// Whether the Deployment has all its replicas, so that its progress deadline no longer matters.
+pub(in crate::workloads) fn is_at_rest(deployment: &Object) -> bool {
+    matches!(&deployment.facts, Facts::Deployment(facts) if is_complete(&facts.spec, deployment.meta.generation, &facts.status))
 }

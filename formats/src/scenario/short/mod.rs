@@ -55,30 +55,57 @@ pub fn read_expanded(source: Source<'_>, limits: Limits) -> Result<Value, LoadEr
     let added = lines::parse(tree.as_str().unwrap_or_default()).and_then(|lines| expansion.add_lines(&lines));
     if let Err((index, issue)) = added {
         let mut error = error("tree", issue.into());
-        let mut text = source.bytes.split(|&byte| byte == b'\n').zip(1..);
-        if let Some((_, line)) = text.find(|(line, _)| {
-            line.strip_prefix(b"tree:")
-                .is_some_and(|rest| rest.trim_ascii_start().starts_with(b"|"))
-        }) {
-            error.place.line = line + 1 + index as u64;
-        }
+        error.place.line = line_in_file(source, index);
         return Err(error);
     }
     expansion.write(&mut file, steps);
     Ok(file)
 }
 
+/// The line of the file on which the line of `tree` with this index stands.
+fn line_in_file(source: Source<'_>, index: usize) -> u64 {
+    let mut text = source.bytes.split(|&byte| byte == b'\n').zip(1..);
+    let start = text.find(|(line, _)| {
+        line.strip_prefix(b"tree:")
+            .is_some_and(|rest| rest.trim_ascii_start().starts_with(b"|"))
+    });
+    start.map_or_else(
+        || locate(source, "tree").line,
+        |(_, line)| line + 1 + index as u64,
+    )
+}
+
+/// For a field of the expanded scenario that belongs to an object of `tree`, its path and line in the file.
+#[doc(hidden)]
+pub fn locate_in_tree(source: Source<'_>, field: &str) -> Option<(String, u64)> {
+    let (index, rest) = field.strip_prefix("objects[")?.split_once(']')?;
+    let (index, file) = (
+        index.parse::<usize>().ok()?,
+        read_tree(source, Limits::default()).ok()?,
+    );
+    let lines = lines::parse(
+        file["tree"]
+            .as_str()
+            .filter(|_| file["objects"][index].is_null())?,
+    )
+    .ok()?;
+    let object = &read_expanded(source, Limits::default()).ok()?["objects"][index];
+    let line = lines
+        .iter()
+        .find(|line| object["kind"] == line.kind && object["metadata"]["name"] == line.name);
+    Some((
+        format!("tree{rest}"),
+        line_in_file(source, line.map_or(0, |line| line.number)),
+    ))
+}
+
 /// Points an error in the expanded scenario at the file as it is written.
-pub(super) fn relocate(mut error: LoadError, source: Source<'_>, listed_count: usize) -> LoadError {
+pub(super) fn relocate(mut error: LoadError, source: Source<'_>) -> LoadError {
     if error.place.source == source.name {
-        let index = error
-            .field
-            .strip_prefix("objects[")
-            .and_then(|rest| rest.split_once(']')?.0.parse::<usize>().ok());
-        if index.is_some_and(|index| index >= listed_count) {
-            error.field = format!("tree{}", error.field.split_once(']').unwrap_or_default().1);
-        }
         *error.place = locate(source, &error.field);
+        if let Some(place) = locate_in_tree(source, &error.field) {
+            (error.field, error.place.line) = place;
+        }
     }
     error
 }
