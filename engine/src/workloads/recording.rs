@@ -6,7 +6,7 @@ use kubeloupe_core::Map;
 use kubeloupe_core::apiserver::Verb;
 use kubeloupe_core::controllers::kinds::{POD, REPLICA_SET};
 use kubeloupe_core::object::{Duration, Facts, Name, Names, Object, Time};
-use kubeloupe_core::sim::{Action, Actor, BranchId, Effect, Item, QueueName, WorkerId, World};
+use kubeloupe_core::sim::{Action, Actor, BranchId, Effect, Item, QueueName, Watcher, WorkerId, World};
 use kubeloupe_core::workloads::{
     ControlleeExpectations, ExpectationsCheck, WorkloadEffect, WorkloadEffectKind, controller_of, is_active,
 };
@@ -255,7 +255,14 @@ impl Recorder for Recording {
             ..
         }: &RecordedStep<'_>,
     ) {
-        self.record_sample(world);
+        let is_read_only = match action {
+            Action::Deliver(informer) => informer.watcher != Watcher::Workloads,
+            action => matches!(action, Action::Advance | Action::Graph),
+        };
+        match self.samples.last() {
+            Some(&sample) if is_read_only => self.samples.push(sample),
+            _ => self.record_sample(world),
+        }
         let (time, cluster) = (world.now(), world.cluster());
         let worker = match *action {
             Action::Attempt(worker) | Action::Take(worker) | Action::Call { worker, .. } => Some(worker),

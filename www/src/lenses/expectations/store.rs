@@ -12,6 +12,9 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
 
+/// Rendering takes about as long as a slice of simulation, so a short run is shown only when it is complete.
+const SLICES_PER_RENDER: u32 = 6;
+
 #[derive(Clone)]
 pub struct ExpectationsState {
     /// The runs are too large to copy with each change.
@@ -30,7 +33,10 @@ pub fn use_expectations(
 ) -> Store<ExpectationsState> {
     let stores = use_stores();
     let state = use_store(|| {
-        let first = Comparison::new(source.clone(), &[], RunMoment::START);
+        let (actions, moment) = (automatic_actions(&open.document), stores.document.moment());
+        // If an action fails, the effect below tries again and reports it.
+        let first = Comparison::new(source.clone(), &actions, moment)
+            .or_else(|_| Comparison::new(source.clone(), &[], RunMoment::START));
         ExpectationsState {
             comparison: Rc::new(first.expect("only an action can fail").into()),
             revision: 0,
@@ -66,9 +72,12 @@ pub fn use_expectations(
         if hidden {
             return None;
         }
+        let mut slice_count = 0;
         loop {
             let done = store.navigate(Comparison::advance)?;
-            if done || job.checkpoint().await? {
+            slice_count += u32::from(!done && job.checkpoint().await?);
+            if done || slice_count == SLICES_PER_RENDER {
+                slice_count = 0;
                 store.update(|_| ());
             }
             if done {

@@ -23,9 +23,11 @@ pub fn NodesPrompt(props: &Props) -> Html {
     let (request, time) = (state.request(state.options().side), state.cursor());
     // Completion uses the world of the last command, or the initial one.
     let world = use_mut_ref(|| {
-        request
-            .as_ref()
-            .and_then(|request| request.world_at(Time::START, &mut None))
+        let without_actions = RunRequest {
+            actions: Vec::new(),
+            ..request.clone()?
+        };
+        without_actions.world_at(Time::START, &mut None)
     });
     let namespace = use_memo((), |()| {
         world
