@@ -43,7 +43,7 @@ export async function withControlPlane<T>(
   const plane = new ControlPlane(binaries, folder);
   try {
     const api = await plane.start();
-    runStandIns(api, plane.stoppedNodes).catch((error) => plane.fail(error));
+    runStandIns(api, plane).catch((error) => plane.fail(error));
     return await use(plane, api);
   } finally {
     await plane.stop();
@@ -84,8 +84,8 @@ export function withCluster<T>(
 }
 
 /** Runs until a request or a watch fails, at the latest when the API server stops. */
-async function runStandIns(api: ApiClient, stoppedNodes: ReadonlySet<string>): Promise<never> {
-  const standIns = [await kubelets(api, stoppedNodes), await provisioner(api), await attacher(api)];
+async function runStandIns(api: ApiClient, plane: ControlPlane): Promise<never> {
+  const standIns = [await kubelets(api, plane), await provisioner(api), await attacher(api)];
   return Promise.race(
     standIns.map(async (sync) => {
       for (;;) {

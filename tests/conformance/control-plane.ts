@@ -46,6 +46,8 @@ async function freePort(): Promise<number> {
 export class ControlPlane {
   /** The nodes whose kubelet stand-in does nothing. */
   readonly stoppedNodes = new Set<string>();
+  /** Whether the kubelet stand-in takes the status of Pods from `containers.ts`. */
+  runsScripts = false;
   readonly #children: ChildProcess[] = [];
   #failure: Error | undefined;
   #lastWrite = 0;

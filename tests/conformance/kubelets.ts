@@ -1,5 +1,7 @@
 // A stand-in for all kubelets. It only writes to the API server and runs no containers.
 import type { ApiClient } from "./api-client.ts";
+import { scriptedStatus } from "./containers.ts";
+import type { ControlPlane } from "./control-plane.ts";
 import { MISSING_IMAGE } from "./manifests.ts";
 import type { KubeObject } from "./objects.ts";
 
@@ -50,11 +52,13 @@ function imagePullStatus(pod: KubeObject): object {
   };
 }
 
-/** Returns the sync function of the kubelets. It skips the nodes that are in `stopped` at the time. */
-export async function kubelets(api: ApiClient, stopped: ReadonlySet<string>): Promise<() => Promise<void>> {
+/** Returns the sync function of the kubelets. It skips the nodes that are stopped at the time. */
+export async function kubelets(api: ApiClient, plane: ControlPlane): Promise<() => Promise<void>> {
   const allNodes = await api.watch("/api/v1/nodes");
-  const nodes = () => allNodes().filter((node) => !stopped.has(node.metadata.name));
+  const nodes = () => allNodes().filter((node) => !plane.stoppedNodes.has(node.metadata.name));
   const pods = await api.watch("/api/v1/pods");
+  const configuration = [await api.watch("/api/v1/configmaps"), await api.watch("/api/v1/secrets")];
+  const scripted = new Map<string, { startMs: number; podIP: string; reported?: string }>();
   const shutdownDeadlines = new Map<string, number>();
   const cleanupDeadlines = new Map<string, number>();
   let lastHeartbeat = 0;
@@ -74,6 +78,19 @@ export async function kubelets(api: ApiClient, stopped: ReadonlySet<string>): Pr
     }
   }
 
+  async function reportScripted(pod: KubeObject, path: string): Promise<void> {
+    const { uid, namespace } = pod.metadata;
+    const known = scripted.get(uid) ?? { startMs: Date.now(), podIP: allocateAddress() };
+    const exists = (name: string) =>
+      configuration.some((list) =>
+        list().some(({ metadata }) => metadata.namespace === namespace && metadata.name === name),
+      );
+    const status = { ...scriptedStatus(pod, known.startMs, exists), podIP: known.podIP };
+    const reported = JSON.stringify(status);
+    scripted.set(uid, { ...known, reported });
+    if (reported !== known.reported) await api.write("PATCH", `${path}/status`, { status });
+  }
+
   async function syncPod(pod: KubeObject): Promise<void> {
     const { namespace, name, uid, resourceVersion, deletionTimestamp, deletionGracePeriodSeconds } = pod.metadata;
     const path = `/api/v1/namespaces/${namespace}/pods/${name}`;
@@ -86,7 +103,8 @@ export async function kubelets(api: ApiClient, stopped: ReadonlySet<string>): Pr
       });
     if (deletionTimestamp) {
       // As PID 1, `sleep` ignores SIGTERM and runs until the grace period ends.
-      const shutdownMs = command === "sleep" ? (deletionGracePeriodSeconds ?? 0) * 1000 : SHUTDOWN_MS;
+      const shutdownMs =
+        command === "sleep" && !plane.runsScripts ? (deletionGracePeriodSeconds ?? 0) * 1000 : SHUTDOWN_MS;
       const deadline = shutdownDeadlines.get(uid) ?? Date.now() + shutdownMs;
       shutdownDeadlines.set(uid, deadline);
       if (Date.now() < deadline) return;
@@ -96,6 +114,8 @@ export async function kubelets(api: ApiClient, stopped: ReadonlySet<string>): Pr
       } else if (deletionGracePeriodSeconds && Date.now() >= (cleanupDeadlines.get(uid) ?? 0)) {
         await api.write("DELETE", path, { gracePeriodSeconds: 0, preconditions: { uid } });
       }
+    } else if (plane.runsScripts) {
+      await reportScripted(pod, path);
     } else if (pod.spec?.containers?.[0]?.image === MISSING_IMAGE) {
       if (!pod.status?.containerStatuses) await api.write("PATCH", `${path}/status`, { status: imagePullStatus(pod) });
     } else if (phase === "Pending") {

@@ -23,6 +23,8 @@ import { pluginChecks } from "./plugin.ts";
 import { findGo } from "./puzzle-go.ts";
 import { checkPuzzles } from "./puzzles.ts";
 import { record } from "./record.ts";
+import { recordSchema } from "./schema.ts";
+import { recordScripts } from "./scripts.ts";
 import { ROUND } from "./targets.ts";
 
 const KUBECTL_CLUSTERS = {
@@ -44,6 +46,8 @@ Runs all suites unless some are named.
   --recordings DIR   where dumps and outcomes are saved (default: target/conformance/recordings)
   --compare-only     compare saved recordings; start no control plane
   --record-kubectl C record tests/kubectl again, and run no suite; C is all, ${Object.keys(KUBECTL_CLUSTERS).join(", ")}
+  --record-scripts R record the files in tests/scripts that match the regular expression R, and run no suite
+  --record-schema    record the fields that the API server accepts, and run no suite
   --built DIR        use web/npm/dist and dist/app of this checkout instead of building them
 
 The Kubernetes binaries are taken from KUBE_BIN, or from the PATH. The puzzles suite also needs Go.`;
@@ -58,6 +62,8 @@ function parseOptions() {
       recordings: { type: "string", default: join(__dirname, "recordings") },
       "compare-only": { type: "boolean" },
       "record-kubectl": { type: "string" },
+      "record-scripts": { type: "string" },
+      "record-schema": { type: "boolean" },
       built: { type: "string" },
       help: { type: "boolean", short: "h" },
     },
@@ -100,8 +106,20 @@ async function main(): Promise<boolean> {
     return true;
   }
   const scratch = (name: string) => join(__dirname, "control-planes", name);
+  const inProject = (path: string) => resolve(process.env.KUBELOUPE_ROOT ?? ".", path);
+  if (options["record-scripts"]) {
+    const pattern = new RegExp(options["record-scripts"]);
+    await recordScripts(findBinaries(), scratch("scripts"), inProject("tests/scripts"), pattern);
+    return true;
+  }
+  if (options["record-schema"]) {
+    await withControlPlane(findBinaries(), scratch("schema"), async (plane, api) =>
+      recordSchema(api, await plane.version(), inProject("formats/src/manifest/schema.json")),
+    );
+    return true;
+  }
   if (options["record-kubectl"]) {
-    const folder = resolve(process.env.KUBELOUPE_ROOT ?? ".", "tests/kubectl");
+    const folder = inProject("tests/kubectl");
     for (const [name, recordCluster] of Object.entries(KUBECTL_CLUSTERS)) {
       if (!["all", name].includes(options["record-kubectl"])) continue;
       await withControlPlane(findBinaries(), scratch(`kubectl-${name}`), (plane) => recordCluster(plane, folder));

@@ -27,6 +27,16 @@ interface PodTemplate {
   spec: object;
 }
 
+export interface Container {
+  name: string;
+  image: string;
+  command?: string[];
+  args?: string[];
+  restartPolicy?: string;
+  envFrom?: { configMapRef?: { name: string } }[];
+  readinessProbe?: { exec?: { command: string[] } };
+}
+
 export interface KubeObject {
   apiVersion: string;
   kind: string;
@@ -37,12 +47,9 @@ export interface KubeObject {
     nodeName?: string;
     taints?: { key: string; effect: string }[];
     restartPolicy?: string;
-    containers?: {
-      name: string;
-      image: string;
-      command?: string[];
-      readinessProbe?: { exec?: { command: string[] } };
-    }[];
+    containers?: Container[];
+    initContainers?: Container[];
+    readinessGates?: { conditionType: string }[];
     volumeName?: string;
     storageClassName?: string;
     accessModes?: string[];
@@ -58,7 +65,12 @@ export interface KubeObject {
     backoffLimitPerIndex?: number;
     podFailurePolicy?: object;
     claimRef?: { namespace: string; name: string; uid?: string };
-    volumes?: { name: string; persistentVolumeClaim?: { claimName: string } }[];
+    volumes?: {
+      name: string;
+      persistentVolumeClaim?: { claimName: string };
+      configMap?: { name: string };
+      secret?: { secretName: string };
+    }[];
     source?: { persistentVolumeName?: string };
   };
   status?: {

@@ -1,0 +1,1 @@
+kubectl get ns,nodes,crd,sc,pv,pvc,pods,rc,rs,deploy,sts,ds,controllerrevisions,jobs,cronjobs,svc,endpoints,endpointslices,cm,secrets,sa,quota,limitranges,pdb,ingresses,hpa -A -o jsonpath='{range .items[*]}{.kind} {.metadata.namespace}/{.metadata.name} {.metadata.ownerReferences[*].name} {.metadata.finalizers[*]} {.status.phase} {.metadata.deletionGracePeriodSeconds}{"\n"}{end}'
