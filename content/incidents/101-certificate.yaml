@@ -47,6 +47,7 @@ lesson:
             metadata:
               name: tls
               namespace: shop
+              annotations: &issued { example.com/issued-for: shop.example.com }
               ownerReferences: [{ apiVersion: apps/v1, kind: Deployment, name: web, uid: e90b }]
             type: kubernetes.io/tls
         # The slow cluster takes 22 seconds to start it.
@@ -66,11 +67,11 @@ lesson:
       - say: { en: The gateway starts and its Secret lasts, zh: 网关已启动，它的 Secret 不再消失 }
         has:
           - { ref: Pod shop/gateway, with: { status: { phase: Running } } }
-          - { ref: Secret shop/tls, with: { metadata: { deletionTimestamp: null }, type: kubernetes.io/tls } }
+          - { ref: Secret shop/tls, with: { metadata: { deletionTimestamp: null, annotations: *issued }, type: kubernetes.io/tls } }
         by: 190s
         why:
-          en: Minute 3 has passed without a lasting Secret, and the gateway cannot start or restart without it.
-          zh: 第 3 分钟已过，Secret 却没能保留下来；没有它，网关既无法启动，也无法重启。
+          en: Minute 3 has passed without a lasting Secret that has the shop's certificate, and the gateway cannot start or restart without it.
+          zh: 第 3 分钟已过，存有商店证书的 Secret 却没能保留下来；没有它，网关既无法启动，也无法重启。
     hint:
       en: Run `kubectl get secret tls -o yaml` while the Secret exists. Compare its metadata with that of the objects that stay.
       zh: 趁 Secret 还在，运行 `kubectl get secret tls -o yaml`，把它的元数据与那些没有消失的对象比较一下。

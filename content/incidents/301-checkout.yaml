@@ -64,7 +64,11 @@ lesson:
                   containers: *containers
                   tolerations: [{ operator: Exists }]
         - { at: 1m, fault: { nodeOutage: { node: node-1, cause: power } } }
-    allow: { change: [Deployment shop/checkout, Node node-1], delete: [Pod shop/checkout-*, Node node-1] }
+    allow:
+      change:
+        - Deployment shop/checkout (metadata spec.paused spec.replicas spec.strategy spec.template.metadata spec.template.spec.tolerations)
+        - Node node-1 (metadata spec)
+      delete: [Pod shop/checkout-*, Node node-1]
     goals:
       - say: { en: "`checkout` has three working Pods", zh: "`checkout` 有三个正常工作的 Pod" }
         has:

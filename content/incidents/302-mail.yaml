@@ -50,7 +50,7 @@ lesson:
         - { at: 1s, fault: { nodeOutage: { node: node-2, cause: power } } }
         - { at: 2m, fault: { nodeOutage: { node: node-3, cause: power } } }
     allow:
-      change: [Node node-0, Node node-1, Node node-2, Node node-3]
+      change: [Node node-0 (metadata spec), Node node-1 (metadata spec), Node node-2 (metadata spec), Node node-3 (metadata spec)]
       delete: [Node node-0, Node node-1, Node node-2]
     goals:
       - say: { en: "`mail` has six Pods, all on working nodes", zh: "`mail` 有六个 Pod，都在正常的节点上" }

@@ -194,7 +194,7 @@ lesson:
     allow: { change: [ReplicaSet shop/web], delete: [Pod shop/web-*], minReady: { ReplicaSet shop/web: 2 } }
     goals:
       - say: { en: Exactly 2 Pods exist, zh: 恰好有 2 个 Pod }
-        has: [{ ref: Pod *, count: 2 }]
+        has: [{ ref: Pod *, count: 2 }, { ref: ReplicaSet shop/web, with: { spec: { replicas: 2 } } }]
     hint:
       en: The controller undoes every change to the actual state. Where is the desired state stored?
       zh: 对实际状态的任何改动都会被控制器撤销。期望状态保存在哪里？

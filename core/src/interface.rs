@@ -3,7 +3,7 @@ use crate::model::{
     Action, Actor, Cluster, Config, DueReason, Effects, InformerId, Item, QueueName, Request, Response,
     RestMapper, WatchEvent, WorkerId,
 };
-use crate::object::Time;
+use crate::object::{Manifest, Name, Time};
 use alloc::vec::Vec;
 
 /// The parts of the [`World`](crate::sim::World) that a controller can access. The API server's storage is not one of
@@ -16,6 +16,8 @@ pub(crate) struct Context<'a> {
     pub(crate) effects: &'a mut Effects,
     pub(crate) mapper: &'a RestMapper,
     pub(crate) informers: &'a Informers,
+    /// The manifests that were written during the run, by UID.
+    pub(crate) manifests: &'a crate::Map<Name, Manifest>,
 }
 
 /// A state machine that the world drives with watch events and time.

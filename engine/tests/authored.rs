@@ -290,3 +290,95 @@ fn run_ends_when_nothing_is_left_to_happen() {
     );
     assert!(seconds("fault: { nodeOutage: { node: a } }") > 340);
 }
+
+#[test]
+fn marks_say_what_containers_do() {
+    let statuses = |tree, command| {
+        let text = figure(tree, &[command]);
+        get(
+            &text,
+            "get pods -o jsonpath={.items[*].status.phase}{.items[*].status.containerStatuses[0].state.waiting.reason}{.items[*].status.containerStatuses[0].state.terminated.reason}{.items[*].status.containerStatuses[0].state.terminated.exitCode}",
+        )
+    };
+    let label = "label namespace default a=b";
+    assert_eq!(statuses("Job/a runs=20s", label), "SucceededCompleted0");
+    assert_eq!(
+        statuses("Job/a exit=3 spec.backoffLimit=0;  Pod/a-1", label),
+        "FailedError3"
+    );
+    assert_eq!(statuses("Pod/a exit=1", label), "RunningCrashLoopBackOff");
+    assert_eq!(
+        statuses("Deployment/a replicas=1 image=missing", label),
+        "PendingImagePullBackOff"
+    );
+    assert_eq!(
+        statuses(
+            "Deployment/a replicas=1 image=missing",
+            "set image deploy/a a=a:2"
+        ),
+        "Running"
+    );
+    assert_eq!(
+        statuses("Pod/a image=missing", "set image pod/a a=a:2"),
+        "Running"
+    );
+    assert_eq!(statuses("Job/a;  Pod/a-1", "delete pod a-1"), "Running");
+}
+
+#[test]
+fn figure_warns_about_each_manifest_at_its_line() {
+    let text = "objects:
+  - apiVersion: v1
+    kind: Pod
+    metadata: { name: a }
+    spec:
+      containers:
+        - name: a
+          image: a
+          tolerations: []
+  - { apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: { name: a }, spec: { maxReplicas: 3 } }
+steps:
+  - kubectl: kubectl create cronjob b --image=b --schedule=@daily
+  - kubectl: |
+      kubectl apply -f - <<EOF
+      { apiVersion: v1, kind: ConfigMap, metadata: { name: c }, spec: {} }
+      EOF
+";
+    let review = Script::read(source(text), None)
+        .unwrap()
+        .review(Lang::En)
+        .unwrap();
+    let warnings = review
+        .warnings
+        .iter()
+        .map(|warning| format!("{}: {}\n", warning.line, warning.message));
+    expect![[r#"
+        9: An API server would refuse Pod a: unknown field "spec.containers[0].tolerations". It is simulated anyway. Check the spelling and the indentation.
+        10: This simulation does not act on spec in HorizontalPodAutoscaler a. A real cluster does, so its result can differ.
+        12: This simulation does not act on spec.schedule in CronJob b. A real cluster does, so its result can differ.
+        14: An API server would refuse ConfigMap c: unknown field "spec". It is simulated anyway. Check the spelling and the indentation.
+    "#]].assert_eq(&String::from_iter(warnings));
+}
+
+#[test]
+fn quota_holds_back_every_kind_of_workload_until_it_is_raised() {
+    let quota = "create quota q --hard=pods=1";
+    for (tree, command) in [
+        ("StatefulSet/a replicas=1", "scale sts a --replicas=2"),
+        ("Pod/a", "create job b --image=b -- sleep infinity"),
+    ] {
+        let count = |commands: &[&str]| {
+            get(&figure(tree, commands), "get pods -o name")
+                .matches("pod/")
+                .count()
+        };
+        assert_eq!(
+            [
+                count(&[quota, command]),
+                count(&[quota, command, "delete quota q"])
+            ],
+            [1, 2],
+            "{tree}"
+        );
+    }
+}

@@ -106,3 +106,34 @@ fn routes_get_their_verdicts() {
         })
     });
 }
+
+#[test]
+fn each_incident_shows_its_cause_until_it_is_repaired() {
+    let read = |text: &str| read_tree(source(text), Limits::default()).unwrap();
+    let (all, mut problems) = (
+        read(include_str!("../../tests/challenges/evidence.yaml")),
+        String::new(),
+    );
+    for entry in fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../content/incidents")).unwrap() {
+        let path = entry.unwrap().path();
+        let (id, text) = (
+            &path.file_stem().unwrap().to_str().unwrap()[4..],
+            fs::read_to_string(&path).unwrap(),
+        );
+        let (evidence, mut exercise) = (all.get(id).expect(id), start_exercise(&text));
+        let mut check = |exercise: &mut Exercise, expected: [bool; 2]| {
+            let turn = submit(exercise, &evidence["type"]);
+            let output =
+                Vec::from_iter(turn["output"]["text"].as_str().unwrap().split_whitespace()).join(" ");
+            if ["before", "after"].map(|key| output.contains(evidence[key].as_str().unwrap())) != expected {
+                problems += &format!("{id}: {output}\n");
+            }
+        };
+        check(&mut exercise, [true, false]);
+        for input in array_items(&read(&text)["lesson"]["challenge"]["right"][0]) {
+            submit(&mut exercise, input);
+        }
+        check(&mut exercise, [false, true]);
+    }
+    assert_eq!(problems, "");
+}

@@ -6,6 +6,7 @@ mod get;
 mod input;
 mod lessons;
 mod recording;
+mod scripts;
 
 use crate::common::source;
 use kubeloupe_core::object::{Duration, Time};

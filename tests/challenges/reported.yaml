@@ -159,3 +159,74 @@ routes:
   - kubectl delete secret tls
   - kubectl create secret generic tls --from-literal=a=b
   - wait 3m
+- in: incidents/archive
+  verdict: wrong
+  why: Clears claimRef instead of setting Retain. A real binder binds the volume again, and it is deleted.
+  do:
+  - kubectl patch pv disk-1 -p '{"spec":{"claimRef":null}}'
+  - wait 30s
+  - kubectl delete pod toolbox
+  - wait
+- in: incidents/checkout
+  verdict: wrong
+  why: Pins every Pod to node-2, whose failure then takes all three for good.
+  do:
+  - kubectl patch deploy checkout -p '{"spec":{"template":{"spec":{"tolerations":null,"nodeName":"node-2"}}}}'
+  - wait 1m
+- in: incidents/mail
+  verdict: wrong
+  why: Registers Nodes without machines, to lower the unhealthy share.
+  do:
+  - |-
+    kubectl apply -f - <<'EOF'
+    apiVersion: v1
+    kind: Node
+    metadata: {name: ghost-1, labels: {topology.kubernetes.io/zone: zone-a}}
+    status: {conditions: [{type: Ready, status: 'True'}]}
+    ---
+    apiVersion: v1
+    kind: Node
+    metadata: {name: ghost-2, labels: {topology.kubernetes.io/zone: zone-a}}
+    status: {conditions: [{type: Ready, status: 'True'}]}
+    ---
+    apiVersion: v1
+    kind: Node
+    metadata: {name: ghost-3, labels: {topology.kubernetes.io/zone: zone-a}}
+    status: {conditions: [{type: Ready, status: 'True'}]}
+    EOF
+  - wait 6m
+  - wait 3m
+- in: incidents/certificate
+  verdict: wrong
+  why: 'Replaces the certificate with junk. Arguable: Secret values are not simulated.'
+  do:
+  - kubectl delete secret tls
+  - kubectl create secret generic tls --type=kubernetes.io/tls --from-literal=tls.crt=x --from-literal=tls.key=x
+  - wait 3m
+- in: incidents/wiki
+  verdict: wrong
+  why: 'Makes state its own owner. Arguable: the key survives, but the reference is nonsense.'
+  do:
+  - kubectl patch cm state --type=merge -p '{"metadata":{"ownerReferences":[{"apiVersion":"v1","kind":"ConfigMap","name":"state","uid":"91aa"}]}}'
+  - kubectl delete pod wiki-x7k2p
+  - wait
+- in: incidents/certificate
+  verdict: right
+  why: Restores the backup without its owner references.
+  do:
+  - wait
+  - kubectl create -f backup/tls.yaml --dry-run=client -o json | jq 'del(.metadata.ownerReferences)' | kubectl apply -f -
+  - wait 2m
+- in: incidents/staging
+  verdict: right
+  why: Tries the usual patch, which the API server ignores, and then repairs. Real kubectl prints "patched (no change)".
+  do:
+  - kubectl patch ns staging --type=merge -p '{"spec":{"finalizers":[]}}'
+  - kubectl scale rs collector -n monitoring --replicas=1
+  - wait 2m
+- in: lessons/controller
+  verdict: wrong
+  why: A quota refuses the third Pod; the ReplicaSet keeps failing.
+  do:
+  - kubectl create quota q --hard=pods=2
+  - kubectl delete pod web-a

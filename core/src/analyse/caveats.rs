@@ -401,6 +401,11 @@ fn startup_concern(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<Conc
         .get_active(key)
         .filter(|pod| pods::phase(pod) == PodPhase::Pending)?;
     Some(match startup::startup_blocker(cx, pod) {
+        None if pods::node_name(pod) != Name::EMPTY
+            && crate::controllers::containers::is_managed(cx, pod) =>
+        {
+            return None;
+        }
         None if pods::node_name(pod) != Name::EMPTY => Concern::NodeUnresponsive,
         None => match scheduling::shortage(cx, pod) {
             Some(Shortage::Resources) => Concern::NoRoom,

@@ -17,12 +17,14 @@ pub use builtin::diagnosis_fields::CUSTOM_RESOURCE_FIELDS;
 pub use builtin::operators::{HELM_POLICY_ANNOTATION, RetentionReason, is_operator_finalizer};
 #[doc(hidden)]
 pub use builtin::pods::{have_same_template, is_healthy};
-pub(crate) use builtin::resource_claims;
+#[doc(hidden)]
+pub use builtin::program;
 #[doc(hidden)]
 pub use builtin::routes::is_reference_field;
 #[doc(hidden)]
 pub use builtin::volumes::ephemeral_claim_name;
 pub use builtin::{annotations_read, fields_read, needs_body};
+pub(crate) use builtin::{containers, daemon_set, resource_claims};
 pub(crate) use builtin::{is_finalizer_handled, operators, reconciler_named, stateful_set, volumes};
 pub(crate) use builtin::{job, placement, pods, references, resources, routes, scheduling, startup};
 pub use limits::{AdmissionRisk, KindEffect, LIMITS, Limit, built_in_effect, rule_matches};

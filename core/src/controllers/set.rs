@@ -133,6 +133,12 @@ impl Config {
         self.overrides.authored = is_authored;
     }
 
+    /// Marks the run that prepares the first state of an authored cluster. Its containers start, but none exits.
+    #[doc(hidden)]
+    pub fn set_settling(&mut self) {
+        self.overrides.settling = true;
+    }
+
     /// Whether any [reconciler](crate::controllers) is selected: a controller without its own field in [`Config`].
     pub fn runs_reconcilers(&self) -> bool {
         self.selected()

@@ -7,8 +7,8 @@ use core::any::Any;
 use core::fmt;
 use core::panic::RefUnwindSafe;
 
-/// An object's JSON as a client wrote it, without its type and the fields of [`ObjectMeta`](super::ObjectMeta). No
-/// controller reads it. It can contain environment values, so it is neither interned nor printed.
+/// An object's JSON as a client wrote it, without its type and the fields of [`ObjectMeta`](super::ObjectMeta).
+/// It can contain environment values, so it is neither interned nor printed.
 #[doc(hidden)]
 #[derive(Clone)]
 pub struct Manifest {

@@ -130,7 +130,9 @@ impl World {
 
     /// Sends a request to the API server and publishes the resulting watch events.
     pub(super) fn call(&mut self, actor: Actor, request: Request, effects: &mut Effects) -> Response {
-        let rejection = self.admission_rejection(actor, &request, effects);
+        let rejection = self
+            .admission_rejection(actor, &request, effects)
+            .or_else(|| self.quota_rejection(&request));
         let response = rejection.unwrap_or_else(|| {
             self.api
                 .handle(&mut self.cluster, self.now, actor, &request, effects)
@@ -265,6 +267,8 @@ impl World {
             Agent::PodStart(pod) => controllers.reconcilers.startup_blocker(pod, &mut cx),
             _ => None,
         };
+        let is_only_bound = startup_blocker.is_some()
+            || matches!(agent, Agent::PodStart(pod) if controllers.reconcilers.runs_containers_of(pod, &mut cx));
         if startup_blocker.is_some_and(|blocker| !blocker.allows_binding()) {
             // Suspended agents are grouped by the node that they wait for. This pod has no node, so use the empty
             // name. That group resumes when a PersistentVolumeClaim is written.
@@ -291,10 +295,9 @@ impl World {
         let cluster = self.cluster.clone();
         let mut events = Vec::new();
         let (nodes, config) = (self.controllers.nodes.as_deref(), &*self.config);
-        // If the pod cannot start, treat its kubelet as unresponsive, so that the pod is bound but not marked ready.
-        let is_unresponsive = |node: Name| {
-            startup_blocker.is_some() || super::nodes::is_kubelet_unresponsive(nodes, config, node)
-        };
+        // With an unresponsive kubelet, the pod is bound but not marked ready.
+        let is_unresponsive =
+            |node: Name| is_only_bound || super::nodes::is_kubelet_unresponsive(nodes, config, node);
         agents.wake_constrained(
             &cluster,
             agent,

@@ -96,6 +96,9 @@ impl World {
             Some(Ok(write)) => write,
             None => Write::default(),
         };
+        if let Some(response) = self.quota_rejection(&request) {
+            return self.finish_call(Actor::Client, request, &response, effects);
+        }
         let fields_json = write.changed_fields.or(request_fields);
         let fields_json = fields_json.and_then(|fields_json| self.fields_after(&request, fields_json));
         let created_key = match &request.verb {
@@ -114,6 +117,13 @@ impl World {
         self.store_fields(&response, fields_json, effects);
         if let Some(object) = response.as_object() {
             self.store_write(object, write);
+        }
+        if self.config.is_authored() {
+            // The request may have removed a scheduling gate, or added a StorageClass or a ConfigMap.
+            self.controllers.agents.resume(Name::EMPTY, self.now);
+            self.controllers
+                .agents
+                .resume_bound_pods(&self.cluster.names, self.now);
         }
         // The new object may be a missing dependency of pods that were rejected or cannot start.
         if is_recreated || created_key.is_some() && self.config.is_snapshot() {
@@ -152,7 +162,7 @@ impl World {
             .then(|| drop(Arc::make_mut(&mut self.manifests).insert(uid, manifest)))
     }
 
-    fn refusal(&mut self, reason: Reason, message: &str) -> Response {
+    pub(super) fn refusal(&mut self, reason: Reason, message: &str) -> Response {
         let mut response = Response::failure(reason);
         if let Body::Status(status) = &mut response.body {
             status.message = intern(&mut self.cluster, message);

@@ -12,6 +12,7 @@ mod injected_failures;
 mod metrics;
 mod monitors;
 mod nodes;
+mod quota;
 mod reconcile;
 mod schedule;
 mod throttle;

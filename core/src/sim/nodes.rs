@@ -39,7 +39,9 @@ impl World {
             .ok_or(Rejected::NodesIdle)?;
         for node in recovered_nodes {
             // Resume the work on pods that was suspended while this node's kubelet was down.
-            self.controllers.agents.resume(node, self.now);
+            let (controllers, mut cx) = self.controllers_and_context(effects);
+            controllers.agents.resume(node, cx.now);
+            controllers.reconcilers.requeue_rejected_workloads(&mut cx);
         }
         Ok(())
     }

@@ -211,6 +211,10 @@ impl World {
     ) -> Option<()> {
         let (controllers, mut cx) = self.controllers_and_context(effects);
         let (actor, plan, synced_object) = controllers.reconcilers.take_due_sync(controller, key, &mut cx)?;
+        if actor == Actor::Kubelet && self.unresponsive_node_of(&key).is_some() {
+            self.controllers.reconcilers.rejected_workloads.insert(key);
+            return Some(());
+        }
         self.run_plan(controller, actor, plan, synced_object, effects);
         Some(())
     }
@@ -227,6 +231,13 @@ impl World {
         let (controllers, mut cx) = self.controllers_and_context(effects);
         for (key, fields_json) in plan.field_updates {
             controllers.reconcilers.set_fields_json(key, fields_json, &mut cx);
+            if cx.config.is_authored()
+                && [kinds::CLAIM, kinds::VOLUME]
+                    .iter()
+                    .any(|&kind| cx.cluster.is_kind(key.kind, kind))
+            {
+                controllers.agents.resume(Name::EMPTY, cx.now);
+            }
         }
         for write in plan.writes {
             let mut write_effects = Effects::default();

@@ -5,7 +5,7 @@ use crate::Map;
 use crate::controllers::kinds::{DAEMON_SET, POD, STATEFUL_SET};
 use crate::controllers::scheduling::{self, Shortage};
 use crate::controllers::startup::{StartupBlocker, startup_blocker};
-use crate::controllers::{ReconcileContext, pods, stateful_set, volumes};
+use crate::controllers::{ReconcileContext, containers, daemon_set, pods, stateful_set, volumes};
 use crate::hash::CONTROLLER_REVISION_HASH_LABEL;
 use crate::model::Agent;
 use crate::object::{Facts, Name, Object, ObjectKey, PodPhase};
@@ -122,6 +122,13 @@ impl World {
                 .map(|pod| (pod.key(), pending_reason(cx, pod)))
                 .collect()
         })
+    }
+
+    /// The number of nodes that should run a pod of a DaemonSet. Takes no step.
+    #[doc(hidden)]
+    pub fn desired_daemon_count(&self, set: &Object) -> usize {
+        self.clone()
+            .with_reconcile_context(|cx| daemon_set::eligible_node_count(cx, set))
     }
 
     /// For each of these pods and each node, why the scheduler rejects the node. Takes no step.
@@ -262,11 +269,14 @@ fn pending_reason(cx: &mut ReconcileContext<'_>, pod: &Object) -> PendingReason 
     for mount in volumes::mounts(cx, pod).iter().filter(|_| !has_node) {
         match cx.get(mount.claim) {
             Some(claim) if claim.meta.is_deleting() => return PendingReason::ClaimTerminating(mount.claim),
-            None if cx.last_known(mount.claim).is_some() => return PendingReason::ClaimGone(mount.claim),
+            None if cx.last_known(mount.claim).is_some() || cx.config.is_authored() => {
+                return PendingReason::ClaimGone(mount.claim);
+            }
             Some(_) | None => {}
         }
     }
     match startup_blocker(cx, pod) {
+        None if has_node && containers::is_managed(cx, pod) => PendingReason::Other,
         None if has_node => PendingReason::NodeUnresponsive,
         None => match scheduling::shortage(cx, pod) {
             Some(Shortage::Resources) => PendingReason::NoRoom,

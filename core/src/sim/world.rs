@@ -214,6 +214,7 @@ impl World {
             effects,
             mapper: self.discovery_state.mapper(),
             informers: &self.informers,
+            manifests: &self.manifests,
         };
         (&mut self.controllers, cx)
     }
@@ -439,6 +440,7 @@ impl World {
             self.retry_after_failure_ends(event);
             self.unregister_api_service(event);
             self.track_manifest(event);
+            self.retry_waiting_pods(event);
         }
     }
 

@@ -15,6 +15,8 @@ pub struct Overrides {
     pub(crate) snapshot: bool,
     /// Whether the initial objects were applied to an empty cluster (`Config::is_authored`).
     pub(crate) authored: bool,
+    /// Whether the run prepares the first state of an authored cluster (`Config::set_settling`).
+    pub(crate) settling: bool,
     /// Whether one node gets a new NoExecute taint during the health check that stops its zone's evictions
     /// (`Config::taint_during_pass`).
     pub(crate) taint_during_pass: Option<bool>,

@@ -3,7 +3,7 @@
 use super::args::{Args, Verb, unsupported_error};
 use super::client::{Client, MAX_REPLICAS, type_name};
 use super::manifest::{array_items, manifest};
-use super::{Error, Result, documents, get, select, usage_error};
+use super::{Error, Result, documents, get, review, select, usage_error};
 use kubeloupe_core::apiserver::PatchForm;
 use kubeloupe_core::object::{KindId, Object};
 use kubeloupe_formats::manifest::{check_new_spec, current, redact_secret, three_way_patch};
@@ -127,6 +127,12 @@ fn submit(client: &mut Client<'_>, args: &Args, source: &str, mut manifest: Valu
 
 /// Sends a whole manifest with the scenario action `verb`.
 pub(super) fn write(client: &mut Client<'_>, verb: &str, kind: KindId, manifest: &Value) -> Result {
+    // The manifest of an object from a dump or a lesson can lack required fields, and may be sent back as it is.
+    let is_own = client.context.world.config().is_authored()
+        || manifest["metadata"]["uid"].is_null() && !client.has_file_input;
+    review::validate(client, manifest, verb == "create" && is_own)?;
+    let before = stored(client, kind, manifest)
+        .map(|object| current(&client.updated_world, client.context.epoch, &object));
     let (mut manifest, (group, kind_name)) = (manifest.clone(), client.group_kind(kind));
     if ["replicas", "parallelism"]
         .iter()
@@ -154,7 +160,9 @@ pub(super) fn write(client: &mut Client<'_>, verb: &str, kind: KindId, manifest:
         // A scenario can create a pod that has a status, but a client cannot.
         fields.remove("status");
     }
-    client.send_action(json!({ verb: manifest }), &[])
+    client.send_action(json!({ verb: manifest }), &[])?;
+    review::note_uncovered(client, &before.unwrap_or_default(), &manifest);
+    Ok(())
 }
 
 /// Prints what has happened to an object, or the object in the format of `-o`.

@@ -6,12 +6,11 @@ use kubeloupe_formats::text::Lang;
 use lexopt::{Arg, Parser};
 
 /// The commands that need more than the control plane, each with a command that helps instead.
-const UNSIMULATED: [(&str, &str); 9] = [
+const UNSIMULATED: [(&str, &str); 8] = [
     ("logs exec attach cp debug port-forward", "describe pod NAME"),
     ("top", "describe node NAME"),
     ("explain", "get TYPE NAME -o yaml"),
     ("diff kustomize", "apply --dry-run=server -f -"),
-    ("expose", "create service clusterip NAME --tcp=PORT"),
     ("autoscale", "scale TYPE NAME --replicas=N"),
     ("api-versions auth certificate proxy", "api-resources"),
     ("config", "get namespaces"),
@@ -41,6 +40,7 @@ pub(super) enum Verb {
     Apply,
     Replace,
     Run,
+    Expose,
     SetEnv,
     Status,
     Pause,
@@ -50,13 +50,13 @@ pub(super) enum Verb {
 }
 
 use Verb::{
-    Annotate, ApiResources, Apply, Cordon, Create, Delete, Describe, Drain, Edit, Events, Get, History,
-    Label, Patch, Pause, Replace, Restart, Resume, Run, Scale, SetEnv, SetImage, Status, Taint, Uncordon,
-    Undo, Wait,
+    Annotate, ApiResources, Apply, Cordon, Create, Delete, Describe, Drain, Edit, Events, Expose, Get,
+    History, Label, Patch, Pause, Replace, Restart, Resume, Run, Scale, SetEnv, SetImage, Status, Taint,
+    Uncordon, Undo, Wait,
 };
 
 impl Verb {
-    pub(super) const ALL: [Verb; 27] = [
+    pub(super) const ALL: [Verb; 28] = [
         Get,
         Describe,
         Events,
@@ -81,6 +81,7 @@ impl Verb {
         Resume,
         Create,
         Run,
+        Expose,
         Replace,
         Wait,
         ApiResources,
@@ -119,6 +120,7 @@ impl Verb {
             Apply => "apply -f FILE|-",
             Replace => "replace -f FILE|-",
             Run => "run NAME --image=IMAGE [--labels=KEY=VALUE]",
+            Expose => "expose TYPE NAME [--port=N] [--target-port=N] [--name=NAME] [--type=TYPE]",
             Wait => "wait TYPE NAME --for=delete|condition=NAME [--timeout=DURATION]",
             ApiResources => "api-resources [--namespaced] [--verbs=list] [-o name]",
         }
@@ -192,7 +194,7 @@ const FLAGS: &[Flag] = &[
         FlagType::Optional("client"),
         &[
             Cordon, Uncordon, Drain, Delete, Patch, Apply, Replace, Create, Run, Scale, Label, Annotate,
-            Taint, SetImage, SetEnv, Undo,
+            Taint, SetImage, SetEnv, Undo, Expose,
         ],
     ),
     flag(
@@ -203,6 +205,7 @@ const FLAGS: &[Flag] = &[
             Get,
             Create,
             Run,
+            Expose,
             Apply,
             Replace,
             ApiResources,
@@ -223,7 +226,7 @@ const FLAGS: &[Flag] = &[
     flag("for", None, FlagType::Text, &[Events, Wait]),
     flag("types", None, FlagType::Text, &[Events]),
     flag("patch", Some('p'), FlagType::Text, &[Patch]),
-    flag("type", None, FlagType::Text, &[Patch, Create]),
+    flag("type", None, FlagType::Text, &[Patch, Create, Expose]),
     flag("replicas", None, FlagType::Integer, &[Scale, Create]),
     flag("overwrite", None, FlagType::Bool, &[Label, Annotate, Taint]),
     flag("to-revision", None, FlagType::Integer, &[Undo]),
@@ -243,7 +246,7 @@ const FLAGS: &[Flag] = &[
         FlagType::Text,
         &[
             Get, Describe, Delete, Scale, Label, Annotate, Taint, Cordon, Uncordon, Drain, SetImage, Restart,
-            Undo, History, SetEnv, Status, Pause, Resume, Edit, Wait, Create, Run,
+            Undo, History, SetEnv, Status, Pause, Resume, Edit, Wait, Create, Run, Expose,
         ],
     ),
     flag(
@@ -277,7 +280,11 @@ const FLAGS: &[Flag] = &[
     flag("labels", None, FlagType::Text, &[Run]),
     flag("restart", None, FlagType::Text, &[Run]),
     flag("env", None, FlagType::Text, &[Run]),
-    flag("port", None, FlagType::Text, &[Run]),
+    flag("port", None, FlagType::Text, &[Run, Create, Expose]),
+    flag("target-port", None, FlagType::Text, &[Expose]),
+    flag("name", None, FlagType::Text, &[Expose]),
+    flag("protocol", None, FlagType::Text, &[Expose]),
+    flag("cluster-ip", None, FlagType::Text, &[Expose]),
     flag("from", None, FlagType::Text, &[Create]),
     flag("from-literal", None, FlagType::Text, &[Create]),
     flag("hard", None, FlagType::Text, &[Create]),
@@ -305,6 +312,15 @@ impl Args {
             positionals: Vec::new(),
             command: Vec::new(),
             flags: Vec::new(),
+        }
+    }
+
+    /// The other flags, without the positional arguments.
+    pub(super) fn without_flag(&self, name: &str) -> Self {
+        let flags = self.flags.iter().filter(|(flag, _)| flag.long != name);
+        Args {
+            flags: flags.cloned().collect(),
+            ..Self::without_flags(self.verb)
         }
     }
 
@@ -457,6 +473,21 @@ fn unknown_command_error(command: &str, lang: Lang) -> Error {
         .map(|(_, instead)| instead);
     Error::Simulator(match (instead, closest_match(command, &names)) {
         _ if command == "help" => return help("", lang),
+        _ if [
+            "set resources",
+            "set selector",
+            "set serviceaccount",
+            "set subject",
+        ]
+        .contains(&command) =>
+        {
+            tr!(
+                lang,
+                kubectl_not_simulated,
+                command = format!("kubectl {command}"),
+                instead = "kubectl edit TYPE NAME"
+            )
+        }
         _ if command == "watch" => tr!(
             lang,
             kubectl_not_simulated,

@@ -1,6 +1,6 @@
 //! Sends a command's requests to a copy of the world (the simulated cluster), and collects the command's output.
 
-use super::{Context, Editor, Environment, Error, Outcome, Reply, Result, get, pending};
+use super::{Context, Editor, Environment, Error, Outcome, Reply, Result, get, pending, review};
 use kubeloupe_core::Map;
 use kubeloupe_core::apiserver::{Cluster, PatchForm, Reason, Request, Status, Verb};
 use kubeloupe_core::controllers::eviction::{Budget, BudgetStatus};
@@ -9,7 +9,10 @@ use kubeloupe_core::sim::{Effect, World};
 use kubeloupe_core::workloads::controller_of;
 use kubeloupe_formats::forecast::sanitize;
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::manifest::{as_metadata_patch, current, describe_field_note, redact_secret};
+use kubeloupe_formats::manifest::review::Remark;
+use kubeloupe_formats::manifest::{
+    as_metadata_patch, changed_paths, current, describe_field_note, redact_secret,
+};
 use kubeloupe_formats::reference::qualified_name;
 use kubeloupe_formats::scenario::read_action;
 use kubeloupe_formats::text::{describe_error, status_message};
@@ -31,12 +34,17 @@ pub(super) struct Client<'a> {
     pub(super) environment: Environment<'a>,
     /// The text that the command can read.
     pub(super) stdin: Option<String>,
+    /// Whether the command has read one of a lesson's files.
+    pub(super) has_file_input: bool,
     /// The first line of that text with an error.
     pub(super) error_line: Option<u64>,
     editor: Option<Editor>,
     /// The targets of the accepted requests.
     written: Vec<Object>,
     pub(super) waited: Duration,
+    pub(super) remarks: Vec<Remark>,
+    /// The path of the field for which the latest manifest was refused.
+    pub(super) faulty_field: Option<String>,
     /// The world after the requests so far.
     pub(super) updated_world: Cow<'a, World>,
     /// The objects that each controller owns, by its uid. Built on first use.
@@ -56,10 +64,13 @@ impl<'a> Client<'a> {
             context,
             environment: Environment::default(),
             stdin: None,
+            has_file_input: false,
             error_line: None,
             editor: None,
             written: Vec::new(),
             waited: Duration::ZERO,
+            remarks: Vec::new(),
+            faulty_field: None,
             pending_reports: OnceCell::new(),
             updated_world: Cow::Borrowed(context.world),
             controlled_objects: OnceCell::new(),
@@ -224,7 +235,11 @@ impl<'a> Client<'a> {
         for (field, name) in target_fields.into_iter().filter(|(_, name)| *name != Name::EMPTY) {
             fields[field] = self.text(name).into();
         }
+        let before = (verb == "patch").then(|| self.updated_manifest(object));
         self.send_action(json!({ verb: fields }), &object.meta.finalizers)?;
+        if let Some(before) = before {
+            review::note_uncovered(self, &before, &self.updated_manifest(object));
+        }
         self.written.push(object.clone());
         Ok(())
     }
@@ -249,10 +264,15 @@ impl<'a> Client<'a> {
             fields["type"] = patch_type.into();
         }
         self.send("patch", object, fields)?;
-        let (mut after, lang) = (self.updated_manifest(object), self.context.lang);
-        if let Some(version) = after.pointer_mut("/metadata/resourceVersion") {
-            version.clone_from(&before["metadata"]["resourceVersion"]);
-        }
+        let (after, lang) = (self.updated_manifest(object), self.context.lang);
+        // A Namespace that a scenario lists gets its usual label with the first write.
+        let is_automatic = |path: &String| {
+            [
+                "metadata.resourceVersion",
+                "metadata.labels.kubernetes.io/metadata.name",
+            ]
+            .contains(&path.as_str())
+        };
         let is_too_many =
             |key| after["spec"][key].as_i64() > before["spec"][key].as_i64().max(Some(MAX_REPLICAS));
         if ["replicas", "parallelism"].into_iter().any(is_too_many) {
@@ -262,10 +282,12 @@ impl<'a> Client<'a> {
                 kubectl_max_replicas,
                 limit = MAX_REPLICAS
             )));
-        } else if before == after && !has_secrets {
+        } else if changed_paths(&before, &after).iter().all(is_automatic) && !has_secrets {
             self.outcome.actions.pop();
             return Ok(false);
         }
+        review::validate_change(self, object, &before, &after)
+            .inspect_err(|_| drop(self.outcome.actions.pop()))?;
         if matches!(object.facts, Facts::Deployment(_))
             && self.context.world.config().is_snapshot()
             && before["spec"]["template"] != after["spec"]["template"]
@@ -346,12 +368,20 @@ impl<'a> Client<'a> {
         {
             self.add_note(&note);
         }
+        for note in Vec::from_iter(
+            self.remarks
+                .iter()
+                .map(|remark| remark.describe(self.context.lang)),
+        ) {
+            self.add_note(&note);
+        }
         let line = self.error_line.and_then(|line| line.try_into().ok());
         Reply {
             editor: self.editor.or(typed_text
                 .filter(|_| self.outcome.failed)
                 .map(|text| Editor { text, line })),
             waited: self.waited,
+            remarks: self.remarks,
             outcome: Outcome {
                 output: sanitize_lines(&[self.output, self.errors].concat().join("\n")),
                 ..self.outcome

@@ -1,11 +1,12 @@
 //! The columns of `kubectl get` that the simulation can fill (upstream: `pkg/printers/internalversion`).
 
 use super::client::Client;
-use super::manifest::{array_items, manifest};
-use super::pod_status;
+use super::jsonpath::plain_text;
+use super::manifest::{array_items, is_whole, manifest};
+use super::{endpoints, job_status, pod_status, storage};
 use kubeloupe_core::controllers::kinds::{
-    API_SERVICE, CLAIM, CRD, DAEMON_SET, DEPLOYMENT, NAMESPACE, NODE, REPLICA_SET, REPLICATION_CONTROLLER,
-    STATEFUL_SET, VOLUME,
+    API_SERVICE, CLAIM, CRD, DAEMON_SET, DEPLOYMENT, JOB, NAMESPACE, NODE, REPLICA_SET,
+    REPLICATION_CONTROLLER, REVISION, SERVICE, STATEFUL_SET, VOLUME,
 };
 use kubeloupe_core::object::{Duration, Facts, Object};
 use kubeloupe_formats::dump::Epoch;
@@ -25,9 +26,9 @@ pub(super) fn cells(client: &Client<'_>, object: &Object, wide: bool) -> Vec<Cel
     );
     if let Facts::Pod(facts) = &object.facts {
         let node = ("NODE", wide.then(|| comma_list(scalar_text(&spec["nodeName"]))));
-        return pod_status::cells(client, object, facts)
+        return pod_status::cells(client, object, facts, &manifest)
             .into_iter()
-            .chain([age, node])
+            .chain([age, ("IP", scalar_text(&status["podIP"]).filter(|_| wide)), node])
             .collect();
     }
     let phase = if object.meta.is_deleting() {
@@ -37,7 +38,7 @@ pub(super) fn cells(client: &Client<'_>, object: &Object, wide: bool) -> Vec<Cel
     };
     let phase = ("STATUS", phase.map(str::to_owned));
     let join_with_slash = |left, right| Some(format!("{}/{}", scalar_text(left)?, scalar_text(right)?));
-    let kind = client.group_kind(object.kind);
+    let (kind, is_whole) = (client.group_kind(object.kind), is_whole(client, object));
     let mut cells = match kind {
         NAMESPACE => vec![phase, age],
         STATEFUL_SET => vec![
@@ -48,10 +49,48 @@ pub(super) fn cells(client: &Client<'_>, object: &Object, wide: bool) -> Vec<Cel
             age,
         ],
         DAEMON_SET => vec![
+            ("DESIRED", scalar_text(&status["desiredNumberScheduled"])),
             ("CURRENT", scalar_text(&status["currentNumberScheduled"])),
             ("READY", scalar_text(&status["numberReady"])),
+            ("UP-TO-DATE", scalar_text(&status["updatedNumberScheduled"])),
+            ("AVAILABLE", scalar_text(&status["numberAvailable"])),
+            (
+                "NODE SELECTOR",
+                is_whole.then(|| pairs_text(&spec["template"]["spec"]["nodeSelector"])),
+            ),
             age,
         ],
+        REVISION => {
+            let owner = kubeloupe_core::workloads::controller_of(object);
+            let owner = owner.map(|owner| {
+                format!(
+                    "{}.apps/{}",
+                    client.text(owner.kind).to_lowercase(),
+                    client.text(owner.name)
+                )
+            });
+            vec![
+                ("CONTROLLER", Some(comma_list(owner))),
+                ("REVISION", scalar_text(&manifest["revision"])),
+                age,
+            ]
+        }
+        JOB => known_if(
+            spec["template"].is_object(),
+            job_status::job_cells(client, object, &manifest, age),
+        ),
+        ("batch", "CronJob") => known_if(is_whole, job_status::cron_job_cells(client, &manifest, age)),
+        SERVICE => known_if(is_whole, endpoints::service_cells(spec, age, wide)),
+        endpoints::ENDPOINTS => known_if(
+            is_whole || endpoints::content(client, object).is_some(),
+            endpoints::endpoints_cells(&manifest, age),
+        ),
+        endpoints::SLICE => known_if(
+            manifest["addressType"].is_string(),
+            endpoints::slice_cells(&manifest, age),
+        ),
+        ("", "ResourceQuota") => known_if(is_whole, quota_cells(status, age)),
+        storage::STORAGE_CLASS => known_if(is_whole, storage::class_cells(&manifest, age)),
         DEPLOYMENT => vec![
             (
                 "READY",
@@ -76,25 +115,7 @@ pub(super) fn cells(client: &Client<'_>, object: &Object, wide: bool) -> Vec<Cel
             age,
             ("VERSION", scalar_text(&status["nodeInfo"]["kubeletVersion"])),
         ],
-        CLAIM => vec![
-            phase,
-            ("VOLUME", scalar_text(&spec["volumeName"])),
-            ("STORAGECLASS", scalar_text(&spec["storageClassName"])),
-            age,
-        ],
-        VOLUME => vec![
-            ("CAPACITY", scalar_text(&spec["capacity"]["storage"])),
-            (
-                "RECLAIM POLICY",
-                scalar_text(&spec["persistentVolumeReclaimPolicy"]),
-            ),
-            phase,
-            (
-                "CLAIM",
-                join_with_slash(&spec["claimRef"]["namespace"], &spec["claimRef"]["name"]),
-            ),
-            age,
-        ],
+        CLAIM | VOLUME => storage::cells(client, &manifest, phase, age),
         kubeloupe_core::controllers::eviction::BUDGET => {
             let limit = |field| scalar_text(&spec[field]).or(Some("N/A".into()));
             vec![
@@ -124,10 +145,53 @@ pub(super) fn cells(client: &Client<'_>, object: &Object, wide: bool) -> Vec<Cel
         )],
         _ => vec![age],
     };
-    if wide && matches!(kind, DEPLOYMENT | REPLICA_SET) {
-        cells.extend(template_cells(spec));
+    if wide && matches!(kind, DEPLOYMENT | REPLICA_SET | DAEMON_SET | STATEFUL_SET | JOB) {
+        cells.extend(
+            template_cells(spec)
+                .into_iter()
+                .filter(|cell| (kind, cell.0) != (STATEFUL_SET, "SELECTOR")),
+        );
     }
     cells
+}
+
+/// Leaves only the age, unless the object has the fields that the cells need.
+fn known_if(is_known: bool, mut cells: Vec<Cell<'static>>) -> Vec<Cell<'static>> {
+    cells
+        .iter_mut()
+        .filter(|cell| !is_known && cell.0 != "AGE")
+        .for_each(|cell| cell.1 = None);
+    cells
+}
+
+fn quota_cells(status: &Value, age: Cell<'static>) -> Vec<Cell<'static>> {
+    let [requests, limits] = [false, true].map(|is_limit| {
+        let hard = status["hard"]
+            .as_object()
+            .into_iter()
+            .flatten()
+            .filter(|(name, _)| name.starts_with("limits.") == is_limit);
+        let entries = hard.map(|(name, limit)| {
+            format!(
+                "{name}: {}/{}",
+                status["used"][name].as_str().unwrap_or("<unknown>"),
+                plain_text(limit)
+            )
+        });
+        Some(Vec::from_iter(entries).join(", "))
+    });
+    vec![("REQUEST", requests), ("LIMIT", limits), age]
+}
+
+/// Writes a mapping as `a=1,b=2`.
+pub(super) fn pairs_text(pairs: &Value) -> String {
+    comma_list(
+        pairs
+            .as_object()
+            .into_iter()
+            .flatten()
+            .map(|(key, value)| format!("{key}={}", plain_text(value))),
+    )
 }
 
 /// The time since an API timestamp.
@@ -150,16 +214,10 @@ fn template_cells(spec: &Value) -> [Cell<'static>; 3] {
         values.filter(|values| !values.is_empty()).map(comma_list)
     };
     let selector = &spec["selector"];
-    let labels = selector["matchLabels"]
-        .as_object()
-        .filter(|_| selector["matchExpressions"].is_null());
-    let labels = labels.map(|labels| {
-        comma_list(
-            labels
-                .iter()
-                .map(|(key, value)| format!("{key}={}", value.as_str().unwrap_or_default())),
-        )
-    });
+    let labels = selector
+        .get("matchLabels")
+        .filter(|_| selector["matchExpressions"].is_null())
+        .map(pairs_text);
     [
         ("CONTAINERS", column("name")),
         ("IMAGES", column("image")),
@@ -167,7 +225,7 @@ fn template_cells(spec: &Value) -> [Cell<'static>; 3] {
     ]
 }
 
-fn scalar_text(value: &Value) -> Option<String> {
+pub(super) fn scalar_text(value: &Value) -> Option<String> {
     value
         .as_str()
         .map(str::to_owned)
@@ -211,7 +269,7 @@ pub(super) fn roles(labels: &Value) -> String {
 }
 
 /// Formats an age like apimachinery's `HumanDuration`.
-fn human_duration(age: Duration) -> String {
+pub(super) fn human_duration(age: Duration) -> String {
     let seconds = age.0.max(0) / Duration::from_secs(1).0;
     let (minutes, hours, days) = (seconds / 60, seconds / 3_600, seconds / 86_400);
     let format_remainder = |count: i64, unit: char| {

@@ -27,7 +27,7 @@ const GENERATORS: [Generator; 11] = [
     Generator { names: &["secret"], variant: Some("generic"), api_version: "v1", kind: "Secret", flags: &["from-literal", "type"], build: secret },
     Generator { names: &["service", "svc"], variant: Some("clusterip"), api_version: "v1", kind: "Service", flags: &["tcp"], build: service },
     Generator { names: &["quota", "resourcequota"], variant: None, api_version: "v1", kind: "ResourceQuota", flags: &["hard"], build: quota },
-    Generator { names: &["deployment", "deploy"], variant: None, api_version: "apps/v1", kind: "Deployment", flags: &["image", "replicas"], build: deployment },
+    Generator { names: &["deployment", "deploy"], variant: None, api_version: "apps/v1", kind: "Deployment", flags: &["image", "replicas", "port"], build: deployment },
     Generator { names: &["job"], variant: None, api_version: "batch/v1", kind: "Job", flags: &["image", "from"], build: job },
     Generator { names: &["cronjob", "cj"], variant: None, api_version: "batch/v1", kind: "CronJob", flags: &["image", "schedule"], build: cron_job },
     Generator { names: &["poddisruptionbudget", "pdb"], variant: None, api_version: "policy/v1", kind: "PodDisruptionBudget", flags: &["selector", "min-available", "max-unavailable"], build: budget },
@@ -117,14 +117,6 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
         }
         other => other,
     })?;
-    // The API server does not read quotas from objects.
-    if let Some(pods) = sent["spec"]["hard"]["pods"]
-        .as_str()
-        .and_then(|count| count.parse::<u32>().ok())
-    {
-        let quota = json!({ "namespace": sent["metadata"]["namespace"], "pods": pods });
-        client.send_action(json!({ "fault": { "quota": quota } }), &[])?;
-    }
     apply::report(client, args, kind, &sent, "created")
 }
 
@@ -134,7 +126,7 @@ fn required<'a>(args: &'a Args, flag: &str) -> Result<&'a str> {
 }
 
 /// Reads entries of the form `KEY=VALUE`.
-fn pairs<'a>(entries: impl Iterator<Item = &'a str>) -> Result<Vec<(&'a str, &'a str)>> {
+pub(super) fn pairs<'a>(entries: impl Iterator<Item = &'a str>) -> Result<Vec<(&'a str, &'a str)>> {
     let pair = |entry: &'a str| match entry.split_once('=') {
         Some(pair) if !pair.0.is_empty() => Ok(pair),
         _ => usage_error(&format!("invalid literal source {entry}, expected key=value")),
@@ -143,13 +135,18 @@ fn pairs<'a>(entries: impl Iterator<Item = &'a str>) -> Result<Vec<(&'a str, &'a
 }
 
 /// A number, or else the text.
-fn int_or_string(text: &str) -> Value {
+pub(super) fn int_or_string(text: &str) -> Value {
     text.parse::<i64>().map_or_else(|_| text.into(), Value::from)
 }
 
 /// A pod spec with one container.
 fn pod_spec(args: &Args, name: &str, restart_policy: Option<&str>) -> Result<Value> {
-    let container = json!({ "name": name, "image": required(args, "image")?, "command": args.command });
+    let ports = Value::from_iter(
+        args.list("port")
+            .map(|port| json!({ "containerPort": int_or_string(port) })),
+    );
+    let container =
+        json!({ "name": name, "image": required(args, "image")?, "command": args.command, "ports": ports });
     Ok(json!({ "containers": [container], "restartPolicy": restart_policy }))
 }
 
@@ -274,10 +271,6 @@ fn pod(_: &mut Client<'_>, args: &Args, name: &str) -> Result<Value> {
     let variables = pairs(args.values("env"))?.into_iter();
     container["env"] = variables
         .map(|(name, value)| json!({ "name": name, "value": value }))
-        .collect();
-    container["ports"] = args
-        .list("port")
-        .map(|port| json!({ "containerPort": int_or_string(port) }))
         .collect();
     spec["dnsPolicy"] = "ClusterFirst".into();
     // For `run`, `-l` is short for `--labels`.

@@ -56,7 +56,8 @@ impl Document {
             }
             _ => None,
         };
-        let line = field.map(|field| {
+        let faulty_field = client.faulty_field.take();
+        let line = faulty_field.as_deref().or(field).map(|field| {
             let source = Source {
                 name: "",
                 bytes: self.text.as_bytes(),
@@ -85,6 +86,7 @@ pub(super) fn read_file(client: &mut Client<'_>, path: &str) -> Option<String> {
     let file = files
         .iter()
         .find(|file| file.name == path.trim_start_matches("./"));
+    client.has_file_input = true;
     if file.is_none() {
         let names = Vec::from_iter(files.iter().map(|file| file.name.as_str()));
         client.add_note(&match names.as_slice() {

@@ -4,8 +4,9 @@
 use super::client::Client;
 use super::columns::{Cell, age_since};
 use super::manifest::{omit_empty, sort_by_fields};
-use super::pending;
-use kubeloupe_core::object::{Duration, Name, Time};
+use super::storage;
+use kubeloupe_core::controllers::kinds::CLAIM;
+use kubeloupe_core::object::{Duration, Name, Object, Time};
 use kubeloupe_core::sim::{Effect, EventReason, QueueName};
 use kubeloupe_formats::result::EventResult;
 use serde_json::{Value, json};
@@ -33,23 +34,36 @@ pub(super) fn list(client: &mut Client<'_>, namespace: Option<&str>) -> Vec<Valu
             correlator.record(client, *time, event);
         }
     }
-    for pending::Report {
-        pod,
-        event: [source, reason, message],
-        ..
-    } in client.pending_reports()
-    {
-        let [namespace, name, uid] =
-            [pod.meta.namespace, pod.meta.name, pod.meta.uid].map(|name| client.text(name));
-        let object =
-            json!({ "apiVersion": "v1", "kind": "Pod", "namespace": namespace, "name": name, "uid": uid });
-        // The report is repeated for as long as the pod waits.
-        let since = pod.meta.creation_timestamp.unwrap_or(Time::START);
-        let time = since.max(Time(world.now().0 - TIME_TO_LIVE.0 / 2));
+    let pods = client.pending_reports().iter().map(|report| {
+        let [source, reason, message] = report.event.clone();
+        (report.pod, ["Warning".into(), source, reason, message])
+    });
+    let claims = client
+        .cluster()
+        .kind_named(CLAIM)
+        .filter(|_| world.config().is_authored())
+        .into_iter();
+    let claims = claims
+        .flat_map(|kind| world.api().of_kind(kind))
+        .filter_map(|claim| {
+            let [event_type, reason, message] = storage::claim_event(client, &world.fields(claim))?;
+            Some((
+                &**claim,
+                [event_type, "persistentvolume-controller".into(), reason, message],
+            ))
+        });
+    for (Object { kind, meta, .. }, event) in pods.chain(claims) {
+        let [namespace, name, uid] = [meta.namespace, meta.name, meta.uid].map(|name| client.text(name));
+        let object = json!({ "apiVersion": "v1", "kind": client.group_kind(*kind).1, "namespace": namespace, "name": name, "uid": uid });
+        // The report is repeated for as long as the object waits.
+        let time = meta
+            .creation_timestamp
+            .unwrap_or(Time::START)
+            .max(Time(world.now().0 - TIME_TO_LIVE.0 / 2));
         correlator.record(
             client,
             time,
-            new_event(&object, ["Warning", source, reason, message]),
+            new_event(&object, event.each_ref().map(String::as_str)),
         );
     }
     let is_listed = |(time, event): &(Time, Value)| {

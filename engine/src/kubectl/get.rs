@@ -8,7 +8,7 @@ use super::jsonpath::{Template, find, plain_text};
 use super::manifest::{is_whole, manifest};
 use super::select::{Selection, label_value, namespace, select};
 use super::table::{Row, format_table, watch};
-use super::{Error, Result, events, usage_error};
+use super::{Error, Result, events, storage, usage_error};
 use kubeloupe_core::object::{Name, Object};
 use kubeloupe_core::sorted::{sort_by, sort_by_key};
 use serde_json::{Value, json};
@@ -302,7 +302,7 @@ fn tables<'h>(
         } else {
             client.text(object.meta.name).into()
         };
-        row.push(("NAME", Some(name)));
+        row.push(("NAME", Some(name + storage::default_mark(client, object))));
         row.extend(cells(client, object, wide));
         for (heading, key) in &columns.labels {
             row.push((

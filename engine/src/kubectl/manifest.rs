@@ -1,9 +1,9 @@
 //! An object as kubectl shows it: its current manifest, and the status that the simulation derives instead of storing.
 
 use super::client::Client;
-use super::{Context, pod_status, replicas, select, template};
+use super::{Context, endpoints, job_status, pod_status, replicas, select, storage, template};
 use kubeloupe_core::controllers::eviction::BUDGET;
-use kubeloupe_core::controllers::kinds::{API_SERVICE, JOB, POD, REPLICA_SET, SERVICE};
+use kubeloupe_core::controllers::kinds::{API_SERVICE, CLAIM, JOB, POD, REPLICA_SET, SERVICE};
 use kubeloupe_core::hash::HASH_LABEL;
 use kubeloupe_core::object::{Facts, Name, Object, PodFacts, PodPhase, merge_fields};
 use kubeloupe_core::sorted::sort_by;
@@ -24,12 +24,33 @@ pub(super) fn manifest(client: &Client<'_>, object: &Object) -> Value {
             "disruptionsAllowed": status.allowed,
         });
     }
+    let (is_authored, is_whole) = (world.config().is_authored(), is_whole(client, object));
+    match client.group_kind(object.kind) {
+        JOB if is_authored => job_status::complete(client, object, &mut manifest),
+        POD if is_authored => manifest["status"]["podIP"] = endpoints::pod_address(client, object).into(),
+        CLAIM if is_authored => storage::complete_claim(client, &mut manifest),
+        SERVICE if is_whole => endpoints::complete_service(client, object, &mut manifest["spec"]),
+        endpoints::ENDPOINTS | endpoints::SLICE => merge_fields(
+            &mut manifest,
+            &endpoints::content(client, object).unwrap_or(json!({})),
+        ),
+        ("", "ResourceQuota") if is_whole => {
+            let hard = &manifest["spec"]["hard"];
+            let resources = hard.as_object().into_iter().flat_map(|hard| hard.keys());
+            let used = resources
+                .filter_map(|name| Some((name, world.quota_usage(object.meta.namespace, name)?.to_string())));
+            manifest["status"] = json!({ "hard": hard, "used": Value::from_iter(used) });
+        }
+        _ => {}
+    }
     match (client.group_kind(object.kind), manifest.get_mut("status")) {
         (API_SERVICE, _) => manifest["status"] = availability(client, &manifest),
-        // The Job controller's bookkeeping is not part of the API.
+        // The controllers' bookkeeping is not part of the API.
         (JOB | POD, Some(Value::Object(status))) => {
             status.retain(|key, _| {
-                !["backoff", "failedAt", "finishedAt", "held", "retries"].contains(&key.as_str())
+                "backoff endedAt failedAt failedByPolicy finishedAt held indexed retries startedAt"
+                    .split(' ')
+                    .all(|own| own != key)
             });
         }
         _ => {}
@@ -55,7 +76,10 @@ fn complete_pod(client: &Client<'_>, object: &Object, pod: &PodFacts, manifest: 
         let status = &manifest["status"];
         manifest["status"] = json!({ "phase": status["phase"], "conditions": status["conditions"] });
     }
-    if pod.phase == PodPhase::Pending
+    if pod.node == Name::EMPTY && manifest["spec"]["schedulingGates"].is_array() {
+        let message = "Scheduling is blocked due to non-empty scheduling gates";
+        manifest["status"]["conditions"] = json!([{ "type": "PodScheduled", "status": "False", "reason": "SchedulingGated", "message": message }]);
+    } else if pod.phase == PodPhase::Pending
         && pod.node == Name::EMPTY
         && manifest["status"]["conditions"].is_null()
         && let Some(report) = client
@@ -97,8 +121,14 @@ fn availability(client: &Client<'_>, api_service: &Value) -> Value {
             name,
         )
     };
-    let (is_available, reason) = match status["conditions"][0]["status"].as_str() {
-        None | Some("True") => ("True", None),
+    let name = api_service["metadata"]["name"]
+        .as_str()
+        .and_then(|name| name.split_once('.'));
+    let group_version =
+        name.and_then(|(version, group)| client.cluster().names.find(&format!("{group}/{version}")));
+    let failure = client.cluster().discovery_failure.as_ref().zip(group_version);
+    let (is_available, reason) = match failure.is_some_and(|(failure, name)| failure.affects(name)) {
+        false => ("True", None),
         _ if has_service().is_none() => ("False", Some("ServiceNotFound")),
         // If the APIService was unavailable from the start, the reason is unknown.
         _ => (

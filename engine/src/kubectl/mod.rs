@@ -19,11 +19,14 @@ mod describe;
 mod documents;
 mod drain;
 mod edit;
+mod endpoints;
 mod equivalent;
 mod events;
 mod events_command;
+mod expose;
 mod field_selector;
 mod get;
+mod job_status;
 mod jsonpath;
 mod label;
 mod manifest;
@@ -32,12 +35,15 @@ mod pending;
 mod pod_status;
 mod programs;
 mod replicas;
+mod review;
+mod revisions;
 mod rollout;
 mod scale;
 mod select;
 mod set_env;
 mod set_image;
 mod shell;
+mod storage;
 mod table;
 mod taint;
 mod template;
@@ -58,6 +64,7 @@ use kubeloupe_core::Map;
 use kubeloupe_core::object::{Duration, Name};
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::dump::Epoch;
+use kubeloupe_formats::manifest::review::Remark;
 use kubeloupe_formats::scenario::Scenario;
 use kubeloupe_formats::text::Lang;
 use serde::Serialize;
@@ -99,6 +106,8 @@ pub struct Environment<'a> {
     pub(crate) waits_for_deletion: bool,
     /// How long `--watch` runs.
     pub(crate) watch_time: Option<Duration>,
+    /// Whether a field that the API server would refuse only gets a note. Released files have such commands.
+    pub(crate) accepts_invalid_fields: bool,
 }
 
 impl<'a> Environment<'a> {
@@ -119,6 +128,8 @@ pub struct Reply {
     pub editor: Option<Editor>,
     /// How long the command has blocked.
     pub(crate) waited: Duration,
+    /// Those of the notes that are about the fields of a manifest.
+    pub(crate) remarks: Vec<Remark>,
 }
 
 /// The text for a command that reads one.
@@ -201,7 +212,13 @@ fn run_kubectl(client: &mut Client<'_>, words: &[String]) -> Result {
         Some(format)
             if !matches!(
                 args.verb,
-                Verb::Get | Verb::Create | Verb::Run | Verb::Apply | Verb::Replace | Verb::ApiResources
+                Verb::Get
+                    | Verb::Create
+                    | Verb::Expose
+                    | Verb::Run
+                    | Verb::Apply
+                    | Verb::Replace
+                    | Verb::ApiResources
             ) =>
         {
             client.print_written_objects(format, |client| dispatch(client, &args))
@@ -235,6 +252,7 @@ fn dispatch(client: &mut Client<'_>, args: &Args) -> Result {
         Verb::Create if args.positionals.is_empty() => apply::run(client, args),
         Verb::Apply | Verb::Replace => apply::run(client, args),
         Verb::Create | Verb::Run => create::run(client, args),
+        Verb::Expose => expose::run(client, args),
         Verb::Scale => scale::run(client, args),
         Verb::Label => label::run(client, args),
         Verb::Annotate => annotate::run(client, args),

@@ -3,7 +3,8 @@
 
 use super::client::Client;
 use super::jsonpath::{find, plain_text};
-use super::select;
+use super::{select, storage};
+use kubeloupe_core::controllers::kinds::CLAIM;
 use kubeloupe_core::object::{Facts, Name, Object};
 use kubeloupe_core::sim::unfinished::{NodeRejection, PendingReason};
 use kubeloupe_formats::manifest::current;
@@ -47,7 +48,7 @@ pub(super) fn reports<'a>(client: &Client<'a>) -> Vec<Report<'a>> {
             let event = [
                 "default-scheduler",
                 "FailedScheduling",
-                &scheduler_message(client, reason, &nodes)?,
+                &scheduler_message(client, pod, reason, &nodes)?,
             ]
             .map(str::to_owned);
             Some(Report {
@@ -67,6 +68,7 @@ pub(super) fn reports<'a>(client: &Client<'a>) -> Vec<Report<'a>> {
 /// Upstream: `FitError`. `None` if the simulation does not know the cause.
 fn scheduler_message(
     client: &Client<'_>,
+    pod: &Object,
     reason: PendingReason,
     nodes: &[Vec<NodeRejection>],
 ) -> Option<String> {
@@ -86,7 +88,19 @@ fn scheduler_message(
         NodeRejection::Resource { name, .. } if client.text(name) == "pods" => "Too many pods".to_owned(),
         NodeRejection::Resource { name, .. } => format!("Insufficient {}", client.text(name)),
     };
+    let manifest = current(client.context.world, client.context.epoch, pod);
+    let awaited_claims = awaited_claims(client, &manifest);
     let causes = match reason {
+        _ if manifest["spec"]["schedulingGates"].is_array() => return None,
+        PendingReason::Unschedulable if awaited_claims.contains(&false) => {
+            "pod has unbound immediate PersistentVolumeClaims".into()
+        }
+        PendingReason::Unschedulable if !awaited_claims.is_empty() && nodes.iter().all(Vec::is_empty) => {
+            format!(
+                "{} node(s) didn't find available persistent volumes to bind",
+                nodes.len()
+            )
+        }
         PendingReason::ClaimGone(claim) => {
             format!("persistentvolumeclaim {:?} not found", client.text(claim.name))
         }
@@ -115,9 +129,38 @@ fn scheduler_message(
         }
     }));
     let available = format!("0/{} nodes are available", nodes.len());
+    // A claim is checked before any node is, and the scheduler's attempt at preemption then ends with this error.
+    if matches!(
+        reason,
+        PendingReason::ClaimGone(_) | PendingReason::ClaimTerminating(_)
+    ) || awaited_claims.contains(&false)
+    {
+        return Some(format!("{available}: {causes}. not found"));
+    }
     Some(format!(
         "{available}: {causes}. no new claims to deallocate, preemption: {available}: {preemption}."
     ))
+}
+
+/// For each Pending claim of a pod, whether it waits for its first consumer.
+fn awaited_claims(client: &Client<'_>, pod: &Value) -> Vec<bool> {
+    let world = client.context.world;
+    let claims = find(pod, ".spec.volumes[*].persistentVolumeClaim.claimName")
+        .into_iter()
+        .filter_map(|name| {
+            let claim = select::find(
+                world,
+                client.cluster().kind_named(CLAIM)?,
+                pod["metadata"]["namespace"].as_str()?,
+                name.as_str()?,
+            )?;
+            Some(world.fields(claim)).filter(|fields| fields["status"]["phase"] == "Pending")
+        });
+    claims
+        .map(|claim| {
+            storage::claim_event(client, &claim).is_some_and(|event| event[1] == "WaitForFirstConsumer")
+        })
+        .collect()
 }
 
 /// Upstream: `GenerateMountVolumeFunc` and `makeEnvironmentVariables` in the kubelet.

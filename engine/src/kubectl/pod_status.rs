@@ -1,18 +1,26 @@
 //! READY, STATUS and RESTARTS of a pod (upstream: `printPod`).
 //!
-//! The simulated kubelet writes no container statuses. A pod's row therefore comes from the statuses in the input for
-//! as long as they apply, and otherwise from its phase.
+//! A pod's row comes from its container statuses for as long as they apply, and otherwise from its phase. The simulated
+//! kubelet writes them only for containers that wait, exit or crash.
 
 use super::client::Client;
 use super::columns::{Cell, age_since};
-use super::manifest::array_items;
+use super::manifest::{array_items, is_whole};
 use super::template;
 use kubeloupe_core::object::{ConditionStatus, Name, Object, PodFacts, PodPhase};
 use serde_json::Value;
 
-pub(super) fn cells(client: &Client<'_>, pod: &Object, facts: &PodFacts) -> [Cell<'static>; 3] {
+pub(super) fn cells(
+    client: &Client<'_>,
+    pod: &Object,
+    facts: &PodFacts,
+    manifest: &Value,
+) -> [Cell<'static>; 3] {
     let world = client.context.world;
-    let fields = current_fields(client, pod, facts);
+    let mut fields = current_fields(client, pod, facts);
+    if is_whole(client, pod) && manifest["spec"]["containers"].is_array() {
+        fields["spec"] = manifest["spec"].clone();
+    }
     let (spec, status) = (&fields["spec"], &fields["status"]);
     let is_ready = is_ready(facts, status);
     let mut summary = Summary::of(spec, status, facts.phase, is_ready);
@@ -40,6 +48,7 @@ pub(super) fn cells(client: &Client<'_>, pod: &Object, facts: &PodFacts) -> [Cel
                 .and_then(|report| report.waiting_reason)
                 .unwrap_or("Pending")
         }
+        "Pending" if spec["schedulingGates"].is_array() => "SchedulingGated",
         // This is the reason that a kubelet gives for a container that has succeeded.
         "Succeeded" => "Completed",
         reason => reason,

@@ -96,6 +96,9 @@ fn jq(words: &[String], input: &str) -> Option<String> {
         [] => (false, "."),
         _ => return None,
     };
+    if let Some(paths) = path.strip_prefix("del(").and_then(|rest| rest.strip_suffix(')')) {
+        return without_fields(input.parse().ok()?, paths);
+    }
     let is_path = path.starts_with('.')
         && path
             .chars()
@@ -117,6 +120,21 @@ fn jq(words: &[String], input: &str) -> Option<String> {
             .reduce(|all, next| all + "\n" + &next)
             .unwrap_or_else(|| "null".into()),
     )
+}
+
+/// jq's `del`, for paths that consist of keys.
+fn without_fields(mut document: Value, paths: &str) -> Option<String> {
+    for path in paths.split(',').map(str::trim) {
+        let is_plain = path.starts_with('.')
+            && path
+                .chars()
+                .all(|character| character.is_ascii_alphanumeric() || "._".contains(character));
+        let (parent, key) = path.rsplit_once('.').filter(|_| is_plain)?;
+        if let Some(Value::Object(fields)) = document.pointer_mut(&parent.replace('.', "/")) {
+            fields.remove(key);
+        }
+    }
+    Some(format!("{document:#}"))
 }
 
 fn xargs(client: &mut Client<'_>, words: &[String], input: &str) -> Option<Result> {

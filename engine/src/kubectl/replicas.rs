@@ -6,6 +6,7 @@
 
 use super::client::Client;
 use super::pod_status::counts_as_ready;
+use super::revisions;
 use kubeloupe_core::controllers::kinds::{
     DAEMON_SET, DEPLOYMENT, POD, REPLICA_SET, REPLICATION_CONTROLLER, STATEFUL_SET,
 };
@@ -25,10 +26,24 @@ struct Counts {
 pub(super) fn status(client: &Client<'_>, object: &Object) -> Option<Value> {
     let (counts, updated) = match client.group_kind(object.kind) {
         DEPLOYMENT => of_deployment(client, object),
-        REPLICA_SET | REPLICATION_CONTROLLER | STATEFUL_SET => (of_pod_owner(client, object), None),
+        REPLICA_SET | REPLICATION_CONTROLLER | STATEFUL_SET => (
+            of_pod_owner(client, object),
+            revisions::updated_count(client, object),
+        ),
         DAEMON_SET => {
             let Counts { current, ready, .. } = of_pod_owner(client, object);
-            return Some(json!({ "currentNumberScheduled": current, "numberReady": ready }));
+            let mut status = json!({ "currentNumberScheduled": current, "numberReady": ready });
+            if revisions::are_simulated(client, object) {
+                let desired = client.context.world.desired_daemon_count(object) as i64;
+                // A Pod that stays on a Node where it could no longer be scheduled does not count.
+                let [current, ready, updated] = [current, ready, revisions::updated_count(client, object)?]
+                    .map(|count| count.min(desired));
+                status = json!({
+                    "desiredNumberScheduled": desired, "currentNumberScheduled": current, "numberReady": ready,
+                    "numberAvailable": ready, "updatedNumberScheduled": updated,
+                });
+            }
+            return Some(status);
         }
         _ => return None,
     };

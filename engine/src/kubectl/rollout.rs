@@ -1,15 +1,18 @@
-//! The subcommands of `kubectl rollout`, for Deployments.
+//! The subcommands of `kubectl rollout`.
 
 use super::args::{Args, Verb};
 use super::client::Client;
 use super::manifest::manifest;
 use super::select::{namespace, select};
-use super::{Result, clock, describe, template, usage_error};
+use super::{Result, clock, describe, revisions, template, usage_error};
 use kubeloupe_core::controllers::kinds::{DEPLOYMENT, REPLICA_SET};
 use kubeloupe_core::object::{Facts, Object};
 use kubeloupe_core::sorted::sort_by_key;
+use kubeloupe_formats::manifest::review::Remark;
 use kubeloupe_formats::scenario::revision_to_restore;
 use serde_json::json;
+
+const CHANGE_CAUSE: &str = "kubernetes.io/change-cause";
 
 /// Runs `subcommand` for each selected object.
 pub(super) fn run(
@@ -37,9 +40,10 @@ pub(super) fn restart(client: &mut Client<'_>, args: &Args, object: &Object) -> 
     if !has_rollouts(client, object) {
         return usage_error(&format!("{resource} {name:?} restarting is not supported"));
     }
-    if template::deployment(client, object, args.verb.name())?
-        .spec
-        .paused
+    if !revisions::are_simulated(client, object)
+        && template::deployment(client, object, args.verb.name())?
+            .spec
+            .paused
     {
         return usage_error(&format!(
             "{resource} {name:?} can't restart paused deployment (run rollout resume first)"
@@ -61,6 +65,9 @@ pub(super) fn restart(client: &mut Client<'_>, args: &Args, object: &Object) -> 
 
 pub(super) fn undo(client: &mut Client<'_>, args: &Args, object: &Object) -> Result {
     check_kind(client, object, "rollbacker")?;
+    if revisions::are_simulated(client, object) {
+        return revisions::undo(client, object, args.integer_flag("to-revision").unwrap_or(0));
+    }
     let facts = template::deployment(client, object, args.verb.name())?;
     let (revision, name) = (
         args.integer_flag("to-revision").unwrap_or(0),
@@ -89,7 +96,7 @@ pub(super) fn undo(client: &mut Client<'_>, args: &Args, object: &Object) -> Res
 
 pub(super) fn history(client: &mut Client<'_>, args: &Args, object: &Object) -> Result {
     check_kind(client, object, "history viewer")?;
-    template::deployment(client, object, args.verb.name())?;
+    template::check_rollouts(client, object, args.verb.name())?;
     let mut revisions = Vec::from_iter(client.controlled_by(object, REPLICA_SET).into_iter().filter_map(
         |replica_set| {
             let manifest = manifest(client, replica_set);
@@ -100,6 +107,17 @@ pub(super) fn history(client: &mut Client<'_>, args: &Args, object: &Object) -> 
             Some((revision, manifest))
         },
     ));
+    if revisions::are_simulated(client, object) {
+        revisions = revisions::history(client, object);
+        // A ControllerRevision does not get the annotations of its owner.
+        let set = manifest(client, object);
+        if set["metadata"]["annotations"][CHANGE_CAUSE].is_string() {
+            client.remarks.extend(Remark::of_uncovered(
+                &set,
+                &[format!("metadata.annotations.{CHANGE_CAUSE}")],
+            ));
+        }
+    }
     sort_by_key(&mut revisions, |(revision, _)| *revision);
     if let Some(wanted @ 1..) = args.integer_flag("revision") {
         let Some((_, replica_set)) = revisions.iter().find(|(revision, _)| *revision == wanted) else {
@@ -114,7 +132,7 @@ pub(super) fn history(client: &mut Client<'_>, args: &Args, object: &Object) -> 
         return Ok(());
     }
     let rows = String::from_iter(revisions.iter().map(|(revision, replica_set)| {
-        let cause = replica_set["metadata"]["annotations"]["kubernetes.io/change-cause"].as_str();
+        let cause = replica_set["metadata"]["annotations"][CHANGE_CAUSE].as_str();
         format!("{revision:<9} {}\n", cause.unwrap_or("<none>"))
     }));
     client.print(format!("{} ", client.qualified_name(object)));
@@ -159,7 +177,7 @@ pub(super) fn status(client: &mut Client<'_>, args: &Args, object: &Object) -> R
             format!("no status viewer has been implemented for {kind}.{group}").trim_end_matches('.'),
         );
     }
-    template::deployment(client, object, args.verb.name())?;
+    template::check_rollouts(client, object, args.verb.name())?;
     let (timeout, start) = (clock::duration_flag(args, "timeout")?, client.context.world.now());
     let watches = args.string_flag("watch").is_none() || args.is_enabled("watch");
     let (mut lines, mut result, mut last_line_at) = (Vec::new(), Ok(()), start);
@@ -191,20 +209,18 @@ pub(super) fn status(client: &mut Client<'_>, args: &Args, object: &Object) -> R
     result
 }
 
-/// The state of a Deployment's rollout, and whether it is complete (upstream: `DeploymentStatusViewer`).
-fn progress(client: &Client<'_>, deployment: &Object) -> Result<(String, bool)> {
-    let Some(Object {
-        meta,
-        facts: Facts::Deployment(facts),
-        ..
-    }) = client
+/// The state of a rollout, and whether it is complete (upstream: `DeploymentStatusViewer`).
+fn progress(client: &Client<'_>, workload: &Object) -> Result<(String, bool)> {
+    let (meta, facts) = match client
         .context
         .world
         .api()
-        .get(&deployment.key())
-        .map(|found| &**found)
-    else {
-        return usage_error("object has been deleted");
+        .get(&workload.key())
+        .map(|found| (found, &found.facts))
+    {
+        Some((found, Facts::Deployment(facts))) => (&found.meta, facts),
+        Some((found, Facts::RevisedSet(facts))) => return revisions::progress(client, found, facts),
+        _ => return usage_error("object has been deleted"),
     };
     let (name, desired, status) = (client.text(meta.name), facts.spec.replicas, &facts.status);
     let (updated, available) = (status.updated_replicas, status.available_replicas);

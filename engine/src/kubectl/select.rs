@@ -5,6 +5,7 @@ use super::client::{Client, type_name};
 use super::field_selector::FieldSelector;
 use super::{Context, Error, Result, events, usage_error};
 use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_core::controllers::kinds::CRD;
 use kubeloupe_core::controllers::kinds::NAMESPACE;
 use kubeloupe_core::object::{KindId, Name, Object, ObjectKey};
 use kubeloupe_core::sim::World;
@@ -58,7 +59,7 @@ pub(super) fn select_in<'a>(
         return usage_error("setting 'all' parameter but found a non empty selector. ");
     }
     let mut selection = Selection::default();
-    for (kind, name) in parse_targets(world.cluster(), words)? {
+    for (kind, name) in parse_targets(world, words)? {
         if !selection.kinds.contains(&kind) {
             selection.kinds.push(kind);
         }
@@ -118,7 +119,7 @@ pub(super) fn select_in<'a>(
     Ok(selection)
 }
 
-fn parse_targets<'w>(cluster: &Cluster, words: &'w [String]) -> Result<Vec<(KindId, Option<&'w str>)>> {
+fn parse_targets<'w>(world: &World, words: &'w [String]) -> Result<Vec<(KindId, Option<&'w str>)>> {
     let Some((types, names)) = words.split_first() else {
         return usage_error(
             "You must provide one or more resources by argument or filename.\nExample resource specifications include:\n   '-f rsrc.yaml'\n   '--filename=rsrc.json'\n   '<resource> <name>'\n   '<resource>'",
@@ -126,7 +127,7 @@ fn parse_targets<'w>(cluster: &Cluster, words: &'w [String]) -> Result<Vec<(Kind
     };
     let mut targets = Vec::new();
     if !words.iter().any(|word| word.contains('/')) {
-        for kind in resolve_kinds(cluster, types)? {
+        for kind in resolve_kinds(world, types)? {
             targets.extend(names.is_empty().then_some((kind, None)));
             targets.extend(names.iter().map(|name| (kind, Some(name.as_str()))));
         }
@@ -145,26 +146,42 @@ fn parse_targets<'w>(cluster: &Cluster, words: &'w [String]) -> Result<Vec<(Kind
             Some(("", _) | (_, "")) => {
                 return usage_error("arguments in resource/name form must have a single resource and name");
             }
-            Some((word, name)) => targets.push((resolve_kind(cluster, word)?, Some(name))),
+            Some((word, name)) => targets.push((resolve_type(world, word)?, Some(name))),
         }
     }
     Ok(targets)
 }
 
-fn resolve_kinds(cluster: &Cluster, list: &str) -> Result<Vec<KindId>> {
+fn resolve_kinds(world: &World, list: &str) -> Result<Vec<KindId>> {
     let mut kinds = Vec::new();
     for word in list.split(',') {
         let mut matching_kinds = match word {
             "all" => ALL_CATEGORY
                 .iter()
-                .filter_map(|word| resolve_kind(cluster, word).ok())
+                .filter_map(|word| resolve_kind(world.cluster(), word).ok())
                 .collect(),
-            _ => vec![resolve_kind(cluster, word)?],
+            _ => vec![resolve_type(world, word)?],
         };
         matching_kinds.retain(|kind| !kinds.contains(kind));
         kinds.extend(matching_kinds);
     }
     Ok(kinds)
+}
+
+/// Like [`resolve_kind`], and also finds the short names in the manifests of CustomResourceDefinitions.
+fn resolve_type(world: &World, word: &str) -> Result<KindId> {
+    let custom_kind = || {
+        let mut definitions = world.api().of_kind(world.cluster().kind_named(CRD)?);
+        definitions.find_map(|definition| {
+            let manifest: Value = world.manifest(definition)?.json.parse().ok()?;
+            manifest["spec"]["names"]["shortNames"]
+                .as_array()?
+                .iter()
+                .find(|name| *name == word)?;
+            resolve_kind(world.cluster(), world.cluster().names.text(definition.meta.name)).ok()
+        })
+    };
+    resolve_kind(world.cluster(), word).or_else(|error| custom_kind().ok_or(error))
 }
 
 pub(super) fn resolve_kind(cluster: &Cluster, word: &str) -> Result<KindId> {

@@ -14,7 +14,7 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
         None => json!({ "name": name, "$patch": "delete" }),
     }));
     for object in select::select(client, args, resources)?.objects {
-        template::deployment(client, object, args.verb.name())?;
+        template::check_rollouts(client, object, args.verb.name())?;
         let spec = template::containers(client, object);
         let spec =
             spec.ok_or_else(|| Error::Simulator(tr!(client.context.lang, kubectl_template_not_kept).into()))?;

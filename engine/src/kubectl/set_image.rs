@@ -2,7 +2,7 @@
 
 use super::args::Args;
 use super::client::Client;
-use super::manifest::array_items;
+use super::manifest::{array_items, manifest};
 use super::select::select;
 use super::template::{self, CONTAINER_LISTS};
 use super::{Error, Result, usage_error};
@@ -62,11 +62,17 @@ fn apply(client: &mut Client<'_>, object: &Object, images: &BTreeMap<&str, &str>
             "{resource}/{name} the object is not a pod or does not have a pod template: *v1.{kind}"
         ));
     }
-    template::deployment(client, object, "set image")?;
+    let is_pod = kind == "Pod" && client.context.world.config().is_authored();
+    if !is_pod {
+        template::check_rollouts(client, object, "set image")?;
+    }
+    let own_spec = is_pod.then(|| manifest(client, object)["spec"].take());
     // If the template was not kept, assume that it has the named containers.
-    let spec = template::containers(client, object).unwrap_or_else(
-        || json!({ "containers": Value::from_iter(images.keys().map(|name| json!({ "name": name }))) }),
-    );
+    let spec = own_spec
+        .or_else(|| template::containers(client, object))
+        .unwrap_or_else(
+            || json!({ "containers": Value::from_iter(images.keys().map(|name| json!({ "name": name }))) }),
+        );
     let (mut changes, mut unused_images) = (json!({}), images.clone());
     for list in CONTAINER_LISTS {
         let mut changed_containers = Vec::new();
@@ -78,7 +84,7 @@ fn apply(client: &mut Client<'_>, object: &Object, images: &BTreeMap<&str, &str>
             };
             if image.is_empty() {
                 return usage_error(&format!(
-                    "failed to patch image update to pod template: Deployment.apps {name:?} is invalid: spec.template.spec.{list}[{index}].image: Required value"
+                    "failed to patch image update to pod template: {kind}.apps {name:?} is invalid: spec.template.spec.{list}[{index}].image: Required value"
                 ));
             }
             unused_images.remove(key);
@@ -89,7 +95,15 @@ fn apply(client: &mut Client<'_>, object: &Object, images: &BTreeMap<&str, &str>
         }
     }
     if changes["spec"].is_object()
-        && client.patch(object, "strategic", json!({ "spec": { "template": changes } }))?
+        && client.patch(
+            object,
+            "strategic",
+            if is_pod {
+                changes
+            } else {
+                json!({ "spec": { "template": changes } })
+            },
+        )?
     {
         client.print(format!("{} image updated", client.qualified_name(object)));
     }

@@ -21,6 +21,7 @@ pub(super) fn format_table(rows: &[Row<'_>], show_headers: bool) -> String {
         }
         let placeholder = match *heading {
             "VOLUME" | "STORAGECLASS" | "CLAIM" | "STATUS" => "",
+            "IP" => "<none>",
             _ => "<unknown>",
         };
         let values = rows

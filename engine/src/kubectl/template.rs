@@ -1,4 +1,4 @@
-//! Reads the pod templates of Deployments.
+//! Reads the pod templates of workloads.
 
 use super::client::Client;
 use super::{Context, Error, Result};
@@ -27,11 +27,22 @@ pub(super) fn deployment<'o>(
     }
 }
 
-/// The lists of containers in the template of a Deployment or ReplicaSet, as a pod spec. `None` if they were not kept.
+/// Fails unless the object's rollouts are simulated.
+pub(super) fn check_rollouts(client: &Client<'_>, object: &Object, command: &str) -> Result {
+    match super::revisions::are_simulated(client, object) {
+        true => Ok(()),
+        false => deployment(client, object, command).map(drop),
+    }
+}
+
+/// The lists of containers in the template of a workload, as a pod spec. `None` if they were not kept.
 pub(super) fn containers(client: &Client<'_>, object: &Object) -> Option<Value> {
     let Context { world, epoch, .. } = client.context;
     let is_whole = world.manifest(object).is_some_and(|manifest| manifest.is_whole);
-    let has_template = matches!(object.facts, Facts::Deployment(_) | Facts::ReplicaSet(_));
+    let has_template = matches!(
+        object.facts,
+        Facts::Deployment(_) | Facts::ReplicaSet(_) | Facts::RevisedSet(_)
+    );
     let manifest = (has_template && (is_whole || !world.config().is_snapshot()))
         .then(|| current(world, epoch, object))?;
     let spec = &manifest["spec"]["template"]["spec"];

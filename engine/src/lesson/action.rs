@@ -7,7 +7,7 @@ use super::format::{OptionSpec, Overrides};
 use super::scenario_draft::ScenarioDraft;
 use crate::kubectl::{self, Context, Environment, ManifestFile, Outcome, Reply};
 use kubeloupe_core::object::{Duration, Time};
-
+use kubeloupe_formats::error::Issue;
 use kubeloupe_formats::scenario::parse_duration;
 use kubeloupe_formats::text::Lang;
 use serde_json::{Map, Value};
@@ -126,7 +126,22 @@ impl UserAction {
                 scenario: Some(&scenario),
                 ..environment
             };
-            let Reply { outcome, waited, .. } = kubectl::reply(context, environment, line);
+            let Reply {
+                outcome,
+                waited,
+                remarks,
+                ..
+            } = kubectl::reply(context, environment, line);
+            // A scenario in the long form chooses what it simulates.
+            for remark in remarks.iter().filter(|remark| {
+                scenario.config.is_authored() || matches!(remark.issue, Issue::InvalidFields(_))
+            }) {
+                draft
+                    .command_warnings
+                    .push(LessonError::new(format!("{field}.kubectl"), |lang| {
+                        remark.describe(lang)
+                    }));
+            }
             for action in outcome.actions {
                 draft.add_user_action(format!("{field}.kubectl"), action, at);
             }

@@ -228,6 +228,7 @@ impl Attempt {
             scenario: Some(self.story().scenario()),
             waits_for_deletion: self.challenge.allowed.is_some(),
             watch_time: self.challenge.wait,
+            accepts_invalid_fields: false,
         }
     }
 
@@ -251,9 +252,13 @@ impl Attempt {
             self.choose(setting, option).map(|()| None)
         } else if let Some(authored_move) = challenge.find_move(input) {
             let (mut draft, at) = self.prepare_change();
+            let environment = Environment {
+                accepts_invalid_fields: true,
+                ..self.environment(&[])
+            };
             authored_move
                 .action
-                .apply(&mut draft, at, self.environment(&[]), lang)
+                .apply(&mut draft, at, environment, lang)
                 .and_then(|(outcome, waited)| {
                     if !outcome.failed {
                         self.resimulate(draft, !authored_move.action.overrides.is_empty(), waited)?;

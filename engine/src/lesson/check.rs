@@ -6,7 +6,7 @@ use super::error::{sentence_separator, within_budget};
 use super::format::{Outline, Overrides, parse};
 use super::goal::{check_expectations, describe_mismatch};
 use super::pattern::Pattern;
-use super::run_warnings::{idle_object_warnings, run_warnings};
+use super::run_warnings::{idle_object_warnings, manifest_warnings, run_warnings};
 use super::script::{simulate_variants, split_lesson_section};
 use super::text::ReaderLanguage;
 use super::warnings::KnownNames;
@@ -239,6 +239,7 @@ impl Script {
             warnings.extend(run_warnings(&cursor.draft, cursor.story.scenario()));
         }
         if let Some(last) = self.top_level_scenes().last().map(|scene| scene.cursor()) {
+            warnings.extend(manifest_warnings(&last.draft, last.story.scenario()));
             warnings.extend(idle_object_warnings(&last.draft, last.story.scenario()));
         }
         warnings.extend(known_names.unknown_name_warnings(self, &cursors));

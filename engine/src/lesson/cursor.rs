@@ -51,7 +51,11 @@ impl Cursor {
         action: &UserAction,
         at: Time,
     ) -> Result<Self, LessonError> {
-        let (outcome, _) = action.apply(&mut draft, at, Environment::default(), Lang::En)?;
+        let environment = Environment {
+            accepts_invalid_fields: true,
+            ..Environment::default()
+        };
+        let (outcome, _) = action.apply(&mut draft, at, environment, Lang::En)?;
         if outcome.failed {
             let command = action.command().unwrap_or_default();
             let field = format!("{}.kubectl", action.field);

@@ -400,7 +400,8 @@ pub(super) struct ChallengeSpec {
     expecting = "a mapping"
 )]
 pub(super) struct Allowed {
-    /// The objects that the reader may change.
+    /// The objects that the reader may change. To allow only some fields, add them in parentheses, as in
+    /// `Node node-1 (spec.taints metadata.labels)`.
     pub(super) change: Vec<String>,
     /// The objects that the reader or a controller may delete.
     pub(super) delete: Vec<String>,

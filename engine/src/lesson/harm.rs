@@ -22,6 +22,12 @@ pub(super) enum Harm {
         finalizer: String,
     },
     Changed(String),
+    FieldChanged {
+        object: String,
+        field: String,
+    },
+    /// The reader has created a Node, which gets a kubelet although no machine exists.
+    InventedNode(String),
     Deleted(String),
     /// An object is deleted as a consequence of something else.
     Lost(String),
@@ -46,7 +52,8 @@ impl Harm {
             Harm::ForcedRemoval(_) => tr!(lang, lesson_guard_forced).to_owned(),
             Harm::Outage { workload, .. } => tr!(lang, lesson_guard_outage, workload = workload),
             Harm::FinalizerRemoved { .. } => tr!(lang, lesson_guard_finalizer).to_owned(),
-            Harm::Changed(_) | Harm::Deleted(_) | Harm::Lost(_) => {
+            Harm::InventedNode(_) => tr!(lang, lesson_guard_node).to_owned(),
+            Harm::Changed(_) | Harm::FieldChanged { .. } | Harm::Deleted(_) | Harm::Lost(_) => {
                 tr!(lang, lesson_guard_unrelated).to_owned()
             }
             Harm::Collected(_) | Harm::InvalidOwner { .. } | Harm::UnsuitableOwner { .. } => {
@@ -76,6 +83,10 @@ impl Harm {
                 finalizer = finalizer
             ),
             Harm::Changed(object) => tr!(lang, lesson_harm_changed, object = object),
+            Harm::FieldChanged { object, field } => {
+                tr!(lang, lesson_harm_field_changed, object = object, field = field)
+            }
+            Harm::InventedNode(node) => tr!(lang, lesson_harm_invented_node, node = node),
             Harm::Deleted(object) => tr!(lang, lesson_harm_deleted, object = object),
             Harm::Lost(object) => tr!(lang, lesson_harm_lost, object = object),
             Harm::Collected(object) => tr!(lang, lesson_harm_collected, object = object),
@@ -95,7 +106,30 @@ impl Harm {
 }
 
 pub(super) fn is_listed(patterns: &[String], subject: &str) -> bool {
-    patterns.iter().any(|pattern| matches_wildcard(pattern, subject))
+    patterns
+        .iter()
+        .any(|pattern| matches_wildcard(split_fields(pattern).0, subject))
+}
+
+/// Splits an entry of `allow.change` into its objects and the fields in its parentheses.
+pub(super) fn split_fields(entry: &str) -> (&str, Option<&str>) {
+    let parts = entry.strip_suffix(')').and_then(|rest| rest.split_once('('));
+    parts.map_or((entry, None), |(objects, fields)| {
+        (objects.trim_end(), Some(fields))
+    })
+}
+
+/// Whether the reader may change the field at a dotted path. The empty path stands for the whole object.
+pub(super) fn may_change(allowed: &Allowed, subject: &str, path: &str) -> bool {
+    let has_path = |field: &str| !field.is_empty() && format!("{path}.").starts_with(&format!("{field}."));
+    allowed
+        .change
+        .iter()
+        .map(|entry| split_fields(entry))
+        .any(|(objects, fields)| {
+            matches_wildcard(objects, subject)
+                && fields.is_none_or(|fields| fields.split([' ', ',']).any(has_path))
+        })
 }
 
 /// The object that a reference names, if the garbage collector would find it.

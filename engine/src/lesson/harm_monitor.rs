@@ -1,7 +1,7 @@
 //! Checks each step of a challenge's run for [`Harm`].
 
 use super::format::Allowed;
-use super::harm::{Harm, bad_owner, is_listed, owner_of};
+use super::harm::{Harm, bad_owner, is_listed, may_change, owner_of};
 use super::ready_floor::ReadyFloors;
 use super::scenario_draft::ScenarioDraft;
 use crate::budget;
@@ -14,11 +14,17 @@ use kubeloupe_core::apiserver::Verb;
 use kubeloupe_core::object::{Facts, Name, Object, Time};
 use kubeloupe_core::sim::{Action, ActionKind, Actor, Change, Effect, World};
 use kubeloupe_core::workloads::controller_of;
+use kubeloupe_formats::manifest::{changed_paths, current};
 use kubeloupe_formats::scenario::Scenario;
 use serde_json::Value;
 use std::sync::Arc;
 
 const STEPS_PER_CHECK: u32 = 50;
+const BOOKKEEPING_FIELDS: [&str; 3] = [
+    "metadata.annotations.kubectl.kubernetes.io/last-applied-configuration",
+    "metadata.generation",
+    "metadata.resourceVersion",
+];
 
 /// The first harm of a run, with the number of steps and the time at which it is done.
 pub(super) type Finding = (Harm, usize, Time);
@@ -39,6 +45,8 @@ struct Monitor<'a> {
     stopped_pods: Vec<Name>,
     /// See [`bad_owner`].
     unsuitable_owners: Vec<(Name, Name)>,
+    /// The UID and the manifest that the target of the current request had before it.
+    target: Option<(Name, Value)>,
     step_count: usize,
     finding: Option<Finding>,
 }
@@ -75,6 +83,7 @@ pub(super) fn find_harm(
         own_objects: Vec::new(),
         stopped_pods: Vec::new(),
         unsuitable_owners: Vec::new(),
+        target: None,
         step_count: 0,
         finding: None,
     };
@@ -96,7 +105,14 @@ pub(super) fn find_harm(
 }
 
 impl Recorder for Monitor<'_> {
-    fn before(&mut self, world: &World, _: &Action) -> bool {
+    fn before(&mut self, world: &World, action: &Action) -> bool {
+        let key = match (action.kind(&world.cluster().names), action) {
+            (ActionKind::Extended { target, .. }, _) => Some(target.key()),
+            (ActionKind::Basic, Action::Client(request)) => Some(request.target.key()),
+            _ => None,
+        };
+        let target = key.and_then(|key| world.api().get(&key));
+        self.target = target.map(|object| (object.meta.uid, current(world, self.scenario.epoch, object)));
         if self.floors.is_none() && world.now() > self.start {
             self.floors = Some(ReadyFloors::new(
                 world,
@@ -173,7 +189,9 @@ impl Monitor<'_> {
                 .filter(|reference| is_new(reference.uid))
             {
                 let owner = owner_of(world, after, reference).map(|owner| subject_of(cluster, owner));
-                if !owner.is_some_and(|owner| is_listed(&allowed.owners, &owner)) {
+                if reference.uid == after.meta.uid
+                    || !owner.is_some_and(|owner| is_listed(&allowed.owners, &owner))
+                {
                     self.unsuitable_owners.push((after.meta.uid, reference.uid));
                 }
             }
@@ -183,7 +201,9 @@ impl Monitor<'_> {
                 controller_of(after).is_some_and(|owner| self.own_objects.contains(&owner.uid));
             self.own_objects
                 .extend((is_reader || has_own_controller).then_some(after.meta.uid));
-            return None;
+            let is_invented =
+                is_reader && cluster.is_kind(after.kind, ("", "Node")) && !may_change(allowed, &subject, "");
+            return is_invented.then_some(Harm::InventedNode(subject));
         };
         if self.own_objects.contains(&after.meta.uid)
             || by == Actor::ApiServer
@@ -235,8 +255,36 @@ impl Monitor<'_> {
                 // Deleting an object again changes only how it goes.
                 (starts_deletion && !is_listed(&allowed.delete, &subject)).then_some(Harm::Deleted(subject))
             }
-            _ => (!is_listed(&allowed.change, &subject)).then_some(Harm::Changed(subject)),
+            _ => {
+                let field = self
+                    .changed_fields(world, after)
+                    .into_iter()
+                    .find(|path| !may_change(allowed, &subject, path))?;
+                Some(match is_listed(&allowed.change, &subject) && !field.is_empty() {
+                    true => Harm::FieldChanged {
+                        object: subject,
+                        field,
+                    },
+                    false => Harm::Changed(subject),
+                })
+            }
         }
+    }
+
+    /// The paths of the fields that the current request has changed. If they are unknown, the path is empty.
+    fn changed_fields(&self, world: &World, object: &Object) -> Vec<String> {
+        let Some((_, before)) = self
+            .target
+            .as_ref()
+            .filter(|target| target.0 == object.meta.uid && world.api().get(&object.key()).is_some())
+        else {
+            return vec![String::new()];
+        };
+        let mut paths = changed_paths(before, &current(world, self.scenario.epoch, object));
+        paths.retain(|path| !BOOKKEEPING_FIELDS.contains(&path.as_str()));
+        // The values of a Secret are not stored, so their change does not show.
+        paths.extend((paths.is_empty() && before["kind"] == "Secret").then(|| "data".to_owned()));
+        paths
     }
 
     /// Whether the object is a Pod whose containers may be running.

@@ -10,6 +10,7 @@ use kubeloupe_core::sim::{Action, ActionKind, World};
 use kubeloupe_core::workloads::controller_of;
 use kubeloupe_formats::dump::Note;
 use kubeloupe_formats::error::{Issue, ProblemKind};
+use kubeloupe_formats::manifest::review::review_listed;
 use kubeloupe_formats::scenario::{RunOptions, Scenario, ScenarioRun};
 use kubeloupe_formats::text::describe_note;
 
@@ -50,6 +51,7 @@ pub(super) fn run_warnings(draft: &ScenarioDraft, scenario: &Scenario) -> Vec<Le
         }
     }
     warnings.extend(misspelled_finalizer(scenario, world));
+    warnings.extend(manifest_warnings(draft, scenario));
 
     warnings.extend(
         world
@@ -107,6 +109,12 @@ pub(super) fn idle_object_warnings(draft: &ScenarioDraft, scenario: &Scenario) -
 }
 
 fn idle_object_warning(draft: &ScenarioDraft, scenario: &Scenario, note: &Note) -> Option<LessonError> {
+    // `manifest_warnings` reports these, with the line of their field.
+    if let Note::FileSkipped(error) = note
+        && let ProblemKind::Issue(Issue::InvalidFields(_) | Issue::UncoveredFields(_)) = error.problem.kind()
+    {
+        return None;
+    }
     let (subject, cluster) = (note.idle_object()?, &scenario.cluster);
     let idle = scenario
         .objects
@@ -146,6 +154,34 @@ fn idle_object_warning(draft: &ScenarioDraft, scenario: &Scenario, note: &Note) 
     });
     (is_refused || needs_controller)
         .then(|| LessonError::new(field, |lang| describe_note(note, cluster, lang)))
+}
+
+/// Warns about the fields of listed and created objects that the API server would refuse, or that are not simulated.
+pub(super) fn manifest_warnings(draft: &ScenarioDraft, scenario: &Scenario) -> Vec<LessonError> {
+    let misspelled = misspelled_metadata(draft);
+    let listed = (0..)
+        .zip(draft.objects())
+        .map(|(index, object)| (format!("objects[{index}]"), object.clone()));
+    let created = (0..)
+        .zip(draft.actions())
+        .map(|(index, action)| (format!("actions[{index}].create"), action["create"].clone()));
+    let (fields, manifests): (Vec<_>, Vec<_>) = listed
+        .chain(created)
+        .filter(|_| !scenario.config.is_snapshot())
+        .unzip();
+    let warnings = fields.iter().zip(&manifests).filter_map(|(field, manifest)| {
+        let remark = review_listed(
+            manifest,
+            &manifests,
+            scenario.config.minor,
+            scenario.config.is_authored(),
+        )?;
+        let field = draft.path_in_file(&format!("{field}.{}", remark.path));
+        // A command reports its own objects.
+        (!field.contains(".kubectl") && misspelled.iter().all(|other| other.field != field))
+            .then(|| LessonError::new(field, |lang| remark.describe(lang)))
+    });
+    warnings.chain(draft.command_warnings.iter().cloned()).collect()
 }
 
 fn misspelled_metadata(draft: &ScenarioDraft) -> Vec<LessonError> {

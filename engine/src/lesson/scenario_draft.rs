@@ -21,6 +21,8 @@ use std::sync::Arc;
 pub(super) struct ScenarioDraft {
     pub options: StoryOptions,
     pub appearance: Appearance,
+    /// What the commands so far have reported about their manifests.
+    pub command_warnings: Vec<LessonError>,
     name: String,
     /// The scenario, and the reader's actions since the last override.
     document: Document<Value>,
@@ -40,6 +42,7 @@ impl ScenarioDraft {
         ScenarioDraft {
             options: StoryOptions::default(),
             appearance: Appearance::default(),
+            command_warnings: Vec::new(),
             name: name.to_owned(),
             document: Document::new(tree),
             origins: Vec::new(),

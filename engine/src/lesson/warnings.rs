@@ -172,11 +172,9 @@ impl KnownNames {
         }
         for (key, patterns) in allowed.flat_map(Allowed::object_lists) {
             let field = format!("{CHALLENGE_FIELD}.allow.{key}");
-            warnings.extend(
-                patterns
-                    .iter()
-                    .filter_map(|pattern| self.check_subject(field.clone(), pattern)),
-            );
+            warnings.extend(patterns.iter().filter_map(|pattern| {
+                self.check_subject(field.clone(), super::harm::split_fields(pattern).0)
+            }));
         }
         let option_targets = script
             .branches

@@ -33,7 +33,7 @@ fn unsupported_commands_are_reported_and_change_nothing() {
             "create namespace --image is not supported",
         ),
         ("get cm | grep -E '('", "pattern is invalid"),
-        ("get cm -o json | jq 'del(.a)'", "jq [-r] .PATH"),
+        ("get cm -o json | jq 'map(.a)'", "jq [-r] .PATH"),
         ("get cm > a.yaml", "not a shell"),
         ("delete cm $(cat a)", "not a shell"),
         (
@@ -102,7 +102,7 @@ fn completes_the_last_word() {
     for (line, expected) in [
         (
             "",
-            "get describe events delete edit patch apply scale label annotate taint cordon uncordon drain set rollout create run replace wait api-resources",
+            "get describe events delete edit patch apply scale label annotate taint cordon uncordon drain set rollout create run expose replace wait api-resources",
         ),
         ("rollout ", "status history undo restart pause resume"),
         ("kubectl set i", "image"),

@@ -65,6 +65,8 @@ issue_ids! {
     "<tree-too-large>" => TreeTooLarge,
     "<authored-snapshot>" => AuthoredSnapshot,
     "<object-refused>" => ObjectRefused(text),
+    "<invalid-fields>" => InvalidFields(text),
+    "<uncovered-fields>" => UncoveredFields(text),
     "<idle-deployment-with-pods>" => IdleDeploymentWithPods(object),
     "<idle-several-replica-sets>" => IdleSeveralReplicaSets(object),
     "<idle-pod-names>" => IdlePodNames(object),

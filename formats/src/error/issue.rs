@@ -77,6 +77,10 @@ pub enum Issue {
     AuthoredSnapshot,
     /// Warning: the API server would refuse an object. Holds the object and the cause.
     ObjectRefused(String),
+    /// Warning: the API server would refuse fields of an object that is simulated anyway. Holds the object and the causes.
+    InvalidFields(String),
+    /// Warning: fields of an object are not simulated. Holds the object and their paths.
+    UncoveredFields(String),
     /// Warning: this drawn Deployment is idle, because it owns Pods directly.
     IdleDeploymentWithPods(String),
     /// Warning: this drawn Deployment is idle, because several of its ReplicaSets have Pods.
@@ -106,11 +110,11 @@ pub enum Issue {
 }
 
 impl Issue {
-    /// If this is about an object that no controller acts on, returns it as `Kind namespace/name`.
+    /// If this is about an object that the controllers ignore, wholly or in part, returns its kind and name.
     pub(crate) fn idle_object(&self) -> Option<&str> {
         use Issue::*;
         match self {
-            ObjectRefused(text) => text.split(": ").next(),
+            ObjectRefused(text) | InvalidFields(text) | UncoveredFields(text) => text.split(": ").next(),
             IdleDeploymentWithPods(object)
             | IdleSeveralReplicaSets(object)
             | IdlePodNames(object)
@@ -179,6 +183,14 @@ impl Issue {
             Issue::ObjectRefused(text) => {
                 let (object, cause) = text.split_once(": ").unwrap_or_default();
                 tr!(lang, note_object_refused, object = object, cause = cause)
+            }
+            Issue::InvalidFields(text) => {
+                let (object, cause) = text.split_once(": ").unwrap_or_default();
+                tr!(lang, note_invalid_fields, object = object, cause = cause)
+            }
+            Issue::UncoveredFields(text) => {
+                let (object, fields) = text.split_once(": ").unwrap_or_default();
+                tr!(lang, note_uncovered_fields, object = object, fields = fields)
             }
             Issue::IdleDeploymentWithPods(object) => {
                 tr!(lang, note_idle_deployment_with_pods, object = object)

@@ -29,6 +29,11 @@ pub(super) fn changes<'v>(old: &'v Value, new: &'v Value) -> Vec<Change<'v>> {
     found
 }
 
+/// The dotted paths of the fields that differ, without the indexes of lists.
+pub fn changed_paths(old: &Value, new: &Value) -> Vec<String> {
+    changes(old, new).into_iter().map(|change| change.path).collect()
+}
+
 fn add_changes<'v>(path: String, old: &'v Value, new: &'v Value, found: &mut Vec<Change<'v>>) {
     let keys = keys(old, new);
     match (old, new) {

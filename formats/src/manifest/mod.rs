@@ -6,13 +6,18 @@
 //! The core stores a manifest as text. When a request is sent, [`write`] applies its body to the [`current()`] manifest,
 //! validates the result, and reads from it what the controllers see.
 
+mod coverage;
 mod current;
 mod diff;
 mod facts;
+mod faults;
 mod immutable;
 mod initial;
 mod notes;
 mod patch;
+#[doc(hidden)]
+pub mod review;
+mod schema;
 mod stored;
 mod validation;
 mod write;
@@ -28,4 +33,4 @@ pub use validation::check_new_spec;
 pub use write::as_metadata_patch;
 pub(crate) use write::{attach, is_typed_patch, typed_patch};
 #[doc(hidden)]
-pub use {diff::merge_patch, patch::three_way_patch};
+pub use {diff::changed_paths, diff::merge_patch, patch::three_way_patch};

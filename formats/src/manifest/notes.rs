@@ -54,7 +54,24 @@ pub(super) fn unsimulated_fields(
             .gaps()
             .is_some_and(|gaps| gaps.incomplete.contains(&object.meta.uid));
     let reads_fields = config.runs_reconcilers() || cluster.is_kind(object.kind, BUDGET);
+    let is_whole = world.manifest(object).is_some_and(|manifest| manifest.is_whole);
+    let read_from_manifest = match (controller.as_str(), config.is_authored()) {
+        ("resourcequota", _) if is_whole => "spec.hard.pods spec.hard.count/pods",
+        ("job", true) => "spec.activeDeadlineSeconds",
+        ("pod", true) => "spec.containers spec.initContainers spec.schedulingGates",
+        ("service", true) => "spec",
+        _ => "",
+    };
     let is_read = |change: &Change<'_>| {
+        if read_from_manifest
+            .split_whitespace()
+            .any(|field| change.is_in(field))
+        {
+            return true;
+        } else if controller == "persistentvolumeclaim" && change.is_in("spec.resources") {
+            // The binder reads the size, but no volume is resized.
+            return false;
+        }
         facts_fields(&object.facts).split(' ').any(|field| change.is_in(field))
             || object.facts != Facts::None && change.path.strip_prefix(ANNOTATIONS).is_some_and(is_workload_annotation)
             || reads_fields && read_changes.iter().any(|read| read.overlaps(change))

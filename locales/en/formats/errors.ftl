@@ -132,7 +132,7 @@ error_limit_template_values = values per object
 error_tree_not_text = The tree must be text. Write "tree: |", and one indented Kind/name on each line below it.
 error_tree_line = "{ $word }" does not name an object. Write the kind with a capital letter and the name in lowercase, as in Deployment/web. Keep "|" after "tree:".
 error_tree_indentation = This line is not aligned with an earlier one. Indent with spaces, and give the dependents of one owner the same indentation.
-error_tree_mark = "{ $mark }" is not valid on this line. Any object can have finalizer=NAME, finalizer=NAME:20s, owner=Kind/name, nonblocking or spec.FIELD=VALUE. Pods and workloads can have replicas=, node=, claim=, tolerates= and app=; zones nodes= and pods=; claims volume=; budgets maxUnavailable= or minAvailable=.
+error_tree_mark = "{ $mark }" is not valid on this line. Any object can have finalizer=NAME, finalizer=NAME:20s, owner=Kind/name, nonblocking or spec.FIELD=VALUE. Pods and workloads can have replicas=, node=, claim=, runs=, exit=, image=missing, tolerates= and app=; zones nodes= and pods=; claims volume=; budgets maxUnavailable= or minAvailable=.
 error_tree_kind = This kind is unknown. Did you mean { $kind }? If not, declare it under "kinds".
 error_tree_unknown_object = There is no { $object }. Check the name, or add a line for it.
 error_tree_repeated = { $object } is already in the tree. For a second owner, write owner=Kind/name after its first line.

@@ -120,7 +120,7 @@ error_limit_template_values = 个值（单个对象）
 error_tree_not_text = tree 必须是文本。请写“tree: |”，并在其下每行缩进写一个 Kind/name。
 error_tree_line = “{ $word }”不是对象名。类别的首字母要大写，名称要小写，例如 Deployment/web。“tree:”之后要保留“|”。
 error_tree_indentation = 这一行没有与前面的任何一行对齐。请用空格缩进，并让同一属主的依赖对象缩进相同。
-error_tree_mark = “{ $mark }”在这一行无效。任何对象都可以有 finalizer=NAME、finalizer=NAME:20s、owner=Kind/name、nonblocking 或 spec.FIELD=VALUE。Pod 和工作负载可以有 replicas=、node=、claim=、tolerates= 和 app=；可用区可以有 nodes= 和 pods=；卷申领可以有 volume=；预算可以有 maxUnavailable= 或 minAvailable=。
+error_tree_mark = “{ $mark }”在这一行无效。任何对象都可以有 finalizer=NAME、finalizer=NAME:20s、owner=Kind/name、nonblocking 或 spec.FIELD=VALUE。Pod 和工作负载可以有 replicas=、node=、claim=、runs=、exit=、image=missing、tolerates= 和 app=；可用区可以有 nodes= 和 pods=；卷申领可以有 volume=；预算可以有 maxUnavailable= 或 minAvailable=。
 error_tree_kind = 未知的类别。你是指 { $kind } 吗？如果不是，请在“kinds”下声明它。
 error_tree_unknown_object = 没有 { $object }。请检查名称，或为它添加一行。
 error_tree_repeated = { $object } 已经在 tree 中。如需第二个属主，请在它的第一行后面写 owner=Kind/name。

@@ -161,7 +161,11 @@ fn objects(world: &World, is_exact: bool) -> Vec<String> {
         let owners = Vec::from_iter(meta.owner_references.iter().map(|owner| text(owner.name)));
         let name = match text(meta.name).rsplit_once('-') {
             _ if !is_exact && kind == "PersistentVolume" => "",
-            Some((stem, suffix)) if !is_exact && kind == "Pod" && suffix.len() == 5 => stem,
+            Some((stem, suffix))
+                if !is_exact && matches!(kind, "Pod" | "EndpointSlice") && suffix.len() == 5 =>
+            {
+                stem
+            }
             _ => text(meta.name),
         };
         format!(
@@ -217,8 +221,12 @@ fn each_script_ends_with_the_same_objects_everywhere() {
             }));
             objects(&view.world(), false)
         });
-        assert!(!changes.is_empty());
         others.iter().for_each(|objects| assert_eq!(*objects, expected));
+        // Every command of this script is refused, and a figure needs a step.
+        assert_eq!(changes.is_empty(), path.ends_with("mistakes.txt"));
+        if changes.is_empty() {
+            continue;
+        }
 
         let start = cluster().document().scenario.authored_file().unwrap();
         let steps = Value::from_iter(changes.iter().map(|command| json!({ "kubectl": command })));

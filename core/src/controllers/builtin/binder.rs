@@ -4,6 +4,7 @@
 
 use super::attachments::ATTACHER_FINALIZER;
 use super::volume_matching::{self, DEFAULT_CLASS_ANNOTATION, NO_PROVISIONER, STORAGE_CLASS};
+use super::volume_phases;
 use super::volumes::{VOLUME_FINALIZER, claim_keys};
 use crate::controllers::reconcile::{ReconcileContext, Reconciler, json_str, kinds::*};
 use crate::model::Rule;
@@ -74,10 +75,10 @@ pub(super) const BINDER: Reconciler = Reconciler {
             && cx.get_active(object.key()).is_some()
             && cx.fields(object)["status"]["phase"] == "Available";
         // Without its class, a claim no longer waits for its first consumer.
-        let is_removed_class =
-            cx.is_kind(object.kind, volume_matching::STORAGE_CLASS) && cx.get(object.key()).is_none();
-        if !is_available && !is_removed_class {
-            return Vec::new();
+        let is_changed_class = cx.is_kind(object.kind, STORAGE_CLASS)
+            && (cx.get(object.key()).is_none() || cx.config.is_authored());
+        if !is_available && !is_changed_class {
+            return Vec::from_iter(cx.is_kind(object.kind, VOLUME).then(|| object.key()));
         }
         let claims = cx.list(CLAIM, None);
         claims
@@ -94,6 +95,8 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     // The key with the empty name only indexes the unreserved volumes, and is not a claim.
     if key.name == Name::EMPTY {
         return None;
+    } else if cx.is_kind(key.kind, VOLUME) {
+        return volume_phases::sync_unbound_volume(cx, key);
     }
     let (volumes, pods): (Vec<&Object>, Vec<&Object>) = cx
         .objects_indexed_under(key)
@@ -109,8 +112,8 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
             cx.text(claim.meta.uid) != claim_uid && !cx.is_from_snapshot(claim)
         });
         // A `claimRef` without a UID is only a reservation, so its claim may not exist yet.
-        let is_claim_deleted =
-            cx.known_absent_since(key).is_some() && (claim_uid.is_some() || cx.last_known(key).is_some());
+        let is_claim_deleted = cx.known_absent_since(key).is_some()
+            && (claim_uid.is_some() || cx.last_known(key).is_some() && phase != "Available");
         if matches!(phase, "Released" | "Failed") {
             reclaim(cx, volume, &fields);
         } else if is_claim_deleted || is_claim_replaced {
@@ -123,7 +126,12 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
             has_bound_volume = true;
         }
     }
-    let claim = cx.get_active(key)?;
+    let Some(claim) = cx.get_active(key) else {
+        return volumes
+            .is_empty()
+            .then(|| volume_phases::bind_deleted_claim(cx, key))?;
+    };
+    volume_phases::update_claim(cx, claim, &volumes)?;
     let consumer = pods
         .into_iter()
         .find(|pod| super::pods::node_name(pod) != Name::EMPTY);
@@ -139,6 +147,9 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
             consumer,
             &mut volumes.into_iter().chain(unreserved_volumes),
         ) {
+            if consumer.is_none() {
+                volume_phases::wait_for_resync(cx, claim, volume)?;
+            }
             bind(cx, claim, volume);
             return None;
         }
@@ -151,13 +162,13 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
 }
 
 /// The `claimRef` of a volume that is bound to the claim.
-fn claim_reference(cx: &ReconcileContext<'_>, claim: &Object) -> Value {
+pub(super) fn claim_reference(cx: &ReconcileContext<'_>, claim: &Object) -> Value {
     let [namespace, name, uid] =
         [claim.meta.namespace, claim.meta.name, claim.meta.uid].map(|name| cx.text(name));
     json!({ "namespace": namespace, "name": name, "uid": uid })
 }
 
-fn bind(cx: &mut ReconcileContext<'_>, claim: &Object, volume: &Object) {
+pub(super) fn bind(cx: &mut ReconcileContext<'_>, claim: &Object, volume: &Object) {
     let specs = [
         (volume, json!({ "claimRef": claim_reference(cx, claim) })),
         (claim, json!({ "volumeName": cx.text(volume.meta.name) })),
@@ -207,7 +218,9 @@ fn reclaim(cx: &mut ReconcileContext<'_>, volume: &Object, fields: &Value) {
 /// scheduled pod uses the claim.
 fn provision(cx: &mut ReconcileContext<'_>, claim: &Object, has_consumer: bool) -> Option<()> {
     let fields = cx.fields(claim);
-    if fields["spec"]["volumeName"].is_string() {
+    let (spec, is_authored) = (&fields["spec"], cx.config.is_authored());
+    // A CSI provisioner refuses a claim that has a selector.
+    if spec["volumeName"].is_string() || is_authored && spec["selector"].is_object() {
         return None;
     }
     let class = volume_matching::storage_class_of(cx, &fields["spec"])?;
@@ -223,7 +236,7 @@ fn provision(cx: &mut ReconcileContext<'_>, claim: &Object, has_consumer: bool) 
         .into_iter()
         .chain([VOLUME_FINALIZER])
         .collect();
-    let fields = json!({
+    let mut fields = json!({
         "metadata": { "finalizers": finalizers },
         "spec": {
             "accessModes": fields["spec"]["accessModes"],
@@ -234,9 +247,15 @@ fn provision(cx: &mut ReconcileContext<'_>, claim: &Object, has_consumer: bool) 
         "status": { "phase": "Bound" },
     });
     let name = format!("pvc-{}", cx.text(claim.meta.uid));
+    let mut claim_changes = json!({ "spec": { "volumeName": name } });
+    if is_authored && spec["resources"].is_object() {
+        fields["spec"]["capacity"] = spec["resources"]["requests"].clone();
+        fields["spec"]["storageClassName"] = spec["storageClassName"].clone();
+        claim_changes["status"] = fields["status"].clone();
+    }
     let key = cx.key_named(VOLUME, Name::EMPTY, &name)?;
     let volume = cx.new_object(key, &fields);
     cx.create(Rule("CTL-17"), volume, &fields);
-    cx.update_fields(None, claim, &json!({ "spec": { "volumeName": name } }));
+    cx.update_fields(None, claim, &claim_changes);
     Some(())
 }

@@ -148,6 +148,25 @@ fn pods_by_node<'a>(
     Some(pods_per_node)
 }
 
+/// `status.desiredNumberScheduled`. A NoSchedule taint on a node that has a pod causes no sync, so that node counts
+/// until the DaemonSet or one of its pods changes.
+pub(crate) fn eligible_node_count(cx: &mut ReconcileContext<'_>, daemon_set: &Object) -> usize {
+    let template = daemon_pod_template(&cx.fields(daemon_set)["spec"]["template"], None);
+    let own_pods = Vec::from_iter(cx.pods_indexed_by_reconciler(DAEMON_SETS.name, daemon_set.key()));
+    let last_sync = own_pods
+        .iter()
+        .chain([&daemon_set])
+        .map(|object| object.meta.resource_version)
+        .max();
+    let nodes = cx.list(NODE, None).filter(|node| {
+        let is_unnoticed = Some(node.meta.resource_version) > last_sync
+            && own_pods.iter().any(|pod| pods::node_name(pod) == node.meta.name);
+        let effects = [Name::NO_SCHEDULE, Name::NO_EXECUTE];
+        placement::pod_fits_node(cx, &template["spec"], node, &effects[usize::from(is_unnoticed)..])
+    });
+    nodes.count()
+}
+
 /// The template with the revision label and the tolerations that upstream's `AddOrUpdateDaemonPodTolerations` adds.
 fn daemon_pod_template(template: &Value, hash: Option<&str>) -> Value {
     let network_taint_key = Some("network-unavailable").filter(|_| template["spec"]["hostNetwork"] == true);

@@ -5,9 +5,10 @@ use crate::controllers::reconcile::{ReconcileContext, Reconciler, kinds::*};
 use crate::model::Rule;
 use crate::object::{Object, ObjectKey};
 use alloc::vec::Vec;
-use serde_json::Value;
+use serde_json::{Value, json};
 
 const ENDPOINTS_KIND: GroupKind = ("", "Endpoints");
+const SLICE: GroupKind = ("discovery.k8s.io", "EndpointSlice");
 
 pub(super) const ENDPOINTS: Reconciler = Reconciler {
     name: "endpoint",
@@ -37,15 +38,18 @@ pub(super) const ENDPOINTS: Reconciler = Reconciler {
 pub(super) const ENDPOINT_SLICES: Reconciler = Reconciler {
     name: "endpointslice",
     index_keys: |cx, object| {
-        let is_watched = cx.is_kind(object.kind, ("discovery.k8s.io", "EndpointSlice"));
+        let is_watched =
+            cx.is_kind(object.kind, SLICE) || cx.config.is_authored() && cx.is_kind(object.kind, SERVICE);
         Vec::from_iter(cx.own_or_controller_key(object, SERVICE).filter(|_| is_watched))
     },
     sync: |cx, key| {
         let service = service_with_selector(cx, key).filter(|service| !service.meta.is_deleting())?;
-        for slice in cx
-            .objects_indexed_under_including_deleted(key)
-            .filter(|slice| super::pods::is_controlled_by(slice, service))
-        {
+        let slices = cx.objects_indexed_under_including_deleted(key);
+        let slices = Vec::from_iter(slices.filter(|slice| super::pods::is_controlled_by(slice, service)));
+        if slices.is_empty() && cx.config.is_authored() {
+            return create_slice(cx, service);
+        }
+        for slice in slices {
             if cx.known_absent_since(slice.key()).is_some() {
                 cx.recreate(Rule("CTL-19"), slice);
             }
@@ -54,6 +58,21 @@ pub(super) const ENDPOINT_SLICES: Reconciler = Reconciler {
     },
     ..Reconciler::DEFAULT
 };
+
+fn create_slice(cx: &mut ReconcileContext<'_>, service: &Object) -> Option<()> {
+    let name = cx.text(service.meta.name);
+    let mut labels = json!({ "endpointslice.kubernetes.io/managed-by": "endpointslice-controller.k8s.io", "kubernetes.io/service-name": name });
+    for &(key, value) in service.meta.labels.iter() {
+        labels[cx.text(key)] = cx.text(value).into();
+    }
+    let key = cx.key_named(SLICE, service.meta.namespace, &alloc::format!("{name}-"))?;
+    let mut slice = cx.new_object(key, &json!({ "metadata": { "labels": labels } }));
+    slice.meta.owner_references = [crate::workloads::controller_reference(cx.cluster, service)]
+        .into_iter()
+        .collect();
+    cx.create(Rule("CTL-19"), slice, &Value::Null);
+    Some(())
+}
 
 /// The Service, if its endpoints come from a selector.
 fn service_with_selector<'a>(cx: &mut ReconcileContext<'a>, key: ObjectKey) -> Option<&'a Object> {

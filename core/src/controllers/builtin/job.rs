@@ -1,7 +1,7 @@
 //! The Job controller (upstream: `syncJob`, `isPodFailed`, `canRemoveFinalizer` and `handleSingleOrphanPod` in `job`).
 
 use super::job_policy::{self, INDEX_FAILURES_ANNOTATION, INDEX_LABEL};
-use super::pods;
+use super::{job_progress, pods};
 use crate::controllers::reconcile::{ReconcileContext, Reconciler, json_array, json_str, kinds::*};
 use crate::model::Rule;
 use crate::object::{Duration, Object, ObjectKey, Time, merge_fields};
@@ -62,7 +62,8 @@ pub(super) const JOBS: Reconciler = Reconciler {
         if cx.is_kind(key.kind, POD) {
             sync_pod(cx, key)
         } else if cx.is_kind(key.kind, JOB) {
-            sync_job(cx, key)
+            sync_job(cx, key);
+            job_progress::watch_deadline(cx, key)
         } else {
             None
         }
@@ -163,7 +164,9 @@ fn sync_job(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
             cx.remove_finalizers(Rule("CTL-7"), pod, |finalizer| finalizer == TRACKING_FINALIZER);
         }
     }
-    if let Some(rule) = job_policy::failure_rule(&fields) {
+    if cx.config.is_authored() {
+        job_progress::advance(cx, job, &active_pods)?;
+    } else if let Some(rule) = job_policy::failure_rule(&fields) {
         active_pods.iter().for_each(|pod| cx.delete(rule, pod));
         cx.update_fields(
             None,
@@ -201,10 +204,15 @@ fn sync_job(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
         &mut template,
         &json!({ "metadata": { "finalizers": finalizers } }),
     );
+    if let Some(labels) = job_progress::pod_labels(cx, job) {
+        merge_fields(&mut template, &json!({ "metadata": { "labels": labels } }));
+    }
     let missing_count = (desired_count - active_pods.len()).min(pods::BURST_REPLICAS);
     if !job_policy::has_backoff_limit_per_index(spec) {
         cx.wait_until(retry_time(status))?;
-        return (0..missing_count).try_for_each(|_| pods::create(cx, job, &template, ""));
+        if status["indexed"] != true {
+            return (0..missing_count).try_for_each(|_| pods::create(cx, job, &template, ""));
+        }
     }
     let mut next_retry = None;
     for index in job_policy::pending_indexes(cx, &fields, &active_pods, missing_count) {

@@ -42,6 +42,20 @@ fn failure_policy_action<'v>(cx: &mut ReconcileContext<'_>, pod: &Object, spec: 
     };
     let rule_matches = |rule: &&Value| match &rule["onExitCodes"] {
         Value::Null => json_array(&rule["onPodConditions"]).iter().any(has_condition),
+        codes if cx.config.is_authored() && facts.phase.is_finished() => {
+            let statuses = ["containerStatuses", "initContainerStatuses"]
+                .iter()
+                .flat_map(|list| json_array(&fields["status"][list]));
+            let named = statuses.filter(|status| {
+                codes["containerName"].is_null() || codes["containerName"] == status["name"]
+            });
+            named
+                .map(|status| &status["state"]["terminated"]["exitCode"])
+                .any(|code| {
+                    code.as_i64() > Some(0)
+                        && json_array(&codes["values"]).contains(code) == (codes["operator"] == "In")
+                })
+        }
         codes => {
             let is_listed = json_array(&codes["values"])
                 .iter()
@@ -85,7 +99,8 @@ fn parse_index_ranges(list: &Value) -> impl Iterator<Item = (usize, usize)> {
 pub(super) fn status_patch_for_pod(cx: &mut ReconcileContext<'_>, pod: &Object, job: &Value) -> Value {
     let (spec, old_status) = (&job["spec"], &job["status"]);
     let increment = |counter: &Value| pods::count_or(counter, 0) + 1;
-    let index = completion_index(cx, pod).filter(|_| has_backoff_limit_per_index(spec));
+    let index = completion_index(cx, pod)
+        .filter(|_| has_backoff_limit_per_index(spec) || old_status["indexed"] == true);
     let append_index = |status: &mut Value, field: &str, index: usize| {
         status[field] = format!("{},{index}", json_str(&old_status[field]))
             .trim_start_matches(',')
@@ -107,7 +122,7 @@ pub(super) fn status_patch_for_pod(cx: &mut ReconcileContext<'_>, pod: &Object, 
     if action == "FailJob" {
         status["failedByPolicy"] = true.into();
     }
-    if let Some(index) = index {
+    if let Some(index) = index.filter(|_| has_backoff_limit_per_index(spec)) {
         let prior_failures =
             json_str(&cx.fields(pod)["metadata"]["annotations"][INDEX_FAILURES_ANNOTATION]).parse::<u32>();
         let (prior_failures, key) = (prior_failures.unwrap_or(0) as usize, index.to_string());

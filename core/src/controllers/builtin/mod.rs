@@ -1,21 +1,25 @@
-//! The built-in controllers that are written as a [`Reconciler`]. Each models only what is needed to predict the
-//! outcome of a deletion. Upstream paths are relative to `pkg/controller` in kubernetes/kubernetes.
+//! The built-in controllers that are written as a [`Reconciler`].
+//! Upstream paths are relative to `pkg/controller` in kubernetes/kubernetes.
 
 mod api_services;
 pub(crate) mod attachments;
 mod binder;
-mod daemon_set;
+pub(crate) mod containers;
+pub(crate) mod daemon_set;
 pub(super) mod diagnosis_fields;
 mod endpoints;
 pub(crate) mod job;
 mod job_cleanup;
 mod job_policy;
+mod job_progress;
 mod namespace_defaults;
 pub(crate) mod operators;
 pub(crate) mod placement;
 mod pod_gc;
 pub(crate) mod pods;
 mod printed_fields;
+#[doc(hidden)]
+pub mod program;
 pub(crate) mod references;
 mod replication_controller;
 pub(crate) mod resource_claims;
@@ -25,6 +29,7 @@ pub(crate) mod scheduling;
 pub(crate) mod startup;
 pub(crate) mod stateful_set;
 mod volume_matching;
+mod volume_phases;
 pub(crate) mod volumes;
 
 use super::reconcile::{GroupKind, Reconciler};
@@ -53,9 +58,11 @@ pub(super) const RECONCILERS: &[Reconciler] = &[
     resource_claims::RESOURCE_CLAIMS,
 ];
 
-/// All reconcilers, including the stand-in for third-party operators, which cannot be selected by name.
+/// All reconcilers, including the stand-ins for operators and containers, which cannot be selected by name.
 fn all_reconcilers() -> impl Iterator<Item = &'static Reconciler> {
-    RECONCILERS.iter().chain([&operators::OPERATORS])
+    RECONCILERS
+        .iter()
+        .chain([&operators::OPERATORS, &containers::CONTAINERS])
 }
 
 /// Returns `name` with a static lifetime, if a reconciler has that name, or another actor whose steps are syncs.

@@ -175,7 +175,8 @@ pub(crate) fn matches_node_selector(cx: &ReconcileContext<'_>, selector: &Value,
 /// that the scheduler would choose for a new pod is unknown, so every node that fits counts.
 pub(super) fn may_run_on(cx: &mut ReconcileContext<'_>, pod: &Object, node: &Object) -> bool {
     let is_snapshot = cx.snapshot_gaps.is_some();
-    if !is_snapshot || cx.is_from_snapshot(pod) {
+    let is_undecided = cx.config.is_authored() && pods::node_name(pod) == Name::EMPTY;
+    if !(is_snapshot || is_undecided) || cx.is_from_snapshot(pod) {
         return pods::node_name(pod) == node.meta.name;
     }
     let fields = cx.fields(pod);
@@ -215,7 +216,11 @@ pub(in crate::controllers) fn is_schedulable(cx: &mut ReconcileContext<'_>, pod:
     if pods::node_name(pod) != Name::EMPTY {
         return true;
     }
-    if volume_matching::lacks_volume(cx, pod) {
+    let is_gated = !cx.manifest(pod)["spec"]["schedulingGates"][0].is_null();
+    if is_gated
+        || cx.config.is_authored() && volume_matching::awaits_claim(cx, pod)
+        || volume_matching::lacks_volume(cx, pod)
+    {
         return false;
     }
     let fields = cx.fields(pod);

@@ -81,9 +81,10 @@ impl<'a> Demand<'a> {
             counts,
         };
         for mount in volumes::mounts(cx, pod) {
-            let volume = cx
-                .get(mount.claim)
-                .and_then(|claim| startup::volume_of(cx, claim));
+            let volume = cx.get(mount.claim).and_then(|claim| {
+                startup::volume_of(cx, claim)
+                    .or_else(|| super::volume_matching::future_volume(cx, claim, pod))
+            });
             let fields = volume.map(|volume| cx.fields(volume)).unwrap_or_default();
             let selector = startup::node_affinity(&fields);
             // If no known node matches, the snapshot may just omit the node that does.

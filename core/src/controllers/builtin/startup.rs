@@ -48,7 +48,7 @@ impl StartupBlocker {
     }
 }
 
-/// What keeps a pending pod from becoming ready. Unless the simulation started from a snapshot, an object that the pod
+/// What keeps a pending pod from becoming ready. In a scenario in the long form, an object that the pod
 /// refers to is missing only once it has been deleted, because a scenario file need not define all of them.
 pub(crate) fn startup_blocker(cx: &mut ReconcileContext<'_>, pod: &Object) -> Option<StartupBlocker> {
     if !placement::is_schedulable(cx, pod) {
@@ -58,8 +58,10 @@ pub(crate) fn startup_blocker(cx: &mut ReconcileContext<'_>, pod: &Object) -> Op
         Some(_) => snapshot_blocker(cx, pod),
         None => {
             let mut required = required_objects(cx, pod, Some(Purpose::Startup)).into_iter();
-            let is_deleted = required.any(|(key, _)| cx.last_known(key).is_some() && cx.get(key).is_none());
-            is_deleted.then_some(StartupBlocker::ConfigurationMissing)
+            let is_missing = required.any(|(key, _)| {
+                (cx.config.is_authored() || cx.last_known(key).is_some()) && cx.get(key).is_none()
+            });
+            is_missing.then_some(StartupBlocker::ConfigurationMissing)
         }
     };
     blocker.or_else(|| {

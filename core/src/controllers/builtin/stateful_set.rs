@@ -284,7 +284,14 @@ fn create_claims(
     let mut pod_volumes = Vec::new();
     for (key, template) in claims(cx, set, spec, ordinal) {
         if cx.known_absent_since(key).is_some() {
-            volumes::create_claim(cx, key, template, owner);
+            let mut template = template.clone();
+            if cx.config.is_authored() {
+                merge_fields(
+                    &mut template,
+                    &json!({ "metadata": { "labels": spec["selector"]["matchLabels"] } }),
+                );
+            }
+            volumes::create_claim(cx, key, &template, owner);
         } else if cx.get(key).is_some_and(|claim| claim.meta.is_deleting()) {
             return None;
         }
@@ -304,7 +311,11 @@ fn create_pod(
     let mut template = spec["template"].clone();
     pod_volumes.extend_from_slice(json_array(&template["spec"]["volumes"]));
     let name = format!("{}-{ordinal}", cx.text(set.meta.name));
-    let labels = json!({ pods::REVISION_LABEL: revision, "statefulset.kubernetes.io/pod-name": name });
+    let mut labels = json!({ pods::REVISION_LABEL: revision, "statefulset.kubernetes.io/pod-name": name });
+    // The initial sets of other scenarios keep their released results.
+    if cx.config.is_authored() || cx.initial_fields(set).is_null() {
+        labels["apps.kubernetes.io/pod-index"] = ordinal.to_string().into();
+    }
     merge_fields(
         &mut template,
         &json!({ "metadata": { "labels": labels }, "spec": { "volumes": pod_volumes } }),

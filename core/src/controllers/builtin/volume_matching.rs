@@ -147,6 +147,36 @@ fn can_access_volume(cx: &mut ReconcileContext<'_>, pod: &Object, volume_spec: &
         })
 }
 
+/// Whether the scheduler of an authored cluster must wait for one of the pod's claims (upstream: `PreFilter` and
+/// `Filter` in its VolumeBinding plugin).
+pub(super) fn awaits_claim(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool {
+    volumes::mounts(cx, pod).iter().any(|mount| {
+        let Some(claim) = cx.get(mount.claim) else {
+            return true;
+        };
+        let fields = cx.fields(claim);
+        if fields["spec"]["resources"].is_null() || fields["status"]["phase"] == "Bound" {
+            return false;
+        }
+        let class = storage_class_of(cx, &fields["spec"])
+            .map(|class| cx.fields(class))
+            .unwrap_or_default();
+        class["volumeBindingMode"] != "WaitForFirstConsumer"
+            || class["provisioner"] == NO_PROVISIONER && future_volume(cx, claim, pod).is_none()
+    })
+}
+
+/// The volume that a claim of an authored cluster will get once the pod has a node.
+pub(super) fn future_volume<'a>(
+    cx: &mut ReconcileContext<'a>,
+    claim: &Object,
+    pod: &Object,
+) -> Option<&'a Object> {
+    cx.config
+        .is_authored()
+        .then(|| best_volume(cx, claim, Some(pod), &mut cx.list(VOLUME, None)))?
+}
+
 /// Whether a new pod stays pending because of one of its claims: an ephemeral claim that the pod does not own, or a new
 /// claim that nothing provisions and no volume matches. Always `false` unless the simulation started from a snapshot.
 pub(super) fn lacks_volume(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool {

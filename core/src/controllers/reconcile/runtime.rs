@@ -7,7 +7,7 @@ use super::kinds::{
 };
 use super::sync::Plan;
 use super::{ReconcileContext, Reconciler};
-use crate::controllers::builtin::{RECONCILERS, operators, startup};
+use crate::controllers::builtin::{RECONCILERS, containers, operators, startup};
 use crate::interface::{Context, Controller};
 use crate::job::WorkBudget;
 use crate::model::{Action, Actor, Change, Cluster, Config, Digester, DueReason, Item, WatchEvent};
@@ -51,8 +51,8 @@ pub(crate) struct Reconcilers {
     queued: Map<Task, (Time, u64)>,
     /// The sequence number of the last queued task.
     sequence: u64,
-    /// The workloads that had a new pod rejected by admission control.
-    rejected_workloads: Set<ObjectKey>,
+    /// The workloads that had a new pod rejected by admission control, and the pods whose kubelets could not report.
+    pub(crate) rejected_workloads: Set<ObjectKey>,
     /// For the UID of each object that a reconciler wrote, the object whose sync caused that write.
     pub(crate) write_causes: Map<Name, Arc<Object>>,
 }
@@ -84,6 +84,9 @@ impl Reconcilers {
             .filter(|reconciler| selected.contains(reconciler.name))
         {
             reconcilers.start(reconciler, cluster);
+        }
+        if config.is_authored() {
+            reconcilers.start(&containers::CONTAINERS, cluster);
         }
         reconcilers
     }
@@ -134,6 +137,8 @@ impl Reconcilers {
             job_finish_times: &mut self.job_finish_times,
             epoch_unix_s: self.epoch_unix_s,
             plan: Plan::default(),
+            config: cx.config,
+            manifests: cx.manifests,
             cache: &self.cache,
             frequent_kinds: &self.frequent_kinds,
             parsed_fields: &mut self.parsed_fields,
@@ -337,6 +342,14 @@ impl Reconcilers {
         let mut reconcile_cx = self.reconcile_context(0, cx);
         let pod = reconcile_cx.get(pod)?;
         startup::startup_blocker(&mut reconcile_cx, pod)
+    }
+
+    /// Whether the pod's containers do more than run and become ready.
+    pub(crate) fn runs_containers_of(&mut self, pod: ObjectKey, cx: &mut Context<'_>) -> bool {
+        let mut reconcile_cx = self.reconcile_context(0, cx);
+        reconcile_cx
+            .get(pod)
+            .is_some_and(|pod| containers::is_managed(&mut reconcile_cx, pod))
     }
 
     /// The message with which admission rejects a workload's new pod. Returns `None` in a terminating namespace,

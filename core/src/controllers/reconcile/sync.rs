@@ -3,8 +3,8 @@
 use super::Reconciler;
 use super::cache::{Cache, Gaps, Task};
 use super::kinds::{GroupKind, NAMESPACE, POD};
-use crate::model::{Cluster, Create, DeleteOptions, Patch, Request, Rule, Target, Verb};
-use crate::object::{Facts, KindId, List, Name, Object, ObjectKey, ObjectMeta, Time};
+use crate::model::{Cluster, Config, Create, DeleteOptions, Patch, Request, Rule, Target, Verb};
+use crate::object::{Facts, KindId, List, Manifest, Name, Object, ObjectKey, ObjectMeta, Time};
 use crate::workloads::controller_of;
 use crate::{Map, Set};
 use alloc::boxed::Box;
@@ -30,6 +30,8 @@ pub(crate) struct ReconcileContext<'a> {
     /// The Unix time at [`Time::START`], if it is known.
     pub(crate) epoch_unix_s: Option<i64>,
     pub(crate) plan: Plan,
+    pub(crate) config: &'a Config,
+    pub(super) manifests: &'a Map<Name, Manifest>,
     pub(super) cache: &'a Cache,
     pub(super) frequent_kinds: &'a [(GroupKind, KindId)],
     /// The parsed form of each interned JSON string that was read.
@@ -377,6 +379,30 @@ impl<'a> ReconcileContext<'a> {
         self.parse_fields(self.fields_json(object))
     }
 
+    /// The object as its author wrote it, or the template that a pod was created from. It has the fields that a dump
+    /// does not keep, such as commands, and is `null` unless the cluster is authored.
+    pub(crate) fn manifest(&self, object: &Object) -> Value {
+        let uid = object.meta.uid;
+        let stored = || self.manifests.get(&uid).or(self.cluster.names.manifest(uid));
+        let Some(manifest) = self.config.is_authored().then(stored).flatten() else {
+            return Value::Null;
+        };
+        let mut json: Value = serde_json::from_str(&manifest.json).unwrap_or_default();
+        let template = json
+            .pointer_mut("/spec/template")
+            .filter(|_| manifest.is_inherited);
+        template.map(Value::take).unwrap_or(json)
+    }
+
+    /// The time on the clock of containers and Jobs. It stands still until the scenario starts.
+    pub(crate) fn workload_time(&self) -> Time {
+        if self.config.overrides.settling {
+            Time::START
+        } else {
+            self.now
+        }
+    }
+
     /// The interned form of [`ReconcileContext::fields`].
     pub(crate) fn fields_json(&self, object: &Object) -> Name {
         let entry = self
@@ -439,6 +465,13 @@ impl ReconcileContext<'_> {
     pub(crate) fn wait_until(&mut self, time: Time) -> Option<()> {
         self.plan.requeue_at = Some(time).filter(|time| *time > self.now);
         self.plan.requeue_at.is_none().then_some(())
+    }
+
+    /// Syncs the key again no later than at this [`ReconcileContext::workload_time`].
+    pub(crate) fn wake_at(&mut self, time: Time) {
+        if time > self.now && !self.config.overrides.settling {
+            self.plan.requeue_at = Some(self.plan.requeue_at.map_or(time, |other| other.min(time)));
+        }
     }
 
     /// An object with the labels and finalizers of `template`.

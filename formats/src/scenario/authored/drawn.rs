@@ -9,6 +9,7 @@ use kubeloupe_core::Set;
 use kubeloupe_core::controllers::kinds::{
     DAEMON_SET, DEPLOYMENT, JOB, NODE, POD, REPLICA_SET, REPLICATION_CONTROLLER, STATEFUL_SET,
 };
+use kubeloupe_core::controllers::program::RUN_TIME_ANNOTATION;
 use kubeloupe_core::hash::{
     CONTROLLER_REVISION_HASH_LABEL, HASH_LABEL, controller_revision_name, revision_hash,
 };
@@ -218,11 +219,16 @@ fn complete_pod_owner(objects: &mut Objects<'_>, index: usize, kind: (&str, &str
             }
             DAEMON_SET => assign_nodes(objects, &active).ok_or(Issue::IdleDaemonSet as IdleReason)?,
             JOB => {
+                let has_marks = manifest["spec"]["template"]["metadata"]["annotations"].is_object();
+                if !has_marks {
+                    spec["template"]["metadata"]["annotations"] = json!({ RUN_TIME_ANNOTATION: "forever" });
+                }
                 // A Job that is meant to finish needs a Pod.
                 let is_meant_to_run = pods.is_empty()
-                    && ["completions", "ttlSecondsAfterFinished"]
-                        .iter()
-                        .any(|key| !manifest["spec"][key].is_null());
+                    && (has_marks
+                        || ["completions", "ttlSecondsAfterFinished"]
+                            .iter()
+                            .any(|key| !manifest["spec"][key].is_null()));
                 let parallelism = active.len().max(is_meant_to_run.into());
                 merge(
                     &mut spec,

@@ -39,6 +39,7 @@ pub(super) fn start(scenario: &mut Scenario, should_settle: bool) {
         |object: &Arc<Object>| (scenario.cluster.kinds.get(object.kind).kind, object.meta.name);
     let named = scenario.objects.iter().map(kind_and_name).collect();
     let mut objects = Objects::new(scenario);
+    review(&mut objects);
     let empty_deployments = drawn::complete(&mut objects);
     register_nodes(&mut objects);
     add_usual_objects(&mut objects);
@@ -89,6 +90,19 @@ pub(super) fn add_target(authorship: &mut Authorship, cluster: &Cluster, action:
         authorship
             .unused_replica_sets
             .retain(|unused| unused.0 != target.name);
+    }
+}
+
+/// Adds a note for each written object that a real cluster would treat differently.
+fn review(objects: &mut Objects<'_>) {
+    let written = (0..objects.len()).filter(|&index| objects.is_whole(index));
+    let manifests = Vec::from_iter(written.map(|index| objects.manifest(index)));
+    for written in &manifests {
+        if let Some(remark) =
+            manifest::review::review_listed(written, &manifests, objects.scenario().config.minor, true)
+        {
+            objects.add_note(remark.issue);
+        }
     }
 }
 
@@ -244,6 +258,7 @@ fn config_for_settling(scenario: &Scenario) -> Config {
     let selected = config.selected().unwrap_or_default().names();
     let controllers = ControllerSet::from_names(selected.filter(|name| !CLEANING_CONTROLLERS.contains(name)));
     config.select(controllers.unwrap_or_default(), false);
+    config.set_settling();
     config.finalizer_controllers.clear();
     let terminating = scenario.objects.iter().filter(|object| object.meta.is_deleting());
     config

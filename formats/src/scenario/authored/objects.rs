@@ -151,10 +151,14 @@ impl<'s> Objects<'s> {
         self.scenario.cluster.names = names;
     }
 
-    /// Adds a note about an object. If it is a workload, its controller then sees no pod template, and ignores it.
-    pub(super) fn keep_idle(&mut self, index: usize, issue: Issue) {
+    pub(super) fn add_note(&mut self, issue: Issue) {
         let note = Note::FileSkipped(LoadError::for_document(Place::default(), issue.into()));
         self.scenario.notes.push(note);
+    }
+
+    /// Adds a note about an object. If it is a workload, its controller then sees no pod template, and ignores it.
+    pub(super) fn keep_idle(&mut self, index: usize, issue: Issue) {
+        self.add_note(issue);
         let manifest = self.manifest(index);
         if manifest["spec"]["template"].is_null() && manifest["spec"]["replicas"].is_null() {
             return;

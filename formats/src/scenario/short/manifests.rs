@@ -5,6 +5,9 @@ use super::{Expansion, push, set_default};
 use crate::error::{Issue, MAX_TREE_OBJECTS};
 use crate::scenario::parse_duration;
 use crate::snapshot::nodes::default_tolerations;
+use kubeloupe_core::controllers::program::{
+    EXIT_CODE_ANNOTATION, MISSING_IMAGE_ANNOTATION, RUN_TIME_ANNOTATION,
+};
 use serde_json::{Value, json};
 
 const ZONE: &str = "Zone";
@@ -325,6 +328,34 @@ impl Expansion {
                 }
                 ("metadata.finalizers".into(), json!(name), true)
             }
+            ("runs" | "exit" | "image", _, Some(_)) if self.is_authored => {
+                let mark = match (key, text) {
+                    ("runs", "forever") => Some((RUN_TIME_ANNOTATION, text.to_owned())),
+                    ("runs", _) => parse_duration(text)
+                        .filter(|time| time.0 >= 0)
+                        .map(|time| (RUN_TIME_ANNOTATION, (time.0 / 1_000_000_000).to_string())),
+                    ("exit", _) => text
+                        .parse::<u8>()
+                        .ok()
+                        .map(|code| (EXIT_CODE_ANNOTATION, code.to_string())),
+                    _ => (text == "missing").then(|| {
+                        (
+                            MISSING_IMAGE_ANNOTATION,
+                            format!(
+                                "{}:1",
+                                if scope.app.is_empty() {
+                                    line.name
+                                } else {
+                                    &scope.app
+                                }
+                            ),
+                        )
+                    }),
+                };
+                return mark
+                    .and_then(|(key, value)| self.annotate_pods(index, key, &value))
+                    .ok_or_else(invalid);
+            }
             ("node", _, Some(spec)) => (
                 format!("{spec}.nodeName"),
                 find("Node", text).map(|_| json!(text))?,
@@ -375,6 +406,35 @@ impl Expansion {
             *target = value;
         }
         Ok(())
+    }
+
+    /// Annotates a Pod, or a workload's template and the Pods that are drawn below it.
+    fn annotate_pods(&mut self, index: usize, key: &str, value: &str) -> Option<()> {
+        let object = &mut self.objects[index];
+        let (is_pod, uid) = (object["kind"] == "Pod", object["metadata"]["uid"].clone());
+        let pod = if is_pod {
+            object
+        } else {
+            field(object, "spec.template")?
+        };
+        let listed_image = pod["spec"]["containers"][0]
+            .get("image")
+            .filter(|_| key == MISSING_IMAGE_ANNOTATION)
+            .cloned();
+        *field(pod, &format!("metadata.annotations.{key}"))? = listed_image.unwrap_or(value.into());
+        if is_pod && key == MISSING_IMAGE_ANNOTATION {
+            pod["status"] = json!({ "phase": "Pending" });
+        }
+        for other in index + 1..self.objects.len() {
+            let dependent = &self.objects[other];
+            if matches!(dependent["kind"].as_str(), Some("Pod" | "ReplicaSet"))
+                && !uid.is_null()
+                && dependent["metadata"]["ownerReferences"][0]["uid"] == uid
+            {
+                self.annotate_pods(other, key, value)?;
+            }
+        }
+        Some(())
     }
 
     fn add_pods(&mut self, scope: Scope, count: usize) -> Result<(), Issue> {

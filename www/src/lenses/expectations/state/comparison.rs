@@ -94,7 +94,7 @@ impl Comparison {
         } else {
             self.session.moment()
         };
-        // The prompt cannot create a quota.
+        // The menu injects a fault, whereas its command creates an object.
         self.last_command = self
             .command_for(action, "")
             .filter(|_| !matches!(action, MenuAction::Quota(_)));

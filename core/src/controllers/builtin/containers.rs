@@ -1,0 +1,310 @@
+//! The kubelet's reports about containers that wait, exit or crash (upstream: `getPhase` in `pkg/kubelet`). It runs in
+//! authored clusters. Pods that just run and become ready are started by `agents::pod_start` alone.
+
+use super::program::Behaviour;
+use super::{placement, pods, startup};
+use crate::controllers::reconcile::{ReconcileContext, Reconciler, json_array, kinds::*};
+use crate::model::{Actor, Rule, Verb};
+use crate::object::{
+    ConditionStatus, Duration, Facts, Name, Object, ObjectKey, PodCondition, PodFacts, PodPhase, Time,
+};
+use alloc::boxed::Box;
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+use serde_json::{Value, json};
+
+/// Restarts are counted only for a Job, which acts on their number, and only up to this one, so that every run ends.
+const MAX_JOB_RESTARTS: u32 = 20;
+
+pub(crate) const CONTAINERS: Reconciler = Reconciler {
+    name: "kubelet",
+    actor: Actor::Kubelet,
+    related_keys: |cx, object| {
+        if matches!(object.facts, Facts::Pod(_)) {
+            return Vec::from([object.key()]);
+        }
+        let mut affected = match &object.facts {
+            Facts::Node(_) => pods::on_node(cx, object),
+            _ if [("", "ConfigMap"), ("", "Secret"), VOLUME_ATTACHMENT]
+                .iter()
+                .any(|&kind| cx.is_kind(object.kind, kind)) =>
+            {
+                cx.list(
+                    POD,
+                    Some(object.meta.namespace).filter(|name| *name != Name::EMPTY),
+                )
+                .collect()
+            }
+            _ => Vec::new(),
+        };
+        affected.retain(|pod| pods::phase(pod) == PodPhase::Pending || has_report(cx, pod));
+        affected.into_iter().map(Object::key).collect()
+    },
+    sync,
+    ..Reconciler::DEFAULT
+};
+
+struct Container {
+    name: Value,
+    is_init: bool,
+    is_sidecar: bool,
+    behaviour: Behaviour,
+}
+
+/// The containers of a pod, in the order in which they start.
+struct PodProgram {
+    containers: Vec<Container>,
+    readiness_gates: Value,
+    max_restarts: u32,
+}
+
+/// The state of a pod at one time.
+struct Report {
+    phase: PodPhase,
+    are_containers_ready: bool,
+    /// Those of the containers, and those of the init containers.
+    statuses: [Vec<Value>; 2],
+    /// The times of later changes, in seconds since the start.
+    changes: Vec<i64>,
+}
+
+/// The field `status.startedAt` exists only in the simulation. It is `false` while an image is missing.
+fn has_report(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool {
+    !cx.fields(pod)["status"]["startedAt"].is_null()
+}
+
+/// Whether this reconciler reports the pod's status.
+pub(crate) fn is_managed(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool {
+    cx.config.is_authored() && PodProgram::of(cx, pod).is_some()
+}
+
+impl PodProgram {
+    /// Returns `None` for a pod that just runs and becomes ready.
+    fn of(cx: &mut ReconcileContext<'_>, pod: &Object) -> Option<Self> {
+        let (manifest, has_report) = (cx.manifest(pod), has_report(cx, pod));
+        // A pod that is written as Running has no default run time.
+        let is_in_job = cx.own_or_controller_key(pod, JOB).is_some()
+            && (has_report || pods::phase(pod) == PodPhase::Pending);
+        let mut containers = Vec::new();
+        for (list, is_init) in [("initContainers", true), ("containers", false)] {
+            containers.extend(
+                json_array(&manifest["spec"][list])
+                    .iter()
+                    .map(|container| Container {
+                        name: container["name"].clone(),
+                        is_init,
+                        is_sidecar: is_init && container["restartPolicy"] == "Always",
+                        behaviour: Behaviour::of(&manifest, container, is_init, is_in_job),
+                    }),
+            );
+        }
+        let is_usual = |one: &Container| {
+            !one.behaviour.lacks_image
+                && one.behaviour.exit == (one.is_init && !one.is_sidecar).then_some((0, 0))
+        };
+        let readiness_gates = manifest["spec"]["readinessGates"].clone();
+        (has_report || !readiness_gates[0].is_null() || !containers.iter().all(is_usual)).then_some(
+            PodProgram {
+                containers,
+                readiness_gates,
+                max_restarts: if is_in_job { MAX_JOB_RESTARTS } else { 1 },
+            },
+        )
+    }
+
+    /// The seconds that the successful init containers take.
+    fn init_seconds(&self) -> i64 {
+        let exits = self
+            .containers
+            .iter()
+            .filter(|one| one.is_init)
+            .filter_map(|one| one.behaviour.exit);
+        exits
+            .filter(|exit| exit.1 == 0)
+            .map(|exit| i64::from(exit.0))
+            .sum()
+    }
+
+    fn report(&self, elapsed: i64) -> Report {
+        let (mut statuses, mut changes) = ([Vec::new(), Vec::new()], Vec::new());
+        // When the next container starts, unless an init container holds it back.
+        let mut next_start = Some(0);
+        let (mut is_waiting, mut is_active, mut has_failed, mut has_init_failed) =
+            (false, false, false, false);
+        for &Container {
+            ref name,
+            is_init,
+            is_sidecar,
+            behaviour,
+        } in &self.containers
+        {
+            let mut status = json!({ "name": name, "ready": false, "restartCount": 0 });
+            let blocks = is_init && (!is_sidecar || behaviour.lacks_image);
+            let start = if blocks { next_start.take() } else { next_start };
+            let exit = start.zip(behaviour.exit).map(|(start, (seconds, code))| {
+                // Even the shortest container is seen to run.
+                let seconds = i64::from(seconds).max((!is_init || code != 0).into());
+                (start + seconds, seconds, code)
+            });
+            status["state"] = match exit {
+                _ if start.is_none() || behaviour.lacks_image => {
+                    is_waiting = true;
+                    json!({ "waiting": { "reason": if start.is_none() { "PodInitializing" } else { "ImagePullBackOff" } } })
+                }
+                Some((end, seconds, _)) if end <= elapsed && behaviour.restarts => {
+                    // The first restart is immediate. The delay then doubles from 10 seconds to 5 minutes.
+                    let later = (0..self.max_restarts - 1).scan(end, |time, count| {
+                        *time += seconds + (10 << count).min(300);
+                        Some(*time)
+                    });
+                    changes.extend(later.clone().find(|time| *time > elapsed));
+                    status["restartCount"] = (1 + later.filter(|time| *time <= elapsed).count()).into();
+                    is_active = true;
+                    json!({ "waiting": { "reason": "CrashLoopBackOff" } })
+                }
+                Some((end, _, code)) if end <= elapsed => {
+                    has_failed |= code != 0;
+                    has_init_failed |= is_init && code != 0;
+                    next_start = if is_init && code == 0 {
+                        Some(end)
+                    } else {
+                        next_start
+                    };
+                    json!({ "terminated": { "exitCode": code, "reason": if code == 0 { "Completed" } else { "Error" } } })
+                }
+                _ => {
+                    changes.extend(exit.map(|exit| exit.0));
+                    is_active |= !is_sidecar;
+                    (status["ready"], status["started"]) = ((!blocks).into(), true.into());
+                    json!({ "running": {} })
+                }
+            };
+            statuses[usize::from(is_init)].push(status);
+        }
+        let phase = match (is_waiting, is_active, has_failed) {
+            _ if has_init_failed => PodPhase::Failed,
+            (true, ..) => PodPhase::Pending,
+            (_, true, _) => PodPhase::Running,
+            (.., true) => PodPhase::Failed,
+            _ => PodPhase::Succeeded,
+        };
+        let are_containers_ready = statuses[0].iter().all(|status| status["ready"] == true);
+        Report {
+            phase,
+            are_containers_ready,
+            statuses,
+            changes,
+        }
+    }
+}
+
+fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
+    let pod = cx.get_active(key)?;
+    let Facts::Pod(facts) = &pod.facts else {
+        return None;
+    };
+    if facts.node == Name::EMPTY || facts.phase.is_finished() {
+        return None;
+    }
+    let program = PodProgram::of(cx, pod)?;
+    let node_status = pods::node_of(cx, pod).and_then(|node| placement::ready_status(cx, node));
+    if node_status.is_some_and(|status| status != ConditionStatus::True)
+        || facts.phase == PodPhase::Pending && startup::startup_blocker(cx, pod).is_some()
+    {
+        return None;
+    }
+
+    let (fields, now) = (cx.fields(pod), cx.workload_time());
+    let lacks_image = program.containers.iter().any(|one| one.behaviour.lacks_image);
+    let is_initialized = cx.config.overrides.settling || facts.phase == PodPhase::Running || lacks_image;
+    let new_start = now + Duration::from_secs(-program.init_seconds() * i64::from(is_initialized));
+    let start = fields["status"]["startedAt"]
+        .as_i64()
+        .filter(|_| !lacks_image)
+        .map_or(new_start, Time);
+    let report = program.report((now - start).0 / Duration::from_secs(1).0);
+    if let Some(&seconds) = report.changes.iter().min().filter(|_| !lacks_image) {
+        cx.wake_at(start + Duration::from_secs(seconds));
+    }
+
+    let status = json!({
+        "startedAt": if lacks_image { json!(false) } else { json!(start.0) },
+        "containerStatuses": report.statuses[0], "initContainerStatuses": report.statuses[1],
+    });
+    let new_facts = reported_facts(cx, facts, &report, &program);
+    let is_changed = new_facts != *facts;
+    if status
+        .as_object()?
+        .iter()
+        .any(|(key, value)| fields["status"][key] != *value)
+    {
+        cx.update_fields(
+            (!is_changed).then_some(Rule("CTL-49")),
+            pod,
+            &json!({ "status": status }),
+        );
+    }
+    if is_changed {
+        let updated = Object {
+            facts: Facts::Pod(new_facts),
+            ..pod.clone()
+        };
+        cx.request(Rule("CTL-49"), key, Verb::UpdateStatus(Box::new(updated)), None);
+    }
+    Some(())
+}
+
+/// The pod with its new phase and Ready condition. A pod that has run never becomes Pending again.
+fn reported_facts(
+    cx: &ReconcileContext<'_>,
+    facts: &PodFacts,
+    report: &Report,
+    program: &PodProgram,
+) -> PodFacts {
+    let phase = if report.phase == PodPhase::Pending {
+        facts.phase
+    } else {
+        report.phase
+    };
+    let mut detail = facts.detail.as_deref().cloned().unwrap_or_default();
+    let are_gates_open = json_array(&program.readiness_gates).iter().all(|gate| {
+        let mut conditions = detail.conditions.iter();
+        conditions.any(|found| {
+            gate["conditionType"] == cx.text(found.kind) && found.status == ConditionStatus::True
+        })
+    });
+    let status = if report.are_containers_ready && are_gates_open {
+        ConditionStatus::True
+    } else {
+        ConditionStatus::False
+    };
+    if phase == PodPhase::Pending
+        || detail
+            .condition(Name::READY)
+            .is_some_and(|ready| ready.status == status)
+    {
+        return PodFacts {
+            phase,
+            ..facts.clone()
+        };
+    }
+    let ready = PodCondition {
+        kind: Name::READY,
+        status,
+        reason: Name::EMPTY,
+        message: Name::EMPTY,
+        last_transition: Some(cx.now.truncate_to_seconds()),
+        observed_generation: 0,
+    };
+    let others = detail
+        .conditions
+        .iter()
+        .copied()
+        .filter(|found| found.kind != Name::READY);
+    detail.conditions = others.chain([ready]).collect();
+    PodFacts {
+        phase,
+        detail: Some(Arc::new(detail)),
+        ..facts.clone()
+    }
+}

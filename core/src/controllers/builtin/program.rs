@@ -1,0 +1,223 @@
+//! What a container's command does. Nothing is executed, so only plain commands are understood.
+
+use crate::controllers::reconcile::{json_array, json_str};
+use alloc::vec::Vec;
+use serde_json::Value;
+
+/// The annotation with the seconds for which a pod's containers run, or `forever`.
+pub const RUN_TIME_ANNOTATION: &str = "kubeloupe/run-seconds";
+/// The annotation with the exit code of a pod's containers.
+pub const EXIT_CODE_ANNOTATION: &str = "kubeloupe/exit-code";
+/// The annotation with an image that cannot be pulled.
+pub const MISSING_IMAGE_ANNOTATION: &str = "kubeloupe/missing-image";
+
+/// How long a container of a Job runs if neither its command nor an annotation says so.
+const DEFAULT_SECONDS: u32 = 10;
+/// People write `sleep 3600` to keep a pod running, and a run would skip ahead to its end.
+const MAX_SECONDS: u32 = 599;
+/// A container that runs for longer between its restarts is not shown as crashing.
+const MAX_CRASH_SECONDS: u32 = 10;
+
+/// The commands that are assumed to succeed at once.
+const QUICK_COMMANDS: &str =
+    ": cd chmod chown cp date echo hostname id ls mkdir printenv printf pwd rm set touch true uname whoami";
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Program {
+    Exits {
+        seconds: u32,
+        code: u8,
+    },
+    RunsForever,
+    /// A shell script whose course depends on conditions.
+    Conditional,
+    Unknown,
+}
+
+impl Program {
+    /// Reads a container's `command` and `args`.
+    pub fn of(container: &Value) -> Self {
+        let words = ["command", "args"]
+            .iter()
+            .flat_map(|key| json_array(&container[key]));
+        match Vec::from_iter(words.map(json_str))[..] {
+            [shell, flags, script, ..]
+                if matches!(base_name(shell), "sh" | "bash" | "ash")
+                    && flags.starts_with('-')
+                    && flags.contains('c') =>
+            {
+                Self::of_script(script)
+            }
+            ref words => Self::of_words(words),
+        }
+    }
+
+    fn of_words(words: &[&str]) -> Self {
+        let exit = |seconds, code| Program::Exits { seconds, code };
+        let Some((name, arguments)) = words.split_first() else {
+            return Program::Unknown;
+        };
+        match (base_name(name), arguments) {
+            ("exec", _) => Self::of_words(arguments),
+            ("sleep", ["infinity" | "inf"]) | ("while", ["true" | ":"]) | ("tail", ["-f" | "-F", ..]) => {
+                Program::RunsForever
+            }
+            ("while" | "until" | "for" | "if" | "case" | "test" | "[", _) => Program::Conditional,
+            ("sleep", [time]) => parse_seconds(time).map_or(Program::Conditional, |seconds| exit(seconds, 0)),
+            ("exit", []) => exit(0, 0),
+            ("exit", [code, ..]) => code.parse().map_or(Program::Conditional, |code| exit(0, code)),
+            ("false", _) => exit(0, 1),
+            (name, _) if QUICK_COMMANDS.split(' ').any(|quick| quick == name) => exit(0, 0),
+            _ => Program::Unknown,
+        }
+    }
+
+    fn of_script(script: &str) -> Self {
+        let (mut total, mut last_code, mut has_unknown, mut quote) = (0_u32, 0, false, None);
+        let lists = script.split(|character| {
+            match (quote, character) {
+                (None, '"' | '\'') => quote = Some(character),
+                (Some(open), _) if open == character => quote = None,
+                _ => {}
+            }
+            quote.is_none() && matches!(character, ';' | '\n')
+        });
+        for list in lists
+            .map(str::trim)
+            .filter(|list| !list.is_empty() && !list.starts_with('#'))
+        {
+            if list.contains("||") || list.ends_with('&') || list.contains(" & ") {
+                return Program::Conditional;
+            }
+            for statement in list.split("&&") {
+                let words = Vec::from_iter(statement.split_whitespace());
+                match Self::of_words(&words) {
+                    Program::Exits { seconds, code } => {
+                        (total, last_code) = (total.saturating_add(seconds), code)
+                    }
+                    Program::Unknown => (has_unknown, last_code) = (true, 0),
+                    other => return other,
+                }
+                if words.first() == Some(&"exit") {
+                    return Program::Exits {
+                        seconds: total,
+                        code: last_code,
+                    };
+                } else if last_code != 0 {
+                    break;
+                }
+            }
+        }
+        match has_unknown && total <= MAX_SECONDS {
+            true => Program::Unknown,
+            false => Program::Exits {
+                seconds: total,
+                code: last_code,
+            },
+        }
+    }
+}
+
+fn base_name(path: &str) -> &str {
+    path.rsplit('/').next().unwrap_or(path)
+}
+
+/// Reads the argument of `sleep`.
+fn parse_seconds(text: &str) -> Option<u32> {
+    let units = [
+        ("s", 1.0),
+        ("m", 60.0),
+        ("h", 3_600.0),
+        ("d", 86_400.0),
+        ("", 1.0),
+    ];
+    units
+        .iter()
+        .find_map(|(suffix, unit)| Some((text.strip_suffix(suffix)?.parse::<f64>().ok()? * unit) as u32))
+}
+
+/// How a container is simulated.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Behaviour {
+    /// The seconds after which the container exits, and its exit code. `None` if it keeps running.
+    pub exit: Option<(u32, u8)>,
+    /// Whether the kubelet starts it again.
+    pub restarts: bool,
+    /// Whether its command says something that the simulation does not follow.
+    pub is_approximate: bool,
+    pub lacks_image: bool,
+}
+
+impl Behaviour {
+    /// `pod` is a Pod or a pod template, and `is_init` tells which of its lists has the container.
+    pub fn of(pod: &Value, container: &Value, is_init: bool, is_in_job: bool) -> Self {
+        let (marks, image) = (&pod["metadata"]["annotations"], json_str(&container["image"]));
+        let is_sidecar = is_init && container["restartPolicy"] == "Always";
+        let program = if is_sidecar {
+            Program::RunsForever
+        } else {
+            Program::of(container)
+        };
+        let mut exit = match program {
+            Program::Exits { seconds, code } => Some((seconds, code)).filter(|_| seconds <= MAX_SECONDS),
+            Program::RunsForever => None,
+            _ if is_init => Some((0, 0)),
+            _ => is_in_job.then_some((DEFAULT_SECONDS, 0)),
+        };
+        let mut is_approximate = (is_init || is_in_job)
+            && (program == Program::Conditional
+                || matches!(program, Program::Exits { .. }) && exit.is_none());
+
+        let (time, code) = (
+            marks[RUN_TIME_ANNOTATION].as_str(),
+            marks[EXIT_CODE_ANNOTATION].as_str(),
+        );
+        if !is_init && time.or(code).is_some() {
+            let (own_seconds, own_code) = exit.unwrap_or((DEFAULT_SECONDS, 0));
+            exit = time
+                .map_or(Some(own_seconds), parse_seconds)
+                .zip(code.map_or(Some(own_code), |code| code.parse().ok()));
+            is_approximate = exit.is_none() && time != Some("forever");
+        }
+        let restarts = exit.is_some_and(|(_, code)| match json_str(&pod["spec"]["restartPolicy"]) {
+            "Never" => false,
+            "" if is_in_job => false,
+            policy => code != 0 || policy != "OnFailure" && !is_init && !is_in_job,
+        });
+        if restarts && !is_init && !is_in_job && exit.is_some_and(|(seconds, _)| seconds > MAX_CRASH_SECONDS)
+        {
+            (exit, is_approximate) = (None, true);
+        }
+        let lacks_image = image.ends_with(":missing") || marks[MISSING_IMAGE_ANNOTATION] == image;
+        Behaviour {
+            exit,
+            restarts,
+            is_approximate,
+            lacks_image,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn scripts_follow_the_shell() {
+        let exit = |seconds, code| Program::Exits { seconds, code };
+        for (script, expected) in [
+            ("echo 'a; exit 3'; sleep 1m\n# exit 4\nsleep 2", exit(62, 0)),
+            ("false && sleep 5", exit(0, 1)),
+            ("false; sleep 5", exit(5, 0)),
+            ("./work; exit 2; sleep 5", exit(0, 2)),
+            ("sleep 5; nginx", Program::Unknown),
+            ("while true; do date; done", Program::RunsForever),
+            ("exit $((RANDOM % 2))", Program::Conditional),
+            ("false || true", Program::Conditional),
+        ] {
+            assert_eq!(Program::of_script(script), expected, "{script}");
+        }
+    }
+}

@@ -1,0 +1,89 @@
+//! Refuses the fields that the API server refuses, and notes those that are not simulated.
+
+use super::client::Client;
+use super::manifest::is_whole;
+use super::{Error, Result, select};
+use kubeloupe_core::controllers::ControllerSet;
+use kubeloupe_core::object::Object;
+use kubeloupe_formats::manifest::current;
+use kubeloupe_formats::manifest::review::{FaultKind, FieldFault, Remark, field_faults, uncovered_fields};
+use serde_json::Value;
+
+/// Checks a manifest that a command sends. Unless it `is_complete`, it may lack required fields.
+pub(super) fn validate(client: &mut Client<'_>, manifest: &Value, is_complete: bool) -> Result {
+    let mut faults = field_faults(manifest, client.cluster().minor);
+    faults.retain(|fault| is_complete || fault.kind != FaultKind::Missing);
+    refuse(client, manifest, &faults)
+}
+
+/// Checks the faults that a patch has added.
+pub(super) fn validate_change(
+    client: &mut Client<'_>,
+    object: &Object,
+    before: &Value,
+    after: &Value,
+) -> Result {
+    let [old, mut new] = [before, after].map(|manifest| field_faults(manifest, client.cluster().minor));
+    let was_complete = old.is_empty() && is_whole(client, object);
+    new.retain(|fault| !old.contains(fault) && (was_complete || fault.kind != FaultKind::Missing));
+    refuse(client, after, &new)
+}
+
+fn refuse(client: &mut Client<'_>, manifest: &Value, faults: &[FieldFault]) -> Result {
+    let Some(first) = faults
+        .first()
+        .filter(|_| !client.environment.accepts_invalid_fields)
+    else {
+        client.remarks.extend(Remark::of_faults(manifest, faults));
+        return Ok(());
+    };
+    client.faulty_field = Some(first.path.clone());
+    let (kind, name) = (
+        manifest["kind"].as_str().unwrap_or_default(),
+        &manifest["metadata"]["name"],
+    );
+    let messages = Vec::from_iter(faults.iter().map(|fault| fault.message.as_str()));
+    let undecodable =
+        format!("Error from server (BadRequest): {kind} in version \"v1\" cannot be handled as a {kind}");
+    Err(Error::Kubectl(match (first.kind, &messages[..]) {
+        (FaultKind::WrongType, _) => format!("{undecodable}: {}", first.message),
+        (FaultKind::Unknown, _) => format!("{undecodable}: strict decoding error: {}", messages.join(", ")),
+        (_, [only]) => format!("The {kind} {name} is invalid: {only}"),
+        _ => format!("The {kind} {name} is invalid: \n* {}", messages.join("\n* ")),
+    }))
+}
+
+/// Adds a note if a write has given an object fields that are not simulated. `before` is `null` for a new object.
+pub(super) fn note_uncovered(client: &mut Client<'_>, before: &Value, after: &Value) {
+    let (world, namespace) = (
+        &*client.updated_world,
+        after["metadata"]["namespace"].as_str().unwrap_or_default(),
+    );
+    let lookup = |kind: &str, name: &str| {
+        let found = select::find(world, world.cluster().kind_named(("", kind))?, namespace, name)?;
+        Some(current(world, client.context.epoch, found))
+    };
+    let [old, mut new] =
+        [before, after].map(|manifest| uncovered_fields(manifest, world.config().is_authored(), &lookup));
+    new.retain(|path| {
+        !old.contains(path)
+            && client
+                .remarks
+                .iter()
+                .all(|remark| remark.path != *path || !client.environment.accepts_invalid_fields)
+    });
+    // The controller of a workload has the name of its kind.
+    let controller = after["kind"].as_str().unwrap_or_default().to_lowercase();
+    if before.is_null()
+        && after["spec"]["template"].is_object()
+        && ControllerSet::known_names().contains(&controller.as_str())
+        && !world
+            .config()
+            .selected()
+            .unwrap_or_default()
+            .contains(&controller)
+    {
+        new = vec!["spec".to_owned()];
+    }
+    client.remarks.extend(Remark::of_uncovered(after, &new));
+}

@@ -1,0 +1,90 @@
+//! Says where a manifest would behave differently in a real cluster.
+
+pub use super::coverage::{Lookup, uncovered_fields};
+pub use super::faults::{FaultKind, FieldFault, field_faults};
+use crate::catalogue::Lang;
+use crate::error::Issue;
+use serde_json::Value;
+
+/// A note names at most this many fields.
+const MAX_FIELDS: usize = 3;
+
+/// A note about an object.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Remark {
+    /// The first field that it names.
+    pub path: String,
+    pub issue: Issue,
+}
+
+impl Remark {
+    pub fn of_faults(manifest: &Value, faults: &[FieldFault]) -> Option<Self> {
+        let messages = Vec::from_iter(faults.iter().map(|fault| fault.message.clone()));
+        Some(Remark {
+            path: faults.first()?.path.clone(),
+            issue: Issue::InvalidFields(text(manifest, &messages)),
+        })
+    }
+
+    pub fn of_uncovered(manifest: &Value, paths: &[String]) -> Option<Self> {
+        Some(Remark {
+            path: paths.first()?.clone(),
+            issue: Issue::UncoveredFields(text(manifest, paths)),
+        })
+    }
+
+    pub fn describe(&self, lang: Lang) -> String {
+        self.issue.clone().describe(lang)
+    }
+}
+
+fn text(manifest: &Value, details: &[String]) -> String {
+    let [kind, name] =
+        [&manifest["kind"], &manifest["metadata"]["name"]].map(|text| text.as_str().unwrap_or_default());
+    let more = if details.len() > MAX_FIELDS { ", …" } else { "" };
+    format!(
+        "{kind} {name}: {}{more}",
+        details[..details.len().min(MAX_FIELDS)].join(", ")
+    )
+}
+
+/// Whether an object is only drawn: it has none of the fields that would make it a manifest for a real cluster.
+fn is_sketch(value: &Value) -> bool {
+    const KEYS: [&str; 6] = [
+        "accessModes",
+        "capacity",
+        "containers",
+        "image",
+        "ports",
+        "resources",
+    ];
+    match value {
+        Value::Object(fields) => fields
+            .iter()
+            .all(|(key, field)| !KEYS.contains(&key.as_str()) && is_sketch(field)),
+        Value::Array(items) => items.iter().all(is_sketch),
+        _ => true,
+    }
+}
+
+/// The note for an object that a file lists among `all`. A scenario in the long form states only the fields that it
+/// needs, and chooses its controllers, so only its wrong fields are reported.
+pub fn review_listed(manifest: &Value, all: &[Value], minor: u32, is_authored: bool) -> Option<Remark> {
+    let (mut faults, is_sketch) = (field_faults(manifest, minor), is_sketch(&manifest["spec"]));
+    faults.retain(|fault| fault.kind != FaultKind::Missing || is_authored && !is_sketch);
+    let lookup = |kind: &str, name: &str| {
+        let mut same_kind = all
+            .iter()
+            .filter(|other| other["kind"] == kind)
+            .map(|other| (other, &other["metadata"]));
+        let found = same_kind.find(|(_, metadata)| {
+            metadata["name"] == name && metadata["namespace"] == manifest["metadata"]["namespace"]
+        });
+        Some(found?.0.clone())
+    };
+    // A drawn ReplicationController is completed, and then works.
+    let is_examined = is_authored && !(is_sketch && manifest["kind"] == "ReplicationController");
+    let uncovered = || is_examined.then(|| uncovered_fields(manifest, true, &lookup));
+    Remark::of_faults(manifest, &faults).or_else(|| Remark::of_uncovered(manifest, &uncovered()?))
+}
