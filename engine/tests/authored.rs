@@ -382,3 +382,83 @@ fn quota_holds_back_every_kind_of_workload_until_it_is_raised() {
         );
     }
 }
+
+fn warnings(text: &str) -> String {
+    let review = Script::read(source(text), None)
+        .unwrap()
+        .review(Lang::En)
+        .unwrap();
+    String::from_iter(
+        review
+            .warnings
+            .iter()
+            .map(|warning| format!("{}\n", warning.message)),
+    )
+}
+
+#[test]
+fn events_state_the_results_of_pods_jobs_and_quotas() {
+    let cases: [(&str, &[&str]); 5] = [
+        ("CronJob/c", &["create job j --from=cronjob/c"]),
+        ("Job/a exit=1 spec.backoffLimit=0", &["create configmap a"]),
+        ("StatefulSet/db replicas=1", &["set image sts/db db=db:missing"]),
+        ("Pod/a", &["run b --image=b -- false"]),
+        (
+            "ReplicaSet/a replicas=1",
+            &["create quota q --hard=pods=1", "scale rs a --replicas=2"],
+        ),
+    ];
+    let results = cases.map(|(tree, commands)| {
+        let lesson = Lesson::read(source(&figure(tree, commands))).unwrap();
+        let events = lesson.variants[0]
+            .story
+            .events()
+            .iter()
+            .filter(|event| event.name == "status");
+        let mut details = Vec::from_iter(events.map(|event| event.detail.as_str()));
+        details.dedup();
+        details.join(" ")
+    });
+    assert_eq!(
+        results,
+        [
+            "Succeeded Complete",
+            "Failed BackoffLimitExceeded",
+            "ImagePullBackOff",
+            "CrashLoopBackOff",
+            "FailedCreate"
+        ]
+    );
+    let text = figure("Pod/a", &["run b --image=b:missing", "run c --image=c -- false"]);
+    let events = get(&text, "events");
+    assert!(
+        events.contains(r#"Back-off pulling image "b:missing""#),
+        "{events}"
+    );
+    assert!(
+        events.contains("Back-off restarting failed container c in pod c_default("),
+        "{events}"
+    );
+}
+
+#[test]
+fn figure_warns_about_what_its_cluster_lacks() {
+    let selector = r#"patch deploy a -p '{"spec":{"template":{"spec":{"nodeSelector":{"a":"b"}}}}}'"#;
+    assert!(warnings(&figure("Deployment/a replicas=1", &[selector])).contains("nodeSelector"));
+    assert!(!warnings(&figure("Node/n;Deployment/a replicas=1", &[selector])).contains("does not act"));
+    assert!(
+        warnings(&figure("Pod/a", &["run b --image=b -n absent"]))
+            .contains(r#"namespaces "absent" not found"#)
+    );
+    assert!(!warnings(&figure("CronJob/c", &["create job j --from=cronjob/c"])).contains("refuse"));
+}
+
+#[test]
+fn figure_that_names_another_generated_pod_opens_with_a_warning() {
+    let text = figure(
+        "ReplicaSet/a replicas=1",
+        &["scale rs a --replicas=2", "label pod a-gwlfr b=c"],
+    );
+    assert!(warnings(&text).contains("No Pod is named `a-gwlfr`"));
+    assert_eq!(get(&text, "get pods -l b=c -o name").matches("pod/").count(), 1);
+}

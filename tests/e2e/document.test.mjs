@@ -331,3 +331,18 @@ test("the prompt of Expectations reads the shown step", async (t) => {
   await input.press("Enter");
   await lens(page).locator(".prompt").getByText("No resources found").first().waitFor();
 });
+
+test("a pasted Job plays without an action, and a gated Pod stays Pending", async (t) => {
+  const page = await openApp(browser, t, CONTEXT);
+  const spec = { restartPolicy: "Never", containers: [{ name: "a", image: "a", command: ["sleep", "5"] }] };
+  const items = [
+    { apiVersion: "batch/v1", kind: "Job", metadata: { name: "a" }, spec: { template: { spec } } },
+    { apiVersion: "v1", kind: "Pod", metadata: { name: "b" }, spec: { ...spec, schedulingGates: [{ name: "c" }] } },
+  ];
+  await idle(page);
+  await openPasted(page, JSON.stringify({ apiVersion: "v1", kind: "List", items }));
+  await expectBox(page, "Pod default/b", /pending/i);
+  await dock(page).getByRole("button", { name: "Next", exact: true }).click();
+  await finish(page);
+  await expectBox(page, "Job default/a", /Complete/);
+});

@@ -6,6 +6,7 @@ mod log;
 mod timeline;
 mod view_event_names;
 
+pub(crate) use deletion::status::workload_status;
 pub use deletion::{KeySteps, describe_queue_reason};
 pub(crate) use deletion::{
     ObjectRecord, Operation, awaited_disabled_controller, finalizers, full_name, http_method,

@@ -131,6 +131,9 @@ pub(super) fn write(client: &mut Client<'_>, verb: &str, kind: KindId, manifest:
     let is_own = client.context.world.config().is_authored()
         || manifest["metadata"]["uid"].is_null() && !client.has_file_input;
     review::validate(client, manifest, verb == "create" && is_own)?;
+    if client.cluster().kinds.get(kind).is_namespaced() {
+        review::require_namespace(client, manifest)?;
+    }
     let before = stored(client, kind, manifest)
         .map(|object| current(&client.updated_world, client.context.epoch, &object));
     let (mut manifest, (group, kind_name)) = (manifest.clone(), client.group_kind(kind));

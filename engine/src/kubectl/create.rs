@@ -217,6 +217,12 @@ fn job(client: &mut Client<'_>, args: &Args, name: &str) -> Result<Value> {
         "apiVersion": "batch/v1", "kind": "CronJob", "name": cron_job["metadata"]["name"], "uid": cron_job["metadata"]["uid"], "controller": true,
     });
     let mut job = cron_job["spec"]["jobTemplate"].clone();
+    if client.context.world.config().is_authored() && job["spec"]["template"]["spec"]["containers"].is_null()
+    {
+        // A drawn CronJob has no template.
+        let spec = json!({ "restartPolicy": "Never", "containers": [{ "name": "main", "image": cron_job["metadata"]["name"] }] });
+        json_patch::merge(&mut job, &json!({ "spec": { "template": { "spec": spec } } }));
+    }
     let annotations = json!({ "cronjob.kubernetes.io/instantiate": "manual" });
     json_patch::merge(
         &mut job,

@@ -4,7 +4,9 @@
 use super::client::Client;
 use super::columns::{Cell, age_since};
 use super::manifest::{omit_empty, sort_by_fields};
+use super::pending::back_off_message;
 use super::storage;
+use crate::events::workload_status;
 use kubeloupe_core::controllers::kinds::CLAIM;
 use kubeloupe_core::object::{Duration, Name, Object, Time};
 use kubeloupe_core::sim::{Effect, EventReason, QueueName};
@@ -52,9 +54,14 @@ pub(super) fn list(client: &mut Client<'_>, namespace: Option<&str>) -> Vec<Valu
                 [event_type, "persistentvolume-controller".into(), reason, message],
             ))
         });
-    for (Object { kind, meta, .. }, event) in pods.chain(claims) {
+    let statuses = world
+        .api()
+        .objects()
+        .filter_map(|object| Some((&**object, status_event(client, object)?)));
+    for (stored @ Object { kind, meta, .. }, event) in pods.chain(claims).chain(statuses) {
+        let version = client.text(client.cluster().kinds.get(*kind).preferred_api_version());
         let [namespace, name, uid] = [meta.namespace, meta.name, meta.uid].map(|name| client.text(name));
-        let object = json!({ "apiVersion": "v1", "kind": client.group_kind(*kind).1, "namespace": namespace, "name": name, "uid": uid });
+        let object = json!({ "apiVersion": version, "kind": client.group_kind(*kind).1, "namespace": namespace, "name": name, "uid": uid });
         // The report is repeated for as long as the object waits.
         let time = meta
             .creation_timestamp
@@ -62,7 +69,9 @@ pub(super) fn list(client: &mut Client<'_>, namespace: Option<&str>) -> Vec<Valu
             .max(Time(world.now().0 - TIME_TO_LIVE.0 / 2));
         correlator.record(
             client,
-            time,
+            world.fields(stored)["status"]["endedAt"]
+                .as_i64()
+                .map_or(time, Time),
             new_event(&object, event.each_ref().map(String::as_str)),
         );
     }
@@ -72,6 +81,43 @@ pub(super) fn list(client: &mut Client<'_>, namespace: Option<&str>) -> Vec<Valu
     };
     let events = correlator.stored.into_values().filter(is_listed);
     events.map(|(_, event)| event).collect()
+}
+
+/// The type, source, reason and message of the Event about a Job that has ended, or a container that backs off.
+fn status_event(client: &Client<'_>, object: &Object) -> Option<[String; 4]> {
+    let status = workload_status(client.context.world, object)?;
+    Some(match status {
+        "Complete" => ["Normal", "job-controller", "Completed", "Job completed"].map(String::from),
+        "DeadlineExceeded" => [
+            "Warning",
+            "job-controller",
+            status,
+            "Job was active longer than specified deadline",
+        ]
+        .map(String::from),
+        "BackoffLimitExceeded" => [
+            "Warning",
+            "job-controller",
+            status,
+            "Job has reached the specified backoff limit",
+        ]
+        .map(String::from),
+        "ImagePullBackOff" => [
+            "Normal",
+            "kubelet",
+            "BackOff",
+            &back_off_message(client, object, status)?,
+        ]
+        .map(String::from),
+        "CrashLoopBackOff" => [
+            "Warning",
+            "kubelet",
+            "BackOff",
+            &back_off_message(client, object, status)?,
+        ]
+        .map(String::from),
+        _ => return None,
+    })
 }
 
 /// Like [`list`], but sorted by the time at which each Event was last seen.

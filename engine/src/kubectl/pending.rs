@@ -203,3 +203,23 @@ fn missing_configuration<'a>(client: &Client<'a>, pod: &'a Object) -> Option<Rep
         waiting_reason: Some(waiting_reason),
     })
 }
+
+/// The kubelet's message about the first container that waits for `reason` (upstream: `doBackOff`, `EnsureImageExists`).
+pub(super) fn back_off_message(client: &Client<'_>, pod: &Object, reason: &str) -> Option<String> {
+    let world = client.context.world;
+    let (manifest, fields) = (current(world, client.context.epoch, pod), world.fields(pod));
+    let container = ["initContainer", "container"].into_iter().find_map(|list| {
+        let mut statuses = fields["status"][format!("{list}Statuses")].as_array()?.iter();
+        manifest["spec"][format!("{list}s")]
+            .get(statuses.position(|status| status["state"]["waiting"]["reason"] == reason)?)
+    })?;
+    let [name, namespace, uid] =
+        [pod.meta.name, pod.meta.namespace, pod.meta.uid].map(|name| client.text(name));
+    Some(match reason {
+        "ImagePullBackOff" => format!("Back-off pulling image {}", container["image"]),
+        _ => format!(
+            "Back-off restarting failed container {} in pod {name}_{namespace}({uid})",
+            plain_text(&container["name"])
+        ),
+    })
+}

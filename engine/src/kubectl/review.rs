@@ -4,6 +4,7 @@ use super::client::Client;
 use super::manifest::is_whole;
 use super::{Error, Result, select};
 use kubeloupe_core::controllers::ControllerSet;
+use kubeloupe_core::controllers::kinds::NAMESPACE;
 use kubeloupe_core::object::Object;
 use kubeloupe_formats::manifest::current;
 use kubeloupe_formats::manifest::review::{FaultKind, FieldFault, Remark, field_faults, uncovered_fields};
@@ -14,6 +15,25 @@ pub(super) fn validate(client: &mut Client<'_>, manifest: &Value, is_complete: b
     let mut faults = field_faults(manifest, client.cluster().minor);
     faults.retain(|fault| is_complete || fault.kind != FaultKind::Missing);
     refuse(client, manifest, &faults)
+}
+
+/// An authored cluster has all its Namespaces. Its API server still accepts others, which stored actions can name.
+pub(super) fn require_namespace(client: &mut Client<'_>, manifest: &Value) -> Result {
+    let (world, name) = (&*client.updated_world, &manifest["metadata"]["namespace"]);
+    let key = world.cluster().kind_named(NAMESPACE).zip(name.as_str());
+    if !world.config().is_authored()
+        || key.is_none_or(|(kind, name)| select::find(world, kind, "", name).is_some())
+    {
+        return Ok(());
+    }
+    let message = format!("namespaces {name} not found");
+    if !client.environment.accepts_invalid_fields {
+        return Err(Error::Kubectl(format!("Error from server (NotFound): {message}")));
+    }
+    client
+        .remarks
+        .push(Remark::of_refusal(manifest, "metadata.namespace", &[message]));
+    Ok(())
 }
 
 /// Checks the faults that a patch has added.
@@ -60,7 +80,11 @@ pub(super) fn note_uncovered(client: &mut Client<'_>, before: &Value, after: &Va
         after["metadata"]["namespace"].as_str().unwrap_or_default(),
     );
     let lookup = |kind: &str, name: &str| {
-        let found = select::find(world, world.cluster().kind_named(("", kind))?, namespace, name)?;
+        let kind = world.cluster().kind_named(("", kind))?;
+        let found = match name {
+            "" => &**world.api().of_kind(kind).next()?,
+            _ => select::find(world, kind, namespace, name)?,
+        };
         Some(current(world, client.context.epoch, found))
     };
     let [old, mut new] =

@@ -165,10 +165,16 @@ pub(super) fn manifest_warnings(draft: &ScenarioDraft, scenario: &Scenario) -> V
     let created = (0..)
         .zip(draft.actions())
         .map(|(index, action)| (format!("actions[{index}].create"), action["create"].clone()));
-    let (fields, manifests): (Vec<_>, Vec<_>) = listed
+    let (fields, mut manifests): (Vec<_>, Vec<_>) = listed
         .chain(created)
         .filter(|_| !scenario.config.is_snapshot())
         .unzip();
+    // Nodes can also be generated.
+    let has_node = scenario
+        .objects
+        .iter()
+        .any(|object| matches!(object.facts, Facts::Node(_)));
+    manifests.extend(has_node.then(|| serde_json::json!({ "kind": "Node" })));
     let warnings = fields.iter().zip(&manifests).filter_map(|(field, manifest)| {
         let remark = review_listed(
             manifest,

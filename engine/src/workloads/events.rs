@@ -358,8 +358,15 @@ fn add_write_events(timeline: &mut Timeline, step: &RecordedStep<'_>, effect: &E
             .caption(move |lang, _, _| tr!(lang, expectations_event_request, verb = verb, object = object));
     }
     let has_controller = [before.as_deref(), Some(after)].map(|pod| pod.and_then(controller_of).is_some());
+    let is_of_other_workload = step.world.config().is_authored()
+        && controller_of(after).is_some_and(|owner| {
+            matches!(
+                step.world.cluster().names.text(owner.kind),
+                "DaemonSet" | "Job" | "StatefulSet"
+            )
+        });
     let (event_name, importance) = match (change, has_controller) {
-        _ if !matches!(after.facts, Facts::Pod(_)) => return,
+        _ if is_of_other_workload || !matches!(after.facts, Facts::Pod(_)) => return,
         (Change::Added, _) => ("created", Importance::Never),
         (Change::Deleted, _) => ("removed", Importance::LastInSeries),
         _ if starts_terminating => ("terminating", Importance::FirstAndLastInSeries),

@@ -72,7 +72,8 @@ const REFERENCES: [(&str, &str, &str); 9] = [
 
 const POD_SECURITY_LABEL: &str = "pod-security.kubernetes.io/enforce";
 
-/// Finds the manifest of an object by its kind and name, in the namespace of the manifest that is examined.
+/// Finds the manifest of an object by its kind and name, in the namespace of the manifest that is examined. An
+/// empty name finds any object of the kind.
 pub type Lookup<'a> = &'a dyn Fn(&str, &str) -> Option<Value>;
 
 /// The paths of the fields that are not simulated.
@@ -101,6 +102,15 @@ pub fn uncovered_fields(manifest: &Value, is_authored: bool, lookup: Lookup<'_>)
             .unwrap_or_default();
         keys.extend(unresolved_references(part, is_authored, lookup));
         keys.extend(uncovered_values(part, kind, is_authored));
+        // Without Nodes, every Pod runs on a placeholder.
+        let rule = match part.name {
+            "PodSpec" => "nodeSelector",
+            "NodeAffinity" | "PodAntiAffinity" => "requiredDuringSchedulingIgnoredDuringExecution",
+            _ => "",
+        };
+        if is_authored && !part.value[rule].is_null() && lookup("Node", "").is_none() {
+            keys.push(rule.to_owned());
+        }
         paths.extend(keys.iter().map(|key| format!("{}{key}", part.path)));
     }
     paths

@@ -2,8 +2,13 @@
 
 use super::diff::items;
 use super::schema::{Struct, structs};
+use crate::text::label_error;
+use base64::DecodeError;
+use base64::prelude::{BASE64_STANDARD, Engine};
+use kubeloupe_core::apiserver::NameForm;
 use kubeloupe_core::hash::Quantity;
 use serde_json::Value;
+use std::collections::BTreeSet;
 
 const MAX_FAULTS: usize = 20;
 
@@ -28,7 +33,7 @@ pub struct FieldFault {
 /// The faults of a manifest in version 1.`minor`. Like the API server, this reports only those of the first stage that
 /// fails: decoding, the search for unknown fields, or validation.
 pub fn field_faults(manifest: &Value, minor: u32) -> Vec<FieldFault> {
-    let mut faults = Vec::new();
+    let mut faults = Vec::from_iter(undecodable_data(manifest));
     for part in &structs(manifest) {
         for (key, value) in part.value.as_object().into_iter().flatten() {
             let path = format!("{}{key}", part.path);
@@ -67,6 +72,27 @@ pub fn field_faults(manifest: &Value, minor: u32) -> Vec<FieldFault> {
     faults.retain(|fault| Some(stage(fault)) == first_stage);
     faults.truncate(MAX_FAULTS);
     faults
+}
+
+/// The first value of a Secret's `data` that is not base64.
+fn undecodable_data(manifest: &Value) -> Option<FieldFault> {
+    let data = manifest["data"]
+        .as_object()
+        .filter(|_| manifest["kind"] == "Secret" && manifest["apiVersion"] == "v1")?;
+    data.iter().find_map(|(key, value)| {
+        let text = value.as_str()?.replace(['\r', '\n'], "");
+        let offset = match BASE64_STANDARD.decode(&text).err()? {
+            DecodeError::InvalidByte(offset, _) => offset,
+            // Go ignores trailing bits.
+            DecodeError::InvalidLastSymbol(..) => return None,
+            _ => text.len() / 4 * 4,
+        };
+        Some(FieldFault {
+            kind: FaultKind::WrongType,
+            path: format!("data.{key}"),
+            message: format!("illegal base64 data at input byte {offset}"),
+        })
+    })
 }
 
 const REQUIRED: &str = "Required value";
@@ -188,7 +214,37 @@ fn dependent_faults(manifest: &Value, &Struct { name, value, .. }: &Struct<'_>) 
             "name",
             REQUIRED,
         ),
+        "ResourceRequirements" => {
+            let quantity = |value: &Value| Quantity::parse(value.to_string().trim_matches('"')).ok();
+            for (resource, request) in value["requests"].as_object().into_iter().flatten() {
+                if let Some((request, limit)) = quantity(request).zip(quantity(&value["limits"][resource])) {
+                    let [own, most] = [&request, &limit].map(Quantity::canonical);
+                    check(
+                        request.milli_value() > limit.milli_value(),
+                        "requests",
+                        &format!(
+                            "Invalid value: {own:?}: must be less than or equal to {resource} limit of {most}"
+                        ),
+                    );
+                }
+            }
+        }
+        "Container" | "Volume" if let Some(own) = value["name"].as_str() => check(
+            !own.is_empty() && !NameForm::Label.has_valid_syntax(own),
+            "name",
+            &format!("Invalid value: {own:?}: {}", label_error(own)),
+        ),
         "PodSpec" => {
+            for list in ["containers", "initContainers", "volumes"] {
+                let mut seen = BTreeSet::new();
+                for (index, own) in items(&value[list]).iter().map(|item| &item["name"]).enumerate() {
+                    check(
+                        own.is_string() && !seen.insert(own.as_str()),
+                        &format!("{list}[{index}].name"),
+                        &format!("Duplicate value: {own}"),
+                    );
+                }
+            }
             let claims = items(&manifest["spec"]["volumeClaimTemplates"])
                 .iter()
                 .map(|claim| &claim["metadata"]);

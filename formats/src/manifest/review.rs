@@ -21,16 +21,25 @@ pub struct Remark {
 impl Remark {
     pub fn of_faults(manifest: &Value, faults: &[FieldFault]) -> Option<Self> {
         let messages = Vec::from_iter(faults.iter().map(|fault| fault.message.clone()));
-        Some(Remark {
-            path: faults.first()?.path.clone(),
-            issue: Issue::InvalidFields(text(manifest, &messages)),
-        })
+        Some(Self::of_refusal(manifest, &faults.first()?.path, &messages))
+    }
+
+    pub fn of_refusal(manifest: &Value, path: &str, messages: &[String]) -> Self {
+        Remark {
+            path: path.to_owned(),
+            issue: Issue::InvalidFields(text(manifest, messages)),
+        }
     }
 
     pub fn of_uncovered(manifest: &Value, paths: &[String]) -> Option<Self> {
+        let short_paths = Vec::from_iter(
+            paths
+                .iter()
+                .map(|path| path.trim_start_matches("spec.template.spec.").to_owned()),
+        );
         Some(Remark {
             path: paths.first()?.clone(),
-            issue: Issue::UncoveredFields(text(manifest, paths)),
+            issue: Issue::UncoveredFields(text(manifest, &short_paths)),
         })
     }
 
@@ -79,7 +88,8 @@ pub fn review_listed(manifest: &Value, all: &[Value], minor: u32, is_authored: b
             .filter(|other| other["kind"] == kind)
             .map(|other| (other, &other["metadata"]));
         let found = same_kind.find(|(_, metadata)| {
-            metadata["name"] == name && metadata["namespace"] == manifest["metadata"]["namespace"]
+            name.is_empty()
+                || metadata["name"] == name && metadata["namespace"] == manifest["metadata"]["namespace"]
         });
         Some(found?.0.clone())
     };

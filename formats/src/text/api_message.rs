@@ -1,7 +1,7 @@
 //! Reproduces the API server's error messages.
 
 use super::validation_message::{
-    DNS_LABEL_PATTERN, label_key_errors, label_value_errors, regex_error, subdomain_error, too_long_error,
+    label_error, label_key_errors, label_value_errors, subdomain_error, too_long_error,
 };
 use crate::json::to_json;
 use crate::wire;
@@ -292,16 +292,7 @@ impl StatusFormatter<'_> {
         match form {
             NameForm::Label if field == Field::NameLength => too_long_error(63, "characters"),
             _ if field == Field::NameLength => too_long_error(253, "characters"),
-            // A valid subdomain that is not a valid label must contain dots.
-            NameForm::Label if NameForm::Subdomain.has_valid_syntax(name) => {
-                "must not contain dots".to_owned()
-            }
-            NameForm::Label => regex_error(
-                "a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start and \
-                 end with an alphanumeric character",
-                &["my-name", "123-abc"],
-                DNS_LABEL_PATTERN,
-            ),
+            NameForm::Label => label_error(name),
             NameForm::PathSegment | NameForm::Unchecked => match name {
                 "." | ".." => format!("may not be '{name}'"),
                 _ if name.contains('/') => "may not contain '/'".to_owned(),

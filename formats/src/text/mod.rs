@@ -37,6 +37,7 @@ pub use part::{Part, join};
 pub use request::describe_request;
 pub use rule::{RULES, RuleEntry, UpstreamSource, rule, rule_entry};
 pub use switch::describe_switch;
+pub(crate) use validation_message::label_error;
 pub use validation_message::{label_key_errors, label_value_errors};
 pub use verdict::{assumption, blocker_text, explanation, object_outcome_text, reason, reason_sentence};
 pub use workload_effect::workload_key;

@@ -29,6 +29,19 @@ pub(super) fn subdomain_error() -> String {
     )
 }
 
+/// Why a name is not an RFC 1123 label.
+pub(crate) fn label_error(name: &str) -> String {
+    if NameForm::Subdomain.has_valid_syntax(name) {
+        return "must not contain dots".to_owned();
+    }
+    regex_error(
+        "a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start and \
+         end with an alphanumeric character",
+        &["my-name", "123-abc"],
+        DNS_LABEL_PATTERN,
+    )
+}
+
 /// All errors in a label key, in the order in which the API server checks for them.
 #[doc(hidden)]
 pub fn label_key_errors(key: &str) -> Vec<String> {

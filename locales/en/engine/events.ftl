@@ -150,6 +150,18 @@ event_volume =
         [ephemeral] { $object } is an ephemeral volume, so it ends with its Pod.
        *[deleted] The reclaim policy of { $object } is Delete, so the volume and its data are deleted.
     }
+event_status =
+    { $detail ->
+        [Succeeded] The containers of { $object } exit successfully.
+        [Error] A container of { $object } exits with an error, and is not restarted.
+        [Complete] Enough Pods have succeeded to complete { $object }.
+        [BackoffLimitExceeded] The Job controller gives up on { $object }, because its failures have reached the back-off limit.
+        [DeadlineExceeded] The Job controller gives up on { $object }, because activeDeadlineSeconds has passed.
+        [CrashLoopBackOff] A container of { $object } keeps exiting, and is in CrashLoopBackOff.
+        [ImagePullBackOff] The kubelet cannot pull an image of { $object }.
+        [FailedCreate] The API server refuses a new Pod of { $object }, because a ResourceQuota is used up.
+       *[Failed] The status of { $object } becomes Failed.
+    }
 event_monitor_started = API discovery, which runs every 30 s, finds the new kind { $kind }. The garbage collector starts to watch it.
 event_fault =
     { $detail ->
@@ -207,6 +219,8 @@ step_title =
         [virtual] { $object } gets a virtual node
         [checked] { $object } is checked
         [watched] The collector watches { $object } objects
+        [succeeded] { $object } succeeds
+        [failed] { $object } fails
         [fault] A fault starts or ends
        *[changed] { $object } changes
     }
@@ -217,6 +231,8 @@ step_title_several =
         [removed] { $objects } are removed
         [terminating] { $objects } are Terminating
         [unlinked] { $objects } lose a reference
+        [succeeded] { $objects } succeed
+        [failed] { $objects } fail
        *[changed] { $objects } change
     }
 step_cause =

@@ -39,6 +39,7 @@ lesson_did_you_mean = Did you mean `{ $name }`?
 lesson_warning_unknown_name = `{ $name }` matches nothing in any run of this lesson.
 lesson_warning_missing_target = `{ $name }` never exists, so the API server refuses this action with 404.
 lesson_warning_unknown_metadata_field = `{ $name }` is not a field of `metadata`, and is ignored.
+lesson_warning_generated_name = No Pod is named `{ $name }`, so the command uses the newest Pod of that workload, `{ $replacement }`. Generated names can change, so prefer a label selector.
 lesson_warning_unused_finalizer = No object has the finalizer `{ $name }`.
 lesson_warning_idle_workload = { $name } creates no Pods, because the controller { $controller } is switched off. To run it, add it to the setting "controllers".
 lesson_warning_unknown_string = The player has no string `{ $name }`.

@@ -19,6 +19,7 @@ graph_keys = Arrow keys move to owners, dependents and siblings. Enter opens an 
 hint_target = Press Next to delete { $object } with the { $policy } policy, or select any object to delete or change it.
 hint_targets = Press Next to delete { $count } objects with the { $policy } policy.
 hint_select = Select an object to delete or change it.
+hint_containers = Press Play to let the containers run, or select an object to change it.
 hint_draw = Select an object or an arrow to change it. Drag a box to move it, or drop it on its new owner.
 hint_canvas = Select a group to expand it, or an object to delete or change it. Drag to pan, and scroll or pinch to zoom.
 hint_summary = Choose a suggested deletion, or search the objects.

@@ -132,6 +132,18 @@ event_volume =
         [ephemeral] { $object } 是临时卷，因此随其 Pod 一起结束。
        *[deleted] { $object } 的回收策略是 Delete，因此该卷及其数据被删除。
     }
+event_status =
+    { $detail ->
+        [Succeeded] { $object } 的容器成功退出。
+        [Error] { $object } 的一个容器出错退出，且不会重启。
+        [Complete] 成功的 Pod 已经足够，{ $object } 完成。
+        [BackoffLimitExceeded] 失败次数已达到回退上限，因此 Job 控制器放弃 { $object }。
+        [DeadlineExceeded] activeDeadlineSeconds 已到期，因此 Job 控制器放弃 { $object }。
+        [CrashLoopBackOff] { $object } 的一个容器反复退出，处于 CrashLoopBackOff 状态。
+        [ImagePullBackOff] kubelet 无法拉取 { $object } 的镜像。
+        [FailedCreate] ResourceQuota 已用尽，因此 API 服务器拒绝 { $object } 的新 Pod。
+       *[Failed] { $object } 的状态变为 Failed。
+    }
 event_monitor_started = 每 30 秒运行一次的 API 发现找到了新类别 { $kind }。垃圾收集器开始监视它。
 event_fault =
     { $detail ->
@@ -181,6 +193,8 @@ step_title =
         [virtual] { $object } 得到虚拟节点
         [checked] { $object } 被检查
         [watched] 收集器开始监视 { $object } 对象
+        [succeeded] { $object } 成功
+        [failed] { $object } 失败
         [fault] 故障开始或结束
        *[changed] { $object } 发生变化
     }
@@ -191,6 +205,8 @@ step_title_several =
         [removed] { $objects }被移除
         [terminating] { $objects }进入 Terminating
         [unlinked] { $objects }失去一个引用
+        [succeeded] { $objects }成功
+        [failed] { $objects }失败
        *[changed] { $objects }发生变化
     }
 step_cause =

@@ -39,6 +39,7 @@ lesson_did_you_mean = 是不是想写 `{ $name }`？
 lesson_warning_unknown_name = `{ $name }` 在本课的任何一次运行中都没有匹配项。
 lesson_warning_missing_target = `{ $name }` 从未存在，因此 API 服务器以 404 拒绝此操作。
 lesson_warning_unknown_metadata_field = `{ $name }` 不是 `metadata` 的字段，已被忽略。
+lesson_warning_generated_name = 没有名为 `{ $name }` 的 Pod，因此该命令改用同一工作负载最新的 Pod `{ $replacement }`。生成的名称可能变化，建议使用标签选择器。
 lesson_warning_unused_finalizer = 没有对象带有 Finalizer `{ $name }`。
 lesson_warning_idle_workload = 控制器 { $controller } 已被关闭，因此 { $name } 不会创建 Pod。要运行它，请把它加入 "controllers" 设置。
 lesson_warning_unknown_string = 播放器没有字符串 `{ $name }`。

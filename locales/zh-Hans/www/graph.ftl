@@ -19,6 +19,7 @@ graph_keys = 方向键移动到属主、依赖对象和同级对象。Enter 打�
 hint_target = 按“下一步”以{ $policy }策略删除 { $object }，或者选择任意对象进行删除或修改。
 hint_targets = 按“下一步”以{ $policy }策略删除 { $count } 个对象。
 hint_select = 选择一个对象进行删除或修改。
+hint_containers = 按“播放”让容器运行，或选择一个对象进行修改。
 hint_draw = 选择一个对象或箭头进行修改。拖动方框可移动它，拖到另一个方框上可将后者设为属主。
 hint_canvas = 选择分组可将其展开，选择对象可进行删除或修改。拖动可平移，滚动或双指捏合可缩放。
 hint_summary = 选择一个建议的删除操作，或者搜索对象。

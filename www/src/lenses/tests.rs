@@ -207,7 +207,7 @@ fn each_script_ends_with_the_same_objects_everywhere() {
         .map(|entry| entry.unwrap().path());
     let paths =
         Vec::from_iter(paths.filter(|path| path.extension().is_some_and(|extension| extension == "txt")));
-    assert_eq!(paths.len(), 22);
+    assert_eq!(paths.len(), 24);
     for path in paths {
         println!("{}", path.display());
         let commands = commands(&std::fs::read_to_string(&path).unwrap());
@@ -222,8 +222,11 @@ fn each_script_ends_with_the_same_objects_everywhere() {
             objects(&view.world(), false)
         });
         others.iter().for_each(|objects| assert_eq!(*objects, expected));
-        // Every command of this script is refused, and a figure needs a step.
-        assert_eq!(changes.is_empty(), path.ends_with("mistakes.txt"));
+        // Every command of these scripts is refused, and a figure needs a step.
+        assert_eq!(
+            changes.is_empty(),
+            path.ends_with("mistakes.txt") || path.ends_with("invalid-values.txt")
+        );
         if changes.is_empty() {
             continue;
         }

@@ -226,6 +226,10 @@ pub(super) fn first_sentence(event: &Event, names: &Names, lang: Lang) -> String
         }
         EventKind::MonitorStarted => tr!(lang, event_monitor_started, kind = object),
         EventKind::Volume(_) => tr!(lang, event_volume, object = object, detail = detail),
+        EventKind::Status("Failed") if names.text(event.subject.kind) == "Pod" => {
+            tr!(lang, event_status, object = object, detail = "Error")
+        }
+        EventKind::Status(_) => tr!(lang, event_status, object = object, detail = detail),
         EventKind::Fault(_) => tr!(lang, event_fault, detail = detail),
     }
 }

@@ -32,6 +32,7 @@ pub(crate) const NAMES: &[&str] = &[
     "volume",
     "fault",
     "monitorStarted",
+    "status",
 ];
 
 /// The [`Event::cause`] of a generic ephemeral volume, whose deletion is not data loss.
@@ -95,6 +96,8 @@ pub(super) enum EventKind {
     Fault(&'static str),
     /// API discovery has found a new kind, which the garbage collector starts to watch.
     MonitorStarted,
+    /// A Pod or a Job ends or cannot run, or a quota holds back a workload. See [`super::status`].
+    Status(&'static str),
 }
 
 /// What happens to the subject after the event, within the same step. It becomes the caption's second sentence.
@@ -168,6 +171,7 @@ impl Event {
             EventKind::Namespace(detail) => ("namespace", detail),
             EventKind::Volume(detail) => ("volume", detail),
             EventKind::Fault(detail) => ("fault", detail),
+            EventKind::Status(detail) => ("status", detail),
             EventKind::MonitorStarted => ("monitorStarted", ""),
         };
         (name, detail.to_owned())

@@ -3,6 +3,7 @@
 use super::ephemeral::EphemeralClaims;
 use super::event::{Consequence, EPHEMERAL, Event, EventKind, identity_of};
 use super::stale_graph::blocked_event;
+use super::status::status_event;
 use crate::recorder::RecordedStep;
 use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::{Change, Verb};
@@ -31,6 +32,7 @@ pub(super) fn step_events(step: &RecordedStep<'_>, ephemeral_claims: &EphemeralC
         _ => None,
     });
     for effect in step.effects {
+        events.extend(status_event(step.world, effect));
         match effect {
             Effect::Written {
                 change,

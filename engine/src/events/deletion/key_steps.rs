@@ -313,6 +313,7 @@ impl KeySteps {
                         | EventKind::Classified(EdgeState::Dangling, _)
                         | EventKind::ReferenceAdded
                         | EventKind::ReferenceRemoved
+                        | EventKind::Status(_)
                         | EventKind::Volume(_)
                 ),
             }
@@ -329,6 +330,7 @@ impl KeySteps {
             | EventKind::MonitorStarted
             | EventKind::Cycle
             | EventKind::Queued(_, QueueReason::Reidentified)
+            | EventKind::Status(_)
             | EventKind::Volume(_) => Some(0),
             EventKind::InvalidReference(_) | EventKind::Classified(EdgeState::Solid, _) => Some(1),
             EventKind::Classified(..) | EventKind::Namespace("podsFirst" | "empty") => Some(2),
@@ -336,6 +338,16 @@ impl KeySteps {
             | EventKind::ReferenceAdded
             | EventKind::Created
             | EventKind::Terminating(_) => Some(3),
+            // The Job controller counts a finished Pod, whose result already has a step.
+            EventKind::FinalizerRemoved(name, Actor::FinalizerController)
+                if step.world.cluster().names.text(name) == "batch.kubernetes.io/job-tracking"
+                    && ["Succeeded", "Failed"].into_iter().any(|status| {
+                        self.reported_at
+                            .contains_key(&(event.subject.uid, EventKind::Status(status)))
+                    }) =>
+            {
+                None
+            }
             EventKind::FinalizerRemoved(..) | EventKind::Removed(_) => Some(4),
             EventKind::Request(_)
             | EventKind::Blocked(_)
@@ -403,6 +415,7 @@ fn repeat_key(event: &Event) -> Option<(Name, EventKind)> {
         | EventKind::VirtualNode(_)
         | EventKind::InvalidReference(_)
         | EventKind::Namespace(_)
+        | EventKind::Status(_)
         | EventKind::Volume(_) => Some((event.subject.uid, event.kind)),
         _ => None,
     }

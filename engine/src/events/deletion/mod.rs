@@ -14,6 +14,7 @@ mod key_steps;
 mod queue_reasons;
 mod series;
 mod stale_graph;
+pub(crate) mod status;
 mod summary;
 
 pub(crate) use affected::{ObjectRecord, is_visible_write};

@@ -36,6 +36,9 @@ pub(super) fn title(event: &Event, others: usize, names: &Names, lang: Lang) -> 
         ) => "checked",
         (EventKind::MonitorStarted, _) => "watched",
         (EventKind::Fault(_), _) => "fault",
+        (EventKind::Status("Succeeded" | "Complete"), _) => "succeeded",
+        (EventKind::Status("FailedCreate" | "ImagePullBackOff"), _) => "waits",
+        (EventKind::Status(_), _) => "failed",
         _ => "changed",
     };
     // Objects are named as in the queues.

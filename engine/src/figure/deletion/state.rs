@@ -6,7 +6,7 @@ use super::actors::{ActorStates, Rollout};
 use super::memory::Memory;
 use super::model::{Entity, Model, Relation};
 use super::select::is_unavailable_api;
-use crate::events::{EdgeState, KeySteps, finalizers};
+use crate::events::{EdgeState, KeySteps, finalizers, workload_status};
 use crate::picture::Tone;
 use crate::picture::symbols::PodSymbol;
 use kubeloupe_core::object::{ConditionStatus, Duration, Facts, Name, Object, Time};
@@ -208,6 +208,7 @@ impl ObjectState {
         if let Facts::Pod(pod) = &object.facts
             && self.pod == Some(PodSymbol::Pending)
             && entity.first_position == 0
+            && !world.config().is_authored()
             && pod
                 .detail
                 .as_ref()
@@ -215,6 +216,10 @@ impl ObjectState {
         {
             // A manifest without a status describes a Pod that runs. A real pending Pod has conditions.
             self.pod = Some(PodSymbol::Ready);
+        }
+        if matches!(self.pod, None | Some(PodSymbol::Pending | PodSymbol::NotReady)) {
+            self.rows
+                .extend(workload_status(world, object).map(|status| Row::Condition(status.into())));
         }
         self.owners = meta
             .owner_references

@@ -13,11 +13,12 @@ use kubeloupe_core::object::Duration;
 const MAX_SCENES: usize = 4;
 /// The events that say what happens to an object without naming the collector's internals. Of those in one simulation
 /// step, the one that comes first here describes it best.
-const EFFECTS: [&str; 13] = [
+const EFFECTS: [&str; 14] = [
     "request",
     "nodeDown",
     "nodeUp",
     "volume",
+    "status",
     "cleanedUp",
     "removed",
     "terminating",
@@ -71,6 +72,10 @@ fn telling_events(cursor: &Cursor) -> Vec<usize> {
             true
         }
     });
+    // The Job controller's tracking finalizer would take the place of the Job's result.
+    if indexes.iter().any(|&index| events[index].name == "status") {
+        indexes.retain(|&index| events[index].detail != "batch.kubernetes.io/job-tracking");
+    }
     indexes
 }
 
@@ -102,7 +107,7 @@ impl Resolver<'_> {
                 // The last effect has the same picture as the end.
                 let is_at_end = |last: &usize| events[end].time - events[*last].time < Duration::from_secs(1);
                 if indexes.len() > 1 {
-                    indexes.pop_if(|last| is_at_end(last));
+                    indexes.pop_if(|last| is_at_end(last) && events[*last].name != "status");
                 }
             }
         }

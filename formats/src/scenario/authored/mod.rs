@@ -96,7 +96,9 @@ pub(super) fn add_target(authorship: &mut Authorship, cluster: &Cluster, action:
 /// Adds a note for each written object that a real cluster would treat differently.
 fn review(objects: &mut Objects<'_>) {
     let written = (0..objects.len()).filter(|&index| objects.is_whole(index));
-    let manifests = Vec::from_iter(written.map(|index| objects.manifest(index)));
+    // A generated Node has no whole manifest.
+    let node = objects.of_kind(NODE).into_iter().take(1);
+    let manifests = Vec::from_iter(written.chain(node).map(|index| objects.manifest(index)));
     for written in &manifests {
         if let Some(remark) =
             manifest::review::review_listed(written, &manifests, objects.scenario().config.minor, true)

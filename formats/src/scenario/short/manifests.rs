@@ -148,7 +148,12 @@ impl Expansion {
         let (api_version, is_namespaced) = self.kind(kind)?;
         let app = if scope.app.is_empty() { name } else { &scope.app };
         let labels = json!({ "app": app });
-        let mut pod = json!({ "containers": [{ "name": app, "image": format!("{app}:1") }] });
+        let container = if self.is_authored {
+            app.replace('.', "-")
+        } else {
+            app.to_owned()
+        };
+        let mut pod = json!({ "containers": [{ "name": container, "image": format!("{app}:1") }] });
         let ready = json!([{ "type": "Ready", "status": "True" }]);
         let mut object = json!({ "apiVersion": api_version, "kind": kind, "metadata": { "name": name } });
         if is_namespaced {

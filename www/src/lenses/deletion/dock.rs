@@ -47,7 +47,9 @@ pub fn DeletionDock(props: &Props) -> Html {
     let digest = use_memo(resting, |resting| {
         resting.and_then(|_| stores.workspace.with_world(World::digest))
     });
+    let can_wait = frame.is_none() && forecast.targets.is_empty() && stores.playback.has_timed_containers();
     let caption = match frame.filter(|frame| frame.position > 0) {
+        None if can_wait => tr!(lang, hint_containers).into(),
         None => hint(lang, props, cluster.source.as_deref(), &forecast).into(),
         Some(frame) => {
             let mut narration = match playback.request_count {
@@ -80,7 +82,7 @@ pub fn DeletionDock(props: &Props) -> Html {
             lens={Lens::Deletion}
             {timeline}
             marks={frame.map(|frame| frame.marks.clone()).unwrap_or_default()}
-            can_start={frame.is_none() && !forecast.targets.is_empty()}
+            can_start={can_wait || frame.is_none() && !forecast.targets.is_empty()}
             digest={*digest}
             clip={props.clip.clone()}
             playhead={props.playhead.clone()}

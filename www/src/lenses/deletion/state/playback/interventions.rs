@@ -4,7 +4,8 @@ use super::PlaybackStore;
 use crate::cluster::ObjectId;
 use crate::lenses::deletion::model::{SimulatedFix, Workspace};
 use crate::ui::Move;
-use kubeloupe_core::sim::{Action, Schedule};
+use kubeloupe_core::object::Facts;
+use kubeloupe_core::sim::{Action, Schedule, World};
 use kubeloupe_engine::document::{ChangeName, Operation};
 use std::rc::Rc;
 
@@ -32,7 +33,23 @@ impl PlaybackStore {
         {
             self.act(Operation::Requests(requests));
             self.destination.set((Some(position), stepped_from));
+        } else if self.has_timed_containers() {
+            self.act(Operation::Wait);
+            self.destination.set((Some(position), stepped_from));
         }
+    }
+
+    /// Whether a run is worth starting without an action, because a container can exit by itself.
+    pub fn has_timed_containers(&self) -> bool {
+        let has_any = |world: &World| {
+            let mut pods = world
+                .api()
+                .objects()
+                .filter(|object| matches!(object.facts, Facts::Pod(_)));
+            world.config().is_authored()
+                && pods.any(|pod| world.fields(pod)["status"]["startedAt"].is_number())
+        };
+        self.workspace.with_initial_world(has_any).unwrap_or(false)
     }
 
     pub fn start_and_play(self: &Rc<Self>) {
