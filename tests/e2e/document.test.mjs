@@ -341,7 +341,9 @@ test("a pasted Job plays without an action, and a gated Pod stays Pending", asyn
   ];
   await idle(page);
   await openPasted(page, JSON.stringify({ apiVersion: "v1", kind: "List", items }));
-  await expectBox(page, "Pod default/b", /pending/i);
+  // Only the symbol of a ready Pod has this colour.
+  assert.match(await lens(page).locator('[data-control][data-subject^="Pod default/a-"]').innerHTML(), /--kept/);
+  assert.doesNotMatch(await box(page, "Pod default/b").innerHTML(), /--kept/);
   await dock(page).getByRole("button", { name: "Next", exact: true }).click();
   await finish(page);
   await expectBox(page, "Job default/a", /Complete/);

@@ -219,7 +219,10 @@ fn each_script_ends_with_the_same_objects_everywhere() {
                 view.seek(usize::MAX);
                 is_change
             }));
-            objects(&view.world(), false)
+            // Without an action, Deletion starts no run, so its Nodes have sent no heartbeat.
+            let mut objects = objects(&view.world(), false);
+            objects.retain(|object| !changes.is_empty() || !object.starts_with("Lease "));
+            objects
         });
         others.iter().for_each(|objects| assert_eq!(*objects, expected));
         // Every command of these scripts is refused, and a figure needs a step.
