@@ -118,14 +118,11 @@ fixes:
       en: Replace the Deployment, and keep its Pods
       zh: 替换 Deployment 并保留 Pod
     say:
-      en: The new Deployment adopts the old ReplicaSet if the new selector matches its labels. Otherwise, it starts its own Pods, and you delete the old ReplicaSet once they are ready.
-      zh: 如果新的选择算符与旧 ReplicaSet 的标签匹配，新的 Deployment 就会收养它。否则它会启动自己的 Pod，等这些 Pod 就绪后，你再删除旧的 ReplicaSet。
-    commands:
-      - kubectl delete deployment NAME -n NAMESPACE --cascade=orphan
-      - kubectl apply -f FILE -n NAMESPACE
+      en: Follow the steps to [recreate the Deployment with another selector](template-hash#fix-replace-selector). The new Deployment adopts the old ReplicaSet if the new selector matches its labels. Otherwise, it starts its own Pods, and you delete the old ReplicaSet once they are ready.
+      zh: 请按步骤[用新的选择算符重新创建 Deployment](template-hash#fix-replace-selector)。如果新的选择算符与旧 ReplicaSet 的标签匹配，新的 Deployment 就会收养它。否则它会启动自己的 Pod，等这些 Pod 就绪后，你再删除旧的 ReplicaSet。
     risk:
-      en: Without `--cascade=orphan`, all Pods are deleted. If the old ReplicaSet is not adopted, both sets of Pods run until you delete it.
-      zh: 漏掉 `--cascade=orphan` 会删除所有 Pod。如果旧的 ReplicaSet 没有被收养，两组 Pod 会同时运行，直到你删除它。
+      en: A Service that selects only the old labels loses all its endpoints when the old Pods go.
+      zh: 如果 Service 只选择旧的标签，旧 Pod 消失后它就没有任何端点了。
 steps:
   2:
     en: If you change the label of `web-a` to `app=debug`, the ReplicaSet has no Pod with `app=web`, so it creates one.

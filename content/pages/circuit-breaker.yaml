@@ -81,8 +81,8 @@ fixes:
           effect: NoExecute
           tolerationSeconds: 300
     risk:
-      en: Changing the template starts a rollout, and the Pods will leave a node that has really failed later.
-      zh: 修改模板会触发一次滚动更新，而且节点真正故障时，Pod 会更晚离开。
+      en: Changing the template starts a rollout, and the Pods will leave a node that has really failed later. With the `Recreate` strategy, a rollout stops every Pod before it starts a new one.
+      zh: 修改模板会触发一次上线，而且节点真正故障时，Pod 会更晚离开。如果策略是 `Recreate`，上线时会先停止所有 Pod，再启动新的。
   - id: upgrade
     title:
       en: Run a control plane that has the breaker
@@ -93,8 +93,8 @@ fixes:
     commands:
       - kubectl version
     risk:
-      en: The command only reads. With the breaker, a real failure goes unnoticed for as long as the cache is stale.
-      zh: 这条命令只读取信息。有了断路器，只要缓存一直过时，真正的故障就不会被发现。
+      en: "The command only reads. With the breaker, a real failure goes unnoticed for as long as the cache is stale. Kubernetes 1.37.2 also has a bug: if the breaker has skipped a node's first check, the controller manager can panic when the cluster recovers from a total outage."
+      zh: 这条命令只读取信息。有了断路器，只要缓存一直过时，真正的故障就不会被发现。Kubernetes 1.37.2 还有一个缺陷：如果断路器跳过了某个节点的首次检查，控制器管理器可能在集群从全面中断中恢复时崩溃（panic）。
 steps:
   2:
     en: "The watch on Leases stalls for 90 seconds, while both nodes stay healthy. Without the breaker, this looks like missing heartbeats, and **`api`, which tolerates the taint for only 5 seconds, is evicted from a healthy node**. That depends on timing: if all Leases expire in the same check, the controller suspects its own connection and stops."

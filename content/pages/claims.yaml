@@ -56,16 +56,17 @@ cases:
       en: [pv won't delete, kubernetes.io/pv-protection finalizer, deleted a persistent volume by mistake]
       zh: [PV 删不掉, 持久卷无法删除, 误删了 PV]
     answer:
-      en: The finalizer `kubernetes.io/pv-protection` keeps the volume while it is bound to a claim, so it goes only after you delete that claim and the Pods that use it. If the claim is already gone, look for another finalizer, such as that of the storage driver.
-      zh: 只要卷还绑定着 PVC，Finalizer `kubernetes.io/pv-protection` 就会留住它，所以要先删除这个 PVC 和使用它的 Pod，卷才会消失。如果 PVC 已经不在了，请查看是否还有别的 Finalizer，例如存储驱动添加的。
-    fix: save-volume
+      en: The finalizer `kubernetes.io/pv-protection` keeps the volume while it is bound to a claim, so it goes only after you delete that claim and the Pods that use it. If you need the data, set `Retain` before anything else. If the claim is already gone, look for another finalizer, such as that of the storage driver.
+      zh: 只要卷还绑定着 PVC，Finalizer `kubernetes.io/pv-protection` 就会留住它，所以要先删除这个 PVC 和使用它的 Pod，卷才会消失。如果还需要数据，请首先设置 `Retain`。如果 PVC 已经不在了，请查看是否还有别的 Finalizer，例如存储驱动添加的。
+    fix: retain
 fixes:
   - id: retain
     title: { en: Set the reclaim policy to Retain, zh: 把回收策略设为 Retain }
     say:
-      en: Do this first, before you touch a Pod or a finalizer. It works while the claim or the volume is Terminating. The disk then outlives the claim.
-      zh: 在改动任何 Pod 或 Finalizer 之前先做这一步。即使 PVC 或卷已经处于 Terminating，它也有效。这样 PVC 消失后，磁盘仍会保留。
+      en: Do this first, before you save a manifest or touch a Pod or a finalizer. The first command lists each volume with its claim. The patch works while the claim or the volume is Terminating, and the disk then outlives the claim. If the volume is Terminating, [save its manifest](claims#fix-save-volume) next. If only the claim is, [delete its Pods](claims#fix-delete-pods), and then [bind the volume to a new claim](claims#fix-reuse).
+      zh: 在保存清单、改动任何 Pod 或 Finalizer 之前先做这一步。第一条命令列出每个卷及其 PVC。即使 PVC 或卷已经处于 Terminating，补丁也有效，这样 PVC 消失后，磁盘仍会保留。如果卷处于 Terminating，接下来请[保存它的清单](claims#fix-save-volume)。如果只有 PVC 处于 Terminating，请[删除使用它的 Pod](claims#fix-delete-pods)，再[把卷绑定到新的 PVC](claims#fix-reuse)。
     commands:
+      - kubectl get pv
       - kubectl patch pv VOLUME -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
     risk:
       en: Kubernetes no longer deletes the disk, so you have to do that when you no longer need it.
@@ -73,16 +74,54 @@ fixes:
   - id: save-volume
     title: { en: Save the manifest of a Terminating volume, zh: 保存 Terminating 的卷的清单 }
     say:
-      en: A deleted volume goes once its claim is gone and its finalizers are removed, even with `Retain`. That policy keeps only the disk. Save the manifest, whose `spec` identifies the disk, so that you can create a new volume for it.
-      zh: 即使策略是 `Retain`，被删除的卷也会在 PVC 消失、Finalizer 被移除之后消失，保留下来的只有磁盘。请保存它的清单，其中的 `spec` 标识了这块磁盘，之后可以据此创建新的卷。
+      en: "[Set `Retain`](claims#fix-retain) first. That policy keeps only the disk, and a deleted volume still goes once its claim is gone. Save the manifest, whose `spec` identifies the disk. Then follow the next four fixes in order, at a time when the application can stop."
+      zh: 请先[设置 `Retain`](claims#fix-retain)。这个策略保留的只有磁盘，被删除的卷仍会在 PVC 消失后消失。请保存它的清单，其中的 `spec` 标识了这块磁盘。然后在应用可以停机时，依次执行下面四项。
     commands:
-      - kubectl get pv VOLUME -o yaml
-    risk: { en: It only reads., zh: 这条命令只读取数据。 }
+      - kubectl get pv VOLUME -o yaml > VOLUME.yaml
+    risk:
+      en: "Check that the file has `persistentVolumeReclaimPolicy: Retain` before you continue. If it has `Delete`, the data is not protected."
+      zh: "继续之前，请确认文件中是 `persistentVolumeReclaimPolicy: Retain`。如果是 `Delete`，数据就没有受到保护。"
+  - id: delete-pods
+    title: { en: Delete the Pods that use the claim, zh: 删除使用这个 PVC 的 Pod }
+    say:
+      en: "`Used By` lists the Pods. If a Deployment or StatefulSet would replace them, [scale it to zero](controller#fix-scale-down) instead of deleting them. A Terminating claim goes when the last scheduled Pod is gone. Do not remove its finalizer, because that releases the volume while a Pod still uses it."
+      zh: "`Used By` 列出了这些 Pod。如果 Deployment 或 StatefulSet 会替换它们，请改为[把它缩容到 0](controller#fix-scale-down)。最后一个已调度的 Pod 消失后，Terminating 的 PVC 就会消失。不要移除它的 Finalizer，那会在 Pod 还在使用时就释放卷。"
+    commands:
+      - kubectl describe pvc CLAIM -n NAMESPACE
+      - kubectl delete pod POD -n NAMESPACE
+    risk:
+      en: "Unless you have [set `Retain`](claims#fix-retain), this destroys the data of a Terminating claim. A StatefulSet that is not scaled down creates the claim again with an empty volume. Before you scale one down, [check its retention policy](controller#fix-keep-claims), because `whenScaled: Delete` deletes the claims of its other Pods too."
+      zh: "除非已经[设置 `Retain`](claims#fix-retain)，否则这会销毁 Terminating 的 PVC 中的数据。没有缩容的 StatefulSet 会重新创建 PVC 并得到一个空卷。缩容之前，请[检查它的保留策略](controller#fix-keep-claims)，因为 `whenScaled: Delete` 会把其他 Pod 的 PVC 也删除。"
+  - id: delete-claim
+    title:
+      en: Delete the claim of a Terminating volume
+      zh: 删除 Terminating 的卷所绑定的 PVC
+    say:
+      en: When no Pod uses the claim, delete it if it still exists, and wait until the volume is gone.
+      zh: 没有 Pod 再使用 PVC 之后，如果它还在，就删除它，并等待卷消失。
+    commands:
+      - kubectl delete pvc CLAIM -n NAMESPACE
+      - kubectl wait --for=delete pv/VOLUME --timeout=90s
+    risk:
+      en: Unless you have [set `Retain`](claims#fix-retain), this destroys the data. Without the [saved manifest](claims#fix-save-volume), you have to find the disk in your storage system.
+      zh: 除非已经[设置 `Retain`](claims#fix-retain)，否则这会销毁数据。如果没有[保存清单](claims#fix-save-volume)，你只能到存储系统中去找这块磁盘。
+  - id: restore-volume
+    title:
+      en: Restore a volume from its manifest
+      zh: 用清单恢复卷
+    say:
+      en: This command creates the volume with the policy `Retain` and without owners, whatever the file says. The volume becomes Released, and you can then [bind it to a new claim](claims#fix-reuse).
+      zh: 无论文件中写的是什么，这条命令创建的卷都使用 `Retain` 策略，并且没有属主。卷会进入 Released 状态，之后就可以[把它绑定到新的 PVC](claims#fix-reuse)。
+    commands:
+      - kubectl patch --local -f VOLUME.yaml --type=merge -p '{"metadata":{"ownerReferences":null},"spec":{"persistentVolumeReclaimPolicy":"Retain"}}' -o yaml | kubectl create -f -
+    risk:
+      en: Do not create or apply the file directly. It names a claim that no longer exists, so if it has the policy `Delete`, Kubernetes deletes the disk at once.
+      zh: 不要直接创建或应用这个文件。它指向一个已不存在的 PVC，所以如果其中的策略是 `Delete`，Kubernetes 会立即删除磁盘。
   - id: reuse
     title: { en: Bind a Released volume to a new claim, zh: 把 Released 的卷绑定到新的 PVC }
     say:
-      en: Check that the policy is `Retain`, and remove the old UID. The volume becomes Available, but only to a claim with the old name and namespace. Create that claim with `volumeName`, and with the volume's class, access modes and size. Binding can take half a minute.
-      zh: 确认回收策略是 `Retain`，然后移除旧的 UID。卷会变为 Available，但只留给名称和命名空间都与原来相同的 PVC。创建这个 PVC 时请设置 `volumeName`，存储类、访问模式和容量要与卷一致。绑定可能需要半分钟。
+      en: Check that the policy is `Retain`, and remove the old UID. The volume becomes Available, but only to a claim with the old name and namespace. Write that claim in `claim.yaml`, with `volumeName`, and with the volume's class, access modes and size. Binding can take half a minute. Start the application when the claim is Bound.
+      zh: 确认回收策略是 `Retain`，然后移除旧的 UID。卷会变为 Available，但只留给名称和命名空间都与原来相同的 PVC。请把这个 PVC 写入 `claim.yaml`，设置 `volumeName`，存储类、访问模式和容量要与卷一致。绑定可能需要半分钟。等 PVC 变为 Bound 之后再启动应用。
     commands:
       - kubectl patch pv VOLUME -p '{"spec":{"claimRef":{"uid":null}}}'
       - kubectl create -f claim.yaml
@@ -103,17 +142,6 @@ fixes:
     risk:
       en: A claim that is created earlier, without `volumeName`, can get a new, empty volume. If you remove the whole `claimRef`, any matching claim can take the volume and read its data.
       zh: 如果 PVC 提前创建，又没有设置 `volumeName`，它可能会得到一个新的空卷。如果移除整个 `claimRef`，任何匹配的 PVC 都可能占用这个卷并读到其中的数据。
-  - id: delete-pods
-    title: { en: Delete the Pods that use the claim, zh: 删除使用这个 PVC 的 Pod }
-    say:
-      en: "`Used By` lists the Pods. When the last scheduled one is gone, the deletion of the claim finishes. Do not remove the finalizer instead, because that releases the volume while a Pod still uses it."
-      zh: "`Used By` 列出了这些 Pod。最后一个已调度的 Pod 消失后，PVC 的删除就会完成。不要改用移除 Finalizer 的办法，那会在 Pod 还在使用时就释放卷。"
-    commands:
-      - kubectl describe pvc CLAIM -n NAMESPACE
-      - kubectl delete pod POD -n NAMESPACE
-    risk:
-      en: Unless you have set the policy to `Retain` first, this destroys the data. A StatefulSet creates the claim again with an empty volume, so scale it down instead if you want to use the old one.
-      zh: 除非已先把回收策略设为 `Retain`，否则这会销毁数据。StatefulSet 会重新创建 PVC 并得到一个空卷，所以如果还想使用原来的卷，请改为缩容。
 steps:
   2:
     en: Someone deletes the claim by mistake. Nothing disappears yet, because the finalizer `pvc-protection` keeps a claim while a Pod uses it.

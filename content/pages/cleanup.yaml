@@ -85,8 +85,8 @@ fixes:
       en: Keep finished Jobs for longer
       zh: 让已结束的 Job 保留更久
     say:
-      en: Raise the CronJob's history limit, and remove the TTL of a Job that you want to keep. Either setting is enough to delete a Job, so check both, and change your manifests for future runs.
-      zh: 调高 CronJob 的历史上限，并去掉想保留的 Job 的 TTL。这两项设置中的任何一项都足以删除 Job，所以两项都要检查，并为以后的运行修改清单。
+      en: Raise the CronJob's history limit, and remove the TTL of a Job that you want to keep. Either setting is enough to delete a Job, so check both, and change your manifests for future runs. The first command keeps five failed Jobs. For successful ones, set `successfulJobsHistoryLimit`.
+      zh: 调高 CronJob 的历史上限，并去掉想保留的 Job 的 TTL。这两项设置中的任何一项都足以删除 Job，所以两项都要检查，并为以后的运行修改清单。第一条命令保留五个失败的 Job。对于成功的 Job，请设置 `successfulJobsHistoryLimit`。
     commands:
       - kubectl patch cronjob NAME -n NAMESPACE -p '{"spec":{"failedJobsHistoryLimit":5}}'
       - kubectl patch job NAME -n NAMESPACE -p '{"spec":{"ttlSecondsAfterFinished":null}}'
@@ -107,8 +107,8 @@ fixes:
       spec:
         ttlSecondsAfterFinished: 86400
     risk:
-      en: The TTL counts from the end of the Job, so a Job that finished longer ago is deleted at once, with its Pods and logs.
-      zh: TTL 从 Job 结束时算起，所以结束时间更早的 Job 会连同 Pod 和日志被立即删除。
+      en: The TTL counts from the end of the Job, so a Job that finished longer ago is deleted at once, with its Pods and logs. If a GitOps tool or a pipeline applies a deleted Job's manifest again, the Job runs again, which can repeat a migration.
+      zh: TTL 从 Job 结束时算起，所以结束时间更早的 Job 会连同 Pod 和日志被立即删除。如果 GitOps 工具或流水线再次应用已删除的 Job 的清单，Job 就会重新运行，数据迁移之类的任务可能因此重复执行。
   - id: limit-revisions
     title:
       en: Keep fewer old ReplicaSets
@@ -134,8 +134,8 @@ fixes:
       - kubectl delete pods -n NAMESPACE --field-selector=status.phase=Failed
       - kubectl delete jobs -n NAMESPACE --field-selector=status.successful=1
     risk:
-      en: You lose the logs and the recorded reasons for the failures. The third command also matches an unfinished Job that needs several completions and has one so far.
-      zh: 日志和记录下来的失败原因都会丢失。如果某个 Job 需要完成多次而目前只完成了一次，第三条命令也会删除它。
+      en: You lose the logs and the recorded reasons for the failures. The third command also matches an unfinished Job that needs several completions and has one so far. If a GitOps tool or a pipeline applies a deleted Job's manifest again, the Job runs again, which can repeat a migration.
+      zh: 日志和记录下来的失败原因都会丢失。如果某个 Job 需要完成多次而目前只完成了一次，第三条命令也会删除它。如果 GitOps 工具或流水线再次应用已删除的 Job 的清单，Job 就会重新运行，数据迁移之类的任务可能因此重复执行。
 steps:
   1:
     en: The Job `import` has finished, and its stopped Pod only holds the logs. The garbage collector never deletes this Job, because it looks at neither age nor status. It deletes only objects whose owners are gone or being deleted, and this Job has no owner.

@@ -23,8 +23,8 @@ cases:
         - 强制删除后 Pod 又起来了
         - 如何彻底删除 Pod？
     answer:
-      en: Its owner creates another Pod whenever one is missing, even after `--force`. Scale down or delete the owner, such as the Deployment or StatefulSet.
-      zh: 只要少了一个 Pod，它的属主就会再创建一个，用了 `--force` 也一样。请缩容或删除属主，例如 Deployment 或 StatefulSet。
+      en: Its owner creates another Pod whenever one is missing, even after `--force`. Scale down or delete the owner, such as the Deployment or StatefulSet. For a StatefulSet, first check that its retention policy keeps its claims.
+      zh: 只要少了一个 Pod，它的属主就会再创建一个，用了 `--force` 也一样。请缩容或删除属主，例如 Deployment 或 StatefulSet。如果是 StatefulSet，请先确认它的保留策略会保留 PVC。
     fix: scale-down
   - id: undone
     question:
@@ -79,8 +79,8 @@ cases:
       zh:
         - 如何删除静态 Pod？
     answer:
-      en: It is probably a static Pod, which the kubelet runs from a file on the node. Move that file out of the kubelet's `staticPodPath` directory.
-      zh: 它很可能是静态 Pod，由 kubelet 根据节点上的文件运行。请把该文件移出 kubelet 的 `staticPodPath` 目录。
+      en: It is probably a static Pod, which the kubelet runs from a file on the node. Leave it alone if it is a part of the control plane, such as etcd or the API server, because stopping it can take the cluster down. Otherwise, move its file out of the kubelet's `staticPodPath` directory.
+      zh: 它很可能是静态 Pod，由 kubelet 根据节点上的文件运行。如果它是 etcd、API 服务器等控制平面组件，请不要动它，因为停止它可能使整个集群不可用。否则，请把它的文件移出 kubelet 的 `staticPodPath` 目录。
     section: static-pods
   - id: never-left
     question:
@@ -104,6 +104,20 @@ fixes:
     risk:
       en: It only reads.
       zh: 它只读取，不做任何修改。
+  - id: keep-claims
+    title:
+      en: Make a StatefulSet keep its claims
+      zh: 让 StatefulSet 保留它的 PVC
+    say:
+      en: Read the retention policy before you scale down or delete a StatefulSet. Both of its fields are `Retain` by default. If one is `Delete` and you need the data, apply the patch. The claims are safe only when the last command shows neither the StatefulSet nor a Pod as their owner. If an owner stays, as it can while a Pod is not ready, [remove the claim's references](owners#fix-remove-reference).
+      zh: 缩容或删除 StatefulSet 之前，请先查看它的保留策略，其中的两个字段默认都是 `Retain`。如果有一个是 `Delete`，而你还需要数据，请应用补丁。只有最后一条命令显示 PVC 不再以 StatefulSet 或 Pod 为属主时，它们才是安全的。如果属主一直还在（有 Pod 未就绪时就可能如此），请[去掉 PVC 上的引用](owners#fix-remove-reference)。
+    commands:
+      - kubectl get statefulset NAME -n NAMESPACE -o jsonpath='{.spec.persistentVolumeClaimRetentionPolicy}'
+      - kubectl patch statefulset NAME -n NAMESPACE -p '{"spec":{"persistentVolumeClaimRetentionPolicy":{"whenScaled":"Retain","whenDeleted":"Retain"}}}'
+      - kubectl get pvc -n NAMESPACE -o 'custom-columns=OBJECT:.metadata.name,OWNER:.metadata.ownerReferences[*].kind'
+    risk:
+      en: You have to delete unused claims yourself later. If an operator or a deployment tool manages the StatefulSet, it can undo the patch, so make the change there.
+      zh: 不再使用的 PVC 以后需要你自己删除。如果 StatefulSet 由 Operator 或部署工具管理，补丁可能被撤销，所以请在那里修改。
   - id: suspend
     title:
       en: Suspend the Job or CronJob
@@ -115,8 +129,8 @@ fixes:
       - kubectl patch cronjob NAME -n NAMESPACE -p '{"spec":{"suspend":true}}'
       - kubectl patch job NAME -n NAMESPACE -p '{"spec":{"suspend":true}}'
     risk:
-      en: Suspending a Job interrupts its work. Nothing runs again until you set `suspend` to `false`.
-      zh: 挂起 Job 会中断它的工作。把 `suspend` 改回 `false` 之前，它不会再运行。
+      en: Suspending a Job interrupts its work. Nothing runs again until you set `suspend` to `false`. A CronJob can then immediately start a run that it missed.
+      zh: 挂起 Job 会中断它的工作。把 `suspend` 改回 `false` 之前，它不会再运行。改回之后，CronJob 可能立即补上一次错过的运行。
   - id: scale-down
     title:
       en: Scale the workload to zero
@@ -127,8 +141,8 @@ fixes:
     commands:
       - kubectl scale KIND NAME -n NAMESPACE --replicas=0
     risk:
-      en: The application stops until you scale it up again, so note the current number of replicas first.
-      zh: 重新扩容之前，应用会停止服务，所以请先记下当前的副本数。
+      en: "A StatefulSet with `whenScaled: Delete` deletes its claims, which can destroy their data, so [check its retention policy](controller#fix-keep-claims) before you scale it. The application stops until you scale it up again, so note the current number of replicas first."
+      zh: "设置了 `whenScaled: Delete` 的 StatefulSet 会删除它的 PVC，这可能销毁数据，所以缩容之前请[检查它的保留策略](controller#fix-keep-claims)。重新扩容之前，应用会停止服务，所以请先记下当前的副本数。"
   - id: delete-workload
     title:
       en: Delete the workload
@@ -139,8 +153,8 @@ fixes:
     commands:
       - kubectl delete KIND NAME -n NAMESPACE
     risk:
-      en: All of its Pods stop, and a deletion cannot be undone. Keep the manifest if you might need it.
-      zh: 它的所有 Pod 都会停止，而且删除无法撤销。如果以后可能用到，请保留清单。
+      en: "A StatefulSet with `whenDeleted: Delete` takes its claims with it, which can destroy their data, so [check its retention policy](controller#fix-keep-claims) first. All of the workload's Pods stop, and a deletion cannot be undone. Keep the manifest if you might need it."
+      zh: "设置了 `whenDeleted: Delete` 的 StatefulSet 会连同 PVC 一起被删除，这可能销毁数据，所以请先[检查它的保留策略](controller#fix-keep-claims)。工作负载的所有 Pod 都会停止，而且删除无法撤销。如果以后可能用到，请保留清单。"
 steps:
   2:
     en: A ReplicaSet is only data. A separate program, a **controller**, keeps making the actual state match the desired state. Deleting the Pod `web-c` changes the actual state, but `web` still asks for 3 Pods.
@@ -163,8 +177,8 @@ sections:
     say:
       - en: The kubelet runs a *static Pod* for each manifest in its `staticPodPath` directory, often `/etc/kubernetes/manifests`. What kubectl shows is only a *mirror Pod*. If you delete that, the containers keep running and the kubelet creates the mirror again.
         zh: kubelet 会为 `staticPodPath` 目录（通常是 `/etc/kubernetes/manifests`）中的每个清单运行一个*静态 Pod*。kubectl 显示的只是它的*镜像 Pod*。删除镜像 Pod 后，容器照常运行，kubelet 还会重新创建镜像 Pod。
-      - en: To stop the Pod, log in to the node and move its file out of that directory. First make sure that the Pod is not a part of the control plane, such as the API server or etcd.
-        zh: 要停止这个 Pod，请登录节点，把它的文件移出该目录。操作之前，请确认它不是 API 服务器、etcd 等控制平面组件。
+      - en: First make sure that the Pod is not a part of the control plane, such as the API server or etcd. To stop it, log in to the node and move its file out of that directory.
+        zh: 请先确认这个 Pod 不是 API 服务器、etcd 等控制平面组件。要停止它，请登录节点，把它的文件移出该目录。
 related: [owners, adoption, pod-termination]
 gallery: [self-healing, operator-recreates]
 incident: import

@@ -112,8 +112,8 @@ fixes:
     commands:
       - kubectl patch deployment DEPLOYMENT -n NAMESPACE -p '{"spec":{"strategy":{"type":"Recreate","rollingUpdate":null}}}'
     risk:
-      en: The application is down during each update, until the volume has moved and the new Pod is ready.
-      zh: 每次更新期间应用都会中断，直到卷迁移完毕、新 Pod 就绪。
+      en: The application is down during each update or restart, until the volume has moved and the new Pod is ready.
+      zh: 每次更新或重启期间应用都会中断，直到卷迁移完毕、新 Pod 就绪。
   - id: out-of-service
     title:
       en: Power the machine off, and mark it as out of service
@@ -143,13 +143,24 @@ fixes:
       en: Force the deletion of one Pod
       zh: 强制删除单个 Pod
     say:
-      en: If you know that the container has stopped, a forced deletion frees the name at once. It does not detach a volume, so the new Pod can still wait about 6 minutes.
-      zh: 如果确知容器已经停止，强制删除可以立即空出名称。它不会解除卷的挂接，所以新 Pod 可能仍要等待约 6 分钟。
-    commands:
-      - kubectl delete pod POD -n NAMESPACE --force --grace-period=0
+      en: If you know that the container has stopped, [force the deletion](pod-termination#fix-force), which frees the name at once. It does not detach a volume, so the new Pod can still wait about 6 minutes.
+      zh: 如果确知容器已经停止，[强制删除](pod-termination#fix-force)可以立即空出名称。它不会解除卷的挂接，所以新 Pod 可能仍要等待约 6 分钟。
     risk:
       en: If the old container still runs, two Pods have the same identity, which can corrupt the data.
       zh: 如果旧容器仍在运行，就会有两个身份相同的 Pod，可能损坏数据。
+  - id: delete-node
+    title:
+      en: Delete a Node that will not return
+      zh: 删除不会再恢复的 Node
+    say:
+      en: First [power the machine off and mark it as out of service](dead-node#fix-out-of-service). Delete the Node when no VolumeAttachment names it any more. Its remaining Pods are removed about a minute later.
+      zh: 请先[关闭机器，并把它标记为停止服务](dead-node#fix-out-of-service)。等到没有 VolumeAttachment 再指向它，再删除 Node。它剩余的 Pod 约一分钟后被移除。
+    commands:
+      - kubectl get volumeattachments
+      - kubectl delete node NODE
+    risk:
+      en: Deleting a Node does not stop its machine. If the machine still runs, a StatefulSet's Pod can run twice and corrupt its data. A deleted Node cannot get the taint, so a volume that is still attached can wait 6 minutes.
+      zh: 删除 Node 不会关闭机器。如果机器仍在运行，StatefulSet 的 Pod 可能同时运行两份，从而损坏数据。已删除的 Node 无法再添加污点，所以仍然挂接着的卷可能要等待 6 分钟。
 steps:
   3:
     en: When that time is over, `db-0` is evicted, but it stays Terminating and keeps its name. A ReplicaSet would now create a Pod under another name. A StatefulSet needs this name, and prefers no copy to two.

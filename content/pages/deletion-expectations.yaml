@@ -75,11 +75,11 @@ fixes:
       en: Lower the Pod's deletion cost, and then scale down
       zh: 先降低 Pod 的删除开销，再缩容
     say:
-      en: Check that the other Pods are ready and that no rollout is in progress. Annotate the Pod, wait a few seconds for the controller's cache, and reduce the replicas by one. This example goes from 3 to 2. To keep a Pod instead, give it a positive cost.
-      zh: 确认其他 Pod 都已就绪，且没有正在进行的上线。为 Pod 添加注解，等待几秒钟让控制器的缓存更新，再把副本数减一。这个例子从 3 缩容到 2。如果想保留某个 Pod，就给它设置正的开销。
+      en: Check that the other Pods are ready and that no rollout is in progress. Annotate the Pod, wait a few seconds for the controller's cache, and set COUNT to one less than the current number of replicas. To keep a Pod instead, give it a positive cost.
+      zh: 确认其他 Pod 都已就绪，且没有正在进行的上线。为 Pod 添加注解，等待几秒钟让控制器的缓存更新，再把 COUNT 设为当前副本数减一。如果想保留某个 Pod，就给它设置正的开销。
     commands:
       - kubectl annotate pod POD -n NAMESPACE controller.kubernetes.io/pod-deletion-cost=-1 --overwrite
-      - kubectl scale deployment DEPLOYMENT -n NAMESPACE --replicas=2
+      - kubectl scale deployment DEPLOYMENT -n NAMESPACE --replicas=COUNT
     risk:
       en: The cost is a preference, not a guarantee. If another Pod becomes unready, that Pod is deleted instead.
       zh: 开销只是一种偏好，并不是保证。如果另一个 Pod 变为未就绪，被删除的就会是那个 Pod。

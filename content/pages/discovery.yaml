@@ -124,7 +124,7 @@ fixes:
       en: If the add-on is gone for good, keep a copy of its APIService and delete it. This frees every namespace that waits only for that API.
       zh: 如果插件不会再装回来，请保存一份它的 APIService，然后删除它。所有只在等待这个 API 的命名空间都会因此完成删除。
     commands:
-      - kubectl get apiservice NAME -o yaml
+      - kubectl get apiservice NAME -o yaml > FILE
       - kubectl delete apiservice NAME
     risk:
       en: The API disappears for every client in the cluster. If its server stored objects in the deleted namespaces, nothing deletes them.

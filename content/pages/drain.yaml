@@ -63,7 +63,7 @@ cases:
     answer:
       en: Nothing would create the listed Pods again, so kubectl refuses to start. Save their manifests if you need them, and then add `--force`, which does not override a budget.
       zh: 列出的 Pod 被删除后不会有任何东西重建它们，所以 kubectl 拒绝开始。如有需要请先保存它们的清单，再加上 `--force`；这个参数不会绕过预算。
-    fix: accept-loss
+    fix: evict-unmanaged
   - id: evicted-but-stays
     question:
       en: Why does the drain hang after "evicting pod", without an error?
@@ -122,38 +122,74 @@ fixes:
       en: Give the budget a Pod to spare
       zh: 让预算有一个富余的 Pod
     say:
-      en: Look for replicas that are Pending or not ready, on any node, and repair them. If all are ready and the budget sets `minAvailable` to their number, set COUNT to one more. A running drain continues by itself.
-      zh: 查找处于 Pending 或未就绪的副本（可能在任何节点上）并修复它们。如果副本全部就绪，而预算的 `minAvailable` 恰好等于副本数，请把 COUNT 设为副本数加一。正在进行的腾空会自行继续。
+      en: Look for replicas that are Pending or not ready, on any node, and repair them. If all are ready and the budget sets `minAvailable` to their number, set COUNT to one more. A running drain continues by itself. If you can do neither, [allow the eviction of unready Pods](drain#fix-evict-unready) or [relax the budget](drain#fix-relax-budget).
+      zh: 查找处于 Pending 或未就绪的副本（可能在任何节点上）并修复它们。如果副本全部就绪，而预算的 `minAvailable` 恰好等于副本数，请把 COUNT 设为副本数加一。正在进行的腾空会自行继续。如果两者都做不到，请[允许驱逐未就绪的 Pod](drain#fix-evict-unready)，或者[放宽预算](drain#fix-relax-budget)。
     commands:
       - kubectl get pods -n NAMESPACE -o wide
       - kubectl scale deployment DEPLOYMENT -n NAMESPACE --replicas=COUNT
     risk:
       en: "The application must be able to run another replica, and another node must have room for it. More replicas do not help with `maxUnavailable: 0` or `minAvailable: 100%`."
       zh: "应用必须能多运行一个副本，其他节点也必须有余量。对于 `maxUnavailable: 0` 或 `minAvailable: 100%`，增加副本没有用。"
+  - id: evict-unready
+    title:
+      en: Allow the eviction of unready Pods
+      zh: 允许驱逐未就绪的 Pod
+    say:
+      en: "By default, a budget that has too few ready Pods also protects the running Pods that are not ready. If such a Pod blocks the drain, set `unhealthyPodEvictionPolicy: AlwaysAllow`. The budget still protects the ready Pods."
+      zh: "默认情况下，就绪 Pod 不足的预算也会保护正在运行但未就绪的 Pod。如果挡住腾空的是这样的 Pod，请设置 `unhealthyPodEvictionPolicy: AlwaysAllow`。就绪的 Pod 仍受预算保护。"
+    commands:
+      - kubectl patch pdb BUDGET -n NAMESPACE --type=merge -p '{"spec":{"unhealthyPodEvictionPolicy":"AlwaysAllow"}}'
+    risk:
+      en: A Pod that is still starting or recovering can be evicted, and its replacement has to start from the beginning.
+      zh: 仍在启动或恢复中的 Pod 也可能被驱逐，替代它的 Pod 只能从头开始。
   - id: relax-budget
     title:
       en: Relax the budget
       zh: 放宽预算
     say:
-      en: This lets one Pod be unavailable at a time. A budget cannot have both fields, so the patch also removes `minAvailable`.
-      zh: 这样每次可以有一个 Pod 不可用。预算不能同时带有这两个字段，所以补丁还会移除 `minAvailable`。
+      en: This lets one Pod be unavailable at a time, so it does not help if another replica is already unready. A budget cannot have both fields, so the patch also removes `minAvailable`. `maxUnavailable` needs an owner with a `scale` subresource, such as a Deployment or StatefulSet. For other Pods, it allows no evictions, so [lower `minAvailable`](drain#fix-lower-minimum) instead.
+      zh: 这样每次可以有一个 Pod 不可用，所以如果已有另一个副本未就绪，它就不起作用。预算不能同时带有这两个字段，所以补丁还会移除 `minAvailable`。`maxUnavailable` 要求属主有 `scale` 子资源，例如 Deployment 或 StatefulSet。对于其他 Pod，它不允许任何驱逐，请改为[调低 `minAvailable`](drain#fix-lower-minimum)。
     commands:
       - kubectl patch pdb BUDGET -n NAMESPACE --type=merge -p '{"spec":{"minAvailable":null,"maxUnavailable":1}}'
     risk:
       en: A workload with one replica is down until its replacement is ready. Note the old value, so that you can restore it.
       zh: 只有一个副本的工作负载会中断，直到替代的 Pod 就绪。请记下原来的值，以便恢复。
+  - id: lower-minimum
+    title:
+      en: Lower the budget's minimum
+      zh: 调低预算的下限
+    say:
+      en: Set COUNT to one less than the number of the budget's ready Pods. A whole number works whatever owns the Pods, including a custom resource without a `scale` subresource.
+      zh: 把 COUNT 设为预算中就绪 Pod 的数量减一。无论 Pod 的属主是什么，整数都有效，包括没有 `scale` 子资源的自定义资源。
+    commands:
+      - kubectl patch pdb BUDGET -n NAMESPACE --type=merge -p '{"spec":{"maxUnavailable":null,"minAvailable":COUNT}}'
+    risk:
+      en: The application may lose its quorum with so few Pods, and with 0 it can stop altogether. Note the old value, so that you can restore it.
+      zh: Pod 这么少时，应用可能达不到法定人数；设为 0 时，应用可能完全停止。请记下原来的值，以便恢复。
   - id: accept-loss
     title:
-      en: Accept the loss of local data or of unmanaged Pods
-      zh: 接受本地数据或无控制器 Pod 的丢失
+      en: Accept the loss of local data
+      zh: 接受本地数据的丢失
     say:
-      en: "Add only the flag that the error names: `--delete-emptydir-data` for local storage, or `--force` for Pods without a controller. Budgets still apply."
-      zh: 只添加错误消息指出的参数：本地存储对应 `--delete-emptydir-data`，没有控制器的 Pod 对应 `--force`。预算仍然有效。
+      en: Use this if the error names local storage, after you have copied the data that you need. Budgets still apply.
+      zh: 如果错误消息指出的是本地存储，请先复制需要的数据，再使用这条命令。预算仍然有效。
     commands:
-      - kubectl drain NODE --ignore-daemonsets --delete-emptydir-data --force
+      - kubectl drain NODE --ignore-daemonsets --delete-emptydir-data
     risk:
-      en: The data in `emptyDir` volumes is deleted for good, and Pods without a controller are not created again.
-      zh: "`emptyDir` 卷中的数据会被永久删除，没有控制器的 Pod 也不会被重建。"
+      en: The data in `emptyDir` volumes is deleted for good.
+      zh: "`emptyDir` 卷中的数据会被永久删除。"
+  - id: evict-unmanaged
+    title:
+      en: Accept the loss of Pods without a controller
+      zh: 接受无控制器 Pod 的丢失
+    say:
+      en: Use this if the error names Pods that declare no controller. Add the flag of the previous fix only if kubectl also names local storage. Budgets still apply.
+      zh: 如果错误消息指出的是没有控制器的 Pod，请使用这条命令。只有 kubectl 还指出了本地存储时，才加上前一项中的参数。预算仍然有效。
+    commands:
+      - kubectl drain NODE --ignore-daemonsets --force
+    risk:
+      en: Nothing creates these Pods again, so [save the ones that you need](finalizers#fix-save-object). Remove `spec.nodeName` from each copy, or the restored Pod returns to the drained node.
+      zh: 这些 Pod 不会被重建，所以请[保存还需要的 Pod](finalizers#fix-save-object)。请从每份副本中去掉 `spec.nodeName`，否则恢复的 Pod 会回到已腾空的节点上。
 steps:
   2:
     en: A drain evicts first, and replacements follow. `mail-a` is the only replica of `mail` and has no budget, so it is evicted at once, and `mail` is down until its new Pod is ready. This small cluster has no DaemonSets, so the command needs no flags.

@@ -34,9 +34,13 @@ cases:
     messages:
       # pkg/kubelet/eviction/helpers.go
       - 'The node was low on resource: ephemeral-storage.'
+      # pkg/kubelet/eviction/helpers.go
+      - 'Pod ephemeral local storage usage exceeds the total limit of containers 1Gi.'
+      # pkg/kubelet/eviction/helpers.go
+      - 'Usage of EmptyDir volume "cache" exceeds the limit "1Gi".'
     answer:
-      en: The node's disk, which holds logs, `emptyDir` volumes and usually images and the containers' own files, is nearly full. Free space on the node, and request `ephemeral-storage` for Pods that write a lot.
-      zh: 节点的磁盘快满了，上面存放着日志、`emptyDir` 卷，通常还有镜像和容器自己的文件。请清理节点的空间，并为写入量大的 Pod 请求 `ephemeral-storage`。
+      en: If the message says that the node was low on it, the node's disk is nearly full of logs, `emptyDir` volumes, images or the containers' own files. Free space on the node, and request `ephemeral-storage` for Pods that write a lot. If the message names a limit, the Pod exceeded its own `ephemeral-storage` limit or an `emptyDir`'s `sizeLimit`, so raise that limit or write less.
+      zh: 如果消息说节点的临时存储不足，说明节点的磁盘快被日志、`emptyDir` 卷、镜像或容器自己的文件占满了。请清理节点的空间，并为写入量大的 Pod 请求 `ephemeral-storage`。如果消息提到上限，则是 Pod 超过了自己的 `ephemeral-storage` 上限或 `emptyDir` 的 `sizeLimit`，请提高该上限或减少写入。
     fix: request-storage
   - id: oom-killed
     question:
@@ -89,8 +93,8 @@ cases:
       en: [Evicted pod does not restart]
       zh: [Evicted 的 Pod 不会恢复]
     answer:
-      en: An Evicted Pod has failed for good, and its controller, if it has one, creates another. The old object remains as a record, which you can delete after you have read its message.
-      zh: Evicted 的 Pod 已经永久失败；如果它有控制器，控制器会另建一个。旧对象只是作为记录保留，看过其中的消息之后就可以删除。
+      en: An Evicted Pod has failed for good, and its controller, if it has one, creates another. A ReplicaSet leaves the old object as a record, which you can delete after you have read its message. A StatefulSet or DaemonSet deletes it, so read the Pod's events instead.
+      zh: Evicted 的 Pod 已经永久失败；如果它有控制器，控制器会另建一个。ReplicaSet 会把旧对象作为记录保留，看过其中的消息之后就可以删除。StatefulSet 或 DaemonSet 则会删除它，所以请改为查看 Pod 的事件。
     page: cleanup
 fixes:
   - id: find-cause
@@ -116,20 +120,20 @@ fixes:
     commands:
       - kubectl set resources deployment DEPLOYMENT -n NAMESPACE -c CONTAINER --requests=memory=SIZE
     risk:
-      en: This starts a rollout, and the new Pods stay Pending if no node has room. A request above the limit is refused.
-      zh: 这会触发滚动更新；如果没有节点放得下，新的 Pod 会一直 Pending。高于上限的请求量会被拒绝。
+      en: This starts a rollout, and the new Pods stay Pending if no node has room. A request above the limit is refused. With the `Recreate` strategy, a rollout stops every Pod before it starts a new one.
+      zh: 这会触发上线；如果没有节点放得下，新的 Pod 会一直 Pending。高于上限的请求量会被拒绝。如果策略是 `Recreate`，上线时会先停止所有 Pod，再启动新的。
   - id: request-storage
     title:
       en: Request the disk space that the Pod uses
       zh: 按实际用量请求磁盘空间
     say:
-      en: Set SIZE to what the container writes, such as `2Gi`, so that the scheduler takes it into account. By default, the kubelet on Linux acts when less than 10% of the node's filesystem, or 15% of the image filesystem, is free.
-      zh: 把 SIZE 设为容器的写入量，例如 `2Gi`，调度器就会把它考虑在内。默认情况下，当节点文件系统的可用空间低于 10%，或镜像文件系统低于 15% 时，Linux 上的 kubelet 就会采取行动。
+      en: Set SIZE to what the container writes, such as `2Gi`, so that the scheduler takes it into account. By default, the kubelet on Linux acts when less than 10% of the node's filesystem, or 15% of the image filesystem, is free. A request does not help a Pod that exceeded its own limit. In that case, raise `ephemeral-storage` under the container's `limits`, or the volume's `sizeLimit`.
+      zh: 把 SIZE 设为容器的写入量，例如 `2Gi`，调度器就会把它考虑在内。默认情况下，当节点文件系统的可用空间低于 10%，或镜像文件系统低于 15% 时，Linux 上的 kubelet 就会采取行动。如果 Pod 超过的是自己的上限，设置请求量没有用。这时请提高容器 `limits` 中的 `ephemeral-storage`，或者卷的 `sizeLimit`。
     commands:
       - kubectl set resources deployment DEPLOYMENT -n NAMESPACE -c CONTAINER --requests=ephemeral-storage=SIZE
     risk:
-      en: This starts a rollout, and the new Pods stay Pending if no node has room. A request frees no space, and does not stop files from growing.
-      zh: 这会触发滚动更新；如果没有节点放得下，新的 Pod 会一直 Pending。请求量既不会释放空间，也不能阻止文件继续增长。
+      en: This starts a rollout, and the new Pods stay Pending if no node has room. A request frees no space, and does not stop files from growing. With the `Recreate` strategy, a rollout stops every Pod before it starts a new one.
+      zh: 这会触发上线；如果没有节点放得下，新的 Pod 会一直 Pending。请求量既不会释放空间，也不能阻止文件继续增长。如果策略是 `Recreate`，上线时会先停止所有 Pod，再启动新的。
   - id: raise-limit
     title:
       en: Raise the memory limit
@@ -140,8 +144,8 @@ fixes:
     commands:
       - kubectl set resources deployment DEPLOYMENT -n NAMESPACE -c CONTAINER --requests=memory=SIZE --limits=memory=SIZE
     risk:
-      en: This starts a rollout, and needs a node with room. If the application leaks memory, it only delays the next kill.
-      zh: 这会触发滚动更新，并且需要有余量的节点。如果应用存在内存泄漏，这只会推迟下一次被杀。
+      en: This starts a rollout, and needs a node with room. If the application leaks memory, it only delays the next kill. With the `Recreate` strategy, a rollout stops every Pod before it starts a new one.
+      zh: 这会触发上线，并且需要有余量的节点。如果应用存在内存泄漏，这只会推迟下一次被杀。如果策略是 `Recreate`，上线时会先停止所有 Pod，再启动新的。
 steps:
   2:
     en: "`db` grows to 680Mi and `web-a` to 400Mi, which together is more than `node-1` has. The kubelet starts with the Pods that exceed their requests. Among them, it takes the lowest priority, and then the largest excess. `db` uses the most, but stays within its request."

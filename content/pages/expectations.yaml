@@ -109,11 +109,11 @@ fixes:
       en: Raise the quota
       zh: 提高配额
     say:
-      en: Find the resource whose Used value leaves too little room below Hard, and raise it. This example allows 20 Pods. Leave room for the extra Pods of a rollout. The annotation makes the controller try again at once.
-      zh: 找出 Used 已接近或达到 Hard 的资源，并提高它的限额。这个例子允许 20 个 Pod。请为上线期间额外的 Pod 留出余量。添加注解可以让控制器立即重试。
+      en: Find the resource whose Used value leaves too little room below Hard, and raise it. In this example, COUNT is the new limit on Pods. Leave room for the extra Pods of a rollout. The annotation makes the controller try again at once.
+      zh: 找出 Used 已接近或达到 Hard 的资源，并提高它的限额。在这个例子中，COUNT 是 Pod 数量的新限额。请为上线期间额外的 Pod 留出余量。添加注解可以让控制器立即重试。
     commands:
       - kubectl describe resourcequota -n NAMESPACE
-      - kubectl patch resourcequota QUOTA -n NAMESPACE --type=merge -p '{"spec":{"hard":{"pods":"20"}}}'
+      - kubectl patch resourcequota QUOTA -n NAMESPACE --type=merge -p '{"spec":{"hard":{"pods":"COUNT"}}}'
       - kubectl annotate replicaset NAME -n NAMESPACE example.com/retry=1 --overwrite
     risk:
       en: The namespace can then take capacity that others need. A quota adds no nodes, so the new Pods may still stay Pending.
@@ -128,8 +128,8 @@ fixes:
     commands:
       - kubectl set resources deployment DEPLOYMENT -n NAMESPACE -c CONTAINER --requests=cpu=100m,memory=128Mi --limits=cpu=500m,memory=256Mi
     risk:
-      en: This starts a rollout, and the application can fail if its limits are too low.
-      zh: 这会触发上线；如果限制过低，应用可能无法正常运行。
+      en: This starts a rollout, and the application can fail if its limits are too low. With the `Recreate` strategy, a rollout stops every Pod before it starts a new one.
+      zh: 这会触发上线；如果限制过低，应用可能无法正常运行。如果策略是 `Recreate`，上线时会先停止所有 Pod，再启动新的。
   - id: set-security-context
     title:
       en: Meet the Pod Security Standard
@@ -141,8 +141,8 @@ fixes:
       - kubectl get namespace NAMESPACE --show-labels
       - kubectl patch deployment DEPLOYMENT -n NAMESPACE -p '{"spec":{"template":{"spec":{"containers":[{"name":"CONTAINER","securityContext":{"runAsNonRoot":true,"allowPrivilegeEscalation":false,"capabilities":{"drop":["ALL"]},"seccompProfile":{"type":"RuntimeDefault"}}}]}}}}'
     risk:
-      en: This starts a rollout. An image that needs root or one of the dropped capabilities no longer works.
-      zh: 这会触发上线。需要 root 或被移除的权能的镜像将无法运行。
+      en: This starts a rollout. An image that needs root or one of the dropped capabilities no longer works. With the `Recreate` strategy, a rollout stops every Pod before it starts a new one.
+      zh: 这会触发上线。需要 root 或被移除的权能的镜像将无法运行。如果策略是 `Recreate`，上线时会先停止所有 Pod，再启动新的。
 steps:
   2:
     en: "The figure compares the real controller with a hypothetical one. After `web` is scaled to 3, each creates 3 Pods, and both caches are still empty. The real one also records its **expectations**: 3 creations that it has not observed yet."

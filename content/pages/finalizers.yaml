@@ -43,8 +43,8 @@ cases:
       en: [cancel the deletion of a volume that is Terminating, remove deletionTimestamp, deleted a resource by mistake]
       zh: [误删之后如何恢复, 取消删除 Terminating 的卷, 去掉 deletionTimestamp]
     answer:
-      en: "A deletion cannot be undone: you can neither clear `deletionTimestamp` nor add a finalizer. Save the manifest so that you can create the object again, and for a claim or a volume, set the volume's reclaim policy to `Retain` before the claim goes."
-      zh: 删除不能撤销：既不能清除 `deletionTimestamp`，也不能添加 Finalizer。请保存清单，以便重新创建对象；如果是 PVC 或卷，请在 PVC 消失之前把卷的回收策略设为 `Retain`。
+      en: "A deletion cannot be undone: you can neither clear `deletionTimestamp` nor add a finalizer. For a claim or a volume, first set the volume's reclaim policy to `Retain`. For another object, save its manifest so that you can create it again."
+      zh: 删除不能撤销：既不能清除 `deletionTimestamp`，也不能添加 Finalizer。如果是 PVC 或卷，请首先把卷的回收策略设为 `Retain`。如果是其他对象，请保存清单，以便重新创建。
     fix: save-object
   - id: no-new-finalizers
     question:
@@ -101,14 +101,13 @@ fixes:
       en: Save what you still need
       zh: 保存你还需要的内容
     say:
-      en: If the deletion was a mistake, keep a copy of the object while it still exists. If it is a claim or a volume, also run the second command, so that the data outlives the claim.
-      zh: 如果是误删，请趁对象还在时保存一份副本。如果它是 PVC 或卷，还要运行第二条命令，让数据在 PVC 消失后得以保留。
+      en: For a claim or a volume, [set the reclaim policy to `Retain`](claims#fix-retain) and follow that page instead. Do that first for any claims that the object owns, too. Save any other object while it still exists, together with dependents such as its Secrets. When they are gone, [restore the copies without their owner references](owners#fix-restore).
+      zh: 如果是 PVC 或卷，请改为[把回收策略设为 `Retain`](claims#fix-retain)，并按该页面操作。对象所拥有的 PVC 也要先这样处理。其他对象请趁它还在时保存，Secret 等依赖对象也要一并保存。等它们消失后，再[去掉属主引用并恢复副本](owners#fix-restore)。
     commands:
-      - kubectl get KIND NAME -n NAMESPACE -o yaml
-      - kubectl patch pv VOLUME -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
+      - kubectl get KIND NAME -n NAMESPACE -o yaml > FILE
     risk:
-      en: Neither command stops the deletion, or a cleanup that a controller has begun. You have to delete retained storage yourself later.
-      zh: 这两条命令都不能阻止删除，也不能阻止控制器已经开始的清理。保留下来的存储以后需要你自己删除。
+      en: A copy stops neither the deletion nor a controller's cleanup, and it has none of the data on a disk or outside the cluster. Restoring a volume from a copy that has the policy `Delete` destroys its data.
+      zh: 副本既不能阻止删除，也不能阻止控制器的清理，而且不包含磁盘上或集群之外的数据。用回收策略为 `Delete` 的副本恢复卷，会销毁卷中的数据。
   - id: find-custom-resources
     title:
       en: Find the custom resources that hold a CRD
@@ -157,8 +156,8 @@ fixes:
     commands:
       - kubectl patch KIND NAME -n NAMESPACE --type=json -p '[{"op":"test","path":"/metadata/finalizers/0","value":"FINALIZER"},{"op":"remove","path":"/metadata/finalizers/0"}]'
     risk:
-      en: The cleanup never runs, so a backup may be skipped or an external resource left behind. If this was the last finalizer, the object disappears at once.
-      zh: 清理工作不会再执行，因此可能漏掉备份，或者遗留外部资源。如果这是最后一个 Finalizer，对象会立即消失。
+      en: The cleanup never runs, so a backup may be skipped or an external resource left behind. If this was the last finalizer, the object disappears at once. That can finish the deletion of a claim, if the object is that claim, its owner or a Pod that holds it up, so first [protect the volumes that you need](claims#fix-retain).
+      zh: 清理工作不会再执行，因此可能漏掉备份，或者遗留外部资源。如果这是最后一个 Finalizer，对象会立即消失。如果该对象是 PVC、PVC 的属主或拖住 PVC 的 Pod，PVC 就可能随之被删除，所以请先[保护还需要的卷](claims#fix-retain)。
 steps:
   1:
     en: A *finalizer* is a name in an object's `metadata.finalizers` that stands for unfinished cleanup. This Database is a *custom resource*, of a kind that an *operator* added. An operator is a controller that you install yourself. Before the Database goes, one controller must take a backup, and another must remove a DNS record, so each has added a finalizer.

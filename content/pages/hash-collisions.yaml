@@ -74,8 +74,8 @@ fixes:
       - kubectl get mutatingwebhookconfigurations -o custom-columns='NAME:.metadata.name,RESOURCES:.webhooks[*].rules[*].resources'
       - kubectl rollout resume deployment NAME -n NAMESPACE
     risk:
-      en: You cannot roll out or roll back during the pause, and resuming starts a rollout. A change to the webhook affects every workload that it matches.
-      zh: 暂停期间无法上线或回滚，而恢复会触发一次上线。修改 Webhook 会影响它匹配的所有工作负载。
+      en: You cannot roll out or roll back during the pause, and resuming starts a rollout. A change to the webhook affects every workload that it matches. With the `Recreate` strategy, a rollout stops every Pod before it starts a new one.
+      zh: 暂停期间无法上线或回滚，而恢复会触发一次上线。修改 Webhook 会影响它匹配的所有工作负载。如果策略是 `Recreate`，上线时会先停止所有 Pod，再启动新的。
   - id: delete-released
     title:
       en: Delete a ReplicaSet that has lost its owner

@@ -77,8 +77,8 @@ cases:
       en: [rebalance pods after a node recovers, new node stays empty, redistribute pods across nodes]
       zh: [节点恢复后 Pod 不会自动迁回, 重新平衡 Pod, 新节点上没有 Pod]
     answer:
-      en: Kubernetes never moves a running Pod, because the scheduler places each Pod only once. Run `kubectl rollout restart` to create new Pods, which can use the repaired node.
-      zh: Kubernetes 从不移动正在运行的 Pod，因为调度器对每个 Pod 只调度一次。运行 `kubectl rollout restart` 创建新的 Pod，它们就可以使用修好的节点。
+      en: Kubernetes never moves a running Pod, because the scheduler places each Pod only once. Run `kubectl rollout restart` to create new Pods, which can use the repaired node. With the `Recreate` strategy, that causes an outage.
+      zh: Kubernetes 从不移动正在运行的 Pod，因为调度器对每个 Pod 只调度一次。运行 `kubectl rollout restart` 创建新的 Pod，它们就可以使用修好的节点。如果策略是 `Recreate`，这会造成服务中断。
     fix: rebalance
 fixes:
   - id: inspect
@@ -99,13 +99,11 @@ fixes:
       en: Restart the workload after the repair
       zh: 节点修好后重启工作负载
     say:
-      en: When the node is Ready again, a restart replaces the Deployment's Pods, and the scheduler places each new one.
-      zh: 节点重新就绪后，重启会替换 Deployment 的 Pod，每个新 Pod 都由调度器重新安排。
-    commands:
-      - kubectl rollout restart deployment DEPLOYMENT -n NAMESPACE
+      en: When the node is Ready again, [restart the Deployment](template-hash#fix-restart). That replaces its Pods, and the scheduler places each new one.
+      zh: 节点重新就绪后，请[重启 Deployment](template-hash#fix-restart)。它的 Pod 会被替换，每个新 Pod 都由调度器重新安排。
     risk:
-      en: Every Pod of the Deployment is replaced, and an even spread is not guaranteed.
-      zh: Deployment 的所有 Pod 都会被替换，而且不保证分布均匀。
+      en: Every Pod of the Deployment is replaced, and an even spread is not guaranteed. With the `Recreate` strategy, they all stop at once, and the application is down.
+      zh: Deployment 的所有 Pod 都会被替换，而且不保证分布均匀。如果策略是 `Recreate`，它们会同时停止，应用随之中断。
   - id: shorten-toleration
     title:
       en: Shorten the tolerations
@@ -127,8 +125,8 @@ fixes:
                 effect: NoExecute
                 tolerationSeconds: 30
     risk:
-      en: Changing the template starts a rollout. Afterwards, a reboot or a short network fault can be enough to evict the Pods.
-      zh: 修改模板会触发一次滚动更新。此后，一次重启或短暂的网络故障就可能导致 Pod 被驱逐。
+      en: Changing the template starts a rollout. Afterwards, a reboot or a short network fault can be enough to evict the Pods. With the `Recreate` strategy, a rollout stops every Pod before it starts a new one.
+      zh: 修改模板会触发一次上线。此后，一次重启或短暂的网络故障就可能导致 Pod 被驱逐。如果策略是 `Recreate`，上线时会先停止所有 Pod，再启动新的。
   - id: replace-now
     title:
       en: Delete the Pod to replace it now

@@ -139,8 +139,8 @@ fixes:
     commands:
       - kubectl delete KIND NAME
     risk:
-      en: Other namespaces may use it. Deleting a ClusterRole takes its permissions away from everyone who is bound to it.
-      zh: 其他命名空间可能还在使用它。删除 ClusterRole 后，所有绑定到它的用户都会失去相应的权限。
+      en: Other namespaces may use it. Deleting a ClusterRole takes its permissions away from everyone who is bound to it. Deleting a Namespace or a CRD deletes all of its objects, and deleting a PersistentVolume can destroy its data.
+      zh: 其他命名空间可能还在使用它。删除 ClusterRole 后，所有绑定到它的用户都会失去相应的权限。删除 Namespace 或 CRD 会删除其中的所有对象，删除 PersistentVolume 则可能销毁它的数据。
 steps:
   2:
     en: The operator creates a Secret in the namespace `blog`, with that reference. A reference has no namespace field, so the collector looks for the owner in the dependent's namespace.

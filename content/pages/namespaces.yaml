@@ -2,13 +2,13 @@ asked:
   en: [namespace stuck terminating, cannot delete a namespace]
   zh: [命名空间一直 Terminating, 命名空间删不掉]
 answer:
-  en: A namespace goes only after everything in it has gone. It is waiting for an object's finalizer, a Pod or an unavailable APIService. Being stuck does not protect its data, so check its volumes before you free it.
-  zh: 命名空间要等其中的对象全部消失后才会消失。它在等待某个对象的 Finalizer、某个 Pod，或者一个不可用的 APIService。卡住并不能保护数据，所以放行之前请先检查它的卷。
+  en: A namespace goes only after everything in it has gone. It is waiting for its own or an object's finalizer, a Pod or an unavailable APIService. Being stuck does not protect its data, so check its volumes before you free it.
+  zh: 命名空间要等其中的对象全部消失后才会消失。它在等待某个对象的 Finalizer、某个 Pod、一个不可用的 APIService，或者它自己的 Finalizer。卡住并不能保护数据，所以放行之前请先检查它的卷。
 figure: 5
 check:
   say:
-    en: "Its conditions say which, and if none is `True`, look for a Pod:"
-    zh: 它的状况会指出原因；如果没有一项为 `True`，就去找 Pod：
+    en: "If none of its conditions is `True`, look for a Pod or its own `metadata.finalizers`:"
+    zh: 如果它的状况没有一项为 `True`，就去找 Pod 或它自己的 `metadata.finalizers`：
   command: kubectl describe namespace NAMESPACE
 cases:
   - id: finalizer
@@ -35,8 +35,8 @@ cases:
       en: [a Terminating Pod blocks namespace deletion, ContentHasNoFinalizers but the namespace is still Terminating]
       zh: [Pod 删不掉导致命名空间卡住]
     answer:
-      en: "Look for any remaining Pod, even a `Completed` one: since Kubernetes 1.33, nothing else is deleted while a Pod remains, and the conditions may not mention it. Protect your volumes, and then find out whether the Pod waits for its grace period, its node or a finalizer."
-      zh: 请查找任何剩余的 Pod，包括显示为 `Completed` 的：从 Kubernetes 1.33 起，只要还有 Pod，其他对象就不会被删除，而状况可能不会提到它。先保护好卷，再查明 Pod 等待的是宽限期、节点还是 Finalizer。
+      en: "Look for any remaining Pod, even a `Completed` one: since Kubernetes 1.33, nothing else is deleted while a Pod remains, and the conditions may not mention it. Protect your volumes, and then find out whether the Pod waits for its grace period, its node or a finalizer. If no Pod remains, read the namespace's own `metadata.finalizers`."
+      zh: 请查找任何剩余的 Pod，包括显示为 `Completed` 的：从 Kubernetes 1.33 起，只要还有 Pod，其他对象就不会被删除，而状况可能不会提到它。先保护好卷，再查明 Pod 等待的是宽限期、节点还是 Finalizer。如果没有剩余的 Pod，请查看命名空间自己的 `metadata.finalizers`。
     page: pod-termination
   - id: apiservice
     question:
@@ -46,6 +46,14 @@ cases:
       en: If `NamespaceDeletionDiscoveryFailure` is `True`, an APIService is unavailable, so Kubernetes cannot confirm that the namespace is empty. Repair the server behind it, or delete the APIService if you uninstalled that add-on.
       zh: 如果 `NamespaceDeletionDiscoveryFailure` 为 `True`，说明某个 APIService 不可用，Kubernetes 无法确认命名空间已经清空。请修复它背后的服务器；如果该插件已被卸载，就删除这个 APIService。
     page: discovery
+  - id: own-finalizer
+    question:
+      en: No Pod remains and no condition is True, but the namespace stays
+      zh: 没有剩余的 Pod，也没有状况为 True，命名空间却还在
+    answer:
+      en: A controller has probably added a finalizer to the Namespace's own `metadata.finalizers`, which neither the conditions nor `kubectl describe` show. Repair that controller or, if it is gone for good, remove its finalizer.
+      zh: 很可能有控制器在 Namespace 自己的 `metadata.finalizers` 中添加了 Finalizer，状况和 `kubectl describe` 都不会显示它。请修复该控制器；如果它不会再回来，就移除它的 Finalizer。
+    fix: own-finalizers
   - id: data
     question:
       en: I deleted a namespace by mistake. Is its data still safe?
@@ -85,8 +93,8 @@ fixes:
       en: Protect the volumes first
       zh: 先保护卷
     say:
-      en: Find each volume whose `CLAIM` is in the namespace, and set its reclaim policy to `Retain`. Do this before you free a Pod, because that Pod may be all that keeps the claims. The volume then becomes `Released` and keeps its data.
-      zh: 找出 `CLAIM` 位于该命名空间的每个卷，把它的回收策略设为 `Retain`。请在放行 Pod 之前完成这一步，因为留住 PVC 的可能只剩这个 Pod。之后卷会进入 `Released` 状态并保留数据。
+      en: Find each volume whose `CLAIM` is in the namespace, and set its reclaim policy to `Retain`. Do this before you free a Pod, because that Pod may be all that keeps the claims. The volume then becomes `Released` and keeps its data. When you have created the namespace again, [bind the volume to a new claim](claims#fix-reuse).
+      zh: 找出 `CLAIM` 位于该命名空间的每个卷，把它的回收策略设为 `Retain`。请在放行 Pod 之前完成这一步，因为留住 PVC 的可能只剩这个 Pod。之后卷会进入 `Released` 状态并保留数据。重新创建命名空间之后，再[把卷绑定到新的 PVC](claims#fix-reuse)。
     commands:
       - kubectl get pv
       - kubectl patch pv VOLUME -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
@@ -106,15 +114,25 @@ fixes:
     risk:
       en: The commands only read. A controller that ran in this namespace cannot be installed there again while the namespace is Terminating.
       zh: 这些命令只读取数据。如果控制器原本就运行在这个命名空间中，那么在 Terminating 期间无法把它装回原处。
+  - id: own-finalizers
+    title:
+      en: Read the namespace's own finalizers
+      zh: 查看命名空间自己的 Finalizer
+    say:
+      en: Each name in this list keeps the namespace even when it is empty. [Repair its controller](finalizers#fix-repair-controller), or [remove the finalizer](finalizers#fix-remove-finalizer) with `namespace` as `KIND`.
+      zh: 即使命名空间已经清空，这个列表中的每个名称也会留住它。请[修复对应的控制器](finalizers#fix-repair-controller)，或者把 `namespace` 填入 `KIND` 来[移除 Finalizer](finalizers#fix-remove-finalizer)。
+    commands:
+      - kubectl get namespace NAMESPACE -o jsonpath='{.metadata.finalizers}'
+    risk:
+      en: The command only reads.
+      zh: 这条命令只读取数据。
   - id: remove-finalizer
     title:
       en: Remove the object's finalizer
       zh: 移除对象的 Finalizer
     say:
-      en: If the controller will not come back, remove its finalizer from the object. Replace both zeros with the finalizer's position in the list, counted from 0. The namespace goes at the namespace controller's next pass.
-      zh: 如果控制器不会再回来，请从对象上移除它的 Finalizer。把两处 0 换成该 Finalizer 在列表中的位置（从 0 算起）。命名空间会在命名空间控制器的下一轮处理中消失。
-    commands:
-      - kubectl patch KIND NAME -n NAMESPACE --type=json -p '[{"op":"test","path":"/metadata/finalizers/0","value":"FINALIZER"},{"op":"remove","path":"/metadata/finalizers/0"}]'
+      en: If the controller will not come back, [remove its finalizer from the object](finalizers#fix-remove-finalizer). The namespace goes at the namespace controller's next pass.
+      zh: 如果控制器不会再回来，请[从对象上移除它的 Finalizer](finalizers#fix-remove-finalizer)。命名空间会在命名空间控制器的下一轮处理中消失。
     risk:
       en: The finalizer's cleanup is skipped. If the object is the last Pod, the claims are deleted next, with every volume whose reclaim policy is `Delete`.
       zh: 该 Finalizer 的清理工作会被跳过。如果这个对象是最后一个 Pod，接下来 PVC 就会被删除，回收策略为 `Delete` 的卷也会随之消失。
@@ -135,8 +153,8 @@ fixes:
         "spec": { "finalizers": [] }
       }
     risk:
-      en: The remaining objects, including Secrets, stay stored. Whoever next creates a namespace with this name inherits them.
-      zh: 剩余的对象（包括 Secret）仍会保存着。以后谁创建了同名的命名空间，谁就会继承它们。
+      en: The remaining objects, including Secrets, stay stored. Whoever next creates a namespace with this name inherits them. This manifest also erases the namespace's own `metadata.finalizers`, so their cleanup is skipped.
+      zh: 剩余的对象（包括 Secret）仍会保存着。以后谁创建了同名的命名空间，谁就会继承它们。这份清单还会清空命名空间自己的 `metadata.finalizers`，它们的清理工作也会被跳过。
 steps:
   1:
     en: Every namespace has the finalizer `kubernetes`, which keeps it until it is empty. This one holds a Pod, the Pod's claim and a Secret. The claim's data is on a *volume*, outside the namespace. The Secret's finalizer belongs to an operator that was uninstalled.
@@ -154,8 +172,8 @@ steps:
     en: The operator will not come back, so the remedy is to remove the Secret's finalizer. Removing the namespace's own finalizer instead would leave the Secret stored.
     zh: 这个 Operator 不会再回来，所以解决办法是移除 Secret 的 Finalizer。如果改为移除命名空间自己的 Finalizer，Secret 就会一直保存着。
   8:
-    en: The volume's reclaim policy at the moment when its claim goes decides whether the data survives. After you clear the `claimRef` of a retained volume, a new claim can bind to it.
-    zh: 数据能否保留，取决于 PVC 消失那一刻卷的回收策略。清除保留下来的卷的 `claimRef` 之后，新的 PVC 就可以绑定它。
+    en: The volume's reclaim policy at the moment when its claim goes decides whether the data survives. After you remove the old UID from the `claimRef` of a retained volume, a new claim with the old name and namespace can bind to it.
+    zh: 数据能否保留，取决于 PVC 消失那一刻卷的回收策略。从保留下来的卷的 `claimRef` 中移除旧的 UID 之后，名称和命名空间与原来相同的新 PVC 就可以绑定它。
   9: null
 related: [discovery, finalizers, pod-termination, claims]
 gallery: [namespace-deletion, reclaim-policy, stuck-finalizer]

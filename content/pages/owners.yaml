@@ -100,8 +100,8 @@ fixes:
     commands:
       - kubectl create -f FILE
     risk:
-      en: The object has no owner, so it will not be cleaned up automatically.
-      zh: 对象不再有属主，因此不会被自动清理。
+      en: The object has no owner, so it will not be cleaned up automatically. Do not use this command for a PersistentVolume, because a copy with the reclaim policy `Delete` destroys its disk. [Restore a volume and its claim with `Retain`](claims#fix-restore-volume) instead.
+      zh: 对象不再有属主，因此不会被自动清理。不要对 PersistentVolume 使用这条命令，因为回收策略为 `Delete` 的副本会销毁它的磁盘。请改为[用 `Retain` 恢复卷和它的 PVC](claims#fix-restore-volume)。
   - id: remove-reference
     title:
       en: Remove the references from an object that must stay
@@ -112,8 +112,8 @@ fixes:
     commands:
       - kubectl patch KIND NAME -n NAMESPACE --type=merge -p '{"metadata":{"ownerReferences":null}}'
     risk:
-      en: A running operator may add the reference again, or delete the object itself. Save a copy first.
-      zh: 正在运行的 Operator 可能重新加上引用，也可能自己删除该对象。请先保存一份副本。
+      en: A running operator may add the reference again, or delete the object itself, so [save a copy](finalizers#fix-save-object) first. A StatefulSet adds its reference to a claim again, unless you have [changed its retention policy](controller#fix-keep-claims).
+      zh: 正在运行的 Operator 可能重新加上引用，也可能自己删除该对象，所以请先[保存一份副本](finalizers#fix-save-object)。StatefulSet 会给 PVC 重新加上引用，除非你已经[修改了它的保留策略](controller#fix-keep-claims)。
   - id: set-reference
     title:
       en: Give the object an owner
@@ -138,8 +138,8 @@ fixes:
       - kubectl get secrets,configmaps,services,pvc -n NAMESPACE -o custom-columns='Kind:.kind,Name:.metadata.name,Owners:.metadata.ownerReferences[*].name'
       - kubectl delete KIND NAME -n NAMESPACE
     risk:
-      en: An object without an owner may still be in use, and some operators keep credentials on purpose. Deleting a claim can delete its data.
-      zh: 没有属主的对象也可能仍在使用，有些 Operator 还会有意保留凭据。删除 PVC 可能连数据一起删除。
+      en: An object without an owner may still be in use, and some operators keep credentials on purpose. Deleting a claim can delete its data, unless you [set `Retain`](claims#fix-retain) first.
+      zh: 没有属主的对象也可能仍在使用，有些 Operator 还会有意保留凭据。除非先[设置 `Retain`](claims#fix-retain)，否则删除 PVC 可能连数据一起删除。
 steps:
   2:
     en: Deleting the Deployment also removes its ReplicaSet and the Pod, because deletion follows owner references. The Service only shares a name with the Deployment, and the Pod only uses the claim, so both stay.

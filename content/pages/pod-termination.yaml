@@ -84,29 +84,28 @@ fixes:
       - kubectl get node NODE
       - kubectl events -n NAMESPACE --for pod/POD
     risk:
-      en: The commands only read. If you restart the kubelet or the container runtime, the grace period starts again.
-      zh: 这些命令只读取数据。如果重启 kubelet 或容器运行时，宽限期会重新开始计算。
+      en: The commands only read. If you restart the kubelet or the container runtime, the grace period starts again. If the Pod's claim or namespace is Terminating, the data can go with the Pod, so first [protect the volumes](claims#fix-retain).
+      zh: 这些命令只读取数据。如果重启 kubelet 或容器运行时，宽限期会重新开始计算。如果 Pod 的 PVC 或命名空间处于 Terminating，数据可能随 Pod 一起消失，所以请先[保护卷](claims#fix-retain)。
   - id: remove-finalizer
     title: { en: Remove the Pod's finalizer, zh: 移除 Pod 的 Finalizer }
     say:
-      en: If `deletionGracePeriodSeconds` is 0, only finalizers keep the Pod. List them, and check whether their controllers run. If one is gone for good, remove its finalizer by name, which leaves the others in place.
-      zh: 如果 `deletionGracePeriodSeconds` 是 0，留住 Pod 的就只有 Finalizer。请列出它们，并检查对应的控制器是否在运行。如果某个控制器不会再回来，就按名称移除它的 Finalizer，其余的不受影响。
+      en: If `deletionGracePeriodSeconds` is 0, only finalizers keep the Pod. List them, and check whether their controllers run. If one is gone for good, [remove only its finalizer](finalizers#fix-remove-finalizer).
+      zh: 如果 `deletionGracePeriodSeconds` 是 0，留住 Pod 的就只有 Finalizer。请列出它们，并检查对应的控制器是否在运行。如果某个控制器不会再回来，就[只移除它的 Finalizer](finalizers#fix-remove-finalizer)。
     commands:
       - kubectl get pod POD -n NAMESPACE -o jsonpath='{.metadata.finalizers}'
-      - kubectl patch pod POD -n NAMESPACE -p '{"metadata":{"$deleteFromPrimitiveList/finalizers":["FINALIZER"]}}'
     risk:
-      en: The cleanup that the finalizer stands for is skipped, so you have to do it yourself.
-      zh: 这个 Finalizer 所代表的清理工作会被跳过，需要你自己完成。
+      en: The cleanup that the finalizer stands for is skipped, so you have to do it yourself. If the Pod's claim or namespace is Terminating, the data can go with the Pod, so first [protect the volumes](claims#fix-retain).
+      zh: 这个 Finalizer 所代表的清理工作会被跳过，需要你自己完成。如果 Pod 的 PVC 或命名空间处于 Terminating，数据可能随 Pod 一起消失，所以请先[保护卷](claims#fix-retain)。
   - id: force
     title: { en: Force the deletion, zh: 强制删除 }
     say:
-      en: Use this when the kubelet will not return, and you know that the machine is off. The API server then does not wait for the kubelet's confirmation.
-      zh: 只有在 kubelet 不会再恢复，并且你确知机器已经关机时才这样做。此后 API 服务器不再等待 kubelet 的确认。
+      en: Use this when the kubelet will not return, and you know that the machine is off. The API server then does not wait for the kubelet's confirmation. This does not detach the Pod's volumes, so if it has any, [mark the node as out of service](dead-node#fix-out-of-service) instead.
+      zh: 只有在 kubelet 不会再恢复，并且你确知机器已经关机时才这样做。此后 API 服务器不再等待 kubelet 的确认。这不会解除卷的挂接，所以如果 Pod 带有卷，请改为[把节点标记为停止服务](dead-node#fix-out-of-service)。
     commands:
       - kubectl delete pod POD -n NAMESPACE --force --grace-period=0
     risk:
-      en: On an unreachable node, the containers can keep running. A StatefulSet then starts a second copy, which can corrupt the data.
-      zh: 在失联的节点上，容器可能继续运行。StatefulSet 随后会启动第二个副本，这可能损坏数据。
+      en: On an unreachable node, the containers can keep running. A StatefulSet then starts a second copy, which can corrupt the data. If the Pod's claim or namespace is Terminating, the data can go with the Pod, so first [protect the volumes](claims#fix-retain).
+      zh: 在失联的节点上，容器可能继续运行。StatefulSet 随后会启动第二个副本，这可能损坏数据。如果 Pod 的 PVC 或命名空间处于 Terminating，数据可能随 Pod 一起消失，所以请先[保护卷](claims#fix-retain)。
 steps:
   1:
     en: Each of these Pods has a *grace period* of 30 seconds, which is its time to shut down. `report` also has a finalizer, whose operator was uninstalled. `db` runs on `node-2`, which loses its network.

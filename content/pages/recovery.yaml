@@ -1,11 +1,11 @@
 answer:
-  en: While all nodes are NotReady, the node controller removes its NoExecute taints, which cancels their evictions. When some nodes return, it taints the rest one at a time, by default every 10 seconds in each zone. Their Pods' tolerations then start again.
-  zh: 所有节点都是 NotReady 时，节点控制器会移除它添加的 NoExecute 污点，相应的驱逐随之取消。部分节点恢复后，它再逐个给其余节点添加污点，默认每个可用区每 10 秒一个。这些节点上 Pod 的容忍时间也从头计算。
+  en: While all nodes are NotReady, the node controller removes its NoExecute taints, which cancels their evictions. When enough nodes return, it taints the rest one at a time, and their Pods' tolerations start again. In a partly recovered zone of up to 50 nodes, it taints none while at least 3 nodes and 55% are NotReady.
+  zh: 所有节点都是 NotReady 时，节点控制器会移除它添加的 NoExecute 污点，相应的驱逐随之取消。足够多的节点恢复后，它再逐个给其余节点添加污点，Pod 的容忍时间也从头计算。在不超过 50 个节点、只恢复了一部分的可用区中，只要仍有至少 3 个且至少 55% 的节点 NotReady，它就不会添加污点。
 figure: 2
 check:
   say:
-    en: "The pause lasts for as long as no node is Ready:"
-    zh: 只要没有节点就绪，暂停就一直持续：
+    en: "Count the nodes that are still NotReady:"
+    zh: 统计仍然 NotReady 的节点：
   command: kubectl get nodes
 cases:
   - id: all-not-ready
@@ -27,8 +27,8 @@ cases:
       en: [mass eviction after a network outage, eviction storm after recovery]
       zh: [网络恢复后大量驱逐, 积压的驱逐会不会爆发]
     answer:
-      en: Overdue evictions do not accumulate. Nodes that are still NotReady are tainted one at a time, and their Pods then wait for their full toleration, which is 300 seconds by default.
-      zh: 驱逐不会积压。仍然 NotReady 的节点会被逐个添加污点，它们的 Pod 随后还要等完整的容忍时间，默认是 300 秒。
+      en: Overdue evictions do not accumulate. Nodes that are still NotReady are tainted one at a time, and their Pods then wait for their full toleration, which is 300 seconds by default. While at least 3 nodes and 55% of a zone are NotReady, but not all, tainting stops there, or slows down if the zone has over 50 nodes.
+      zh: 驱逐不会积压。仍然 NotReady 的节点会被逐个添加污点，它们的 Pod 随后还要等完整的容忍时间，默认是 300 秒。只要可用区中至少 3 个且至少 55% 的节点 NotReady（但不是全部），那里就会停止添加污点；超过 50 个节点的可用区则是放慢速度。
     fix: watch-taints
   - id: cancelled
     question:
@@ -63,8 +63,8 @@ cases:
       en: [pods not rescheduled after a cluster power outage]
       zh: [集群断电重启后 Pod 没有迁移]
     answer:
-      en: The countdown starts again when a node is tainted after the outage, so the time already spent does not count. Wait for it, or delete the Nodes whose machines are gone.
-      zh: 中断结束后，节点再次被添加污点时倒计时才重新开始，之前经过的时间不算在内。可以继续等待，也可以删除机器已不存在的 Node。
+      en: The countdown starts again only when a node gets its `NoExecute` taint. In a zone of up to 50 nodes, that never happens while at least 3 nodes and 55% are NotReady, but not all. Wait if the node has the taint. Otherwise, repair more nodes, or delete the Nodes whose machines are gone.
+      zh: 节点被添加 `NoExecute` 污点时，倒计时才重新开始。在不超过 50 个节点的可用区中，只要至少 3 个且至少 55% 的节点 NotReady（但不是全部），就永远不会添加。如果节点已有这个污点，可以等待；否则请修复更多节点，或删除机器已不存在的 Node。
     fix: delete-nodes
 fixes:
   - id: restore-connection
@@ -85,8 +85,8 @@ fixes:
       en: Watch the taints while the nodes return
       zh: 在节点恢复期间观察污点
     say:
-      en: The first Ready node ends the pause. At any time, a node with a `NoExecute` taint must return within its Pods' tolerations to keep them, so bring those nodes back first.
-      zh: 第一个节点就绪后，暂停就结束了。无论何时，带有 `NoExecute` 污点的节点都必须在其 Pod 的容忍时间内恢复，才能保住这些 Pod，所以请优先恢复它们。
+      en: The first Ready node ends the pause for the cluster, but a partly recovered zone can [still be held back](zones#case-most-nodes). At any time, a node with a `NoExecute` taint must return within its Pods' tolerations to keep them, so bring those nodes back first.
+      zh: 第一个节点就绪后，整个集群的暂停就结束了，但只恢复了一部分的可用区可能[仍然不添加污点](zones#case-most-nodes)。无论何时，带有 `NoExecute` 污点的节点都必须在其 Pod 的容忍时间内恢复，才能保住这些 Pod，所以请优先恢复它们。
     commands:
       - kubectl get nodes -o custom-columns='NAME:.metadata.name,TAINTS:.spec.taints[*].key,EFFECTS:.spec.taints[*].effect'
     risk:
@@ -97,14 +97,13 @@ fixes:
       en: Delete the Nodes that will not return
       zh: 删除不会再恢复的 Node
     say:
-      en: List what ran on the node, and confirm that its machine is off. About a minute after you delete the Node, its Pods are removed, and their controllers replace them.
-      zh: 列出节点上的 Pod，并确认机器已经关机。删除 Node 约一分钟后，它的 Pod 会被移除，再由各自的控制器替换。
+      en: List what ran on the node. If its machine is off, [mark the Node as out of service and then delete it](dead-node#fix-delete-node). A deleted Node no longer counts towards its zone's 55%.
+      zh: 列出节点上的 Pod。如果机器已经关机，请[把 Node 标记为停止服务，然后删除](dead-node#fix-delete-node)。已删除的 Node 不再计入可用区的 55%。
     commands:
       - kubectl get pods -A -o wide --field-selector spec.nodeName=NODE
-      - kubectl delete node NODE
     risk:
-      en: Deleting a Node does not stop its machine. If the machine still runs, a StatefulSet's Pod can run twice and corrupt its data.
-      zh: 删除 Node 不会关闭机器。如果机器仍在运行，StatefulSet 的 Pod 可能同时运行两份，从而损坏数据。
+      en: If a machine still runs, a StatefulSet's Pod can run twice and corrupt its data. If you delete a Node without the `out-of-service` taint, its volumes can wait 6 minutes.
+      zh: 如果机器仍在运行，StatefulSet 的 Pod 可能同时运行两份，从而损坏数据。如果没有添加 `out-of-service` 污点就删除 Node，它的卷可能要等待 6 分钟。
 steps:
   1:
     en: "`zone-b` has lost power, and its five nodes are tainted. The network of `zone-a` then fails too. When every node looks dead, the likeliest cause is the controller's own connection, and no node is left to run replacements."

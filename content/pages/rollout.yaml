@@ -138,8 +138,8 @@ fixes:
       - kubectl rollout undo deployment NAME -n NAMESPACE
       - kubectl rollout status deployment NAME -n NAMESPACE
     risk:
-      en: ConfigMaps, Secrets and data are not restored. A second undo returns to the broken version, and so does applying the uncorrected manifest.
-      zh: ConfigMap、Secret 和数据不会被恢复。再撤销一次会回到有问题的版本，应用未修正的清单也是如此。
+      en: ConfigMaps, Secrets and data are not restored. A second undo returns to the broken version, and so does applying the uncorrected manifest. With the `Recreate` strategy, a rollout stops every Pod before it starts a new one.
+      zh: ConfigMap、Secret 和数据不会被恢复。再撤销一次会回到有问题的版本，应用未修正的清单也是如此。如果策略是 `Recreate`，上线时会先停止所有 Pod，再启动新的。
   - id: delete-first
     title:
       en: Let an old Pod go first

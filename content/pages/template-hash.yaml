@@ -38,8 +38,8 @@ cases:
       en: [rolling restart of a deployment]
       zh: [滚动重启 Pod]
     answer:
-      en: Run `kubectl rollout restart`. It changes an annotation of the Pod template, which starts an ordinary rolling update.
-      zh: 运行 `kubectl rollout restart`。它会修改 Pod 模板的一个注解，从而开始一次普通的滚动更新。
+      en: Run `kubectl rollout restart`, which changes an annotation of the Pod template. By default, that starts a rolling update, but with the `Recreate` strategy, all Pods stop at once.
+      zh: 运行 `kubectl rollout restart`，它会修改 Pod 模板的一个注解。默认情况下这会开始一次滚动更新，但如果策略是 `Recreate`，所有 Pod 会同时停止。
     fix: restart
   - id: unexpected-rollout
     question:
@@ -112,20 +112,21 @@ fixes:
       - kubectl set image deployment NAME -n NAMESPACE CONTAINER=IMAGE
       - kubectl rollout status deployment NAME -n NAMESPACE
     risk:
-      en: This replaces every Pod, and the rollout gets stuck if the image cannot be pulled.
-      zh: 这会替换所有 Pod；如果镜像无法拉取，上线就会卡住。
+      en: This replaces every Pod, and the rollout gets stuck if the image cannot be pulled. With the `Recreate` strategy, a rollout stops every Pod before it starts a new one.
+      zh: 这会替换所有 Pod；如果镜像无法拉取，上线就会卡住。如果策略是 `Recreate`，上线时会先停止所有 Pod，再启动新的。
   - id: restart
     title:
       en: Restart the Deployment
       zh: 重启 Deployment
     say:
-      en: This writes the current time into an annotation of the template, which starts an ordinary rollout. The new Pods read the current ConfigMaps and Secrets.
-      zh: 这条命令把当前时间写入模板的一个注解，从而开始一次普通的上线。新的 Pod 会读取当前的 ConfigMap 和 Secret。
+      en: Read the Deployment's strategy first. The restart writes the current time into an annotation of the template, which starts an ordinary rollout. The new Pods read the current ConfigMaps and Secrets.
+      zh: 请先查看 Deployment 的策略。重启会把当前时间写入模板的一个注解，从而开始一次普通的上线。新的 Pod 会读取当前的 ConfigMap 和 Secret。
     commands:
+      - kubectl get deployment NAME -n NAMESPACE -o jsonpath='{.spec.strategy}'
       - kubectl rollout restart deployment NAME -n NAMESPACE
     risk:
-      en: "A rollback does not restore a ConfigMap or an overwritten tag. With `imagePullPolicy: IfNotPresent`, nodes that have the old image keep using it, so the Pods can run different builds."
-      zh: "回滚不会恢复 ConfigMap 或被覆盖的镜像标签。如果设置的是 `imagePullPolicy: IfNotPresent`，已有旧镜像的节点会继续使用它，于是各个 Pod 可能运行不同的构建。"
+      en: "With the `Recreate` strategy, every Pod stops at once, and the application is down until a new one is ready. A rollback does not restore a ConfigMap or an overwritten tag. With `imagePullPolicy: IfNotPresent`, nodes that have the old image keep using it, so the Pods can run different builds."
+      zh: "如果策略是 `Recreate`，所有 Pod 会同时停止，应用将中断到新 Pod 就绪为止。回滚不会恢复 ConfigMap 或被覆盖的镜像标签。如果设置的是 `imagePullPolicy: IfNotPresent`，已有旧镜像的节点会继续使用它，于是各个 Pod 可能运行不同的构建。"
   - id: resume
     title:
       en: Resume a paused Deployment
@@ -136,8 +137,8 @@ fixes:
     commands:
       - kubectl rollout resume deployment NAME -n NAMESPACE
     risk:
-      en: All changes that were made to the template during the pause roll out together.
-      zh: 暂停期间对模板所做的全部改动会一起上线。
+      en: All changes that were made to the template during the pause roll out together. With the `Recreate` strategy, a rollout stops every Pod before it starts a new one.
+      zh: 暂停期间对模板所做的全部改动会一起上线。如果策略是 `Recreate`，上线时会先停止所有 Pod，再启动新的。
   - id: replace-selector
     title:
       en: Recreate the Deployment with another selector

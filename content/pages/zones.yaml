@@ -97,13 +97,11 @@ fixes:
       en: Delete the Nodes whose machines are gone
       zh: 删除机器已不存在的 Node
     say:
-      en: The controller counts Node objects, not machines. When fewer than 3 of a zone's Nodes, or less than 55%, are NotReady, tainting resumes. The Pods of a deleted Node are removed after about a minute.
-      zh: 控制器统计的是 Node 对象，而不是机器。当可用区中 NotReady 的 Node 少于 3 个或低于 55% 时，就会恢复添加污点。被删除的 Node 上的 Pod 约一分钟后被移除。
-    commands:
-      - kubectl delete node NODE
+      en: The controller counts Node objects, not machines. When fewer than 3 of a zone's Nodes, or less than 55%, are NotReady, tainting resumes. For each machine that is gone, [mark its Node as out of service and then delete it](dead-node#fix-delete-node).
+      zh: 控制器统计的是 Node 对象，而不是机器。当可用区中 NotReady 的 Node 少于 3 个或低于 55% 时，就会恢复添加污点。对于每台已不存在的机器，请[把它的 Node 标记为停止服务，然后删除](dead-node#fix-delete-node)。
     risk:
-      en: Deleting a Node does not stop its machine. If the machine still runs, a StatefulSet's Pod can run twice and corrupt its data.
-      zh: 删除 Node 不会关闭机器。如果机器仍在运行，StatefulSet 的 Pod 可能同时运行两份，从而损坏数据。
+      en: If a machine still runs, a StatefulSet's Pod can run twice and corrupt its data. If you delete a Node without the `out-of-service` taint, its volumes can wait 6 minutes.
+      zh: 如果机器仍在运行，StatefulSet 的 Pod 可能同时运行两份，从而损坏数据。如果没有添加 `out-of-service` 污点就删除 Node，它的卷可能要等待 6 分钟。
 steps:
   1:
     en: A **zone** is a group of nodes that can fail together, such as one data centre. Each tile is a node, and each circle a Pod. In this example, five of the ten nodes of `zone-a` fail.

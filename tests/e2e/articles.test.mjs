@@ -3,12 +3,16 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { importSources } from "../../web/npm/test/helpers/sources.mjs";
-import { articleOf, commandsOf, LESSONS } from "./helpers/pages.mjs";
+import { articleOf, commandsOf, LESSONS, LINK } from "./helpers/pages.mjs";
 import { readSiteFile } from "./helpers/site-files.mjs";
 
 const { SearchIndex } = await importSources("www/site/search-index.ts");
 const QUERIES = JSON.parse(readFileSync(new URL("queries.json", import.meta.url), "utf8"));
 const ARTICLES = LESSONS.map((lesson) => ({ ...articleOf(lesson), id: lesson.id }));
+const FIXES = ARTICLES.flatMap(({ id, fixes }) => fixes.map((fix) => ({ ...fix, target: `${id}#fix-${fix.id}` })));
+
+const fixesThatRun = (pattern) => FIXES.filter(({ commands = [] }) => commands.some((one) => pattern.test(one)));
+const linksOf = ({ say, risk }, lang) => [...`${say[lang]} ${risk[lang]}`.matchAll(LINK)].map(([, , to]) => to);
 
 const entriesIn = (lang) =>
   JSON.parse(readSiteFile(`pages/${new RegExp(`data-${lang}="([^"]+)"`).exec(readSiteFile("index.html"))[1]}`));
@@ -24,6 +28,51 @@ test("every command that an article recommends was run on a real control plane",
       assert.match(transcript, new RegExp(`^\\$ ${pattern}$`, "m"), `${article.id}: ${command}`);
     }
   }
+});
+
+test("a dangerous command is in only one fix", () => {
+  const commands = {
+    "claims#fix-delete-claim": /delete pvc/,
+    "controller#fix-scale-down": /scale .*--replicas=0/,
+    "dead-node#fix-delete-node": /delete node/,
+    "dead-node#fix-out-of-service": /out-of-service\S*NoExecute$/,
+    "drain#fix-accept-loss": /--delete-emptydir-data/,
+    "drain#fix-evict-unmanaged": /drain .*--force/,
+    "finalizers#fix-remove-finalizer": /patch .*finalizers/,
+    "namespaces#fix-finalize-namespace": /\/finalize /,
+    "pod-termination#fix-force": /delete .*--force/,
+    "template-hash#fix-replace-selector": /delete deployment .*--cascade=orphan/,
+    "template-hash#fix-restart": /rollout restart/,
+  };
+  for (const [expected, pattern] of Object.entries(commands)) {
+    const targets = fixesThatRun(pattern).map(({ target }) => target);
+    assert.deepEqual(targets, [expected]);
+  }
+});
+
+test("a volume gets the policy Retain before it is saved, released or restored", () => {
+  const { cases, fixes } = articleOf({ id: "claims" });
+  assert.equal(fixes[0].id, "retain");
+  for (const { id, question, fix } of cases) if (/Terminating/.test(question.en)) assert.equal(fix, "retain", id);
+  for (const fix of fixesThatRun(/get (pv|KIND) .*-o yaml($| >)|delete pvc|patch .*finalizers/))
+    assert.equal(linksOf(fix, "en")[0], "claims#fix-retain", fix.target);
+  const [restore] = fixes.find(({ id }) => id === "restore-volume").commands;
+  assert.match(restore, /"persistentVolumeReclaimPolicy":"Retain".*\| kubectl create -f -$/);
+});
+
+test("a fix's risk names the setting that makes its command harmful", () => {
+  const settings = {
+    Recreate: /rollout (restart|resume|undo)|set (image|resources)|patch deployment .*"template"/,
+    "whenScaled: Delete": /scale (KIND|statefulset)/,
+  };
+  for (const [setting, pattern] of Object.entries(settings)) {
+    for (const { target, risk } of fixesThatRun(pattern))
+      assert.ok(risk.en.includes(setting) && risk.zh.includes(setting), `${target} lacks ${setting}`);
+  }
+});
+
+test("a fix has the same links in both languages", () => {
+  for (const fix of FIXES) assert.deepEqual(linksOf(fix, "zh"), linksOf(fix, "en"), fix.target);
 });
 
 test("each case has one link, and each message belongs to one case", () => {

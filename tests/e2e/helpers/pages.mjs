@@ -17,6 +17,9 @@ export const articleOf = ({ id }) => read(`pages/${id}.yaml`);
 /** The commands that an article recommends. */
 export const commandsOf = ({ check, fixes }) => [check.command, ...fixes.flatMap(({ commands = [] }) => commands)];
 
+/** A link in an article. The groups are its text and its target. */
+export const LINK = /\[([^\]]+)\]\(([^)]+)\)/g;
+
 /** The texts that a page has without scripts. `lang` is `en` or `zh`. */
 export function textsOf(entry, lang) {
   if (!entry.steps) return [entry.challenge.task[lang], ...entry.page.seen].map(plain);
@@ -31,5 +34,6 @@ export function textsOf(entry, lang) {
     ...sections.flatMap(({ heading, say }) => [heading, ...say]),
   ];
   const messages = cases.flatMap(({ messages = [] }) => messages);
-  return [...texts.filter(Boolean).map((one) => one[lang]), ...messages, ...commandsOf(article)].map(plain);
+  const shown = texts.filter(Boolean).map((one) => one[lang].replace(LINK, "$1"));
+  return [...shown, ...messages, ...commandsOf(article)].map(plain);
 }

@@ -56,4 +56,6 @@ export const translate = (text: Translations | undefined, lang: string): string 
 
 /** Without Markdown. */
 export const plainText = (text: Translations | undefined, lang: string): string =>
-  translate(text, lang).replace(/[`*]/g, "");
+  translate(text, lang)
+    .replace(/\[([^\]]+)\]\([^)]+\)/g, "$1")
+    .replace(/[`*]/g, "");

@@ -3,16 +3,20 @@ import MarkdownIt from "markdown-it";
 import type { RichText } from "../../../web/npm/src/lesson/types.js";
 import { Html, html } from "../html.js";
 import { pagePath } from "../site-map.js";
-import { CHAPTERS, plainText, type Source, type Translations, translate } from "./content.js";
+import { CHAPTERS, find, plainText, type Source, type Translations, translate } from "./content.js";
 
-const markdown = new MarkdownIt("zero").enable(["backticks", "emphasis"]);
+const markdown = new MarkdownIt("zero").enable(["backticks", "emphasis", "link"]);
 
 /** Keeps short code on one line, so that a flag keeps its dashes. */
 const withUnbrokenCode = (markup: string) => new Html(markup.replace(/<code(?=>[^<]{1,28}<)/g, '<code class="word"'));
 
+/** In the source, a link names an article by its id, as in `[text](claims#fix-retain)`. */
+const withPagePaths = (markup: string, lang: string) =>
+  markup.replace(/(?<=<a href=")[^#"]*/g, (id) => pagePath(find(id).id, lang));
+
 /** A field that only pages have, which the engine has not parsed. */
 export const inline = (text: Translations | undefined, lang: string): Html =>
-  withUnbrokenCode(markdown.renderInline(translate(text, lang)));
+  withUnbrokenCode(withPagePaths(markdown.renderInline(translate(text, lang)), lang));
 
 export function rich(text: RichText | undefined): Html {
   const spans = (text?.spans ?? []).map((span) => {
