@@ -30,7 +30,7 @@ use kubeloupe_fuzz::seeds;
 use lenses::deletion::model::{DumpParser, Workspace};
 use state::{Inputs, SavedState, ScenarioPreview, Setup, SharedCluster, Start, unpack_text};
 use std::sync::Arc;
-use www::{cluster, lenses, state, text};
+use www::*;
 
 /// The number of steps that each phase of a simulation may take.
 const MAX_STEPS: u32 = 200;

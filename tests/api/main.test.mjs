@@ -82,3 +82,9 @@ test("removed items are rejected, unless they were hidden or have an alias", (t)
 test("a removed alias is rejected, although it was hidden", (t) => {
   assert.deepEqual(check(t, "#[doc(hidden)] #[deprecated] pub fn alias() {}", "").rejected, ["alias()"]);
 });
+
+test("a type that loses an auto trait through a private field is rejected", (t) => {
+  const source = (type) => `pub struct S(${type}); pub enum E { V(S) } pub struct Local(std::rc::Rc<u8>);`;
+  assert.deepEqual(check(t, source("u8"), source("std::cell::Cell<u8>")).rejected, ["E", "S"]);
+  assert.deepEqual(check(t, source("std::cell::Cell<u8>"), source("u8")).rejected, []);
+});

@@ -1,4 +1,4 @@
-// Compares the paths and signatures of the public API with those of releases:
+// Compares the paths, signatures and auto traits of the public API with those of releases:
 // `main.ts CURRENT RELEASE…`, each a folder of rustdoc JSON.
 //
 // It also writes CURRENT/unhidden, a copy without `#[doc(hidden)]`. cargo-semver-checks skips hidden items, but a
@@ -12,6 +12,7 @@ import {
   fieldsOf,
   type Item,
   isHiddenAttribute,
+  missingAutoTraits,
   readCrates,
   throughAlias,
 } from "./rustdoc.ts";
@@ -91,6 +92,15 @@ function changedSignatures(current: Exports, release: Exports, name: string): st
     .map(({ path }) => `${path} has other types than in ${name}. Restore them, and add a new item instead.`);
 }
 
+function lostAutoTraits(current: Exports, release: Exports, name: string): string[] {
+  return [...release].flatMap(([path, before]) => {
+    const after = current.get(path);
+    if (after === undefined || before.hidden) return [];
+    const lost = missingAutoTraits(after).filter((trait) => !missingAutoTraits(before).includes(trait));
+    return lost.length === 0 ? [] : `${path} has lost ${lost.join(", ")} since ${name}. Check the types of its fields.`;
+  });
+}
+
 function writeUnhidden(crates: Map<string, Crate>, folder: string): void {
   mkdirSync(folder, { recursive: true });
   for (const [name, crate] of crates) {
@@ -108,6 +118,7 @@ const problems = [
   ...newExhaustiveTypes(current, [...releases.values()]),
   ...[...releases].flatMap(([name, release]) => removedPaths(current, release, name)),
   ...[...releases].flatMap(([name, release]) => changedSignatures(current, release, name)),
+  ...[...releases].flatMap(([name, release]) => lostAutoTraits(current, release, name)),
 ];
 writeUnhidden(crates, join(currentFolder, "unhidden"));
 console.log([...problems, `${current.size} public paths checked, ${problems.length} rejected`].join("\n"));

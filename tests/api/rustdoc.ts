@@ -26,7 +26,7 @@ export interface Item {
     enum?: { variants: Id[]; impls: Id[] };
     variant?: { kind: Fields };
     trait?: { items: Id[] };
-    impl?: { trait: unknown; items: Id[] };
+    impl?: { trait: { path: string } | null; items: Id[]; is_negative: boolean };
     type_alias?: { type: { resolved_path?: { id: Id } } };
     function?: { sig: { inputs: [string, unknown][]; output: unknown } };
     struct_field?: unknown;
@@ -85,6 +85,15 @@ function associatedItems(crate: Crate, item: Item): Item[] {
     ...lookUp(crate, enumeration?.variants ?? trait?.items ?? []),
     ...[...fieldsOf(crate, item), ...inherent].filter(isPublic),
   ];
+}
+
+const AUTO_TRAITS = ["Send", "Sync", "Unpin", "UnwindSafe", "RefUnwindSafe"];
+
+/** The stable auto traits that a struct or enum does not implement. */
+export function missingAutoTraits({ crate, item }: Export): string[] {
+  const { struct, enum: enumeration } = throughAlias(crate, item).inner;
+  const impls = lookUp(crate, (struct ?? enumeration)?.impls ?? []).map(({ inner }) => inner.impl);
+  return AUTO_TRAITS.filter((name) => impls.some((impl) => impl?.is_negative && impl.trait?.path === name));
 }
 
 /** Everything public in `crates`, by path. A function's path ends with `()`, since a field or module may share its name. */

@@ -9,7 +9,23 @@ import { eventuallyEqual } from "./helpers/eventually.mjs";
 import { chooseSource, dock, idle, next, objectCount, openPasted } from "./helpers/shell.mjs";
 
 const browser = await startBrowser(after);
-const CONTEXT = { ...DESKTOP, permissions: ["clipboard-read", "clipboard-write"] };
+const CONTEXT = {
+  ...DESKTOP,
+  permissions: ["clipboard-read", "clipboard-write"],
+  before: (page) => page.addInitScript(countPausedJobs),
+};
+
+/** Between two slices of its work, a job of the app waits for a message on a new channel; see `www/src/ui/job.rs`. */
+function countPausedJobs() {
+  globalThis.pausedJobs = 0;
+  globalThis.MessageChannel = class extends MessageChannel {
+    constructor() {
+      super();
+      globalThis.pausedJobs++;
+      this.port1.addEventListener("message", () => globalThis.pausedJobs--);
+    }
+  };
+}
 
 const lens = (page) => page.locator("[data-main]:not([hidden])");
 const tool = (page, name) => lens(page).locator(".toolbar").getByRole("button", { name });
@@ -26,13 +42,16 @@ const state = (page) =>
 
 /** The state once the simulation and the picture have come to rest. */
 async function settled(page) {
-  for (let previous; ; ) {
-    await idle(page);
-    const current = await state(page);
-    if (JSON.stringify(current) === previous && (current.complete === "true" || current.steps === "0")) return current;
-    previous = JSON.stringify(current);
-    await page.waitForTimeout(200);
-  }
+  await idle(page);
+  const isAtRest = async (root) => {
+    // A change of size reaches the picture in the next frame.
+    await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+    const { complete, steps } = root.querySelector(".dock")?.dataset ?? {};
+    const isBusy = globalThis.pausedJobs > 0 || document.querySelector('[data-busy="true"], [data-moving]') !== null;
+    return !isBusy && (complete === "true" || steps === "0");
+  };
+  await eventuallyEqual(() => lens(page).evaluate(isAtRest), true);
+  return state(page);
 }
 
 async function end(page) {
@@ -302,7 +321,7 @@ test("pasted manifests are one cluster in every lens, with one undo history", as
 
 test("a drawn workload takes a patch of one field, and its Pods still run after a reload", async (t) => {
   const page = await draw(t);
-  await kubectl(page, `kubectl patch rs replicaset-1 -p '{"spec":{"minReadySeconds":3}}'`);
+  await kubectl(page, `kubectl patch rs replicaset-1 -p '{"spec":{"template":{"spec":{"hostname":"web"}}}}'`);
   await settled(page);
   await page.reload();
   await settled(page);
@@ -313,7 +332,7 @@ test("a drawn workload takes a patch of one field, and its Pods still run after 
     await lens(page).locator(".prompt").getByText(expected).first().waitFor();
     await settled(page);
   };
-  await output("kubectl get rs replicaset-1 -o yaml", /minReadySeconds: 3/);
+  await output("kubectl get rs replicaset-1 -o yaml", /hostname: web/);
   await output("kubectl get pods", /Running/);
   await output("kubectl taint node node-1 x=y:NoExecute", /node-1 tainted/);
   assert.doesNotMatch(await lens(page).locator(".prompt").textContent(), /no controller/);

@@ -19,8 +19,8 @@ pub(crate) const SUITE_FOLDER: &str = "tests/api";
 const SEMVER_CHECKS: &str = "cargo-semver-checks";
 const SEMVER_CHECKS_VERSION: &str = "0.51.0";
 
-/// Compares paths and signatures with the latest release. If `is_exhaustive`, it compares them with every release, and
-/// also runs cargo-semver-checks, which takes minutes to compile.
+/// Compares paths, signatures and auto traits with the latest release. If `is_exhaustive`, it compares them with every
+/// release, and also runs cargo-semver-checks, which takes minutes to compile.
 pub(crate) fn check(workspace: &Workspace, is_exhaustive: bool) -> TaskResult {
     let first = if is_exhaustive {
         0

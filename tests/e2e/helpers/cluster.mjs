@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { APP_URL } from "./app.mjs";
+import { listen } from "./listen.mjs";
 
 const METADATA_ONLY = "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1";
 const CLUSTER_SCOPED = new Set([
@@ -173,11 +174,7 @@ export async function startCluster(t, { dump, prefix = "/static/", base = "", pa
     response.end(Buffer.from(await file.arrayBuffer()));
   }
 
-  await new Promise((resolve) => server.listen(0, "127.0.0.1", resolve));
-  t.after(() => {
-    server.closeAllConnections();
-    server.close();
-  });
+  await listen(t, server);
   const origin = `http://127.0.0.1:${server.address().port}`;
   return { url: origin + prefix, host: origin.slice("http://".length), requests, aborted };
 }

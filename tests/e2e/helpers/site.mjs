@@ -1,6 +1,7 @@
 // A small web server that hands on the served app under a path of its own, can change what it hands on, and can go away.
 import { createServer } from "node:http";
 import { APP_URL } from "./app.mjs";
+import { listen } from "./listen.mjs";
 
 /**
  * Serves the app below `prefix`. `alter(path, text)` may change a file before it is sent; `state.down` lets every request
@@ -27,10 +28,6 @@ export async function startSite(t, { prefix = "/some/path/", alter = (_, text) =
     });
     response.end(isText ? state.alter(path, bytes.toString()) : bytes);
   });
-  await new Promise((resolve) => server.listen(0, "127.0.0.1", resolve));
-  t.after(() => {
-    server.closeAllConnections();
-    server.close();
-  });
+  await listen(t, server);
   return { url: `http://127.0.0.1:${server.address().port}${prefix}`, state };
 }

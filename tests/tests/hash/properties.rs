@@ -103,7 +103,7 @@ fn random_template(minor: u32, choices: &[u8]) -> Template {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(300))]
+    #![proptest_config(ProptestConfig { cases: 300, ..crate::properties::config() })]
 
     #[test]
     fn manifest_and_its_stored_form_have_the_same_hash(

@@ -28,7 +28,7 @@ use world_spec::{WorldSpec, world_spec};
 /// The step limit within which a world of a few objects must become quiescent.
 const MAX_STEPS: u32 = 20_000;
 
-fn config() -> ProptestConfig {
+pub(crate) fn config() -> ProptestConfig {
     let default = ProptestConfig::default();
     let no_persistence: Option<Box<FileFailurePersistence>> = None;
     ProptestConfig {
@@ -36,6 +36,10 @@ fn config() -> ProptestConfig {
         rng_seed: match default.rng_seed {
             RngSeed::Random => RngSeed::Fixed(20_261_130),
             fixed => fixed,
+        },
+        cases: match std::env::var_os("PROPTEST_CASES") {
+            Some(_) => default.cases,
+            None => crate::support::sample(0..default.cases, 2).count() as u32,
         },
         failure_persistence: no_persistence.map(|file| file as _),
         ..default

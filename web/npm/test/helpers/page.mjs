@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import { extname, join, normalize } from "node:path";
+import { listen } from "../../../../tests/e2e/helpers/listen.mjs";
 
 /** The policy that the package has to do with. */
 export const POLICY = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; connect-src 'self'; worker-src 'self'";
@@ -26,11 +27,7 @@ export async function serve(after, folder, policy = POLICY) {
       response.writeHead(path === "/favicon.ico" ? 204 : 404).end();
     }
   });
-  await new Promise((listening) => server.listen(0, "127.0.0.1", listening));
-  after(() => {
-    server.closeAllConnections();
-    server.close();
-  });
+  await listen({ after }, server);
   return `http://127.0.0.1:${server.address().port}/`;
 }
 

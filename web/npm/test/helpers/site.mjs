@@ -4,6 +4,7 @@ import { readFile } from "node:fs/promises";
 import { extname, join, normalize } from "node:path";
 import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
+import { listen } from "../../../../tests/e2e/helpers/listen.mjs";
 
 const DIST = fileURLToPath(new URL("../../dist/", import.meta.url));
 
@@ -47,9 +48,6 @@ export async function serveSite(t, pages, { policy = STRICT, folders = {}, gzip 
     }
     return bytes === undefined ? response.writeHead(path === "/favicon.ico" ? 204 : 404).end() : response.writeHead(200, headers).end(bytes);
   });
-  await new Promise((listening) => server.listen(0, "127.0.0.1", listening));
-  // A test closes its page in a later hook. Closing the server first would fail the page's last downloads.
-  server.on("connection", (socket) => socket.unref());
-  t.after(() => server.unref());
+  await listen(t, server);
   return { url: `http://127.0.0.1:${server.address().port}`, requests };
 }
