@@ -1,6 +1,6 @@
 //! Commands and routes that the built-in challenges do not list. `tests/challenges/README.md` describes the files.
 
-use crate::common::{source, with_edited_text};
+use crate::common::{sample, source, with_edited_text};
 use crate::lesson_challenges::{play, start_exercise};
 use crate::lesson_scenes::{array_items, plain_text};
 use kubeloupe_engine::lesson::Exercise;
@@ -35,18 +35,18 @@ fn submit(exercise: &mut Exercise, input: &Value) -> Value {
     play(exercise, &[&input])
 }
 
-/// Calls `check` with each entry of the list `key`, and its challenge in the initial state.
-fn assert_each(key: &str, check: impl Fn(&Value, &mut Exercise) -> Option<String>) {
+/// Calls `check` with a sample of the entries of the list `key`, each with its challenge in the initial state.
+fn assert_each(key: &str, stride: usize, check: impl Fn(&Value, &mut Exercise) -> Option<String>) {
     let (mut exercises, mut problems, mut count) = (BTreeMap::new(), Vec::new(), 0);
     for file in FILES.map(|text| read_tree(source(text), Limits::default()).unwrap()) {
-        for entry in array_items(&file[key]) {
+        count += array_items(&file[key]).count();
+        for entry in sample(array_items(&file[key]), stride) {
             let name = entry["in"].as_str().unwrap().to_owned();
             let exercise = exercises
                 .entry(name)
                 .or_insert_with_key(|name| start_built_in(name));
             exercise.reset();
             problems.extend(check(entry, exercise).map(|problem| format!("{entry}\n  {problem}")));
-            count += 1;
         }
     }
     assert!(
@@ -64,7 +64,7 @@ fn is_refused(output: &Value) -> bool {
 
 #[test]
 fn commands_are_answered_or_name_an_alternative() {
-    assert_each("commands", |entry, exercise| {
+    assert_each("commands", 1, |entry, exercise| {
         let output = &submit(exercise, &entry["type"])["output"];
         let is_right = match (entry["unsimulated"] == true, &output["notes"]) {
             (true, notes) => {
@@ -81,7 +81,7 @@ fn commands_are_answered_or_name_an_alternative() {
 
 #[test]
 fn routes_get_their_verdicts() {
-    assert_each("routes", |entry, exercise| {
+    assert_each("routes", 3, |entry, exercise| {
         let turns = Vec::from_iter(array_items(&entry["do"]).map(|input| submit(exercise, input)));
         if let Some(turn) = turns.iter().find(|turn| is_refused(&turn["output"])) {
             return Some(format!("refused: {}", turn["output"]));

@@ -10,6 +10,7 @@ import { box, DESKTOP, finish, menuItem } from "./helpers/deletion-stage.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
 import { flick } from "./helpers/flick.mjs";
 import { closePanel, openDetails } from "./helpers/panel.mjs";
+import { IS_EXHAUSTIVE } from "./helpers/sample.mjs";
 import { idle, sourceName } from "./helpers/shell.mjs";
 
 const browser = await startBrowser(after);
@@ -102,7 +103,7 @@ test("a cluster of 20,000 objects", async (t) => {
   });
 });
 
-test("opening 100,000 objects can be cancelled, and one of them can be found", async (t) => {
+test("opening 100,000 objects can be cancelled, and one of them can be found", { skip: !IS_EXHAUSTIVE }, async (t) => {
   const page = await openApp(browser, t, DESKTOP);
   await idle(page);
   const sample = await sourceName(page);

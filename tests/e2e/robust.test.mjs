@@ -7,6 +7,7 @@ import { APP_URL, openApp, WORKBENCH } from "./helpers/app.mjs";
 import { assertAccessible } from "./helpers/axe.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
+import { sample } from "./helpers/sample.mjs";
 import {
   chooseMore,
   chooseSource,
@@ -105,7 +106,7 @@ test("after a crash in any lens, the open cluster can be saved and restored", as
   const page = await context.newPage();
   await page.goto(APP_URL + WORKBENCH);
   await openShop(page);
-  for (const lens of ["deletion", "nodes", "expectations", "hash"]) {
+  for (const lens of sample(["deletion", "nodes", "expectations", "hash"], ["deletion", "hash"])) {
     await eventuallyEqual(async () => /\d+ deleted/.test(await outcome(page)), true);
     await page.locator(`.lenses [href="#/${lens}"]`).click();
     await page.locator(`.lenses [aria-current][href="#/${lens}"]`).waitFor();

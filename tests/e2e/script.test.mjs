@@ -7,6 +7,7 @@ import { assertAccessible } from "./helpers/axe.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
 import { dropFiles, isOpen, openDeletion, openTab, previewDeletion, shows } from "./helpers/panel.mjs";
+import { everyNth } from "./helpers/sample.mjs";
 import { chooseSource, openScenario, setVersion } from "./helpers/shell.mjs";
 
 const browser = await startBrowser(after);
@@ -107,7 +108,7 @@ test("the example scenarios meet their expectations", async (t) => {
     .evaluateAll((all) => all.map((example) => [example.dataset.scenario, example.querySelector("b").textContent]));
   assert.ok(examples.length >= 6);
   await page.locator(".sheet").getByRole("button", { name: "Close" }).click();
-  for (const [slug, title] of examples) {
+  for (const [slug, title] of everyNth(examples, 4)) {
     await openScenario(page, slug);
     await isOpen(page, title);
     await checksPass(page);

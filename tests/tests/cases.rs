@@ -23,7 +23,7 @@
 //! - `pods`: the final number of pods, by prefix of the node name.
 //! - `unknownTransitions`: how many times a node's Ready condition became Unknown, as `[minimum, maximum]`, by node.
 
-use crate::support::data_path;
+use crate::support::{data_path, sample};
 use kubeloupe_core::object::{Facts, Name};
 use kubeloupe_core::sim::{Schedule, World};
 use kubeloupe_formats::input::Source;
@@ -90,7 +90,7 @@ fn run(path: &Path, expected: &Value) -> Result<(), String> {
     if expected["order"] == "fair" {
         return Ok(());
     }
-    for seed in 1..=RANDOM_SCHEDULES {
+    for seed in sample(1..=RANDOM_SCHEDULES, 3) {
         let options = RunOptions {
             schedule: Some(Schedule::Random),
             seed: Some(seed),

@@ -1,6 +1,6 @@
 //! Fuzz tests: no input makes a reader panic, hang or allocate without bounds.
 
-use crate::support::{gzip, read_data};
+use crate::support::{gzip, read_data, sample};
 use kubeloupe_formats::dump::{DumpReader, Options, read_dump};
 use kubeloupe_formats::forecast::built_in_cluster;
 use kubeloupe_formats::input::Source;
@@ -137,7 +137,7 @@ fn mutated_dumps_are_read_or_rejected() {
 #[test]
 fn random_token_sequences_are_read_or_rejected() {
     let mut random = Random(2);
-    for _ in 0..2_000 {
+    for _ in sample(0..2_000, 3) {
         let mut bytes = Vec::new();
         for _ in 0..random.below(60) {
             bytes.extend_from_slice(TOKENS[random.below(TOKENS.len())]);
@@ -237,7 +237,7 @@ fn mutated_archives_give_the_same_result_for_any_slice_size() {
         .flat_map(u16::to_le_bytes)
         .collect();
     let inputs = [text, gzipped, archive, utf16];
-    for round in 0..400 {
+    for round in sample(0..400, 3) {
         let bytes = mutated(&inputs[round % inputs.len()], &mut random);
         let unsliced_result = read_in_slices(&bytes, usize::MAX);
         for slice_size in [7, 1_000] {

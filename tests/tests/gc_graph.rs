@@ -1,6 +1,7 @@
 //! The garbage collector's graph stays consistent and leaks no nodes under any interleaving of clients, watch
 //! events, workers and faults.
 
+use crate::support::sample;
 use kubeloupe_core::apiserver::{
     Create, DeleteOptions, OwnerPatch, Patch, Policy, Reason, Request, Target, Verb,
 };
@@ -228,7 +229,7 @@ fn create(world: &mut World, kind: KindId, api_version: Name, meta: ObjectMeta) 
 
 #[test]
 fn graph_stays_consistent_under_random_interleavings() {
-    for seed in 0..150 {
+    for seed in sample(0..150, 3) {
         let mut fuzzer = Fuzzer::new(seed);
         let mut replica = fuzzer.world.clone();
         for step in 0..STEPS {

@@ -24,7 +24,7 @@ pub(crate) fn run(workspace: &Workspace, args: &[&str]) -> TaskResult<u8> {
         )?;
     }
     let mut node = Command::new(npm::find_node()?);
-    npm::tune_for_quick_build(workspace, &mut node);
+    npm::tune_for_short_runs(workspace, &mut node);
     let status = node.arg(folder.join("dist/cli.js")).args(args).status();
     let status = status.map_err(|error| format!("cannot start node: {error}"))?;
     let code = status.code().and_then(|code| u8::try_from(code).ok());

@@ -1,11 +1,11 @@
-use std::path::PathBuf;
+use std::{cell::RefCell, path::PathBuf};
 
-use crate::{modules::Profile, workspace::Workspace};
+use crate::{background::BackgroundProcess, modules::Profile, workspace::Workspace};
 
 /// The environment variable that makes a sampled test cover every case.
 pub(crate) const EXHAUSTIVE_VARIABLE: &str = "KUBELOUPE_EXHAUSTIVE";
 
-/// The settings that all stages of one command share.
+/// The settings and the state that all stages of one command share.
 pub(crate) struct Context<'a> {
     pub(crate) workspace: &'a Workspace,
     /// Runs only the tests whose names contain one of these. If empty, runs all tests.
@@ -16,6 +16,8 @@ pub(crate) struct Context<'a> {
     pub(crate) profile: Profile,
     /// Whether the `cargo` stage is selected, in which case the `clippy` stage shares its build.
     pub(crate) runs_native_tests: bool,
+    /// The native tests, while they run beside other stages.
+    pub(crate) background_tests: RefCell<Option<BackgroundProcess>>,
     /// Whether tests and checks cover every case instead of a sample.
     pub(crate) is_exhaustive: bool,
 }

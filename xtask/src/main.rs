@@ -5,6 +5,7 @@
 
 mod api;
 mod apt;
+mod background;
 mod bench;
 mod bindgen;
 mod bless;
@@ -85,6 +86,10 @@ Each command sets up what it needs by itself.";
 type TaskResult<T = ()> = Result<T, String>;
 
 fn main() -> ExitCode {
+    if cfg!(windows) {
+        eprintln!("xtask: building kubeloupe needs Linux or macOS; on Windows, use WSL");
+        return ExitCode::FAILURE;
+    }
     let args: Vec<String> = env::args().skip(1).collect();
     let args: Vec<&str> = args.iter().map(String::as_str).collect();
     let outcome = Workspace::find().and_then(|workspace| match &args[..] {

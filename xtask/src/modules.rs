@@ -144,7 +144,7 @@ impl Bindings {
         let mut node = Command::new(npm::find_node()?);
         node.env("KUBELOUPE_SAMPLE", self.sample.unwrap_or_default());
         if self.profile != Profile::Optimised {
-            npm::tune_for_quick_build(workspace, &mut node);
+            npm::tune_for_short_runs(workspace, &mut node);
         }
         Ok(node)
     }

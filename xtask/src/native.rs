@@ -2,7 +2,10 @@
 
 use std::process::Command;
 
-use crate::{TaskResult, context::Context, process, test_counts::TestCounts, workspace::Workspace};
+use crate::{
+    TaskResult, background::BackgroundProcess, context::Context, process, test_counts::TestCounts,
+    workspace::Workspace,
+};
 
 /// The cargo arguments that select the tests of every package except `kubeloupe-core`.
 const NON_CORE_TESTS: &[&str] = &["--workspace", "--exclude=kubeloupe-core", "--tests"];
@@ -55,15 +58,44 @@ pub(crate) fn lint_bindgen(workspace: &Workspace) -> TaskResult {
     process::run(process::cargo(workspace, &args).args(["--", "-D", "warnings"]))
 }
 
+fn test_command(context: &Context, selection: &[&str]) -> Command {
+    let mut tests = cargo_with_clippy(context.workspace, &["test", "--no-fail-fast"]);
+    tests.args(selection).arg("--").args(&context.test_names);
+    tests.envs(context.variables());
+    tests
+}
+
+/// Starts the slow tests, whose results [`test()`] reports. It returns when the first one runs, because cargo has then
+/// released its lock on the target directory, and cannot be blocked by another build.
+pub(crate) fn start_tests(context: &Context) -> TaskResult {
+    let tests = BackgroundProcess::start(&test_command(context, NON_CORE_TESTS), "running ")
+        .map_err(|error| format!("cannot start the native tests with `nice`: {error}"))?;
+    context.background_tests.replace(Some(tests));
+    process::print_status("Started", "the native tests, which the `cargo` stage reports");
+    Ok(())
+}
+
 pub(crate) fn test(context: &Context, counts: &mut TestCounts) -> TaskResult {
+    let mut run = |selection| {
+        process::run_with_line_callback(&mut test_command(context, selection), |line| {
+            counts.record_line(line)
+        })
+    };
     // Run every selection, even if one fails.
-    let results = [CORE_UNIT_TESTS, NON_CORE_TESTS, DOC_TESTS].map(|selection| {
-        let mut tests = cargo_with_clippy(context.workspace, &["test", "--no-fail-fast"]);
-        tests.args(selection).arg("--").args(&context.test_names);
-        tests.envs(context.variables());
-        process::run_with_line_callback(&mut tests, |line| counts.record_line(line))
-    });
-    results.into_iter().collect()
+    let outcome = run(CORE_UNIT_TESTS).and(run(DOC_TESTS));
+    let Some(tests) = context.background_tests.take() else {
+        return outcome.and(run(NON_CORE_TESTS));
+    };
+    process::print_status("Waiting", "for the other native tests");
+    let (status, output) = tests
+        .wait()
+        .map_err(|error| format!("cannot wait for the native tests: {error}"))?;
+    print!("{output}");
+    output.lines().for_each(|line| counts.record_line(line));
+    if !status.success() {
+        return Err(format!("the native tests failed ({status})"));
+    }
+    outcome
 }
 
 fn is_diagnostic(message: &str) -> bool {

@@ -87,11 +87,13 @@ impl Suite {
                 workspace.npm_package_dir()
             }
         };
-        let concurrency = thread::available_parallelism().map_or(1, usize::from);
+        // A test often waits for a frame or for another process, so one file for each core would leave cores idle.
+        let concurrency = thread::available_parallelism().map_or(1, usize::from) + 1;
         let mut runner = command(&folder, &tests, &context.test_names, concurrency)?;
-        if profile == Profile::Quick {
-            npm::tune_for_quick_build(workspace, &mut runner);
-            runner.env("KUBELOUPE_QUICK_BUILD", "1");
+        // `cargo xtask release` runs the optimised build with V8's default settings.
+        if profile == Profile::Quick || !context.is_exhaustive {
+            npm::tune_for_short_runs(workspace, &mut runner);
+            runner.env("KUBELOUPE_QUICK_WASM", "1");
         }
         // `cargo xtask release` uses the full browser, which is what readers have.
         if !context.is_exhaustive {

@@ -105,8 +105,8 @@ pub(crate) fn bundle_tool(workspace: &Workspace, name: &str) -> TaskResult<PathB
     Ok(program)
 }
 
-/// Sets the V8 flags that suit the unoptimised WebAssembly build, for a Node process and its children.
-pub(crate) fn tune_for_quick_build(workspace: &Workspace, node: &mut Command) {
+/// Sets the V8 flags that make WebAssembly start quickly, for a Node process and its children.
+pub(crate) fn tune_for_short_runs(workspace: &Workspace, node: &mut Command) {
     let options = env::var("NODE_OPTIONS").unwrap_or_default();
     let preload = workspace.path("tests/e2e/helpers/quick-wasm.cjs");
     node.env(

@@ -1,12 +1,16 @@
 //! Runs the selected stages one after another, and prints a summary with their times.
 
-use std::time::{Duration, Instant};
+use std::{
+    cell::RefCell,
+    time::{Duration, Instant},
+};
 
 use crate::{
     TaskResult,
     context::Context,
     cpu_time,
     modules::Profile,
+    native,
     selection::Selection,
     stage::{Stage, Tier},
     test_counts::TestCounts,
@@ -73,6 +77,7 @@ pub(crate) fn run(workspace: &Workspace, tier: Tier, args: &[&str]) -> TaskResul
         test_names,
         test_files,
         runs_native_tests: stages.contains(&Stage::Native),
+        background_tests: RefCell::default(),
         profile: if tier == Tier::Test && !stages.contains(&Stage::Dist) {
             Profile::Quick
         } else {
@@ -94,7 +99,17 @@ pub(crate) fn run(workspace: &Workspace, tier: Tier, args: &[&str]) -> TaskResul
             Times::of(|| stages.iter().try_for_each(|stage| stage.install_tools(workspace)));
         outcome?;
         for &stage in &stages {
-            if keeps_going || results.iter().all(|result: &StageResult| result.outcome.is_ok()) {
+            let has_passed = results.iter().all(|result: &StageResult| result.outcome.is_ok());
+            // The `clippy` stage has built the native tests, and the stages of the quick build often leave a core idle.
+            if stage == Stage::Wasm
+                && has_passed
+                && context.runs_native_tests
+                && stages.contains(&Stage::Lint)
+            {
+                native::start_tests(&context)?;
+            }
+            let has_started = stage == Stage::Native && context.background_tests.borrow().is_some();
+            if keeps_going || has_passed || has_started {
                 results.push(run_stage(&context, stage));
             }
         }
@@ -115,7 +130,13 @@ fn run_stage(context: &Context, stage: Stage) -> StageResult {
     let (name, title) = stage.name_and_title();
     println!("\n==> {name}: {title}");
     let mut test_counts = TestCounts::default();
-    let (outcome, times) = Times::of(|| stage.run(context, &mut test_counts));
+    let (outcome, times) = Times::of(|| {
+        let outcome = stage.run(context, &mut test_counts);
+        if context.background_tests.borrow().is_none() {
+            cpu_time::reap_orphans();
+        }
+        outcome
+    });
     match &outcome {
         Ok(()) => println!("<== {name} passed in {}", times.describe(0)),
         Err(message) => println!("<== {name} failed after {}: {message}", times.describe(0)),

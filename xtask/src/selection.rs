@@ -95,7 +95,7 @@ mod tests {
     fn name_alone_selects_the_stages_that_have_tests() {
         let selection = parse(Tier::Test, &["orphan"]).unwrap();
         assert_eq!(selection.test_names, ["orphan"]);
-        assert_eq!(selection.stages, [Stage::Native, Stage::Wasm, Stage::Journeys]);
+        assert_eq!(selection.stages, [Stage::Wasm, Stage::Journeys, Stage::Native]);
     }
 
     #[test]

@@ -223,7 +223,7 @@ fn no_text_overlaps_or_is_clipped() {
 
 #[test]
 fn owners_are_above_their_dependents_unless_they_form_a_cycle() {
-    for seed in 0..90 {
+    for seed in sample(0..90, 5) {
         let case = Case::new(seed);
         // Larger graphs can be lists, which are sorted by kind.
         if case.names.len() > [24, 12, 12][seed as usize % 3] {
@@ -366,7 +366,7 @@ fn a_new_dependent_appears_below_an_owner_that_was_moved() {
 
 #[test]
 fn objects_keep_their_form_when_the_collector_unfolds() {
-    for seed in 0..24 {
+    for seed in sample(0..24, 5) {
         let case = Case::new(seed);
         let mut picture = case.picture(seed % 3);
         for viewport in VIEWPORTS {

@@ -4,7 +4,7 @@
 //! `built_in_lessons_agree_with_the_simulation` runs them.
 
 use super::{Shell, read};
-use crate::common::source;
+use crate::common::{sample, source};
 use crate::lesson_challenges::{play, start_exercise};
 use crate::lesson_scenes::{array_items, read_script};
 use kubeloupe_core::object::{Object, ObjectMeta};
@@ -206,7 +206,7 @@ fn events_explain_the_invalid_reference_in_its_challenge() {
     );
 }
 
-/// Each move in the menus of each challenge, at its start.
+/// A sample of the moves in the menus of each challenge, at its start.
 #[test]
 fn typed_command_of_a_move_reaches_the_same_state() {
     let (mut count, mut differences) = (0, Vec::new());
@@ -221,15 +221,16 @@ fn typed_command_of_a_move_reaches_the_same_state() {
         }
         let mut exercise = start_exercise(&text);
         let turn: Value = exercise.view(None).parse().unwrap();
-        for offered in array_items(&turn["moves"]) {
+        let moves = Vec::from_iter(array_items(&turn["moves"]).filter_map(|offered| {
             let (id, command) = (
                 offered["id"].as_str().unwrap(),
                 offered["command"].as_str().unwrap_or_default(),
             );
             // The id of a generic move is its command.
-            if id == command || !command.starts_with("kubectl ") {
-                continue;
-            }
+            (id != command && command.starts_with("kubectl ")).then_some((id, command))
+        }));
+        count += moves.len();
+        for (id, command) in sample(moves, 4) {
             let [chosen, typed] = [id, command].map(|input| {
                 exercise.reset();
                 input.lines().for_each(|line| drop(exercise.play(line)));
@@ -250,7 +251,6 @@ fn typed_command_of_a_move_reaches_the_same_state() {
             });
             let differing = Vec::from_iter(chosen.symmetric_difference(&typed));
             differences.extend((!differing.is_empty()).then(|| format!("{name}: {command}: {differing:?}")));
-            count += 1;
         }
     }
     assert!(

@@ -1,6 +1,6 @@
 //! Tests of the search's verdicts, and of the key by which the search merges equivalent states.
 
-use super::{built_in_puzzles, puzzle_text, read_level, split_lines};
+use super::{built_in_puzzles, puzzle_text, read_level, sample, split_lines};
 use crate::failure::Failure;
 use crate::failure_detector::{FailureDetector, unfinished_work};
 use crate::game::Game;
@@ -190,7 +190,7 @@ fn merging_states_changes_no_result_in_the_levels() {
     // Each depth covers the level's shortest failing sequence of moves.
     let (puzzles, depths) = (built_in_puzzles(), [8, 8, 10, 14, 10, 9, 8, 8, 8, 8]);
     assert_eq!(puzzles.len(), depths.len(), "each puzzle needs a depth");
-    for (text, depth) in puzzles.iter().zip(depths) {
+    for (text, depth) in sample(puzzles.iter().zip(depths), 4) {
         let level = read_level(text);
         let shortest_length = new_search(&level, &level.program).finish().moves.len();
         assert!(
@@ -208,7 +208,7 @@ fn merging_states_changes_no_result_after_random_edits() {
     let mut statements = level.vocabulary.statements();
     statements.retain(|statement| !matches!(statement, Statement::If(_)));
     let mut random = Random::new(1);
-    for _ in 0..8 {
+    for _ in sample(0..8, 3) {
         let mut program = Program(level.fixes[0].0[..2].to_vec());
         let random_line = |_| Line {
             statement: statements[random.below(statements.len())],

@@ -38,7 +38,7 @@ const ARGS = [
   "--no-first-run",
   "--disable-quic",
   // As in quick-wasm.cjs.
-  ...(process.env.KUBELOUPE_QUICK_BUILD ? ["--js-flags=--wasm-lazy-validation --wasm-tiering-budget=50000000"] : []),
+  ...(process.env.KUBELOUPE_QUICK_WASM ? ["--js-flags=--wasm-lazy-validation --wasm-tiering-budget=50000000"] : []),
 ];
 
 /**

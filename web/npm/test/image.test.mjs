@@ -6,6 +6,7 @@ import { fileURLToPath } from "node:url";
 import { buildSync } from "esbuild";
 import { figure } from "kubeloupe/figure";
 import { startBrowser } from "../../../tests/e2e/helpers/browser.mjs";
+import { everyNth } from "../../../tests/e2e/helpers/sample.mjs";
 
 const read = (path) => readFileSync(new URL(`../../../${path}`, import.meta.url), "utf8");
 const browser = await startBrowser(after);
@@ -54,12 +55,15 @@ async function difference(page, ...screenshots) {
   );
 }
 
-for (const [lens, sample] of Object.entries({
-  deletion: "lessons/finalizer.yaml",
-  nodes: "nodes/memory-pressure.json",
-  expectations: "expectations/restart.json",
-  hash: "hash/template-hash.yaml",
-})) {
+for (const [lens, sample] of everyNth(
+  Object.entries({
+    deletion: "lessons/finalizer.yaml",
+    nodes: "nodes/memory-pressure.json",
+    expectations: "expectations/restart.json",
+    hash: "hash/template-hash.yaml",
+  }),
+  2,
+)) {
   test(`${lens}: the animation rests on each frame's still, and with reduced motion it cuts to it`, async (t) => {
     const { svg, frames, captions } = figure(read(`engine/samples/${sample}`), { lens, animate: true });
     const { stills } = figure(read(`engine/samples/${sample}`), { lens, step: "all" });

@@ -3,12 +3,13 @@ import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { simulate } from "kubeloupe";
+import { everyNth } from "../../../tests/e2e/helpers/sample.mjs";
 import { kubeloupe } from "./helpers/cli.mjs";
 
 const folder = fileURLToPath(new URL("../../../engine/samples/expectations/", import.meta.url));
 const read = (name) => JSON.parse(readFileSync(folder + name, "utf8"));
 
-for (const name of readdirSync(folder)) {
+for (const name of everyNth(readdirSync(folder), 4)) {
   test(`the CLI and the API agree on the Expectations preset ${name}`, async () => {
     const { code, stdout, stderr } = await kubeloupe(["run", folder + name]);
     assert.equal(code, 0, stderr);

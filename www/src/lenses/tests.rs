@@ -282,7 +282,8 @@ fn random_use_of_all_lenses_ends_like_its_export() {
         "kubectl taint node node-1 a=b:NoExecute",
         "kubectl create configmap settings",
     ];
-    for seed in 0..12 {
+    let is_exhaustive = std::env::var_os("KUBELOUPE_EXHAUSTIVE").is_some();
+    for seed in 0..if is_exhaustive { 12 } else { 3 } {
         let (mut random, mut lens) = (Random::new(seed), LENSES[seed as usize % 3]);
         let mut view = View::new(lens, cluster());
         for _ in 0..14 {
