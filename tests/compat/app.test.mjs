@@ -214,8 +214,11 @@ for (const [file, state] of Object.entries(frozen("app.json", "5a8a844f").images
   });
 }
 
-test("5a8a844f: each lesson and incident keeps its page in both languages", async () => {
-  for (const id of frozen("app.json", "5a8a844f").pages) {
+/** The entries that all releases have recorded in one list of `app.json`. */
+const released = (list) => RELEASES.flatMap((release) => frozen("app.json", release)[list] ?? []);
+
+test("each lesson and incident keeps its page in both languages", async () => {
+  for (const id of released("pages")) {
     const path = `${id.includes("/") ? "" : "learn/"}${id}/`;
     for (const url of [`${APP_URL}/${path}`, `${APP_URL}/zh/${path}`]) {
       const response = await fetch(url);
@@ -225,8 +228,8 @@ test("5a8a844f: each lesson and incident keeps its page in both languages", asyn
   }
 });
 
-test("5a8a844f: each figure of the gallery keeps its route", async () => {
-  const { gallery } = frozen("app.json", "5a8a844f");
+test("each figure of the gallery keeps its route", async () => {
+  const gallery = released("gallery");
   await visit(page, { hash: gallery[0] });
   await eventuallyEqual(async () => removed(gallery, await galleryRoutes(page)), []);
 });
@@ -241,4 +244,6 @@ test("each route opens its screen", async () => {
   await assertScreen("#/figures", "figures");
   await assertScreen("#/gallery", "gallery");
   await assertScreen("#/", "home");
+  await assertScreen("#/learn/cascade/embed", "gallery");
+  await assertScreen("#/learn/cascade/workbench", "deletion");
 });

@@ -105,18 +105,21 @@ const FRAME_FILES = [
   ...FIGURE_VIEWS.map((view) => ["ff55295", view]),
   ...MOVING_VIEWS.map((view) => ["b0935944", view]),
   ["5a8a844f", "short-form"],
+  ["83ed94b2", "actors"],
 ];
 
 for (const [release, view] of FRAME_FILES) {
   test(`${release}: the element shows each frame of the ${view} frame file`, async () => {
-    const { frames, wide } = frozen(`figures/${view}.json`, release);
+    const { frames, wide, lesson } = frozen(`figures/${view}.json`, release);
     const { element, call, event } = await mount({
       controls: "figure",
       src: `/compat/${release}/figures/${view}.json`,
     });
     for (const [step, { caption, seconds }] of frames.entries()) {
       const detail = await event("step", { step });
-      assert.deepEqual([detail.steps, detail.seconds], [frames.length - 1, seconds]);
+      // A step with `pictureOf` has the time of the picture that it repeats.
+      const shownSeconds = lesson?.scenes[step].seconds ?? seconds;
+      assert.deepEqual([detail.steps, detail.seconds], [frames.length - 1, shownSeconds]);
       const shapes = wide.frames[step].flatMap((group) => wide.groups[group].shapes);
       const texts = shapes.filter(({ type }) => type === "text").map(({ text }) => text);
       assert.deepEqual(await figureState(element), { caption, shapes: shapes.length, texts });

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { basename, extname } from "node:path";
-import { test } from "node:test";
+import { after, test } from "node:test";
 import { isDeepStrictEqual } from "node:util";
 import { deflateRawSync, inflateRawSync } from "node:zlib";
 import { copied, WORKBENCH } from "../e2e/helpers/app.mjs";
@@ -12,8 +12,9 @@ import { navigate, visit } from "./helpers/visit.mjs";
 import { chooseMore, chooseSource, chooseVersion, click, LABELS, press, stableState } from "./record/controls.mjs";
 import { DELETION_CASES, draw } from "./record/deletion.mjs";
 import { recordCoursesAndFigures, recordImages, recordLearning, recordMovesAndPages } from "./record/learn.mjs";
+import { ONE_CLUSTER_CASES, recordAddedRoutes } from "./record/one-cluster.mjs";
 import { open, recorded, savedFile, storedOver, withState } from "./record/recording.mjs";
-import { builtIn, contentPath, path, RELEASE, since, writeFixture } from "./record/release.mjs";
+import { builtIn, contentPath, path, RELEASE, since, writeFixture, writeJson } from "./record/release.mjs";
 import { ACTION_CASES, addObject, drawOnStage, STAGE_CASES } from "./record/stage.mjs";
 import { VIEW_CASES } from "./record/views.mjs";
 import { recordSavedWork, WORKBENCH_CASES } from "./record/workbench.mjs";
@@ -28,7 +29,10 @@ const CASES = {
   b0935944: STAGE_CASES,
   "7947a94d": ACTION_CASES,
   "5a8a844f": WORKBENCH_CASES,
+  "83ed94b2": ONE_CLUSTER_CASES,
 }[RELEASE];
+
+after(() => writeJson("app.json", recorded));
 
 async function recordExport(t, page, name, route) {
   const saved = await savedFile(page, LABELS.export);
@@ -72,8 +76,8 @@ for (const [name, { route, prepare, exported, stored, details }] of Object.entri
   });
 }
 
-/** Skips the cases whose format in 5a8a844f is that of 7947a94d. */
-const UNCHANGED = { skip: RELEASE === "5a8a844f" };
+/** Skips the cases that the fixtures of 7947a94d and the stored states of later releases cover. */
+const UNCHANGED = { skip: since("5a8a844f") };
 
 if (since("b0935944")) {
   test("saved drawings", UNCHANGED, async (t) => {
@@ -180,12 +184,16 @@ if (RELEASE === "b0935944") {
   recordMovesAndPages();
   recordImages();
   recordSavedWork();
+} else if (RELEASE === "83ed94b2") {
+  recordAddedRoutes();
+  recordSavedWork();
 }
 
 /** With the other fixtures, these use every field that the release's built-in lessons and incidents use. */
 const SAMPLE = {
   "7947a94d": /^lessons.(204|205|206|208|209|305|307|401|403)|^incidents.(203|303)/,
   "5a8a844f": /^lessons.101/,
+  "83ed94b2": /^lessons.211/,
 }[RELEASE];
 
 if (since("ff55295")) {

@@ -6,7 +6,7 @@ import { isDeepStrictEqual } from "node:util";
 import { kubeloupe } from "../../web/npm/test/helpers/cli.mjs";
 import { frozen, frozenPath, isAtLeast, RELEASES } from "./helpers/fixtures.mjs";
 import { probesOf } from "./helpers/package-probes.mjs";
-import { builtIn, contentPath, path, RELEASE, writeFixture, writeJson } from "./record/release.mjs";
+import { builtIn, contentPath, path, RELEASE, since, writeFixture, writeJson } from "./record/release.mjs";
 
 /** The scenario and the view of each frame file. */
 const FIGURES = {
@@ -24,16 +24,23 @@ const FIGURES = {
   },
   "7947a94d": { slider: ["tests/compat/inputs/slider.yaml", "deletion"] },
   "5a8a844f": { "short-form": ["tests/compat/inputs/short-form.yaml", "deletion"] },
+  "83ed94b2": { actors: ["tests/compat/inputs/actors.yaml", "deletion"] },
 };
+
+const earlierReleases = RELEASES.filter((other) => !isAtLeast(other, RELEASE));
 
 if (RELEASE === "ff55295") {
   for (const name of ["lost-add.json", "lost-deletion.json"]) {
     writeFixture(`scenarios/${name}`, readFileSync(path(`www/samples/expectations/${name}`)));
   }
 }
-if (RELEASE === "5a8a844f") {
+if (since("5a8a844f")) {
   for (const { source } of builtIn("gallery")) {
-    writeFixture(source, readFileSync(contentPath(source)));
+    const text = readFileSync(contentPath(source));
+    const copies = earlierReleases.map((release) => frozenPath(source, release)).filter(existsSync);
+    if (!copies.some((copy) => text.equals(readFileSync(copy)))) {
+      writeFixture(source, text);
+    }
   }
 }
 for (const [name, [scenario, view]] of Object.entries(FIGURES[RELEASE] ?? {})) {
@@ -42,7 +49,7 @@ for (const [name, [scenario, view]] of Object.entries(FIGURES[RELEASE] ?? {})) {
   assert.equal(code, 0, stderr);
 }
 
-const earlier = RELEASES.filter((other) => !isAtLeast(other, RELEASE)).map((other) => frozen("probes.json", other));
+const earlier = earlierReleases.map((other) => frozen("probes.json", other));
 const recorded = existsSync(frozenPath("probes.json", RELEASE)) ? frozen("probes.json", RELEASE) : {};
 after(() => writeJson("probes.json", recorded));
 

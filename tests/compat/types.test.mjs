@@ -9,7 +9,7 @@ import { node, packageFolder, tool } from "../../web/npm/test/helpers/project.mj
 import { frozenPath, isAtLeast, RELEASES } from "./helpers/fixtures.mjs";
 
 /** The entry points, by the name of their declaration file. */
-const ENTRY_POINTS = ["index", "inline", "worker", "define", "figure", "remark", "markdown-it"];
+const ENTRY_POINTS = ["index", "inline", "worker", "define", "define-slim", "figure", "remark", "markdown-it"];
 
 /** The program in `inputs` that uses what a release added. */
 const CONSUMERS = {
@@ -18,6 +18,7 @@ const CONSUMERS = {
   b0935944: "consumer-b0935944.ts",
   "7947a94d": "consumer-7947a94d.ts",
   "5a8a844f": "consumer-5a8a844f.ts",
+  "83ed94b2": "consumer-83ed94b2.ts",
 };
 
 const declarations = (release, module) => readFileSync(frozenPath(`types/${module}.d.ts`, release), "utf8");

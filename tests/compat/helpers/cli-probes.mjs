@@ -17,6 +17,7 @@ export const VOLUME = "compat/inputs/volume.json";
 const FULL = "dumps/full-cluster/everything.json.gz";
 const SMALL = "compat/inputs/no-namespaces.json";
 const SERVICE = "compat/inputs/service.yaml";
+const SCALED = "cases/262-apply-that-deletes-pods-replaces-none";
 const SCENARIO = "compat/v0.1.0/scenarios/drawn.json";
 const VERSION =
   "--kubernetes 1.33 --switch namespace_pods_first=on --feature-gate OrderedNamespaceDeletion=true --lang zh";
@@ -86,6 +87,10 @@ const COMMAND_LINES = {
     "hash dumps/shop-cluster/apps.json compat/inputs/deployment.yaml --explain --json",
     "run compat/inputs/harm.yaml --explore --moves 1 --json",
     "site mdbook supports html",
+  ],
+  "83ed94b2": [
+    "diagnose cases/260-stalled-rollout-is-no-problem.yaml --json",
+    `hash ${SCALED}.yaml ${SCALED}.manifest.yaml --json`,
   ],
 };
 
@@ -164,6 +169,30 @@ const runInput = (name) => async () => {
   const { code, stdout } = await run(["run", `compat/inputs/${name}`]);
   const results = stdout.trim().split("\n").map(JSON.parse);
   return { exact: { code, results: results.map(outcome) }, names: shape(results) };
+};
+
+/** The generated part of a name: a suffix of five characters, or the UID in the name of a volume. */
+const GENERATED = /(?<=-)[b-df-hj-np-tv-xz24-9]{5}$|(?<=^pvc-).+/;
+
+/** The objects at the end of a run. Unlike `outcome`, it omits steps and generated names. */
+const endState = ({ final, lesson }) => ({
+  objects: final
+    .map(
+      ({ kind, metadata: { namespace, name } }) =>
+        `${kind} ${namespace ? `${namespace}/` : ""}${name.replace(GENERATED, "*")}`,
+    )
+    .sort(),
+  ...(lesson && { passed: hasPassed(lesson), warnings: lesson.warnings.length }),
+});
+
+const runEndState = (name) => async () => {
+  const { code, stdout } = await run(["run", `compat/inputs/${name}`]);
+  const result = JSON.parse(stdout);
+  // The rule says whether a Job has succeeded or failed.
+  const finishedJobs = result.objects
+    .filter(({ ref, fate }) => ref.startsWith("Job ") && fate === "changed")
+    .map(({ ref, at, why }) => `${ref} ${why.at(-1).rule} ${Math.round(Number.parseFloat(at))}s`);
+  return { exact: { code, ...endState(result), finishedJobs } };
 };
 
 /** The names in a folder, in which each checksum is replaced by `*`. */
@@ -275,5 +304,15 @@ export const cliProbes = {
         names: (await filesIn(folder)).filter((name) => SITE_FILES.test(name)).sort(),
       };
     },
+  },
+  "83ed94b2": {
+    ...commandProbes("83ed94b2"),
+    "kubeloupe run of authored": runEndState("authored.yaml"),
+    "kubeloupe run of actors": runEndState("actors.yaml"),
+    "kubeloupe run of container marks": runEndState("containers.yaml"),
+    "kubeloupe run of each gallery figure of 83ed94b2": () => runEach("83ed94b2", "gallery", endState),
+    "kubeloupe run of each lesson of 83ed94b2": () => runEach("83ed94b2", "lessons", endState),
+    // `mkdocs.yml` names this path.
+    "Python-Markdown extension": () => ({ exact: existsSync(fixture("../web/npm/dist/site/markdown_extension.py")) }),
   },
 };

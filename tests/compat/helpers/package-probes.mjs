@@ -207,6 +207,28 @@ const release7947a94d = {
   },
 };
 
+const galleryFigures = (release) => async () => {
+  const { figure } = await entry("./figure");
+  const exact = {};
+  for (const file of readdirSync(frozenPath("gallery", release)).sort()) {
+    const text = readFileSync(frozenPath(`gallery/${file}`, release), "utf8");
+    const { captions, warnings } = figure(text, { step: "auto" });
+    exact[file] = { captions: captions.length, warnings: warnings.length };
+  }
+  return { exact };
+};
+
+const builtInNames = (release) => async () => {
+  // The error for an unknown name lists the known ones.
+  const { figure } = await entry("./figure");
+  const files = readdirSync(frozenPath("gallery", release)).sort();
+  const { message } = await Promise.resolve("unknown-name")
+    .then(figure)
+    .catch((error) => error);
+  const listed = message.match(/[\w-]+/g);
+  return { names: files.map((file) => file.replace(/^\d+-|\.yaml$/g, "")).filter((name) => listed.includes(name)) };
+};
+
 const release5a8a844f = {
   ...cliProbes["5a8a844f"],
   ...shortFormProbes,
@@ -218,25 +240,34 @@ const release5a8a844f = {
       names: shape({ ownerChanges: result.ownerChanges }),
     };
   },
-  async "figure() of each gallery figure"() {
-    const { figure } = await entry("./figure");
-    const exact = {};
-    for (const file of readdirSync(frozenPath("gallery", "5a8a844f")).sort()) {
-      const text = readFileSync(frozenPath(`gallery/${file}`, "5a8a844f"), "utf8");
-      const { captions, warnings } = figure(text, { step: "auto" });
-      exact[file] = { captions: captions.length, warnings: warnings.length };
-    }
-    return { exact };
+  "figure() of each gallery figure": galleryFigures("5a8a844f"),
+  "names of built-in figures": builtInNames("5a8a844f"),
+};
+
+const release83ed94b2 = {
+  ...cliProbes["83ed94b2"],
+  ...exportProbes("./define-slim"),
+  "figure() of each gallery figure of 83ed94b2": galleryFigures("83ed94b2"),
+  "names of built-in figures of 83ed94b2": builtInNames("83ed94b2"),
+  async "diagnose() of a stalled rollout"() {
+    const dump = readFileSync(fixture("cases/260-stalled-rollout-is-no-problem.yaml"));
+    return { names: (await (await entry(".")).diagnose(dump)).findings.map(({ id }) => `finding ${id}`) };
   },
-  async "names of built-in figures"() {
-    // The error for an unknown name lists the known ones.
-    const { figure } = await entry("./figure");
-    const files = readdirSync(frozenPath("gallery", "5a8a844f")).sort();
-    const { message } = await Promise.resolve("unknown-name")
-      .then(figure)
-      .catch((error) => error);
-    const listed = message.match(/[\w-]+/g);
-    return { names: files.map((file) => file.replace(/^\d+-|\.yaml$/g, "")).filter((name) => listed.includes(name)) };
+  async "figure() of actors, pin, timeline and pictureOf"() {
+    const { frames, wide } = JSON.parse(
+      (await entry("./figure")).figure(input("actors.yaml"), { strict: true }).frames,
+    );
+    const pictures = wide.frames.map((groups) => JSON.stringify(groups.map((group) => wide.groups[group])));
+    const shows = (step, text) => pictures[step].includes(text);
+    return {
+      exact: {
+        frames: frames.length,
+        showsWebhook: shows(1, "Cache webhook"),
+        showsPin: shows(2, "deletionTimestamp"),
+        showsOperator: shows(3, "Cache operator"),
+        repeatsPicture: pictures[5] === pictures[0],
+      },
+    };
   },
 };
 
@@ -251,6 +282,7 @@ const ADDED = {
   b0935944: () => ({ ...b0935944, ...scenarioProbes("b0935944") }),
   "7947a94d": () => ({ ...release7947a94d, ...scenarioProbes("7947a94d") }),
   "5a8a844f": () => ({ ...release5a8a844f, ...scenarioProbes("5a8a844f") }),
+  "83ed94b2": () => ({ ...release83ed94b2, ...scenarioProbes("83ed94b2") }),
 };
 
 /** The probes that apply to a release, by name. */

@@ -7,14 +7,13 @@ import { VIEWPORT } from "../helpers/app-state.mjs";
 import { frozen, frozenPath } from "../helpers/fixtures.mjs";
 import { visit } from "../helpers/visit.mjs";
 import { click, stableState } from "./controls.mjs";
-import { RELEASE, since, writeJson } from "./release.mjs";
+import { RELEASE, since } from "./release.mjs";
 
 const browser = await startBrowser(after);
 
 export const recorded = existsSync(frozenPath("app.json", RELEASE))
   ? frozen("app.json", RELEASE)
   : { links: {}, scenarios: {}, storage: {} };
-after(() => writeJson("app.json", recorded));
 
 export async function open(t, hash = WORKBENCH, expected = undefined) {
   const permissions = ["clipboard-read", "clipboard-write"];

@@ -45,7 +45,12 @@ pub fn assert_released_states(lens: Lens, open: impl Fn(SavedState) -> Value) {
         }
         // A test's output is only shown if it fails. This names the case of a panic.
         println!("{name}");
-        let state = open(saved_state(&case, lens));
+        let saved = saved_state(&case, lens);
+        // The tests of these lenses read the lens's own state, which `#v4/` lacks. `app.test.mjs` opens such cases.
+        if matches!(lens, Lens::Nodes | Lens::Expectations) && saved.lenses.is_empty() {
+            continue;
+        }
+        let state = open(saved);
         for (key, recorded) in case["state"].as_object().unwrap() {
             // The releases drew no zones in a small cluster with a drain, so they could record none.
             let was_not_drawn = key == "zones" && recorded.as_array().is_some_and(Vec::is_empty);

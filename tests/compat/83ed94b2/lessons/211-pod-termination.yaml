@@ -1,0 +1,195 @@
+# yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
+kubeloupe: v1
+controllers: [garbagecollector, kubelet, nodelifecycle, tainteviction, podgc]
+until: 4m
+objects:
+  - apiVersion: v1
+    kind: Node
+    metadata: { name: node-1 }
+    status: &ready { conditions: [{ type: Ready, status: "True" }] }
+  - { apiVersion: v1, kind: Node, metadata: { name: node-2 }, status: *ready }
+  - apiVersion: v1
+    kind: Pod
+    metadata: { name: web, namespace: shop }
+    spec: { nodeName: node-1, terminationGracePeriodSeconds: 30 }
+    status: &running { phase: Running, conditions: [{ type: Ready, status: "True" }] }
+  - apiVersion: v1
+    kind: Pod
+    metadata: { name: report, namespace: shop, finalizers: [example.com/logs] }
+    spec: { nodeName: node-1, terminationGracePeriodSeconds: 30 }
+    status: *running
+  - apiVersion: v1
+    kind: Pod
+    metadata: { name: db, namespace: shop }
+    spec:
+      nodeName: node-2
+      terminationGracePeriodSeconds: 30
+      tolerations: [{ key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 300 }]
+    status: *running
+
+lesson:
+  title:
+    en: What a Terminating Pod waits for
+    zh: Terminating 的 Pod 在等什么
+  question:
+    en: Why is my Pod stuck in Terminating?
+    zh: 为什么我的 Pod 一直卡在 Terminating？
+  hide: [legend]
+  steps:
+    - heading: { en: A deletion only asks a Pod to stop, zh: 删除只是要求 Pod 停止 }
+      say:
+        en: Each of these Pods has a *grace period* of 30 seconds, which is its time to shut down. `report` also has a finalizer, whose operator was uninstalled. `db` runs on `node-2`, which is about to lose its network.
+        zh: 这些 Pod 各有 30 秒的*宽限期*，也就是留给它们关闭的时间。`report` 还带有一个 Finalizer，负责它的 Operator 已被卸载。`db` 运行在 `node-2` 上，这个节点的网络即将中断。
+      assert: [{ has: [{ ref: Pod *, count: 3, with: { spec: { terminationGracePeriodSeconds: 30 } } }] }]
+      options:
+        - label: { en: Cut its network, zh: 切断它的网络 }
+          on: Node node-2
+          after: 1s
+          actions: [{ fault: { nodeOutage: { node: node-2, cause: network } } }]
+    - at: 60s
+      ask:
+        en: "`report` has a finalizer whose operator is gone, and the node of `db` is unreachable. You delete all the Pods. Which Pods disappear?"
+        zh: "`report` 的 Finalizer 已经没有 Operator 负责，`db` 所在的节点失联了。你删除所有的 Pod。哪些 Pod 会消失？"
+      options:
+        - label: { en: Delete the Pods, zh: 删除这些 Pod }
+          kubectl: kubectl delete pod web report db --wait=false
+      all: removed
+      choices:
+        - value: Pod shop/web
+          why:
+            en: Its kubelet stops the container, and then removes the Pod.
+            zh: 它的 kubelet 会停止容器，然后移除 Pod。
+        - value: Pod shop/report
+          why:
+            en: Its container stops, but the API server keeps an object that has a finalizer.
+            zh: 它的容器会停止，但 API 服务器会保留带有 Finalizer 的对象。
+        - value: Pod shop/db
+          why:
+            en: Its kubelet never hears of the deletion, so it cannot confirm that the container has stopped.
+            zh: 它的 kubelet 根本不知道这次删除，也就无法确认容器已经停止。
+      why:
+        en: A Pod is removed once its kubelet has confirmed that it stopped, and it has no finalizer left. Only `web` meets both conditions.
+        zh: 只有 kubelet 确认 Pod 已经停止，并且它不再有 Finalizer，Pod 才会被移除。同时满足这两个条件的只有 `web`。
+    - heading: { en: The grace period ends by itself, zh: 宽限期会自行结束 }
+      at: removed Pod shop/web
+      # The axis starts just after the deletions, whose shared dot would name only one of the Pods.
+      timeline: { lanes: [Pod shop/web, Pod shop/report, Pod shop/db], alone: true, from: 60200ms, until: 2m }
+      say:
+        en: The kubelet sends SIGTERM to the container of `web`, and kills it if it still runs after 30 seconds. Then the kubelet removes the Pod. A container that exits sooner ends the wait sooner.
+        zh: kubelet 向 `web` 的容器发送 SIGTERM，如果 30 秒后它还在运行，就强行终止它，然后移除 Pod。容器退出得越早，等待就结束得越早。
+      assert:
+        - { happens: terminating Pod shop/web, at: 60s..61s }
+        - { happens: removed Pod shop/web, at: 90s..91s }
+    - heading: { en: A finalizer and a silent kubelet have no timeout, zh: Finalizer 和失联的 kubelet 都没有超时 }
+      at: 2m
+      say:
+        en: "`web` waited only for its **grace period**. `report` still waits for its **finalizer**, and `db` for its **kubelet**. Neither of these waits has a timeout."
+        zh: "`web` 等的只是**宽限期**。`report` 还在等它的 **Finalizer**，`db` 还在等它的 **kubelet**，这两种等待都没有超时。"
+      assert: [{ has: [{ ref: Pod *, count: 2, without: { metadata: { deletionTimestamp: null } } }] }]
+    - pin: { Pod shop/report: &grace metadata.deletionGracePeriodSeconds, Pod shop/db: *grace }
+      say:
+        en: The field `deletionGracePeriodSeconds` tells them apart. The kubelet sets it to 0 when the containers have stopped, as it has for `report`. For `db`, it is still 30, so nobody has confirmed that. kubectl lists a stopped Pod as `Completed` or `Error`.
+        zh: 字段 `deletionGracePeriodSeconds` 可以区分这两种情况。容器停止后，kubelet 会把它设为 0，`report` 就是这样。`db` 的值仍是 30，说明还没有人确认它已经停止。kubectl 会把已停止的 Pod 显示为 `Completed` 或 `Error`。
+      assert:
+        - has:
+            - { ref: Pod shop/report, with: { metadata: { deletionGracePeriodSeconds: 0 } } }
+            - { ref: Pod shop/db, with: { metadata: { deletionGracePeriodSeconds: 30 } } }
+    - heading: { en: Forcing skips only the kubelet's confirmation, zh: 强制删除只是跳过 kubelet 的确认 }
+      timeline: { lanes: [Pod shop/web, Pod shop/report, Pod shop/db], alone: true, from: 60200ms, until: 150s }
+      ask:
+        en: "`report` waits for its finalizer, and `db` for its kubelet. You delete both again, with `--force`. Which Pods disappear?"
+        zh: "`report` 在等它的 Finalizer，`db` 在等它的 kubelet。你加上 `--force` 再删除一次。哪些 Pod 会消失？"
+      options:
+        - label: { en: Force the deletions, zh: 强制删除 }
+          kubectl: kubectl delete pod report db --force --grace-period=0 --wait=false
+      all: removed
+      choices:
+        - value: Pod shop/report
+          why:
+            en: Forcing sets the grace period to 0, which it already was. It does not remove a finalizer.
+            zh: 强制删除只是把宽限期设为 0，而它本来就已经是 0。Finalizer 不会因此被移除。
+        - value: Pod shop/db
+          why:
+            en: With a grace period of 0, the API server no longer waits for the kubelet.
+            zh: 宽限期为 0 时，API 服务器不再等待 kubelet。
+      why:
+        en: A forced deletion takes the place of the kubelet's confirmation. It has no effect on finalizers.
+        zh: 强制删除取代的是 kubelet 的确认，对 Finalizer 没有任何作用。
+    - at: 150s
+      timeline: { lanes: [Pod shop/report, Pod shop/db, { containers: Node node-2 }], alone: true, from: 60200ms, until: 3m }
+      say:
+        en: The Pod `db` is gone from the API, but **its container still runs** on the unreachable node. `report` stopped long ago, and only its finalizer keeps it.
+        zh: Pod `db` 已经从 API 中消失，但**它的容器仍在失联的节点上运行**。`report` 早已停止，留住它的只有 Finalizer。
+      assert: [{ happens: removed Pod shop/db }, { has: [{ ref: Pod shop/report }] }, { never: poweredOff }]
+      options:
+        - label: { en: Remove the finalizer, zh: 移除 Finalizer }
+          on: Pod shop/report
+          kubectl: kubectl patch pod report -n shop --type=merge -p '{"metadata":{"finalizers":[]}}'
+    - heading: { en: Removing a finalizer skips its cleanup, zh: 移除 Finalizer 会跳过它的清理工作 }
+      at: 3m
+      say:
+        en: Without its finalizer, `report` is removed at once. The work that the finalizer stood for, such as saving the logs, is never done.
+        zh: 没有了 Finalizer，`report` 立即被移除。这个 Finalizer 所代表的工作（例如保存日志）再也不会有人去做。
+      assert: [{ happens: removed Pod shop/report, at: 150s..151s }]
+    - pictureOf: 4
+      say:
+        en: "**Recap.** A Terminating Pod waits for its grace period, its kubelet and its finalizers. Only the grace period ends by itself. `--force` neither stops a container on an unreachable node nor removes a finalizer."
+        zh: "**小结。** Terminating 的 Pod 要等待宽限期、kubelet 和 Finalizer，其中只有宽限期会自行结束。`--force` 既不能停止失联节点上的容器，也不会移除 Finalizer。"
+  challenge:
+    task:
+      en: All three Pods are Terminating. The operator for `example.com/logs` is gone for good, and `node-2` has only lost its network. Get rid of the Pods, but let each container shut down properly.
+      zh: 三个 Pod 都处于 Terminating 状态。负责 `example.com/logs` 的 Operator 不会再回来，`node-2` 只是网络中断。请让这些 Pod 全部消失，但每个容器都必须正常关闭。
+    wait: 30s
+    startAt: 65s
+    set:
+      until: 6m
+      actions:
+        - patch: { kind: Pod, namespace: shop, name: report, type: merge, metadata: { finalizers: [] } }
+        - patch: { kind: Pod, namespace: shop, name: db, type: merge, metadata: { finalizers: [example.com/logs] } }
+        - { at: 1s, fault: { nodeOutage: { node: node-2, cause: network } } }
+        - { at: 60s, delete: { kind: Pod, namespace: shop, name: web } }
+        - { at: 60s, delete: { kind: Pod, namespace: shop, name: report } }
+        - { at: 60s, delete: { kind: Pod, namespace: shop, name: db } }
+    moves:
+      - name: reconnect
+        label: { en: Repair its network, zh: 修复它的网络 }
+        on: Node node-2
+        actions: [{ fault: { nodeRecovers: { node: node-2 } } }]
+    allow: { change: [Pod shop/db], finalizers: [example.com/logs] }
+    goals:
+      - say: { en: "`web` and `report` are gone", zh: "`web` 和 `report` 都已消失" }
+        has: [{ ref: Pod shop/web, count: 0 }, { ref: Pod shop/report, count: 0 }]
+      - say: { en: "`db` is gone", zh: "`db` 已消失" }
+        has: [{ ref: Pod shop/db, count: 0 }]
+      - say: { en: No grace period is cut short, zh: 没有宽限期被缩短 }
+        never: removed Pod *
+        at: "< 90s"
+        why:
+          en: A Pod was removed before its 30 seconds were over, so it may not have finished its work.
+          zh: 有 Pod 在 30 秒走完之前就被移除了，它的工作可能还没有完成。
+      - say: { en: Both nodes are ready, zh: 两个节点都已就绪 }
+        has: [{ ref: Node *, with: { status: *ready }, count: 2 }]
+    hint:
+      en: Two of the Pods need only time. The third waits for both its kubelet and a finalizer.
+      zh: 其中两个 Pod 只需要时间。第三个既在等它的 kubelet，也在等一个 Finalizer。
+    why:
+      en: You let the grace periods run, brought the kubelet back, and removed only a finalizer that had no operator. No Pod was removed while its container ran.
+      zh: 你等宽限期走完，让 kubelet 恢复，并且只移除了没有 Operator 负责的 Finalizer。没有哪个 Pod 是在容器还在运行时被移除的。
+    right:
+      - - reconnect
+        - wait
+        - wait
+        - &free kubectl patch pod db -n shop --type=merge -p '{"metadata":{"finalizers":[]}}'
+      - [*free, reconnect, wait, wait]
+    wrong:
+      - do: [reconnect, wait, wait]
+        why:
+          en: The kubelet has stopped `db`, but its finalizer still keeps the Pod.
+          zh: kubelet 已经停止了 `db`，但它的 Finalizer 仍然留着这个 Pod。
+      - do: [*free, wait, wait]
+        why:
+          en: The finalizer is gone, but `db` still waits for its kubelet.
+          zh: Finalizer 已经移除，但 `db` 还在等它的 kubelet。
+      - [*free, kubectl delete pod db --force --grace-period=0, reconnect, wait, wait]
+      - [kubectl delete pod web --force --grace-period=0, *free, reconnect, wait, wait]
+      - [kubectl delete pod report --grace-period=1, *free, reconnect, wait, wait]
