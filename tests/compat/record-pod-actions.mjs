@@ -12,7 +12,7 @@ import { click, LABELS, press, stableState } from "./record/controls.mjs";
 import { POD_CASES } from "./record/pod-actions.mjs";
 import { generatedPods, podHistory, shownPods } from "./record/pods.mjs";
 import { open, savedFile, storedOver } from "./record/recording.mjs";
-import { RELEASE, writeJson } from "./record/release.mjs";
+import { RELEASE, since, writeJson } from "./record/release.mjs";
 
 const FILE = "pod-actions.json";
 
@@ -35,8 +35,8 @@ async function share(page) {
   return { hash, storage: (await storedOver(page)).storage, scenario };
 }
 
-for (const [name, { route, prepare }] of Object.entries(POD_CASES)) {
-  test(name, async (t) => {
+for (const [name, { route, prepare, first = RELEASE }] of Object.entries(POD_CASES)) {
+  test(name, { skip: !since(first) }, async (t) => {
     const page = await open(t, route);
     page.on("dialog", (dialog) => dialog.accept());
     const named = [];

@@ -28,7 +28,8 @@ const HOLD = `--type merge -p '{"metadata":{"finalizers":["example.com/hold"]}}'
 
 /**
  * `prepare` operates the app, starting at `route`. `pod(prefix, index)` returns the name of a generated Pod that exists
- * at the shown step. The oldest has the index 0, and the newest -1.
+ * at the shown step. The oldest has the index 0, and the newest -1. Releases before `first` generate no Pods in that
+ * case.
  */
 export const POD_CASES = {
   "manifests: the menu deletes the second Pod of a Deployment": {
@@ -70,7 +71,7 @@ export const POD_CASES = {
     async prepare(page, pod) {
       await newDrawing(page, "ConfigMap");
       await play(page, "create deployment web --image=nginx --replicas=3");
-      await deleteByMenu(page, await pod("web", 1));
+      await play(page, `delete pod ${await pod("web", 1)}`);
       await play(page, "set image deployment/web nginx=nginx:2");
       await play(page, `delete pod ${await pod("web", 1)}`);
     },
@@ -83,9 +84,18 @@ export const POD_CASES = {
     },
   },
   "default sample: kubectl deletes a Pod of a scaled Deployment": {
+    first: "83ed94b2",
     async prepare(page, pod) {
       await play(page, "scale deployment api --replicas=4 -n shop");
       await play(page, `delete pod ${await pod("api", 1)} -n shop`);
+    },
+  },
+  "shop-cluster sample: kubectl deletes a Pod of a scaled Deployment": {
+    async prepare(page, pod) {
+      await chooseSource(page, "shop-cluster");
+      await stableState(page);
+      await play(page, "scale deployment web --replicas=6 -n shop");
+      await play(page, `delete pod ${await pod("web", 1)} -n shop`);
     },
   },
   "built cluster: kubectl deletes the second replacement after a drain": {
