@@ -187,8 +187,8 @@ lesson:
       en: The Pod blocks everything else, including the loss of the data. Change the volume before you free the Pod, and then wait for the controller's next pass.
       zh: Pod 挡住了其余的一切，包括数据丢失。先修改卷，再放行 Pod，然后等待控制器的下一轮处理。
     why:
-      en: With `Retain`, the volume is Released and keeps its data. After you clear its `claimRef`, a new claim can bind to it.
-      zh: 使用 `Retain` 时，卷进入 Released 状态并保留数据。清除它的 `claimRef` 之后，新的 PVC 就可以绑定它。
+      en: With `Retain`, the volume is Released and keeps its data. After you remove the UID from its `claimRef`, a new claim with the same namespace and name can bind to it.
+      zh: 使用 `Retain` 时，卷进入 Released 状态并保留数据。移除其 `claimRef` 中的 UID 之后，命名空间和名称都相同的新 PVC 就可以绑定它。
     right:
       - - retain
         - &free kubectl patch pod db -n team --type=merge -p '{"metadata":{"finalizers":[]}}'

@@ -11,6 +11,8 @@ use std::cell::Cell;
 
 /// The units for all runs of a lesson.
 pub(crate) const SIMULATION: u64 = 5_000_000;
+/// The units after which a lesson is not run again to find the Pods that it names.
+pub(crate) const RESOLUTION: u64 = 3 * SIMULATION;
 /// The units for all drawings of a lesson.
 pub(crate) const DRAWING: u64 = 2_500_000;
 const STEPS_PER_CHECK: u64 = 50;
@@ -18,6 +20,7 @@ const STEPS_PER_CHECK: u64 = 50;
 thread_local! {
     /// The units that are left. `Some(0)` means that the budget is exhausted.
     static REMAINING: Cell<Option<u64>> = const { Cell::new(None) };
+    static TOTAL_SPENT: Cell<u64> = const { Cell::new(0) };
 }
 
 /// Restores the enclosing budget, also after a panic.
@@ -46,8 +49,14 @@ pub(crate) fn optional<T>(work: impl FnOnce() -> T) -> Option<T> {
 
 /// Counts work, and returns whether more is allowed.
 pub(crate) fn spend(units: u64) -> bool {
+    TOTAL_SPENT.set(TOTAL_SPENT.get().saturating_add(units));
     REMAINING.set(REMAINING.get().map(|left| left.saturating_sub(units)));
     !is_exhausted()
+}
+
+/// The units that this thread has spent from all its budgets.
+pub(crate) fn total_spent() -> u64 {
+    TOTAL_SPENT.get()
 }
 
 pub(crate) fn is_exhausted() -> bool {

@@ -189,7 +189,7 @@ fn bookkeeping_is_hidden_until_it_is_named() {
     expect![[r#"
         Namespace shop, Pod shop/db-0, StatefulSet shop/db. Finished: 3 objects were deleted.
         Deployment default/web, Secret default/a. Finished: 2 objects were deleted.
-        Deployment default/web, Pod default/web-57d9664db9-54lbs, ReplicaSet default/web-57d9664db9. Finished: no object was deleted. 1 object was created.
+        Deployment default/web, Pod default/web-57d9664db9-nkqc4, ReplicaSet default/web-57d9664db9. Finished: no object was deleted. 1 object was created.
         PersistentVolumeClaim default/data. Finished: 1 object was deleted. The data of 1 volume is lost.
         Secret default/a, ServiceAccount default/default. Finished: 1 object was deleted. 1 object was created.
     "#]].assert_eq(&String::from_iter(
@@ -451,14 +451,4 @@ fn figure_warns_about_what_its_cluster_lacks() {
             .contains(r#"namespaces "absent" not found"#)
     );
     assert!(!warnings(&figure("CronJob/c", &["create job j --from=cronjob/c"])).contains("refuse"));
-}
-
-#[test]
-fn figure_that_names_another_generated_pod_opens_with_a_warning() {
-    let text = figure(
-        "ReplicaSet/a replicas=1",
-        &["scale rs a --replicas=2", "label pod a-gwlfr b=c"],
-    );
-    assert!(warnings(&text).contains("No Pod is named `a-gwlfr`"));
-    assert_eq!(get(&text, "get pods -l b=c -o name").matches("pod/").count(), 1);
 }

@@ -44,7 +44,7 @@ pub(crate) fn assert_right(text: &str) {
     let review = Script::read(source(text), None).and_then(|script| script.review(Lang::En));
     let review = review.unwrap_or_else(|error| panic!("{error}\n{text}"));
     assert!(review.checks.iter().all(|check| check.ok), "{:#?}", review.checks);
-    assert_eq!(review.warnings, [], "{text}");
+    assert_eq!([review.warnings, review.notes].concat(), [], "{text}");
 }
 
 pub(crate) fn error(text: &str) -> String {

@@ -52,3 +52,10 @@ fn an_ambiguous_line_gets_its_cause() {
         assert!(error.contains(cause), "{error}");
     }
 }
+
+#[test]
+fn a_quota_is_built_in_only_if_it_has_limits_or_a_lowercase_name() {
+    let kinds = ["Quota/a", "quota/a", "Quota/a spec.hard.pods=1"]
+        .map(|tree| expand(tree)["objects"][0]["kind"].take());
+    assert_eq!(kinds, ["Quota", "ResourceQuota", "ResourceQuota"]);
+}

@@ -3,6 +3,7 @@
 use crate::common::source;
 use crate::lesson_scenes::compile;
 use crate::scripted_actors::{assert_right, captions, error, shown};
+use crate::upgrade::read_strictly;
 use kubeloupe_engine::lesson::{Script, is_lesson};
 use kubeloupe_formats::Source;
 use kubeloupe_formats::text::Lang;
@@ -41,7 +42,14 @@ fn a_rejected_action_is_reported_unless_a_step_shows_it() {
 #[test]
 fn a_command_that_changes_nothing_visible_warns() {
     let figure = "tree: ConfigMap/a\nsteps:\n  - kubectl: kubectl patch cm a -p '{\"data\":{\"b\":\"c\"}}'\n    say: It is changed.";
-    assert!(warnings(figure)[0].starts_with("3 This step changes nothing"));
+    assert!(
+        read_strictly(figure).unwrap().notes(Lang::En)[0]
+            .message
+            .starts_with("This step changes nothing")
+    );
+    assert!(
+        warnings(&figure.replace("say: It is changed.", ""))[0].starts_with("3 This step changes nothing")
+    );
     assert_right(&format!("{figure}\n    pin: {{ ConfigMap: data.b }}"));
     assert_right("tree: ConfigMap/a\nsteps: [{ kubectl: kubectl get cm, say: It is there. }]");
 }
@@ -165,4 +173,46 @@ steps:
     say: The new Pod waits until the old one has left its node.
     assert: [{ has: [{ ref: Pod *, count: 1, with: { status: { phase: Pending } } }] }]";
     assert_right(text);
+}
+
+#[test]
+fn an_intended_lack_of_change_fails_no_build() {
+    let figure = include_str!("../../tests/upgrade/inputs/intended-no-change.yaml");
+    let counts = |figure: &str| {
+        let review = read_strictly(figure).unwrap().review(Lang::En).unwrap();
+        (review.warnings.len(), review.notes.len())
+    };
+    assert_eq!(counts(figure), (0, 1));
+    assert_eq!(
+        counts(&figure.replace("say: Force", "unchanged: true, say: Force")),
+        (0, 0)
+    );
+}
+
+#[test]
+fn a_refusal_at_the_end_of_any_step_must_be_asked_for() {
+    let step = "{ actions: [{ delete: { kind: Secret, namespace: default, name: b } }], say: It goes. }";
+    for earlier in ["", "{ kubectl: delete secret a },"] {
+        let figure = format!("tree: Secret/a\nsteps: [{earlier} {step}]");
+        assert!(read_strictly(&figure).err().unwrap().contains("404"));
+        assert!(read_strictly(&figure.replace("say:", "at: refused, say:")).is_ok());
+    }
+}
+
+#[test]
+fn a_drain_warns_about_a_tied_workload_and_an_empty_budget() {
+    let warnings = |marks: &str| {
+        let tree = format!(
+            "Node/a\nNode/b\nPodDisruptionBudget/web maxUnavailable=1\nDeployment/web replicas=2 {marks}"
+        );
+        let figure = serde_json::json!({ "tree": tree, "steps": [{ "kubectl": "kubectl drain a" }] });
+        let review = read_strictly(&figure.to_string())
+            .unwrap()
+            .review(Lang::En)
+            .unwrap();
+        String::from_iter(review.warnings.into_iter().map(|warning| warning.message))
+    };
+    assert_eq!([warnings(""), warnings("node=b")], ["", ""]);
+    assert!(warnings("node=a").contains("return to the drained node a"));
+    assert!(warnings("app=other").contains("selects no Pod"));
 }

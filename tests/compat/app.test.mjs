@@ -5,6 +5,7 @@ import { after, test } from "node:test";
 import { APP_URL, openApp, WORKBENCH } from "../e2e/helpers/app.mjs";
 import { startBrowser } from "../e2e/helpers/browser.mjs";
 import { eventuallyEqual } from "../e2e/helpers/eventually.mjs";
+import { sourceShown } from "../e2e/helpers/shell.mjs";
 import {
   exportProgress,
   galleryRoutes,
@@ -247,3 +248,20 @@ test("each route opens its screen", async () => {
   await assertScreen("#/learn/cascade/embed", "gallery");
   await assertScreen("#/learn/cascade/workbench", "deletion");
 });
+
+test("5a8a844f: the node cluster that was open keeps its title", async () => {
+  const { route, ...storage } = frozen("stored-node-cluster.json", "inputs");
+  await visit(page, { hash: route, storage });
+  await sourceShown(page, "Outage drill");
+});
+
+for (const release of ["5a8a844f", "83ed94b2"]) {
+  const cases = Object.entries(frozen("pod-actions.json", release)).map(([name, one]) => [name, { ...one, screen: one.lens }]);
+  for (const [name, { hash, lens, position }] of sample(Object.fromEntries(cases))) {
+    test(`${release}: a link finds the Pods of its actions: ${name}`, async () => {
+      await visit(page, { hash });
+      await page.locator(`.${lens}-lens .dock[data-complete="true"][data-time="${position.time}"]`).waitFor();
+      assert.equal(await page.locator(".skipped-action").count(), 0);
+    });
+  }
+}

@@ -367,3 +367,22 @@ test("a pasted Job plays without an action, and a gated Pod stays Pending", asyn
   await finish(page);
   await expectBox(page, "Job default/a", /Complete/);
 });
+
+test("a deletion survives an added Node, and is marked while its target is missing", async (t) => {
+  const page = await draw(t);
+  await kubectl(page, "kubectl delete pod replicaset-1-a");
+  const pods = async () => (await end(page)).picture.filter((label) => label.includes("Pod default/"));
+  const toStart = () => dock(page).getByRole("button", { name: "Back", exact: true }).press("Home");
+  const before = await pods();
+  await toStart();
+  await add(page, "Node");
+  assert.deepEqual(await pods(), before);
+
+  await toStart();
+  await choose(page, POD, "Remove from the drawing");
+  await lens(page).locator(".skipped-action", { hasText: `${POD} does not exist` }).waitFor();
+  await lens(page).getByRole("tab", { name: "Steps" }).click();
+  await lens(page).locator(".step-list .skipped", { hasText: "Your deletion is skipped" }).waitFor();
+  await lens(page).locator(".skipped-action button").click();
+  await lens(page).locator(".skipped-action").waitFor({ state: "detached" });
+});

@@ -356,7 +356,7 @@ fn run_names_the_pod_that_tolerates_a_dead_node() {
     let case = file("reports/270-run-omits-the-pod-that-never-moves");
     let scenario = replaced(&case, "steps:\n  - actions:", "actions:");
     let scenario = replaced(&scenario, "    say: The node is switched off.\n", "");
-    expect!["Pod default/agent-59c66bc8dc-65whp stays on its node: it is never evicted from Node w1, because it tolerates the NoExecute taint node.kubernetes.io/unreachable without tolerationSeconds."].assert_eq(&unfinished(&scenario));
+    expect!["Pod default/agent-59c66bc8dc-nlvm4 stays on its node: it is never evicted from Node w1, because it tolerates the NoExecute taint node.kubernetes.io/unreachable without tolerationSeconds."].assert_eq(&unfinished(&scenario));
 }
 
 #[test]

@@ -14,5 +14,6 @@ export function warningsOf(figure: InstanceType<Module["FigureHandle"]>): string
     if (isCrash(error)) throw error;
     problems = (error as { cause: { problems: Problem[] } }).cause.problems;
   }
+  problems.push(...JSON.parse(figure.notes()));
   return problems.map(({ message, line }) => (line ? messages.site_at_line(language(), { line, message }) : message));
 }

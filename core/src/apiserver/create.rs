@@ -55,9 +55,8 @@ impl ApiServer {
         object.meta.namespace = target.namespace;
         self.check_namespace_for_create(cx, target.namespace)?;
         let uid = self.next_uid(Arc::make_mut(&mut cx.cluster.names));
-        if object.meta.name == Name::EMPTY && create.generate_name != Name::EMPTY {
-            self.generate_name(cx, &mut object, create.generate_name);
-        }
+        let chosen_name = (object.meta.name == Name::EMPTY && create.generate_name != Name::EMPTY)
+            .then(|| self.generate_name(cx.cluster, &mut object, create.generate_name));
         prepare_for_create(cx, &mut object, uid, &create.template_labels);
         // Run the DefaultTolerationSeconds admission plugin, if it is enabled.
         if self.tolerations_defaulted {
@@ -82,6 +81,9 @@ impl ApiServer {
             return Ok(Response::object(201, Arc::new(object)));
         }
         let created_object = self.write(cx, object, Rule("API-15"));
+        if let Some(chosen_name) = chosen_name {
+            self.record_name(cx.cluster, &created_object, chosen_name);
+        }
         self.after_creation(cx, &created_object);
         Ok(Response::object(201, created_object))
     }

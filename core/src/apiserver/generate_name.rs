@@ -1,48 +1,99 @@
 //! Names for objects that are created with `metadata.generateName`.
 
 use super::ApiServer;
-use super::server::Context;
-use crate::object::{Name, Object};
+use crate::model::Cluster;
+use crate::object::{GeneratedNames, GeneratedPod, Name, Object, ObjectKey, Suffix};
 use crate::versions::Switch;
 use alloc::string::String;
+use alloc::sync::Arc;
 
-/// The alphabet of generated names. Like upstream's, it omits vowels and easily confused digits.
-const ALPHABET: &[u8; 27] = b"bcdfghjklmnpqrstvwxz2456789";
-const SUFFIX_LEN: usize = 5;
 const MAX_ATTEMPTS: u64 = 8;
 const MAX_PREFIX_LEN: usize = 58;
 
+/// A generated name whose object has not been stored yet.
+pub(super) struct ChosenName {
+    prefix: Name,
+    name: Name,
+    index: u64,
+}
+
 impl ApiServer {
-    /// Sets the object's name from `prefix`. If every attempt collides, the last name is used and creation fails
-    /// (RS-19).
-    pub(super) fn generate_name(&self, cx: &mut Context<'_>, object: &mut Object, prefix: Name) {
-        let attempts = if cx.cluster.has(Switch::ApiGenerateNameRetries) {
-            MAX_ATTEMPTS
-        } else {
-            1
-        };
-        for attempt in 0..attempts {
-            object.meta.name = self.generated_name(cx, prefix, attempt);
-            if self.get(&object.key()).is_none() {
-                return;
+    #[doc(hidden)]
+    pub fn generated_names(&self) -> &Arc<GeneratedNames> {
+        &self.generated_names
+    }
+
+    /// Sets the object's name from `prefix`. A stable suffix skips the names that are taken. Otherwise, if every attempt
+    /// collides, the last name is used and creation fails (RS-19).
+    pub(super) fn generate_name(
+        &self,
+        cluster: &mut Cluster,
+        object: &mut Object,
+        prefix: Name,
+    ) -> ChosenName {
+        let (generated, text) = (&self.generated_names, cluster.names.text(prefix));
+        let text = String::from(&text[..text.floor_char_boundary(MAX_PREFIX_LEN)]);
+        let (kind, namespace) = (cluster.kinds.get(object.kind).kind, object.meta.namespace);
+        let first = generated.next_indexes.get(&(object.kind, namespace, prefix));
+        let mut index = first.copied().unwrap_or(0);
+        loop {
+            let suffix = match generated.are_stable {
+                true => Suffix::stable(
+                    [cluster.names.text(kind), cluster.names.text(namespace), &text],
+                    index,
+                ),
+                false => Suffix(self.last_version() + 1 + index * 104_729),
+            };
+            let name = super::intern(cluster, &suffix.append_to(&text));
+            object.meta.name = generated.replacements.get(&name).copied().unwrap_or(name);
+            let may_retry = generated.are_stable
+                || cluster.has(Switch::ApiGenerateNameRetries) && index + 1 < MAX_ATTEMPTS;
+            if !may_retry || self.get(&object.key()).is_none() {
+                return ChosenName { prefix, name, index };
             }
+            index += 1;
         }
     }
 
-    /// Appends a suffix derived from the next resourceVersion and the attempt number, so that names are deterministic.
-    fn generated_name(&self, cx: &mut Context<'_>, prefix: Name, attempt: u64) -> Name {
-        let text = cx.cluster.names.text(prefix);
-        let end = (0..=text.len().min(MAX_PREFIX_LEN))
-            .rev()
-            .find(|&end| text.is_char_boundary(end));
-        let mut name = String::from(&text[..end.unwrap_or(0)]);
-        // Multiplying by a large odd number makes consecutive suffixes look unrelated.
-        let seed = self.last_version() + 1 + attempt * 104_729;
-        let mut number = seed.wrapping_mul(7_919_113) % 27_u64.pow(5);
-        for _ in 0..SUFFIX_LEN {
-            name.push(char::from(ALPHABET[usize::try_from(number % 27).unwrap_or(0)]));
-            number /= 27;
+    /// Counts a generated name once its object is stored, so that a refused request changes no later name.
+    pub(super) fn record_name(&mut self, cluster: &Cluster, object: &Object, chosen: ChosenName) {
+        let (namespace, workload) = (object.meta.namespace, self.workload_of(cluster, object));
+        let generated = Arc::make_mut(&mut self.generated_names);
+        if generated.are_stable {
+            generated
+                .next_indexes
+                .insert((object.kind, namespace, chosen.prefix), chosen.index + 1);
         }
-        super::intern(cx.cluster, &name)
+        if let Some(workload) = workload.filter(|_| cluster.kinds.get(object.kind).kind == Name::POD) {
+            generated.pods.push(GeneratedPod {
+                namespace,
+                name: chosen.name,
+                workload,
+                resource_version: object.meta.resource_version,
+                newer_writes: generated.newer_writes,
+            });
+        }
+    }
+
+    /// See [`GeneratedPod::newer_writes`].
+    pub(super) fn count_newer_write(&mut self, cluster: &Cluster, object: &Object) {
+        let kind = || cluster.names.text(cluster.kinds.get(object.kind).kind);
+        if self.generated_names.are_stable && ["Endpoints", "EndpointSlice"].contains(&kind()) {
+            Arc::make_mut(&mut self.generated_names).newer_writes += 1;
+        }
+    }
+
+    fn workload_of(&self, cluster: &Cluster, pod: &Object) -> Option<Name> {
+        let owner = pod.meta.owner_references.first()?;
+        let controller = self.get(&ObjectKey {
+            kind: cluster.kinds.find_by_api_version(owner.api_version, owner.kind)?,
+            name: owner.name,
+            ..pod.key()
+        });
+        let mut parents = controller
+            .into_iter()
+            .flat_map(|controller| &controller.meta.owner_references);
+        let deployment = parents.find(|parent| cluster.names.text(parent.kind) == "Deployment");
+        Some(deployment.unwrap_or(owner).name)
     }
 }

@@ -3,7 +3,7 @@ use super::store::Store;
 use crate::model::{
     Actor, Change, Cluster, Effect, Effects, Request, Response, Rule, Target, Verb, WatchEvent,
 };
-use crate::object::{Facts, KindId, Name, Names, Object, ObjectKey, Reason, Time};
+use crate::object::{Facts, GeneratedNames, KindId, Name, Names, Object, ObjectKey, Reason, Time};
 use crate::sorted::SortedMap;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -21,6 +21,7 @@ pub struct ApiServer {
     pub(crate) injected_failures: Arc<crate::Map<ObjectKey, Vec<super::InjectedFailure>>>,
     pub(super) store: Arc<Store>,
     pub(super) last_version: u64,
+    pub(crate) generated_names: Arc<GeneratedNames>,
     /// The watch events since the last call to [`ApiServer::take_watch_events`].
     watch_events: Vec<WatchEvent>,
 }
@@ -231,6 +232,7 @@ impl ApiServer {
         rule: Rule,
     ) {
         let actor = cx.actor;
+        self.count_newer_write(cx.cluster, &after);
         self.watch_events.push(WatchEvent {
             change,
             object: after.clone(),

@@ -9,6 +9,7 @@ mod deployment;
 mod discovery;
 mod facts;
 mod fields;
+mod generated_names;
 mod kind;
 mod lease;
 mod list;
@@ -39,6 +40,8 @@ pub use deployment::{
 pub use discovery::{DiscoveryFailure, GroupError, GroupFailure};
 pub use facts::{CrdFacts, Facts, IpAddressFacts, NamespaceFacts, NamespacePhase, PodFacts, PodPhase};
 pub use fields::merge_fields;
+#[doc(hidden)]
+pub use generated_names::{GeneratedNames, GeneratedPod, Suffix};
 pub use kind::{DefaultPolicy, Kind, KindId, KindSource, Kinds, Scope, ServedVersion};
 pub use lease::LeaseFacts;
 pub use list::List;

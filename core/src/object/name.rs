@@ -52,6 +52,9 @@ pub struct Names {
     /// Set if a user wrote the cluster. The released `Config` cannot hold it.
     #[doc(hidden)]
     pub authorship: Option<super::Authorship>,
+    /// The state with which a new world's API server starts. The released `Scenario` cannot hold it.
+    #[doc(hidden)]
+    pub generated: alloc::sync::Arc<super::GeneratedNames>,
 }
 
 macro_rules! well_known {
@@ -204,6 +207,7 @@ impl Default for Names {
             ignored_resources: Vec::new(),
             empty_lists: Vec::new(),
             authorship: None,
+            generated: Default::default(),
             text: String::new(),
             ends: Vec::new(),
             hashes: Vec::new(),

@@ -11,12 +11,14 @@ mod history;
 pub mod initial;
 mod performance;
 mod released;
+mod skipped;
 
 pub use action::{ACTOR_KEY, Operation, RunMoment, UserAction};
 pub use change_name::ChangeName;
 pub use editor::Editor;
 pub use history::UndoHistory;
 pub use performance::{ActionSource, Performance};
+pub use skipped::SkippedAction;
 
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_core::sorted::sort_by_key;

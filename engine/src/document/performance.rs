@@ -127,6 +127,10 @@ impl<R: Recorder> Performance<R> {
         read.find_map(|(index, read)| Some((index, read.as_ref().err()?)))
     }
 
+    pub(super) fn error_of(&self, index: usize) -> Option<&LoadError> {
+        self.merges[0].read[index].as_ref().err()
+    }
+
     /// The source of each action in the first run's scenario.
     pub fn sources(&self) -> &[ActionSource] {
         &self.merges[0].sources

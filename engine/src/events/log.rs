@@ -10,6 +10,8 @@ pub struct EventLog {
     events: Vec<KeyEvent>,
     /// The time of the last write that was not a heartbeat. Truncating the log does not reset it.
     pub(crate) last_write: Time,
+    /// Likewise, without the writes to objects that pictures omit.
+    pub(crate) last_drawn_write: Time,
     steps: KeySteps,
 }
 
@@ -19,6 +21,7 @@ impl Default for EventLog {
             events: vec![KeyEvent::start()],
             steps: KeySteps::default(),
             last_write: Time::START,
+            last_drawn_write: Time::START,
         }
     }
 }
@@ -49,9 +52,15 @@ impl Recorder for EventLog {
     fn record(&mut self, step: &RecordedStep<'_>) {
         self.steps.record_events(step, &mut self.events);
         // Nodes and their Leases are written with every heartbeat. Their other changes are events.
-        let is_change = |effect: &Effect| matches!(effect, Effect::Written { after, .. } if !matches!(after.facts, Facts::Node(_) | Facts::Lease(_)));
-        if step.effects.iter().any(is_change) {
-            self.last_write = step.world.now();
+        for effect in step.effects {
+            if let Effect::Written { after, .. } = effect
+                && !matches!(after.facts, Facts::Node(_) | Facts::Lease(_))
+            {
+                self.last_write = step.world.now();
+                if !step.world.cluster().is_bookkeeping(after) {
+                    self.last_drawn_write = self.last_write;
+                }
+            }
         }
     }
 

@@ -64,6 +64,8 @@ pub struct KeyEvent {
     pub uid: Option<Name>,
     /// Whether playback stops here by default.
     pub important: bool,
+    /// Whether the subject is an object that the cluster keeps for itself, and that pictures omit.
+    pub(crate) is_bookkeeping: bool,
     /// The caption in each language, in the order of [`Lang::ALL`].
     captions: [String; 2],
     /// Replaces the usual title in each language.
@@ -88,6 +90,7 @@ impl KeyEvent {
             detail,
             uid: None,
             important: true,
+            is_bookkeeping: false,
             captions: Lang::ALL.map(caption),
             titles: None,
         }

@@ -10,6 +10,7 @@ mod error;
 mod frame_file;
 mod framing;
 mod hash;
+mod idle_end;
 mod moment;
 mod nodes;
 mod options;

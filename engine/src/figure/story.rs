@@ -1,4 +1,5 @@
 use super::cast::{Cast, Panels};
+use super::idle_end::skip_idle_end;
 use super::painter::{FinishedRun, Painter};
 use super::{Appearance, FigureError, StoryOptions, Viewport, Width, deletion, hash, nodes, workloads};
 use crate::budget;
@@ -8,9 +9,8 @@ use crate::picture::{Clip, Drawing, Keyframe};
 use crate::run::Run;
 use crate::scenario_file::ScenarioFile;
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::object::{Duration, Object, Time};
+use kubeloupe_core::object::{Object, Time};
 use kubeloupe_core::sim::World;
-use kubeloupe_formats::reference::ObjectRef;
 use kubeloupe_formats::result::ExpectationResult;
 use kubeloupe_formats::scenario::{RunOptions, Scenario, Until, run_scenario};
 use kubeloupe_formats::text::Lang;
@@ -114,10 +114,10 @@ impl Story {
                 .iter()
                 .all(|event| names_in(options.lens).any(|name| name == event.name))
         );
-        if scenario.until == Until::Quiescent && matches!(options.lens, Lens::Deletion | Lens::Nodes) {
-            skip_idle_end(&mut events, run.recorder.last_write, run.times());
-        }
         run.seek(run.length())?;
+        if scenario.until == Until::Quiescent && matches!(options.lens, Lens::Deletion | Lens::Nodes) {
+            skip_idle_end(&mut events, &run);
+        }
         cast.name_actors_in(&mut events);
         let mut story = Story {
             rejections: rejections.into(),
@@ -218,14 +218,6 @@ impl Story {
         run.world_at(time)
     }
 
-    /// Whether an event is about an object that the cluster keeps for itself.
-    pub(crate) fn is_bookkeeping(&self, event: &KeyEvent) -> bool {
-        let names = &self.final_world.cluster().names;
-        let subject = ObjectRef::parse(&event.subject)
-            .and_then(|subject| names.find(&subject.kind).zip(names.find(&subject.name)));
-        subject.is_some_and(|(kind, name)| names.is_bookkeeping(kind, name))
-    }
-
     pub fn scenario(&self) -> &Arc<Scenario> {
         &self.scenario
     }
@@ -258,25 +250,6 @@ impl Story {
             .filter(|(_, result)| !result.ok)
             .collect()
     }
-}
-
-/// Moves the `end` event to the last change, if only heartbeats and timers without effect follow it for a while.
-fn skip_idle_end(events: &mut Vec<KeyEvent>, last_write: Time, times: &[Time]) {
-    let Some(mut end) = events.pop() else { return };
-    let is_change =
-        |event: &&KeyEvent| !["heartbeat", "queued", "dequeued", "requeued"].contains(&event.name);
-    let last_change = events
-        .iter()
-        .rfind(is_change)
-        .map_or(last_write, |event| event.time.max(last_write));
-    // The watch events of the last change arrive within this time.
-    let settled = last_change + Duration::from_millis(100);
-    if end.time - settled > Duration::from_secs(30) {
-        end.position = times.partition_point(|&time| time <= settled) - 1;
-        end.time = times[end.position];
-        events.retain(|event| event.time <= settled);
-    }
-    events.push(end);
 }
 
 fn check_size(object_count: usize, lens: Lens) -> Result<(), FigureError> {

@@ -7,9 +7,7 @@ use super::format::{OptionSpec, Overrides};
 use super::scenario_draft::ScenarioDraft;
 use super::scripted::Scripted;
 use crate::kubectl::{self, Context, Environment, ManifestFile, Outcome, Reply};
-use kubeloupe_core::controllers::kinds::POD;
 use kubeloupe_core::object::{Duration, Time};
-use kubeloupe_core::sim::World;
 use kubeloupe_formats::error::Issue;
 use kubeloupe_formats::scenario::parse_duration;
 use kubeloupe_formats::text::Lang;
@@ -135,28 +133,12 @@ impl UserAction {
                 scenario: Some(&scenario),
                 ..environment
             };
-            let mut reply = kubectl::reply(context, environment, line);
-            if environment.accepts_invalid_fields
-                && let Some((name, replacement)) = renamed_pod(context.world, &reply.outcome)
-            {
-                reply = kubectl::reply(context, environment, &line.replace(&name, replacement));
-                draft
-                    .command_warnings
-                    .push(LessonError::new(format!("{field}.kubectl"), |lang| {
-                        tr!(
-                            lang,
-                            lesson_warning_generated_name,
-                            name = &name,
-                            replacement = replacement
-                        )
-                    }));
-            }
             let Reply {
                 outcome,
                 waited,
                 remarks,
                 ..
-            } = reply;
+            } = kubectl::reply(context, environment, line);
             // A scenario in the long form chooses what it simulates.
             for remark in remarks.iter().filter(|remark| {
                 scenario.config.is_authored() || matches!(remark.issue, Issue::InvalidFields(_))
@@ -186,31 +168,6 @@ impl UserAction {
         }
         Ok((combined_outcome, at - start))
     }
-}
-
-/// The generated name of a Pod that a command has not found, and that of the newest Pod with the same prefix. Such names
-/// depend on every earlier write, so a figure that an earlier release compiled can have others.
-fn renamed_pod<'a>(world: &'a World, outcome: &Outcome) -> Option<(String, &'a str)> {
-    let name = outcome
-        .output
-        .split_once("(NotFound): pods \"")?
-        .1
-        .split('"')
-        .next()?;
-    let (prefix, suffix) = name.rsplit_once('-').filter(|_| world.config().is_authored())?;
-    let pods = world.api().of_kind(world.cluster().kind_named(POD)?);
-    let names = pods.map(|pod| {
-        (
-            pod.meta.creation_timestamp,
-            world.cluster().names.text(pod.meta.name),
-        )
-    });
-    let is_generated = |suffix: &str| suffix.len() == 5 && !suffix.contains(['a', 'e', 'i', 'o', 'u']);
-    let similar = names.filter(|(_, name)| {
-        name.rsplit_once('-')
-            .is_some_and(|own| own.0 == prefix && is_generated(own.1))
-    });
-    Some((name.to_owned(), similar.max().filter(|_| is_generated(suffix))?.1))
 }
 
 /// The last part of `Kind namespace/name`.

@@ -8,7 +8,7 @@ use super::goal::{check_expectations, describe_mismatch};
 use super::pattern::Pattern;
 use super::picture_warnings::{hidden_rejection_warnings, undrawn_object_warnings};
 use super::run_warnings::{idle_object_warnings, manifest_warnings, run_warnings};
-use super::script::{simulate_variants, split_lesson_section};
+use super::script::{read_file, simulate_variants, split_lesson_section};
 use super::text::ReaderLanguage;
 use super::warnings::KnownNames;
 use super::{Attempt, LessonError, Script, Warning};
@@ -46,6 +46,8 @@ pub struct Review {
     pub title: String,
     pub checks: Vec<Check>,
     pub warnings: Vec<Warning>,
+    /// Remarks about a lesson that may well be right. No build fails because of them.
+    pub notes: Vec<Warning>,
     pub runs: Vec<CheckedRun>,
 }
 
@@ -241,6 +243,7 @@ impl Script {
         }
         if let Some(last) = self.top_level_scenes().last().map(|scene| scene.cursor()) {
             known_names.add(&last.story);
+            warnings.extend(super::drain_warnings::drain_warnings(last));
             warnings.extend(manifest_warnings(&last.draft, last.story.scenario()));
             warnings.extend(idle_object_warnings(&last.draft, last.story.scenario()));
         }
@@ -276,8 +279,15 @@ impl Script {
             title: self.plain_title(&language),
             checks,
             warnings: Warning::from_errors(warnings, source, lang),
+            notes: self.notes(lang),
             runs: runs.collect(),
         })
+    }
+
+    /// See [`Review::notes`].
+    #[doc(hidden)]
+    pub fn notes(&self, lang: Lang) -> Vec<Warning> {
+        Warning::from_errors(self.notes.clone(), self.source(), lang)
     }
 
     /// The warnings that fail a strict build, because the run differs from what the author wrote: requests that the API
@@ -294,7 +304,11 @@ impl Script {
         let last = scenes()
             .find(|scene| !scene.options.is_empty() || scene.reveal.is_some())
             .or(scenes().last());
-        let shown = scenes().flat_map(|scene| scene.cursors.iter().chain(scene.revealed_cursors()));
+        // A run can end on a refusal, but only a generated caption of that end says so.
+        let shown = scenes().flat_map(|scene| {
+            let cursors = scene.cursors.iter().chain(scene.revealed_cursors());
+            cursors.filter(|cursor| scene.is_generated || cursor.event().name != "end")
+        });
         let rejections = last.map(|last| hidden_rejection_warnings(&last.cursors[0], shown));
         let conflict = conflicting_finalizer(self.source()).map(LessonError::from);
         rejections.into_iter().flatten().chain(conflict).collect()
@@ -364,7 +378,8 @@ pub fn list_events(source: Source<'_>, lang: Lang) -> Result<String, LessonError
 /// Like [`list_events`]. `view` is used if the file names no view.
 pub fn list_events_in(source: Source<'_>, view: Option<Lens>, lang: Lang) -> Result<String, LessonError> {
     let mut lines = Vec::new();
-    let result = split_lesson_section(source).and_then(|(mut draft, section)| {
+    let result = read_file(source).and_then(|file| {
+        let (mut draft, section) = split_lesson_section(source, file);
         let outline: Outline = parse(&section)?;
         draft.options = view
             .filter(|_| section.get("view").is_none())

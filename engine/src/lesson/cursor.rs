@@ -158,7 +158,7 @@ impl Cursor {
 
     /// Moves the picture to a time, and extends the run if the run ends before that time.
     pub(super) fn wait_until(&mut self, time: Time) -> Result<(), LessonError> {
-        if self.story.world().now() < time {
+        if self.story.event_at(self.story.last_moment()).time < time {
             let mut draft = ScenarioDraft::clone(&self.draft);
             draft.set_until(time);
             self.animation_start = self.stable_moment(self.animation_start);

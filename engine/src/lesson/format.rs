@@ -162,6 +162,9 @@ pub(super) struct StepSpec {
     /// Refuses this step's requests, as an admission webhook does.
     #[serde(rename = "refused")]
     pub(super) refusal: Option<RefusalSpec>,
+    /// States that this step's requests are meant to leave the picture as it is.
+    #[serde(rename = "unchanged", default)]
+    pub(super) is_unchanged: bool,
     /// Delays the commands and actions, such as by `1s`.
     #[serde(rename = "after")]
     pub(super) delay: Option<String>,

@@ -6,6 +6,7 @@ use super::{Layout, Script};
 use crate::Lens;
 use crate::figure::{Moment, Story};
 use crate::picture::Clip;
+use kubeloupe_formats::scenario::pod_names::CreatedPod;
 use serde_json::{Value, json};
 
 #[doc(hidden)]
@@ -46,8 +47,12 @@ impl Script {
             })
         }));
         let clip = crate::figure::to_json(&clip);
+        let pods = self
+            .top_level_scenes()
+            .flat_map(|scene| CreatedPod::all_in(scene.cursor().story.world()));
+        let references = Value::from_iter(pods.map(|pod| (pod.shown_name, pod.reference)));
         format!(
-            r#"{{"view":"{}","steps":{steps},"clip":{clip}}}"#,
+            r#"{{"view":"{}","steps":{steps},"clip":{clip},"references":{references}}}"#,
             self.view.slug()
         )
     }

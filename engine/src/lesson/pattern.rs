@@ -86,8 +86,10 @@ impl Pattern {
         }
     }
 
+    /// An object that pictures omit matches only if the pattern names its kind.
     pub(super) fn matches(&self, event: &KeyEvent) -> bool {
         self.name == event.name
+            && (!event.is_bookkeeping || self.subject.starts_with(char::is_alphabetic))
             && self.matches_subject(&event.subject)
             && matches_wildcard(&self.detail, &event.detail)
     }

@@ -159,14 +159,8 @@ fn idle_object_warning(draft: &ScenarioDraft, scenario: &Scenario, note: &Note) 
 /// Warns about the fields of listed and created objects that the API server would refuse, or that are not simulated.
 pub(super) fn manifest_warnings(draft: &ScenarioDraft, scenario: &Scenario) -> Vec<LessonError> {
     let misspelled = misspelled_metadata(draft);
-    let listed = (0..)
-        .zip(draft.objects())
-        .map(|(index, object)| (format!("objects[{index}]"), object.clone()));
-    let created = (0..)
-        .zip(draft.actions())
-        .map(|(index, action)| (format!("actions[{index}].create"), action["create"].clone()));
-    let (fields, mut manifests): (Vec<_>, Vec<_>) = listed
-        .chain(created)
+    let (fields, mut manifests): (Vec<_>, Vec<_>) = draft
+        .manifests()
         .filter(|_| !scenario.config.is_snapshot())
         .unzip();
     // Nodes can also be generated.

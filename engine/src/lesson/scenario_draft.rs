@@ -1,9 +1,9 @@
 //! Builds the scenario of a variant or a challenge: the file's scenario with the overrides from `set` fields applied.
 
-use super::LessonError;
 use super::action::short_name;
 use super::error::too_much_work_error;
 use super::format::Overrides;
+use super::{LessonError, pod_log};
 use crate::document::{Document, Operation, Performance, RunMoment, UserAction, read_duration, time_of};
 use crate::figure::{Appearance, Outage, OutageCause, Story, StoryOptions};
 use crate::{Run, ScenarioFile, Session, budget, kubectl};
@@ -106,6 +106,17 @@ impl ScenarioDraft {
         self.document.scenario["objects"]
             .as_array()
             .map_or(&[], Vec::as_slice)
+    }
+
+    /// The manifests that are listed or created, each after its path in the scenario. Other actions give `null`.
+    pub(super) fn manifests(&self) -> impl Iterator<Item = (String, Value)> {
+        let listed = (0..)
+            .zip(self.objects())
+            .map(|(index, object)| (format!("objects[{index}]"), object.clone()));
+        let created = (0..)
+            .zip(self.actions())
+            .map(|(index, action)| (format!("actions[{index}].create"), action["create"].clone()));
+        listed.chain(created)
     }
 
     pub(super) fn set_until(&mut self, time: Time) {
@@ -251,7 +262,13 @@ impl ScenarioDraft {
         let mut run = performance.primary().clone();
         self.performance.replace(Some(performance.into()));
         budget::advance_to(&mut run, time);
+        self.log_pods(run.world());
         Ok(run.world_at(time))
+    }
+
+    /// Reports the Pods in a state of this scenario's run to [`pod_log::collect`].
+    pub(super) fn log_pods(&self, world: &World) {
+        pod_log::record(world, || self.default_namespace().unwrap_or_default());
     }
 
     /// The namespace of commands without `-n`.
@@ -335,6 +352,7 @@ impl ScenarioDraft {
             ..self.appearance.clone()
         };
         Story::with_appearance(self.file(), self.to_scenario()?.into(), self.options, &appearance)
+            .inspect(|story| self.log_pods(story.world()))
             .map_err(|error| LessonError::new(self.path_in_file(""), |lang| error.describe(lang)))
     }
 

@@ -1,19 +1,23 @@
 //! Reads a lesson file and simulates its branches.
 
 use super::cursor::Cursor;
-use super::error::{check_length, check_unique, invalid_value_error, requires_error, within_budget};
+use super::error::{
+    check_length, check_unique, invalid_value_error, requires_error, too_much_work_error, within_budget,
+};
 use super::format::{self, LessonSpec, VariantSpec};
 use super::scenario_draft::{ScenarioDraft, files_not_allowed_error};
 use super::scripted::MAX_LINKS;
 use super::steps::{self, Branch, ResolvedSteps, Scene};
 use super::text::{is_language_tag, normalize_tag};
-use super::{Challenge, LessonError, Text};
+use super::{Challenge, LessonError, Text, pod_log};
 use crate::figure::{Appearance, StoryOptions};
 use crate::{Lens, ScenarioFile, budget};
 use kubeloupe_formats::Source;
 use kubeloupe_formats::input::decode_text;
 use kubeloupe_formats::limits::Limits;
+use kubeloupe_formats::scenario::pod_names::{self, Trial};
 use kubeloupe_formats::scenario::{files_needed, has_section, is_short_form, read_expanded};
+use kubeloupe_formats::text::Lang;
 use serde_json::Value;
 
 const MAX_BYTES: usize = 256 * 1024;
@@ -50,6 +54,8 @@ pub struct Script {
     pub(super) base_scenario: ScenarioDraft,
     /// Warnings about fields. They do not stop the lesson from playing.
     pub(super) warnings: Vec<LessonError>,
+    /// Remarks about a lesson that may well be right. No build fails because of them.
+    pub(super) notes: Vec<LessonError>,
     /// The units of work that are left for slider values, goals and solutions.
     budget: u64,
 }
@@ -75,9 +81,51 @@ impl Script {
         let text = decode_text(source.bytes).filter(|_| is_packed(source));
         let bytes = text.as_deref().map_or(source.bytes, str::as_bytes);
         let source = Source { bytes, ..source };
-        let (script, budget) = within_budget(budget::SIMULATION, || Self::build(source, view))
-            .map_err(|error| error.locate(source))?;
+        let script = read_file(source).and_then(|file| match pod_names::needs_resolving(&file) {
+            true => Self::resolve(source, &file, view),
+            false => Self::simulate(source, file, view),
+        });
+        script.map_err(|error| error.locate(source))
+    }
+
+    fn simulate(source: Source<'_>, file: Value, view: Option<Lens>) -> Result<Self, LessonError> {
+        let (script, budget) = within_budget(budget::SIMULATION, || Self::build(source, file, view))?;
         Ok(Script { budget, ..script })
+    }
+
+    /// Like [`Self::simulate`], for a file that names generated Pods.
+    fn resolve(source: Source<'_>, file: &Value, view: Option<Lens>) -> Result<Self, LessonError> {
+        let start = budget::total_spent();
+        let (script, approximated) = pod_names::resolve(file, false, &mut |file| {
+            let (result, pods) = pod_log::collect(|| {
+                if budget::total_spent() - start > budget::RESOLUTION {
+                    return Err(too_much_work_error("lesson"));
+                }
+                let script = Self::simulate(source, file.clone(), view)?;
+                // Only a review runs the solutions of a challenge and the values of a slider.
+                if script.challenge.is_some() || script.scenes.iter().any(|scene| scene.slider.is_some()) {
+                    _ = script.review(Lang::En);
+                }
+                script
+                    .step_starts
+                    .last()
+                    .inspect(|end| end.draft.log_pods(end.story.world()));
+                Ok(script)
+            });
+            let is_valid =
+                (result.as_ref()).is_ok_and(|script| script.failed_expectations(Lang::En) == Ok(Vec::new()));
+            Trial {
+                result,
+                is_valid,
+                pods,
+            }
+        });
+        let mut script = script?;
+        let notes = approximated
+            .iter()
+            .map(|name| LessonError::new(&name.field, |lang| name.describe(lang)));
+        script.notes.extend(notes);
+        Ok(script)
     }
 
     /// Runs `work` with the budget that reading has left, so that repeated calls do not add up.
@@ -131,8 +179,8 @@ impl Script {
         }
     }
 
-    fn build(source: Source<'_>, view: Option<Lens>) -> Result<Self, LessonError> {
-        let (mut draft, section) = split_lesson_section(source)?;
+    fn build(source: Source<'_>, file: Value, view: Option<Lens>) -> Result<Self, LessonError> {
+        let (mut draft, section) = split_lesson_section(source, file);
         let spec: LessonSpec = format::parse(&section)?;
         let view = view
             .filter(|_| section.get("view").is_none())
@@ -216,6 +264,7 @@ impl Script {
             step_starts: resolved_steps.step_starts,
             branches: resolved_steps.branches,
             warnings: resolved_steps.warnings,
+            notes: resolved_steps.notes,
             challenge: challenge.transpose()?,
             base_scenario: draft,
             budget: 0,
@@ -223,8 +272,8 @@ impl Script {
     }
 }
 
-/// Separates the scenario from its `lesson` section.
-pub(super) fn split_lesson_section(source: Source<'_>) -> Result<(ScenarioDraft, Value), LessonError> {
+/// Reads a lesson file in the long form.
+pub(super) fn read_file(source: Source<'_>) -> Result<Value, LessonError> {
     if is_packed(source) && has_section(source, "lesson") {
         return Err(LessonError::new("", |lang| {
             tr!(lang, lesson_file_packed).to_owned()
@@ -239,13 +288,19 @@ pub(super) fn split_lesson_section(source: Source<'_>) -> Result<(ScenarioDraft,
     if !files_needed(source, Limits::default())?.is_empty() {
         return Err(files_not_allowed_error("files"));
     }
-    let mut draft = ScenarioDraft::new(source.name, read_expanded(source, Limits::default())?);
-    if !draft.has_field("kubeloupe") {
+    let file = read_expanded(source, Limits::default())?;
+    if file["kubeloupe"].is_null() {
         // Parse the original text, whose error can explain why `kubeloupe` is missing.
         ScenarioFile::new(source.name, String::from_utf8_lossy(source.bytes)).read()?;
     }
+    Ok(file)
+}
+
+/// Separates the scenario from its `lesson` section.
+pub(super) fn split_lesson_section(source: Source<'_>, file: Value) -> (ScenarioDraft, Value) {
+    let mut draft = ScenarioDraft::new(source.name, file);
     let section = draft.remove("lesson").unwrap_or_else(|| serde_json::json!({}));
-    Ok((draft, section))
+    (draft, section)
 }
 
 /// Simulates each variant, or the scenario itself if there are none, and returns a cursor at the start of each run.

@@ -33,6 +33,8 @@ pub struct Run<R> {
     scenario: Option<Arc<Scenario>>,
     /// The scenario's actions that the user has added, each with its index.
     user_entries: Vec<(usize, UserEntry)>,
+    /// The index of each of those whose target did not exist, and that target as `Kind namespace/name`.
+    missing_targets: Vec<(usize, String)>,
     branch_data: Vec<BranchData>,
     position: usize,
     /// The number of steps after which [`advance`](Run::advance) continues. It can be ahead of `position`.
@@ -80,6 +82,7 @@ impl<R: Recorder> Run<R> {
             keeps_history: true,
             scenario: None,
             user_entries: Vec::new(),
+            missing_targets: Vec::new(),
             position: 0,
             resume_position: 0,
             initial_action_count: 0,
@@ -389,6 +392,7 @@ impl<R: Recorder> Run<R> {
         progress: ScenarioProgress,
         schedule: Option<Schedule>,
     ) -> Result<(), HistoryError> {
+        self.check_target(action, progress);
         let (parent, start_position) = (self.history.branch(), self.history.position());
         let recorded_action = self.history.action(start_position);
         if recorded_action.is_some_and(|recorded_action| recorded_action != action) {

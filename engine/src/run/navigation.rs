@@ -164,6 +164,7 @@ impl<R: Recorder> Run<R> {
             keeps_history: self.keeps_history,
             scenario: self.scenario.clone(),
             user_entries: self.user_entries.clone(),
+            missing_targets: Vec::new(),
             branch_data: self.branch_data.clone(),
             position: 0,
             resume_position: self.resume_position,

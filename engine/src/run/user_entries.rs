@@ -3,8 +3,8 @@
 use super::Run;
 use crate::recorder::Recorder;
 use kubeloupe_core::Map;
-use kubeloupe_core::object::Time;
-use kubeloupe_core::sim::{Action, Fault, HistoryError, Schedule, World};
+use kubeloupe_core::object::{Name, Time};
+use kubeloupe_core::sim::{Action, ActionKind, Fault, HistoryError, Schedule, World};
 use kubeloupe_formats::result::StepResult;
 use kubeloupe_formats::scenario::{Scenario, ScenarioProgress, Until, resolve_action};
 use std::sync::Arc;
@@ -111,10 +111,41 @@ impl<R: Recorder> Run<R> {
             self.position = position.min(length);
         }
         (self.scenario, self.user_entries) = (Some(scenario), user_entries);
+        self.missing_targets.retain(|missing| missing.0 < shared_count);
         let data = self.current_branch_data_mut();
         let progress = &mut data.progress_at[length];
         (progress.acted, progress.ended, data.complete) = (progress.acted.min(shared_count), false, false);
         Ok(())
+    }
+
+    /// The target of the user's entry with this index, if it did not exist when the entry was performed.
+    pub(crate) fn missing_target(&self, index: usize) -> Option<&str> {
+        Some(&self.missing_targets.iter().find(|missing| missing.0 == index)?.1)
+    }
+
+    /// Call this before the step that leads to `progress`.
+    pub(super) fn check_target(&mut self, action: &Action, progress: ScenarioProgress) -> Option<()> {
+        let Action::Client(request) = action else {
+            return None;
+        };
+        let index = progress
+            .acted
+            .checked_sub(1)
+            .filter(|&index| self.user_entry(index) == Some(&UserEntry::Action))?;
+        let cluster = self.world().cluster();
+        let target = match action.kind(&cluster.names) {
+            ActionKind::Extended { target, .. } => target,
+            _ => request.target,
+        };
+        if target.name != Name::EMPTY && self.world().api().get(&target.key()).is_none() {
+            let [kind, namespace, name] =
+                [cluster.kinds.get(target.kind).kind, target.namespace, target.name]
+                    .map(|name| cluster.names.text(name));
+            let separator = if namespace.is_empty() { "" } else { "/" };
+            self.missing_targets
+                .push((index, format!("{kind} {namespace}{separator}{name}")));
+        }
+        Some(())
     }
 
     pub(super) fn user_entry(&self, index: usize) -> Option<&UserEntry> {

@@ -76,6 +76,7 @@ issue_ids! {
     "<idle-pod-names>" => IdlePodNames(object),
     "<idle-daemon-set>" => IdleDaemonSet(object),
     "<idle-pod-labels>" => IdlePodLabels(object),
+    "<approximated-name>" => ApproximatedName(text),
 }
 
 impl Problem {
@@ -113,6 +114,12 @@ impl Note {
             NoteKind::Warning(issue) => issue.idle_object().map(String::from),
             NoteKind::Basic => None,
         }
+    }
+
+    /// Whether the note says which Pod is taken for a name from an earlier release.
+    #[doc(hidden)]
+    pub fn is_approximated_name(&self) -> bool {
+        matches!(self.kind(), NoteKind::Warning(Issue::ApproximatedName(_)))
     }
 
     pub(crate) fn kind(&self) -> NoteKind {

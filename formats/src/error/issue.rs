@@ -115,6 +115,8 @@ pub enum Issue {
     TreeExistingObject(String),
     /// Every object of a step's `create` exists already.
     TreeNothingNew,
+    /// Warning: the Pod that an earlier release gave a name cannot be determined. Holds that name and the Pod that is taken.
+    ApproximatedName(String),
 }
 
 impl Issue {
@@ -145,6 +147,7 @@ impl Issue {
                 | LogsEndMissing
                 | WatchEvents
                 | FieldNotApplied(_)
+                | ApproximatedName(_)
         ) || self.idle_object().is_some()
     }
 
@@ -153,7 +156,13 @@ impl Issue {
         use Issue::*;
         !matches!(
             self,
-            DescribeOutput | Table | NoResources | DuplicateKey(_) | WatchEvents | FieldNotApplied(_)
+            ApproximatedName(_)
+                | DescribeOutput
+                | Table
+                | NoResources
+                | DuplicateKey(_)
+                | WatchEvents
+                | FieldNotApplied(_)
         ) && self.idle_object().is_none()
     }
 
@@ -209,6 +218,10 @@ impl Issue {
             }
             Issue::IdleSeveralReplicaSets(object) => {
                 tr!(lang, note_idle_several_replica_sets, object = object)
+            }
+            Issue::ApproximatedName(text) => {
+                let (name, reference) = text.split_once(' ').unwrap_or_default();
+                tr!(lang, note_approximated_name, name = name, reference = reference)
             }
             Issue::IdlePodNames(object) => tr!(lang, note_idle_pod_names, object = object),
             Issue::IdleDaemonSet(object) => tr!(lang, note_idle_daemon_set, object = object),

@@ -8,7 +8,7 @@ use super::manifests::read_manifests;
 use super::resolve::resolve;
 use super::schema::{DeclaredKind, ScenarioField};
 use super::tree::read_tree;
-use super::{Expectation, Loader, Scenario, Until};
+use super::{Expectation, Loader, Scenario, Until, pod_names};
 use crate::dump::{Accumulator, read_listed_file};
 use crate::error::{Issue, LoadError, Place, Problem};
 use crate::input::{Context, ReadError, Seed, Source};
@@ -16,7 +16,7 @@ use crate::limits::{Limit, Limits};
 use crate::manifest::ListedManifest;
 use crate::version_choice::VersionChoice;
 use kubeloupe_core::controllers::ControllerSet;
-use kubeloupe_core::object::Names;
+use kubeloupe_core::object::{Name, Names};
 use kubeloupe_core::sim::{Config, Schedule, World};
 use std::sync::Arc;
 
@@ -53,12 +53,37 @@ pub(super) struct ScenarioFile {
     should_settle: Option<bool>,
     /// Whether the objects are applied to an empty cluster.
     is_authored: bool,
+    replaced_names: Vec<(Name, Name)>,
     pub(super) flags: Vec<Flags>,
 }
 
 /// Reads a scenario. Unless `allow_reconcilers` is set, the reconcilers are disabled. These are all controllers except
 /// the garbage collector, the kubelet, and the namespace, node, ReplicaSet and Deployment controllers.
 pub(super) fn read(
+    source: Source<'_>,
+    loader: Loader<'_>,
+    limits: Limits,
+    version: &VersionChoice,
+    allow_reconcilers: bool,
+) -> Result<Scenario, LoadError> {
+    let scenario = read_as_written(source, loader, limits, version, allow_reconcilers)?;
+    if !pod_names::has_unresolved_name(&scenario) {
+        return Ok(scenario);
+    }
+    let mut file = super::read_expanded(source, limits.for_scenario())?;
+    file.as_object_mut().map(|fields| fields.remove("lesson"));
+    pod_names::resolve_scenario(&file, false, &mut |file| {
+        let text = file.to_string();
+        let resolved = Source {
+            bytes: text.as_bytes(),
+            ..source
+        };
+        read_as_written(resolved, loader, limits, version, allow_reconcilers)
+    })
+}
+
+/// Like [`read`], without resolving the names of generated Pods.
+fn read_as_written(
     source: Source<'_>,
     loader: Loader<'_>,
     limits: Limits,
@@ -78,7 +103,7 @@ pub(super) fn read(
             bytes: text.as_bytes(),
             ..source
         };
-        return read(expanded, loader, limits, version, allow_reconcilers)
+        return read_as_written(expanded, loader, limits, version, allow_reconcilers)
             .map_err(|error| super::short::relocate(error, source));
     }
     if file.is_authored {
@@ -120,6 +145,8 @@ pub(super) fn read(
     file.version_choice = file.version_choice.merged_with(version);
     read_files(&mut context, &mut file, loader, source.bytes.len() as u64, &place)?;
     let (is_authored, should_settle) = (file.is_authored, file.should_settle.unwrap_or(file.is_authored));
+    let generated = Arc::make_mut(&mut names.generated);
+    (generated.are_stable, generated.replacements) = (is_authored, file.replaced_names.drain(..).collect());
     let mut scenario = resolve(file, names, place, limits)?;
     if is_authored {
         super::authored::start(&mut scenario, should_settle);
@@ -246,6 +273,7 @@ impl ScenarioFile {
             ScenarioField::Snapshot(snapshot) => self.is_snapshot = snapshot == Some(true),
             ScenarioField::Settle(settle) => self.should_settle = settle,
             ScenarioField::Authored(authored) => self.is_authored = authored == Some(true),
+            ScenarioField::GeneratedNames(names) => self.replaced_names.extend(names),
             ScenarioField::Flags(flags) => self.flags.push(flags),
             ScenarioField::Latency(latency) => {
                 set_if_some(&mut self.config.watch_latency, latency.watch);

@@ -18,6 +18,8 @@ mod late_binding;
 mod manifests;
 mod node_fault;
 mod node_settings;
+#[doc(hidden)]
+pub mod pod_names;
 mod repeated_keys;
 mod resolve;
 mod schema;

@@ -49,6 +49,8 @@ pub(super) enum ScenarioField {
     Authored(#[serde(with = "OptionalBool")] Option<bool>),
     /// Whether the controllers create missing objects, such as a Deployment's pods, before the scenario starts.
     Settle(#[serde(with = "OptionalBool")] Option<bool>),
+    /// The name that an object gets instead of each generated one.
+    GeneratedNames(#[serde(with = "Replacements")] Vec<(Name, Name)>),
     Flags(#[serde(deserialize_with = "deserialize_record")] Flags),
     Latency(#[serde(deserialize_with = "deserialize_record")] Latency),
     /// Finalizers that a simulated controller removes, each with its delay.
@@ -156,7 +158,12 @@ readers! {
     }
     Controllers(input) -> Vec<Keyword> { ListOf(&OneController, Limit::Actions).read(input) }
     OneController(input) -> Keyword { read_one_of(input, Vocabulary::Controller, ControllerSet::known_names()) }
-    Finalizers(input) -> Vec<(Name, Duration)> { Entries { key: intern_finalizer, value: &Delay }.read(input) }
+    Finalizers(input) -> Vec<(Name, Duration)> {
+        Entries { key: |name, count| intern_key(Limit::Finalizers, name, count), value: &Delay }.read(input)
+    }
+    Replacements(input) -> Vec<(Name, Name)> {
+        Entries { key: |name, count| intern_key(Limit::Objects, name, count), value: &Interned }.read(input)
+    }
     Delay(input) -> Duration { Ok(read_record::<FinalizerController>(input)?.delay) }
     Kinds(input) -> Vec<DeclaredKind> { ListOf(&OneKind, Limit::Actions).read(input) }
     OneKind(input) -> DeclaredKind { read_record(input) }
@@ -191,9 +198,9 @@ fn until_from_token(token: Token<'_>) -> Result<Until, ReadError> {
     }
 }
 
-/// Checks a key of `finalizers`, and the `count` of keys, against the limits. Returns the interned key.
-fn intern_finalizer(name: &str, count: usize) -> Result<Name, ReadError> {
+/// Checks a key of a mapping, and the `count` of keys, against the limits. Returns the interned key.
+fn intern_key(limit: Limit, name: &str, count: usize) -> Result<Name, ReadError> {
     check_limit(Limit::NameBytes, name.len())?;
-    check_limit(Limit::Finalizers, count)?;
+    check_limit(limit, count)?;
     Ok(with_context(|context| context.names.intern(name)))
 }

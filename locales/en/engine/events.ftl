@@ -316,3 +316,10 @@ event_end_blocker =
         [cycle] { $blocker } is in a cycle of objects that wait for each other.
        *[finalizer] The blocker is the finalizer { $finalizer } on { $blocker }.
     }
+skipped_action_title = { $verb ->
+    [delete] Your deletion is skipped
+    [drain] Your drain is skipped
+    [fault] Your fault is skipped
+   *[other] Your change is skipped
+}
+skipped_action_missing_target = { $object } does not exist at that moment.

@@ -39,7 +39,6 @@ lesson_did_you_mean = Did you mean `{ $name }`?
 lesson_warning_unknown_name = `{ $name }` matches nothing in any run of this lesson.
 lesson_warning_missing_target = `{ $name }` never exists, so the API server refuses this action with 404.
 lesson_warning_unknown_metadata_field = `{ $name }` is not a field of `metadata`, and is ignored.
-lesson_warning_generated_name = No Pod is named `{ $name }`, so the command uses the newest Pod of that workload, `{ $replacement }`. Generated names can change, so prefer a label selector.
 lesson_warning_unused_finalizer = No object has the finalizer `{ $name }`.
 lesson_warning_idle_workload = { $name } creates no Pods, because the controller { $controller } is switched off. To run it, add it to the setting "controllers".
 lesson_warning_unknown_string = The player has no string `{ $name }`.
@@ -140,6 +139,8 @@ lesson_check_found_events =
     }
 lesson_check_found_objects = The count for `{ $objects }` is { $count }.
 lesson_check_found_deleted = One of these objects is deleted, Terminating or replaced.
-lesson_warning_unchanged_picture = This step changes nothing that the picture shows. Check its command, use "pin" to draw the field that it changes, or choose another view.
+lesson_warning_unchanged_picture = This step changes nothing that the picture shows. If that is your point, add "unchanged: true". Otherwise check its command, use "pin" to draw the field that it changes, or choose another view.
 lesson_warning_hidden_rejection = The API server refuses the request for { $object } with status { $code }, and no step shows that. Correct the request, or add "at: refused" to its step. The response is: { $message }
 lesson_warning_undrawn_object = The caption names { $object }, which the { $view } view does not draw. Set "view: deletion" under "lesson", or change the caption.
+lesson_warning_tied_to_node = The Pods of { $kind } { $name } return to the drained node { $node }, because its template has a nodeName, which the mark "node=" sets. To choose only where they start, write the Pods below the workload, and mark those.
+lesson_warning_empty_budget = PodDisruptionBudget { $name } selects no Pod, so it does not affect the drain. Give it the labels of its Pods, for example with the mark "app=".

@@ -131,3 +131,4 @@ note_idle_several_replica_sets = { $object } is idle, and does not scale its Rep
 note_idle_pod_names = { $object } is idle, and neither replaces nor adds Pods. Give its Pods its own name and consecutive numbers, as in db-0 and db-1.
 note_idle_daemon_set = { $object } is idle, and neither replaces nor adds Pods. A DaemonSet runs one Pod on each Node, so add a Node for each of its Pods.
 note_idle_pod_labels = { $object } is idle, and neither replaces nor adds Pods. One of its Pods has labels that it does not select, so give all of its Pods the same "app" label.
+note_approximated_name = An earlier release generated the name { $name }, and its Pod cannot be determined. The name now stands for { $reference }, where the number counts the workload's Pods in the order of their creation. In a file, write that form to choose the Pod yourself.

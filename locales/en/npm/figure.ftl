@@ -46,3 +46,4 @@ site_usage = Name a generator, or "assets" and a folder.
 site_not_hugo = { $path } does not exist. Run this command in the folder of a Hugo site, or name that folder.
 site_called_by_generator = The site generator runs this command. See "kubeloupe site --help" for its configuration.
 figure_manifest = This block is a manifest. Make it an item of a list "objects:", and add "steps:" with a kubectl command.
+figure_note = note: { $text }

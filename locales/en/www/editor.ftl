@@ -32,7 +32,7 @@ status_remove_repeated = { $count ->
     [one] Remove it
    *[other] Remove them
 }
-status_action_skipped = This view skips one of your actions. { $cause }
+status_action_skipped = One of your actions is skipped. { $cause }
 status_kind_not_simulated = For a dump, this view does not simulate objects of kind { $kind }, so your action on one has no effect here. The Deletion view shows its effects.
 lens_open_example = Open an example
 lens_show_objects = Go to Deletion

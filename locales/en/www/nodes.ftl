@@ -156,9 +156,5 @@ nodes_fail_count = Nodes to fail, of { $total }
 nodes_apply = Apply
 nodes_last_node = A cluster needs at least one node. Add another before you remove this one.
 nodes_plan_too_large = A cluster that you build can have at most { $nodes } nodes and { $pods } Pods. For a larger one, open a scenario file with “generate”.
-nodes_actions_dropped = { $count ->
-    [one] 1 of your actions was removed with its nodes. Undo restores it.
-   *[other] { $count } of your actions were removed with their nodes. Undo restores them.
-    }
 nodes_select_hint = Select a node to see its Lease and its Pods.
 nodes_detail_taint = Taint: { $taint }

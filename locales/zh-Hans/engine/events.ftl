@@ -275,3 +275,10 @@ event_end_blocker =
         [cycle] { $blocker } 处于相互等待的对象循环中。
        *[finalizer] 阻塞原因是 { $blocker } 上的 finalizer { $finalizer }。
     }
+skipped_action_title = { $verb ->
+    [delete] 你的删除操作被跳过
+    [drain] 你的腾空操作被跳过
+    [fault] 你注入的故障被跳过
+   *[other] 你的修改被跳过
+}
+skipped_action_missing_target = { $object } 在那一刻不存在。

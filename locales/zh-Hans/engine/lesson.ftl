@@ -39,7 +39,6 @@ lesson_did_you_mean = 是不是想写 `{ $name }`？
 lesson_warning_unknown_name = `{ $name }` 在本课的任何一次运行中都没有匹配项。
 lesson_warning_missing_target = `{ $name }` 从未存在，因此 API 服务器以 404 拒绝此操作。
 lesson_warning_unknown_metadata_field = `{ $name }` 不是 `metadata` 的字段，已被忽略。
-lesson_warning_generated_name = 没有名为 `{ $name }` 的 Pod，因此该命令改用同一工作负载最新的 Pod `{ $replacement }`。生成的名称可能变化，建议使用标签选择器。
 lesson_warning_unused_finalizer = 没有对象带有 Finalizer `{ $name }`。
 lesson_warning_idle_workload = 控制器 { $controller } 已被关闭，因此 { $name } 不会创建 Pod。要运行它，请把它加入 "controllers" 设置。
 lesson_warning_unknown_string = 播放器没有字符串 `{ $name }`。
@@ -131,6 +130,8 @@ lesson_check_found_events =
     }
 lesson_check_found_objects = `{ $objects }` 的计数为 { $count }。
 lesson_check_found_deleted = 其中有对象已被删除、正在终止或已被替换。
-lesson_warning_unchanged_picture = 这一步没有改变图中显示的任何内容。请检查它的命令，用“pin”画出它修改的字段，或者换一种视图。
+lesson_warning_unchanged_picture = 这一步没有改变图中显示的任何内容。如果这正是你的本意，请加上“unchanged: true”。否则请检查它的命令，用“pin”画出它修改的字段，或者换一种视图。
 lesson_warning_hidden_rejection = API 服务器以状态码 { $code } 拒绝了针对 { $object } 的请求，但没有任何步骤显示这一点。请修正该请求，或者在它的步骤中加上“at: refused”。响应是：{ $message }
 lesson_warning_undrawn_object = 说明文字提到了 { $object }，但 { $view } 视图不会画出它。请在“lesson”下设置“view: deletion”，或者修改说明文字。
+lesson_warning_tied_to_node = { $kind } { $name } 的 Pod 会回到被腾空的节点 { $node } 上，因为它的模板带有 nodeName（标记“node=”会设置该字段）。如果只想指定 Pod 最初所在的节点，请把 Pod 写在工作负载下面，并给这些 Pod 加上标记。
+lesson_warning_empty_budget = PodDisruptionBudget { $name } 没有选中任何 Pod，因此不影响腾空。请为它指定这些 Pod 的标签，例如使用标记“app=”。

@@ -79,3 +79,4 @@ note_idle_several_replica_sets = { $object } 处于闲置状态，不会扩缩�
 note_idle_pod_names = { $object } 处于闲置状态，既不替换也不添加 Pod。请用它的名称加连续的编号为 Pod 命名，例如 db-0 和 db-1。
 note_idle_daemon_set = { $object } 处于闲置状态，既不替换也不添加 Pod。DaemonSet 在每个 Node 上运行一个 Pod，请为它的每个 Pod 添加一个 Node。
 note_idle_pod_labels = { $object } 处于闲置状态，既不替换也不添加 Pod。它有一个 Pod 的标签不被它选中，请为它的所有 Pod 设置相同的“app”标签。
+note_approximated_name = 名称 { $name } 由较早的版本生成，无法确定它对应哪个 Pod。该名称现在表示 { $reference }，其中的数字是该工作负载的 Pod 按创建顺序的编号。在文件中，可以用这种写法自行指定 Pod。

@@ -45,3 +45,4 @@ site_usage = 请指定一个生成器，或者指定“assets”和一个文件�
 site_not_hugo = { $path } 不存在。请在 Hugo 站点的文件夹中运行此命令，或指定该文件夹。
 site_called_by_generator = 此命令由站点生成器运行。其配置见“kubeloupe site --help”。
 figure_manifest = 这个代码块是一份清单。请把它作为“objects:”列表中的一项，并添加带有 kubectl 命令的“steps:”。
+figure_note = 提示：{ $text }

@@ -126,6 +126,5 @@ nodes_fail_count = 故障节点数（共 { $total } 个）
 nodes_apply = 应用
 nodes_last_node = 集群至少需要一个节点。请先添加另一个节点，再移除这一个。
 nodes_plan_too_large = 自建集群最多可以有 { $nodes } 个节点和 { $pods } 个 Pod。如需更大的集群，请打开带有“generate”的场景文件。
-nodes_actions_dropped = 你的 { $count } 个操作随其节点一起被移除。撤销可以恢复它们。
 nodes_select_hint = 选择一个节点以查看其 Lease 和 Pod。
 nodes_detail_taint = 污点：{ $taint }

@@ -8,7 +8,7 @@ use kubeloupe_engine::lesson::{
 use kubeloupe_engine::{Lens, ScenarioFile};
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::scenario::{files_needed, is_short_form, locate, read_scenario};
-use kubeloupe_formats::text::{Lang, describe_error};
+use kubeloupe_formats::text::{Lang, describe_error, describe_note};
 use kubeloupe_formats::{Problem, Source};
 use serde_json::{Value, json};
 use std::sync::Arc;
@@ -159,6 +159,26 @@ impl FigureHandle {
                 .map(|one| at_field(&one.field, &one.message, one.line)),
         );
         Ok(Value::from(problems).to_string())
+    }
+
+    /// Remarks that fail no build, as a JSON list of `{ message, line? }`.
+    pub fn notes(&self) -> String {
+        let notes = match &self.content {
+            Content::Scenario(played) => {
+                let scenario = played.0.scenario();
+                let notes = scenario.notes.iter().filter(|note| note.is_approximated_name());
+                Value::from_iter(
+                    notes.map(|note| problem(&describe_note(note, &scenario.cluster, self.lang), 0)),
+                )
+            }
+            Content::Lesson(script) => {
+                let notes = script.notes(self.lang).into_iter();
+                Value::from_iter(
+                    notes.map(|note| problem(&format!("{}: {}", note.field, note.message), note.line)),
+                )
+            }
+        };
+        notes.to_string()
     }
 
     /// The run of a scene, as a scenario.

@@ -25,7 +25,7 @@ export function renderFence(fence: Fence, defaults: FigureOptions) {
   return { ...rest, image: { src: `data:image/svg+xml,${encodeURIComponent(withoutSource(svg))}`, alt } };
 }
 
-/** Prints the warnings. They and the errors name the lines of the page. */
+/** Prints the warnings and the notes. They and the errors name the lines of the page. */
 export function drawFence(fence: Fence, defaults: FigureOptions): Figure {
   const path = fence.path ?? "<markdown>";
   const inPage = ({ message, line = 0 }: FigureProblem) => ({ message, line: openingLine(fence) + line });
@@ -36,6 +36,10 @@ export function drawFence(fence: Fence, defaults: FigureOptions): Figure {
     for (const warning of result.warnings) {
       const text = describeProblem(path, inPage(warning));
       console.warn(`kubeloupe: ${messages.figure_warning(options.lang ?? "en", { text })}`);
+    }
+    for (const note of result.notes ?? []) {
+      // `markdown_extension.py` recognises this prefix, so it is the same in every language.
+      console.warn(`kubeloupe: note: ${describeProblem(path, inPage(note))}`);
     }
     return result;
   } catch (error) {

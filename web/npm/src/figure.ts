@@ -76,6 +76,8 @@ export interface Figure {
   readonly captions: readonly string[];
   /** Likely mistakes in the scenario, such as a misspelled name. */
   readonly warnings: readonly FigureProblem[];
+  /** Remarks about a figure that may well be right. Do not fail a build because of them. */
+  readonly notes?: readonly FigureProblem[];
 }
 
 /**
@@ -140,7 +142,7 @@ export function figure(scenario: string, options: FigureOptions = {}): Figure {
     const { svg, warning }: Animation = animate ? animation(drawn, options) : { svg: stills[0] ?? "" };
     if (warning !== undefined) warnings.push({ message: warning });
     const [attributes, alt] = [figureAttributes(file), altText(file, steps[0])];
-    return { frames, attributes, svg, stills, alt, captions, warnings };
+    return { frames, attributes, svg, stills, alt, captions, warnings, notes: JSON.parse(handle.notes()) };
   } catch (error) {
     if (error instanceof AnimationTooLarge) {
       throw new FigureError("input", name, [{ message: error.message }]);

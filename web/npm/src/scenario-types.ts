@@ -19,6 +19,7 @@ export interface Scenario {
   readonly snapshot?: boolean | undefined;
   readonly authored?: boolean | undefined;
   readonly settle?: boolean | undefined;
+  readonly generatedNames?: Readonly<Record<string, string>> | undefined;
   readonly flags?: Readonly<Record<string, string | number | boolean>> | undefined;
   readonly latency?: Latency | undefined;
   readonly finalizers?: Readonly<Record<string, FinalizerController>> | undefined;

@@ -68,6 +68,11 @@ export function fileOfRun(request: FigureRequest, drawn: string[], simulate: Sim
   const surplus = view ? [] : surplusKinds(scenario.objects ?? []);
   const { hide = surplus.length > 0 ? surplus : undefined } = (scenario.lesson ?? {}) as { hide?: string[] };
   const toText = (scenario: Scenario) => JSON.stringify({ ...scenario, lesson: { view, hide, steps: ONE_STEP } });
+  const actions = JSON.stringify(scenario.actions ?? []);
+  if (scenario.authored && actions.includes('"Pod"')) {
+    const references = withOutline(simulate, toText(scenario), (run) => run.references);
+    scenario.actions = JSON.parse(actions, (key, value) => (key === "name" && references.get(value)) || value);
+  }
   const short = shorten(
     scenario,
     (scenario) => withOutline(simulate, toText(scenario), (run) => describeRun(run)),

@@ -46,6 +46,8 @@ export type Simulate = (text: string) => Outline;
 export class Outline {
   readonly view: View;
   readonly steps: OutlineStep[];
+  /** The form in which a file names each generated Pod, such as `web@2`. All subjects have this form. */
+  readonly references: ReadonlyMap<string, string>;
   readonly #clip: Clip;
   readonly #runs: Run[] = [];
   readonly #handle: InstanceType<Module["OutlineHandle"]>;
@@ -53,8 +55,15 @@ export class Outline {
   /** Throws an error for people if the lesson is invalid. */
   constructor(module: Module, name: string, text: string, lang: string, isNarrow = false) {
     this.#handle = new module.OutlineHandle(name, text, lang, isNarrow);
-    ({ view: this.view, steps: this.steps, clip: this.#clip } = JSON.parse(this.#handle.outline()));
+    const json = this.#handle.outline();
+    this.references = new Map(Object.entries(JSON.parse(json).references));
+    ({ view: this.view, steps: this.steps, clip: this.#clip } = JSON.parse(json, this.#withReference));
   }
+
+  readonly #withReference = (key: string, value: unknown): unknown =>
+    (key === "subject" || key === "on") && typeof value === "string" && value.startsWith("Pod ")
+      ? value.replace(/[^/]+$/, (name) => this.references.get(name) ?? name)
+      : value;
 
   picture(step: number): Clip {
     return { groups: this.#clip.groups, keyframes: this.#clip.keyframes.slice(step, step + 1) };
@@ -68,7 +77,7 @@ export class Outline {
 
   /** `step` can be the number of steps. */
   runBefore(step: number): Run {
-    this.#runs[step] ??= JSON.parse(this.#handle.events(step)) as Run;
+    this.#runs[step] ??= JSON.parse(this.#handle.events(step), this.#withReference) as Run;
     return this.#runs[step];
   }
 

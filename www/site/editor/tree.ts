@@ -155,10 +155,13 @@ export function addOwner(text: string, object: ObjectName, owner: ObjectName): s
 
 /** Also renames it in references, events and commands, and as `code` in captions unless another object has its name. */
 export function rename(text: string, { kind, name }: ObjectName, newName: string, isNameShared: boolean): string {
-  const old = `${name.replace(/\W/g, "\\$&")}(?![\\w.-])`;
+  const old = `${name.replace(/\W/g, "\\$&")}(?![\\w.@-])`;
+  const podReference = new RegExp(`(?<![\\w.-])${name.replace(/\W/g, "\\$&")}(?=@\\d)`, "g");
+  const hasPods = ["Deployment", "ReplicaSet", "ReplicationController", "DaemonSet", "Job"].includes(kind);
   const mark = { Node: "|node=", PersistentVolumeClaim: "|claim=" }[kind] ?? "";
   const renameText = (value: string, key: string) => {
     const renamed = value
+      .replace(podReference, hasPods ? newName : name)
       .replace(new RegExp(`(?<=\\b(${kind}( [\\w*.-]+/|[ /])${mark}))${old}`, "g"), newName)
       .replace(new RegExp(`(?<=(\\w[\\w.-]*)/)${old}`, "g"), (found, typed) =>
         TREE_FIELDS.includes(key) && namesKind(typed, kind) ? newName : found,

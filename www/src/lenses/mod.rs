@@ -15,4 +15,4 @@ pub use expectations::ExpectationsLens;
 pub use hash::{HASH_SAMPLES, HashLens};
 pub use nodes::NodesLens;
 pub use props::LensProps;
-use props::{automatic_actions, describe_other_kinds, describe_skipped_action, use_playing, use_timeline};
+use props::{automatic_actions, describe_other_kinds, use_playing, use_timeline};

@@ -8,8 +8,7 @@ use crate::store::{use_observed, use_shell, use_stores};
 use crate::ui::{Move, Timeline};
 use kubeloupe_core::sim::Schedule;
 use kubeloupe_engine::document::{Operation, UserAction};
-use kubeloupe_formats::LoadError;
-use kubeloupe_formats::text::{Lang, describe_error};
+use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
 
 /// The properties of every lens.
@@ -54,11 +53,6 @@ pub(super) fn automatic_actions(document: &ClusterDocument) -> Vec<UserAction> {
         action.operation = Operation::Schedule(Schedule::Fair);
     }
     actions
-}
-
-/// Says why a lens skips an action.
-pub(super) fn describe_skipped_action(error: &LoadError, lang: Lang) -> String {
-    tr!(lang, status_action_skipped, cause = describe_error(error, lang))
 }
 
 /// A note if the user has acted on an object of another kind than those which a lens simulates for a dump.

@@ -1,5 +1,7 @@
 //! The Deletion, Nodes and Expectations lenses show one document, and agree with `kubeloupe run` about it.
 
+mod names;
+
 use super::deletion::model::{Change, MenuAction, Opened, read_state};
 use super::expectations::{self, Compared};
 use super::nodes::{self, NodesState};
@@ -151,22 +153,18 @@ fn cluster() -> Editor<Setup> {
     Editor::new(Document::new(setup))
 }
 
-/// Each object with its owners and whether it is Terminating. Unless `is_exact`, generated names lose their suffixes,
-/// which depend on the time of a command.
+/// Each object with its owners and whether it is Terminating. Unless `is_exact`, volumes lose their names, which
+/// contain a UID.
 fn objects(world: &World, is_exact: bool) -> Vec<String> {
     let cluster = world.cluster();
     let text = |name| cluster.names.text(name);
     let objects = world.api().objects().map(|object| {
         let (kind, meta) = (text(cluster.kinds.get(object.kind).kind), &object.meta);
         let owners = Vec::from_iter(meta.owner_references.iter().map(|owner| text(owner.name)));
-        let name = match text(meta.name).rsplit_once('-') {
-            _ if !is_exact && kind == "PersistentVolume" => "",
-            Some((stem, suffix))
-                if !is_exact && matches!(kind, "Pod" | "EndpointSlice") && suffix.len() == 5 =>
-            {
-                stem
-            }
-            _ => text(meta.name),
+        let name = if is_exact || kind != "PersistentVolume" {
+            text(meta.name)
+        } else {
+            ""
         };
         format!(
             "{kind} {}/{name} {owners:?} {}",

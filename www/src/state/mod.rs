@@ -9,8 +9,8 @@ mod shell;
 
 pub use document::{
     Changes, ClusterDocument, ExpectationsOptions, Flag, MAX_NODES, MAX_PODS_PER_NODE, MAX_SECONDS,
-    NodeOptions, NodeSettings, Plan, PlannedNode, Settings, Setup, Start, authored_manifests, scenario_text,
-    zone_name,
+    NodeOptions, NodeSettings, Plan, PlannedNode, Settings, Setup, Start, authored_manifests,
+    keep_released_names, scenario_text, zone_name,
 };
 pub use input::{DetectedScenario, FILE_TYPES, Input, Inputs, classify, is_course_list, is_scenario};
 pub use kubeloupe_engine::Lens;

@@ -3,7 +3,9 @@
 use super::focus::focus;
 use super::use_lang;
 use kubeloupe_core::object::{Duration, Time};
+use kubeloupe_engine::document::SkippedAction;
 use kubeloupe_engine::text::format_time;
+use kubeloupe_formats::text::Lang;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
@@ -18,6 +20,8 @@ pub struct StepRow {
     pub time: Time,
     pub title: String,
     pub cause: String,
+    /// Whether it stands for an action of the user that the run could not perform.
+    pub is_skipped: bool,
 }
 
 /// A position, or a moment within the step that leads to it.
@@ -59,6 +63,29 @@ pub struct Props {
 }
 
 impl StepRow {
+    /// Adds the row of a skipped action before the other rows at its position.
+    pub fn insert_skipped(
+        steps: &mut Vec<StepRow>,
+        action: &SkippedAction,
+        position: u64,
+        time: Time,
+        lang: Lang,
+    ) {
+        let row = StepRow {
+            position,
+            time,
+            title: action.title(lang),
+            cause: action.cause(lang),
+            is_skipped: true,
+        };
+        steps.insert(
+            steps.partition_point(|step| {
+                step.position < position || step.position == position && step.is_skipped
+            }),
+            row,
+        );
+    }
+
     /// The index of the step that `position` is at or leads to, and the positions since the step before it.
     pub fn current(steps: &[StepRow], position: u64) -> Option<(usize, std::ops::RangeInclusive<u64>)> {
         let index = steps.partition_point(|step| step.position < position);
@@ -94,7 +121,7 @@ pub fn StepList(props: &Props) -> Html {
         let is_ahead = !is_marked && step.position > shown.position;
         let is_tab_stop = index == current.unwrap_or(0);
         html! {
-            <li key={index} class={classes!(is_marked.then_some("current"), is_ahead.then_some("ahead spoiler"))}>
+            <li key={index} class={classes!(is_marked.then_some("current"), is_ahead.then_some("ahead spoiler"), step.is_skipped.then_some("skipped"))}>
                 <button type="button" tabindex={if is_tab_stop { "0" } else { "-1" }} aria-current={(is_current && operation.is_none()).then_some("step")} onclick={props.on_seek.reform(move |_| target)}>
                     <b>{&step.title}</b>
                     if step.time - earlier >= Duration::from_millis(400) { <time>{format_time(lang, step.time)}</time> }

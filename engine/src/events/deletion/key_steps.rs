@@ -216,6 +216,7 @@ impl KeySteps {
             KeyEvent {
                 uid: Some(event.subject.uid).filter(|&uid| uid != Name::EMPTY),
                 important: important_index == Some(index),
+                is_bookkeeping: names.is_bookkeeping(event.subject.kind, event.subject.name),
                 ..KeyEvent::new(
                     step.position,
                     step.world.now(),

@@ -41,7 +41,7 @@ fn telling_events(cursor: &Cursor) -> Vec<usize> {
         let is_shown = |index: &usize| {
             rank(index).is_some()
                 && !draft.appearance.hides(&events[*index].subject)
-                && !story.is_bookkeeping(&events[*index])
+                && !events[*index].is_bookkeeping
         };
         let effects = Vec::from_iter((0..events.len()).filter(is_shown));
         let steps = effects.chunk_by(|&one, &next| events[one].position == events[next].position);

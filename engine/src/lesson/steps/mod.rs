@@ -46,6 +46,7 @@ pub(super) struct ResolvedSteps {
     pub step_starts: Vec<Cursor>,
     pub branches: Vec<Branch>,
     pub warnings: Vec<LessonError>,
+    pub notes: Vec<LessonError>,
     /// Whether a step of the main line runs a command.
     pub has_commands: bool,
 }
@@ -169,12 +170,17 @@ impl Resolver<'_> {
                 for cursor in &mut state.cursors {
                     *cursor = cursor.branch(command)?;
                 }
-                if state.cursors.len() == 1 && spec.pins.is_empty() && state.timeline.is_none() {
-                    self.result.warnings.extend(unchanged_picture_warning(
-                        &field,
-                        &state.cursors[0],
-                        earlier_count,
-                    ));
+                if let [cursor] = &state.cursors[..]
+                    && !spec.is_unchanged
+                    && spec.pins.is_empty()
+                    && state.timeline.is_none()
+                {
+                    // The caption may say that nothing changes.
+                    let remarks = match spec.caption {
+                        Some(_) => &mut self.result.notes,
+                        None => &mut self.result.warnings,
+                    };
+                    remarks.extend(unchanged_picture_warning(&field, cursor, earlier_count));
                 }
                 self.result.has_commands |= depth == 0;
                 follows_command = true;
@@ -317,6 +323,7 @@ impl Resolver<'_> {
                 ("after", spec.delay.is_some()),
                 ("by", spec.actor.is_some()),
                 ("refused", spec.refusal.is_some()),
+                ("unchanged", spec.is_unchanged),
             ];
             return fields
                 .iter()

@@ -11,9 +11,23 @@ use kubeloupe_core::object::{Kind, KindId, Kinds, ServedVersion};
 use serde_json::{Value, json};
 use std::sync::Arc;
 
+/// Short names of built-in kinds that are also common names of custom kinds, each with the field of `spec` without
+/// which the built-in kind has no use.
+const AMBIGUOUS_KINDS: [(&str, &str); 3] = [("IP", "parentRef"), ("Limits", "limits"), ("Quota", "hard")];
+
 impl Expansion {
     /// Replaces each line's kind with its proper name.
     pub(super) fn resolve_kinds(&mut self, lines: &mut [Line<'_>]) -> Result<(), LineError> {
+        for (kind, field) in AMBIGUOUS_KINDS {
+            let mut own = lines.iter().filter(|line| line.kind == kind);
+            let mut marks = own.clone().flat_map(|line| &line.marks);
+            let is_built_in = marks.any(|mark| mark.0.starts_with(&format!("spec.{field}")))
+                || self.objects.iter().any(|object| !object["spec"][field].is_null());
+            if let Some(line) = own.next().filter(|_| !is_built_in) {
+                // This declares it.
+                self.kind(kind).map_err(|issue| (line.number, issue))?;
+            }
+        }
         // A custom kind takes its spelling from a line that has a capital letter.
         for is_capitalised in [true, false] {
             for line in lines.iter_mut() {

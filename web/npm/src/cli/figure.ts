@@ -63,6 +63,9 @@ export const figure: Command = {
       terminal.remark(`kubeloupe: ${new FigureError(error.code, name, error.problems).message}`.split("\n"));
       return error.code === "expectation" ? 1 : 2;
     }
+    for (const note of result.notes ?? []) {
+      terminal.remark([`kubeloupe: ${tr("figure_note", { text: describeProblem(name, note) })}`]);
+    }
     for (const warning of result.warnings) {
       terminal.remark(`kubeloupe: ${tr("figure_warning", { text: describeProblem(name, warning) })}`.split("\n"));
     }

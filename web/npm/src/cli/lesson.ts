@@ -20,6 +20,7 @@ export interface LessonReport {
   readonly title: string;
   readonly checks: readonly (Warning & { ok: boolean })[];
   readonly warnings: readonly Warning[];
+  readonly notes?: readonly Warning[];
 }
 
 /** `kubeloupe_engine::lesson::Exploration` */
@@ -83,12 +84,13 @@ export function warningLines({ name, bytes }: Source, result: ScenarioResult, le
   const isSuspect =
     result.refused.some(({ code }) => code === 404) || result.objects.some(({ fate }) => fate === "stuck");
   const find = (): Warning[] => JSON.parse(loadPlayer().scenarioWarnings(name, bytes, lang));
-  return describeWarnings(name, lesson?.warnings ?? (isSuspect && bytes.length <= MAX_WARNED_BYTES ? find() : []));
+  const warnings = lesson?.warnings ?? (isSuspect && bytes.length <= MAX_WARNED_BYTES ? find() : []);
+  return [...describeWarnings(name, lesson?.notes ?? [], "figure_note"), ...describeWarnings(name, warnings)];
 }
 
-export function describeWarnings(name: string, warnings: readonly Warning[]): string[] {
+export function describeWarnings(name: string, warnings: readonly Warning[], label: "figure_warning" | "figure_note" = "figure_warning"): string[] {
   return warnings.map(({ line, field, message }) => {
-    return `kubeloupe: ${tr("figure_warning", { text: `${name}:${line}: ${field}: ${message}` })}`;
+    return `kubeloupe: ${tr(label, { text: `${name}:${line}: ${field}: ${message}` })}`;
   });
 }
 

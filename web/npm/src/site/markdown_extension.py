@@ -89,7 +89,7 @@ def run_cli(command: str, folder: Path, error: type[Exception], request: str = "
     if result.returncode != 0:
         raise error(result.stderr.strip())
     for line in result.stderr.splitlines():
-        log.warning(line)
+        log.log(logging.INFO if line.startswith("kubeloupe: note: ") else logging.WARNING, line)
     return result.stdout
 
 

@@ -2,10 +2,13 @@
 
 use super::Workbench;
 use super::open::{Needs, OnOpen, new_editor};
-use crate::browser::page_url;
+use crate::browser::{needs_yaml, page_url};
 use crate::lenses::deletion::model::Rejection;
 use crate::lenses::{expectations, nodes};
-use crate::state::{Inputs, Lens, LensSource, LensState, LinkError, SavedState, Setup, SharedCluster, Start};
+use crate::state::{
+    Inputs, Lens, LensSource, LensState, LinkError, SavedState, Setup, SharedCluster, Start,
+    keep_released_names,
+};
 use crate::store::{OpenDocument, Origin};
 
 impl Workbench {
@@ -159,6 +162,12 @@ impl Workbench {
                 .inspect_err(|cause| stores.reject(cause))
                 .ok()?;
             editor.edit_all_versions(|setup| setup.minor = minor.filter(|_| !has_own_version));
+            if read.scenario_file.as_ref().is_some_and(needs_yaml) {
+                loader.require_yaml(job).await?;
+            }
+            if let Some(note) = read.upgrade(&mut editor, loader.shell.language()) {
+                loader.shell.report(note);
+            }
             Some(editor)
         });
     }
@@ -205,7 +214,12 @@ impl Workbench {
         };
         editor.map_or_else(
             |cause| self.reject(&cause),
-            |editor| self.document.replace(editor),
+            |mut editor| {
+                if let Some(note) = keep_released_names(&mut editor, &Default::default(), lang) {
+                    self.shell.report(note);
+                }
+                self.document.replace(editor);
+            },
         );
     }
 

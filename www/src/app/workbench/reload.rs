@@ -275,7 +275,9 @@ impl Workbench {
                 .restored_view
                 .replace(record.view.filter(|_| has_cluster || record.drawing));
             self.playback.restored_request.set(record.request);
-            let drawing = open_drawing().filter(|_| drawing && !has_own_document);
+            let drawing = open_drawing()
+                .filter(|_| drawing && !has_own_document)
+                .or_else(|| self.drawing.find_node_cluster(&saved));
             let adopt: OnOpen =
                 Box::new(move |stores| _ = drawing.inspect(|&drawing| stores.drawing.adopt(drawing)));
             self.restore(saved, adopt);

@@ -11,7 +11,7 @@ use super::sync_log::sync_log;
 use crate::components::{ActionNotes, EmptyLens, MissingInput, UndoButtons};
 use crate::hooks::use_main_tag;
 use crate::lenses::deletion::SaveStatus;
-use crate::lenses::{Dock, LensProps, describe_other_kinds, describe_skipped_action, use_timeline};
+use crate::lenses::{Dock, LensProps, describe_other_kinds, use_timeline};
 use crate::state::{Lens, Start};
 use crate::store::{OpenDocument, use_open_document, use_panel, use_stores};
 use crate::ui::chart::Charts;
@@ -139,14 +139,11 @@ fn Runs(
     let comparison = state.comparison.borrow();
     let (session, time) = (&comparison.session, comparison.time());
     let (position, length, complete) = (session.position(), session.length(), comparison.is_complete());
-    let skipped = session
-        .first_error()
-        .map(|(_, error)| describe_skipped_action(error, lang));
+    let skipped = session.skipped_actions();
     let problem = source
         .part
         .as_ref()
-        .and_then(|_| describe_other_kinds(&open.document, &OBSERVED_KINDS, lang))
-        .or(skipped);
+        .and_then(|_| describe_other_kinds(&open.document, &OBSERVED_KINDS, lang));
     let name = match &*comparison.source.start {
         Start::File(file) => file.name.to_string(),
         _ => comparison.options().replica_set.clone(),
@@ -212,7 +209,7 @@ fn Runs(
                 <p class="outcome spoiler">{complete.then(|| outcome_text(&comparison, lang))}</p>
             </div>
             <div class="notices">
-                <ActionNotes {problem} />
+                <ActionNotes {problem} {skipped} />
                 <MissingInput source={open.cluster.source.clone()} />
             </div>
             <Stage

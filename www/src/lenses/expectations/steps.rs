@@ -37,8 +37,13 @@ pub fn step_rows(Comparison { session, .. }: &Comparison, lang: Lang) -> Vec<Ste
         time: session.time(position),
         title,
         cause,
+        is_skipped: false,
     }));
     sort_by_key(&mut rows, |row| row.position);
+    for action in session.skipped_actions() {
+        let position = session.position_of(action.moment).unwrap_or(session.length());
+        StepRow::insert_skipped(&mut rows, &action, position as u64, action.moment.time, lang);
+    }
     rows
 }
 

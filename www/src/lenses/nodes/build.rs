@@ -36,8 +36,7 @@ impl Builder {
         let (shell, lang) = (self.stores.shell.clone(), self.lang);
         self.state.callback(move |state, value| {
             match state.build(name.clone(), |plan| change(plan, value), lang) {
-                Ok(0) => shell.clear_problem(),
-                Ok(count) => shell.report(tr!(lang, nodes_actions_dropped, count = count)),
+                Ok(()) => shell.clear_problem(),
                 Err(problem) => shell.report(problem),
             }
         })

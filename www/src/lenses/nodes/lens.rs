@@ -73,7 +73,7 @@ fn Zones(&Props { hidden, ref open }: &Props) -> Html {
             <h2 class="unseen">{Lens::Nodes.label(lang)}</h2>
             <Toolbar {hidden} nodes={props.clone()}  />
             <div class="notices">
-                <ActionNotes problem={state.problem.clone().or(other_kinds).filter(|_| state.error.is_none())} />
+                <ActionNotes problem={other_kinds.filter(|_| state.error.is_none())} skipped={state.skipped.clone()} />
                 <MissingInput source={state.open.cluster.source.clone()} />
             </div>
             <Picture nodes={props.clone()} {on_forecast} on_select={move |node| select.set(node)} on_details={on_panel.reform(|()| PanelState::open(PanelTab::Object))}>
@@ -120,7 +120,7 @@ fn use_nodes_state(hidden: bool, open: &OpenDocument) -> StateProps {
             let requests: Vec<_> = unfinished
                 .filter_map(|side| Some((side, store.request(side)?)))
                 .collect();
-            simulate(&requests, &store.shown_run, lang, &mut job, |change| {
+            simulate(&requests, &store.shown_run, &mut job, |change| {
                 store.update(change)
             })
             .await

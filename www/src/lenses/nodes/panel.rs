@@ -22,6 +22,7 @@ pub fn steps(lang: Lang, StateProps { state }: &StateProps) -> Html {
         time,
         title,
         cause,
+        is_skipped: false,
     };
     let mut steps = Vec::from_iter(report.steps().iter().map(|step| {
         row(
@@ -39,6 +40,15 @@ pub fn steps(lang: Lang, StateProps { state }: &StateProps) -> Html {
                 tr!(lang, steps_first_difference).to_owned(),
                 cause[lang as usize].clone(),
             ),
+        );
+    }
+    for action in &state.skipped {
+        StepRow::insert_skipped(
+            &mut steps,
+            action,
+            position(action.moment.time),
+            action.moment.time,
+            lang,
         );
     }
     if report.is_complete && steps.is_empty() {

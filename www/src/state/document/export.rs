@@ -6,6 +6,7 @@ use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::scenario::{Scenario, Until};
 use serde_json::Value;
+use std::collections::BTreeMap;
 
 /// `scenario` is what the document's start was read as, and `until` is where the lens ends the run. `part` replaces an
 /// observed cluster of which the lens simulates only a part. An unchanged file keeps its text.
@@ -37,6 +38,10 @@ pub fn scenario_text(
         return opened.written();
     }
 
+    // A file's Pods can keep their names because of its `expect`, which the export omits.
+    if let Some(names) = scenario.map(kept_names).filter(|names| !names.is_empty()) {
+        file["generatedNames"] = Value::from_iter(names);
+    }
     let mut reader = scenario.map(|scenario| {
         (
             scenario,
@@ -53,4 +58,13 @@ pub fn scenario_text(
         file["until"] = end.to_string().into();
     }
     format!("{file:#}\n")
+}
+
+/// The scenario's `generatedNames`.
+pub(super) fn kept_names(scenario: &Scenario) -> BTreeMap<String, String> {
+    let names = &scenario.cluster.names;
+    let pairs = names.generated.replacements.iter();
+    pairs
+        .map(|(&generated, &kept)| (names.text(generated).into(), names.text(kept).into()))
+        .collect()
 }

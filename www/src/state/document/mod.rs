@@ -5,6 +5,7 @@ mod manifests;
 mod node_options;
 mod node_settings;
 mod plan;
+mod released_names;
 mod settings;
 mod start;
 
@@ -13,5 +14,6 @@ pub use manifests::authored_manifests;
 pub use node_options::{Changes, MAX_SECONDS, NodeOptions};
 pub use node_settings::{Flag, NodeSettings};
 pub use plan::{MAX_NODES, MAX_PODS_PER_NODE, Plan, PlannedNode, zone_name};
+pub use released_names::keep_released_names;
 pub use settings::{ExpectationsOptions, Settings};
 pub use start::{ClusterDocument, Setup, Start};

@@ -1,7 +1,6 @@
 //! A cluster that the user builds: zones of any size, Pods and budgets. Its serialized form is part of the link format.
 
 use kubeloupe_core::sorted::sort;
-use kubeloupe_engine::document::UserAction;
 use kubeloupe_formats::scenario::Topology;
 use kubeloupe_formats::text::Lang;
 use serde::{Deserialize, Serialize};
@@ -114,30 +113,6 @@ impl Plan {
         } else {
             Ok(())
         }
-    }
-
-    /// Whether the cluster has every node and zone that an action names.
-    pub fn allows(&self, action: &UserAction) -> bool {
-        let exists = |target: &Value| {
-            let node = target["node"]
-                .as_str()
-                .or(target["name"].as_str().filter(|_| target["kind"] == "Node"));
-            let zone_size = |name| {
-                self.nodes
-                    .iter()
-                    .filter(|node| zone_name(node.zone) == name)
-                    .count() as u64
-            };
-            node.is_none_or(|name| self.nodes.iter().any(|node| node.name() == name))
-                && target["zone"]
-                    .as_str()
-                    .is_none_or(|zone| zone_size(zone) >= target["count"].as_u64().unwrap_or(1))
-        };
-        let targets = action
-            .requests()
-            .iter()
-            .filter_map(|request| request.get("fault").unwrap_or(request).as_object());
-        targets.flat_map(|targets| targets.values()).all(exists)
     }
 
     /// The manifests of the Nodes, ReplicaSets, Pods and PodDisruptionBudgets.

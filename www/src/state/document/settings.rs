@@ -8,6 +8,7 @@ use kubeloupe_engine::document::Operation;
 use kubeloupe_formats::scenario::Scenario;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
+use std::collections::BTreeMap;
 
 /// `None` keeps the cluster's own setting. This is part of the link format.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
@@ -19,6 +20,8 @@ pub struct Settings {
     pub schedule: Option<String>,
     /// Whether only the objects of a scenario file are used.
     pub omits_file_actions: bool,
+    /// The scenario's `generatedNames`, in a document that an earlier release has saved.
+    pub generated_names: BTreeMap<String, String>,
     pub nodes: NodeOptions,
     pub expectations: ExpectationsOptions,
 }
@@ -93,9 +96,16 @@ impl Settings {
         scenario
     }
 
+    pub(super) fn write_names_to(&self, file: &mut Value) {
+        if !self.generated_names.is_empty() && file.is_object() {
+            file["generatedNames"] = Value::from_iter(self.generated_names.clone());
+        }
+    }
+
     /// Adds the settings to a scenario file of version 1.`minor`.
     pub(super) fn write_to(&self, file: &mut Value, minor: u32) {
         let (changes, [consistency, step_by_request]) = self.controller_flags();
+        self.write_names_to(file);
         for (flag, value) in changes.valid_flags() {
             // Parsing the text keeps integers whole, and 0.1 short.
             file["flags"][flag.name()] = value.to_string().parse().unwrap_or_default();

@@ -9,9 +9,10 @@ use kubeloupe_core::versions::DEFAULT_MINOR;
 use kubeloupe_engine::document::Document;
 use kubeloupe_engine::document::initial::InitialState;
 use kubeloupe_engine::figure::Positions;
+use kubeloupe_formats::Source;
 use kubeloupe_formats::dump::Note;
 use kubeloupe_formats::limits::Limit;
-use kubeloupe_formats::scenario::Scenario;
+use kubeloupe_formats::scenario::{Scenario, read_expanded};
 use kubeloupe_formats::text::Lang;
 use kubeloupe_formats::versions::parse_minor;
 use serde_json::{Value, json};
@@ -139,10 +140,11 @@ impl Setup {
         setup
     }
 
-    /// Whether both start with the same objects, version and controllers.
+    /// Whether both start with the same objects, names, version and controllers.
     pub fn starts_like(&self, other: &Setup) -> bool {
         Rc::ptr_eq(&self.start, &other.start)
             && (self.minor, &self.settings.controllers) == (other.minor, &other.settings.controllers)
+            && self.settings.generated_names == other.settings.generated_names
     }
 
     /// The scenario file that the user has opened, with the chosen version.
@@ -207,12 +209,27 @@ impl Setup {
         let mut scenario = self
             .file()
             .or_else(authored)
-            .map(|file| file.read(lang))
+            .map(|file| self.with_names(&file).unwrap_or(file).read(lang))
             .transpose()?;
         if let (Some(scenario), Start::Authored(_, notes)) = (&mut scenario, &*self.start) {
             scenario.notes.extend(notes.iter().cloned());
         }
         Ok(scenario)
+    }
+
+    /// A copy of the file with the names that its Pods keep, if they keep any.
+    fn with_names(&self, source: &ScenarioSource) -> Option<ScenarioSource> {
+        self.settings.generated_names.first_key_value()?;
+        let text = Source {
+            name: &source.name,
+            bytes: source.text.as_bytes(),
+        };
+        let mut file = read_expanded(text, Default::default()).ok()?;
+        self.settings.write_names_to(&mut file);
+        Some(ScenarioSource {
+            text: file.to_string().into(),
+            ..source.clone()
+        })
     }
 
     /// The objects as the user wrote them, and the scenario that lists them. `None` unless the cluster is authored.

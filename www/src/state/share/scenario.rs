@@ -2,7 +2,7 @@
 
 use super::{LinkError, SharedCluster, SharedPosition};
 use crate::cluster::{ObjectId, Source};
-use crate::state::document::{ClusterDocument, Settings, Setup, Start};
+use crate::state::document::{ClusterDocument, Settings, Setup, Start, keep_released_names};
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::object::Time;
@@ -22,6 +22,8 @@ pub struct SharedRun {
     pub settings: Settings,
     pub actions: Vec<UserAction>,
     pub moment: RunMoment,
+    /// Whether the actions were taken in a cluster with stable names. Release 0.1.3 did not write this field.
+    pub stable: bool,
 }
 
 impl Default for SharedRun {
@@ -30,6 +32,7 @@ impl Default for SharedRun {
             settings: Settings::default(),
             actions: Vec::new(),
             moment: RunMoment::START,
+            stable: false,
         }
     }
 }
@@ -44,6 +47,7 @@ impl SharedCluster {
                 settings: setup.settings.clone(),
                 actions: document.actions.clone(),
                 moment,
+                stable: !document.actions.is_empty(),
             }),
             ..SharedCluster::of_scenario(Value::Null)
         };
@@ -106,12 +110,19 @@ impl SharedCluster {
             .or_else(authored)
     }
 
+    /// See [`keep_released_names`]. `editor` comes from [`Self::editor`].
+    pub fn upgrade(&self, editor: &mut Editor<Setup>, lang: Lang) -> Option<String> {
+        self.run.as_ref().filter(|run| !run.stable)?;
+        keep_released_names(editor, &self.scenario["actions"], lang)
+    }
+
     /// The document with this start. The error is the cause of a rejection, as a sentence.
     pub fn editor(&self, start: Start, lang: Lang) -> Result<Editor<Setup>, String> {
         let SharedRun {
             settings,
             actions,
             moment,
+            ..
         } = self.run.clone().unwrap_or_default();
         self.plan.as_ref().map_or(Ok(()), |plan| plan.check(lang))?;
         let has_invalid_time = actions.iter().any(|action| action.time() < Time::START);

@@ -6,11 +6,10 @@ use super::waits::Waits;
 use crate::cluster::{ObjectLog, Source};
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{Action, Actor, Effect, Fault, HistoryError, Schedule, World};
-use kubeloupe_engine::document::{Operation, Performance, RunMoment, UserAction};
+use kubeloupe_engine::document::{Operation, Performance, RunMoment, SkippedAction, UserAction};
 use kubeloupe_engine::events::{KeyEvent, KeySteps};
 use kubeloupe_engine::figure::Framing;
 use kubeloupe_engine::{Run, Session};
-use kubeloupe_formats::LoadError;
 use kubeloupe_formats::scenario::Scenario;
 use std::ops::{Deref, DerefMut};
 use std::rc::Rc;
@@ -138,9 +137,14 @@ impl DeletionSession {
         self.request_before(position).map_or(Actor::Client, actor_of)
     }
 
-    /// Why one of the user's actions cannot be performed.
-    pub fn error(&self) -> Option<&LoadError> {
-        Some(self.performance.first_error()?.1)
+    pub fn skipped_actions(&self) -> Vec<SkippedAction> {
+        self.performance.skipped_actions()
+    }
+
+    /// Whether the step that leads to `position` performs all of the user's action with this index.
+    pub fn is_only_request(&self, position: usize, index: usize) -> bool {
+        let action = &self.performance.actions()[index];
+        action.requests().len() == 1 && self.performance.action_before(position) == Some(action)
     }
 
     /// The time at the position.

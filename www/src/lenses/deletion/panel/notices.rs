@@ -27,7 +27,7 @@ pub fn Notices() -> Html {
             })
             .unwrap_or_default()
     });
-    let problem = use_playback().problem.clone();
+    let skipped = use_playback().skipped.clone();
     html! {
         <div class="notices">
             if !harm.is_empty() {
@@ -35,7 +35,7 @@ pub fn Notices() -> Html {
                     for (label, value) in harm.iter() { <span><b>{*label}</b>{" "}{value}</span> }
                 </p>
             }
-            <ActionNotes {problem} />
+            <ActionNotes {skipped} />
             <MissingInput source={cluster.source.clone()} />
         </div>
     }

@@ -101,6 +101,7 @@ fn step_rows(run: &DeletionSession, framing: &Framing, lang: Lang) -> Vec<StepRo
         time: run.since_start(run.times()[position]),
         title,
         cause,
+        is_skipped: false,
     };
     let positions = (0..).map_while(|index| steps.position(index));
     let mut rows: Vec<StepRow> = positions
@@ -110,6 +111,20 @@ fn step_rows(run: &DeletionSession, framing: &Framing, lang: Lang) -> Vec<StepRo
             summaries.into_iter().map(move |summary| row(position, summary))
         })
         .collect();
+    for action in run.skipped_actions() {
+        let position = run.position_of(action.moment).unwrap_or(run.length());
+        // This row replaces that of the refused request.
+        if run.is_only_request(position, action.index) {
+            rows.retain(|row| row.position != position as u64);
+        }
+        StepRow::insert_skipped(
+            &mut rows,
+            &action,
+            position as u64,
+            run.since_start(action.moment.time),
+            lang,
+        );
+    }
     if run.is_complete() && rows.last().map_or(0, |row| row.position) < run.length() as u64 {
         rows.push(row(
             run.length(),

@@ -78,9 +78,15 @@ impl DeletionStores {
         Ok(())
     }
 
-    /// An action at the start replaces a deletion that was only played.
+    /// An action at the start replaces a deletion that was only played, and a deletion there replaces any single one.
     fn send(&self, operation: Operation) {
-        if self.is_at_start() && !self.playback.state().has_acted {
+        let keeps_actions = match &operation {
+            Operation::Requests(requests) if requests.iter().all(|request| request["delete"].is_object()) => {
+                self.playback.state().has_acted
+            }
+            _ => self.playback.has_own_actions(),
+        };
+        if self.is_at_start() && !keeps_actions {
             self.playback.start_over();
         }
         self.playback.perform(operation);

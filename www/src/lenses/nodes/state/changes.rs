@@ -16,7 +16,7 @@ impl NodesState {
     pub fn follow(&mut self, open: OpenDocument) {
         if !loads_like(&self.open, &open) {
             self.generation += 1;
-            (self.loaded, self.error, self.problem, self.results) = Default::default();
+            (self.loaded, self.error, self.skipped, self.results) = Default::default();
             self.shown_run.take();
         }
         self.open = open;
@@ -34,32 +34,30 @@ impl NodesState {
         self.shown_run.take();
     }
 
-    /// Edits the cluster. An example becomes the user's own cluster, without its faults. Returns the number of the
-    /// user's actions that were dropped with their nodes. The error is a message for the user.
+    /// Edits the cluster. An example becomes the user's own cluster, without its faults. The error is a message for
+    /// the user.
     pub fn build(
         &mut self,
         name: ChangeName,
         change: impl FnOnce(&mut Plan),
         lang: Lang,
-    ) -> Result<usize, String> {
+    ) -> Result<(), String> {
         let Some(mut plan) = plan_of(&self.store.get().scenario.start) else {
-            return Ok(0);
+            return Ok(());
         };
         change(&mut plan);
         let app_count = plan.app_count();
         plan.budgets.retain(|budget| budget.0 <= app_count);
         plan.check(lang)?;
-        Ok(self.change(|editor| {
+        self.change(|editor| {
             editor.edit(name, 0, |document| {
                 document
                     .actions
                     .retain(|action| !matches!(action.operation, Operation::Skip(_)));
-                let count = document.actions.len();
-                document.actions.retain(|action| plan.allows(action));
                 document.scenario.start = Start::Built(plan).into();
-                count - document.actions.len()
             })
-        }))
+        });
+        Ok(())
     }
 
     /// Changes a setting. `key` tells it from the others.

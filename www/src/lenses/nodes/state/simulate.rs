@@ -2,7 +2,6 @@
 
 use super::loaded::BATCH;
 use super::{LoadedScenario, NodesState};
-use crate::lenses::describe_skipped_action;
 use crate::state::{MAX_SECONDS, NodeSettings};
 use crate::ui::{Job, TimeSlicer};
 use kubeloupe_core::object::{Duration, Time};
@@ -12,7 +11,6 @@ use kubeloupe_engine::document::{Performance, UserAction};
 use kubeloupe_engine::nodes::{NodeRecorder, NodeReport, last_pending_time};
 use kubeloupe_engine::{Run, Session};
 use kubeloupe_formats::scenario::{Scenario, Until};
-use kubeloupe_formats::text::Lang;
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -160,7 +158,6 @@ fn postpone_end(performance: &mut Performance<NodeRecorder>) {
 pub async fn simulate(
     requests: &[(usize, RunRequest)],
     shown: &RefCell<Option<ShownRun>>,
-    lang: Lang,
     job: &mut impl Checkpoint,
     mut update: impl FnMut(&dyn Fn(&mut NodesState)),
 ) -> Option<()> {
@@ -180,12 +177,6 @@ pub async fn simulate(
                 }
             });
         }
-        let problem = performances
-            .first()?
-            .first_error()
-            .map(|(_, error)| describe_skipped_action(error, lang));
-        update(&|state| state.problem.clone_from(&problem));
-
         let (mut slices, mut interval, mut ended) = (0, REPORT_INTERVALS.0, vec![false; requests.len()]);
         loop {
             let unfinished = performances
@@ -206,6 +197,8 @@ pub async fn simulate(
             slices += u32::from(job.checkpoint().await?);
             if done || slices >= interval {
                 (slices, interval) = (0, REPORT_INTERVALS.1.min(interval * 3 / 2));
+                let skipped = performances.first()?.skipped_actions();
+                update(&|state| state.skipped.clone_from(&skipped));
                 for (performance, (side, request)) in performances.iter_mut().zip(requests) {
                     let run = &mut performance.runs_mut()[0];
                     let report = if done {

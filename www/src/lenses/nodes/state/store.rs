@@ -6,7 +6,7 @@ use crate::lenses::automatic_actions;
 use crate::state::{ClusterDocument, MAX_SECONDS, NodeOptions, NodeSettings, Plan, Start};
 use crate::store::{DocumentStore, OpenDocument};
 use kubeloupe_core::object::Time;
-use kubeloupe_engine::document::{Operation, RunMoment, UserAction};
+use kubeloupe_engine::document::{Operation, RunMoment, SkippedAction, UserAction};
 use kubeloupe_formats::scenario::Until;
 use std::cell::RefCell;
 use std::ops::Range;
@@ -28,8 +28,7 @@ pub struct NodesState {
     pub loaded: Option<Rc<LoadedScenario>>,
     /// Why the lens cannot show the cluster.
     pub error: Option<String>,
-    /// Why one of the user's actions cannot be performed.
-    pub problem: Option<String>,
+    pub skipped: Vec<SkippedAction>,
     /// Increases when the user jumps to a time outside the dock, which pauses playback.
     pub jumps: u32,
     /// Where the last step forward started, unless the shown time has jumped since.
@@ -57,7 +56,7 @@ impl NodesState {
             restarts: 0,
             loaded: None,
             error: None,
-            problem: None,
+            skipped: Vec::new(),
             jumps: 0,
             stepped_from: None,
             shown_run: Rc::default(),

@@ -88,11 +88,11 @@ impl Opened {
             let parsed = read_for(Inputs::of_shared(shared), shared.minor().unwrap_or(37)).unwrap();
             Start::Observed(run_to_completion(parsed.into_state(&mut Default::default())).into())
         };
-        let mut opened = Self::of_editor(
-            shared
-                .editor(shared.start().unwrap_or_else(observed), Lang::En)
-                .unwrap(),
-        );
+        let mut editor = shared
+            .editor(shared.start().unwrap_or_else(observed), Lang::En)
+            .unwrap();
+        assert_eq!(shared.upgrade(&mut editor, Lang::En), None);
+        let mut opened = Self::of_editor(editor);
         if shared.run.is_none() {
             let (setup, targets) = (
                 opened.editor.document().scenario.clone(),

@@ -59,3 +59,15 @@ fn released_links_and_stored_states_open_in_the_same_state() {
         })
     });
 }
+
+#[test]
+fn a_link_with_two_fixes_opens_at_its_end() {
+    let link = include_str!("../../../../../../tests/compat/inputs/link-at-its-end.txt");
+    let mut workspace = Opened::of_shared(&crate::state::read_link(link.trim()).unwrap().unwrap());
+    let position = workspace.run().unwrap().position();
+    let frame = simulate(&mut workspace, position);
+    assert_eq!(
+        (frame.position, frame.length, frame.time.to_string()),
+        (53, 53, "40.955s".to_owned())
+    );
+}

@@ -21,6 +21,11 @@ impl Workspace {
         }
         let mut editor = Editor::new(Document::new(setup));
         let Some(step) = saved.step else { return Ok(editor) };
+        // A `#v1/` link does not say that it starts with a fix, but it then has no targets.
+        let saved = &SharedPosition {
+            deletes: saved.deletes && !targets.is_empty(),
+            ..saved.clone()
+        };
         // The deletions were the first steps, and an action at one of those replaced it.
         let first_step = saved
             .chosen

@@ -14,7 +14,7 @@ impl DrawingStore {
         let loader = &self.loader;
         let source = loader.cluster.source().ok_or(RejectionReason::Gone)?;
         let edited = edited(&loader.document.get().scenario, &source, edit)?;
-        let keeps_actions = loader.playback.state().has_acted && !loader.forecast.state().plays_scenario;
+        let keeps_actions = loader.playback.has_own_actions() && !loader.forecast.state().plays_scenario;
         loader.focus.replace(edited.focus);
         loader.shell.clear_problem();
         loader.document.change(|editor| {

@@ -105,6 +105,24 @@ impl DrawingStore {
         })?
     }
 
+    /// The saved cluster that the Nodes lens of an earlier release showed in this state.
+    pub fn find_node_cluster(&self, shown: &SavedState) -> Option<OpenDrawing> {
+        let content = |saved: &SavedState| {
+            let (_, state) = saved.lenses.iter().find(|state| state.0 == Lens::Nodes)?;
+            let requests = state.options["requests"].as_array().cloned().unwrap_or_default();
+            Some((state.options.get("cluster")?.clone(), requests))
+        };
+        let wanted = content(shown)?;
+        self.state
+            .get()
+            .saved
+            .iter()
+            .find_map(|saved| match self.content(saved.id)? {
+                (DrawingContent::Stored(stored), drawing) if content(&stored)? == wanted => Some(drawing),
+                _ => None,
+            })
+    }
+
     /// Treats the open document as a new drawing, which is stored once it is changed.
     pub fn adopt_new(&self) {
         self.adopt(OpenDrawing {

@@ -32,11 +32,19 @@ impl PlaybackStore {
             && !requests.is_empty()
         {
             self.act(Operation::Requests(requests));
+            self.plays_preview.set(true);
             self.destination.set((Some(position), stepped_from));
         } else if self.has_timed_containers() {
             self.act(Operation::Wait);
             self.destination.set((Some(position), stepped_from));
         }
+    }
+
+    /// Whether the run has actions that an edit must keep. A deletion that was only played becomes a preview again, and so
+    /// does the single deletion in a dump, whose forecast is its result.
+    pub fn has_own_actions(&self) -> bool {
+        let is_authored = self.run(|run| run.world().config().is_authored()) == Some(true);
+        self.state().has_acted || is_authored && !self.plays_preview.get()
     }
 
     /// Whether a run is worth starting without an action, because a container can exit by itself.

@@ -11,6 +11,7 @@ use crate::store::{DocumentStore, Observable, ShellStore, Stores, TimelineContro
 use crate::ui::{JobSlot, Move, StepCommand, StepTarget};
 use kubeloupe_core::sim::Schedule;
 use kubeloupe_engine::document::RunMoment;
+use kubeloupe_engine::document::SkippedAction;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
@@ -25,8 +26,7 @@ pub struct PlaybackState {
     pub schedule: Schedule,
     /// Whether the user has done anything that the forecast does not cover.
     pub has_acted: bool,
-    /// Why one of the user's actions cannot be performed.
-    pub problem: Option<String>,
+    pub skipped: Vec<SkippedAction>,
 }
 
 impl PlaybackState {
@@ -61,6 +61,8 @@ pub struct PlaybackStore {
     /// The position to show when the simulation ends, instead of that moment, and the position to move there from.
     destination: Cell<(Option<usize>, Option<usize>)>,
     revision: Cell<u64>,
+    /// Whether the run was started by playing the previewed deletion.
+    plays_preview: Cell<bool>,
     /// The position and request count before a reload, until the user moves.
     pub restored_request: Cell<Option<(usize, usize)>>,
 }
@@ -74,7 +76,7 @@ impl PlaybackStore {
                 all_steps: false,
                 schedule: Schedule::Fair,
                 has_acted: false,
-                problem: None,
+                skipped: Vec::new(),
             }),
             shell: shared.shell.clone(),
             timeline: shared.lenses.timeline.clone(),
@@ -87,6 +89,7 @@ impl PlaybackStore {
             moment: Cell::default(),
             destination: Cell::default(),
             revision: Cell::new(0),
+            plays_preview: Cell::new(false),
             restored_request: Cell::new(None),
         }
     }
@@ -210,10 +213,12 @@ impl PlaybackStore {
 
         self.deferred.take();
         self.forecast.clear_revision();
+        self.plays_preview.set(false);
         self.autoplays.set(false);
         self.set_playing(false);
-        self.state
-            .update(|state| (state.frame, state.request_count, state.has_acted) = (None, None, false));
+        self.state.update(|state| {
+            (state.frame, state.request_count, state.has_acted, state.skipped) = Default::default()
+        });
         self.workspace.write(Workspace::end_run);
     }
 

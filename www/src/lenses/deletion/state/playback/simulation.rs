@@ -3,7 +3,6 @@
 use super::PlaybackStore;
 use crate::lenses::deletion::model::Workspace;
 use crate::lenses::deletion::state::BATCH_STEPS;
-use crate::lenses::describe_skipped_action;
 use crate::state::{Busy, ClusterDocument, Lens};
 use crate::store::Activity;
 use kubeloupe_core::sim::Schedule;
@@ -86,16 +85,10 @@ impl PlaybackStore {
         let schedule = latest
             .or(document.scenario.settings.first_schedule())
             .or(self.workspace.read(Workspace::schedule));
-        let lang = self.shell.language();
-        let run = self.run(|run| {
-            (
-                run.has_acted(),
-                run.error().map(|error| describe_skipped_action(error, lang)),
-            )
-        });
+        let has_acted = self.run(|run| run.has_acted()) == Some(true);
         self.state.update(|state| {
             state.schedule = schedule.unwrap_or(Schedule::Fair);
-            (state.has_acted, state.problem) = run.unwrap_or_default();
+            state.has_acted = has_acted;
         });
     }
 
@@ -134,6 +127,8 @@ impl PlaybackStore {
 
     fn finish_simulation(self: &Rc<Self>) {
         self.stop_simulating();
+        let skipped = self.run(|run| run.skipped_actions()).unwrap_or_default();
+        self.state.update(|state| state.skipped = skipped);
         match self.destination.take() {
             (Some(position), stepped_from) => self.show(position, stepped_from),
             (None, stepped_from) => {

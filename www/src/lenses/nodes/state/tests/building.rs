@@ -6,7 +6,7 @@ use kubeloupe_engine::document::ChangeName;
 
 fn build(change: impl FnOnce(&mut Plan)) -> impl FnOnce(&mut NodesState) {
     |state| {
-        _ = state
+        state
             .build(ChangeName::Edit(String::new()), change, Lang::En)
             .unwrap()
     }
@@ -71,19 +71,20 @@ fn a_budget_of_zero_blocks_a_drain() {
 }
 
 #[test]
-fn removing_nodes_drops_only_the_actions_that_name_them() {
+fn removing_nodes_skips_only_the_actions_that_name_them() {
     let state = (new_cluster().after(add(0, FaultKind::Down, FaultTarget::Node(5))))
         .after(add(1, FaultKind::Down, FaultTarget::First { zone: 0, count: 6 }))
         .after(add(2, FaultKind::Down, FaultTarget::Zone(1)));
     let smaller = state.then(build(|plan| plan.resize_zone('a', 5)));
-    assert_eq!((smaller.document().actions.len(), smaller.totals()[0]), (1, 6));
-    assert!(
-        smaller
-            .then(build(|plan| plan.resize_zone('b', 0)))
-            .document()
-            .actions
-            .is_empty()
+    let skipped = |state: &NodesState| Vec::from_iter(state.skipped.iter().map(|action| action.index));
+    // The outage of six nodes takes the five that are left.
+    assert_eq!((skipped(&smaller), smaller.totals()[0]), (vec![0], 11));
+    assert_eq!(
+        skipped(&smaller.then(build(|plan| plan.resize_zone('b', 0)))),
+        [0, 2]
     );
+    let restored = smaller.then(build(|plan| plan.resize_zone('a', 6)));
+    assert_eq!((restored.skipped.len(), restored.totals()[0]), (0, 12));
 }
 
 #[test]

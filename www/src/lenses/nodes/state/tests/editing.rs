@@ -64,8 +64,8 @@ fn invalid_options_of_a_link_are_rejected() {
         assert!(earlier_preset("one-node", options).is_err());
     }
     let state = preset("two-outages").then(|state| state.add_requests(vec![json!({ "explode": {} })]));
-    assert!(state.problem.as_ref().unwrap().contains("explode"));
-    assert_eq!(state.then(NodesState::undo).problem, None);
+    assert!(state.skipped[0].cause(Lang::En).contains("explode"));
+    assert_eq!(state.then(NodesState::undo).skipped, []);
 }
 
 #[test]

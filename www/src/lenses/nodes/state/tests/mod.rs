@@ -90,13 +90,9 @@ impl NodesState {
         let requests: Vec<_> = (0..2)
             .filter_map(|side| Some((side, state.request(side)?)))
             .collect();
-        run_to_completion(simulate(
-            &requests,
-            &state.shown_run.clone(),
-            Lang::En,
-            &mut (),
-            |change| change(&mut state),
-        ));
+        run_to_completion(simulate(&requests, &state.shown_run.clone(), &mut (), |change| {
+            change(&mut state)
+        }));
         state
     }
 

@@ -1,0 +1,187 @@
+//! Resolves the ways in which a file can name a Pod whose name is generated.
+//!
+//! A *reference* such as `web@2` stands for the second Pod that the workload `web` creates. A *released name* is one
+//! that an earlier release generated. Only a run shows which Pods these are, and that run can depend on them. So
+//! [`resolve`] runs the file, rewrites it with what it has learnt, and repeats this until the file no longer changes.
+//! No other code needs to know about either form.
+
+mod created;
+mod released;
+mod words;
+
+pub use created::CreatedPod;
+pub use released::ApproximatedName;
+
+use super::{ExpectedWait, NextStep, Scenario, ScenarioProgress, next_step};
+use crate::dump::Note;
+use crate::error::{Issue, LoadError, Place};
+use kubeloupe_core::sim::{Action, ActionKind};
+use released::{Binding, Release, ReleasedNames, is_released_name};
+use serde_json::{Value, json};
+use words::{is_reference, rewrite_words};
+
+/// Each run of a figure gets at least one step further, and a figure has at most this many steps.
+const MAX_RUNS: usize = 100;
+/// The steps that all trial runs of a scenario may take together.
+const MAX_STEPS: u64 = 1_000_000;
+
+/// One attempt to run a file.
+pub struct Trial<T> {
+    pub result: T,
+    /// Whether the file ran as its author expects.
+    pub is_valid: bool,
+    /// The Pods of every simulation that it took, starting with the one that has got furthest.
+    pub pods: Vec<CreatedPod>,
+}
+
+/// Whether [`resolve`] can change a file in the long form.
+pub fn needs_resolving(file: &Value) -> bool {
+    let mut has_reference = false;
+    rewrite_words(file, &mut |word| {
+        has_reference |= is_reference(word.text);
+        None
+    });
+    has_reference || ReleasedNames::of(file, false).is_some()
+}
+
+/// Returns the result of `run` for the resolved form of a file in the long form. A name that stands for no Pod is left
+/// as it is. `is_released` says that an earlier release wrote the file, even if it has no released name.
+pub fn resolve<T>(
+    file: &Value,
+    is_released: bool,
+    run: &mut dyn FnMut(&Value) -> Trial<T>,
+) -> (T, Vec<ApproximatedName>) {
+    let released = ReleasedNames::of(file, is_released);
+    let bind = |pods: &[CreatedPod], release| released.as_ref().map(|names| names.bind(pods, release));
+    let mut resolve_as = |release| {
+        let mut tried = vec![rewritten(file, &[], bind(&[], release).as_ref())];
+        loop {
+            let trial = run(&tried[tried.len() - 1]);
+            let binding = bind(&trial.pods, release);
+            let next = rewritten(file, &trial.pods, binding.as_ref());
+            if tried.len() > MAX_RUNS || tried.contains(&next) {
+                return (trial, binding.unwrap_or_default());
+            }
+            tried.push(next);
+        }
+    };
+
+    let mut best = resolve_as(Release::V0_1_3);
+    // A file does not say which release it was written for, so the one that explains it best is taken.
+    let may_be_older =
+        released.is_some() && !is_released && best.0.pods.iter().any(|pod| pod.newer_writes > 0);
+    let is_certain = best.0.is_valid
+        && bind(&best.0.pods, Release::V0_1_2).is_none_or(|other| other.distance > best.1.distance);
+    if may_be_older && !is_certain {
+        let older = resolve_as(Release::V0_1_2);
+        let rank = |(trial, binding): &(Trial<T>, Binding)| {
+            (binding.distance > 0, !trial.is_valid, binding.distance)
+        };
+        match rank(&older).cmp(&rank(&best)) {
+            std::cmp::Ordering::Less => best = older,
+            std::cmp::Ordering::Equal => best.1.doubt_differences_from(&older.1),
+            std::cmp::Ordering::Greater => {}
+        }
+    }
+    (best.0.result, best.1.approximated())
+}
+
+/// The file with the names of `pods` in place of its references, and with the released names that they keep.
+fn rewritten(file: &Value, pods: &[CreatedPod], binding: Option<&Binding>) -> Value {
+    let kept_names = binding.map_or_else(
+        || file["generatedNames"].clone(),
+        |binding| json!(binding.kept_names),
+    );
+    let mut file = rewrite_words(file, &mut |word| {
+        let name = match is_reference(word.text) {
+            // Workloads in several namespaces can have one name.
+            true => {
+                &pods
+                    .iter()
+                    .filter(|pod| pod.reference == word.text)
+                    .min_by_key(|pod| {
+                        (
+                            !word.is_in_namespace(&pod.namespace),
+                            !pod.is_in_default_namespace,
+                        )
+                    })?
+                    .name
+            }
+            false => binding?.generated_name_of(word.text)?,
+        };
+        Some(kept_names[name].as_str().unwrap_or(name).to_owned())
+    });
+    if binding.is_some() {
+        file["generatedNames"] = kept_names;
+    }
+    file
+}
+
+/// Whether an action or an expectation has a reference, or what can be a released name.
+pub(super) fn has_unresolved_name(scenario: &Scenario) -> bool {
+    let names = &scenario.cluster.names;
+    let targets =
+        scenario
+            .actions
+            .iter()
+            .filter_map(|timed| match (timed.action.kind(names), &timed.action) {
+                (ActionKind::Extended { target, .. }, _) => Some(names.text(target.name)),
+                (_, Action::Client(request)) => Some(names.text(request.target.name)),
+                _ => None,
+            });
+    let expected = scenario.expectations.iter().flat_map(|expectation| {
+        let blockers = expectation.waits_for.iter().filter_map(|wait| match wait {
+            ExpectedWait::Object(object) => Some(object),
+            _ => None,
+        });
+        blockers
+            .chain([&expectation.object])
+            .map(|object| object.name.as_str())
+    });
+    let may_be_released = names.generated.are_stable && names.generated.replacements.is_empty();
+    targets
+        .chain(expected)
+        .any(|name| is_reference(name) || may_be_released && is_released_name(name))
+}
+
+/// Like [`resolve`], for a scenario that `read` parses. Each approximated name becomes one of its notes.
+pub fn resolve_scenario<E>(
+    file: &Value,
+    is_released: bool,
+    read: &mut dyn FnMut(&Value) -> Result<Scenario, E>,
+) -> Result<Scenario, E> {
+    if !is_released && !needs_resolving(file) {
+        return read(file);
+    }
+    let mut steps_left = MAX_STEPS;
+    let (scenario, approximated) = resolve(file, is_released, &mut |file| {
+        let result = read(file);
+        let pods = result
+            .as_ref()
+            .map(|scenario| created_pods(scenario, &mut steps_left));
+        Trial {
+            is_valid: pods.is_ok(),
+            pods: pods.unwrap_or_default(),
+            result,
+        }
+    });
+    let mut scenario = scenario?;
+    scenario.notes.extend(approximated.into_iter().map(|name| {
+        let issue = Issue::ApproximatedName(format!("{} {}", name.name, name.reference));
+        Note::FileSkipped(LoadError::for_document(Place::default(), issue.into()))
+    }));
+    Ok(scenario)
+}
+
+/// Runs a scenario with at most half of the steps that are left.
+fn created_pods(scenario: &Scenario, steps_left: &mut u64) -> Vec<CreatedPod> {
+    let (mut world, mut progress) = (scenario.world(scenario.seed), ScenarioProgress::default());
+    for _ in 0..scenario.max_steps.min(*steps_left / 2) {
+        match next_step(scenario, scenario.until, &world, scenario.schedule, &mut progress) {
+            NextStep::Own(action) | NextStep::Asked(action) => _ = world.apply_silently(&action),
+            NextStep::End { .. } => break,
+        }
+        *steps_left -= 1;
+    }
+    CreatedPod::all_in(&world)
+}

@@ -1,0 +1,194 @@
+//! Finds the Pods that releases 0.1.2 and 0.1.3 named after their first resourceVersion.
+//!
+//! The Pods of a file with such a name keep the names that the release gave them, including those that the file does not
+//! mention. Drains and evictions take Pods in the order of their names, so other names would tell another story.
+
+use super::created::CreatedPod;
+use super::words::rewrite_words;
+use crate::text::Lang;
+use kubeloupe_core::object::Suffix;
+use serde_json::Value;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// A name is a mistake if it is further than this many writes from every Pod of its workload. About one in 15,000
+/// mistyped suffixes is as near.
+const MAX_DISTANCE: u64 = 500;
+/// Beyond this number, only the Pods that a file mentions keep their names, so that its link stays short.
+const MAX_KEPT_NAMES: usize = 200;
+
+#[derive(Clone, Copy)]
+pub(super) enum Release {
+    V0_1_2,
+    V0_1_3,
+}
+
+impl Release {
+    /// The number of the write that created the Pod in this release.
+    fn write_of(self, pod: &CreatedPod) -> i64 {
+        let newer_writes = match self {
+            Release::V0_1_2 => pod.newer_writes,
+            Release::V0_1_3 => 0,
+        };
+        Suffix::of_resource_version(pod.resource_version.saturating_sub(newer_writes)).0 as i64
+    }
+}
+
+/// A released name whose Pod cannot be determined, with the Pod that is taken for it.
+#[derive(Clone, Debug)]
+pub struct ApproximatedName {
+    /// The path of the first field that has it.
+    pub field: String,
+    pub name: String,
+    pub reference: String,
+}
+
+impl ApproximatedName {
+    pub fn describe(&self, lang: Lang) -> String {
+        tr!(
+            lang,
+            note_approximated_name,
+            name = &self.name,
+            reference = &self.reference
+        )
+    }
+}
+
+pub(super) fn is_released_name(word: &str) -> bool {
+    Suffix::split(word)
+        .is_some_and(|(prefix, suffix)| !prefix.is_empty() && suffix.0 > 0 && !suffix.is_stable())
+}
+
+fn prefix_of(name: &str) -> &str {
+    &name[..name.len() - Suffix::LENGTH]
+}
+
+/// The words of a file that look like generated names.
+pub(super) struct ReleasedNames {
+    /// The write that each released name encodes, and the name, with the first field that has it.
+    fields: BTreeMap<(i64, String), String>,
+    /// A Pod that the file calls by its stable name must keep that.
+    stable_names: BTreeSet<String>,
+    is_released: bool,
+}
+
+/// Which Pod each released name stands for.
+#[derive(Default)]
+pub(super) struct Binding {
+    /// The released name that replaces each generated one.
+    pub kept_names: BTreeMap<String, String>,
+    /// By how many writes the names miss their Pods, in total.
+    pub distance: u64,
+    matches: BTreeMap<String, Match>,
+}
+
+struct Match {
+    pod: CreatedPod,
+    field: String,
+    is_certain: bool,
+}
+
+impl ReleasedNames {
+    /// `None` if the file has no released names, or if they have been bound before.
+    pub(super) fn of(file: &Value, is_released: bool) -> Option<Self> {
+        if file["authored"] != true || !file["generatedNames"].is_null() {
+            return None;
+        }
+        let objects = file["objects"].as_array().into_iter().flatten();
+        let listed = BTreeSet::from_iter(objects.filter_map(|object| object["metadata"]["name"].as_str()));
+        let (mut fields, mut stable_names) = (BTreeMap::new(), BTreeSet::new());
+        rewrite_words(file, &mut |word| {
+            let (_, suffix) = Suffix::split(word.text).filter(|_| !listed.contains(word.text))?;
+            if is_released_name(word.text) {
+                fields
+                    .entry((suffix.0 as i64, word.text.to_owned()))
+                    .or_insert_with(|| word.field.to_owned());
+            } else {
+                stable_names.insert(word.text.to_owned());
+            }
+            None
+        });
+        (is_released || !fields.is_empty()).then_some(ReleasedNames {
+            fields,
+            stable_names,
+            is_released,
+        })
+    }
+
+    pub(super) fn bind(&self, pods: &[CreatedPod], release: Release) -> Binding {
+        let mut binding = Binding::default();
+        let pods = pods.iter().filter(|pod| !self.stable_names.contains(&pod.name));
+        // By how many writes the release was ahead at each bound Pod. Such a difference lasts for the later Pods.
+        let mut offsets = Vec::<(i64, i64)>::new();
+        for ((write, name), field) in &self.fields {
+            let offset = offsets.last().map_or(0, |last| last.1);
+            let distance = |pod: &&CreatedPod| write.abs_diff(release.write_of(pod) + offset);
+            // One Pod can have had another name in each option of a choice.
+            let is_free =
+                |pod: &&CreatedPod| distance(pod) == 0 || !binding.kept_names.contains_key(&pod.name);
+            let fitting = pods
+                .clone()
+                .filter(|pod| prefix_of(&pod.name) == prefix_of(name))
+                .filter(is_free);
+            let Some(pod) = fitting
+                .min_by_key(distance)
+                .filter(|pod| distance(pod) <= MAX_DISTANCE)
+            else {
+                continue;
+            };
+            binding.distance += distance(&pod);
+            offsets.push((release.write_of(pod), write - release.write_of(pod)));
+            binding
+                .kept_names
+                .entry(pod.name.clone())
+                .or_insert_with(|| name.clone());
+            let (pod, field, is_certain) = (pod.clone(), field.clone(), binding.distance == 0);
+            binding.matches.insert(
+                name.clone(),
+                Match {
+                    pod,
+                    field,
+                    is_certain,
+                },
+            );
+        }
+
+        let mut taken_names = BTreeSet::from_iter(self.fields.keys().map(|(_, name)| name.clone()));
+        for pod in pods.filter(|_| self.is_released || !offsets.is_empty()) {
+            let write = release.write_of(pod);
+            let nearest = offsets.iter().min_by_key(|offset| offset.0.abs_diff(write));
+            let name =
+                Suffix((write + nearest.map_or(0, |offset| offset.1)) as u64).append_to(prefix_of(&pod.name));
+            let kept = &mut binding.kept_names;
+            if kept.len() < MAX_KEPT_NAMES
+                && !kept.contains_key(&pod.name)
+                && taken_names.insert(name.clone())
+            {
+                kept.insert(pod.name.clone(), name);
+            }
+        }
+        binding
+    }
+}
+
+impl Binding {
+    pub(super) fn generated_name_of(&self, released_name: &str) -> Option<&String> {
+        Some(&self.matches.get(released_name)?.pod.name)
+    }
+
+    /// Marks the names that stand for other Pods in a binding which fits as well.
+    pub(super) fn doubt_differences_from(&mut self, other: &Binding) {
+        for (name, found) in &mut self.matches {
+            found.is_certain &= other.generated_name_of(name) == Some(&found.pod.name);
+        }
+    }
+
+    pub(super) fn approximated(self) -> Vec<ApproximatedName> {
+        let uncertain = self.matches.into_iter().filter(|(_, found)| !found.is_certain);
+        let names = uncertain.map(|(name, Match { pod, field, .. })| ApproximatedName {
+            field,
+            name,
+            reference: pod.reference,
+        });
+        names.collect()
+    }
+}
