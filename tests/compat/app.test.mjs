@@ -256,7 +256,10 @@ test("5a8a844f: the node cluster that was open keeps its title", async () => {
 });
 
 for (const release of ["5a8a844f", "83ed94b2"]) {
-  const cases = Object.entries(frozen("pod-actions.json", release)).map(([name, one]) => [name, { ...one, screen: one.lens }]);
+  const cases = Object.entries(frozen("pod-actions.json", release)).map(([name, one]) => [
+    name,
+    { ...one, screen: one.lens },
+  ]);
   for (const [name, { hash, lens, position }] of sample(Object.fromEntries(cases))) {
     test(`${release}: a link finds the Pods of its actions: ${name}`, async () => {
       await visit(page, { hash });

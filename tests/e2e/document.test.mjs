@@ -380,7 +380,9 @@ test("a deletion survives an added Node, and is marked while its target is missi
 
   await toStart();
   await choose(page, POD, "Remove from the drawing");
-  await lens(page).locator(".skipped-action", { hasText: `${POD} does not exist` }).waitFor();
+  await lens(page)
+    .locator(".skipped-action", { hasText: `${POD} does not exist` })
+    .waitFor();
   await lens(page).getByRole("tab", { name: "Steps" }).click();
   await lens(page).locator(".step-list .skipped", { hasText: "Your deletion is skipped" }).waitFor();
   await lens(page).locator(".skipped-action button").click();

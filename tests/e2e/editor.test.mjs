@@ -379,3 +379,20 @@ test("a lesson's menu opens a copy, in which one language changes", async (t) =>
     await page.locator(".problem", { hasText: /broken\.yaml.*27.*unknown event/ }).waitFor();
   });
 });
+
+test("the editor saves a generated Pod by its workload, and follows a new name", async (t) => {
+  const page = await openApp(browser, t, CONTEXT);
+  const steps = [{ kubectl: "kubectl scale deployment web --replicas=2" }];
+  await openInEditor(page, "a.yaml", stringify({ tree: "Deployment/web replicas=1\n", steps }));
+  await cards(page)
+    .filter({ hasText: /creates Pod/ })
+    .click();
+  await caption(page).fill("Mine.");
+  assert.match(await exported(page), /at: created Pod default\/web@2\n/);
+
+  await object(page, "Deployment default/web").click();
+  await item(page, "Rename").click();
+  await page.getByRole("textbox", { name: "New name" }).fill("shop");
+  await page.keyboard.press("Enter");
+  assert.match(await exported(page), /at: created Pod default\/shop@2\n/);
+});

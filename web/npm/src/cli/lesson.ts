@@ -88,7 +88,11 @@ export function warningLines({ name, bytes }: Source, result: ScenarioResult, le
   return [...describeWarnings(name, lesson?.notes ?? [], "figure_note"), ...describeWarnings(name, warnings)];
 }
 
-export function describeWarnings(name: string, warnings: readonly Warning[], label: "figure_warning" | "figure_note" = "figure_warning"): string[] {
+export function describeWarnings(
+  name: string,
+  warnings: readonly Warning[],
+  label: "figure_warning" | "figure_note" = "figure_warning",
+): string[] {
   return warnings.map(({ line, field, message }) => {
     return `kubeloupe: ${tr(label, { text: `${name}:${line}: ${field}: ${message}` })}`;
   });
