@@ -184,7 +184,9 @@ fn an_unknown_or_removed_pod_is_not_found() {
         );
         let error = read_strictly(&figure).err().unwrap();
         assert!(
-            error.contains("steps[1].kubectl") && error.contains("NotFound"),
+            error.contains("steps[1].kubectl")
+                && error.contains("NotFound")
+                && error.ends_with("these Pods: web@2, web@3."),
             "{error}"
         );
     }
@@ -218,4 +220,34 @@ fn hidden_objects_and_heartbeats_do_not_move_the_clock() {
     let expected = times("Secret/web");
     assert!(expected[1] < 3.0);
     assert_eq!([times("Service/web"), times("Secret/web\nNode/a")], [expected; 2]);
+}
+
+#[test]
+fn a_caption_names_the_pod_in_the_namespace_of_its_command() {
+    let tree = "Namespace/a\n  ReplicaSet/web replicas=1\nNamespace/b\n  ReplicaSet/web replicas=1";
+    let figure =
+        json!({ "tree": tree, "steps": [{ "kubectl": "delete pod web@1 -n a", "say": "web@1 b/web@1" }] });
+    let script = read_strictly(&figure.to_string()).unwrap();
+    let pods = pods_of(script.scenario(usize::MAX, 0));
+    assert_eq!(
+        outline(&script)["steps"][1]["text"],
+        format!("{} b/{}", pods["a/web@1"].0, pods["b/web@1"].0)
+    );
+}
+
+#[test]
+fn a_released_name_gets_a_pod_with_which_its_figure_builds() {
+    // Release 0.1.2 gave this name to the fourth Pod. Its Jobs never finished, so it made fewer writes.
+    let figure = "
+tree: Deployment/web replicas=1
+steps:
+  - { kubectl: kubectl create job j --image=busybox, say: A. }
+  - { kubectl: kubectl scale deploy web --replicas=4, say: A. }
+  - { kubectl: kubectl scale deploy web --replicas=2, say: A. }
+expect: { objects: [{ ref: Pod default/web-57d9664db9-fv97t, fate: created }] }";
+    assert!(
+        read_strictly(figure).unwrap().notes(Lang::En)[0]
+            .message
+            .contains("web@4")
+    );
 }

@@ -31,9 +31,21 @@ const workloadsOf = ({ objects }) => objects.filter((line) => !line.startsWith("
 const USUAL_OBJECTS =
   /^(Namespace default|StorageClass standard|ServiceAccount \S+\/default|\S+ \S+\/kube-root-ca\.crt)$/;
 
+/**
+ * The suffixes of an authored cluster's Pods depended on hidden writes. This removes them, and the given keys.
+ * `tests/upgrade` checks that the Pods are the same.
+ */
+const withoutSuffixes = (result, ...keys) =>
+  JSON.parse(JSON.stringify(result).replace(/("Pod [^" ]+-)[b-z2-9]{5}(?=[" ])/g, "$1"), (key, value) =>
+    keys.includes(key) ? undefined : value,
+  );
+
+/** 83ed94b2 also took the steps of 10 idle seconds in a cluster without Nodes. */
+const withoutIdleSteps = (result) => withoutSuffixes(result, "steps");
+
 /** 5a8a844f ran the short form without the usual objects and most controllers. Its own objects keep their fates. */
 const ownObjects = ({ objects, passed, warnings }) => ({
-  objects: objects.filter((name) => !USUAL_OBJECTS.test(name)),
+  objects: withoutSuffixes(objects).filter((name) => !USUAL_OBJECTS.test(name)),
   passed,
   warnings,
 });
@@ -49,8 +61,14 @@ const CORRECTED = {
     return ownResults({ code, results: [{ ...adoption, objects }, ...Object.values(figures)] });
   },
 
-  // The Service had no Endpoints, whose removal takes one more watch event.
-  "5a8a844f: element: short form in src": ({ seconds, ...position }) => ({ ...position, seconds: seconds.toFixed(1) }),
+  "83ed94b2: kubeloupe run of the short form in Markdown": withoutIdleSteps,
+  "83ed94b2: kubeloupe run of a lesson with harm checks": withoutIdleSteps,
+  "83ed94b2: kubeloupe run of each gallery figure": withoutIdleSteps,
+  // A digest covers the names.
+  "83ed94b2: run() of 83ed94b2/expectations-actions.json": (result) => withoutSuffixes(result, "digest"),
+  "83ed94b2: run() of 83ed94b2/nodes-built.json": (result) => withoutSuffixes(result, "digest"),
+  // The clock included the removal of undrawn Endpoints. The same probe of 5a8a844f has the exact time.
+  "83ed94b2: element: short form in src": ({ seconds, ...position }) => ({ ...position, seconds: seconds.toFixed(1) }),
 
   "v0.1.0: run() of scenario-sets.yaml": withoutPods,
   "v0.1.0: run() of scenario-rollout.yaml": workloadsOf,

@@ -6,6 +6,7 @@ import { assertAccessible } from "./helpers/axe.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
 import { box, choose, DESKTOP, expectBox, finish, menuItem } from "./helpers/deletion-stage.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
+import { openTab } from "./helpers/panel.mjs";
 import { chooseSource, dock, idle, next, objectCount, openPasted } from "./helpers/shell.mjs";
 
 const browser = await startBrowser(after);
@@ -383,7 +384,7 @@ test("a deletion survives an added Node, and is marked while its target is missi
   await lens(page)
     .locator(".skipped-action", { hasText: `${POD} does not exist` })
     .waitFor();
-  await lens(page).getByRole("tab", { name: "Steps" }).click();
+  await openTab(page, "Steps");
   await lens(page).locator(".step-list .skipped", { hasText: "Your deletion is skipped" }).waitFor();
   await lens(page).locator(".skipped-action button").click();
   await lens(page).locator(".skipped-action").waitFor({ state: "detached" });

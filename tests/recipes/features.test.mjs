@@ -68,6 +68,14 @@ test("mkdocs: the extension also works without the hook, and without directory U
   }
 });
 
+test("mkdocs: a note does not fail a strict build", async (t) => {
+  const figure = await readFile(inCheckout("tests/upgrade/inputs/intended-no-change.yaml"), "utf8");
+  const site = await createSite(t, "mkdocs", (text) => text + fence(figure));
+  const { url } = await serveOutput(t, "mkdocs", site);
+  await run(site, python("mkdocs", "build", "--strict"), { SITE_URL: url.href });
+  assert.match(await (await fetch(new URL("deletion/", url))).text(), /It is Terminating/);
+});
+
 test("mdbook: included figures work in their chapter and in the print page", async (t) => {
   const blocks = ["\n{{#include included.md}}\n", fence("{{#include owner.yaml}}"), fence(LESSON)];
   const site = await createSite(t, "mdbook", (text) => text + blocks.join(""));

@@ -2,7 +2,7 @@
 
 use super::{ActionSource, Performance, RunMoment};
 use crate::Recorder;
-use kubeloupe_formats::error::LoadError;
+use kubeloupe_formats::error::{LoadError, Problem};
 use kubeloupe_formats::text::{Lang, describe_error};
 
 #[derive(Clone, PartialEq, Debug)]
@@ -14,6 +14,8 @@ pub struct SkippedAction {
     pub moment: RunMoment,
     /// The key of its first request, such as `delete`.
     verb: String,
+    /// Whether it has other requests, which are performed.
+    is_partial: bool,
     cause: Cause,
 }
 
@@ -25,7 +27,11 @@ enum Cause {
 
 impl SkippedAction {
     pub fn title(&self, lang: Lang) -> String {
-        tr!(lang, skipped_action_title, verb = &self.verb)
+        tr!(
+            lang,
+            skipped_action_title,
+            verb = if self.is_partial { "partial" } else { &self.verb }
+        )
     }
 
     /// Why it is skipped, as a sentence.
@@ -53,7 +59,11 @@ impl<R: Recorder> Performance<R> {
                 return None;
             };
             let cause = match self.error_of(index) {
-                Some(error) => Cause::Unreadable(error.clone()),
+                Some(error) => match &error.problem {
+                    Problem::NoSuchNode { name } => Cause::MissingTarget(format!("Node {name}")),
+                    Problem::NoSuchZone { name } => Cause::MissingTarget(name.clone()),
+                    _ => Cause::Unreadable(error.clone()),
+                },
                 None => Cause::MissingTarget(self.primary().missing_target(entry)?.to_owned()),
             };
             let action = &self.actions()[index];
@@ -73,6 +83,10 @@ impl<R: Recorder> Performance<R> {
                     .find(|field| field.1.is_object())
                     .map(|field| field.0.clone())
                     .unwrap_or_default(),
+                is_partial: self.error_of(index).is_none()
+                    && (self.sources().iter().enumerate()).any(|(entry, other)| {
+                        other == source && self.primary().missing_target(entry).is_none()
+                    }),
                 cause,
             })
         });

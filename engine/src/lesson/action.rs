@@ -7,9 +7,11 @@ use super::format::{OptionSpec, Overrides};
 use super::scenario_draft::ScenarioDraft;
 use super::scripted::Scripted;
 use crate::kubectl::{self, Context, Environment, ManifestFile, Outcome, Reply};
-use kubeloupe_core::object::{Duration, Time};
+use kubeloupe_core::object::{Duration, Suffix, Time};
+use kubeloupe_core::sim::World;
 use kubeloupe_formats::error::Issue;
 use kubeloupe_formats::scenario::parse_duration;
+use kubeloupe_formats::scenario::pod_names::CreatedPod;
 use kubeloupe_formats::text::Lang;
 use serde_json::{Map, Value};
 
@@ -27,7 +29,7 @@ pub(super) struct UserAction {
     actions: Vec<Value>,
     command: Option<String>,
     /// How long after the reader's choice the commands and actions run.
-    delay: Duration,
+    pub delay: Duration,
     pub scripted: Scripted,
 }
 
@@ -168,6 +170,22 @@ impl UserAction {
         }
         Ok((combined_outcome, at - start))
     }
+}
+
+/// The references of the generated Pods that exist, if the command seems to name another one.
+pub(super) fn pods_instead_of(command: &str, world: &World) -> Option<Vec<String>> {
+    let exists = |name: &str| {
+        world
+            .api()
+            .objects()
+            .any(|object| world.cluster().names.text(object.meta.name) == name)
+    };
+    let mut words = command.split([' ', '/', '\n']).filter(|word| !word.contains('='));
+    words.find(|word| word.contains('@') || Suffix::split(word).is_some() && !exists(word))?;
+    let pods = CreatedPod::all_in(world)
+        .into_iter()
+        .filter(|pod| exists(&pod.shown_name));
+    Some(Vec::from_iter(pods.map(|pod| pod.reference).take(MAX_ENTRIES))).filter(|pods| !pods.is_empty())
 }
 
 /// The last part of `Kind namespace/name`.

@@ -1,7 +1,7 @@
 //! The displayed moment of one simulation run, and the animation that leads to it.
 
 use super::LessonError;
-use super::action::{ACTION_DELAY, UserAction, describe_failure};
+use super::action::{ACTION_DELAY, UserAction, describe_failure, pods_instead_of};
 use super::other_views::wrong_view_warning;
 use super::pattern::Pattern;
 use super::run_warnings::possible_causes;
@@ -58,12 +58,19 @@ impl Cursor {
             accepts_invalid_fields: true,
             ..Environment::default()
         };
-        let (outcome, _) = action.apply(&mut draft, at, environment, Lang::En)?;
+        let (outcome, waited) = action.apply(&mut draft, at, environment, Lang::En)?;
         if outcome.failed {
             let command = action.command().unwrap_or_default();
             let field = format!("{}.kubectl", action.field);
+            let pods = pods_instead_of(&command, &draft.world_at(at + action.delay + waited)?);
             return Err(LessonError::new(field, |lang| {
-                describe_failure(&command, &outcome, lang)
+                let hint = pods.as_ref().map(|pods| {
+                    format!(
+                        "\n{}",
+                        tr!(lang, lesson_existing_pods, pods = pods.join(lang.comma()))
+                    )
+                });
+                describe_failure(&command, &outcome, lang) + &hint.unwrap_or_default()
             }));
         }
         Cursor::start(draft).map_err(|error| error.with_default_field(&action.field))

@@ -120,10 +120,13 @@ impl Script {
                 pods,
             }
         });
-        let mut script = script?;
         let notes = approximated
             .iter()
             .map(|name| LessonError::new(&name.field, |lang| name.describe(lang)));
+        let mut script = script.map_err(|error| match approximated.is_empty() {
+            true => error,
+            false => error.with_causes(notes.clone().collect()),
+        })?;
         script.notes.extend(notes);
         Ok(script)
     }

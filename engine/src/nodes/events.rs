@@ -86,7 +86,16 @@ impl NodeEvents {
             Action::Client(request) if !has_own_event => {
                 let cluster = step.world.cluster();
                 let text = describe_request(&cluster.names, &cluster.kinds, request);
-                let event = timeline.add(step, "request", "", Importance::StartsPhase);
+                let is_missing =
+                    |effect: &Effect| matches!(effect, Effect::Call(call) if call.response.code == 404);
+                let detail = if step.effects.iter().any(is_missing) {
+                    "404"
+                } else {
+                    ""
+                };
+                let event = timeline
+                    .add(step, "request", "", Importance::StartsPhase)
+                    .detail(detail);
                 event.caption(move |lang, _, _| tr!(lang, node_event_request, request = text));
             }
             _ => self.faults.observe(timeline, step),

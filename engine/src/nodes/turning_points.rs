@@ -377,7 +377,7 @@ impl NodeHistory {
 /// The turning point of an event that no sample shows.
 fn from_event(event: &KeyEvent) -> Option<TurningPoint<'_>> {
     let kind = match event.name {
-        "request" => Kind::Request,
+        "request" if event.detail != "404" => Kind::Request,
         "fault" | "cacheStalled" | "cacheResumed" | "memoryUsed" => Kind::Fault,
         "cacheBehind" | "breakerOpened" | "breakerClosed" => Kind::Cache,
         "evictionRefused" => Kind::Blocked,

@@ -319,7 +319,8 @@ event_end_blocker =
 skipped_action_title = { $verb ->
     [delete] Your deletion is skipped
     [drain] Your drain is skipped
-    [fault] Your fault is skipped
+    [fault] Your failure or recovery is skipped
+    [partial] A part of your action is skipped
    *[other] Your change is skipped
 }
 skipped_action_missing_target = { $object } does not exist at that moment.

@@ -32,7 +32,7 @@ status_remove_repeated = { $count ->
     [one] Remove it
    *[other] Remove them
 }
-status_action_skipped = One of your actions is skipped. { $cause }
+status_action_skipped = An action is skipped. { $cause }
 status_kind_not_simulated = For a dump, this view does not simulate objects of kind { $kind }, so your action on one has no effect here. The Deletion view shows its effects.
 lens_open_example = Open an example
 lens_show_objects = Go to Deletion
@@ -76,3 +76,4 @@ editor_manifest_header =
 
 invalid_label = Invalid label “{ $line }”. Use key=value.
 menu_thick_arrow = thick arrow
+status_remove_skipped = Remove action

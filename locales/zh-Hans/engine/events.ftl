@@ -278,7 +278,8 @@ event_end_blocker =
 skipped_action_title = { $verb ->
     [delete] 你的删除操作被跳过
     [drain] 你的腾空操作被跳过
-    [fault] 你注入的故障被跳过
+    [fault] 你的故障或恢复操作被跳过
+    [partial] 你的操作有一部分被跳过
    *[other] 你的修改被跳过
 }
 skipped_action_missing_target = { $object } 在那一刻不存在。

@@ -26,7 +26,7 @@ status_in_tab = 仅在此标签页
 status_not_saved = 未保存
 status_actions_repeated = 你之后的 { $count } 个操作会在此操作之后重新执行。
 status_remove_repeated = 移除这 { $count } 个操作
-status_action_skipped = 你的一个操作被跳过。{ $cause }
+status_action_skipped = 有一个操作被跳过。{ $cause }
 status_kind_not_simulated = 对于转储，此视图不模拟 { $kind } 类别的对象，因此你对它的操作在这里没有效果。“删除”视图会显示其影响。
 lens_open_example = 打开示例
 lens_show_objects = 前往“删除”视图
@@ -68,3 +68,4 @@ editor_manifest_header =
 
 invalid_label = 标签“{ $line }”无效。请使用 key=value 格式。
 menu_thick_arrow = 粗箭头
+status_remove_skipped = 移除该操作

@@ -266,9 +266,15 @@ impl Catalog {
     pub fn carried(&self, before: &Catalog, id: ObjectId) -> Option<ObjectId> {
         let uid = before.text(before.entries.get(id.0 as usize)?.identity.uid);
         let same_name = self.find(before.kind_of(id), before.namespace_of(id), before.name_of(id));
+        // An edit gives the UID of a generated Pod to another object.
+        let (generated, name) = (&before.names.generated, before.get(id).identity.name);
+        let is_generated = generated
+            .pods
+            .iter()
+            .any(|pod| *generated.replacements.get(&pod.name).unwrap_or(&pod.name) == name);
         same_name
             .filter(|_| !before.is_absent(id))
-            .or_else(|| self.by_uid(self.names.find(uid)?))
+            .or_else(|| self.by_uid(self.names.find(uid).filter(|_| !is_generated)?))
     }
 
     /// The object that the fields of a scenario action name.

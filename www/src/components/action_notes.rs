@@ -39,7 +39,7 @@ pub fn ActionNotes(Props { problem, skipped }: &Props) -> Html {
             if let Some((cause, onclick)) = first_skipped {
                 <p class="framing-note skipped-action" role="status">
                     <span>{tr!(lang, status_action_skipped, cause = cause)}</span>
-                    <button type="button" class="ghost" {onclick}>{tr!(lang, status_remove_repeated, count = 1)}</button>
+                    <button type="button" class="ghost" {onclick}>{tr!(lang, status_remove_skipped)}</button>
                 </p>
             }
             if let Some(problem) = problem {

@@ -18,10 +18,13 @@ use crate::error::{Issue, LoadError, Place};
 use kubeloupe_core::sim::{Action, ActionKind};
 use released::{Binding, Release, ReleasedNames, is_released_name};
 use serde_json::{Value, json};
+use std::cmp::{Ordering, Reverse};
 use words::{is_reference, rewrite_words};
 
 /// Each run of a figure gets at least one step further, and a figure has at most this many steps.
 const MAX_RUNS: usize = 100;
+/// If a file fails with the Pod that is nearest to a released name, this many other Pods are tried.
+const MAX_OTHER_PODS: usize = 3;
 /// The steps that all trial runs of a scenario may take together.
 const MAX_STEPS: u64 = 1_000_000;
 
@@ -52,12 +55,12 @@ pub fn resolve<T>(
     run: &mut dyn FnMut(&Value) -> Trial<T>,
 ) -> (T, Vec<ApproximatedName>) {
     let released = ReleasedNames::of(file, is_released);
-    let bind = |pods: &[CreatedPod], release| released.as_ref().map(|names| names.bind(pods, release));
-    let mut resolve_as = |release| {
-        let mut tried = vec![rewritten(file, &[], bind(&[], release).as_ref())];
+    let bind = |pods: &[CreatedPod], guess| released.as_ref().map(|names| names.bind(pods, guess));
+    let mut resolve_as = |guess| {
+        let mut tried = vec![rewritten(file, &[], bind(&[], guess).as_ref())];
         loop {
             let trial = run(&tried[tried.len() - 1]);
-            let binding = bind(&trial.pods, release);
+            let binding = bind(&trial.pods, guess);
             let next = rewritten(file, &trial.pods, binding.as_ref());
             if tried.len() > MAX_RUNS || tried.contains(&next) {
                 return (trial, binding.unwrap_or_default());
@@ -66,22 +69,29 @@ pub fn resolve<T>(
         }
     };
 
-    let mut best = resolve_as(Release::V0_1_3);
+    let mut release = Release::V0_1_3;
+    let mut best = resolve_as((release, 0));
     // A file does not say which release it was written for, so the one that explains it best is taken.
     let may_be_older =
         released.is_some() && !is_released && best.0.pods.iter().any(|pod| pod.newer_writes > 0);
     let is_certain = best.0.is_valid
-        && bind(&best.0.pods, Release::V0_1_2).is_none_or(|other| other.distance > best.1.distance);
+        && bind(&best.0.pods, (Release::V0_1_2, 0)).is_none_or(|other| other.distance > best.1.distance);
     if may_be_older && !is_certain {
-        let older = resolve_as(Release::V0_1_2);
+        let older = resolve_as((Release::V0_1_2, 0));
         let rank = |(trial, binding): &(Trial<T>, Binding)| {
             (binding.distance > 0, !trial.is_valid, binding.distance)
         };
         match rank(&older).cmp(&rank(&best)) {
-            std::cmp::Ordering::Less => best = older,
-            std::cmp::Ordering::Equal => best.1.doubt_differences_from(&older.1),
-            std::cmp::Ordering::Greater => {}
+            Ordering::Less => (best, release) = (older, Release::V0_1_2),
+            Ordering::Equal => best.1.doubt_differences_from(&older.1),
+            Ordering::Greater => {}
         }
+    }
+    if !best.0.is_valid && best.1.distance > 0 {
+        let mut others = (1..=MAX_OTHER_PODS).map(|rank| resolve_as((release, rank)));
+        best = others
+            .find(|other| other.0.is_valid && other.1.distance > 0)
+            .unwrap_or(best);
     }
     (best.0.result, best.1.approximated())
 }
@@ -100,10 +110,7 @@ fn rewritten(file: &Value, pods: &[CreatedPod], binding: Option<&Binding>) -> Va
                     .iter()
                     .filter(|pod| pod.reference == word.text)
                     .min_by_key(|pod| {
-                        (
-                            !word.is_in_namespace(&pod.namespace),
-                            !pod.is_in_default_namespace,
-                        )
+                        Reverse((word.evidence_for(&pod.namespace), pod.is_in_default_namespace))
                     })?
                     .name
             }

@@ -7,6 +7,7 @@ use super::created::CreatedPod;
 use super::words::rewrite_words;
 use crate::text::Lang;
 use kubeloupe_core::object::Suffix;
+use kubeloupe_core::sorted::sort_by_key;
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -114,7 +115,8 @@ impl ReleasedNames {
         })
     }
 
-    pub(super) fn bind(&self, pods: &[CreatedPod], release: Release) -> Binding {
+    /// The first name that fits no Pod exactly gets the Pod with this `rank`, where 0 is the nearest.
+    pub(super) fn bind(&self, pods: &[CreatedPod], (release, rank): (Release, usize)) -> Binding {
         let mut binding = Binding::default();
         let pods = pods.iter().filter(|pod| !self.stable_names.contains(&pod.name));
         // By how many writes the release was ahead at each bound Pod. Such a difference lasts for the later Pods.
@@ -129,10 +131,12 @@ impl ReleasedNames {
                 .clone()
                 .filter(|pod| prefix_of(&pod.name) == prefix_of(name))
                 .filter(is_free);
-            let Some(pod) = fitting
-                .min_by_key(distance)
-                .filter(|pod| distance(pod) <= MAX_DISTANCE)
-            else {
+            let (mut fitting, mut seen) = (Vec::from_iter(fitting), BTreeSet::new());
+            sort_by_key(&mut fitting, distance);
+            fitting.retain(|pod| distance(pod) <= MAX_DISTANCE && seen.insert(&pod.name));
+            let is_first_guess =
+                binding.distance == 0 && fitting.first().is_some_and(|pod| distance(pod) > 0);
+            let Some(&pod) = fitting.get(if is_first_guess { rank } else { 0 }) else {
                 continue;
             };
             binding.distance += distance(&pod);

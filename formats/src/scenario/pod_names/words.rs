@@ -10,23 +10,28 @@ pub(super) struct Word<'a> {
     pub text: &'a str,
     /// The path of its field.
     pub field: &'a str,
-    /// The whole string of which it is a part, and the part of that before it.
-    string: &'a str,
+    /// The part of its string that precedes it.
     before: &'a str,
-    /// The field `namespace` beside its own.
-    namespace: &'a Value,
+    /// The namespace that its command, its action or its step names.
+    namespace: Option<&'a str>,
 }
 
 impl Word<'_> {
-    /// Whether the file puts it in this namespace: as `NAMESPACE/name`, with a field, or with kubectl's flag.
-    pub(super) fn is_in_namespace(&self, namespace: &str) -> bool {
-        let arguments = Vec::from_iter(self.string.split([' ', '=']));
-        self.namespace == namespace
-            || self.before.ends_with(&format!(" {namespace}/"))
-            || arguments
-                .windows(2)
-                .any(|pair| matches!(pair[0], "-n" | "--namespace") && pair[1] == namespace)
+    /// Whether it is written as `NAMESPACE/name`, and whether its surroundings name that namespace.
+    pub(super) fn evidence_for(&self, namespace: &str) -> [bool; 2] {
+        let qualifier = self
+            .before
+            .strip_suffix('/')
+            .and_then(|before| before.rsplit([' ', '`']).next());
+        [qualifier == Some(namespace), self.namespace == Some(namespace)]
     }
+}
+
+fn namespace_flag(command: &str) -> Option<&str> {
+    command
+        .split([' ', '='])
+        .skip_while(|&argument| argument != "-n" && argument != "--namespace")
+        .nth(1)
 }
 
 type Rewriter<'r> = &'r mut dyn FnMut(&Word<'_>) -> Option<String>;
@@ -41,13 +46,20 @@ pub(super) fn rewrite_words(file: &Value, rewrite: Rewriter<'_>) -> Value {
     let mut file = file.clone();
     for field in FIELDS {
         if let Some(value) = file.get_mut(field) {
-            *value = rewrite_value(value, field, &Value::Null, rewrite);
+            *value = rewrite_value(value, field, None, rewrite);
         }
     }
     file
 }
 
-fn rewrite_value(value: &Value, field: &str, namespace: &Value, rewrite: Rewriter<'_>) -> Value {
+fn rewrite_value(value: &Value, field: &str, namespace: Option<&str>, rewrite: Rewriter<'_>) -> Value {
+    let command = [value, &value["kubectl"], &value["kubectl"][0]]
+        .into_iter()
+        .find_map(Value::as_str);
+    let namespace = value["namespace"]
+        .as_str()
+        .or(command.and_then(namespace_flag))
+        .or(namespace);
     match value {
         Value::String(string) => rewrite_string(string, field, namespace, rewrite).into(),
         Value::Array(items) => (0..)
@@ -57,7 +69,7 @@ fn rewrite_value(value: &Value, field: &str, namespace: &Value, rewrite: Rewrite
         Value::Object(fields) => fields
             .iter()
             .map(|(key, item)| {
-                let item = rewrite_value(item, &format!("{field}.{key}"), &value["namespace"], rewrite);
+                let item = rewrite_value(item, &format!("{field}.{key}"), namespace, rewrite);
                 (rewrite_string(key, field, namespace, rewrite), item)
             })
             .collect(),
@@ -65,7 +77,7 @@ fn rewrite_value(value: &Value, field: &str, namespace: &Value, rewrite: Rewrite
     }
 }
 
-fn rewrite_string(string: &str, field: &str, namespace: &Value, rewrite: Rewriter<'_>) -> String {
+fn rewrite_string(string: &str, field: &str, namespace: Option<&str>, rewrite: Rewriter<'_>) -> String {
     let is_separator = |character: char| !character.is_ascii_alphanumeric() && !"-.@".contains(character);
     let mut result = String::new();
     for piece in string.split_inclusive(is_separator) {
@@ -73,7 +85,6 @@ fn rewrite_string(string: &str, field: &str, namespace: &Value, rewrite: Rewrite
         let replacement = rewrite(&Word {
             text,
             field,
-            string,
             before: &result,
             namespace,
         });

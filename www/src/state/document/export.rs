@@ -1,9 +1,11 @@
 //! Writes a document as a scenario file.
 
-use super::ClusterDocument;
 use super::start::minor_of;
+use super::{ClusterDocument, Start};
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::sim::World;
+use kubeloupe_engine::document::{Document, Performance};
+use kubeloupe_engine::{Run, Session};
 use kubeloupe_formats::scenario::{Scenario, Until};
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -48,7 +50,7 @@ pub fn scenario_text(
             World::new(scenario.config.clone(), scenario.cluster.clone(), scenario.seed),
         )
     });
-    document.write_actions_among(&mut file, |entry| {
+    readable_actions(document, scenario).write_actions_among(&mut file, |entry| {
         let actions = reader
             .as_mut()
             .and_then(|(scenario, world)| scenario.read_entry(entry, world).ok());
@@ -67,4 +69,25 @@ pub(super) fn kept_names(scenario: &Scenario) -> BTreeMap<String, String> {
     pairs
         .map(|(&generated, &kept)| (names.text(generated).into(), names.text(kept).into()))
         .collect()
+}
+
+/// The actions that a file can have. A fault of a Node that has been removed since would make the file invalid.
+fn readable_actions(document: &ClusterDocument, scenario: Option<&Scenario>) -> Document<()> {
+    let mut actions = document.actions.clone();
+    if let Some(scenario) =
+        scenario.filter(|_| matches!(*document.scenario.start, Start::Authored(..) | Start::Built(_)))
+    {
+        let run =
+            Run::without_history(scenario.world(scenario.seed), ()).with_scenario(scenario.clone().into());
+        let mut performance = Performance::new(Session::new(run), None);
+        if performance.follow(&actions).is_ok() {
+            for skipped in performance.skipped_actions().iter().rev() {
+                actions.remove(skipped.index);
+            }
+        }
+    }
+    Document {
+        scenario: (),
+        actions,
+    }
 }

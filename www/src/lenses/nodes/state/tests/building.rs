@@ -83,6 +83,11 @@ fn removing_nodes_skips_only_the_actions_that_name_them() {
         skipped(&smaller.then(build(|plan| plan.resize_zone('b', 0)))),
         [0, 2]
     );
+    assert_eq!(
+        smaller.skipped[0].cause(Lang::En),
+        "Node zone-a-06 does not exist at that moment."
+    );
+    assert_matches_run(&smaller, &scenario_file(&smaller));
     let restored = smaller.then(build(|plan| plan.resize_zone('a', 6)));
     assert_eq!((restored.skipped.len(), restored.totals()[0]), (0, 12));
 }
