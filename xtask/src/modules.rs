@@ -121,7 +121,7 @@ impl Profile {
 /// The compiler flags of the quick build. They are not set in a separate cargo profile, because that would recompile
 /// all macros and build scripts.
 fn quick_rustflags() -> Vec<&'static str> {
-    let mut flags = vec!["-Coverflow-checks=off"];
+    let mut flags = vec!["-Cdebug-assertions=off", "-Coverflow-checks=off"];
     // Function names are 40% of the module. wasm-bindgen needs the list of features, which stripping would remove too.
     if env::var_os("KUBELOUPE_WASM_NAMES").is_none() {
         flags.extend(["-Cstrip=symbols", "-Clink-arg=--keep-section=target_features"]);

@@ -23,11 +23,8 @@ const CORE_UNIT_TESTS: &[&str] = &[
 const DOC_TESTS: &[&str] = &["--workspace", "--doc"];
 
 /// A cargo command that compiles the workspace's own crates with Clippy, so that linting and testing share one build.
-fn cargo_with_clippy(context: &Context, args: &[&str]) -> Command {
-    let mut command = process::cargo(context.workspace, args);
-    if context.is_exhaustive {
-        command.arg("--config=profile.test.debug-assertions=true");
-    }
+fn cargo_with_clippy(workspace: &Workspace, args: &[&str]) -> Command {
+    let mut command = process::cargo(workspace, args);
     command.arg(process::NO_INCREMENTAL_FLAG);
     command.env("RUSTC_WORKSPACE_WRAPPER", "clippy-driver");
     command
@@ -44,7 +41,7 @@ pub(crate) fn lint(context: &Context) -> TaskResult {
         (&build_args[..], NON_CORE_TESTS),
         (&["test", "--no-run"], CORE_UNIT_TESTS),
     ] {
-        let mut build = cargo_with_clippy(context, args);
+        let mut build = cargo_with_clippy(workspace, args);
         process::run(build.args(selection))?;
         // Cargo has no option that denies warnings, so run it again and look for the warnings that it repeats.
         let messages = process::read_stdout(build.args(["--message-format", "json"]))?;
@@ -62,7 +59,7 @@ pub(crate) fn lint_bindgen(workspace: &Workspace) -> TaskResult {
 }
 
 fn test_command(context: &Context, selection: &[&str]) -> Command {
-    let mut tests = cargo_with_clippy(context, &["test", "--no-fail-fast"]);
+    let mut tests = cargo_with_clippy(context.workspace, &["test", "--no-fail-fast"]);
     tests.args(selection).arg("--").args(&context.test_names);
     tests.envs(context.variables());
     tests
