@@ -7,6 +7,7 @@ use crate::upgrade::read_strictly;
 use kubeloupe_engine::lesson::{Script, is_lesson};
 use kubeloupe_formats::Source;
 use kubeloupe_formats::text::Lang;
+use serde_json::json;
 
 fn warnings(text: &str) -> Vec<String> {
     let review = Script::read(source(text), None)
@@ -205,7 +206,7 @@ fn a_drain_warns_about_a_tied_workload_and_an_empty_budget() {
         let tree = format!(
             "Node/a\nNode/b\nPodDisruptionBudget/web maxUnavailable=1\nDeployment/web replicas=2 {marks}"
         );
-        let figure = serde_json::json!({ "tree": tree, "steps": [{ "kubectl": "kubectl drain a" }] });
+        let figure = json!({ "tree": tree, "steps": [{ "kubectl": "kubectl drain a" }] });
         let review = read_strictly(&figure.to_string())
             .unwrap()
             .review(Lang::En)
@@ -215,4 +216,40 @@ fn a_drain_warns_about_a_tied_workload_and_an_empty_budget() {
     assert_eq!([warnings(""), warnings("node=b")], ["", ""]);
     assert!(warnings("node=a").contains("return to the drained node a"));
     assert!(warnings("app=other").contains("selects no Pod"));
+}
+
+#[test]
+fn a_budget_selects_by_its_namespace_and_its_whole_selector() {
+    let expression =
+        |operator| json!({ "matchExpressions": [{ "key": "app", "operator": operator, "values": ["web"] }] });
+    let labels = json!({ "matchLabels": { "app": "web" } });
+    for (namespace, selector, is_empty) in [
+        ("default", labels.clone(), false),
+        ("shop", labels, true),
+        ("default", expression("In"), false),
+        ("default", expression("NotIn"), true),
+        ("default", json!({}), false),
+        ("shop", json!({}), true),
+        ("default", json!(null), true),
+    ] {
+        let budget = json!({
+            "apiVersion": "policy/v1", "kind": "PodDisruptionBudget",
+            "metadata": { "name": "web", "namespace": namespace },
+            "spec": { "maxUnavailable": 1, "selector": selector },
+        });
+        let figure = json!({
+            "objects": [budget],
+            "tree": "Node/a\nNode/b\nDeployment/web replicas=2",
+            "steps": [{ "kubectl": "kubectl drain a" }],
+        });
+        let review = read_strictly(&figure.to_string())
+            .unwrap()
+            .review(Lang::En)
+            .unwrap();
+        let warns = review
+            .warnings
+            .iter()
+            .any(|warning| warning.message.contains("selects no Pod"));
+        assert_eq!(warns, is_empty, "{budget}");
+    }
 }

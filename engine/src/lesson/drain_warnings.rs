@@ -2,7 +2,10 @@
 
 use super::LessonError;
 use super::cursor::Cursor;
-use kubeloupe_core::object::{Facts, Object};
+use super::ready_floor::selects;
+use crate::kubectl::selector_text;
+use kubeloupe_core::object::Facts;
+use kubeloupe_formats::forecast::Selector;
 use serde_json::Value;
 
 /// Warns about workloads that are tied to a drained node, and about budgets that protect no Pod.
@@ -16,15 +19,19 @@ pub(super) fn drain_warnings(Cursor { draft, story, .. }: &Cursor) -> Vec<Lesson
     if drained.is_empty() || !world.config().is_authored() {
         return Vec::new();
     }
-    let text = |name| world.cluster().names.text(name);
-    let selects = |labels: &serde_json::Map<String, Value>, pod: &Object| {
-        let has = |(key, value): (&String, &Value)| {
-            pod.meta
-                .labels
-                .iter()
-                .any(|label| key == text(label.0) && value == text(label.1))
-        };
-        matches!(pod.facts, Facts::Pod(_)) && labels.iter().all(has)
+    let selects_a_pod = |budget: &Value| {
+        let namespace = budget["metadata"]["namespace"].as_str().unwrap_or("default");
+        let (names, selector) = (&world.cluster().names, &budget["spec"]["selector"]);
+        let text = selector_text(selector);
+        // The text of an empty selector, which selects every Pod, is `<none>` and does not parse.
+        let parsed = Selector::parse(&text).ok();
+        let mut objects = story.scenario().objects.iter().chain(world.api().objects());
+        selector.is_object()
+            && objects.any(|pod| {
+                matches!(pod.facts, Facts::Pod(_))
+                    && names.text(pod.meta.namespace) == namespace
+                    && parsed.as_ref().is_none_or(|parsed| selects(world, parsed, pod))
+            })
     };
     let warnings = draft.manifests().filter_map(|(field, manifest)| {
         let (field, spec) = (draft.path_in_file(&field), &manifest["spec"]);
@@ -42,11 +49,7 @@ pub(super) fn drain_warnings(Cursor { draft, story, .. }: &Cursor) -> Vec<Lesson
             return (kind != "DaemonSet" && drained.contains(&node))
                 .then(|| LessonError::new(field, message));
         }
-        let labels = spec["selector"]["matchLabels"]
-            .as_object()
-            .filter(|_| kind == "PodDisruptionBudget")?;
-        let mut objects = story.scenario().objects.iter().chain(world.api().objects());
-        (!objects.any(|object| selects(labels, object)))
+        (kind == "PodDisruptionBudget" && !selects_a_pod(&manifest))
             .then(|| LessonError::new(field, |lang| tr!(lang, lesson_warning_empty_budget, name = name)))
     });
     warnings.collect()

@@ -84,22 +84,17 @@ impl ReadyFloors {
 impl Floor {
     /// A Pod on a failed node does not count, even before the control plane notices.
     fn ready_pods<'w>(&self, world: &'w World) -> Vec<&'w Object> {
-        let (names, selector) = (&world.cluster().names, Selector::parse(&self.selector));
+        let selector = Selector::parse(&self.selector);
         let is_ready = |pod: &&Object| {
             let Facts::Pod(facts) = &pod.facts else {
                 return false;
             };
-            let label = |key: &str| {
-                pod.meta
-                    .labels
-                    .iter()
-                    .find(|(own, _)| names.text(*own) == key)
-                    .map(|(_, value)| names.text(*value))
-            };
             pod.meta.namespace == self.namespace
                 && is_healthy(pod)
                 && !world.is_kubelet_down(facts.node)
-                && selector.as_ref().is_ok_and(|selector| selector.matches(label))
+                && selector
+                    .as_ref()
+                    .is_ok_and(|selector| selects(world, selector, pod))
         };
         world
             .api()
@@ -108,6 +103,18 @@ impl Floor {
             .filter(is_ready)
             .collect()
     }
+}
+
+pub(super) fn selects(world: &World, selector: &Selector<'_>, object: &Object) -> bool {
+    let names = &world.cluster().names;
+    selector.matches(|key| {
+        let label = object
+            .meta
+            .labels
+            .iter()
+            .find(|label| names.text(label.0) == key)?;
+        Some(names.text(label.1))
+    })
 }
 
 fn has_workload_controller(world: &World, object: &Object) -> bool {
