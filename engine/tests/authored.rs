@@ -119,6 +119,33 @@ fn deleted_pod_comes_back_and_scaling_adds_one() {
 }
 
 #[test]
+fn scale_down_keeps_a_drawn_pod_that_has_been_ready_for_longer() {
+    for (tree, workload) in [
+        ("ReplicaSet/web;  Pod/a", "rs web"),
+        ("Deployment/web;  ReplicaSet/web-1;    Pod/a", "deploy web"),
+    ] {
+        // A write to the Pod keeps the time of its condition.
+        let text = figure(
+            tree,
+            &["label pod a x=y", &format!("scale {workload} --replicas=2")],
+        ) + &format!("  - {{ after: 5m, kubectl: kubectl scale {workload} --replicas=1 }}\n");
+        assert_eq!(get(&text, "get pods -o name"), "pod/a", "{tree}");
+    }
+}
+
+#[test]
+fn drawn_pod_becomes_available_after_min_ready_seconds() {
+    let text = figure(
+        "ReplicaSet/web;  Pod/a",
+        &[r#"patch rs web -p '{"spec":{"minReadySeconds":3}}'"#],
+    );
+    assert_eq!(
+        get(&text, "get rs web -o jsonpath={.status.availableReplicas}"),
+        "1"
+    );
+}
+
+#[test]
 fn workload_that_would_not_accept_its_dependents_is_idle_and_says_why() {
     let mut notes = String::new();
     for tree in [

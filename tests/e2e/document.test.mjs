@@ -322,7 +322,7 @@ test("pasted manifests are one cluster in every lens, with one undo history", as
 
 test("a drawn workload takes a patch of one field, and its Pods still run after a reload", async (t) => {
   const page = await draw(t);
-  await kubectl(page, `kubectl patch rs replicaset-1 -p '{"spec":{"template":{"spec":{"hostname":"web"}}}}'`);
+  await kubectl(page, `kubectl patch rs replicaset-1 -p '{"spec":{"minReadySeconds":3}}'`);
   await settled(page);
   await page.reload();
   await settled(page);
@@ -333,7 +333,7 @@ test("a drawn workload takes a patch of one field, and its Pods still run after 
     await lens(page).locator(".prompt").getByText(expected).first().waitFor();
     await settled(page);
   };
-  await output("kubectl get rs replicaset-1 -o yaml", /hostname: web/);
+  await output("kubectl get rs replicaset-1 -o yaml", /minReadySeconds: 3/);
   await output("kubectl get pods", /Running/);
   await output("kubectl taint node node-1 x=y:NoExecute", /node-1 tainted/);
   assert.doesNotMatch(await lens(page).locator(".prompt").textContent(), /no controller/);

@@ -12,10 +12,10 @@ use drawn::is_workload;
 use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::{Cluster, Create, Request, Target, Verb};
 use kubeloupe_core::controllers::ControllerSet;
-use kubeloupe_core::controllers::kinds::{DEPLOYMENT, NAMESPACE, NODE, REPLICA_SET};
-use kubeloupe_core::object::{Authorship, Facts, Name, Names, Object, PodFacts};
+use kubeloupe_core::controllers::kinds::{DEPLOYMENT, NAMESPACE, NODE, POD, REPLICA_SET};
+use kubeloupe_core::object::{Authorship, Facts, Name, Names, Object, PodCondition, PodFacts, Time};
 use kubeloupe_core::sim::{Action, ActionKind, Config, Effect, World};
-use kubeloupe_core::workloads::controller_of;
+use kubeloupe_core::workloads::{controller_of, ready_since};
 use objects::Objects;
 use serde_json::{Value, json};
 use std::sync::Arc;
@@ -44,6 +44,7 @@ pub(super) fn start(scenario: &mut Scenario, should_settle: bool) {
     register_nodes(&mut objects);
     add_usual_objects(&mut objects);
     admit(&mut objects);
+    add_ready_times(&mut objects);
 
     if should_settle {
         let config = config_for_settling(scenario);
@@ -251,6 +252,31 @@ fn take_defaults(object: &mut Object, stored: &Object) {
         }
         (_, Facts::Namespace(_)) if !meta.is_deleting() => object.facts = stored.facts.clone(),
         _ => {}
+    }
+}
+
+/// A ready Pod whose condition has no time has been ready since its creation, like those that the controllers create.
+/// Otherwise, it would be the first to go in a scale-down, and would never outlast `minReadySeconds`.
+fn add_ready_times(objects: &mut Objects<'_>) {
+    for index in objects.of_kind(POD) {
+        if ready_since(objects.get(index), Name::READY) != Some(None) {
+            continue;
+        }
+        let pod = objects.get_mut(index);
+        let time = pod.meta.creation_timestamp.unwrap_or(Time::START);
+        if let Facts::Pod(PodFacts {
+            detail: Some(detail), ..
+        }) = &mut pod.facts
+        {
+            let conditions = detail.conditions.iter().map(|&condition| match condition.kind {
+                Name::READY => PodCondition {
+                    last_transition: Some(time),
+                    ..condition
+                },
+                _ => condition,
+            });
+            Arc::make_mut(detail).conditions = conditions.collect();
+        }
     }
 }
 
