@@ -7,7 +7,7 @@ use crate::upgrade::read_strictly;
 use kubeloupe_engine::lesson::{Script, is_lesson};
 use kubeloupe_formats::Source;
 use kubeloupe_formats::text::Lang;
-use serde_json::json;
+use serde_json::{Value, json};
 
 fn warnings(text: &str) -> Vec<String> {
     let review = Script::read(source(text), None)
@@ -201,6 +201,19 @@ fn a_refusal_at_the_end_of_any_step_must_be_asked_for() {
 }
 
 #[test]
+fn a_hidden_refusal_is_quoted_with_its_own_response() {
+    let [first, second] =
+        ["b", "c"].map(|name| format!("{{ delete: {{ kind: Secret, namespace: default, name: {name} }} }}"));
+    let figure =
+        format!("tree: Secret/a\nsteps: [{{ actions: [{first}, {second}], at: refused, say: No. }}]");
+    let message = read_strictly(&figure).err().unwrap();
+    assert!(
+        message.contains("Secret default/c") && message.contains(r#"secrets "c" not found"#),
+        "{message}"
+    );
+}
+
+#[test]
 fn a_drain_warns_about_a_tied_workload_and_an_empty_budget() {
     let warnings = |marks: &str| {
         let tree = format!(
@@ -242,14 +255,56 @@ fn a_budget_selects_by_its_namespace_and_its_whole_selector() {
             "tree": "Node/a\nNode/b\nDeployment/web replicas=2",
             "steps": [{ "kubectl": "kubectl drain a" }],
         });
-        let review = read_strictly(&figure.to_string())
-            .unwrap()
-            .review(Lang::En)
-            .unwrap();
-        let warns = review
-            .warnings
-            .iter()
-            .any(|warning| warning.message.contains("selects no Pod"));
-        assert_eq!(warns, is_empty, "{budget}");
+        assert_eq!(warns_about_a_budget(&figure), is_empty, "{budget}");
     }
+}
+
+#[test]
+fn a_budget_is_judged_when_the_drain_starts() {
+    let create = "create pdb other --selector=app=web --max-unavailable=1";
+    for (commands, is_empty) in [
+        (&["scale deploy web --replicas=0", "drain a"][..], true),
+        (
+            &[
+                r#"patch pdb web --type=merge -p '{"spec":{"selector":{"matchLabels":{"app":"z"}}}}'"#,
+                "drain a",
+            ],
+            true,
+        ),
+        (
+            &[
+                "scale deploy web --replicas=0",
+                "drain a",
+                "scale deploy web --replicas=2",
+                "drain c",
+            ],
+            false,
+        ),
+        (
+            &["scale deploy web --replicas=0", "delete pdb web", "drain a"],
+            false,
+        ),
+        (&["delete pdb web", create, "drain a", "delete deploy web"], false),
+        (
+            &["delete pdb web", &create.replace("=web", "=z"), "drain a"],
+            true,
+        ),
+    ] {
+        let figure = json!({
+            "tree": "Node/a\nNode/b\nNode/c\nPodDisruptionBudget/web maxUnavailable=1\nDeployment/web replicas=2",
+            "steps": Vec::from_iter(commands.iter().map(|command| json!({ "kubectl": format!("kubectl {command}") }))),
+        });
+        assert_eq!(warns_about_a_budget(&figure), is_empty, "{commands:?}");
+    }
+}
+
+fn warns_about_a_budget(figure: &Value) -> bool {
+    let review = read_strictly(&figure.to_string())
+        .unwrap()
+        .review(Lang::En)
+        .unwrap();
+    review
+        .warnings
+        .iter()
+        .any(|warning| warning.message.contains("selects no Pod"))
 }

@@ -3,40 +3,37 @@
 use super::LessonError;
 use super::cursor::Cursor;
 use super::ready_floor::selects;
+use crate::document::time_of;
+use crate::events::subject_of;
 use crate::kubectl::selector_text;
 use kubeloupe_core::object::Facts;
+use kubeloupe_core::sim::World;
+use kubeloupe_formats::dump::Epoch;
 use kubeloupe_formats::forecast::Selector;
-use serde_json::Value;
+use kubeloupe_formats::manifest::current;
+use std::cell::LazyCell;
 
-/// Warns about workloads that are tied to a drained node, and about budgets that protect no Pod.
+/// Warns about workloads that are tied to a drained node, and about budgets that protect no Pod in any drain.
 pub(super) fn drain_warnings(Cursor { draft, story, .. }: &Cursor) -> Vec<LessonError> {
-    let (actions, world) = (draft.actions(), story.world());
-    let drained = Vec::from_iter(
+    let actions = draft.actions();
+    let drains = Vec::from_iter(
         actions
             .iter()
-            .filter_map(|action| action["drain"]["node"].as_str()),
+            .filter_map(|action| Some((action["drain"]["node"].as_str()?, time_of(action)))),
     );
-    if drained.is_empty() || !world.config().is_authored() {
+    if drains.is_empty() || !story.world().config().is_authored() {
         return Vec::new();
     }
-    let selects_a_pod = |budget: &Value| {
-        let namespace = budget["metadata"]["namespace"].as_str().unwrap_or("default");
-        let (names, selector) = (&world.cluster().names, &budget["spec"]["selector"]);
-        let text = selector_text(selector);
-        // The text of an empty selector, which selects every Pod, is `<none>` and does not parse.
-        let parsed = Selector::parse(&text).ok();
-        let mut objects = story.scenario().objects.iter().chain(world.api().objects());
-        selector.is_object()
-            && objects.any(|pod| {
-                matches!(pod.facts, Facts::Pod(_))
-                    && names.text(pod.meta.namespace) == namespace
-                    && parsed.as_ref().is_none_or(|parsed| selects(world, parsed, pod))
-            })
-    };
+    // Each of these worlds is simulated from the start, so only those that are needed are.
+    let worlds = Vec::from_iter(
+        drains
+            .iter()
+            .map(|&(_, time)| LazyCell::new(move || story.world_at(time))),
+    );
     let warnings = draft.manifests().filter_map(|(field, manifest)| {
-        let (field, spec) = (draft.path_in_file(&field), &manifest["spec"]);
-        let (kind, name) = (manifest["kind"].as_str()?, manifest["metadata"]["name"].as_str()?);
-        if let Some(node) = spec["template"]["spec"]["nodeName"].as_str() {
+        let (field, metadata) = (draft.path_in_file(&field), &manifest["metadata"]);
+        let (kind, name) = (manifest["kind"].as_str()?, metadata["name"].as_str()?);
+        if let Some(node) = manifest["spec"]["template"]["spec"]["nodeName"].as_str() {
             let message = |lang| {
                 tr!(
                     lang,
@@ -46,11 +43,39 @@ pub(super) fn drain_warnings(Cursor { draft, story, .. }: &Cursor) -> Vec<Lesson
                     node = node
                 )
             };
-            return (kind != "DaemonSet" && drained.contains(&node))
+            return (kind != "DaemonSet" && drains.iter().any(|drain| drain.0 == node))
                 .then(|| LessonError::new(field, message));
+        } else if kind != "PodDisruptionBudget" {
+            return None;
         }
-        (kind == "PodDisruptionBudget" && !selects_a_pod(&manifest))
+        let subject = format!(
+            "{kind} {}/{name}",
+            metadata["namespace"].as_str().unwrap_or("default")
+        );
+        let mut answers = worlds
+            .iter()
+            .filter_map(|world| selects_a_pod(world, story.scenario().epoch, &subject));
+        (!answers.next()? && !answers.any(|has_pod| has_pod))
             .then(|| LessonError::new(field, |lang| tr!(lang, lesson_warning_empty_budget, name = name)))
     });
     warnings.collect()
+}
+
+/// Returns `None` if no budget has this subject. A Pod counts even if it is Terminating, because its eviction can be
+/// the drain's first step.
+fn selects_a_pod(world: &World, epoch: Epoch, subject: &str) -> Option<bool> {
+    let budget = world
+        .api()
+        .objects()
+        .find(|object| subject_of(world.cluster(), object) == subject)?;
+    let selector = &current(world, epoch, budget)["spec"]["selector"];
+    let text = selector_text(selector);
+    // The text of an empty selector, which selects every Pod, is `<none>` and does not parse.
+    let parsed = Selector::parse(&text).ok();
+    let has_pod = world.api().objects().any(|pod| {
+        matches!(pod.facts, Facts::Pod(_))
+            && pod.meta.namespace == budget.meta.namespace
+            && parsed.as_ref().is_none_or(|parsed| selects(world, parsed, pod))
+    });
+    Some(selector.is_object() && has_pod)
 }

@@ -75,9 +75,14 @@ pub(super) fn hidden_rejection_warnings<'c>(
     crate::budget::advance(&mut run, u64::MAX);
     let results = run.finish().refused;
     let warnings = hidden.map(|event| {
-        let result = results
+        let mut candidates = results
             .iter()
-            .find(|result| result.at == event.time.to_string() && result.code.to_string() == event.detail);
+            .filter(|result| result.at == event.time.to_string() && result.code.to_string() == event.detail);
+        // The result of a request without a name, such as a creation, has no object.
+        let result = candidates
+            .clone()
+            .find(|result| result.reference == event.subject)
+            .or(candidates.next());
         let message = result.map(|result| result.message.as_str()).unwrap_or_default();
         LessonError::new(
             last.draft
