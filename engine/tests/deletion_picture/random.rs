@@ -222,6 +222,23 @@ fn no_text_overlaps_or_is_clipped() {
 }
 
 #[test]
+fn rows_of_pods_leave_the_name_of_their_node_visible() {
+    let node = json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": "node", "uid": "node"}});
+    let mut objects = vec![node];
+    for owner in ["frontend", "api", "postgres"] {
+        objects.push(config_map(owner, &[]));
+        objects.extend(
+            (0..2).map(|number| object("Pod", &format!("{owner}-57965d56dc-gjrm{number}"), &[owner])),
+        );
+    }
+    let run = TestRun::new(&objects, json!([]));
+    let picture = run.picture(&[]).unwrap();
+    for viewport in [stage(1080.0, 700.0), stage(700.0, 900.0), LARGE] {
+        assert_text_is_clear(&run.draw(&picture, viewport), &format!("{viewport:?}"));
+    }
+}
+
+#[test]
 fn owners_are_above_their_dependents_unless_they_form_a_cycle() {
     for seed in sample(0..90, 5) {
         let case = Case::new(seed);

@@ -295,7 +295,7 @@ impl Sizing {
         };
         let mut bands = arrange_bands(model, places, (&graph, &block_of), self.metrics, area.width);
 
-        // A band's first row includes the headings of its containers, and its last row their padding.
+        // A band's first and last rows include the headings and the padding of its containers.
         let (mut row_heights, mut row_of, mut band_rows) = (Vec::new(), vec![None; blocks.len()], Vec::new());
         for band in &mut bands {
             let spare_width = (area.width - band_width(band)) / band.len() as f64;
@@ -326,8 +326,13 @@ impl Sizing {
                 }
             }
             let last_row = row_heights.len() - 1;
-            row_heights[first_row] += heading_height;
-            row_heights[last_row] += if band[0].place.is_some() { PADDING } else { 0.0 };
+            let (above, below) = match &band[0].place {
+                Some(place) if place.has_footer => (PADDING, heading_height),
+                Some(_) => (heading_height, PADDING),
+                None => (heading_height, 0.0),
+            };
+            row_heights[first_row] += above;
+            row_heights[last_row] += below;
             band_rows.push((first_row, last_row, heading_height));
         }
         // A row needs a gap below it, for edges and their labels, only if an edge crosses that gap or has both ends in
