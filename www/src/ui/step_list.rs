@@ -121,7 +121,7 @@ pub fn StepList(props: &Props) -> Html {
         let is_ahead = !is_marked && step.position > shown.position;
         let is_tab_stop = index == current.unwrap_or(0);
         html! {
-            <li key={index} class={classes!(is_marked.then_some("current"), is_ahead.then_some("ahead spoiler"), step.is_skipped.then_some("skipped"))}>
+            <li key={index} class={classes!(is_marked.then_some("current"), is_ahead.then_some("ahead spoiler"), (is_marked && step.position > shown.position).then_some("unreached"), step.is_skipped.then_some("skipped"))}>
                 <button type="button" tabindex={if is_tab_stop { "0" } else { "-1" }} aria-current={(is_current && operation.is_none()).then_some("step")} onclick={props.on_seek.reform(move |_| target)}>
                     <b>{&step.title}</b>
                     if step.time - earlier >= Duration::from_millis(400) { <time>{format_time(lang, step.time)}</time> }
