@@ -80,12 +80,23 @@ const started = ({ lessons }) =>
 /** A link to a state that no exported scenario has. The default sample would already match its own export. */
 const UNEXPORTED = frozen("app.json", "ff55295").links.request;
 
+/**
+ * 83ed94b2 gave a drawn Pod's Ready condition no time, which was wrong; see `tests/upgrade/differences.md`. A digest
+ * covers that time. These are the recorded digests of the states that have such a Pod, each with its corrected value.
+ */
+const CORRECTED_DIGESTS = new Map([
+  ["142ecdf3e83be1517486421a8650f4e1", "c7a2eeb385159010639a9bce972d9c03"],
+  ["f6277db08fa9d0001af008098558ed8b", "66d8b0d55c62c34d605bea354182db96"],
+]);
+
 for (const release of RELEASES) {
   const recorded = frozen("app.json", release);
   // The releases drew no zone in the example with a drain, so they recorded none. Its nodes have no zone label.
   for (const value of [recorded.links, recorded.scenarios, recorded.storage].flatMap((all) => Object.values(all))) {
     const state = value.state ?? value;
     if (state.zones?.length === 0) state.zones = ["(no zone) Normal"];
+    const digest = CORRECTED_DIGESTS.get(state.position?.digest);
+    if (digest !== undefined) state.position.digest = digest;
   }
   const {
     links,
