@@ -72,7 +72,7 @@ test("mkdocs: a note does not fail a strict build", async (t) => {
   const figure = await readFile(inCheckout("tests/upgrade/inputs/intended-no-change.yaml"), "utf8");
   const site = await createSite(t, "mkdocs", (text) => text + fence(figure));
   const { url } = await serveOutput(t, "mkdocs", site);
-  await run(site, python("mkdocs", "build", "--strict"), { SITE_URL: url.href });
+  await build("mkdocs", site, url);
   assert.match(await (await fetch(new URL("deletion/", url))).text(), /It is Terminating/);
 });
 
