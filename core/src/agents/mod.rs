@@ -13,5 +13,5 @@ mod timers;
 
 pub use crate::compat::renamed::agents::*;
 pub(crate) use scheduler::PLACEHOLDER_NODE;
-pub(crate) use timers::{AWAITS_RELEASE, StartConstraints};
+pub(crate) use timers::{AWAITS_PODS, AWAITS_RELEASE, StartConstraints};
 pub use timers::{Agents, SendRequest};

@@ -6,10 +6,10 @@ use alloc::vec::Vec;
 /// The node name that pods get if the cluster has no Node objects.
 pub(crate) const PLACEHOLDER_NODE: &str = "node";
 
-/// Assigns pods round-robin to nodes, in the order in which the nodes were observed. It skips unschedulable nodes and
-/// those with a taint that the pod does not tolerate.
+/// Takes the nodes in turn, in the order in which they were observed. That breaks ties between scores, and places the
+/// pods that have no manifest.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Scheduler {
+pub(crate) struct Scheduler {
     nodes: Vec<NodeInfo>,
     /// The round-robin position. It advances past each chosen or skipped node.
     cursor: u64,
@@ -52,9 +52,22 @@ impl Scheduler {
         self.cursor
     }
 
+    /// All nodes, from the round-robin position on.
+    pub(crate) fn nodes_in_turn(&self) -> impl Iterator<Item = Name> {
+        let (earlier, later) = self
+            .nodes
+            .split_at((self.cursor % self.nodes.len().max(1) as u64) as usize);
+        later.iter().chain(earlier).map(|info| info.node)
+    }
+
+    /// Moves the round-robin position past the node that is `offset` nodes ahead of it.
+    pub(crate) fn advance_past(&mut self, offset: usize) {
+        self.cursor += 1 + offset as u64;
+    }
+
     /// The first node that accepts the pod, after skipping `skipped_count` nodes from the round-robin position, and the
     /// number of nodes before it.
-    pub(super) fn next_candidate(
+    pub(crate) fn next_candidate(
         &self,
         cluster: &Cluster,
         pod: &PodFacts,
@@ -85,7 +98,7 @@ impl Scheduler {
             return cluster.names.find(PLACEHOLDER_NODE);
         }
         let (offset, node) = self.next_candidate(cluster, pod, skipped_count)?;
-        self.cursor += 1 + offset as u64;
+        self.advance_past(offset);
         Some(node)
     }
 }

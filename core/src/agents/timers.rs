@@ -3,7 +3,7 @@ use super::scheduler::Scheduler;
 use super::{crd_cleanup, finalizer_controller, kubelet, pod_start};
 use crate::Map;
 use crate::model::{Agent, Change, Cluster, Config, Digester, Request, Response, WatchEvent};
-use crate::object::{Facts, KindId, Name, Names, Object, ObjectKey, PodFacts, Time};
+use crate::object::{Facts, KindId, Name, Names, Object, ObjectKey, Time};
 use crate::sorted::{SortedMap, sort_by_key};
 use alloc::vec::Vec;
 
@@ -12,12 +12,16 @@ pub type SendRequest<'a> = &'a mut dyn FnMut(Request) -> Response;
 
 /// The key of the suspended pods that wait for room on a node, or for a volume to be detached. It is no node's name.
 pub(crate) const AWAITS_RELEASE: Name = Name::POD;
+/// Like [`AWAITS_RELEASE`], for the pods that any change of another pod can help, such as its binding.
+pub(crate) const AWAITS_PODS: Name = Name::NODE;
 
 /// What other pods and volumes mean for the start of a pod.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct StartConstraints {
     /// The number of nodes from the scheduler's position that cannot take the pod.
     pub(crate) skipped_node_count: usize,
+    /// The node that the scheduler's scores have chosen.
+    pub(crate) node: Option<Name>,
     pub(crate) awaits_volume: bool,
 }
 
@@ -31,7 +35,7 @@ pub struct Agents {
     timers: Map<Agent, (Time, u64, Name)>,
     /// For each kind whose CRD is being cleaned up, the key of that CRD.
     terminating_crds: SortedMap<KindId, ObjectKey>,
-    scheduler: Scheduler,
+    pub(crate) scheduler: Scheduler,
     /// Suspended agents and the UIDs of their objects, keyed by the node that they wait for. The agents of
     /// unschedulable pods are under the empty name.
     suspended: SortedMap<Name, Vec<(Agent, Name)>>,
@@ -61,6 +65,12 @@ impl Agents {
             if event.change == Change::Deleted || has_finished || is_node(cluster, object) {
                 self.resume(AWAITS_RELEASE, arrival_time);
             }
+        }
+        if self.suspended.contains_key(&AWAITS_PODS)
+            && (matches!(&object.facts, Facts::Pod(pod) if pod.node != Name::EMPTY)
+                || is_node(cluster, object))
+        {
+            self.resume(AWAITS_PODS, arrival_time);
         }
         if event.change == Change::Deleted {
             if let Some(&crd_key) = self.terminating_crds.get(&object.kind) {
@@ -213,16 +223,6 @@ impl Agents {
         )
     }
 
-    /// See [`Scheduler::next_candidate`].
-    pub(crate) fn next_candidate_node(
-        &self,
-        cluster: &Cluster,
-        pod: &PodFacts,
-        skipped_count: usize,
-    ) -> Option<(usize, Name)> {
-        self.scheduler.next_candidate(cluster, pod, skipped_count)
-    }
-
     pub(crate) fn wake_constrained(
         &mut self,
         cluster: &Cluster,
@@ -245,8 +245,10 @@ impl Agents {
             Agent::PodStart(key) => {
                 let node_hooks = NodeHooks {
                     choose_node: &mut |pod| {
-                        self.scheduler
-                            .choose_node(cluster, pod, constraints.skipped_node_count)
+                        constraints.node.or_else(|| {
+                            self.scheduler
+                                .choose_node(cluster, pod, constraints.skipped_node_count)
+                        })
                     },
                     is_unresponsive,
                 };

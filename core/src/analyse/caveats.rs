@@ -7,7 +7,7 @@ use crate::Set;
 use crate::controllers::kinds::{CLAIM, NAMESPACE, POD, STATEFUL_SET, VOLUME};
 use crate::controllers::limits::{self, Changes, ReadinessChange, ServiceState, add_ons};
 use crate::controllers::references::{Purpose, is_missing_config_map, required_objects};
-use crate::controllers::scheduling::{self, NodeRejection, Shortage};
+use crate::controllers::scheduling::{self, Shortage};
 use crate::controllers::startup::{self, StartupBlocker};
 use crate::controllers::{
     ControllerSet, ReconcileContext, RetentionReason, operators, pods, stateful_set, volumes,
@@ -396,9 +396,22 @@ fn scheduling_concern(cx: &mut ReconcileContext<'_>, pod: &Object) -> Concern {
     {
         return Concern::ClaimUnavailable;
     }
-    let rejections = scheduling::rejections(cx, pod);
-    match rejections.len() {
-        _ if rejections.iter().any(|node| *node != [NodeRejection::Cordoned]) => Concern::Unschedulable,
+    let (fields, nodes) = (
+        cx.fields(pod),
+        Vec::from_iter(cx.list(crate::controllers::kinds::NODE, None)),
+    );
+    let is_cordoned = |node: &&Object| {
+        crate::controllers::placement::untolerated_taint(
+            cx,
+            &fields["spec"],
+            node,
+            &[Name::NO_SCHEDULE, Name::NO_EXECUTE],
+        )
+        .is_some_and(|taint| taint.key == Name::TAINT_UNSCHEDULABLE)
+    };
+    let are_cordoned = nodes.iter().all(is_cordoned);
+    match nodes.len() {
+        _ if !are_cordoned => Concern::Unschedulable,
         0 => Concern::Unschedulable,
         1 => Concern::OnlyNodeCordoned,
         _ => Concern::AllNodesCordoned,

@@ -133,6 +133,30 @@ impl Config {
         self.overrides.authored = is_authored;
     }
 
+    /// Whether the scenario's field `zones` provides Nodes.
+    #[doc(hidden)]
+    pub fn has_zones(&self) -> bool {
+        self.overrides.zones
+    }
+
+    /// Sets [`Config::has_zones`].
+    #[doc(hidden)]
+    pub fn set_zones(&mut self, has_zones: bool) {
+        self.overrides.zones = has_zones;
+    }
+
+    /// Whether a provisioned ReadWriteOnce volume belongs to the zone of its first pod.
+    #[doc(hidden)]
+    pub fn has_zonal_volumes(&self) -> bool {
+        self.overrides.zonal_volumes.unwrap_or(self.has_zones())
+    }
+
+    /// Sets [`Config::has_zonal_volumes`]. `None` means the same as [`Config::has_zones`].
+    #[doc(hidden)]
+    pub fn set_zonal_volumes(&mut self, are_zonal: Option<bool>) {
+        self.overrides.zonal_volumes = are_zonal;
+    }
+
     /// Marks the run that prepares the first state of an authored cluster. Its containers start, but none exits.
     #[doc(hidden)]
     pub fn set_settling(&mut self) {

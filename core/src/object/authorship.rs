@@ -37,6 +37,8 @@ impl Names {
             return false;
         };
         let is_implied = match self.text(kind) {
+            // A Node that is not named comes from `zones`.
+            "Node" => true,
             "ServiceAccount" => self.text(name) == "default",
             "ConfigMap" => self.text(name) == "kube-root-ca.crt",
             "StorageClass" => self.text(name) == Authorship::STORAGE_CLASS,

@@ -5,7 +5,7 @@ use super::{
     Action, ActionKind, Actor, Agent, Call, Effect, EffectDetail, Effects, Fault, InformerId, Rejected, Rule,
     Step, Watcher, World,
 };
-use crate::agents::{AWAITS_RELEASE, StartConstraints};
+use crate::agents::StartConstraints;
 use crate::controllers::eviction::{DRAIN, NODE_PRESSURE};
 use crate::controllers::startup::StartupBlocker;
 use crate::model::{GraphChange, NodeEffect, Request, Response};
@@ -275,13 +275,15 @@ impl World {
             controllers.agents.suspend(agent, Name::EMPTY);
             return Ok(());
         }
-        let Some(skipped_node_count) = self.count_unfit_nodes(agent) else {
-            self.controllers.agents.suspend(agent, AWAITS_RELEASE);
-            return Ok(());
-        };
-        let constraints = StartConstraints {
-            skipped_node_count,
-            awaits_volume: startup_blocker == Some(StartupBlocker::VolumeAttached),
+        let constraints = match self.place(agent) {
+            Ok(placed) => StartConstraints {
+                awaits_volume: startup_blocker == Some(StartupBlocker::VolumeAttached),
+                ..placed
+            },
+            Err(awaited) => {
+                self.controllers.agents.suspend(agent, awaited);
+                return Ok(());
+            }
         };
         let actor = match agent {
             Agent::Kubelet(_) => Actor::Kubelet,

@@ -51,6 +51,11 @@ pub struct FieldNote {
     pub is_ignored: bool,
 }
 
+impl FieldNote {
+    /// The field of the note that a pod lacks room, and could preempt another in a real cluster.
+    pub const PRIORITY: &str = "spec.priority";
+}
+
 impl RequestBody {
     /// Makes this the body of `request`.
     pub fn attach(self, names: &mut Names, request: &mut Request) {
@@ -200,10 +205,12 @@ impl World {
             };
             Arc::make_mut(&mut self.manifests).insert(object.meta.uid, manifest);
         }
-        for note in write.notes {
-            if self.field_notes.len() < MAX_FIELD_NOTES && !self.field_notes.contains(&note) {
-                Arc::make_mut(&mut self.field_notes).push(note);
-            }
+        write.notes.into_iter().for_each(|note| self.add_field_note(note));
+    }
+
+    pub(super) fn add_field_note(&mut self, note: FieldNote) {
+        if self.field_notes.len() < MAX_FIELD_NOTES && !self.field_notes.contains(&note) {
+            Arc::make_mut(&mut self.field_notes).push(note);
         }
     }
 }

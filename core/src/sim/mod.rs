@@ -15,6 +15,7 @@ mod nodes;
 mod quota;
 mod reconcile;
 mod schedule;
+mod scheduling;
 mod throttle;
 #[doc(hidden)]
 pub mod unfinished;

@@ -4,12 +4,9 @@
 use super::{Actor, Effect, EffectDetail, Effects, World};
 use crate::Set;
 use crate::controllers::Plan;
-use crate::controllers::scheduling::Demand;
 use crate::controllers::{Gaps, ReconcileContext, kinds};
 use crate::interface::Controller;
-use crate::model::Agent;
 use crate::model::{Body, Change, Request, Response, Verb, WatchEvent};
-use crate::object::PodFacts;
 use crate::object::{DiscoveryFailure, Facts, GroupError, GroupFailure, Name, Object, ObjectKey, Reason};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -107,45 +104,6 @@ impl World {
         let fields = self.cluster.names.fields(object.meta.uid).unwrap_or_default();
         self.config.selected().is_some()
             && (fields.contains("\"allocatable\"") || fields.contains("podAntiAffinity"))
-    }
-
-    /// For the start of a pod that has no node: how many nodes from the scheduler's position cannot take it. `None` if
-    /// the scheduler has candidates, but none can.
-    pub(super) fn count_unfit_nodes(&mut self, agent: Agent) -> Option<usize> {
-        let effects = &mut Effects::off();
-        let (controllers, mut cx) = self.controllers_and_context(effects);
-        let mut cx = controllers.reconcilers.reconcile_context(0, &mut cx);
-        let pod = match agent {
-            Agent::PodStart(key) => cx.get_active(key),
-            _ => None,
-        };
-        let Some(
-            pod @ Object {
-                facts:
-                    Facts::Pod(
-                        facts @ PodFacts {
-                            node: Name::EMPTY, ..
-                        },
-                    ),
-                ..
-            },
-        ) = pod
-        else {
-            return Some(0);
-        };
-        let (demand, mut skipped_count) = (Demand::new(&mut cx, pod, &|_| true), 0);
-        while let Some((offset, name)) =
-            controllers
-                .agents
-                .next_candidate_node(cx.cluster, facts, skipped_count)
-        {
-            let node = cx.get(cx.key(kinds::NODE, Name::EMPTY, name)?)?;
-            if demand.matches(&mut cx, node, &[]) && demand.shortage_on(&mut cx, node).is_none() {
-                return Some(offset);
-            }
-            skipped_count = offset + 1;
-        }
-        (skipped_count == 0).then_some(0)
     }
 
     pub(super) fn schedule_reconcilers(&mut self, effects: &mut Effects) {

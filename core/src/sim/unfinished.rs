@@ -7,13 +7,12 @@ use crate::controllers::scheduling::{self, Shortage};
 use crate::controllers::startup::{StartupBlocker, startup_blocker};
 use crate::controllers::{ReconcileContext, containers, daemon_set, pods, stateful_set, volumes};
 use crate::hash::CONTROLLER_REVISION_HASH_LABEL;
-use crate::model::Agent;
 use crate::object::{Facts, Name, Object, ObjectKey, PodPhase};
 use crate::workloads::controller_of;
 use crate::workloads::deployment::{has_finished_rollout, replica_set_with_stale_annotation};
 use alloc::vec::Vec;
 
-pub use crate::controllers::scheduling::NodeRejection;
+pub use crate::controllers::scheduling::{FilterFailure, NodeRejection};
 
 /// A workload whose pods do not all run its current template.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -113,9 +112,7 @@ impl World {
     #[doc(hidden)]
     pub fn pending_pods(&self) -> Vec<(ObjectKey, PendingReason)> {
         let blocked_pods = self.api().objects().filter(|pod| {
-            pods::phase(pod) == PodPhase::Pending
-                && !pod.meta.is_deleting()
-                && self.agents().is_suspended(Agent::PodStart(pod.key()))
+            pods::phase(pod) == PodPhase::Pending && !pod.meta.is_deleting() && self.is_start_blocked(pod)
         });
         self.clone().with_reconcile_context(|cx| {
             blocked_pods
@@ -129,16 +126,6 @@ impl World {
     pub fn desired_daemon_count(&self, set: &Object) -> usize {
         self.clone()
             .with_reconcile_context(|cx| daemon_set::eligible_node_count(cx, set))
-    }
-
-    /// For each of these pods and each node, why the scheduler rejects the node. Takes no step.
-    #[doc(hidden)]
-    pub fn node_rejections(&self, pods: &[&Object]) -> Vec<Vec<Vec<NodeRejection>>> {
-        let mut world = self.clone();
-        world.fill_reconciler_cache();
-        world.with_reconcile_context(|cx| {
-            Vec::from_iter(pods.iter().map(|pod| scheduling::rejections(cx, pod)))
-        })
     }
 }
 

@@ -1,4 +1,4 @@
-//! The behaviours that changed in 1.38 or later.
+//! The differences between versions that users cannot override.
 
 use super::{Part, Priority};
 
@@ -20,6 +20,8 @@ pub enum FixedSwitch {
     StatefulsetMaxUnavailableByPartition,
     /// The gate StatefulSetRecreateStrategy is on by default.
     StatefulsetRecreateStrategy,
+    /// The scheduler scores how a pod changes the balance of a node's CPU and memory, and not the resulting balance.
+    SchedulerScoresBalanceChange,
 }
 
 /// One row of the table of fixed switches.
@@ -72,6 +74,7 @@ pub const FIXED_SWITCHES: &[FixedSwitchRow] = {
             ..row(StatefulsetMaxUnavailableByPartition, "statefulset_max_unavailable_by_partition", 38, Outcome, Workloads, &[])
         },
         row(StatefulsetRecreateStrategy, "statefulset_recreate_strategy", 38, Outcome, Workloads, &["CTL-5"]),
+        row(SchedulerScoresBalanceChange, "scheduler_scores_balance_change", 36, Outcome, Workloads, &[]),
     ]
 };
 

@@ -15,6 +15,10 @@ pub struct Overrides {
     pub(crate) snapshot: bool,
     /// Whether the initial objects were applied to an empty cluster (`Config::is_authored`).
     pub(crate) authored: bool,
+    /// Whether the scenario's field `zones` provides Nodes (`Config::has_zones`).
+    pub(crate) zones: bool,
+    /// `Config::has_zonal_volumes`, if the scenario states it.
+    pub(crate) zonal_volumes: Option<bool>,
     /// Whether the run prepares the first state of an authored cluster (`Config::set_settling`).
     pub(crate) settling: bool,
     /// Whether one node gets a new NoExecute taint during the health check that stops its zone's evictions

@@ -6,7 +6,7 @@ use super::jsonpath::{find, plain_text};
 use super::{select, storage};
 use kubeloupe_core::controllers::kinds::CLAIM;
 use kubeloupe_core::object::{Facts, Name, Object};
-use kubeloupe_core::sim::unfinished::{NodeRejection, PendingReason};
+use kubeloupe_core::sim::unfinished::{FilterFailure, PendingReason};
 use kubeloupe_formats::manifest::current;
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -40,7 +40,7 @@ pub(super) fn reports<'a>(client: &Client<'a>) -> Vec<Report<'a>> {
     let pending = pending.filter_map(|(key, reason)| Some((&**world.api().get(&key)?, reason)));
     let is_unbound = |pod: &Object| matches!(&pod.facts, Facts::Pod(facts) if facts.node == Name::EMPTY);
     let (unbound, bound): (Vec<_>, Vec<_>) = pending.partition(|(pod, _)| is_unbound(pod));
-    let rejections = world.node_rejections(&Vec::from_iter(unbound.iter().map(|(pod, _)| *pod)));
+    let rejections = world.filter_failures(&Vec::from_iter(unbound.iter().map(|(pod, _)| *pod)));
     let unscheduled = unbound
         .iter()
         .zip(rejections)
@@ -70,7 +70,7 @@ fn scheduler_message(
     client: &Client<'_>,
     pod: &Object,
     reason: PendingReason,
-    nodes: &[Vec<NodeRejection>],
+    nodes: &[Vec<FilterFailure>],
 ) -> Option<String> {
     let count_causes = |causes: &mut dyn Iterator<Item = String>| {
         let mut counts = BTreeMap::<String, usize>::new();
@@ -80,14 +80,7 @@ fn scheduler_message(
         );
         Vec::from_iter(entries).join(", ")
     };
-    let describe = |rejection: &NodeRejection| match *rejection {
-        NodeRejection::Cordoned => "node(s) were unschedulable".to_owned(),
-        NodeRejection::Taint => "node(s) had untolerated taint(s)".to_owned(),
-        NodeRejection::Selector => "node(s) didn't match Pod's node affinity/selector".to_owned(),
-        NodeRejection::AntiAffinity => "node(s) didn't match pod anti-affinity rules".to_owned(),
-        NodeRejection::Resource { name, .. } if client.text(name) == "pods" => "Too many pods".to_owned(),
-        NodeRejection::Resource { name, .. } => format!("Insufficient {}", client.text(name)),
-    };
+    let describe = |failure: &FilterFailure| failure.message(&client.cluster().names);
     let manifest = current(client.context.world, client.context.epoch, pod);
     let awaited_claims = awaited_claims(client, &manifest);
     let causes = match reason {
@@ -112,18 +105,8 @@ fn scheduler_message(
         _ if nodes.is_empty() || nodes.iter().any(Vec::is_empty) => return None,
         _ => count_causes(&mut nodes.iter().flatten().map(describe)),
     };
-    let depends_on_pods = |rejection: &NodeRejection| {
-        matches!(
-            rejection,
-            NodeRejection::AntiAffinity
-                | NodeRejection::Resource {
-                    exceeds_node: false,
-                    ..
-                }
-        )
-    };
     let preemption = count_causes(&mut nodes.iter().map(|rejections| {
-        match !rejections.is_empty() && rejections.iter().all(depends_on_pods) {
+        match !rejections.is_empty() && rejections.iter().all(|failure| failure.is_resolvable()) {
             true => "No preemption victims found for incoming pod".to_owned(),
             false => "Preemption is not helpful for scheduling".to_owned(),
         }

@@ -80,7 +80,11 @@ pub(super) fn note_uncovered(client: &mut Client<'_>, before: &Value, after: &Va
         after["metadata"]["namespace"].as_str().unwrap_or_default(),
     );
     let lookup = |kind: &str, name: &str| {
-        let kind = world.cluster().kind_named(("", kind))?;
+        let (group, namespace) = match kind {
+            "PriorityClass" => ("scheduling.k8s.io", ""),
+            _ => ("", namespace),
+        };
+        let kind = world.cluster().kind_named((group, kind))?;
         let found = match name {
             "" => &**world.api().of_kind(kind).next()?,
             _ => select::find(world, kind, namespace, name)?,

@@ -115,6 +115,12 @@ pub enum Issue {
     TreeExistingObject(String),
     /// Every object of a step's `create` exists already.
     TreeNothingNew,
+    /// `zones` is neither a number nor a mapping, or is too large.
+    InvalidZones,
+    /// This zone has an invalid name or size.
+    InvalidZone(String),
+    /// A scenario that is not authored has `zones`.
+    ZonesNotAuthored,
     /// Warning: the Pod that an earlier release gave a name cannot be determined. Holds that name and the Pod that is taken.
     ApproximatedName(String),
 }
@@ -200,6 +206,9 @@ impl Issue {
                 levels = MAX_TREE_DEPTH,
                 objects = MAX_TREE_OBJECTS
             ),
+            Issue::InvalidZones => tr!(lang, error_invalid_zones).to_owned(),
+            Issue::InvalidZone(name) => tr!(lang, error_invalid_zone, name = name),
+            Issue::ZonesNotAuthored => tr!(lang, error_zones_not_authored).to_owned(),
             Issue::AuthoredSnapshot => tr!(lang, error_authored_snapshot).to_owned(),
             Issue::ObjectRefused(text) => {
                 let (object, cause) = text.split_once(": ").unwrap_or_default();

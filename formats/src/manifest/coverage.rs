@@ -21,7 +21,7 @@ const COVERED_FIELDS: [(&str, &str); 22] = [
     ("Container", "args command env envFrom image imagePullPolicy lifecycle livenessProbe name ports readinessProbe resizePolicy \
         resources restartPolicy=Always securityContext startupProbe stdin stdinOnce terminationMessagePath terminationMessagePolicy \
         tty volumeDevices volumeMounts workingDir"),
-    ("ContainerPort", "containerPort name protocol"),
+    ("ContainerPort", "containerPort hostIP* hostPort* name protocol"),
     ("CronJobSpec", "concurrencyPolicy failedJobsHistoryLimit jobTemplate startingDeadlineSeconds successfulJobsHistoryLimit \
         suspend timeZone"),
     ("DaemonSetSpec", "revisionHistoryLimit selector template updateStrategy"),
@@ -31,11 +31,11 @@ const COVERED_FIELDS: [(&str, &str); 22] = [
     ("PersistentVolume", "spec*"),
     ("PersistentVolumeClaim", "spec*"),
     ("PersistentVolumeClaimSpec", "accessModes resources selector storageClassName volumeMode volumeName"),
-    ("PodAffinity", "preferredDuringSchedulingIgnoredDuringExecution"),
+    ("PodAffinity", "preferredDuringSchedulingIgnoredDuringExecution requiredDuringSchedulingIgnoredDuringExecution*"),
     ("PodDisruptionBudgetSpec", "maxUnavailable minAvailable selector unhealthyPodEvictionPolicy"),
     ("PodSpec", "affinity automountServiceAccountToken containers dnsConfig dnsPolicy enableServiceLinks hostAliases hostIPC \
-        hostPID hostUsers hostname imagePullSecrets initContainers nodeName nodeSelector preemptionPolicy readinessGates* \
-        restartPolicy schedulerName=default-scheduler schedulingGates* securityContext serviceAccount serviceAccountName \
+        hostNetwork* hostPID hostUsers hostname imagePullSecrets initContainers nodeName nodeSelector preemptionPolicy \
+        priorityClassName* readinessGates* restartPolicy schedulerName=default-scheduler schedulingGates* securityContext serviceAccount serviceAccountName \
         setHostnameAsFQDN shareProcessNamespace subdomain terminationGracePeriodSeconds tolerations topologySpreadConstraints volumes"),
     ("ReplicaSetSpec", "minReadySeconds replicas selector template"),
     ("ReplicationController", ""),
@@ -48,13 +48,14 @@ const COVERED_FIELDS: [(&str, &str); 22] = [
         serviceName template updateStrategy volumeClaimTemplates*"),
     ("StorageClass", "allowVolumeExpansion mountOptions parameters provisioner reclaimPolicy volumeBindingMode"),
     ("TopologySpreadConstraint", "labelSelector matchLabelKeys maxSkew minDomains nodeAffinityPolicy nodeTaintsPolicy topologyKey \
-        whenUnsatisfiable=ScheduleAnyway"),
+        whenUnsatisfiable* whenUnsatisfiable=ScheduleAnyway"),
     ("Volume", "configMap downwardAPI emptyDir ephemeral* hostPath image name nfs persistentVolumeClaim projected secret"),
 ];
 
 /// The fields that name another object: the struct, its field, and the object's kind. Only an authored cluster waits for
-/// a missing one, and no cluster for a ServiceAccount.
-const REFERENCES: [(&str, &str, &str); 9] = [
+/// a missing one, and no cluster for a ServiceAccount or a PriorityClass.
+const REFERENCES: [(&str, &str, &str); 10] = [
+    ("PodSpec", "priorityClassName", "PriorityClass"),
     ("PodSpec", "serviceAccount", "ServiceAccount"),
     ("PodSpec", "serviceAccountName", "ServiceAccount"),
     (
@@ -91,7 +92,12 @@ pub fn uncovered_fields(manifest: &Value, is_authored: bool, lookup: Lookup<'_>)
         return if is_covered {
             Vec::new()
         } else {
-            unlisted_keys(manifest, "", is_authored)
+            let covered = if kind == "PriorityClass" {
+                "description* preemptionPolicy* value*"
+            } else {
+                ""
+            };
+            unlisted_keys(manifest, covered, is_authored)
         };
     }
     let mut paths = Vec::new();
@@ -103,14 +109,24 @@ pub fn uncovered_fields(manifest: &Value, is_authored: bool, lookup: Lookup<'_>)
         keys.extend(unresolved_references(part, is_authored, lookup));
         keys.extend(uncovered_values(part, kind, is_authored));
         // Without Nodes, every Pod runs on a placeholder.
-        let rule = match part.name {
-            "PodSpec" => "nodeSelector",
-            "NodeAffinity" | "PodAntiAffinity" => "requiredDuringSchedulingIgnoredDuringExecution",
-            _ => "",
+        let rules: &[&str] = match part.name {
+            "PodSpec" if part.value["hostNetwork"] == true => &["hostNetwork", "nodeSelector"],
+            "PodSpec" => &["nodeSelector"],
+            "ContainerPort" => &["hostPort"],
+            "TopologySpreadConstraint" if part.value["whenUnsatisfiable"] != "ScheduleAnyway" => {
+                &["whenUnsatisfiable"]
+            }
+            "NodeAffinity" | "PodAffinity" | "PodAntiAffinity" => {
+                &["requiredDuringSchedulingIgnoredDuringExecution"]
+            }
+            _ => &[],
         };
-        if is_authored && !part.value[rule].is_null() && lookup("Node", "").is_none() {
-            keys.push(rule.to_owned());
+        for &rule in rules {
+            if is_authored && !part.value[rule].is_null() && lookup("Node", "").is_none() {
+                keys.push(rule.to_owned());
+            }
         }
+        keys.dedup();
         paths.extend(keys.iter().map(|key| format!("{}{key}", part.path)));
     }
     paths
@@ -148,11 +164,11 @@ fn unresolved_references(part: &Struct<'_>, is_authored: bool, lookup: Lookup<'_
         .iter()
         .filter(|row| row.0 == part.name && part.value["optional"] != true);
     let keys = rows.filter_map(|&(_, field, kind)| {
-        let name = part.value[field]
-            .as_str()
-            .filter(|name| !["", "default"].contains(name))?;
+        let name = part.value[field].as_str().filter(|name| {
+            !["", "default", "system-cluster-critical", "system-node-critical"].contains(name)
+        })?;
         let Some(found) = lookup(kind, name) else {
-            return (!is_authored || kind == "ServiceAccount").then_some(field);
+            return (!is_authored || part.name == "PodSpec").then_some(field);
         };
         let key = part.value["key"].as_str().filter(|_| is_authored)?;
         ["data", "stringData"]

@@ -19,6 +19,7 @@ pub fn describe_field_note(note: &FieldNote, cluster: &Cluster, lang: Lang) -> S
         note.field.as_str(),
     );
     let subresource = match field {
+        FieldNote::PRIORITY if kind == "Pod" => return tr!(lang, note_preemption).to_owned(),
         _ if !note.is_ignored => return tr!(lang, note_field_not_simulated, kind = kind, field = field),
         "status" => "status",
         "spec.finalizers" => "finalize",

@@ -89,7 +89,8 @@ pub fn review_listed(manifest: &Value, all: &[Value], minor: u32, is_authored: b
             .map(|other| (other, &other["metadata"]));
         let found = same_kind.find(|(_, metadata)| {
             name.is_empty()
-                || metadata["name"] == name && metadata["namespace"] == manifest["metadata"]["namespace"]
+                || metadata["name"] == name
+                    && (kind == "PriorityClass" || metadata["namespace"] == manifest["metadata"]["namespace"])
         });
         Some(found?.0.clone())
     };

@@ -1,7 +1,7 @@
 //! Reads a scenario file and the dumps that it lists.
 
 use super::action::{DraftAction, OneAction};
-use super::derive::{Variants, check_limit, read_document};
+use super::derive::{Variants, check_limit, fail, read_document};
 use super::fault::Monitor;
 use super::flags::{Flags, set_if_some};
 use super::manifests::read_manifests;
@@ -34,6 +34,7 @@ pub(super) struct ScenarioFile {
     pub(super) ignored_resources: Vec<Monitor>,
     files: Vec<String>,
     pub(super) generated_topology: Option<super::Topology>,
+    pub(super) zones: Vec<super::zones::Zone>,
     pub(super) actions: Vec<DraftAction>,
     pub(super) until: Option<Until>,
     pub(super) max_steps: Option<u64>,
@@ -142,14 +143,22 @@ fn read_as_written(
             Issue::AuthoredSnapshot.into(),
         ));
     }
+    if !file.is_authored && !file.zones.is_empty() {
+        return Err(LoadError::for_field(
+            place,
+            "zones".to_owned(),
+            Issue::ZonesNotAuthored.into(),
+        ));
+    }
+    file.config.set_zones(!file.zones.is_empty());
     file.version_choice = file.version_choice.merged_with(version);
     read_files(&mut context, &mut file, loader, source.bytes.len() as u64, &place)?;
     let (is_authored, should_settle) = (file.is_authored, file.should_settle.unwrap_or(file.is_authored));
     let generated = Arc::make_mut(&mut names.generated);
     (generated.are_stable, generated.replacements) = (is_authored, file.replaced_names.drain(..).collect());
-    let mut scenario = resolve(file, names, place, limits)?;
+    let (mut scenario, provided_nodes) = resolve(file, names, place, limits)?;
     if is_authored {
-        super::authored::start(&mut scenario, should_settle);
+        super::authored::start(&mut scenario, &provided_nodes, should_settle);
     } else if should_settle {
         let config = scenario.config.clone();
         super::settle::settle(&mut scenario, config);
@@ -300,6 +309,9 @@ impl ScenarioFile {
             // `read_document` collects the objects.
             ScenarioField::Objects(()) => {}
             ScenarioField::Generate(topology) => self.generated_topology = Some(topology),
+            ScenarioField::Zones(zones) => {
+                self.zones = super::zones::read(&zones).map_err(|issue| fail(issue.into()))?
+            }
             ScenarioField::Nodes(settings) => settings.apply(&mut self.config),
             ScenarioField::Files(names) => self.files.extend(names),
             ScenarioField::Actions(actions) => self.actions.extend(actions),

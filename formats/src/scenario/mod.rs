@@ -27,6 +27,8 @@ mod settle;
 mod short;
 mod step;
 mod tree;
+#[doc(hidden)]
+pub mod zones;
 
 pub use crate::compat::as_scale;
 pub use crate::compat::renamed::scenario::*;

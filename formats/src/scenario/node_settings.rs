@@ -23,6 +23,9 @@ pub(super) struct NodeSettings {
     /// [`Config::taint_during_pass`].
     #[serde(with = "OptionalBool")]
     taint_during_pass: Option<bool>,
+    /// Whether a provisioned ReadWriteOnce volume belongs to the zone of its first Pod.
+    #[serde(with = "OptionalBool")]
+    zonal_volumes: Option<bool>,
 }
 
 impl Record for NodeSettings {}
@@ -30,6 +33,7 @@ impl Record for NodeSettings {}
 impl NodeSettings {
     pub(super) fn apply(self, config: &mut Config) {
         config.set_taint_during_pass(self.taint_during_pass);
+        config.set_zonal_volumes(self.zonal_volumes);
         let node_config = &mut config.nodes;
         set_if_some(&mut node_config.renew_interval, self.lease_renew_interval);
         set_if_some(&mut node_config.report_interval, self.status_report_interval);

@@ -62,6 +62,8 @@ pub(super) enum ScenarioField {
     Objects(#[serde(with = "Objects")] ()),
     /// The size of a cluster to generate.
     Generate(#[serde(with = "Generate")] Topology),
+    /// The zones whose Nodes an authored cluster gets.
+    Zones(serde_json::Value),
     Nodes(#[serde(deserialize_with = "deserialize_record")] NodeSettings),
     Files(#[serde(with = "FileNames")] Vec<String>),
     Actions(#[serde(with = "Actions")] Vec<DraftAction>),

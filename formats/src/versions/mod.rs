@@ -177,6 +177,10 @@ fn switch_rows(lang: Lang) -> Vec<(EnabledVersions, SwitchReport)> {
 /// The behaviour before and after the change.
 fn describe_fixed_switch(switch: FixedSwitch, lang: Lang) -> (&'static str, &'static str) {
     match switch {
+        FixedSwitch::SchedulerScoresBalanceChange => (
+            tr!(lang, switch_scheduler_scores_balance_change_off),
+            tr!(lang, switch_scheduler_scores_balance_change_on),
+        ),
         FixedSwitch::NodeHealthForgotten => (
             tr!(lang, switch_node_health_forgotten_off),
             tr!(lang, switch_node_health_forgotten_on),

@@ -120,3 +120,5 @@ switch_statefulset_max_unavailable_by_partition_off = A StatefulSet's maxUnavail
 switch_statefulset_max_unavailable_by_partition_on = A StatefulSet's maxUnavailable counts only the pods at or above its partition.
 switch_statefulset_recreate_strategy_off = The Recreate strategy is disabled by default. The controller manages no pods for a StatefulSet that has it.
 switch_statefulset_recreate_strategy_on = A StatefulSet with the Recreate strategy deletes all old pods together, and creates none until they are gone.
+switch_scheduler_scores_balance_change_off = The scheduler prefers the node whose CPU and memory are used most evenly with the new pod.
+switch_scheduler_scores_balance_change_on = The scheduler prefers the node whose balance of CPU and memory the new pod improves most.

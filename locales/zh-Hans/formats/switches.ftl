@@ -118,3 +118,5 @@ switch_statefulset_max_unavailable_by_partition_off = StatefulSet 的 maxUnavail
 switch_statefulset_max_unavailable_by_partition_on = StatefulSet 的 maxUnavailable 只按序号不小于 partition 的 Pod 计算。
 switch_statefulset_recreate_strategy_off = Recreate 策略默认禁用。控制器不会为使用该策略的 StatefulSet 管理 Pod。
 switch_statefulset_recreate_strategy_on = 使用 Recreate 策略的 StatefulSet 会同时删除所有旧 Pod，并在它们全部消失后才创建新 Pod。
+switch_scheduler_scores_balance_change_off = 调度器优先选择放入新 Pod 后 CPU 和内存使用最均衡的节点。
+switch_scheduler_scores_balance_change_on = 调度器优先选择新 Pod 最能改善其 CPU 和内存均衡度的节点。

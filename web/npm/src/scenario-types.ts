@@ -31,6 +31,8 @@ export interface Scenario {
   readonly actions?: readonly TimedRequest[] | undefined;
   readonly until?: string | undefined;
   readonly generate?: Topology | undefined;
+  /** The Nodes of an authored cluster: a number of zones, or the size of each zone by its name. */
+  readonly zones?: number | Readonly<Record<string, number | ZoneSize>> | undefined;
   readonly nodes?: NodeSettings | undefined;
   readonly stepByRequest?: boolean | undefined;
   readonly maxSteps?: number | undefined;
@@ -67,6 +69,15 @@ export interface NodeSettings {
   readonly fromDump?: boolean | undefined;
   /** Whether one node is tainted during the monitor pass that stops a zone's evictions. */
   readonly taintDuringPass?: boolean | undefined;
+  /** Whether a provisioned ReadWriteOnce volume belongs to the zone of its first Pod. */
+  readonly zonalVolumes?: boolean | undefined;
+}
+
+/** The number of nodes in a zone, and what each can allocate. */
+export interface ZoneSize {
+  readonly nodes?: number | undefined;
+  readonly cpu?: number | string | undefined;
+  readonly memory?: number | string | undefined;
 }
 
 /** Latencies, as durations such as `20ms`. */

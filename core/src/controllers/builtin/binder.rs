@@ -3,9 +3,10 @@
 //! `shouldDelete` in sig-storage-lib-external-provisioner).
 
 use super::attachments::ATTACHER_FINALIZER;
+use super::scheduling::volume_binding::zone_selector;
 use super::volume_matching::{self, DEFAULT_CLASS_ANNOTATION, NO_PROVISIONER, STORAGE_CLASS};
-use super::volume_phases;
 use super::volumes::{VOLUME_FINALIZER, claim_keys};
+use super::{startup, volume_phases};
 use crate::controllers::reconcile::{ReconcileContext, Reconciler, json_str, kinds::*};
 use crate::model::Rule;
 use crate::object::{Name, Object, ObjectKey};
@@ -132,6 +133,17 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
             .then(|| volume_phases::bind_deleted_claim(cx, key))?;
     };
     volume_phases::update_claim(cx, claim, &volumes)?;
+    if cx.config.has_zonal_volumes()
+        && let Some(volume) = startup::volume_of(cx, claim).filter(|volume| cx.get(volume.key()).is_some())
+        && startup::node_affinity(&cx.fields(volume)).is_null()
+        && let Some(selector) = zone_selector(cx, claim, Some(volume))
+    {
+        cx.update_fields(
+            None,
+            volume,
+            &json!({ "spec": { "nodeAffinity": { "required": selector } } }),
+        );
+    }
     let consumer = pods
         .into_iter()
         .find(|pod| super::pods::node_name(pod) != Name::EMPTY);

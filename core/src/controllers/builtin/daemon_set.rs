@@ -54,7 +54,15 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     let template = daemon_pod_template(&fields["spec"]["template"], hash.as_deref());
     let create_pod = |cx: &mut ReconcileContext<'_>, node: Name| {
         let mut template = template.clone();
-        merge_fields(&mut template, &json!({ "spec": { "nodeName": cx.text(node) } }));
+        // Upstream: `ReplaceDaemonSetPodNodeNameNodeAffinity`.
+        let term = json!({ "matchFields": [{ "key": "metadata.name", "operator": "In", "values": [cx.text(node)] }] });
+        let required =
+            json!({ "requiredDuringSchedulingIgnoredDuringExecution": { "nodeSelectorTerms": [term] } });
+        let spec = match cx.has_manifest(daemon_set) {
+            true => json!({ "affinity": { "nodeAffinity": required } }),
+            false => json!({ "nodeName": cx.text(node) }),
+        };
+        merge_fields(&mut template, &json!({ "spec": spec }));
         pods::create(cx, daemon_set, &template, "");
     };
 
@@ -129,12 +137,18 @@ fn pods_by_node<'a>(
         if pods::phase(pod).is_finished() {
             cx.delete(Rule("CTL-5"), pod);
         }
-        pods_per_node.entry(pods::node_name(pod)).or_default().push(pod);
+        pods_per_node
+            .entry(placement::target_node(cx, pod))
+            .or_default()
+            .push(pod);
     }
     let node_key = cx.key(NODE, Name::EMPTY, Name::EMPTY)?;
     pods_per_node.retain(|&name, node_pods| {
         let key = ObjectKey { name, ..node_key };
         let Some(node) = cx.get(key) else {
+            // The pod garbage collector deletes only the pods that were bound to the node.
+            let unbound = node_pods.iter().filter(|pod| pods::node_name(pod) != name);
+            unbound.for_each(|pod| cx.delete(Rule("CTL-4"), pod));
             return cx.known_absent_since(key).is_none();
         };
         if placement::pod_fits_node(cx, spec, node, &[Name::NO_SCHEDULE, Name::NO_EXECUTE]) {

@@ -85,15 +85,19 @@ pub(super) fn taints(node: &Object) -> &[Taint] {
     }
 }
 
+pub(super) fn is_cordoned(node: &Object) -> bool {
+    matches!(&node.facts, Facts::Node(facts) if facts.unschedulable)
+}
+
 /// The first of the node's taints with one of `effects` that a pod with this spec does not tolerate.
-pub(super) fn untolerated_taint(
+pub(crate) fn untolerated_taint(
     cx: &mut ReconcileContext<'_>,
     spec: &Value,
     node: &Object,
     effects: &[Name],
 ) -> Option<Taint> {
     // The scheduler treats a cordoned node as tainted, even before the taint is added.
-    let cordon = matches!(&node.facts, Facts::Node(facts) if facts.unschedulable).then_some(CORDON);
+    let cordon = is_cordoned(node).then_some(CORDON);
     let taints = cordon.into_iter().chain(taints(node).iter().copied());
     let mut taints = taints.filter(|taint| effects.contains(&taint.effect)).peekable();
     taints.peek()?;
@@ -145,7 +149,7 @@ pub(crate) fn ready_status(cx: &mut ReconcileContext<'_>, node: &Object) -> Opti
     })
 }
 
-const CORDON: Taint = Taint {
+pub(super) const CORDON: Taint = Taint {
     key: Name::TAINT_UNSCHEDULABLE,
     value: Name::EMPTY,
     effect: Name::NO_SCHEDULE,
@@ -161,14 +165,34 @@ pub(crate) fn tolerates_cordon(cx: &mut ReconcileContext<'_>, spec: &Value) -> b
 /// Whether the node matches a `NodeSelector`. An absent selector matches every node.
 pub(crate) fn matches_node_selector(cx: &ReconcileContext<'_>, selector: &Value, node: &Object) -> bool {
     let terms = json_array(&selector["nodeSelectorTerms"]);
-    let term_matches = |term: &Value| {
-        json_array(&term["matchExpressions"]).iter().all(|requirement| {
-            matches_requirement(cx.label(node, json_str(&requirement["key"])), requirement)
-        }) && json_array(&term["matchFields"])
+    terms.is_empty() || terms.iter().any(|term| matches_term(cx, term, node))
+}
+
+/// Whether the node matches a `NodeSelectorTerm`.
+pub(super) fn matches_term(cx: &ReconcileContext<'_>, term: &Value, node: &Object) -> bool {
+    json_array(&term["matchExpressions"])
+        .iter()
+        .all(|requirement| matches_requirement(cx.label(node, json_str(&requirement["key"])), requirement))
+        && json_array(&term["matchFields"])
             .iter()
             .all(|requirement| matches_requirement(Some(cx.text(node.meta.name)), requirement))
-    };
-    terms.is_empty() || terms.iter().any(term_matches)
+}
+
+/// The pod's node, or else the only one that its node affinity names (upstream: `GetTargetNodeName`). It can be empty.
+pub(crate) fn target_node(cx: &mut ReconcileContext<'_>, pod: &Object) -> Name {
+    if pods::node_name(pod) != Name::EMPTY {
+        return pods::node_name(pod);
+    }
+    let fields = cx.fields(pod);
+    let selector =
+        &fields["spec"]["affinity"]["nodeAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"];
+    if let [term] = json_array(&selector["nodeSelectorTerms"])
+        && term["matchFields"][0]["operator"] == "In"
+        && let [name] = json_array(&term["matchFields"][0]["values"])
+    {
+        return cx.intern(json_str(name));
+    }
+    Name::EMPTY
 }
 
 /// Whether the pod is on the node, or could be. In a simulation of a snapshot (a dump of a running cluster), the node

@@ -2,12 +2,12 @@
 
 use super::{pods, references};
 use crate::controllers::reconcile::kinds::{NODE, POD};
+pub(crate) use crate::controllers::reconcile::node_cache::Amounts;
 use crate::controllers::reconcile::{GroupKind, ReconcileContext, json_array, json_str};
 use crate::hash::Quantity;
 use crate::object::{List, Name, Object};
 use crate::workloads::controller_of;
 use alloc::string::ToString;
-use alloc::vec::Vec;
 use serde_json::Value;
 
 /// The paths of the fields, by kind. See [`fields_read`](super::fields_read) for the syntax.
@@ -30,10 +30,6 @@ pub(super) const READS: &[(GroupKind, &[&str])] = &[
     (references::PRIORITY_CLASS, &["value"]),
 ];
 
-/// The amount of each resource, in thousandths of its unit.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct Amounts(pub(crate) Vec<(Name, i64)>);
-
 /// A quantity in thousandths of its unit.
 pub(crate) fn milli_value(quantity: &Value) -> Option<i64> {
     let text = quantity.as_str().map_or_else(|| quantity.to_string(), Into::into);
@@ -55,7 +51,7 @@ impl Amounts {
         entry.map_or(0, |(_, amount)| *amount)
     }
 
-    fn merge(&mut self, other: &[(Name, i64)], combine: fn(i64, i64) -> i64) {
+    pub(super) fn merge(&mut self, other: &[(Name, i64)], combine: fn(i64, i64) -> i64) {
         for &(resource, amount) in other {
             match self.0.iter_mut().find(|(name, _)| *name == resource) {
                 Some((_, own)) => *own = combine(*own, amount),
@@ -71,12 +67,23 @@ impl Amounts {
     }
 }
 
-fn spec_requests(cx: &mut ReconcileContext<'_>, spec: &Value) -> Amounts {
+/// The requests by which the scheduler ranks nodes (upstream: `DefaultMilliCPURequest` and `DefaultMemoryRequest`).
+pub(super) fn non_zero_requests(cx: &mut ReconcileContext<'_>, spec: &Value) -> Amounts {
+    let defaults = [(cx.intern("cpu"), 100), (cx.intern("memory"), (200 << 20) * 1000)];
+    spec_requests(cx, spec, &defaults)
+}
+
+/// `defaults` apply to each container that does not name their resources.
+fn spec_requests(cx: &mut ReconcileContext<'_>, spec: &Value, defaults: &[(Name, i64)]) -> Amounts {
     let mut container_requests = |container: &Value| {
         // The API server uses the limit where a request is absent.
-        let mut amounts = Amounts::parse(cx, &container["resources"]["limits"]);
-        let requests = Amounts::parse(cx, &container["resources"]["requests"]);
-        amounts.merge(&requests.0, |_, request| request);
+        let mut amounts = Amounts(defaults.to_vec());
+        for field in ["limits", "requests"] {
+            amounts.merge(
+                &Amounts::parse(cx, &container["resources"][field]).0,
+                |_, stated| stated,
+            );
+        }
         amounts
     };
     let (mut total, mut startup_peak) = (Amounts::default(), Amounts::default());
@@ -122,8 +129,8 @@ pub(crate) fn requests(cx: &mut ReconcileContext<'_>, pod: &Object) -> List<(Nam
         return requests.clone();
     }
     let (fields, admitted) = (cx.fields(pod), admitted_spec(cx, key.1));
-    let mut amounts = spec_requests(cx, &fields["spec"]);
-    amounts.merge(&spec_requests(cx, &admitted).0, i64::max);
+    let mut amounts = spec_requests(cx, &fields["spec"], &[]);
+    amounts.merge(&spec_requests(cx, &admitted, &[]).0, i64::max);
     amounts.0.push((cx.intern("pods"), 1000));
     amounts.0.retain(|(_, amount)| *amount > 0);
     let requests = List::from(amounts.0);
@@ -152,19 +159,25 @@ pub(crate) fn free(
     node: &Object,
     counts: &dyn Fn(&Object) -> bool,
 ) -> Option<Amounts> {
-    let fields = cx.fields(node);
-    let allocatable = fields["status"].get("allocatable")?;
-    let mut free = Amounts::parse(cx, allocatable);
-    // A kubelet always reports these three, so a scenario that omits one does not mean zero.
-    for resource in ["cpu", "memory", "pods"] {
-        if allocatable.get(resource).is_none() {
-            free.0.push((cx.intern(resource), i64::MAX));
-        }
-    }
+    let mut free = allocatable(cx, node)?;
     for pod in pods::on_node(cx, node) {
         if !pods::phase(pod).is_finished() && counts(pod) {
             free.merge(&requests(cx, pod), i64::saturating_sub);
         }
     }
     Some(free)
+}
+
+/// What the empty node offers, or `None` if it reports no allocatable resources.
+pub(super) fn allocatable(cx: &mut ReconcileContext<'_>, node: &Object) -> Option<Amounts> {
+    let fields = cx.fields(node);
+    let stated = fields["status"].get("allocatable")?;
+    let mut amounts = Amounts::parse(cx, stated);
+    // A kubelet always reports these three, so a scenario that omits one does not mean zero.
+    for resource in ["cpu", "memory", "pods"] {
+        if stated.get(resource).is_none() {
+            amounts.0.push((cx.intern(resource), i64::MAX));
+        }
+    }
+    Some(amounts)
 }

@@ -5,13 +5,14 @@ use super::kinds::{
     CLAIM, DAEMON_SET, DEPLOYMENT, GroupKind, JOB, NODE, POD, REPLICA_SET, REPLICATION_CONTROLLER, SERVICE,
     STATEFUL_SET, VOLUME_ATTACHMENT,
 };
+use super::node_cache::NodeInfos;
 use super::sync::Plan;
 use super::{ReconcileContext, Reconciler};
 use crate::controllers::builtin::{RECONCILERS, containers, operators, startup};
 use crate::interface::{Context, Controller};
 use crate::job::WorkBudget;
 use crate::model::{Action, Actor, Change, Cluster, Config, Digester, DueReason, Item, WatchEvent};
-use crate::object::{KindId, List, Name, Object, ObjectKey, Time};
+use crate::object::{Facts, KindId, List, Name, Object, ObjectKey, Time};
 use crate::sorted::SortedMap;
 use crate::{Map, Set};
 use alloc::string::ToString;
@@ -37,6 +38,7 @@ pub(crate) struct Reconcilers {
     parsed_fields: Map<Name, Arc<Value>>,
     /// See [`ReconcileContext::requests_by_fields`].
     requests_by_fields: Map<(Name, Name), List<(Name, i64)>>,
+    node_infos: NodeInfos,
     /// See [`ReconcileContext::job_finish_times`].
     job_finish_times: Map<Name, Time>,
     /// See [`ReconcileContext::epoch_unix_s`].
@@ -134,6 +136,7 @@ impl Reconcilers {
             unfinalizable_uids: &self.unfinalizable_uids,
             argo_tracked_objects: &mut self.argo_tracked_objects,
             requests_by_fields: &mut self.requests_by_fields,
+            node_infos: &mut self.node_infos,
             job_finish_times: &mut self.job_finish_times,
             epoch_unix_s: self.epoch_unix_s,
             plan: Plan::default(),
@@ -170,6 +173,10 @@ impl Reconcilers {
     /// object affects to `dirty`.
     fn store(&mut self, entry: Entry, mark_dirty: bool, cx: &mut Context<'_>) {
         let (object, key) = (entry.object.clone(), entry.object.key());
+        self.node_infos.invalidate(match &object.facts {
+            Facts::Pod(pod) => pod.node,
+            _ => key.name,
+        });
         // `Cache::objects_by_task` has one map for existing objects (index 0) and one for deleted objects (index 1).
         let new_index = usize::from(entry.deleted_at.is_some());
         let cache = Arc::make_mut(&mut self.cache);

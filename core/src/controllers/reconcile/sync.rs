@@ -3,6 +3,7 @@
 use super::Reconciler;
 use super::cache::{Cache, Gaps, Task};
 use super::kinds::{GroupKind, NAMESPACE, POD};
+use super::node_cache::NodeInfos;
 use crate::model::{Cluster, Config, Create, DeleteOptions, Patch, Request, Rule, Target, Verb};
 use crate::object::{Facts, KindId, List, Manifest, Name, Object, ObjectKey, ObjectMeta, Time};
 use crate::workloads::controller_of;
@@ -25,6 +26,7 @@ pub(crate) struct ReconcileContext<'a> {
     pub(crate) argo_tracked_objects: &'a mut Option<Map<Name, Vec<ObjectKey>>>,
     /// Caches what pods request, by their interned fields and, for a new pod, its controller.
     pub(crate) requests_by_fields: &'a mut Map<(Name, Name), List<(Name, i64)>>,
+    pub(crate) node_infos: &'a mut NodeInfos,
     /// When each finished Job finished, by its UID.
     pub(crate) job_finish_times: &'a mut Map<Name, Time>,
     /// The Unix time at [`Time::START`], if it is known.
@@ -163,6 +165,11 @@ impl<'a> ReconcileContext<'a> {
             .get(&key)
             .filter(|entry| entry.deleted_at.is_none())
             .map(|entry| &*entry.object)
+    }
+
+    /// The shared form of a cached object.
+    pub(crate) fn shared(&self, object: &Object) -> Arc<Object> {
+        self.cache.entries[&object.key()].object.clone()
     }
 
     /// The object, unless it is being deleted.
@@ -382,9 +389,7 @@ impl<'a> ReconcileContext<'a> {
     /// The object as its author wrote it, or the template that a pod was created from. It has the fields that a dump
     /// does not keep, such as commands, and is `null` unless the cluster is authored.
     pub(crate) fn manifest(&self, object: &Object) -> Value {
-        let uid = object.meta.uid;
-        let stored = || self.manifests.get(&uid).or(self.cluster.names.manifest(uid));
-        let Some(manifest) = self.config.is_authored().then(stored).flatten() else {
+        let Some(manifest) = self.stored_manifest(object) else {
             return Value::Null;
         };
         let mut json: Value = serde_json::from_str(&manifest.json).unwrap_or_default();
@@ -392,6 +397,16 @@ impl<'a> ReconcileContext<'a> {
             .pointer_mut("/spec/template")
             .filter(|_| manifest.is_inherited);
         template.map(Value::take).unwrap_or(json)
+    }
+
+    /// Whether [`ReconcileContext::manifest`] is not `null`.
+    pub(crate) fn has_manifest(&self, object: &Object) -> bool {
+        self.stored_manifest(object).is_some()
+    }
+
+    fn stored_manifest(&self, object: &Object) -> Option<&Manifest> {
+        let uid = self.config.is_authored().then_some(object.meta.uid)?;
+        self.manifests.get(&uid).or(self.cluster.names.manifest(uid))
     }
 
     /// The time on the clock of containers and Jobs. It stands still until the scenario starts.

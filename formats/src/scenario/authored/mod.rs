@@ -13,8 +13,9 @@ use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::{Cluster, Create, Request, Target, Verb};
 use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::controllers::kinds::{DEPLOYMENT, NAMESPACE, NODE, POD, REPLICA_SET};
+use kubeloupe_core::nodes::NodeFault;
 use kubeloupe_core::object::{Authorship, Facts, Name, Names, Object, PodCondition, PodFacts, Time};
-use kubeloupe_core::sim::{Action, ActionKind, Config, Effect, World};
+use kubeloupe_core::sim::{Action, ActionKind, Config, Effect, Fault, World};
 use kubeloupe_core::workloads::{controller_of, ready_since};
 use objects::Objects;
 use serde_json::{Value, json};
@@ -33,13 +34,21 @@ const CLEANING_CONTROLLERS: [&str; 5] = [
 ];
 
 /// Applies the scenario's objects to an empty cluster. With `should_settle`, its controllers then run until it is at
-/// rest.
-pub(super) fn start(scenario: &mut Scenario, should_settle: bool) {
+/// rest. `provided_nodes` are the UIDs of the Nodes that the user has not written.
+pub(super) fn start(scenario: &mut Scenario, provided_nodes: &Set<Name>, should_settle: bool) {
     let kind_and_name =
         |object: &Arc<Object>| (scenario.cluster.kinds.get(object.kind).kind, object.meta.name);
-    let named = scenario.objects.iter().map(kind_and_name).collect();
+    let named = scenario
+        .objects
+        .iter()
+        .filter(|object| !provided_nodes.contains(&object.meta.uid))
+        .map(kind_and_name)
+        .collect();
     let mut objects = Objects::new(scenario);
     review(&mut objects);
+    if should_settle && objects.scenario().config.has_zones() {
+        unbind_drawn_pods(&mut objects);
+    }
     let empty_deployments = drawn::complete(&mut objects);
     register_nodes(&mut objects);
     add_usual_objects(&mut objects);
@@ -72,6 +81,9 @@ pub(super) fn start(scenario: &mut Scenario, should_settle: bool) {
 
 /// Records that the user has named the target of an action.
 pub(super) fn add_target(authorship: &mut Authorship, cluster: &Cluster, action: &Action) {
+    if let Action::Fault(Fault::Nodes(NodeFault::Node { node, .. })) = action {
+        authorship.named.insert((Name::NODE, *node));
+    }
     let Action::Client(request) = action else { return };
     let (target, is_deletion) = match (action.kind(&cluster.names), &request.verb) {
         (ActionKind::Extended { target, .. }, _) => (target, false),
@@ -106,6 +118,28 @@ fn review(objects: &mut Objects<'_>) {
         {
             objects.add_note(remark.issue);
         }
+    }
+}
+
+/// Leaves it to the scheduler to place the running Pods whose Nodes are not in the cluster.
+fn unbind_drawn_pods(objects: &mut Objects<'_>) {
+    let nodes = Vec::from_iter(objects.of_kind(NODE).into_iter().map(|node| objects.name(node)));
+    for index in objects.of_kind(POD) {
+        let mut pod = objects.manifest(index);
+        if !objects.is_whole(index)
+            || pod["status"]["phase"].is_null()
+            || nodes.iter().any(|node| pod["spec"]["nodeName"] == **node)
+        {
+            continue;
+        }
+        if kubeloupe_core::controllers::is_healthy(objects.get(index)) {
+            pod["spec"].as_object_mut().map(|spec| spec.remove("nodeName"));
+            pod["status"] = json!({ "phase": "Pending" });
+        } else if !pod["spec"]["nodeName"].is_null() {
+            // The scheduler would not keep its state.
+            pod["spec"]["nodeName"] = nodes[index % nodes.len()].as_str().into();
+        }
+        objects.replace(index, &pod);
     }
 }
 

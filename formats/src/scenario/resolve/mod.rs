@@ -13,7 +13,8 @@ use crate::scenario::action::{DraftAction, DraftVerb};
 use crate::scenario::fault::DraftFault;
 use crate::scenario::file::ScenarioFile;
 use crate::scenario::schema::DeclaredKind;
-use crate::scenario::{PlacedAction, Scenario, TimedAction, Until};
+use crate::scenario::zones::Zone;
+use crate::scenario::{PlacedAction, Scenario, TimedAction, Until, read_initial_object};
 use crate::snapshot::NodeSnapshot;
 use crate::wire::MINOR_KEY;
 use kubeloupe_core::apiserver::{Cluster, Verb};
@@ -27,13 +28,13 @@ use std::sync::Arc;
 
 const DEFAULT_MAX_STEPS: u64 = 1_000_000;
 
-/// Builds a [`Scenario`] from a parsed file.
+/// Builds a [`Scenario`] from a parsed file. Also returns the UIDs of the Nodes that `zones` provides.
 pub(super) fn resolve(
     mut file: ScenarioFile,
     mut names: Names,
     place: Place,
     limits: Limits,
-) -> Result<Scenario, LoadError> {
+) -> Result<(Scenario, kubeloupe_core::Set<Name>), LoadError> {
     let mut config = file.config;
     let (minor, overrides) = file.version_choice.resolve().map_err(|(gate, problem)| {
         let field_path = format!("featureGates.{}", gate.name());
@@ -86,6 +87,29 @@ pub(super) fn resolve(
             topology
                 .objects(&mut names, &kinds)
                 .filter(|object| !listed_keys.contains(&object.key())),
+        );
+    }
+    let mut provided_nodes = kubeloupe_core::Set::default();
+    if !file.zones.is_empty() {
+        let listed_keys: kubeloupe_core::Set<_> = objects.iter().map(Object::key).collect();
+        let mut cluster = Cluster {
+            names: names.into(),
+            kinds: kinds.into(),
+            minor,
+            ..Cluster::default()
+        };
+        for manifest in file.zones.iter().flat_map(Zone::node_manifests) {
+            let mut node = read_initial_object(&mut cluster, &config, epoch, &manifest)?;
+            node.meta.resource_version = 1;
+            if !listed_keys.contains(&node.key()) {
+                crate::manifest::keep(&mut cluster, [&node], manifest);
+                provided_nodes.insert(node.meta.uid);
+                objects.push(node);
+            }
+        }
+        (names, kinds) = (
+            Arc::unwrap_or_clone(cluster.names),
+            Arc::unwrap_or_clone(cluster.kinds),
         );
     }
     if config.is_snapshot() {
@@ -171,7 +195,7 @@ pub(super) fn resolve(
         epoch,
     };
     scenario.splice_actions(0..0, actions);
-    Ok(scenario)
+    Ok((scenario, provided_nodes))
 }
 
 /// Resolves one action against a running world. A CustomResourceDefinition that it creates does not register its kind,

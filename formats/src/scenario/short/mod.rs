@@ -41,7 +41,7 @@ pub fn is_short_form(source: Source<'_>) -> bool {
     // Other tools' files have `steps` too.
     has("tree")
         || has("steps")
-            && (["objects", "generate", "kubeloupe"].into_iter().any(has)
+            && (["objects", "generate", "kubeloupe", "zones"].into_iter().any(has)
                 || read_tree(source, Limits::default()).is_ok_and(|file| steps::are_ours(&file["steps"])))
 }
 
@@ -194,7 +194,9 @@ impl Expansion {
         }
         let mut expansion = Expansion {
             listed_count: objects.len(),
-            has_nodes: !file["generate"].is_null() || objects.iter().any(|object| object["kind"] == "Node"),
+            has_nodes: !file["generate"].is_null()
+                || !file["zones"].is_null()
+                || objects.iter().any(|object| object["kind"] == "Node"),
             has_zones: !file["generate"].is_null(),
             is_authored: file["authored"]
                 .as_bool()
@@ -245,7 +247,9 @@ impl Expansion {
         self.has_zones
             || self.has_nodes
                 && !needs_boxes
-                && (self.has_kind("PodDisruptionBudget") || steps::have_drain(steps))
+                && (self.has_kind("PodDisruptionBudget")
+                    || steps::have_drain(steps)
+                    || steps::have_failure(steps))
     }
 
     fn has_kind(&self, kind: &str) -> bool {

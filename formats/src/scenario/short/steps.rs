@@ -5,7 +5,7 @@ use serde_json::Value;
 /// Whether the steps are kubeloupe's, and not those of another tool.
 pub(super) fn are_ours(steps: &Value) -> bool {
     let has = |step: &Value| {
-        ["kubectl", "say", "ask", "actions", "by", "create"]
+        ["kubectl", "say", "ask", "actions", "by", "create", "fail"]
             .iter()
             .any(|key| !step[key].is_null())
     };
@@ -22,6 +22,10 @@ pub(super) fn created_trees(steps: &Value) -> Vec<String> {
 pub(super) fn name_events(steps: &Value) -> bool {
     let mut moments = values_of("at", steps).into_iter().filter_map(Value::as_str);
     moments.any(|at| !at.starts_with(|c: char| c.is_ascii_digit()))
+}
+
+pub(super) fn have_failure(steps: &Value) -> bool {
+    !values_of("fail", steps).is_empty()
 }
 
 pub(super) fn have_drain(steps: &Value) -> bool {

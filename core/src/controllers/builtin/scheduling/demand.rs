@@ -1,13 +1,13 @@
-//! The scheduler's filters that depend on other pods: resources and required anti-affinity (upstream: `fitsRequest` in
-//! the NodeResourcesFit plugin, and `Filter` in InterPodAffinity).
+//! The filters that the fields of a dump can decide: resources, volumes and required anti-affinity. They look at one
+//! node at a time, and can leave pods out, which lets a forecast find bounds for any placement.
 
-use super::placement::{matches_node_selector, pod_fits_node, selects, untolerated_taint};
-use super::{pods, resources, startup, volumes};
-use crate::controllers::reconcile::kinds::{NAMESPACE, NODE, POD};
+use super::inter_pod_affinity::term_selects;
+use crate::controllers::builtin::placement::{matches_node_selector, pod_fits_node};
+use crate::controllers::builtin::{pods, resources, startup, volumes};
+use crate::controllers::reconcile::kinds::{NODE, POD};
 use crate::controllers::reconcile::{ReconcileContext, json_array, json_str};
 use crate::object::{List, Name, Object};
 use alloc::sync::Arc;
-use alloc::vec;
 use alloc::vec::Vec;
 use serde_json::Value;
 
@@ -40,27 +40,7 @@ fn anti_affinity_terms(fields: &Value) -> &[Value] {
 pub(crate) fn separating_keys(cx: &mut ReconcileContext<'_>, pod: &Object, other: &Object) -> Vec<Name> {
     let mut keys = Vec::new();
     for term in anti_affinity_terms(&cx.fields(pod)) {
-        let (namespace, listed) = (other.meta.namespace, json_array(&term["namespaces"]));
-        let is_in_scope = if listed.is_empty() && term["namespaceSelector"].is_null() {
-            namespace == pod.meta.namespace
-        } else {
-            let object = cx
-                .key(NAMESPACE, Name::EMPTY, namespace)
-                .and_then(|key| cx.get(key));
-            listed.iter().any(|name| name == cx.text(namespace))
-                || object.is_some_and(|object| selects(cx, &term["namespaceSelector"], object))
-        };
-        let labels_compare = |field: &str, must_be_equal: bool| {
-            json_array(&term[field]).iter().map(json_str).all(|key| {
-                let own = cx.label(pod, key);
-                own.is_none() || (own == cx.label(other, key)) == must_be_equal
-            })
-        };
-        if is_in_scope
-            && selects(cx, &term["labelSelector"], other)
-            && labels_compare("matchLabelKeys", true)
-            && labels_compare("mismatchLabelKeys", false)
-        {
+        if term_selects(cx, term, pod, other) {
             keys.push(cx.intern(json_str(&term["topologyKey"])));
         }
     }
@@ -81,10 +61,9 @@ impl<'a> Demand<'a> {
             counts,
         };
         for mount in volumes::mounts(cx, pod) {
-            let volume = cx.get(mount.claim).and_then(|claim| {
-                startup::volume_of(cx, claim)
-                    .or_else(|| super::volume_matching::future_volume(cx, claim, pod))
-            });
+            let volume = cx
+                .get(mount.claim)
+                .and_then(|claim| startup::volume_of(cx, claim));
             let fields = volume.map(|volume| cx.fields(volume)).unwrap_or_default();
             let selector = startup::node_affinity(&fields);
             // If no known node matches, the snapshot may just omit the node that does.
@@ -147,57 +126,6 @@ impl<'a> Demand<'a> {
         let free = resources::free(cx, node, self.counts)?;
         (!free.covers(&self.requests)).then_some(Shortage::Resources)
     }
-}
-
-/// Why the scheduler's filters reject a node for a pod.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum NodeRejection {
-    Cordoned,
-    Taint,
-    /// The node does not match the pod's node selector or affinity, or that of a volume.
-    Selector,
-    /// The node has too little of this resource left.
-    Resource {
-        name: Name,
-        /// Whether the request would not fit on the empty node either.
-        exceeds_node: bool,
-    },
-    AntiAffinity,
-}
-
-/// For each node, the rejections of the first filter that fails, in the order of the default profile.
-pub(crate) fn rejections(cx: &mut ReconcileContext<'_>, pod: &Object) -> Vec<Vec<NodeRejection>> {
-    let demand = Demand::new(cx, pod, &|_| true);
-    let (nodes, effects) = (
-        Vec::from_iter(cx.list(NODE, None)),
-        [Name::NO_SCHEDULE, Name::NO_EXECUTE],
-    );
-    let check = |node: &Object| match untolerated_taint(cx, &demand.fields["spec"], node, &effects) {
-        Some(taint) if taint.key == Name::TAINT_UNSCHEDULABLE => vec![NodeRejection::Cordoned],
-        Some(_) => vec![NodeRejection::Taint],
-        None if !demand.matches(cx, node, &[]) => vec![NodeRejection::Selector],
-        None => {
-            let [free, all] = [demand.counts, &|_| false].map(|counts| resources::free(cx, node, counts));
-            let is_short = |amounts: &Option<resources::Amounts>, request| {
-                amounts
-                    .as_ref()
-                    .is_some_and(|amounts| !amounts.covers(&[request]))
-            };
-            let short = demand
-                .requests
-                .iter()
-                .filter(|request| is_short(&free, **request));
-            let mut found = Vec::from_iter(short.map(|request| NodeRejection::Resource {
-                name: request.0,
-                exceeds_node: is_short(&all, *request),
-            }));
-            if found.is_empty() && demand.shortage_on(cx, node).is_some() {
-                found.push(NodeRejection::AntiAffinity);
-            }
-            found
-        }
-    };
-    Vec::from_iter(nodes.into_iter().map(check))
 }
 
 /// Why no node has room for a pod. `None` if one has, or if the pod could not even use an empty node.

@@ -1,0 +1,147 @@
+//! Asks the scheduler's rules for a pod's node, and for the reasons why it has none.
+
+use super::client::FieldNote;
+use super::{Effects, World};
+use crate::agents::{AWAITS_PODS, AWAITS_RELEASE, StartConstraints};
+use crate::controllers::kinds::NODE;
+use crate::controllers::scheduling::{Cycle, Demand, FilterFailure, NodeRejection, volume_binding};
+use crate::controllers::{placement, pods, startup, volumes};
+use crate::model::Agent;
+use crate::object::{Facts, Name, Object};
+use alloc::vec::Vec;
+
+impl World {
+    /// Finds a node if the agent starts a pod that has none. The error is the key under which the pod must wait.
+    pub(super) fn place(&mut self, agent: Agent) -> Result<StartConstraints, Name> {
+        let (effects, mut placed) = (&mut Effects::off(), StartConstraints::default());
+        let (controllers, mut cx) = self.controllers_and_context(effects);
+        let (cx, scheduler) = (
+            &mut controllers.reconcilers.reconcile_context(0, &mut cx),
+            &mut controllers.agents.scheduler,
+        );
+        let pod = match agent {
+            Agent::PodStart(key) => cx
+                .get_active(key)
+                .filter(|pod| pods::node_name(pod) == Name::EMPTY),
+            _ => None,
+        };
+        let Some(
+            pod @ Object {
+                facts: Facts::Pod(facts),
+                ..
+            },
+        ) = pod
+        else {
+            return Ok(placed);
+        };
+        if !cx.config.is_authored() {
+            let (demand, mut skipped_count) = (Demand::new(cx, pod, &|_| true), 0);
+            while let Some((offset, name)) = scheduler.next_candidate(cx.cluster, facts, skipped_count) {
+                let node = cx
+                    .key(NODE, Name::EMPTY, name)
+                    .and_then(|key| cx.get(key))
+                    .ok_or(AWAITS_RELEASE)?;
+                if demand.matches(cx, node, &[]) && demand.shortage_on(cx, node).is_none() {
+                    placed.skipped_node_count = offset;
+                    return Ok(placed);
+                }
+                skipped_count = offset + 1;
+            }
+            return (skipped_count == 0).then_some(placed).ok_or(AWAITS_RELEASE);
+        }
+
+        let nodes = Vec::from_iter(
+            scheduler
+                .nodes_in_turn()
+                .filter_map(|name| cx.get(cx.key(NODE, Name::EMPTY, name)?)),
+        );
+        if nodes.is_empty() {
+            return Ok(placed);
+        }
+        let cycle = Cycle::filter(cx, pod, &nodes);
+        if let Some(offset) = cycle.select(cx) {
+            // A DaemonSet's pod has no choice, so it takes no turn.
+            if placement::target_node(cx, pod) == Name::EMPTY {
+                scheduler.advance_past(offset);
+            }
+            placed.node = Some(nodes[offset].meta.name);
+            return Ok(placed);
+        }
+        let depends_on_bindings = cycle
+            .failures
+            .iter()
+            .flatten()
+            .any(|failure| matches!(failure, FilterFailure::Spread(_) | FilterFailure::PodAffinity));
+        if cycle.could_preempt(cx) {
+            let kind = pod.kind;
+            self.add_field_note(FieldNote {
+                kind,
+                field: FieldNote::PRIORITY.into(),
+                is_ignored: false,
+            });
+        }
+        Err(if depends_on_bindings {
+            AWAITS_PODS
+        } else {
+            AWAITS_RELEASE
+        })
+    }
+
+    /// For each of these pods and each node, why the scheduler rejects the node. Takes no step.
+    #[doc(hidden)]
+    pub fn filter_failures(&self, pods: &[&Object]) -> Vec<Vec<Vec<FilterFailure>>> {
+        if pods.is_empty() {
+            return Vec::new();
+        }
+        let mut world = self.clone();
+        world.fill_reconciler_cache();
+        world.with_reconcile_context(|cx| {
+            let nodes = Vec::from_iter(cx.list(NODE, None));
+            Vec::from_iter(pods.iter().map(|pod| Cycle::filter(cx, pod, &nodes).failures))
+        })
+    }
+
+    /// The released form of [`World::filter_failures`].
+    #[doc(hidden)]
+    pub fn node_rejections(&self, pods: &[&Object]) -> Vec<Vec<Vec<NodeRejection>>> {
+        let convert = |node: Vec<FilterFailure>| node.into_iter().map(NodeRejection::from).collect();
+        self.filter_failures(pods)
+            .into_iter()
+            .map(|nodes| nodes.into_iter().map(convert).collect())
+            .collect()
+    }
+
+    /// Whether the scheduler or a kubelet has tried and failed to start the pod.
+    #[doc(hidden)]
+    pub fn is_start_blocked(&self, pod: &Object) -> bool {
+        self.agents().is_suspended(Agent::PodStart(pod.key()))
+    }
+
+    /// Whether the pod has a volume that is assumed to belong to one zone, and whether a pod on another node uses that
+    /// too. Takes no step.
+    #[doc(hidden)]
+    pub fn zonal_volume_use(&self, pod: &Object) -> [bool; 2] {
+        let fields = self.cluster.names.text(self.fields_json(pod));
+        if !self.config.has_zonal_volumes() || !fields.contains("claimName") {
+            return [false; 2];
+        }
+        self.clone().with_reconcile_context(|cx| {
+            let mut found = [false; 2];
+            for mount in volumes::mounts(cx, pod) {
+                if let Some(claim) = cx.get(mount.claim)
+                    && let volume @ Some(_) = startup::volume_of(cx, claim)
+                    && volume_binding::is_zonal(cx, claim, volume)
+                {
+                    let is_elsewhere = |other: &&Object| {
+                        ![Name::EMPTY, pods::node_name(other)].contains(&pods::node_name(pod))
+                    };
+                    found = [
+                        true,
+                        found[1] || volume_binding::consumers(cx, claim).iter().any(is_elsewhere),
+                    ];
+                }
+            }
+            found
+        })
+    }
+}
