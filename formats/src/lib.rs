@@ -76,6 +76,8 @@ mod selector;
 mod skipped_input;
 #[doc(hidden)]
 pub mod snapshot;
+#[doc(hidden)]
+pub mod survival;
 pub mod template;
 pub mod text;
 #[cfg(test)]

@@ -17,7 +17,7 @@ pub(crate) fn names_in(view: Lens) -> impl Iterator<Item = &'static str> {
             "request", "fault", "created", "removed", "queued", "heartbeat", "heartbeatMissed", "podNotReady",
             "zoneState", "allZonesDown", "evicted", "cacheStalled", "cacheBehind", "cacheResumed", "breakerOpened",
             "breakerClosed", "cordoned", "uncordoned", "evictionRefused", "podReady", "drainEnded", "memoryUsed",
-            "containerRestarted", "budgetViolated",
+            "containerRestarted", "budgetViolated", "workloadAffected", "workloadStuck", "workloadRecovered",
         ]],
         Lens::Expectations => &[&[
             "request", "fault", "created", "terminating", "removed", "queued", "dequeued", "podReady", "scaled",

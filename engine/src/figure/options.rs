@@ -81,6 +81,8 @@ impl Default for StoryOptions {
 /// A lesson's adjustments to its pictures.
 #[derive(Clone, Default)]
 pub(crate) struct Appearance {
+    /// Whether a step has `fail`. The nodes view then follows the workloads, as it does in a cluster with `zones`.
+    pub has_failure_steps: bool,
     /// The kinds and objects (`Kind namespace/name`) that the deletion view omits.
     pub hidden_patterns: Vec<String>,
     /// The optional details that the deletion view adds.
@@ -144,6 +146,8 @@ impl Appearance {
     /// The entry for the expectations view's counters and slow start. The work queue takes their place.
     pub(crate) const EXPECTATIONS: &str = "expectations";
 
+    /// The entry for the nodes view's lanes of workloads.
+    pub(crate) const WORKLOADS: &str = "workloads";
     /// The entry for the legend of the deletion or nodes view.
     pub(crate) const LEGEND: &str = "legend";
 

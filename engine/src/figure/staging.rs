@@ -18,6 +18,7 @@ const PARTS: &[(Lens, &str, &[&str])] = &[
     (Lens::Deletion, "worker", &["worker"]),
     (Lens::Nodes, "threshold", &["share"]),
     (Lens::Nodes, "rateLimiter", &["limiter"]),
+    (Lens::Nodes, "workloads", &["timeline"]),
     (Lens::Nodes, "budgets", &["budgets"]),
     (Lens::Nodes, "evictions", &["panel"]),
     (Lens::Expectations, "apiServer", &["api-server"]),

@@ -4,6 +4,7 @@
 use super::LessonError;
 use super::error::{check_length, invalid_value_error};
 use super::format::{OptionSpec, Overrides};
+use super::outages::Outages;
 use super::scenario_draft::ScenarioDraft;
 use super::scripted::Scripted;
 use crate::kubectl::{self, Context, Environment, ManifestFile, Outcome, Reply};
@@ -31,6 +32,7 @@ pub(super) struct UserAction {
     /// How long after the reader's choice the commands and actions run.
     pub delay: Duration,
     pub scripted: Scripted,
+    pub outages: Outages,
 }
 
 impl UserAction {
@@ -58,6 +60,7 @@ impl UserAction {
             actions: actions.iter().cloned().map(Value::Object).collect(),
             command: None,
             scripted: Scripted::default(),
+            outages: Outages::default(),
             delay: delay.transpose()?.unwrap_or(Duration(0)),
         })
     }
@@ -67,12 +70,15 @@ impl UserAction {
         self.kubectl.is_empty()
             && self.actions.is_empty()
             && self.overrides.is_empty()
+            && self.outages.is_empty()
             && !self.scripted.has_requests()
     }
 
     /// Whether the action can change the run in a way that no object shows.
     pub(super) fn has_hidden_effect(&self) -> bool {
-        !self.overrides.is_empty() || self.actions.iter().any(|action| !action["fault"].is_null())
+        !self.overrides.is_empty()
+            || !self.outages.is_empty()
+            || self.actions.iter().any(|action| !action["fault"].is_null())
     }
 
     /// The text to display: `command`, or else the kubectl commands, one per line.
@@ -113,6 +119,7 @@ impl UserAction {
         if !self.overrides.is_empty() {
             draft.apply_overrides(format!("{field}.set"), &self.overrides)?;
         }
+        self.outages.apply(draft, field, at)?;
         self.scripted.create(draft, field, at)?;
         for (index, action) in self.actions.iter().enumerate() {
             let field = format!("{field}.actions[{index}]");

@@ -149,6 +149,14 @@ pub(super) struct StepSpec {
     /// Scenario actions, such as faults, that run before this step's picture.
     #[serde(default)]
     pub(super) actions: Vec<Map<String, Value>>,
+    /// What fails: a Node, a zone, or some nodes of a zone, as in `3 of zone-a`.
+    #[serde(rename = "fail", default, deserialize_with = "deserialize_lines")]
+    #[cfg_attr(test, schemars(with = "Either<String, Vec<String>>"))]
+    pub(super) failed: Vec<String>,
+    /// What recovers, in the same forms as for `fail`.
+    #[serde(rename = "recover", default, deserialize_with = "deserialize_lines")]
+    #[cfg_attr(test, schemars(with = "Either<String, Vec<String>>"))]
+    pub(super) recovered: Vec<String>,
     /// Who sends this step's requests, such as an operator. The default is the reader.
     #[serde(rename = "by")]
     pub(super) actor: Option<Text>,
@@ -277,7 +285,11 @@ pub(super) struct RefusalSpec {
 
 impl StepSpec {
     pub(super) fn has_command(&self) -> bool {
-        !(self.kubectl.is_empty() && self.actions.is_empty() && self.released.is_empty())
+        !(self.kubectl.is_empty()
+            && self.actions.is_empty()
+            && self.released.is_empty()
+            && self.failed.is_empty()
+            && self.recovered.is_empty())
             || self.created.is_some()
     }
 }

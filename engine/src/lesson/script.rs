@@ -20,7 +20,7 @@ use kubeloupe_formats::scenario::{files_needed, has_section, is_short_form, read
 use kubeloupe_formats::text::Lang;
 use serde_json::Value;
 
-const MAX_BYTES: usize = 256 * 1024;
+pub(super) const MAX_BYTES: usize = 256 * 1024;
 const MAX_VARIANTS: usize = 3;
 const MAX_STRINGS: usize = 100;
 
@@ -224,6 +224,7 @@ impl Script {
                 .clone()
                 .unwrap_or_else(|| Text::literal(|_| spec.name.clone()))
         };
+        draft.appearance.has_failure_steps = spec.steps.iter().flatten().any(|step| !step.failed.is_empty());
         let cursors = simulate_variants(&draft, &spec.variants)?;
         let challenge = spec.challenge.map(|spec| {
             let mut draft = draft.clone();

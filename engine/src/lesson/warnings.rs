@@ -200,7 +200,7 @@ impl KnownNames {
             let is_part = matches!(
                 (script.view, entry.as_str()),
                 (Lens::Nodes | Lens::Deletion, Appearance::LEGEND)
-                    | (Lens::Nodes, Appearance::RATE_LIMITER)
+                    | (Lens::Nodes, Appearance::RATE_LIMITER | Appearance::WORKLOADS)
                     | (Lens::Expectations, Appearance::EXPECTATIONS)
             );
             if !is_part

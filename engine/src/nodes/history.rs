@@ -5,6 +5,7 @@ use super::pod_changes::{PodChange, PodChanges};
 use super::{NodeStateFlags, Roster, taint_rate};
 use kubeloupe_core::nodes::{Limiter, NodeFlags, ZoneState};
 use kubeloupe_core::object::{ConditionStatus, Duration, Name, Time};
+use kubeloupe_formats::survival::Survival;
 use std::rc::Rc;
 
 /// The samples that a [`NodeRecorder`](super::NodeRecorder) has taken.
@@ -49,6 +50,9 @@ pub struct NodeHistory {
     pub(crate) moments: Vec<Moment>,
     /// The moments at which anything other than a Lease changed, each with the [`layer`] bits of what changed.
     pub(crate) changes: Vec<(Moment, u8)>,
+    pub(crate) survival: Survival,
+    /// Each change of a node's zone: its position, the node and the new zone.
+    pub(super) moves: Vec<[usize; 3]>,
     /// Whether [`Self::conceal_causes`] was called.
     pub(crate) conceals_causes: bool,
 }
@@ -126,6 +130,12 @@ pub(crate) struct PodHistory {
     /// that did not have to wait for a node, this is its creation.
     pub placed_at: usize,
     pub is_daemon: bool,
+    /// The index of its workload in [`NodeHistory::survival`].
+    pub workload: Option<usize>,
+    /// Its name without the generated parts.
+    pub short_name: String,
+    /// Whether it is bound to a node that is not in the cluster.
+    pub is_elsewhere: bool,
     /// When and why it was evicted or deleted.
     pub end: Option<(Time, PodChange)>,
     /// The positions at which a container restarted.
@@ -188,6 +198,29 @@ impl NodeHistory {
         self.custom_taints[node]
             .at(self.moment_at(time).position)
             .map_or(&[], Vec::as_slice)
+    }
+
+    /// The index of a node's zone after all steps up to `time`.
+    #[doc(hidden)]
+    pub fn zone_at(&self, node: usize, time: Time) -> usize {
+        self.zone_of(node, self.moment_at(time).position)
+    }
+
+    pub(crate) fn zone_of(&self, node: usize, position: usize) -> usize {
+        let last_move = self
+            .moves
+            .iter()
+            .rfind(|entry| entry[0] <= position && entry[1] == node);
+        last_move.map_or(self.roster.nodes[node].zone, |entry| entry[2])
+    }
+
+    /// The nodes that are in a zone at any time, in the order of their tiles.
+    pub(crate) fn members(&self, zone: usize) -> Vec<usize> {
+        let mut nodes = Vec::from_iter(self.roster.zones[zone].nodes.clone());
+        for &[_, node, _] in self.moves.iter().filter(|entry| entry[2] == zone) {
+            nodes.extend((!nodes.contains(&node)).then_some(node));
+        }
+        nodes
     }
 
     /// The time of the last sample.
@@ -267,6 +300,7 @@ impl NodeHistory {
     /// Keeps only what `kubectl get` prints by default, for the picture of an unsolved incident.
     pub(crate) fn conceal_causes(&mut self) {
         (self.conceals_causes, self.mark_bits) = (true, 0);
+        self.survival = Survival::default();
         self.lease_renewals.clear();
         self.evictions.0.clear();
         self.cache.0.clear();

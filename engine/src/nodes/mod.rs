@@ -16,6 +16,7 @@ mod report;
 mod roster;
 mod steps;
 mod turning_points;
+mod workloads;
 
 pub use crate::compat::renamed::nodes::*;
 pub(crate) use events::NodeEvents;
@@ -28,6 +29,8 @@ pub(crate) use report::KEY_STEP_WINDOW;
 pub use report::NodeReport;
 pub use roster::{Roster, RosterNode, RosterZone};
 pub use steps::NodeStep;
+#[doc(hidden)]
+pub use workloads::WorkloadResult;
 
 use kubeloupe_core::apiserver::Change;
 use kubeloupe_core::nodes::{Limiter, ZoneState};

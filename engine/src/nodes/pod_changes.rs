@@ -166,15 +166,12 @@ pub struct PodFate {
 impl NodeHistory {
     pub(super) fn add_pod_change(&mut self, time: Time, change: PodChange, name: &str, node: Name) {
         let node = self.roster.node_index(node);
-        let zone = |node: Option<usize>| node.map(|node| self.roster.nodes[node].zone);
-        let mut simultaneous = self
-            .pod_changes
-            .iter_mut()
-            .rev()
-            .take_while(|other| other.time == time);
+        let mut changes = std::mem::take(&mut self.pod_changes);
+        let zone = |node: Option<usize>| node.map(|node| self.zone_of(node, usize::MAX));
+        let mut simultaneous = changes.iter_mut().rev().take_while(|other| other.time == time);
         match simultaneous.find(|other| other.change == change && zone(other.node) == zone(node)) {
             Some(other) => other.count += 1,
-            None => self.pod_changes.push(PodChanges {
+            None => changes.push(PodChanges {
                 time,
                 change,
                 name: name.to_owned(),
@@ -182,6 +179,7 @@ impl NodeHistory {
                 count: 1,
             }),
         }
+        self.pod_changes = changes;
     }
 
     /// The Pods that exist at `time`. There are none in a cluster that is too large to follow each Pod.

@@ -7,6 +7,7 @@ use kubeloupe_core::nodes::PodId;
 use kubeloupe_core::object::{Duration, Facts, Name, Object, PodPhase, Time};
 use kubeloupe_core::sim::World;
 use kubeloupe_core::workloads::ready_since;
+use kubeloupe_formats::survival::Survival;
 
 #[derive(Clone)]
 pub(super) struct PodTracker {
@@ -61,7 +62,7 @@ impl PodTracker {
             if index == self.max_pods {
                 return None;
             } else if index == pods.len() {
-                pods.push(new_pod_history(world, pod, !is_first_sample));
+                pods.push(new_pod_history(world, &history.survival, pod, !is_first_sample));
                 samples.push(PodSample::Removed);
             }
             samples[index] = match timers.get(&PodId::of(pod)) {
@@ -73,6 +74,9 @@ impl PodTracker {
                 None if facts.phase == PodPhase::Pending => PodSample::Pending,
                 None => PodSample::NotReady,
             };
+            pods[index].is_elsewhere = pods[index].node_and_slot.is_none()
+                && facts.node != Name::EMPTY
+                && history.roster.node_index(facts.node).is_none();
             if pods[index].node_and_slot.is_none()
                 && let Some(node) = history.roster.node_index(facts.node)
             {
@@ -112,10 +116,20 @@ impl PodTracker {
     }
 }
 
-fn new_pod_history(world: &World, pod: &Object, is_new: bool) -> PodHistory {
+fn new_pod_history(world: &World, survival: &Survival, pod: &Object, is_new: bool) -> PodHistory {
     let (names, mut owners) = (&world.cluster().names, pod.meta.owner_references.iter());
     let owner = owners.find(|owner| owner.controller == Some(true));
+    let workload = survival.workload_of(world, pod);
+    // The ordinal of a StatefulSet's Pod is not generated.
+    let short_name = workload
+        .map(|index| &survival.workloads[index])
+        .filter(|workload| workload.kind != "StatefulSet");
     PodHistory {
+        short_name: short_name
+            .map_or(names.text(pod.meta.name), |workload| &workload.name)
+            .to_owned(),
+        workload,
+        is_elsewhere: false,
         namespace: names.text(pod.meta.namespace).to_owned(),
         name: names.text(pod.meta.name).to_owned(),
         owner: owner.map(|owner| owner.uid),

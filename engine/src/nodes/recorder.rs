@@ -8,7 +8,7 @@ use super::pods::PodTracker;
 use super::{Mark, NodeEvents, NodeHistory, NodeStateFlags, Roster, ZoneSample, evicted_pod_node};
 use crate::recorder::{RecordedStep, Recorder};
 use kubeloupe_core::Set;
-use kubeloupe_core::nodes::{NodeAction, NodeEffect, NodeLifecycle, Nodes};
+use kubeloupe_core::nodes::{NodeAction, NodeEffect, NodeLifecycle, Nodes, ZoneKey};
 use kubeloupe_core::object::{Facts, Name, ObjectKey, Time};
 use kubeloupe_core::sim::{Action, Config, Effect, Fault, InformerId, Watcher, World};
 use kubeloupe_core::versions::Switch;
@@ -26,6 +26,7 @@ const MAX_QUEUED_NODES: usize = 12;
 pub struct NodeRecorder {
     pub(crate) events: NodeEvents,
     pub(crate) history: NodeHistory,
+    pub(crate) follows_workloads: bool,
     /// The latest step.
     moment: Moment,
     /// `None` in a large cluster.
@@ -75,6 +76,9 @@ impl Recorder for NodeRecorder {
             position: step.position,
             time,
         };
+        if self.follows_workloads {
+            self.history.survival.observe(step.action, step.effects);
+        }
         let is_eviction_step = self.events.record(step);
         // `Sleep` moves the clock forward without simulating the heartbeats in between.
         if matches!(step.action, Action::Fault(Fault::Sleep(_))) {
@@ -115,6 +119,7 @@ impl NodeRecorder {
         let tracks_pods = lease_count > 0 && roster.pod_count <= MAX_PODS;
         NodeRecorder {
             events: NodeEvents::condensed(!tracks_pods),
+            follows_workloads: config.is_authored(),
             moment: Moment::default(),
             pods: tracks_pods.then(|| PodTracker::new(node_count, 2 * MAX_PODS)),
             zones: vec![ZoneSample::default(); zone_count],
@@ -144,6 +149,8 @@ impl NodeRecorder {
                 mark_bits: 0,
                 moments: Vec::new(),
                 changes: Vec::new(),
+                survival: Default::default(),
+                moves: Vec::new(),
                 conceals_causes: false,
             },
         }
@@ -182,6 +189,17 @@ impl NodeRecorder {
         if dirty.zones || changed_layers != 0 {
             changed_layers |= self.sample_zones(controllers);
         }
+        if self.follows_workloads {
+            let (survival, Moment { position, time }) = (&mut self.history.survival, self.moment);
+            survival.sample(world, position, time);
+            let is_changed = survival.workloads.iter().any(|workload| {
+                workload
+                    .samples
+                    .last()
+                    .is_some_and(|last| last.position == position)
+            });
+            changed_layers |= layer::PODS * u8::from(is_changed && !survival.disruptions.is_empty());
+        }
         if let Some(pods) = self.pods.as_mut().filter(|_| dirty.pods) {
             match pods.sample(world, &mut self.history, self.moment) {
                 Some(is_changed) => changed_layers |= layer::PODS * u8::from(is_changed),
@@ -214,7 +232,7 @@ impl NodeRecorder {
                 }
                 if let Some(node) = evicted_pod_node(effect).and_then(|node| roster.node_index(node)) {
                     self.has_evicted_pods[node] = true;
-                    self.zones[roster.nodes[node].zone].evicted_count += 1;
+                    self.zones[self.history.zone_of(node, usize::MAX)].evicted_count += 1;
                     dirty.nodes.push(node);
                     dirty.zones = true;
                 }
@@ -225,7 +243,8 @@ impl NodeRecorder {
                 // A queued node used a token of its zone's rate limiter.
                 NodeEffect::Token { node, tainted, .. } => {
                     if let Some(node) = roster.node_index(node) {
-                        self.zones[roster.nodes[node].zone].tainted_count += usize::from(tainted);
+                        self.zones[self.history.zone_of(node, usize::MAX)].tainted_count +=
+                            usize::from(tainted);
                     }
                     dirty.zones = true;
                 }
@@ -282,16 +301,32 @@ impl NodeRecorder {
         .or_else(|| stored.map(|node| NodeStateFlags::from_node(node)))
         .unwrap_or(NodeStateFlags(NodeStateFlags::ABSENT));
         self.has_evicted_pods[index] = flags.has(NodeStateFlags::DRAINING);
-        let counts = &mut self.zones[node.zone].counts;
-        if let Some(&old) = history.nodes[index].last() {
-            counts.adjust(old, -1);
-        }
-        counts.adjust(flags, 1);
-        history.mark_bits |= 1 << flags.mark() as u16;
         let position = self.moment.position;
+        let old_zone = history.zone_of(index, position);
+        let new_key = stored
+            .map(|node| ZoneKey::of(node))
+            .filter(|&key| key != history.roster.zones[old_zone].key);
+        if let Some(key) = new_key {
+            let zone = history.roster.zones.iter().position(|zone| zone.key == key);
+            history
+                .moves
+                .push([position, index, zone.unwrap_or(self.zones.len())]);
+            if zone.is_none() {
+                Rc::make_mut(&mut history.roster).add_zone(key, 0..0, &world.cluster().names);
+                history.zones.push(TimeSeries::default());
+                self.zones.push(ZoneSample::default());
+            }
+        }
+        if let Some(&old) = history.nodes[index].last() {
+            self.zones[old_zone].counts.adjust(old, -1);
+        }
+        self.zones[history.zone_of(index, position)]
+            .counts
+            .adjust(flags, 1);
+        history.mark_bits |= 1 << flags.mark() as u16;
         let has_other_taints = stored
             .is_some_and(|node| history.custom_taints[index].record(position, custom_taints(world, node)));
-        history.nodes[index].record(position, flags) || has_other_taints
+        history.nodes[index].record(position, flags) || has_other_taints || new_key.is_some()
     }
 
     /// Returns the layers that have changed.

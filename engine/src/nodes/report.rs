@@ -46,9 +46,14 @@ impl NodeHistory {
                 evicted_count = evicted_count
             )
         };
+        let summary = self
+            .workload_summary(lang)
+            .map(|summary| tr!(lang, workloads_end, summary = summary));
+        let has_nothing_to_add = tainted_count + evicted_count == 0 && summary.is_none();
+        let caption = summary.unwrap_or(caption);
         match self.eviction_outcome(lang) {
             None => caption,
-            Some(outcome) if tainted_count + evicted_count == 0 => outcome.to_owned(),
+            Some(outcome) if has_nothing_to_add => outcome.to_owned(),
             Some(outcome) => tr!(lang, node_caption_pair, first = caption, second = outcome),
         }
     }
@@ -184,6 +189,9 @@ impl NodeReport {
             zones().map(|zone| zone.evicted_count).sum(),
             lang,
         );
+        if history.workload_summary(lang).is_some() {
+            return first;
+        }
         let state_of = |pod: &PodHistory| {
             let node = pod.node_and_slot.and_then(|(node, _)| history.nodes[node].last());
             match (pod.samples.last()?, node) {

@@ -3,7 +3,7 @@
 use kubeloupe_core::Map;
 use kubeloupe_core::apiserver::Verb;
 use kubeloupe_core::nodes::{NodeKinds, ZoneKey};
-use kubeloupe_core::object::{Facts, Name};
+use kubeloupe_core::object::{Facts, Name, Names};
 use kubeloupe_core::sim::Action;
 use kubeloupe_core::sorted::sort_by;
 use kubeloupe_formats::scenario::Scenario;
@@ -11,8 +11,9 @@ use kubeloupe_formats::text::Lang;
 use std::ops::Range;
 
 /// The list of all nodes that exist at the start or that an action creates, ordered by zone and name. The app's
-/// shareable URLs refer to zones and nodes by their indexes here. A node that is relabelled stays in its first zone.
-#[derive(Debug, Default)]
+/// shareable URLs refer to zones and nodes by their indexes here. A relabelled node stays listed under its first zone,
+/// and a zone that only relabelling creates is added at the end.
+#[derive(Clone, Debug, Default)]
 pub struct Roster {
     pub zones: Vec<RosterZone>,
     pub nodes: Vec<RosterNode>,
@@ -21,7 +22,7 @@ pub struct Roster {
     indexes: Map<Name, usize>,
 }
 
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub struct RosterZone {
     pub key: ZoneKey,
     /// Indexes into [`Roster::nodes`].
@@ -29,7 +30,7 @@ pub struct RosterZone {
     name: String,
 }
 
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub struct RosterNode {
     /// The interned form of `name`.
     pub id: Name,
@@ -71,18 +72,20 @@ impl Roster {
                 let (name, zone) = (names.text(id).to_owned(), roster.zones.len());
                 roster.nodes.push(RosterNode { id, name, zone });
             }
-            let label = if key.zone == Name::EMPTY {
+            roster.add_zone(key, start..roster.nodes.len(), names);
+        }
+        roster
+    }
+
+    pub(super) fn add_zone(&mut self, key: ZoneKey, nodes: Range<usize>, names: &Names) {
+        let name = names
+            .text(if key.zone == Name::EMPTY {
                 key.region
             } else {
                 key.zone
-            };
-            roster.zones.push(RosterZone {
-                key,
-                nodes: start..roster.nodes.len(),
-                name: names.text(label).to_owned(),
-            });
-        }
-        roster
+            })
+            .to_owned();
+        self.zones.push(RosterZone { key, nodes, name });
     }
 
     /// The index of a node.

@@ -4,10 +4,12 @@
 //! series has its own step, and the others share one.
 
 use super::turning_points::{Kind, TurningPoint};
+use super::workloads::describe_losses;
 use super::{KEY_STEP_WINDOW, NodeHistory, describe_rate};
 use crate::text::format_countdown;
-use kubeloupe_core::object::Time;
+use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_core::sorted::sort_by_key;
+use kubeloupe_formats::survival::Survival;
 use kubeloupe_formats::text::Lang;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -59,7 +61,13 @@ impl NodeStep {
     /// Of simultaneous steps, a caption describes those with the lowest rank.
     pub(super) fn rank(&self) -> u8 {
         match self.kind {
-            Kind::Down | Kind::Up | Kind::Rate | Kind::Blocked | Kind::DrainEnded | Kind::Cache => 0,
+            Kind::Down
+            | Kind::Up
+            | Kind::Rate
+            | Kind::Blocked
+            | Kind::DrainEnded
+            | Kind::Cache
+            | Kind::Workload => 0,
             Kind::Request | Kind::Removed | Kind::Created | Kind::Started => 3,
             Kind::Cordoned | Kind::Unknown | Kind::Ready => 2,
             _ => 1,
@@ -195,6 +203,61 @@ pub(super) fn fold(history: &NodeHistory, mut points: Vec<TurningPoint<'_>>) -> 
                 .map(|(index, part)| NodeStep::new(history, part, index > 0)),
         );
     }
+    add_workload_steps(history, &mut steps);
     sort_by_key(&mut steps, |step| (step.time, step.kind, step.zone));
     steps
+}
+
+/// A loss is told in the step that causes it. Any other change of a workload gets its own step.
+fn add_workload_steps(history: &NodeHistory, steps: &mut Vec<NodeStep>) {
+    let changes = history.workload_changes();
+    for changes in changes.chunk_by(|one, next| next.0.time - one.0.time <= KEY_STEP_WINDOW) {
+        let time = changes[changes.len() - 1].0.time;
+        let is_near =
+            |step: &NodeStep| time <= step.time && step.time - time <= Duration(2 * KEY_STEP_WINDOW.0);
+        let time = steps
+            .iter()
+            .find(|step| is_near(step))
+            .map_or(time, |step| step.time);
+        let (losses, mut others): (Vec<_>, Vec<_>) = changes
+            .iter()
+            .map(|change| change.1)
+            .partition(|verdict| verdict.state.is_short() && !verdict.is_lasting);
+        match steps
+            .iter_mut()
+            .find(|step| is_near(step) && matches!(step.kind, Kind::Down | Kind::Drained | Kind::Evicted))
+        {
+            Some(step) if !losses.is_empty() => {
+                step.causes = Lang::ALL.map(|lang| {
+                    tr!(
+                        lang,
+                        node_caption_pair,
+                        first = step.cause(lang),
+                        second = describe_losses(&losses, lang)
+                    )
+                });
+            }
+            _ => others.extend(losses),
+        }
+        // Workloads that recover together share a step.
+        sort_by_key(&mut others, |verdict| (verdict.severity, &verdict.state.cause));
+        for group in others.chunk_by(|one, next| {
+            !one.state.is_short() && (one.severity, &one.state.cause) == (next.severity, &next.state.cause)
+        }) {
+            steps.push(NodeStep {
+                time,
+                since: time,
+                count: group.len(),
+                node: None,
+                zone: None,
+                kind: Kind::Workload,
+                titles: Lang::ALL.map(|lang| match group {
+                    [one] => one.title(lang),
+                    _ => tr!(lang, workloads_recover, names = Survival::names(group, 3, lang)),
+                }),
+                causes: Lang::ALL.map(|lang| group[0].state.cause.describe(lang)),
+                parts: Vec::new(),
+            });
+        }
+    }
 }

@@ -42,6 +42,8 @@ pub(super) enum Kind {
     Removed,
     Created,
     Started,
+    /// A workload goes down, recovers, or is known to stay as it is.
+    Workload,
     BudgetRestored,
     DrainEnded,
 }
@@ -149,8 +151,9 @@ impl NodeHistory {
     }
 
     fn add_node_points<'a>(&'a self, node: usize, points: &mut Vec<TurningPoint<'a>>) {
-        let (name, zone) = (&self.roster.nodes[node].name, self.roster.nodes[node].zone);
+        let name = &self.roster.nodes[node].name;
         for (position, &old, &new) in self.nodes[node].changes() {
+            let zone = self.zone_of(node, position);
             let rate = self.zones[zone].at(position).and_then(rate_of).unwrap_or(0.0);
             let mut add = |kind, title, cause: &'static str| {
                 let cause = move |lang, count: usize| {
@@ -325,7 +328,7 @@ impl NodeHistory {
                 zone: pods
                     .node
                     .filter(|_| kind.0 == Kind::Evicted)
-                    .map(|node| self.roster.nodes[node].zone),
+                    .map(|node| self.zone_at(node, pods.time)),
                 ..TurningPoint::new(pods.time, kind, &pods.name, |lang, count| {
                     pods.change.cause(lang, count)
                 })

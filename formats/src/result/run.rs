@@ -10,11 +10,12 @@ use crate::dump::Note;
 use crate::limits::{Limit, Limits};
 use crate::manifest::describe_field_note;
 use crate::scenario::{NextStep, Scenario, ScenarioProgress, next_step};
+use crate::survival::{Survival, Verdict};
 use crate::text::{Lang, describe_note, zone_name};
 use kubeloupe_core::analyse::{Cascade, Forecast, ForecastQuery, Observer};
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::EffectDetail;
-use kubeloupe_core::sim::{Action, Actor, Effect, Effects, Schedule, World};
+use kubeloupe_core::sim::{Action, Actor, Effect, Effects, Fault, Schedule, World};
 use std::borrow::Cow;
 
 /// Options for running a scenario.
@@ -49,6 +50,8 @@ pub struct ScenarioRun<'s> {
     zones: CappedList<ZoneResult>,
     owner_changes: CappedList<OwnerChange>,
     trace: Option<CappedList<StepResult>>,
+    /// Present if an action concerns a node.
+    survival: Option<Survival>,
 }
 
 /// A list that stops growing at [`Limit::Recorded`] and counts the omitted entries.
@@ -99,7 +102,16 @@ impl<'s> ScenarioRun<'s> {
 
     fn from_cow(scenario: Cow<'s, Scenario>, options: RunOptions) -> Self {
         let world = scenario.world_with_schedule(options.schedule, options.seed.unwrap_or(scenario.seed));
+        let concerns_node = scenario.actions.iter().any(|timed| match &timed.action {
+            Action::Client(request) => scenario.cluster.is_kind(request.target.kind, ("", "Node")),
+            action => matches!(action, Action::Fault(Fault::Nodes(_))),
+        });
+        let mut survival = concerns_node.then(Survival::default);
+        survival
+            .iter_mut()
+            .for_each(|survival| survival.sample(&world, 0, Time::START));
         ScenarioRun {
+            survival,
             schedule: options.schedule.unwrap_or(scenario.schedule),
             scenario,
             observer: Observer::new(&world),
@@ -126,6 +138,9 @@ impl<'s> ScenarioRun<'s> {
                 break;
             }
             self.step();
+        }
+        if let Some(survival) = self.survival.as_mut().filter(|_| self.end_reason.is_some()) {
+            survival.sample(&self.world, self.step_count as usize, self.world.now());
         }
         self.end_reason.is_some()
     }
@@ -183,18 +198,34 @@ impl<'s> ScenarioRun<'s> {
     /// Like [`Self::finish`], with the unfinished rollouts and the pods that cannot start.
     #[doc(hidden)]
     pub fn report(&self) -> RunReport {
+        let mut unfinished =
+            UnfinishedWork::of(&self.world, &self.owner_changes.entries, self.is_quiescent());
+        unfinished.workloads = self.verdicts().map(|verdict| verdict.report()).collect();
+        unfinished.workload_notes = self
+            .survival
+            .iter()
+            .flat_map(|survival| survival.notes(Lang::En))
+            .collect();
         RunReport {
             result: self.finish(),
-            unfinished: UnfinishedWork::of(&self.world, &self.owner_changes.entries, self.is_quiescent()),
+            unfinished,
         }
     }
 
-    /// How each drain ends, in the words of a forecast, and what else is unfinished, in the words of a diagnosis.
+    fn verdicts(&self) -> impl Iterator<Item = Verdict<'_>> {
+        self.survival
+            .iter()
+            .flat_map(|survival| survival.verdicts(usize::MAX, self.world.now()))
+    }
+
+    /// How each drain ends, what has become of each workload, and what else is unfinished.
     #[doc(hidden)]
     pub fn describe_unfinished(&self, lang: Lang) -> Vec<String> {
         let (world, is_quiescent) = (&self.world, self.is_quiescent());
         let work = UnfinishedWork::of(world, &[], is_quiescent);
         let mut sentences = self.describe_drains(lang);
+        sentences.extend(self.verdicts().map(|verdict| verdict.sentence(lang)));
+        sentences.extend(self.survival.iter().flat_map(|survival| survival.notes(lang)));
         sentences.extend(super::unfinished_text::describe_unfinished(
             world,
             is_quiescent,
@@ -279,7 +310,7 @@ impl<'s> ScenarioRun<'s> {
     }
 
     fn apply(&mut self, action: &Action) {
-        let mut effects = Effects::default();
+        let (mut effects, earlier) = (Effects::default(), self.world.now());
         if self.world.apply_with(action, &mut effects).is_err() {
             // Only a schedule that chooses an impossible action gets here. Report the state reached so far.
             self.end_reason = Some(EndReason::LimitReached);
@@ -287,6 +318,12 @@ impl<'s> ScenarioRun<'s> {
         }
         let at = self.world.now();
         self.observer.record(&self.world, effects.as_slice());
+        if let Some(survival) = &mut self.survival {
+            if at != earlier {
+                survival.sample(&self.world, self.step_count as usize, earlier);
+            }
+            survival.observe(action, effects.as_slice());
+        }
         self.step_count += 1;
         self.namespace_syncs.record(effects.as_slice(), at);
         let cluster = self.world.cluster();

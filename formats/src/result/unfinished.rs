@@ -6,6 +6,7 @@ use crate::diagnosis::UnfinishedRollout;
 use crate::forecast::{DrainReport, drain_reports};
 use crate::json::to_json;
 use crate::reference::key_display_name;
+use crate::survival::WorkloadReport;
 use kubeloupe_core::analyse::{Cascade, Forecast, ForecastQuery, Impact};
 use kubeloupe_core::controllers::eviction::DrainEnd;
 use kubeloupe_core::object::{Facts, Time};
@@ -43,6 +44,12 @@ pub struct UnfinishedWork {
     /// The ReplicaSets that have fewer pods than they want, if any.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) missing_pods: Vec<MissingPods>,
+    /// What a node failure or a drain did to each workload of an authored cluster, with the worst first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(super) workloads: Vec<WorkloadReport>,
+    /// What those results assume.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(super) workload_notes: Vec<String>,
     /// The drains, in order.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     drains: Vec<DrainReport>,
@@ -162,6 +169,8 @@ impl UnfinishedWork {
         UnfinishedWork {
             unfinished_rollouts: rollouts.collect(),
             pending_pods: pods.collect(),
+            workloads: Vec::new(),
+            workload_notes: Vec::new(),
             missing_pods: missing_pods(world),
             drains: drain_reports(&drain_impact(world, quiescent)),
             owner_changes: owner_changes.to_vec(),

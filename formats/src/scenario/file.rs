@@ -237,6 +237,17 @@ fn read_files(
             context,
             &mut file.accumulator,
         )?;
+        // The scheduler needs whole manifests.
+        if !file.zones.is_empty() {
+            let trees = super::read_trees(
+                Source {
+                    name: &name,
+                    bytes: &content,
+                },
+                context.limits,
+            )?;
+            file.manifests.extend(ListedManifest::all_in(trees.into()));
+        }
     }
     Ok(())
 }

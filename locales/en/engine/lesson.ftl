@@ -3,7 +3,7 @@
 lesson_file_too_large = The file is larger than { $max } KiB. Use fewer objects, or `generate`.
 lesson_file_packed = A lesson cannot be compressed. Decompress the file, and open it again.
 lesson_too_much_work = This lesson needs too much simulation. Each option, variant, slider value and solution runs the whole scenario again. Use fewer of them, fewer objects or nodes, or an earlier `until`.
-lesson_files_not_allowed = A lesson cannot load other files. Put their content under `objects`.
+lesson_files_not_allowed = A lesson cannot load other files here. Put their content under `objects`, or compile an authored lesson with `kubeloupe figure`.
 lesson_invalid_field = { $detail }.
 lesson_unquoted_value = { $detail }. Put the value in quotes.
 lesson_unquoted_comma = Unknown field `{ $name }`. If it is part of a text that contains a comma, put the text in quotes.
@@ -145,3 +145,13 @@ lesson_warning_undrawn_object = The caption names { $object }, which the { $view
 lesson_warning_tied_to_node = The Pods of { $kind } { $name } return to the drained node { $node }, because its template has a nodeName, which the mark "node=" sets. To choose only where they start, write the Pods below the workload, and mark those.
 lesson_warning_empty_budget = PodDisruptionBudget { $name } selects no Pod when the drain starts. Put it in the namespace of its Pods, and select their labels. In a tree, the mark "app=" does that.
 lesson_existing_pods = A Pod may already be gone, or not exist yet. At that moment, you can name these Pods: { $pods }.
+lesson_outage_unknown = { $has_nodes ->
+    [yes] No Node or zone is named "{ $name }". Name one, or write some nodes of a zone as in "3 of zone-a".
+   *[no] The cluster has no Nodes. Add `zones: 3` to give it some.
+    }
+lesson_outage_count = { $fails ->
+    [yes] At this step, the number of running nodes in "{ $name }" is { $count }. Fail at least one node, and only nodes that run.
+   *[no] At this step, the number of failed nodes in "{ $name }" is { $count }. Recover at least one node, and only nodes that have failed.
+    }
+lesson_file_without_manifests = "{ $name }" must consist of manifests, each with a `kind` and a `metadata.name`. Render templates first.
+lesson_file_unreadable = The file "{ $name }" cannot be read: { $reason }

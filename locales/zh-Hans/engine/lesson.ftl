@@ -3,7 +3,7 @@
 lesson_file_too_large = 文件超过 { $max } KiB。请减少对象，或使用 `generate`。
 lesson_file_packed = 课程文件不能是压缩文件。请先解压，再重新打开。
 lesson_too_much_work = 本课所需的模拟量过大。每个选项、变体、滑块取值和解法都会重新运行整个场景。请减少它们的数量，减少对象或节点，或把 `until` 提前。
-lesson_files_not_allowed = 课程不能加载其他文件。请将其内容写在 `objects` 下。
+lesson_files_not_allowed = 课程在这里不能加载其他文件。请把它们的内容放在 `objects` 下，或用 `kubeloupe figure` 编译使用编写集群的课程。
 lesson_invalid_field = 字段无效：{ $detail }。
 lesson_unquoted_value = 字段无效：{ $detail }。请给该值加上引号。
 lesson_unquoted_comma = 未知字段 `{ $name }`。如果它是含有逗号的文本的一部分，请给该文本加上引号。
@@ -136,3 +136,13 @@ lesson_warning_undrawn_object = 说明文字提到了 { $object }，但 { $view 
 lesson_warning_tied_to_node = { $kind } { $name } 的 Pod 会回到被腾空的节点 { $node } 上，因为它的模板带有 nodeName（标记“node=”会设置该字段）。如果只想指定 Pod 最初所在的节点，请把 Pod 写在工作负载下面，并给这些 Pod 加上标记。
 lesson_warning_empty_budget = PodDisruptionBudget { $name } 在腾空开始时没有选中任何 Pod。请把它放在这些 Pod 所在的命名空间中，并选择这些 Pod 的标签。在树中，可以使用标记“app=”。
 lesson_existing_pods = Pod 可能已经消失，也可能尚未创建。在那一刻，可以指定这些 Pod：{ $pods }。
+lesson_outage_unknown = { $has_nodes ->
+    [yes] 没有名为“{ $name }”的节点或可用区。请写出其中之一的名称，或用“3 of zone-a”的形式指定某个可用区的部分节点。
+   *[no] 集群中没有节点。请添加 `zones: 3` 来提供节点。
+    }
+lesson_outage_count = { $fails ->
+    [yes] 在这一步，“{ $name }”中正在运行的节点数为 { $count }。请至少让一个节点故障，且只能选择正在运行的节点。
+   *[no] 在这一步，“{ $name }”中已故障的节点数为 { $count }。请至少恢复一个节点，且只能选择已故障的节点。
+    }
+lesson_file_without_manifests = “{ $name }”必须由清单组成，且每个清单都要有 `kind` 和 `metadata.name`。请先渲染模板。
+lesson_file_unreadable = 无法读取文件“{ $name }”：{ $reason }

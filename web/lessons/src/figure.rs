@@ -3,7 +3,7 @@
 use js_sys::{Error, Function, JSON};
 use kubeloupe_engine::figure::{FigureError, FrameFile, Story};
 use kubeloupe_engine::lesson::{
-    Exercise, Layout, Layouts, LessonError, Script, is_lesson, scenario_warnings,
+    Exercise, Layout, Layouts, LessonError, Script, inline_files, is_lesson, scenario_warnings,
 };
 use kubeloupe_engine::{Lens, ScenarioFile};
 use kubeloupe_formats::limits::Limits;
@@ -52,6 +52,15 @@ impl FigureHandle {
             "" => Lens::default(),
             slug => choose("lens", slug, Lens::ALL.map(|lens| (lens.slug(), lens)), lang)?,
         };
+        let source = Source {
+            name,
+            bytes: text.as_bytes(),
+        };
+        let inlined = inline_files(source, &mut |name| {
+            read_text(read_file, name, lang).map(String::into_bytes)
+        })
+        .map_err(|error| lesson_error(error, lang))?;
+        let text = inlined.as_deref().unwrap_or(text);
         let source = Source {
             name,
             bytes: text.as_bytes(),
@@ -258,17 +267,7 @@ fn play(
 ) -> Result<(Story, FrameFile), Error> {
     let mut file = ScenarioFile::new(source.name, text);
     let mut load = |name: &str| {
-        let result = read_file.call1(&JsValue::NULL, &name.into());
-        let text = result
-            .clone()
-            .ok()
-            .and_then(|text| text.as_string())
-            .ok_or_else(
-                || match result.err().and_then(|error| error.dyn_into::<Error>().ok()) {
-                    Some(error) => error.message().into(),
-                    None => tr!(lang, authoring_file_unavailable).to_owned(),
-                },
-            )?;
+        let text = read_text(read_file, name, lang)?;
         file.files.insert(name.to_owned(), text.clone());
         Ok(text.into_bytes())
     };
@@ -277,6 +276,18 @@ fn play(
         .and_then(|scenario| Story::new(file, Arc::new(scenario), lens.into()))
         .and_then(|story| FrameFile::new(&story, lang).map(|frames| (story, frames)))
         .map_err(|error| scenario_error(error, source, lang))
+}
+
+/// Calls the function that returns the text of an entry of `files`.
+pub(crate) fn read_text(read_file: &Function, name: &str, lang: Lang) -> Result<String, String> {
+    let result = read_file.call1(&JsValue::NULL, &name.into());
+    let text = result.as_ref().ok().and_then(JsValue::as_string);
+    text.ok_or_else(
+        || match result.err().and_then(|error| error.dyn_into::<Error>().ok()) {
+            Some(error) => error.message().into(),
+            None => tr!(lang, authoring_file_unavailable).to_owned(),
+        },
+    )
 }
 
 fn read_layout(json: &str) -> Result<Layout, Error> {

@@ -25,6 +25,19 @@ pub fn check_lesson(
         .map_err(|error| error.to_string())
 }
 
+/// The source of a figure with the manifests of its `files`, or `undefined` if it has none. Throws a string.
+#[wasm_bindgen(js_name = inlineFiles)]
+pub fn inline_files(
+    name: &str,
+    bytes: &[u8],
+    lang: &str,
+    read_file: &js_sys::Function,
+) -> Result<Option<String>, String> {
+    let lang = Lang::of_tag(lang);
+    let mut load = |name: &str| crate::figure::read_text(read_file, name, lang).map(String::into_bytes);
+    lesson::inline_files(Source { name, bytes }, &mut load).map_err(|error| error.describe(lang))
+}
+
 /// The scenario with the commands of its steps as actions, as JSON, or `undefined` if they have none.
 #[wasm_bindgen(js_name = scenarioWithCommands)]
 pub fn scenario_with_commands(name: &str, bytes: &[u8], lens: Option<String>) -> Option<String> {

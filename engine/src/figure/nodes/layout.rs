@@ -3,8 +3,9 @@
 use super::budgets::BudgetRows;
 use super::legend::Legend;
 use super::scene::{node_states_in_run, omits_heartbeats};
-use super::tile_layout::{Detail, TileLayout};
+use super::tile_layout::{Detail, TileLayout, names_workloads};
 use super::{Appearance, Viewport, header, limiter, panel, pods};
+use crate::figure::timeline::WorkloadLanes;
 use crate::nodes::NodeHistory;
 use crate::picture::{Point, Rect, Size};
 use kubeloupe_formats::text::Lang;
@@ -60,6 +61,7 @@ pub(super) struct Layout {
     pub unscheduled: Rect,
     pub budgets: BudgetRows,
     pub panel: Rect,
+    pub lanes: WorkloadLanes,
     /// The `y` of the first row of zones.
     top: f64,
     gap: f64,
@@ -176,14 +178,10 @@ impl Layout {
         let columns = zone_count.div_ceil(rows);
         let zone_width = ((inner_width + gap) / columns as f64 - gap).floor();
 
-        let max_zone_nodes = roster
-            .zones
-            .iter()
-            .map(|zone| zone.nodes.len())
-            .max()
-            .unwrap_or(1);
+        let zone_sizes = Vec::from_iter((0..roster.zones.len()).map(|zone| history.members(zone).len()));
+        let max_zone_nodes = zone_sizes.iter().copied().max().unwrap_or(1);
         let has_tiles = max_zone_nodes <= MAX_TILES.0 && roster.nodes.len() <= MAX_TILES.1;
-        let detail = if has_tiles && !appearance.hides_part(Appearance::LEGEND) {
+        let detail = if has_tiles && !appearance.hides_part(Appearance::LEGEND) && !names_workloads(history) {
             detail
         } else {
             Detail::Labelled
@@ -198,7 +196,7 @@ impl Layout {
                 inner_width,
             )
         };
-        let top = header::height(history, is_interactive, inner_width);
+        let mut top = header::height(history, is_interactive, inner_width);
         let bottom = if is_interactive { 6.0 } else { 1.0 };
         let has_zones =
             has_limiter || is_interactive || roster.zones.len() > 1 || !history.is_about_single_pods();
@@ -214,11 +212,31 @@ impl Layout {
         if is_beside_clock {
             unscheduled = Rect::new(margin, 0.0, inner_width - 100.0, top - 2.0);
         }
+        let mut lanes = match appearance.hides_part(Appearance::WORKLOADS) {
+            true => WorkloadLanes::default(),
+            false => WorkloadLanes::new(
+                &history.survival,
+                history.end(),
+                Rect::new(margin, top, inner_width, 0.0),
+                is_interactive,
+                lang,
+            ),
+        };
+        // Stacked zones would push the answer off the screen.
+        let are_lanes_first = rows > 1 && lanes.area.height > 0.0;
+        if are_lanes_first {
+            top += lanes.area.height + PART_GAP;
+        }
         let lower_parts = Vec::from_iter(
-            [&mut unscheduled, &mut budgets.area, &mut panel]
-                .into_iter()
-                .skip(usize::from(is_beside_clock))
-                .filter(|part| part.height > 0.0),
+            [
+                (!is_beside_clock).then_some(&mut unscheduled),
+                (!are_lanes_first).then_some(&mut lanes.area),
+                Some(&mut budgets.area),
+                Some(&mut panel),
+            ]
+            .into_iter()
+            .flatten()
+            .filter(|part| part.height > 0.0),
         );
         let lower_height: f64 = lower_parts.iter().map(|part| PART_GAP + part.height).sum();
         let available_height = viewport.height.map_or(0.0, |height| {
@@ -287,9 +305,9 @@ impl Layout {
         let tiles =
             has_tiles.then(|| TileLayout::new(history, max_zone_nodes, body, min_tile_size, font_size));
         let stacked_tiles = tiles.as_ref().filter(|_| columns == 1);
-        let unused_heights = Vec::from_iter(roster.zones.iter().zip(&is_strip).map(|(zone, is_strip)| {
+        let unused_heights = Vec::from_iter(zone_sizes.iter().zip(&is_strip).map(|(size, is_strip)| {
             stacked_tiles.filter(|_| !is_strip).map_or(0.0, |tiles| {
-                tiles.origin(max_zone_nodes - 1).y - tiles.origin(zone.nodes.len() - 1).y
+                tiles.origin(max_zone_nodes - 1).y - tiles.origin(size - 1).y
             })
         }));
         let zones_bottom = top + strips_height + rows as f64 * (zone_height + gap)
@@ -317,6 +335,7 @@ impl Layout {
             unscheduled,
             budgets,
             panel,
+            lanes,
             density,
             margin,
             padding: body.x,

@@ -144,6 +144,12 @@ impl<'a> ZonePicture<'a> {
         for index in (0..history.zones.len()).filter(|&zone| layout.has_limiter && !layout.is_strip[zone]) {
             limiter::draw_queued_nodes(&scene, &mut drawing, index);
         }
+        layout.lanes.draw(
+            &mut drawing,
+            &history.survival,
+            (frame.pods_step, frame.moment.time),
+            lang,
+        );
         layout.legend.draw(&mut drawing);
         drain::draw_request(&scene, &mut drawing);
         drawing
@@ -169,6 +175,8 @@ pub(super) fn painter(mut finished_run: FinishedRun<'_>) -> Result<impl Painter 
         &finished_run.scenario.config,
     );
     recorder.events = NodeEvents::default();
+    recorder.follows_workloads &=
+        finished_run.scenario.config.has_zones() || finished_run.appearance.has_failure_steps;
     finished_run.run.seek(0)?;
     recorder.sample(finished_run.run.world());
     finished_run.replay(|step| {
@@ -185,9 +193,11 @@ pub(super) fn painter(mut finished_run: FinishedRun<'_>) -> Result<impl Painter 
         .map(|zone| zone.evicted_count)
         .sum();
     let tainted_count = timeline.count("tainted");
+    let mut events = Vec::from_iter(timeline.events().chain(recorder.history.workload_events()));
+    kubeloupe_core::sorted::sort_by_key(&mut events, |event| event.position);
     finished_run.replace_events(
         |lang| recorder.history.start_caption(lang),
-        timeline.events(),
+        events.into_iter(),
         |lang| recorder.history.end_caption(tainted_count, evicted_count, lang),
     );
     let conceals_causes = finished_run.appearance.conceals_causes;

@@ -37,14 +37,14 @@ pub(super) fn unscheduled_height(history: &NodeHistory) -> f64 {
         pod.samples
             .iter()
             .next()
-            .is_some_and(|first| first.0 < pod.placed_at)
+            .is_some_and(|first| first.0 < pod.placed_at && !pod.is_elsewhere)
     };
     if history.pods.iter().any(waits) { 30.0 } else { 0.0 }
 }
 
 pub(super) fn draw_unscheduled(scene: &Scene<'_>, drawing: &mut Drawing) {
     let (area, pods) = (scene.layout.unscheduled, scene.history.pods.iter().enumerate());
-    let pods = pods.filter(|(_, pod)| pod.node_at(scene.frame.new_pods_step).is_none());
+    let pods = pods.filter(|(_, pod)| pod.node_at(scene.frame.new_pods_step).is_none() && !pod.is_elsewhere);
     let pods = Vec::from_iter(pods.filter_map(|(index, pod)| Some((index, visible_sample(scene, pod)?))));
     if pods.is_empty() {
         return;
@@ -68,7 +68,7 @@ pub(super) fn draw_unscheduled(scene: &Scene<'_>, drawing: &mut Drawing) {
     let left = text_width(&text, size * BOLD_WIDTH_FACTOR) + 22.0;
     let name_width = pods
         .iter()
-        .map(|&(index, _)| text_width(&scene.history.pods[index].name, size))
+        .map(|&(index, _)| text_width(&scene.history.pods[index].short_name, size))
         .fold(0.0, f64::max);
     let has_names = pods.len() as f64 * (name_width + 34.0) <= area.width - left;
     let pitch = if has_names { name_width + 34.0 } else { 25.0 };
@@ -87,7 +87,7 @@ pub(super) fn draw_unscheduled(scene: &Scene<'_>, drawing: &mut Drawing) {
             scene.frame.moment.time,
         );
         if has_names {
-            group.text(scene.text_line(&scene.history.pods[index].name, 15.0, 4.5, Ink::Text));
+            group.text(scene.text_line(&scene.history.pods[index].short_name, 15.0, 4.5, Ink::Text));
         }
     }
 }
@@ -204,10 +204,22 @@ pub(super) fn draw(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Drawing
         );
         match grid.labels {
             PodLabels::None => draw_symbol(group, index, sample, Point::default()),
+            PodLabels::Workload => {
+                let (height, size) = (grid.cell.height, if radius > 8.0 { size } else { 12.0 });
+                group.rect(
+                    Rect::new(-radius - 1.0, 1.0 - height / 2.0, width, height - 2.0),
+                    7.0,
+                    None,
+                    None,
+                );
+                draw_symbol(group, index, sample, Point::default());
+                let name = fit(&all_pods[index].short_name, size, width - 2.0 * radius - 3.0);
+                group.text(Line::new(&name, radius + 3.5, 4.0, Ink::Text).size(size));
+            }
             PodLabels::Below => {
                 draw_symbol(group, index, sample, Point::default());
                 let (state, ink) = describe_state(scene, index, sample, width < 8.0 * size);
-                let name = fit(&all_pods[index].name, size, width - 4.0);
+                let name = fit(&all_pods[index].short_name, size, width - 4.0);
                 group.text(
                     Line::new(&name, 0.0, radius + 1.25 * size, Ink::Text)
                         .size(size)
@@ -231,7 +243,7 @@ pub(super) fn draw(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Drawing
                 let (state, ink) =
                     describe_state(scene, index, sample, width - radius - state_x < 8.6 * size);
                 let name = fit(
-                    &all_pods[index].name,
+                    &all_pods[index].short_name,
                     size * BOLD_WIDTH_FACTOR,
                     width + if radius < 8.0 { 4.0 } else { -8.0 } - radius - name_x,
                 );

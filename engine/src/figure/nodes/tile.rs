@@ -26,11 +26,19 @@ pub(super) fn key(scene: &Scene<'_>, node: usize) -> String {
 
 pub(super) fn draw_all(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Drawing) {
     let (roster, body) = (&scene.history.roster, scene.layout.body);
+    let zone_of = |node| scene.history.zone_of(node, scene.frame.nodes_step);
     let tiles = roster.nodes.iter().enumerate().map(|(index, node)| {
-        let (zone_origin, offset) = (
-            scene.layout.origin(node.zone),
-            layout.origin(index - roster.zones[node.zone].nodes.start),
-        );
+        let zone = zone_of(index);
+        let place = match zone == node.zone {
+            true => index - roster.zones[zone].nodes.start,
+            false => scene
+                .history
+                .members(zone)
+                .iter()
+                .take_while(|&&other| other != index)
+                .count(),
+        };
+        let (zone_origin, offset) = (scene.layout.origin(zone), layout.origin(place));
         let flags = scene.history.node_at_position(index, scene.frame.nodes_step);
         Tile {
             origin: Point::new(
@@ -53,7 +61,7 @@ pub(super) fn draw_all(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Dra
     }
     let existing_tiles = || {
         tiles.iter().enumerate().filter(|&(node, tile)| {
-            tile.flags.mark() != Mark::Absent && !scene.layout.is_strip[roster.nodes[node].zone]
+            tile.flags.mark() != Mark::Absent && !scene.layout.is_strip[zone_of(node)]
         })
     };
     for (node, tile) in existing_tiles() {
@@ -76,7 +84,7 @@ fn has_pod_names(layout: &TileLayout) -> bool {
     layout
         .pods
         .as_ref()
-        .is_some_and(|grid| grid.labels != PodLabels::None)
+        .is_some_and(|grid| matches!(grid.labels, PodLabels::Below | PodLabels::Beside))
 }
 
 /// Names the first Pod that blocks the node's drain, on a label that can be wider than the tile.

@@ -19,6 +19,10 @@ const LISTED_POD_SIZE: (f64, f64) = (150.0, 33.0);
 /// A list of Pods can be as narrow as this if it has one column.
 const MIN_LIST_WIDTH: f64 = 92.0;
 const MAX_LIST_ROWS: usize = 8;
+/// The minimum width and height of a Pod that has only its workload's name beside it.
+const NAMED_POD_SIZE: (f64, f64) = (60.0, 16.0);
+/// Pods have those names if a zone has at most this many nodes, and a node at most this many Pods.
+const MAX_NAMED: (usize, usize) = (6, 12);
 
 /// Where a Pod has its name and state.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -26,6 +30,8 @@ pub(super) enum PodLabels {
     None,
     Below,
     Beside,
+    /// Only the name of its workload stands beside it.
+    Workload,
 }
 
 /// How much a tile shows, from least to most.
@@ -83,6 +89,29 @@ fn max_pods_per_node(history: &NodeHistory) -> usize {
     slots.map(|slot| slot.1 + 1).max().unwrap_or(0)
 }
 
+/// Whether each Pod is drawn with the name of its workload.
+pub(super) fn names_workloads(history: &NodeHistory) -> bool {
+    !history.survival.workloads.is_empty()
+        && !history.is_about_single_pods()
+        && (1..=MAX_NAMED.1).contains(&max_pods_per_node(history))
+        && history.pods.len() <= MAX_POD_GROUPS
+        && history.roster.nodes.len() > 4
+        && history
+            .roster
+            .zones
+            .iter()
+            .all(|zone| zone.nodes.len() <= MAX_NAMED.0)
+}
+
+/// The width in which all Pods have their whole names.
+fn named_pod_width(history: &NodeHistory) -> f64 {
+    let widths = history
+        .pods
+        .iter()
+        .map(|pod| text_width(&pod.short_name, 12.0) + 17.0);
+    widths.fold(0.0, f64::max)
+}
+
 /// The number of columns that gives `count` cells the best score, and the cells' size.
 fn best_grid(count: usize, area: Rect, gap: f64, score: &dyn Fn(Size) -> f64) -> (usize, Size) {
     let cell = |columns: usize| Size {
@@ -116,6 +145,19 @@ impl TileLayout {
         let list_width = ((width + gap) / node_count.div_ceil(list_rows.max(1)).max(1) as f64 - gap).floor();
         let pod_rows = pod_count.div_ceil(list_columns(list_width - 18.0)).max(1);
         match (node_count, is_figure, density) {
+            _ if names_workloads(history) => {
+                // With many Pods, names are shortened so that the lanes stay in view.
+                let pod_width =
+                    named_pod_width(history).min(if pod_count > 4 { NAMED_POD_SIZE.0 } else { 85.0 });
+                let columns = (((width + gap) / (pod_width + 8.0 + gap)) as usize).clamp(1, node_count);
+                let tile_width =
+                    ((width + gap) / node_count.div_ceil(node_count.div_ceil(columns)) as f64 - gap).floor();
+                let rows = pod_count.div_ceil((((tile_width - 8.0) / pod_width) as usize).max(1));
+                (
+                    tile_width,
+                    25.0 + 5.0 * bar_count + NAMED_POD_SIZE.1 * rows as f64,
+                )
+            }
             _ if history.is_about_single_pods() && pod_rows <= MAX_LIST_ROWS => (
                 list_width,
                 54.0 + 8.0 * bar_count + LISTED_POD_SIZE.1 * pod_rows as f64,
@@ -180,8 +222,14 @@ impl TileLayout {
 
         let labelled_rows = pod_slot_count.div_ceil((((width - 20.0) / LABELLED_POD_SIZE.0) as usize).max(1));
         let labelled_height = 54.0 + 20.0 * bar_count as f64 + LABELLED_POD_SIZE.1 * labelled_rows as f64;
+        let is_named = names_workloads(history);
         let detail = match () {
-            () if width >= 240.0 && height >= labelled_height && !history.is_about_single_pods() => {
+            () if is_named && height < 62.0 + 18.0 * pod_slot_count as f64 => Detail::Small,
+            () if width >= 240.0
+                && height >= labelled_height
+                && !is_named
+                && !history.is_about_single_pods() =>
+            {
                 Detail::Labelled
             }
             () if width >= 92.0 && height >= 76.0 => Detail::Card,
@@ -254,8 +302,11 @@ impl TileLayout {
             labels,
             has_state_beside_name,
             lease_bars: (0..bar_count).map(bar).collect(),
-            pods: PodGrid::list(history, pod_slot_count, pod_area)
-                .filter(|_| detail == Detail::Card)
+            pods: is_named
+                .then(|| PodGrid::named(pod_slot_count, pod_area))
+                .or_else(|| {
+                    PodGrid::list(history, pod_slot_count, pod_area).filter(|_| detail == Detail::Card)
+                })
                 .or_else(|| {
                     PodGrid::new(
                         history,
@@ -279,6 +330,28 @@ impl TileLayout {
 }
 
 impl PodGrid {
+    /// Rows of Pods with the names of their workloads, in as few columns as possible.
+    fn named(pod_slot_count: usize, area: Rect) -> Self {
+        let columns = pod_slot_count.div_ceil(((area.height / NAMED_POD_SIZE.1) as usize).max(1));
+        let cell = Size {
+            width: area.width / columns as f64,
+            height: (area.height / pod_slot_count.div_ceil(columns) as f64).min(28.0),
+        };
+        let radius = if cell.width < 100.0 {
+            6.0
+        } else {
+            (0.38 * cell.height).floor()
+        };
+        PodGrid {
+            radius,
+            labels: PodLabels::Workload,
+            cell,
+            has_group_per_pod: true,
+            first_centre: Point::new(area.x + radius + 1.0, area.y + cell.height / 2.0),
+            columns,
+        }
+    }
+
     /// Rows of Pods with their names, if `area` has room for them.
     fn list(history: &NodeHistory, pod_slot_count: usize, area: Rect) -> Option<Self> {
         let max_rows = (area.height / LISTED_POD_SIZE.1) as usize;

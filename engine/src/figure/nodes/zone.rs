@@ -304,11 +304,9 @@ pub(super) fn threshold_percent(scene: &Scene<'_>) -> String {
 /// Draws one bar for each node state that occurs in the run.
 fn draw_counts(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
     let (history, body, origin) = (scene.history, scene.layout.body, scene.layout.origin(zone));
-    let (nodes, mut counts) = (
-        history.roster.zones[zone].nodes.clone(),
-        [0_usize; Mark::ALL.len()],
-    );
-    for node in nodes.clone() {
+    let (mut nodes, mut counts) = (history.members(zone), [0_usize; Mark::ALL.len()]);
+    nodes.retain(|&node| history.zone_of(node, scene.frame.nodes_step) == zone);
+    for &node in &nodes {
         counts[history.node_at_position(node, scene.frame.nodes_step).mark() as usize] += 1;
     }
     let pitch = (body.height / node_states_in_run(history).count().max(1) as f64)

@@ -2,10 +2,10 @@
 
 use super::TimelinePainter;
 use super::lanes::{Lane, LaneKind, Sample};
-use super::state::{NEW_VERSION, OLD_VERSION, State, UNREADY};
+use super::state::{NEW_VERSION, OLD_VERSION, UNREADY};
 use crate::figure::Viewport;
 use crate::figure::addition::Addition;
-use crate::picture::symbols::{BOLD_WIDTH_FACTOR, centred_line};
+use crate::picture::symbols::{BOLD_WIDTH_FACTOR, Colours, centred_line};
 use crate::picture::{Drawing, Ink, PathSegment, Pen, Point, Rect, Stroke, fit, text_width, wrap};
 use kubeloupe_core::object::Time;
 use kubeloupe_formats::text::Lang;
@@ -241,7 +241,7 @@ impl Canvas {
                     self.draw_bar(
                         drawing,
                         &format!("{index}:{row}:{bar}"),
-                        state,
+                        (state.colours, state.labels(self.lang)),
                         rect,
                         next.is_none(),
                     );
@@ -289,8 +289,15 @@ impl Canvas {
     }
 
     /// The label of the current bar stands after it, until the bar is long enough.
-    fn draw_bar(&self, drawing: &mut Drawing, key: &str, state: &State, rect: Rect, is_current: bool) {
-        if let Some(colours) = state.colours {
+    pub(super) fn draw_bar(
+        &self,
+        drawing: &mut Drawing,
+        key: &str,
+        (colours, labels): (Option<Colours>, [String; 2]),
+        rect: Rect,
+        is_current: bool,
+    ) {
+        if let Some(colours) = colours {
             let border = Stroke::new(colours.0, 1.0).dashed(if colours == UNREADY { 3.0 } else { 0.0 });
             let border = (![OLD_VERSION, NEW_VERSION].contains(&colours)).then_some(border);
             drawing.group(format!("timeline:bar:{key}"), rect.x, rect.y).rect(
@@ -300,7 +307,7 @@ impl Canvas {
                 border,
             );
         }
-        let ink = state.colours.map_or(Ink::Kind, |colours| colours.0);
+        let ink = colours.map_or(Ink::Kind, |colours| colours.0);
         let after = (
             rect.right(),
             if is_current {
@@ -311,7 +318,7 @@ impl Canvas {
             if ink == Ink::OnAccent { Ink::Accent } else { ink },
         );
         let (size, pitch) = (self.font_size, 1.2 * self.font_size);
-        for text in state.labels(self.lang) {
+        for text in labels {
             for (x, width, ink) in [(rect.x, rect.width, ink), after] {
                 let fits = |text: &str| text_width(text, size) + PADDING <= width;
                 let lines = match fits(&text) {

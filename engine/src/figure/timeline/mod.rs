@@ -4,6 +4,7 @@ mod axis;
 mod draw;
 mod lanes;
 mod state;
+mod workloads;
 
 use super::addition::Addition;
 use super::painter::Painter;
@@ -16,6 +17,7 @@ use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 
 pub(crate) use lanes::{Lane, LaneKind, LaneSource, MAX_LANES};
+pub(super) use workloads::WorkloadLanes;
 
 /// The real time in which the whole axis plays, in milliseconds.
 const AXIS_MILLIS: f64 = 3_600.0;

@@ -49,6 +49,23 @@ fn telling_events(cursor: &Cursor) -> Vec<usize> {
             .filter_map(|step| step.iter().copied().min_by_key(rank))
             .collect();
     }
+    // With lanes, the fates of workloads tell more than those of nodes and Pods.
+    if events
+        .iter()
+        .any(|event| event.name == "workloadAffected" || event.name == "workloadStuck")
+    {
+        let names = [
+            "request",
+            "nodeDown",
+            "nodeUp",
+            "cordoned",
+            "tainted",
+            "drainEnded",
+            "workloadStuck",
+            "workloadRecovered",
+        ];
+        indexes.retain(|&index| names.contains(&events[index].name));
+    }
     let position = cursor.event().position;
     // A refusal is the point of a drain with a budget, so it replaces the eviction that precedes it.
     let is_refusal = |event: &KeyEvent| event.name == "evictionRefused" && event.position > position;

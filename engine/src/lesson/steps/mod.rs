@@ -360,6 +360,7 @@ impl Resolver<'_> {
             spec.delay.as_deref(),
         )?;
         action.scripted = Scripted::of_step(spec);
+        action.outages = super::outages::Outages::of_step(spec);
         Ok(Some(action))
     }
 

@@ -63,6 +63,17 @@ export function checkLesson({ name, bytes, block }: Scenario): LessonReport | un
   return json === undefined ? undefined : JSON.parse(json);
 }
 
+/** A figure with the manifests of its `files` in its own text. Any other scenario stays as it is. */
+export function withManifests(scenario: Scenario, readFile: (name: string) => string): Scenario {
+  const { name, bytes } = scenario;
+  const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+  if (!buffer.includes("files") || !["lesson", "tree", "steps"].some((field) => buffer.includes(field))) {
+    return scenario;
+  }
+  const text = withFailure(() => loadPlayer().inlineFiles(name, bytes, lang, readFile));
+  return text === undefined ? scenario : { ...scenario, bytes: Buffer.from(text) };
+}
+
 /** The scenario in which the commands of a lesson's steps are actions. */
 export function withCommands(scenario: Scenario): Scenario {
   const json = loadPlayer().scenarioWithCommands(scenario.name, scenario.bytes, scenario.block?.lens);

@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { runToEnd } from "../api.js";
 import { host } from "../engines.js";
@@ -19,6 +20,7 @@ import {
   listEvents,
   warningLines,
   withCommands,
+  withManifests,
 } from "./lesson.js";
 import { checksMarkdown, runMarkdown } from "./markdown.js";
 import { followed } from "./progress.js";
@@ -115,7 +117,10 @@ export const run: Command = {
     return worst;
 
     /** Prints a scenario's result. Returns whether every check passed. */
-    async function report(scenario: Scenario): Promise<boolean> {
+    async function report(written: Scenario): Promise<boolean> {
+      const scenario = withManifests(written, (name) =>
+        new TextDecoder("utf-8", { fatal: true }).decode(readFileSync(pathBeside(written, name, settings))),
+      );
       const { block } = scenario;
       // A misspelled `lens` must be reported before the errors that it causes.
       if (block?.hasUnknownOption) {
@@ -132,7 +137,7 @@ export const run: Command = {
         terminal.print([...(block ? [`${placeOf(scenario)}:`] : []), ...listEvents(scenario)]);
         return true;
       }
-      // This comes first because it refuses a lesson's `files` before they are read.
+      // This comes first because it refuses the `files` of a lesson that is not authored before they are read.
       const lesson = checkLesson(scenario);
       const mismatches = checkFigure(scenario);
       const [json, unfinished] = await runScenario(terminal, lesson ? withCommands(scenario) : scenario, settings);
@@ -217,7 +222,6 @@ async function runScenario(
   settings: Settings,
 ): Promise<[json: string, unfinished: string[]]> {
   const { schedule, seed, trace, version } = settings;
-  const folder = scenario.name === STANDARD_INPUT ? "." : dirname(scenario.name);
   const wanted = await withEngine([scenario.name], (engine) =>
     engine.filesNeeded(scenario.name, scenario.bytes, lang),
   ).catch((error: unknown) => {
@@ -225,7 +229,7 @@ async function runScenario(
   });
   const files: Source[] = [];
   for (const name of wanted) {
-    files.push({ ...(await readSource(settings.anyFiles ? resolve(folder, name) : within(folder, name))), name });
+    files.push({ ...(await readSource(pathBeside(scenario, name, settings))), name });
   }
   const { kubernetes, switches, gates } = version;
   const options = { kubernetes, switches, featureGates: gates, schedule, seed, trace, lang };
@@ -238,10 +242,11 @@ async function runScenario(
 }
 
 /** The path of a file that a scenario names. A scenario may come from anybody, so it only gets at what lies beside it. */
-function within(folder: string, name: string): string {
+function pathBeside(scenario: Source, name: string, { anyFiles }: Settings): string {
+  const folder = scenario.name === STANDARD_INPUT ? "." : dirname(scenario.name);
   const path = resolve(folder, name);
   try {
-    if (isInside(folder, name)) {
+    if (anyFiles || isInside(folder, name)) {
       return path;
     }
   } catch (error) {

@@ -1,0 +1,438 @@
+//! The timeline of the nodes view: a lane for each affected workload, with its result and the cause.
+
+use super::draw::Canvas;
+use super::lanes::MAX_LANES;
+use crate::events::KeyEvent;
+use crate::picture::symbols::{
+    BAD, BOLD_WIDTH_FACTOR, Colours, GOOD, NEUTRAL, PAUSED, WARNING, centred_line, draw_circle,
+};
+use crate::picture::{Drawing, Ink, Pen, Point, Rect, fit, text_width, wrap};
+use kubeloupe_core::object::{Duration, Time};
+use kubeloupe_formats::survival::{Cause, Severity, Survival, Verdict, WorkloadState, format_wait};
+use kubeloupe_formats::text::Lang;
+
+const FONT_SIZE: f64 = 13.0;
+const SMALL_FONT_SIZE: f64 = 12.0;
+const LINE_HEIGHT: f64 = 17.0;
+/// The room above the lanes for the marks.
+const MARKS_HEIGHT: f64 = 27.0;
+/// The width of the results beside the bars. With less than twice as much room, they stand above and below the bars.
+const RESULT_WIDTH: f64 = 330.0;
+
+/// The layout depends on the whole run, so nothing shifts while it plays.
+#[derive(Clone, Default)]
+pub(in crate::figure) struct WorkloadLanes {
+    /// It has no height if the run affects no workload.
+    pub area: Rect,
+    /// The indexes of the workloads that have lanes.
+    lanes: Vec<usize>,
+    /// The time of the first disruption, and the ends of the axis.
+    start: Time,
+    range: [Time; 2],
+    is_interactive: bool,
+}
+
+impl WorkloadLanes {
+    pub(in crate::figure) fn new(
+        survival: &Survival,
+        end: Time,
+        area: Rect,
+        is_interactive: bool,
+        lang: Lang,
+    ) -> Self {
+        let verdicts = survival.verdicts(usize::MAX, end);
+        let is_shown = verdicts
+            .iter()
+            .any(|verdict| verdict.severity != Severity::Unaffected);
+        let Some(start) = survival
+            .disruptions
+            .first()
+            .filter(|_| is_shown)
+            .map(|first| first.time)
+        else {
+            return Self::default();
+        };
+        let shown = verdicts
+            .iter()
+            .filter(|verdict| verdict.severity < Severity::Lucky)
+            .take(MAX_LANES);
+        let last_change = shown
+            .clone()
+            .filter_map(|verdict| Some(verdict.workload.samples.last()?.time))
+            .fold(start, Time::max);
+        let span = (last_change - start).max(Duration::from_secs(2)).0;
+        let mut lanes = WorkloadLanes {
+            area,
+            lanes: shown.map(|verdict| verdict.index).collect(),
+            start,
+            // The margins show the state before the first change and after the last.
+            range: [Time(start.0 - span / 14), start + Duration(span + span / 5)],
+            is_interactive,
+        };
+        lanes.area.height = lanes.top_of(survival, lanes.lanes.len())
+            + LINE_HEIGHT * lanes.footer(survival, usize::MAX, lang).len() as f64
+            + 2.0;
+        lanes
+    }
+
+    pub(in crate::figure) fn is_stacked(&self) -> bool {
+        self.area.width < 2.0 * RESULT_WIDTH
+    }
+
+    /// The distance of a lane from the top.
+    fn top_of(&self, survival: &Survival, row: usize) -> f64 {
+        let (waits, pitch) = if self.is_stacked() {
+            (40.0, 58.0)
+        } else {
+            (23.0, 36.0)
+        };
+        match self.lanes.is_empty() {
+            true => 0.0,
+            false => MARKS_HEIGHT + if survival.waits.is_empty() { 0.0 } else { waits } + pitch * row as f64,
+        }
+    }
+
+    /// The lines about the workloads without a lane, and about assumptions.
+    fn footer(&self, survival: &Survival, position: usize, lang: Lang) -> Vec<(String, Ink)> {
+        let verdicts = survival.verdicts(position, self.range[1]);
+        let groups = [
+            ("affected", Severity::Down..=Severity::Unready, BAD.0),
+            ("lucky", Severity::Lucky..=Severity::Lucky, WARNING.0),
+            ("other", Severity::Unaffected..=Severity::Unaffected, Ink::Heading),
+        ];
+        let lists = groups.into_iter().filter_map(|(group, severities, ink)| {
+            let is_listed = |verdict: &Verdict<'_>| {
+                severities.contains(&verdict.severity) && !self.lanes.contains(&verdict.index)
+            };
+            let listed = Vec::from_iter(verdicts.iter().copied().filter(is_listed));
+            (!listed.is_empty()).then(|| {
+                (
+                    tr!(
+                        lang,
+                        workloads_more,
+                        group = group,
+                        names = Survival::names(&listed, 5, lang)
+                    ),
+                    ink,
+                )
+            })
+        });
+        let sentences = lists.chain(
+            survival
+                .volume_notes(position, lang)
+                .into_iter()
+                .map(|note| (note, Ink::Heading)),
+        );
+        sentences
+            .flat_map(|(text, ink)| {
+                wrap(&text, SMALL_FONT_SIZE, self.area.width - 8.0)
+                    .into_iter()
+                    .map(move |line| (line, ink))
+            })
+            .collect()
+    }
+
+    pub(in crate::figure) fn draw(
+        &self,
+        drawing: &mut Drawing,
+        survival: &Survival,
+        (position, now): (usize, Time),
+        lang: Lang,
+    ) {
+        let area = self.area;
+        if area.height == 0.0 {
+            return;
+        }
+        let names = self
+            .lanes
+            .iter()
+            .map(|&index| text_width(&survival.workloads[index].name, FONT_SIZE * BOLD_WIDTH_FACTOR));
+        let (left, right) = match self.is_stacked() {
+            true => (4.0, 4.0),
+            false => (
+                names.fold(80.0, f64::max).min(0.2 * area.width).ceil() + 14.0,
+                RESULT_WIDTH + if self.is_interactive { 24.0 } else { 0.0 },
+            ),
+        };
+        let bottom = area.y + self.top_of(survival, self.lanes.len());
+        let is_over = survival
+            .workloads
+            .iter()
+            .all(|workload| workload.past(position).len() == workload.samples.len());
+        let canvas = Canvas {
+            width: area.right(),
+            track: Rect::new(
+                area.x + left,
+                area.y + MARKS_HEIGHT,
+                area.width - left - right,
+                bottom - area.y - MARKS_HEIGHT,
+            ),
+            range: self.range,
+            position,
+            now: if is_over {
+                self.range[1]
+            } else {
+                now.max(self.start)
+            },
+            font_size: SMALL_FONT_SIZE,
+            is_narrow: self.is_stacked(),
+            lang,
+        };
+        let has_begun = survival.disruptions[0].position <= position;
+        for (row, &index) in self.lanes.iter().enumerate() {
+            let [top, next] = [row, row + 1].map(|row| area.y + self.top_of(survival, row));
+            if let Some(verdict) = survival.verdict(index, position, now) {
+                self.draw_lane(
+                    drawing,
+                    &canvas,
+                    verdict,
+                    Rect::new(area.x, top, area.width, next - top),
+                );
+            }
+        }
+        if !self.lanes.is_empty() {
+            self.draw_heading(drawing, &canvas, survival, now);
+        }
+        let mut lines = self.footer(survival, position, lang);
+        lines.truncate(((area.bottom() - bottom) / LINE_HEIGHT) as usize);
+        if has_begun && !lines.is_empty() {
+            let label = Vec::from_iter(lines.iter().map(|line| line.0.as_str())).join(" ");
+            let group = drawing
+                .group("timeline:others", area.x, bottom + 2.0)
+                .describe("", label);
+            if self.is_interactive {
+                group.make_button("workloads");
+            }
+            group.rect(
+                Rect::new(0.0, 0.0, area.width, LINE_HEIGHT * lines.len() as f64),
+                6.0,
+                None,
+                None,
+            );
+            for (row, (line, ink)) in lines.iter().enumerate() {
+                group.text(centred_line(
+                    line,
+                    4.0,
+                    LINE_HEIGHT * (row as f64 + 0.5),
+                    SMALL_FONT_SIZE,
+                    *ink,
+                ));
+            }
+        }
+    }
+
+    /// Draws the marks, and the lane of the three waits.
+    fn draw_heading(&self, drawing: &mut Drawing, canvas: &Canvas, survival: &Survival, now: Time) {
+        let (lang, track) = (canvas.lang, canvas.track);
+        let marks = survival.disruptions.iter().map(|disruption| {
+            let mut mark = KeyEvent::new(
+                disruption.position,
+                disruption.time,
+                "fault",
+                String::new(),
+                String::new(),
+                |_| String::new(),
+            );
+            mark.reword(|_| disruption.title(lang), |_| String::new());
+            mark
+        });
+        canvas.draw_marks(drawing, &Vec::from_iter(marks), None);
+        if !canvas.is_narrow {
+            let heading = centred_line(
+                tr!(lang, workloads_heading),
+                4.0,
+                8.0,
+                SMALL_FONT_SIZE,
+                Ink::Heading,
+            );
+            drawing
+                .group("timeline:heading", self.area.x, self.area.y)
+                .text(heading.bold());
+        }
+
+        let past = &survival.waits[..survival.waits.partition_point(|wait| wait.0 <= canvas.position)];
+        let id = |wait: &Option<Cause>| wait.as_ref().map(Cause::id);
+        let starts = Vec::from_iter(
+            past.chunk_by(|one, next| id(&one.2) == id(&next.2))
+                .map(|spell| &spell[0]),
+        );
+        let mut titles = Vec::new();
+        for (bar, (_, start, wait)) in starts.iter().enumerate() {
+            let (Some(wait), end) = (wait, starts.get(bar + 1).map(|next| next.1)) else {
+                continue;
+            };
+            let time = format_wait(lang, end.unwrap_or(now) - *start);
+            let title = tr!(lang, workloads_wait, wait = wait.id(), time = &time);
+            let colours = match wait {
+                Cause::Gate => PAUSED,
+                Cause::Noticing | Cause::Toleration(_) => NEUTRAL,
+                _ => BAD,
+            };
+            if let Some(rect) = canvas.span(*start, end, track.y + 1.0, 18.0) {
+                let short = if colours == BAD { title.clone() } else { time };
+                canvas.draw_bar(
+                    drawing,
+                    &format!("wait:{bar}"),
+                    (Some(colours), [title.clone(), short]),
+                    rect,
+                    false,
+                );
+            }
+            if *wait == Cause::Noticing {
+                titles.clear();
+            }
+            titles.push(title);
+        }
+        if !titles.is_empty() {
+            let text = titles[titles.len().saturating_sub(3)..].join(" → ");
+            let group = drawing
+                .group("timeline:waits", self.area.x, track.y + 10.0)
+                .describe("", &text);
+            let (x, y) = if canvas.is_narrow {
+                (4.0, 19.0)
+            } else {
+                (track.right() - self.area.x + 12.0, 0.0)
+            };
+            group.text(centred_line(
+                &fit(&text, SMALL_FONT_SIZE, self.area.width - x),
+                x,
+                y,
+                SMALL_FONT_SIZE,
+                Ink::Heading,
+            ));
+            if !canvas.is_narrow {
+                group.text(centred_line(
+                    tr!(lang, workloads_waits),
+                    4.0,
+                    0.0,
+                    SMALL_FONT_SIZE,
+                    Ink::Heading,
+                ));
+            }
+        }
+    }
+
+    fn draw_lane(&self, drawing: &mut Drawing, canvas: &Canvas, verdict: Verdict<'_>, area: Rect) {
+        let (lang, index, workload) = (canvas.lang, verdict.index, verdict.workload);
+        let counts = |state: &WorkloadState| (state.working, state.wanted);
+        let spells = workload
+            .past(canvas.position)
+            .chunk_by(|one, next| counts(&one.state) == counts(&next.state));
+        let starts = Vec::from_iter(spells.map(|spell| &spell[0]));
+        let (y, height) = if canvas.is_narrow {
+            (area.y + 20.0, 18.0)
+        } else {
+            (area.y + 3.0, area.height - 6.0)
+        };
+        for (bar, start) in starts.iter().enumerate() {
+            let (end, (working, wanted)) = (starts.get(bar + 1).map(|next| next.time), counts(&start.state));
+            let is_from_before = bar == 0 && start.time <= self.start;
+            if let Some(rect) = canvas.span(
+                if is_from_before { self.range[0] } else { start.time },
+                end,
+                y,
+                height,
+            ) {
+                let labels = [
+                    tr!(lang, workloads_count, working = working, wanted = wanted),
+                    working.to_string(),
+                ];
+                canvas.draw_bar(
+                    drawing,
+                    &format!("workload:{index}:{bar}"),
+                    (Some(colours_of(&start.state)), labels),
+                    rect,
+                    end.is_none(),
+                );
+            }
+        }
+
+        let group = drawing.group(format!("timeline:workload:{index}"), area.x, area.y);
+        group.describe(verdict.subject(), verdict.sentence(lang));
+        group.rect(area.at_origin(), 7.0, None, None);
+        let mut right = area.width - 4.0;
+        if self.is_interactive {
+            group.make_button(format!("workload:{index}"));
+            let y = if canvas.is_narrow { 10.0 } else { area.height / 2.0 };
+            for offset in [4.0, 9.0, 14.0] {
+                draw_circle(
+                    group,
+                    Point::new(right - offset, y),
+                    1.6,
+                    Some(Ink::Heading),
+                    None,
+                );
+            }
+            right -= 22.0;
+        }
+        let (result, cause) = match verdict.severity < Severity::Lucky {
+            true => (verdict.result(lang), verdict.state.cause.describe(lang)),
+            false => Default::default(),
+        };
+        let ink = if verdict.severity == Severity::Interrupted {
+            BAD.0
+        } else {
+            colours_of(verdict.state).0
+        };
+        let size = if canvas.is_narrow {
+            SMALL_FONT_SIZE
+        } else {
+            FONT_SIZE
+        };
+        let bold = size * BOLD_WIDTH_FACTOR;
+        let name_room = match canvas.is_narrow {
+            true => (right - text_width(&result, bold) - 12.0).max(60.0),
+            false => canvas.track.x - area.x - 10.0,
+        };
+        let name = fit(&workload.name, bold, name_room);
+        group.text(centred_line(&name, 4.0, 10.0, size, Ink::Text).bold());
+        let (result_x, cause_x, cause_y) = if canvas.is_narrow {
+            (text_width(&name, bold) + 12.0, 4.0, 47.0)
+        } else {
+            group.text(centred_line(
+                &fit(&workload.kind, SMALL_FONT_SIZE, name_room),
+                4.0,
+                26.0,
+                SMALL_FONT_SIZE,
+                Ink::Heading,
+            ));
+            let x = canvas.track.right() - area.x + 12.0;
+            (x, x, 26.0)
+        };
+        if !result.is_empty() {
+            group.text(
+                centred_line(
+                    &fit(&result, bold, right - result_x + 1.0),
+                    result_x,
+                    10.0,
+                    size,
+                    ink,
+                )
+                .bold(),
+            );
+            group.text(centred_line(
+                &fit(&cause, SMALL_FONT_SIZE, area.width - cause_x),
+                cause_x,
+                cause_y,
+                SMALL_FONT_SIZE,
+                Ink::Heading,
+            ));
+        }
+    }
+}
+
+fn colours_of(state: &WorkloadState) -> Colours {
+    match state.working {
+        _ if !state.is_short() => GOOD,
+        0 => BAD,
+        _ => WARNING,
+    }
+}
+
+impl Canvas {
+    /// The bar from `start` to `end`, or to the present. `None` if it is over, and too short to be seen.
+    fn span(&self, start: Time, end: Option<Time>, y: f64, height: f64) -> Option<Rect> {
+        let width = self.x(end.unwrap_or(self.now)) - self.x(start);
+        (end.is_none() || width >= 2.0).then(|| Rect::new(self.x(start), y, (width - 1.0).max(2.0), height))
+    }
+}

@@ -1,0 +1,134 @@
+//! What a run did to its workloads, for steps, captions and the app's panels.
+
+use super::NodeHistory;
+use super::history::Moment;
+use crate::events::KeyEvent;
+use kubeloupe_core::sorted::sort_by_key;
+use kubeloupe_formats::survival::{Severity, Survival, Verdict};
+use kubeloupe_formats::text::Lang;
+
+/// What has become of a workload at the end of a run.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct WorkloadResult {
+    pub kind: String,
+    pub namespace: String,
+    pub name: String,
+    /// The ids of its lane and of its Pods in the picture.
+    pub control: String,
+    pub pod_controls: Vec<String>,
+    pub is_affected: bool,
+    pub result: String,
+    pub cause: String,
+    /// The id of the lesson that explains the cause. It can have a fragment.
+    pub article: Option<&'static str>,
+}
+
+impl NodeHistory {
+    /// The worst comes first. The list is empty unless something happens to a node of an authored cluster.
+    #[doc(hidden)]
+    pub fn workload_results(&self, lang: Lang) -> Vec<WorkloadResult> {
+        let result = |verdict: Verdict<'_>| {
+            let pods = (0..self.pods.len()).filter(|&pod| self.pods[pod].workload == Some(verdict.index));
+            WorkloadResult {
+                kind: verdict.workload.kind.clone(),
+                namespace: verdict.workload.namespace.clone(),
+                name: verdict.workload.name.clone(),
+                control: format!("workload:{}", verdict.index),
+                pod_controls: pods.map(|pod| format!("pod:{pod}")).collect(),
+                is_affected: verdict.state.is_affected,
+                result: verdict.result(lang),
+                cause: verdict.state.cause.describe(lang),
+                article: verdict.state.cause.article(),
+            }
+        };
+        self.survival
+            .verdicts(usize::MAX, self.end())
+            .into_iter()
+            .map(result)
+            .collect()
+    }
+
+    /// The worst results in one line, such as "db stays down, web recovers".
+    #[doc(hidden)]
+    pub fn workload_summary(&self, lang: Lang) -> Option<String> {
+        self.survival.summary(self.end(), lang)
+    }
+
+    /// What the results assume.
+    #[doc(hidden)]
+    pub fn workload_notes(&self, lang: Lang) -> Vec<String> {
+        self.survival.notes(lang)
+    }
+
+    /// Each moment at which an affected workload gets another severity, or turns out to stay as it is.
+    pub(super) fn workload_changes(&self) -> Vec<(Moment, Verdict<'_>)> {
+        let mut changes = Vec::new();
+        for (index, workload) in self.survival.workloads.iter().enumerate() {
+            let mut last = (Severity::Unaffected, false);
+            for sample in workload
+                .samples
+                .chunk_by(|one, next| one.time == next.time)
+                .filter_map(<[_]>::last)
+            {
+                let (position, time) = (sample.position, sample.time);
+                let Some(verdict) = self
+                    .survival
+                    .verdict(index, position, time)
+                    .filter(|_| sample.state.is_affected)
+                else {
+                    continue;
+                };
+                let is_news = match (last.0, verdict.severity) {
+                    (old, new) if old == new => verdict.is_lasting && !last.1,
+                    (Severity::Down, Severity::Degraded) => verdict.is_lasting,
+                    _ => true,
+                };
+                last = (verdict.severity, verdict.is_lasting);
+                changes.extend(is_news.then_some((Moment { position, time }, verdict)));
+            }
+        }
+        sort_by_key(&mut changes, |change| (change.0.position, change.1.severity));
+        changes
+    }
+
+    /// The changes as the events of a figure.
+    pub(crate) fn workload_events(&self) -> impl Iterator<Item = KeyEvent> {
+        self.workload_changes()
+            .into_iter()
+            .map(|(Moment { position, time }, verdict)| {
+                let (name, detail) = match (verdict.state.is_short(), verdict.is_lasting) {
+                    (true, false) => ("workloadAffected", verdict.severity.id()),
+                    (true, true) => ("workloadStuck", verdict.state.cause.id()),
+                    (false, _) => ("workloadRecovered", verdict.severity.id()),
+                };
+                let mut event = KeyEvent::new(position, time, name, verdict.subject(), detail.into(), |_| {
+                    String::new()
+                });
+                event.reword(
+                    |lang| verdict.title(lang),
+                    |lang| {
+                        tr!(
+                            lang,
+                            node_caption_pair,
+                            first = tr!(lang, node_step_sentence, title = verdict.title(lang)),
+                            second = verdict.state.cause.describe(lang)
+                        )
+                    },
+                );
+                event
+            })
+    }
+}
+
+/// Names the workloads that are down, or else those that have lost Pods.
+pub(super) fn describe_losses(losses: &[Verdict<'_>], lang: Lang) -> String {
+    let down = Vec::from_iter(
+        losses
+            .iter()
+            .copied()
+            .filter(|verdict| verdict.severity == Severity::Down),
+    );
+    let names = Survival::names(if down.is_empty() { losses } else { &down }, 4, lang);
+    tr!(lang, workloads_lose_pods, down = !down.is_empty(), names = names)
+}

@@ -1,0 +1,142 @@
+//! Groups Pods by their workloads.
+
+use kubeloupe_core::Map;
+use kubeloupe_core::controllers::kinds::{
+    DAEMON_SET, DEPLOYMENT, JOB, POD, REPLICA_SET, REPLICATION_CONTROLLER, STATEFUL_SET,
+};
+use kubeloupe_core::object::{Facts, Name, Object, ObjectKey, PodPhase};
+use kubeloupe_core::sim::World;
+use kubeloupe_core::workloads::{controller_of, is_active};
+
+/// The kinds whose controllers are simulated.
+pub(super) const SIMULATED_KINDS: [(&str, &str); 6] = [
+    DAEMON_SET,
+    DEPLOYMENT,
+    JOB,
+    REPLICA_SET,
+    REPLICATION_CONTROLLER,
+    STATEFUL_SET,
+];
+
+/// The kind, namespace and name.
+pub(super) type WorkloadId = [Name; 3];
+
+pub(super) struct Members<'w> {
+    id: WorkloadId,
+    /// `None` for a Pod without a controller, and if the controller is gone.
+    owner: Option<&'w Object>,
+    pub pods: Vec<&'w Object>,
+}
+
+pub(super) fn node_of(pod: &Object) -> Name {
+    match &pod.facts {
+        Facts::Pod(facts) => facts.node,
+        _ => Name::EMPTY,
+    }
+}
+
+/// A Deployment stands for its ReplicaSets.
+pub(super) fn workload_of<'w>(world: &'w World, pod: &Object) -> (WorkloadId, Option<&'w Object>) {
+    let controller = |object: &Object| {
+        let reference = controller_of(object)?;
+        let kind = world
+            .cluster()
+            .kinds
+            .find_by_api_version(reference.api_version, reference.kind);
+        let owner = kind.and_then(|kind| {
+            world.api().get(&ObjectKey {
+                kind,
+                name: reference.name,
+                ..object.key()
+            })
+        });
+        Some((
+            [reference.kind, pod.meta.namespace, reference.name],
+            owner.map(|owner| &**owner),
+        ))
+    };
+    let direct = controller(pod).unwrap_or(([Name::POD, pod.meta.namespace, pod.meta.name], None));
+    let deployment = direct
+        .1
+        .and_then(controller)
+        .filter(|(_, owner)| owner.is_some_and(|owner| matches!(owner.facts, Facts::Deployment(_))));
+    deployment.unwrap_or(direct)
+}
+
+/// `None` if the cluster has more than `max_pods` Pods.
+pub(super) fn take(world: &World, max_pods: usize) -> Option<Map<WorkloadId, Members<'_>>> {
+    let (mut census, mut ids) = (Map::<WorkloadId, Members<'_>>::default(), Map::default());
+    for (count, pod) in world.api().of_kind(world.cluster().kind_named(POD)?).enumerate() {
+        (count < max_pods).then_some(())?;
+        let uid = controller_of(pod).map_or(pod.meta.uid, |owner| owner.uid);
+        let (id, owner) = *ids.entry(uid).or_insert_with(|| workload_of(world, pod));
+        census
+            .entry(id)
+            .or_insert(Members {
+                id,
+                owner,
+                pods: Vec::new(),
+            })
+            .pods
+            .push(pod);
+    }
+    Some(census)
+}
+
+impl<'w> Members<'w> {
+    pub(super) fn without_pods(world: &'w World, id: WorkloadId) -> Self {
+        let (cluster, [kind, namespace, name]) = (world.cluster(), id);
+        let kind = SIMULATED_KINDS
+            .into_iter()
+            .find(|known| known.1 == cluster.names.text(kind));
+        let owner = kind.and_then(|kind| {
+            world.api().get(&ObjectKey {
+                kind: cluster.kind_named(kind)?,
+                namespace,
+                name,
+            })
+        });
+        Members {
+            id,
+            owner: owner.map(|owner| &**owner),
+            pods: Vec::new(),
+        }
+    }
+
+    /// The number of Pods that should work. `previous` is the last result.
+    pub(super) fn wanted(&self, world: &World, previous: usize) -> usize {
+        let has_succeeded = |pod: &&&Object| matches!(&pod.facts, Facts::Pod(facts) if facts.phase == PodPhase::Succeeded && !pod.meta.is_deleting());
+        let (active, succeeded) = (
+            self.pods.iter().filter(|pod| is_active(pod)).count(),
+            self.pods.iter().filter(has_succeeded).count(),
+        );
+        let kind = world.cluster().names.text(self.id[0]);
+        if SIMULATED_KINDS.iter().all(|known| known.1 != kind) {
+            return if succeeded > 0 {
+                active
+            } else {
+                active.max(previous)
+            };
+        }
+        let Some(owner) = self.owner.filter(|owner| !owner.meta.is_deleting()) else {
+            return 0;
+        };
+        let count = |value: &serde_json::Value| value.as_u64().map(|count| count as usize);
+        match (&owner.facts, kind) {
+            (Facts::Deployment(deployment), _) => usize::try_from(deployment.spec.replicas).unwrap_or(0),
+            (Facts::ReplicaSet(set), _) => usize::try_from(set.spec.replicas).unwrap_or(0),
+            (_, "DaemonSet") => active,
+            (_, "Job") => {
+                let spec = &world.fields(owner)["spec"];
+                let remaining = match count(&spec["completions"]) {
+                    _ if spec["suspend"] == true => 0,
+                    Some(completions) => completions.saturating_sub(succeeded),
+                    None if succeeded > 0 => active,
+                    None => usize::MAX,
+                };
+                remaining.min(count(&spec["parallelism"]).unwrap_or(1))
+            }
+            _ => count(&world.fields(owner)["spec"]["replicas"]).unwrap_or(active.max(1)),
+        }
+    }
+}

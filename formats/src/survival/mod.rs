@@ -1,0 +1,264 @@
+//! Follows the working Pods of each workload while nodes fail or are drained.
+//!
+//! A Pod *works* if it is ready, is not terminating, and its node is up. So it stops working when its node fails, and not
+//! when Kubernetes notices.
+
+mod cause;
+mod census;
+mod nodes;
+mod text;
+
+pub use cause::Cause;
+pub use nodes::{Disruption, NodeState};
+pub use text::{Severity, Verdict, WorkloadReport, format_wait};
+
+use census::{Members, WorkloadId};
+use kubeloupe_core::Map;
+use kubeloupe_core::nodes::NodeEffect;
+use kubeloupe_core::object::{Name, Object, Time};
+use kubeloupe_core::sim::{Action, Effect, World};
+use nodes::NodeStates;
+
+/// The workloads of a larger cluster are not followed.
+const MAX_PODS: usize = 2_000;
+
+#[derive(Clone, Debug, Default)]
+pub struct Survival {
+    pub workloads: Vec<Workload>,
+    /// What happened to nodes. Nothing is kept of the time before the first entry, except its last state.
+    pub disruptions: Vec<Disruption>,
+    /// The wait in which the last of the Pods on failed nodes is, after each position and time.
+    pub waits: Vec<(usize, Time, Option<Cause>)>,
+    indexes: Map<WorkloadId, usize>,
+    nodes: NodeStates,
+    is_current: bool,
+    /// Whether only the node controllers' own state has changed since the last sample.
+    are_objects_current: bool,
+    is_too_large: bool,
+}
+
+/// A top-level controller of Pods, or a Pod without one.
+#[derive(Clone, Debug, Default)]
+pub struct Workload {
+    pub kind: String,
+    pub namespace: String,
+    pub name: String,
+    /// There is at least one.
+    pub samples: Vec<Sample>,
+    /// The UID and the node of each working Pod.
+    working_pods: Vec<(Name, Name)>,
+    /// The node on which it last lost a Pod.
+    lost_node: Option<Name>,
+    /// Whether a zonal volume has kept a Pod Pending, and whether Pods on two nodes have used one.
+    volume_use: [bool; 2],
+}
+
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Sample {
+    pub position: usize,
+    pub time: Time,
+    pub state: WorkloadState,
+}
+
+#[derive(Clone, PartialEq, Debug)]
+pub struct WorkloadState {
+    pub working: usize,
+    pub wanted: usize,
+    /// Whether it has lost a Pod to a disruption so far.
+    pub is_affected: bool,
+    /// Why Pods are missing, or else how the workload became complete.
+    pub cause: Cause,
+    /// The failed zone or node on which it lost a Pod, until that returns.
+    failed_place: Option<String>,
+}
+
+impl WorkloadState {
+    pub fn is_short(&self) -> bool {
+        self.working < self.wanted
+    }
+}
+
+impl Survival {
+    /// Call this after each step.
+    pub fn observe(&mut self, action: &Action, effects: &[Effect]) {
+        self.are_objects_current &= !matches!(action, Action::Client(_) | Action::Fault(_) | Action::Wake(_))
+            && !effects
+                .iter()
+                .any(|effect| matches!(effect, Effect::Written { .. }));
+        let is_decision = |effect: &Effect| matches!(effect, Effect::Nodes { effect, .. } if !matches!(effect, NodeEffect::Heartbeats { .. }));
+        self.is_current &= self.are_objects_current && !effects.iter().any(is_decision);
+    }
+
+    /// Reads the state after `position` steps. Call this at the start, and at least for the last step of each time.
+    pub fn sample(&mut self, world: &World, position: usize, time: Time) {
+        // Only an authored cluster has the controllers and the manifests that decide what becomes of a workload.
+        if std::mem::replace(&mut self.is_current, true) || self.is_too_large || !world.config().is_authored()
+        {
+            return;
+        }
+        let Some(mut census) = census::take(world, MAX_PODS) else {
+            *self = Survival {
+                is_too_large: true,
+                ..Survival::default()
+            };
+            return;
+        };
+        self.nodes.update(world, (position, time), &mut self.disruptions);
+        for &id in census.keys() {
+            if *self.indexes.entry(id).or_insert(self.workloads.len()) == self.workloads.len() {
+                let [kind, namespace, name] = id.map(|name| world.cluster().names.text(name).to_owned());
+                self.workloads.push(Workload {
+                    kind,
+                    namespace,
+                    name,
+                    ..Workload::default()
+                });
+            }
+        }
+        let mut wait = None;
+        for (&id, &index) in self.indexes.iter() {
+            let (workload, members) = (
+                &mut self.workloads[index],
+                census
+                    .entry(id)
+                    .or_insert_with(|| Members::without_pods(world, id)),
+            );
+            let state = workload.next_state(world, &self.nodes, members, self.are_objects_current, &mut wait);
+            if self.disruptions.is_empty() {
+                (workload.samples, workload.lost_node) = (Vec::new(), None);
+            }
+            if workload.samples.last().is_none_or(|last| last.state != state) {
+                workload.samples.push(Sample {
+                    position,
+                    time,
+                    state,
+                });
+            }
+        }
+        if self.waits.last().map_or(&None, |last| &last.2) != &wait {
+            self.waits.push((position, time, wait));
+        }
+        self.are_objects_current = true;
+    }
+
+    /// The index of a Pod's workload, once that has been sampled.
+    pub fn workload_of(&self, world: &World, pod: &Object) -> Option<usize> {
+        self.workloads.first()?;
+        self.indexes.get(&census::workload_of(world, pod).0).copied()
+    }
+}
+
+impl Workload {
+    /// The samples up to `position`.
+    pub fn past(&self, position: usize) -> &[Sample] {
+        &self.samples[..self.samples.partition_point(|sample| sample.position <= position)]
+    }
+
+    /// Also raises `wait` to that of its Pods.
+    fn next_state(
+        &mut self,
+        world: &World,
+        nodes: &NodeStates,
+        members: &Members<'_>,
+        is_unchanged: bool,
+        wait: &mut Option<Cause>,
+    ) -> WorkloadState {
+        let previous = self.samples.last().map(|sample| &sample.state);
+        let (working, others): (Vec<&Object>, Vec<&Object>) =
+            members.pods.iter().partition(|pod| nodes.lets_work(pod));
+        // A Pod without a controller is missed only if a disruption has removed it.
+        let is_troubled = self.lost_node.is_some()
+            || self
+                .working_pods
+                .iter()
+                .any(|pod| nodes.state(pod.1) != NodeState::Healthy);
+        let wanted = members.wanted(
+            world,
+            previous.filter(|_| is_troubled).map_or(0, |state| state.wanted),
+        );
+        let pods = Vec::from_iter(working.iter().map(|pod| (pod.meta.uid, census::node_of(pod))));
+        let is_lost = |pod: &&(Name, Name)| {
+            pods.len() < wanted && nodes.state(pod.1) != NodeState::Healthy && !pods.contains(pod)
+        };
+        self.lost_node = self
+            .working_pods
+            .iter()
+            .find(is_lost)
+            .map(|pod| pod.1)
+            .or(self.lost_node);
+
+        let cause = if pods.len() < wanted {
+            let causes = Vec::from_iter(
+                others
+                    .iter()
+                    .map(|pod| (Cause::of_pod(world, nodes, &self.kind, pod), *pod)),
+            );
+            *wait = wait.take().max(
+                causes
+                    .iter()
+                    .map(|entry| &entry.0)
+                    .filter(|cause| cause.is_wait())
+                    .max()
+                    .cloned(),
+            );
+            match (
+                causes.into_iter().max_by(|one, other| one.0.cmp(&other.0)),
+                previous,
+            ) {
+                (Some((Cause::Pending(..), _)), Some(previous)) if is_unchanged => previous.cause.clone(),
+                (Some((Cause::Pending(..), pod)), _) => {
+                    let cause = Cause::of_pending_pod(world, nodes, pod);
+                    self.volume_use[0] = self.volume_use[0]
+                        || matches!(cause, Cause::Pending("volume", _)) && world.zonal_volume_use(pod)[0];
+                    cause
+                }
+                (Some((cause, _)), _) => cause,
+                (None, _) => Cause::of_missing_pod(&self.kind),
+            }
+        } else if let Some(node) = self.lost_node {
+            if previous.is_some_and(WorkloadState::is_short) && nodes.state(node) == NodeState::Down {
+                let mut new_pods = working
+                    .iter()
+                    .zip(&pods)
+                    .filter(|(_, id)| !self.working_pods.contains(id));
+                self.volume_use[1] |= new_pods.any(|(pod, _)| world.zonal_volume_use(pod)[1]);
+            }
+            let toleration = self
+                .samples
+                .iter()
+                .rev()
+                .take_while(|sample| sample.state.is_short())
+                .find_map(|sample| match sample.state.cause {
+                    Cause::Toleration(duration) => Some(duration),
+                    _ => None,
+                });
+            let has_returned = nodes.state(node) == NodeState::Healthy;
+            match (previous.filter(|state| !state.is_short()), nodes.state(node)) {
+                _ if wanted == 0 => Cause::NoneWanted,
+                _ if has_returned && pods.iter().all(|pod| nodes.zone(pod.1) != nodes.zone(node)) => {
+                    Cause::NotMovedBack(nodes.zone(node).to_owned())
+                }
+                (Some(complete), _)
+                    if !matches!(complete.cause, Cause::NotMovedBack(_) | Cause::NoneWanted) =>
+                {
+                    complete.cause.clone()
+                }
+                _ if nodes.has_returned(node) => Cause::Returned,
+                _ => toleration.map_or(Cause::Replaced, Cause::ReplacedAfter),
+            }
+        } else {
+            nodes
+                .only_spared_zone(pods.iter().map(|pod| pod.1))
+                .map_or(Cause::Untouched, Cause::OneZone)
+        };
+        self.working_pods = pods;
+        WorkloadState {
+            working: working.len(),
+            wanted,
+            is_affected: self.lost_node.is_some(),
+            cause,
+            failed_place: self.lost_node.and_then(|node| nodes.failed_place(world, node)),
+        }
+    }
+}

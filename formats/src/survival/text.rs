@@ -1,0 +1,394 @@
+//! Judges each workload, and puts the result and its cause into words.
+
+use super::{Cause, Disruption, NodeState, Survival, Workload, WorkloadState};
+use crate::text::Lang;
+use kubeloupe_core::object::{Duration, Time};
+use kubeloupe_core::sorted::sort_by_key;
+use serde::Serialize;
+use std::cmp::Reverse;
+
+/// A sentence names at most this many workloads.
+const MAX_NAMES: usize = 3;
+
+/// The worst comes first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+#[non_exhaustive]
+pub enum Severity {
+    Down,
+    Degraded,
+    /// It was down, and is complete again.
+    Interrupted,
+    /// It lost some Pods, and is complete again.
+    StayedUp,
+    /// It lacks Pods, but has lost none to the disruption.
+    Unready,
+    /// All its Pods are in one zone, which did not fail.
+    Lucky,
+    Unaffected,
+}
+
+/// What has become of a workload up to one moment.
+#[derive(Clone, Copy)]
+pub struct Verdict<'s> {
+    /// The index of the workload.
+    pub index: usize,
+    pub workload: &'s Workload,
+    pub state: &'s WorkloadState,
+    pub severity: Severity,
+    /// Whether it lacks Pods, and gains none before something else happens to the nodes.
+    pub is_lasting: bool,
+    /// For how long it had no working Pod, and for how long it had too few.
+    down_for: Duration,
+    short_for: Duration,
+}
+
+/// What a node failure or a drain did to one workload.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct WorkloadReport {
+    #[serde(rename = "ref")]
+    reference: String,
+    /// `down`, `degraded`, `interrupted`, `stayed-up`, `unready`, `lucky` or `unaffected`.
+    result: &'static str,
+    /// The id of the cause, such as `gate-closed`.
+    cause: &'static str,
+    /// The number of Pods that work at the end.
+    working: usize,
+    desired: usize,
+    /// For how long no Pod worked.
+    down_for: String,
+    /// For how long too few Pods worked.
+    degraded_for: String,
+    /// The result and the cause in English.
+    message: String,
+}
+
+/// Formats a duration in whole seconds.
+pub fn format_wait(lang: Lang, duration: Duration) -> String {
+    let seconds = duration.0.saturating_add(500_000_000) / 1_000_000_000;
+    tr!(
+        lang,
+        survival_duration,
+        minutes = seconds / 60,
+        seconds = seconds % 60
+    )
+}
+
+impl Severity {
+    pub fn id(self) -> &'static str {
+        [
+            "down",
+            "degraded",
+            "interrupted",
+            "stayed-up",
+            "unready",
+            "lucky",
+            "unaffected",
+        ][self as usize]
+    }
+}
+
+impl Cause {
+    /// Its id, and the address of its article below `learn/`.
+    fn id_and_article(&self) -> (&'static str, &'static str) {
+        match self {
+            Cause::Untouched => ("untouched", ""),
+            Cause::OneZone(_) => ("one-zone", "zone-failure#one-zone"),
+            Cause::NoneWanted => ("none-wanted", ""),
+            Cause::Replaced => ("replaced", "drain"),
+            Cause::ReplacedAfter(_) => ("replaced-after", "heartbeats"),
+            Cause::Returned => ("returned", "recovery"),
+            Cause::NotMovedBack(_) => ("not-moved-back", "zone-failure#not-moved-back"),
+            Cause::NotCreated => ("not-created", "controller"),
+            Cause::Starting => ("starting", ""),
+            Cause::Toleration(_) => ("toleration", "heartbeats"),
+            Cause::Gate => ("gate", "zones"),
+            Cause::Noticing => ("noticing", "heartbeats"),
+            Cause::Pending(id @ ("configuration" | "unready"), _) => (id, "rollout"),
+            Cause::Pending(id @ ("claim" | "unbound"), _) => (id, "claims"),
+            Cause::Pending(id @ "attached", _) => (id, "dead-node"),
+            Cause::Pending(id @ "volume", _) => (id, "zones#volume-zone"),
+            Cause::Pending(id, _) if id.starts_with("spread") => (id, "zone-failure#spread"),
+            Cause::Pending(id, _) => (id, "zone-failure#no-node"),
+            Cause::Daemon => ("daemon", "heartbeats"),
+            Cause::NeverEvicted => ("never-evicted", "heartbeats"),
+            Cause::GateClosed => ("gate-closed", "zones"),
+            Cause::AllZonesDown => ("all-zones-down", "zones"),
+            Cause::Terminating(_) => ("terminating", "dead-node"),
+            Cause::Operator => ("operator", "controller"),
+            Cause::NoController => ("no-controller", "controller"),
+        }
+    }
+
+    pub fn id(&self) -> &'static str {
+        self.id_and_article().0
+    }
+
+    pub fn article(&self) -> Option<&'static str> {
+        Some(self.id_and_article().1).filter(|article| !article.is_empty())
+    }
+
+    pub fn describe(&self, lang: Lang) -> String {
+        let detail = match self {
+            Cause::OneZone(name)
+            | Cause::NotMovedBack(name)
+            | Cause::Pending(_, name)
+            | Cause::Terminating(name) => name.clone(),
+            Cause::ReplacedAfter(duration) | Cause::Toleration(duration) => format_wait(lang, *duration),
+            _ => String::new(),
+        };
+        tr!(lang, survival_cause, cause = self.id(), detail = detail)
+    }
+}
+
+impl Disruption {
+    pub fn title(&self, lang: Lang) -> String {
+        let state = match self.state {
+            NodeState::Healthy => "healthy",
+            NodeState::Cordoned => "cordoned",
+            NodeState::Unfit => "unfit",
+            NodeState::Down => "down",
+            NodeState::Deleted => "deleted",
+        };
+        match &self.place {
+            Some(place) => tr!(lang, survival_disruption_of_place, state = state, place = place),
+            None => tr!(
+                lang,
+                survival_disruption_of_nodes,
+                state = state,
+                count = self.nodes.len()
+            ),
+        }
+    }
+}
+
+impl Verdict<'_> {
+    /// Selects the messages of the result.
+    fn form(&self) -> &'static str {
+        let needs_node = matches!(
+            self.state.cause,
+            Cause::Terminating(_)
+                | Cause::GateClosed
+                | Cause::NeverEvicted
+                | Cause::Daemon
+                | Cause::Pending("volume", _)
+        );
+        match (self.severity, self.is_lasting) {
+            (Severity::Down | Severity::Degraded, _) if self.state.cause == Cause::Operator => "unknown",
+            (Severity::Down, true) if needs_node && self.state.failed_place.is_some() => "down-until",
+            (Severity::Down, true) => "stays-down",
+            (Severity::Degraded, true) => "stays-degraded",
+            (severity, _) => severity.id(),
+        }
+    }
+
+    /// A few words, such as "Down for 5 min 52 s".
+    pub fn result(&self, lang: Lang) -> String {
+        let (state, is_degraded) = (self.state, self.severity == Severity::Degraded);
+        let result = tr!(
+            lang,
+            survival_result,
+            form = self.form(),
+            working = state.working,
+            wanted = state.wanted,
+            place = state.failed_place.as_deref().unwrap_or_default(),
+            time = format_wait(
+                lang,
+                if self.severity == Severity::StayedUp {
+                    self.short_for
+                } else {
+                    self.down_for
+                }
+            )
+        );
+        match is_degraded && self.down_for > Duration::ZERO {
+            true => tr!(
+                lang,
+                survival_result_after_outage,
+                result = result,
+                time = format_wait(lang, self.down_for)
+            ),
+            false => result,
+        }
+    }
+
+    /// A clause with the workload's name, such as "db stays down".
+    pub fn title(&self, lang: Lang) -> String {
+        tr!(
+            lang,
+            survival_title,
+            form = self.form(),
+            name = &self.workload.name,
+            working = self.state.working,
+            wanted = self.state.wanted,
+            time = format_wait(lang, self.down_for)
+        )
+    }
+
+    /// `Kind namespace/name`.
+    pub fn subject(&self) -> String {
+        let Workload {
+            kind,
+            namespace,
+            name,
+            ..
+        } = self.workload;
+        format!("{kind} {namespace}/{name}")
+    }
+
+    /// The workload, its result and the cause.
+    pub fn sentence(&self, lang: Lang) -> String {
+        tr!(
+            lang,
+            survival_sentence,
+            workload = self.subject(),
+            result = self.result(lang),
+            cause = self.state.cause.describe(lang)
+        )
+    }
+
+    pub(crate) fn report(&self) -> WorkloadReport {
+        WorkloadReport {
+            reference: self.subject(),
+            result: self.severity.id(),
+            cause: self.state.cause.id(),
+            working: self.state.working,
+            desired: self.state.wanted,
+            down_for: self.down_for.to_string(),
+            degraded_for: self.short_for.to_string(),
+            message: self.sentence(Lang::En),
+        }
+    }
+}
+
+impl Survival {
+    /// The verdict after `position` steps, at the time `now`. `None` if the workload does not exist yet.
+    pub fn verdict(&self, index: usize, position: usize, now: Time) -> Option<Verdict<'_>> {
+        let workload = &self.workloads[index];
+        let past = workload.past(position);
+        let state = &past.last()?.state;
+        let time_with = |applies: fn(&WorkloadState) -> bool| {
+            let ends = past.iter().skip(1).map(|next| next.time).chain([now]);
+            let spans = past.iter().zip(ends).filter(|(sample, _)| {
+                sample.state.is_affected && sample.state.is_short() && applies(&sample.state)
+            });
+            Duration(spans.map(|(sample, end)| (end - sample.time).0.max(0)).sum())
+        };
+        let (down_for, short_for) = (time_with(|state| state.working == 0), time_with(|_| true));
+        let severity = match (state.is_affected, state.is_short()) {
+            (true, true) if state.working == 0 => Severity::Down,
+            (true, true) => Severity::Degraded,
+            (true, false) if down_for > Duration::ZERO => Severity::Interrupted,
+            (true, false) => Severity::StayedUp,
+            (false, true) => Severity::Unready,
+            (false, false) if matches!(state.cause, Cause::OneZone(_)) => Severity::Lucky,
+            (false, false) => Severity::Unaffected,
+        };
+        let next = self
+            .disruptions
+            .iter()
+            .find(|disruption| disruption.position > position);
+        let later = &workload.past(next.map_or(usize::MAX, |next| next.position - 1))[past.len()..];
+        let is_lasting = state.cause.can_last()
+            && later
+                .iter()
+                .all(|sample| sample.state.working == state.working && sample.state.cause.can_last());
+        Some(Verdict {
+            index,
+            workload,
+            state,
+            severity,
+            is_lasting,
+            down_for,
+            short_for,
+        })
+    }
+
+    /// The verdicts of all workloads, with the worst first. There are none unless something happens to a node.
+    pub fn verdicts(&self, position: usize, now: Time) -> Vec<Verdict<'_>> {
+        let indexes = (0..self.workloads.len()).filter(|_| !self.disruptions.is_empty());
+        let mut verdicts = Vec::from_iter(indexes.filter_map(|index| self.verdict(index, position, now)));
+        verdicts.retain(|verdict| verdict.state.is_affected || verdict.state.wanted > 0);
+        sort_by_key(&mut verdicts, |verdict| {
+            // A DaemonSet needs no Pod for a node that is down.
+            let is_expected = verdict.state.cause == Cause::Daemon && verdict.severity == Severity::Degraded;
+            (
+                if is_expected {
+                    Severity::StayedUp
+                } else {
+                    verdict.severity
+                },
+                is_expected,
+                Reverse((verdict.down_for, verdict.short_for)),
+            )
+        });
+        verdicts
+    }
+
+    /// The worst results in one line, if any workload is affected or lucky.
+    pub fn summary(&self, end: Time, lang: Lang) -> Option<String> {
+        let mut verdicts = self.verdicts(usize::MAX, end);
+        verdicts.retain(|verdict| verdict.state.is_affected || verdict.severity == Severity::Lucky);
+        let titles = Vec::from_iter(verdicts.iter().take(MAX_NAMES).map(|verdict| verdict.title(lang)));
+        let count = verdicts
+            .iter()
+            .skip(MAX_NAMES)
+            .filter(|verdict| verdict.state.is_affected)
+            .count();
+        (!titles.is_empty()).then(|| {
+            tr!(
+                lang,
+                survival_summary,
+                titles = titles.join(if lang == Lang::En { ", " } else { "，" }),
+                count = count
+            )
+        })
+    }
+
+    /// Lists the names of up to `limit` workloads, and counts the others.
+    pub fn names(verdicts: &[Verdict<'_>], limit: usize, lang: Lang) -> String {
+        let names = Vec::from_iter(
+            verdicts
+                .iter()
+                .take(limit)
+                .map(|verdict| verdict.workload.name.as_str()),
+        );
+        tr!(
+            lang,
+            survival_names,
+            names = names.join(lang.comma()),
+            count = verdicts.len() - names.len()
+        )
+    }
+
+    /// What the results up to `position` assume about volumes.
+    pub fn volume_notes(&self, position: usize, lang: Lang) -> Vec<String> {
+        let notes = [0, 1].map(|usage| {
+            let is_shown =
+                |state: &WorkloadState| state.is_affected && (!state.is_short() || state.cause.can_last());
+            let mut verdicts = self.verdicts(position, Time::START);
+            verdicts.retain(|verdict| verdict.workload.volume_use[usage] && is_shown(verdict.state));
+            (!verdicts.is_empty()).then(|| {
+                tr!(
+                    lang,
+                    survival_volume_note,
+                    shared = usage == 1,
+                    names = Self::names(&verdicts, MAX_NAMES, lang)
+                )
+            })
+        });
+        notes.into_iter().flatten().collect()
+    }
+
+    /// What the results assume, and what they leave out.
+    pub fn notes(&self, lang: Lang) -> Vec<String> {
+        let mut notes = self.volume_notes(usize::MAX, lang);
+        if self.is_too_large {
+            notes.push(tr!(lang, survival_too_large, max = super::MAX_PODS));
+        } else if self.summary(Time::START, lang).is_some() {
+            notes.push(tr!(lang, survival_scope).to_owned());
+        }
+        notes
+    }
+}

@@ -1,0 +1,22 @@
+### The lanes and the steps of the workloads in the nodes view.
+
+workloads_heading = Working Pods
+workloads_waits = Waits
+workloads_wait = { $wait ->
+    [noticing] Noticing { $time }
+    [gate] Gate { $time }
+    [toleration] Toleration { $time }
+   *[other] Gate closed
+    }
+workloads_recover = { $names } recover
+workloads_lose_pods = { $down ->
+    [yes] That leaves no working Pod for { $names }.
+   *[no] That leaves too few Pods for { $names }.
+    }
+workloads_end = In the end, { $summary }.
+workloads_more = { $group ->
+    [affected] Also affected: { $names }.
+    [lucky] Spared by luck, with all Pods in one other zone: { $names }.
+   *[other] Not affected: { $names }.
+    }
+workloads_count = { $working } of { $wanted }

@@ -1,0 +1,101 @@
+### What a node failure or a drain does to each workload.
+
+survival_duration = { $minutes ->
+    [0] { $seconds } s
+   *[other] { $seconds ->
+        [0] { $minutes } min
+       *[other] { $minutes } min { $seconds } s
+        }
+    }
+survival_result = { $form ->
+    [down-until] Down until { $place } returns
+    [stays-down] Stays down
+    [down] Down
+    [stays-degraded] Stays at { $working } of { $wanted }
+    [degraded] At { $working } of { $wanted }
+    [unknown] Cannot tell whether it recovers
+    [interrupted] Was down for { $time }
+    [stayed-up] Stayed up, short of Pods for { $time }
+    [unready] At { $working } of { $wanted }, without having lost a Pod
+    [lucky] Spared by luck
+   *[unaffected] Not affected
+    }
+survival_result_after_outage = { $result }, after { $time } down
+survival_title = { $form ->
+    [down-until] { $name } stays down
+    [stays-down] { $name } stays down
+    [down] { $name } is down
+    [stays-degraded] { $name } stays at { $working } of { $wanted }
+    [unknown] { $name } depends on its operator
+    [interrupted] { $name } is back after { $time }
+    [stayed-up] { $name } recovers
+    [lucky] { $name } is spared by luck
+   *[other] { $name } is at { $working } of { $wanted }
+    }
+survival_cause = { $cause ->
+    [one-zone] All its Pods are in { $detail }, which did not fail.
+    [none-wanted] It no longer needs any Pod.
+    [replaced] The Pods that it lost were replaced.
+    [replaced-after] Replacements came after a toleration of { $detail }.
+    [returned] It was complete only after its nodes returned.
+    [not-moved-back] None of its Pods moves back to { $detail }.
+    [not-created] Its controller has not created a replacement.
+    [starting] A Pod is not ready yet.
+    [toleration] Its Pods tolerate the taint for { $detail }.
+    [gate] Its node waits at the gate for a taint.
+    [noticing] Kubernetes has not noticed the failure yet.
+    [selector] No available node matches its selector or affinity.
+    [volume] No node with room can reach its volume.
+    [port] Its host port is taken on every suitable node.
+    [room] No suitable node has enough { $detail } left.
+    [spread-label] The nodes lack the label of its spread constraint.
+    [spread-domains] Its spread constraint has fewer than minDomains.
+    [spread-failed] Its spread constraint still counts { $detail }.
+    [spread] Its spread constraint needs a Pod in { $detail } first.
+    [affinity] No available node meets its Pod affinity.
+    [anti-affinity] Pod anti-affinity rules out every suitable node.
+    [taints] Every node for it is cordoned or tainted.
+    [configuration] A ConfigMap or Secret that it needs is missing.
+    [claim] Its claim { $detail } is missing or Terminating.
+    [attached] Its volume is still attached to a failed node.
+    [unbound] A Pod has an unbound claim or a scheduling gate.
+    [unready] The containers of a Pod are not ready.
+    [daemon] A DaemonSet's Pods stay with their nodes.
+    [never-evicted] Its Pods tolerate the taint without a time limit.
+    [gate-closed] The zone's gate is closed, so no Pod is evicted.
+    [all-zones-down] Every zone is down, so no Pod is evicted.
+    [terminating] { $detail } stays Terminating, so it is not replaced.
+    [operator] Its operator is not simulated.
+    [no-controller] It has no controller that would replace it.
+   *[untouched] It has lost no Pod.
+    }
+survival_sentence = { $workload }: { $result }. { $cause }
+survival_summary = { $count ->
+    [0] { $titles }
+    [1] { $titles }, and 1 more is affected
+   *[other] { $titles }, and { $count } more are affected
+    }
+survival_names = { $count ->
+    [0] { $names }
+   *[other] { $names } and { $count } more
+    }
+survival_disruption_of_place = { $state ->
+    [healthy] { $place } returns
+    [cordoned] { $place } is cordoned
+    [unfit] { $place } becomes unusable
+    [deleted] { $place } is deleted
+   *[down] { $place } fails
+    }
+survival_disruption_of_nodes = { $state ->
+    [healthy] { $count } nodes return
+    [cordoned] { $count } nodes are cordoned
+    [unfit] { $count } nodes become unusable
+    [deleted] { $count } nodes are deleted
+   *[down] { $count } nodes fail
+    }
+survival_volume_note = { $shared ->
+    [yes] A real cloud disk stays attached to its failed node, which is not simulated, so { $names } may stay down.
+   *[no] For { $names }, a ReadWriteOnce volume is assumed to stay in the zone of its first Pod, as a cloud disk does.
+    }
+survival_too_large = The cluster has more than { $max } Pods, so its workloads get no results of their own.
+survival_scope = These results count working Pods, and say nothing about traffic or quorum. The real scheduler breaks ties at random, so it may put a Pod in another zone.

@@ -1,0 +1,20 @@
+workloads_heading = 工作中的 Pod
+workloads_waits = 等待
+workloads_wait = { $wait ->
+    [noticing] 发现 { $time }
+    [gate] 闸门 { $time }
+    [toleration] 容忍 { $time }
+   *[other] 闸门关闭
+    }
+workloads_recover = { $names } 恢复
+workloads_lose_pods = { $down ->
+    [yes] { $names } 因此没有任何工作中的 Pod。
+   *[no] { $names } 的 Pod 因此不足。
+    }
+workloads_end = 最终，{ $summary }。
+workloads_more = { $group ->
+    [affected] 同样受到影响：{ $names }。
+    [lucky] 因 Pod 全部位于另一个可用区而侥幸未受影响：{ $names }。
+   *[other] 未受影响：{ $names }。
+    }
+workloads_count = { $working }/{ $wanted }

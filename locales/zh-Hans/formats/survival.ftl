@@ -1,0 +1,99 @@
+survival_duration = { $minutes ->
+    [0] { $seconds } 秒
+   *[other] { $seconds ->
+        [0] { $minutes } 分钟
+       *[other] { $minutes } 分 { $seconds } 秒
+        }
+    }
+survival_result = { $form ->
+    [down-until] 中断，直到 { $place } 恢复
+    [stays-down] 持续中断
+    [down] 中断
+    [stays-degraded] 停留在 { $working }/{ $wanted }
+    [degraded] 目前为 { $working }/{ $wanted }
+    [unknown] 无法判断能否恢复
+    [interrupted] 曾中断 { $time }
+    [stayed-up] 未中断，Pod 不足持续了 { $time }
+    [unready] 未损失 Pod，但只有 { $working }/{ $wanted }
+    [lucky] 侥幸未受影响
+   *[unaffected] 未受影响
+    }
+survival_result_after_outage = { $result }，此前中断了 { $time }
+survival_title = { $form ->
+    [down-until] { $name } 持续中断
+    [stays-down] { $name } 持续中断
+    [down] { $name } 中断
+    [stays-degraded] { $name } 停留在 { $working }/{ $wanted }
+    [unknown] { $name } 取决于其 Operator
+    [interrupted] { $name } 在 { $time }后恢复
+    [stayed-up] { $name } 恢复
+    [lucky] { $name } 侥幸未受影响
+   *[other] { $name } 目前为 { $working }/{ $wanted }
+    }
+survival_cause = { $cause ->
+    [one-zone] 它的 Pod 全部位于没有发生故障的 { $detail }。
+    [none-wanted] 它不再需要任何 Pod。
+    [replaced] 它损失的 Pod 已被替换。
+    [replaced-after] 替代的 Pod 在 { $detail }的容忍期之后才出现。
+    [returned] 直到节点恢复后，它才恢复完整。
+    [not-moved-back] 它的 Pod 都不会迁回 { $detail }。
+    [not-created] 它的控制器尚未创建替代的 Pod。
+    [starting] 有 Pod 尚未就绪。
+    [toleration] 它的 Pod 会容忍该污点 { $detail }。
+    [gate] 它的节点正在闸门前等待添加污点。
+    [noticing] Kubernetes 尚未发现故障。
+    [selector] 没有可用节点符合它的节点选择算符或亲和性。
+    [volume] 有空间的节点都无法访问它的卷。
+    [port] 所有合适节点上的主机端口都已被占用。
+    [room] 合适的节点都没有足够的 { $detail }。
+    [spread-label] 节点缺少其分布约束所需的标签。
+    [spread-domains] 其分布约束的拓扑域少于 minDomains。
+    [spread-failed] 它的分布约束仍把 { $detail } 计算在内。
+    [spread] 它的分布约束要求先在 { $detail } 放置 Pod。
+    [affinity] 没有可用节点满足它的 Pod 亲和性。
+    [anti-affinity] Pod 反亲和性排除了所有合适的节点。
+    [taints] 它能用的节点都已被封锁或带有污点。
+    [configuration] 它所需的 ConfigMap 或 Secret 不存在。
+    [claim] 它的申领 { $detail } 不存在或正在终止。
+    [attached] 它的卷仍挂接在故障节点上。
+    [unbound] 有 Pod 的申领未绑定，或带有调度门控。
+    [unready] 有 Pod 的容器未就绪。
+    [daemon] DaemonSet 的 Pod 始终留在各自的节点上。
+    [never-evicted] 它的 Pod 无限期地容忍该污点。
+    [gate-closed] 该可用区的闸门已关闭，因此不会驱逐 Pod。
+    [all-zones-down] 所有可用区都已故障，因此不会驱逐 Pod。
+    [terminating] { $detail } 一直处于 Terminating，因此不会被替换。
+    [operator] 它的 Operator 没有被模拟。
+    [no-controller] 没有控制器会替换它。
+   *[untouched] 它没有损失 Pod。
+    }
+survival_sentence = { $workload }：{ $result }。{ $cause }
+survival_summary = { $count ->
+    [0] { $titles }
+    [1] { $titles }，另有 1 个受到影响
+   *[other] { $titles }，另有 { $count } 个受到影响
+    }
+survival_names = { $count ->
+    [0] { $names }
+   *[other] { $names } 及另外 { $count } 个
+    }
+survival_disruption_of_place = { $state ->
+    [healthy] { $place } 恢复
+    [cordoned] { $place } 被封锁
+    [unfit] { $place } 变为不可用
+    [deleted] { $place } 被删除
+   *[down] { $place } 故障
+    }
+survival_disruption_of_nodes = { $state ->
+    [healthy] { $count } 个节点恢复
+    [cordoned] { $count } 个节点被封锁
+    [unfit] { $count } 个节点变为不可用
+    [deleted] { $count } 个节点被删除
+   *[down] { $count } 个节点故障
+    }
+survival_volume_note = { $shared ->
+    [yes] 真实的云盘会一直挂接在故障节点上，这一点没有被模拟，因此 { $names } 可能持续中断。
+   *[no] 对于 { $names }，这里假定 ReadWriteOnce 卷像云盘一样，留在其第一个 Pod 所在的可用区。
+    }
+survival_too_large = 集群的 Pod 超过 { $max } 个，因此不给出各工作负载的结果。
+survival_scope = 这些结果只统计正常工作的 Pod，不涉及流量或法定人数。真实的调度器在得分相同时随机选择，因此可能把 Pod 放到别的可用区。
