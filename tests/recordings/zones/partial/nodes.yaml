@@ -1,0 +1,116 @@
+apiVersion: v1
+kind: Node
+metadata:
+  name: zone-a-01
+  labels: {topology.kubernetes.io/zone: zone-a, kubernetes.io/hostname: zone-a-01, pool: storage}
+status:
+  capacity: {cpu: '4', memory: 16Gi, pods: '110'}
+  allocatable: {cpu: '4', memory: 16Gi, pods: '110'}
+---
+apiVersion: v1
+kind: Node
+metadata:
+  name: zone-a-02
+  labels: {topology.kubernetes.io/zone: zone-a, kubernetes.io/hostname: zone-a-02, pool: general}
+status:
+  capacity: {cpu: '4', memory: 16Gi, pods: '110'}
+  allocatable: {cpu: '4', memory: 16Gi, pods: '110'}
+---
+apiVersion: v1
+kind: Node
+metadata:
+  name: zone-a-03
+  labels: {topology.kubernetes.io/zone: zone-a, kubernetes.io/hostname: zone-a-03, pool: general}
+status:
+  capacity: {cpu: '4', memory: 16Gi, pods: '110'}
+  allocatable: {cpu: '4', memory: 16Gi, pods: '110'}
+---
+apiVersion: v1
+kind: Node
+metadata:
+  name: zone-a-04
+  labels: {topology.kubernetes.io/zone: zone-a, kubernetes.io/hostname: zone-a-04, pool: spot}
+spec:
+  taints:
+  - {key: spot, value: 'true', effect: PreferNoSchedule}
+status:
+  capacity: {cpu: '4', memory: 16Gi, pods: '110'}
+  allocatable: {cpu: '4', memory: 16Gi, pods: '110'}
+---
+apiVersion: v1
+kind: Node
+metadata:
+  name: zone-b-01
+  labels: {topology.kubernetes.io/zone: zone-b, kubernetes.io/hostname: zone-b-01, pool: storage}
+status:
+  capacity: {cpu: '4', memory: 16Gi, pods: '110'}
+  allocatable: {cpu: '4', memory: 16Gi, pods: '110'}
+---
+apiVersion: v1
+kind: Node
+metadata:
+  name: zone-b-02
+  labels: {topology.kubernetes.io/zone: zone-b, kubernetes.io/hostname: zone-b-02, pool: general}
+status:
+  capacity: {cpu: '4', memory: 16Gi, pods: '110'}
+  allocatable: {cpu: '4', memory: 16Gi, pods: '110'}
+---
+apiVersion: v1
+kind: Node
+metadata:
+  name: zone-b-03
+  labels: {topology.kubernetes.io/zone: zone-b, kubernetes.io/hostname: zone-b-03, pool: general}
+status:
+  capacity: {cpu: '4', memory: 16Gi, pods: '110'}
+  allocatable: {cpu: '4', memory: 16Gi, pods: '110'}
+---
+apiVersion: v1
+kind: Node
+metadata:
+  name: zone-b-04
+  labels: {topology.kubernetes.io/zone: zone-b, kubernetes.io/hostname: zone-b-04, pool: spot}
+spec:
+  taints:
+  - {key: spot, value: 'true', effect: PreferNoSchedule}
+status:
+  capacity: {cpu: '4', memory: 16Gi, pods: '110'}
+  allocatable: {cpu: '4', memory: 16Gi, pods: '110'}
+---
+apiVersion: v1
+kind: Node
+metadata:
+  name: zone-c-01
+  labels: {topology.kubernetes.io/zone: zone-c, kubernetes.io/hostname: zone-c-01, pool: storage}
+status:
+  capacity: {cpu: '4', memory: 16Gi, pods: '110'}
+  allocatable: {cpu: '4', memory: 16Gi, pods: '110'}
+---
+apiVersion: v1
+kind: Node
+metadata:
+  name: zone-c-02
+  labels: {topology.kubernetes.io/zone: zone-c, kubernetes.io/hostname: zone-c-02, pool: general}
+status:
+  capacity: {cpu: '4', memory: 16Gi, pods: '110'}
+  allocatable: {cpu: '4', memory: 16Gi, pods: '110'}
+---
+apiVersion: v1
+kind: Node
+metadata:
+  name: zone-c-03
+  labels: {topology.kubernetes.io/zone: zone-c, kubernetes.io/hostname: zone-c-03, pool: general}
+status:
+  capacity: {cpu: '4', memory: 16Gi, pods: '110'}
+  allocatable: {cpu: '4', memory: 16Gi, pods: '110'}
+---
+apiVersion: v1
+kind: Node
+metadata:
+  name: zone-c-04
+  labels: {topology.kubernetes.io/zone: zone-c, kubernetes.io/hostname: zone-c-04, pool: spot}
+spec:
+  taints:
+  - {key: spot, value: 'true', effect: PreferNoSchedule}
+status:
+  capacity: {cpu: '4', memory: 16Gi, pods: '110'}
+  allocatable: {cpu: '4', memory: 16Gi, pods: '110'}
