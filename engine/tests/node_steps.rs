@@ -26,7 +26,7 @@ fn scenario(zones: usize, nodes: usize, actions: &[Value], flags: Value) -> Arc<
         .into()
 }
 
-fn report(scenario: &Arc<Scenario>) -> NodeReport {
+pub(crate) fn report(scenario: &Arc<Scenario>) -> NodeReport {
     let recorder = NodeRecorder::new(Roster::new(scenario).into(), &scenario.config);
     let mut run = Run::from_scenario(scenario.clone(), recorder);
     while !run.advance(1_000).unwrap() {}

@@ -20,6 +20,7 @@ import {
   seconds,
 } from "./measure.ts";
 import { SHAPES } from "./shapes.ts";
+import { zones } from "./zones.ts";
 
 const FORECAST = ["--delete", TARGET, "--cascade", "background", "--json"];
 
@@ -33,6 +34,7 @@ export const SECTIONS: Record<string, (setup: Setup) => void> = {
   growth,
   largest,
   tab,
+  zones,
 };
 
 /** `parsers` has the program of each parser by its name. The ratios are to the first. */

@@ -1,4 +1,5 @@
-// Measures a change of lens, and the 50th kubectl command, in a cluster of 200 objects.
+// Measures a change of lens, and the 50th kubectl command, in a cluster of 200 objects, and a zone failure.
+import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { serveSite } from "../../web/npm/test/helpers/site.mjs";
 import { launch } from "../e2e/helpers/browser.mjs";
@@ -65,15 +66,38 @@ async function measure(page, lens) {
   console.log(`${lens}: the 50th command takes ${last.toFixed(0)} ms, and a change of lens ${changes.join(", ")}`);
 }
 
+/** Fails a zone under 60 Pods. The response is the first frame after the click, and the outcome the first that names a workload. */
+async function measureFailure(page) {
+  await idle(page);
+  await openPasted(page, readFileSync(new URL("application.json", import.meta.url), "utf8"));
+  await eventuallyEqual(() => objectCount(page), 66);
+  await page.locator('.lenses a[href="#/nodes"]').click();
+  await page.waitForTimeout(2000);
+  await page.evaluate((shown) => {
+    const frame = () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+    const hasOutcome = () => document.querySelector(`${shown} .outcome [data-complete="true"]`)?.textContent.includes("api");
+    const click = new Promise((resolve) => addEventListener("click", resolve, { capture: true, once: true }));
+    window.elapsed = click.then(async ({ timeStamp }) => {
+      await frame();
+      const response = performance.now() - timeStamp;
+      while (!hasOutcome()) await frame();
+      return [response, performance.now() - timeStamp];
+    });
+  }, SHOWN);
+  await page.locator(`${SHOWN} .picture`).getByRole("button", { name: /^Fail/ }).first().click();
+  const [response, outcome] = (await page.evaluate(() => window.elapsed)).map(Math.round);
+  console.log(`a zone failure responds in ${response} ms, and has its outcome after ${outcome} ms`);
+}
+
 const browser = await launch();
 const cleanups = [() => browser.close()];
 try {
   const { url } = await serveSite({ after: (close) => cleanups.push(close) }, {}, { folders: { "/": APP } });
-  for (const lens of LENSES) {
+  for (const lens of [undefined, ...LENSES]) {
     const viewport = { width: 1280, height: 720 };
     const page = await browser.newPage({ viewport, locale: "en-US", serviceWorkers: "block" });
     await page.goto(`${url}/#/deletion`);
-    await measure(page, lens);
+    await (lens ? measure(page, lens) : measureFailure(page));
     await page.close();
   }
 } finally {

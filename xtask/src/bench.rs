@@ -5,7 +5,7 @@ use std::{path::PathBuf, process::Command};
 use crate::{TaskResult, chromium, dist, modules::Profile, npm, process, workspace::Workspace};
 
 /// Sections in `tests/bench`, which measure the npm package and comparable libraries.
-const NODE_SECTIONS: [&str; 6] = ["json", "yaml", "cascade", "gallery", "growth", "largest"];
+const NODE_SECTIONS: [&str; 7] = ["json", "yaml", "cascade", "gallery", "growth", "largest", "zones"];
 
 /// Sections in `tests/src/bin/bench.rs`, which measure the crates natively.
 const NATIVE_SECTIONS: [&str; 6] = ["collector", "dump", "rewind", "hash", "workloads", "nodes"];

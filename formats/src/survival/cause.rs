@@ -38,6 +38,7 @@ pub enum Cause {
     AllZonesDown,
     /// This Pod of a StatefulSet stays Terminating.
     Terminating(String),
+    JobFailed,
     /// The Pod's controller is not simulated.
     Operator,
     NoController,

@@ -103,6 +103,15 @@ impl<'w> Members<'w> {
         }
     }
 
+    pub(super) fn is_failed_job(&self, world: &World) -> bool {
+        let job = self
+            .owner
+            .filter(|owner| world.cluster().is_kind(owner.kind, JOB));
+        let fields = job.map(|job| world.fields(job)).unwrap_or_default();
+        let mut conditions = fields["status"]["conditions"].as_array().into_iter().flatten();
+        conditions.any(|condition| condition["type"] == "Failed" || condition["type"] == "FailureTarget")
+    }
+
     /// The number of Pods that should work. `previous` is the last result.
     pub(super) fn wanted(&self, world: &World, previous: usize) -> usize {
         let has_succeeded = |pod: &&&Object| matches!(&pod.facts, Facts::Pod(facts) if facts.phase == PodPhase::Succeeded && !pod.meta.is_deleting());

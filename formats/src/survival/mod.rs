@@ -188,20 +188,18 @@ impl Workload {
             .map(|pod| pod.1)
             .or(self.lost_node);
 
-        let cause = if pods.len() < wanted {
+        let cause = if pods.len() < wanted && members.is_failed_job(world) {
+            Cause::JobFailed
+        } else if pods.len() < wanted {
             let causes = Vec::from_iter(
                 others
                     .iter()
                     .map(|pod| (Cause::of_pod(world, nodes, &self.kind, pod), *pod)),
             );
-            *wait = wait.take().max(
-                causes
-                    .iter()
-                    .map(|entry| &entry.0)
-                    .filter(|cause| cause.is_wait())
-                    .max()
-                    .cloned(),
-            );
+            let waits = causes.iter().map(|entry| entry.0.clone()).filter(Cause::is_wait);
+            *wait = waits
+                .chain(wait.take())
+                .max_by_key(|wait| (*wait == Cause::Noticing, wait.clone()));
             match (
                 causes.into_iter().max_by(|one, other| one.0.cmp(&other.0)),
                 previous,

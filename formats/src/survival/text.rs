@@ -94,12 +94,12 @@ impl Cause {
     fn id_and_article(&self) -> (&'static str, &'static str) {
         match self {
             Cause::Untouched => ("untouched", ""),
-            Cause::OneZone(_) => ("one-zone", "zone-failure#one-zone"),
+            Cause::OneZone(_) => ("one-zone", "zone-failure#case-one-zone"),
             Cause::NoneWanted => ("none-wanted", ""),
             Cause::Replaced => ("replaced", "drain"),
             Cause::ReplacedAfter(_) => ("replaced-after", "heartbeats"),
             Cause::Returned => ("returned", "recovery"),
-            Cause::NotMovedBack(_) => ("not-moved-back", "zone-failure#not-moved-back"),
+            Cause::NotMovedBack(_) => ("not-moved-back", "zone-failure#case-not-moved-back"),
             Cause::NotCreated => ("not-created", "controller"),
             Cause::Starting => ("starting", ""),
             Cause::Toleration(_) => ("toleration", "heartbeats"),
@@ -108,14 +108,15 @@ impl Cause {
             Cause::Pending(id @ ("configuration" | "unready"), _) => (id, "rollout"),
             Cause::Pending(id @ ("claim" | "unbound"), _) => (id, "claims"),
             Cause::Pending(id @ "attached", _) => (id, "dead-node"),
-            Cause::Pending(id @ "volume", _) => (id, "zones#volume-zone"),
-            Cause::Pending(id, _) if id.starts_with("spread") => (id, "zone-failure#spread"),
-            Cause::Pending(id, _) => (id, "zone-failure#no-node"),
+            Cause::Pending(id @ "volume", _) => (id, "zones#case-volume-zone"),
+            Cause::Pending(id, _) if id.starts_with("spread") => (id, "zone-failure#case-spread"),
+            Cause::Pending(id, _) => (id, "zone-failure#case-no-node"),
             Cause::Daemon => ("daemon", "heartbeats"),
             Cause::NeverEvicted => ("never-evicted", "heartbeats"),
             Cause::GateClosed => ("gate-closed", "zones"),
             Cause::AllZonesDown => ("all-zones-down", "zones"),
             Cause::Terminating(_) => ("terminating", "dead-node"),
+            Cause::JobFailed => ("job-failed", "jobs"),
             Cause::Operator => ("operator", "controller"),
             Cause::NoController => ("no-controller", "controller"),
         }
@@ -384,6 +385,13 @@ impl Survival {
     /// What the results assume, and what they leave out.
     pub fn notes(&self, lang: Lang) -> Vec<String> {
         let mut notes = self.volume_notes(usize::MAX, lang);
+        if self
+            .waits
+            .last()
+            .is_some_and(|wait| wait.2 == Some(Cause::GateClosed))
+        {
+            notes.push(tr!(lang, survival_gate_race).to_owned());
+        }
         if self.is_too_large {
             notes.push(tr!(lang, survival_too_large, max = super::MAX_PODS));
         } else if self.summary(Time::START, lang).is_some() {

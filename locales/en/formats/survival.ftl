@@ -65,6 +65,7 @@ survival_cause = { $cause ->
     [gate-closed] The zone's gate is closed, so no Pod is evicted.
     [all-zones-down] Every zone is down, so no Pod is evicted.
     [terminating] { $detail } stays Terminating, so it is not replaced.
+    [job-failed] The Job has failed, so it starts no more Pods.
     [operator] Its operator is not simulated.
     [no-controller] It has no controller that would replace it.
    *[untouched] It has lost no Pod.
@@ -99,3 +100,4 @@ survival_volume_note = { $shared ->
     }
 survival_too_large = The cluster has more than { $max } Pods, so its workloads get no results of their own.
 survival_scope = These results count working Pods, and say nothing about traffic or quorum. The real scheduler breaks ties at random, so it may put a Pod in another zone.
+survival_gate_race = In a real cluster, one failed node usually passes the gate before it closes. Which one is a race, and only its Pods are evicted.

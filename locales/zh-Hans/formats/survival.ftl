@@ -63,6 +63,7 @@ survival_cause = { $cause ->
     [gate-closed] 该可用区的闸门已关闭，因此不会驱逐 Pod。
     [all-zones-down] 所有可用区都已故障，因此不会驱逐 Pod。
     [terminating] { $detail } 一直处于 Terminating，因此不会被替换。
+    [job-failed] 该 Job 已失败，因此不再启动 Pod。
     [operator] 它的 Operator 没有被模拟。
     [no-controller] 没有控制器会替换它。
    *[untouched] 它没有损失 Pod。
@@ -97,3 +98,4 @@ survival_volume_note = { $shared ->
     }
 survival_too_large = 集群的 Pod 超过 { $max } 个，因此不给出各工作负载的结果。
 survival_scope = 这些结果只统计正常工作的 Pod，不涉及流量或法定人数。真实的调度器在得分相同时随机选择，因此可能把 Pod 放到别的可用区。
+survival_gate_race = 在真实集群中，通常会有一个故障节点在闸门关闭前通过。具体是哪一个取决于竞态，只有它上面的 Pod 会被驱逐。

@@ -1021,6 +1021,10 @@ export interface UnfinishedWork {
   readonly pendingPods?: ReadonlyArray<PendingPod>,
   /** The ReplicaSets that have fewer pods than they want, if any. */
   readonly missingPods?: ReadonlyArray<MissingPods>,
+  /** What a node failure or a drain did to each workload of an authored cluster, with the worst first. */
+  readonly workloads?: ReadonlyArray<WorkloadReport>,
+  /** What those results assume. */
+  readonly workloadNotes?: ReadonlyArray<string>,
   /** The drains, in order. */
   readonly drains?: ReadonlyArray<ForecastDrain>,
   /** The adoptions and the removed owner references, in order. */
@@ -1045,6 +1049,24 @@ export interface Waiting {
   readonly cause: boolean,
   /** The time from the snapshot until the blocker clears, or `null` if it never does. */
   readonly at: string | null,
+}
+
+/** What a node failure or a drain did to one workload. */
+export interface WorkloadReport {
+  readonly ref: string,
+  /** `down`, `degraded`, `interrupted`, `stayed-up`, `unready`, `lucky` or `unaffected`. */
+  readonly result: string,
+  /** The id of the cause, such as `gate-closed`. */
+  readonly cause: string,
+  /** The number of Pods that work at the end. */
+  readonly working: number,
+  readonly desired: number,
+  /** For how long no Pod worked. */
+  readonly downFor: string,
+  /** For how long too few Pods worked. */
+  readonly degradedFor: string,
+  /** The result and the cause in English. */
+  readonly message: string,
 }
 
 /** The `node_collector_*` metrics of one zone (ME-1 to ME-4). */

@@ -38,7 +38,7 @@ pub(crate) const CONTAINERS: Reconciler = Reconciler {
             _ => Vec::new(),
         };
         affected.retain(|pod| {
-            pods::phase(pod) == PodPhase::Pending || has_report(cx, pod) || has_node_returned(object, pod)
+            pods::phase(pod) == PodPhase::Pending || has_report(cx, pod) || has_node_returned(cx, object, pod)
         });
         affected.into_iter().map(Object::key).collect()
     },
@@ -75,8 +75,9 @@ fn has_report(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool {
     !cx.fields(pod)["status"]["startedAt"].is_null()
 }
 
-/// Whether a running pod was marked as not ready during an outage of its node, which has since ended.
-fn has_node_returned(node: &Object, pod: &Object) -> bool {
+/// Whether a running pod was marked as not ready during an outage of its node, which has since ended. The node
+/// lifecycle controller marks new pods too, until its next pass sees that the node is ready.
+fn has_node_returned(cx: &ReconcileContext<'_>, node: &Object, pod: &Object) -> bool {
     let (Facts::Node(node), Facts::Pod(pod)) = (&node.facts, &pod.facts) else {
         return false;
     };
@@ -91,7 +92,11 @@ fn has_node_returned(node: &Object, pod: &Object) -> bool {
             .is_some_and(|(node, pod)| {
                 (node.status, pod.status) == (ConditionStatus::True, ConditionStatus::False)
                     && Some(Time::START) < pod.last_transition
-                    && pod.last_transition <= node.last_transition
+                    && pod.last_transition
+                        <= node
+                            .last_transition
+                            .filter(|&time| time > Time::START)
+                            .map(|time| time + cx.config.nodes.flags.monitor_period)
             })
 }
 
@@ -230,7 +235,7 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     }
     let Some(program) = PodProgram::of(cx, pod) else {
         // The kubelet replaces a status that differs from its own (upstream: `needsReconcile` in `pkg/kubelet/status`).
-        pods::node_of(cx, pod).filter(|node| has_node_returned(node, pod))?;
+        pods::node_of(cx, pod).filter(|node| has_node_returned(cx, node, pod))?;
         let ready = reported_facts(cx, facts, (PodPhase::Running, true), &Value::Null);
         let updated = Object {
             facts: Facts::Pod(ready),

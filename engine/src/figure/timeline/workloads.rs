@@ -251,14 +251,16 @@ impl WorkloadLanes {
         }
 
         let past = &survival.waits[..survival.waits.partition_point(|wait| wait.0 <= canvas.position)];
-        let id = |wait: &Option<Cause>| wait.as_ref().map(Cause::id);
-        let starts = Vec::from_iter(
-            past.chunk_by(|one, next| id(&one.2) == id(&next.2))
-                .map(|spell| &spell[0]),
-        );
+        // A gate can close for a moment while the nodes of a zone are noticed one by one.
+        let id = |wait: &Option<Cause>| match wait {
+            Some(Cause::GateClosed | Cause::AllZonesDown) => Some(Cause::Gate.id()),
+            _ => wait.as_ref().map(Cause::id),
+        };
+        let spells = past.chunk_by(|one, next| id(&one.2) == id(&next.2));
+        let starts = Vec::from_iter(spells.map(|spell| (spell[0].1, &spell[spell.len() - 1].2)));
         let mut titles = Vec::new();
-        for (bar, (_, start, wait)) in starts.iter().enumerate() {
-            let (Some(wait), end) = (wait, starts.get(bar + 1).map(|next| next.1)) else {
+        for (bar, (start, wait)) in starts.iter().enumerate() {
+            let (Some(wait), end) = (wait, starts.get(bar + 1).map(|next| next.0)) else {
                 continue;
             };
             let time = format_wait(lang, end.unwrap_or(now) - *start);
@@ -280,6 +282,16 @@ impl WorkloadLanes {
             }
             if *wait == Cause::Noticing {
                 titles.clear();
+            } else if matches!(wait, Cause::Toleration(_))
+                && bar > 0
+                && *starts[bar - 1].1 == Some(Cause::Noticing)
+            {
+                titles.push(tr!(
+                    lang,
+                    workloads_wait,
+                    wait = "gate",
+                    time = format_wait(lang, Duration::ZERO)
+                ));
             }
             titles.push(title);
         }
