@@ -63,7 +63,7 @@ impl ObjectCheck {
 
     fn matches(&self, world: &World, epoch: Epoch, object: &Object) -> bool {
         let (cluster, has_wildcard) = (world.cluster(), self.subject_pattern.ends_with('*'));
-        if has_wildcard && cluster.is_implied(object)
+        if has_wildcard && cluster.is_implied(object) && !self.subject_pattern.starts_with("Node ")
             || self.subject_pattern.starts_with('*') && cluster.is_bookkeeping(object)
             || !matches_wildcard(&self.subject_pattern, &subject_of(cluster, object))
             || self

@@ -7,7 +7,7 @@ use super::turning_points::{Kind, TurningPoint};
 use super::workloads::describe_losses;
 use super::{KEY_STEP_WINDOW, NodeHistory, describe_rate};
 use crate::text::format_countdown;
-use kubeloupe_core::object::{Duration, Time};
+use kubeloupe_core::object::Time;
 use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_formats::survival::Survival;
 use kubeloupe_formats::text::Lang;
@@ -171,6 +171,10 @@ fn align(points: &mut [TurningPoint<'_>]) {
 }
 
 pub(super) fn fold(history: &NodeHistory, mut points: Vec<TurningPoint<'_>>) -> Vec<NodeStep> {
+    // The steps of a workload tell what becomes of its replacements.
+    points.retain(|point| {
+        !matches!(point.kind, Kind::Created | Kind::Started) || !history.is_replacement(point.name)
+    });
     align(&mut points);
     let (mut series, mut open, mut last_break) = (Vec::<Vec<TurningPoint<'_>>>::new(), BTreeMap::new(), None);
     for point in points.into_iter().filter(|point| point.count > 0) {
@@ -213,12 +217,11 @@ fn add_workload_steps(history: &NodeHistory, steps: &mut Vec<NodeStep>) {
     let changes = history.workload_changes();
     for changes in changes.chunk_by(|one, next| next.0.time - one.0.time <= KEY_STEP_WINDOW) {
         let time = changes[changes.len() - 1].0.time;
-        let is_near =
-            |step: &NodeStep| time <= step.time && step.time - time <= Duration(2 * KEY_STEP_WINDOW.0);
+        let is_near = |step: &NodeStep| (step.time - time).0.abs() <= 2 * KEY_STEP_WINDOW.0;
         let time = steps
             .iter()
             .find(|step| is_near(step))
-            .map_or(time, |step| step.time);
+            .map_or(time, |step| step.time.max(time));
         let (losses, mut others): (Vec<_>, Vec<_>) = changes
             .iter()
             .map(|change| change.1)

@@ -61,6 +61,22 @@ impl NodeHistory {
         self.survival.notes(lang)
     }
 
+    /// Whether the Pod with this name was created while its workload lacked Pods after a disruption.
+    pub(super) fn is_replacement(&self, name: &str) -> bool {
+        let pod = self
+            .pods
+            .iter()
+            .rfind(|pod| pod.replaces.is_some() && pod.name == name);
+        let sample = pod.and_then(|pod| {
+            self.survival
+                .workloads
+                .get(pod.workload?)?
+                .past(pod.samples.iter().next()?.0)
+                .last()
+        });
+        sample.is_some_and(|sample| sample.state.is_affected && sample.state.is_short())
+    }
+
     /// Each moment at which an affected workload gets another severity, or turns out to stay as it is.
     pub(super) fn workload_changes(&self) -> Vec<(Moment, Verdict<'_>)> {
         let mut changes = Vec::new();
@@ -68,7 +84,7 @@ impl NodeHistory {
             let mut last = (Severity::Unaffected, false);
             for sample in workload
                 .samples
-                .chunk_by(|one, next| one.time == next.time)
+                .chunk_by(|one, next| next.time - one.time <= super::KEY_STEP_WINDOW)
                 .filter_map(<[_]>::last)
             {
                 let (position, time) = (sample.position, sample.time);

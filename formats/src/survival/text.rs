@@ -331,20 +331,32 @@ impl Survival {
     pub fn summary(&self, end: Time, lang: Lang) -> Option<String> {
         let mut verdicts = self.verdicts(usize::MAX, end);
         verdicts.retain(|verdict| verdict.state.is_affected || verdict.severity == Severity::Lucky);
-        let titles = Vec::from_iter(verdicts.iter().take(MAX_NAMES).map(|verdict| verdict.title(lang)));
+        let mut titles = Vec::from_iter(verdicts.iter().take(MAX_NAMES).map(|verdict| verdict.title(lang)));
         let count = verdicts
             .iter()
             .skip(MAX_NAMES)
             .filter(|verdict| verdict.state.is_affected)
             .count();
-        (!titles.is_empty()).then(|| {
+        titles.extend((count > 0).then(|| tr!(lang, survival_more, count = count)));
+        let last = titles.pop()?;
+        let join = |first, second, is_last: bool| {
             tr!(
                 lang,
-                survival_summary,
-                titles = titles.join(if lang == Lang::En { ", " } else { "，" }),
-                count = count
+                survival_clauses,
+                last = is_last,
+                first = first,
+                second = second
             )
-        })
+        };
+        Some(
+            match titles
+                .into_iter()
+                .reduce(|first, second| join(first, second, false))
+            {
+                Some(first) => join(first, last, true),
+                None => last,
+            },
+        )
     }
 
     /// Lists the names of up to `limit` workloads, and counts the others.

@@ -71,10 +71,13 @@ survival_cause = { $cause ->
    *[untouched] It has lost no Pod.
     }
 survival_sentence = { $workload }: { $result }. { $cause }
-survival_summary = { $count ->
-    [0] { $titles }
-    [1] { $titles }, and 1 more is affected
-   *[other] { $titles }, and { $count } more are affected
+survival_more = { $count ->
+    [1] 1 more is affected
+   *[other] { $count } more are affected
+    }
+survival_clauses = { $last ->
+    [yes] { $first }, and { $second }
+   *[no] { $first }, { $second }
     }
 survival_names = { $count ->
     [0] { $names }

@@ -69,10 +69,10 @@ survival_cause = { $cause ->
    *[untouched] 它没有损失 Pod。
     }
 survival_sentence = { $workload }：{ $result }。{ $cause }
-survival_summary = { $count ->
-    [0] { $titles }
-    [1] { $titles }，另有 1 个受到影响
-   *[other] { $titles }，另有 { $count } 个受到影响
+survival_more = 另有 { $count } 个受到影响
+survival_clauses = { $last ->
+    [yes] { $first }，{ $second }
+   *[no] { $first }，{ $second }
     }
 survival_names = { $count ->
     [0] { $names }

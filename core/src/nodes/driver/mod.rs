@@ -63,6 +63,8 @@ pub struct Nodes {
     /// Whether the cluster is authored, and all its Nodes have been healthy and unchanged since the start. The monitor
     /// then has nothing to detect, so a run need not wait for the grace period.
     is_undisturbed: bool,
+    /// Whether a run lasts until each kubelet has created its Lease. Nodes that pictures omit must not prolong it.
+    awaits_leases: bool,
 }
 
 impl Nodes {
@@ -90,6 +92,7 @@ impl Nodes {
             completed_passes: 0,
             last_change: now,
             change_count: 0,
+            awaits_leases: !config.has_zones(),
             is_undisturbed: config.is_authored()
                 && config.nodes.has_kubelets()
                 && config.nodes.flags.monitor_grace_period.0 / 2 >= config.nodes.renew_interval.0,

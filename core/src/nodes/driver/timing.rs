@@ -127,7 +127,8 @@ impl Nodes {
             eviction.next_due().is_some() || eviction.queued_nodes().len() + eviction.queued_pods().len() > 0
         });
         // The first heartbeat of each kubelet creates its Lease.
-        let awaits_leases = now < Time::START + self.config.renew_interval
+        let awaits_leases = self.awaits_leases
+            && now < Time::START + self.config.renew_interval
             && self.kubelets.as_ref().and_then(Kubelets::next_due).is_some();
         let is_calm = self.is_undisturbed
             && !awaits_leases

@@ -227,9 +227,11 @@ impl Layout {
         if are_lanes_first {
             top += lanes.area.height + PART_GAP;
         }
+        let is_beside_marks = !is_beside_clock && lanes.free_corner().is_some();
+        let needs_room = is_interactive && lanes.area.height > 0.0;
         let lower_parts = Vec::from_iter(
             [
-                (!is_beside_clock).then_some(&mut unscheduled),
+                (!is_beside_clock && !is_beside_marks).then_some(&mut unscheduled),
                 (!are_lanes_first).then_some(&mut lanes.area),
                 Some(&mut budgets.area),
                 Some(&mut panel),
@@ -295,7 +297,8 @@ impl Layout {
             && fits(Density::Spacious)
         {
             Density::Spacious
-        } else if columns == 1 && (rows >= 3 || lower_height > 0.0) && !fits(Density::Compact) {
+        } else if (needs_room || columns == 1 && (rows >= 3 || lower_height > 0.0)) && !fits(Density::Compact)
+        {
             Density::Tight
         } else {
             Density::Compact
@@ -332,7 +335,10 @@ impl Layout {
             has_limiter,
             has_zones,
             has_button_below,
-            unscheduled,
+            unscheduled: lanes
+                .free_corner()
+                .filter(|_| is_beside_marks)
+                .unwrap_or(unscheduled),
             budgets,
             panel,
             lanes,

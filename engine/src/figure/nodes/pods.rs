@@ -214,7 +214,20 @@ pub(super) fn draw(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Drawing
                 );
                 draw_symbol(group, index, sample, Point::default());
                 let name = fit(&all_pods[index].short_name, size, width - 2.0 * radius - 3.0);
-                group.text(Line::new(&name, radius + 3.5, 4.0, Ink::Text).size(size));
+                // The symbol is the Pod's state in the API, which still says Ready until the failure is noticed.
+                let is_down = tile.flags.has(NodeStateFlags::SILENT);
+                if is_down && sample == PodSample::Ready {
+                    group.dim(0.35);
+                }
+                group.text(
+                    Line::new(
+                        &name,
+                        radius + 3.5,
+                        4.0,
+                        if is_down { Ink::Deleted } else { Ink::Text },
+                    )
+                    .size(size),
+                );
             }
             PodLabels::Below => {
                 draw_symbol(group, index, sample, Point::default());

@@ -303,7 +303,7 @@ impl TileLayout {
             has_state_beside_name,
             lease_bars: (0..bar_count).map(bar).collect(),
             pods: is_named
-                .then(|| PodGrid::named(pod_slot_count, pod_area))
+                .then(|| PodGrid::named(history, pod_slot_count, pod_area))
                 .or_else(|| {
                     PodGrid::list(history, pod_slot_count, pod_area).filter(|_| detail == Detail::Card)
                 })
@@ -331,13 +331,13 @@ impl TileLayout {
 
 impl PodGrid {
     /// Rows of Pods with the names of their workloads, in as few columns as possible.
-    fn named(pod_slot_count: usize, area: Rect) -> Self {
+    fn named(history: &NodeHistory, pod_slot_count: usize, area: Rect) -> Self {
         let columns = pod_slot_count.div_ceil(((area.height / NAMED_POD_SIZE.1) as usize).max(1));
         let cell = Size {
             width: area.width / columns as f64,
             height: (area.height / pod_slot_count.div_ceil(columns) as f64).min(28.0),
         };
-        let radius = if cell.width < 100.0 {
+        let radius = if cell.width < 1.1 * named_pod_width(history) + 8.0 {
             6.0
         } else {
             (0.38 * cell.height).floor()

@@ -75,7 +75,14 @@ impl WorkloadLanes {
         lanes
     }
 
-    pub(in crate::figure) fn is_stacked(&self) -> bool {
+    /// The unused area above the results, if they stand beside the bars.
+    pub(in crate::figure) fn free_corner(&self) -> Option<Rect> {
+        let width = RESULT_WIDTH + 12.0;
+        (!self.lanes.is_empty() && !self.is_stacked())
+            .then(|| Rect::new(self.area.right() - width, self.area.y, width, MARKS_HEIGHT - 2.0))
+    }
+
+    fn is_stacked(&self) -> bool {
         self.area.width < 2.0 * RESULT_WIDTH
     }
 
@@ -160,7 +167,7 @@ impl WorkloadLanes {
             .iter()
             .all(|workload| workload.past(position).len() == workload.samples.len());
         let canvas = Canvas {
-            width: area.right(),
+            width: area.right() - right,
             track: Rect::new(
                 area.x + left,
                 area.y + MARKS_HEIGHT,
@@ -336,6 +343,10 @@ impl WorkloadLanes {
         } else {
             (area.y + 3.0, area.height - 6.0)
         };
+        let track = Rect::new(0.0, 0.0, canvas.track.width - 1.0, height);
+        drawing
+            .group(format!("timeline:track:{index}"), canvas.track.x, y)
+            .rect(track, 5.0, Some(Ink::Sunk), None);
         for (bar, start) in starts.iter().enumerate() {
             let (end, (working, wanted)) = (starts.get(bar + 1).map(|next| next.time), counts(&start.state));
             let is_from_before = bar == 0 && start.time <= self.start;

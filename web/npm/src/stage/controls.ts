@@ -131,8 +131,8 @@ export class ControlPicture extends Picture {
   }
 
   #drawRings(): void {
-    const focused = this.element.querySelector("[data-control]:focus-visible");
-    const ringed = this.#controls().filter(
+    const focused = this.#focused?.matches("[data-control]:focus-visible") ? this.#focused : undefined;
+    const ringed = (focused || this.#selected.length > 0 ? this.#controls() : []).filter(
       ({ element, group }) => !group.ends && (element === focused || this.#selected.includes(group.control ?? "")),
     );
     const rings = ringed.map(({ element, group }) => {

@@ -30,6 +30,8 @@ export function withoutMotion(change: () => void): void {
   }
 }
 
+const isDescribed = ({ label, subject, control }: Group): boolean => !!(label || subject || control);
+
 export const drawingOf = (clip: Clip, { width, height, groups }: Keyframe): Drawing => ({
   width,
   height,
@@ -155,7 +157,7 @@ export class Picture {
     for (const [key, { element }] of this.layers) {
       if (!keys.has(key) && this.layers.delete(key)) element.remove();
     }
-    const focused = this.element.querySelector<SVGElement>(":focus");
+    const focused = this.element.matches(":focus-within") ? this.element.querySelector<SVGElement>(":focus") : null;
     let next = this.element.firstChild;
     for (const sprite of sprites) {
       const { group, x, y, opacity } = sprite;
@@ -163,7 +165,7 @@ export class Picture {
       const { element, sprite: old } = layer;
       if (old?.group !== group) {
         drawGroup(element, group);
-        this.describe(element, group);
+        if (!old || isDescribed(old.group) || isDescribed(group)) this.describe(element, group);
       }
       if (old?.x !== x || old.y !== y) element.setAttribute("transform", `translate(${x} ${y})`);
       if (old?.opacity !== opacity) update(element, { opacity: opacity < 1 ? opacity : undefined });

@@ -19,9 +19,11 @@ export function createSvg(tag: "svg" | "g" | Markup["tag"], attributes: Attribut
   return element;
 }
 
-/** Writes the attributes that have changed, and removes those that are `undefined`. */
-export function update(element: Element, attributes: Attributes): void {
-  for (const [name, value] of Object.entries(attributes)) {
+/** Writes the attributes that have changed, and removes those that are `undefined`. `known` are its present ones. */
+export function update(element: Element, attributes: Attributes, known?: Attributes): void {
+  for (const name in attributes) {
+    const value = attributes[name];
+    if (known && known[name] === value) continue;
     if (value === undefined) element.removeAttribute(name);
     else if (element.getAttribute(name) !== String(value)) element.setAttribute(name, String(value));
   }
@@ -59,10 +61,14 @@ export function groupMarkup({ shapes, dials = [], dark }: Group): Markup[] {
 const colour = (ink: Ink | undefined, dark = false) =>
   ink ? (dark ? `var(--actor-${ink}, var(--${ink}))` : `var(--${ink})`) : "none";
 
+/** What each element shows. Comparing with this saves reading its attributes in every frame. */
+const drawn = new WeakMap<Element, Markup>();
+
 /** Makes the children of `parent` show the shapes and dials of `group`. Existing elements are reused. */
 export function drawGroup(parent: SVGElement, group: Group): void {
   const children = groupMarkup(group);
-  children.forEach(({ tag, attributes, fill, stroke, dark, text }, index) => {
+  children.forEach((markup, index) => {
+    const { tag, attributes, fill, stroke, dark, text } = markup;
     let element = parent.children[index] as SVGElement | undefined;
     if (element?.tagName !== tag) {
       const created = createSvg(tag);
@@ -71,10 +77,14 @@ export function drawGroup(parent: SVGElement, group: Group): void {
       else parent.append(created, " ");
       element = created;
     }
-    update(element, attributes);
-    element.style.fill = colour(fill, dark);
-    element.style.stroke = colour(stroke, dark);
-    if (text !== undefined && element.textContent !== text) element.textContent = text;
+    const old = drawn.get(element);
+    drawn.set(element, markup);
+    update(element, attributes, old?.attributes);
+    if (!old || old.fill !== fill || old.stroke !== stroke || old.dark !== dark) {
+      element.style.fill = colour(fill, dark);
+      element.style.stroke = colour(stroke, dark);
+    }
+    if (text !== undefined && text !== old?.text) element.textContent = text;
   });
   while (parent.children.length > children.length) parent.lastChild?.remove();
 }
