@@ -48,6 +48,8 @@
       zh: 解释为什么更大的故障反而可能导致更少的驱逐。
     - en: Find out what blocks a drain, or the replacement of a Pod.
       zh: 查明是什么阻止了节点腾空或 Pod 的替换。
+    - en: Predict which workloads recover from a zone failure.
+      zh: 预测哪些工作负载能从可用区故障中恢复。
   recap:
     - en: A node that misses its heartbeats is tainted. Each Pod is evicted when its toleration expires.
       zh: 心跳中断的节点会被打上污点。每个 Pod 在其容忍时间到期后被驱逐。
@@ -57,6 +59,8 @@
       zh: 宕机节点上的 Pod 会停留在 Terminating 状态，在它消失之前 StatefulSet 不会替换它。
     - en: A drain respects disruption budgets. Evictions for taints or node pressure do not.
       zh: 节点腾空遵守干扰预算，而污点或节点压力引起的驱逐不遵守。
+    - en: A strict spread constraint can block the replacements for a failed zone. Running Pods do not move back when the zone returns.
+      zh: 可用区故障后，严格的分布约束可能挡住替代的 Pod。可用区恢复时，运行中的 Pod 不会迁回。
 
 - title: { en: Workloads, zh: 工作负载 }
   symptom: { en: "Why did it restart?", zh: 它为什么重启了？ }

@@ -116,6 +116,6 @@ steps:
     en: In this zone of ten nodes, every Pod is evicted if up to five nodes fail, or all ten. In between, only about one node is tainted before the controller stops.
     zh: 在这个有十个节点的可用区中，故障节点不超过五个或十个全部故障时，它们的 Pod 都会被驱逐。介于两者之间时，只有大约一个节点被添加污点，随后控制器就会停下。
   8: null
-related: [heartbeats, recovery, dead-node]
+related: [zone-failure, heartbeats, recovery, dead-node]
 gallery: [zone-rates]
 incident: mail

@@ -220,7 +220,8 @@ fn problems_of(text: &str) -> Vec<String> {
     let (original, mut problems) = (read_tree(source(text), Limits::default()).unwrap(), Vec::new());
     let expected_answers = answers(&Script::read(source(text), None).unwrap());
     let races = races(&original["lesson"]["steps"], "lesson.steps");
-    let has_nodes = array_items(&original["controllers"]).any(|name| name == "nodelifecycle");
+    let has_nodes = !original["zones"].is_null()
+        || array_items(&original["controllers"]).any(|name| name == "nodelifecycle");
     // Without the node controllers, nothing races and nothing depends on the kubelets' schedules.
     for (shift_ms, taints_first) in VARIATIONS.into_iter().step_by(if has_nodes { 1 } else { 3 }) {
         let (mut file, tolerance_ms) = (original.clone(), if has_nodes { KUBELET_PERIOD_MS } else { 0 });
