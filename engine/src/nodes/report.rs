@@ -65,6 +65,7 @@ impl NodeHistory {
             .is_some_and(|sample| !sample.budgets.is_empty());
         match has_budgets && self.is_about_single_pods() {
             true => tr!(lang, eviction_start).to_owned(),
+            false if !self.survival.workloads.is_empty() => tr!(lang, workloads_start).to_owned(),
             false => tr!(lang, node_event_start).to_owned(),
         }
     }

@@ -339,7 +339,7 @@ impl Survival {
             .count();
         titles.extend((count > 0).then(|| tr!(lang, survival_more, count = count)));
         let last = titles.pop()?;
-        let join = |first, second, is_last: bool| {
+        let join = |first: String, second: String, is_last: bool| {
             tr!(
                 lang,
                 survival_clauses,

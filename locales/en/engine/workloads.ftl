@@ -20,3 +20,4 @@ workloads_more = { $group ->
    *[other] Not affected: { $names }.
     }
 workloads_count = { $working } of { $wanted }
+workloads_start = These are the nodes, with the Pods of each workload.

@@ -18,3 +18,4 @@ workloads_more = { $group ->
    *[other] 未受影响：{ $names }。
     }
 workloads_count = { $working }/{ $wanted }
+workloads_start = 这些是各个节点，以及各工作负载在其上的 Pod。

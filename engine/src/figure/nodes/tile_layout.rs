@@ -2,7 +2,7 @@
 
 use super::layout::Density;
 use super::scene::omits_heartbeats;
-use crate::nodes::{NodeHistory, RosterNode};
+use crate::nodes::{NodeHistory, NodeStateFlags, RosterNode};
 use crate::picture::symbols::BOLD_WIDTH_FACTOR;
 use crate::picture::{Point, Rect, Size, fit, text_width};
 
@@ -78,7 +78,12 @@ pub(super) struct PodGrid {
 
 /// The number of bars in a tile: one for the Lease and, if the Lease cache ever stalls, one for the cached copy.
 fn lease_bar_count(history: &NodeHistory) -> usize {
-    match history.lease_renewals.is_empty() || omits_heartbeats(history) {
+    // The lane of waits shows how long a plain outage goes unnoticed.
+    let mut states = history.nodes.iter().flat_map(|node| node.iter());
+    let has_lane_instead = names_workloads(history)
+        && !history.has_stale_cache()
+        && states.all(|(_, node)| !node.is_faulty() || node.has(NodeStateFlags::SILENT));
+    match has_lane_instead || history.lease_renewals.is_empty() || omits_heartbeats(history) {
         true => 0,
         false => 1 + usize::from(history.has_stale_cache()),
     }

@@ -131,7 +131,7 @@ export class ControlPicture extends Picture {
   }
 
   #drawRings(): void {
-    const focused = this.#focused?.matches("[data-control]:focus-visible") ? this.#focused : undefined;
+    const focused = this.element.matches(":focus-within") && this.element.querySelector("[data-control]:focus-visible");
     const ringed = (focused || this.#selected.length > 0 ? this.#controls() : []).filter(
       ({ element, group }) => !group.ends && (element === focused || this.#selected.includes(group.control ?? "")),
     );
