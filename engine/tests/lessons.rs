@@ -263,8 +263,8 @@ fn mistakes_are_reported_with_line_and_field() {
             .to_owned()
     });
     expect![[r#"
-        a.yaml:12: files: A lesson cannot load other files. Put their content under `objects`.
-        a.yaml:31: lesson.challenge.set.files: A lesson cannot load other files. Put their content under `objects`.
+        a.yaml:12: files: A lesson cannot load other files here. Put their content under `objects`, or compile an authored lesson with `kubeloupe figure`.
+        a.yaml:31: lesson.challenge.set.files: A lesson cannot load other files here. Put their content under `objects`, or compile an authored lesson with `kubeloupe figure`.
         a.yaml:31: lesson.challenge.set.actions[0].delete: unknown kind Jab. Specify its apiVersion, or declare it under `kinds`.
         a.yaml:17: lesson.variants[0].set.flags.concurrent-gc-syncs: expected an integer, found a string.
         a.yaml:17: lesson.variants: `a` appears twice. Rename or remove one.
@@ -273,7 +273,7 @@ fn mistakes_are_reported_with_line_and_field() {
         a.yaml:16: lesson.question: invalid type: integer `12`, expected a string. Put the value in quotes.
         a.yaml:16: lesson.question: invalid length 1001, expected 1 to 1000 characters.
         a.yaml: The file is larger than 256 KiB. Use fewer objects, or `generate`.
-        a.yaml:22: lesson.steps[1].answer: unknown field `answer`, expected one of `heading`, `at`, `nth`, `in`, `say`, `kubectl`, `actions`, `by`, `create`, `release`, `refused`, `unchanged`, `after`, `ask`, `all`, `next`, `time`, `count`, `detail`, `before`, `choices`, `why`, `reveal`, `focus`, `pin`, `timeline`, `pictureOf`, `options`, `slider`, `race`, `goals`, `assert`.
+        a.yaml:22: lesson.steps[1].answer: unknown field `answer`, expected one of `heading`, `at`, `nth`, `in`, `say`, `kubectl`, `actions`, `fail`, `recover`, `by`, `create`, `release`, `refused`, `unchanged`, `after`, `ask`, `all`, `next`, `time`, `count`, `detail`, `before`, `choices`, `why`, `reveal`, `focus`, `pin`, `timeline`, `pictureOf`, `options`, `slider`, `race`, `goals`, `assert`.
         a.yaml:20: lesson.steps[1].ask: This field requires `why`.
         a.yaml:21: lesson.steps[1].all: This field requires `ask`.
         a.yaml:19: lesson.steps[1].at: The event `removed Job shop/report` does not happen that often. Set `nth` to at most 1.
