@@ -167,3 +167,49 @@ fn invalid_zones_name_the_field_and_a_remedy() {
         );
     }
 }
+
+#[test]
+fn match_label_keys_count_only_pods_with_the_same_value() {
+    let pod = |name: &str, keys: &str| {
+        let spread = format!(
+            "{{maxSkew: 1, topologyKey: {ZONE}, whenUnsatisfiable: DoNotSchedule, nodeAffinityPolicy: Ignore, labelSelector: {{matchLabels: {{app: web}}}}, matchLabelKeys: [{keys}]}}"
+        );
+        let mut pod = workload(
+            "Pod",
+            name,
+            1,
+            &format!("nodeSelector: {{{ZONE}: zone-a}}, topologySpreadConstraints: [{spread}]"),
+        );
+        pod["metadata"]["labels"] = json!({ "app": "web", "version": name });
+        pod
+    };
+    let ready = ["", "version"]
+        .map(|keys| pods(&[pod("v1", keys), pod("v2", keys)], "")["web"]["ready zone-a"].take());
+    assert_eq!(ready, [1, 2]);
+}
+
+#[test]
+fn balance_is_scored_by_its_change_since_1_36() {
+    let pod = |name, spec: &str, requests: &str| {
+        workload(
+            "Pod",
+            name,
+            1,
+            &format!("{spec}containers: [{{resources: {{requests: {{{requests}}}}}}}]"),
+        )
+    };
+    // Both nodes are equally full. The new Pod unbalances the first a little, and makes the second less unbalanced.
+    let objects = [
+        pod("even", "nodeName: a-01, ", "cpu: 1, memory: 4Gi"),
+        pod("uneven", "nodeName: b-01, ", "cpu: 2, memory: '0'"),
+        pod("new", "", "cpu: '0', memory: 2Gi"),
+    ];
+    let placed = [35, 36].map(|minor| {
+        pods(
+            &objects,
+            &format!("zones: {{a: 1, b: 1}}, kubernetes: '1.{minor}'"),
+        )["new"]
+            .take()
+    });
+    assert_eq!(placed, [json!({ "ready a": 1 }), json!({ "ready b": 1 })]);
+}

@@ -75,7 +75,8 @@ async function measureFailure(page) {
   await page.waitForTimeout(2000);
   await page.evaluate((shown) => {
     const frame = () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
-    const hasOutcome = () => document.querySelector(`${shown} .outcome [data-complete="true"]`)?.textContent.includes("api");
+    const hasOutcome = () =>
+      document.querySelector(`${shown} .outcome [data-complete="true"]`)?.textContent.includes("api");
     const click = new Promise((resolve) => addEventListener("click", resolve, { capture: true, once: true }));
     window.elapsed = click.then(async ({ timeStamp }) => {
       await frame();

@@ -125,7 +125,8 @@ function matchingMessage({ messages = [] }: SearchEntry, wanted: Set<string>) {
     const own = termsOf(words(message.replace(/"[^"\s]*"/g, " ")));
     const shared = [...own].filter((one) => wanted.has(one)).length;
     const needed = Math.max(Math.min(own.size, 3), MIN_SHARE_OF_MESSAGE * Math.min(own.size, wanted.size));
-    return { message, shared, isRepeated: shared >= needed };
+    // Of two messages with as many shared words, the one with fewer other words matches better.
+    return { message, shared: shared + shared / (own.size + 1), isRepeated: shared >= needed };
   });
   return matches.filter(({ isRepeated }) => isRepeated).sort((a, b) => b.shared - a.shared)[0];
 }
