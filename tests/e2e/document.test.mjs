@@ -253,8 +253,6 @@ test("pasted manifests are one cluster in every lens, with one undo history", as
   };
   await idle(page);
   await show("nodes");
-  await lens(page).getByText("This cluster has no Nodes.").waitFor();
-  await assertAccessible(page);
 
   const pod = { containers: [{ name: "hello", image: "nginx:1.27" }] };
   const template = { metadata: { labels: { app: "hello" } }, spec: pod };

@@ -145,7 +145,7 @@ test("zones stack on a phone, in Chinese and in the dark, and respond to touch",
   );
   assert.ok(first.x === second.x && second.y > first.y + first.height && first.x + first.width <= 390);
   await lens.locator('[data-control="zone:0"]').tap();
-  await lens.getByRole("menuitem", { name: "让节点故障" }).tap();
+  await lens.getByRole("menuitem", { name: "让可用区故障" }).tap();
   await lens.locator('[data-control="recover:0"]').waitFor();
   await eventuallyEqual(() => lens.getAttribute("data-faults"), "1");
   await assertAccessible(page);
@@ -199,20 +199,20 @@ async function setCount(lens, zone, item, count) {
   await lens.locator(".rename").waitFor({ state: "detached" });
 }
 
-test("a built zone of 60 nodes slows down, and one of 6 stops", async (t) => {
+test("a built zone of 60 nodes slows down, and one of 4 stops", async (t) => {
   const { page, lens } = await openNodes(browser, t);
-  await button(lens, "New cluster").click();
+  await chooseSource(page, "New drawing");
   await outcomeIs(lens, "all nodes stay ready");
   await setCount(lens, 0, /^Number of nodes/, 60);
   await lens.getByText("0 of 60 not ready").waitFor();
   await setCount(lens, 0, /^Fail some/, 40);
-  await setCount(lens, 1, /^Fail some/, 4);
+  await setCount(lens, 1, /^Fail some/, 3);
   await lens.locator('.dock[data-complete="true"]').waitFor();
   await stepThrough(lens, /./);
   await (await openTab(page, "Steps")).getByRole("button", { name: /zone-b stops tainting/ }).waitFor();
   await lens.locator(".step-list button", { hasText: /zone-a slows to/ }).waitFor();
   await button(lens, "Next").press("End");
-  const states = ["Partial disruption", "Partial disruption"];
+  const states = ["Partial disruption", "Partial disruption", "Normal"];
   await eventuallyEqual(() => texts(lens, "state:"), states);
   const rates = await texts(lens, "rate:");
   assert.match(rates[0], /100 s/);
@@ -224,31 +224,30 @@ test("a built zone of 60 nodes slows down, and one of 6 stops", async (t) => {
     await eventuallyEqual(() => texts(lens, "state:"), states);
     await chooseSource(page, "One node fails");
     await eventuallyEqual(async () => (await texts(lens, "state:"))[0], "Normal");
-    await chooseSource(page, "My cluster");
-    await sourceShown(page, "My cluster");
+    await chooseSource(page, "My drawing");
+    await sourceShown(page, "My drawing");
     await lens.getByText(/ of 60 not ready/).waitFor();
   });
 });
 
-test("zones, nodes, Pods and budgets are added and removed, with Undo", async (t) => {
+test("the zones, nodes, Pods and budgets of an example are added and removed, with Undo", async (t) => {
   const { page, lens } = await openNodes(browser, t);
-  await button(lens, "New cluster").click();
   const size = await openTab(page, "Object");
   const choose = async (opener, name) => {
     await opener.press("Enter");
     await lens.getByRole("menuitem", { name }).first().click();
   };
   await choose(button(lens, "Add"), "Zone");
-  await size.getByText("3 zones, 18 nodes").waitFor();
+  await size.getByText("4 zones, 24 nodes").waitFor();
   await choose(lens.locator('[data-control="zone:0"]'), /^Remove/);
-  await size.getByText("2 zones, 12 nodes, 24 pods").waitFor();
+  await size.getByText("3 zones, 18 nodes, 54 pods").waitFor();
   await choose(button(lens, "Add"), "zone-b");
-  await size.getByText("2 zones, 13 nodes").waitFor();
+  await size.getByText("3 zones, 19 nodes").waitFor();
   await page.getByRole("button", { name: /^Undo/ }).click();
-  await size.getByText("2 zones, 12 nodes, 24 pods").waitFor();
+  await size.getByText("3 zones, 18 nodes, 54 pods").waitFor();
   await closePanel(page);
   await choose(lens.locator('[data-control="node:0"]'), "Add a Pod");
-  await eventuallyEqual(() => lens.locator('[data-key^="pod:"]').count(), 25);
+  await eventuallyEqual(() => lens.locator('[data-key^="pod:"]').count(), 55);
   await choose(button(lens, "Add"), "PodDisruptionBudget");
   await choose(lens.getByRole("button", { name: /^Budget app-1/ }), /^Remove/);
   await lens.getByRole("button", { name: /^Budget/ }).waitFor({ state: "detached" });

@@ -60,7 +60,9 @@ test("a file is shown in the current lens, or the reason is given", async (t) =>
   await idle(page);
   await openFiles(page, new URL("../dumps/shop-cluster/everything.json", import.meta.url).pathname);
   await page.locator('.expectations-lens[data-scenario*="/"] .dock[data-complete="true"]').waitFor();
-  const text = JSON.stringify({ apiVersion: "v1", kind: "ConfigMap", metadata: { name: "a", namespace: "b" } });
+  // The UID makes it a dump, which gets no zones.
+  const metadata = { name: "a", namespace: "b", uid: "c" };
+  const text = JSON.stringify({ apiVersion: "v1", kind: "ConfigMap", metadata });
   for (const [lens, reason] of [
     ["expectations", "has no ReplicaSet"],
     ["nodes", "has no Nodes"],

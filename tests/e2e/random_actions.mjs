@@ -8,7 +8,7 @@ const ACTIONS_PER_RELOAD = 25;
 const ACTIONS_PER_START = 125;
 const STARTS = [
   ["deletion", "web-app"],
-  ["nodes", "New cluster"],
+  ["nodes", "New drawing"],
   ["deletion", "New drawing"],
   ["expectations", "Stale cache"],
   ["deletion", "shop-cluster"],

@@ -159,6 +159,14 @@ impl UserAction {
         }
     }
 
+    /// An entry of a scenario's `actions`.
+    #[doc(hidden)]
+    pub fn of_entry(mut entry: Value) -> Self {
+        let time = super::time_of(&entry);
+        entry.as_object_mut().and_then(|fields| fields.remove("at"));
+        UserAction::at(time, Operation::Requests(vec![entry]))
+    }
+
     pub fn time(&self) -> Time {
         Time(self.at)
     }

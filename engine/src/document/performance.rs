@@ -5,6 +5,7 @@
 
 use super::action::ALL_STEPS;
 use super::{Operation, RunMoment, UserAction};
+use crate::nodes::NodeRecorder;
 use crate::run::UserEntry;
 use crate::{Recorder, Run, Session};
 use kubeloupe_core::object::{Duration, Time};
@@ -198,6 +199,16 @@ impl<R: Recorder> Performance<R> {
                 .zip(&targets)
                 .all(|(index, &target)| self.session.run_position(index, position) >= target)
         })
+    }
+}
+
+impl Performance<NodeRecorder> {
+    /// Records no results for workloads, so that they get no lanes. Call it before the first step.
+    #[doc(hidden)]
+    pub fn ignore_workloads(&mut self) {
+        for run in self.session.runs_mut() {
+            run.recorder.follows_workloads = false;
+        }
     }
 }
 

@@ -30,7 +30,7 @@ expectations_preset_summary = { $slug ->
     [restart] Expectations are kept in memory, so a restart clears them. No extra Pods are created, because the controller first lists all Pods again.
    *[burst] One sync creates at most 500 Pods, in batches of 1, 2, 4, 8 and so on.
     }
-expectations_cluster_summary = This ReplicaSet and its Pods run alone, without a Deployment. Try delaying the watch events and then scaling up.
+expectations_cluster_summary = This ReplicaSet is at rest. Select it, a Pod or the watch events to act on them.
 expectations_step_limit = The simulation stopped at its limit of { $count } steps.
 expectations_sets_in = ReplicaSets in { $name }
 expectations_more = { $count } more
@@ -147,3 +147,4 @@ expectations_step_title = { $event ->
    *[released] A Pod is released
     }
 expectations_step_caption = { $title }. { $cause }
+expectations_suggestion = Press Next to scale { $name } to { $count } replicas, and see how the controller counts the Pods that it has not seen yet.

@@ -150,3 +150,4 @@ hash_encoding_method = Kubernetes uses each digit's ASCII code, modulo 27, as an
 hash_tab_template = Template
 hash_tab_input = Input
 hash_tab_more = More
+hash_suggestion = Press Next to change the image to { $image }.

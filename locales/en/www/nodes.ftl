@@ -50,7 +50,10 @@ nodes_step_limit = The simulation reached its step limit at { $time }. Increase 
 nodes_picture = Zones and their nodes
 nodes_loading = Loading nodes…
 nodes_menu_heading = { $name } at { $time }
-nodes_menu_fail = Fail the node
+nodes_menu_fail = { $is_zone ->
+    [yes] Fail the zone
+   *[no] Fail the node
+    }
 nodes_menu_recover = Recover
 nodes_menu_drain = Drain
 nodes_menu_stop_drain = Stop the drain
@@ -121,7 +124,7 @@ nodes_size =
         [one] 1 pod
        *[other] { $pods } pods
     }
-nodes_none = This cluster has no Nodes. Add one in the Deletion view, or open a file that has some.
+nodes_none = This cluster has no Nodes. Open a file that has some, such as a dump that includes them.
 nodes_too_many_zones = This view can generate at most { $max } zones. Enter a smaller number.
 nodes_too_large = This view supports at most { $nodes } nodes and { $pods } pods. Use a smaller cluster.
 nodes_assumes_running = Assumption: the controllers were already running when the dump was taken. A node is down if its Lease is out of date or its Ready condition is Unknown.
@@ -139,7 +142,6 @@ nodes_chart_evicted = Pods evicted
 nodes_chart_threshold = Disruption threshold (ready)
 ## Building a cluster
 
-nodes_new_cluster = New cluster
 nodes_own_cluster = My cluster
 nodes_add_zone = Zone
 nodes_add_node = Node in { $zone }
@@ -158,3 +160,29 @@ nodes_last_node = A cluster needs at least one node. Add another before you remo
 nodes_plan_too_large = A cluster that you build can have at most { $nodes } nodes and { $pods } Pods. For a larger one, open a scenario file with “generate”.
 nodes_select_hint = Select a node to see its Lease and its Pods.
 nodes_detail_taint = Taint: { $taint }
+nodes_offer_zones = This cluster has no Nodes. It can run on three zones of four nodes, each with 4 CPUs and 16Gi of memory.
+nodes_add_zones = Add three zones
+nodes_node_size = { $is_one ->
+    [yes] Each node has 1 CPU and { $memory } of memory.
+   *[no] Each node has { $cpu } CPUs and { $memory } of memory.
+    }
+nodes_suggestion = { $first } { $pods ->
+    [some] Press Next to fail { $zone } and see what survives, or select a node or a zone.
+    [removed] No Pod is left. Press Next to start over and fail { $zone }.
+   *[none] Add a workload, or press Next to fail { $zone }.
+    }
+nodes_cpus = CPUs per node
+nodes_memory = Memory per node (Gi)
+nodes_deployment_about = It has three replicas.
+nodes_stateful_set_about = It has three replicas, each with a volume.
+nodes_too_many_nodes = The menus can give a cluster at most { $max } nodes. Enter a smaller number, or open a scenario file with “generate”.
+nodes_not_last = { $name } cannot be removed, because the nodes of its zone are numbered without gaps. Lower the zone’s number of nodes instead.
+nodes_zonal_volumes = Volumes belong to one zone
+nodes_zonal_volumes_about = Like a cloud disk, a provisioned ReadWriteOnce volume can be used only in the zone of its first Pod.
+nodes_replicas = Replicas
+nodes_edit_manifest = Edit manifest…
+nodes_manifest_about = The cluster starts again with this manifest, and your actions are repeated.
+nodes_manifest_identity = The text must be one manifest of { $workload }. Restore its kind, namespace and name, and remove any other object.
+nodes_manifest_refused = The API server refuses { $cause }. Correct the manifest, and apply it again.
+nodes_workload_gone = The cluster no longer has { $workload }. Restore it with Undo or Redo, and apply the manifest again.
+nodes_outcome_workloads = Outcome: { $summary }

@@ -55,3 +55,4 @@ rule_title = Rule { $rule }
 rule_upstream = Source in Kubernetes { $version }:
 rule_simulator = This rule is defined by the simulator, not by Kubernetes.
 lesson_link = The lesson that explains this
+article_link = Read why this happens

@@ -30,7 +30,7 @@ expectations_preset_summary = { $slug ->
     [restart] 预期保存在内存中，重启后即被清除。控制器会先重新列举所有 Pod，因此不会多创建 Pod。
    *[burst] 一次同步最多创建 500 个 Pod，每批依次为 1、2、4、8 个，以此类推。
     }
-expectations_cluster_summary = 单独模拟此 ReplicaSet 及其 Pod，不包含 Deployment。可以先延迟监视事件，再扩容。
+expectations_cluster_summary = 此 ReplicaSet 处于稳定状态。选择它、某个 Pod 或 watch 事件即可进行操作。
 expectations_step_limit = 模拟已达到 { $count } 步的上限并停止。
 expectations_sets_in = { $name } 中的 ReplicaSet
 expectations_more = 另有 { $count } 项
@@ -135,3 +135,4 @@ expectations_step_title = { $event ->
    *[released] Pod 被释放
     }
 expectations_step_caption = { $title }。{ $cause }
+expectations_suggestion = 按“下一步”将 { $name } 扩容到 { $count } 个副本，看看控制器如何统计它尚未看到的 Pod。

@@ -123,3 +123,4 @@ hash_encoding_method = Kubernetes 将每个数字的 ASCII 码对 27 取模，�
 hash_tab_template = 模板
 hash_tab_input = 输入
 hash_tab_more = 更多
+hash_suggestion = 按“下一步”将镜像改为 { $image }。

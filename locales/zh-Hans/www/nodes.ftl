@@ -40,7 +40,10 @@ nodes_step_limit = 模拟在 { $time }时达到步数上限。请增大场景文
 nodes_picture = 可用区及其节点
 nodes_loading = 正在加载节点…
 nodes_menu_heading = { $name }（{ $time }时）
-nodes_menu_fail = 让节点故障
+nodes_menu_fail = { $is_zone ->
+    [yes] 让可用区故障
+   *[no] 让节点故障
+    }
 nodes_menu_recover = 恢复
 nodes_menu_drain = 腾空
 nodes_menu_stop_drain = 中止腾空
@@ -93,7 +96,7 @@ nodes_pods_per_node = 每个节点的 Pod 数
 nodes_replaces = 由 ReplicaSet 替换被驱逐的 Pod
 nodes_duration = 模拟时长
 nodes_size = { $zones } 个可用区，{ $nodes } 个节点，{ $pods } 个 Pod
-nodes_none = 此集群没有节点。请在“删除”视图中添加节点，或打开包含节点的文件。
+nodes_none = 此集群没有 Node。请打开包含 Node 的文件，例如带有 Node 的转储。
 nodes_too_many_zones = 此视图最多可生成 { $max } 个可用区。请输入更小的数字。
 nodes_too_large = 此视图最多支持 { $nodes } 个节点和 { $pods } 个 Pod。请使用更小的集群。
 nodes_assumes_running = 假设：生成转储时控制器已在运行。Lease 已过期或 Ready 状况为 Unknown 的节点视为宕机。
@@ -109,7 +112,6 @@ nodes_chart_queued = 等待添加污点的节点
 nodes_chart_tainted = 已添加的 NoExecute 污点
 nodes_chart_evicted = Pod 已驱逐
 nodes_chart_threshold = 部分中断时的就绪比例
-nodes_new_cluster = 新建集群
 nodes_own_cluster = 我的集群
 nodes_add_zone = 可用区
 nodes_add_node = { $zone } 中的节点
@@ -128,3 +130,29 @@ nodes_last_node = 集群至少需要一个节点。请先添加另一个节点�
 nodes_plan_too_large = 自建集群最多可以有 { $nodes } 个节点和 { $pods } 个 Pod。如需更大的集群，请打开带有“generate”的场景文件。
 nodes_select_hint = 选择一个节点以查看其 Lease 和 Pod。
 nodes_detail_taint = 污点：{ $taint }
+nodes_offer_zones = 此集群没有 Node。它可以运行在三个可用区上，每个可用区有四个节点，每个节点有 4 个 CPU 和 16Gi 内存。
+nodes_add_zones = 添加三个可用区
+nodes_node_size = { $is_one ->
+    [yes] 每个节点有 1 个 CPU 和 { $memory } 内存。
+   *[no] 每个节点有 { $cpu } 个 CPU 和 { $memory } 内存。
+    }
+nodes_suggestion = { $first }{ $pods ->
+    [some] 按“下一步”让 { $zone } 故障，看看哪些工作负载能幸存；也可以选择一个节点或可用区。
+    [removed] 已经没有 Pod 了。按“下一步”重新开始，并让 { $zone } 故障。
+   *[none] 请添加工作负载，或按“下一步”让 { $zone } 故障。
+    }
+nodes_cpus = 每个节点的 CPU 数
+nodes_memory = 每个节点的内存（Gi）
+nodes_deployment_about = 它有三个副本。
+nodes_stateful_set_about = 它有三个副本，每个副本有一个卷。
+nodes_too_many_nodes = 通过菜单最多可以为集群设置 { $max } 个节点。请输入更小的数字，或打开使用“generate”的场景文件。
+nodes_not_last = 无法移除 { $name }，因为其可用区的节点是连续编号的。请改为减少该可用区的节点数。
+nodes_zonal_volumes = 卷属于单个可用区
+nodes_zonal_volumes_about = 与云硬盘一样，动态制备的 ReadWriteOnce 卷只能在其第一个 Pod 所在的可用区使用。
+nodes_replicas = 副本数
+nodes_edit_manifest = 编辑清单…
+nodes_manifest_about = 集群会使用此清单重新启动，并重复你的操作。
+nodes_manifest_identity = 文本必须是 { $workload } 的单个清单。请恢复其类别、命名空间和名称，并删除其他对象。
+nodes_manifest_refused = API 服务器拒绝了 { $cause }。请修正清单后再次应用。
+nodes_workload_gone = 集群中已没有 { $workload }。请通过撤销或重做恢复它，然后再次应用清单。
+nodes_outcome_workloads = 结果：{ $summary }

@@ -43,3 +43,4 @@ rule_title = 规则 { $rule }
 rule_upstream = Kubernetes { $version } 中的源码：
 rule_simulator = 此规则由模拟器定义，并非来自 Kubernetes。
 lesson_link = 讲解这一点的课程
+article_link = 了解其原因

@@ -6,7 +6,7 @@ type Target = { kind: string; name: string; namespace?: string; propagationPolic
 
 /** Ways to write a scenario with a `tree`, the shortest first. The caller checks whether one gives the same run. */
 export function shortForms(scenario: Scenario): Scenario[] {
-  const { objects = [], kubeloupe, authored, kinds, controllers, finalizers, ...rest } = scenario;
+  const { objects = [], kubeloupe, authored, kinds, controllers, finalizers, zones, ...rest } = scenario;
 
   const delays = (finalizers ?? {}) as Record<string, { after: string } | undefined>;
   const ownersOf = ({ metadata }: Manifest) =>
@@ -46,7 +46,8 @@ export function shortForms(scenario: Scenario): Scenario[] {
   ];
   const tree = `${roots.flatMap((object) => linesOf(object, "")).join("\n")}\n`;
   const original = { kinds, controllers: controllers ?? ["garbagecollector", "namespace", "kubelet"] };
-  return [{}, { kinds }, original].map((fields) => ({ ...fields, tree, ...rest }) as Scenario);
+  const withZones = zones === undefined ? [] : [{ kinds, zones }];
+  return [{}, { kinds }, ...withZones, original].map((fields) => ({ ...fields, tree, ...rest }) as Scenario);
 }
 
 /** Makes a short file's only deletion the command of the step that shows it. */

@@ -2,7 +2,6 @@
 
 use super::workbench::Workbench;
 use crate::cluster::Sample;
-use crate::components::Opening;
 use crate::lenses::HASH_SAMPLES;
 use crate::lenses::deletion::state::{DrawingState, SavedDrawing};
 use crate::state::{Lens, LensSource, LensState, Preset, Sheet};
@@ -53,7 +52,7 @@ pub(super) fn source_items(
             .map(|preset| {
                 item(
                     preset.title(lang),
-                    Rc::new(move |stores| stores.open_built_in(Opening::Preset(preset))),
+                    Rc::new(move |stores| stores.open_preset(preset)),
                 )
             })
             .collect(),
@@ -63,10 +62,6 @@ pub(super) fn source_items(
         ),
     };
     let open_cluster = cluster.source.as_ref().filter(|_| lens == Lens::Hash);
-    let new_drawing: Rc<dyn Fn(&Workbench)> = Rc::new(move |stores| match lens {
-        Lens::Nodes => stores.open_built_in(Opening::NewCluster),
-        _ => stores.open_new_drawing(),
-    });
     html! {
         <>
             {sheet(tr!(lang, source_files), String::new(), Sheet::Open)}
@@ -78,7 +73,7 @@ pub(super) fn source_items(
             if let Some(&SavedDrawing { id, ref title, .. }) = drawing.saved.first().filter(|_| lens != Lens::Hash) {
                 <MenuItem label={tr!(lang, source_resume)} note={title.clone()} on_select={on_select(stores, Rc::new(move |stores| stores.show_drawing(id)))} />
             }
-            <MenuItem label={if lens == Lens::Nodes { tr!(lang, nodes_new_cluster) } else { tr!(lang, source_new_drawing) }} on_select={on_select(stores, new_drawing)} />
+            <MenuItem label={tr!(lang, source_new_drawing)} on_select={on_select(stores, Rc::new(move |stores| stores.open_new_drawing(lens)))} />
             if saved_count > 0 {
                 {sheet(tr!(lang, source_saved_drawings), saved_count.to_string(), Sheet::Drawings)}
             }

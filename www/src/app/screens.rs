@@ -9,11 +9,11 @@ use super::source_lists::{DrawingsSheet, ScenariosSheet};
 use super::top_bar::TopBar;
 use super::version_sheet::VersionSheet;
 use super::workbench::use_workbench;
-use crate::components::{Opening, SourceNameListener};
+use crate::components::SourceNameListener;
 use crate::hooks::use_keys;
 use crate::lenses::deletion::DeletionLens;
 use crate::lenses::{ExpectationsLens, HashLens, NodesLens};
-use crate::state::{Lens, Sheet};
+use crate::state::{Lens, Preset, Sheet};
 use crate::store::{use_busy, use_shell};
 use crate::ui::{Progress, use_lang};
 use yew::prelude::*;
@@ -29,7 +29,7 @@ pub fn Screens(props: &Props) -> Html {
     let (stores, shell) = (use_workbench(), use_shell());
     use_keys();
     use_effect_with((shell.lens, stores.clone()), |(_, stores)| stores.loader.sync());
-    let opener = use_callback(stores.clone(), |opening, stores| stores.open_built_in(opening));
+    let opener = use_callback(stores.clone(), |preset, stores| stores.open_preset(preset));
     use_effect_with((props.request.clone(), stores.clone()), |(request, stores)| {
         request.open(stores)
     });
@@ -55,7 +55,7 @@ pub fn Screens(props: &Props) -> Html {
             if !shell.covered {
                 <TopBar {source_name} />
             }
-            <ContextProvider<Callback<Opening>> context={opener}>
+            <ContextProvider<Callback<Preset>> context={opener}>
             <ContextProvider<SourceNameListener> context={on_source_name}>
                 if *was_workbench.borrow() {
                     <DeletionLens hidden={hidden(Lens::Deletion)} />
@@ -70,7 +70,7 @@ pub fn Screens(props: &Props) -> Html {
                     <HashLens hidden={hidden(Lens::Hash)} />
                 }
             </ContextProvider<SourceNameListener>>
-            </ContextProvider<Callback<Opening>>>
+            </ContextProvider<Callback<Preset>>>
             <BusyNotice />
             if let Some(open) = shell.sheet {
                 {sheet(open)}

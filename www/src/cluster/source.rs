@@ -5,6 +5,7 @@ use super::forest::Forest;
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::apiserver::Cluster;
 
+use kubeloupe_core::controllers::kinds::NODE;
 use kubeloupe_core::job::{WorkBudget, run_to_completion};
 use kubeloupe_core::object::{Facts, Name, Object};
 use kubeloupe_core::sim::Config;
@@ -30,6 +31,8 @@ pub struct Source {
     /// Nodes whose kubelets had stopped renewing their leases.
     pub silent_nodes: Vec<Name>,
 
+    /// Whether the cluster has Nodes that the catalog omits, because `zones` provides them.
+    pub has_hidden_nodes: bool,
     /// The settings of its simulation.
     pub config: Arc<Config>,
     /// The evidence for the simulated version, if the user did not choose it.
@@ -111,6 +114,10 @@ impl Source {
         let (namespaces, objects): (Vec<_>, Vec<_>) = objects.cloned().partition(is_added_namespace);
         let mut source = Source {
             epoch: scenario.epoch,
+            has_hidden_nodes: scenario
+                .objects
+                .iter()
+                .any(|object| cluster.is_kind(object.kind, NODE) && cluster.is_implied(object)),
             config: scenario.config.clone().into(),
             ..Source::in_slices(name, &objects, cluster, scenario.notes.clone(), work_budget).await
         };
@@ -135,6 +142,20 @@ impl Source {
     /// Whether it is a dump or a live cluster.
     pub fn is_snapshot(&self) -> bool {
         self.config.is_snapshot()
+    }
+
+    /// The node of a Pod that the user draws: a Node in the picture, or else none, so that the scheduler chooses. Without
+    /// Nodes, it is a made-up name, because a Pod without a node has no grace period.
+    pub fn node_for_drawn_pod(&self) -> &str {
+        match self
+            .catalog
+            .opened()
+            .find(|&id| self.catalog.kind_of(id) == "Node")
+        {
+            Some(id) => self.catalog.name_of(id),
+            None if self.has_hidden_nodes => "",
+            None => "node-1",
+        }
     }
 
     /// The objects as they were opened, for editing and for export.
@@ -199,6 +220,7 @@ impl Source {
             silent_nodes: Vec::new(),
 
             config: Arc::default(),
+            has_hidden_nodes: false,
             inferred_version: None,
         }
     }

@@ -1,4 +1,4 @@
-use super::{Opening, use_opener};
+use super::use_opener;
 use crate::state::{Lens, Preset};
 use crate::store::use_stores;
 use crate::ui::use_lang;
@@ -9,6 +9,9 @@ pub struct Props {
     pub lens: Lens,
     /// What the open cluster lacks, and how to add it.
     pub text: String,
+    /// The main button, if one can add what is missing.
+    #[prop_or_default]
+    pub remedy: Option<Html>,
 }
 
 /// Takes the place of the picture if the open cluster has nothing that a lens can show.
@@ -19,11 +22,9 @@ pub fn EmptyLens(props: &Props) -> Html {
         <div class="empty-lens">
             <p role="status">{&props.text}</p>
             <div>
+                {props.remedy.clone()}
                 if let Some(preset) = Preset::of_lens(props.lens).next() {
-                    <button type="button" class="primary" onclick={open.reform(move |_| Opening::Preset(preset))}>{tr!(lang, lens_open_example)}</button>
-                }
-                if props.lens == Lens::Nodes {
-                    <button type="button" class="ghost" onclick={open.reform(|_| Opening::NewCluster)}>{tr!(lang, nodes_new_cluster)}</button>
+                    <button type="button" class={if props.remedy.is_some() { "ghost" } else { "primary" }} onclick={open.reform(move |_| preset)}>{tr!(lang, lens_open_example)}</button>
                 }
                 <button type="button" class="ghost" onclick={move |_| stores.shell.show_lens(Lens::Deletion)}>{tr!(lang, lens_show_objects)}</button>
             </div>

@@ -1,6 +1,7 @@
 //! Components that the shell and several lenses use, and that depend on the state of the app.
 
 mod action_notes;
+mod article_link;
 mod copy_button;
 mod empty_lens;
 mod fate_mark;
@@ -15,13 +16,14 @@ mod source_name;
 mod undo_buttons;
 
 pub use action_notes::ActionNotes;
+pub use article_link::ArticleLink;
 pub use copy_button::CopyButton;
 pub use empty_lens::EmptyLens;
 pub use fate_mark::FateMark;
 pub use framing_note::FramingNote;
 pub use input_notes::{InputNotes, MissingInput};
 pub use lesson_link::LessonLink;
-pub use opener::{Opening, use_opener};
+pub use opener::use_opener;
 pub use prompt::Prompt;
 pub use rule_link::RuleLink;
 pub use sheet_frame::SheetFrame;

@@ -5,7 +5,7 @@ use super::extract::finalizers;
 use crate::recorder::RecordedStep;
 use kubeloupe_core::Map;
 use kubeloupe_core::apiserver::Change;
-use kubeloupe_core::controllers::kinds::{CLAIM, POD};
+use kubeloupe_core::controllers::kinds::{CLAIM, NODE, POD};
 use kubeloupe_core::object::{Facts, Name, Object};
 use kubeloupe_core::sim::{Effect, World};
 use std::sync::Arc;
@@ -101,7 +101,12 @@ impl AffectedObjects {
                 continue;
             };
             let uid = after.meta.uid;
-            if self.records.len() >= MAX_RECORDS || !first_affected_at.contains_key(&uid) {
+            // A Node that `zones` provides is missing from the first picture, and joins it once an action names it.
+            let cluster = step.world.cluster();
+            let is_named_node = step.world.config().has_zones()
+                && cluster.is_kind(after.kind, NODE)
+                && !cluster.is_implied(after);
+            if self.records.len() >= MAX_RECORDS || !(is_named_node || first_affected_at.contains_key(&uid)) {
                 continue;
             }
             let existing_index = self
@@ -109,7 +114,7 @@ impl AffectedObjects {
                 .iter()
                 .rposition(|(_, record)| record.object.meta.uid == uid);
             if existing_index.is_none() {
-                if !is_visible_write(*change, before.as_deref(), after) {
+                if !is_named_node && !is_visible_write(*change, before.as_deref(), after) {
                     continue;
                 }
                 let first_record = match change {

@@ -3,10 +3,9 @@
 use super::Workbench;
 use crate::browser::{Gathered, wants_yaml};
 use crate::cluster::Sample;
-use crate::components::Opening;
 use crate::lenses::deletion::state::{DrawingContent, Loader};
 use crate::state::{
-    Busy, DetectedScenario, ExampleScenario, Inputs, Lens, LensSource, LensState, Plan, Preset, SavedState,
+    Busy, DetectedScenario, ExampleScenario, Inputs, Lens, LensSource, LensState, Preset, SavedState,
     ScenarioSource, Setup, Start, authored_manifests, is_scenario,
 };
 use crate::store::{Origin, ShellState};
@@ -45,13 +44,14 @@ impl Workbench {
             stores.workspace.select(target);
             stores.forecast.plan(Vec::from_iter(target));
         };
-        let minor = self.loader.default_minor();
+        // The `step` of an element counts the steps of a cluster without Nodes.
+        let (minor, has_zones) = (self.loader.default_minor(), self.host().is_page());
         self.open(
             Origin::Sample(sample),
             Needs::Nothing,
             Box::new(plan),
             async move |loader, job| {
-                let start = match Start::of_sample(sample, minor) {
+                let start = match Start::of_sample(sample, minor, has_zones) {
                     Some(start) => start,
                     None => Start::Observed(
                         loader
@@ -70,30 +70,23 @@ impl Workbench {
         self.open_scenario(example.scenario_file(self.shell.language()), None);
     }
 
-    pub fn open_built_in(&self, opening: Opening) {
+    pub fn open_preset(&self, preset: Preset) {
         if self.cluster.source().is_some() {
             self.dismiss_overlays();
         }
-        let (setup, on_open): (_, OnOpen) = match opening {
-            Opening::Preset(preset) => (Setup::of_preset(preset), Box::new(|_| ())),
-            Opening::NewCluster => (
-                Setup::new(Start::Built(Plan::default())),
-                Box::new(|stores| stores.drawing.adopt_new()),
-            ),
-        };
         self.open_editor(
             new_editor(Setup {
                 minor: Some(self.loader.default_minor()),
-                ..setup
+                ..Setup::of_preset(preset)
             }),
-            on_open,
+            Box::new(|_| ()),
         );
     }
 
     /// Opens what a lens shows in a new tab.
     pub fn open_default(&self, lens: Lens) {
         match Preset::of_lens(lens).next() {
-            Some(preset) => self.open_built_in(Opening::Preset(preset)),
+            Some(preset) => self.open_preset(preset),
             None => self.open_sample(Sample::DEFAULT),
         }
     }
@@ -104,9 +97,10 @@ impl Workbench {
         self.open_scenario(file, None);
     }
 
-    /// Opens a blank drawing in the Deletion lens.
-    pub fn open_new_drawing(&self) {
-        self.shell.show_lens(Lens::Deletion);
+    /// Opens a blank drawing in `lens`, or in Deletion if that lens cannot add objects.
+    pub fn open_new_drawing(&self, lens: Lens) {
+        self.shell
+            .show_lens(if lens == Lens::Nodes { lens } else { Lens::Deletion });
         self.shell.clear_problem();
         let start = Start::blank(
             tr!(self.shell.language(), source_drawing).to_owned(),
@@ -122,7 +116,7 @@ impl Workbench {
     pub fn resume_drawing(&self) {
         match self.drawing.latest() {
             Some(id) => self.show_drawing(id),
-            None => self.open_new_drawing(),
+            None => self.open_new_drawing(Lens::Deletion),
         }
     }
 
@@ -217,6 +211,8 @@ impl Workbench {
                 self.shell.enter_workbench();
                 self.dismiss_overlays();
                 let manifests = inputs.manifests();
+                // The manifests that a page gives to an element keep their steps.
+                let has_zones = self.host().is_page() || matches!(origin, Origin::Files(_));
                 self.open(
                     origin,
                     Needs::Nothing,
@@ -224,6 +220,8 @@ impl Workbench {
                     async move |loader, job| {
                         let dump = loader.read(job, inputs, None).await?;
                         let authored = manifests.and_then(|files| authored_manifests(&files, &dump));
+                        let authored =
+                            authored.map(|start| if has_zones { start.with_zones() } else { start });
                         Some(new_editor(Setup::new(
                             authored.unwrap_or_else(|| Start::Observed(dump.into())),
                         )))

@@ -4,7 +4,7 @@ use super::menus::{control_menu, immediate_action};
 use super::prompt::use_prompt;
 use super::replica_sets::object_tab;
 use super::settings::settings;
-use super::state::{ComparedScenario, Comparison, MAX_STEPS, Motion, creates_workload};
+use super::state::{ComparedScenario, Comparison, MAX_STEPS, MenuAction, Motion, creates_workload};
 use super::steps::{operation_rows, step_rows};
 use super::store::{ExpectationsState, use_expectations};
 use super::sync_log::sync_log;
@@ -149,7 +149,19 @@ fn Runs(
         _ => comparison.options().replica_set.clone(),
     };
     let clip = use_clip(&comparison.motion, *viewport, lang);
-    let (run, caption) = caption_text(&comparison, lang);
+    let suggestion = state.suggestion();
+    let (run, caption) = match &suggestion {
+        Some(MenuAction::Scale(name, count) | MenuAction::ScaleDeployment(name, count)) => (
+            0,
+            tr!(
+                lang,
+                expectations_suggestion,
+                name = name,
+                count = count.unsigned_abs()
+            ),
+        ),
+        _ => caption_text(&comparison, lang),
+    };
     let acting = acting_groups(&comparison, run);
     let steps = (state.revision, length, complete);
     let marks = use_memo(steps, |_| Vec::from_iter(key_positions(session)));
@@ -220,7 +232,7 @@ fn Runs(
             </Stage>
             <SidePanel state={panel} on_change={on_panel}>{content}</SidePanel>
             <Dock
-                lens={Lens::Expectations} timeline={Some(Timeline { position, length, complete, time })} on_move={state.callback(ExpectationsState::go)}
+                lens={Lens::Expectations} timeline={Some(Timeline { position, length, complete, time })} on_move={state.callback(ExpectationsState::go)} can_start={suggestion.is_some()}
                 {clip} {playhead} marks={(*marks).clone()} describe_wait={move |time| Some(wait_caption(motion.scenes_at(time), time, lang))}
                 caption={html! { <p><Terms {lang} text={caption} /></p> }}
             >

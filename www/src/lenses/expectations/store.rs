@@ -113,7 +113,19 @@ impl ExpectationsState {
         self.revision += 1;
     }
 
+    /// See [`Comparison::suggestion`]. The methods of an element only move through its run.
+    pub fn suggestion(&self) -> Option<MenuAction> {
+        self.comparison
+            .borrow()
+            .suggestion()
+            .filter(|_| self.stores.host().is_page())
+    }
+
     pub fn go(&mut self, to: Move) {
+        let is_forward = to == Move::Next || self.stores.lenses.timeline.is_playing(Lens::Expectations);
+        if let Some(action) = self.suggestion().filter(|_| is_forward) {
+            return self.perform(action);
+        }
         self.navigate(|comparison| {
             let (position, keys) = (comparison.session.position(), || {
                 key_positions(&comparison.session)

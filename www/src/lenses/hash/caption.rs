@@ -6,6 +6,7 @@ use super::state::{
     version_ranges,
 };
 use crate::components::RuleLink;
+use crate::store::Store;
 use kubeloupe_formats::catalogue::Piece;
 use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
@@ -13,11 +14,17 @@ use yew::prelude::*;
 /// The main sentence, further sentences in smaller text, and the ids of the rules behind them.
 type Caption = (Html, Vec<String>, &'static [&'static str]);
 
-pub fn caption(state: &HashState, results: Option<&Results>, lang: Lang) -> Html {
+pub fn caption(state: &Store<HashState>, results: Option<&Results>, lang: Lang) -> Html {
     let caption = results.and_then(|results| panel_caption(state, results, lang));
     let is_busy = caption.is_none() || matches!(state.busy, Some(Busy::Reading(..)));
-    let (sentence, notes, rules) =
+    let (sentence, mut notes, rules) =
         caption.unwrap_or_else(|| (tr!(lang, hash_computing).into(), Vec::new(), &[]));
+    let suggestion = state.suggested_text().filter(|_| !is_busy);
+    notes.extend(
+        suggestion
+            .as_ref()
+            .map(|_| tr!(lang, hash_suggestion, image = state.collision_image())),
+    );
     html! {
         <div class="hash-answer" aria-busy={is_busy.to_string()}>
             <div aria-live="polite">
@@ -26,6 +33,9 @@ pub fn caption(state: &HashState, results: Option<&Results>, lang: Lang) -> Html
             </div>
             for &rule in rules {
                 <RuleLink {rule} />
+            }
+            if let Some(text) = suggestion {
+                <button type="button" class="primary" onclick={state.callback(move |state, _| state.enter_text(&text, lang))}>{tr!(lang, dock_next)}</button>
             }
         </div>
     }

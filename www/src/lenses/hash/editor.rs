@@ -27,15 +27,11 @@ pub(super) fn Editor(StateProps { state }: &StateProps) -> Html {
     let Some(workload) = workload else {
         return html! { <section class="hash-editor"></section> };
     };
-    let original = workload.clone();
     let oninput = state.callback(move |state, event: InputEvent| {
-        match original.with_text(
+        state.enter_text(
             &event.target_unchecked_into::<HtmlTextAreaElement>().value(),
             lang,
-        ) {
-            Ok(edited) => state.edit(edited.into()),
-            Err(error) => state.edit_error = Some(error.into()),
-        }
+        )
     });
     let choices = vec![
         Segment::explained(tr!(lang, hash_manifest), tr!(lang, hash_manifest_about)),

@@ -1,5 +1,5 @@
 use super::fault_form::number;
-use crate::ui::{use_borrowed_focus, use_lang};
+use crate::ui::{MenuItem, use_borrowed_focus, use_lang};
 use kubeloupe_engine::picture::Rect;
 use std::ops::RangeInclusive;
 use web_sys::HtmlInputElement;
@@ -12,6 +12,14 @@ pub struct Count {
     pub value: u32,
     pub range: RangeInclusive<u32>,
     pub on_submit: Callback<u32>,
+}
+
+impl Count {
+    /// The item that asks for this number. `note` is the present value.
+    pub fn menu_item(&self, note: String, on_count: &Callback<Count>) -> Html {
+        let count = self.clone();
+        html! { <MenuItem label={format!("{}…", self.label)} {note} on_select={on_count.reform(move |()| count.clone())} /> }
+    }
 }
 
 #[derive(Properties, PartialEq)]

@@ -55,11 +55,8 @@ pub fn FaultMenu(props: &Props) -> Html {
         }
     };
     let name = text::target(lang, &history.roster, target);
-    let nodes = || {
-        target
-            .nodes(&history.roster)
-            .map(|node| history.node_at(node, time))
-    };
+    let members = state.nodes_of(target).unwrap_or_default();
+    let nodes = || members.iter().map(|&node| history.node_at(node, time));
     let item = |kind: FaultKind, label: String| {
         let disabled = kind == FaultKind::Recovers && !nodes().any(NodeStateFlags::is_faulty);
         html! { <MenuItem {label} {disabled} on_select={state.callback(move |state, ()| state.inject(kind, target))} /> }
@@ -72,7 +69,7 @@ pub fn FaultMenu(props: &Props) -> Html {
         <Menu label={name.clone()} anchor={props.anchor} on_close={&props.on_close}>
             {pod}
             <p class="menu-heading">{tr!(lang, nodes_menu_heading, name = name, time = format_time(lang, time))}</p>
-            {item(FaultKind::Down, tr!(lang, nodes_menu_fail).into())}
+            {item(FaultKind::Down, tr!(lang, nodes_menu_fail, is_zone = matches!(target, FaultTarget::Zone(_))))}
             if let FaultTarget::Zone(zone) = target {
                 {fail_some_item(lang, props, zone, nodes().len() as u32)}
             }
@@ -81,8 +78,8 @@ pub fn FaultMenu(props: &Props) -> Html {
                 <hr />
                 {drain_items(lang, props, history, node)}
                 {builder.node_items(&name)}
-            } else {
-                {builder.zone_items(&name, &props.on_count)}
+            } else if let FaultTarget::Zone(zone) = target {
+                {builder.zone_items(zone, &props.on_count)}
             }
             <hr />
             {for others.map(|kind| item(kind, text::fault_kind(lang, kind)))}

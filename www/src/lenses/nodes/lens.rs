@@ -76,7 +76,7 @@ fn Zones(&Props { hidden, ref open }: &Props) -> Html {
                 <ActionNotes problem={other_kinds.filter(|_| state.error.is_none())} skipped={state.skipped.clone()} />
                 <MissingInput source={state.open.cluster.source.clone()} />
             </div>
-            <Picture nodes={props.clone()} {on_forecast} on_select={move |node| select.set(node)} on_details={on_panel.reform(|()| PanelState::open(PanelTab::Object))}>
+            <Picture nodes={props.clone()} {on_forecast} on_select={move |node| select.set(node)} on_tab={on_panel.reform(PanelState::open)}>
                 <SidePanel state={panel} on_change={&on_panel}>{content}</SidePanel>
             </Picture>
         </@>

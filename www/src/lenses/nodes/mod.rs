@@ -14,6 +14,7 @@ mod settings;
 mod state;
 mod text;
 mod toolbar;
+mod workload_menu;
 
 pub use lens::NodesLens;
 pub use state::{earlier_editor, earlier_start};

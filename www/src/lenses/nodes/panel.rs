@@ -3,6 +3,7 @@
 use super::charts::ZoneCharts;
 use super::state::NodesState;
 use super::{StateProps, text};
+use crate::components::ArticleLink;
 use crate::lenses::deletion::DrainForecast;
 use crate::ui::{OperationRow, StepList, StepRow, StepTarget};
 use kubeloupe_core::object::Time;
@@ -89,6 +90,7 @@ pub fn object(lang: Lang, state: &NodesState, node: Option<usize>) -> Html {
             <ul class="rows node-details">for line in details(lang, &report.history, node, state.cursor()) { <li>{line}</li> }</ul>
         } else {
             <p class="cluster-size">{tr!(lang, nodes_size, zones = roster.zones.len(), nodes = roster.nodes.len(), pods = roster.pod_count)}</p>
+            if let Some(size) = state.is_editable().then(|| text::node_size(lang, loaded)).flatten() { <p class="hint">{size}</p> }
             <p class="hint">{tr!(lang, nodes_select_hint)}</p>
             if let Some(snapshot) = &loaded.snapshot {
                 <p class="hint">{tr!(lang, nodes_assumes_running)}</p>
@@ -129,7 +131,7 @@ fn details(lang: Lang, history: &NodeHistory, node: usize, time: Time) -> impl I
     [state].into_iter().chain(lease).chain(taints).chain(pods)
 }
 
-/// The forecast of draining nodes of the open cluster, or else the outcome with its charts.
+/// The forecast of draining nodes of the open cluster, or else the outcome with its workloads and charts.
 pub fn outcome(lang: Lang, props: &StateProps, drained: &[String], on_clear: Callback<MouseEvent>) -> Html {
     let report: Option<&NodeReport> = props
         .state
@@ -138,10 +140,33 @@ pub fn outcome(lang: Lang, props: &StateProps, drained: &[String], on_clear: Cal
     html! {
         if drained.is_empty() {
             <p class="spoiler">{report.map(|report| text::outcome(lang, &report.history))}</p>
+            {report.map(|report| workloads(lang, &report.history))}
             <ZoneCharts ..props.clone() />
         } else {
             <header><h2>{tr!(lang, drain_forecast)}</h2><button type="button" class="link" onclick={on_clear}>{tr!(lang, app_close)}</button></header>
             <DrainForecast nodes={drained.to_vec()} />
         }
+    }
+}
+
+/// The result of each workload, and what was assumed for it.
+fn workloads(lang: Lang, history: &NodeHistory) -> Html {
+    let results = history.workload_results(lang);
+    let has_namespaces = results
+        .iter()
+        .any(|result| result.namespace != results[0].namespace);
+    html! {
+        <div class="workload-results spoiler">
+            <ul>
+                for result in &results {
+                    <li>
+                        <p><b>if has_namespaces { {&result.namespace}{"/"} }{&result.name}</b>{" "}<small>{&result.kind}</small></p>
+                        <p class={classes!(result.is_affected.then_some("affected"))}>{&result.result}</p>
+                        <p class="note">{&result.cause}{" "}<ArticleLink lesson={result.article} /></p>
+                    </li>
+                }
+            </ul>
+            for note in history.workload_notes(lang) { <p class="hint">{note}</p> }
+        </div>
     }
 }

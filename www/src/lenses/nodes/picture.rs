@@ -5,15 +5,18 @@ use super::fault_menu::FaultMenu;
 use super::prompt::NodesPrompt;
 use super::state::{FaultKind, FaultTarget, NodesState, Report};
 use super::text;
+use super::workload_menu::{Manifest, ManifestEditor, WorkloadMenu};
 use crate::components::{EmptyLens, FramingNote};
-use crate::lenses::Dock;
-use crate::state::{Lens, Start};
+use crate::lenses::{Dock, use_playing};
+use crate::state::{EditableStart, Lens, Start};
 use crate::store::use_shell;
-use crate::ui::{Activation, Stage, Timeline, use_lang, use_playhead};
+use crate::ui::{Activation, Move, PanelTab, Stage, Timeline, use_lang, use_playhead};
 use kubeloupe_core::object::Time;
+use kubeloupe_engine::document::ChangeName;
 use kubeloupe_engine::figure::{Viewport, ZoneControl, ZonePicture};
 use kubeloupe_engine::nodes::PodFate;
 use kubeloupe_engine::picture::{Clip, Rect, Transition};
+use kubeloupe_formats::reference::ObjectRef;
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -25,7 +28,8 @@ pub struct Props {
     pub on_forecast: Callback<String>,
     /// Reports the node whose menu the user opens, and `None` for a zone or a click beside them.
     pub on_select: Callback<Option<usize>>,
-    pub on_details: Callback<()>,
+    /// Opens a tab of the panel.
+    pub on_tab: Callback<PanelTab>,
     /// The panel.
     pub children: Html,
 }
@@ -40,7 +44,7 @@ struct Shown {
     has_limiter: bool,
 }
 
-/// The stage with the menus of its nodes and zones, and the dock.
+/// The stage with the menus of its nodes, zones and workloads, and the dock.
 #[component]
 pub fn Picture(props: &Props) -> Html {
     let (lang, StateProps { state }) = (use_lang(), &props.nodes);
@@ -64,10 +68,13 @@ pub fn Picture(props: &Props) -> Html {
     });
     // The picture stays while an edited cluster is loaded.
     let shown = shown.or_else(|| {
-        previous
-            .borrow()
-            .clone()
-            .filter(|_| state.error.is_none() && matches!(*state.document().scenario.start, Start::Built(_)))
+        previous.borrow().clone().filter(|_| {
+            state.error.is_none()
+                && matches!(
+                    *state.document().scenario.start,
+                    Start::Authored(..) | Start::Built(_)
+                )
+        })
     });
     let clip = use_memo(shown, |shown| {
         let previous = previous.replace(shown.clone());
@@ -81,6 +88,18 @@ pub fn Picture(props: &Props) -> Html {
         (*menu).clone().filter(|menu| menu.0 == state.generation),
     );
     let count = use_state_eq(|| None::<(u32, Count, Rect)>);
+    // A lane stays selected when its menu closes. It and the editor outlast edits, but not another cluster.
+    let (lane, manifest) = (
+        use_state_eq(|| None::<ObjectRef>),
+        use_state_eq(|| None::<Manifest>),
+    );
+    let (select_lane, edit) = (lane.setter(), manifest.setter());
+    use_effect_with(state.open.cluster.generation, move |_| {
+        select_lane.set(None);
+        edit.set(None);
+    });
+    let edit = manifest.setter();
+    let on_edit = Callback::from(move |manifest| edit.set(manifest));
     // This lens reads too little of the open cluster to tell what a drain does to it.
     let (store, on_forecast) = (state.clone(), props.on_forecast.clone());
     let on_drain = Callback::from(move |node: usize| {
@@ -92,7 +111,14 @@ pub fn Picture(props: &Props) -> Html {
     let on_activate = {
         let (menu, store) = (menu.setter(), state.clone());
         let (count, on_select) = (count.setter(), props.on_select.clone());
+        let (lane, on_tab) = (lane.setter(), props.on_tab.clone());
         move |Activation { control, anchor }| {
+            lane.set(
+                store
+                    .lanes(lang)
+                    .find(|lane| lane.1.control == control)
+                    .map(|lane| lane.0),
+            );
             count.set(None);
             on_select.emit(match menu_subject(&store, &control, lang).0 {
                 Some(ZoneControl::Node(node)) => Some(node),
@@ -109,6 +135,10 @@ pub fn Picture(props: &Props) -> Html {
             menu.set(match ZoneControl::parse(&control) {
                 Some(ZoneControl::FailZone(zone)) => inject(FaultKind::Down, zone),
                 Some(ZoneControl::RecoverZone(zone)) => inject(FaultKind::Recovers, zone),
+                None if control == "workloads" => {
+                    on_tab.emit(PanelTab::Outcome);
+                    None
+                }
                 _ => Some((generation, control, anchor)),
             });
         }
@@ -118,7 +148,9 @@ pub fn Picture(props: &Props) -> Html {
     let set_count = count.setter();
     let on_count = Callback::from(move |count| set_count.set(count));
     let (close_count, on_select) = (on_count.clone(), props.on_select.clone());
+    let select_lane = lane.setter();
     let on_dismiss = on_close.reform(move |()| {
+        select_lane.set(None);
         close_count.emit(None);
         on_select.emit(None);
     });
@@ -137,6 +169,22 @@ pub fn Picture(props: &Props) -> Html {
     let caption = caption
         .map(|report| text::caption(lang, state, report))
         .unwrap_or_default();
+    let selected = match lane
+        .as_ref()
+        .and_then(|workload| state.lanes(lang).find(|lane| lane.0 == *workload))
+    {
+        Some((_, lane)) => Vec::from_iter([lane.control].into_iter().chain(lane.pod_controls)),
+        None => Vec::from_iter(open.clone().map(|menu| menu.1)),
+    };
+    let is_playing = use_playing(Lens::Nodes);
+    let on_move = state.callback(move |state, to| {
+        // Playing the user's actions does not go on to add one.
+        let has_played = is_playing
+            && to == Move::Next
+            && !state.document().actions.is_empty()
+            && state.suggestion().is_some();
+        state.go(if has_played { Move::End } else { to })
+    });
     let acting = report.as_ref().map(|report| acting_groups(report, time));
     html! {
         <>
@@ -147,27 +195,33 @@ pub fn Picture(props: &Props) -> Html {
             position={state.position_of(time)}
             {time}
             acting={acting.unwrap_or_default()}
-            selected={Vec::from_iter(open.clone().map(|menu| menu.1))}
+            {selected}
             playhead={playhead.clone()}
             on_resize={move |viewport| resize.set(Some(viewport))}
             {on_activate}
             {on_dismiss}
         >
             if let Some(text) = state.error.clone() {
-                    <EmptyLens lens={Lens::Nodes} {text} />
+                    {empty_lens(lang, &props.nodes, text)}
                 } else if clip.is_none() {
                     <p class="nodes-placeholder" role="status">{tr!(lang, nodes_loading)}</p>
                 }
-            if let Some(((control, pod), id, anchor)) = open.map(|(_, id, anchor)| (menu_subject(state, &id, lang), id, anchor)) {
-                <FaultMenu key={id} nodes={props.nodes.clone()} {control} {pod} {anchor} {on_drain} {on_close} on_details={&props.on_details} on_count={on_count.reform(move |count| Some((generation, count, anchor)))} />
+            if let Some(((_, control, anchor), workload)) = open.clone().zip((*lane).clone()) {
+                    <WorkloadMenu key={control} nodes={props.nodes.clone()} {workload} {anchor} {on_close} on_edit={on_edit.reform(Some)}
+                        on_count={on_count.reform(move |count| Some((generation, count, anchor)))} />
+                } else if let Some(((control, pod), id, anchor)) = open.map(|(_, id, anchor)| (menu_subject(state, &id, lang), id, anchor)) {
+                <FaultMenu key={id} nodes={props.nodes.clone()} {control} {pod} {anchor} {on_drain} {on_close} on_details={props.on_tab.reform(|()| PanelTab::Object)} on_count={on_count.reform(move |count| Some((generation, count, anchor)))} />
             }
             if let Some((_, count, anchor)) = (*count).clone().filter(|count| count.0 == generation) {
                 <CountForm {count} {anchor} on_close={on_count.reform(|()| None)} />
             }
         </Stage>
+            if let Some(manifest) = &*manifest {
+                <ManifestEditor key={manifest.0.to_string()} nodes={props.nodes.clone()} manifest={manifest.clone()} on_close={on_edit.reform(|()| None)} />
+            }
         {props.children.clone()}
         <Dock
-            lens={Lens::Nodes} timeline={Some(timeline)} on_move={state.callback(NodesState::go)} clip={(*clip).clone()} {playhead} {marks}
+            lens={Lens::Nodes} timeline={Some(timeline)} {on_move} clip={(*clip).clone()} {playhead} {marks}
             caption={html! { {caption} }} describe_wait={move |time| Some(report.as_ref()?.wait_caption(time, lang))}
         >
             if state.loaded.as_ref().is_some_and(|loaded| loaded.is_small()) {
@@ -176,6 +230,22 @@ pub fn Picture(props: &Props) -> Html {
         </Dock>
         </>
     }
+}
+
+/// Says why the cluster cannot be shown, or offers zones for it.
+fn empty_lens(lang: Lang, StateProps { state }: &StateProps, error: String) -> Html {
+    if !state.can_add_default_zones() {
+        return html! { <EmptyLens lens={Lens::Nodes} text={error} /> };
+    }
+    let onclick = state.callback(move |state, _| {
+        state.edit_start(
+            ChangeName::Add(tr!(lang, nodes_zone_count, count = 3_usize)),
+            EditableStart::add_default_zones,
+        )
+    });
+    let remedy =
+        html! { <button type="button" class="primary" {onclick}>{tr!(lang, nodes_add_zones)}</button> };
+    html! { <EmptyLens lens={Lens::Nodes} text={tr!(lang, nodes_offer_zones).to_owned()} remedy={Some(remedy)} /> }
 }
 
 /// The node or zone whose menu a control opens. A Pod opens the menu of its node, which then starts with its fate.

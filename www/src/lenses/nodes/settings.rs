@@ -24,6 +24,11 @@ pub fn SettingsForm(props: &StateProps) -> Html {
     let (lang, StateProps { state }) = (use_lang(), props);
     let (settings, base, compares) = (state.settings(), state.base_settings(), state.options().compares);
     let (builder, replaces) = (use_builder(state), state.replaces_pods());
+    let loaded = state
+        .loaded
+        .as_ref()
+        .filter(|_| state.is_editable() && state.plan().is_none());
+    let zonal_volumes = loaded.map(|loaded| loaded.scenario.config.has_zonal_volumes());
     let taints_first = settings.taint_during_pass == Some(true);
     let duration = DURATIONS
         .into_iter()
@@ -58,6 +63,13 @@ pub fn SettingsForm(props: &StateProps) -> Html {
             <h3>{tr!(lang, nodes_cluster)}</h3>
             if state.observed().is_some() {
                 <label class="check"><input type="checkbox" checked={replaces} onchange={state.callback(move |state, _| state.set("replaces", |options| options.replaces = Some(!replaces)))} />{tr!(lang, nodes_replaces)}</label>
+            }
+            if let Some(is_on) = zonal_volumes {
+                <label class="check">
+                    <input type="checkbox" checked={is_on} onchange={state.callback(move |state, _| state.edit_start(ChangeName::Setting("volumes"), |start| start.set_zonal_volumes(!is_on)))} />
+                    {tr!(lang, nodes_zonal_volumes)}
+                </label>
+                <p class="note">{tr!(lang, nodes_zonal_volumes_about)}</p>
             }
             if let Some(toleration) = state.plan().map(|plan| plan.toleration_seconds) {
                 <label class="duration"><code>{"tolerationSeconds"}</code>

@@ -92,6 +92,25 @@ pub fn scripted(lang: Lang, loaded: &LoadedScenario, action: ScriptedAction) -> 
 
 /// The caption of the shown time.
 pub fn caption(lang: Lang, state: &NodesState, report: &NodeReport) -> String {
+    if let Some((loaded, suggestion)) = state.loaded.as_ref().zip(state.suggestion()) {
+        let (time, roster) = (state.cursor(), &loaded.roster);
+        let first = match report.steps_at(time).is_empty() {
+            true => node_size(lang, loaded).unwrap_or_default(),
+            false => report.caption(time, lang),
+        };
+        let text = tr!(
+            lang,
+            nodes_suggestion,
+            first = first,
+            zone = roster.zones[suggestion.zone].name(lang),
+            pods = match (suggestion.starts_over, roster.pod_count) {
+                (true, _) => "removed",
+                (false, 0) => "none",
+                (false, _) => "some",
+            }
+        );
+        return text.trim_start().to_owned();
+    }
     let time = state.cursor();
     match state.first_difference() {
         Some((at, text)) if *at == time && report.steps_at(time).is_empty() => text[lang as usize].clone(),
@@ -100,6 +119,18 @@ pub fn caption(lang: Lang, state: &NodesState, report: &NodeReport) -> String {
         }
         _ => report.caption(time, lang),
     }
+}
+
+/// States the size of the nodes, if all have the same.
+pub fn node_size(lang: Lang, loaded: &LoadedScenario) -> Option<String> {
+    let (cpu, memory) = (loaded.node_size(None, "cpu")?, loaded.node_size(None, "memory")?);
+    Some(tr!(
+        lang,
+        nodes_node_size,
+        is_one = cpu == "1",
+        cpu = cpu,
+        memory = memory
+    ))
 }
 
 /// Summarizes the run. For an observed cluster, it says why evicted Pods are not replaced.
@@ -118,6 +149,14 @@ pub fn end_caption(lang: Lang, state: &NodesState, report: &NodeReport) -> Strin
         ),
         false => report.end_caption(lang),
     }
+}
+
+/// What became of the workloads, or else of the zones.
+pub fn headline(lang: Lang, history: &NodeHistory) -> String {
+    history.workload_summary(lang).map_or_else(
+        || outcome(lang, history),
+        |summary| tr!(lang, nodes_outcome_workloads, summary = summary),
+    )
 }
 
 /// Which zones lost Pods, and which had nodes that were not ready but lost none.

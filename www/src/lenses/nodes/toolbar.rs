@@ -1,9 +1,8 @@
 use super::build::BuildMenus;
 use super::state::{NodesState, SIDES};
 use super::{StateProps, text};
-use crate::components::{Opening, UndoButtons, use_opener};
+use crate::components::UndoButtons;
 use crate::lenses::deletion::SaveStatus;
-use crate::state::Start;
 use crate::ui::{Segment, Segments, use_lang};
 use kubeloupe_engine::nodes::ZoneSample;
 use kubeloupe_formats::text::Lang;
@@ -17,13 +16,10 @@ pub struct Props {
 
 #[component]
 pub fn Toolbar(props: &Props) -> Html {
-    let (lang, open, StateProps { state }) = (use_lang(), use_opener(), &props.nodes);
+    let (lang, StateProps { state }) = (use_lang(), &props.nodes);
     let options = state.options();
     html! {
         <div class="toolbar">
-            if !matches!(*state.document().scenario.start, Start::Built(_)) && state.error.is_none() {
-                <button type="button" class="ghost" onclick={open.reform(|_| Opening::NewCluster)}>{tr!(lang, nodes_new_cluster)}</button>
-            }
             <BuildMenus ..props.nodes.clone() />
             if options.compares {
                 <Segments label={tr!(lang, nodes_side_label)} choices={side_labels(lang, state)} chosen={options.side} on_choose={state.callback(NodesState::show_side)} />
@@ -63,7 +59,7 @@ fn outcome(lang: Lang, state: &NodesState, side: usize) -> Html {
             data-tainted={total(|zone| zone.tainted_count)}
             data-evicted={total(|zone| zone.evicted_count)}
         >
-            {text::progress(lang, state, side).or_else(|| history.map(|history| text::outcome(lang, history)))}
+            {text::progress(lang, state, side).or_else(|| history.map(|history| text::headline(lang, history)))}
         </span>
     }
 }

@@ -44,22 +44,27 @@ pub fn scenario_text(
     if let Some(names) = scenario.map(kept_names).filter(|names| !names.is_empty()) {
         file["generatedNames"] = Value::from_iter(names);
     }
+    write_actions(document, scenario, &mut file);
+    if let Until::Time(end) = until {
+        file["until"] = end.to_string().into();
+    }
+    format!("{file:#}\n")
+}
+
+/// Merges the document's actions into those of `file`.
+pub(super) fn write_actions(document: &ClusterDocument, scenario: Option<&Scenario>, file: &mut Value) {
     let mut reader = scenario.map(|scenario| {
         (
             scenario,
             World::new(scenario.config.clone(), scenario.cluster.clone(), scenario.seed),
         )
     });
-    readable_actions(document, scenario).write_actions_among(&mut file, |entry| {
+    readable_actions(document, scenario).write_actions_among(file, |entry| {
         let actions = reader
             .as_mut()
             .and_then(|(scenario, world)| scenario.read_entry(entry, world).ok());
         actions.map_or(1, |actions| actions.len())
     });
-    if let Until::Time(end) = until {
-        file["until"] = end.to_string().into();
-    }
-    format!("{file:#}\n")
 }
 
 /// The scenario's `generatedNames`.

@@ -1,6 +1,8 @@
 //! The open document, which every lens shows: how its cluster starts, its settings, and the user's actions.
 
+mod editable;
 mod export;
+mod fields;
 mod manifests;
 mod node_options;
 mod node_settings;
@@ -8,12 +10,18 @@ mod plan;
 mod released_names;
 mod settings;
 mod start;
+mod workloads;
+pub mod yaml;
+mod zones;
 
+pub use editable::EditableStart;
 pub use export::scenario_text;
 pub use manifests::authored_manifests;
 pub use node_options::{Changes, MAX_SECONDS, NodeOptions};
 pub use node_settings::{Flag, NodeSettings};
-pub use plan::{MAX_NODES, MAX_PODS_PER_NODE, Plan, PlannedNode, zone_name};
+pub use plan::{MAX_NODES, MAX_PODS_PER_NODE, Plan, PlannedNode, ZONES, zone_name};
 pub use released_names::keep_released_names;
 pub use settings::{ExpectationsOptions, Settings};
 pub use start::{ClusterDocument, Setup, Start};
+pub use workloads::WrittenWorkload;
+pub use zones::NodeSize;

@@ -1,4 +1,4 @@
-//! A cluster that the user builds: zones of any size, Pods and budgets. Its serialized form is part of the link format.
+//! A generated cluster that the user has edited: its zones, Pods and budgets. Its serialized form is part of the link format.
 
 use kubeloupe_core::sorted::sort;
 use kubeloupe_formats::scenario::Topology;
@@ -6,7 +6,7 @@ use kubeloupe_formats::text::Lang;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
-const ZONES: std::ops::RangeInclusive<char> = 'a'..='i';
+pub const ZONES: std::ops::RangeInclusive<char> = 'a'..='i';
 pub const MAX_NODES: u32 = 1_000;
 pub const MAX_PODS_PER_NODE: u32 = 110;
 const MAX_PODS: u32 = 5_000;
@@ -39,6 +39,7 @@ pub fn zone_name(zone: char) -> String {
     format!("zone-{zone}")
 }
 
+#[cfg(test)]
 impl Default for Plan {
     fn default() -> Self {
         let mut topology = Topology::default();
@@ -57,14 +58,6 @@ impl Plan {
             budgets: Vec::new(),
             toleration_seconds: topology.toleration_seconds,
         }
-    }
-
-    pub fn zones(&self) -> impl Iterator<Item = &[PlannedNode]> {
-        self.nodes.chunk_by(|one, other| one.zone == other.zone)
-    }
-
-    pub fn unused_zone(&self) -> Option<char> {
-        { ZONES }.find(|&zone| self.nodes.iter().all(|node| node.zone != zone))
     }
 
     /// The first ReplicaSet without a budget.

@@ -1,5 +1,6 @@
 //! How the cluster of a document starts.
 
+use super::fields::remove_fields;
 use super::{Plan, Settings};
 use crate::cluster::Sample;
 use crate::state::scenario::{ExampleScenario, Preset, ScenarioSource};
@@ -17,6 +18,8 @@ use kubeloupe_formats::text::Lang;
 use kubeloupe_formats::versions::parse_minor;
 use serde_json::{Value, json};
 use std::rc::Rc;
+
+pub(super) const DEFAULT_ZONE_COUNT: u32 = 3;
 
 pub type ClusterDocument = Document<Setup>;
 
@@ -39,27 +42,15 @@ pub enum Start {
     Observed(Box<InitialState>),
     /// A scenario with `authored: true` and without actions, and what was skipped in the files that it was read from.
     Authored(Value, Vec<Note>),
-    /// Zones and nodes from the Nodes lens. They are authored too.
+    /// An edited example of the Nodes lens, or a cluster that an earlier release built there. It is authored too.
     Built(Plan),
     File(ScenarioSource),
 }
 
 impl Start {
     /// A cluster in which all controllers run. `file` has the other fields of its scenario, or is null.
-    pub fn authored(state: &InitialState, mut file: Value) -> Self {
-        let mut written = state.to_scenario(&[], Cascade::Background);
-        for key in [
-            "kubeloupe",
-            "title",
-            "kubernetes",
-            "kinds",
-            "finalizers",
-            "objects",
-        ] {
-            file[key] = written[key].take();
-        }
-        file["authored"] = true.into();
-        Start::of_authored_file(file)
+    pub fn authored(state: &InitialState, file: Value) -> Self {
+        Start::of_authored_file(authored_file(state, file))
     }
 
     /// The objects of a scenario with `authored: true`.
@@ -79,11 +70,11 @@ impl Start {
     }
 
     pub fn blank(title: String, minor: u32) -> Self {
-        Start::authored(&InitialState::blank(title, minor), Value::Null)
+        Start::authored(&InitialState::blank(title, minor), Value::Null).with_zones()
     }
 
-    /// A sample that was written by hand. The others are dumps.
-    pub fn of_sample(sample: Sample, minor: u32) -> Option<Self> {
+    /// A sample that was written by hand. The others are dumps. In released links and in elements, it has no zones.
+    pub fn of_sample(sample: Sample, minor: u32, has_zones: bool) -> Option<Self> {
         let mut list: Value = serde_json::from_str(sample.json.filter(|_| sample == Sample::BASIC)?).ok()?;
         // Released links read the file as a dump, which needs a spec to simulate the ReplicaSet. Here, it is drawn.
         for set in list["items"]
@@ -93,9 +84,39 @@ impl Start {
         {
             set.as_object_mut()?.remove("spec");
         }
-        Some(Start::of_authored_file(json!({
+        let mut file = json!({
             "kubeloupe": "v1", "title": sample.name, "kubernetes": format!("1.{minor}"), "authored": true, "objects": list["items"].take(),
-        })))
+        });
+        if has_zones {
+            file["zones"] = DEFAULT_ZONE_COUNT.into();
+            for object in file["objects"].as_array_mut()? {
+                remove_fields(object, "/spec", &["nodeName"]);
+            }
+        }
+        Some(Start::of_authored_file(file))
+    }
+
+    /// Gives an authored cluster the default zones, unless it lists a Node or binds a Pod to one. Among other Nodes, such
+    /// a Pod would be deleted as an orphan.
+    pub fn with_zones(mut self) -> Self {
+        let names_node = |object: &Value| {
+            let spec = &object["spec"];
+            let pod_specs = [
+                spec,
+                &spec["template"]["spec"],
+                &spec["jobTemplate"]["spec"]["template"]["spec"],
+            ];
+            object["kind"] == "Node"
+                || pod_specs
+                    .iter()
+                    .any(|spec| spec["nodeName"].as_str().is_some_and(|name| !name.is_empty()))
+        };
+        if let Start::Authored(file, _) = &mut self
+            && !file["objects"].as_array().into_iter().flatten().any(names_node)
+        {
+            file["zones"] = DEFAULT_ZONE_COUNT.into();
+        }
+        self
     }
 
     pub fn is_example(&self) -> bool {
@@ -242,6 +263,7 @@ impl Setup {
 
         let mut unstarted = fields.clone();
         unstarted.remove("settle");
+        unstarted.remove("zones");
         unstarted.entry("controllers").or_insert(json!(["*"]));
         let source = ScenarioSource {
             files: opened.map(|file| file.files).unwrap_or_default(),
@@ -264,6 +286,26 @@ impl Setup {
             Start::File(file) => !file.is_example(),
         }
     }
+}
+
+/// Writes the objects of `state` into `file`, as in [`Start::authored`].
+pub(super) fn authored_file(state: &InitialState, mut file: Value) -> Value {
+    let mut written = state.to_scenario(&[], Cascade::Background);
+    for key in [
+        "kubeloupe",
+        "title",
+        "kubernetes",
+        "kinds",
+        "finalizers",
+        "objects",
+    ] {
+        file[key] = written[key].take();
+    }
+    file["authored"] = true.into();
+    if let Some(fields) = file.as_object_mut() {
+        fields.retain(|_, value| !value.is_null());
+    }
+    file
 }
 
 /// The version that a scenario file states, or else the default.

@@ -102,7 +102,8 @@ pub(super) fn is_scenario_text(name: &str, text: &str) -> bool {
 
 /// Whether a scenario only deletes some of its objects at time 0, all with one policy.
 fn is_planned_deletion(scenario: &Value) -> bool {
-    const FIELDS: [&str; 9] = [
+    const FIELDS: [&str; 10] = [
+        "zones",
         "authored",
         "snapshot",
         "controllers",

@@ -262,7 +262,8 @@ fn write_sample(
     let names = scenario.get("controllers");
     let groups = (1..=SAMPLE_CONTROLLERS.len()).find(|&count| sample_controllers(count).as_ref() == names);
     json!({
-        "sample": scenario["sample"], "authored": scenario["authored"], "delete": targets.collect::<Vec<_>>(),
+        "sample": scenario["sample"], "authored": scenario["authored"],
+        "zones": scenario["zones"], "delete": targets.collect::<Vec<_>>(),
         "controllers": groups.map(Value::from).or(names.cloned()).filter(|value| *value != 1),
         "place": saved_position.to_json(),
     })
@@ -283,7 +284,8 @@ fn read_sample(content: &Value, minor: u32) -> Option<Value> {
     let scenario = json!({
         "sample": Sample::of_slug(content["sample"].as_str()?)?.slug,
         "kubernetes": format!("1.{minor}"),
-        "snapshot": true, "authored": content["authored"], "controllers": controllers,
+        "snapshot": true, "authored": content["authored"],
+        "zones": content["zones"], "controllers": controllers,
         "actions": content["delete"].as_array()?.iter().map(delete).collect::<Value>(),
     });
     snapshot_controllers(&scenario).map(|_| scenario)

@@ -102,7 +102,7 @@ impl SharedCluster {
     pub fn start(&self) -> Option<Start> {
         let authored = || match self.sample() {
             _ if self.scenario["authored"] != true => None,
-            Some(sample) => Start::of_sample(sample, self.minor()?),
+            Some(sample) => Start::of_sample(sample, self.minor()?, !self.scenario["zones"].is_null()),
             None => Some(Start::of_authored_file(self.scenario.clone())),
         };
         let file = self.scenario_file.clone().map(Start::File);

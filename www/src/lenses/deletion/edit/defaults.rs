@@ -47,8 +47,12 @@ pub fn draft(
         kind: KindDraft::Known(choice.id),
         name: name(&source.catalog, &choice.kind, namespace, owner),
         namespace: namespace.to_owned(),
-        // A Pod without a node has no grace period.
-        node: if choice.kind == "Pod" { "node-1" } else { "" }.to_owned(),
+        node: if choice.kind == "Pod" {
+            source.node_for_drawn_pod()
+        } else {
+            ""
+        }
+        .to_owned(),
         owner: owner.map(|owner| owner_of(source, owner)),
         makes_namespace: true,
     })

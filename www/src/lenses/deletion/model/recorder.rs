@@ -3,7 +3,7 @@
 use super::waits::WaitLog;
 use crate::cluster::{Catalog, ObjectLog, Source};
 use kubeloupe_core::apiserver::Change;
-use kubeloupe_core::object::{Name, Time};
+use kubeloupe_core::object::{Facts, Name, Time};
 use kubeloupe_core::sim::{Action, BranchId, DueReason, Effect, World};
 use kubeloupe_engine::events::KeySteps;
 use kubeloupe_engine::{RecordedStep, Recorder};
@@ -56,6 +56,7 @@ impl DeletionRecorder {
         for effect in step.effects {
             if let Effect::Written { change, after, .. } = effect
                 && (*change == Change::Added
+                    || matches!(after.facts, Facts::Node(_)) && step.world.config().has_zones()
                     || matches!(step.action, Action::Client(_))
                         && step.world.cluster().names.authorship.is_some())
                 && !self.source.catalog.contains(after)

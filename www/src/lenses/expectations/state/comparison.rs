@@ -20,6 +20,9 @@ pub const MAX_STEPS: u64 = 40_000;
 /// How long a scenario with a fixed end continues after a user action.
 const FOLLOW_UP: Duration = Duration::from_secs(40);
 
+/// Slow start creates this many Pods in two batches.
+const SUGGESTED_REPLICAS: i32 = 3;
+
 pub struct Comparison {
     pub source: Rc<ComparedScenario>,
     pub session: Performance<Recording>,
@@ -219,6 +222,15 @@ impl Comparison {
         (0..=MAX_REPLICAS)
             .contains(&count)
             .then(|| action(target.to_owned(), count))
+    }
+
+    /// The action that Next performs in a cluster that is at rest and untouched: it adds replicas.
+    pub fn suggestion(&self) -> Option<MenuAction> {
+        let set = self.scenes()[0]
+            .replica_sets
+            .first()
+            .filter(|_| self.is_new && self.is_complete())?;
+        self.scale(&set.name, |count| count + SUGGESTED_REPLICAS)
     }
 
     pub fn options(&self) -> &ExpectationsOptions {

@@ -144,14 +144,36 @@ impl HashState {
         if let Some(image) = &self.image {
             return image.to_string();
         }
-        let image = self.workload().and_then(|workload| {
-            let containers = workload.template.value().at(&["spec", "containers"])?;
-            containers.elements().first()?.get("image")?.as_text()
-        });
-        let image = image.unwrap_or("app");
+        let image = self.first_image().unwrap_or("app");
         // A colon before a slash belongs to a registry's port.
         let tag = image.rfind(':').filter(|&colon| !image[colon..].contains('/'));
         format!("{}:next", &image[..tag.unwrap_or(image.len())])
+    }
+
+    /// The manifest with another image, which Next enters as long as the user has edited nothing.
+    pub fn suggested_text(&self) -> Option<String> {
+        let is_untouched = self.panel == Panel::Overview
+            && self.edit_error.is_none()
+            && self.workloads.iter().all(|workload| !workload.is_edited);
+        let text = self.workload().filter(|_| is_untouched)?.text.as_deref()?;
+        let containers = text.find(" containers:")?;
+        let (before, rest) = text.split_at(containers + text[containers..].find("image:")? + "image:".len());
+        let edited = rest.replacen(self.first_image()?, &self.collision_image(), 1);
+        (edited != rest).then(|| format!("{before}{edited}"))
+    }
+
+    /// Takes the editor's text. If it is invalid, the last valid one stays in effect.
+    pub fn enter_text(&mut self, text: &str, lang: Lang) {
+        match self.workload().map(|workload| workload.with_text(text, lang)) {
+            Some(Ok(edited)) => self.edit(edited.into()),
+            Some(Err(error)) => self.edit_error = Some(error.into()),
+            None => {}
+        }
+    }
+
+    fn first_image(&self) -> Option<&str> {
+        let containers = self.workload()?.template.value().at(&["spec", "containers"])?;
+        containers.elements().first()?.get("image")?.as_text()
     }
 
     /// Starts or stops reading files.
@@ -325,6 +347,16 @@ mod tests {
             (2, None, None, None)
         );
         assert_eq!(state.after(|state| state.select(1_000)).selected, 2);
+    }
+
+    #[test]
+    fn suggestion_changes_the_image_once() {
+        for index in 0..samples().workloads.len() {
+            let state = samples().after(|state| state.select(index));
+            let edited = state.after(|state| state.enter_text(&state.suggested_text().unwrap(), Lang::En));
+            assert_eq!(edited.first_image(), Some(&*state.collision_image()));
+            assert_eq!(edited.suggested_text(), None);
+        }
     }
 
     #[test]

@@ -34,7 +34,7 @@ impl NodesState {
         self.shown_run.take();
     }
 
-    /// Edits the cluster. An example becomes the user's own cluster, without its faults. The error is a message for
+    /// Edits a generated cluster. An example becomes the user's own cluster, without its faults. The error is a message for
     /// the user.
     pub fn build(
         &mut self,
@@ -89,10 +89,18 @@ impl NodesState {
             .own_actions()
             .filter(|_| is_replaced)
             .flat_map(|(_, indexes)| indexes.clone());
-        self.act(
-            FaultPlan { at, kind, target }.operation(&loaded),
-            skipped.collect(),
-        );
+        let requests = |target| FaultPlan { at, kind, target }.requests(&loaded);
+        let requests = match self.nodes_of(target) {
+            Some(nodes) if nodes.is_empty() => return,
+            // A zone's name selects the Nodes that it has at the start.
+            Some(nodes) if !target.nodes(&loaded.roster).eq(nodes.iter().copied()) => nodes
+                .into_iter()
+                .map(FaultTarget::Node)
+                .flat_map(requests)
+                .collect(),
+            _ => requests(target),
+        };
+        self.act(Operation::Requests(requests), skipped.collect());
     }
 
     /// Adds faults at their own times.
@@ -183,7 +191,7 @@ impl NodesState {
     }
 
     /// Changes the document. The result is shown at once, unless the cluster must be loaded again.
-    fn change<T>(&mut self, change: impl FnOnce(&mut Editor<Setup>) -> T) -> T {
+    pub(super) fn change<T>(&mut self, change: impl FnOnce(&mut Editor<Setup>) -> T) -> T {
         let (result, document) = (self.store.change(change), self.store.get());
         if self.open.cluster.is_loaded_from(&document.scenario) {
             self.follow(OpenDocument {

@@ -5,7 +5,7 @@ use kubeloupe_core::object::{Duration, Name, Time, merge_fields};
 use kubeloupe_engine::document::{Operation, UserAction};
 use kubeloupe_engine::nodes::Roster;
 use serde::{Deserialize, Serialize};
-use serde_json::json;
+use serde_json::{Value, json};
 use std::ops::Range;
 
 /// A fault, or the recovery from one.
@@ -125,8 +125,12 @@ impl FaultPlan {
         plans.find(|plan| plan.operation(loaded) == action.operation)
     }
 
-    /// The entries of a scenario's `actions`.
     pub fn operation(self, loaded: &LoadedScenario) -> Operation {
+        Operation::Requests(self.requests(loaded))
+    }
+
+    /// The entries of a scenario's `actions`.
+    pub fn requests(self, loaded: &LoadedScenario) -> Vec<Value> {
         let faults = match self.kind {
             FaultKind::Down => json!({ "nodeOutage": {} }),
             FaultKind::LeaseStops => json!({ "leaseStops": {} }),
@@ -172,6 +176,6 @@ impl FaultPlan {
                 actions.push(json!({ "fault": { fault: target } }));
             }
         }
-        Operation::Requests(actions)
+        actions
     }
 }

@@ -1,11 +1,12 @@
 use super::{ScriptedAction, scripted};
 use crate::ui::TimeSlicer;
-use kubeloupe_core::nodes::NodeKinds;
+use kubeloupe_core::nodes::{NodeKinds, ZoneKey};
 use kubeloupe_core::object::Object;
 use kubeloupe_engine::nodes::Roster;
 use kubeloupe_formats::scenario::{Scenario, TimedAction};
 use kubeloupe_formats::snapshot::NodeSnapshot;
 use kubeloupe_formats::text::Lang;
+use kubeloupe_formats::wire::object_json;
 use std::ops::Range;
 use std::rc::Rc;
 use std::sync::Arc;
@@ -27,6 +28,15 @@ pub struct LoadedScenario {
     pub scripted: Vec<(ScriptedAction, Range<usize>)>,
     /// Set for an observed cluster.
     pub snapshot: Option<NodeSnapshot>,
+}
+
+/// A zone that has Nodes at the start.
+pub struct InitialZone {
+    /// Its index in the roster.
+    pub index: usize,
+    /// The value of its label, which can be empty.
+    pub name: String,
+    pub node_count: u32,
 }
 
 impl LoadedScenario {
@@ -61,6 +71,38 @@ impl LoadedScenario {
     pub(super) fn with_snapshot(mut self, snapshot: Option<NodeSnapshot>) -> Self {
         self.snapshot = snapshot;
         self
+    }
+
+    pub fn initial_zones(&self) -> Vec<InitialZone> {
+        let zones = self
+            .roster
+            .zones
+            .iter()
+            .enumerate()
+            .map(|(index, zone)| InitialZone {
+                index,
+                name: self.scenario.cluster.names.text(zone.key.zone).to_owned(),
+                node_count: self.initial_nodes(Some(index)).count() as u32,
+            });
+        zones.filter(|zone| zone.node_count > 0).collect()
+    }
+
+    /// The allocatable amount of a resource, if all Nodes of a zone or of the cluster state the same.
+    pub fn node_size(&self, zone: Option<usize>, resource: &str) -> Option<String> {
+        let mut amounts = self.initial_nodes(zone).map(|node| {
+            let node = object_json(&self.scenario.cluster, self.scenario.epoch, &[], node);
+            let amount = node["status"]["allocatable"].get(resource)?;
+            Some(amount.as_str().map_or_else(|| amount.to_string(), str::to_owned))
+        });
+        let first = amounts.next()??;
+        amounts
+            .all(|amount| amount.as_ref() == Some(&first))
+            .then_some(first)
+    }
+
+    fn initial_nodes(&self, zone: Option<usize>) -> impl Iterator<Item = &Arc<Object>> {
+        let nodes = self.scenario.objects.iter();
+        nodes.filter(move |node| zone.is_none_or(|zone| ZoneKey::of(node) == self.roster.zones[zone].key))
     }
 
     /// Whether a run is quick enough to be repeated for a kubectl command.

@@ -2,6 +2,7 @@
 
 mod changes;
 mod earlier_links;
+mod editing;
 mod export;
 mod fault;
 mod load;
@@ -9,6 +10,7 @@ mod loaded;
 mod scripted;
 mod simulate;
 mod store;
+mod suggestion;
 #[cfg(test)]
 pub mod tests;
 mod timeline;

@@ -65,6 +65,8 @@ pub struct RunRequest {
     pub until: Until,
     /// Whether `until` is postponed while taints or evictions are due.
     pub outlasts_queues: bool,
+    /// Whether workloads get lanes. The built-in examples are about zones and budgets, and their Pods only fill the nodes.
+    pub follows_workloads: bool,
 }
 
 /// A run that has stopped at a time at which the user ran a command.
@@ -117,6 +119,9 @@ impl RunRequest {
     /// Adds the actions to a run whose objects are loaded.
     fn perform(&self, run: Run<NodeRecorder>) -> Option<Performance<NodeRecorder>> {
         let mut performance = Performance::new(Session::new(run), Some(Duration::ZERO));
+        if !self.follows_workloads {
+            performance.ignore_workloads();
+        }
         performance.follow(&self.actions).ok().map(|()| performance)
     }
 

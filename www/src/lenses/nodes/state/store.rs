@@ -1,13 +1,16 @@
 //! The state of the lens, and what derives from it.
 
-use super::{LoadedScenario, Report, RunRequest, ScriptedAction, ShownRun};
+use super::{FaultTarget, LoadedScenario, Report, RunRequest, ScriptedAction, ShownRun};
 use crate::cluster::Source;
 use crate::lenses::automatic_actions;
 use crate::state::{ClusterDocument, MAX_SECONDS, NodeOptions, NodeSettings, Plan, Start};
 use crate::store::{DocumentStore, OpenDocument};
 use kubeloupe_core::object::Time;
 use kubeloupe_engine::document::{Operation, RunMoment, SkippedAction, UserAction};
+use kubeloupe_engine::nodes::WorkloadResult;
+use kubeloupe_formats::reference::ObjectRef;
 use kubeloupe_formats::scenario::Until;
+use kubeloupe_formats::text::Lang;
 use std::cell::RefCell;
 use std::ops::Range;
 use std::rc::Rc;
@@ -179,7 +182,9 @@ impl NodesState {
             .loaded
             .clone()
             .filter(|_| side == 0 || self.options().compares)?;
+        let start = &*self.document().scenario.start;
         Some(RunRequest {
+            follows_workloads: !matches!(start, Start::Built(_)) && start.preset().is_none(),
             settings: self.settings_of(side),
             actions: automatic_actions(self.document()),
             until: self.planned_end().map_or(Until::Quiescent, Until::Time),
@@ -194,6 +199,36 @@ impl NodesState {
         result
             .map(|result| &result.1)
             .filter(|_| side == 0 || self.options().compares)
+    }
+
+    /// The nodes of a target at the shown time, at which a relabelled Node is in its new zone.
+    pub fn nodes_of(&self, target: FaultTarget) -> Option<Vec<usize>> {
+        let (history, time) = (&self.report(self.options().side)?.history, self.cursor());
+        let in_zone =
+            |zone| (0..history.roster.nodes.len()).filter(move |&node| history.zone_at(node, time) == zone);
+        Some(match target {
+            FaultTarget::Zone(zone) => in_zone(zone).collect(),
+            FaultTarget::First { zone, count } => in_zone(zone).take(count).collect(),
+            FaultTarget::All | FaultTarget::Node(_) => target.nodes(&history.roster).collect(),
+        })
+    }
+
+    /// The workloads of the run that is shown, each with its result.
+    pub fn lanes(&self, lang: Lang) -> impl Iterator<Item = (ObjectRef, WorkloadResult)> {
+        let results = self
+            .report(self.options().side)
+            .map(|report| report.history.workload_results(lang));
+        results.into_iter().flatten().map(|lane| {
+            (
+                ObjectRef {
+                    kind: lane.kind.clone(),
+                    namespace: lane.namespace.clone(),
+                    name: lane.name.clone(),
+                    uid: None,
+                },
+                lane,
+            )
+        })
     }
 
     /// The report of the current settings.

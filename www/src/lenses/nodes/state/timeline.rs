@@ -73,8 +73,11 @@ impl NodesState {
         }
     }
 
-    /// Goes to the next key step, or waits until it has been simulated.
+    /// Goes to the next key step, or waits until it has been simulated. Without one, it fails the suggested zone.
     pub(super) fn step_forward(&mut self) {
+        if let Some(suggestion) = self.suggestion() {
+            return self.follow_suggestion(suggestion);
+        }
         let cursor = self.cursor();
         let next = self.current_report(self.options().side).and_then(|report| {
             let next = self.key_times().into_iter().find(|time| *time > cursor);

@@ -1,6 +1,6 @@
 //! Exports a document as manifests.
 
-use super::yaml::emit;
+use crate::state::yaml::emit;
 use kubeloupe_core::object::{Facts, Kind, KindSource, Name, Object, Scope, merge_fields};
 use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_core::{Map, Set};

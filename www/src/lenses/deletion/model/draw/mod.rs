@@ -5,7 +5,6 @@ mod manifest;
 mod stored;
 #[cfg(test)]
 mod tests;
-mod yaml;
 
 pub use edit::edited;
 pub use manifest::manifest;

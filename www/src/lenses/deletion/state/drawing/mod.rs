@@ -225,10 +225,7 @@ impl DrawingStore {
         {
             // It is blank, and so not stored.
             let lang = self.loader.shell.language();
-            let title = match *self.loader.document.get().scenario.start {
-                Start::Built(_) => tr!(lang, nodes_own_cluster),
-                _ => tr!(lang, source_drawing),
-            };
+            let title = tr!(lang, source_drawing);
             let drawing = Drawing {
                 lens: self.loader.shell.state().lens,
                 ..Drawing::new(id, self.unused_title(title), false)

@@ -4,6 +4,8 @@ mod dumps;
 mod editing;
 mod releases;
 mod runs;
+mod workloads;
+mod zones;
 
 use super::*;
 use crate::cluster::Source;

@@ -5,6 +5,7 @@ use crate::cluster::ObjectStatus;
 use crate::lenses::deletion::model::{MenuAction, owner_of};
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_engine::document::{Editor, Operation};
+use kubeloupe_engine::figure::{DeletionPicture, Scope};
 use serde_json::json;
 
 /// Draws each object below the previous one of another kind, and loads the cluster after each edit.
@@ -18,7 +19,12 @@ fn drawn(objects: &[(&str, &str)]) -> Opened {
         let owner = owners
             .last()
             .map(|&(kind, name)| owner_of(opened.source(), find(&opened, kind, name)));
-        let node = if kind == "Pod" { "node-1" } else { "" }.to_owned();
+        let node = if kind == "Pod" {
+            opened.source().node_for_drawn_pod()
+        } else {
+            ""
+        }
+        .to_owned();
         let draft = Draft {
             owner,
             node,
@@ -108,7 +114,7 @@ fn object_that_a_controller_created_cannot_be_edited() {
 
 #[test]
 fn default_sample_is_at_rest_and_has_no_verdict() {
-    let opened = Opened::new(Start::of_sample(Sample::BASIC, 37).unwrap());
+    let opened = Opened::new(Start::of_sample(Sample::BASIC, 37, true).unwrap());
     assert!(opened.source().notes.is_empty() && !opened.source().is_snapshot());
     assert!(!opened.editor.document().scenario.is_unfiltered());
     let catalog = &opened.source().catalog;
@@ -119,4 +125,72 @@ fn default_sample_is_at_rest_and_has_no_verdict() {
             .count(),
         7
     );
+}
+
+#[test]
+fn drawn_pods_run_on_existing_nodes() {
+    let opened = drawn(&TREE);
+    let key = MenuAction::key(opened.source(), find(&opened, "Pod", "web-1-a")).unwrap();
+    let opened = edit(&opened, Edit::Change(key, Change::UseClaim("data".to_owned()))).unwrap();
+    for name in ["web-1-a", "web-1-b"] {
+        let source = opened.source();
+        let object = source
+            .catalog
+            .get(find(&opened, "Pod", name))
+            .object
+            .as_ref()
+            .unwrap();
+        let pod = kubeloupe_formats::wire::object_json(&source.cluster, source.epoch, &[], object);
+        assert_eq!(pod["status"]["phase"], "Running", "{pod}");
+        assert!(
+            pod["spec"]["nodeName"].as_str().unwrap().starts_with("zone-"),
+            "{pod}"
+        );
+    }
+}
+
+#[test]
+fn zones_add_no_key_step_and_no_time_to_a_deletion() {
+    for cascade in [Cascade::Background, Cascade::Foreground, Cascade::Orphan] {
+        let [without, with] = [false, true].map(|has_zones| {
+            let mut opened = Opened::new(Start::of_sample(Sample::BASIC, 37, has_zones).unwrap());
+            let web = opened.source().catalog.find("Deployment", "shop", "web").unwrap();
+            opened.start_deletion(&[web], cascade);
+            let (pods, run) = (final_pods(&mut opened), opened.run().unwrap());
+            (
+                pods,
+                run.key_steps().count(run.length()),
+                run.now(),
+                opened.source().catalog.object_count(),
+            )
+        });
+        assert_eq!(with, without, "{cascade:?}");
+    }
+}
+
+#[test]
+fn a_provided_node_is_shown_once_an_action_names_it() {
+    let node = json!({ "node": "zone-a-01" });
+    let scale = json!({ "kind": "Deployment", "namespace": "shop", "name": "web", "replicas": 3 });
+    for (request, expected) in [
+        (json!({ "scale": scale }), &[][..]),
+        (json!({ "cordon": node }), &["zone-a-01"]),
+        (json!({ "fault": { "nodeOutage": node } }), &["zone-a-01"]),
+    ] {
+        let mut opened = Opened::new(Start::of_sample(Sample::BASIC, 37, true).unwrap());
+        opened.act(Operation::Requests(vec![request]));
+        final_pods(&mut opened);
+        let (mut picture, run, catalog) = (
+            DeletionPicture::default(),
+            opened.run().unwrap(),
+            &opened.source().catalog,
+        );
+        picture.select(opened.initial_world(), Scope::default()).unwrap();
+        picture.include_run(run.world(), run.key_steps()).unwrap();
+        let nodes = picture
+            .uids()
+            .map(|uid| catalog.by_uid(uid).unwrap())
+            .filter(|&id| catalog.kind_of(id) == "Node");
+        assert_eq!(Vec::from_iter(nodes.map(|id| catalog.name_of(id))), expected);
+    }
 }

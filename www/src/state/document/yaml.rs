@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use std::fmt::Write;
 
 /// Strings are quoted wherever YAML could read them as another type.
-pub(super) fn emit(value: &Value, indent: usize, text: &mut String) {
+pub fn emit(value: &Value, indent: usize, text: &mut String) {
     let pad = " ".repeat(indent);
     match value {
         Value::Object(fields) if !fields.is_empty() => {

@@ -1,0 +1,100 @@
+// Drawings, manifests and the first sample run on zones, and a workload is changed from its lane.
+import assert from "node:assert/strict";
+import { after, test } from "node:test";
+import { assertAccessible } from "./helpers/axe.mjs";
+import { startBrowser } from "./helpers/browser.mjs";
+import { openDeletion } from "./helpers/deletion-stage.mjs";
+import { eventuallyEqual } from "./helpers/eventually.mjs";
+import { button, outcomeIs } from "./helpers/nodes.mjs";
+import { openTab } from "./helpers/panel.mjs";
+import { objectCount, openPasted } from "./helpers/shell.mjs";
+
+const browser = await startBrowser(after);
+
+const CART = `
+apiVersion: apps/v1
+kind: Deployment
+metadata: { name: cart }
+spec:
+  selector: { matchLabels: { app: cart } }
+  template:
+    metadata: { labels: { app: cart } }
+    spec: { containers: [{ name: cart, image: "cart:1" }] }
+`;
+
+async function show(page, name) {
+  await page.locator(`.lenses a[href="#/${name}"]`).click();
+  return page.locator(`.${name}-lens`);
+}
+
+test("Next performs the suggestion of each lens in the first sample", async (t) => {
+  const page = await openDeletion(browser, t);
+  for (const [name, suggestion, result] of [
+    ["nodes", "Press Next to fail zone-a", '[data-control="recover:0"]'],
+    ["expectations", "Press Next to scale web to 5", '.toolbar button[aria-label^="Undo"]'],
+    ["hash", "Press Next to change the image", "#hash-editor-status button"],
+  ]) {
+    const lens = await show(page, name);
+    await lens.getByText(suggestion).waitFor();
+    await button(lens, "Next").click();
+    await lens.locator(result).waitFor();
+    await lens.getByText(suggestion).waitFor({ state: "detached" });
+    await page.keyboard.press("Control+z");
+  }
+});
+
+test("one button gives a file zones, whose size and volumes can be changed", async (t) => {
+  const page = await openDeletion(browser, t);
+  const objects = [{ apiVersion: "v1", kind: "Pod", metadata: { name: "alone", namespace: "default" } }];
+  await openPasted(page, JSON.stringify({ kubeloupe: "v1", authored: true, objects }));
+  await eventuallyEqual(() => objectCount(page), 1);
+  const lens = await show(page, "nodes");
+  await button(lens, "Add three zones").click();
+  await lens.getByText("Each node has 4 CPUs and 16Gi").waitFor();
+  await lens.locator('[data-control="zone:0"]').press("Enter");
+  await lens.getByRole("menuitem", { name: "CPUs per node… 4" }).click();
+  await lens.getByLabel("CPUs per node").fill("8");
+  await page.keyboard.press("Enter");
+  await lens.locator(".dock-caption", { hasText: /^Press Next/ }).waitFor();
+  await (await openTab(page, "Settings")).getByLabel("Volumes belong to one zone").click();
+  await lens.getByRole("checkbox", { name: "Volumes belong to one zone", checked: false }).waitFor();
+  await lens.getByRole("button", { name: /^Undo/ }).click();
+  await lens.getByRole("checkbox", { name: "Volumes belong to one zone", checked: true }).waitFor();
+  assert.equal(await objectCount(page), 1);
+});
+
+test("a manifest's workload is repaired from its lane, and meets the same failure", async (t) => {
+  const page = await openDeletion(browser, t);
+  await openPasted(page, CART);
+  await eventuallyEqual(() => objectCount(page), 3);
+  const lens = await show(page, "nodes");
+  await lens.locator('[data-control="fail:0"]').click();
+  await outcomeIs(lens, "cart");
+  const result = (await openTab(page, "Outcome")).locator(".workload-results li");
+  await result.getByText(/^Down for/).waitFor();
+  assert.match(await result.getByRole("link").getAttribute("href"), /learn\/\w/);
+
+  const choose = async (name) => {
+    await lens.locator('[data-control^="workload:"]').click();
+    await lens.locator(".menu-pod", { hasText: "Deployment cart" }).waitFor();
+    await assertAccessible(page);
+    await lens.getByRole("menuitem", { name }).click();
+  };
+  await choose("Replicas");
+  await lens.getByLabel("Replicas").fill("3");
+  await page.keyboard.press("Enter");
+  await result.getByText(/^Stay\w+ up/).waitFor();
+
+  await choose("Edit manifest");
+  const editor = lens.getByRole("dialog");
+  const text = await editor.getByRole("textbox").inputValue();
+  await editor.getByRole("textbox").fill(`${text}[`);
+  await button(editor, "Apply").click();
+  await editor.getByRole("alert").waitFor();
+  assert.equal(await editor.getByRole("textbox").inputValue(), `${text}[`);
+  await assertAccessible(page);
+  await editor.getByRole("textbox").fill(text.replace("replicas: 3", "replicas: 1"));
+  await button(editor, "Apply").click();
+  await editor.waitFor({ state: "detached" });
+  await result.getByText(/^Down for/).waitFor();
+});

@@ -1,0 +1,88 @@
+//! Changes of a workload from its lane.
+
+use super::zones::{WEB, manifests, sample};
+use super::*;
+use kubeloupe_formats::reference::ObjectRef;
+
+fn deployment(namespace: &str, name: &str) -> ObjectRef {
+    ObjectRef {
+        kind: "Deployment".to_owned(),
+        namespace: namespace.to_owned(),
+        name: name.to_owned(),
+        uid: None,
+    }
+}
+
+/// A Deployment from a manifest, a drawing, a command and a scenario file, each with a failure of zone-a.
+fn failed_clusters() -> [(NodesState, ObjectRef); 4] {
+    let fail = || add(20, FaultKind::Down, FaultTarget::Zone(0));
+    let (opened, web) = (manifests(WEB).then(fail()), deployment("default", "web"));
+    let mut manifest = opened.document().scenario.authored_file().unwrap()["objects"][0].take();
+    manifest["metadata"] = json!({ "name": "web", "namespace": "default" });
+    let blank = opened_setup(Setup::new(Start::blank("new".to_owned(), MINOR)));
+    let created = blank.after(|state| state.add_requests(vec![json!({ "create": manifest })]));
+    [
+        (file(&scenario_file(&opened)), web.clone()),
+        (created.then(fail()), web.clone()),
+        (opened, web),
+        (sample(true).then(fail()), deployment("shop", "web")),
+    ]
+}
+
+#[test]
+fn more_replicas_meet_the_same_failure() {
+    for (state, web) in failed_clusters() {
+        let scaled = state.then(|state| state.set_replicas(&web, 9));
+        assert_eq!(scaled.written_workload(&web).unwrap().replicas, Some(9));
+        assert!(scaled.fault_times().eq([at(20)]));
+        assert!(scaled.totals()[2] > state.totals()[2]);
+        assert_eq!(scaled.then(NodesState::undo).totals(), state.totals());
+    }
+}
+
+#[test]
+fn an_edited_manifest_moves_the_pods_before_the_failure() {
+    for (state, web) in failed_clusters() {
+        let text = state.written_workload(&web).unwrap().yaml;
+        let text = text.replace(
+            "containers:",
+            "nodeSelector: { topology.kubernetes.io/zone: zone-b }\n      containers:",
+        );
+        let edited = state.then(|state| state.set_manifest(&web, &text, Lang::En).unwrap());
+        assert_eq!(edited.totals(), [4, 4, state.totals()[2] - 1], "{text}");
+    }
+}
+
+#[test]
+fn an_invalid_manifest_is_explained_and_changes_nothing() {
+    let (mut state, web) = (manifests(WEB), deployment("default", "web"));
+    for (text, message) in [
+        (WEB.replace("replicas: 3", "replicas: [3"), "line "),
+        (WEB.replace("replicas: 3", "replicas: many"), "spec.replicas"),
+        (WEB.replace("replicas: 3", "replicas: -1"), "spec.replicas"),
+        (WEB.replace("replicas", "replica"), "spec.replica"),
+        (WEB.replacen("app: web", "app: other", 1), "selector"),
+        (
+            WEB.replacen("name: web", "name: other", 1),
+            "one manifest of Deployment default/web",
+        ),
+        ([WEB, WEB].join("---"), "one manifest"),
+        ("[1]".to_owned(), "one manifest"),
+    ] {
+        let error = state.set_manifest(&web, &text, Lang::En).unwrap_err();
+        assert!(error.contains(message), "{error}");
+    }
+    assert_eq!(state.editor().history().next_undo(), None);
+}
+
+#[test]
+fn the_headline_names_workloads_except_in_examples() {
+    let headline =
+        |state: &NodesState| crate::lenses::nodes::text::headline(Lang::En, &state.shown().history);
+    let failed = manifests(WEB).then(add(0, FaultKind::Down, FaultTarget::Zone(0)));
+    assert_eq!(headline(&failed), "Outcome: web recovers");
+    assert_eq!(
+        headline(&preset("two-outages")),
+        "Outcome: 21 Pods evicted from zone-b and zone-c"
+    );
+}
