@@ -234,8 +234,8 @@ test("a drawing has a timed finalizer, a claim in use and a taint that evicts, a
   await choose(page, "Node node-1", "Taint it to evict its Pods");
   const evicted = await end(page);
   for (const subject of [POD, "PersistentVolumeClaim default/data"]) await expectBox(page, subject, /deleted/i);
-  // The taint comes 10 s after the start, and the operator takes 45 s.
-  assert.match(await lens(page).locator(".side-panel").innerText(), /pod\/replicaset-1-a is removed\s+55/);
+  // The taint comes in the first second, and the operator takes 45 s.
+  assert.match(await lens(page).locator(".side-panel").innerText(), /pod\/replicaset-1-a is removed\s+45/);
 
   const other = await page.context().newPage();
   await other.goto(page.url());

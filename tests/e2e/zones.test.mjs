@@ -3,11 +3,12 @@ import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { assertAccessible } from "./helpers/axe.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
-import { openDeletion } from "./helpers/deletion-stage.mjs";
+import { finish } from "./helpers/deletion-stage.mjs";
+import { makeFigure } from "./helpers/editor.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
 import { button, outcomeIs } from "./helpers/nodes.mjs";
-import { openTab } from "./helpers/panel.mjs";
-import { objectCount, openPasted } from "./helpers/shell.mjs";
+import { openDeletion, openTab } from "./helpers/panel.mjs";
+import { next, objectCount, openPasted } from "./helpers/shell.mjs";
 
 const browser = await startBrowser(after);
 
@@ -71,7 +72,7 @@ test("a manifest's workload is repaired from its lane, and meets the same failur
   await lens.locator('[data-control="fail:0"]').click();
   await outcomeIs(lens, "cart");
   const result = (await openTab(page, "Outcome")).locator(".workload-results li");
-  await result.getByText(/^Down for/).waitFor();
+  await result.getByText(/^Was down for/).waitFor();
   assert.match(await result.getByRole("link").getAttribute("href"), /learn\/\w/);
 
   const choose = async (name) => {
@@ -96,5 +97,17 @@ test("a manifest's workload is repaired from its lane, and meets the same failur
   await editor.getByRole("textbox").fill(text.replace("replicas: 3", "replicas: 1"));
   await button(editor, "Apply").click();
   await editor.waitFor({ state: "detached" });
-  await result.getByText(/^Down for/).waitFor();
+  await result.getByText(/^Was down for/).waitFor();
+});
+
+test("Nodes offers to start over after the sample's deletion, and a figure keeps the zones", async (t) => {
+  const page = await openDeletion(browser, t);
+  await next(page);
+  await finish(page);
+  const lens = await show(page, "nodes");
+  await lens.getByText("Press Next to start over and fail zone-a").waitFor();
+  await button(lens, "Next").click();
+  await outcomeIs(lens, "web recovers");
+  await makeFigure(page);
+  await page.locator(".picture text:visible", { hasText: "zone-c" }).first().waitFor();
 });

@@ -262,3 +262,18 @@ fn a_relabelled_node_fails_with_its_new_zone() {
         );
     }
 }
+
+#[test]
+fn running_pods_are_not_called_pending_when_a_node_is_added() {
+    let node = json!({ "create": { "apiVersion": "v1", "kind": "Node", "metadata": { "name": "added" } } });
+    for state in [sample(false), manifests(WEB)] {
+        let state = state.then(|state| state.add_requests(vec![node.clone()]));
+        let fates = state
+            .shown()
+            .history
+            .pod_fates(at(10), Lang::En)
+            .map(|pod| pod.fate);
+        let text = String::from_iter(fates) + &state.shown().end_caption(Lang::En);
+        assert!(!text.contains("Pending"), "{text}");
+    }
+}

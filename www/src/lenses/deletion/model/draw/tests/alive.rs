@@ -194,3 +194,19 @@ fn a_provided_node_is_shown_once_an_action_names_it() {
         assert_eq!(Vec::from_iter(nodes.map(|id| catalog.name_of(id))), expected);
     }
 }
+
+#[test]
+fn a_pod_that_is_added_during_a_run_is_scheduled() {
+    let mut opened = drawn(&[]);
+    let pod = Draft {
+        node: opened.source().node_for_drawn_pod().to_owned(),
+        ..draft(&opened.initial_state(), "Pod", "default", "late")
+    };
+    let operation = opened.menu_request(&MenuAction::Create(pod.into())).unwrap();
+    opened.act(operation);
+    assert_eq!(final_pods(&mut opened), ["late"]);
+    let (source, world) = (opened.source(), opened.world());
+    let key = MenuAction::key(source, find(&opened, "Pod", "late")).unwrap();
+    let pod = kubeloupe_formats::manifest::current(world, source.epoch, world.api().get(&key).unwrap());
+    assert_eq!(pod["spec"]["nodeName"], "zone-a-01");
+}
