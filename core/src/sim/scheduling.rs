@@ -7,7 +7,7 @@ use crate::controllers::kinds::NODE;
 use crate::controllers::scheduling::{Cycle, Demand, FilterFailure, NodeRejection, volume_binding};
 use crate::controllers::{placement, pods, startup, volumes};
 use crate::model::Agent;
-use crate::object::{Facts, Name, Object};
+use crate::object::{Facts, Name, Object, ObjectKey};
 use alloc::vec::Vec;
 
 impl World {
@@ -50,10 +50,11 @@ impl World {
             return (skipped_count == 0).then_some(placed).ok_or(AWAITS_RELEASE);
         }
 
+        let node_key = cx.key(NODE, Name::EMPTY, Name::EMPTY);
         let nodes = Vec::from_iter(
             scheduler
                 .nodes_in_turn()
-                .filter_map(|name| cx.get(cx.key(NODE, Name::EMPTY, name)?)),
+                .filter_map(|name| cx.get(ObjectKey { name, ..node_key? })),
         );
         if nodes.is_empty() {
             return Ok(placed);

@@ -121,6 +121,7 @@ fn the_published_schema_is_current() {
         "description": "A scenario with a `lesson` section, or in the short form. `kubeloupe run` checks its other fields.",
         "type": "object",
         "anyOf": [{ "required": ["kubeloupe", "lesson"] }, { "required": ["tree"] }, { "required": ["steps"] }],
+        "dependencies": { "files": { "anyOf": [{ "required": ["tree"] }, { "required": ["steps"] }, { "required": ["authored"] }] } },
         "properties": { "kubeloupe": { "const": "v1" }, "lesson": lesson, "tree": tree, "steps": steps },
         "definitions": generator.take_definitions(true),
     });

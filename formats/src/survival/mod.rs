@@ -86,7 +86,17 @@ impl Survival {
             && !effects
                 .iter()
                 .any(|effect| matches!(effect, Effect::Written { .. }));
-        let is_decision = |effect: &Effect| matches!(effect, Effect::Nodes { effect, .. } if !matches!(effect, NodeEffect::Heartbeats { .. }));
+        let is_decision = |effect: &Effect| {
+            matches!(
+                effect,
+                Effect::Nodes {
+                    effect: NodeEffect::ZoneChanged { .. }
+                        | NodeEffect::MasterDisruptionEntered
+                        | NodeEffect::MasterDisruptionLeft,
+                    ..
+                }
+            )
+        };
         self.is_current &= self.are_objects_current && !effects.iter().any(is_decision);
     }
 

@@ -39,7 +39,7 @@ survival_cause = { $cause ->
     [replaced-after] Replacements came after a toleration of { $detail }.
     [returned] It was complete only after its nodes returned.
     [not-moved-back] None of its Pods moves back to { $detail }.
-    [not-created] Its controller has not created a replacement.
+    [not-created] Its controller has not created a replacement yet.
     [starting] A Pod is not ready yet.
     [toleration] Its Pods tolerate the taint for { $detail }.
     [gate] Its node waits at the gate for a taint.

@@ -11,6 +11,8 @@ use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_formats::survival::{Cause, Severity, Survival, Verdict, WorkloadState, format_wait};
 use kubeloupe_formats::text::Lang;
 
+/// The app can scroll, so it has more lanes than a figure.
+const MAX_SCROLLED_LANES: usize = 40;
 const FONT_SIZE: f64 = 13.0;
 const SMALL_FONT_SIZE: f64 = 12.0;
 const LINE_HEIGHT: f64 = 17.0;
@@ -55,7 +57,11 @@ impl WorkloadLanes {
         let shown = verdicts
             .iter()
             .filter(|verdict| verdict.severity < Severity::Lucky)
-            .take(MAX_LANES);
+            .take(if is_interactive {
+                MAX_SCROLLED_LANES
+            } else {
+                MAX_LANES
+            });
         let last_change = shown
             .clone()
             .filter_map(|verdict| Some(verdict.workload.samples.last()?.time))

@@ -37,9 +37,12 @@ impl<'a> Cycle<'a> {
             }
             _ => placement::tolerations(cx, &fields["spec"]),
         };
+        let selects_nodes = fields["spec"]["nodeSelector"].is_object()
+            || fields["spec"]["affinity"]["nodeAffinity"].is_object();
         let inclusions = Vec::from_iter(nodes.iter().map(|info| {
             Inclusion {
-                matches_affinity: placement::pod_fits_node(cx, &fields["spec"], &info.node, &[]),
+                matches_affinity: !selects_nodes
+                    || placement::pod_fits_node(cx, &fields["spec"], &info.node, &[]),
                 tolerates_taints: placement::taints(&info.node)
                     .iter()
                     .all(|taint| !blocks(taint) || is_tolerated(cx, &tolerations, taint)),

@@ -148,6 +148,9 @@ impl InterPodAffinity {
     }
 
     pub(super) fn scores(&self, nodes: &[&NodeInfo]) -> Vec<i64> {
+        if self.weights.is_empty() {
+            return alloc::vec![0; nodes.len()];
+        }
         let sum = |node: &&NodeInfo| {
             node.node
                 .meta
