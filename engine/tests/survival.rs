@@ -107,7 +107,7 @@ fn volume_follows_its_pod_if_volumes_are_not_zonal() {
         "nodes: {{zonalVolumes: false}}, actions: [{ZONE_FAILS}]"
     ));
     assert_results(&json, &[["files", "interrupted", "replaced-after"]]);
-    assert!(!json["workloadNotes"].to_string().contains("disk"));
+    assert!(!json["workloadNotes"].to_string().contains("assumed to stay"));
 }
 
 #[test]
@@ -306,4 +306,31 @@ fn files_bring_whole_manifests_into_a_figure_without_secrets() {
             "{error}"
         );
     }
+}
+
+#[test]
+fn workload_that_never_started_names_its_missing_secret() {
+    let web = workload(
+        "Deployment",
+        "web",
+        3,
+        "containers: [{envFrom: [{secretRef: {name: login}}]}]",
+    );
+    let history = report(&cluster(&[web], &format!("actions: [{ZONE_FAILS}]")).into()).history;
+    assert_eq!(history.workload_summary(En).unwrap(), "web was not ready before");
+    assert_eq!(history.workload_results(En)[0].cause, "Secret login is missing.");
+}
+
+#[test]
+fn workload_of_a_removed_api_version_gets_the_remedy() {
+    let mut web = workload("Deployment", "web", 1, "");
+    web["apiVersion"] = "extensions/v1beta1".into();
+    let notes = finish(&cluster(&[web], "")).finish().notes;
+    assert!(
+        notes
+            .iter()
+            .any(|note| note.starts_with("A real cluster refuses Deployment web")
+                && note.contains("Use apps/v1")),
+        "{notes:?}"
+    );
 }

@@ -5,7 +5,7 @@ use super::{Effects, World};
 use crate::agents::{AWAITS_PODS, AWAITS_RELEASE, StartConstraints};
 use crate::controllers::kinds::NODE;
 use crate::controllers::scheduling::{Cycle, Demand, FilterFailure, NodeRejection, volume_binding};
-use crate::controllers::{placement, pods, startup, volumes};
+use crate::controllers::{placement, pods, references, startup, volumes};
 use crate::model::Agent;
 use crate::object::{Facts, Name, Object, ObjectKey};
 use alloc::vec::Vec;
@@ -118,12 +118,24 @@ impl World {
         self.agents().is_suspended(Agent::PodStart(pod.key()))
     }
 
-    /// Whether the pod has a volume that is assumed to belong to one zone, and whether a pod on another node uses that
-    /// too. Takes no step.
+    /// The first ConfigMap or Secret that the pod needs in order to start, and that does not exist. Takes no step.
+    #[doc(hidden)]
+    pub fn missing_configuration(&self, pod: &Object) -> Option<ObjectKey> {
+        self.clone().with_reconcile_context(|cx| {
+            let required = references::required_objects(cx, pod, Some(references::Purpose::Startup));
+            required
+                .into_iter()
+                .map(|(key, _)| key)
+                .find(|&key| cx.get(key).is_none())
+        })
+    }
+
+    /// Whether the pod has a volume that is assumed to belong to one zone, and whether a pod on another node uses
+    /// one of its provisioned ReadWriteOnce volumes too. Takes no step.
     #[doc(hidden)]
     pub fn zonal_volume_use(&self, pod: &Object) -> [bool; 2] {
         let fields = self.cluster.names.text(self.fields_json(pod));
-        if !self.config.has_zonal_volumes() || !fields.contains("claimName") {
+        if !fields.contains("claimName") {
             return [false; 2];
         }
         self.clone().with_reconcile_context(|cx| {
@@ -131,13 +143,13 @@ impl World {
             for mount in volumes::mounts(cx, pod) {
                 if let Some(claim) = cx.get(mount.claim)
                     && let volume @ Some(_) = startup::volume_of(cx, claim)
-                    && volume_binding::is_zonal(cx, claim, volume)
+                    && volume_binding::is_disk(cx, claim, volume)
                 {
                     let is_elsewhere = |other: &&Object| {
                         ![Name::EMPTY, pods::node_name(other)].contains(&pods::node_name(pod))
                     };
                     found = [
-                        true,
+                        cx.config.has_zonal_volumes(),
                         found[1] || volume_binding::consumers(cx, claim).iter().any(is_elsewhere),
                     ];
                 }

@@ -111,7 +111,9 @@ pub(super) fn idle_object_warnings(draft: &ScenarioDraft, scenario: &Scenario) -
 fn idle_object_warning(draft: &ScenarioDraft, scenario: &Scenario, note: &Note) -> Option<LessonError> {
     // `manifest_warnings` reports these, with the line of their field.
     if let Note::FileSkipped(error) = note
-        && let ProblemKind::Issue(Issue::InvalidFields(_) | Issue::UncoveredFields(_)) = error.problem.kind()
+        && let ProblemKind::Issue(
+            Issue::InvalidFields(_) | Issue::UncoveredFields(_) | Issue::RemovedApiVersion(_),
+        ) = error.problem.kind()
     {
         return None;
     }

@@ -15,6 +15,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// A folded step lists at most this many of its last parts.
 const MAX_PARTS: usize = 100;
+/// In a run with lanes, a series of at most this many evictions is not folded.
+const MAX_OWN_EVICTIONS: usize = 12;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
@@ -198,7 +200,16 @@ pub(super) fn fold(history: &NodeHistory, mut points: Vec<TurningPoint<'_>>) -> 
     let mut steps = Vec::new();
     for points in &series {
         // The first taint finds a token waiting, so only the second shows the rate.
-        let own_count = if points[0].kind == Kind::Tainted { 2 } else { 1 };
+        let own_count = match points[0].kind {
+            Kind::Tainted => 2,
+            // A workload must not recover before the step that evicts its Pod.
+            Kind::Evicted | Kind::Drained
+                if points.len() <= MAX_OWN_EVICTIONS && !history.survival.disruptions.is_empty() =>
+            {
+                points.len()
+            }
+            _ => 1,
+        };
         let (own, folded) = points.split_at(own_count.min(points.len()));
         let parts = own.chunks(1).chain((!folded.is_empty()).then_some(folded));
         steps.extend(

@@ -67,6 +67,7 @@ issue_ids! {
     "<tree-finalizer-times>" => TreeFinalizerTimes(name),
     "<tree-existing-object>" => TreeExistingObject(object),
     "<tree-nothing-new>" => TreeNothingNew,
+    "<removed-api-version>" => RemovedApiVersion(text),
     "<invalid-zones>" => InvalidZones,
     "<invalid-zone>" => InvalidZone(name),
     "<zones-not-authored>" => ZonesNotAuthored,

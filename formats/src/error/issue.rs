@@ -121,6 +121,8 @@ pub enum Issue {
     InvalidZone(String),
     /// A scenario that is not authored has `zones`.
     ZonesNotAuthored,
+    /// Warning: a workload has an API version that Kubernetes 1.16 removed. Holds the object and the version.
+    RemovedApiVersion(String),
     /// Warning: the Pod that an earlier release gave a name cannot be determined. Holds that name and the Pod that is taken.
     ApproximatedName(String),
 }
@@ -130,7 +132,9 @@ impl Issue {
     pub(crate) fn idle_object(&self) -> Option<&str> {
         use Issue::*;
         match self {
-            ObjectRefused(text) | InvalidFields(text) | UncoveredFields(text) => text.split(": ").next(),
+            ObjectRefused(text) | InvalidFields(text) | UncoveredFields(text) | RemovedApiVersion(text) => {
+                text.split(": ").next()
+            }
             IdleDeploymentWithPods(object)
             | IdleSeveralReplicaSets(object)
             | IdlePodNames(object)
@@ -206,6 +210,10 @@ impl Issue {
                 levels = MAX_TREE_DEPTH,
                 objects = MAX_TREE_OBJECTS
             ),
+            Issue::RemovedApiVersion(text) => {
+                let (object, version) = text.split_once(": ").unwrap_or_default();
+                tr!(lang, note_removed_api_version, object = object, version = version)
+            }
             Issue::InvalidZones => tr!(lang, error_invalid_zones).to_owned(),
             Issue::InvalidZone(name) => tr!(lang, error_invalid_zone, name = name),
             Issue::ZonesNotAuthored => tr!(lang, error_zones_not_authored).to_owned(),

@@ -80,6 +80,16 @@ fn is_sketch(value: &Value) -> bool {
 /// The note for an object that a file lists among `all`. A scenario in the long form states only the fields that it
 /// needs, and chooses its controllers, so only its wrong fields are reported.
 pub fn review_listed(manifest: &Value, all: &[Value], minor: u32, is_authored: bool) -> Option<Remark> {
+    let [version, kind] = ["apiVersion", "kind"].map(|key| manifest[key].as_str().unwrap_or_default());
+    if is_authored
+        && ["extensions/v1beta1", "apps/v1beta1", "apps/v1beta2"].contains(&version)
+        && ["DaemonSet", "Deployment", "ReplicaSet", "StatefulSet"].contains(&kind)
+    {
+        return Some(Remark {
+            path: "apiVersion".into(),
+            issue: Issue::RemovedApiVersion(text(manifest, &[version.into()])),
+        });
+    }
     let (mut faults, is_sketch) = (field_faults(manifest, minor), is_sketch(&manifest["spec"]));
     faults.retain(|fault| fault.kind != FaultKind::Missing || is_authored && !is_sketch);
     let lookup = |kind: &str, name: &str| {

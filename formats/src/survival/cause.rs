@@ -131,10 +131,17 @@ impl Cause {
         }
     }
 
+    pub(super) fn of_missing_configuration(world: &World, pod: &Object) -> Option<Self> {
+        let (key, cluster) = (world.missing_configuration(pod)?, world.cluster());
+        let [kind, name] = [cluster.kinds.get(key.kind).kind, key.name].map(|name| cluster.names.text(name));
+        Some(Cause::Pending("configuration", format!("{kind} {name}")))
+    }
+
     /// The reason of the node that passes the most filters.
     pub(super) fn of_pending_pod(world: &World, nodes: &NodeStates, pod: &Object) -> Self {
         let failures = match node_of(pod) {
             Name::EMPTY => world.filter_failures(&[pod]).concat(),
+            _ if let Some(cause) = Cause::of_missing_configuration(world, pod) => return cause,
             _ => Vec::new(),
         };
         let reasons = failures.iter().flatten().map(|failure| match *failure {
@@ -164,7 +171,6 @@ impl Cause {
                 .find(|pending| pending.0 == pod.key())
                 .map(|pending| pending.1)
             {
-                Some(PendingReason::ConfigurationMissing) => (0, "configuration", Name::EMPTY),
                 Some(PendingReason::ClaimGone(claim) | PendingReason::ClaimTerminating(claim)) => {
                     (0, "claim", claim.name)
                 }

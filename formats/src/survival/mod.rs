@@ -200,6 +200,15 @@ impl Workload {
 
         let cause = if pods.len() < wanted && members.is_failed_job(world) {
             Cause::JobFailed
+        } else if pods.len() < wanted
+            && !nodes.are_undisturbed()
+            && self.lost_node.is_none()
+            && let Some(cause) = others
+                .first()
+                .and_then(|pod| Cause::of_missing_configuration(world, pod))
+        {
+            // The failure is not why these Pods do not work.
+            cause
         } else if pods.len() < wanted {
             let causes = Vec::from_iter(
                 others
@@ -241,10 +250,11 @@ impl Workload {
                     Cause::Toleration(duration) => Some(duration),
                     _ => None,
                 });
-            let has_returned = nodes.state(node) == NodeState::Healthy;
+            let could_move_back = nodes.state(node) == NodeState::Healthy
+                && previous.is_some_and(|state| !state.is_short() && state.cause != Cause::Returned);
             match (previous.filter(|state| !state.is_short()), nodes.state(node)) {
                 _ if wanted == 0 => Cause::NoneWanted,
-                _ if has_returned && pods.iter().all(|pod| nodes.zone(pod.1) != nodes.zone(node)) => {
+                _ if could_move_back && pods.iter().all(|pod| nodes.zone(pod.1) != nodes.zone(node)) => {
                     Cause::NotMovedBack(nodes.zone(node).to_owned())
                 }
                 (Some(complete), _)

@@ -148,6 +148,12 @@ impl NodeStates {
         self.get(node).map_or("", |node| &node.zone)
     }
 
+    pub(super) fn are_undisturbed(&self) -> bool {
+        self.0
+            .values()
+            .all(|node| node.state == NodeState::Healthy && !node.has_returned)
+    }
+
     pub(super) fn has_returned(&self, node: Name) -> bool {
         self.get(node).is_some_and(|node| node.has_returned)
     }

@@ -37,6 +37,8 @@ pub struct Verdict<'s> {
     pub severity: Severity,
     /// Whether it lacks Pods, and gains none before something else happens to the nodes.
     pub is_lasting: bool,
+    /// Whether it was complete, or did not exist, before the first disruption.
+    is_new_shortage: bool,
     /// For how long it had no working Pod, and for how long it had too few.
     down_for: Duration,
     short_for: Duration,
@@ -169,17 +171,14 @@ impl Verdict<'_> {
     fn form(&self) -> &'static str {
         let needs_node = matches!(
             self.state.cause,
-            Cause::Terminating(_)
-                | Cause::GateClosed
-                | Cause::NeverEvicted
-                | Cause::Daemon
-                | Cause::Pending("volume", _)
+            Cause::Terminating(_) | Cause::NeverEvicted | Cause::Daemon | Cause::Pending("volume", _)
         );
         match (self.severity, self.is_lasting) {
             (Severity::Down | Severity::Degraded, _) if self.state.cause == Cause::Operator => "unknown",
             (Severity::Down, true) if needs_node && self.state.failed_place.is_some() => "down-until",
             (Severity::Down, true) => "stays-down",
             (Severity::Degraded, true) => "stays-degraded",
+            (Severity::Unready, _) if self.is_new_shortage => "degraded",
             (severity, _) => severity.id(),
         }
     }
@@ -301,6 +300,11 @@ impl Survival {
             state,
             severity,
             is_lasting,
+            is_new_shortage: !past[0].state.is_short()
+                || self
+                    .disruptions
+                    .first()
+                    .is_none_or(|first| first.position <= past[0].position),
             down_for,
             short_for,
         })
@@ -330,13 +334,18 @@ impl Survival {
     /// The worst results in one line, if any workload is affected or lucky.
     pub fn summary(&self, end: Time, lang: Lang) -> Option<String> {
         let mut verdicts = self.verdicts(usize::MAX, end);
-        verdicts.retain(|verdict| verdict.state.is_affected || verdict.severity == Severity::Lucky);
+        let worst = verdicts.first()?.severity;
+        if worst == Severity::Lucky {
+            verdicts.retain(|verdict| verdict.severity == worst);
+            return Some(tr!(
+                lang,
+                survival_only_luck,
+                names = Self::names(&verdicts, MAX_NAMES, lang)
+            ));
+        }
+        verdicts.retain(|verdict| verdict.severity < Severity::Lucky);
         let mut titles = Vec::from_iter(verdicts.iter().take(MAX_NAMES).map(|verdict| verdict.title(lang)));
-        let count = verdicts
-            .iter()
-            .skip(MAX_NAMES)
-            .filter(|verdict| verdict.state.is_affected)
-            .count();
+        let count = verdicts.len() - titles.len();
         titles.extend((count > 0).then(|| tr!(lang, survival_more, count = count)));
         let last = titles.pop()?;
         let join = |first: String, second: String, is_last: bool| {
@@ -375,8 +384,8 @@ impl Survival {
         )
     }
 
-    /// What the results up to `position` assume about volumes.
-    pub fn volume_notes(&self, position: usize, lang: Lang) -> Vec<String> {
+    /// What the results up to `position` assume about volumes and races.
+    pub fn assumptions(&self, position: usize, lang: Lang) -> Vec<String> {
         let notes = [0, 1].map(|usage| {
             let is_shown =
                 |state: &WorkloadState| state.is_affected && (!state.is_short() || state.cause.can_last());
@@ -391,19 +400,16 @@ impl Survival {
                 )
             })
         });
-        notes.into_iter().flatten().collect()
+        let wait = self.waits.iter().rfind(|wait| wait.0 <= position);
+        let race = wait
+            .filter(|wait| wait.2 == Some(Cause::GateClosed))
+            .map(|_| tr!(lang, survival_gate_race).to_owned());
+        notes.into_iter().flatten().chain(race).collect()
     }
 
     /// What the results assume, and what they leave out.
     pub fn notes(&self, lang: Lang) -> Vec<String> {
-        let mut notes = self.volume_notes(usize::MAX, lang);
-        if self
-            .waits
-            .last()
-            .is_some_and(|wait| wait.2 == Some(Cause::GateClosed))
-        {
-            notes.push(tr!(lang, survival_gate_race).to_owned());
-        }
+        let mut notes = self.assumptions(usize::MAX, lang);
         if self.is_too_large {
             notes.push(tr!(lang, survival_too_large, max = super::MAX_PODS));
         } else if self.summary(Time::START, lang).is_some() {

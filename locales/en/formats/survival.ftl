@@ -16,7 +16,7 @@ survival_result = { $form ->
     [unknown] Cannot tell whether it recovers
     [interrupted] Was down for { $time }
     [stayed-up] Stayed up, short of Pods for { $time }
-    [unready] At { $working } of { $wanted }, without having lost a Pod
+    [unready] Was not ready before either
     [lucky] Spared by luck
    *[unaffected] Not affected
     }
@@ -29,7 +29,7 @@ survival_title = { $form ->
     [unknown] { $name } depends on its operator
     [interrupted] { $name } is back after { $time }
     [stayed-up] { $name } recovers
-    [lucky] { $name } is spared by luck
+    [unready] { $name } was not ready before
    *[other] { $name } is at { $working } of { $wanted }
     }
 survival_cause = { $cause ->
@@ -38,14 +38,14 @@ survival_cause = { $cause ->
     [replaced] The Pods that it lost were replaced.
     [replaced-after] Replacements came after a toleration of { $detail }.
     [returned] It was complete only after its nodes returned.
-    [not-moved-back] None of its Pods moves back to { $detail }.
+    [not-moved-back] Its replacements do not move back to { $detail }.
     [not-created] Its controller has not created a replacement yet.
     [starting] A Pod is not ready yet.
     [toleration] Its Pods tolerate the taint for { $detail }.
     [gate] Its node waits at the gate for a taint.
     [noticing] Kubernetes has not noticed the failure yet.
     [selector] No available node matches its selector or affinity.
-    [volume] No node with room can reach its volume.
+    [volume] No usable node can reach its volume.
     [port] Its host port is taken on every suitable node.
     [room] No suitable node has enough { $detail } left.
     [spread-label] The nodes lack the label of its spread constraint.
@@ -55,7 +55,7 @@ survival_cause = { $cause ->
     [affinity] No available node meets its Pod affinity.
     [anti-affinity] Pod anti-affinity rules out every suitable node.
     [taints] Every node for it is cordoned or tainted.
-    [configuration] A ConfigMap or Secret that it needs is missing.
+    [configuration] { $detail } is missing.
     [claim] Its claim { $detail } is missing or Terminating.
     [attached] Its volume is still attached to a failed node.
     [unbound] A Pod has an unbound claim or a scheduling gate.
@@ -104,3 +104,4 @@ survival_volume_note = { $shared ->
 survival_too_large = The cluster has more than { $max } Pods, so its workloads get no results of their own.
 survival_scope = These results count working Pods, and say nothing about traffic or quorum. The real scheduler breaks ties at random, so it may put a Pod in another zone.
 survival_gate_race = In a real cluster, one failed node usually passes the gate before it closes. Which one is a race, and only its Pods are evicted.
+survival_only_luck = no Pod is lost, but only luck spares { $names }

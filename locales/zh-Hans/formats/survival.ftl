@@ -14,7 +14,7 @@ survival_result = { $form ->
     [unknown] 无法判断能否恢复
     [interrupted] 曾中断 { $time }
     [stayed-up] 未中断，Pod 不足持续了 { $time }
-    [unready] 未损失 Pod，但只有 { $working }/{ $wanted }
+    [unready] 此前就未就绪
     [lucky] 侥幸未受影响
    *[unaffected] 未受影响
     }
@@ -27,7 +27,7 @@ survival_title = { $form ->
     [unknown] { $name } 取决于其 Operator
     [interrupted] { $name } 在 { $time }后恢复
     [stayed-up] { $name } 恢复
-    [lucky] { $name } 侥幸未受影响
+    [unready] { $name } 此前就未就绪
    *[other] { $name } 目前为 { $working }/{ $wanted }
     }
 survival_cause = { $cause ->
@@ -36,14 +36,14 @@ survival_cause = { $cause ->
     [replaced] 它损失的 Pod 已被替换。
     [replaced-after] 替代的 Pod 在 { $detail }的容忍期之后才出现。
     [returned] 直到节点恢复后，它才恢复完整。
-    [not-moved-back] 它的 Pod 都不会迁回 { $detail }。
+    [not-moved-back] 替代的 Pod 不会迁回 { $detail }。
     [not-created] 它的控制器尚未创建替代的 Pod。
     [starting] 有 Pod 尚未就绪。
     [toleration] 它的 Pod 会容忍该污点 { $detail }。
     [gate] 它的节点正在闸门前等待添加污点。
     [noticing] Kubernetes 尚未发现故障。
     [selector] 没有可用节点符合它的节点选择算符或亲和性。
-    [volume] 有空间的节点都无法访问它的卷。
+    [volume] 可用的节点都无法访问它的卷。
     [port] 所有合适节点上的主机端口都已被占用。
     [room] 合适的节点都没有足够的 { $detail }。
     [spread-label] 节点缺少其分布约束所需的标签。
@@ -53,7 +53,7 @@ survival_cause = { $cause ->
     [affinity] 没有可用节点满足它的 Pod 亲和性。
     [anti-affinity] Pod 反亲和性排除了所有合适的节点。
     [taints] 它能用的节点都已被封锁或带有污点。
-    [configuration] 它所需的 ConfigMap 或 Secret 不存在。
+    [configuration] { $detail } 不存在。
     [claim] 它的申领 { $detail } 不存在或正在终止。
     [attached] 它的卷仍挂接在故障节点上。
     [unbound] 有 Pod 的申领未绑定，或带有调度门控。
@@ -99,3 +99,4 @@ survival_volume_note = { $shared ->
 survival_too_large = 集群的 Pod 超过 { $max } 个，因此不给出各工作负载的结果。
 survival_scope = 这些结果只统计正常工作的 Pod，不涉及流量或法定人数。真实的调度器在得分相同时随机选择，因此可能把 Pod 放到别的可用区。
 survival_gate_race = 在真实集群中，通常会有一个故障节点在闸门关闭前通过。具体是哪一个取决于竞态，只有它上面的 Pod 会被驱逐。
+survival_only_luck = 没有损失 Pod，但 { $names } 只是侥幸未受影响

@@ -292,6 +292,7 @@ impl Layout {
         };
         let fits = |density| arrange(density).2 <= zone_max_height;
         let density = if zone_width >= 290.0
+            && !needs_room
             && zone_max_height >= 410.0
             && !omits_heartbeats(history)
             && fits(Density::Spacious)

@@ -66,7 +66,11 @@ impl WorkloadLanes {
             .clone()
             .filter_map(|verdict| Some(verdict.workload.samples.last()?.time))
             .fold(start, Time::max);
-        let span = (last_change - start).max(Duration::from_secs(2)).0;
+        // A wait that never ends must look longer than those before it.
+        let is_endless = survival.waits.last().is_some_and(|wait| wait.2.is_some());
+        let span = (last_change - start)
+            .max(Duration::from_secs(if is_endless { 300 } else { 2 }))
+            .0;
         let mut lanes = WorkloadLanes {
             area,
             lanes: shown.map(|verdict| verdict.index).collect(),
@@ -75,9 +79,14 @@ impl WorkloadLanes {
             range: [Time(start.0 - span / 14), start + Duration(span + span / 5)],
             is_interactive,
         };
-        lanes.area.height = lanes.top_of(survival, lanes.lanes.len())
-            + LINE_HEIGHT * lanes.footer(survival, usize::MAX, lang).len() as f64
-            + 2.0;
+        let ends = survival.disruptions[1..]
+            .iter()
+            .map(|next| next.position - 1)
+            .chain([usize::MAX]);
+        let line_count = ends
+            .map(|position| lanes.footer(survival, position, lang).len())
+            .fold(0, usize::max);
+        lanes.area.height = lanes.top_of(survival, lanes.lanes.len()) + LINE_HEIGHT * line_count as f64 + 2.0;
         lanes
     }
 
@@ -132,7 +141,7 @@ impl WorkloadLanes {
         });
         let sentences = lists.chain(
             survival
-                .volume_notes(position, lang)
+                .assumptions(position, lang)
                 .into_iter()
                 .map(|note| (note, Ink::Heading)),
         );

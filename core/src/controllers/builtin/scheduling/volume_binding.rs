@@ -20,13 +20,11 @@ pub(super) fn node_selectors(cx: &mut ReconcileContext<'_>, pod: &Object) -> Vec
     selectors.collect()
 }
 
-/// Whether the claim's volume is assumed to be a cloud disk: it is provisioned, and only one node can attach it.
-pub(crate) fn is_zonal(cx: &mut ReconcileContext<'_>, claim: &Object, volume: Option<&Object>) -> bool {
+/// Whether the claim's volume is like a cloud disk: it is provisioned, and only one node can attach it.
+pub(crate) fn is_disk(cx: &mut ReconcileContext<'_>, claim: &Object, volume: Option<&Object>) -> bool {
     let is_provisioned =
         |volume: &Object| cx.text(volume.meta.name).strip_prefix("pvc-") == Some(cx.text(claim.meta.uid));
-    cx.config.has_zonal_volumes()
-        && volume.is_none_or(is_provisioned)
-        && !attachments::allows_multi_attach(&cx.fields(claim)["spec"])
+    volume.is_none_or(is_provisioned) && !attachments::allows_multi_attach(&cx.fields(claim)["spec"])
 }
 
 /// The pods that use the claim and have a node.
@@ -48,7 +46,7 @@ pub(crate) fn zone_selector(
     claim: &Object,
     volume: Option<&Object>,
 ) -> Option<Value> {
-    let first = *is_zonal(cx, claim, volume)
+    let first = *(cx.config.has_zonal_volumes() && is_disk(cx, claim, volume))
         .then(|| consumers(cx, claim))?
         .first()?;
     let key = cx.text(Name::ZONE_LABEL);
