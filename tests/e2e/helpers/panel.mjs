@@ -22,7 +22,7 @@ export const shows = (scope, selector, hasText) => scope.locator(selector, { has
 
 /** Waits until the source with this name is open. */
 export async function isOpen(page, name) {
-  await eventuallyEqual(async () => (await sourceName(page)).trim(), name);
+  await eventuallyEqual(async () => (await sourceName(page))?.trim(), name);
   await idle(page);
 }
 

@@ -58,3 +58,11 @@ test("a fading group keeps its depth, and a travelling one is in front", () => {
     ["frame:old", "frame:new", "node", "token"],
   );
 });
+
+test("the Leases of a large cluster change only at keyframes", () => {
+  const leases = (length, width) => ({
+    groups: Array.from({ length }, (_, x) => ({ key: `lease:${x}`, x, y: 0, shapes: [{ type: "rect", width }] })),
+  });
+  const halfway = (count) => blend(leases(count, 0), leases(count, 10), true)(0.5)[0].group.shapes[0].width;
+  assert.deepEqual([halfway(18), halfway(120)], [5, 0]);
+});

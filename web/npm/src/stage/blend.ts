@@ -17,6 +17,8 @@ interface Point {
 export const NUMBER = /-?\d+(?:\.\d+)?/g;
 /** A number that stands alone, and so is not part of a name such as `web-1`. */
 const COUNT = /(?<![\w.-])\d+(?![\w.])/g;
+/** With more nodes than this, their Leases and Pods change only at keyframes, because repainting them all is slow. */
+const MAX_SMOOTH_NODES = 80;
 
 const mix = (from: number, to: number, t: number) => from + (to - from) * t;
 export const ease = (t: number) => (1 - Math.cos(Math.PI * t)) / 2;
@@ -101,7 +103,12 @@ export function blend(from: Drawing, to: Drawing, elapses: boolean): (progress: 
     const other = before?.get(key) ?? after?.get(key);
     return other && centredOn(group, centre(other));
   };
+  const isTimer = ({ key }: Group) => /^(lease|pods?):/.test(key);
+  const hasManyTimers = to.groups.filter(({ key }) => key.startsWith("lease:")).length > MAX_SMOOTH_NODES;
   const stay = (old: Group, group: Group) => {
+    if (hasManyTimers && isTimer(group) && old.x === group.x && old.y === group.y) {
+      return () => atRest(elapses ? old : group);
+    }
     if (old === group || JSON.stringify(old) === JSON.stringify(group)) return () => atRest(group);
     const way = route(old, group);
     return (t: number) => ({ group: mixGroup(old, group, t, elapses), ...way(t), opacity: 1 });
