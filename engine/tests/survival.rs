@@ -1,4 +1,4 @@
-//! What becomes of each workload: in the nodes view, in `kubeloupe run` and in figures.
+//! Tests the result of each workload in the nodes view, in `kubeloupe run` and in figures.
 
 use crate::common::source;
 use crate::node_steps::report;

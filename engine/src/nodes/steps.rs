@@ -173,7 +173,7 @@ fn align(points: &mut [TurningPoint<'_>]) {
 }
 
 pub(super) fn fold(history: &NodeHistory, mut points: Vec<TurningPoint<'_>>) -> Vec<NodeStep> {
-    // The steps of a workload tell what becomes of its replacements.
+    // A workload's own steps already describe its replacement Pods.
     points.retain(|point| {
         !matches!(point.kind, Kind::Created | Kind::Started) || !history.is_replacement(point.name)
     });
@@ -223,7 +223,7 @@ pub(super) fn fold(history: &NodeHistory, mut points: Vec<TurningPoint<'_>>) -> 
     steps
 }
 
-/// A loss is told in the step that causes it. Any other change of a workload gets its own step.
+/// The step that causes the loss of a Pod also reports it. Any other change to a workload gets its own step.
 fn add_workload_steps(history: &NodeHistory, steps: &mut Vec<NodeStep>) {
     let changes = history.workload_changes();
     for changes in changes.chunk_by(|one, next| next.0.time - one.0.time <= KEY_STEP_WINDOW) {

@@ -102,7 +102,7 @@ impl Survival {
 
     /// Reads the state after `position` steps. Call this at the start, and at least for the last step of each time.
     pub fn sample(&mut self, world: &World, position: usize, time: Time) {
-        // Only an authored cluster has the controllers and the manifests that decide what becomes of a workload.
+        // Only an authored cluster has the controllers and the manifests that determine a workload's result.
         if std::mem::replace(&mut self.is_current, true) || self.is_too_large || !world.config().is_authored()
         {
             return;
