@@ -1,10 +1,9 @@
-import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import * as messages from "../dist/locales/messages.js";
 import { builtInFigures, isFigureName } from "./built-in-figures.js";
 import { release } from "./disposable.js";
 import { FigureError, type FigureProblem } from "./figure-error.js";
-import { isInside } from "./folder.js";
+import { isInside, readListedFile } from "./folder.js";
 import { type Animation, AnimationTooLarge, animation } from "./image/animation.js";
 import { stillSvgs } from "./image/still.js";
 import { tellingStep } from "./lesson/script.js";
@@ -118,7 +117,7 @@ export function figure(scenario: string, options: FigureOptions = {}): Figure {
     if (folder === undefined || !isInside(folder, file)) {
       throw new Error(folder === undefined ? messages.figure_no_folder(lang) : messages.figure_file_outside(lang));
     }
-    return new TextDecoder("utf-8", { fatal: true }).decode(readFileSync(resolve(folder, file)));
+    return readListedFile(resolve(folder, file), lang);
   };
   const { FigureHandle, isPuzzle } = loadPlayer();
   if (isPuzzle(scenario)) {

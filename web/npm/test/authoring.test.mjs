@@ -75,6 +75,16 @@ test("a scenario reads files only from its folder", async () => {
   assert.throws(withFile("missing.yaml", inner), /scenario.yaml:17: .*missing.yaml/);
   assert.throws(withFile("broken.yaml", inner), /scenario.yaml: broken.yaml.*line 2/);
   assert.throws(withFile("extra.yaml"), /`folder` option/);
+  assert.throws(withFile("inner", folder), /scenario.yaml:17: .*list each of its files/);
+});
+
+test("a listed file is UTF-8 or UTF-16 text", async () => {
+  const text = "{apiVersion: v1, kind: ConfigMap, metadata: {name: saved, namespace: default}} # é";
+  const build = () => figure(`${OWNER}files: [saved.yaml]\n`, { folder });
+  await writeFile(join(folder, "saved.yaml"), `\ufeff${text}`, "utf16le");
+  assert.equal(JSON.parse(build().frames).source.files["saved.yaml"], text);
+  await writeFile(join(folder, "saved.yaml"), text, "latin1");
+  assert.throws(build, /scenario.yaml:17: .*save it as UTF-8/);
 });
 
 test("the CLI writes frames and a still, and prints their snippet", async () => {

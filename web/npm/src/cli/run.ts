@@ -1,8 +1,7 @@
-import { readFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { runToEnd } from "../api.js";
 import { host } from "../engines.js";
-import { isInside } from "../folder.js";
+import { isInside, readListedFile } from "../folder.js";
 import type { ScenarioResult } from "../types.js";
 import { advised } from "./advice.js";
 import { checkFigure, placeOf, type Scenario, scenariosIn, withLine } from "./blocks.js";
@@ -118,9 +117,7 @@ export const run: Command = {
 
     /** Prints a scenario's result. Returns whether every check passed. */
     async function report(written: Scenario): Promise<boolean> {
-      const scenario = withManifests(written, (name) =>
-        new TextDecoder("utf-8", { fatal: true }).decode(readFileSync(pathBeside(written, name, settings))),
-      );
+      const scenario = withManifests(written, (name) => readListedFile(pathBeside(written, name, settings), lang));
       const { block } = scenario;
       // A misspelled `lens` must be reported before the errors that it causes.
       if (block?.hasUnknownOption) {
