@@ -72,6 +72,8 @@ pub(super) struct ObjectState {
     pub waits_for_dependents: bool,
     /// Whether it is a claim that is not bound yet.
     pub is_pending_claim: bool,
+    /// Whether it is a Node that sends no heartbeats.
+    pub is_silent: bool,
     pub rows: Vec<Row>,
     /// `spec.replicas`, if the user can scale it.
     pub replicas: Option<i64>,
@@ -250,6 +252,7 @@ impl ObjectState {
             .map(|owner| (owner.uid, owner.blocks_owner_deletion()))
             .collect();
         if let Facts::Node(node) = &object.facts {
+            self.is_silent = world.is_kubelet_down(meta.name);
             let ready = node
                 .conditions
                 .iter()

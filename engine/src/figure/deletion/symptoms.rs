@@ -29,6 +29,7 @@ pub(super) fn conceal_causes(model: &Model, world: &World, state: &mut State) {
         (object.is_virtual, object.waits_for_dependents) = (false, false);
         (object.owners, object.controller) = (Vec::new(), None);
         object.status = object.status.filter(|status| *status != "Unavailable");
+        object.is_silent &= object.status.is_some();
         let stored = entity.key.and_then(|key| world.api().get(&key));
         if let Some(stored) = stored.filter(|_| is_stored) {
             // The usual colours say what a terminating object waits for.

@@ -20,6 +20,7 @@ pub(super) struct ObjectBox {
     pub badge: Option<Badge>,
     /// The object's state, which selects the colours of its box.
     pub tone: Tone,
+    pub is_silent: bool,
     /// The text rows below the object's name.
     pub rows: Vec<Row>,
     /// The rows that fit in the box.
@@ -136,6 +137,7 @@ impl Scene<'_> {
             is_tile: placement.max_text_rows.is_none(),
             badge,
             tone: object.tone,
+            is_silent: object.is_silent,
             rows,
             visible_rows,
             replicas,

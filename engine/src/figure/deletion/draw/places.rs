@@ -88,12 +88,11 @@ impl Scene<'_> {
             right -= Pill::new(text, size, badge.pill_colours()).draw_until(group, right, y) + 2.0;
         }
         if place.is_node {
-            let is_silent = |row: &Row| matches!(row, Row::Warning("silent" | "network" | "power"));
             let x = PLACE_PADDING + 22.0;
             draw_heartbeat(
                 group,
                 Point::new(x - 14.0, y),
-                symbol.tone != Tone::Gone && !object.rows.iter().any(is_silent),
+                symbol.tone != Tone::Gone && !object.is_silent,
             );
             let name = fit(symbol.name, size * BOLD_WIDTH_FACTOR, right - x);
             group.text(symbol.name_line(&name, x, y, size).bold());

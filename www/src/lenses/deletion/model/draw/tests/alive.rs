@@ -5,7 +5,8 @@ use crate::cluster::ObjectStatus;
 use crate::lenses::deletion::model::{MenuAction, owner_of};
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_engine::document::{Editor, Operation};
-use kubeloupe_engine::figure::{DeletionPicture, Scope};
+use kubeloupe_engine::figure::{DeletionPicture, Overlays, Scope, Step, Viewport};
+use kubeloupe_engine::picture::{Ink, Shape};
 use serde_json::json;
 
 /// Draws each object below the previous one of another kind, and loads the cluster after each edit.
@@ -178,6 +179,7 @@ fn a_provided_node_is_shown_once_an_action_names_it() {
         (json!({ "fault": { "nodeOutage": node } }), &["zone-a-01"]),
     ] {
         let mut opened = Opened::new(Start::of_sample(Sample::BASIC, 37, true).unwrap());
+        let is_down = request["fault"].is_object();
         opened.act(Operation::Requests(vec![request]));
         final_pods(&mut opened);
         let (mut picture, run, catalog) = (
@@ -192,6 +194,26 @@ fn a_provided_node_is_shown_once_an_action_names_it() {
             .map(|uid| catalog.by_uid(uid).unwrap())
             .filter(|&id| catalog.kind_of(id) == "Node");
         assert_eq!(Vec::from_iter(nodes.map(|id| catalog.name_of(id))), expected);
+
+        let viewport = Viewport {
+            width: 1280.0,
+            height: None,
+            interactive: true,
+        };
+        let drawing = picture.draw(
+            Step::before_playback(run.world()),
+            &Overlays::default(),
+            viewport,
+            Lang::En,
+        );
+        for name in expected {
+            let mut groups = drawing.groups.iter();
+            let node = groups
+                .find(|group| group.subject == Some(format!("Node {name}")))
+                .unwrap();
+            let is_heartbeat = |shape: &Shape| matches!(shape, Shape::Path { stroke: Some(stroke), .. } if stroke.ink == Ink::Kept);
+            assert_eq!(node.shapes.iter().any(is_heartbeat), !is_down);
+        }
     }
 }
 
