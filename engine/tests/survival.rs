@@ -322,6 +322,17 @@ fn workload_that_never_started_names_its_missing_secret() {
 }
 
 #[test]
+fn gated_pod_is_not_rejected_by_nodes() {
+    let spec = format!("schedulingGates: [{{name: quota}}], nodeSelector: {{{ZONE}: zone-a}}");
+    let scenario = cluster(
+        &[workload("Deployment", "web", 1, &spec)],
+        &format!("actions: [{ZONE_FAILS}]"),
+    );
+    let json = finish(&scenario).report().to_json().parse().unwrap();
+    assert_results(&json, &[["web", "unready", "unbound"]]);
+}
+
+#[test]
 fn workload_of_a_removed_api_version_gets_the_remedy() {
     let mut web = workload("Deployment", "web", 1, "");
     web["apiVersion"] = "extensions/v1beta1".into();

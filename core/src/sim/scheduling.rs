@@ -98,7 +98,10 @@ impl World {
         world.fill_reconciler_cache();
         world.with_reconcile_context(|cx| {
             let nodes = Vec::from_iter(cx.list(NODE, None));
-            Vec::from_iter(pods.iter().map(|pod| Cycle::filter(cx, pod, &nodes).failures))
+            Vec::from_iter(pods.iter().map(|pod| match placement::is_gated(cx, pod) {
+                true => alloc::vec![Vec::new(); nodes.len()],
+                false => Cycle::filter(cx, pod, &nodes).failures,
+            }))
         })
     }
 

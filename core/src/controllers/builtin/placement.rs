@@ -229,6 +229,11 @@ fn matches_requirement(value: Option<&str>, requirement: &Value) -> bool {
     }
 }
 
+/// Whether a scheduling gate keeps the pod out of the scheduler's queue, so that no node is tried for it.
+pub(crate) fn is_gated(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool {
+    !cx.manifest(pod)["spec"]["schedulingGates"][0].is_null()
+}
+
 /// Whether the scheduler can bind the pod: none of its PersistentVolumeClaims is gone or terminating, and some node
 /// fits.
 pub(in crate::controllers) fn is_schedulable(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool {
@@ -240,8 +245,7 @@ pub(in crate::controllers) fn is_schedulable(cx: &mut ReconcileContext<'_>, pod:
     if pods::node_name(pod) != Name::EMPTY {
         return true;
     }
-    let is_gated = !cx.manifest(pod)["spec"]["schedulingGates"][0].is_null();
-    if is_gated
+    if is_gated(cx, pod)
         || cx.config.is_authored() && volume_matching::awaits_claim(cx, pod)
         || volume_matching::lacks_volume(cx, pod)
     {
