@@ -155,3 +155,4 @@ lesson_outage_count = { $fails ->
     }
 lesson_file_without_manifests = "{ $name }" must consist of manifests, each with a `kind` and a `metadata.name`. Render templates first.
 lesson_file_unreadable = The file "{ $name }" cannot be read: { $reason }
+lesson_time_passes = Time passes until the clock shows { $time }.

@@ -146,3 +146,4 @@ lesson_outage_count = { $fails ->
     }
 lesson_file_without_manifests = “{ $name }”必须由清单组成，且每个清单都要有 `kind` 和 `metadata.name`。请先渲染模板。
 lesson_file_unreadable = 无法读取文件“{ $name }”：{ $reason }
+lesson_time_passes = 时间推进到 { $time }。

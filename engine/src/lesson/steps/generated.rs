@@ -7,7 +7,8 @@ use crate::events::KeyEvent;
 use crate::figure::{Moment, Story};
 use crate::lesson::cursor::Cursor;
 use crate::lesson::{LessonError, Text};
-use kubeloupe_core::object::Duration;
+use crate::text::format_countdown;
+use kubeloupe_core::object::{Duration, Time};
 
 /// The most scenes between a command and the end of its run.
 const MAX_SCENES: usize = 4;
@@ -118,6 +119,27 @@ fn take_last_effect(story: &Story, indexes: &mut Vec<usize>) -> usize {
 
 /// The caption for the moment of `cursor`, in a step that follows the moment of `earlier` and has no text of its own.
 pub(super) fn caption_after(earlier: &Cursor, cursor: &Cursor) -> Text {
+    if let Some(time) = cursor.moment.time {
+        let first = telling_events(earlier)
+            .first()
+            .map(|&index| &earlier.story.events()[index]);
+        return Text::literal(|lang| {
+            let wait = tr!(
+                lang,
+                lesson_time_passes,
+                time = format_countdown(lang, time - Time::START)
+            );
+            match first.filter(|event| event.time <= time) {
+                Some(event) => tr!(
+                    lang,
+                    node_caption_pair,
+                    first = event.caption(lang),
+                    second = wait
+                ),
+                None => wait,
+            }
+        });
+    }
     let event = match cursor.moment == cursor.story.last_moment() {
         true => {
             earlier.story.events()[take_last_effect(&earlier.story, &mut telling_events(earlier))].clone()

@@ -275,7 +275,13 @@ impl Resolver<'_> {
             });
             let scene = self.push_scene(field, text, &moments, &mut state)?;
             self.result.scenes[scene].is_generated = !is_captioned;
-            if !is_captioned && moments[0] != Moment::default() && next.is_some_and(StepSpec::has_command) {
+            // The editor writes a generated scene as an event without a caption, which must not change the run.
+            let is_at_event = matches!(spec.at, Some(EventOrTime::Event(_)));
+            if !is_captioned
+                && is_at_event
+                && moments[0] != Moment::default()
+                && next.is_some_and(StepSpec::has_command)
+            {
                 state.run_to_end();
             }
             self.result.scenes[scene].command = command;
