@@ -152,6 +152,58 @@ fn outage_counts_although_kubernetes_never_notices() {
 }
 
 #[test]
+fn toleration_is_the_cause_only_if_replacements_waited_for_it() {
+    for (at, db, cart) in [
+        ("2m", "replaced", "replaced"),
+        ("10m", "removed", "replaced-after"),
+    ] {
+        let json = run(&format!(
+            "actions: [{ZONE_FAILS}, {{at: {at}, delete: {{kind: Node, name: zone-a-01}}}}]"
+        ));
+        assert_results(&json, &[["db", "interrupted", db], ["cart", "interrupted", cart]]);
+    }
+}
+
+#[test]
+fn repeated_outages_are_counted_and_drawn() {
+    // Twenty outages of one second each are too short to be drawn apart in a run of ten minutes.
+    let actions = (10..30).chain([300]).map(|turn| {
+        let fault = |at, name| format!("{{at: {at}s, fault: {{{name}: {{zone: zone-a}}}}}},");
+        fault(2 * turn, "zoneOutage") + &fault(2 * turn + 1, "zoneRecovers")
+    });
+    let fields = format!("actions: [{}]", String::from_iter(actions));
+    let history = report(&cluster(&application()[2..3], &fields).into()).history;
+    assert_eq!(history.workload_summary(En).unwrap(), "cart was down 21 times");
+    assert_eq!(
+        history.workload_results(En)[0].result,
+        "Was down 21 times, for 21 s in total"
+    );
+    let viewport = Viewport {
+        width: 960.0,
+        height: None,
+        interactive: true,
+    };
+    let drawing = ZonePicture::new(&history, viewport, En).draw(history.end());
+    assert!(drawing.groups.iter().any(|group| group.key.contains("changes:")));
+}
+
+#[test]
+fn time_without_a_caption_ends_an_outage() {
+    let figure =
+        "zones: 3\ntree: Deployment/web replicas=1\nsteps: [{fail: zone-a, at: 20s}, {recover: zone-a}]";
+    let frames = read_strictly(figure).unwrap().frame_file("en").frames;
+    let captions = Vec::from_iter(frames.iter().map(|frame| frame.caption.replace('\u{a0}', " ")));
+    assert!(
+        captions[1].starts_with("4 nodes go down") && captions[1].ends_with("shows 20 s."),
+        "{captions:?}"
+    );
+    assert!(
+        captions.last().unwrap().contains("web is back after 20 s"),
+        "{captions:?}"
+    );
+}
+
+#[test]
 fn drain_interrupts_single_pods_and_loses_bare_ones() {
     let json = run("actions: [{drain: {node: zone-a-01, force: true}}]");
     assert_results(

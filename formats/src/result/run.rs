@@ -218,7 +218,7 @@ impl<'s> ScenarioRun<'s> {
             .flat_map(|survival| survival.verdicts(usize::MAX, self.world.now()))
     }
 
-    /// How each drain ends, what has become of each workload, and what else is unfinished.
+    /// How each drain ends, the result of each workload, and what else is unfinished.
     #[doc(hidden)]
     pub fn describe_unfinished(&self, lang: Lang) -> Vec<String> {
         let (world, is_quiescent) = (&self.world, self.is_quiescent());

@@ -20,6 +20,8 @@ pub enum Cause {
     Replaced,
     /// Its Pods were replaced after a toleration of this length.
     ReplacedAfter(Duration),
+    /// This Pod of a StatefulSet stayed Terminating until something else removed it.
+    Removed(String),
     Returned,
     /// It has no Pod in this zone, whose nodes have returned.
     NotMovedBack(String),

@@ -134,7 +134,14 @@ impl Survival {
                     .entry(id)
                     .or_insert_with(|| Members::without_pods(world, id)),
             );
-            let state = workload.next_state(world, &self.nodes, members, self.are_objects_current, &mut wait);
+            let state = workload.next_state(
+                world,
+                time,
+                &self.nodes,
+                members,
+                self.are_objects_current,
+                &mut wait,
+            );
             if self.disruptions.is_empty() {
                 (workload.samples, workload.lost_node) = (Vec::new(), None);
             }
@@ -165,10 +172,31 @@ impl Workload {
         &self.samples[..self.samples.partition_point(|sample| sample.position <= position)]
     }
 
+    /// What the replacements that complete the workload at `time` had to wait for last.
+    fn cause_of_replacement(&self, time: Time) -> Cause {
+        for sample in self
+            .samples
+            .iter()
+            .rev()
+            .take_while(|sample| sample.state.is_short())
+        {
+            match &sample.state.cause {
+                Cause::Terminating(pod) => return Cause::Removed(pod.clone()),
+                &Cause::Toleration(duration) if time - sample.time >= duration => {
+                    return Cause::ReplacedAfter(duration);
+                }
+                cause if cause.can_last() => break,
+                _ => {}
+            }
+        }
+        Cause::Replaced
+    }
+
     /// Also raises `wait` to that of its Pods.
     fn next_state(
         &mut self,
         world: &World,
+        time: Time,
         nodes: &NodeStates,
         members: &Members<'_>,
         is_unchanged: bool,
@@ -241,15 +269,6 @@ impl Workload {
                     .filter(|(_, id)| !self.working_pods.contains(id));
                 self.volume_use[1] |= new_pods.any(|(pod, _)| world.zonal_volume_use(pod)[1]);
             }
-            let toleration = self
-                .samples
-                .iter()
-                .rev()
-                .take_while(|sample| sample.state.is_short())
-                .find_map(|sample| match sample.state.cause {
-                    Cause::Toleration(duration) => Some(duration),
-                    _ => None,
-                });
             let could_move_back = nodes.state(node) == NodeState::Healthy
                 && previous.is_some_and(|state| !state.is_short() && state.cause != Cause::Returned);
             match (previous.filter(|state| !state.is_short()), nodes.state(node)) {
@@ -263,7 +282,7 @@ impl Workload {
                     complete.cause.clone()
                 }
                 _ if nodes.has_returned(node) => Cause::Returned,
-                _ => toleration.map_or(Cause::Replaced, Cause::ReplacedAfter),
+                _ => self.cause_of_replacement(time),
             }
         } else {
             nodes

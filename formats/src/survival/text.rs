@@ -27,7 +27,7 @@ pub enum Severity {
     Unaffected,
 }
 
-/// What has become of a workload up to one moment.
+/// The result of a workload up to one moment.
 #[derive(Clone, Copy)]
 pub struct Verdict<'s> {
     /// The index of the workload.
@@ -42,6 +42,8 @@ pub struct Verdict<'s> {
     /// For how long it had no working Pod, and for how long it had too few.
     down_for: Duration,
     short_for: Duration,
+    /// How often it lost its last working Pod.
+    outage_count: usize,
 }
 
 /// What a node failure or a drain did to one workload.
@@ -99,12 +101,13 @@ impl Cause {
             Cause::OneZone(_) => ("one-zone", "zone-failure#case-one-zone"),
             Cause::NoneWanted => ("none-wanted", ""),
             Cause::Replaced => ("replaced", "drain"),
-            Cause::ReplacedAfter(_) => ("replaced-after", "heartbeats"),
+            Cause::ReplacedAfter(_) => ("replaced-after", "heartbeats#case-faster-failover"),
+            Cause::Removed(_) => ("removed", "dead-node#case-terminating"),
             Cause::Returned => ("returned", "recovery"),
             Cause::NotMovedBack(_) => ("not-moved-back", "zone-failure#case-not-moved-back"),
             Cause::NotCreated => ("not-created", "controller"),
             Cause::Starting => ("starting", ""),
-            Cause::Toleration(_) => ("toleration", "heartbeats"),
+            Cause::Toleration(_) => ("toleration", "heartbeats#case-still-waiting"),
             Cause::Gate => ("gate", "zones"),
             Cause::Noticing => ("noticing", "heartbeats"),
             Cause::Pending(id @ ("configuration" | "unready"), _) => (id, "rollout"),
@@ -113,11 +116,11 @@ impl Cause {
             Cause::Pending(id @ "volume", _) => (id, "zones#case-volume-zone"),
             Cause::Pending(id, _) if id.starts_with("spread") => (id, "zone-failure#case-spread"),
             Cause::Pending(id, _) => (id, "zone-failure#case-no-node"),
-            Cause::Daemon => ("daemon", "heartbeats"),
-            Cause::NeverEvicted => ("never-evicted", "heartbeats"),
+            Cause::Daemon => ("daemon", "heartbeats#case-never-evicted"),
+            Cause::NeverEvicted => ("never-evicted", "heartbeats#case-never-evicted"),
             Cause::GateClosed => ("gate-closed", "zones"),
             Cause::AllZonesDown => ("all-zones-down", "zones"),
-            Cause::Terminating(_) => ("terminating", "dead-node"),
+            Cause::Terminating(_) => ("terminating", "dead-node#case-terminating"),
             Cause::JobFailed => ("job-failed", "jobs"),
             Cause::Operator => ("operator", "controller"),
             Cause::NoController => ("no-controller", "controller"),
@@ -137,6 +140,7 @@ impl Cause {
             Cause::OneZone(name)
             | Cause::NotMovedBack(name)
             | Cause::Pending(_, name)
+            | Cause::Removed(name)
             | Cause::Terminating(name) => name.clone(),
             Cause::ReplacedAfter(duration) | Cause::Toleration(duration) => format_wait(lang, *duration),
             _ => String::new(),
@@ -179,6 +183,7 @@ impl Verdict<'_> {
             (Severity::Down, true) => "stays-down",
             (Severity::Degraded, true) => "stays-degraded",
             (Severity::Unready, _) if self.is_new_shortage => "degraded",
+            (Severity::Interrupted, _) if self.outage_count > 1 => "repeated",
             (severity, _) => severity.id(),
         }
     }
@@ -190,6 +195,7 @@ impl Verdict<'_> {
             lang,
             survival_result,
             form = self.form(),
+            count = self.outage_count,
             working = state.working,
             wanted = state.wanted,
             place = state.failed_place.as_deref().unwrap_or_default(),
@@ -219,6 +225,7 @@ impl Verdict<'_> {
             lang,
             survival_title,
             form = self.form(),
+            count = self.outage_count,
             name = &self.workload.name,
             working = self.state.working,
             wanted = self.state.wanted,
@@ -307,6 +314,13 @@ impl Survival {
                     .is_none_or(|first| first.position <= past[0].position),
             down_for,
             short_for,
+            outage_count: past
+                .windows(2)
+                .filter(|pair| {
+                    let (old, new) = (&pair[0].state, &pair[1].state);
+                    old.working > 0 && new.working == 0 && new.is_affected && new.is_short()
+                })
+                .count(),
         })
     }
 

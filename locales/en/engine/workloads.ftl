@@ -21,3 +21,4 @@ workloads_more = { $group ->
     }
 workloads_count = { $working } of { $wanted }
 workloads_start = These are the nodes, with the Pods of each workload.
+workloads_changing = Changes repeatedly

@@ -15,6 +15,7 @@ survival_result = { $form ->
     [degraded] At { $working } of { $wanted }
     [unknown] Cannot tell whether it recovers
     [interrupted] Was down for { $time }
+    [repeated] Was down { $count } times, for { $time } in total
     [stayed-up] Stayed up, short of Pods for { $time }
     [unready] Was not ready before either
     [lucky] Spared by luck
@@ -28,6 +29,7 @@ survival_title = { $form ->
     [stays-degraded] { $name } stays at { $working } of { $wanted }
     [unknown] { $name } depends on its operator
     [interrupted] { $name } is back after { $time }
+    [repeated] { $name } was down { $count } times
     [stayed-up] { $name } recovers
     [unready] { $name } was not ready before
    *[other] { $name } is at { $working } of { $wanted }
@@ -37,6 +39,7 @@ survival_cause = { $cause ->
     [none-wanted] It no longer needs any Pod.
     [replaced] The Pods that it lost were replaced.
     [replaced-after] Replacements came after a toleration of { $detail }.
+    [removed] A replacement came only after { $detail } was removed.
     [returned] It was complete only after its nodes returned.
     [not-moved-back] Its replacements do not move back to { $detail }.
     [not-created] Its controller has not created a replacement yet.

@@ -19,3 +19,4 @@ workloads_more = { $group ->
     }
 workloads_count = { $working }/{ $wanted }
 workloads_start = 这些是各个节点，以及各工作负载在其上的 Pod。
+workloads_changing = 反复变化

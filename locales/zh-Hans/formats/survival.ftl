@@ -13,6 +13,7 @@ survival_result = { $form ->
     [degraded] 目前为 { $working }/{ $wanted }
     [unknown] 无法判断能否恢复
     [interrupted] 曾中断 { $time }
+    [repeated] 曾中断 { $count } 次，共 { $time }
     [stayed-up] 未中断，Pod 不足持续了 { $time }
     [unready] 此前就未就绪
     [lucky] 侥幸未受影响
@@ -26,6 +27,7 @@ survival_title = { $form ->
     [stays-degraded] { $name } 停留在 { $working }/{ $wanted }
     [unknown] { $name } 取决于其 Operator
     [interrupted] { $name } 在 { $time }后恢复
+    [repeated] { $name } 曾中断 { $count } 次
     [stayed-up] { $name } 恢复
     [unready] { $name } 此前就未就绪
    *[other] { $name } 目前为 { $working }/{ $wanted }
@@ -35,6 +37,7 @@ survival_cause = { $cause ->
     [none-wanted] 它不再需要任何 Pod。
     [replaced] 它损失的 Pod 已被替换。
     [replaced-after] 替代的 Pod 在 { $detail }的容忍期之后才出现。
+    [removed] 直到 { $detail } 被移除后，替代的 Pod 才出现。
     [returned] 直到节点恢复后，它才恢复完整。
     [not-moved-back] 替代的 Pod 不会迁回 { $detail }。
     [not-created] 它的控制器尚未创建替代的 Pod。
