@@ -188,6 +188,23 @@ fn repeated_outages_are_counted_and_drawn() {
 }
 
 #[test]
+fn flapping_node_counts_once_and_keeps_its_pod() {
+    let fields = "until: 20m, actions: [{at: 10s, fault: {leaseStops: {node: zone-a-01}}}]";
+    let report = report(&cluster(&application()[2..3], fields).into());
+    let steps = Vec::from_iter(
+        report
+            .steps()
+            .iter()
+            .map(|step| format!("{}. {}", step.title(En), step.cause(En))),
+    );
+    let has = |text| steps.iter().any(|step| step.contains(text));
+    assert!(
+        has("cart was down 3 times") && !has("more nodes") && !has("replaced"),
+        "{steps:#?}"
+    );
+}
+
+#[test]
 fn time_without_a_caption_ends_an_outage() {
     let figure =
         "zones: 3\ntree: Deployment/web replicas=1\nsteps: [{fail: zone-a, at: 20s}, {recover: zone-a}]";

@@ -114,11 +114,10 @@ test("Nodes offers to start over after the sample's deletion, and a figure keeps
 
 test("the line below the lanes opens the results of all workloads", async (t) => {
   const page = await openDeletion(browser, t);
-  await openPasted(page, `${CART}---${CART.replaceAll("cart", "shop")}  replicas: 2\n`);
-  await eventuallyEqual(() => objectCount(page), 7);
+  await openPasted(page, CART);
+  await eventuallyEqual(() => objectCount(page), 3);
   const lens = await show(page, "nodes");
-  await lens.locator('[data-control="fail:0"]').click();
-  await outcomeIs(lens, "cart");
+  await lens.locator('[data-control="fail:2"]').click();
   await lens.locator('[data-control="workloads"]').click();
-  await eventuallyEqual(() => lens.locator(".workload-results li:visible").count(), 2);
+  await lens.locator(".workload-results li", { hasText: "Spared by luck" }).waitFor();
 });

@@ -82,6 +82,17 @@ impl NodeStep {
             &points[points.len() - 1],
             points.iter().map(|point| point.count).sum(),
         );
+        // A node that changes back and forth must not count as many nodes.
+        let is_flapping = matches!(
+            last.kind,
+            Kind::Unknown | Kind::Ready | Kind::Tainted | Kind::Untainted
+        ) && BTreeSet::from_iter(points.iter().map(|point| point.name)).len()
+            < points.len();
+        let (count, continues) = if is_flapping {
+            (last.count, false)
+        } else {
+            (count, continues)
+        };
         let titles = |point, count, more| Lang::ALL.map(|lang| title(history, point, count, more, lang));
         let parts = points[points.len().saturating_sub(MAX_PARTS)..]
             .iter()

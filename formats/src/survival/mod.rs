@@ -282,6 +282,14 @@ impl Workload {
                     complete.cause.clone()
                 }
                 _ if nodes.has_returned(node) => Cause::Returned,
+                // A Pod can be ready again before its node has lost the taint.
+                (_, NodeState::Unfit)
+                    if pods
+                        .iter()
+                        .any(|pod| pod.1 == node && !self.working_pods.contains(pod)) =>
+                {
+                    Cause::Returned
+                }
                 _ => self.cause_of_replacement(time),
             }
         } else {

@@ -362,23 +362,6 @@ impl WorkloadLanes {
         drawing
             .group(format!("timeline:track:{index}"), canvas.track.x, y)
             .rect(track, 5.0, Some(Ink::Sunk), None);
-        // States that are too short to be seen share one bar.
-        let brief_states =
-            starts.chunk_by(|one, next| canvas.span(one.time, Some(next.time), y, height).is_none());
-        for (bar, states) in brief_states.enumerate() {
-            if let [first, .., last] = states
-                && let Some(rect) = canvas.span(first.time, Some(last.time), y, height)
-            {
-                let labels = [tr!(lang, workloads_changing); 2].map(str::to_owned);
-                canvas.draw_bar(
-                    drawing,
-                    &format!("changes:{index}:{bar}"),
-                    (Some(WARNING), labels),
-                    rect,
-                    false,
-                );
-            }
-        }
         for (bar, start) in starts.iter().enumerate() {
             let (end, (working, wanted)) = (starts.get(bar + 1).map(|next| next.time), counts(&start.state));
             let is_from_before = bar == 0 && start.time <= self.start;
@@ -398,6 +381,20 @@ impl WorkloadLanes {
                     (Some(colours_of(&start.state)), labels),
                     rect,
                     end.is_none(),
+                );
+            }
+        }
+        // One bar covers many states that are too short to be told apart.
+        let brief_states = starts.chunk_by(|one, next| canvas.x(next.time) - canvas.x(one.time) < 6.0);
+        for (bar, states) in brief_states.filter(|states| states.len() > 8).enumerate() {
+            if let Some(rect) = canvas.span(states[0].time, states.last().map(|last| last.time), y, height) {
+                let labels = [tr!(lang, workloads_changing); 2].map(str::to_owned);
+                canvas.draw_bar(
+                    drawing,
+                    &format!("changes:{index}:{bar}"),
+                    (Some(WARNING), labels),
+                    rect,
+                    false,
                 );
             }
         }
