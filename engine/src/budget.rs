@@ -84,7 +84,13 @@ pub(crate) fn spend_steps(steps: u64, world: &World, view: Option<Lens>) -> bool
         Some(Lens::Nodes) => simulation,
         Some(Lens::Hash) => simulation + objects / 8,
         Some(Lens::Expectations) => simulation + objects * 5 / 4,
-        Some(Lens::Deletion) => simulation + objects.min(24).pow(2) / 2,
+        Some(Lens::Deletion) => {
+            let drawn = world
+                .api()
+                .objects()
+                .filter(|object| !world.cluster().is_bookkeeping(object));
+            simulation + (drawn.take(24).count() as u64).pow(2) / 2
+        }
     };
     spend(steps * (simulation + recording))
 }

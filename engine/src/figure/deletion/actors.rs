@@ -189,7 +189,9 @@ impl State {
             pod_count: contents()
                 .filter(|object| matches!(object.facts, Facts::Pod(_)))
                 .count(),
-            object_count: contents().count(),
+            object_count: contents()
+                .filter(|object| !world.cluster().is_implied(object))
+                .count(),
             next_pass: next_pass(namespace),
             is_finalized: false,
         })
