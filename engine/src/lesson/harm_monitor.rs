@@ -37,6 +37,10 @@ struct Monitor<'a> {
     /// The time of each of the reader's actions, and the name of its target.
     requests: Vec<(Time, String)>,
     outages: Vec<Outage>,
+    /// The Nodes that were deleted while their kubelets were down, which the simulation then forgets.
+    deleted_down_nodes: Vec<Name>,
+    /// The Node that the current request targets, if its kubelet was down before it.
+    down_target: Option<Name>,
     /// Set at the first step after `start`.
     floors: Option<ReadyFloors>,
     /// The UIDs of the objects that the reader has created, and of what their controllers have created for them.
@@ -79,6 +83,8 @@ pub(super) fn find_harm(
             .filter_map(request)
             .collect(),
         outages: draft.outages(),
+        deleted_down_nodes: Vec::new(),
+        down_target: None,
         floors: None,
         own_objects: Vec::new(),
         stopped_pods: Vec::new(),
@@ -112,6 +118,9 @@ impl Recorder for Monitor<'_> {
             _ => None,
         };
         let target = key.and_then(|key| world.api().get(&key));
+        self.down_target = key
+            .map(|key| key.name)
+            .filter(|&name| world.is_kubelet_down(name));
         self.target = target.map(|object| (object.meta.uid, current(world, self.scenario.epoch, object)));
         if self.floors.is_none() && world.now() > self.start {
             self.floors = Some(ReadyFloors::new(
@@ -139,6 +148,9 @@ impl Recorder for Monitor<'_> {
                 continue;
             };
             can_change_readiness |= matches!(after.facts, Facts::Pod(_));
+            if *change == Change::Deleted && matches!(after.facts, Facts::Node(_)) {
+                self.deleted_down_nodes.extend(self.down_target);
+            }
             if *by == Actor::Kubelet && (*change == Change::Deleted || after.meta.grace_period_is_zero()) {
                 self.stopped_pods.push(after.meta.uid);
             }
@@ -297,7 +309,7 @@ impl Monitor<'_> {
             .outages
             .iter()
             .filter(|outage| outage.node == node && outage.time <= world.now());
-        let is_off = world.is_kubelet_down(pod.node)
+        let is_off = (world.is_kubelet_down(pod.node) || self.deleted_down_nodes.contains(&pod.node))
             && outages
                 .max_by_key(|outage| outage.time)
                 .is_some_and(|outage| outage.cause == OutageCause::Power);
