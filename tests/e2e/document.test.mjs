@@ -114,9 +114,7 @@ async function compareMenusWithKubectl(page, controls) {
     await items(page).first().waitFor();
     const offered = await items(page).locator(".menu-command").allTextContents();
     await page.keyboard.press("Escape");
-    // The menu injects a fault, whereas its command creates an object.
     for (const [index, command] of offered.map((text) => text.trim()).entries()) {
-      if (command.includes("create quota")) continue;
       // Before playback, these menu items draw.
       if (start.steps === "0" && command.startsWith("kubectl patch")) continue;
       await control.click();

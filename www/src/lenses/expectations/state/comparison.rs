@@ -97,10 +97,7 @@ impl Comparison {
         } else {
             self.session.moment()
         };
-        // The menu injects a fault, whereas its command creates an object.
-        self.last_command = self
-            .command_for(action, "")
-            .filter(|_| !matches!(action, MenuAction::Quota(_)));
+        self.last_command = self.command_for(action, "");
         match *action {
             MenuAction::Cancel(index) => {
                 editor.moment = moment;
@@ -114,6 +111,7 @@ impl Comparison {
                 RunMoment::at(moment.time + EXPECTATIONS_TIMEOUT + Duration::from_secs(1)),
                 Operation::Wait,
             ),
+            MenuAction::Quota(None) if self.requests(action).is_empty() => editor.moment = moment,
             _ => editor.act_at(moment, Operation::Requests(self.requests(action))),
         }
         Ok(())
@@ -173,10 +171,9 @@ impl Comparison {
         let own = pods
             .find(|pod| pod.index.is_some() && pod.index == action.pod())
             .filter(|_| pod.is_empty());
-        let (names, set) = (&run.world().cluster().names, run.recorder.focused(run.world())?);
         action.command(
-            names,
-            set,
+            run.world(),
+            run.recorder.focused(run.world())?,
             own.map_or(pod, |pod| &pod.name),
             self.session.actions().len() + 1,
         )
@@ -269,7 +266,7 @@ impl Comparison {
         match (action, run.recorder.focused(run.world())) {
             (MenuAction::Requests(entries), _) => entries.iter().cloned().map(Value::Object).collect(),
             (_, Some(set)) => action.entries(
-                &run.world().cluster().names,
+                run.world(),
                 set,
                 pods.unwrap_or(0),
                 self.session.actions().len() + 1,

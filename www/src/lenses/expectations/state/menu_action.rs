@@ -1,6 +1,7 @@
 //! The actions that the menus offer, and the scenario actions that they become.
 
-use kubeloupe_core::object::{Facts, Name, Names, Object};
+use kubeloupe_core::object::{Facts, Name, Object};
+use kubeloupe_core::sim::World;
 use kubeloupe_engine::workloads::Scene;
 use kubeloupe_formats::diagnosis::shell_word;
 use kubeloupe_formats::wire::selector;
@@ -9,6 +10,9 @@ use serde_json::{Map, Value, json};
 
 /// The most replicas that the user can ask for.
 pub const MAX_REPLICAS: i32 = 1_000;
+
+/// The name of the ResourceQuota that the menu manages.
+const QUOTA_NAME: &str = "pods";
 
 /// A change to both runs. A Pod is given by its index among the active ones, because each run generates its own names.
 ///
@@ -22,7 +26,12 @@ pub enum MenuAction {
     Lag(WatchedKind, u32),
     Relist,
     Restart,
+    /// Creates, changes or deletes the ResourceQuota [`QUOTA_NAME`].
+    #[serde(skip)]
     Quota(Option<u32>),
+    /// The fault `quota`, which only the links of earlier releases have.
+    #[serde(rename = "quota")]
+    QuotaFault(Option<u32>),
     /// The name of a ReplicaSet, and its replicas.
     Scale(String, i32),
     /// The name of a Deployment, and its replicas.
@@ -86,10 +95,11 @@ impl MenuAction {
     }
 
     /// The equivalent kubectl command, if there is one.
-    pub(super) fn command(&self, names: &Names, set: &Object, pod: &str, serial: usize) -> Option<String> {
+    pub(super) fn command(&self, world: &World, set: &Object, pod: &str, serial: usize) -> Option<String> {
         let (Facts::ReplicaSet(facts), pod) = (&set.facts, shell_word(pod)) else {
             return None;
         };
+        let names = &world.cluster().names;
         let word = |name| shell_word(names.text(name));
         let command = match self {
             Self::Scale(name, count) => format!("scale rs {} --replicas={count}", shell_word(name)),
@@ -107,7 +117,15 @@ impl MenuAction {
                 "annotate rs {} example.com/sync={serial} --overwrite",
                 word(set.meta.name)
             ),
-            Self::Quota(Some(pods)) => format!("create quota pods --hard=pods={pods}"),
+            Self::Quota(pods) => match (pods, has_quota(world, set.meta.namespace)) {
+                (Some(pods), false) => format!("create quota {QUOTA_NAME} --hard=pods={pods}"),
+                (Some(pods), true) => format!(
+                    "patch quota {QUOTA_NAME} -p '{}'",
+                    json!({ "spec": quota_spec(*pods) })
+                ),
+                (None, true) => format!("delete quota {QUOTA_NAME}"),
+                (None, false) => return None,
+            },
             _ => return None,
         };
         Some(format!("kubectl {command} -n {}", word(set.meta.namespace)))
@@ -115,10 +133,11 @@ impl MenuAction {
 
     /// The entries of a scenario's `actions`, without times. `set` has up to `pods` active Pods, and `serial` makes new
     /// names unique.
-    pub(super) fn entries(&self, names: &Names, set: &Object, pods: usize, serial: usize) -> Vec<Value> {
+    pub(super) fn entries(&self, world: &World, set: &Object, pods: usize, serial: usize) -> Vec<Value> {
         let Facts::ReplicaSet(facts) = &set.facts else {
             return Vec::new();
         };
+        let names = &world.cluster().names;
         let (namespace, name) = (names.text(set.meta.namespace), names.text(set.meta.name));
         let template = &facts.spec.template;
         let label = |&(key, value): &(Name, Name)| (names.text(key).to_owned(), names.text(value).into());
@@ -139,7 +158,27 @@ impl MenuAction {
             Self::Lag(kind, ms) => fault("lagEvents", json!({ "kind": kind, "by": format!("{ms}ms") })),
             Self::Relist => fault("relist", json!({ "kind": "Pod" })),
             Self::Restart => fault("restartControllers", json!({})),
-            Self::Quota(pods) => fault("quota", json!({ "namespace": namespace, "pods": pods })),
+            Self::Quota(pods) => {
+                let kind = "ResourceQuota";
+                let change = match (pods.map(quota_spec), has_quota(world, set.meta.namespace)) {
+                    (Some(spec), false) => {
+                        let metadata = json!({ "namespace": namespace, "name": QUOTA_NAME });
+                        Some(
+                            json!({ "create": { "apiVersion": "v1", "kind": kind, "metadata": metadata, "spec": spec } }),
+                        )
+                    }
+                    (Some(spec), true) => Some(request("patch", kind, QUOTA_NAME, "spec", spec)),
+                    (None, true) => Some(
+                        json!({ "delete": { "kind": kind, "namespace": namespace, "name": QUOTA_NAME } }),
+                    ),
+                    (None, false) => None,
+                };
+                // The user's choice replaces a limit that the scenario has set with a fault.
+                let has_fault = world.api().quotas().any(|quota| quota.0 == set.meta.namespace);
+                let recovery = has_fault.then(|| fault("quota", json!({ "namespace": namespace })));
+                return recovery.into_iter().chain(change).collect();
+            }
+            Self::QuotaFault(pods) => fault("quota", json!({ "namespace": namespace, "pods": pods })),
             Self::Scale(name, count) => request(
                 "scale",
                 "ReplicaSet",
@@ -188,4 +227,16 @@ impl MenuAction {
             Self::Wait | Self::Cancel(_) | Self::Requests(_) => return Vec::new(),
         }]
     }
+}
+
+fn quota_spec(pods: u32) -> Value {
+    json!({ "hard": { "pods": pods.to_string() } })
+}
+
+/// Whether the namespace has the ResourceQuota that the menu manages.
+fn has_quota(world: &World, namespace: Name) -> bool {
+    let cluster = world.cluster();
+    let kind = cluster.kind_named(("", "ResourceQuota"));
+    let mut quotas = kind.into_iter().flat_map(|kind| world.api().of_kind(kind));
+    quotas.any(|quota| quota.meta.namespace == namespace && cluster.names.text(quota.meta.name) == QUOTA_NAME)
 }

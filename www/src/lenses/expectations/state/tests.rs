@@ -568,3 +568,25 @@ fn a_rejected_batch_names_the_written_quota() {
     let names_quota = |cause: &str| cause.contains("because the Pod quota of 4 is used up");
     assert!(rows.iter().any(|row| names_quota(&row.cause)), "{rows:#?}");
 }
+
+#[test]
+fn the_quota_menu_manages_a_resource_quota() {
+    // This example starts with a limit of 10 Pods, which a fault has set.
+    let mut lens = play("quota", Place::Second(1));
+    for (pods, verb) in [(Some(12), "create"), (Some(2), "patch"), (None, "delete")] {
+        let command = lens.command_for(&MenuAction::Quota(pods), "").unwrap();
+        assert!(
+            command.starts_with(&format!("kubectl {verb} quota pods")),
+            "{command}"
+        );
+        act(&mut lens, MenuAction::Quota(pods));
+        assert_eq!(lens.scenes()[0].quota, pods);
+        let world = lens.session.primary().world();
+        let kind = world.cluster().kind_named(("", "ResourceQuota")).unwrap();
+        assert_eq!(world.api().of_kind(kind).count(), usize::from(pods.is_some()));
+    }
+    act(&mut lens, MenuAction::Quota(None));
+    assert_eq!(lens.session.actions().len(), 3);
+    let released: MenuAction = serde_json::from_str(r#"{"quota":2}"#).unwrap();
+    assert_eq!(released, MenuAction::QuotaFault(Some(2)));
+}
