@@ -70,6 +70,7 @@ export interface LessonSpec {
 export interface FileSpec {
   title?: string;
   controllers?: string[];
+  authored?: boolean;
   snapshot?: boolean;
   tree?: string;
   objects?: { kind?: string; metadata?: { name?: string; ownerReferences?: unknown } }[];

@@ -6,8 +6,6 @@ export interface ObjectName {
   name: string;
 }
 
-/** What a scenario without `controllers` runs. The short form would infer others. */
-const DEFAULT_CONTROLLERS = ["garbagecollector", "namespace", "kubelet"];
 /** kubectl's short names for the kinds that figures commonly have. */
 const SHORT_NAMES: Record<string, string> = {
   cj: "CronJob",
@@ -95,7 +93,8 @@ function editTree(
 ): string {
   return editFile(text, (file) => {
     const step = subject && creatorOf(file, subject);
-    if (!step && !isShortForm(file) && !file.snapshot) file.controllers ??= DEFAULT_CONTROLLERS;
+    // A tree would make the cluster authored, which changes what it does.
+    if (!step && !isShortForm(file) && !file.snapshot) file.authored ??= false;
     const lines = (step ? step.create : file.tree)?.trimEnd().split("\n") ?? [];
     change(lines, (object) => (indexOf(lines, object) + 1 || lines.push(kindAndName(object))) - 1);
     if (step) step.create = `${lines.join("\n")}\n`;
