@@ -1,6 +1,6 @@
 kubeloupe: v1
 title: Pod template hashes
-controllers: [kubelet, deployment, replicaset, statefulset]
+authored: true
 objects:
 # kubectl create deployment nginx --image=nginx
 - apiVersion: apps/v1

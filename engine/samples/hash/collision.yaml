@@ -1,7 +1,8 @@
 kubeloupe: v1
+authored: true
+settle: false
 title: Two pod templates have the same hash
 kubernetes: "1.37"
-controllers: [deployment, replicaset, kubelet]
 objects:
   - apiVersion: apps/v1
     kind: Deployment

@@ -1,4 +1,5 @@
 kubeloupe: v1
+authored: true
 title: The absent-owner cache forgets its oldest entry
 garbageCollector: { absentOwnerCacheSize: 2 }
 objects:

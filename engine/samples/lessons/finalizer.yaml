@@ -1,4 +1,5 @@
 kubeloupe: v1
+authored: true
 title: A finalizer blocks deletion until it is removed
 objects:
 - apiVersion: v1

@@ -1,4 +1,5 @@
 kubeloupe: v1
+authored: true
 title: Foreground deletion waits for blocking dependents
 objects:
 - apiVersion: apps/v1

@@ -1,4 +1,5 @@
 kubeloupe: v1
+authored: true
 title: An ignored resource is never collected
 garbageCollector:
   ignoredResources: [{ apiVersion: v1, kind: Secret }]

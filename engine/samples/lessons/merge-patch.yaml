@@ -1,4 +1,5 @@
 kubeloupe: v1
+authored: true
 title: A custom resource needs a JSON merge patch
 kinds: [{ apiVersion: example.com/v1, kind: Widget }]
 objects:

@@ -1,4 +1,5 @@
 kubeloupe: v1
+authored: true
 title: A namespace is deleted only when it is empty
 objects:
 - apiVersion: v1

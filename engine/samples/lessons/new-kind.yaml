@@ -1,4 +1,5 @@
 kubeloupe: v1
+authored: true
 title: A new kind waits for discovery
 objects:
 - { apiVersion: v1, kind: ConfigMap, metadata: { name: parent, namespace: shop, uid: parent } }

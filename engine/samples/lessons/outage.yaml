@@ -1,6 +1,6 @@
 kubeloupe: v1
+authored: true
 title: A Pod evicted from an unreachable node stays in Terminating
-controllers: [garbagecollector, namespace, kubelet, nodelifecycle, tainteviction]
 objects:
 - { apiVersion: v1, kind: Node, metadata: { name: node-1, uid: u-n1, labels: { topology.kubernetes.io/zone: a } } }
 - { apiVersion: v1, kind: Node, metadata: { name: node-2, uid: u-n2, labels: { topology.kubernetes.io/zone: a } } }

@@ -1,4 +1,5 @@
 kubeloupe: v1
+authored: true
 title: A re-created owner has a different UID
 objects:
 - apiVersion: v1

@@ -1,7 +1,7 @@
 kubeloupe: v1
+authored: true
 title: A StatefulSet's revision name is taken
 kubernetes: "1.37"
-controllers: [statefulset, kubelet]
 objects:
 # It has the name that the StatefulSet's template hashes to, but other data.
 - apiVersion: apps/v1

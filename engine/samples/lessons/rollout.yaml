@@ -1,6 +1,7 @@
 kubeloupe: v1
+authored: true
+settle: false
 title: A Deployment is rolled out, scaled down and deleted
-controllers: [garbagecollector, namespace, kubelet, deployment, replicaset]
 objects:
 - apiVersion: apps/v1
   kind: Deployment

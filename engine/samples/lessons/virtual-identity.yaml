@@ -1,4 +1,5 @@
 kubeloupe: v1
+authored: true
 title: A virtual node changes its identity
 actions:
 - at: 1s

@@ -1,4 +1,5 @@
 kubeloupe: v1
+authored: true
 title: Workers share one request limit
 flags: { concurrent-gc-syncs: 2, kube-api-qps: 1, kube-api-burst: 1 }
 objects:

@@ -6,23 +6,39 @@ use kubeloupe_formats::text::Lang;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ExampleScenario {
-    /// Its name in links and in the element's `sample` attribute.
+    /// Its name in links and in the element's `scenario` attribute.
     pub slug: &'static str,
+    /// `false` for the released form, whose steps earlier links and the element's player count.
+    pub is_authored: bool,
 }
 
 impl ExampleScenario {
     /// In order of difficulty.
     pub fn all() -> impl Iterator<Item = Self> {
-        Example::for_lens(Lens::Deletion).map(|example| ExampleScenario { slug: example.name })
+        Example::for_lens(Lens::Deletion).map(|example| ExampleScenario {
+            slug: example.name,
+            is_authored: true,
+        })
     }
 
-    pub fn of_slug(slug: &str) -> Option<Self> {
-        Self::all().find(|example| example.slug == slug)
+    pub fn find(slug: &str, is_authored: bool) -> Option<Self> {
+        let example = Self::all().find(|example| example.slug == slug)?;
+        Some(ExampleScenario {
+            is_authored,
+            ..example
+        })
     }
 
     /// The built-in scenario that a file equals, with the language of its title.
     pub fn of_scenario_file(scenario_file: &ScenarioSource) -> Option<(Self, Lang)> {
-        let mut all = Self::all().flat_map(|lesson| Lang::ALL.map(|lang| (lesson, lang)));
+        let mut all = Self::all()
+            .flat_map(|example| {
+                [true, false].map(|is_authored| ExampleScenario {
+                    is_authored,
+                    ..example
+                })
+            })
+            .flat_map(|lesson| Lang::ALL.map(|lang| (lesson, lang)));
         all.find(|(lesson, lang)| {
             *scenario_file
                 == ScenarioSource {
@@ -43,7 +59,10 @@ impl ExampleScenario {
     /// The scenario, with its title in this language.
     pub fn scenario_file(self, language: Lang) -> ScenarioSource {
         let title = self.title(language);
-        let text = Example::find(self.slug).map_or("", |example| example.text);
+        let text = Example::find(self.slug).map_or("", |example| match self.is_authored {
+            true => example.authored().text,
+            false => example.text,
+        });
         ScenarioSource::new(&title, &text.replacen(&self.title(Lang::En), &title, 1))
     }
 }

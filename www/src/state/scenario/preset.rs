@@ -10,13 +10,10 @@ use serde_json::Value;
 /// Only released links and pages open it, because its nodes all fail within one monitor pass, which is rare.
 const UNLISTED: &str = "three-zones";
 
-/// Its Pod must outlast a deleted ReplicaSet, so the garbage collector stays off.
-const WITHOUT_COLLECTOR: &str = "adoption";
-
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Preset {
     example: Example,
-    /// Whether all controllers run. Released links, figures and elements count the steps of those that the file lists.
+    /// `false` for the released form, whose steps earlier links and the element's player count.
     pub is_authored: bool,
 }
 
@@ -27,7 +24,7 @@ impl Preset {
             .flat_map(Example::for_lens);
         examples.map(|example| Preset {
             example,
-            is_authored: example.name != WITHOUT_COLLECTOR,
+            is_authored: true,
         })
     }
 
@@ -46,29 +43,21 @@ impl Preset {
 
     /// The preset that has the same text as a file.
     pub fn of_file(file: &ScenarioSource) -> Option<Self> {
-        Self::all().find_map(|preset| {
-            let [before, replacement, after] = preset.authored_parts();
-            let rest = file.text.strip_prefix(before)?;
-            let is_authored = rest.strip_prefix(replacement) == Some(after);
-            (is_authored || *file.text == *preset.example.text).then_some(Preset {
-                is_authored,
-                ..preset
+        Self::all()
+            .flat_map(|preset| {
+                [true, false].map(|is_authored| Preset {
+                    is_authored,
+                    ..preset
+                })
             })
-        })
+            .find(|preset| *file.text == *preset.text())
     }
 
-    /// The text with `authored` in place of `controllers`. Its objects need no preparation.
-    fn authored_parts(self) -> [&'static str; 3] {
-        let (before, rest) = self
-            .example
-            .text
-            .split_once("\"controllers\"")
-            .unwrap_or_default();
-        [
-            before,
-            r#""authored": true, "settle": false"#,
-            rest.split_once(']').unwrap_or_default().1,
-        ]
+    fn text(self) -> &'static str {
+        match self.is_authored {
+            true => self.example.authored().text,
+            false => self.example.text,
+        }
     }
 
     /// Its name in links.
@@ -88,14 +77,11 @@ impl Preset {
     }
 
     pub fn file(self) -> ScenarioSource {
-        match self.is_authored {
-            true => ScenarioSource::new(self.slug(), &self.authored_parts().concat()),
-            false => ScenarioSource::new(self.slug(), self.example.text),
-        }
+        ScenarioSource::new(self.slug(), self.text())
     }
 
     pub fn json(self) -> Value {
-        serde_json::from_str(self.example.text).unwrap_or_default()
+        serde_json::from_str(self.text()).unwrap_or_default()
     }
 
     /// Its cluster, if that is generated and so can be resized.

@@ -230,7 +230,13 @@ fn write_scenario_file(scenario_file: &ScenarioSource) -> Option<Value> {
         return Some(json!({ "preset": preset.slug(), "authored": preset.is_authored }));
     }
     ExampleScenario::of_scenario_file(scenario_file)
-        .map(|(lesson, lang)| json!([lesson.slug, lang.tag(), scenario_file.minor]))
+        .map(|(example, lang)| {
+            let fields = json!([example.slug, lang.tag(), scenario_file.minor]);
+            match example.is_authored {
+                true => json!({ "example": fields }),
+                false => fields,
+            }
+        })
         .or_else(|| scenario_file.to_json())
 }
 
@@ -238,14 +244,16 @@ fn read_scenario_file(value: &Value) -> Option<ScenarioSource> {
     if let Some(slug) = value["preset"].as_str() {
         return Some(Preset::find(slug, value["authored"] == true)?.file());
     }
-    if !value.is_array() {
+    // A bare array names the released form of an example.
+    let fields = value.get("example").unwrap_or(value);
+    if !fields.is_array() {
         return ScenarioSource::of_json(value);
     }
-    let (slug, tag, minor): (String, String, Option<u32>) = serde_json::from_value(value.clone()).ok()?;
+    let (slug, tag, minor): (String, String, Option<u32>) = serde_json::from_value(fields.clone()).ok()?;
     let lang = Lang::ALL.into_iter().find(|lang| lang.tag() == tag)?;
     Some(ScenarioSource {
         minor: minor.filter(|minor| SUPPORTED_MINORS.contains(minor)),
-        ..ExampleScenario::of_slug(&slug)?.scenario_file(lang)
+        ..ExampleScenario::find(&slug, value.is_object())?.scenario_file(lang)
     })
 }
 
@@ -289,4 +297,24 @@ fn read_sample(content: &Value, minor: u32) -> Option<Value> {
         "actions": content["delete"].as_array()?.iter().map(delete).collect::<Value>(),
     });
     snapshot_controllers(&scenario).map(|_| scenario)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_link_keeps_the_form_of_its_example() {
+        let links = [
+            (json!(["rollout", "en", null]), false),
+            (json!({ "example": ["rollout", "en", null] }), true),
+            (json!({ "preset": "adoption", "authored": false }), false),
+            (json!({ "preset": "adoption", "authored": true }), true),
+        ];
+        for (link, is_authored) in links {
+            let file = read_scenario_file(&link).unwrap();
+            assert_eq!(file.text.contains("authored"), is_authored, "{link}");
+            assert_eq!(write_scenario_file(&file), Some(link));
+        }
+    }
 }
