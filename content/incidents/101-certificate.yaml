@@ -1,12 +1,15 @@
 # yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
 kubeloupe: v1
+authored: true
 # The delay gives the reader time to inspect the Secret before the garbage collector sees it.
-controllers: [garbagecollector, kubelet]
 latency: { watch: 20s, podStart: 2s }
 objects:
   - apiVersion: apps/v1
     kind: Deployment
     metadata: { name: web, namespace: shop, uid: 7c41 }
+    spec:
+      selector: { matchLabels: { app: web } }
+      template: { metadata: { labels: { app: web } }, spec: { containers: [{ name: web, image: web }] } }
   - apiVersion: v1
     kind: Service
     metadata: { name: web, namespace: shop }
@@ -30,6 +33,7 @@ lesson:
       - NAME   AGE
       - tls    1s
   show: [uids]
+  hide: ["* shop/web-*"]
   challenge:
     incident: true
     debrief: owners

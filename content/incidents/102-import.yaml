@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
 kubeloupe: v1
-controllers: [garbagecollector, kubelet, replicaset]
+authored: true
 objects:
   - apiVersion: apps/v1
     kind: ReplicaSet

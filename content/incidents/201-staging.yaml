@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
 kubeloupe: v1
-controllers: [garbagecollector, namespace, kubelet, replicaset, endpoint, endpointslice, apiservice-availability]
+authored: true
 objects:
   - { apiVersion: v1, kind: Namespace, metadata: { name: staging }, spec: &namespace { finalizers: [kubernetes] } }
   - { apiVersion: v1, kind: Namespace, metadata: { name: monitoring }, spec: *namespace }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
 kubeloupe: v1
-controllers: [garbagecollector, kubelet, pvc-protection, persistentvolume-binder]
+authored: true
 objects:
   - apiVersion: v1
     kind: Pod
@@ -35,12 +35,12 @@ objects:
   - apiVersion: v1
     kind: PersistentVolume
     metadata: { name: disk-1 }
-    spec: { capacity: { storage: 100Gi }, claimRef: { namespace: media, name: small, uid: a1f3 }, persistentVolumeReclaimPolicy: Delete }
+    spec: { accessModes: [ReadWriteOnce], capacity: { storage: 100Gi }, claimRef: { namespace: media, name: small, uid: a1f3 }, persistentVolumeReclaimPolicy: Delete }
     status: *bound
   - apiVersion: v1
     kind: PersistentVolume
     metadata: { name: disk-2 }
-    spec: { capacity: { storage: 500Gi }, claimRef: { namespace: media, name: large, uid: b27c }, persistentVolumeReclaimPolicy: Retain }
+    spec: { accessModes: [ReadWriteOnce], capacity: { storage: 500Gi }, claimRef: { namespace: media, name: large, uid: b27c }, persistentVolumeReclaimPolicy: Retain }
     status: *bound
 
 lesson:

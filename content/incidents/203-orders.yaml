@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
 kubeloupe: v1
-controllers: [garbagecollector, kubelet, pvc-protection]
+authored: true
 kinds:
   - { apiVersion: example.com/v1, kind: Database }
   - { apiVersion: backup.example.com/v1alpha1, kind: Schedule, served: false }
@@ -83,7 +83,8 @@ lesson:
         - &disown kubectl patch pvc orders-data -p '{"metadata":{"ownerReferences":null}}'
         - &stop kubectl delete pod orders-0
         - wait
-      - [*disown, 'kubectl patch pod orders-0 --type=json -p ''[{"op":"remove","path":"/metadata/ownerReferences/1"}]''', wait]
+      # Removing a reference does not queue the Pod, so the collector acts only when its back-off ends.
+      - [*disown, 'kubectl patch pod orders-0 --type=json -p ''[{"op":"remove","path":"/metadata/ownerReferences/1"}]''', wait 1m]
     wrong:
       - [wait 1m]
       - do: ['kubectl patch database orders --type=merge -p ''{"metadata":{"finalizers":null}}''']

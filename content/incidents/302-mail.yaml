@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
 kubeloupe: v1
-controllers: [garbagecollector, kubelet, replicaset, nodelifecycle, tainteviction, podgc]
+authored: true
 until: 30m
 objects:
   - apiVersion: v1

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
 kubeloupe: v1
-controllers: [garbagecollector, kubelet, deployment, replicaset]
+authored: true
 latency: { podStart: 1m }
 objects:
   - apiVersion: apps/v1
@@ -58,7 +58,7 @@ lesson:
     seen:
       - 'kubectl get pods'
       - 'chat-748585786c-n6ll6  1/1  Running  0  21d'
-      - 'chat-f99bb587f-jz9rk   1/1  Running  0  80s'
+      - 'chat-f99bb587f-c4rt5   1/1  Running  0  80s'
   view: hash
   challenge:
     incident: true

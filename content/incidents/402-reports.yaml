@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
 kubeloupe: v1
-controllers: [garbagecollector, kubelet, replicaset, nodelifecycle, tainteviction, podgc]
+authored: true
 until: 10m
 objects:
   - { apiVersion: v1, kind: Node, metadata: { name: node-1 }, status: &up { conditions: [{ type: Ready, status: "True" }] } }
@@ -57,7 +57,7 @@ lesson:
   page:
     seen:
       - 'kubectl get pods'
-      - 'cache-jz9rk   1/1  Running  0  60s'
+      - 'cache-kbz7m   1/1  Running  0  60s'
       - 'report-5tq8w  1/1  Running  0  6h1m'
       - 'report-m2v7c  1/1  Running  0  6h1m'
   view: nodes

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
 kubeloupe: v1
-controllers: [garbagecollector, kubelet, deployment, replicaset]
+authored: true
 objects:
   - apiVersion: apps/v1
     kind: Deployment
@@ -51,7 +51,7 @@ lesson:
       - 'kubectl get pods'
       - 'encoder-8fd4f55cf-769nl  1/1  Running  0  7h2m'
       - 'encoder-8fd4f55cf-p7wr2  1/1  Running  0  7h2m'
-      - 'encoder-b4bd665d-hxwln   1/1  Running  0  2m'
+      - 'encoder-b4bd665d-mm94l   1/1  Running  0  2m'
   show: [controller]
   challenge:
     incident: true

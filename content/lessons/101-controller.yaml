@@ -3,37 +3,13 @@ kubeloupe: v1
 title: What is a controller?
 # Later versions also requeue a sync while the cache is behind, which the lesson on expectations explains.
 kubernetes: "1.35"
-controllers: [replicaset, kubelet]
 latency: { podStart: 5s }
-objects:
-  - apiVersion: apps/v1
-    kind: ReplicaSet
-    metadata: { name: web, namespace: shop, uid: web, generation: 1 }
-    spec:
-      replicas: 3
-      selector: { matchLabels: { app: web } }
-      template:
-        metadata: { labels: { app: web } }
-        spec: { containers: [{ name: web, image: nginx }] }
-  - apiVersion: v1
-    kind: Pod
-    metadata:
-      name: web-a
-      namespace: shop
-      labels: { app: web }
-      ownerReferences: &web [{ apiVersion: apps/v1, kind: ReplicaSet, name: web, uid: web, controller: true }]
-    spec: &spec { nodeName: node-1, containers: [{ name: web, image: nginx }] }
-    status: &running { phase: Running, conditions: [{ type: Ready, status: "True" }] }
-  - apiVersion: v1
-    kind: Pod
-    metadata: { name: web-b, namespace: shop, labels: { app: web }, ownerReferences: *web }
-    spec: *spec
-    status: *running
-  - apiVersion: v1
-    kind: Pod
-    metadata: { name: web-c, namespace: shop, labels: { app: web }, ownerReferences: *web }
-    spec: *spec
-    status: *running
+tree: |
+  Namespace/shop
+    ReplicaSet/web
+      Pod/web-a
+      Pod/web-b
+      Pod/web-c
 actions:
   - { at: 0s, fault: { lagEvents: { kind: Pod, by: 2s } } }
 lesson:

@@ -1,9 +1,15 @@
 # yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
 kubeloupe: v1
+authored: true
 objects:
   - apiVersion: apps/v1
     kind: Deployment
     metadata: { name: web, namespace: shop, uid: a1f3 }
+    spec: &spec
+      selector: { matchLabels: { app: web } }
+      template:
+        metadata: { labels: { app: web } }
+        spec: { containers: [{ name: web, image: "web:v1" }] }
   - apiVersion: apps/v1
     kind: ReplicaSet
     metadata:
@@ -11,14 +17,14 @@ objects:
       namespace: shop
       uid: b27c
       ownerReferences:
-        - { apiVersion: apps/v1, kind: Deployment, name: web, uid: a1f3 }
+        - { apiVersion: apps/v1, kind: Deployment, name: web, uid: a1f3, controller: true }
   - apiVersion: v1
     kind: Pod
     metadata:
       name: web-1-a
       namespace: shop
       ownerReferences:
-        - { apiVersion: apps/v1, kind: ReplicaSet, name: web-1, uid: b27c }
+        - { apiVersion: apps/v1, kind: ReplicaSet, name: web-1, uid: b27c, controller: true }
     spec:
       nodeName: node-1
       terminationGracePeriodSeconds: 30
@@ -39,6 +45,8 @@ lesson:
     en: Why are objects left behind after I delete a resource?
     zh: 为什么删除资源后，相关对象还残留着？
   show: [uids]
+  # The ReplicaSet and the Pod of the restored Deployment.
+  hide: ["* shop/web-5669f7dd7f*"]
   steps:
     - heading: { en: A dependent refers to its owner, zh: 依赖对象引用它的属主 }
       say:
@@ -70,8 +78,8 @@ lesson:
             en: The Pod uses the claim, but does not own it.
             zh: Pod 只是使用这个 PVC，并不是它的属主。
       why:
-        en: Deletion follows owner references, one level at a time, and nothing else.
-        zh: 删除只沿着属主引用逐层传播。
+        en: Deletion follows owner references, one level at a time, and nothing else. The lock on the claim plays no part, because nothing tries to delete the claim.
+        zh: 删除只沿着属主引用逐层传播。PVC 上的锁与此无关，因为没有谁试图删除它。
     - heading: { en: The garbage collector deletes the dependents, zh: 垃圾收集器删除依赖对象 }
       at: terminating Pod shop/web-1-a
       say:
@@ -90,7 +98,7 @@ lesson:
           command: kubectl create -f backup/deployment.yaml
           after: 1s
           actions:
-            - create: { apiVersion: apps/v1, kind: Deployment, metadata: { name: web, namespace: shop } }
+            - create: { apiVersion: apps/v1, kind: Deployment, metadata: { name: web, namespace: shop }, spec: *spec }
     - at: created Deployment shop/web
       ask:
         en: You deleted the Deployment `web`, and restored it from a backup. (Its new ReplicaSet and Pod are not drawn.) You also restore a Secret that it owned, with its owner reference. What happens to the Secret?
@@ -141,7 +149,7 @@ lesson:
       slider:
         label: { en: Name and UID in the reference, zh: 引用中的名称和 UID }
         set:
-          objects: [{ apiVersion: apps/v1, kind: Deployment, metadata: { name: web, namespace: shop, uid: f58b } }]
+          objects: [{ apiVersion: apps/v1, kind: Deployment, metadata: { name: web, namespace: shop, uid: f58b }, spec: *spec }]
         values:
           - value: old
             label: "`web`, `a1f3`"
@@ -204,6 +212,7 @@ lesson:
         - apiVersion: apps/v1
           kind: Deployment
           metadata: { name: web, namespace: shop, uid: f58b }
+          spec: *spec
         - apiVersion: v1
           kind: PersistentVolumeClaim
           metadata:
@@ -219,8 +228,9 @@ lesson:
     allow:
       change: [Service shop/web, PersistentVolumeClaim shop/data]
       delete: [Deployment shop/web]
-      lose: [Service shop/web]
+      lose: [Service shop/web, ReplicaSet shop/web-*]
       owners: [Deployment shop/web]
+      minReady: { Deployment shop/web: 0 }
     goals:
       - say: { en: The Deployment and the Service are gone, zh: Deployment 和 Service 都已消失 }
         expect:

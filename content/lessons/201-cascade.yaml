@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
 kubeloupe: v1
+authored: true
 objects:
   - apiVersion: apps/v1
     kind: Deployment
@@ -142,11 +143,9 @@ lesson:
         - { in: orphan, keeps: [ReplicaSet shop/web-1, Pod shop/web-1-a] }
   challenge:
     task:
-      en: You want to debug this Pod with no controller managing it. Remove the Deployment *and* the ReplicaSet, but keep the Pod. Their controllers are running.
-      zh: 你想在没有控制器干预的情况下调试这个 Pod。请把 Deployment 和 ReplicaSet *都*删除，但保留 Pod。注意，它们的控制器正在运行。
+      en: You want to debug this Pod with no controller managing it. Remove the Deployment *and* the ReplicaSet, but keep the Pod.
+      zh: 你想在没有控制器干预的情况下调试这个 Pod。请把 Deployment 和 ReplicaSet *都*删除，但保留 Pod。
     wait: 30s
-    set:
-      controllers: [garbagecollector, kubelet, deployment, replicaset]
     allow: { change: ["* shop/web*"], delete: [Deployment shop/web, ReplicaSet shop/web-*] }
     goals:
       - say: { en: The Deployment and the ReplicaSet are gone, zh: Deployment 和 ReplicaSet 都已消失 }

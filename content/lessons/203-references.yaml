@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
 kubeloupe: v1
+authored: true
 kinds: [{ apiVersion: example.com/v1, kind: App }]
 stepByRequest: true
 flags: { concurrent-gc-syncs: 1 }

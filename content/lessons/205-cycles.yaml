@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
 kubeloupe: v1
+authored: true
 objects:
   - apiVersion: v1
     kind: ConfigMap

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
 kubeloupe: v1
+authored: true
 kinds: [{ apiVersion: example.com/v1, kind: App }]
 objects:
   - apiVersion: example.com/v1
@@ -12,6 +13,7 @@ objects:
       name: settings
       namespace: shop
       ownerReferences: &web [{ apiVersion: example.com/v1, kind: App, name: web, uid: c9d4 }]
+  - { apiVersion: v1, kind: Namespace, metadata: { name: blog } }
 
 lesson:
   title:
@@ -20,6 +22,7 @@ lesson:
   question:
     en: Why does my object disappear right after it is created?
     zh: 为什么对象刚创建就消失了？
+  hide: [Namespace]
   steps:
     - heading: { en: An operator reuses one owner reference, zh: Operator 重复使用同一个属主引用 }
       say:

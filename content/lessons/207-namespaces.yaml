@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
 kubeloupe: v1
-controllers: [garbagecollector, namespace, kubelet, pvc-protection, persistentvolume-binder]
+authored: true
 objects:
   - apiVersion: v1
     kind: Namespace
@@ -26,6 +26,7 @@ objects:
     kind: PersistentVolume
     metadata: { name: disk }
     spec:
+      accessModes: [ReadWriteOnce]
       capacity: { storage: 100Gi }
       claimRef: { namespace: team, name: data, uid: a1f3 }
       persistentVolumeReclaimPolicy: Delete

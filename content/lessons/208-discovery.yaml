@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
 kubeloupe: v1
-controllers: [garbagecollector, namespace, kubelet, apiservice-availability]
+authored: true
 kinds: [{ apiVersion: backups.example.com/v1, kind: Backup }]
 objects:
   - &team { apiVersion: v1, kind: Namespace, metadata: { name: team }, spec: { finalizers: [kubernetes] } }
@@ -12,7 +12,7 @@ objects:
     kind: APIService
     metadata: { name: v1beta1.metrics.k8s.io }
     spec: { group: metrics.k8s.io, version: v1beta1, service: { name: metrics, namespace: addons } }
-  - &metrics { apiVersion: v1, kind: Service, metadata: { name: metrics, namespace: addons } }
+  - &metrics { apiVersion: v1, kind: Service, metadata: { name: metrics, namespace: addons }, spec: &https { ports: [{ port: 443 }] } }
 
 lesson:
   title:
@@ -159,7 +159,7 @@ lesson:
           kind: APIService
           metadata: { name: v1.backups.example.com }
           spec: { group: backups.example.com, version: v1, service: { name: backups, namespace: addons } }
-        - &backups { apiVersion: v1, kind: Service, metadata: { name: backups, namespace: addons } }
+        - &backups { apiVersion: v1, kind: Service, metadata: { name: backups, namespace: addons }, spec: *https }
       actions:
         - delete: { kind: Service, namespace: addons, name: metrics }
         - delete: { kind: Service, namespace: addons, name: backups }

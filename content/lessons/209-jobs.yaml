@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
 kubeloupe: v1
-controllers: [garbagecollector, kubelet, job]
+authored: true
 objects:
   - apiVersion: batch/v1
     kind: Job

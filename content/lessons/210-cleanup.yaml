@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
 kubeloupe: v1
-controllers: [garbagecollector, kubelet, job, ttl-after-finished, cronjob, deployment, replicaset]
+authored: true
 objects:
   - &import
     apiVersion: batch/v1
@@ -109,7 +109,7 @@ lesson:
                 apiVersion: batch/v1
                 kind: CronJob
                 metadata: &backupMetadata { name: backup, namespace: shop, uid: c9d4 }
-                spec: { schedule: 0 3 * * *, successfulJobsHistoryLimit: 3, failedJobsHistoryLimit: 1 }
+                spec: { successfulJobsHistoryLimit: 3, failedJobsHistoryLimit: 1 }
               - apiVersion: batch/v1
                 kind: Job
                 metadata:
@@ -161,7 +161,6 @@ lesson:
                 status: { phase: Running }
     - heading: { en: Owners keep a limited history, zh: 属主只保留有限的历史 }
       timeline: []
-      pin: { CronJob shop/backup: spec.schedule }
       say:
         en: Other objects are cleaned up by number instead of by age. A CronJob creates a Job on a schedule, and keeps only some of the finished ones.
         zh: 另一些对象按数量而不是按时间清理。CronJob 按计划创建 Job，已结束的 Job 它只保留一部分。
@@ -266,7 +265,7 @@ lesson:
                 spec:
                   replicas: 1
                   selector: { matchLabels: &api { app: api } }
-                  template: { metadata: { labels: *api }, spec: { containers: &apiContainers [{ name: api, image: "api:v1" }] } }
+                  template: { metadata: { labels: *api }, spec: { nodeName: node-1, containers: &apiContainers [{ name: api, image: "api:v1" }] } }
               - apiVersion: v1
                 kind: Pod
                 metadata:

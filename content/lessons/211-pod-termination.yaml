@@ -1,31 +1,13 @@
 # yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
 kubeloupe: v1
-controllers: [garbagecollector, kubelet, nodelifecycle, tainteviction, podgc]
 until: 4m
-objects:
-  - apiVersion: v1
-    kind: Node
-    metadata: { name: node-1 }
-    status: &ready { conditions: [{ type: Ready, status: "True" }] }
-  - { apiVersion: v1, kind: Node, metadata: { name: node-2 }, status: *ready }
-  - apiVersion: v1
-    kind: Pod
-    metadata: { name: web, namespace: shop }
-    spec: { nodeName: node-1, terminationGracePeriodSeconds: 30 }
-    status: &running { phase: Running, conditions: [{ type: Ready, status: "True" }] }
-  - apiVersion: v1
-    kind: Pod
-    metadata: { name: report, namespace: shop, finalizers: [example.com/logs] }
-    spec: { nodeName: node-1, terminationGracePeriodSeconds: 30 }
-    status: *running
-  - apiVersion: v1
-    kind: Pod
-    metadata: { name: db, namespace: shop }
-    spec:
-      nodeName: node-2
-      terminationGracePeriodSeconds: 30
-      tolerations: [{ key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 300 }]
-    status: *running
+tree: |
+  Node/node-1
+  Node/node-2
+  Namespace/shop
+    Pod/web node=node-1
+    Pod/report node=node-1 finalizer=example.com/logs
+    Pod/db node=node-2
 
 lesson:
   title:
@@ -34,7 +16,7 @@ lesson:
   question:
     en: Why is my Pod stuck in Terminating?
     zh: 为什么我的 Pod 一直卡在 Terminating？
-  hide: [legend]
+  hide: [Namespace, legend]
   steps:
     - heading: { en: A deletion only asks a Pod to stop, zh: 删除只是要求 Pod 停止 }
       say:
@@ -168,7 +150,7 @@ lesson:
           en: A Pod was removed before its 30 seconds were over, so it may not have finished its work.
           zh: 有 Pod 在 30 秒走完之前就被移除了，它的工作可能还没有完成。
       - say: { en: Both nodes are ready, zh: 两个节点都已就绪 }
-        has: [{ ref: Node *, with: { status: *ready }, count: 2 }]
+        has: [{ ref: Node *, with: { status: { conditions: [{ type: Ready, status: "True" }] } }, count: 2 }]
     hint:
       en: Two of the Pods need only time. The third waits for both its kubelet and a finalizer.
       zh: 其中两个 Pod 只需要时间。第三个既在等它的 kubelet，也在等一个 Finalizer。

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
 kubeloupe: v1
-controllers: [garbagecollector, kubelet, pvc-protection, pv-protection, persistentvolume-binder]
+authored: true
 objects:
   - apiVersion: v1
     kind: Pod
@@ -14,6 +14,7 @@ objects:
     kind: PersistentVolumeClaim
     metadata: { name: data, namespace: shop, uid: a1f3, finalizers: [kubernetes.io/pvc-protection] }
     spec:
+      storageClassName: manual
       accessModes: [ReadWriteOnce]
       resources: &size { requests: { storage: 100Gi } }
       volumeName: disk
@@ -22,6 +23,7 @@ objects:
     kind: PersistentVolume
     metadata: { name: disk, finalizers: [kubernetes.io/pv-protection] }
     spec:
+      storageClassName: manual
       accessModes: [ReadWriteOnce]
       capacity: { storage: 100Gi }
       claimRef: { namespace: shop, name: data, uid: a1f3 }
@@ -129,7 +131,7 @@ lesson:
                 apiVersion: v1
                 kind: PersistentVolumeClaim
                 metadata: { name: data, namespace: shop, finalizers: [kubernetes.io/pvc-protection] }
-                spec: { accessModes: [ReadWriteOnce], resources: *size }
+                spec: { storageClassName: manual, accessModes: [ReadWriteOnce], resources: *size }
                 status: { phase: Pending }
     - at: end
       pin: { PersistentVolume disk: spec.claimRef.uid }

@@ -2,44 +2,15 @@
 kubeloupe: v1
 title: From a missed heartbeat to an eviction
 kubernetes: "1.37"
-controllers: [kubelet, nodelifecycle, tainteviction, podgc]
-objects:
-  - apiVersion: v1
-    kind: Node
-    metadata: { name: node-1, uid: node-1, labels: { topology.kubernetes.io/zone: zone-a } }
-    status: { conditions: [{ type: Ready, status: "True" }] }
-  - apiVersion: v1
-    kind: Node
-    metadata: { name: node-2, uid: node-2, labels: { topology.kubernetes.io/zone: zone-a } }
-    status: { conditions: [{ type: Ready, status: "True" }] }
-  - apiVersion: v1
-    kind: Pod
-    metadata: { name: web, namespace: shop, uid: web }
-    spec:
-      nodeName: node-1
-      tolerations: [{ key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 300 }]
-    status: { phase: Running, conditions: [{ type: Ready, status: "True" }] }
-  - apiVersion: v1
-    kind: Pod
-    metadata: { name: api, namespace: shop, uid: api }
-    spec:
-      nodeName: node-1
-      tolerations: [{ key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 60 }]
-    status: { phase: Running, conditions: [{ type: Ready, status: "True" }] }
-  - apiVersion: v1
-    kind: Pod
-    metadata: { name: agent, namespace: shop, uid: agent }
-    spec:
-      nodeName: node-1
-      tolerations: [{ key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute }]
-    status: { phase: Running, conditions: [{ type: Ready, status: "True" }] }
-  - apiVersion: v1
-    kind: Pod
-    metadata: { name: db, namespace: shop, uid: db }
-    spec:
-      nodeName: node-2
-      tolerations: [{ key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 300 }]
-    status: { phase: Running, conditions: [{ type: Ready, status: "True" }] }
+tree: |
+  Zone/zone-a
+    Node/node-1
+    Node/node-2
+  Namespace/shop
+    Pod/web node=node-1 tolerates=node.kubernetes.io/unreachable:300s
+    Pod/api node=node-1 tolerates=node.kubernetes.io/unreachable:60s
+    Pod/agent node=node-1 tolerates=node.kubernetes.io/unreachable
+    Pod/db node=node-2 tolerates=node.kubernetes.io/unreachable:300s
 until: 10m
 lesson:
   title:
@@ -147,8 +118,9 @@ lesson:
           steps:
             - at: untainted
               say:
-                en: The kubelet is back and finishes both deletions. It also posts its status, which makes the node Ready; a renewed Lease alone would not. A real kubelet would mark `agent` Ready again too.
-                zh: kubelet 恢复后完成了两次删除。它还上报了自己的状态，使节点重新变为 Ready；仅靠续约 Lease 做不到这一点。真实的 kubelet 还会把 `agent` 重新标记为就绪。
+                en: The kubelet is back and finishes both deletions. It also posts its status, which makes the node Ready; a renewed Lease alone would not. `agent` was never evicted, and is Ready again too.
+                zh: kubelet 恢复后完成了两次删除。它还上报了自己的状态，使节点重新变为 Ready；仅靠续约 Lease 做不到这一点。`agent` 从未被驱逐，也重新就绪了。
+              assert: [{ has: [{ ref: Pod shop/agent, with: { status: { conditions: [{ type: Ready, status: "True" }] } } }] }]
         - label: { en: Delete the Node, zh: 删除 Node }
           on: Node node-1
           set: { until: 12m }

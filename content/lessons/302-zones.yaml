@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
 kubeloupe: v1
+authored: true
 title: Zones and the eviction rate limiter
 kubernetes: "1.37"
-controllers: [kubelet, nodelifecycle, tainteviction, podgc]
 generate: { zones: 2, nodesPerZone: 10, podsPerNode: 1 }
 # The usual outcome of the race that the lesson describes.
 nodes: { taintDuringPass: true }

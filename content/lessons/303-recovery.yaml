@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
 kubeloupe: v1
-controllers: [kubelet, nodelifecycle, tainteviction]
+authored: true
 generate: { zones: 2, nodesPerZone: 5, podsPerNode: 1 }
 actions: [&zoneBFails { fault: { zoneOutage: { zone: zone-b } } }]
 until: 13m
@@ -76,6 +76,7 @@ lesson:
       assert:
         - { happens: tainted Node zone-b-02, at: 440s..441s }
         - { happens: tainted Node zone-b-05, at: 470s..471s }
+        - { has: [{ ref: Pod default/zone-a-*, with: { status: { conditions: [{ type: Ready, status: "True" }] } }, count: 5 }] }
     - timeline: [Node zone-b-01, Pod default/zone-b-01-*]
       say:
         en: The timers start again too. The Pod on `b-01` had used part of its toleration before, but now gets its full 300 seconds. A node that returns a little late keeps its Pods.

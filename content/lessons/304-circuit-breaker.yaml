@@ -2,30 +2,13 @@
 kubeloupe: v1
 title: The Lease circuit breaker
 kubernetes: "1.37"
-controllers: [kubelet, nodelifecycle, tainteviction]
-objects:
-  - apiVersion: v1
-    kind: Node
-    metadata: { name: node-1, uid: node-1, labels: { topology.kubernetes.io/zone: zone-a } }
-    status: { conditions: [{ type: Ready, status: "True" }] }
-  - apiVersion: v1
-    kind: Node
-    metadata: { name: node-2, uid: node-2, labels: { topology.kubernetes.io/zone: zone-a } }
-    status: { conditions: [{ type: Ready, status: "True" }] }
-  - apiVersion: v1
-    kind: Pod
-    metadata: { name: web, namespace: shop, uid: web }
-    spec:
-      nodeName: node-1
-      tolerations: [{ key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 300 }]
-    status: { phase: Running, conditions: [{ type: Ready, status: "True" }] }
-  - apiVersion: v1
-    kind: Pod
-    metadata: { name: api, namespace: shop, uid: api }
-    spec:
-      nodeName: node-2
-      tolerations: [{ key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 5 }]
-    status: { phase: Running, conditions: [{ type: Ready, status: "True" }] }
+tree: |
+  Zone/zone-a
+    Node/node-1
+    Node/node-2
+  Namespace/shop
+    Pod/web node=node-1 tolerates=node.kubernetes.io/unreachable:300s
+    Pod/api node=node-2 tolerates=node.kubernetes.io/unreachable:5s
 until: 4m
 lesson:
   title:

@@ -1,7 +1,6 @@
 # yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
 kubeloupe: v1
-controllers: [garbagecollector, kubelet, statefulset, nodelifecycle, tainteviction, podgc]
-settle: true
+authored: true
 until: 7m
 objects:
   - &node1
@@ -27,7 +26,7 @@ lesson:
   question:
     en: Why is my StatefulSet's Pod not replaced after a node failure?
     zh: 节点故障后，StatefulSet 的 Pod 为什么没有被替换？
-  hide: [ControllerRevision, legend]
+  hide: [legend]
   show: [containers]
   steps:
     - heading: { en: A database must not run twice, zh: 数据库不能同时运行两份 }
@@ -243,7 +242,7 @@ lesson:
           - ref: Pod *
             with:
               metadata: { deletionTimestamp: null, labels: { app: db }, ownerReferences: [{ name: db, controller: true }] }
-              status: { phase: Running }
+              status: *ready
             count: 2
     hint:
       en: To Kubernetes, the two nodes look the same, but you know that only one of them is off. Make a promise only about that one.

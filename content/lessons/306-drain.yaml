@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
 kubeloupe: v1
-controllers: [kubelet, replicaset, nodelifecycle]
+authored: true
 latency: { podStart: 12s }
 until: 2m
 objects:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
 kubeloupe: v1
-controllers: [kubelet, replicaset, nodelifecycle, tainteviction]
+authored: true
 latency: { podStart: 4s }
 until: 4m
 objects:
@@ -251,7 +251,7 @@ lesson:
                 - *node1
                 - *db
                 - *report
-                - { apiVersion: v1, kind: Pod, metadata: *name, status: *ready, spec: { nodeName: node-1, containers: [{ name: web, resources: { requests: { memory: 100Mi }, limits: { memory: 200Mi } } }] } }
+                - { apiVersion: v1, kind: Pod, metadata: *name, status: *ready, spec: { nodeName: node-1, containers: [{ name: web, image: web, resources: { requests: { memory: 100Mi }, limits: { memory: 200Mi } } }] } }
           - name: request
             label: { en: Request 270Mi, zh: 请求 270Mi }
             set:
@@ -259,7 +259,7 @@ lesson:
                 - *node1
                 - *db
                 - *report
-                - { apiVersion: v1, kind: Pod, metadata: *name, status: *ready, spec: { nodeName: node-1, containers: [{ name: web, resources: { requests: { memory: 270Mi } } }] } }
+                - { apiVersion: v1, kind: Pod, metadata: *name, status: *ready, spec: { nodeName: node-1, containers: [{ name: web, image: web, resources: { requests: { memory: 270Mi } } }] } }
     allow: {}
     goals:
       - say: { en: "`web-a` is not evicted", zh: "`web-a` 没有被驱逐" }

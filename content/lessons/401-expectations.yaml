@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
 kubeloupe: v1
+authored: true
 title: Expectations and slow start
 kubernetes: "1.35"
-controllers: [replicaset, kubelet]
 stepByRequest: true
 # Pods stay pending, so that their only watch events are creations and deletions.
 latency: { podStart: 24h }
@@ -236,7 +236,7 @@ lesson:
       en: The missing Pod has reached the cache, so the controller counts correctly again. An update of that Pod is enough. A restart also works, because it lists all Pods again.
       zh: 缺少的 Pod 已进入缓存，控制器的计数恢复正确。更新那个 Pod 就够了。重启也可以，因为它会重新列出所有 Pod。
     right:
-      - [touch Pod shop/web-87lvh]
+      - [touch Pod shop/web@1]
       - [restart]
     wrong:
       - do: [sync]
@@ -247,11 +247,11 @@ lesson:
         why:
           en: The expectations have expired, but that neither starts a sync nor repairs the cache.
           zh: 预期已经过期，但这既不会触发同步，也不会修复缓存。
-      - do: [touch Pod shop/web-p7wr2]
+      - do: [touch Pod shop/web@2]
         why:
           en: The cache already had that Pod, so the counter did not change.
           zh: 缓存中本来就有那个 Pod，因此计数没有变化。
-      - do: [touch Pod shop/web-769nl]
+      - do: [touch Pod shop/web@3]
         why:
           en: That Pod was observed long ago. Look for the one with no copy in the cache.
           zh: 那个 Pod 早已被观察到。请找在缓存中没有副本的那个。
@@ -260,7 +260,7 @@ lesson:
           en: With expired expectations, the sync trusted a cache that lacks a Pod. It counted 2 and created 3.
           zh: 预期过期后，同步相信了缺少一个 Pod 的缓存。它数到 2 个，又创建了 3 个。
       - [kubectl scale rs web --replicas=4, wait, wait, kubectl label rs web a=b]
-      - do: [kubectl delete pod web-87lvh]
+      - do: [kubectl delete pod web@1]
         why:
           en: The controller treats a Terminating Pod as deleted, so it still expects one creation.
           zh: 控制器把 Terminating 状态的 Pod 当作已删除，所以它仍在等待一次创建。

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
 kubeloupe: v1
-controllers: [replicaset, kubelet]
+authored: true
+settle: false
 stepByRequest: true
 latency: { podStart: 2s }
 until: 45s

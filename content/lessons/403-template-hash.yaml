@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
 kubeloupe: v1
+authored: true
+settle: false
 title: The template hash
 kubernetes: "1.37"
-controllers: [deployment, replicaset, kubelet]
 objects:
   - &original
     apiVersion: apps/v1
@@ -220,8 +221,8 @@ lesson:
             with: &live { metadata: { deletionTimestamp: null } }
             without: { metadata: { labels: { pod-template-hash: 5669f7dd7f } } }
             count: 0
-          - { ref: Pod shop/web-5669f7dd7f-769nl, with: *live, count: 0 }
-          - { ref: Pod shop/web-5669f7dd7f-p7wr2, with: *live, count: 0 }
+          - { ref: Pod shop/web@1, with: *live, count: 0 }
+          - { ref: Pod shop/web@2, with: *live, count: 0 }
           - { ref: Deployment shop/web, with: *live }
       - say:
           en: The image stays `web:v1`

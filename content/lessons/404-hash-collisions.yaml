@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
 kubeloupe: v1
+authored: true
+settle: false
 kubernetes: "1.37"
-controllers: [garbagecollector, deployment, replicaset, kubelet]
 objects:
   - &v1
     apiVersion: apps/v1

@@ -1,7 +1,6 @@
 # yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
 kubeloupe: v1
-controllers: [garbagecollector, kubelet, deployment, replicaset]
-settle: true
+authored: true
 latency: { podStart: 10s }
 objects:
   - apiVersion: apps/v1
@@ -13,10 +12,7 @@ objects:
       template:
         metadata: { labels: { app: web } }
         spec: { terminationGracePeriodSeconds: 1, containers: [{ name: web, image: "web:v1" }] }
-  - { apiVersion: v1, kind: ConfigMap, metadata: { name: settings, namespace: shop } }
 actions:
-  # The simulated kubelet treats a ConfigMap as missing only if it was deleted.
-  - &missing { delete: { kind: ConfigMap, namespace: shop, name: settings } }
   - at: 2s
     patch: &release
       kind: Deployment
@@ -34,7 +30,7 @@ lesson:
   question:
     en: Why is my Deployment's rollout stuck?
     zh: Deployment 的滚动更新为什么卡住了？
-  hide: [ConfigMap, legend]
+  hide: [legend]
   steps:
     - at: 1s
       heading: { en: A rolling update has two limits, zh: 滚动更新有两个限制 }
@@ -201,7 +197,7 @@ lesson:
     startAt: 30s
     wait: 1m
     set:
-      actions: [*missing, { at: 2s, patch: *release }, { at: 3m, patch: *release }]
+      actions: [{ at: 2s, patch: *release }, { at: 3m, patch: *release }]
     moves:
       - name: undo
         label: { en: Undo the rollout, zh: 撤销这次上线 }

@@ -1,6 +1,6 @@
 kubeloupe: v1
+authored: true
 title: An annotation starts a rollout
-controllers: [deployment, replicaset, kubelet]
 objects:
   - apiVersion: apps/v1
     kind: Deployment

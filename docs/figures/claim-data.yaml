@@ -1,6 +1,6 @@
 kubeloupe: v1
+authored: true
 title: Deleting a claim deletes its volume
-controllers: ["*"]
 objects:
   - apiVersion: v1
     kind: PersistentVolumeClaim

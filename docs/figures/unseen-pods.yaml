@@ -2,24 +2,17 @@ kubeloupe: v1
 title: A stale cache causes no duplicate Pods
 # Later versions have a second guard, which would hide the effect of expectations.
 kubernetes: "1.35"
-controllers: [replicaset, kubelet]
 # Pods stay pending, so that their only watch events are creations.
 latency: { podStart: 24h }
-objects:
-  - apiVersion: apps/v1
-    kind: ReplicaSet
-    metadata: { name: web, namespace: shop, uid: web, generation: 1 }
-    spec:
-      replicas: 0
-      selector: { matchLabels: { app: web } }
-      template: { metadata: { labels: { app: web } }, spec: { containers: [{ name: web, image: nginx }] } }
+tree: |
+  ReplicaSet/web replicas=0
 actions:
   - { fault: { lagEvents: { kind: Pod, by: 5s } } }
-  - { at: 1s, scale: { kind: ReplicaSet, namespace: shop, name: web, replicas: 3 } }
+  - { at: 1s, scale: { kind: ReplicaSet, namespace: default, name: web, replicas: 3 } }
 until: 10s
 expect:
   objects:
-    - { ref: ReplicaSet shop/web, fate: changed }
+    - { ref: ReplicaSet default/web, fate: changed }
 lesson:
   view: expectations
   steps:

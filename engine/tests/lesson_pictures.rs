@@ -139,19 +139,16 @@ fn a_rolling_update_shows_the_limits_of_its_own_deployment() {
         &file,
         1,
         &[
-            "image: shop:1.4",
-            "image: shop:1.5",
+            "image: web:1",
+            "image: web:2",
             "No room for a new Pod|at most 5",
             "No Pod to spare|at least 3",
         ],
     );
     // The surge rounds up, and the number of unavailable Pods rounds down.
-    let text = text.replace("replicas: 4", "replicas: 6");
+    let text = text.replace("replicas=4", "replicas=6");
     let file = compile(
-        &text.replace(
-            "maxSurge: 1, maxUnavailable: 1",
-            "maxSurge: 25%, maxUnavailable: 25%",
-        ),
+        &text.replace("maxSurge=1 maxUnavailable=1", "maxSurge=25% maxUnavailable=25%"),
         "en",
     );
     assert_shows(
@@ -169,13 +166,10 @@ fn a_rolling_update_shows_the_limits_of_its_own_deployment() {
 fn a_recreated_deployment_has_its_images_but_no_limits() {
     let text = include_str!("../../docs/figures/rolling-update.yaml");
     let file = compile(
-        &text.replace(
-            "rollingUpdate: { maxSurge: 1, maxUnavailable: 1 }",
-            "type: Recreate",
-        ),
+        &text.replace("maxSurge=1 maxUnavailable=1", "spec.strategy.type=Recreate"),
         "en",
     );
-    assert_shows(&file, 2, &["image: shop:1.4", "image: shop:1.5"]);
+    assert_shows(&file, 2, &["image: web:1", "image: web:2"]);
     assert_eq!(texts(&file, last_keyframe(&file, 2), "rollout"), "");
 }
 

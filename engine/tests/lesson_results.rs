@@ -104,7 +104,7 @@ fn an_incident_has_only_its_challenge_and_no_generic_moves() {
 #[test]
 fn a_cron_job_without_history_limits_has_the_default_ones() {
     let explicit = include_str!("../../content/lessons/210-cleanup.yaml");
-    let implicit = explicit.replace(", successfulJobsHistoryLimit: 3, failedJobsHistoryLimit: 1", "");
+    let implicit = explicit.replace("successfulJobsHistoryLimit: 3, failedJobsHistoryLimit: 1", "");
     assert_ne!(explicit, implicit);
     let implicit = implicit.replace(
         "[spec.successfulJobsHistoryLimit, spec.failedJobsHistoryLimit]",

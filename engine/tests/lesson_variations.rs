@@ -6,7 +6,7 @@ use crate::lesson_scenes::{array_items, plain_text};
 use kubeloupe_core::object::Duration;
 use kubeloupe_engine::lesson::Script;
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::scenario::{parse_duration, read_tree};
+use kubeloupe_formats::scenario::{parse_duration, read_expanded};
 use kubeloupe_formats::text::Lang::En;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -217,12 +217,16 @@ fn races(steps: &Value, path: &str) -> Vec<(String, String)> {
 }
 
 fn problems_of(text: &str) -> Vec<String> {
-    let (original, mut problems) = (read_tree(source(text), Limits::default()).unwrap(), Vec::new());
+    let (original, mut problems) = (
+        read_expanded(source(text), Limits::default()).unwrap(),
+        Vec::new(),
+    );
     let expected_answers = answers(&Script::read(source(text), None).unwrap());
     let races = races(&original["lesson"]["steps"], "lesson.steps");
     let has_nodes = !original["zones"].is_null()
-        || array_items(&original["controllers"]).any(|name| name == "nodelifecycle");
-    // Without the node controllers, nothing races and nothing depends on the kubelets' schedules.
+        || !original["generate"].is_null()
+        || array_items(&original["objects"]).any(|object| object["kind"] == "Node");
+    // Without Nodes, nothing races and nothing depends on the kubelets' schedules.
     for (shift_ms, taints_first) in VARIATIONS.into_iter().step_by(if has_nodes { 1 } else { 3 }) {
         let (mut file, tolerance_ms) = (original.clone(), if has_nodes { KUBELET_PERIOD_MS } else { 0 });
         Variation {

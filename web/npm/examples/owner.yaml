@@ -1,4 +1,5 @@
 kubeloupe: v1
+authored: true
 title: A dependent is deleted with its owner
 objects:
   - { apiVersion: v1, kind: ConfigMap, metadata: { name: owner, namespace: shop, uid: a } }
@@ -12,5 +13,4 @@ objects:
 actions:
   - delete: { kind: ConfigMap, namespace: shop, name: owner }
 expect:
-  objects:
-    - { ref: Secret shop/dependent, fate: deleted }
+  objects: [{ ref: Secret shop/dependent, fate: deleted }]

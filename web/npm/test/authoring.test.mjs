@@ -124,7 +124,8 @@ test("the CLI writes an animation, or stills that have one size and sort in orde
 });
 
 test("strict rejects a lesson that is invalid, unused or wrong, but not a likely misspelling", () => {
-  const unused = `${OWNER}files: [extra.yaml]\nlesson: { steps: [{ say: Hello. }] }\n`;
+  // Only an authored lesson can list files.
+  const unused = `${OWNER.replace("authored: true", "authored: false")}files: [extra.yaml]\nlesson: { steps: [{ say: Hello. }] }\n`;
   for (const [scenario, code] of [
     [TYPO, "input"],
     [unused, "input"],
@@ -204,10 +205,10 @@ for (const [name, render] of Object.entries(RENDERERS)) {
 
   test(`${name}: errors name the Markdown file and line`, async () => {
     await assert.rejects(render(fenced(FAILING)), /page.md:19: .*Secret shop\/dependent/);
-    await assert.rejects(render(fenced(OWNER.replace("title:", "titel:"))), /page.md:5: .*titel/);
+    await assert.rejects(render(fenced(OWNER.replace("title:", "titel:"))), /page.md:6: .*titel/);
     await assert.rejects(
       render(fenced(OWNER.replace("delete: { kind: ConfigMap", "delete: { kind: Map"))),
-      /page.md:16: /,
+      /page.md:17: /,
     );
     await assert.rejects(render(fenced(OWNER, "view=nodes")), /page.md:3: .*view=nodes.*lens/);
     await assert.rejects(render(fenced("")), /page.md:\d+: /);

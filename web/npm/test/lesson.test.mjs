@@ -29,7 +29,7 @@ test("the schema accepts every lesson and rejects mistakes", async () => {
     ["zh:", "french:"],
     ["all: removed", "all: vanished"],
     ["keeps:", "never: removed, keeps:"],
-    ["actions:", "files: [dump.json]\nactions:"],
+    ["authored: true", "files: [dump.json]"],
   ]) {
     assert.equal(validate(parse(example.replace(from, to))), false, to);
   }

@@ -3,6 +3,7 @@ import { page } from "./page.mjs";
 
 const scenario = {
   kubeloupe: "v1",
+  authored: true,
   title: "A dependent goes with its owner",
   objects: [
     { apiVersion: "v1", kind: "ConfigMap", metadata: { name: "owner", namespace: "shop", uid: "a" } },
