@@ -200,7 +200,7 @@ fn figure_warns_only_if_it_relies_on_an_idle_workload() {
 #[test]
 fn cluster_has_its_usual_objects() {
     let text = figure("Node/n1;Namespace/shop;  Secret/a", &[]);
-    expect!["namespace/default namespace/shop serviceaccount/default serviceaccount/default configmap/kube-root-ca.crt configmap/kube-root-ca.crt storageclass.storage.k8s.io/standard"].assert_eq(&get(&text, "get ns,sa,cm,sc -A -o name"));
+    expect!["namespace/default namespace/kube-node-lease namespace/kube-public namespace/kube-system namespace/shop serviceaccount/default serviceaccount/default serviceaccount/default serviceaccount/default serviceaccount/default configmap/kube-root-ca.crt configmap/kube-root-ca.crt configmap/kube-root-ca.crt configmap/kube-root-ca.crt configmap/kube-root-ca.crt storageclass.storage.k8s.io/standard"].assert_eq(&get(&text, "get ns,sa,cm,sc -A -o name"));
     expect![[r#"{"beta.kubernetes.io/arch":"amd64","beta.kubernetes.io/os":"linux","kubernetes.io/arch":"amd64","kubernetes.io/hostname":"n1","kubernetes.io/os":"linux"}"#]].assert_eq(&get(&text, "get node n1 -o jsonpath={.metadata.labels}"));
 }
 
@@ -272,9 +272,54 @@ steps:
 }
 
 #[test]
-fn file_that_sets_controllers_gets_nothing_added() {
-    let text = figure("Deployment/web;  Secret/a", &[]) + "controllers: [garbagecollector]";
-    assert_eq!(ScenarioFile::new("a.yaml", text).read().unwrap().objects.len(), 2);
+fn controllers_only_selects_controllers() {
+    let text = figure(
+        "Deployment/web replicas=1",
+        &[
+            "expose deployment web --port=80",
+            "create job report --image=busybox -- sleep 5",
+        ],
+    );
+    let command = "get jobs,pods,endpointslices";
+    assert_eq!(
+        get(&format!("{text}controllers: ['*']"), command),
+        get(&text, command)
+    );
+    let selected = format!("{text}controllers: [job, kubelet]");
+    assert_eq!(
+        get(&selected, "get pods -o jsonpath={.items[*].status.phase}"),
+        "Succeeded"
+    );
+}
+
+#[test]
+fn long_form_gets_a_note_that_fails_no_build() {
+    let text = "kubeloupe: v1
+controllers: ['*']
+objects: [{ apiVersion: v1, kind: ConfigMap, metadata: { name: a, namespace: default } }]
+lesson: { steps: [{ kubectl: kubectl create job report --image=busybox -- sleep 5, say: It runs. }] }";
+    let review = |text: &str| {
+        Script::read(source(text), None)
+            .unwrap()
+            .review(Lang::En)
+            .unwrap()
+    };
+    assert_eq!(review(text).warnings, []);
+    assert!(review(text).notes[0].message.contains("Add authored: true"));
+    assert_eq!(review(&format!("authored: true\n{text}")).notes, []);
+}
+
+#[test]
+fn listed_objects_can_have_generated_names() {
+    let job = "{ apiVersion: batch/v1, kind: Job, metadata: { generateName: work- }, spec: { template: { spec: { restartPolicy: Never, containers: [{ name: a, image: a }] } } } }";
+    let text = format!("objects: [{job}, {job}]\nsteps: [{{ at: end, say: Both end. }}]");
+    assert_eq!(
+        get(
+            &text,
+            "get jobs -l job-name -o jsonpath={.items[*].status.succeeded}"
+        ),
+        "1 1"
+    );
 }
 
 #[test]

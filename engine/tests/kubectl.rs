@@ -6,7 +6,6 @@ mod get;
 mod input;
 mod lessons;
 mod recording;
-mod scripts;
 
 use crate::common::source;
 use kubeloupe_core::object::{Duration, Time};

@@ -5,13 +5,14 @@ use kubeloupe_core::controllers::is_healthy;
 use kubeloupe_core::object::{Facts, Time};
 use kubeloupe_core::sim::World;
 use kubeloupe_engine::{Run, ScenarioFile, kubectl};
-use kubeloupe_formats::scenario::{Scenario, read_trees};
+use kubeloupe_formats::scenario::{Scenario, read_scenario, read_trees};
 use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
 /// The time of the failure or the drain, in seconds.
 const START: i64 = 320;
+const CASES: [&str; 6] = ["placement", "unequal", "room", "volumes", "partial", "drain"];
 
 pub(crate) fn manifests(text: &str) -> Vec<Value> {
     read_trees(source(text), Default::default()).unwrap()
@@ -56,8 +57,37 @@ pub(crate) fn pods_by_app(scenario: &Scenario, world: &World) -> Value {
     apps
 }
 
+/// A scenario that continues `file` from a dump of its cluster, with the same times.
+fn dumped(scenario: &Scenario, world: &World, mut file: Value) -> Scenario {
+    let context = kubectl::Context {
+        world,
+        epoch: scenario.epoch,
+        namespace: "default",
+        lang: Lang::En,
+    };
+    let dump = kubectl::run(
+        context,
+        "get all,nodes,leases,pv,pvc,sc,pdb,controllerrevisions -A -o json",
+    )
+    .output;
+    file["actions"]
+        .as_array_mut()
+        .unwrap()
+        .retain(|action| action["create"].is_null());
+    let file = json!({
+        "kubeloupe": "v1", "kubernetes": "1.34", "snapshot": true, "controllers": ["*"], "files": ["dump.json"],
+        "actions": file["actions"], "until": file["until"],
+    });
+    read_scenario(
+        source(&file.to_string()),
+        &mut |_| Ok(dump.clone().into_bytes()),
+        Default::default(),
+    )
+    .unwrap()
+}
+
 /// The workloads whose state at some moment is that of no recorded sample.
-fn differing_workloads(case: &str) -> Vec<String> {
+fn differing_workloads(case: &str, is_dumped: bool) -> Vec<String> {
     let read = |name| {
         std::fs::read_to_string(format!(
             "{}/../tests/recordings/zones/{case}/{name}",
@@ -93,8 +123,16 @@ fn differing_workloads(case: &str) -> Vec<String> {
         "kubeloupe": "v1", "kubernetes": "1.34", "authored": true, "nodes": { "zonalVolumes": true },
         "objects": objects, "actions": actions, "until": recovery + 100,
     });
-    let scenario = ScenarioFile::new(case, file.to_string()).read().unwrap();
-    let mut run = Run::without_history(scenario.world(1), ()).with_scenario(scenario.clone().into());
+    let mut scenario = ScenarioFile::new(case, file.to_string()).read().unwrap();
+    let start = |scenario: &Scenario| {
+        Run::without_history(scenario.world(1), ()).with_scenario(scenario.clone().into())
+    };
+    let mut run = start(&scenario);
+    if is_dumped {
+        run.advance_to(Time::from_secs(START - 1), u32::MAX).unwrap();
+        scenario = dumped(&scenario, run.world(), file);
+        run = start(&scenario);
+    }
     let mut moments =
         Vec::from_iter(
             real["moments"]
@@ -116,6 +154,18 @@ fn differing_workloads(case: &str) -> Vec<String> {
         run.advance_to(Time::from_secs(seconds - 1), u32::MAX).unwrap();
         let own = pods_by_app(&scenario, run.world());
         for (app, samples) in apps.as_object().unwrap() {
+            let mut samples = samples.clone();
+            if is_dumped
+                && real["moments"]["before"][app][0]["pending"].is_number()
+                && own[app]["message"].is_null()
+            {
+                // A dump lacks the scheduler's message about a Pod that was already Pending.
+                samples
+                    .as_array_mut()
+                    .unwrap()
+                    .iter_mut()
+                    .for_each(|sample| _ = sample.as_object_mut().unwrap().remove("message"));
+            }
             if !samples
                 .as_array()
                 .unwrap()
@@ -131,7 +181,17 @@ fn differing_workloads(case: &str) -> Vec<String> {
 
 #[test]
 fn workloads_match_a_real_control_plane() {
-    let cases = ["placement", "unequal", "room", "volumes", "partial", "drain"];
     // Its one replacement goes to zone-b, and went to zone-c in the recording. Its own rules favour neither.
-    assert_eq!(cases.map(differing_workloads).concat(), ["placement/quick"]);
+    assert_eq!(
+        CASES.map(|case| differing_workloads(case, false)).concat(),
+        ["placement/quick"]
+    );
+}
+
+#[test]
+fn a_dump_keeps_what_placement_needs() {
+    assert_eq!(
+        CASES.map(|case| differing_workloads(case, true)).concat(),
+        ["placement/quick"]
+    );
 }

@@ -1,6 +1,7 @@
 // Runs the scripts in tests/scripts with real kubectl, each in an empty cluster, and rewrites their output.
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { gzipSync } from "node:zlib";
 import { parseAllDocuments } from "yaml";
 import type { Binaries } from "./binaries.ts";
 import { registerNodes, withControlPlane } from "./cluster.ts";
@@ -12,6 +13,16 @@ const PARALLEL_SCRIPTS = 8;
 /** Longer than the 2 s that a Pod takes to stop. The replay uses the same time. */
 const QUIET_SECONDS = 4;
 const COMMAND = /^\$ (.*<<'EOF'\n[\s\S]*?\nEOF|.*)$/gm;
+
+/** The output of the command that the manual recommends for a dump, with the custom kinds added as it says. */
+async function takeDump(plane: ControlPlane, folder: string): Promise<Buffer> {
+  const manual = readFileSync(join(folder, "../../docs/inputs.md"), "utf8");
+  const command = /^(kubectl get all,.*) > dump\.json$/m.exec(manual)?.[1];
+  if (!command) throw new Error("docs/inputs.md has no command that writes dump.json.");
+  const customKinds = await plane.kubectl(["get", "crd", "-o", "jsonpath={range .items[*]},{.metadata.name}{end}"]);
+  const dump = await plane.shell(command.replace(" -A ", `${customKinds} -A `), "admin");
+  return gzipSync(JSON.stringify(JSON.parse(dump)));
+}
 
 async function recordScript(plane: ControlPlane, folder: string, file: string): Promise<void> {
   const read = (name: string) => readFileSync(join(folder, name), "utf8");
@@ -33,6 +44,11 @@ async function recordScript(plane: ControlPlane, folder: string, file: string): 
 
   let transcript = `# Recorded with Kubernetes ${await plane.version()}.\n\n`;
   for (const [, command = ""] of read(file).matchAll(COMMAND)) {
+    if (command === "dump") {
+      writeFileSync(join(folder, file.replace(/txt$/, "json.gz")), await takeDump(plane, folder));
+      transcript += "$ dump\n";
+      continue;
+    }
     const output = await plane.shell(`{ ${command}\n} 2>&1 || echo "[exit $?]"`, "admin");
     transcript += `${`$ ${command}\n${output}`.trimEnd()}\n`;
     if (!/^(kubectl get|sleep)/.test(command)) await plane.settle(QUIET_SECONDS);

@@ -129,7 +129,7 @@ impl Agents {
             .any(|&(other, _)| other == agent)
     }
 
-    fn set_timer(&mut self, agent: Agent, due: Time, uid: Name) {
+    pub(crate) fn set_timer(&mut self, agent: Agent, due: Time, uid: Name) {
         if let Some(&(existing_due, sequence, timer_uid)) = self.timers.get(&agent) {
             if existing_due <= due && (timer_uid == uid || uid == Name::EMPTY) {
                 return;

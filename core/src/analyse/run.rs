@@ -274,6 +274,7 @@ impl ForecastRun {
     }
 
     fn start_drain(&mut self, node: ObjectKey, options: DrainOptions) -> bool {
+        self.world.prevent_resuming();
         let names = Arc::make_mut(&mut self.world.cluster_mut().names);
         let action = ExtendedAction::Drain(options).to_action(Target::object(node, Name::V1), names);
         self.apply(&action).is_some()

@@ -42,7 +42,7 @@ impl ApiServer {
                     [cluster.names.text(kind), cluster.names.text(namespace), &text],
                     index,
                 ),
-                false => Suffix(self.last_version() + 1 + index * 104_729),
+                false => Suffix(self.last_version() - self.uncounted_writes + 1 + index * 104_729),
             };
             let name = super::intern(cluster, &suffix.append_to(&text));
             object.meta.name = generated.replacements.get(&name).copied().unwrap_or(name);

@@ -8,7 +8,7 @@ mod heartbeat;
 mod injected_failure;
 mod ip_address;
 mod labels;
-mod namespace;
+pub(crate) mod namespace;
 mod node_facts;
 mod pod_update;
 mod put;
@@ -16,7 +16,7 @@ mod quota;
 mod references;
 mod server;
 mod store;
-mod tolerations;
+pub(crate) mod tolerations;
 mod update;
 mod validation;
 

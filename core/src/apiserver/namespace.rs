@@ -22,7 +22,7 @@ pub(super) fn has_spec_finalizers(object: &Object) -> bool {
 }
 
 /// Initializes a new namespace with its name label, the `kubernetes` spec finalizer and the Active phase.
-pub(super) fn prepare_for_create(cluster: &mut Cluster, object: &mut Object) {
+pub(crate) fn prepare_for_create(cluster: &mut Cluster, object: &mut Object) {
     set_name_label(cluster, object);
     let body_facts = namespace_facts(object);
     let mut spec_finalizers: Vec<Name> = body_facts.spec_finalizers.to_vec();

@@ -4,6 +4,7 @@
 //! variants. Only this module knows the encodings. Other code matches on [`ActionKind`].
 
 mod action;
+mod legacy;
 pub(crate) mod renamed;
 mod request_fields;
 

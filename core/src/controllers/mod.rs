@@ -24,7 +24,7 @@ pub use builtin::routes::is_reference_field;
 #[doc(hidden)]
 pub use builtin::volumes::ephemeral_claim_name;
 pub use builtin::{annotations_read, fields_read, needs_body};
-pub(crate) use builtin::{containers, daemon_set, resource_claims};
+pub(crate) use builtin::{containers, daemon_set, resource_claims, volume_matching};
 pub(crate) use builtin::{is_finalizer_handled, operators, reconciler_named, stateful_set, volumes};
 pub(crate) use builtin::{job, placement, pods, references, resources, routes, scheduling, startup};
 pub use limits::{AdmissionRisk, KindEffect, LIMITS, Limit, built_in_effect, rule_matches};

@@ -98,8 +98,7 @@ impl Config {
         self.kubelet = is_selected("kubelet");
         self.replica_set_controller = is_selected("replicaset");
         self.deployment_controller = is_selected("deployment");
-        // These controllers stay off for a snapshot, which lacks the complete pod templates that revisions need and the
-        // heartbeats that the node controllers need.
+        // In a snapshot, `sim::resume` starts these controllers when they first have work.
         self.stateful_set_controller = !snapshot && is_selected("statefulset");
         self.daemon_set_controller = !snapshot && is_selected("daemonset");
         self.nodes.lifecycle = !snapshot && is_selected("nodelifecycle");
@@ -121,16 +120,25 @@ impl Config {
         self.overrides.snapshot
     }
 
-    /// Whether a user wrote the initial objects, and they were applied to an empty cluster.
+    /// Whether a node controller runs, or starts once something happens to a node of a snapshot.
     #[doc(hidden)]
-    pub fn is_authored(&self) -> bool {
-        self.overrides.authored
+    pub fn selects_node_controllers(&self) -> bool {
+        self.nodes.is_on()
+            || self.is_snapshot() && (self.selects("nodelifecycle") || self.selects("tainteviction"))
     }
 
-    /// Sets [`Config::is_authored`].
+    /// Lets the selected node controllers continue from the state in a snapshot.
     #[doc(hidden)]
-    pub fn set_authored(&mut self, is_authored: bool) {
-        self.overrides.authored = is_authored;
+    pub fn enable_node_controllers(&mut self) {
+        self.nodes.lifecycle = self.selects("nodelifecycle");
+        self.nodes.taint_eviction = self.selects("tainteviction");
+        (self.nodes.heartbeats, self.nodes.found_running) = (self.nodes.is_on(), true);
+    }
+
+    /// Whether the named controller is selected.
+    #[doc(hidden)]
+    pub fn selects(&self, controller: &str) -> bool {
+        self.selected().is_some_and(|set| set.contains(controller))
     }
 
     /// Whether the scenario's field `zones` provides Nodes.

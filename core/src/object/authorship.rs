@@ -61,7 +61,12 @@ impl Names {
     #[doc(hidden)]
     pub fn is_bookkeeping(&self, kind: Name, name: Name) -> bool {
         self.authorship.as_ref().is_some_and(|authorship| {
-            BOOKKEEPING_KINDS.contains(&self.text(kind)) && !authorship.named.contains(&(kind, name))
+            // One ControllerRevision makes sense only beside the others.
+            let is_named = || match self.text(kind) {
+                "ControllerRevision" => authorship.named.iter().any(|named| named.0 == kind),
+                _ => authorship.named.contains(&(kind, name)),
+            };
+            BOOKKEEPING_KINDS.contains(&self.text(kind)) && !is_named()
         }) || self.is_implied(kind, name)
     }
 }

@@ -24,7 +24,7 @@ impl Suffix {
     pub const LENGTH: usize = 5;
 
     /// The suffix of the object with this `index` among those that have the same kind, namespace and prefix.
-    pub(crate) fn stable(kind_namespace_and_prefix: [&str; 3], index: u64) -> Self {
+    pub fn stable(kind_namespace_and_prefix: [&str; 3], index: u64) -> Self {
         let mut hasher = FnvHasher::default();
         hasher.write(kind_namespace_and_prefix.join("/").as_bytes());
         Suffix(SUFFIX_COUNT - STABLE_COUNT + (hasher.finish() % STABLE_COUNT + index) % STABLE_COUNT)

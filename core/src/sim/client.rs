@@ -3,7 +3,9 @@
 use super::{Actor, Effects, World};
 use crate::apiserver::intern;
 use crate::compat::{attach_body, attached_body, detach_fields};
-use crate::controllers::kinds::{POD, REPLICA_SET};
+use crate::controllers::kinds::{POD, REPLICA_SET, REVISION};
+use crate::controllers::stateful_set::earlier_template;
+use crate::hash::CONTROLLER_REVISION_HASH_LABEL;
 use crate::model::{Body, Change, Request, Response, Verb, WatchEvent};
 use crate::object::{Facts, KindId, Manifest, Name, Names, Object, ObjectKey, Reason, merge_fields};
 use crate::workloads::controller_of;
@@ -54,6 +56,8 @@ pub struct FieldNote {
 impl FieldNote {
     /// The field of the note that a pod lacks room, and could preempt another in a real cluster.
     pub const PRIORITY: &str = "spec.priority";
+    /// Starts the field of a note about something that a snapshot cannot decide. The name of the gap follows.
+    pub const GAP_PREFIX: &str = "gap:";
 }
 
 impl RequestBody {
@@ -86,6 +90,8 @@ impl World {
     /// Sends a client's request, and updates the [`World::fields`] and the manifest of the object that it writes.
     pub(super) fn send_client_request(&mut self, mut request: Request, effects: &mut Effects) {
         let body = RequestBody::of(&self.cluster.names, &request).cloned();
+        self.resume_for(&request, body.is_some());
+        self.add_system_namespace_of(&request);
         let request_fields = detach_fields(&self.cluster.names, &mut request);
         if self
             .cluster
@@ -122,8 +128,9 @@ impl World {
         self.store_fields(&response, fields_json, effects);
         if let Some(object) = response.as_object() {
             self.store_write(object, write);
+            self.note_gaps(object);
         }
-        if self.config.is_authored() {
+        if !self.config.is_legacy() {
             // The request may have removed a scheduling gate, or added a StorageClass or a ConfigMap.
             self.controllers.agents.resume(Name::EMPTY, self.now);
             self.controllers
@@ -157,14 +164,32 @@ impl World {
         // A ReplicaSet's manifest can be that of a Deployment that had changed again before its controller noticed.
         if let Facts::ReplicaSet(facts) = &owner.facts
             && manifest.is_whole
-            && !self.config.is_snapshot()
+            && !self.is_filtered(owner)
             && let Some(template) = self.cluster.names.template_text(&facts.spec.template)
         {
             manifest.json = template.clone();
         }
+        if let Some(data) = self
+            .revision_of(object)
+            .and_then(|revision| earlier_template(owner, revision))
+        {
+            // The template of a set from `files` stays hidden.
+            manifest.json = manifest.is_whole.then(|| data.clone())?;
+        }
         manifest.is_inherited = true;
         (is_pod || self.cluster.is_kind(object.kind, REPLICA_SET))
             .then(|| drop(Arc::make_mut(&mut self.manifests).insert(uid, manifest)))
+    }
+
+    /// The ControllerRevision from which a StatefulSet has made this pod.
+    fn revision_of(&self, pod: &Object) -> Option<&Arc<Object>> {
+        let label = self.cluster.names.find(CONTROLLER_REVISION_HASH_LABEL)?;
+        let &(_, name) = pod.meta.labels.iter().find(|pair| pair.0 == label)?;
+        self.api.get(&ObjectKey {
+            kind: self.cluster.kind_named(REVISION)?,
+            name,
+            ..pod.key()
+        })
     }
 
     pub(super) fn refusal(&mut self, reason: Reason, message: &str) -> Response {

@@ -85,6 +85,8 @@ impl World {
                 effects,
             )),
             ExtendedAction::Drain(options) => {
+                // The scheduler reads the taint that a cordoned node gets.
+                self.start_node_controllers();
                 self.fill_reconciler_cache();
                 let drains = &mut self.controllers.drains;
                 drains.id = self.cluster.reconciler_id(DRAIN);
@@ -93,6 +95,7 @@ impl World {
                 self.take_drain_step(key, effects);
             }
             ExtendedAction::UseMemory(bytes) => {
+                self.start_node_controllers();
                 self.fill_reconciler_cache();
                 let manifest = self.api.get(&key).and_then(|pod| self.manifest(pod));
                 let manifest: serde_json::Value = manifest

@@ -7,6 +7,7 @@ mod discovery;
 mod discovery_state;
 mod event_log;
 mod eviction;
+mod gap_notes;
 mod history;
 mod injected_failures;
 mod metrics;
@@ -14,8 +15,10 @@ mod monitors;
 mod nodes;
 mod quota;
 mod reconcile;
+mod resume;
 mod schedule;
 mod scheduling;
+mod system_namespaces;
 mod throttle;
 #[doc(hidden)]
 pub mod unfinished;

@@ -9,7 +9,7 @@ use crate::workloads::controller_of;
 use alloc::format;
 use serde_json::Value;
 
-const QUOTA: (&str, &str) = ("", "ResourceQuota");
+pub(super) const QUOTA: (&str, &str) = ("", "ResourceQuota");
 
 impl World {
     /// How much of a quota's resource is in use in a namespace. `None` unless the resource counts pods.
@@ -62,14 +62,20 @@ impl World {
         Some(self.refusal(Reason::Forbidden, &message))
     }
 
-    /// `spec.hard` of a quota that a user wrote, unless it has scopes. A dump may lack pods that its quotas count.
-    fn enforced_limits(&self, quota: &Object) -> Option<Value> {
-        let is_written = !self.config.is_snapshot() || self.manifests.contains_key(&quota.meta.uid);
-        let manifest = self
-            .manifest(quota)
-            .filter(|manifest| manifest.is_whole && is_written)?;
-        let spec = &serde_json::from_str::<Value>(&manifest.json).ok()?["spec"];
-        (spec["scopes"][0].is_null() && spec["scopeSelector"].is_null()).then(|| spec["hard"].clone())
+    /// The `hard` limits of a quota, unless it has scopes or the run is a forecast, which has its own check.
+    #[doc(hidden)]
+    pub fn enforced_limits(&self, quota: &Object) -> Option<Value> {
+        let json = match self.is_filtered(quota) {
+            true => (!self.config.is_legacy()).then(|| self.fields(quota))?,
+            false => {
+                serde_json::from_str(&self.manifest(quota).filter(|manifest| manifest.is_whole)?.json).ok()?
+            }
+        };
+        let spec = &json["spec"];
+        // A dump keeps only the presence of scopes.
+        let has_scopes = !spec["scopes"][0].is_null() || self.is_filtered(quota) && !spec["scopes"].is_null();
+        (!has_scopes && spec["scopeSelector"].is_null())
+            .then(|| spec.get("hard").unwrap_or(&json["status"]["hard"]).clone())
     }
 
     /// Lets the workloads whose pods were refused try again, if the event can make room for them.
@@ -78,7 +84,9 @@ impl World {
             return;
         }
         let has_ended = event.change == Change::Deleted || pods::phase(&event.object).is_finished();
-        if has_ended && !self.config.is_snapshot() || self.cluster.is_kind(event.object.kind, QUOTA) {
+        if has_ended && !(self.config.is_snapshot() && self.config.is_legacy())
+            || self.cluster.is_kind(event.object.kind, QUOTA)
+        {
             let effects = &mut Effects::off();
             let (controllers, mut cx) = self.controllers_and_context(effects);
             controllers.reconcilers.requeue_rejected_workloads(&mut cx);

@@ -23,6 +23,18 @@ impl World {
         self.controllers.reconcilers.snapshot_gaps.as_deref()
     }
 
+    /// Whether a stored object has every field that a controller reads.
+    #[doc(hidden)]
+    pub fn is_whole(&self, object: &Object) -> bool {
+        !self.config.is_legacy() && !self.is_filtered(object)
+    }
+
+    /// Whether a stored object lacks the fields that a dump does not keep.
+    #[doc(hidden)]
+    pub fn is_filtered(&self, object: &Object) -> bool {
+        self.controllers.reconcilers.is_filtered(object.key())
+    }
+
     /// The current values of a stored object's [`fields_read`](crate::controllers::fields_read), such as a volume's
     /// `status.phase`; `null` if it has none.
     pub fn fields(&self, object: &Object) -> Value {
@@ -189,7 +201,7 @@ impl World {
         let (controllers, mut cx) = self.controllers_and_context(effects);
         for (key, fields_json) in plan.field_updates {
             controllers.reconcilers.set_fields_json(key, fields_json, &mut cx);
-            if cx.config.is_authored()
+            if !cx.config.is_legacy()
                 && [kinds::CLAIM, kinds::VOLUME]
                     .iter()
                     .any(|&kind| cx.cluster.is_kind(key.kind, kind))

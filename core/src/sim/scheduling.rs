@@ -34,7 +34,7 @@ impl World {
         else {
             return Ok(placed);
         };
-        if !cx.config.is_authored() {
+        if cx.config.is_legacy() {
             let (demand, mut skipped_count) = (Demand::new(cx, pod, &|_| true), 0);
             while let Some((offset, name)) = scheduler.next_candidate(cx.cluster, facts, skipped_count) {
                 let node = cx
@@ -129,7 +129,7 @@ impl World {
             required
                 .into_iter()
                 .map(|(key, _)| key)
-                .find(|&key| cx.get(key).is_none())
+                .find(|&key| cx.is_absent(key))
         })
     }
 

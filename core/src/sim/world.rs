@@ -56,6 +56,8 @@ pub struct World {
     /// The manifests that were written or inherited during the run, by UID.
     pub(super) manifests: Arc<crate::Map<Name, crate::object::Manifest>>,
     pub(super) field_notes: Arc<Vec<super::client::FieldNote>>,
+    /// See [`World::allow_resuming`].
+    pub(super) resumption: Option<super::resume::Resumption>,
 }
 
 /// Identifies the subject of an attempt, to recognize a repeated one.
@@ -106,6 +108,7 @@ impl World {
             event_log: EventLog::default(),
             manifests: Arc::default(),
             field_notes: Arc::default(),
+            resumption: None,
             busy_until: SortedMap::new(),
             futile_attempts: Set::default(),
             futile_retries: 0,

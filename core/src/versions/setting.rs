@@ -15,6 +15,8 @@ pub struct Overrides {
     pub(crate) snapshot: bool,
     /// Whether the initial objects were applied to an empty cluster (`Config::is_authored`).
     pub(crate) authored: bool,
+    /// Whether a snapshot has had a change that no forecast covers (`Config::is_legacy`).
+    pub(crate) resumed: bool,
     /// Whether the scenario's field `zones` provides Nodes (`Config::has_zones`).
     pub(crate) zones: bool,
     /// `Config::has_zonal_volumes`, if the scenario states it.

@@ -90,7 +90,7 @@ impl Workloads {
                 revisions,
             }),
             history_controllers,
-            skips_met_deadlines: config.is_authored(),
+            skips_met_deadlines: !config.is_legacy(),
             replica_sets: config.replica_set_controller.then(|| {
                 let mut controller = ReplicaSetController::new(replica_set_config, queue_config);
                 // A snapshot is a dump of a running cluster.
@@ -100,6 +100,15 @@ impl Workloads {
             deployments: config
                 .deployment_controller
                 .then(|| DeploymentController::new(deployment_config, queue_config)),
+        }
+    }
+
+    /// Adds the controllers that `config` enables now, and keeps the state of the others.
+    pub(crate) fn reconfigure(&mut self, config: &Config, cluster: &mut Cluster) {
+        let new = Workloads::new(config, cluster);
+        (self.kinds, self.skips_met_deadlines) = (new.kinds, new.skips_met_deadlines);
+        for (own, added) in self.history_controllers.iter_mut().zip(new.history_controllers) {
+            *own = own.take().or(added);
         }
     }
 

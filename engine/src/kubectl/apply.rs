@@ -3,7 +3,7 @@
 use super::args::{Args, Verb, unsupported_error};
 use super::client::{Client, MAX_REPLICAS, type_name};
 use super::manifest::{array_items, manifest};
-use super::{Error, Result, documents, get, review, select, usage_error};
+use super::{Context, Error, Result, documents, get, review, select, usage_error};
 use kubeloupe_core::apiserver::PatchForm;
 use kubeloupe_core::object::{KindId, Object};
 use kubeloupe_formats::manifest::{check_new_spec, current, redact_secret, three_way_patch};
@@ -101,6 +101,12 @@ fn submit(client: &mut Client<'_>, args: &Args, source: &str, mut manifest: Valu
         }
     };
     if args.verb == Verb::Apply {
+        if let (Value::Null, Value::String(prefix)) = (
+            &manifest["metadata"]["name"],
+            &manifest["metadata"]["generateName"],
+        ) {
+            return usage_error(&format!("from {prefix}: cannot use generate name with apply"));
+        }
         let annotations = &mut manifest["metadata"]["annotations"];
         *annotations = Value::Object(annotations.as_object().cloned().unwrap_or_default());
         annotations
@@ -109,16 +115,21 @@ fn submit(client: &mut Client<'_>, args: &Args, source: &str, mut manifest: Valu
         manifest["metadata"]["annotations"][LAST_APPLIED] = format!("{manifest}\n").into();
     }
     let operation = match (args.verb, stored(client, kind, &manifest)) {
-        // Only the objects that existed before the command can be compared with what kubectl shows.
-        (Verb::Apply, Some(object)) if client.context.world.api().get(&object.key()).is_some() => {
-            apply(client, &object, &manifest)?
-        }
+        (Verb::Apply, Some(object)) => apply(client, &object, &manifest)?,
         (Verb::Replace, _) => {
             write(client, "update", kind, &manifest).map_err(in_source("replacing"))?;
             "replaced"
         }
         _ => {
             write(client, "create", kind, &manifest).map_err(in_source("creating"))?;
+            if manifest["metadata"]["name"].is_null() && args.string_flag("dry-run") != Some("client") {
+                manifest["metadata"]["name"] = client
+                    .updated_world
+                    .cluster()
+                    .names
+                    .text(client.last_written_name)
+                    .into();
+            }
             "created"
         }
     };
@@ -197,10 +208,24 @@ pub(super) fn report(
 }
 
 fn apply(client: &mut Client<'_>, object: &Object, applied: &Value) -> Result<&'static str> {
-    let (live, kind) = (manifest(client, object), client.cluster().kinds.get(object.kind));
+    // An earlier document of the same file can have written the object.
+    let updated = Client::new(Context {
+        world: &client.updated_world,
+        ..client.context
+    });
+    let (live, kind) = (
+        manifest(&updated, object),
+        client.cluster().kinds.get(object.kind),
+    );
     let last_applied = live["metadata"]["annotations"][LAST_APPLIED].as_str();
     if last_applied.is_none() {
-        let (resource, name) = (client.text(kind.resource), client.text(object.meta.name));
+        if client.updated_world.is_filtered(object) {
+            client.add_note(tr!(client.context.lang, kubectl_last_applied_not_kept));
+        }
+        let (resource, name) = (
+            client.text(kind.resource),
+            applied["metadata"]["name"].as_str().unwrap_or_default(),
+        );
         client.print(format!(
             "Warning: resource {resource}/{name} is missing the {LAST_APPLIED} annotation which is required by kubectl apply. kubectl apply should only be used on resources created declaratively by either kubectl create --save-config or kubectl apply. The missing annotation will be patched automatically."
         ));

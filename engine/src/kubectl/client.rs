@@ -4,9 +4,10 @@ use super::{Context, Editor, Environment, Error, Outcome, Reply, Result, get, pe
 use kubeloupe_core::Map;
 use kubeloupe_core::apiserver::{Cluster, PatchForm, Reason, Request, Status, Verb};
 use kubeloupe_core::controllers::eviction::{Budget, BudgetStatus};
+use kubeloupe_core::controllers::kinds::{JOB, POD};
 use kubeloupe_core::object::{Duration, Facts, KindId, Name, Object};
 use kubeloupe_core::sim::{Effect, World};
-use kubeloupe_core::workloads::controller_of;
+use kubeloupe_core::workloads::{controller_of, is_active};
 use kubeloupe_formats::forecast::sanitize;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::manifest::review::Remark;
@@ -41,6 +42,8 @@ pub(super) struct Client<'a> {
     editor: Option<Editor>,
     /// The targets of the accepted requests.
     written: Vec<Object>,
+    /// The name of the object in the latest response.
+    pub(super) last_written_name: Name,
     pub(super) waited: Duration,
     pub(super) remarks: Vec<Remark>,
     /// The path of the field for which the latest manifest was refused.
@@ -68,6 +71,7 @@ impl<'a> Client<'a> {
             error_line: None,
             editor: None,
             written: Vec::new(),
+            last_written_name: Name::EMPTY,
             waited: Duration::ZERO,
             remarks: Vec::new(),
             faulty_field: None,
@@ -208,6 +212,19 @@ impl<'a> Client<'a> {
         }
     }
 
+    /// Says that the Jobs of a dump never end, if one of them is among these objects and has not.
+    pub(super) fn note_endless_jobs(&mut self, objects: &[&Object]) {
+        let world = self.context.world;
+        let is_endless = |job: &&Object| {
+            self.group_kind(job.kind) == JOB
+                && world.is_filtered(job)
+                && self.controlled_by(job, POD).into_iter().any(is_active)
+        };
+        if objects.iter().any(is_endless) {
+            self.add_note(tr!(self.context.lang, kubectl_job_keeps_running));
+        }
+    }
+
     /// Records the error in `result`, if there is one. The command then continues with its next object.
     pub(super) fn record_result(&mut self, result: Result) {
         self.outcome.failed |= matches!(result, Err(Error::Kubectl(_) | Error::Simulator(_)));
@@ -233,7 +250,7 @@ impl<'a> Client<'a> {
             ("name", object.meta.name),
         ];
         for (field, name) in target_fields.into_iter().filter(|(_, name)| *name != Name::EMPTY) {
-            fields[field] = self.text(name).into();
+            fields[field] = self.updated_world.cluster().names.text(name).into();
         }
         let before = (verb == "patch").then(|| self.updated_manifest(object));
         self.send_action(json!({ verb: fields }), &object.meta.finalizers)?;
@@ -302,7 +319,7 @@ impl<'a> Client<'a> {
         review::validate_change(self, object, &before, &after)
             .inspect_err(|_| drop(self.outcome.actions.pop()))?;
         if matches!(object.facts, Facts::Deployment(_))
-            && self.context.world.config().is_snapshot()
+            && self.updated_world.is_filtered(object)
             && before["spec"]["template"] != after["spec"]["template"]
         {
             self.add_note(tr!(lang, kubectl_template_not_kept));
@@ -340,6 +357,11 @@ impl<'a> Client<'a> {
             .apply(&action)
             .map_err(|_| Error::Simulator(tr!(lang, kubectl_simulation_stopped).into()))?;
         for effect in step.effects {
+            if let Effect::Call(call) = &effect
+                && let Some(object) = call.response.as_object()
+            {
+                self.last_written_name = object.meta.name;
+            }
             if let Effect::Call(call) = effect
                 && let Some(status) = call.response.as_status().filter(|_| !call.response.is_success())
             {
@@ -348,6 +370,13 @@ impl<'a> Client<'a> {
                 let Some((_, cause)) = message.split_once(&format!("{JSON_PATCH_ERROR}: ")) else {
                     return Err(Error::Kubectl(message));
                 };
+                if world
+                    .api()
+                    .get(&call.request.target.key())
+                    .is_some_and(|object| world.is_filtered(object))
+                {
+                    self.add_note(tr!(lang, kubectl_path_not_kept));
+                }
                 self.add_note(cause);
                 return Err(Error::Kubectl(format!(
                     "The request is invalid: {JSON_PATCH_ERROR}"

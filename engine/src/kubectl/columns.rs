@@ -56,7 +56,8 @@ pub(super) fn cells(client: &Client<'_>, object: &Object, wide: bool) -> Vec<Cel
             ("AVAILABLE", scalar_text(&status["numberAvailable"])),
             (
                 "NODE SELECTOR",
-                is_whole.then(|| pairs_text(&spec["template"]["spec"]["nodeSelector"])),
+                (is_whole || spec["template"].is_object())
+                    .then(|| pairs_text(&spec["template"]["spec"]["nodeSelector"])),
             ),
             age,
         ],
@@ -89,7 +90,7 @@ pub(super) fn cells(client: &Client<'_>, object: &Object, wide: bool) -> Vec<Cel
             manifest["addressType"].is_string(),
             endpoints::slice_cells(&manifest, age),
         ),
-        ("", "ResourceQuota") => known_if(is_whole, quota_cells(status, age)),
+        ("", "ResourceQuota") => known_if(is_whole || status["hard"].is_object(), quota_cells(status, age)),
         storage::STORAGE_CLASS => known_if(is_whole, storage::class_cells(&manifest, age)),
         DEPLOYMENT => vec![
             (
@@ -115,7 +116,7 @@ pub(super) fn cells(client: &Client<'_>, object: &Object, wide: bool) -> Vec<Cel
             age,
             ("VERSION", scalar_text(&status["nodeInfo"]["kubeletVersion"])),
         ],
-        CLAIM | VOLUME => storage::cells(client, &manifest, phase, age),
+        CLAIM | VOLUME => storage::cells(client.context.world.is_whole(object), &manifest, phase, age),
         kubeloupe_core::controllers::eviction::BUDGET => {
             let limit = |field| scalar_text(&spec[field]).or(Some("N/A".into()));
             vec![

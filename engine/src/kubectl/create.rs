@@ -212,13 +212,20 @@ fn job(client: &mut Client<'_>, args: &Args, name: &str) -> Result<Value> {
                 .unwrap_or("error: from must be an existing cronjob".into()),
         ));
     };
-    let cron_job = manifest(client, cron_job);
+    if client.context.world.is_filtered(cron_job) && !super::manifest::is_whole(client, cron_job) {
+        return Err(Error::Simulator(
+            tr!(client.context.lang, kubectl_job_template_not_kept).into(),
+        ));
+    }
+    let (is_whole, cron_job) = (
+        client.context.world.is_whole(cron_job),
+        manifest(client, cron_job),
+    );
     let owner = json!({
         "apiVersion": "batch/v1", "kind": "CronJob", "name": cron_job["metadata"]["name"], "uid": cron_job["metadata"]["uid"], "controller": true,
     });
     let mut job = cron_job["spec"]["jobTemplate"].clone();
-    if client.context.world.config().is_authored() && job["spec"]["template"]["spec"]["containers"].is_null()
-    {
+    if is_whole && job["spec"]["template"]["spec"]["containers"].is_null() {
         // A drawn CronJob has no template.
         let spec = json!({ "restartPolicy": "Never", "containers": [{ "name": "main", "image": cron_job["metadata"]["name"] }] });
         json_patch::merge(&mut job, &json!({ "spec": { "template": { "spec": spec } } }));

@@ -34,6 +34,7 @@ pub(super) fn complete_service(client: &Client<'_>, service: &Object, spec: &mut
     set_default(&mut spec["type"], "ClusterIP");
     if spec["type"] != "ExternalName" {
         set_default(&mut spec["clusterIP"], address(client, "10.96", service));
+        spec["clusterIPs"] = json!([spec["clusterIP"]]);
     }
     let has_node_ports = spec["type"] == "NodePort" || spec["type"] == "LoadBalancer";
     let first_node_port = 30_000 + client.cluster().names.hash_of(service.meta.uid) % 2_500;

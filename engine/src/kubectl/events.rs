@@ -43,7 +43,7 @@ pub(super) fn list(client: &mut Client<'_>, namespace: Option<&str>) -> Vec<Valu
     let claims = client
         .cluster()
         .kind_named(CLAIM)
-        .filter(|_| world.config().is_authored())
+        .filter(|_| !world.config().is_long_form())
         .into_iter();
     let claims = claims
         .flat_map(|kind| world.api().of_kind(kind))

@@ -2,6 +2,8 @@
 
 use super::args::{Args, unsupported_error};
 use super::client::Client;
+use super::jsonpath::{find, plain_text};
+use super::manifest::{is_whole, manifest};
 use super::{Error, Result};
 use kubeloupe_core::controllers::kinds::{NAMESPACE, NODE, POD};
 use kubeloupe_core::object::{Facts, KindId, Name, Object};
@@ -32,7 +34,19 @@ pub(super) fn selectable_fields(kind: (&str, &str)) -> impl Iterator<Item = &'st
     COMMON_FIELDS.iter().chain(fields).copied()
 }
 
-/// The fields that a real API server can select by, but whose values are not kept.
+/// The path of a selectable field that only a whole manifest has, and its value if it is absent.
+fn manifest_field<'f>(kind: (&str, &str), field: &'f str) -> Option<(&'f str, &'static str)> {
+    match (kind.1, field) {
+        ("Pod", "spec.restartPolicy" | "spec.schedulerName" | "spec.serviceAccountName")
+        | ("Secret", "type")
+        | ("Service", "spec.type") => Some((field, "")),
+        ("Pod", "spec.hostNetwork") => Some((field, "false")),
+        ("Job", "status.successful") => Some(("status.succeeded", "0")),
+        _ => None,
+    }
+}
+
+/// The fields that a real API server can select by, but whose values are not always kept.
 fn is_unsimulated(kind: (&str, &str), field: &str) -> bool {
     matches!(
         (kind.1, field),
@@ -65,6 +79,14 @@ impl<'a> FieldSelector<'a> {
             args.string_flag("field-selector").unwrap_or_default(),
             client.group_kind(kind),
         );
+        let are_whole = || {
+            client
+                .context
+                .world
+                .api()
+                .of_kind(kind)
+                .all(|object| is_whole(client, object))
+        };
         let kind = client.cluster().kinds.get(kind);
         let reject = |cause: String| {
             let version = client.text(kind.preferred_api_version());
@@ -82,7 +104,9 @@ impl<'a> FieldSelector<'a> {
                 Some(field) => (field, value, true),
                 None => (field, value.strip_prefix('=').unwrap_or(value), false),
             };
-            if selectable_fields(group_kind).any(|known| known == field) {
+            if selectable_fields(group_kind).any(|known| known == field)
+                || manifest_field(group_kind, field).is_some() && are_whole()
+            {
                 Ok(Requirement {
                     field,
                     value,
@@ -117,7 +141,14 @@ impl<'a> FieldSelector<'a> {
             ("spec.unschedulable", _) => {
                 (client.context.world.fields(object)["spec"]["unschedulable"] == true).to_string()
             }
-            _ => String::new(),
+            _ => {
+                let (path, absent) =
+                    manifest_field(client.group_kind(object.kind), field).unwrap_or_default();
+                let manifest = manifest(client, object);
+                find(&manifest, &format!(".{path}"))
+                    .pop()
+                    .map_or(absent.to_owned(), plain_text)
+            }
         })
     }
 

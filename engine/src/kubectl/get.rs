@@ -74,6 +74,26 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
         }
         _ => client.print(format_tables(client, args, &columns, &selection)),
     }
+    client.note_endless_jobs(&selection.objects);
+    let (world, gaps) = (client.context.world, client.context.world.gaps());
+    if let ([kind], Some(gaps)) = (&selection.kinds[..], gaps)
+        && !gaps.listed.contains(kind)
+        && (client.cluster().kinds.get(*kind).custom || client.group_kind(*kind).1 == "Event")
+        && world.api().of_kind(*kind).next().is_none()
+    {
+        client.add_note(tr!(lang, kubectl_kind_not_dumped));
+    }
+    let lacks_columns = |object: &&Object| {
+        let has_own_fields = ["CronJob", "Endpoints", "EndpointSlice", "Service", "StorageClass"]
+            .contains(&client.group_kind(object.kind).1);
+        client.context.world.is_filtered(object)
+            && (has_own_fields
+                || !columns.custom.is_empty()
+                || gaps.is_some_and(|gaps| gaps.incomplete.contains(&object.meta.uid)))
+    };
+    if is_table && selection.objects.iter().any(lacks_columns) {
+        client.add_note(tr!(lang, kubectl_columns_not_kept));
+    }
     if selection.named_count == 0
         && selection
             .objects

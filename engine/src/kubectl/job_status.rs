@@ -86,7 +86,7 @@ pub(super) fn job_cells(
     let states = ["Complete", "Failed", "Terminating", "Suspended", "FailureTarget"];
     let state = states.into_iter().find(|&name| match name {
         "Terminating" => job.meta.is_deleting(),
-        // Only the controller of an authored cluster writes this condition.
+        // Only a whole Job gets this condition.
         "Complete"
             if spec["completions"]
                 .as_i64()

@@ -24,22 +24,25 @@ pub(super) fn manifest(client: &Client<'_>, object: &Object) -> Value {
             "disruptionsAllowed": status.allowed,
         });
     }
-    let (is_authored, is_whole) = (world.config().is_authored(), is_whole(client, object));
+    let is_whole = is_whole(client, object);
     match client.group_kind(object.kind) {
-        JOB if is_authored => job_status::complete(client, object, &mut manifest),
-        POD if is_authored => manifest["status"]["podIP"] = endpoints::pod_address(client, object).into(),
-        CLAIM if is_authored => storage::complete_claim(client, &mut manifest),
+        JOB if world.is_whole(object) => job_status::complete(client, object, &mut manifest),
+        POD if world.is_whole(object) => {
+            manifest["status"]["podIP"] = endpoints::pod_address(client, object).into()
+        }
+        CLAIM if !world.config().is_long_form() => storage::complete_claim(client, &mut manifest),
         SERVICE if is_whole => endpoints::complete_service(client, object, &mut manifest["spec"]),
         endpoints::ENDPOINTS | endpoints::SLICE => merge_fields(
             &mut manifest,
             &endpoints::content(client, object).unwrap_or(json!({})),
         ),
-        ("", "ResourceQuota") if is_whole => {
+        ("", "ResourceQuota") if manifest["spec"]["hard"].is_object() => {
             let hard = &manifest["spec"]["hard"];
             let resources = hard.as_object().into_iter().flat_map(|hard| hard.keys());
             let used = resources
                 .filter_map(|name| Some((name, world.quota_usage(object.meta.namespace, name)?.to_string())));
-            manifest["status"] = json!({ "hard": hard, "used": Value::from_iter(used) });
+            let status = json!({ "hard": hard, "used": Value::from_iter(used) });
+            merge_fields(&mut manifest["status"], &status);
         }
         _ => {}
     }

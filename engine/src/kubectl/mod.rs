@@ -175,7 +175,11 @@ pub fn run(context: Context<'_>, line: &str) -> Outcome {
 /// Like [`run`], for a prompt that has an editor.
 #[doc(hidden)]
 pub fn reply(context: Context<'_>, environment: Environment<'_>, input: &str) -> Reply {
-    let mut client = Client::new(context);
+    let shown = context.world.with_system_namespaces();
+    let mut client = Client::new(Context {
+        world: shown.as_ref().unwrap_or(context.world),
+        ..context
+    });
     client.environment = environment;
     let mut typed_text = split_command(input).1.map(str::to_owned);
     let result = shell::parse(input, context.lang).map(|input| {

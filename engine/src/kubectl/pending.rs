@@ -101,7 +101,6 @@ fn scheduler_message(
             "persistentvolumeclaim {:?} is being deleted",
             client.text(claim.name)
         ),
-        PendingReason::VolumeUnreachable => return None,
         _ if nodes.is_empty() || nodes.iter().any(Vec::is_empty) => return None,
         _ => count_causes(&mut nodes.iter().flatten().map(describe)),
     };

@@ -33,11 +33,20 @@ pub(super) fn status(client: &Client<'_>, object: &Object) -> Option<Value> {
         DAEMON_SET => {
             let Counts { current, ready, .. } = of_pod_owner(client, object);
             let mut status = json!({ "currentNumberScheduled": current, "numberReady": ready });
-            if revisions::are_simulated(client, object) {
+            let world = client.context.world;
+            let has_nodes = || {
+                client
+                    .cluster()
+                    .kind_named(("", "Node"))
+                    .is_some_and(|kind| world.api().of_kind(kind).next().is_some())
+            };
+            if let Some(updated) = revisions::updated_count(client, object)
+                && (revisions::are_simulated(client, object)
+                    || world.is_filtered(object) && is_managed(client, object) && has_nodes())
+            {
                 let desired = client.context.world.desired_daemon_count(object) as i64;
                 // A Pod that stays on a Node where it could no longer be scheduled does not count.
-                let [current, ready, updated] = [current, ready, revisions::updated_count(client, object)?]
-                    .map(|count| count.min(desired));
+                let [current, ready, updated] = [current, ready, updated].map(|count| count.min(desired));
                 status = json!({
                     "desiredNumberScheduled": desired, "currentNumberScheduled": current, "numberReady": ready,
                     "numberAvailable": ready, "updatedNumberScheduled": updated,

@@ -3,11 +3,12 @@
 use super::client::Client;
 use super::manifest::is_whole;
 use super::{Error, Result, select};
-use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::controllers::kinds::NAMESPACE;
 use kubeloupe_core::object::Object;
 use kubeloupe_formats::manifest::current;
-use kubeloupe_formats::manifest::review::{FaultKind, FieldFault, Remark, field_faults, uncovered_fields};
+use kubeloupe_formats::manifest::review::{
+    FaultKind, FieldFault, Remark, field_faults, lacks_controller, uncovered_fields,
+};
 use serde_json::Value;
 
 /// Checks a manifest that a command sends. Unless it `is_complete`, it may lack required fields.
@@ -21,7 +22,7 @@ pub(super) fn validate(client: &mut Client<'_>, manifest: &Value, is_complete: b
 pub(super) fn require_namespace(client: &mut Client<'_>, manifest: &Value) -> Result {
     let (world, name) = (&*client.updated_world, &manifest["metadata"]["namespace"]);
     let key = world.cluster().kind_named(NAMESPACE).zip(name.as_str());
-    if !world.config().is_authored()
+    if world.config().is_legacy()
         || key.is_none_or(|(kind, name)| select::find(world, kind, "", name).is_some())
     {
         return Ok(());
@@ -91,8 +92,8 @@ pub(super) fn note_uncovered(client: &mut Client<'_>, before: &Value, after: &Va
         };
         Some(current(world, client.context.epoch, found))
     };
-    let [old, mut new] =
-        [before, after].map(|manifest| uncovered_fields(manifest, world.config().is_authored(), &lookup));
+    let is_long_form = world.config().is_long_form();
+    let [old, mut new] = [before, after].map(|manifest| uncovered_fields(manifest, !is_long_form, &lookup));
     new.retain(|path| {
         !old.contains(path)
             && client
@@ -100,18 +101,14 @@ pub(super) fn note_uncovered(client: &mut Client<'_>, before: &Value, after: &Va
                 .iter()
                 .all(|remark| remark.path != *path || !client.environment.accepts_invalid_fields)
     });
-    // The controller of a workload has the name of its kind.
-    let controller = after["kind"].as_str().unwrap_or_default().to_lowercase();
-    if before.is_null()
-        && after["spec"]["template"].is_object()
-        && ControllerSet::known_names().contains(&controller.as_str())
-        && !world
-            .config()
-            .selected()
-            .unwrap_or_default()
-            .contains(&controller)
-    {
-        new = vec!["spec".to_owned()];
+    let mut needs_authored = is_long_form && uncovered_fields(after, true, &lookup).is_empty();
+    if before.is_null() && lacks_controller(after, world.config()) {
+        (new, needs_authored) = (vec!["spec".to_owned()], world.config().selected().is_none());
     }
-    client.remarks.extend(Remark::of_uncovered(after, &new));
+    let remark = if needs_authored {
+        Remark::of_long_form
+    } else {
+        Remark::of_uncovered
+    };
+    client.remarks.extend(remark(after, &new));
 }

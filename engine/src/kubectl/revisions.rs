@@ -41,15 +41,23 @@ pub(super) fn history(client: &Client<'_>, set: &Object) -> Vec<(i64, Value)> {
         .collect()
 }
 
-/// The number of a set's Pods that have its current template, if its revisions are simulated.
+/// The number of a set's Pods that have its current template, if its revisions are known.
 pub(super) fn updated_count(client: &Client<'_>, set: &Object) -> Option<i64> {
-    let Facts::RevisedSet(facts) = &set.facts else {
-        return None;
+    let world = client.context.world;
+    let current = match &set.facts {
+        Facts::RevisedSet(facts) => revisions(client, set)
+            .into_iter()
+            .find(|(_, revision)| revision.data == facts.spec.data)
+            .map(|found| found.0),
+        _ if world.is_filtered(set) => Some(
+            client
+                .controlled_by(set, REVISION)
+                .into_iter()
+                .max_by_key(|revision| world.fields(revision)["revision"].as_i64())?,
+        ),
+        _ => return None,
     };
-    let current = revisions(client, set)
-        .into_iter()
-        .find(|(_, revision)| revision.data == facts.spec.data);
-    let name = current.map_or("", |(object, _)| client.text(object.meta.name));
+    let name = current.map_or("", |object| client.text(object.meta.name));
     // The label of a DaemonSet's Pod has only the hash at the end of the name.
     let is_updated = |pod: &&Object| {
         let mut labels = pod.meta.labels.iter();

@@ -173,7 +173,10 @@ fn resolve_type(world: &World, word: &str) -> Result<KindId> {
     let custom_kind = || {
         let mut definitions = world.api().of_kind(world.cluster().kind_named(CRD)?);
         definitions.find_map(|definition| {
-            let manifest: Value = world.manifest(definition)?.json.parse().ok()?;
+            let manifest: Value = world
+                .manifest(definition)
+                .and_then(|manifest| manifest.json.parse().ok())
+                .unwrap_or_else(|| world.fields(definition));
             manifest["spec"]["names"]["shortNames"]
                 .as_array()?
                 .iter()

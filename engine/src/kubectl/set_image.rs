@@ -62,7 +62,7 @@ fn apply(client: &mut Client<'_>, object: &Object, images: &BTreeMap<&str, &str>
             "{resource}/{name} the object is not a pod or does not have a pod template: *v1.{kind}"
         ));
     }
-    let is_pod = kind == "Pod" && client.context.world.config().is_authored();
+    let is_pod = kind == "Pod" && client.context.world.is_whole(object);
     if !is_pod {
         template::check_rollouts(client, object, "set image")?;
     }

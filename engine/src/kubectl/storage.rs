@@ -74,22 +74,24 @@ fn access_modes(modes: &Value) -> Option<String> {
         .then(|| Vec::from_iter(listed.map(|name| name.1)).join(","))
 }
 
-/// The cells of a claim or a volume. In an authored cluster, a missing value is empty, and not unknown.
+/// The cells of a claim or a volume. If its fields are known, a missing value is empty, and not unknown.
 pub(super) fn cells(
-    client: &Client<'_>,
+    is_whole: bool,
     manifest: &Value,
     phase: Cell<'static>,
     age: Cell<'static>,
 ) -> Vec<Cell<'static>> {
-    let (spec, status, is_authored) = (
+    let (spec, status, is_known) = (
         &manifest["spec"],
         &manifest["status"],
-        client.context.world.config().is_authored(),
+        is_whole
+            || manifest["spec"]["accessModes"].is_array()
+                && (manifest["spec"]["volumeName"].is_null() || manifest["status"]["capacity"].is_object()),
     );
     let class = ("STORAGECLASS", scalar_text(&spec["storageClassName"]));
     let attributes = (
         "VOLUMEATTRIBUTESCLASS",
-        scalar_text(&spec["volumeAttributesClassName"]).or(is_authored.then(|| "<unset>".into())),
+        scalar_text(&spec["volumeAttributesClassName"]).or(is_known.then(|| "<unset>".into())),
     );
     let size = |section: &Value| {
         [
@@ -124,7 +126,7 @@ pub(super) fn cells(
     };
     let cells = cells
         .into_iter()
-        .map(|(heading, text)| (heading, text.or(is_authored.then(String::new))));
+        .map(|(heading, text)| (heading, text.or(is_known.then(String::new))));
     cells.chain([age]).collect()
 }
 

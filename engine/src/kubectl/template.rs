@@ -43,8 +43,8 @@ pub(super) fn containers(client: &Client<'_>, object: &Object) -> Option<Value> 
         object.facts,
         Facts::Deployment(_) | Facts::ReplicaSet(_) | Facts::RevisedSet(_)
     );
-    let manifest = (has_template && (is_whole || !world.config().is_snapshot()))
-        .then(|| current(world, epoch, object))?;
+    let manifest =
+        (has_template && (is_whole || !world.is_filtered(object))).then(|| current(world, epoch, object))?;
     let spec = &manifest["spec"]["template"]["spec"];
     spec["containers"][0]["name"]
         .is_string()

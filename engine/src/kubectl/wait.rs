@@ -37,6 +37,7 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
     if objects.is_empty() && !client.has_failed() && condition != "delete" {
         return usage_error("no matching resources found");
     }
+    client.note_endless_jobs(&objects);
     let unmet = until(client, &objects, timeout, &is_met);
     for object in objects.iter().filter(|object| !unmet.contains(object)) {
         client.print(format!("{} condition met", client.qualified_name(object)));

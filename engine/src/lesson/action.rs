@@ -148,9 +148,9 @@ impl UserAction {
                 remarks,
                 ..
             } = kubectl::reply(context, environment, line);
-            // A scenario in the long form chooses what it simulates.
+            // A released figure must still build, so the long form gets its note from `Script::notes`.
             for remark in remarks.iter().filter(|remark| {
-                scenario.config.is_authored() || matches!(remark.issue, Issue::InvalidFields(_))
+                !scenario.config.is_legacy() || matches!(remark.issue, Issue::InvalidFields(_))
             }) {
                 draft
                     .command_warnings

@@ -287,7 +287,19 @@ impl Script {
     /// See [`Review::notes`].
     #[doc(hidden)]
     pub fn notes(&self, lang: Lang) -> Vec<Warning> {
-        Warning::from_errors(self.notes.clone(), self.source(), lang)
+        let mut cursors = self.scenes.iter().rev().flat_map(|scene| &scene.cursors);
+        let long_form = cursors.find_map(|cursor| {
+            let scenario = cursor.story.scenario();
+            let note = kubeloupe_formats::scenario::long_form_note(scenario)?;
+            Some(LessonError::new("kubeloupe", |lang| {
+                kubeloupe_formats::text::describe_note(&note, &scenario.cluster, lang)
+            }))
+        });
+        Warning::from_errors(
+            self.notes.iter().cloned().chain(long_form).collect(),
+            self.source(),
+            lang,
+        )
     }
 
     /// The warnings that fail a strict build, because the run differs from what the author wrote: requests that the API

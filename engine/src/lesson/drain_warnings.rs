@@ -21,7 +21,7 @@ pub(super) fn drain_warnings(Cursor { draft, story, .. }: &Cursor) -> Vec<Lesson
             .iter()
             .filter_map(|action| Some((action["drain"]["node"].as_str()?, time_of(action)))),
     );
-    if drains.is_empty() || !story.world().config().is_authored() {
+    if drains.is_empty() || story.world().config().is_legacy() {
         return Vec::new();
     }
     // Each of these worlds is simulated from the start, so only those that are needed are.

@@ -176,7 +176,7 @@ pub(super) fn manifest_warnings(draft: &ScenarioDraft, scenario: &Scenario) -> V
             manifest,
             &manifests,
             scenario.config.minor,
-            scenario.config.is_authored(),
+            !scenario.config.is_legacy(),
         )?;
         let field = draft.path_in_file(&format!("{field}.{}", remark.path));
         // A command reports its own objects.

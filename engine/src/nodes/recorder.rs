@@ -119,7 +119,7 @@ impl NodeRecorder {
         let tracks_pods = lease_count > 0 && roster.pod_count <= MAX_PODS;
         NodeRecorder {
             events: NodeEvents::condensed(!tracks_pods),
-            follows_workloads: config.is_authored(),
+            follows_workloads: !config.is_long_form(),
             moment: Moment::default(),
             pods: tracks_pods.then(|| PodTracker::new(node_count, 2 * MAX_PODS)),
             zones: vec![ZoneSample::default(); zone_count],
@@ -130,7 +130,7 @@ impl NodeRecorder {
             history: NodeHistory {
                 roster,
                 peak_not_ready: 0,
-                is_authored: config.is_authored(),
+                restores_readiness: !config.is_long_form(),
                 controller_flags: config.nodes.flags,
                 has_circuit_breaker: config.switches().has(Switch::NodeLeaseCircuitBreaker),
                 has_taint_eviction: config.nodes.taint_eviction,

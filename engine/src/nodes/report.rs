@@ -202,7 +202,7 @@ impl NodeReport {
                 }
                 (PodSample::NotReady, Some(node))
                     if node.is_ready()
-                        && !history.is_authored
+                        && !history.restores_readiness
                         && history.peak_not_ready > 0
                         && pod.samples.iter().len() > 1 =>
                 {

@@ -25,7 +25,7 @@ pub struct WorkloadResult {
 }
 
 impl NodeHistory {
-    /// The worst comes first. The list is empty unless something happens to a node of an authored cluster.
+    /// The worst comes first. The list is empty unless something happens to a node.
     #[doc(hidden)]
     pub fn workload_results(&self, lang: Lang) -> Vec<WorkloadResult> {
         let result = |verdict: Verdict<'_>| {

@@ -358,7 +358,7 @@ fn add_write_events(timeline: &mut Timeline, step: &RecordedStep<'_>, effect: &E
             .caption(move |lang, _, _| tr!(lang, expectations_event_request, verb = verb, object = object));
     }
     let has_controller = [before.as_deref(), Some(after)].map(|pod| pod.and_then(controller_of).is_some());
-    let is_of_other_workload = step.world.config().is_authored()
+    let is_of_other_workload = !step.world.config().is_long_form()
         && controller_of(after).is_some_and(|owner| {
             matches!(
                 step.world.cluster().names.text(owner.kind),

@@ -4,9 +4,9 @@ use kubeloupe_core::object::{Name, Object};
 use kubeloupe_core::sim::World;
 use serde_json::Value;
 
-/// The lowest limit that the fault `quota` or an authored ResourceQuota sets.
+/// The lowest limit that the fault `quota` or a ResourceQuota sets.
 pub(super) fn pod_quota(world: &World, namespace: Name) -> Option<u32> {
-    let kind = (world.cluster().kind_named(("", "ResourceQuota"))).filter(|_| world.config().is_authored());
+    let kind = world.cluster().kind_named(("", "ResourceQuota"));
     let quotas = kind.into_iter().flat_map(|kind| world.api().of_kind(kind));
     let written = quotas
         .filter(|quota| quota.meta.namespace == namespace)
@@ -24,12 +24,10 @@ pub(super) fn used_up_quota(world: &World, key: Name) -> Option<u32> {
 
 /// `None` for a quota with scopes, which is not enforced.
 fn written_limit(world: &World, quota: &Object) -> Option<u32> {
-    let manifest: Value = serde_json::from_str(&world.manifest(quota)?.json).ok()?;
-    let spec = &manifest["spec"];
-    let limits = ["pods", "count/pods"].map(|resource| match &spec["hard"][resource] {
+    let hard = world.enforced_limits(quota)?;
+    let limits = ["pods", "count/pods"].map(|resource| match &hard[resource] {
         Value::String(text) => text.parse().ok(),
         number => number.as_u64()?.try_into().ok(),
     });
-    let is_enforced = spec["scopes"][0].is_null() && spec["scopeSelector"].is_null();
-    limits.into_iter().flatten().min().filter(|_| is_enforced)
+    limits.into_iter().flatten().min()
 }

@@ -81,6 +81,8 @@ issue_ids! {
     "<idle-daemon-set>" => IdleDaemonSet(object),
     "<idle-pod-labels>" => IdlePodLabels(object),
     "<approximated-name>" => ApproximatedName(text),
+    "<long-form-fields>" => LongFormFields(text),
+    "<long-form-recovery>" => LongFormRecovery,
 }
 
 impl Problem {
@@ -118,6 +120,15 @@ impl Note {
             NoteKind::Warning(issue) => issue.idle_object().map(String::from),
             NoteKind::Basic => None,
         }
+    }
+
+    /// Whether the note recommends `authored: true`.
+    #[doc(hidden)]
+    pub fn is_about_long_form(&self) -> bool {
+        matches!(
+            self.kind(),
+            NoteKind::Warning(Issue::LongFormFields(_) | Issue::LongFormRecovery)
+        )
     }
 
     /// Whether the note says which Pod is taken for a name from an earlier release.

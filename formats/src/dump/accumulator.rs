@@ -14,13 +14,14 @@ use crate::error::{LoadError, Place};
 use crate::input::Checkpoint;
 use crate::input::source::FileSkipReason;
 use crate::limits::Limits;
-use kubeloupe_core::object::Names;
+use kubeloupe_core::object::{Names, Suffix};
 
 /// The drafts, notes and other data that have been read from the sources so far.
 #[derive(Default)]
 pub(crate) struct Accumulator {
     pub(crate) drafts: Vec<Draft>,
     pub(crate) notes: Vec<Note>,
+    pub(super) name_generator: NameGenerator,
     /// If true, shared uids are repaired: an object that several API groups serve is kept once, and different objects
     /// with the same uid get new uids. If false, uids are left unchanged, because a scenario can share them on purpose.
     ///
@@ -299,4 +300,16 @@ impl Accumulator {
 
 fn lacks_line_number(note: &Note) -> bool {
     matches!(note, Note::Skipped { place, .. } if place.line == 0)
+}
+
+/// Names the initial objects that have only `metadata.generateName`, in the order of the file.
+#[derive(Default)]
+pub(crate) struct NameGenerator(std::collections::BTreeMap<String, u64>);
+
+impl NameGenerator {
+    pub(crate) fn next(&mut self, prefix: &str) -> String {
+        let count = self.0.entry(prefix.to_owned()).or_default();
+        *count += 1;
+        Suffix::stable(["", "", prefix], *count).append_to(prefix)
+    }
 }

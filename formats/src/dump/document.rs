@@ -402,11 +402,17 @@ impl PartialDocument {
 
     /// Finishes a document that is a mapping: a watch event, a `Status`, a list or an object.
     fn finish_mapping(
-        self,
+        mut self,
         context: &mut Context<'_>,
         accumulator: &mut Accumulator,
         item_number: u32,
     ) -> Result<(), ReadError> {
+        if self.metadata.meta.name == Name::EMPTY && self.metadata.generate_name != Name::EMPTY {
+            let name = accumulator
+                .name_generator
+                .next(context.names.text(self.metadata.generate_name));
+            self.metadata.meta.name = context.names.intern(&name);
+        }
         let kind = context.names.text(self.kind);
         let has_name = self.metadata.meta.name != Name::EMPTY;
         let object_count = accumulator.drafts.len() - self.first_draft_index;

@@ -14,6 +14,7 @@ use serde::Deserializer;
 #[derive(Default)]
 pub(super) struct Metadata {
     pub(super) meta: ObjectMeta,
+    pub(super) generate_name: Name,
     /// Annotations that controllers read.
     pub(super) annotations: serde_json::Map<String, serde_json::Value>,
     /// The entries of `managedFields` whose manager owns the annotation `helm.sh/resource-policy`, as JSON.
@@ -45,6 +46,10 @@ impl FieldVisitor for Metadata {
         let meta = &mut self.meta;
         match key {
             "name" => meta.name = map.read(Text::new(context))?,
+            // Every object of a dump has a name.
+            "generateName" if context.keep_generate_name => {
+                self.generate_name = map.read(Text::new(context))?
+            }
             "namespace" => meta.namespace = map.read(Text::new(context))?,
             "uid" => meta.uid = map.read(Text::new(context))?,
             "resourceVersion" => meta.resource_version = map.read(ResourceVersion { context })?,

@@ -38,6 +38,7 @@ pub use note::{Note, Skipped};
 pub use reader::{DumpReader, Progress};
 
 pub(crate) use accumulator::Accumulator;
+pub(crate) use accumulator::NameGenerator;
 pub(crate) use allow_list::is_custom_group;
 pub(crate) use assemble::{AssembledObjects, assemble};
 pub(crate) use bundle::resource_from_bundle_path;

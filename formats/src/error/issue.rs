@@ -125,6 +125,10 @@ pub enum Issue {
     RemovedApiVersion(String),
     /// Warning: the Pod that an earlier release gave a name cannot be determined. Holds that name and the Pod that is taken.
     ApproximatedName(String),
+    /// Warning: fields of an object have no effect without `authored`. Holds the object and their paths.
+    LongFormFields(String),
+    /// Warning: without `authored`, the Pods of a node that recovers stay unready.
+    LongFormRecovery,
 }
 
 impl Issue {
@@ -158,6 +162,8 @@ impl Issue {
                 | WatchEvents
                 | FieldNotApplied(_)
                 | ApproximatedName(_)
+                | LongFormFields(_)
+                | LongFormRecovery
         ) || self.idle_object().is_some()
     }
 
@@ -167,6 +173,8 @@ impl Issue {
         !matches!(
             self,
             ApproximatedName(_)
+                | LongFormFields(_)
+                | LongFormRecovery
                 | DescribeOutput
                 | Table
                 | NoResources
@@ -225,6 +233,11 @@ impl Issue {
             Issue::InvalidFields(text) => {
                 let (object, cause) = text.split_once(": ").unwrap_or_default();
                 tr!(lang, note_invalid_fields, object = object, cause = cause)
+            }
+            Issue::LongFormRecovery => tr!(lang, note_long_form_recovery).to_owned(),
+            Issue::LongFormFields(text) => {
+                let (object, fields) = text.split_once(": ").unwrap_or_default();
+                tr!(lang, note_long_form_fields, object = object, fields = fields)
             }
             Issue::UncoveredFields(text) => {
                 let (object, fields) = text.split_once(": ").unwrap_or_default();

@@ -15,6 +15,8 @@ pub(crate) struct Context<'n> {
     pub(crate) is_yaml: bool,
     /// Keep the fields that the workload controllers read.
     pub(crate) keep_workload_fields: bool,
+    /// Whether an object that has only `metadata.generateName` gets a name.
+    pub(crate) keep_generate_name: bool,
     /// Keep the fields of Nodes, pods and Leases that the node controllers read.
     pub(crate) keep_node_fields: bool,
     pub(crate) error: PendingError,
@@ -160,6 +162,7 @@ impl<'n> Context<'n> {
             limits,
             is_yaml: false,
             keep_workload_fields: false,
+            keep_generate_name: false,
             keep_node_fields: false,
             error: PendingError::default(),
         }

@@ -13,7 +13,7 @@ const COVERED_KINDS: &str = "APIService CSIDriver ClusterRole ClusterRoleBinding
     EndpointSlice Endpoints Event Ingress IngressClass Lease NetworkPolicy Node PodTemplate Role RoleBinding VolumeAttachment";
 
 /// For each struct, the fields that are simulated, or that affect neither which objects exist nor whether a Pod runs.
-/// `key=value` covers only that value, and a trailing `*` covers a field only in an authored cluster. A struct that is
+/// `key=value` covers only that value, and a trailing `*` covers a field only in a whole object. A struct that is
 /// not listed is covered as a whole by the field that holds it.
 #[rustfmt::skip]
 const COVERED_FIELDS: [(&str, &str); 22] = [
@@ -26,7 +26,7 @@ const COVERED_FIELDS: [(&str, &str); 22] = [
         suspend timeZone"),
     ("DaemonSetSpec", "revisionHistoryLimit selector template updateStrategy"),
     ("DeploymentSpec", "minReadySeconds paused progressDeadlineSeconds replicas revisionHistoryLimit selector strategy template"),
-    ("JobSpec", "activeDeadlineSeconds* backoffLimit backoffLimitPerIndex completionMode* completions managedBy manualSelector \
+    ("JobSpec", "activeDeadlineSeconds* backoffLimit backoffLimitPerIndex completionMode* completionMode=NonIndexed completions managedBy manualSelector \
         maxFailedIndexes parallelism podFailurePolicy podReplacementPolicy selector suspend template ttlSecondsAfterFinished"),
     ("PersistentVolume", "spec*"),
     ("PersistentVolumeClaim", "spec*"),
@@ -52,8 +52,8 @@ const COVERED_FIELDS: [(&str, &str); 22] = [
     ("Volume", "configMap downwardAPI emptyDir ephemeral* hostPath image name nfs persistentVolumeClaim projected secret"),
 ];
 
-/// The fields that name another object: the struct, its field, and the object's kind. Only an authored cluster waits for
-/// a missing one, and no cluster for a ServiceAccount or a PriorityClass.
+/// The fields that name another object: the struct, its field, and the object's kind. Only a whole Pod waits for
+/// a missing one, and no Pod for a ServiceAccount or a PriorityClass.
 const REFERENCES: [(&str, &str, &str); 10] = [
     ("PodSpec", "priorityClassName", "PriorityClass"),
     ("PodSpec", "serviceAccount", "ServiceAccount"),
@@ -78,7 +78,7 @@ const POD_SECURITY_LABEL: &str = "pod-security.kubernetes.io/enforce";
 pub type Lookup<'a> = &'a dyn Fn(&str, &str) -> Option<Value>;
 
 /// The paths of the fields that are not simulated.
-pub fn uncovered_fields(manifest: &Value, is_authored: bool, lookup: Lookup<'_>) -> Vec<String> {
+pub fn uncovered_fields(manifest: &Value, is_whole: bool, lookup: Lookup<'_>) -> Vec<String> {
     let (parts, kind) = (structs(manifest), manifest["kind"].as_str().unwrap_or_default());
     if parts.is_empty() {
         let group = manifest["apiVersion"]
@@ -97,17 +97,17 @@ pub fn uncovered_fields(manifest: &Value, is_authored: bool, lookup: Lookup<'_>)
             } else {
                 ""
             };
-            unlisted_keys(manifest, covered, is_authored)
+            unlisted_keys(manifest, covered, is_whole)
         };
     }
     let mut paths = Vec::new();
     for part in &parts {
         let row = COVERED_FIELDS.iter().find(|row| row.0 == part.name);
         let mut keys = row
-            .map(|row| unlisted_keys(part.value, row.1, is_authored))
+            .map(|row| unlisted_keys(part.value, row.1, is_whole))
             .unwrap_or_default();
-        keys.extend(unresolved_references(part, is_authored, lookup));
-        keys.extend(uncovered_values(part, kind, is_authored));
+        keys.extend(unresolved_references(part, is_whole, lookup));
+        keys.extend(uncovered_values(part, kind, is_whole));
         // Without Nodes, every Pod runs on a placeholder.
         let rules: &[&str] = match part.name {
             "PodSpec" if part.value["hostNetwork"] == true => &["hostNetwork", "nodeSelector"],
@@ -122,7 +122,7 @@ pub fn uncovered_fields(manifest: &Value, is_authored: bool, lookup: Lookup<'_>)
             _ => &[],
         };
         for &rule in rules {
-            if is_authored && !part.value[rule].is_null() && lookup("Node", "").is_none() {
+            if is_whole && !part.value[rule].is_null() && lookup("Node", "").is_none() {
                 keys.push(rule.to_owned());
             }
         }
@@ -132,7 +132,7 @@ pub fn uncovered_fields(manifest: &Value, is_authored: bool, lookup: Lookup<'_>)
     paths
 }
 
-fn unlisted_keys(value: &Value, covered: &str, is_authored: bool) -> Vec<String> {
+fn unlisted_keys(value: &Value, covered: &str, is_whole: bool) -> Vec<String> {
     let is_covered = |key: &str, value: &Value| {
         let mut entries = covered
             .split(' ')
@@ -145,7 +145,7 @@ fn unlisted_keys(value: &Value, covered: &str, is_authored: bool) -> Vec<String>
         is_unset
             || entries.any(|entry| match entry.strip_prefix(key) {
                 Some("") => true,
-                Some("*") => is_authored,
+                Some("*") => is_whole,
                 Some(rest) => rest
                     .strip_prefix('=')
                     .is_some_and(|only| value.to_string().trim_matches('"') == only),
@@ -159,7 +159,7 @@ fn unlisted_keys(value: &Value, covered: &str, is_authored: bool) -> Vec<String>
         .collect()
 }
 
-fn unresolved_references(part: &Struct<'_>, is_authored: bool, lookup: Lookup<'_>) -> Vec<String> {
+fn unresolved_references(part: &Struct<'_>, is_whole: bool, lookup: Lookup<'_>) -> Vec<String> {
     let rows = REFERENCES
         .iter()
         .filter(|row| row.0 == part.name && part.value["optional"] != true);
@@ -168,9 +168,9 @@ fn unresolved_references(part: &Struct<'_>, is_authored: bool, lookup: Lookup<'_
             !["", "default", "system-cluster-critical", "system-node-critical"].contains(name)
         })?;
         let Some(found) = lookup(kind, name) else {
-            return (!is_authored || part.name == "PodSpec").then_some(field);
+            return (!is_whole || part.name == "PodSpec").then_some(field);
         };
-        let key = part.value["key"].as_str().filter(|_| is_authored)?;
+        let key = part.value["key"].as_str().filter(|_| is_whole)?;
         ["data", "stringData"]
             .iter()
             .all(|section| found[section][key].is_null())
@@ -180,7 +180,7 @@ fn unresolved_references(part: &Struct<'_>, is_authored: bool, lookup: Lookup<'_
 }
 
 /// The fields whose coverage depends on their content.
-fn uncovered_values(&Struct { name, value, .. }: &Struct<'_>, kind: &str, is_authored: bool) -> Vec<String> {
+fn uncovered_values(&Struct { name, value, .. }: &Struct<'_>, kind: &str, is_whole: bool) -> Vec<String> {
     let key_if = |is_uncovered: bool, key: &str| Vec::from_iter(is_uncovered.then(|| key.to_owned()));
     match name {
         "ResourceQuotaSpec" => Vec::from_iter(unlisted_resources(&value["hard"])),
@@ -204,11 +204,11 @@ fn uncovered_values(&Struct { name, value, .. }: &Struct<'_>, kind: &str, is_aut
                     let behaviour = Behaviour::of(value, container, is_init, kind.ends_with("Job"));
                     let needs_kubelet = behaviour.exit.is_some_and(|exit| !is_init || exit != (0, 0));
                     keys.extend(key_if(
-                        behaviour.is_approximate || needs_kubelet && !is_authored,
+                        behaviour.is_approximate || needs_kubelet && !is_whole,
                         &format!("spec.{list}[{index}].command"),
                     ));
                     keys.extend(key_if(
-                        behaviour.lacks_image && !is_authored,
+                        behaviour.lacks_image && !is_whole,
                         &format!("spec.{list}[{index}].image"),
                     ));
                 }

@@ -19,6 +19,14 @@ pub(super) const CONTAINER_LISTS: [&str; 2] = ["spec.initContainers", "spec.cont
 /// The manifest of a stored object, with everything that has changed in the simulation. For an object from a dump, it
 /// has only the fields that were kept.
 pub fn current(world: &World, epoch: Epoch, object: &Object) -> Value {
+    let mut manifest = without_defaults(world, epoch, object);
+    super::defaults::apply(world, object, &mut manifest);
+    manifest
+}
+
+/// Like [`current`], without the defaults that no client has written yet.
+#[doc(hidden)]
+pub fn without_defaults(world: &World, epoch: Epoch, object: &Object) -> Value {
     let is_whole = world.manifest(object).is_some_and(|manifest| manifest.is_whole);
     let core_fields = core_json(world.cluster(), epoch, &[], object);
     let mut manifest = core_fields.clone();
@@ -133,7 +141,7 @@ fn facts_json(world: &World, epoch: Epoch, object: &Object, known_conditions: &[
 /// Brings `json` up to date with `template`, which a rollback changes without writing a manifest.
 fn add_template(world: &World, object: &Object, template: &PodTemplate, is_whole: bool, json: &mut Value) {
     let names = &world.cluster().names;
-    if world.config().is_snapshot() {
+    if world.is_filtered(object) {
         if let Some(replica_set) = current_replica_set(world, object, template) {
             *json = at(&stored_json(world, replica_set), "spec.template").clone();
         }

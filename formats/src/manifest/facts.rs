@@ -3,7 +3,7 @@
 //! A manifest does not show everything that the facts hold. So both manifests are read, and only the parts that differ
 //! replace the stored ones.
 
-use super::current::CONTAINER_LISTS;
+use super::current::{CONTAINER_LISTS, pod_template};
 use super::diff::{at, items, merge_patch};
 use super::patch::apply_patch;
 use crate::epoch::Epoch;
@@ -12,8 +12,12 @@ use crate::wire::{
     read_replica_set, to_hashable_value, with_deployment_defaults, without_hash_label, workload_facts,
 };
 use kubeloupe_core::apiserver::{Cluster, PatchForm};
-use kubeloupe_core::hash::{HashError, Template, default_pull_policy, form_of, prepare};
-use kubeloupe_core::object::{Facts, Names, Object, PodTemplate};
+use kubeloupe_core::controllers::kinds::REPLICA_SET;
+use kubeloupe_core::hash::{
+    HASH_LABEL, HashError, Template, default_pull_policy, form_of, prepare, safe_decode,
+};
+use kubeloupe_core::object::{Facts, Name, Names, Object, PodTemplate};
+use kubeloupe_core::sim::World;
 use serde_json::{Value, json};
 use std::sync::Arc;
 
@@ -34,7 +38,7 @@ pub(super) struct Edit<'a> {
     /// The body of a patch, or `null`.
     pub(super) patch: &'a Value,
     pub(super) epoch: Epoch,
-    pub(super) is_snapshot: bool,
+    pub(super) is_filtered: bool,
 }
 
 impl Edit<'_> {
@@ -129,7 +133,14 @@ impl Edit<'_> {
         if self.old["spec"]["template"] == self.new["spec"]["template"] {
             return Ok(());
         }
-        let whole = match self.is_snapshot {
+        // A client can send the template that the dump has not kept.
+        if self.is_filtered
+            && hash(&self.new["spec"]["template"], minor)
+                .is_ok_and(|hashes| hashes.state == stored.hash_state)
+        {
+            return Ok(());
+        }
+        let whole = match self.is_filtered {
             true => self.placeholder(names, stored),
             false => self.new["spec"]["template"].clone(),
         };
@@ -170,6 +181,26 @@ impl Edit<'_> {
         keep_pull_policies(&base, &mut json);
         json
     }
+}
+
+/// Makes the template of a new Deployment equal to that of a ReplicaSet from a dump, if that has its hash.
+pub(super) fn recognise_template(world: &mut World, facts: &mut Facts, namespace: Name) -> Option<()> {
+    let Facts::Deployment(deployment) = facts else {
+        return None;
+    };
+    let (names, own) = (&world.cluster().names, &deployment.spec.template);
+    let has_hash = |&(key, value): &(Name, Name)| {
+        names.text(key) == HASH_LABEL && safe_decode(names.text(value)) == Some(own.hash_state)
+    };
+    let kind = world.cluster().kind_named(REPLICA_SET)?;
+    let set = world.api().of_kind(kind).find(|set| {
+        set.meta.namespace == namespace && world.is_filtered(set) && set.meta.labels.iter().any(has_hash)
+    })?;
+    let (content, json) = (pod_template(set)?.content, names.template_json(own)?);
+    let template = Arc::make_mut(&mut Arc::make_mut(deployment).spec.template);
+    template.content = content;
+    Arc::make_mut(&mut world.cluster_mut().names).set_template_json(template, &json);
+    Some(())
 }
 
 type Reader<'n> = WorkloadReader<'n, fn(&Value) -> Option<HashedTemplate>>;

@@ -1,7 +1,7 @@
 //! Finds the fields for which the API server refuses a manifest, with its messages.
 
 use super::diff::items;
-use super::schema::{Struct, structs};
+use super::schema::{Struct, is_later, structs};
 use crate::text::label_error;
 use base64::DecodeError;
 use base64::prelude::{BASE64_STANDARD, Engine};
@@ -46,6 +46,14 @@ pub fn field_faults(manifest: &Value, minor: u32) -> Vec<FieldFault> {
                 }),
                 None => break,
             }
+        }
+        if let Err((key, cause)) = super::strategy::check(part.name, part.value, is_later(minor)) {
+            let path = format!("{}{key}", part.path);
+            faults.push(FieldFault {
+                kind: FaultKind::Unsupported,
+                message: format!("{path}: {cause}"),
+                path,
+            });
         }
         let required = part
             .fields
@@ -172,6 +180,11 @@ fn dependent_faults(manifest: &Value, &Struct { name, value, .. }: &Struct<'_>) 
         "template.spec.restartPolicy",
     );
     match name {
+        "JobSpec" if policy == "OnFailure" => check(
+            value["podFailurePolicy"].is_object(),
+            policy_path,
+            r#"Invalid value: "OnFailure": only "Never" is supported when podFailurePolicy is specified"#,
+        ),
         "JobSpec" => check(
             is_empty(policy) || policy == "Always",
             policy_path,
@@ -203,7 +216,14 @@ fn dependent_faults(manifest: &Value, &Struct { name, value, .. }: &Struct<'_>) 
                 REQUIRED,
             );
         }
-        "PersistentVolumeSpec" => check(is_empty(&value["accessModes"]), "accessModes", REQUIRED),
+        "PersistentVolumeSpec" => {
+            check(is_empty(&value["accessModes"]), "accessModes", REQUIRED);
+            check(
+                value["local"].is_object() && value["nodeAffinity"].is_null(),
+                "nodeAffinity",
+                "Required value: Local volume requires node affinity",
+            );
+        }
         "ServiceSpec" => check(
             is_empty(&value["ports"]) && value["clusterIP"] != "None" && value["type"] != "ExternalName",
             "ports",

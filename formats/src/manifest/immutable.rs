@@ -140,7 +140,7 @@ const RULES: &[Rule] = &[
 const SETTABLE_FIELDS: &str = "provisioner roleRef spec.clusterIP spec.containers spec.nodeAffinity spec.podCIDR \
     spec.podCIDRs spec.providerID spec.selector spec.storageClassName spec.template spec.volumeName";
 
-/// The API server's defaults for immutable fields, as JSON. Manifests are stored without them.
+/// The API server's defaults for immutable fields, as JSON. A manifest that is not whole lacks them.
 const DEFAULTS: [(&str, &str); 12] = [
     ("reclaimPolicy", "\"Delete\""),
     ("spec.completionMode", "\"NonIndexed\""),

@@ -1,16 +1,18 @@
 //! Reads the manifests of initial objects.
 
-use super::current;
 use super::omit_empty;
 use super::stored::to_text;
-use crate::dump::{Accumulator, Draft, DraftFacts, draft_to_object, intern_draft_fields, read_listed_file};
+use super::without_defaults;
+use crate::dump::{
+    Accumulator, Draft, DraftFacts, NameGenerator, draft_to_object, intern_draft_fields, read_listed_file,
+};
 use crate::epoch::Epoch;
 use crate::error::{LoadError, Place, Problem};
 use crate::input::{Context, Source};
 use crate::limits::Limits;
-use crate::wire::core_json;
+use crate::wire::{core_json, object_json};
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::object::{Kinds, Name, Names, Object, merge_fields};
+use kubeloupe_core::object::{Facts, Kinds, Name, Names, Object, merge_fields};
 use kubeloupe_core::sim::World;
 use kubeloupe_core::{Map, Set};
 use serde_json::Value;
@@ -21,6 +23,7 @@ pub(crate) struct ListedManifest {
     /// The kind, namespace and name.
     key: [String; 3],
     api_version: String,
+    generate_name: String,
     text: Arc<str>,
 }
 
@@ -37,11 +40,13 @@ impl ListedManifest {
             ["/kind", "/metadata/namespace", "/metadata/name"].map(text),
             text("/apiVersion"),
         );
-        if !key[2].is_empty() {
+        let generate_name = text("/metadata/generateName");
+        if !key[2].is_empty() || !generate_name.is_empty() {
             let text = to_text(document);
             return vec![ListedManifest {
                 key,
                 api_version,
+                generate_name,
                 text,
             }];
         }
@@ -64,9 +69,16 @@ pub(crate) fn keep_listed<'o>(
     objects: impl IntoIterator<Item = &'o Object>,
     manifests: &[ListedManifest],
 ) {
-    let by_key = manifests
-        .iter()
-        .map(|manifest| (manifest.key.each_ref().map(String::as_str), manifest));
+    let mut generator = NameGenerator::default();
+    let generated = Vec::from_iter(manifests.iter().map(|manifest| {
+        manifest.key[2]
+            .is_empty()
+            .then(|| generator.next(&manifest.generate_name))
+    }));
+    let by_key = manifests.iter().zip(&generated).map(|(manifest, generated)| {
+        let [kind, namespace, name] = manifest.key.each_ref().map(String::as_str);
+        ([kind, namespace, generated.as_deref().unwrap_or(name)], manifest)
+    });
     let by_key: Map<_, _> = by_key.collect();
     let (objects, mut uids) = (Vec::from_iter(objects), Set::default());
     // Manifests are looked up by UID, so objects that share one get none.
@@ -96,6 +108,24 @@ pub(crate) fn keep_listed<'o>(
     }
 }
 
+/// Gives the Nodes and Pods that a snapshot lists the fields that they have in a dump. The reader of scenarios puts their
+/// conditions only into their facts, which a snapshot replaces.
+pub(crate) fn keep_conditions(cluster: &mut Cluster, epoch: Epoch, objects: &[Arc<Object>]) {
+    for object in objects
+        .iter()
+        .filter(|object| matches!(object.facts, Facts::Node(_) | Facts::Pod(_)))
+    {
+        if let Some(listed) = cluster.names.manifest(object.meta.uid).cloned()
+            && let Ok((_, Some(fields))) =
+                read(cluster, epoch, &object_json(cluster, epoch, &[], object), false)
+        {
+            let names = Arc::make_mut(&mut cluster.names);
+            names.set_fields(object.meta.uid, fields);
+            names.set_manifest(object.meta.uid, listed.json, listed.is_whole);
+        }
+    }
+}
+
 /// Makes the fields and the manifest that `object` has in `world` the initial ones of the object with this UID.
 pub fn keep_current(cluster: &mut Cluster, world: &World, epoch: Epoch, object: &Object, uid: Name) {
     let (names, fields) = (Arc::make_mut(&mut cluster.names), world.fields(object));
@@ -104,7 +134,11 @@ pub fn keep_current(cluster: &mut Cluster, world: &World, epoch: Epoch, object: 
         names.set_fields(uid, fields);
     }
     if let Some(manifest) = world.manifest(object) {
-        names.set_manifest(uid, to_text(current(world, epoch, object)), manifest.is_whole);
+        names.set_manifest(
+            uid,
+            to_text(without_defaults(world, epoch, object)),
+            manifest.is_whole,
+        );
     }
 }
 

@@ -8,6 +8,7 @@
 
 mod coverage;
 mod current;
+mod defaults;
 mod diff;
 mod facts;
 mod faults;
@@ -19,11 +20,12 @@ mod patch;
 pub mod review;
 mod schema;
 mod stored;
+mod strategy;
 mod validation;
 mod write;
 
-pub use current::{current, omit_empty, taints_json};
-pub(crate) use initial::{ListedManifest, keep_listed, read_with};
+pub use current::{current, omit_empty, taints_json, without_defaults};
+pub(crate) use initial::{ListedManifest, keep_conditions, keep_listed, read_with};
 pub use initial::{has_unread_fields, keep, keep_current};
 pub use notes::describe_field_note;
 pub use patch::apply_patch;

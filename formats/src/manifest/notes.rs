@@ -20,6 +20,9 @@ pub fn describe_field_note(note: &FieldNote, cluster: &Cluster, lang: Lang) -> S
     );
     let subresource = match field {
         FieldNote::PRIORITY if kind == "Pod" => return tr!(lang, note_preemption).to_owned(),
+        _ if let Some(gap) = field.strip_prefix(FieldNote::GAP_PREFIX) => {
+            return tr!(lang, note_gap, gap = gap, kind = kind);
+        }
         _ if !note.is_ignored => return tr!(lang, note_field_not_simulated, kind = kind, field = field),
         "status" => "status",
         "spec.finalizers" => "finalize",
@@ -56,8 +59,10 @@ pub(super) fn unsimulated_fields(
             .is_some_and(|gaps| gaps.incomplete.contains(&object.meta.uid));
     let reads_fields = config.runs_reconcilers() || cluster.is_kind(object.kind, BUDGET);
     let is_whole = world.manifest(object).is_some_and(|manifest| manifest.is_whole);
-    let read_from_manifest = match (controller.as_str(), config.is_authored()) {
-        ("resourcequota", _) if is_whole => "spec.hard.pods spec.hard.count/pods",
+    let read_from_manifest = match (controller.as_str(), world.is_whole(object)) {
+        ("resourcequota", _) if is_whole || world.is_filtered(object) => {
+            "spec.hard.pods spec.hard.count/pods"
+        }
         ("job", true) => "spec.activeDeadlineSeconds",
         ("pod", true) => "spec.containers spec.initContainers spec.schedulingGates",
         ("service", true) => "spec",
@@ -69,8 +74,13 @@ pub(super) fn unsimulated_fields(
             .any(|field| change.is_in(field))
         {
             return true;
-        } else if controller == "persistentvolumeclaim" && change.is_in("spec.resources") {
-            // The binder reads the size, but no volume is resized.
+        } else if controller == "persistentvolumeclaim" && change.is_in("spec.resources")
+            || controller == "resourcequota"
+            || ["daemonset", "statefulset"].contains(&&*controller)
+                && world.is_filtered(object)
+                && change.is_in("spec.template")
+        {
+            // These fields are read, but no volume is resized, only Pods are counted, and no revision is made.
             return false;
         }
         facts_fields(&object.facts).split(' ').any(|field| change.is_in(field))

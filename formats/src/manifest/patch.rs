@@ -81,10 +81,20 @@ fn remove_dropped(target: &mut Value, old: &Value, new: &Value, form: PatchForm,
         target,
         merge_key(parent, field).filter(|_| form == PatchForm::Strategic),
     ) {
-        (Value::Object(fields), _) => fields.retain(|key, value| {
-            remove_dropped(value, &old[key], &new[key], form, [field, key]);
-            old[key].is_null() || !new[key].is_null()
-        }),
+        (Value::Object(fields), _) => {
+            // If a value with the patch strategy `retainKeys` changes, it keeps only the applied keys.
+            let retains_keys = form == PatchForm::Strategic
+                && matches!((parent, field), ("spec", "strategy") | ("", "volumes"))
+                && new
+                    .as_object()
+                    .into_iter()
+                    .flatten()
+                    .any(|(key, value)| fields.get(key) != Some(value));
+            fields.retain(|key, value| {
+                remove_dropped(value, &old[key], &new[key], form, [field, key]);
+                old[key].is_null() && !retains_keys || !new[key].is_null()
+            });
+        }
         (Value::Array(entries), Some(key)) => entries.retain_mut(|entry| {
             let is_same = |other: &&Value| {
                 if key.is_empty() {
@@ -94,9 +104,11 @@ fn remove_dropped(target: &mut Value, old: &Value, new: &Value, form: PatchForm,
                 }
             };
             match (items(old).iter().find(is_same), items(new).iter().find(is_same)) {
-                (Some(old), Some(new)) => remove_dropped(entry, old, new, form, ["", field]),
+                (old, Some(new)) => {
+                    remove_dropped(entry, old.unwrap_or(&Value::Null), new, form, ["", field])
+                }
                 (Some(_), None) => return false,
-                (None, _) => {}
+                (None, None) => {}
             }
             true
         }),

@@ -4,6 +4,8 @@ pub use super::coverage::{Lookup, uncovered_fields};
 pub use super::faults::{FaultKind, FieldFault, field_faults};
 use crate::catalogue::Lang;
 use crate::error::Issue;
+use kubeloupe_core::controllers::ControllerSet;
+use kubeloupe_core::sim::Config;
 use serde_json::Value;
 
 /// A note names at most this many fields.
@@ -43,14 +45,27 @@ impl Remark {
         })
     }
 
+    /// Like [`Remark::of_uncovered`], for fields that `authored: true` would cover.
+    pub fn of_long_form(manifest: &Value, paths: &[String]) -> Option<Self> {
+        Some(Remark {
+            path: paths.first()?.clone(),
+            issue: Issue::LongFormFields(text(manifest, paths)),
+        })
+    }
+
     pub fn describe(&self, lang: Lang) -> String {
         self.issue.clone().describe(lang)
     }
 }
 
 fn text(manifest: &Value, details: &[String]) -> String {
-    let [kind, name] =
-        [&manifest["kind"], &manifest["metadata"]["name"]].map(|text| text.as_str().unwrap_or_default());
+    let [kind, name] = [
+        &manifest["kind"],
+        manifest["metadata"]
+            .get("name")
+            .unwrap_or(&manifest["metadata"]["generateName"]),
+    ]
+    .map(|text| text.as_str().unwrap_or_default());
     let more = if details.len() > MAX_FIELDS { ", …" } else { "" };
     format!(
         "{kind} {name}: {}{more}",
@@ -92,20 +107,44 @@ pub fn review_listed(manifest: &Value, all: &[Value], minor: u32, is_authored: b
     }
     let (mut faults, is_sketch) = (field_faults(manifest, minor), is_sketch(&manifest["spec"]));
     faults.retain(|fault| fault.kind != FaultKind::Missing || is_authored && !is_sketch);
-    let lookup = |kind: &str, name: &str| {
-        let mut same_kind = all
-            .iter()
-            .filter(|other| other["kind"] == kind)
-            .map(|other| (other, &other["metadata"]));
-        let found = same_kind.find(|(_, metadata)| {
-            name.is_empty()
-                || metadata["name"] == name
-                    && (kind == "PriorityClass" || metadata["namespace"] == manifest["metadata"]["namespace"])
-        });
-        Some(found?.0.clone())
-    };
+    let lookup = |kind: &str, name: &str| find(manifest, all, kind, name);
     // A drawn ReplicationController is completed, and then works.
     let is_examined = is_authored && !(is_sketch && manifest["kind"] == "ReplicationController");
     let uncovered = || is_examined.then(|| uncovered_fields(manifest, true, &lookup));
     Remark::of_faults(manifest, &faults).or_else(|| Remark::of_uncovered(manifest, &uncovered()?))
+}
+
+/// A [`Lookup`] among listed objects.
+fn find(manifest: &Value, all: &[Value], kind: &str, name: &str) -> Option<Value> {
+    let mut same_kind = all
+        .iter()
+        .filter(|other| other["kind"] == kind)
+        .map(|other| (other, &other["metadata"]));
+    let found = same_kind.find(|(_, metadata)| {
+        name.is_empty()
+            || metadata["name"] == name
+                && (kind == "PriorityClass" || metadata["namespace"] == manifest["metadata"]["namespace"])
+    });
+    Some(found?.0.clone())
+}
+
+/// The fields of a listed object that have their effect only in an authored cluster.
+pub(crate) fn needs_authored(manifest: &Value, all: &[Value], config: &Config) -> Vec<String> {
+    if is_sketch(&manifest["spec"]) {
+        return Vec::new();
+    } else if config.selected().is_none() && lacks_controller(manifest, config) {
+        return vec!["spec".to_owned()];
+    }
+    let [mut own, others] = [false, true]
+        .map(|is_whole| uncovered_fields(manifest, is_whole, &|kind, name| find(manifest, all, kind, name)));
+    own.retain(|path| !others.contains(path));
+    own
+}
+
+/// Whether the manifest is that of a workload whose controller does not run. That has the name of its kind.
+pub fn lacks_controller(manifest: &Value, config: &Config) -> bool {
+    let controller = manifest["kind"].as_str().unwrap_or_default().to_lowercase();
+    manifest["spec"]["template"].is_object()
+        && ControllerSet::known_names().contains(&controller.as_str())
+        && !config.selects(&controller)
 }

@@ -9,7 +9,11 @@ use serde_json::{Map, Value};
 use std::sync::LazyLock;
 
 /// The fields that the API server validates differently from what its OpenAPI documents say.
-const CORRECTIONS: [(&str, &str, &str); 11] = [
+const CORRECTIONS: [(&str, &str, &str); 14] = [
+    // `strategy` checks these three.
+    ("DaemonSetUpdateStrategy", "type", "string"),
+    ("DeploymentStrategy", "type", "string"),
+    ("StatefulSetUpdateStrategy", "type", "string"),
     ("Container", "image", "!string"),
     ("Container", "restartPolicy", "=Always|Never|OnFailure"),
     ("HTTPHeader", "value", "string"),
@@ -32,14 +36,7 @@ const CORRECTIONS: [(&str, &str, &str); 11] = [
 ];
 
 /// The enums that have more values in later versions than in the recorded one.
-const LATER_ENUMS: [(&str, &str, &str); 2] = [
-    (
-        "StatefulSetUpdateStrategy",
-        "type",
-        "=OnDelete|Recreate|RollingUpdate",
-    ),
-    ("Toleration", "operator", "=Equal|Exists|Gt|Lt"),
-];
+const LATER_ENUMS: [(&str, &str, &str); 1] = [("Toleration", "operator", "=Equal|Exists|Gt|Lt")];
 
 static SCHEMA: LazyLock<Value> = LazyLock::new(|| {
     let mut schema: Value = serde_json::from_str(include_str!("schema.json")).expect("the schema is JSON");
@@ -48,6 +45,11 @@ static SCHEMA: LazyLock<Value> = LazyLock::new(|| {
     }
     schema
 });
+
+/// Whether 1.`minor` is newer than the recorded version.
+pub(super) fn is_later(minor: u32) -> bool {
+    SCHEMA["minor"].as_u64() < Some(minor.into())
+}
 
 /// A part of a manifest that the API server reads as a struct.
 pub(super) struct Struct<'m> {
@@ -61,7 +63,7 @@ pub(super) struct Struct<'m> {
 impl Struct<'_> {
     /// The type of a field in version 1.`minor`, without the mark `!`.
     pub(super) fn type_of(&self, key: &str, minor: u32) -> Option<&'static str> {
-        let is_later = SCHEMA["minor"].as_u64() < Some(minor.into());
+        let is_later = is_later(minor);
         match (
             LATER_ENUMS
                 .iter()

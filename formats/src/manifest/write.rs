@@ -2,10 +2,10 @@
 
 use super::current::{current, omit_empty, pod_template};
 use super::diff::{at, changes, copy, items, keys, merge_patch, set};
-use super::facts::{Edit, keep_pull_policies};
+use super::facts::{Edit, keep_pull_policies, recognise_template};
 use super::patch::apply_patch;
 use super::stored::{OBJECT_METADATA, is_secret, merge_string_data, redact_secret, to_text};
-use super::{immutable, initial, notes, validation};
+use super::{defaults, immutable, initial, notes, validation};
 use crate::epoch::Epoch;
 use crate::reference::qualified_name;
 use crate::text::{Lang, describe_error};
@@ -19,6 +19,7 @@ use std::sync::Arc;
 
 /// The taints that the DefaultTolerationSeconds admission plugin makes every pod tolerate.
 const DEFAULT_TOLERATIONS: [&str; 2] = ["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"];
+const VOLUMES: &str = "spec.template.spec.volumes";
 
 /// Makes `body` the body of `request`: a manifest, or a patch.
 pub(crate) fn attach(
@@ -83,7 +84,12 @@ fn read(world: &mut World, request: &mut Request, body: &RequestBody) -> Result<
         (Verb::Patch(patch), _) if patch.form == PatchForm::Strategic && is_custom => {
             return Ok(Write::default());
         }
-        (_, None) => return Ok(create(world, kind, json)),
+        (_, None) => {
+            if let Verb::Create(create) = &mut request.verb {
+                recognise_template(world, &mut create.object.facts, request.target.namespace);
+            }
+            return Ok(create(world, kind, json));
+        }
         (_, Some(stored)) => stored.clone(),
     };
     let epoch = Epoch {
@@ -197,7 +203,10 @@ impl Writer<'_> {
         immutable::keep_omitted(&self.shown, &mut new);
         let edit = self.edit(&old, &new, &Value::Null);
         self.check(&edit, true)?;
-        if edit.is_snapshot && pod_template(self.stored).is_some() {
+        if edit.is_filtered && self.stored.facts == Facts::None {
+            // Its controller still lacks the other objects that it needs.
+            object.facts = Facts::None;
+        } else if edit.is_filtered && pod_template(self.stored).is_some() {
             let facts = (edit.facts(self.world.cluster_mut())).map_err(|cause| self.invalid(&cause))?;
             // A new template keeps its real hash.
             if object.facts == Facts::None || old["spec"]["template"] == new["spec"]["template"] {
@@ -215,7 +224,7 @@ impl Writer<'_> {
     fn with_hidden_template(&self) -> Value {
         let mut manifest = self.shown.clone();
         let template = match &self.stored.facts {
-            _ if self.is_whole || self.world.config().is_snapshot() => None,
+            _ if self.is_whole || self.world.is_filtered(self.stored) => None,
             Facts::RevisedSet(facts) => serde_json::from_str(&facts.spec.data).ok().map(|data: Value| {
                 let mut template = data["spec"]["template"].clone();
                 set(&mut template, "$patch", Value::Null);
@@ -279,6 +288,7 @@ impl Writer<'_> {
             set(new, "spec.tolerations", tolerations.into());
         }
         omit_empty(new);
+        defaults::apply(self.world, self.stored, new);
         Ok(())
     }
 
@@ -318,14 +328,14 @@ impl Writer<'_> {
             new,
             patch,
             epoch: self.epoch,
-            is_snapshot: self.world.config().is_snapshot(),
+            is_filtered: self.world.is_filtered(self.stored),
         }
     }
 
     /// Validates an edit, and notes what has no effect. Returns the objects that the old and new manifests are read as,
     /// and a merge patch for the object's [`World::fields`] if they change.
     fn check(&mut self, edit: &Edit<'_>, is_update: bool) -> Result<([Object; 2], Option<Value>), Refusal> {
-        let (old_object, old_fields) = self.read_manifest(edit.old)?;
+        let (old_object, mut old_fields) = self.read_manifest(edit.old)?;
         let (new_object, mut new_fields) = self.read_manifest(edit.new)?;
         if has_simulated_status(self.world, self.stored.kind) {
             copy(&old_fields, &mut new_fields, "status");
@@ -362,6 +372,12 @@ impl Writer<'_> {
         facts_only
             .iter()
             .for_each(|field| copy(&old_fields, &mut new_fields, field));
+        // The stored fields lack defaults. Controllers cannot derive these two once the first field has changed.
+        for (changed, field) in [("spec.parallelism", "spec.completions"), (VOLUMES, VOLUMES)] {
+            if all_changes.iter().any(|change| change.is_in(changed)) {
+                copy(&self.world.fields(self.stored), &mut old_fields, field);
+            }
+        }
         let is_changed = !changes(&old_fields, &new_fields).is_empty();
         Ok((
             [old_object, new_object],
@@ -372,7 +388,7 @@ impl Writer<'_> {
     /// The object and the [`World::fields`] that a manifest would be loaded with.
     fn read_manifest(&mut self, manifest: &Value) -> Result<(Object, Value), Refusal> {
         let keep_node_fields = matches!(self.stored.facts, Facts::Node(_) | Facts::Lease(_))
-            && !self.world.config().is_snapshot();
+            && !self.world.is_filtered(self.stored);
         let (object, fields_json) =
             initial::read(self.world.cluster_mut(), self.epoch, manifest, keep_node_fields)
                 .map_err(|error| (Reason::BadRequest, describe_error(&error, Lang::En)))?;

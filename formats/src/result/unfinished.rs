@@ -44,7 +44,7 @@ pub struct UnfinishedWork {
     /// The ReplicaSets that have fewer pods than they want, if any.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) missing_pods: Vec<MissingPods>,
-    /// What a node failure or a drain did to each workload of an authored cluster, with the worst first.
+    /// What a node failure or a drain did to each workload, with the worst first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(super) workloads: Vec<WorkloadReport>,
     /// What those results assume.

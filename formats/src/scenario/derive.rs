@@ -51,6 +51,7 @@ pub(super) fn with_state<T>(run: impl FnOnce(&mut Context<'_>, &mut ParsedObject
             context.keep_workload_fields,
             context.keep_node_fields,
         ) = state.context_flags;
+        context.keep_generate_name = true;
         context.error = mem::take(&mut state.error);
         let result = run(&mut context, &mut state.objects);
         state.error = context.error;

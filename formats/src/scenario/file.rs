@@ -121,13 +121,16 @@ fn read_as_written(
             file.is_snapshot,
         );
     }
+    if file.is_snapshot && file.config.nodes.found_running {
+        file.config.enable_node_controllers();
+    }
     if !allow_reconcilers {
         file.config.disable_reconcilers();
         file.is_first_release = true;
     }
     context.keep_workload_fields = file.config.runs_workloads() && !file.is_snapshot;
     context.keep_node_fields =
-        file.config.nodes.is_on() || file.config.runs_reconcilers() && !file.is_snapshot;
+        (file.config.nodes.is_on() || file.config.runs_reconcilers()) && !file.is_snapshot;
     let place = Place {
         source: source.name.to_owned(),
         document: 1,
@@ -157,11 +160,17 @@ fn read_as_written(
     let generated = Arc::make_mut(&mut names.generated);
     (generated.are_stable, generated.replacements) = (is_authored, file.replaced_names.drain(..).collect());
     let (mut scenario, provided_nodes) = resolve(file, names, place, limits)?;
+    if scenario.config.is_snapshot() {
+        crate::manifest::keep_conditions(&mut scenario.cluster, scenario.epoch, &scenario.objects);
+    }
     if is_authored {
         super::authored::start(&mut scenario, &provided_nodes, should_settle);
     } else if should_settle {
         let config = scenario.config.clone();
         super::settle::settle(&mut scenario, config);
+    }
+    if allow_reconcilers {
+        scenario.notes.extend(super::long_form_note(&scenario));
     }
     Ok(scenario)
 }
@@ -173,7 +182,7 @@ pub(super) fn read_draft_action(
     limits: Limits,
 ) -> Result<(DraftAction, Place), LoadError> {
     let (keep_workload_fields, keep_node_fields) = (
-        world.config().runs_workloads() && !world.config().is_snapshot(),
+        world.config().runs_workloads(),
         world.config().nodes.is_on() || world.config().runs_reconcilers(),
     );
     let cluster = world.cluster_mut();

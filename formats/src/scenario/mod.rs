@@ -15,6 +15,7 @@ mod generate;
 mod initial_object;
 mod keywords;
 mod late_binding;
+mod long_form;
 mod manifests;
 mod node_fault;
 mod node_settings;
@@ -40,6 +41,7 @@ pub use generate::Topology;
 pub use initial_object::read_initial_object;
 pub use keywords::keywords;
 pub use late_binding::{active_pods, resolve_action, revision_to_restore, revisions};
+pub use long_form::long_form_note;
 pub use short::{conflicting_finalizer, expand_created, is_short_form, locate_in_tree, read_expanded};
 pub use step::{NextStep, ScenarioProgress, next_step};
 #[doc(hidden)]
@@ -51,7 +53,7 @@ use crate::epoch::Epoch;
 use crate::error::LoadError;
 use crate::input::Source;
 use crate::limits::Limits;
-use crate::snapshot::Snapshot;
+use crate::snapshot::{self, Snapshot};
 use crate::version_choice::VersionChoice;
 use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::Cluster;
@@ -120,27 +122,35 @@ impl Scenario {
     }
 
     fn world_with_config(&self, config: Config, seed: u64) -> World {
-        if config.is_snapshot() {
-            let Snapshot {
-                mut world, objects, ..
-            } = Snapshot::new(
-                self.cluster.clone(),
-                self.objects.clone(),
-                &Set::default(),
-                config,
-                seed,
-            );
-            world.set_epoch(self.epoch.unix_s);
-            world.load(objects);
-            return world;
-        }
-        let mut world = World::new(config, self.cluster.clone(), seed);
-        world.set_epoch(self.epoch.unix_s);
-        if self.namespaces_assumed {
-            world.assume_namespaces();
-        }
-        world.load(self.objects.iter().cloned());
+        let (mut world, objects) = self.unloaded_world(config, seed, self.objects.clone());
+        world.load(objects);
         world
+    }
+
+    /// An empty world, and `objects` in the form in which it must load them.
+    #[doc(hidden)]
+    pub fn unloaded_world(
+        &self,
+        config: Config,
+        seed: u64,
+        mut objects: Vec<Arc<Object>>,
+    ) -> (World, Vec<Arc<Object>>) {
+        let mut world;
+        if config.is_snapshot() {
+            Snapshot { world, objects, .. } =
+                Snapshot::new(self.cluster.clone(), objects, &Set::default(), config, seed);
+            snapshot::allow_resuming(&mut world, self.epoch);
+            if world.nodes().is_some() {
+                snapshot::nodes::read_nodes(&mut world, &mut objects, self.epoch.unix_s);
+            }
+        } else {
+            world = World::new(config, self.cluster.clone(), seed);
+            if self.namespaces_assumed {
+                world.assume_namespaces();
+            }
+        }
+        world.set_epoch(self.epoch.unix_s);
+        (world, objects)
     }
 }
 

@@ -11,7 +11,7 @@ pub(crate) mod view;
 mod webhooks;
 mod workloads;
 
-pub use nodes::NodeSnapshot;
+pub use nodes::{NodeSnapshot, allow_resuming};
 
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::assumed_owners;

@@ -9,6 +9,7 @@ use kubeloupe_core::object::{
     ConditionStatus, Facts, Kinds, LeaseFacts, Name, Names, NodeCondition, NodeFacts, Object, PodDetail,
     PodFacts, Taint, Time,
 };
+use kubeloupe_core::sim::World;
 use serde_json::{Value, json};
 use std::sync::Arc;
 
@@ -112,6 +113,54 @@ impl NodeSnapshot {
 
     fn parse_time(&self, value: &Value) -> Option<Time> {
         Some(self.epoch.time(parse_timestamp(value.as_str()?).ok()??))
+    }
+}
+
+/// Lets the world of a snapshot follow the changes that no forecast covers. Any other world stays as it is.
+#[doc(hidden)]
+pub fn allow_resuming(world: &mut World, epoch: Epoch) {
+    world.allow_resuming(read_nodes, epoch.unix_s);
+}
+
+pub(crate) fn read_nodes(world: &mut World, objects: &mut [Arc<Object>], unix_s: i64) {
+    let cluster = world.cluster_mut();
+    let (names, kinds) = (Arc::make_mut(&mut cluster.names), &cluster.kinds);
+    let mut snapshot = NodeSnapshot::new(names, kinds, Epoch { unix_s }, objects.iter().map(Arc::as_ref));
+    for object in objects {
+        let Some(read) = snapshot.facts(names, kinds, object) else {
+            continue;
+        };
+        // The other facts have been read before, and the run may have changed them.
+        match (&mut Arc::make_mut(object).facts, read) {
+            (
+                Facts::Pod(PodFacts {
+                    detail: Some(detail), ..
+                }),
+                Facts::Pod(read),
+            ) => {
+                Arc::make_mut(detail).tolerations = read.detail.unwrap_or_default().tolerations.clone();
+            }
+            (Facts::Node(node), Facts::Node(read)) => {
+                let node = Arc::make_mut(node);
+                let with_time = |own: &Taint| {
+                    *read
+                        .taints
+                        .iter()
+                        .find(|taint| {
+                            Taint {
+                                time_added: None,
+                                ..**taint
+                            } == *own
+                        })
+                        .unwrap_or(own)
+                };
+                (node.taints, node.conditions) = (
+                    node.taints.iter().map(with_time).collect(),
+                    read.conditions.clone(),
+                );
+            }
+            (facts, read) => *facts = read,
+        }
     }
 }
 

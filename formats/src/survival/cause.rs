@@ -43,6 +43,8 @@ pub enum Cause {
     JobFailed,
     /// The Pod's controller is not simulated.
     Operator,
+    /// The dump does not have enough of the workload to simulate its controller.
+    Incomplete,
     NoController,
 }
 

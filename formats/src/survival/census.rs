@@ -103,6 +103,13 @@ impl<'w> Members<'w> {
         }
     }
 
+    pub(super) fn is_incomplete(&self, world: &World) -> bool {
+        world
+            .gaps()
+            .zip(self.owner)
+            .is_some_and(|(gaps, owner)| gaps.incomplete.contains(&owner.meta.uid))
+    }
+
     pub(super) fn is_failed_job(&self, world: &World) -> bool {
         let job = self
             .owner
@@ -134,6 +141,7 @@ impl<'w> Members<'w> {
         match (&owner.facts, kind) {
             (Facts::Deployment(deployment), _) => usize::try_from(deployment.spec.replicas).unwrap_or(0),
             (Facts::ReplicaSet(set), _) => usize::try_from(set.spec.replicas).unwrap_or(0),
+            _ if self.is_incomplete(world) && succeeded == 0 => active.max(previous),
             (_, "DaemonSet") => active,
             (_, "Job") => {
                 let spec = &world.fields(owner)["spec"];

@@ -102,8 +102,8 @@ impl Survival {
 
     /// Reads the state after `position` steps. Call this at the start, and at least for the last step of each time.
     pub fn sample(&mut self, world: &World, position: usize, time: Time) {
-        // Only an authored cluster has the controllers and the manifests that determine a workload's result.
-        if std::mem::replace(&mut self.is_current, true) || self.is_too_large || !world.config().is_authored()
+        // The long form lacks rules that determine a workload's result.
+        if std::mem::replace(&mut self.is_current, true) || self.is_too_large || world.config().is_long_form()
         {
             return;
         }
@@ -258,6 +258,7 @@ impl Workload {
                         || matches!(cause, Cause::Pending("volume", _)) && world.zonal_volume_use(pod)[0];
                     cause
                 }
+                (Some((Cause::NotCreated, _)) | None, _) if members.is_incomplete(world) => Cause::Incomplete,
                 (Some((cause, _)), _) => cause,
                 (None, _) => Cause::of_missing_pod(&self.kind),
             }

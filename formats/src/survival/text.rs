@@ -123,6 +123,7 @@ impl Cause {
             Cause::Terminating(_) => ("terminating", "dead-node#case-terminating"),
             Cause::JobFailed => ("job-failed", "jobs"),
             Cause::Operator => ("operator", "controller"),
+            Cause::Incomplete => ("incomplete", "controller"),
             Cause::NoController => ("no-controller", "controller"),
         }
     }
@@ -178,7 +179,11 @@ impl Verdict<'_> {
             Cause::Terminating(_) | Cause::NeverEvicted | Cause::Daemon | Cause::Pending("volume", _)
         );
         match (self.severity, self.is_lasting) {
-            (Severity::Down | Severity::Degraded, _) if self.state.cause == Cause::Operator => "unknown",
+            (Severity::Down | Severity::Degraded, _)
+                if matches!(self.state.cause, Cause::Operator | Cause::Incomplete) =>
+            {
+                "unknown"
+            }
             (Severity::Down, true) if needs_node && self.state.failed_place.is_some() => "down-until",
             (Severity::Down, true) => "stays-down",
             (Severity::Degraded, true) => "stays-degraded",

@@ -27,7 +27,7 @@ survival_title = { $form ->
     [stays-down] { $name } stays down
     [down] { $name } is down
     [stays-degraded] { $name } stays at { $working } of { $wanted }
-    [unknown] { $name } depends on its operator
+    [unknown] { $name } may not recover
     [interrupted] { $name } is back after { $time }
     [repeated] { $name } was down { $count } times
     [stayed-up] { $name } recovers
@@ -70,6 +70,7 @@ survival_cause = { $cause ->
     [terminating] { $detail } stays Terminating, so it is not replaced.
     [job-failed] The Job has failed, so it starts no more Pods.
     [operator] Its operator is not simulated.
+    [incomplete] The dump lacks its spec or some of its Pods.
     [no-controller] It has no controller that would replace it.
    *[untouched] It has lost no Pod.
     }

@@ -25,7 +25,7 @@ survival_title = { $form ->
     [stays-down] { $name } 持续中断
     [down] { $name } 中断
     [stays-degraded] { $name } 停留在 { $working }/{ $wanted }
-    [unknown] { $name } 取决于其 Operator
+    [unknown] { $name } 可能无法恢复
     [interrupted] { $name } 在 { $time }后恢复
     [repeated] { $name } 曾中断 { $count } 次
     [stayed-up] { $name } 恢复
@@ -67,6 +67,7 @@ survival_cause = { $cause ->
     [all-zones-down] 所有可用区都已故障，因此不会驱逐 Pod。
     [terminating] { $detail } 一直处于 Terminating，因此不会被替换。
     [job-failed] 该 Job 已失败，因此不再启动 Pod。
+    [incomplete] 转储中缺少它的 spec 或部分 Pod。
     [operator] 它的 Operator 没有被模拟。
     [no-controller] 没有控制器会替换它。
    *[untouched] 它没有损失 Pod。

@@ -175,7 +175,10 @@ impl FigureHandle {
         let notes = match &self.content {
             Content::Scenario(played) => {
                 let scenario = played.0.scenario();
-                let notes = scenario.notes.iter().filter(|note| note.is_approximated_name());
+                let notes = scenario
+                    .notes
+                    .iter()
+                    .filter(|note| note.is_approximated_name() || note.is_about_long_form());
                 Value::from_iter(
                     notes.map(|note| problem(&describe_note(note, &scenario.cluster, self.lang), 0)),
                 )

@@ -1021,7 +1021,7 @@ export interface UnfinishedWork {
   readonly pendingPods?: ReadonlyArray<PendingPod>,
   /** The ReplicaSets that have fewer pods than they want, if any. */
   readonly missingPods?: ReadonlyArray<MissingPods>,
-  /** What a node failure or a drain did to each workload of an authored cluster, with the worst first. */
+  /** What a node failure or a drain did to each workload, with the worst first. */
   readonly workloads?: ReadonlyArray<WorkloadReport>,
   /** What those results assume. */
   readonly workloadNotes?: ReadonlyArray<string>,

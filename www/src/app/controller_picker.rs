@@ -4,15 +4,12 @@ use crate::ui::use_lang;
 use kubeloupe_core::controllers::ControllerSet;
 use yew::prelude::*;
 
-/// These need heartbeats, which a snapshot does not have.
-const NODE_CONTROLLERS: [&str; 2] = ["nodelifecycle", "tainteviction"];
 /// The controllers of `#v1/` links, and of the drawings in the links of earlier releases.
 const BASIC: [&str; 3] = ["garbagecollector", "namespace", "kubelet"];
 
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
     pub controllers: Option<ControllerSet>,
-    pub is_authored: bool,
 }
 
 /// Selects the controllers that run on the open cluster.
@@ -31,10 +28,7 @@ pub fn ControllerPicker(props: &Props) -> Html {
     }
     let selected = requested.or(props.controllers);
     let is_on = |name: &str| selected.map_or(BASIC.contains(&name), |set| set.contains(name));
-    let names: Vec<_> = ControllerSet::all()
-        .names()
-        .filter(|name| props.is_authored || !NODE_CONTROLLERS.contains(name))
-        .collect();
+    let names: Vec<_> = ControllerSet::all().names().collect();
     let count = names.iter().filter(|name| is_on(name)).count();
     let select = Callback::from(move |set| {
         requested.set(Some(set));

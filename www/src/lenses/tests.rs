@@ -1,6 +1,9 @@
 //! The Deletion, Nodes and Expectations lenses show one document, and agree with `kubeloupe run` about it.
 
+mod dumps;
 mod names;
+#[cfg(not(target_family = "wasm"))]
+mod scripts;
 
 use super::deletion::model::{Change, MenuAction, Opened, read_state};
 use super::expectations::{self, Compared};

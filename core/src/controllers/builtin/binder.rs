@@ -76,8 +76,8 @@ pub(super) const BINDER: Reconciler = Reconciler {
             && cx.get_active(object.key()).is_some()
             && cx.fields(object)["status"]["phase"] == "Available";
         // Without its class, a claim no longer waits for its first consumer.
-        let is_changed_class = cx.is_kind(object.kind, STORAGE_CLASS)
-            && (cx.get(object.key()).is_none() || cx.config.is_authored());
+        let is_changed_class =
+            cx.is_kind(object.kind, STORAGE_CLASS) && (cx.get(object.key()).is_none() || cx.is_whole(object));
         if !is_available && !is_changed_class {
             return Vec::from_iter(cx.is_kind(object.kind, VOLUME).then(|| object.key()));
         }
@@ -197,11 +197,14 @@ pub(super) fn bind(cx: &mut ReconcileContext<'_>, claim: &Object, volume: &Objec
 fn reclaim(cx: &mut ReconcileContext<'_>, volume: &Object, fields: &Value) {
     let spec = &fields["spec"];
     let policy = json_str(&spec["persistentVolumeReclaimPolicy"]);
-    // These in-tree volume plugins cannot delete a volume.
+    // These in-tree volume plugins cannot delete a volume, and `hostPath` deletes only a path that matches `/tmp/.+`.
+    let host_path = &cx.manifest(volume)["spec"]["hostPath"]["path"];
+    let is_outside_tmp = |path: &str| path.split_once("/tmp/").is_none_or(|(_, rest)| rest.is_empty());
     let is_undeletable = fields["metadata"]["annotations"][PROVISIONED_BY].is_null()
-        && ["fc", "iscsi", "local", "nfs"]
-            .iter()
-            .any(|source| spec[source].is_object());
+        && (host_path.as_str().is_some_and(is_outside_tmp)
+            || ["fc", "iscsi", "local", "nfs"]
+                .iter()
+                .any(|source| spec[source].is_object()));
     if volume.meta.is_deleting() {
         let destroys_storage = policy == "Delete"
             && [PROVISIONER_FINALIZER, IN_TREE_FINALIZER]
@@ -217,6 +220,12 @@ fn reclaim(cx: &mut ReconcileContext<'_>, volume: &Object, fields: &Value) {
         });
     } else if policy == "Delete" && !is_undeletable {
         cx.delete(Rule("CTL-15"), volume);
+    } else if policy == "Delete" && cx.is_whole(volume) && fields["status"]["phase"] != "Failed" {
+        cx.update_fields(
+            Some(Rule("CTL-52")),
+            volume,
+            &json!({ "status": { "phase": "Failed" } }),
+        );
     } else if policy == "Recycle" {
         cx.update_fields(
             Some(Rule("CTL-16")),
@@ -230,9 +239,9 @@ fn reclaim(cx: &mut ReconcileContext<'_>, volume: &Object, fields: &Value) {
 /// scheduled pod uses the claim.
 fn provision(cx: &mut ReconcileContext<'_>, claim: &Object, has_consumer: bool) -> Option<()> {
     let fields = cx.fields(claim);
-    let (spec, is_authored) = (&fields["spec"], cx.config.is_authored());
+    let (spec, is_whole) = (&fields["spec"], cx.is_whole(claim));
     // A CSI provisioner refuses a claim that has a selector.
-    if spec["volumeName"].is_string() || is_authored && spec["selector"].is_object() {
+    if spec["volumeName"].is_string() || is_whole && spec["selector"].is_object() {
         return None;
     }
     let class = volume_matching::storage_class_of(cx, &fields["spec"])?;
@@ -260,7 +269,7 @@ fn provision(cx: &mut ReconcileContext<'_>, claim: &Object, has_consumer: bool) 
     });
     let name = format!("pvc-{}", cx.text(claim.meta.uid));
     let mut claim_changes = json!({ "spec": { "volumeName": name } });
-    if is_authored && spec["resources"].is_object() {
+    if is_whole && spec["resources"].is_object() {
         fields["spec"]["capacity"] = spec["resources"]["requests"].clone();
         fields["spec"]["storageClassName"] = spec["storageClassName"].clone();
         claim_changes["status"] = fields["status"].clone();

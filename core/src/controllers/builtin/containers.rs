@@ -1,5 +1,5 @@
-//! The kubelet's reports about containers that wait, exit or crash (upstream: `getPhase` in `pkg/kubelet`). It runs in
-//! authored clusters. Pods that just run and become ready are started by `agents::pod_start` alone.
+//! The kubelet's reports about containers that wait, exit or crash (upstream: `getPhase` in `pkg/kubelet`). It runs for
+//! whole pods. Pods that just run and become ready are started by `agents::pod_start` alone.
 
 use super::program::Behaviour;
 use super::{placement, pods, startup};
@@ -102,7 +102,7 @@ fn has_node_returned(cx: &ReconcileContext<'_>, node: &Object, pod: &Object) -> 
 
 /// Whether this reconciler reports the pod's status.
 pub(crate) fn is_managed(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool {
-    cx.config.is_authored() && PodProgram::of(cx, pod).is_some()
+    cx.is_whole(pod) && PodProgram::of(cx, pod).is_some()
 }
 
 impl PodProgram {

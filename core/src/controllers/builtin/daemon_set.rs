@@ -58,9 +58,9 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
         let term = json!({ "matchFields": [{ "key": "metadata.name", "operator": "In", "values": [cx.text(node)] }] });
         let required =
             json!({ "requiredDuringSchedulingIgnoredDuringExecution": { "nodeSelectorTerms": [term] } });
-        let spec = match cx.has_manifest(daemon_set) {
-            true => json!({ "affinity": { "nodeAffinity": required } }),
-            false => json!({ "nodeName": cx.text(node) }),
+        let spec = match cx.config.is_legacy() {
+            false => json!({ "affinity": { "nodeAffinity": required } }),
+            true => json!({ "nodeName": cx.text(node) }),
         };
         merge_fields(&mut template, &json!({ "spec": spec }));
         pods::create(cx, daemon_set, &template, "");
@@ -119,17 +119,19 @@ fn pods_by_node<'a>(
     daemon_set: &Object,
     spec: &Value,
 ) -> Option<Map<Name, Vec<&'a Object>>> {
-    // If the DaemonSet and a node both come from a snapshot, the node is a candidate only if it had one of the
-    // DaemonSet's pods. That is more reliable than evaluating the scheduling constraints, which are only partly
-    // simulated.
+    // In a forecast, and if a pod's node is unknown, a node of the snapshot is a candidate only if it had a pod.
     let snapshot_pod_nodes = cx
         .objects_indexed_under_including_deleted(daemon_set.key())
         .filter(|pod| cx.is_kind(pod.kind, POD) && cx.is_from_snapshot(pod))
-        .map(pods::node_name);
+        .map(pods::node_name)
+        .collect::<Vec<_>>();
+    let knows_nodes =
+        cx.snapshot_gaps.is_none() || !cx.config.is_legacy() && !snapshot_pod_nodes.contains(&Name::EMPTY);
     let other_candidates = cx
         .list(NODE, None)
-        .filter(|node| !cx.is_from_snapshot(node) || !cx.is_from_snapshot(daemon_set));
+        .filter(|node| knows_nodes || !cx.is_from_snapshot(node) || !cx.is_from_snapshot(daemon_set));
     let candidates = snapshot_pod_nodes
+        .into_iter()
         .filter(|node| *node != Name::EMPTY)
         .chain(other_candidates.map(|node| node.meta.name));
     let mut pods_per_node: Map<Name, Vec<&Object>> = candidates.map(|node| (node, Vec::new())).collect();
@@ -154,7 +156,7 @@ fn pods_by_node<'a>(
         if placement::pod_fits_node(cx, spec, node, &[Name::NO_SCHEDULE, Name::NO_EXECUTE]) {
             return true;
         }
-        if cx.snapshot_gaps.is_none() && !placement::pod_fits_node(cx, spec, node, &[Name::NO_EXECUTE]) {
+        if knows_nodes && !placement::pod_fits_node(cx, spec, node, &[Name::NO_EXECUTE]) {
             node_pods.iter().for_each(|pod| cx.delete(Rule("CTL-4"), pod));
         }
         false

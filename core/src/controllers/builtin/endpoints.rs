@@ -25,7 +25,7 @@ pub(super) const ENDPOINTS: Reconciler = Reconciler {
         let endpoints_key = cx.key(ENDPOINTS_KIND, key.namespace, key.name)?;
         if cx.known_absent_since(key).is_some() {
             cx.delete(Rule("CTL-18"), cx.get(endpoints_key)?);
-        } else if cx.known_absent_since(endpoints_key).is_some() {
+        } else if cx.is_missing_for(endpoints_key, cx.get(key)?) {
             let mut object = cx.new_object(endpoints_key, &Value::Null);
             object.meta.labels = service_with_selector(cx, key)?.meta.labels.clone();
             cx.create(Rule("CTL-19"), object, &Value::Null);
@@ -39,14 +39,14 @@ pub(super) const ENDPOINT_SLICES: Reconciler = Reconciler {
     name: "endpointslice",
     index_keys: |cx, object| {
         let is_watched =
-            cx.is_kind(object.kind, SLICE) || cx.config.is_authored() && cx.is_kind(object.kind, SERVICE);
+            cx.is_kind(object.kind, SLICE) || cx.is_whole(object) && cx.is_kind(object.kind, SERVICE);
         Vec::from_iter(cx.own_or_controller_key(object, SERVICE).filter(|_| is_watched))
     },
     sync: |cx, key| {
         let service = service_with_selector(cx, key).filter(|service| !service.meta.is_deleting())?;
         let slices = cx.objects_indexed_under_including_deleted(key);
         let slices = Vec::from_iter(slices.filter(|slice| super::pods::is_controlled_by(slice, service)));
-        if slices.is_empty() && cx.config.is_authored() {
+        if slices.is_empty() && cx.is_whole(service) {
             return create_slice(cx, service);
         }
         for slice in slices {

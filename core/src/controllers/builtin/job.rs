@@ -164,7 +164,7 @@ fn sync_job(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
             cx.remove_finalizers(Rule("CTL-7"), pod, |finalizer| finalizer == TRACKING_FINALIZER);
         }
     }
-    if cx.config.is_authored() {
+    if cx.is_whole(job) {
         job_progress::advance(cx, job, &active_pods)?;
     } else if let Some(rule) = job_policy::failure_rule(&fields) {
         active_pods.iter().for_each(|pod| cx.delete(rule, pod));

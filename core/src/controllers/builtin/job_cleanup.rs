@@ -75,7 +75,7 @@ fn has_failed_if_finished(cx: &mut ReconcileContext<'_>, job: &Object) -> Option
             .iter()
             .any(|condition| condition["type"] == condition_type && condition["status"] == "True")
     };
-    // The Job controller writes `Complete` only in an authored cluster, and no `Failed` in a terminating namespace.
+    // The Job controller writes `Complete` only for a whole Job, and no `Failed` in a terminating namespace.
     let failed =
         has_condition("Failed") || !has_condition("Complete") && job_policy::failure_rule(&fields).is_some();
     let succeeded = pods::count_or(&status["succeeded"], 0) >= pods::count_or(&spec["completions"], 1);

@@ -42,7 +42,7 @@ fn failure_policy_action<'v>(cx: &mut ReconcileContext<'_>, pod: &Object, spec: 
     };
     let rule_matches = |rule: &&Value| match &rule["onExitCodes"] {
         Value::Null => json_array(&rule["onPodConditions"]).iter().any(has_condition),
-        codes if cx.config.is_authored() && facts.phase.is_finished() => {
+        codes if cx.is_whole(pod) && facts.phase.is_finished() => {
             let statuses = ["containerStatuses", "initContainerStatuses"]
                 .iter()
                 .flat_map(|list| json_array(&fields["status"][list]));

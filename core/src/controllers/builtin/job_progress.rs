@@ -1,4 +1,4 @@
-//! The start, deadline and end of a Job in an authored cluster (upstream: `syncJob`, `pastActiveDeadline` and
+//! The start, deadline and end of a whole Job (upstream: `syncJob`, `pastActiveDeadline` and
 //! `pastBackoffLimitOnFailure` in `job`).
 //!
 //! The fields `status.startedAt`, `status.endedAt` and `status.indexed` exist only in the simulation.
@@ -18,7 +18,7 @@ fn deadline(cx: &mut ReconcileContext<'_>, job: &Object) -> Option<Time> {
 pub(super) fn watch_deadline(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     let job = cx
         .get_active(key)
-        .filter(|found| cx.config.is_authored() && !job::is_finished(&cx.fields(found)))?;
+        .filter(|found| cx.is_whole(found) && !job::is_finished(&cx.fields(found)))?;
     deadline(cx, job).map(|time| cx.wake_at(time))
 }
 
@@ -79,7 +79,7 @@ pub(super) fn advance(cx: &mut ReconcileContext<'_>, job: &Object, active_pods: 
 /// The labels that the API server adds to the Job's template, unless the Job has its own selector.
 pub(super) fn pod_labels(cx: &ReconcileContext<'_>, job: &Object) -> Option<Value> {
     let (name, uid) = (cx.text(job.meta.name), cx.text(job.meta.uid));
-    (cx.config.is_authored() && cx.manifest(job)["spec"]["manualSelector"] != true).then(|| {
+    (cx.is_whole(job) && cx.manifest(job)["spec"]["manualSelector"] != true).then(|| {
         json!({ "batch.kubernetes.io/controller-uid": uid, "batch.kubernetes.io/job-name": name, "controller-uid": uid, "job-name": name })
     })
 }

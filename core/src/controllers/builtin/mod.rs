@@ -28,7 +28,7 @@ pub(crate) mod routes;
 pub(crate) mod scheduling;
 pub(crate) mod startup;
 pub(crate) mod stateful_set;
-mod volume_matching;
+pub(crate) mod volume_matching;
 mod volume_phases;
 pub(crate) mod volumes;
 

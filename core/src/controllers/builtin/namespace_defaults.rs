@@ -74,7 +74,7 @@ fn default_object_key(
 
 /// Creates the object if it is known not to exist.
 fn ensure_exists(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
-    cx.known_absent_since(key)?;
+    (cx.known_absent_since(key).is_some() || cx.is_missing(key)).then_some(())?;
     let object = cx.new_object(key, &Value::Null);
     cx.create(Rule("CTL-20"), object, &Value::Null);
     Some(())

@@ -195,12 +195,14 @@ pub(crate) fn target_node(cx: &mut ReconcileContext<'_>, pod: &Object) -> Name {
     Name::EMPTY
 }
 
-/// Whether the pod is on the node, or could be. In a simulation of a snapshot (a dump of a running cluster), the node
-/// that the scheduler would choose for a new pod is unknown, so every node that fits counts.
+/// Whether the pod is on the node, or could be. A forecast does not know which node the scheduler would choose for a new
+/// pod, so every node that fits counts.
 pub(super) fn may_run_on(cx: &mut ReconcileContext<'_>, pod: &Object, node: &Object) -> bool {
-    let is_snapshot = cx.snapshot_gaps.is_some();
-    let is_undecided = cx.config.is_authored() && pods::node_name(pod) == Name::EMPTY;
-    if !(is_snapshot || is_undecided) || cx.is_from_snapshot(pod) {
+    let is_undecided = match cx.config.is_legacy() {
+        true => cx.snapshot_gaps.is_some(),
+        false => pods::node_name(pod) == Name::EMPTY,
+    };
+    if !is_undecided || cx.is_from_snapshot(pod) {
         return pods::node_name(pod) == node.meta.name;
     }
     let fields = cx.fields(pod);
@@ -236,7 +238,7 @@ pub(crate) fn is_gated(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool {
 
 /// Whether the scheduler can bind the pod: none of its PersistentVolumeClaims is gone or terminating, and some node
 /// fits.
-pub(in crate::controllers) fn is_schedulable(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool {
+pub(crate) fn is_schedulable(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool {
     // A pod that is already pending in the snapshot stays pending, because whatever blocks it in the real cluster is
     // not simulated.
     if cx.is_from_snapshot(pod) {
@@ -245,10 +247,7 @@ pub(in crate::controllers) fn is_schedulable(cx: &mut ReconcileContext<'_>, pod:
     if pods::node_name(pod) != Name::EMPTY {
         return true;
     }
-    if is_gated(cx, pod)
-        || cx.config.is_authored() && volume_matching::awaits_claim(cx, pod)
-        || volume_matching::lacks_volume(cx, pod)
-    {
+    if is_gated(cx, pod) || volume_matching::awaits_claim(cx, pod) || volume_matching::lacks_volume(cx, pod) {
         return false;
     }
     let fields = cx.fields(pod);

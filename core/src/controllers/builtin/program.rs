@@ -20,7 +20,7 @@ const MAX_CRASH_SECONDS: u32 = 10;
 
 /// The commands that are assumed to succeed at once.
 const QUICK_COMMANDS: &str =
-    ": cd chmod chown cp date echo hostname id ls mkdir printenv printf pwd rm set touch true uname whoami";
+    ": cd chmod chown cp date echo hostname id ls mkdir printenv printf pwd rm touch true uname whoami";
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
@@ -30,25 +30,20 @@ pub enum Program {
         code: u8,
     },
     RunsForever,
-    /// A shell script whose course depends on conditions.
+    /// A shell script that is more than a list of plain commands.
     Conditional,
+    /// Another program.
     Unknown,
 }
 
 impl Program {
     /// Reads a container's `command` and `args`.
     pub fn of(container: &Value) -> Self {
-        let words = ["command", "args"]
-            .iter()
-            .flat_map(|key| json_array(&container[key]));
-        match Vec::from_iter(words.map(json_str))[..] {
-            [shell, flags, script, ..]
-                if matches!(base_name(shell), "sh" | "bash" | "ash")
-                    && flags.starts_with('-')
-                    && flags.contains('c') =>
-            {
-                Self::of_script(script)
-            }
+        match Vec::from_iter(command_words(container))[..] {
+            [shell, flags, script, ..] if matches!(base_name(shell), "sh" | "bash" | "ash") => match flags {
+                "-c" => Self::of_script(script),
+                _ => Program::Conditional,
+            },
             ref words => Self::of_words(words),
         }
     }
@@ -59,64 +54,68 @@ impl Program {
             return Program::Unknown;
         };
         match (base_name(name), arguments) {
-            ("exec", _) => Self::of_words(arguments),
-            ("sleep", ["infinity" | "inf"]) | ("while", ["true" | ":"]) | ("tail", ["-f" | "-F", ..]) => {
-                Program::RunsForever
+            ("sleep", ["infinity" | "inf"]) | ("tail", ["-f" | "-F", ..]) => Program::RunsForever,
+            ("while" | "until" | "for" | "if" | "case" | "test" | "[" | "set" | "trap" | "exec", _) => {
+                Program::Conditional
             }
-            ("while" | "until" | "for" | "if" | "case" | "test" | "[", _) => Program::Conditional,
             ("sleep", [time]) => parse_seconds(time).map_or(Program::Conditional, |seconds| exit(seconds, 0)),
-            ("exit", []) => exit(0, 0),
-            ("exit", [code, ..]) => code.parse().map_or(Program::Conditional, |code| exit(0, code)),
+            ("exit", code) => code
+                .concat()
+                .parse()
+                .map_or(Program::Conditional, |code| exit(0, code)),
             ("false", _) => exit(0, 1),
             (name, _) if QUICK_COMMANDS.split(' ').any(|quick| quick == name) => exit(0, 0),
             _ => Program::Unknown,
         }
     }
 
+    /// Accepts commands that are joined by `;`, `&&` or line breaks, and of which only the last one fails.
     fn of_script(script: &str) -> Self {
-        let (mut total, mut last_code, mut has_unknown, mut quote) = (0_u32, 0, false, None);
-        let lists = script.split(|character| {
-            match (quote, character) {
-                (None, '"' | '\'') => quote = Some(character),
-                (Some(open), _) if open == character => quote = None,
-                _ => {}
-            }
-            quote.is_none() && matches!(character, ';' | '\n')
-        });
-        for list in lists
-            .map(str::trim)
-            .filter(|list| !list.is_empty() && !list.starts_with('#'))
+        let (script, mut total, mut has_unknown) = (script.replace("&&", ";"), 0_u32, false);
+        if script.trim_start().starts_with("while true;")
+            && !script.contains("break")
+            && !script.contains("exit")
         {
-            if list.contains("||") || list.ends_with('&') || list.contains(" & ") {
-                return Program::Conditional;
-            }
-            for statement in list.split("&&") {
-                let words = Vec::from_iter(statement.split_whitespace());
-                match Self::of_words(&words) {
-                    Program::Exits { seconds, code } => {
-                        (total, last_code) = (total.saturating_add(seconds), code)
-                    }
-                    Program::Unknown => (has_unknown, last_code) = (true, 0),
-                    other => return other,
+            return Program::RunsForever;
+        }
+        let mut commands = script
+            .split([';', '\n'])
+            .map(str::trim)
+            .filter(|command| !command.is_empty())
+            .peekable();
+        while let Some(command) = commands.next() {
+            let is_plain = !command.contains(['|', '&', '#', '(', '{', '`', '<', '\\'])
+                && ['"', '\'']
+                    .iter()
+                    .all(|&quote| command.matches(quote).count() % 2 == 0);
+            match Self::of_words(&Vec::from_iter(command.split_whitespace())) {
+                _ if !is_plain => return Program::Conditional,
+                Program::Exits { seconds, code: 0 } if !command.starts_with("exit") => {
+                    total = total.saturating_add(seconds)
                 }
-                if words.first() == Some(&"exit") {
-                    return Program::Exits {
-                        seconds: total,
-                        code: last_code,
-                    };
-                } else if last_code != 0 {
-                    break;
+                Program::Exits { code, .. } if commands.peek().is_none() => {
+                    return Program::Exits { seconds: total, code };
                 }
+                Program::Exits { .. } => return Program::Conditional,
+                Program::Unknown => has_unknown = true,
+                other => return other,
             }
         }
         match has_unknown && total <= MAX_SECONDS {
             true => Program::Unknown,
             false => Program::Exits {
                 seconds: total,
-                code: last_code,
+                code: 0,
             },
         }
     }
+}
+
+fn command_words(container: &Value) -> impl Iterator<Item = &str> {
+    ["command", "args"]
+        .iter()
+        .flat_map(|key| json_array(&container[key]))
+        .map(json_str)
 }
 
 fn base_name(path: &str) -> &str {
@@ -166,9 +165,14 @@ impl Behaviour {
             _ if is_init => Some((0, 0)),
             _ => is_in_job.then_some((DEFAULT_SECONDS, 0)),
         };
-        let mut is_approximate = (is_init || is_in_job)
-            && (program == Program::Conditional
-                || matches!(program, Program::Exits { .. }) && exit.is_none());
+        // A server is expected to keep running, unless its script says that it ends.
+        let may_end =
+            is_init || is_in_job || matches!(json_str(&pod["spec"]["restartPolicy"]), "Never" | "OnFailure");
+        let mut is_approximate = match program {
+            Program::Conditional => may_end || command_words(container).any(|word| word.contains("exit")),
+            Program::Exits { .. } => (is_init || is_in_job) && exit.is_none(),
+            _ => false,
+        };
 
         let (time, code) = (
             marks[RUN_TIME_ANNOTATION].as_str(),
@@ -205,13 +209,21 @@ mod tests {
     use super::*;
 
     #[test]
-    fn scripts_follow_the_shell() {
+    fn only_plain_scripts_are_followed() {
         let exit = |seconds, code| Program::Exits { seconds, code };
         for (script, expected) in [
-            ("echo 'a; exit 3'; sleep 1m\n# exit 4\nsleep 2", exit(62, 0)),
-            ("false && sleep 5", exit(0, 1)),
-            ("false; sleep 5", exit(5, 0)),
-            ("./work; exit 2; sleep 5", exit(0, 2)),
+            ("echo 'a b'; sleep 1m\nsleep 2", exit(62, 0)),
+            ("sleep 5 && false", exit(5, 1)),
+            ("./work; exit 2", exit(0, 2)),
+            ("echo 'a; exit 3'", Program::Conditional),
+            ("false && sleep 5", Program::Conditional),
+            ("set -e; false; echo done", Program::Conditional),
+            ("echo ready | sleep infinity", Program::Conditional),
+            (
+                "# Don't run as a daemon.\nexec nginx -g \"daemon off;\"",
+                Program::Conditional,
+            ),
+            ("while true; do break; done", Program::Conditional),
             ("sleep 5; nginx", Program::Unknown),
             ("while true; do date; done", Program::RunsForever),
             ("exit $((RANDOM % 2))", Program::Conditional),

@@ -16,6 +16,7 @@ pub(super) const READS: &[(GroupKind, &[&str])] = &[
         POD,
         &[
             "spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution",
+            "spec.containers.ports.hostPort",
             "spec.containers.resources.limits",
             "spec.containers.resources.requests",
             "spec.initContainers.resources.limits",

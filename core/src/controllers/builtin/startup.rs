@@ -48,22 +48,18 @@ impl StartupBlocker {
     }
 }
 
-/// What keeps a pending pod from becoming ready. In a scenario in the long form, an object that the pod
-/// refers to is missing only once it has been deleted, because a scenario file need not define all of them.
+/// What keeps a pending pod from becoming ready.
 pub(crate) fn startup_blocker(cx: &mut ReconcileContext<'_>, pod: &Object) -> Option<StartupBlocker> {
     if !placement::is_schedulable(cx, pod) {
         return Some(StartupBlocker::Unschedulable);
     }
-    let blocker = match cx.snapshot_gaps {
-        Some(_) => snapshot_blocker(cx, pod),
-        None => {
-            let mut required = required_objects(cx, pod, Some(Purpose::Startup)).into_iter();
-            let is_missing = required.any(|(key, _)| {
-                (cx.config.is_authored() || cx.last_known(key).is_some()) && cx.get(key).is_none()
-            });
-            is_missing.then_some(StartupBlocker::ConfigurationMissing)
-        }
-    };
+    let blocker = snapshot_blocker(cx, pod).or_else(|| {
+        // If a pod of a snapshot has started without an object, the snapshot has merely omitted that.
+        let mut required = required_objects(cx, pod, Some(Purpose::Startup)).into_iter();
+        required
+            .any(|(key, _)| cx.is_missing(key) && (cx.is_whole(pod) || cx.last_known(key).is_some()))
+            .then_some(StartupBlocker::ConfigurationMissing)
+    });
     blocker.or_else(|| {
         super::attachments::is_attached_to_dead_node(cx, pod).then_some(StartupBlocker::VolumeAttached)
     })

@@ -11,6 +11,7 @@ use crate::versions::FixedSwitch;
 use crate::workloads::controller_reference;
 use alloc::format;
 use alloc::string::{String, ToString};
+use alloc::sync::Arc;
 use alloc::vec::Vec;
 use serde_json::{Value, json};
 
@@ -283,9 +284,9 @@ fn create_claims(
     let owner = Some(set).filter(|_| spec["persistentVolumeClaimRetentionPolicy"]["whenDeleted"] == "Delete");
     let mut pod_volumes = Vec::new();
     for (key, template) in claims(cx, set, spec, ordinal) {
-        if cx.known_absent_since(key).is_some() {
+        if cx.is_missing_for(key, set) {
             let mut template = template.clone();
-            if cx.config.is_authored() {
+            if !cx.config.is_legacy() {
                 merge_fields(
                     &mut template,
                     &json!({ "metadata": { "labels": spec["selector"]["matchLabels"] } }),
@@ -300,6 +301,36 @@ fn create_claims(
     Some(pod_volumes)
 }
 
+/// The `data` of a revision, if it is known and differs from the set's template (upstream: `ApplyRevision`).
+pub(crate) fn earlier_template<'r>(set: &Object, revision: &'r Object) -> Option<&'r Arc<str>> {
+    let (Facts::RevisedSet(set), Facts::Revision(revision)) = (&set.facts, &revision.facts) else {
+        return None;
+    };
+    revision.rebuilt.as_ref().filter(|data| **data != set.spec.data)
+}
+
+/// The template in a revision's `data`. Fields are interned, so they get no commands and no environment values.
+fn pod_fields(mut data: Value) -> Value {
+    let template = &mut data["spec"]["template"];
+    for list in ["/spec/containers", "/spec/initContainers"] {
+        let containers = template
+            .pointer_mut(list)
+            .and_then(Value::as_array_mut)
+            .into_iter()
+            .flatten();
+        for container in containers.filter_map(Value::as_object_mut) {
+            container.retain(|key, _| {
+                ["env", "envFrom", "name", "ports", "resources", "restartPolicy"].contains(&key.as_str())
+            });
+            if let Some(Value::Array(variables)) = container.get_mut("env") {
+                variables.retain(|variable| variable["value"].is_null());
+            }
+        }
+    }
+    let metadata = &template["metadata"];
+    json!({ "metadata": { "finalizers": metadata["finalizers"], "labels": metadata["labels"] }, "spec": template["spec"] })
+}
+
 fn create_pod(
     cx: &mut ReconcileContext<'_>,
     set: &Object,
@@ -308,12 +339,17 @@ fn create_pod(
     revision: &str,
 ) -> Option<()> {
     let mut pod_volumes = create_claims(cx, set, spec, ordinal)?;
-    let mut template = spec["template"].clone();
+    let revision_key = cx.key_named(REVISION, set.meta.namespace, revision)?;
+    let earlier = cx
+        .get(revision_key)
+        .and_then(|revision| earlier_template(set, revision));
+    let mut template = earlier
+        .and_then(|data| serde_json::from_str::<Value>(data).ok())
+        .map_or_else(|| spec["template"].clone(), pod_fields);
     pod_volumes.extend_from_slice(json_array(&template["spec"]["volumes"]));
     let name = format!("{}-{ordinal}", cx.text(set.meta.name));
     let mut labels = json!({ pods::REVISION_LABEL: revision, "statefulset.kubernetes.io/pod-name": name });
-    // The initial sets of other scenarios keep their released results.
-    if cx.config.is_authored() || cx.initial_fields(set).is_null() {
+    if !cx.config.is_legacy() || cx.initial_fields(set).is_null() {
         labels["apps.kubernetes.io/pod-index"] = ordinal.to_string().into();
     }
     merge_fields(

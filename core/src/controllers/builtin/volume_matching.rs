@@ -34,7 +34,7 @@ pub(super) const READS: [(GroupKind, &[&str]); 2] = [
     ),
 ];
 
-pub(super) const STORAGE_CLASS: GroupKind = ("storage.k8s.io", "StorageClass");
+pub(crate) const STORAGE_CLASS: GroupKind = ("storage.k8s.io", "StorageClass");
 pub(super) const DEFAULT_CLASS_ANNOTATION: &str = "storageclass.kubernetes.io/is-default-class";
 pub(super) const BETA_DEFAULT_CLASS_ANNOTATION: &str = "storageclass.beta.kubernetes.io/is-default-class";
 pub(super) const NO_PROVISIONER: &str = "kubernetes.io/no-provisioner";
@@ -102,7 +102,9 @@ pub(super) fn best_volume<'a>(
             parse_bytes(&volume_spec["capacity"]["storage"]),
         );
         let is_reserved = cx.referenced_key(CLAIM, &volume_spec["claimRef"]) == Some(claim.key())
-            || claim_spec["volumeName"] == cx.text(volume.meta.name);
+            // Upstream: `checkVolumeSatisfyClaim`.
+            || claim_spec["volumeName"] == cx.text(volume.meta.name)
+                && (json_str(&volume_spec["storageClassName"]) == class_name || !cx.is_whole(claim));
         // The volume with the lowest rank is the best.
         let rank = (
             !is_reserved,
@@ -147,15 +149,22 @@ fn can_access_volume(cx: &mut ReconcileContext<'_>, pod: &Object, volume_spec: &
         })
 }
 
-/// Whether the scheduler of an authored cluster must wait for one of the pod's claims (upstream: `PreFilter` and
+/// Whether the scheduler must wait for one of the pod's claims (upstream: `PreFilter` and
 /// `Filter` in its VolumeBinding plugin).
 pub(super) fn awaits_claim(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool {
     volumes::mounts(cx, pod).iter().any(|mount| {
         let Some(claim) = cx.get(mount.claim) else {
-            return true;
+            return cx.is_missing(mount.claim) || mount.template.is_some() && cx.is_whole(pod);
         };
+        if !cx.is_whole(claim) || !cx.knows_kind(STORAGE_CLASS) {
+            return false;
+        }
         let fields = cx.fields(claim);
-        if fields["spec"]["resources"].is_null() || fields["status"]["phase"] == "Bound" {
+        let phase = &fields["status"]["phase"];
+        if fields["spec"]["resources"].is_null()
+            || phase == "Bound"
+            || phase.is_null() && cx.is_from_snapshot(claim)
+        {
             return false;
         }
         let class = storage_class_of(cx, &fields["spec"])
@@ -166,14 +175,13 @@ pub(super) fn awaits_claim(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool 
     })
 }
 
-/// The volume that a claim of an authored cluster will get once the pod has a node.
+/// The volume that a claim will get once the pod has a node.
 pub(super) fn future_volume<'a>(
     cx: &mut ReconcileContext<'a>,
     claim: &Object,
     pod: &Object,
 ) -> Option<&'a Object> {
-    cx.config
-        .is_authored()
+    cx.is_whole(claim)
         .then(|| best_volume(cx, claim, Some(pod), &mut cx.list(VOLUME, None)))?
 }
 
@@ -204,5 +212,14 @@ pub(super) fn lacks_volume(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool 
         lacks_provisioner
             && cx.list_including_deleted(VOLUME, None).next().is_some()
             && best_volume(cx, claim, Some(pod), &mut cx.list(VOLUME, None)).is_none()
+    })
+}
+
+/// Whether the simulated rules explain why a claim is Pending. Otherwise, its provisioner has not done its work.
+pub(crate) fn explains_pending_claim(cx: &mut ReconcileContext<'_>, claim: &Object) -> bool {
+    let fields = cx.fields(claim);
+    let class = storage_class_of(cx, &fields["spec"]).map(|class| cx.fields(class));
+    class.is_none_or(|class| {
+        class["provisioner"] == NO_PROVISIONER || class["volumeBindingMode"] == "WaitForFirstConsumer"
     })
 }

@@ -15,7 +15,7 @@ pub(super) fn sync_unbound_volume(cx: &mut ReconcileContext<'_>, key: ObjectKey)
     let volume = cx.get(key)?;
     let (fields, initial) = (cx.fields(volume), cx.initial_fields(volume));
     let (spec, phase) = (&fields["spec"], &fields["status"]["phase"]);
-    let is_written = cx.config.is_authored() && spec["capacity"].is_object();
+    let is_written = cx.is_whole(volume) && spec["capacity"].is_object();
     let is_cleared =
         initial["spec"]["claimRef"].is_object() && initial["spec"]["claimRef"] != spec["claimRef"];
     if !(is_written || is_cleared)
@@ -40,11 +40,11 @@ pub(super) fn sync_unbound_volume(cx: &mut ReconcileContext<'_>, key: ObjectKey)
     Some(())
 }
 
-/// Gives a claim of an authored cluster its phase and its default class. `volumes` are those that refer to it. Returns
+/// Gives a whole claim its phase and its default class. `volumes` are those that refer to it. Returns
 /// `None` if the claim changes. A drawn claim requests no storage, and has no phase.
 pub(super) fn update_claim(cx: &mut ReconcileContext<'_>, claim: &Object, volumes: &[&Object]) -> Option<()> {
     let fields = cx.fields(claim);
-    if !cx.config.is_authored() || fields["spec"]["resources"].is_null() {
+    if !cx.is_whole(claim) || fields["spec"]["resources"].is_null() {
         return Some(());
     }
     let own_volume = volumes
@@ -52,7 +52,7 @@ pub(super) fn update_claim(cx: &mut ReconcileContext<'_>, claim: &Object, volume
         .find(|volume| cx.fields(volume)["spec"]["claimRef"]["uid"] == cx.text(claim.meta.uid));
     let is_lost = startup::volume_of(cx, claim).is_some_and(|volume| cx.get(volume.key()).is_none());
     match (fields["status"]["phase"].as_str(), own_volume) {
-        (None, _) => {
+        (None, _) if !cx.is_from_snapshot(claim) => {
             let mut changes = json!({ "status": { "phase": "Pending" } });
             if let Some(class) = volume_matching::storage_class_of(cx, &fields["spec"]) {
                 changes["spec"]["storageClassName"] = cx.text(class.meta.name).into();
@@ -73,7 +73,7 @@ pub(super) fn update_claim(cx: &mut ReconcileContext<'_>, claim: &Object, volume
 /// A claim that is synced before its volume is Available, as is usual if both are in one file, is bound only at the next
 /// resync. Returns `None` until then.
 pub(super) fn wait_for_resync(cx: &mut ReconcileContext<'_>, claim: &Object, volume: &Object) -> Option<()> {
-    let is_late = cx.config.is_authored()
+    let is_late = cx.is_whole(claim)
         && !cx.config.overrides.settling
         && volume.meta.creation_timestamp >= claim.meta.creation_timestamp;
     claim
@@ -85,7 +85,7 @@ pub(super) fn wait_for_resync(cx: &mut ReconcileContext<'_>, claim: &Object, vol
 
 /// Deleting a claim also causes a sync, so a claim that waits for the resync still takes its volume.
 pub(super) fn bind_deleted_claim(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
-    let claim = cx.last_known(key).filter(|_| cx.config.is_authored())?;
+    let claim = cx.last_known(key).filter(|claim| cx.is_whole(claim))?;
     // The timestamp is in whole seconds.
     if cx.now - claim.meta.deletion_timestamp? > Duration::from_secs(2)
         || cx.fields(claim)["status"]["phase"] != "Pending"

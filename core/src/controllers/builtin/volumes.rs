@@ -165,6 +165,8 @@ pub(crate) fn may_have_unseen_user(cx: &ReconcileContext<'_>, claim: ObjectKey) 
     cx.snapshot_gaps
         .is_some_and(|gaps| gaps.missing_pods.contains(&claim.namespace))
         && !goes_with_namespace()
+        // No such pod has been scheduled with a claim that is new, or that was Pending.
+        && !cx.get(claim).is_some_and(|claim| cx.is_whole(claim) && !cx.is_from_snapshot(claim))
 }
 
 /// Removes the protection finalizer from a terminating claim that no pod uses.

@@ -29,6 +29,7 @@ pub(crate) use changes::{Changes, DisruptedWorkload, workload_of};
 pub(crate) use kinds::destroys_snapshot;
 pub use kinds::{KindEffect, built_in_effect};
 pub(crate) use recreation::has_unsimulated_controller;
+pub(crate) use refusal::counts_only_pods;
 pub(crate) use refusal::{Refusal, refusal};
 pub(crate) use relocation::drain_limits;
 pub(crate) use services::{ReadinessChange, follow_services};
@@ -466,7 +467,7 @@ const FINALIZERS_WITH_LIMIT: [&str; 4] = [
 
 /// The fields of a pod template that the checks read. See [`fields_read`](super::fields_read) for the path syntax.
 const TEMPLATE_FIELDS: &[&str] = &[
-    "spec.template.spec.affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution!",
+    "spec.template.spec.affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution",
     "spec.template.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution",
     "spec.template.spec.schedulerName",
     "spec.template.spec.schedulingGates!",
@@ -543,6 +544,7 @@ const READS: &[(GroupKind, &[&str])] = &[
     (
         admission::QUOTA,
         &[
+            "spec.hard",
             "spec.scopes!",
             "spec.scopeSelector!",
             "status.hard",
@@ -573,6 +575,8 @@ const READS: &[(GroupKind, &[&str])] = &[
     (
         CRD,
         &[
+            // kubectl reads the short names.
+            "spec.names",
             "spec.conversion.webhook.clientConfig.service.name",
             "spec.conversion.webhook.clientConfig.service.namespace",
         ],

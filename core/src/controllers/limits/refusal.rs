@@ -188,8 +188,20 @@ fn holding_quota(cx: &mut ReconcileContext<'_>, owner: &Object) -> Option<Object
     let pods = cx
         .list(POD, namespace)
         .filter(|pod| pods::is_controlled_by(pod, owner));
+    // Outside a forecast, the API server enforces a limit on the number of pods by itself.
     cx.list(QUOTA, namespace)
-        .next()
+        .find(|quota| cx.config.is_legacy() || !counts_only_pods(&cx.fields(quota)))
         .map(Object::key)
         .filter(|_| pods.count() as u64 >= limit)
+}
+
+/// Whether the quota with these fields is simulated in full.
+pub(crate) fn counts_only_pods(fields: &Value) -> bool {
+    let spec = &fields["spec"];
+    let hard = spec.get("hard").unwrap_or(&fields["status"]["hard"]).as_object();
+    spec.get("scopes").or(spec.get("scopeSelector")).is_none()
+        && hard.is_some_and(|hard| {
+            hard.keys()
+                .all(|resource| resource == "pods" || resource == "count/pods")
+        })
 }

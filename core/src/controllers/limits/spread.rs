@@ -18,6 +18,14 @@ pub(super) const TEMPLATE_FIELDS: &[&str] = &[
     "spec.template.spec.topologySpreadConstraints.minDomains",
     "spec.template.spec.topologySpreadConstraints.nodeAffinityPolicy",
     "spec.template.spec.topologySpreadConstraints.topologyKey",
+    // Only the scheduler reads the rest.
+    "spec.template.spec.topologySpreadConstraints.nodeTaintsPolicy",
+    "spec.template.spec.affinity.nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution",
+    "spec.template.spec.affinity.podAffinity.preferredDuringSchedulingIgnoredDuringExecution",
+    "spec.template.spec.affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution",
+    "spec.template.spec.containers.ports.containerPort",
+    "spec.template.spec.containers.ports.hostIP",
+    "spec.template.spec.containers.ports.protocol",
 ];
 
 #[derive(Default)]

@@ -52,6 +52,8 @@ pub(super) struct Entry {
     pub(super) fields_json: Name,
     /// Whether the object is part of the initial state.
     pub(super) is_initial: bool,
+    /// Whether it lacks fields, because it comes from a snapshot or from a template in one.
+    pub(super) is_filtered: bool,
     /// When the object was removed, if it was.
     pub(super) deleted_at: Option<Time>,
     /// The tasks under which [`Cache::objects_by_task`] indexes the object.
@@ -59,6 +61,10 @@ pub(super) struct Entry {
 }
 
 impl Cache {
+    pub(super) fn is_filtered(&self, key: ObjectKey) -> bool {
+        self.entries.get(&key).is_some_and(|entry| entry.is_filtered)
+    }
+
     pub(super) fn insert(&mut self, entry: Entry) -> Option<Entry> {
         let key = entry.object.key();
         let previous = self.entries.insert(key, entry);

@@ -15,7 +15,7 @@ pub(super) fn hash_of_fields(
     is_deployment: bool,
 ) -> u64 {
     let has_added_fields = |text: &&str| {
-        ["ontainers\"", "emptyDir", "AntiAffinity", "topologyKey"]
+        ["ontainers\"", "emptyDir", "Affinity", "topologyKey"]
             .iter()
             .any(|key| text.contains(key))
             || is_job && text.contains("lastTransitionTime")
@@ -47,10 +47,12 @@ pub(super) fn hash_of_fields(
         let Some(spec) = fields.pointer_mut(spec_path) else {
             continue;
         };
-        if let Some(terms) =
-            spec.pointer_mut("/affinity/podAntiAffinity/requiredDuringSchedulingIgnoredDuringExecution")
-        {
-            *terms = Value::Array(alloc::vec::Vec::new());
+        for rule in ["podAffinity", "podAntiAffinity"] {
+            if let Some(terms) = spec.pointer_mut(&alloc::format!(
+                "/affinity/{rule}/requiredDuringSchedulingIgnoredDuringExecution"
+            )) {
+                *terms = Value::Array(alloc::vec::Vec::new());
+            }
         }
         if let Some(Value::Array(volumes)) = spec.get_mut("volumes") {
             volumes.retain(|volume| volume.get("emptyDir").is_none());

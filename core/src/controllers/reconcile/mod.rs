@@ -7,6 +7,7 @@
 mod cache;
 mod digest_fields;
 pub mod kinds;
+mod knowledge;
 pub(crate) mod node_cache;
 mod runtime;
 mod sync;

@@ -87,10 +87,46 @@ impl Reconcilers {
         {
             reconcilers.start(reconciler, cluster);
         }
-        if config.is_authored() {
-            reconcilers.start(&containers::CONTAINERS, cluster);
+        if !config.is_legacy() {
+            reconcilers.start_containers(cluster);
         }
         reconcilers
+    }
+
+    pub(crate) fn start_containers(&mut self, cluster: &mut Cluster) {
+        self.start(&containers::CONTAINERS, cluster);
+    }
+
+    pub(crate) fn is_filtered(&self, key: ObjectKey) -> bool {
+        self.cache.is_filtered(key)
+    }
+
+    /// Decides [`Entry::is_filtered`] for an object that is loaded or created.
+    fn lacks_fields(&mut self, object: &Object, is_initial: bool, cx: &mut Context<'_>) -> bool {
+        if self.snapshot_gaps.is_none() {
+            return false;
+        }
+        let cx = self.reconcile_context(0, cx);
+        match object.facts {
+            Facts::Pod(_) | Facts::ReplicaSet(_) => {
+                is_initial
+                    || cx.config.is_legacy()
+                    || cx.controller(object).is_some_and(|owner| !cx.is_whole(owner))
+            }
+            // A dump keeps all that the binder reads.
+            _ => {
+                is_initial
+                    && !cx.is_kind(object.kind, CLAIM)
+                    && !cx.is_kind(object.kind, super::kinds::VOLUME)
+            }
+        }
+    }
+
+    /// Sets whether the real controllers have already done all that they can for an object of a snapshot.
+    pub(crate) fn set_synced(&mut self, key: ObjectKey, is_initial: bool, cx: &mut Context<'_>) {
+        if let Some(entry) = self.cache.entries.get(&key).cloned() {
+            self.store(Entry { is_initial, ..entry }, false, cx);
+        }
     }
 
     /// Whether the cache is maintained: a reconciler runs, the simulation started from a snapshot, or it was forced.
@@ -428,10 +464,20 @@ impl Controller for Reconcilers {
         }
         let object = event.object.clone();
         let mark_dirty = !is_initial || self.snapshot_gaps.is_none() || object.meta.is_deleting();
-        let (fields_json, is_initial) = match self.cache.entries.get(&object.key()) {
-            Some(entry) if event.change != Change::Added => (Some(entry.fields_json), entry.is_initial),
-            _ if is_initial => (cx.cluster.names.interned_fields(object.meta.uid), true),
-            _ => (self.inherited_fields_json(&object, cx), false),
+        let (fields_json, is_initial, is_filtered) = match self.cache.entries.get(&object.key()) {
+            Some(entry) if event.change != Change::Added => {
+                (Some(entry.fields_json), entry.is_initial, entry.is_filtered)
+            }
+            _ if is_initial => (
+                cx.cluster.names.interned_fields(object.meta.uid),
+                true,
+                self.lacks_fields(&object, true, cx),
+            ),
+            _ => (
+                self.inherited_fields_json(&object, cx),
+                false,
+                self.lacks_fields(&object, false, cx),
+            ),
         };
         let deleted_at = (event.change == Change::Deleted).then_some(cx.now);
         self.store(
@@ -439,6 +485,7 @@ impl Controller for Reconcilers {
                 object,
                 fields_json: fields_json.unwrap_or_default(),
                 is_initial,
+                is_filtered,
                 deleted_at,
                 tasks: List::EMPTY,
             },

@@ -108,7 +108,7 @@ impl<'a> ReconcileContext<'a> {
         self.cluster.is_kind(id, kind)
     }
 
-    fn kind_named(&self, kind: (&str, &str)) -> Option<KindId> {
+    pub(super) fn kind_named(&self, kind: (&str, &str)) -> Option<KindId> {
         let mut frequent_kinds = self.frequent_kinds.iter();
         match frequent_kinds.find(|(candidate, _)| candidate.1 == kind.1 && candidate.0 == kind.0) {
             Some((_, id)) => Some(*id),
@@ -195,77 +195,6 @@ impl<'a> ReconcileContext<'a> {
     /// The object, or its last state if it was deleted.
     pub(crate) fn last_known(&self, key: ObjectKey) -> Option<&'a Object> {
         self.cache.entries.get(&key).map(|entry| &*entry.object)
-    }
-
-    /// The time since which the object is known not to exist. Returns `None` if it exists, or if it is merely absent
-    /// from a snapshot and so may exist in the real cluster.
-    pub(crate) fn known_absent_since(&self, key: ObjectKey) -> Option<Time> {
-        match self.cache.entries.get(&key) {
-            Some(entry) => entry.deleted_at,
-            None => self.snapshot_gaps.is_none().then_some(Time::START),
-        }
-    }
-
-    /// Whether the object was deleted, or is missing from a snapshot that has other objects of its kind in
-    /// that namespace.
-    pub(crate) fn is_absent(&self, key: ObjectKey) -> bool {
-        let has_sibling_in_snapshot = |gaps: &Gaps| {
-            let keys_by_namespace = self.cache.keys_by_kind.get(&key.kind);
-            let mut keys = keys_by_namespace
-                .and_then(|keys_by_namespace| keys_by_namespace.get(&key.namespace))
-                .into_iter()
-                .flatten();
-            keys.any(|key| {
-                let entry = &self.cache.entries[key];
-                entry.is_initial && !gaps.assumed.contains(&entry.object.meta.uid)
-            })
-        };
-        self.known_absent_since(key).is_some()
-            || self.get(key).is_none() && self.snapshot_gaps.is_some_and(has_sibling_in_snapshot)
-    }
-
-    /// Whether the object comes from a snapshot, which means that the real controllers have already synced it.
-    pub(crate) fn is_from_snapshot(&self, object: &Object) -> bool {
-        self.snapshot_gaps.is_some()
-            && self
-                .cache
-                .entries
-                .get(&object.key())
-                .is_some_and(|entry| entry.is_initial)
-    }
-
-    /// Whether an object of this kind exists or has existed, not counting the placeholders in [`Gaps::assumed`].
-    pub(crate) fn has_seen_kind(&self, kind: KindId) -> bool {
-        let mut keys = self
-            .cache
-            .keys_by_kind
-            .get(&kind)
-            .into_iter()
-            .flat_map(Map::values)
-            .flatten();
-        keys.any(|key| {
-            self.snapshot_gaps
-                .is_none_or(|gaps| !gaps.assumed.contains(&self.cache.entries[key].object.meta.uid))
-        })
-    }
-
-    /// Whether the input shows which objects of this kind exist: it has one, or is known to list them all.
-    pub(crate) fn knows_kind(&self, kind: GroupKind) -> bool {
-        self.kind_named(kind).is_some_and(|kind| self.knows_kind_id(kind))
-    }
-
-    pub(crate) fn knows_kind_id(&self, kind: KindId) -> bool {
-        self.has_seen_kind(kind) || self.snapshot_gaps.is_none_or(|gaps| gaps.listed.contains(&kind))
-    }
-
-    /// Whether the input has pods of at most one namespace, and is not known to list them all.
-    pub(crate) fn may_lack_namespaces(&self) -> bool {
-        let pods = self.list_including_deleted(super::kinds::POD, None);
-        let mut namespaces = pods.map(|pod| pod.meta.namespace);
-        let first = namespaces.next();
-        let kind_and_gaps = self.kind_named(super::kinds::POD).zip(self.snapshot_gaps);
-        !kind_and_gaps.is_some_and(|(kind, gaps)| gaps.listed.contains(&kind))
-            && namespaces.all(|namespace| Some(namespace) == first)
     }
 
     /// Every existing object.
@@ -387,7 +316,7 @@ impl<'a> ReconcileContext<'a> {
     }
 
     /// The object as its author wrote it, or the template that a pod was created from. It has the fields that a dump
-    /// does not keep, such as commands, and is `null` unless the cluster is authored.
+    /// does not keep, such as commands, and is `null` unless the object is whole.
     pub(crate) fn manifest(&self, object: &Object) -> Value {
         let Some(manifest) = self.stored_manifest(object) else {
             return Value::Null;
@@ -399,13 +328,8 @@ impl<'a> ReconcileContext<'a> {
         template.map(Value::take).unwrap_or(json)
     }
 
-    /// Whether [`ReconcileContext::manifest`] is not `null`.
-    pub(crate) fn has_manifest(&self, object: &Object) -> bool {
-        self.stored_manifest(object).is_some()
-    }
-
     fn stored_manifest(&self, object: &Object) -> Option<&Manifest> {
-        let uid = self.config.is_authored().then_some(object.meta.uid)?;
+        let uid = self.is_whole(object).then_some(object.meta.uid)?;
         self.manifests.get(&uid).or(self.cluster.names.manifest(uid))
     }
 

@@ -60,7 +60,7 @@ pub struct Nodes {
     last_change: Time,
     /// The number of such changes.
     change_count: u64,
-    /// Whether the cluster is authored, and all its Nodes have been healthy and unchanged since the start. The monitor
+    /// Whether all Nodes have been healthy and unchanged since the start. The monitor
     /// then has nothing to detect, so a run need not wait for the grace period.
     is_undisturbed: bool,
     /// Whether a run lasts until each kubelet has created its Lease. Nodes that pictures omit must not prolong it.
@@ -93,7 +93,8 @@ impl Nodes {
             last_change: now,
             change_count: 0,
             awaits_leases: !config.has_zones(),
-            is_undisturbed: config.is_authored()
+            is_undisturbed: !config.is_legacy()
+                && !config.nodes.found_running
                 && config.nodes.has_kubelets()
                 && config.nodes.flags.monitor_grace_period.0 / 2 >= config.nodes.renew_interval.0,
         };

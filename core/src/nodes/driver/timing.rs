@@ -3,7 +3,7 @@
 use super::Nodes;
 use crate::model::NodeAction;
 use crate::nodes::{Kubelets, NodeLifecycle, TaintEviction};
-use crate::object::{Duration, Time};
+use crate::object::{Duration, Name, Time};
 
 /// The period of the taint loop, which adds NoExecute taints to queued nodes (K-8). Each run is a tick.
 pub(super) const TAINT_LOOP_PERIOD: Duration = Duration::from_millis(100);
@@ -14,6 +14,27 @@ pub(super) const TAINT_LOOP_PERIOD: Duration = Duration::from_millis(100);
 const DETECTION_MARGIN: Duration = Duration::from_secs(30);
 
 impl Nodes {
+    /// Gives controllers that start late the rhythm of those that have run since the start.
+    pub(crate) fn keep_rhythm(&mut self, now: Time) {
+        (self.started_at, self.next_pass_at) = (Time::START, self.pass_after(now));
+    }
+
+    /// When such controllers would notice a node's latest heartbeat, if it has sent one since the start.
+    pub(crate) fn last_probe_time(&self, node: Name) -> Option<Time> {
+        let kubelet = self
+            .kubelets
+            .as_ref()?
+            .get(node)
+            .filter(|kubelet| !kubelet.down)?;
+        let sent = Time(kubelet.next.0 - self.config.renew_interval.0);
+        (sent > Time::START).then(|| self.pass_after(sent))
+    }
+
+    fn pass_after(&self, time: Time) -> Time {
+        let period = self.config.flags.monitor_period.0.max(1);
+        Time((time.0 / period + 1) * period)
+    }
+
     /// The first of the [`Nodes::ready_actions`].
     pub fn next_ready_action(&self, now: Time) -> Option<NodeAction> {
         self.ready_actions(now).next()

@@ -7,8 +7,11 @@ use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::object::{Name, Object, ObjectKey};
 use kubeloupe_core::sim::Config;
+use kubeloupe_core::sim::Schedule;
+use kubeloupe_formats::limits::Limit;
 use kubeloupe_formats::manifest;
 use kubeloupe_formats::scenario::read_initial_object;
+use kubeloupe_formats::scenario::{Scenario, Until};
 use kubeloupe_formats::text::{Lang, describe_error};
 use kubeloupe_formats::wire::{kind_declaration, object_json};
 use serde_json::{Value, json};
@@ -49,6 +52,32 @@ impl InitialState {
         }
         self.write_collector_settings(&mut scenario);
         scenario
+    }
+
+    /// A scenario without actions that starts from this state.
+    pub fn into_runnable(mut self) -> Scenario {
+        let kinds = self.listed.iter().map(|&kind| self.cluster.kinds.get(kind));
+        Arc::make_mut(&mut self.cluster.names)
+            .empty_lists
+            .extend(kinds.map(|kind| (kind.preferred_api_version(), kind.kind)));
+        Scenario {
+            title: self.title,
+            config: Config {
+                minor: self.cluster.minor,
+                ..self.config
+            },
+            seed: 1,
+            schedule: Schedule::Fair,
+            cluster: self.cluster,
+            objects: self.objects,
+            namespaces_assumed: false,
+            actions: Vec::new(),
+            until: Until::Quiescent,
+            max_steps: Limit::Steps.default_value(),
+            expectations: Vec::new(),
+            notes: self.notes,
+            epoch: self.epoch,
+        }
     }
 
     /// Writes the garbage collector's settings that differ from their defaults.

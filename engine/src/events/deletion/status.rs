@@ -1,4 +1,4 @@
-//! The results of Pods and Jobs in an authored cluster, and the refusals of its quotas.
+//! The results of whole Pods and Jobs, and the refusals of quotas.
 
 use super::event::{Event, EventKind, identity_of};
 use kubeloupe_core::apiserver::Verb;
@@ -11,7 +11,7 @@ use kubeloupe_core::workloads::controller_of;
 /// The word with which the API says that a Pod or a Job has ended, or why a container does not run.
 pub(crate) fn workload_status(world: &World, object: &Object) -> Option<&'static str> {
     match &object.facts {
-        _ if !world.config().is_authored() => None,
+        _ if !world.is_whole(object) => None,
         Facts::Pod(pod) if pod.phase == PodPhase::Succeeded => Some("Succeeded"),
         Facts::Pod(pod) if pod.phase == PodPhase::Failed => Some("Failed"),
         Facts::Pod(_) => {
@@ -48,7 +48,7 @@ pub(super) fn status_event(world: &World, effect: &Effect) -> Option<Event> {
         ),
         Effect::Call(call)
             if call.by != Actor::Client
-                && world.config().is_authored()
+                && !world.config().is_legacy()
                 && let Verb::Create(create) = &call.request.verb =>
         {
             let message = world.cluster().names.text(call.response.as_status()?.message);

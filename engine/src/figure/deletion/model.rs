@@ -544,7 +544,7 @@ fn owner_exists(world: &World, reference: &OwnerReference, namespace: Name) -> b
 
 /// Whether a controller follows a change of the object's `replicas`, and no other controller reverts it.
 pub(super) fn is_scalable(world: &World, object: &Object) -> bool {
-    world.config().is_authored()
+    world.is_whole(object)
         && !object.meta.is_deleting()
         && controller_of(object).is_none()
         && [DEPLOYMENT, REPLICA_SET, STATEFUL_SET]

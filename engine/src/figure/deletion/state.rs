@@ -232,7 +232,7 @@ impl ObjectState {
         if let Facts::Pod(pod) = &object.facts
             && self.pod == Some(PodSymbol::Pending)
             && entity.first_position == 0
-            && !world.config().is_authored()
+            && !world.is_whole(object)
             && pod
                 .detail
                 .as_ref()

@@ -48,7 +48,7 @@ pub(in crate::figure) fn new_painter(
     let adds_events = finished_run.options.lens == Lens::Deletion;
     let conceals_causes = finished_run.appearance.conceals_causes;
     let is_loop = finished_run.appearance.always_shows_collector && !conceals_causes;
-    if adds_events && finished_run.scenario.config.nodes.lifecycle {
+    if adds_events && finished_run.run.world().config().nodes.lifecycle {
         add_node_events(&mut finished_run)?;
     }
     let mut model = read_model(&mut finished_run)?;

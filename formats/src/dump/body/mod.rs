@@ -387,7 +387,7 @@ impl FieldVisitor for Section<'_> {
         };
         let json = self.body.captured_section.read(key, filter, map)?;
         // Of the copied fields, `DraftFacts` needs only these.
-        if !(matches!(key, "phase" | "taints" | "unschedulable" | "renewTime")
+        if !(matches!(key, "phase" | "taints" | "unschedulable" | "renewTime" | "names")
             || key == "nodeName" && class.may_be(KindClass::Pod)
             || key == "tolerations" && context.keep_node_fields
             || key == "template" && class.may_be(KindClass::ReplicationControllerOrJob))

@@ -249,11 +249,25 @@ fn create(
             world.cluster().kinds.get(object.kind).preferred_api_version(),
         )
     };
+    let names: &mut Names = Arc::make_mut(&mut world.cluster_mut().names);
+    let labels = written["spec"]["template"]["metadata"]["labels"]
+        .as_object()
+        .into_iter()
+        .flatten();
+    let template_labels = labels.map(|(key, value)| {
+        (
+            names.intern(key),
+            names.intern(value.as_str().unwrap_or_default()),
+        )
+    });
+    let create = Create {
+        template_labels: template_labels.collect(),
+        ..Create::new(object.clone())
+    };
     let mut request = Request {
         target,
-        verb: Verb::Create(Box::new(Create::new(object.clone()))),
+        verb: Verb::Create(Box::new(create)),
     };
-    let names: &mut Names = Arc::make_mut(&mut world.cluster_mut().names);
     // A stored manifest has no Secret values.
     manifest::attach(names, &mut request, objects.scenario().epoch, written, false);
     let effects = world
@@ -274,7 +288,12 @@ fn create(
 
 fn take_defaults(object: &mut Object, stored: &Object) {
     let meta = &mut object.meta;
-    (meta.labels, meta.finalizers) = (stored.meta.labels.clone(), stored.meta.finalizers.clone());
+    // The labels of a Job name its UID.
+    let with_own_uid = |&(key, value)| (key, if value == stored.meta.uid { meta.uid } else { value });
+    (meta.labels, meta.finalizers) = (
+        stored.meta.labels.iter().map(with_own_uid).collect(),
+        stored.meta.finalizers.clone(),
+    );
     meta.creation_timestamp = meta.creation_timestamp.or(stored.meta.creation_timestamp);
     meta.generation = meta.generation.max(stored.meta.generation);
     match (&object.facts, &stored.facts) {

@@ -41,8 +41,15 @@ impl Resolver<'_> {
     ) -> Result<Action, LoadError> {
         let (target, verb, body) = match verb {
             DraftVerb::Create(draft, manifest) => {
-                let (target, create) =
+                let (target, mut create) =
                     self.resolve_create(&format!("{path_prefix}create"), *draft, defined_kind, false)?;
+                if let (Value::Null, Value::String(prefix)) = (
+                    &manifest["metadata"]["name"],
+                    &manifest["metadata"]["generateName"],
+                ) {
+                    (create.object.meta.name, create.generate_name) =
+                        (Name::EMPTY, self.names.intern(prefix));
+                }
                 (target, Verb::Create(Box::new(create)), manifest)
             }
             DraftVerb::Update(draft, manifest) => {

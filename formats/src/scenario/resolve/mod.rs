@@ -72,7 +72,7 @@ pub(super) fn resolve(
     } = assemble(&mut names, &mut kinds, file.accumulator, None);
     keep_listed(&mut names, &kinds, &objects, &file.manifests);
     // The node controllers continue from the state in a dump, so the dump's unresponsive (silent) nodes stay down.
-    if config.nodes.found_running {
+    if config.nodes.found_running && !config.is_snapshot() {
         config.silent_nodes.extend(silent_nodes.iter().copied());
         let mut snapshot = NodeSnapshot::new(&names, &kinds, epoch, objects.iter());
         for object in &mut objects {
@@ -128,7 +128,9 @@ pub(super) fn resolve(
         kinds: &mut kinds,
         epoch,
         place,
-        known_nodes: simulates_nodes.then(|| KnownNodes::new(&objects, &file.actions, node_kind)),
+        known_nodes: config
+            .selects_node_controllers()
+            .then(|| KnownNodes::new(&objects, &file.actions, node_kind)),
         runs_reconcilers: config.runs_reconcilers(),
         attaches_bodies: !file.is_first_release,
     };
@@ -272,7 +274,7 @@ fn resolver_in<'w>(
     if let DraftVerb::Create(draft, _) | DraftVerb::Update(draft, _) = &mut draft.verb {
         trim_full_json(draft, world.config(), &world.cluster().names);
     }
-    let known_nodes = world.config().nodes.is_on().then(|| {
+    let known_nodes = world.config().selects_node_controllers().then(|| {
         let mut known_nodes = KnownNodes::new(&[], &[], None);
         stored_nodes(world).for_each(|object| known_nodes.add(object.meta.name, ZoneKey::of(object)));
         known_nodes
@@ -296,7 +298,7 @@ pub(super) fn trim_full_json(draft: &mut Draft, config: &Config, names: &Names) 
     let is_pod = matches!(draft.facts, DraftFacts::Pod(..));
     let mut revisioned_kinds = ["StatefulSet", "DaemonSet", "ControllerRevision"].into_iter();
     let is_read_by_controller = if revisioned_kinds.any(|kind| names.find(kind) == Some(draft.kind)) {
-        config.manages_revisions()
+        config.manages_revisions() || config.selects("statefulset") || config.selects("daemonset")
     } else {
         config.runs_workloads()
     };

@@ -177,7 +177,7 @@ struct Expansion {
     default_namespace: String,
     /// Whether requests will create the objects, which must then be whole and have no status.
     is_requested: bool,
-    /// Whether the file leaves the choice of controllers to kubeloupe. Its workloads are then only drawn, and are
+    /// Whether the cluster is authored. Its workloads are then only drawn, and are
     /// completed when the cluster starts.
     is_authored: bool,
     has_nodes: bool,
@@ -198,9 +198,7 @@ impl Expansion {
                 || !file["zones"].is_null()
                 || objects.iter().any(|object| object["kind"] == "Node"),
             has_zones: !file["generate"].is_null(),
-            is_authored: file["authored"]
-                .as_bool()
-                .unwrap_or(file["controllers"].is_null() && file["snapshot"] != true),
+            is_authored: file["authored"].as_bool().unwrap_or(file["snapshot"] != true),
             objects,
             declared_kinds: file["kinds"].take(),
             timed_finalizers: Vec::new(),

@@ -19,12 +19,14 @@ use crate::ui::{
     Activation, PanelTab, SidePanel, Stage, StepCommand, StepList, StepTarget, Terms, Timeline, use_lang,
     use_playhead,
 };
+use kubeloupe_core::sim::client::FieldNote;
 use kubeloupe_engine::figure::{ExpectationsPicture, Viewport};
 use kubeloupe_engine::picture::{Clip, Transition};
 use kubeloupe_engine::text::format_clock;
 use kubeloupe_engine::workloads::{
     caption, comparison_steps, conclusion, key_positions, outcome, wait_caption,
 };
+use kubeloupe_formats::manifest::describe_field_note;
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -143,7 +145,15 @@ fn Runs(
     let problem = source
         .part
         .as_ref()
-        .and_then(|_| describe_other_kinds(&open.document, &OBSERVED_KINDS, lang));
+        .and_then(|_| describe_other_kinds(&open.document, &OBSERVED_KINDS, lang))
+        .or_else(|| {
+            let world = session.primary().world();
+            let note = world
+                .field_notes()
+                .iter()
+                .rfind(|note| note.field.starts_with(FieldNote::GAP_PREFIX))?;
+            Some(describe_field_note(note, world.cluster(), lang))
+        });
     let name = match &*comparison.source.start {
         Start::File(file) => file.name.to_string(),
         _ => comparison.options().replica_set.clone(),

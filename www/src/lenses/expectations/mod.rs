@@ -15,7 +15,7 @@ mod sync_log;
 pub use lens::ExpectationsLens;
 #[cfg(test)]
 pub use state::{
-    MenuAction,
+    ComparedScenario, MenuAction,
     tests::{Compared, act},
 };
 pub use state::{earlier_editor, earlier_start};

@@ -66,7 +66,7 @@ fn Zones(&Props { hidden, ref open }: &Props) -> Html {
         .filter(|(action, _)| matches!(action, ScriptedAction::Other(_)));
     let faults = requests.count() + state.fault_times().count();
     let other_kinds = state
-        .observed()
+        .partial()
         .and_then(|_| describe_other_kinds(state.document(), &OBSERVED_KINDS, lang));
     html! {
         <@{main} data-main="" class="workspace nodes-lens" {hidden} lang={lang.tag()} data-until={state.until().0.to_string()} data-faults={faults.to_string()}>

@@ -57,8 +57,7 @@ pub fn NodesPrompt(props: &Props) -> Html {
             );
             let outcome = &mut reply.outcome;
             // This lens has not read the open cluster's budgets.
-            if store.observed().is_some() && outcome.actions.iter().any(|action| action["drain"].is_object())
-            {
+            if store.partial().is_some() && outcome.actions.iter().any(|action| action["drain"].is_object()) {
                 for action in std::mem::take(&mut outcome.actions) {
                     action["drain"]["node"]
                         .as_str()

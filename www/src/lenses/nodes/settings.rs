@@ -61,7 +61,7 @@ pub fn SettingsForm(props: &StateProps) -> Html {
             </label>
 
             <h3>{tr!(lang, nodes_cluster)}</h3>
-            if state.observed().is_some() {
+            if state.partial().is_some() {
                 <label class="check"><input type="checkbox" checked={replaces} onchange={state.callback(move |state, _| state.set("replaces", |options| options.replaces = Some(!replaces)))} />{tr!(lang, nodes_replaces)}</label>
             }
             if let Some(is_on) = zonal_volumes {

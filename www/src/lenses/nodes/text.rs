@@ -133,14 +133,14 @@ pub fn node_size(lang: Lang, loaded: &LoadedScenario) -> Option<String> {
     ))
 }
 
-/// Summarizes the run. For an observed cluster, it says why evicted Pods are not replaced.
+/// Summarizes the run. For a part of a dump, it says why evicted Pods are not replaced.
 pub fn end_caption(lang: Lang, state: &NodesState, report: &NodeReport) -> String {
     let count: usize = report
         .history
         .last_zone_samples()
         .map(|zone| zone.evicted_count)
         .sum();
-    match count > 0 && state.observed().is_some() {
+    match count > 0 && state.partial().is_some() {
         true => tr!(
             lang,
             nodes_dump_end,

@@ -5,7 +5,7 @@ use kubeloupe_core::Map;
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_engine::document::initial::InitialState;
 use kubeloupe_formats::Source;
-use kubeloupe_formats::dump::Note;
+use kubeloupe_formats::dump::{Note, Skipped};
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::manifest::redact_secret;
 use kubeloupe_formats::scenario::read_trees;
@@ -62,12 +62,28 @@ pub fn authored_manifests(files: &[(String, Vec<u8>)], dump: &InitialState) -> O
         document["metadata"]
             .as_object_mut()?
             .retain(|_, value| !value.is_null());
-        if document["kind"] == "Secret" {
-            redact_secret(&mut document, "");
-        }
         Some(document)
     });
-    let objects: Value = objects.collect::<Option<_>>()?;
+    // The reader of dumps skips an object that has only `generateName`, which the scenario's reader names.
+    let unnamed = documents
+        .iter()
+        .filter(|document| !has_field(document, "name"))
+        .cloned()
+        .map(Some);
+    let mut objects: Vec<Value> = objects.chain(unnamed.clone()).collect::<Option<_>>()?;
+    for secret in objects.iter_mut().filter(|object| object["kind"] == "Secret") {
+        redact_secret(secret, "");
+    }
+    let is_about_name = |note: &&Note| {
+        matches!(
+            note,
+            Note::Skipped {
+                why: Skipped::NoName,
+                ..
+            }
+        )
+    };
+    let are_all_named = dump.notes.iter().filter(is_about_name).count() <= unnamed.count();
     let file = json!({
         "kubeloupe": "v1", "title": dump.title, "kubernetes": read["kubernetes"].take(), "authored": true,
         "kinds": read["kinds"].take(), "objects": objects,
@@ -76,14 +92,14 @@ pub fn authored_manifests(files: &[(String, Vec<u8>)], dump: &InitialState) -> O
         file,
         dump.notes
             .iter()
-            .filter(|note| is_about_files(note))
+            .filter(|note| is_about_files(note) && !(are_all_named && is_about_name(note)))
             .cloned()
             .collect(),
     ))
 }
 
 fn add_items(mut tree: Value, documents: &mut Vec<Value>) {
-    if tree["metadata"]["name"].is_string() {
+    if tree["metadata"]["name"].is_string() || tree["metadata"]["generateName"].is_string() {
         return documents.push(tree);
     }
     if let Value::Array(items) = tree.get_mut("items").map(Value::take).unwrap_or(tree) {

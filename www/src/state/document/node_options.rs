@@ -13,7 +13,7 @@ pub const MAX_SECONDS: i64 = 86_400;
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub struct NodeOptions {
-    /// Runs the ReplicaSet controller on a dump.
+    /// Runs the ReplicaSet controller on a dump that is simulated in part.
     pub replaces: Option<bool>,
     /// The duration in seconds.
     pub until: Option<i64>,

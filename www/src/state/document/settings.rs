@@ -22,6 +22,9 @@ pub struct Settings {
     pub omits_file_actions: bool,
     /// The scenario's `generatedNames`, in a document that an earlier release has saved.
     pub generated_names: BTreeMap<String, String>,
+    /// Whether an earlier release has saved actions that depend on a lens simulating only a part of a dump.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub is_partial: bool,
     pub nodes: NodeOptions,
     pub expectations: ExpectationsOptions,
 }

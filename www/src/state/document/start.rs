@@ -20,6 +20,8 @@ use serde_json::{Value, json};
 use std::rc::Rc;
 
 pub(super) const DEFAULT_ZONE_COUNT: u32 = 3;
+/// A lens loads a whole dump in one step, so a larger one would block the page.
+const MAX_WHOLE_OBJECTS: usize = 10_000;
 
 pub type ClusterDocument = Document<Setup>;
 
@@ -222,6 +224,19 @@ impl Setup {
         }
         self.title.as_ref().inspect(|title| state.title.clone_from(title));
         Some(state)
+    }
+
+    /// Whether the Nodes and Expectations lenses simulate only the objects that they show.
+    pub fn is_partial(&self) -> bool {
+        matches!(&*self.start, Start::Observed(state)
+            if self.settings.is_partial || state.objects.len() > MAX_WHOLE_OBJECTS || !state.config.is_snapshot())
+    }
+
+    /// The scenario of an observed cluster, unless it [is partial](Setup::is_partial).
+    pub fn observed_scenario(&self) -> Option<Scenario> {
+        (!self.is_partial())
+            .then(|| self.observed())?
+            .map(InitialState::into_runnable)
     }
 
     /// Starts the cluster, unless it is observed. The error is a message for the user.

@@ -119,16 +119,22 @@ impl SharedCluster {
     /// The document with this start. The error is the cause of a rejection, as a sentence.
     pub fn editor(&self, start: Start, lang: Lang) -> Result<Editor<Setup>, String> {
         let SharedRun {
-            settings,
+            mut settings,
             actions,
             moment,
-            ..
+            stable,
         } = self.run.clone().unwrap_or_default();
         self.plan.as_ref().map_or(Ok(()), |plan| plan.check(lang))?;
         let has_invalid_time = actions.iter().any(|action| action.time() < Time::START);
         if let Some(name) = settings.invalid_field().or(has_invalid_time.then_some("actions")) {
             return Err(tr!(lang, share_invalid_option, name = name));
         }
+        // With its Deployment, a ReplicaSet would not keep the size that the user gave it.
+        let scales_set = actions
+            .iter()
+            .flat_map(UserAction::requests)
+            .any(|entry| entry["scale"]["kind"] == "ReplicaSet");
+        settings.is_partial |= !stable && scales_set && matches!(start, Start::Observed(_));
         let title = self.scenario["title"]
             .as_str()
             .filter(|_| self.plan.is_some())

@@ -5,7 +5,7 @@ use crate::controllers::builtin::pods;
 use crate::controllers::builtin::resources::{self, Amounts};
 pub(super) use crate::controllers::reconcile::node_cache::{HostPort, NodeInfo, PodRules};
 use crate::controllers::reconcile::{ReconcileContext, json_array, json_str, values_at_path};
-use crate::object::{Name, Object};
+use crate::object::{Name, Object, merge_fields};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use serde_json::{Value, json};
@@ -45,13 +45,29 @@ impl HostPort {
 
 impl PodRules {
     pub(super) fn of(cx: &mut ReconcileContext<'_>, pod: &Object) -> Self {
-        let manifest = cx.manifest(pod);
-        let spec = &manifest["spec"];
+        let (manifest, fields) = (cx.manifest(pod), cx.fields(pod));
+        // A dump keeps most rules only in the template of a pod's controller.
+        let owner = cx
+            .controller(pod)
+            .map(|owner| cx.fields(owner))
+            .unwrap_or_default();
+        let specs = [
+            &manifest["spec"],
+            &owner["spec"]["template"]["spec"],
+            &fields["spec"],
+        ];
+        let spec = specs
+            .into_iter()
+            .find(|spec| spec.is_object() && !cx.config.is_legacy())
+            .unwrap_or(&Value::Null);
         let mut affinity = spec["affinity"].clone();
         if manifest.is_null()
-            && let [rules] = values_at_path(&cx.fields(pod), "spec.affinity.podAntiAffinity")[..]
+            && let [rules] = values_at_path(&fields, "spec.affinity.podAntiAffinity")[..]
         {
-            affinity = json!({ "podAntiAffinity": { REQUIRED: rules[REQUIRED] } });
+            merge_fields(
+                &mut affinity,
+                &json!({ "podAntiAffinity": { REQUIRED: rules[REQUIRED] } }),
+            );
         }
         PodRules {
             affinity,

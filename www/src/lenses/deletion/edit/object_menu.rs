@@ -123,7 +123,7 @@ pub fn ObjectMenu(props: &Props) -> Html {
                         {change(tr!(lang, menu_use_claim, name = name), Change::UseClaim(name.clone()))}
                     }
                     // A snapshot runs no controller that would evict.
-                    if source.catalog.kind_of(id) == "Node" && !source.is_snapshot() {
+                    if source.catalog.kind_of(id) == "Node" {
                         {item(if *is_tainted { tr!(lang, menu_untaint) } else { tr!(lang, menu_taint) }.to_owned(), Html::default(), MenuAction::Taint(id, !is_tainted))}
                     }
                     <hr />

@@ -48,8 +48,8 @@ impl Comparison {
         scenario.max_steps = scenario.max_steps.min(MAX_STEPS);
         let run = |scenario: Scenario| {
             let mut world = scenario.world(scenario.seed);
-            // In an authored cluster, the informers of all the other controllers would take hundreds of steps.
-            while scenario.cluster.names.authorship.is_some()
+            // The informers of all the other controllers would take hundreds of steps.
+            while !scenario.config.is_long_form()
                 && world
                     .next_startup_action()
                     .is_some_and(|action| world.apply_silently(&action).is_ok())

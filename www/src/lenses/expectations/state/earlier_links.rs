@@ -53,6 +53,8 @@ pub fn earlier_editor(open: OpenDocument, state: &LensState, lang: Lang) -> Resu
     }
     let mut document = Document::new(open.document.scenario.clone());
     document.scenario.settings.expectations = read.options.clone();
+    document.scenario.settings.is_partial =
+        open.cluster.scenario.is_none() && (state.position > 0 || read.requests.len() + read.edits.len() > 0);
     let editor = Editor::new(document.clone());
     if state.position == 0 && read.requests.is_empty() && read.edits.is_empty() {
         return Ok(editor);

@@ -18,7 +18,7 @@ pub struct ComparedScenario {
     pub scenario: Scenario,
     pub options: ExpectationsOptions,
     pub start: Rc<Start>,
-    /// For an observed cluster, the scenario file with the one ReplicaSet that is simulated.
+    /// For a dump that is simulated in part, the scenario file with the one ReplicaSet that is simulated.
     pub part: Option<Value>,
 }
 
@@ -35,6 +35,12 @@ impl ComparedScenario {
         let mut options = settings.expectations.clone();
         let (scenario, part) = match (&cluster.scenario, &cluster.source) {
             (Some(scenario), _) => (settings.configure_automatic(scenario), None),
+            (None, source) if let Some(scenario) = document.scenario.observed_scenario() => {
+                if options.replica_set.is_empty() {
+                    options.replica_set = source.as_deref().and_then(first_replica_set).unwrap_or_default();
+                }
+                (settings.configure_automatic(&scenario), None)
+            }
             (None, source) => {
                 let part = source.as_ref().and_then(|source| {
                     let chosen = extract(source, &options.replica_set);

@@ -72,7 +72,7 @@ impl LoadRequest {
             })
         });
         let manifests = objects.map(|object| {
-            let mut manifest = manifest::current(world, epoch, object);
+            let mut manifest = manifest::without_defaults(world, epoch, object);
             // The template has no defaults yet. With these fields, the reader would assume that it has.
             if let Some(metadata) = manifest["metadata"].as_object_mut() {
                 metadata.retain(|key, _| key != "uid" && key != "resourceVersion");

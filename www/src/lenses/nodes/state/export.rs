@@ -8,7 +8,7 @@ use kubeloupe_formats::scenario::Until;
 use serde_json::{Value, json};
 use std::sync::Arc;
 
-/// The scenario that the lens simulates for an observed cluster, without its objects.
+/// The scenario that the lens simulates for a part of a dump, without its objects.
 pub(super) fn observed_file(state: &NodesState) -> Value {
     let controllers = ["kubelet", "nodelifecycle", "tainteviction"].into_iter();
     json!({
@@ -23,7 +23,7 @@ pub(super) fn observed_file(state: &NodesState) -> Value {
 
 /// The run that is shown.
 pub fn scenario_file(state: &NodesState) -> String {
-    let part = state.observed().map(|source| {
+    let part = state.partial().map(|source| {
         let (mut file, mut initial) = (observed_file(state), source.initial_state());
         if initial.is_unfiltered() {
             Arc::make_mut(&mut initial.cluster.names).forget_manifests();
@@ -31,6 +31,15 @@ pub fn scenario_file(state: &NodesState) -> String {
         let mut cluster = initial.to_scenario(&[], Cascade::Background);
         (file["kinds"], file["objects"]) = (cluster["kinds"].take(), cluster["objects"].take());
         file
+    });
+    let part = part.or_else(|| {
+        let mut file = state
+            .document()
+            .scenario
+            .observed()?
+            .to_scenario(&[], Cascade::Background);
+        file["nodes"]["fromDump"] = true.into();
+        Some(file)
     });
     let until = state
         .planned_end()

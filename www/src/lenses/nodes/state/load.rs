@@ -18,6 +18,7 @@ use std::sync::Arc;
 
 /// How long the lens follows a cluster that does not come from a scenario file.
 const DEFAULT_END: Time = Time::from_secs(600);
+const OBSERVED_END: Time = Time::from_secs(900);
 
 /// The error is a message for the user. It is empty if the job was cancelled.
 pub async fn load(
@@ -28,6 +29,12 @@ pub async fn load(
     let (document, cluster) = (state.document(), &state.open.cluster);
     let (read, snapshot) = match (&cluster.scenario, &cluster.source) {
         (Some(scenario), _) => (scenario.clone(), None),
+        (None, _) if let Some(mut scenario) = document.scenario.observed_scenario() => {
+            scenario.until = Until::Time(OBSERVED_END);
+            let (cluster, objects) = (&scenario.cluster, scenario.objects.iter().map(Arc::as_ref));
+            let snapshot = NodeSnapshot::new(&cluster.names, &cluster.kinds, scenario.epoch, objects);
+            (scenario.into(), Some(snapshot))
+        }
         (None, source) => {
             let (scenario, snapshot) = from_cluster(state, source.as_ref().ok_or("")?, lang, job).await?;
             (scenario.into(), Some(snapshot))
@@ -39,6 +46,10 @@ pub async fn load(
         ..document.scenario.settings.clone()
     };
     let mut scenario = settings.configure_automatic(&read);
+    if scenario.config.is_snapshot() {
+        // This lens shows heartbeats, so the node controllers have work from the start.
+        scenario.config.enable_node_controllers();
+    }
     if scenario.until == Until::Quiescent && document.scenario.file().is_none() {
         scenario.until = Until::Time(DEFAULT_END);
     }
@@ -62,6 +73,7 @@ pub(super) fn creates_node(entry: &Value) -> bool {
     entry["create"]["kind"] == "Node"
 }
 
+/// The part of a large dump that the node controllers read.
 async fn from_cluster(
     state: &NodesState,
     source: &Source,

@@ -4,7 +4,7 @@ use super::loaded::BATCH;
 use super::{LoadedScenario, NodesState};
 use crate::state::{MAX_SECONDS, NodeSettings};
 use crate::ui::{Job, TimeSlicer};
-use kubeloupe_core::object::{Duration, Time};
+use kubeloupe_core::object::{Duration, Object, Time};
 use kubeloupe_core::sim::{Schedule, World};
 
 use kubeloupe_engine::document::{Performance, UserAction};
@@ -13,6 +13,7 @@ use kubeloupe_engine::{Run, Session};
 use kubeloupe_formats::scenario::{Scenario, Until};
 use std::cell::RefCell;
 use std::rc::Rc;
+use std::sync::Arc;
 
 /// The most nodes, pods or events that one step handles in a large cluster.
 const STEP_SIZE: u32 = 64;
@@ -81,8 +82,8 @@ impl RunRequest {
     pub fn world_at(&self, time: Time, shown: &mut Option<ShownRun>) -> Option<World> {
         let earlier = shown.as_ref().filter(|shown| shown.time <= time);
         let mut performance = earlier.and_then(|shown| self.resume(shown)).or_else(|| {
-            let mut run = self.start();
-            run.world_mut().ok()?.load(self.loaded.objects.iter().cloned());
+            let (mut run, objects) = self.start();
+            run.world_mut().ok()?.load(objects);
             self.perform(run)
         })?;
         if matches!(self.until, Until::Time(end) if end < time) {
@@ -125,8 +126,8 @@ impl RunRequest {
         performance.follow(&self.actions).ok().map(|()| performance)
     }
 
-    /// A run whose world is still empty.
-    fn start(&self) -> Run<NodeRecorder> {
+    /// A run whose world is still empty, and the objects to load.
+    fn start(&self) -> (Run<NodeRecorder>, Vec<Arc<Object>>) {
         let mut scenario = Scenario {
             until: self.until,
             ..self.loaded.scenario.clone()
@@ -137,12 +138,16 @@ impl RunRequest {
         if self.loaded.objects.len() > BATCH && scenario.schedule == Schedule::Fair {
             config.nodes.most_at_once = STEP_SIZE;
         }
-        let mut world = World::new(config.clone(), scenario.cluster.clone(), scenario.seed);
-        if scenario.namespaces_assumed {
-            world.assume_namespaces();
-        }
+        let (world, objects) = scenario.unloaded_world(
+            scenario.config.clone(),
+            scenario.seed,
+            self.loaded.objects.clone(),
+        );
         let recorder = NodeRecorder::new(self.loaded.roster.clone(), &scenario.config);
-        Run::without_history(world, recorder).with_scenario(scenario.into())
+        (
+            Run::without_history(world, recorder).with_scenario(scenario.into()),
+            objects,
+        )
     }
 }
 
@@ -173,8 +178,8 @@ pub async fn simulate(
             performances.push(match resumed {
                 Some(performance) => performance,
                 None => {
-                    let mut run = request.start();
-                    for batch in request.loaded.objects.chunks(BATCH) {
+                    let (mut run, objects) = request.start();
+                    for batch in objects.chunks(BATCH) {
                         run.world_mut().ok()?.load(batch.iter().cloned());
                         job.checkpoint().await?;
                     }

@@ -90,6 +90,11 @@ impl NodesState {
             .filter(|_| self.open.cluster.scenario.is_none())
     }
 
+    /// The observed cluster, if only its Nodes and Pods are simulated.
+    pub fn partial(&self) -> Option<&Rc<Source>> {
+        self.observed().filter(|_| self.document().scenario.is_partial())
+    }
+
     /// The cluster that an edit starts from, if it is built or generated.
     pub fn plan(&self) -> Option<Plan> {
         plan_of(&self.document().scenario.start)

@@ -22,7 +22,7 @@ use kubeloupe_core::object::{KindId, Name, Object};
 use kubeloupe_core::sim::{Config, World};
 use kubeloupe_engine::document::initial::InitialState;
 use kubeloupe_formats::scenario::Scenario;
-use kubeloupe_formats::snapshot::Snapshot;
+use kubeloupe_formats::snapshot::{Snapshot, allow_resuming};
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -85,12 +85,13 @@ impl Workspace {
     /// Adds the implied Namespaces to the source, so that they can be deleted.
     async fn from_snapshot(mut source: Rc<Source>, snapshot: Snapshot, work_budget: &mut WorkBudget) -> Self {
         let Snapshot {
-            world,
+            mut world,
             objects,
             assumed,
             ..
         } = snapshot;
         if world.config().is_snapshot() {
+            allow_resuming(&mut world, source.epoch);
             let source = Rc::make_mut(&mut source);
 
             source.catalog.extend_names(world.cluster());

@@ -54,8 +54,7 @@ impl PlaybackStore {
                 .api()
                 .objects()
                 .filter(|object| matches!(object.facts, Facts::Pod(_)));
-            world.config().is_authored()
-                && pods.any(|pod| world.fields(pod)["status"]["startedAt"].is_number())
+            pods.any(|pod| world.is_whole(pod) && world.fields(pod)["status"]["startedAt"].is_number())
         };
         self.workspace.with_initial_world(has_any).unwrap_or(false)
     }

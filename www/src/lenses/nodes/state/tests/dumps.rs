@@ -52,17 +52,18 @@ items:
   status: {phase: Running, conditions: [{type: Ready, status: "True"}]}
 "#;
 
-fn opened(text: &str, replaces: bool) -> NodesState {
+/// With `replaces`, only a part of the dump is simulated, as in a large one.
+fn opened(text: &str, replaces: Option<bool>) -> NodesState {
     let mut setup = Setup::new(Start::Observed(
         read_state(Inputs::one("dump.yaml", text.as_bytes().to_vec())).into(),
     ));
-    setup.settings.nodes.replaces = Some(replaces);
+    (setup.settings.nodes.replaces, setup.settings.is_partial) = (replaces, replaces.is_some());
     opened_setup(setup)
 }
 
 #[test]
 fn a_dump_continues_from_when_it_was_taken() {
-    let state = opened(DUMP, false);
+    let state = opened(DUMP, None);
     let (loaded, history) = (state.loaded.as_ref().unwrap(), &state.shown().history);
     let snapshot = loaded.snapshot.as_ref().unwrap();
     assert!(!snapshot.assumes_ready && !snapshot.assumes_tolerations);
@@ -104,7 +105,7 @@ items:
 - {apiVersion: v1, kind: Node, metadata: {name: b, uid: b}}
 - {apiVersion: v1, kind: Pod, metadata: {name: p, namespace: d, uid: p}, spec: {nodeName: a}, status: {phase: Running}}
 ";
-    let state = opened(text, false).then(add(5, FaultKind::Down, FaultTarget::Node(0)));
+    let state = opened(text, None).then(add(5, FaultKind::Down, FaultTarget::Node(0)));
     let snapshot = state.loaded.as_ref().unwrap().snapshot.as_ref().unwrap();
     assert!(snapshot.assumes_ready && snapshot.assumes_tolerations);
     assert_eq!(state.zone_at(0, 4).counts.ready, 2);
@@ -113,11 +114,11 @@ items:
         [0, 1]
     );
     let none = "{apiVersion: v1, kind: List, items: [{apiVersion: v1, kind: ConfigMap, metadata: {name: a, namespace: d}}]}";
-    assert!(opened(none, false).error.unwrap().contains("no Nodes"));
+    assert!(opened(none, None).error.unwrap().contains("no Nodes"));
 }
 
 #[test]
-fn replica_sets_of_a_dump_replace_evicted_pods_on_request() {
+fn replica_sets_of_a_dump_replace_evicted_pods() {
     let text = r#"
 apiVersion: v1
 kind: List
@@ -134,16 +135,19 @@ items:
   spec: {nodeName: a, tolerations: [{key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 30}], containers: [{name: c, image: i}]}
   status: {phase: Running, conditions: [{type: Ready, status: "True"}]}
 "#;
-    for replaces in [false, true] {
+    for replaces in [None, Some(false), Some(true)] {
         let state = opened(text, replaces).then(add(5, FaultKind::Down, FaultTarget::Node(0)));
         let replacements = state.shown().history.pods_at(1, state.until()).count();
-        assert_eq!((state.totals()[2], replacements), (1, usize::from(replaces)));
+        assert_eq!(
+            (state.totals()[2], replacements),
+            (1, usize::from(replaces != Some(false)))
+        );
     }
 }
 
 #[test]
 fn healthy_nodes_renew_their_leases_after_the_run_is_quiescent() {
-    let state = opened(DUMP, false);
+    let state = opened(DUMP, None);
     let history = &state.shown().history;
     let renewal = |name: &str, seconds| {
         let node = history.roster.nodes.iter().position(|node| node.name == name);
@@ -159,9 +163,9 @@ fn healthy_nodes_renew_their_leases_after_the_run_is_quiescent() {
 }
 
 #[test]
-fn the_last_caption_says_why_the_pods_of_a_dump_are_not_replaced() {
+fn the_last_caption_says_why_the_pods_of_a_large_dump_are_not_replaced() {
     let caption = |state: &NodesState| crate::lenses::nodes::text::caption(Lang::En, state, state.shown());
-    let state = opened(DUMP, false);
+    let state = opened(DUMP, Some(false));
     assert!(!caption(&state).contains("workload controllers"));
     let last = caption(&state.after(|state| state.jump_to(state.until())));
     assert!(last.starts_with("2 Pods were evicted. This view does not run a dump's workload controllers"));

@@ -1,0 +1,152 @@
+//! Notes where a snapshot cannot decide what follows from a client's write.
+
+use super::World;
+use super::client::FieldNote;
+use super::quota::QUOTA;
+use crate::controllers::kinds::{CLAIM, JOB, NAMESPACE, NODE, POD, REPLICA_SET, REVISION};
+use crate::controllers::limits::counts_only_pods;
+use crate::controllers::references::{Purpose, WORKLOAD_KINDS, required_objects};
+use crate::controllers::volume_matching::STORAGE_CLASS;
+use crate::controllers::{GroupKind, ReconcileContext, pods, volumes};
+use crate::object::{Facts, KindId, Name, Object, PodPhase};
+use crate::workloads::controller_of;
+use alloc::format;
+use alloc::vec::Vec;
+
+const ADMISSION_GROUP: &str = "admissionregistration.k8s.io";
+/// The kinds that can refuse or change a workload's pods, and that are not simulated in full.
+const POLICY_KINDS: [GroupKind; 6] = [
+    QUOTA,
+    ("", "LimitRange"),
+    ("autoscaling", "HorizontalPodAutoscaler"),
+    (ADMISSION_GROUP, "MutatingWebhookConfiguration"),
+    (ADMISSION_GROUP, "ValidatingAdmissionPolicyBinding"),
+    (ADMISSION_GROUP, "ValidatingWebhookConfiguration"),
+];
+
+/// The name of a gap, and the kind that it concerns.
+type Gap = (&'static str, KindId);
+
+impl World {
+    pub(super) fn note_gaps(&mut self, written: &Object) {
+        if self.resumption.is_none() {
+            return;
+        }
+        let gaps = self.with_reconcile_context(|cx| {
+            if cx.config.is_legacy() || written.meta.is_deleting() {
+                return Vec::from_iter(deletion_gap(cx, written));
+            }
+            match cx.is_kind(written.kind, POD)
+                || WORKLOAD_KINDS.iter().any(|&kind| cx.is_kind(written.kind, kind))
+            {
+                true => [policies(cx, written), workload_gaps(cx, written)].concat(),
+                false => dependency_gaps(cx, written),
+            }
+        });
+        for (gap, kind) in gaps {
+            let field = format!("{}{gap}", FieldNote::GAP_PREFIX);
+            self.add_field_note(FieldNote {
+                kind,
+                field,
+                is_ignored: false,
+            });
+        }
+    }
+}
+
+fn is_incomplete(cx: &ReconcileContext<'_>, workload: &Object) -> bool {
+    cx.snapshot_gaps
+        .is_some_and(|gaps| gaps.incomplete.contains(&workload.meta.uid))
+}
+
+fn unknown_kind(cx: &ReconcileContext<'_>, kind: GroupKind) -> Option<Gap> {
+    Some((
+        "absent",
+        cx.cluster.kind_named(kind).filter(|_| !cx.knows_kind(kind))?,
+    ))
+}
+
+fn policies(cx: &mut ReconcileContext<'_>, workload: &Object) -> Vec<Gap> {
+    let (namespace, mut gaps) = (workload.meta.namespace, Vec::new());
+    for kind in POLICY_KINDS {
+        let found = cx
+            .list(kind, (kind.0 != ADMISSION_GROUP).then_some(namespace))
+            .find(|policy| {
+                let fields = cx.fields(policy);
+                let target = fields["spec"]["scaleTargetRef"]["name"].as_str();
+                // A quota can count pods that the snapshot lacks.
+                let used = fields["status"]["used"]["pods"]
+                    .as_str()
+                    .and_then(|count| count.parse().ok());
+                let is_enforced = counts_only_pods(&fields)
+                    && used <= Some(cx.list_including_deleted(POD, Some(namespace)).count());
+                cx.is_from_snapshot(policy)
+                    && !is_enforced
+                    && target.is_none_or(|name| name == cx.text(workload.meta.name))
+            });
+        gaps.extend(found.map(|policy| ("policy", policy.kind)));
+    }
+    let namespace = cx
+        .key(NAMESPACE, Name::EMPTY, namespace)
+        .and_then(|key| cx.get(key));
+    let level = namespace.and_then(|namespace| cx.label(namespace, "pod-security.kubernetes.io/enforce"));
+    if cx.is_whole(workload) && level.is_some_and(|level| level != "privileged") {
+        gaps.push(("security", workload.kind));
+    }
+    gaps
+}
+
+fn workload_gaps(cx: &mut ReconcileContext<'_>, workload: &Object) -> Vec<Gap> {
+    let mut gaps = Vec::from_iter(unknown_kind(cx, NODE));
+    if cx.fields(workload)["spec"]["volumeClaimTemplates"][0].is_object() {
+        gaps.extend(unknown_kind(cx, STORAGE_CLASS));
+    }
+    if !cx.is_whole(workload) {
+        gaps.extend(is_incomplete(cx, workload).then_some(("incomplete", workload.kind)));
+        gaps.extend(
+            cx.is_kind(workload.kind, JOB)
+                .then_some(("command", workload.kind)),
+        );
+        return gaps;
+    }
+    for purpose in [Purpose::Scheduling, Purpose::Startup] {
+        let required = required_objects(cx, workload, Some(purpose)).into_iter();
+        let unknown = required.filter(|&(key, _)| cx.get(key).is_none() && !cx.is_missing(key));
+        gaps.extend(unknown.map(|(key, _)| ("absent", key.kind)));
+    }
+    let mut revisions = cx.list(REVISION, Some(workload.meta.namespace));
+    if matches!(workload.facts, Facts::RevisedSet(_))
+        && revisions.any(|found| !cx.is_whole(found) && controller_of(found).is_none())
+    {
+        gaps.push(("revision", workload.kind));
+    }
+    gaps
+}
+
+/// An object that is not a workload can be what one has been waiting for.
+fn dependency_gaps(cx: &mut ReconcileContext<'_>, object: &Object) -> Vec<Gap> {
+    let namespace = Some(object.meta.namespace).filter(|name| *name != Name::EMPTY);
+    let pod = cx
+        .list(POD, namespace)
+        .find(|pod| pods::phase(pod) == PodPhase::Pending && cx.is_from_snapshot(pod));
+    let set = cx.list(REPLICA_SET, namespace).find(|set| is_incomplete(cx, set));
+    let gaps = [
+        pod.map(|pod| ("pending", pod.kind)),
+        set.map(|set| ("incomplete", set.kind)),
+        unknown_kind(cx, STORAGE_CLASS).filter(|_| cx.is_kind(object.kind, CLAIM)),
+    ];
+    gaps.into_iter().flatten().collect()
+}
+
+fn deletion_gap(cx: &mut ReconcileContext<'_>, object: &Object) -> Option<Gap> {
+    if cx.is_kind(object.kind, CLAIM) {
+        let is_held = object.meta.is_deleting() && volumes::may_have_unseen_user(cx, object.key());
+        return is_held.then_some(("users", object.kind));
+    }
+    let owner = cx
+        .controller(object)
+        .filter(|_| cx.config.is_legacy() && object.meta.is_deleting())?;
+    let spec = &cx.fields(owner)["spec"]["template"]["spec"];
+    (spec["topologySpreadConstraints"].is_array() || spec["affinity"]["podAffinity"].is_object())
+        .then_some(("placement", object.kind))
+}

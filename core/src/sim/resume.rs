@@ -1,0 +1,203 @@
+//! Lets the cluster of a snapshot continue.
+//!
+//! A snapshot stays as it was found for as long as a forecast covers its changes: deletions, cordons and changes of
+//! metadata. Any other change *resumes* it, and it then follows the same rules as an authored cluster. The controllers
+//! that would list many objects or send heartbeats start when they first have work, so a forecast does not pay for them.
+
+use super::workloads::workload_informer;
+use super::{Effects, World};
+use crate::apiserver::tolerations::add_default_tolerations;
+use crate::controllers::kinds::{CLAIM, DAEMON_SET, NODE, POD};
+use crate::controllers::scheduling::Cycle;
+use crate::controllers::{ReconcileContext, placement, pods, volume_matching};
+use crate::model::{Agent, Change, Request, Verb, WatchEvent};
+use crate::nodes::Nodes;
+use crate::object::{Facts, Name, NodeCondition, Object, ObjectKey, PodPhase, Time};
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+
+/// Gives the Nodes, Leases and pods among these objects the facts that the node controllers read. The last argument is
+/// the Unix time at the start.
+type NodeReader = fn(&mut World, &mut [Arc<Object>], i64);
+
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Resumption {
+    read_nodes: NodeReader,
+    epoch_unix_s: i64,
+}
+
+impl World {
+    /// Lets a snapshot be resumed. The readers are not in this crate, so the caller provides one.
+    #[doc(hidden)]
+    pub fn allow_resuming(&mut self, read_nodes: NodeReader, epoch_unix_s: i64) {
+        self.resumption = self.config.is_snapshot().then_some(Resumption {
+            read_nodes,
+            epoch_unix_s,
+        });
+    }
+
+    /// The forecast of a drain finds bounds for any placement, and so needs no scheduler.
+    pub(crate) fn prevent_resuming(&mut self) {
+        self.resumption = None;
+    }
+
+    /// Starts what a client's request needs. Only a patch of more than metadata has a body.
+    pub(super) fn resume_for(&mut self, request: &Request, has_body: bool) {
+        if self.resumption.is_none() {
+            return;
+        }
+        let is_node = self.cluster.is_kind(request.target.kind, NODE);
+        match &request.verb {
+            Verb::Patch(patch) if patch.unschedulable == Some(true) && patch.taints.is_none() => {}
+            Verb::Patch(patch) if is_node && !has_body && !patch.labels.is_empty() => self.resume(),
+            Verb::Patch(_) if !has_body => {}
+            Verb::Create(_) | Verb::Update(_) | Verb::Patch(_) if is_node => self.start_node_controllers(),
+            Verb::Create(create) if matches!(create.object.facts, Facts::RevisedSet(_)) => {
+                self.start_revisions()
+            }
+            Verb::Create(_) | Verb::Update(_) | Verb::Patch(_) => self.resume(),
+            _ => {}
+        }
+    }
+
+    pub(super) fn resume(&mut self) {
+        if self.resumption.is_none() || !self.config.is_legacy() {
+            return;
+        }
+        Arc::make_mut(&mut self.config).overrides.resumed = true;
+        self.cluster.overrides.resumed = true;
+        self.controllers.reconcilers.start_containers(&mut self.cluster);
+        self.controllers
+            .workloads
+            .reconfigure(&self.config, &mut self.cluster);
+
+        // What is Pending can proceed later if the simulated rules explain why it waits now.
+        let (pods, claims) = self.with_reconcile_context(|cx| {
+            let is_unbound =
+                |pod: &&Object| pods::phase(pod) == PodPhase::Pending && pods::node_name(pod) == Name::EMPTY;
+            let pods = cx
+                .list(POD, None)
+                .filter(is_unbound)
+                // A dump does not keep the node that a DaemonSet's pod is meant for.
+                .filter(|pod| {
+                    cx.is_from_snapshot(pod) && cx.own_or_controller_key(pod, DAEMON_SET).is_none()
+                });
+            let pods = Vec::from_iter(pods.map(|pod| cx.shared(pod)));
+            let claims = cx.list(CLAIM, None).filter(|claim| {
+                cx.fields(claim)["status"]["phase"] == "Pending"
+                    && volume_matching::explains_pending_claim(cx, claim)
+            });
+            (pods, Vec::from_iter(claims.map(Object::key)))
+        });
+        claims.into_iter().for_each(|key| self.set_synced(key, false));
+        for pod in pods {
+            self.set_synced(pod.key(), false);
+            match self.config.pod_start.filter(|_| !pod.meta.is_deleting()) {
+                Some(delay) if self.with_reconcile_context(|cx| fits_nowhere(cx, &pod)) => {
+                    self.retry_start(&pod, self.now + delay)
+                }
+                _ => self.set_synced(pod.key(), true),
+            }
+        }
+    }
+
+    fn set_synced(&mut self, key: ObjectKey, is_synced: bool) {
+        let effects = &mut Effects::off();
+        let (controllers, mut cx) = self.controllers_and_context(effects);
+        controllers.reconcilers.set_synced(key, is_synced, &mut cx);
+    }
+
+    fn retry_start(&mut self, pod: &Object, time: Time) {
+        self.controllers
+            .agents
+            .set_timer(Agent::PodStart(pod.key()), time, pod.meta.uid);
+        if let Some(gaps) = &mut self.controllers.reconcilers.snapshot_gaps
+            && let Some(owner) = crate::workloads::controller_of(pod)
+            && let Some(samples) = Arc::make_mut(gaps)
+                .stalled_pods_by_controller
+                .get_mut(&owner.name)
+        {
+            samples.retain(|sample| sample.meta.uid != pod.meta.uid);
+        }
+    }
+
+    /// The sets of the snapshot have no templates to keep revisions of, so the new informers need no initial lists.
+    fn start_revisions(&mut self) {
+        self.resume();
+        let config = Arc::make_mut(&mut self.config);
+        config.stateful_set_controller = config.selects("statefulset");
+        config.daemon_set_controller = config.selects("daemonset");
+        self.controllers.workloads.reconfigure(config, &mut self.cluster);
+        for id in self.controllers.workloads.watched().map(workload_informer) {
+            if self.informers.get(id).is_none() {
+                self.start_informer(id, None);
+            }
+        }
+    }
+
+    /// Starts the selected node controllers and the kubelets, as if they had been running all along.
+    pub(super) fn start_node_controllers(&mut self) {
+        self.resume();
+        let Some(resumption) = self.resumption.filter(|_| self.controllers.nodes.is_none()) else {
+            return;
+        };
+        Arc::make_mut(&mut self.config).enable_node_controllers();
+        let Some(mut nodes) = Nodes::new(&self.config, &self.cluster, self.now) else {
+            return;
+        };
+        let (kinds, now) = (nodes.kinds(), self.now);
+        let mut objects = Vec::from_iter(
+            [kinds.node, kinds.lease, kinds.pod]
+                .iter()
+                .flat_map(|&kind| self.api.of_kind(kind))
+                .cloned(),
+        );
+        (resumption.read_nodes)(self, &mut objects, resumption.epoch_unix_s);
+        nodes.keep_rhythm(now);
+        for mut object in objects {
+            let event = WatchEvent {
+                change: Change::Added,
+                object: object.clone(),
+                at: now,
+            };
+            // An action precedes the heartbeats of its time.
+            nodes.observe_write(&self.cluster, &event, Time(now.0 - 1).max(Time::START), true);
+            if object.kind != kinds.pod
+                && let Some(time) = nodes.last_probe_time(object.meta.name)
+            {
+                set_heartbeat(&mut Arc::make_mut(&mut object).facts, time);
+            } else if object.kind == kinds.pod
+                && self.cluster.names.interned_fields(object.meta.uid).is_none()
+            {
+                add_default_tolerations(&mut Arc::make_mut(&mut object).facts);
+            }
+            self.api.insert(object);
+        }
+        self.api.tolerations_defaulted = true;
+        nodes
+            .watches()
+            .into_iter()
+            .for_each(|id| self.start_informer(id, Some(now)));
+        self.controllers.nodes = Some(nodes);
+    }
+}
+
+fn fits_nowhere(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool {
+    let nodes = Vec::from_iter(cx.list(NODE, None));
+    !placement::is_schedulable(cx, pod)
+        || !nodes.is_empty() && Cycle::filter(cx, pod, &nodes).select(cx).is_none()
+}
+
+fn set_heartbeat(facts: &mut Facts, time: Time) {
+    match facts {
+        Facts::Lease(lease) => lease.renew_time = Some(time),
+        Facts::Node(node) => {
+            let renewed = |&condition: &NodeCondition| NodeCondition {
+                last_heartbeat: Some(time),
+                ..condition
+            };
+            Arc::make_mut(node).conditions = node.conditions.iter().map(renewed).collect();
+        }
+        _ => {}
+    }
+}
