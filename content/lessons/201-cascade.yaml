@@ -158,7 +158,7 @@ lesson:
           en: The Pod is being deleted. To keep running, it has to be released from its ReplicaSet first.
           zh: Pod 正在被删除。要让它继续运行，必须先让它脱离 ReplicaSet。
       - say: { en: No replacement is created, zh: 没有创建任何替代对象 }
-        never: created
+        never: created * shop/web-*
         why:
           en: An owner that still exists replaces the dependent that it has lost.
           zh: 只要属主还在，它就会为失去的依赖对象创建替代品。

@@ -524,3 +524,21 @@ fn figure_warns_about_what_its_cluster_lacks() {
     );
     assert!(!warnings(&figure("CronJob/c", &["create job j --from=cronjob/c"])).contains("refuse"));
 }
+
+#[test]
+fn a_warning_names_the_controller_that_is_not_selected() {
+    let text =
+        figure("Deployment/web", &["create job j --image=a"]) + "controllers: [deployment, replicaset]\n";
+    let warnings = format!(
+        "{:?}",
+        Script::read(source(&text), None)
+            .unwrap()
+            .review(Lang::En)
+            .unwrap()
+            .warnings
+    );
+    assert!(
+        warnings.contains("Add job to the selected controllers."),
+        "{warnings}"
+    );
+}

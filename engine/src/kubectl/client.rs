@@ -293,6 +293,7 @@ impl<'a> Client<'a> {
         if let Some(subresource) = subresource {
             fields["subresource"] = subresource.into();
         }
+        let remark_count = self.remarks.len();
         self.send("patch", object, fields)?;
         let (after, lang) = (self.updated_manifest(object), self.context.lang);
         // A Namespace that a scenario lists gets its usual label with the first write.
@@ -316,8 +317,10 @@ impl<'a> Client<'a> {
             self.outcome.actions.pop();
             return Ok(false);
         }
-        review::validate_change(self, object, &before, &after)
-            .inspect_err(|_| drop(self.outcome.actions.pop()))?;
+        review::validate_change(self, object, &before, &after).inspect_err(|_| {
+            self.outcome.actions.pop();
+            self.remarks.truncate(remark_count);
+        })?;
         if matches!(object.facts, Facts::Deployment(_))
             && self.updated_world.is_filtered(object)
             && before["spec"]["template"] != after["spec"]["template"]

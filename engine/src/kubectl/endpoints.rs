@@ -31,7 +31,6 @@ fn set_default(field: &mut Value, value: impl Into<Value>) {
 
 /// Adds what the API server gives a new Service.
 pub(super) fn complete_service(client: &Client<'_>, service: &Object, spec: &mut Value) {
-    set_default(&mut spec["type"], "ClusterIP");
     if spec["type"] != "ExternalName" {
         set_default(&mut spec["clusterIP"], address(client, "10.96", service));
         spec["clusterIPs"] = json!([spec["clusterIP"]]);
@@ -45,9 +44,6 @@ pub(super) fn complete_service(client: &Client<'_>, service: &Object, spec: &mut
             .flatten()
             .filter(|port| port.is_object()),
     ) {
-        let number = port["port"].clone();
-        set_default(&mut port["targetPort"], number);
-        set_default(&mut port["protocol"], "TCP");
         set_default(&mut port["nodePort"], has_node_ports.then_some(node_port));
     }
 }

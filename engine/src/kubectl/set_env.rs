@@ -17,7 +17,7 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
         template::check_rollouts(client, object, args.verb.name())?;
         let spec = template::containers(client, object);
         let spec =
-            spec.ok_or_else(|| Error::Simulator(tr!(client.context.lang, kubectl_template_not_kept).into()))?;
+            spec.ok_or_else(|| Error::Simulator(tr!(client.context.lang, kubectl_env_not_kept).into()))?;
         let containers = array_items(&spec["containers"]).iter();
         let containers: Value = containers
             .map(|container| json!({ "name": container["name"], "env": variables }))

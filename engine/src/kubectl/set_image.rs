@@ -66,10 +66,12 @@ fn apply(client: &mut Client<'_>, object: &Object, images: &BTreeMap<&str, &str>
     if !is_pod {
         template::check_rollouts(client, object, "set image")?;
     }
-    let own_spec = is_pod.then(|| manifest(client, object)["spec"].take());
-    // If the template was not kept, assume that it has the named containers.
-    let spec = own_spec
-        .or_else(|| template::containers(client, object))
+    let manifest = manifest(client, object);
+    // If the names were not kept, assume that the template has the named containers.
+    let spec = manifest
+        .pointer(if is_pod { "/spec" } else { "/spec/template/spec" })
+        .filter(|spec| is_pod || spec["containers"][0]["name"].is_string())
+        .cloned()
         .unwrap_or_else(
             || json!({ "containers": Value::from_iter(images.keys().map(|name| json!({ "name": name }))) }),
         );

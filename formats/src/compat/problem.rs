@@ -81,6 +81,7 @@ issue_ids! {
     "<idle-daemon-set>" => IdleDaemonSet(object),
     "<idle-pod-labels>" => IdlePodLabels(object),
     "<approximated-name>" => ApproximatedName(text),
+    "<unselected-controller>" => UnselectedController(text),
     "<long-form-fields>" => LongFormFields(text),
     "<long-form-recovery>" => LongFormRecovery,
 }

@@ -474,6 +474,10 @@ impl PartialDocument {
         let origin = accumulator.origin_of_item(item_number);
         if !has_name {
             let lacks_type = self.kind == Name::EMPTY && self.api_version == Name::EMPTY;
+            // Like a list of such manifests, this is Kubernetes data, which the caller can still apply.
+            if self.metadata.has_generate_name && !lacks_type {
+                accumulator.increment_list_count();
+            }
             accumulator.record_skipped_value(
                 origin,
                 if lacks_type {

@@ -15,6 +15,7 @@ use serde::Deserializer;
 pub(super) struct Metadata {
     pub(super) meta: ObjectMeta,
     pub(super) generate_name: Name,
+    pub(super) has_generate_name: bool,
     /// Annotations that controllers read.
     pub(super) annotations: serde_json::Map<String, serde_json::Value>,
     /// The entries of `managedFields` whose manager owns the annotation `helm.sh/resource-policy`, as JSON.
@@ -43,6 +44,7 @@ impl FieldVisitor for Metadata {
         key: &str,
         map: &mut impl MapReader<'de>,
     ) -> Result<(), ReadError> {
+        self.has_generate_name |= key == "generateName";
         let meta = &mut self.meta;
         match key {
             "name" => meta.name = map.read(Text::new(context))?,

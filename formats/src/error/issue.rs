@@ -129,6 +129,8 @@ pub enum Issue {
     LongFormFields(String),
     /// Warning: without `authored`, the Pods of a node that recovers stay unready.
     LongFormRecovery,
+    /// Warning: the controller of a workload does not run. Holds the object and the name of that controller.
+    UnselectedController(String),
 }
 
 impl Issue {
@@ -136,9 +138,11 @@ impl Issue {
     pub(crate) fn idle_object(&self) -> Option<&str> {
         use Issue::*;
         match self {
-            ObjectRefused(text) | InvalidFields(text) | UncoveredFields(text) | RemovedApiVersion(text) => {
-                text.split(": ").next()
-            }
+            ObjectRefused(text)
+            | InvalidFields(text)
+            | UncoveredFields(text)
+            | UnselectedController(text)
+            | RemovedApiVersion(text) => text.split(": ").next(),
             IdleDeploymentWithPods(object)
             | IdleSeveralReplicaSets(object)
             | IdlePodNames(object)
@@ -238,6 +242,15 @@ impl Issue {
             Issue::LongFormFields(text) => {
                 let (object, fields) = text.split_once(": ").unwrap_or_default();
                 tr!(lang, note_long_form_fields, object = object, fields = fields)
+            }
+            Issue::UnselectedController(text) => {
+                let (object, controller) = text.split_once(": ").unwrap_or_default();
+                tr!(
+                    lang,
+                    note_unselected_controller,
+                    object = object,
+                    controller = controller
+                )
             }
             Issue::UncoveredFields(text) => {
                 let (object, fields) = text.split_once(": ").unwrap_or_default();

@@ -53,6 +53,15 @@ impl Remark {
         })
     }
 
+    /// The note for a workload that [lacks its controller](lacks_controller).
+    pub fn of_unselected_controller(manifest: &Value) -> Self {
+        let controller = manifest["kind"].as_str().unwrap_or_default().to_lowercase();
+        Remark {
+            path: "spec".to_owned(),
+            issue: Issue::UnselectedController(text(manifest, &[controller])),
+        }
+    }
+
     pub fn describe(&self, lang: Lang) -> String {
         self.issue.clone().describe(lang)
     }

@@ -111,12 +111,16 @@ impl<'w> Members<'w> {
     }
 
     pub(super) fn is_failed_job(&self, world: &World) -> bool {
+        self.has_job_condition(world, ["Failed", "FailureTarget"])
+    }
+
+    fn has_job_condition(&self, world: &World, types: [&str; 2]) -> bool {
         let job = self
             .owner
             .filter(|owner| world.cluster().is_kind(owner.kind, JOB));
         let fields = job.map(|job| world.fields(job)).unwrap_or_default();
         let mut conditions = fields["status"]["conditions"].as_array().into_iter().flatten();
-        conditions.any(|condition| condition["type"] == "Failed" || condition["type"] == "FailureTarget")
+        conditions.any(|condition| types.iter().any(|&name| condition["type"] == name))
     }
 
     /// The number of Pods that should work. `previous` is the last result.
@@ -141,10 +145,16 @@ impl<'w> Members<'w> {
         match (&owner.facts, kind) {
             (Facts::Deployment(deployment), _) => usize::try_from(deployment.spec.replicas).unwrap_or(0),
             (Facts::ReplicaSet(set), _) => usize::try_from(set.spec.replicas).unwrap_or(0),
+            _ if self.has_job_condition(world, ["Complete", "SuccessCriteriaMet"]) => 0,
             _ if self.is_incomplete(world) && succeeded == 0 => active.max(previous),
             (_, "DaemonSet") => active,
             (_, "Job") => {
-                let spec = &world.fields(owner)["spec"];
+                let fields = world.fields(owner);
+                // The status also counts the Pods that are gone.
+                let (spec, succeeded) = (
+                    &fields["spec"],
+                    count(&fields["status"]["succeeded"]).unwrap_or(0).max(succeeded),
+                );
                 let remaining = match count(&spec["completions"]) {
                     _ if spec["suspend"] == true => 0,
                     Some(completions) => completions.saturating_sub(succeeded),

@@ -147,3 +147,4 @@ note_gap = { $gap ->
     [users] The dump may lack Pods that use this claim, so it stays protected. A real cluster removes it if no Pod uses it.
    *[policy] The dump has a { $kind }, which is not simulated in full. In a real cluster, it can refuse or alter this change.
     }
+note_unselected_controller = { $object } gets no Pods, because its controller does not run. Add { $controller } to the selected controllers.

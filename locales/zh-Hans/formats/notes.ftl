@@ -95,3 +95,4 @@ note_gap = { $gap ->
     [users] 转储可能缺少使用这个 PVC 的 Pod，因此它继续受到保护。如果没有 Pod 使用它，真实集群会将其移除。
    *[policy] 转储中有一个未被完整模拟的 { $kind }。在真实集群中，它可能拒绝或改变这次更改。
     }
+note_unselected_controller = { $object } 不会得到 Pod，因为它的控制器没有运行。请把 { $controller } 加入所选的控制器。

@@ -102,7 +102,7 @@ fn has_node_returned(cx: &ReconcileContext<'_>, node: &Object, pod: &Object) -> 
 
 /// Whether this reconciler reports the pod's status.
 pub(crate) fn is_managed(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool {
-    cx.is_whole(pod) && PodProgram::of(cx, pod).is_some()
+    (cx.is_whole(pod) || cx.stored_manifest(pod).is_some()) && PodProgram::of(cx, pod).is_some()
 }
 
 impl PodProgram {

@@ -1,7 +1,7 @@
 //! What a controller knows: whether an object is whole, and whether an absent object is really absent.
 
 use super::cache::Gaps;
-use super::kinds::{GroupKind, NAMESPACE};
+use super::kinds::{GroupKind, NAMESPACE, REPLICA_SET};
 use super::sync::ReconcileContext;
 use crate::Map;
 use crate::object::{KindId, Name, Object, ObjectKey, Time};
@@ -10,6 +10,11 @@ impl ReconcileContext<'_> {
     /// Whether the object has every field that a controller reads.
     pub(crate) fn is_whole(&self, object: &Object) -> bool {
         !self.config.is_legacy() && !self.cache.is_filtered(object.key())
+    }
+
+    /// Whether a pod that is not whole has the fields that a client has written to its template, such as a new image.
+    pub(super) fn knows_written_template(&self, pod: &Object) -> bool {
+        !self.config.is_legacy() && self.own_or_controller_key(pod, REPLICA_SET).is_some()
     }
 
     /// Whether the object certainly does not exist: the run has deleted it, or the input would have listed it.

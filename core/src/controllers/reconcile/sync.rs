@@ -316,7 +316,7 @@ impl<'a> ReconcileContext<'a> {
     }
 
     /// The object as its author wrote it, or the template that a pod was created from. It has the fields that a dump
-    /// does not keep, such as commands, and is `null` unless the object is whole.
+    /// does not keep, such as commands, and is `null` unless they are known.
     pub(crate) fn manifest(&self, object: &Object) -> Value {
         let Some(manifest) = self.stored_manifest(object) else {
             return Value::Null;
@@ -328,9 +328,12 @@ impl<'a> ReconcileContext<'a> {
         template.map(Value::take).unwrap_or(json)
     }
 
-    fn stored_manifest(&self, object: &Object) -> Option<&Manifest> {
-        let uid = self.is_whole(object).then_some(object.meta.uid)?;
-        self.manifests.get(&uid).or(self.cluster.names.manifest(uid))
+    pub(crate) fn stored_manifest(&self, object: &Object) -> Option<&Manifest> {
+        let written = self.manifests.get(&object.meta.uid);
+        match self.is_whole(object) {
+            true => written.or(self.cluster.names.manifest(object.meta.uid)),
+            false => written.filter(|manifest| manifest.is_inherited && self.knows_written_template(object)),
+        }
     }
 
     /// The time on the clock of containers and Jobs. It stands still until the scenario starts.

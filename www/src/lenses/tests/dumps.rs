@@ -4,11 +4,13 @@ use super::*;
 use kubeloupe_core::object::Time;
 use kubeloupe_engine::document::RunMoment;
 
-fn dump(name: &str) -> Editor<Setup> {
+fn start(name: &str) -> Start {
     let bytes = std::fs::read(format!("{SCRIPTS}/dumps/{name}.json.gz")).unwrap();
-    let mut setup = Setup::new(Start::Observed(
-        read_state(Inputs::one("dump.json.gz", bytes)).into(),
-    ));
+    Start::Observed(read_state(Inputs::one("dump.json.gz", bytes)).into())
+}
+
+fn dump(name: &str) -> Editor<Setup> {
+    let mut setup = Setup::new(start(name));
     setup.settings.expectations.single = true;
     Editor::new(Document::new(setup))
 }
@@ -25,16 +27,20 @@ fn with_outage(editor: &Editor<Setup>, seconds: i64) -> Editor<Setup> {
     Editor::new(document)
 }
 
-/// The Pods at the end, with their nodes and the times of their creation.
-fn pods(world: &World) -> String {
+fn run(world: &World, command: &str) -> kubectl::Outcome {
     let context = Context {
         world,
         epoch: Epoch::default(),
         namespace: "default",
         lang: Lang::En,
     };
-    kubectl::run(
-        context,
+    kubectl::run(context, command)
+}
+
+/// The Pods, with their nodes and the times of their creation.
+fn pods(world: &World) -> String {
+    run(
+        world,
         "get pods -o custom-columns=A:.metadata.name,B:.spec.nodeName,C:.metadata.creationTimestamp",
     )
     .output
@@ -89,4 +95,125 @@ fn the_workloads_of_a_dump_get_results() {
         .workload_summary(Lang::En)
         .unwrap();
     assert!(summary.starts_with("web "), "{summary}");
+}
+
+#[test]
+fn a_broken_template_stalls_a_rollout_until_it_is_undone() {
+    let patch = |spec| {
+        format!(
+            "patch deploy web -p '{}'",
+            json!({ "spec": { "template": { "spec": spec } } })
+        )
+    };
+    for (command, status) in [
+        (
+            "set image deploy/web web=nginx:missing".to_owned(),
+            "ImagePullBackOff",
+        ),
+        (
+            patch(json!({ "containers": [{ "name": "web", "command": ["false"] }] })),
+            "CrashLoopBackOff",
+        ),
+    ] {
+        let mut drawing = View::new(Lens::Deletion, cluster());
+        assert!(drawing.kubectl("create deploy web --image=web --replicas=5"));
+        drawing.seek(usize::MAX);
+        let [drawn, dumped] = [drawing, View::new(Lens::Deletion, dump("budget-percent"))].map(|mut view| {
+            [&command, "rollout undo deploy/web", "rollout restart deploy/web"].map(|command| {
+                assert!(view.kubectl(command), "{command}");
+                view.seek(usize::MAX);
+                let table = run(&view.world(), "get pods -l app=web").output;
+                ["Running", status].map(|status| table.matches(status).count())
+            })
+        });
+        assert_eq!(dumped, drawn, "{command}");
+        assert!(dumped[0][1] > 0 && dumped[1..] == [[5, 0]; 2], "{dumped:?}");
+    }
+}
+
+#[test]
+fn a_refused_change_has_no_action_and_no_note() {
+    let world = View::new(Lens::Deletion, dump("budget-percent")).world();
+    for command in [
+        "set image deploy/web other=nginx:2",
+        r#"patch deploy web -p '{"spec":{"replica":1}}'"#,
+    ] {
+        let outcome = run(&world, command);
+        assert!(
+            outcome.failed && outcome.actions.is_empty() && outcome.notes.is_empty(),
+            "{outcome:?}"
+        );
+    }
+}
+
+#[test]
+fn what_a_dump_cannot_decide_gets_a_note() {
+    let object = |version: &str, kind: &str, spec: Value| {
+        let metadata = json!({ "name": "a", "namespace": "default", "uid": kind, "resourceVersion": "1" });
+        json!({ "apiVersion": version, "kind": kind, "metadata": metadata, "spec": spec, "status": { "phase": "Pending" } })
+    };
+    let create = "create deploy new --image=a";
+    for (object, command, note) in [
+        (
+            object("v1", "ConfigMap", json!({})),
+            create,
+            "objects of the kind Node exist",
+        ),
+        (
+            object("v1", "LimitRange", json!({})),
+            create,
+            "The dump has a LimitRange",
+        ),
+        (
+            object("v1", "Pod", json!({})),
+            "create configmap b",
+            "why a Pod is Pending",
+        ),
+        (
+            object("batch/v1", "Job", json!({ "parallelism": 1 })),
+            r#"patch job a -p '{"spec":{"parallelism":2}}'"#,
+            "commands of a Job",
+        ),
+    ] {
+        let state = read_state(Inputs::one("dump.json", object.to_string().into_bytes()));
+        let editor = Editor::new(Document::new(Setup::new(Start::Observed(state.into()))));
+        let outcome = run(&View::new(Lens::Deletion, editor).world(), command);
+        assert!(outcome.notes.concat().contains(note), "{note}: {outcome:?}");
+    }
+}
+
+#[test]
+fn a_released_link_that_scales_a_replica_set_runs_without_its_deployment() {
+    let mut document = dump("budget-percent").document().clone();
+    let scale =
+        json!({ "scale": { "kind": "ReplicaSet", "namespace": "default", "name": "web", "replicas": 1 } });
+    document.act(RunMoment::START, Operation::Requests(vec![scale]));
+    let mut link = SharedCluster::of_document(&document, RunMoment::START).unwrap();
+    for is_released in [false, true] {
+        link.run.as_mut().unwrap().stable = !is_released;
+        let editor = link.editor(start("budget-percent"), Lang::En).unwrap();
+        assert_eq!(editor.document().scenario.is_partial(), is_released);
+    }
+}
+
+#[test]
+fn an_outage_does_not_affect_a_completed_job() {
+    let mut view = View::new(Lens::Deletion, dump("budget-percent"));
+    for name in ["a", "b", "c"] {
+        assert!(view.kubectl(&format!("create job job-{name} --image=a -- true")));
+    }
+    view.seek(usize::MAX);
+    assert!(
+        pods(&view.world())
+            .lines()
+            .any(|line| line.starts_with("job-") && line.contains("node-1"))
+    );
+    let state = NodesState::of_editor(with_outage(&view.editor(), 100));
+    let summary = state
+        .current_report(0)
+        .unwrap()
+        .history
+        .workload_summary(Lang::En)
+        .unwrap();
+    assert!(!summary.contains("job-"), "{summary}");
 }

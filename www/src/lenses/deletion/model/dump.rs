@@ -10,7 +10,7 @@ use kubeloupe_core::job::WorkBudget;
 use kubeloupe_core::object::{KindId, Names, builtin_kinds};
 use kubeloupe_core::sim::Config;
 use kubeloupe_engine::document::initial::{InitialState, declare_kinds};
-use kubeloupe_formats::dump::{Dump, DumpReader, Note, Options, Progress};
+use kubeloupe_formats::dump::{Dump, DumpReader, Note, Options, Progress, Skipped};
 use kubeloupe_formats::live::LiveSnapshot;
 use kubeloupe_formats::text::{Lang, describe_error, describe_note};
 use kubeloupe_formats::versions::InferredVersion;
@@ -23,6 +23,8 @@ pub struct DumpParser {
     language: Lang,
     reader: DumpReader<'static>,
     lacks_yaml: bool,
+    /// The reader skips manifests that have only `generateName`, but they are applied afterwards.
+    may_generate_names: bool,
     inferred_version: Option<InferredVersion>,
     controllers: Option<ControllerSet>,
     scenario: Value,
@@ -54,6 +56,9 @@ impl DumpParser {
         };
         declare_kinds(&mut cluster, &inputs.scenario["kinds"]);
         let title = inputs.title();
+        let mut manifests = inputs.manifests().into_iter().flatten();
+        let may_generate_names =
+            manifests.any(|(_, bytes)| String::from_utf8_lossy(&bytes).contains("generateName"));
         let options = Options {
             epoch: inputs.epoch,
             ..Options::default()
@@ -77,6 +82,7 @@ impl DumpParser {
             language,
             reader,
             lacks_yaml: false,
+            may_generate_names,
             inferred_version: None,
             controllers: inputs.controllers,
             scenario: inputs.scenario,
@@ -136,12 +142,22 @@ impl DumpParser {
             controllers,
             inferred_version,
             scenario,
+            may_generate_names,
             ..
         } = self;
         let refuse = |why: &str| format!("{} {why}", tr!(language, open_failed, name = title));
         let (cluster, dump) = reader.finish_in_slices(work_budget).await;
         let dump = dump.map_err(|error| refuse(&describe_error(&error, language)))?;
-        if dump.objects.is_empty() {
+        let is_unnamed = |note: &Note| {
+            matches!(
+                note,
+                Note::Skipped {
+                    why: Skipped::NoName,
+                    ..
+                }
+            )
+        };
+        if dump.objects.is_empty() && !(may_generate_names && dump.notes.iter().any(is_unnamed)) {
             // If everything was skipped, report the first reason.
             let omitted = dump.notes.iter().find(|note| {
                 matches!(

@@ -148,6 +148,8 @@ fn manifests_are_applied_to_an_empty_cluster() {
         "Deployment ReplicaSet Pod Pod Namespace"
     );
     assert_eq!(kinds(&workload("StatefulSet", 1)), "StatefulSet Pod Namespace");
+    let unnamed = workload("StatefulSet", 1).replacen("name: hello", "generateName: hello-", 1);
+    assert_eq!(kinds(&unnamed), "StatefulSet Pod Namespace");
 }
 
 #[test]
