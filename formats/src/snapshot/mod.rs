@@ -11,7 +11,7 @@ pub(crate) mod view;
 mod webhooks;
 mod workloads;
 
-pub use nodes::{NodeSnapshot, allow_resuming};
+pub use nodes::{NodeSnapshot, allow_resuming, assume_recent_heartbeats};
 
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::assumed_owners;

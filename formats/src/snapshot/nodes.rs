@@ -4,12 +4,12 @@ use super::view::{array_items, manifest_fields, str_or_empty};
 use super::workloads::workload_reader;
 use crate::epoch::{Epoch, parse_timestamp};
 use crate::wire::read_pod;
-use kubeloupe_core::Map;
 use kubeloupe_core::object::{
     ConditionStatus, Facts, Kinds, LeaseFacts, Name, Names, NodeCondition, NodeFacts, Object, PodDetail,
     PodFacts, Taint, Time,
 };
-use kubeloupe_core::sim::World;
+use kubeloupe_core::sim::{Config, World};
+use kubeloupe_core::{Map, Set};
 use serde_json::{Value, json};
 use std::sync::Arc;
 
@@ -126,7 +126,7 @@ pub(crate) fn read_nodes(world: &mut World, objects: &mut [Arc<Object>], unix_s:
     let cluster = world.cluster_mut();
     let (names, kinds) = (Arc::make_mut(&mut cluster.names), &cluster.kinds);
     let mut snapshot = NodeSnapshot::new(names, kinds, Epoch { unix_s }, objects.iter().map(Arc::as_ref));
-    for object in objects {
+    for object in &mut *objects {
         let Some(read) = snapshot.facts(names, kinds, object) else {
             continue;
         };
@@ -160,6 +160,41 @@ pub(crate) fn read_nodes(world: &mut World, objects: &mut [Arc<Object>], unix_s:
                 );
             }
             (facts, read) => *facts = read,
+        }
+    }
+    assume_recent_heartbeats(objects, world.config());
+}
+
+/// Gives each node that is up a heartbeat within one renewal interval before the start. A dump can lack Leases, or
+/// list them long before its last object, and a Node's status is posted only every few minutes.
+#[doc(hidden)]
+pub fn assume_recent_heartbeats(objects: &mut [Arc<Object>], config: &Config) {
+    if !config.nodes.has_kubelets() {
+        return;
+    }
+    let oldest = Some(Time(-config.nodes.renew_interval.0));
+    let is_up = |object: &&Arc<Object>| {
+        matches!(&object.facts, Facts::Node(node) if node.condition(Name::READY).is_some_and(|ready| ready.status != ConditionStatus::Unknown))
+            && !config.silent_nodes.contains(&object.meta.name)
+    };
+    let names = Set::from_iter(objects.iter().filter(is_up).map(|node| node.meta.name));
+    for object in objects
+        .iter_mut()
+        .filter(|object| names.contains(&object.meta.name))
+    {
+        let Object { meta, facts, .. } = Arc::make_mut(object);
+        match facts {
+            Facts::Lease(lease) if meta.namespace == Name::NODE_LEASE_NAMESPACE => {
+                lease.renew_time = lease.renew_time.max(oldest)
+            }
+            Facts::Node(node) => {
+                let renewed = |&condition: &NodeCondition| NodeCondition {
+                    last_heartbeat: condition.last_heartbeat.max(oldest),
+                    ..condition
+                };
+                Arc::make_mut(node).conditions = node.conditions.iter().map(renewed).collect();
+            }
+            _ => {}
         }
     }
 }

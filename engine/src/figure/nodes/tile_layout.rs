@@ -94,13 +94,18 @@ fn max_pods_per_node(history: &NodeHistory) -> usize {
     slots.map(|slot| slot.1 + 1).max().unwrap_or(0)
 }
 
+/// Whether the cluster is so small that each Pod can have its whole name and its state.
+fn has_room_for_labels(history: &NodeHistory) -> bool {
+    history.roster.nodes.len() <= 4 && max_pods_per_node(history) <= 6
+}
+
 /// Whether each Pod is drawn with the name of its workload.
 pub(super) fn names_workloads(history: &NodeHistory) -> bool {
     !history.survival.workloads.is_empty()
         && !history.is_about_single_pods()
         && (1..=MAX_NAMED.1).contains(&max_pods_per_node(history))
         && history.pods.len() <= MAX_POD_GROUPS
-        && history.roster.nodes.len() > 4
+        && !has_room_for_labels(history)
         && history
             .roster
             .zones
@@ -172,8 +177,7 @@ impl TileLayout {
                     .evictions
                     .iter()
                     .all(|(_, sample)| sample.budgets.is_empty()))
-                && history.roster.nodes.len() <= 4
-                && pod_count <= 6
+                && has_room_for_labels(history)
                 && width >= 240.0 =>
             {
                 let rows = pod_count.div_ceil(3) as f64;

@@ -80,6 +80,9 @@ pub(super) fn resolve(
                 object.facts = facts;
             }
         }
+        let mut shared = Vec::from_iter(objects.into_iter().map(Arc::new));
+        crate::snapshot::assume_recent_heartbeats(&mut shared, &config);
+        objects = shared.into_iter().map(Arc::unwrap_or_clone).collect();
     }
     if let Some(topology) = file.generated_topology {
         let listed_keys: kubeloupe_core::Set<_> = objects.iter().map(Object::key).collect();

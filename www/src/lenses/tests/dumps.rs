@@ -59,6 +59,21 @@ fn opening_a_dump_changes_nothing() {
 }
 
 #[test]
+fn the_node_controllers_leave_the_pods_of_a_healthy_cluster_alone() {
+    for name in [
+        "full-cluster/everything",
+        "company-cluster/everything",
+        "stuck-states/healthy",
+    ] {
+        let state = NodesState::of_editor(dump(&format!("../../dumps/{name}")));
+        let mut view = View::Nodes(state.into());
+        let first = pods(&view.world());
+        view.seek(usize::MAX);
+        assert_eq!(pods(&view.world()), first, "{name}");
+    }
+}
+
+#[test]
 fn an_outage_has_one_result_in_every_lens_and_export() {
     let editor = dump("budget-percent");
     for seconds in [12, 97] {

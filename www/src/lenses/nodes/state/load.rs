@@ -11,7 +11,7 @@ use kubeloupe_core::object::{Facts, Object, Time};
 use kubeloupe_core::sim::{Config, World};
 use kubeloupe_engine::document::UserAction;
 use kubeloupe_formats::scenario::{Scenario, Until};
-use kubeloupe_formats::snapshot::{NodeSnapshot, Snapshot};
+use kubeloupe_formats::snapshot::{NodeSnapshot, Snapshot, assume_recent_heartbeats};
 use kubeloupe_formats::text::Lang;
 use serde_json::Value;
 use std::sync::Arc;
@@ -141,5 +141,6 @@ async fn from_cluster(
             }
         }
     }
+    assume_recent_heartbeats(objects, config);
     Ok((scenario, snapshot))
 }

@@ -170,3 +170,26 @@ fn the_last_caption_says_why_the_pods_of_a_large_dump_are_not_replaced() {
     let last = caption(&state.after(|state| state.jump_to(state.until())));
     assert!(last.starts_with("2 Pods were evicted. This view does not run a dump's workload controllers"));
 }
+
+#[test]
+fn healthy_nodes_stay_ready_if_their_leases_are_old_or_missing() {
+    let newer = "- {apiVersion: v1, kind: ConfigMap, metadata: {name: a, namespace: shop, uid: c, creationTimestamp: '2026-01-31T10:03:00Z'}}";
+    for (omitted, replaces) in ["kind: Lease", "nothing"]
+        .into_iter()
+        .flat_map(|text| [(text, None), (text, Some(false))])
+    {
+        let lines = DUMP.lines().filter(|line| !line.contains(omitted)).chain([newer]);
+        let state = opened(&Vec::from_iter(lines).join("\n"), replaces);
+        for state in [file(&scenario_file(&state)), state] {
+            let history = &state.shown().history;
+            let node = history
+                .roster
+                .nodes
+                .iter()
+                .position(|node| node.name == "well")
+                .unwrap();
+            let is_ready = |seconds| history.node_at(node, at(seconds)).mark() == Mark::Ready;
+            assert!((0..120).all(is_ready), "{omitted}, {replaces:?}");
+        }
+    }
+}
