@@ -188,7 +188,7 @@ test("Expectations: each menu action and its command agree", async (t) => {
     page,
     controls.map((id) => lens(page).locator(`[data-control="${id}"]`)),
   );
-  assert.deepEqual(commands, ["annotate", "scale", "scale", "scale", "delete", "label"]);
+  assert.deepEqual(commands, ["create", "create", "create", "annotate", "scale", "scale", "scale", "delete", "label"]);
 });
 
 test("Deletion: Undo, a reload and a link restore the same state", async (t) => {

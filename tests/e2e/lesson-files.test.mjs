@@ -105,7 +105,10 @@ for (const { id, steps, challenge } of LESSONS) {
         const [, command, argument] = /^(\S+) ?(.*)$/s.exec(challenge.right[0][0]);
         const { on } = challenge.moves?.find((move) => move.name === command) ?? {};
         const subjects = groupsAtRest(sheet, sheet.scenes[route.index][0]).map(({ subject }) => subject);
-        if (on) assert.ok(subjects.includes(argument || on), `${name}: ${argument || on} is not drawn`);
+        // `web@1` stands for a Pod with a generated name.
+        const [target, ordinal] = (argument || on || "").split("@");
+        const isTarget = (subject) => (ordinal ? subject?.startsWith(`${target}-`) : subject === target);
+        if (on) assert.ok(subjects.some(isTarget), `${name}: ${argument || on} is not drawn`);
         if (command === "kubectl") assert.ok(lesson.challenge.kubectl, `${name} has no prompt`);
       }
     }

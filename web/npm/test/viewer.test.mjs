@@ -213,13 +213,13 @@ test("in every view, precomputed frames equal a live run, and the player continu
     await element.locator(`.${file.lens}-lens .picture text`).first().waitFor();
     assert.equal(await element.locator(":is(.top, .toolbar) button:visible").count(), 0);
     assert.equal(await element.locator(".prompt:visible").count(), file.lens === "hash" ? 0 : 1);
-    const { position, seconds, caption } = file.frames[3];
+    const { seconds, caption } = file.frames[3];
     const time = Math.round(seconds * 1e9);
     const moment = {
       // The player does not count the steps of the controllers' startup, so the caption identifies the step.
       deletion: `.dock[data-time="${time}"]:has-text("${caption}")`,
       nodes: `.dock[data-time="${time}"]`,
-      expectations: `.dock[data-step="${position}"][data-time="${time}"]`,
+      expectations: `.dock[data-time="${time}"]:has-text("${caption}")`,
       hash: '.hash-lens:has(.hash-workload option:checked:has-text("Deployment shop/web"))',
     };
     await element.locator(`${moment[file.lens]}:visible`).waitFor();

@@ -20,7 +20,10 @@ pub(super) fn figure(source: &Value, frame: &Value, lens: Lens) -> Option<OpenRe
         Lens::Deletion | Lens::Hash => (0, Value::Null),
         Lens::Nodes => ((frame["seconds"].as_f64()? * 1e9).round() as u64, Value::Null),
         // A second run would renumber the steps.
-        Lens::Expectations => (frame["position"].as_u64()?, json!({ "single": true })),
+        Lens::Expectations => (
+            frame["position"].as_u64()?,
+            json!({ "single": true, "counts_startup": true }),
+        ),
     };
     Some(request(file, position, options))
 }

@@ -4,7 +4,7 @@ use super::{ComparedScenario, MAX_REPLICAS, MenuAction, Motion, Target};
 use crate::state::{ExpectationsOptions, Setup, Start};
 use kubeloupe_core::controllers::kinds::{DEPLOYMENT, REPLICA_SET};
 use kubeloupe_core::object::{Duration, ObjectKey};
-use kubeloupe_core::sim::{Action, Fault, HistoryError};
+use kubeloupe_core::sim::{Action, Fault, HistoryError, World};
 use kubeloupe_core::versions::Switch;
 use kubeloupe_core::workloads::{EXPECTATIONS_TIMEOUT, controller_of};
 use kubeloupe_engine::document::{ActionSource, Editor, Operation, Performance, RunMoment, UserAction};
@@ -38,6 +38,17 @@ pub struct Comparison {
     pub(super) animated: bool,
 }
 
+/// Starts the controllers, whose informers would take hundreds of steps. Returns the number of skipped steps.
+pub(super) fn skip_startup(world: &mut World) -> usize {
+    let step = || {
+        let action = world
+            .next_startup_action()
+            .filter(|_| !world.config().is_long_form())?;
+        world.apply_silently(&action).ok()
+    };
+    std::iter::from_fn(step).count()
+}
+
 impl Comparison {
     pub fn new(
         source: Rc<ComparedScenario>,
@@ -48,12 +59,7 @@ impl Comparison {
         scenario.max_steps = scenario.max_steps.min(MAX_STEPS);
         let run = |scenario: Scenario| {
             let mut world = scenario.world(scenario.seed);
-            // The informers of all the other controllers would take hundreds of steps.
-            while !scenario.config.is_long_form()
-                && world
-                    .next_startup_action()
-                    .is_some_and(|action| world.apply_silently(&action).is_ok())
-            {}
+            skip_startup(&mut world);
             let recording = Recording::new(&world, options.replica_set.clone());
             Run::new(world, recording).with_scenario(scenario.into())
         };

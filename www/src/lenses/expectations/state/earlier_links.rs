@@ -18,6 +18,8 @@ struct EarlierOptions {
     requests: Vec<UserAction>,
     /// Menu actions that follow the requests.
     edits: Vec<Edit>,
+    /// Whether the position counts the steps of the controllers' startup, as that of a figure does.
+    counts_startup: bool,
     #[serde(flatten)]
     options: ExpectationsOptions,
 }
@@ -66,7 +68,12 @@ pub fn earlier_editor(open: OpenDocument, state: &LensState, lang: Lang) -> Resu
         },
         lang,
     )?;
-    let position = state.position.try_into().unwrap_or(usize::MAX);
+    let mut position = state.position.try_into().unwrap_or(usize::MAX);
+    if read.counts_startup {
+        position = position.saturating_sub(super::comparison::skip_startup(
+            &mut source.scenario.world(source.scenario.seed),
+        ));
+    }
     replay(source, editor, read, position).map_err(|_| tr!(lang, expectations_failed).to_owned())
 }
 
