@@ -214,16 +214,17 @@ test("a ReplicaSet of a dump can be scaled, exported and shared", async (t) => {
   const count = Number((await pods(page)).split(" ")[0]);
   await act(page, "0:watch", "5 s");
   await control(page, "0:more:0").click();
-  await eventuallyEqual(async () => (await pods(page)).startsWith(`${count + 1} `), true);
-  await jump(page, "End");
   await lens(page).locator(".outcome", { hasText: "1 Pod created with expectations" }).waitFor();
+  await jump(page, "End");
+  await eventuallyEqual(async () => (await pods(page)).startsWith(`${count + 1} `), true);
   await assertRestored(t, page);
 
   await button(page, "Share").click();
   const download = page.waitForEvent("download");
   await page.getByRole("button", { name: "Save scenario" }).click();
   const { objects, actions } = JSON.parse(await readFile(await (await download).path(), "utf8"));
-  assert.deepEqual([objects.length, actions[1].scale.replicas], [count + 1, count + 1]);
+  assert.deepEqual([actions[1].scale.kind, actions[1].scale.replicas], ["Deployment", count + 1]);
+  assert.ok(objects.some(({ kind }) => kind === "StatefulSet"));
 });
 
 test("a scenario file whose Deployment creates the ReplicaSet is played and shared", async (t) => {

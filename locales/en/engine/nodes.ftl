@@ -155,7 +155,7 @@ node_rate_reason = { $cause ->
     [large] A large zone with { $percent } or more not ready.
     [small] A small zone with { $percent } or more not ready.
     [stopped] The rate limiter gets no new tokens.
-    [full] Other zones can take the Pods.
+    [full] Another zone is still up.
     [below] Less than { $percent } of the zone is not ready.
     [few] Fewer than 3 nodes are not ready.
     [pending] The next health check decides the rate.

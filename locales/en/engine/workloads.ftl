@@ -20,5 +20,5 @@ workloads_more = { $group ->
    *[other] Not affected: { $names }.
     }
 workloads_count = { $working } of { $wanted }
-workloads_start = These are the nodes, with the Pods of each workload.
+workloads_start = These nodes run the Pods of the workloads.
 workloads_changing = Changes repeatedly

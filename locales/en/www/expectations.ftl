@@ -148,3 +148,4 @@ expectations_step_title = { $event ->
     }
 expectations_step_caption = { $title }. { $cause }
 expectations_suggestion = Press Next to scale { $name } to { $count } replicas, and see how the controller counts the Pods that it has not seen yet.
+expectations_outcome_stopped = { $outcome }. That run was stopped after { $count } steps.

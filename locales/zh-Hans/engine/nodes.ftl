@@ -151,7 +151,7 @@ node_rate_reason = { $cause ->
     [large] 大型可用区，未就绪比例达到 { $percent }。
     [small] 小型可用区，未就绪比例达到 { $percent }。
     [stopped] 限速器不再获得新令牌。
-    [full] 其他可用区可以接收这些 Pod。
+    [full] 仍有其他可用区在运行。
     [below] 未就绪比例低于 { $percent }。
     [few] 未就绪的节点不足 3 个。
     [pending] 速率将由下一次健康检查决定。

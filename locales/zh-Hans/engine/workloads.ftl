@@ -18,5 +18,5 @@ workloads_more = { $group ->
    *[other] 未受影响：{ $names }。
     }
 workloads_count = { $working }/{ $wanted }
-workloads_start = 这些是各个节点，以及各工作负载在其上的 Pod。
+workloads_start = 各工作负载的 Pod 运行在这些节点上。
 workloads_changing = 反复变化

@@ -136,3 +136,4 @@ expectations_step_title = { $event ->
     }
 expectations_step_caption = { $title }。{ $cause }
 expectations_suggestion = 按“下一步”将 { $name } 扩容到 { $count } 个副本，看看控制器如何统计它尚未看到的 Pod。
+expectations_outcome_stopped = { $outcome }。后者在 { $count } 步后被停止。

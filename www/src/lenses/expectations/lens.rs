@@ -315,8 +315,19 @@ fn caption_text(comparison: &Comparison, lang: Lang) -> (usize, String) {
 }
 
 fn outcome_text(Comparison { session, .. }: &Comparison, lang: Lang) -> String {
-    if session.runs().iter().any(|run| run.length() as u64 >= MAX_STEPS) {
-        return tr!(lang, expectations_step_limit, count = MAX_STEPS);
+    match session
+        .runs()
+        .iter()
+        .position(|run| run.length() as u64 >= MAX_STEPS)
+    {
+        None => outcome(session, lang),
+        Some(0) => tr!(lang, expectations_step_limit, count = MAX_STEPS),
+        // Without expectations, a lasting delay can make the controller create and delete Pods forever.
+        Some(_) => tr!(
+            lang,
+            expectations_outcome_stopped,
+            outcome = outcome(session, lang),
+            count = MAX_STEPS
+        ),
     }
-    outcome(session, lang)
 }
