@@ -1,11 +1,16 @@
-// Edits a page while VitePress's development server shows it.
+// Edits a page while a generator's preview server shows it.
+import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { cp, readFile, symlink, writeFile } from "node:fs/promises";
+import { appendFile, cp, readFile, symlink, writeFile } from "node:fs/promises";
+import { createServer } from "node:net";
 import { join } from "node:path";
 import { test } from "node:test";
+import { setTimeout } from "node:timers/promises";
+import { launch } from "../e2e/helpers/browser.mjs";
 import { step, visit } from "./helpers/figure.mjs";
-import { inCheckout, install } from "./helpers/project.mjs";
+import { createSite, GENERATORS, python } from "./helpers/generators.mjs";
+import { inCheckout, install, kubeloupe, run, setting } from "./helpers/project.mjs";
 
 const TOOLS = inCheckout("tests/recipes/node_modules");
 
@@ -53,4 +58,87 @@ test("vitepress: the development server keeps a figure on its frame after an edi
     server.kill();
     await closed;
   }
+});
+
+const HOST = "127.0.0.1";
+const PREVIEWS = {
+  docusaurus: (port) => [join(TOOLS, ".bin/docusaurus"), "start", "--no-open", "--host", HOST, "--port", port],
+  vitepress: (port) => [join(TOOLS, ".bin/vitepress"), "dev", "docs", "--host", HOST, "--port", port],
+  starlight: (port) => [join(TOOLS, ".bin/astro"), "dev", "--host", HOST, "--port", port],
+  mkdocs: (port) => [setting("MKDOCS"), "serve", "--strict", "--livereload", "--dev-addr", `${HOST}:${port}`],
+  zensical: (port) => python("zensical", "serve", "--dev-addr", `${HOST}:${port}`),
+  hugo: (port) => [setting("HUGO"), "server", "--bind", HOST, "--port", port],
+  mdbook: (port) => [setting("MDBOOK"), "serve", "--hostname", HOST, "--port", port],
+};
+
+async function freePort() {
+  const server = createServer().listen(0, HOST);
+  await once(server, "listening");
+  const { port } = server.address();
+  await once(server.close(), "close");
+  return String(port);
+}
+
+for (const [name, preview] of Object.entries(PREVIEWS)) {
+  const { address, article, command, native, title = `${name}:` } = GENERATORS[name];
+
+  test(`${title} a mistake does not end the preview, at start-up or later`, async (t) => {
+    const [site, port] = [await createSite(t, name), await freePort()];
+    const url = new URL(`http://${HOST}:${port}/`);
+    const env = { SITE_URL: url.href, NO_COLOR: "1", ASTRO_TELEMETRY_DISABLED: "1", NO_UPDATE_NOTIFIER: "1" };
+    const original = await readFile(join(site, article), "utf8");
+    const save = async (option) => {
+      await writeFile(join(site, article), original.replaceAll("```kubeloupe", `$& ${option}`));
+      if (name !== "hugo") return;
+      await kubeloupe(site, "site", "hugo", "--preview");
+      // Hugo 0.111 reads the new figures only when the page changes.
+      await appendFile(join(site, article), "\n");
+    };
+    await save("<b>first</b>");
+    const [program, ...args] = preview(port);
+    const server = spawn(program, args, { cwd: site, env: { ...process.env, ...env } });
+    const closed = once(server, "exit");
+    let output = "";
+    for (const stream of [server.stdout, server.stderr]) stream.on("data", (chunk) => (output += chunk));
+    const browser = await launch();
+    const page = await browser.newPage();
+    // A server can be unreachable, or reload the page, while it builds.
+    const reloadUntil = async (check) => {
+      for (const deadline = Date.now() + 90_000; ; await setTimeout(500)) {
+        try {
+          await page.goto(new URL(address, url).href);
+          return await check();
+        } catch (error) {
+          assert.ok(server.exitCode === null && Date.now() < deadline, `${error.message}\n${output}`);
+        }
+      }
+    };
+    const shown = (locator) => locator.first().waitFor({ timeout: 5000 });
+    const reported = (option) =>
+      reloadUntil(async () => {
+        const hasText = new RegExp(`${article}:\\d+: .*${option}`);
+        await (native ? shown(page.locator(".kubeloupe-error", { hasText })) : setTimeout(2000));
+        assert.match(output, hasText);
+      });
+    try {
+      await reported("<b>first</b>");
+      await save("");
+      await reloadUntil(() => shown(page.locator('kube-loupe [data-frame="0"]')));
+      await save("second");
+      await reported("second");
+      assert.equal(server.exitCode, null);
+    } finally {
+      await browser.close();
+      server.kill();
+      await closed;
+    }
+    // The build must not publish what the preview has left in a cache.
+    await assert.rejects(run(site, command(url), env), /second/);
+  });
+}
+
+test("mkdocs: an old version is refused with the minimum version", async (t) => {
+  const script = "import mkdocs.__main__; mkdocs.__version__ = '1.4.2'; mkdocs.__main__.cli(['build'])";
+  const site = await createSite(t, "mkdocs");
+  await assert.rejects(run(site, [python()[0], "-c", script]), /^kubeloupe: MkDocs 1\.5 or later .* 1\.4\.2/m);
 });

@@ -44,6 +44,7 @@ site_details =
     and run "python -m zensical build".
     assets copies only the element into a folder of any other site.
 site_option_built_in = also copy the built-in figures and lessons
+site_option_preview = show an error in place of its figure instead of failing, and reuse unchanged figures
 site_usage = Name a generator, or "assets" and a folder.
 site_not_hugo = { $path } does not exist. Run this command in the folder of a Hugo site, or name that folder.
 site_called_by_generator = The site generator runs this command. See "kubeloupe site --help" for its configuration.

@@ -43,6 +43,7 @@ site_details =
     并运行“python -m zensical build”。
     assets 只把元素复制到其他站点的文件夹中。
 site_option_built_in = 同时复制内置的图和课程
+site_option_preview = 出错时不失败，而是在图的位置显示错误，并复用未更改的图
 site_usage = 请指定一个生成器，或者指定“assets”和一个文件夹。
 site_not_hugo = { $path } 不存在。请在 Hugo 站点的文件夹中运行此命令，或指定该文件夹。
 site_called_by_generator = 此命令由站点生成器运行。其配置见“kubeloupe site --help”。

@@ -132,3 +132,32 @@ test("a puzzle can have CR line ends and a quoted key", async () => {
 test("the language of a figure is case-insensitive", () => {
   assert.equal(figure(SCENARIO, { lang: "ZH" }).frames, figure(SCENARIO, { lang: "zh" }).frames);
 });
+
+for (const [form, block] of Object.entries({
+  short: "files: [secret.yaml]\nsteps: [{ kubectl: kubectl delete secret a -n b }]\nlesson: { hide: [Secrt] }\n",
+  long: `${SCENARIO.replace(/objects: .*/, "files: [secret.yaml]")}lesson: {}\n`,
+})) {
+  test(`a preview compiles a ${form}-form figure only after a change, and repeats its warnings`, async () => {
+    const [path, file, probe] = ["preview.md", "secret.yaml", "probe.cjs"].map((name) => join(folder, name));
+    const secret = (more) => `{ apiVersion: v1, kind: Secret, metadata: { name: a, namespace: b${more} } }`;
+    await writeFile(probe, 'WebAssembly.Instance = function () { throw new Error("compiled again"); };');
+    const convert = async (text, flags, env) => {
+      // MkDocs removes the front matter before it calls the extension.
+      await writeFile(path, `---\ntitle: A\n---\n${text}`);
+      const input = JSON.stringify({ path, text, root: "" });
+      return kubeloupe(["site", "mkdocs", join(folder, "site"), ...flags], { input, env });
+    };
+    const withoutCompiler = (text, flags = ["--preview"]) =>
+      convert(text, flags, { NODE_OPTIONS: `--require ${JSON.stringify(probe)}` });
+    await writeFile(file, secret(""));
+    assert.match((await convert(fence(block), ["--preview"])).stderr, /warning: .*preview\.md:\d/i);
+
+    const moved = `A new paragraph.\n\n${fence(block)}`;
+    assert.deepEqual(await withoutCompiler(moved), await convert(moved, []));
+    for (const change of [[fence(block, "theme=dark")], [moved, ["--preview", "--strict"]], [moved, []]]) {
+      assert.match((await withoutCompiler(...change)).stderr, /compiled again/);
+    }
+    await writeFile(file, secret(", labels: { a: b }"));
+    assert.match((await withoutCompiler(moved)).stderr, /compiled again/);
+  });
+}

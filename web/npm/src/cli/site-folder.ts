@@ -3,7 +3,7 @@ import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { drawFence, type Fence } from "../fence.js";
+import type { Figure } from "../figure.js";
 import { snippet } from "../snippet.js";
 import { Failure } from "./failure.js";
 import { tr } from "./language.js";
@@ -49,8 +49,7 @@ export class SiteFolder {
   }
 
   /** Writes a figure's files, and returns its HTML as one line. `root` is the URL of this folder. */
-  addFigure(fence: Fence, root: string, strict: boolean): string {
-    const { frames, svg, alt } = drawFence(fence, { strict });
+  addFigure({ frames, svg, alt }: Figure, root: string): string {
     const [src = "", image = ""] = Object.entries({ json: frames, svg }).map(([extension, text]) => {
       const name = `${sha256(text).slice(0, 16)}.${extension}`;
       this.#figures.add(name);

@@ -2,13 +2,18 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join, sep } from "node:path";
 import { text as readAll } from "node:stream/consumers";
 import { builtInFigures } from "../built-in-figures.js";
+import { drawFence, type Fence } from "../fence.js";
 import type { FigureError } from "../figure.js";
+import { escapeText } from "../markup.js";
 import type { Command } from "./command.js";
-import { Failure } from "./failure.js";
+import { complaint, Failure } from "./failure.js";
 import { tr } from "./language.js";
+import { drawCached } from "./site-cache.js";
 import { packaged, SiteFolder, sha256, writeIfChanged } from "./site-folder.js";
+import type { Terminal } from "./terminal.js";
 
 const HUGO_HOOK = "render-codeblock-kubeloupe.html";
+const ERROR_STYLE = "border:2px solid #d33;margin:1em 0;padding:1em;white-space:pre-wrap;overflow-wrap:anywhere";
 
 /**
  * Loads the element in a chapter. mdBook also copies every chapter into `print.html` at the root of the book, and adjusts
@@ -29,6 +34,8 @@ interface Options {
   readonly folder: string | undefined;
   readonly strict: boolean;
   readonly hasBuiltIns: boolean;
+  readonly isPreview: boolean;
+  readonly terminal: Terminal;
 }
 
 /** The fields of mdBook's JSON that the preprocessor uses. */
@@ -47,10 +54,14 @@ const GENERATORS = new Map<string, (options: Options) => Promise<unknown>>([
 /** `kubeloupe site` */
 export const site: Command = {
   name: "site",
-  synopsis: "hugo [SITE] | mdbook | assets FOLDER [--built-in] [--strict]",
+  synopsis: "hugo [SITE] | mdbook | assets FOLDER [--built-in] [--strict] [--preview]",
   summary: tr("site_summary"),
   details: tr("site_details"),
-  options: { "built-in": { help: tr("site_option_built_in") }, strict: { help: tr("figure_option_strict") } },
+  options: {
+    "built-in": { help: tr("site_option_built_in") },
+    strict: { help: tr("figure_option_strict") },
+    preview: { help: tr("site_option_preview") },
+  },
   async run(given, terminal) {
     const [name = "", folder, ...rest] = given.positionals();
     // mdBook first asks whether a renderer is supported.
@@ -58,7 +69,13 @@ export const site: Command = {
     const generator = GENERATORS.get(name);
     if (generator === undefined || rest.length > 0) throw usageError();
     try {
-      const output = await generator({ folder, strict: given.has("strict"), hasBuiltIns: given.has("built-in") });
+      const output = await generator({
+        folder,
+        strict: given.has("strict"),
+        hasBuiltIns: given.has("built-in"),
+        isPreview: given.has("preview"),
+        terminal,
+      });
       if (output !== undefined) terminal.json(JSON.stringify(output));
       return 0;
     } catch (error) {
@@ -76,7 +93,26 @@ const usageError = () => new Failure(tr("site_usage"), tr("cli_example", { comma
 /** Whether a page has the element itself, which can name a built-in figure or lesson. */
 const hasElement = (page: string) => /<\s*kube-loupe/.test(page);
 
-async function copyAssets({ folder, hasBuiltIns }: Options): Promise<void> {
+/** Returns a function that turns a block into HTML. In a preview, a block with a mistake becomes its error message. */
+async function createRenderer(
+  target: SiteFolder,
+  { strict, isPreview, terminal }: Omit<Options, "folder" | "hasBuiltIns">,
+) {
+  const { findFences } = await import("../page.js");
+  return (fence: Fence, root: string): string => {
+    if (!isPreview) return target.addFigure(drawFence(fence, { strict }), root);
+    try {
+      return target.addFigure(drawCached(fence, strict, findFences), root);
+    } catch (error) {
+      const message = complaint(error).join("\n");
+      terminal.remark(message.split("\n"));
+      // Hugo's render hook recognises the class.
+      return `<div class="kubeloupe-error" style="${ERROR_STYLE}">${escapeText(message)}</div>`;
+    }
+  };
+}
+
+async function copyAssets({ folder, hasBuiltIns }: Pick<Options, "folder" | "hasBuiltIns">): Promise<void> {
   if (folder === undefined) throw usageError();
   const target = new SiteFolder(folder);
   target.copyElement();
@@ -84,10 +120,11 @@ async function copyAssets({ folder, hasBuiltIns }: Options): Promise<void> {
 }
 
 /** Hugo cannot run programs, so its render hook looks each block up by its checksum. */
-async function prepareHugo({ folder = ".", strict, hasBuiltIns }: Options): Promise<void> {
+async function prepareHugo({ folder = ".", hasBuiltIns, ...options }: Options): Promise<void> {
   const [content, target] = [join(folder, "content"), new SiteFolder(join(folder, "static/kubeloupe"))];
   if (!existsSync(content)) throw new Failure(tr("site_not_hugo", { path: content }));
   const { findFences } = await import("../page.js");
+  const render = await createRenderer(target, options);
   const figures: Record<string, { path: string; options: string; html: string }[]> = {};
   const files = readdirSync(content, { recursive: true, encoding: "utf8" }).sort();
   for (const file of files.filter((name) => /\.(md|markdown)$/.test(name))) {
@@ -95,13 +132,13 @@ async function prepareHugo({ folder = ".", strict, hasBuiltIns }: Options): Prom
     hasBuiltIns ||= hasElement(text);
     for (const fence of findFences(path, text)) {
       const key = sha256(fence.text.trim());
-      const html = target.addFigure(fence, "%ROOT%", strict);
+      const html = render(fence, "%ROOT%");
       const figure = { path: `/${file.replaceAll(sep, "/")}`, options: fence.meta.trim(), html };
       figures[key] = [...(figures[key] ?? []), figure];
     }
   }
   target.removeUnusedFigures();
-  await copyAssets({ folder: join(folder, "static/kubeloupe"), strict, hasBuiltIns });
+  await copyAssets({ folder: join(folder, "static/kubeloupe"), hasBuiltIns });
   // The hook needs the source of a built-in figure if a block names it before this command runs again.
   const builtIn = Object.fromEntries(builtInFigures());
   writeIfChanged(join(folder, "assets/kubeloupe.json"), JSON.stringify({ ...figures, builtIn }));
@@ -117,20 +154,24 @@ async function readRequest() {
 }
 
 /** `site/markdown_extension.py` calls this for a page of MkDocs or Zensical. */
-async function convertMkDocsPage({ folder = "", strict }: Options): Promise<string> {
+async function convertMkDocsPage({ folder = "", ...options }: Options): Promise<string> {
   const [{ path, text, root }, { replaceFences }] = [await readRequest(), await import("../page.js")];
   const target = new SiteFolder(folder);
+  const render = await createRenderer(target, options);
   if (hasElement(text)) target.copyBuiltIns();
   // Admonitions and tabs indent their content.
-  const page = replaceFences(path, text, (fence) => target.addFigure(fence, root, strict), true);
+  const page = replaceFences(path, text, (fence) => render(fence, root), true);
   if (hasElement(page)) target.copyElement();
   return page;
 }
 
-async function preprocessBook({ strict, hasBuiltIns }: Options): Promise<unknown> {
+async function preprocessBook({ hasBuiltIns, ...options }: Options): Promise<unknown> {
   const [[context, book], { replaceFences }] = [await readRequest(), await import("../page.js")];
   const source = join(context.root, context.config.book.src ?? "src");
   const target = new SiteFolder(join(source, "kubeloupe"));
+  // `mdbook serve` adds this setting.
+  const isPreview = options.isPreview || context.config.output?.html?.["live-reload-endpoint"] !== undefined;
+  const render = await createRenderer(target, { ...options, isPreview });
   const pending: BookItem[] = [...(book.items ?? book.sections)];
   for (const { Chapter: chapter } of pending) {
     pending.push(...(chapter?.sub_items ?? []));
@@ -138,10 +179,10 @@ async function preprocessBook({ strict, hasBuiltIns }: Options): Promise<unknown
     const root = `${"../".repeat(chapter.path.split(/[/\\]/).length - 1)}kubeloupe/`;
     const path = join(source, chapter.source_path ?? chapter.path);
     hasBuiltIns ||= hasElement(chapter.content);
-    const content = replaceFences(path, chapter.content, (fence) => target.addFigure(fence, root, strict));
-    if (hasElement(content)) chapter.content = `<div>${MDBOOK_SET_UP}</div>\n\n${content}`;
+    const content = replaceFences(path, chapter.content, (fence) => render(fence, root));
+    chapter.content = hasElement(content) ? `<div>${MDBOOK_SET_UP}</div>\n\n${content}` : content;
   }
   target.removeUnusedFigures();
-  await copyAssets({ folder: join(source, "kubeloupe"), strict, hasBuiltIns });
+  await copyAssets({ folder: join(source, "kubeloupe"), hasBuiltIns });
   return book;
 }

@@ -11,6 +11,7 @@ import logging
 import re
 import shutil
 import subprocess
+import sys
 from dataclasses import dataclass
 from pathlib import Path
 from threading import Lock
@@ -21,6 +22,8 @@ from markdown.preprocessors import Preprocessor
 
 CLI = Path(__file__).resolve().parents[1] / "cli.js"
 FENCE = re.compile(r"(```|~~~) *kubeloupe\b")
+# Neither generator tells a Markdown extension which command is running. No option before the command takes a value.
+IS_PREVIEW = next((argument for argument in sys.argv[1:] if not argument.startswith("-")), None) == "serve"
 # MkDocs counts the warnings of the loggers below its own, and fails a strict build if there are any.
 log = logging.getLogger("mkdocs.hooks.kubeloupe")
 # Zensical renders pages in several threads, and all of them write to one folder.
@@ -43,6 +46,30 @@ class Page:
     error: type[Exception]
 
 
+def check_mkdocs_version() -> None:
+    """MkDocs 1.5 added module scripts, and gave its configuration to the processor that `find_page` reads."""
+    from mkdocs import __version__ as version
+
+    if [int(number) for number in re.findall(r"\d+", version)] < [1, 5]:
+        # Any other exception would be printed with a traceback.
+        raise SystemExit(
+            f"kubeloupe: MkDocs 1.5 or later is required, but this is MkDocs {version}. "
+            "Upgrade it with `pip install --upgrade mkdocs`."
+        )
+
+
+def exclude_from_zensical_cache(md: Markdown) -> None:
+    """Makes the next run of Zensical render this page again.
+
+    `zensical build` reuses the pages that `zensical serve` cached, without loading any extension, so it would publish
+    an error message and succeed. Zensical has no setting to prevent that, but it ignores an entry that is nested more
+    deeply than the 128 levels that its JSON parser reads. Unlike a cleanup at exit, this also works while the server
+    is running, and after it is killed.
+    """
+    if "rendering_context" in md.preprocessors:
+        md.preprocessors["rendering_context"].page.meta["kubeloupe_uncached"] = json.loads("[" * 130 + "]" * 130)
+
+
 def find_page(md: Markdown) -> Page | None:
     """Python-Markdown knows nothing about pages, but each generator registers a processor that does."""
     if "rendering_context" in md.preprocessors:
@@ -62,6 +89,7 @@ def find_page(md: Markdown) -> Page | None:
         from mkdocs.exceptions import PluginError
         from mkdocs.utils import get_relative_url
 
+        check_mkdocs_version()
         mkdocs = md.treeprocessors["relpath"]
         root = get_relative_url("kubeloupe/", mkdocs.file.url)
         return Page(
@@ -79,9 +107,9 @@ def root_from(path: str) -> str:
     return "../" * path.count("/") + "kubeloupe/"
 
 
-def run_cli(command: str, folder: Path, error: type[Exception], request: str = "") -> str:
-    """Runs `kubeloupe site COMMAND FOLDER`, logs its warnings and returns its output."""
-    arguments = ["node", str(CLI), "site", command, str(folder)]
+def run_cli(command: str, folder: Path, error: type[Exception], request: str = "") -> subprocess.CompletedProcess[str]:
+    """Runs `kubeloupe site COMMAND FOLDER`, and logs its warnings."""
+    arguments = ["node", str(CLI), "site", command, str(folder), *(["--preview"] if IS_PREVIEW else [])]
     try:
         result = subprocess.run(arguments, input=request, capture_output=True, encoding="utf-8", check=False)
     except FileNotFoundError:
@@ -89,8 +117,14 @@ def run_cli(command: str, folder: Path, error: type[Exception], request: str = "
     if result.returncode != 0:
         raise error(result.stderr.strip())
     for line in result.stderr.splitlines():
-        log.log(logging.INFO if line.startswith("kubeloupe: note: ") else logging.WARNING, line)
-    return result.stdout
+        if line.startswith("kubeloupe: note: "):
+            log.info(line)
+        elif IS_PREVIEW:
+            # A logged warning would end `mkdocs serve` in strict mode.
+            print(line, file=sys.stderr, flush=True)
+        else:
+            log.warning(line)
+    return result
 
 
 class FigurePreprocessor(Preprocessor):
@@ -107,9 +141,12 @@ class FigurePreprocessor(Preprocessor):
             return lines
         request = json.dumps({"path": page.source, "text": text, "root": page.link_root})
         with folder_lock:
-            text = json.loads(run_cli("mkdocs", page.folder, page.error, request))
+            result = run_cli("mkdocs", page.folder, page.error, request)
             if page.mirror and page.folder.exists():
                 shutil.copytree(page.folder, page.mirror, dirs_exist_ok=True)
+        if IS_PREVIEW and result.stderr:
+            exclude_from_zensical_cache(self.md)
+        text = json.loads(result.stdout)
         lesson = '<kube-loupe lesson="{}figures/'
         return text.replace(lesson.format(page.link_root), lesson.format(page.root)).split("\n")
 

@@ -4,7 +4,7 @@ import sys
 from importlib.util import module_from_spec, spec_from_file_location
 from pathlib import Path
 
-from mkdocs.config.config_options import ExtraScriptValue
+from mkdocs.config import config_options
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.exceptions import PluginError
 
@@ -12,11 +12,12 @@ from mkdocs.exceptions import PluginError
 spec = spec_from_file_location("kubeloupe_markdown_extension", Path(__file__).with_name("markdown_extension.py"))
 extension = sys.modules[spec.name] = module_from_spec(spec)
 spec.loader.exec_module(extension)
+extension.check_mkdocs_version()
 
 
 def on_config(config: MkDocsConfig) -> None:
     config.markdown_extensions.append(extension.FigureExtension(loads_element=False))
-    script = ExtraScriptValue("kubeloupe/define.js")
+    script = config_options.ExtraScriptValue("kubeloupe/define.js")
     script.type = "module"
     config.extra_javascript.append(script)
     config.extra_css.append("kubeloupe/style.css")
