@@ -1,4 +1,6 @@
 use kubeloupe_core::sim::{Action, BranchId, Effect, Schedule, World};
+use kubeloupe_formats::title::ActionTitle;
+use std::sync::Arc;
 
 /// Collects the data that one of the app's views draws. Each new step is reported once; seeking reports nothing.
 ///
@@ -43,4 +45,6 @@ pub struct RecordedStep<'a> {
     pub world: &'a World,
     pub action: &'a Action,
     pub effects: &'a [Effect],
+    /// Present if the step is an action of the user or the scenario.
+    pub(crate) title: Option<&'a Arc<ActionTitle>>,
 }

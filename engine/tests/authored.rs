@@ -542,3 +542,22 @@ fn a_warning_names_the_controller_that_is_not_selected() {
         "{warnings}"
     );
 }
+
+#[test]
+fn set_env_appends_new_variables() {
+    let commands = [
+        "set env deploy/web B=1 C=1",
+        "set env deploy/web B=2 A=1",
+        "set env deploy/web A- D=1",
+    ];
+    let query = "kubectl get deploy web -o 'jsonpath={.spec.template.spec.containers[0].env[*].name}'";
+    let names = [2, 3].map(|count| get(&figure("Deployment/web replicas=1", &commands[..count]), query));
+    assert_eq!(names, ["B C A", "B C D"]);
+}
+
+#[test]
+fn an_object_in_a_system_namespace_gets_no_note() {
+    let text = "tree: Secret/a\nobjects: [{apiVersion: v1, kind: ConfigMap, metadata: {name: a, namespace: kube-system}}]";
+    let notes = ScenarioFile::new("a.yaml", text).read().unwrap().notes;
+    assert!(notes.iter().all(|note| note.idle_object().is_none()), "{notes:?}");
+}

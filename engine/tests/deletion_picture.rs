@@ -6,6 +6,7 @@ mod sizes;
 mod steps;
 
 use crate::common::{example_story, run_to_end};
+use crate::pictures::legibility::{assert_legible, boxes, texts};
 use kubeloupe_core::object::{Name, Time};
 use kubeloupe_engine::events::KeySteps;
 use kubeloupe_engine::examples::Example;
@@ -13,11 +14,11 @@ use kubeloupe_engine::figure::{
     DeletionPicture, Drawing, Forecast, Overlays, Playback, Scope, Step, TooManyObjects, Viewport, Width,
 };
 use kubeloupe_engine::lesson::Lesson;
-use kubeloupe_engine::picture::{Clip, Rect, Shape};
+use kubeloupe_engine::picture::Clip;
 use kubeloupe_engine::{Lens, Run, ScenarioFile};
 use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 const DESKTOP: Viewport = Viewport {
     width: 1280.0,
@@ -127,54 +128,6 @@ fn labels(drawing: &Drawing) -> Vec<&str> {
         .iter()
         .filter_map(|group| group.label.as_deref())
         .collect()
-}
-
-fn texts(drawing: &Drawing) -> Vec<(&str, f64)> {
-    let shapes = drawing.groups.iter().flat_map(|group| &group.shapes);
-    let texts = shapes.filter_map(|shape| match shape {
-        Shape::Text { text, size, .. } => Some((text.as_str(), *size)),
-        _ => None,
-    });
-    texts.collect()
-}
-
-/// The outline of each object, by UID.
-fn boxes(drawing: &Drawing) -> BTreeMap<String, Rect> {
-    let boxes = drawing.groups.iter().filter_map(|group| {
-        let (uid, bounds) = (group.key.strip_prefix("object:")?, group.bounds()?);
-        Some((
-            uid.to_owned(),
-            Rect::new(
-                group.x + bounds.x,
-                group.y + bounds.y,
-                bounds.width,
-                bounds.height,
-            ),
-        ))
-    });
-    boxes.collect()
-}
-
-fn assert_legible(drawing: &Drawing, min_font_size: f64) {
-    let keys: BTreeSet<_> = drawing.groups.iter().map(|group| &group.key).collect();
-    assert_eq!(keys.len(), drawing.groups.len(), "{keys:?}");
-    for group in &drawing.groups {
-        let drawing_bounds = Rect::new(-group.x, -group.y, drawing.width, drawing.height);
-        assert!(
-            group.bounds().is_none_or(|bounds| drawing_bounds.covers(&bounds)),
-            "{group:?}"
-        );
-    }
-    assert!(texts(drawing).iter().all(|&(_, size)| size >= min_font_size));
-    let boxes = boxes(drawing);
-    for (uid, rect) in &boxes {
-        assert!(
-            boxes
-                .iter()
-                .all(|(other, other_rect)| other == uid || !rect.intersects(other_rect)),
-            "{uid} overlaps"
-        );
-    }
 }
 
 #[test]

@@ -2,12 +2,12 @@
 //! run of a scenario, and its key frames are the events that a figure shows.
 
 use crate::common::example_story;
+use crate::pictures::legibility::assert_legible;
 use kubeloupe_engine::Lens;
 use kubeloupe_engine::examples::Example;
 use kubeloupe_engine::figure::{Drawing, Story, Viewport, Width};
-use kubeloupe_engine::picture::{Clip, Group, Rect, Shape};
+use kubeloupe_engine::picture::{Clip, Group, Shape};
 use kubeloupe_formats::text::Lang;
-use std::collections::BTreeSet;
 
 fn key_frame_index(story: &Story, event_name: &str) -> usize {
     let mut events = story.events().iter();
@@ -170,23 +170,9 @@ fn every_clip_fits_its_viewport_and_ends_with_its_frame() {
                 );
                 for drawing in clip.drawings() {
                     assert!(drawing.height <= height, "{}: {}", example.name, drawing.height);
-                    assert_legible(&drawing);
+                    assert_legible(&drawing, 13.0);
                 }
             }
         }
-    }
-}
-
-fn assert_legible(drawing: &Drawing) {
-    let mut keys = BTreeSet::new();
-    for group in &drawing.groups {
-        let drawing_bounds = Rect::new(-group.x, -group.y, drawing.width, drawing.height);
-        let is_small = |shape: &Shape| matches!(shape, Shape::Text { size, .. } if *size < 13.0);
-        assert!(keys.insert(&group.key), "{}", group.key);
-        assert!(
-            group.bounds().is_none_or(|bounds| drawing_bounds.covers(&bounds)),
-            "{group:?}"
-        );
-        assert!(!group.shapes.iter().any(is_small), "{group:?}");
     }
 }

@@ -2,13 +2,12 @@
 //! [`Story`] is a finished run of a scenario, and its key frames are the events that a figure shows.
 
 use crate::common::example_story;
+use crate::pictures::legibility::assert_legible;
 use kubeloupe_engine::examples::Example;
 use kubeloupe_engine::figure::{Drawing, FigureError, FrameFile, Story, StoryOptions, Theme, Width};
-use kubeloupe_engine::picture::{Rect, Shape};
 use kubeloupe_engine::{Lens, ScenarioFile};
 use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};
-use std::collections::BTreeSet;
 
 fn open_story(mut scenario: Value) -> Result<Story, FigureError> {
     scenario["kubeloupe"] = "v1".into();
@@ -44,24 +43,6 @@ fn states(story: &Story, label_prefix: &str) -> Vec<String> {
         .collect();
     states.dedup();
     states
-}
-
-pub(crate) fn assert_legible(drawing: &Drawing) {
-    let keys: BTreeSet<_> = drawing.groups.iter().map(|group| &group.key).collect();
-    assert_eq!(keys.len(), drawing.groups.len());
-    for group in &drawing.groups {
-        let drawing_bounds = Rect::new(-group.x, -group.y, drawing.width, drawing.height);
-        assert!(
-            group.bounds().is_none_or(|bounds| drawing_bounds.covers(&bounds)),
-            "{group:?}"
-        );
-        assert!(
-            !group
-                .shapes
-                .iter()
-                .any(|shape| matches!(shape, Shape::Text { size, .. } if *size < 12.0))
-        );
-    }
 }
 
 #[test]
@@ -104,7 +85,7 @@ fn assert_frames_match_live_run(example_names: impl Iterator<Item = &'static str
                 );
                 for width in [Width::Narrow, Width::Wide] {
                     let drawing = live.draw(event_index, width, lang);
-                    assert_legible(&drawing);
+                    assert_legible(&drawing, 12.0);
                     assert_eq!(file.drawing(frame_index, width), Some(drawing));
                 }
             }
@@ -133,7 +114,7 @@ fn a_recreated_owner_is_a_second_box() {
     assert!(states(&story, "ConfigMap shop/parent").contains(&"deleted, virtual, uid: u-old".into()));
     assert_eq!(
         states(&story, "ConfigMap shop/parent owns Secret shop/child"),
-        ["", "removed"]
+        ["", "unlinked"]
     );
     assert_eq!(
         states(&story, "ConfigMap shop/parent owns Secret shop/restored"),
@@ -208,6 +189,7 @@ fn limits_and_failed_expectations_are_reported() {
         &open_story(json!({"objects": objects(24, 1)}))
             .unwrap()
             .draw(0, Width::Narrow, Lang::En),
+        12.0,
     );
     assert!(error_for(json!({"objects": objects(25, 0)})).contains("at most 24 objects"));
     assert!(error_for(json!({"objects": objects(8, 8)})).contains("at most 60 references"));

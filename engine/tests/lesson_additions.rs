@@ -31,7 +31,10 @@ fn a_timeline_grows_and_stays_until_it_is_removed() {
         shown(&file, "Third", "timeline:label"),
         "Exists|Waits for example.com/logs"
     );
-    assert_eq!(shown(&file, "Third", "timeline:mark"), "You delete held");
+    assert_eq!(
+        shown(&file, "Third", "timeline:mark"),
+        "You delete ConfigMap held"
+    );
     assert!(shown(&file, "Third", "object:").contains("held"));
     assert_eq!(shown(&file, "Fourth", "timeline:"), "");
     let width = |key: &str| {
@@ -181,9 +184,20 @@ fn each_explanation_has_a_new_picture_and_short_event_titles() {
         let titles = keyframes.filter_map(|keyframe| keyframe["event"].as_str());
         problems.extend(
             titles
-                .filter(|title| title.split(' ').count() > 6 || title.split(' ').any(str::is_empty))
+                .filter(|title| {
+                    !title.starts_with("You ") && title.split(' ').count() > 6
+                        || title.split(' ').any(str::is_empty)
+                })
                 .map(|title| format!("{name}: {title:?}")),
         );
     }
     assert!(problems.is_empty(), "{problems:#?}");
+}
+
+#[test]
+fn a_pin_needs_no_caption_and_stands_at_its_pod_during_a_rollout() {
+    let file =
+        figure("  - kubectl: kubectl set image deploy/web web=web:2\n    pin: { Pod: spec.nodeName }\n");
+    let boxes = crate::scripted_actors::shown(&file, "You set the image", "object:");
+    assert_eq!(boxes.matches("nodeName: node-1").count(), 2, "{boxes}");
 }

@@ -1,5 +1,6 @@
 //! The engine's integration tests. They form one binary, so that the engine is linked once.
 
+mod action_titles;
 mod authored;
 mod built_in_content;
 mod built_in_lessons;
@@ -31,6 +32,7 @@ mod node_steps;
 mod nodes_picture;
 mod operator_figures;
 mod past;
+mod pictures;
 mod pod_names;
 mod scheduler;
 mod scripted_actors;

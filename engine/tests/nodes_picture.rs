@@ -273,7 +273,7 @@ fn zones_budgets_taints_and_a_drain_share_one_picture_at_every_size() {
             Width::Wide.into(),
         ] {
             let drawing = story.draw_in_viewport(usize::MAX, viewport, Lang::En);
-            crate::figures::assert_legible(&drawing);
+            crate::pictures::legibility::assert_legible(&drawing, 12.0);
             assert_eq!(texts(&drawing, "name:"), "zone-a|zone-b");
             assert!(texts(&drawing, "budget:").starts_with("0 allowed"));
             assert_eq!(

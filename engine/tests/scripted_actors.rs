@@ -61,18 +61,18 @@ fn captions_and_the_panel_name_the_operator() {
     expect![[r#"
         This is the cluster before anything changes.
         The Database operator creates StatefulSet orders. Its owner is Database orders.
-        The controller of StatefulSet orders creates Pod orders-0.
+        StatefulSet orders has no Pod with the ordinal 0. Its controller creates Pod orders-0. In the end, StatefulSet orders has 2 ready Pods.
         kubectl delete database orders · You delete Database orders in the background. It is Terminating, held by the finalizer example.com/backup.
         The Database operator creates Backup orders-final. It has no owner.
-        The Database operator removes its finalizer example.com/backup from Database orders. The Database is removed.
+        The Database operator removes the finalizer example.com/backup from Database orders. The Database is removed.
         The garbage collector deletes StatefulSet orders.
         The garbage collector deletes Pod orders-0. It is Terminating, with a grace period of 30 s.
-        The kubelet confirms that Pod orders-0 has stopped, and the API server removes it."#]].assert_eq(&captions(&file).join("\n"));
+        The kubelet confirms that Pod orders-0 has stopped, and the API server removes it. In the end, Database orders, StatefulSet orders, Pod orders-0 and Pod orders-1 are gone."#]].assert_eq(&captions(&file).join("\n"));
     assert_eq!(
         shown(&file, "creates Backup", "operator:"),
-        "Database operator|Create StatefulSet orders|Create Backup orders-final|201|Holds example.com/backup"
+        "Database operator|Creates StatefulSet orders|Creates Backup orders-final|201|Holds example.com/backup"
     );
-    assert!(!shown(&file, "removes its finalizer", "operator:").contains("Holds"));
+    assert!(!shown(&file, "removes the finalizer", "operator:").contains("Holds"));
     assert!(
         captions(&compile(DATABASE, "zh-Hans"))[1].starts_with("Database operator 创建 StatefulSet orders。")
     );
@@ -161,9 +161,7 @@ fn links_are_drawn_and_own_nothing() {
 #[test]
 fn the_nodes_view_has_the_panel_too() {
     let text = "tree: Zone/a nodes=2 pods=1\nsteps: [{ by: Upgrade operator, kubectl: kubectl cordon a-01, say: Done }]";
-    assert!(
-        shown(&compile(text, "en"), "Done", "operator:").starts_with("Upgrade operator|Cordon Node a-01")
-    );
+    assert!(shown(&compile(text, "en"), "Done", "operator:").starts_with("Upgrade operator|Cordons a-01"));
 }
 
 #[test]
@@ -198,7 +196,7 @@ fn an_owner_mark_adopts_an_existing_object() {
     assert_right(text);
     assert_eq!(
         captions(&compile(text, "en"))[1],
-        "The Vault operator changes the owner references of Secret s. Its owners are Store b, Vault a."
+        "The Vault operator makes Vault a an owner of Secret s. Its owners are Store b, Vault a."
     );
 }
 

@@ -211,7 +211,7 @@ fn time_without_a_caption_ends_an_outage() {
     let frames = read_strictly(figure).unwrap().frame_file("en").frames;
     let captions = Vec::from_iter(frames.iter().map(|frame| frame.caption.replace('\u{a0}', " ")));
     assert!(
-        captions[1].starts_with("4 nodes go down") && captions[1].ends_with("shows 20 s."),
+        captions[1].starts_with("You fail zone-a.") && captions[1].ends_with("shows 20 s."),
         "{captions:?}"
     );
     assert!(

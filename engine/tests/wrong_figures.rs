@@ -308,3 +308,13 @@ fn warns_about_a_budget(figure: &Value) -> bool {
         .iter()
         .any(|warning| warning.message.contains("selects no Pod"))
 }
+
+#[test]
+fn a_budget_that_selects_nothing_warns_without_a_drain() {
+    for (app, is_empty) in [("web", false), ("other", true)] {
+        let tree = format!("Deployment/web replicas=2\nPodDisruptionBudget/limit app={app} minAvailable=1");
+        let figure =
+            json!({ "tree": tree, "steps": [{ "kubectl": "kubectl scale deploy web --replicas=3" }] });
+        assert_eq!(warns_about_a_budget(&figure), is_empty, "{app}");
+    }
+}

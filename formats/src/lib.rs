@@ -80,6 +80,8 @@ pub mod snapshot;
 pub mod survival;
 pub mod template;
 pub mod text;
+#[doc(hidden)]
+pub mod title;
 #[cfg(test)]
 mod typescript;
 mod version_choice;

@@ -22,7 +22,7 @@ import {
 import { chooseMore, openScenario, setVersion } from "./helpers/shell.mjs";
 
 const browser = await startBrowser(after);
-const DEFAULT_OUTCOME = "4 deleted, 1 loses an owner, 0 stuck";
+const DEFAULT_OUTCOME = "4 deleted, 1 loses an owner";
 
 const click = (scope, name) => scope.getByRole("button", { name, exact: true }).click();
 const choose = (scope, name) => scope.getByRole("radio", { name }).click();
@@ -44,7 +44,7 @@ test("the outcome opens the policies side by side, and follows the chosen one", 
   await shows(forecast, "[role=radio]", /Foreground.*4 deleted.*target gone at 30/);
   await assertAccessible(page);
   await choose(forecast, /^Orphan/);
-  await hasOutcome(page, "1 deleted, 2 lose an owner, 0 stuck");
+  await hasOutcome(page, "1 deleted, 2 lose an owner");
   await choose(forecast, /^Background/);
 
   await click(await openDetails(page, "api"), "Add to the deletion");
@@ -94,7 +94,7 @@ test("details edit the initial state, and reject invalid values", async (t) => {
   const page = await openDeletion(browser, t);
   const details = await openDetails(page, "shared");
   await click(details, "Remove the reference to Deployment api");
-  await hasOutcome(page, "5 deleted, 0 stuck");
+  await hasOutcome(page, "5 deleted");
   await details.getByLabel("blockOwnerDeletion").click();
   await eventuallyEqual(() => details.getByLabel("blockOwnerDeletion").isChecked(), true);
   const finalizer = details.getByLabel("Add a finalizer");
@@ -245,7 +245,7 @@ test("a long list renders only nearby rows, and a cancelled forecast can be resu
   });
   const forecast = await previewDeletion(page, "top");
   await forecast.getByRole("radio", { name: /Background.*Cancelled/ }).click();
-  await hasOutcome(page, "12,001 deleted, 0 stuck");
+  await hasOutcome(page, "12,001 deleted");
 });
 
 test("a new target gets its own picture, and Summary leads back", async (t) => {

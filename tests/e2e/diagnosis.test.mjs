@@ -59,7 +59,7 @@ test("a simulated fix updates the findings, and is part of the exports", async (
     await page.getByRole("button", { name }).first().click();
     return readFile(await (await download).path(), "utf8");
   };
-  const { actions } = JSON.parse(await saved("Save scenario"));
+  const { actions } = JSON.parse(await saved("Save cluster"));
   assert.deepEqual([actions[0].patch.name, actions[1].fault], ["held", { discoveryRecovers: {} }]);
   assert.match(
     await saved("Markdown"),

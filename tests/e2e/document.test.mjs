@@ -7,7 +7,7 @@ import { startBrowser } from "./helpers/browser.mjs";
 import { box, choose, DESKTOP, expectBox, finish, menuItem } from "./helpers/deletion-stage.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
 import { openTab } from "./helpers/panel.mjs";
-import { chooseSource, dock, idle, next, objectCount, openPasted } from "./helpers/shell.mjs";
+import { chooseSource, dock, idle, next, objectCount, openLastSaved, openPasted } from "./helpers/shell.mjs";
 
 const browser = await startBrowser(after);
 const CONTEXT = {
@@ -82,7 +82,7 @@ async function add(page, kind) {
 async function draw(t) {
   const page = await openApp(browser, t, CONTEXT);
   await idle(page);
-  await chooseSource(page, "New drawing");
+  await chooseSource(page, "New cluster");
   await eventuallyEqual(() => objectCount(page), 1);
   for (const kind of ["Node", "ReplicaSet"]) await add(page, kind);
   await choose(page, "ReplicaSet default/replicaset-1", "Add a dependent");
@@ -238,7 +238,7 @@ test("a drawing has a timed finalizer, a claim in use and a taint that evicts, a
   const other = await page.context().newPage();
   await other.goto(page.url());
   await idle(other);
-  await chooseSource(other, "My drawing");
+  await chooseSource(other, "My cluster");
   await dock(other, `[data-steps="${evicted.steps}"]`).waitFor();
   assert.deepEqual(await end(other), evicted);
 });
@@ -297,7 +297,7 @@ test("pasted manifests are one cluster in every lens, with one undo history", as
   await t.test("opening an example keeps them", async () => {
     await chooseSource(page, "shop-cluster");
     await eventuallyEqual(() => objectCount(page), 139);
-    await chooseSource(page, "Last drawing");
+    await openLastSaved(page);
     await eventuallyEqual(() => objectCount(page), 7);
     await tool(page, /^Redo/).waitFor();
   });
@@ -376,7 +376,7 @@ test("a deletion survives an added Node, and is marked while its target is missi
   assert.deepEqual(await pods(), before);
 
   await toStart();
-  await choose(page, POD, "Remove from the drawing");
+  await choose(page, POD, "Remove from the start");
   await lens(page)
     .locator(".skipped-action", { hasText: `${POD} does not exist` })
     .waitFor();

@@ -115,7 +115,7 @@ test("five objects take at most 12 pointer actions from the home page", async (t
   await t.test("owners and objects can be removed", async () => {
     await choose(page, "ConfigMap default/shared", "Remove owner Deployment web");
     await eventuallyEqual(() => edges(page).count(), 3);
-    await choose(page, POD, "Remove from the drawing");
+    await choose(page, POD, "Remove from the start");
     await box(page, POD).waitFor({ state: "detached" });
   });
 });
@@ -157,7 +157,7 @@ test("the same drawing by touch on a phone", async (t) => {
 test("the form adds a custom kind in a new namespace, and reports what is refused", async (t) => {
   const page = await openApp(browser, t, DESKTOP);
   await idle(page);
-  await chooseSource(page, "New drawing");
+  await chooseSource(page, "New cluster");
   await button(page, "Another kind or name…").click();
   assert.equal(await page.locator(".edit-status").count(), 0, "there is nothing to save yet");
   const form = page.locator(".side-panel form");

@@ -221,7 +221,7 @@ test("a ReplicaSet of a dump can be scaled, exported and shared", async (t) => {
 
   await button(page, "Share").click();
   const download = page.waitForEvent("download");
-  await page.getByRole("button", { name: "Save scenario" }).click();
+  await page.getByRole("button", { name: "Save cluster" }).click();
   const { objects, actions } = JSON.parse(await readFile(await (await download).path(), "utf8"));
   assert.deepEqual([actions[1].scale.kind, actions[1].scale.replicas], ["Deployment", count + 1]);
   assert.ok(objects.some(({ kind }) => kind === "StatefulSet"));

@@ -74,7 +74,7 @@ test("the workbench's prompt and glossary", async (t) => {
     await button("Copy link").click();
     const { hash } = new URL(await copied(page, /#v4\//));
     const download = page.waitForEvent("download");
-    await button("Save scenario").click();
+    await button("Save cluster").click();
     const { actions } = JSON.parse(await readFile(await (await download).path(), "utf8"));
     const verbs = actions.flatMap(({ at, afterSteps, ...action }) => Object.keys(action));
     assert.deepEqual(verbs, ["patch", "scale", "patch", "delete", "patch"]);

@@ -128,7 +128,7 @@ test("the home page has three tasks, and shares its settings with the workbench"
     [() => page.getByRole("link", { name: "Fail a zone" }).click(), "", "#/nodes"],
     [openFile, "pod.json", "#/deletion"],
     [() => send(page, "drop", POD), "mine.yaml", "#/deletion"],
-    [() => page.getByRole("button", { name: "Draw" }).click(), "My drawing", "#/deletion"],
+    [() => page.getByRole("button", { name: "Draw" }).click(), "My cluster", "#/deletion"],
   ]) {
     await go();
     await page.locator(".source > button, .lesson-progress", { hasText: text }).first().waitFor();

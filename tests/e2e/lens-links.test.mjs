@@ -153,17 +153,17 @@ for (const [lens, text] of [
   ["nodes", `${sample("lessons/outage.yaml")}# ${SECRET}\n`],
   ["expectations", ROLLOUT],
 ]) {
-  test(`${lens}: a scenario file is played, shared with a warning, and stored only with consent`, async (t) => {
+  test(`${lens}: a scenario file is played, and is shared and stored only with consent`, async (t) => {
     const page = await open(t, `#/${lens}`);
     await drop(page, "mine.yaml", text);
     assert.ok(!(await reloadStorage(page)).includes(SECRET));
-    await page.locator(".problem", { hasText: "can contain secrets" }).waitFor();
+    await page.locator(".problem", { hasText: "private values" }).waitFor();
     await drop(page, "mine.yaml", text);
     await advance(page);
     assert.equal((await moment(page)).lens, `#/${lens}`);
     await button(page, "Share").click();
-    await page.getByText("This link is not filtered.").waitFor();
-    await page.getByLabel("so that a reload restores them").check();
+    assert.ok(await button(page, "Copy link").isDisabled());
+    await page.getByLabel("Include private values").check();
     await page.keyboard.press("Escape");
     assert.ok(decode(await assertRestored(t, page)).includes(SECRET));
     await drop(page, "other.yaml", sample("lessons/finalizer.yaml"));
@@ -171,20 +171,23 @@ for (const [lens, text] of [
   });
 }
 
-test("hash: the user's templates are shared only after an opt-in, and are not stored", async (t) => {
+test("hash: the user's templates are shared and stored only with consent", async (t) => {
   const page = await open(t, "#/hash");
   await drop(page, "mine.yaml", ROLLOUT);
   await page.locator(".hash-answer", { hasText: "shop/web" }).waitFor();
   await button(page, "Share").click();
-  assert.ok((await button(page, "Copy link").isDisabled()) && (await button(page, "Save scenario").isDisabled()));
-  await page.getByLabel("Include all open pod templates").check();
+  assert.ok(await button(page, "Copy link").isDisabled());
+  await page.getByLabel("Include private values").check();
   await assertAccessible(page);
-  const { bytes } = await download(page, button(page, "Save scenario"));
+  const { bytes } = await download(page, button(page, "Save cluster"));
   assert.equal(JSON.parse(bytes).objects[0].metadata.name, "web");
   const fresh = await open(t, await copyLink(page));
   await eventuallyEqual(() => moment(fresh), await moment(page));
+  await page.keyboard.press("Escape");
+  await button(page, "Share").click();
+  await page.getByLabel("Include private values").uncheck();
   assert.ok(!(await reloadStorage(page)).includes(SECRET));
-  await page.locator(".problem", { hasText: "can contain secrets" }).waitFor();
+  await page.locator(".problem", { hasText: "private values" }).waitFor();
 });
 
 test("a cluster that the storage refuses is reported after a reload", async (t) => {

@@ -201,7 +201,7 @@ async function setCount(lens, zone, item, count) {
 
 test("a built zone of 60 nodes slows down, and one of 4 stops", async (t) => {
   const { page, lens } = await openNodes(browser, t);
-  await chooseSource(page, "New drawing");
+  await chooseSource(page, "New cluster");
   await outcomeIs(lens, "all nodes stay ready");
   await setCount(lens, 0, /^Number of nodes/, 60);
   await lens.getByText("0 of 60 not ready").waitFor();
@@ -224,8 +224,8 @@ test("a built zone of 60 nodes slows down, and one of 4 stops", async (t) => {
     await eventuallyEqual(() => texts(lens, "state:"), states);
     await chooseSource(page, "One node fails");
     await eventuallyEqual(async () => (await texts(lens, "state:"))[0], "Normal");
-    await chooseSource(page, "My drawing");
-    await sourceShown(page, "My drawing");
+    await chooseSource(page, "My cluster");
+    await sourceShown(page, "My cluster");
     await lens.getByText(/ of 60 not ready/).waitFor();
   });
 });

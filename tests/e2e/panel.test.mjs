@@ -108,7 +108,7 @@ test("when two tabs edit one drawing, both versions are listed at once", async (
   await idle(second);
   await choose(first, "Pod shop/web-1-b", "Add a finalizer");
   await first.getByText(`your version is now saved as “${title} 2”`).waitFor();
-  await chooseSource(first, "Saved drawings");
+  await chooseSource(first, "Saved clusters");
   await first.locator(".sheet").getByText(title, { exact: true }).waitFor();
 });
 

@@ -6,7 +6,7 @@ import { assertAccessible } from "./helpers/axe.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
 import { box, choose, DESKTOP, finish, menuItem } from "./helpers/deletion-stage.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
-import { chooseSource, idle, objectCount, openPasted } from "./helpers/shell.mjs";
+import { chooseSource, idle, objectCount, openLastSaved, openPasted } from "./helpers/shell.mjs";
 
 const browser = await startBrowser(after);
 
@@ -58,12 +58,12 @@ test("a drawing survives Back, another source, a new drawing and a reload", asyn
 
   await chooseSource(page, "shop-cluster");
   await expectObjects(page, 139);
-  await chooseSource(page, "Last drawing");
+  await openLastSaved(page);
   await expectObjects(page, 3);
   await page.getByRole("button", { name: /^Undo/ }).click();
   await expectObjects(page, 2);
 
-  await chooseSource(page, "New drawing");
+  await chooseSource(page, "New cluster");
   await expectObjects(page, 1);
   for (const kind of ["Pod", "Pod", "Pod"]) {
     await add(page, kind);
@@ -73,12 +73,12 @@ test("a drawing survives Back, another source, a new drawing and a reload", asyn
   await add(page, "Pod");
   await eventuallyEqual(() => storedDrawings(page), [2, 5]);
 
-  await chooseSource(page, "Saved drawings");
+  await chooseSource(page, "Saved clusters");
   await page.locator(".sheet-choices li").nth(1).waitFor();
   await assertAccessible(page);
   await page.locator(".sheet-choices li").nth(1).getByRole("button").first().click();
   await expectObjects(page, 2);
-  await chooseSource(page, "Saved drawings");
+  await chooseSource(page, "Saved clusters");
   for (const name of ["Delete", "Delete permanently"]) {
     await page.locator(".sheet-choices li").first().getByRole("button", { name, exact: true }).click();
   }
@@ -104,19 +104,19 @@ test("another tab resumes the drawing, and conflicting edits keep both versions"
   await eventuallyEqual(() => storedDrawings(first), [3, 4]);
 
   await first.reload();
-  await chooseSource(first, "Saved drawings");
+  await chooseSource(first, "Saved clusters");
   const rows = first.locator(".sheet-choices li");
-  await eventuallyEqual(() => rows.locator("b").allTextContents(), ["My drawing 2", "My drawing"]);
+  await eventuallyEqual(() => rows.locator("b").allTextContents(), ["My cluster 2", "My cluster"]);
   assert.match(await rows.first().locator("small").textContent(), /^2 objects · edited .*\d{4}.*\d:\d\d/);
   for (const [index, name] of ["<b>Pods</b>", "ConfigMaps"].entries()) {
     await rows.nth(index).getByRole("button", { name: "Rename" }).click();
-    await first.getByLabel("Name of the drawing").fill(name);
+    await first.getByLabel("Name of the cluster").fill(name);
     await first.keyboard.press("Enter");
   }
   await first.keyboard.press("Escape");
   await add(first, "Pod");
   await first.reload();
-  await chooseSource(first, "Saved drawings");
+  await chooseSource(first, "Saved clusters");
   await eventuallyEqual(() => rows.locator("b").allTextContents(), ["<b>Pods</b>", "ConfigMaps"]);
   assert.deepEqual(await storedDrawings(first), [4, 4]);
 });
@@ -135,7 +135,7 @@ test("an edited upload stays in the tab, and never reaches localStorage", async 
   page.on("dialog", (dialog) => dialog.accept());
   await page.reload();
   await expectObjects(page, 139);
-  await chooseSource(page, "Last drawing");
+  await openLastSaved(page);
   await box(page, "ConfigMap default/confidential").waitFor();
   await add(page, "Pod");
 
@@ -161,9 +161,9 @@ test("a drawing falls back to the tab's storage when localStorage is full", asyn
   assert.deepEqual(await storedDrawings(page), []);
   assert.equal(await warnsBeforeClosing(page), true);
   const edited = await objectCount(page);
-  await chooseSource(page, "New drawing");
+  await chooseSource(page, "New cluster");
   await expectObjects(page, 1);
-  await chooseSource(page, "Last drawing");
+  await openLastSaved(page);
   await expectObjects(page, edited);
 });
 

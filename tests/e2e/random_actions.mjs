@@ -8,8 +8,8 @@ const ACTIONS_PER_RELOAD = 25;
 const ACTIONS_PER_START = 125;
 const STARTS = [
   ["deletion", "web-app"],
-  ["nodes", "New drawing"],
-  ["deletion", "New drawing"],
+  ["nodes", "New cluster"],
+  ["deletion", "New cluster"],
   ["expectations", "Stale cache"],
   ["deletion", "shop-cluster"],
   ["nodes", "Three zones"],

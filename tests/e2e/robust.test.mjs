@@ -114,7 +114,7 @@ test("after a crash in any lens, the open cluster can be saved and restored", as
     const notice = page.getByRole("alertdialog");
     const report = await notice.getByLabel("Error report").inputValue();
     assert.match(report, new RegExp(`delete Deployment web with Foreground.*lens ${lens}`, "s"));
-    const scenario = JSON.parse((await download(page, notice.getByRole("button", { name: "Save scenario" }))).bytes);
+    const scenario = JSON.parse((await download(page, notice.getByRole("button", { name: "Save cluster" }))).bytes);
     assert.deepEqual([scenario.objects.length, scenario.actions[0].delete.propagationPolicy], [139, "Foreground"]);
     if (lens === "deletion") await assertAccessible(page);
     await notice.getByRole("button", { name: "Restart and restore" }).click();

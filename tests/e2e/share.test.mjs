@@ -54,7 +54,7 @@ test("the picture, report and scenario can be saved", async (t) => {
     /^## Deleting Deployment shop\/web \(Kubernetes 1\.37, --cascade=foreground\)\n\nVerdict: Harmful\. .*\n\n- Objects deleted: 6\n/,
   );
   assert.match(report, /Service shop\/web is down/);
-  const { kubeloupe, objects, actions } = JSON.parse(await save("Save scenario"));
+  const { kubeloupe, objects, actions } = JSON.parse(await save("Save cluster"));
   assert.deepEqual([kubeloupe, objects.length, actions[0].delete.propagationPolicy], ["v1", 139, "Foreground"]);
   await assertAccessible(page);
 });

@@ -93,6 +93,12 @@ impl RunHandle {
         report_to_js(&self.run.report(), &Default::default(), || Ok(self.json()))
     }
 
+    /// The titles of the actions, as JSON.
+    #[wasm_bindgen(js_name = describeActions)]
+    pub fn describe_actions(&self, language: &str) -> String {
+        self.run.describe_actions(Lang::of_tag(language))
+    }
+
     /// How each drain ends and what else is unfinished, as sentences.
     #[wasm_bindgen(js_name = describeUnfinished)]
     pub fn describe_unfinished(&self, language: &str) -> Vec<String> {

@@ -7,11 +7,11 @@ import { Draft, type Origin } from "./editor/draft.js";
 import { DraftList } from "./editor/draft-list.js";
 import styles from "./editor/editor.css";
 import { Editor, FIRST_FIGURE } from "./editor/editor.js";
-import { type FigureRequest, fileOfRun, parseJson, withFirstSteps } from "./editor/from-workbench.js";
+import { type FigureRequest, fileOfRun, parseJson } from "./editor/from-workbench.js";
 import { Gallery } from "./editor/gallery.js";
 import { isShortForm, readFile } from "./editor/lesson-file.js";
 import { Outline, type Simulate } from "./editor/outline.js";
-import { withCommand } from "./editor/short-form.js";
+import { withFirstSteps } from "./editor/run-steps.js";
 import { toYaml } from "./editor/yaml-style.js";
 import type { Entry } from "./library.js";
 import { language } from "./preferences.js";
@@ -69,7 +69,7 @@ export function figuresOf(host: EditorHost, lesson: Entry): Screen {
 export function openRun(host: EditorHost, request: FigureRequest, drawn: string[]): void {
   const simulate = simulator(host, "");
   const { text, warnings } = fileOfRun(request, drawn, simulate, language());
-  start(withCommand(withFirstSteps(text, simulate)), request.origin, warnings);
+  start(withFirstSteps(text, simulate), request.origin, warnings);
 }
 
 /** JSON becomes YAML, which is shorter and can have comments. */

@@ -34,8 +34,7 @@ impl World {
         let index = NAMES
             .iter()
             .position(|known| *known == self.cluster.names.text(name))?;
-        self.config
-            .is_authored()
+        (self.config.is_authored() && !self.api.namespaces_assumed)
             .then(|| self.add_system_namespace(index))?
     }
 

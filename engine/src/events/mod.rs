@@ -1,5 +1,6 @@
 //! Key events: the steps of a run that matter to the user. Playback stops at them, and lesson captions attach to them.
 
+pub(crate) mod causes;
 mod deletion;
 mod edges;
 mod log;
@@ -7,11 +8,11 @@ mod timeline;
 mod view_event_names;
 
 pub(crate) use deletion::status::workload_status;
-pub use deletion::{KeySteps, describe_queue_reason};
 pub(crate) use deletion::{
-    ObjectRecord, Operation, awaited_disabled_controller, finalizers, full_name, http_method, is_drain_step,
-    is_visible_write,
+    AffectedObjects, Episode, ObjectRecord, Operation, awaited_disabled_controller, describe_deletion,
+    finalizers, full_name, http_method, is_drain_step, is_visible_write, stored_owner,
 };
+pub use deletion::{KeySteps, describe_queue_reason};
 pub use edges::{EdgeState, EdgeStates};
 pub use log::EventLog;
 pub use timeline::Timeline;
@@ -22,6 +23,7 @@ use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::gc::Identity;
 use kubeloupe_core::object::{Name, Object, Time};
 use kubeloupe_formats::text::Lang;
+use kubeloupe_formats::title::ActionTitle;
 
 /// The names of all events. A name is repeated for each view that has it.
 pub fn names() -> impl Iterator<Item = &'static str> {
@@ -38,6 +40,21 @@ pub(crate) fn matches_wildcard(pattern: &str, text: &str) -> bool {
     text.strip_prefix(first)
         .and_then(|rest| parts.try_fold(rest, |rest, part| Some(rest.split_once(part)?.1)))
         .is_some_and(|rest| rest.ends_with(last))
+}
+
+/// The consequence of a request that the API server has refused with this status code. It is empty without one.
+#[doc(hidden)]
+pub fn describe_refusal(code: Option<u16>, lang: Lang) -> String {
+    code.map(|code| tr!(lang, event_rejected, code = code.to_string()))
+        .unwrap_or_default()
+}
+
+/// Either sentence can be empty.
+pub(crate) fn join_sentences(first: String, second: &str, lang: Lang) -> String {
+    match first.is_empty() || second.is_empty() {
+        true => first + second,
+        false => tr!(lang, event_sentences, first = first, second = second),
+    }
 }
 
 /// Formats an object as the subject of an event.
@@ -70,6 +87,8 @@ pub struct KeyEvent {
     captions: [String; 2],
     /// Replaces the usual title in each language.
     titles: Option<Box<[String; 2]>>,
+    /// If the event is an action, the part of each caption that follows its title.
+    pub(crate) consequences: Option<Box<[String; 2]>>,
 }
 
 impl KeyEvent {
@@ -93,11 +112,25 @@ impl KeyEvent {
             is_bookkeeping: false,
             captions: Lang::ALL.map(caption),
             titles: None,
+            consequences: None,
         }
     }
 
     pub(crate) fn reword(&mut self, title: impl Fn(Lang) -> String, caption: impl Fn(Lang) -> String) {
         (self.titles, self.captions) = (Some(Lang::ALL.map(title).into()), Lang::ALL.map(caption));
+    }
+
+    /// Makes this the event of an action. Its caption so far becomes the action's consequence.
+    pub(crate) fn of_action(mut self, action: Option<&ActionTitle>) -> Self {
+        if let Some(action) = action {
+            let (consequences, request) = (self.captions.clone(), action.single_request());
+            self.reword(
+                |lang| action.title(lang),
+                |lang| join_sentences(request.sentence(lang), &consequences[lang as usize], lang),
+            );
+            self.consequences = Some(consequences.into());
+        }
+        self
     }
 
     /// The `start` event, which stands for the state before the first step.
@@ -114,11 +147,10 @@ impl KeyEvent {
         }
         let name = self.subject.rsplit([' ', '/']).next().unwrap_or_default();
         let event = match (self.name, self.detail.as_str()) {
-            ("request", _) if name.is_empty() => "anonymousRequest",
-            ("request", "delete") => "deleteRequest",
-            ("request", "create") => "createRequest",
             ("queued", "graphChanges") => "watched",
-            ("volume", "deleted") => "dataLost",
+
+            ("volume", "released") => "volumeReleased",
+            ("volume", _) => "dataLost",
             ("zoneState", state) => state,
             (event, _) => event,
         };

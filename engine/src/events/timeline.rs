@@ -6,11 +6,14 @@
 //! or last event.
 
 use super::KeyEvent;
+use super::join_sentences;
 use crate::recorder::RecordedStep;
 use kubeloupe_core::object::Time;
 use kubeloupe_formats::text::Lang;
+use kubeloupe_formats::title::ActionTitle;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
+use std::sync::Arc;
 
 /// Which events of a series are important, so that playback stops at them. Simultaneous events count as one.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -35,7 +38,9 @@ struct Entry {
     subject: String,
     detail: String,
     importance: Importance,
+    /// For an action, it formats only the consequence.
     caption: Rc<CaptionFormatter>,
+    action: Option<Arc<ActionTitle>>,
 }
 
 pub(crate) struct EventOutline<'t> {
@@ -83,12 +88,28 @@ impl Timeline {
             detail: String::new(),
             importance,
             caption: Rc::new(|_, _, _| String::new()),
+            action: step
+                .title
+                .filter(|_| importance == Importance::StartsPhase && name != "drainEnded")
+                .cloned(),
         };
         EventBuilder(self, entry)
     }
 
     pub(crate) fn truncate(&mut self, length: usize) {
         self.0.retain(|entry| entry.position <= length);
+    }
+
+    /// Keeps playback from stopping at the events of the last step.
+    pub(crate) fn demote_events_at(&mut self, position: usize) {
+        for entry in self
+            .0
+            .iter_mut()
+            .rev()
+            .take_while(|entry| entry.position == position)
+        {
+            entry.importance = Importance::Never;
+        }
     }
 
     /// The number of events with this name.
@@ -163,12 +184,21 @@ impl Timeline {
             .filter_map(|(entry, (_, important))| important.then_some(entry.position))
     }
 
-    /// The position, name and caption of each important event.
+    /// The position, name and caption of each important event. An action's caption lacks its title.
     #[doc(hidden)]
     pub fn important_events(&self, lang: Lang) -> impl Iterator<Item = (usize, &'static str, String)> {
         let important = self.with_importance().filter(|(_, (_, important))| *important);
         important.map(move |(entry, (subject_count, _))| {
-            (entry.position, entry.name, entry.caption(lang, subject_count))
+            let is_own_step = entry
+                .action
+                .as_ref()
+                .is_some_and(|action| action.position == entry.position);
+            let describe = if is_own_step {
+                Entry::consequence
+            } else {
+                Entry::caption
+            };
+            (entry.position, entry.name, describe(entry, lang, subject_count))
         })
     }
 
@@ -228,13 +258,22 @@ impl Timeline {
 impl Entry {
     fn to_key_event(&self, subject_count: usize, important: bool) -> KeyEvent {
         let (subject, detail) = (self.subject.clone(), self.detail.clone());
-        let caption = |lang| self.caption(lang, subject_count);
+        let caption = |lang| self.consequence(lang, subject_count);
         let mut event = KeyEvent::new(self.position, self.time, self.name, subject, detail, caption);
         event.important = important;
-        event
+        event.of_action(self.action.as_deref())
     }
 
     fn caption(&self, lang: Lang, subject_count: usize) -> String {
+        let title = self.action.as_ref().map(|action| action.sentence(lang));
+        join_sentences(
+            title.unwrap_or_default(),
+            &self.consequence(lang, subject_count),
+            lang,
+        )
+    }
+
+    fn consequence(&self, lang: Lang, subject_count: usize) -> String {
         let name = self.subject.rsplit([' ', '/']).next().unwrap_or_default();
         (self.caption)(lang, name, subject_count)
     }

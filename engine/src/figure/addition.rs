@@ -1,6 +1,7 @@
-//! Puts a second picture above or below that of a story's view.
+//! Puts a second picture below that of a story's view.
 
 use super::painter::Painter;
+use super::pins::PinnedField;
 use super::{Story, Viewport};
 use crate::events::KeyEvent;
 use crate::picture::{Clip, Drawing, Rect};
@@ -11,24 +12,20 @@ use std::rc::Rc;
 pub(super) trait Addition {
     fn height(&self, viewport: Viewport) -> f64;
 
-    fn is_above(&self) -> bool {
-        false
-    }
-
     /// Draws the state at a position and time into `area`.
     fn draw(&self, drawing: &mut Drawing, area: Rect, moment: (usize, Time), viewport: Viewport, lang: Lang);
 }
 
 struct StackedPainter {
     view: Rc<dyn Painter>,
-    addition: Box<dyn Addition>,
+    addition: Rc<dyn Addition>,
 }
 
 impl Story {
     pub(super) fn add(&mut self, addition: impl Addition + 'static) {
         self.painter = Rc::new(StackedPainter {
             view: self.painter.clone(),
-            addition: Box::new(addition),
+            addition: Rc::new(addition),
         });
     }
 }
@@ -44,15 +41,8 @@ impl StackedPainter {
     }
 
     fn extend(&self, drawing: &mut Drawing, moment: (usize, Time), viewport: Viewport, lang: Lang) {
-        let mut area = Rect::new(0.0, drawing.height, drawing.width, self.addition.height(viewport));
+        let area = Rect::new(0.0, drawing.height, drawing.width, self.addition.height(viewport));
         drawing.height = area.bottom().ceil();
-        if self.addition.is_above() {
-            area.y = 0.0;
-            drawing
-                .groups
-                .iter_mut()
-                .for_each(|group| group.move_down(area.height));
-        }
         self.addition.draw(drawing, area, moment, viewport, lang);
     }
 }
@@ -85,6 +75,13 @@ impl Painter for StackedPainter {
                 lang,
             );
         });
+    }
+
+    fn with_pinned_fields(&self, fields: &mut Vec<PinnedField>) -> Option<Rc<dyn Painter>> {
+        Some(Rc::new(StackedPainter {
+            view: self.view.with_pinned_fields(fields)?,
+            addition: self.addition.clone(),
+        }))
     }
 
     fn key_frames(&self, events: &[KeyEvent]) -> Vec<usize> {

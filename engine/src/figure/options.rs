@@ -94,6 +94,8 @@ pub(crate) struct Appearance {
     pub links: Vec<Link>,
     pub outages: Vec<Outage>,
     pub scripted_requests: Vec<ScriptedRequest>,
+    /// Whether a later step can create the first object.
+    pub may_be_empty: bool,
     /// The fields that the patches of a figure's steps set.
     pub patched_fields: Vec<super::Pin>,
 }

@@ -85,6 +85,7 @@ impl FinishedRun<'_> {
             if let Some(action) = self.run.last_action() {
                 let (branch, world, effects) = (self.run.branch(), self.run.world(), self.run.effects());
                 record(&RecordedStep {
+                    title: self.run.titles().at(position),
                     branch,
                     position,
                     world,

@@ -4,17 +4,25 @@ use super::addition::Addition;
 use super::samples::Selection;
 use super::{Detail, Story, Viewport};
 use crate::kubectl;
-use crate::picture::symbols::{BOLD_WIDTH_FACTOR, PodSymbol, centred_line};
+use crate::picture::Size;
+use crate::picture::symbols::{BoxMetrics, ObjectSymbol};
+use crate::picture::symbols::{PodSymbol, centred_line};
 use crate::picture::{Drawing, Ink, Pen, Rect, fit, text_width};
+use crate::picture::{Group, Point, Tone};
 use crate::text::short_uid;
 use kubeloupe_core::object::{Name, Object, Time};
+use kubeloupe_formats::reference::ObjectRef;
 use kubeloupe_formats::text::Lang;
 use serde_json::Value;
 use std::sync::Arc;
 
 /// The most fields of all objects together.
 pub(crate) const MAX_PINNED_FIELDS: usize = 12;
-const LINE_HEIGHT: f64 = 24.0;
+/// The height of a row that [`draw_rows`] draws.
+pub(super) const ROW_HEIGHT: f64 = 19.0;
+const FONT_SIZE: f64 = 12.0;
+/// A field with more characters has its value in a second row.
+const MAX_ROW_LENGTH: usize = 24;
 
 /// An entry of a step's `pin`.
 #[derive(Clone, PartialEq)]
@@ -31,7 +39,7 @@ pub(crate) struct PinnedField {
     /// The index of its [`Pin`].
     pub pin: usize,
     pub(super) uid: Name,
-    object_name: String,
+    pub(super) object: ObjectRef,
     pub(super) label: String,
     /// Each value with the position and time from which it holds. It is empty while the field is not set.
     values: Vec<((usize, Time), String)>,
@@ -66,6 +74,9 @@ impl Pin {
         }
         if self.path.starts_with("metadata.ownerReferences") && self.path.ends_with(".uid") {
             return "owner".to_owned();
+        }
+        if self.path.ends_with("claimRef.uid") {
+            return "claimRef.uid".to_owned();
         }
         let dots = self.path.rmatch_indices('.').map(|(index, _)| index);
         let start = dots
@@ -106,6 +117,24 @@ impl PinnedField {
             .unwrap_or_default()
     }
 
+    pub(super) fn row_count(&self) -> usize {
+        self.rows_of(self.longest_value()).len()
+    }
+
+    fn rows_of(&self, value: &str) -> Vec<String> {
+        let (label, length) = (&self.label, self.longest_value().len());
+        match label.len() + 2 + length <= MAX_ROW_LENGTH || length <= 4 {
+            true => vec![format!("{label}: {value}")],
+            false => vec![format!("{label}:"), value.to_owned()],
+        }
+    }
+
+    pub(super) fn rows_at(&self, position: usize) -> Vec<String> {
+        self.value_at(position)
+            .map(|value| self.rows_of(value))
+            .unwrap_or_default()
+    }
+
     /// The positions and times at which the value changes.
     pub(super) fn changes(&self) -> impl Iterator<Item = (usize, Time)> {
         self.values.iter().map(|value| value.0)
@@ -142,6 +171,15 @@ impl Story {
                     let value = kubectl::field_text(world, self.scenario().epoch, object, &pins[index].path);
                     let value = if pins[index].path.ends_with(".uid") && !value.contains(' ') {
                         short_uid(&value)
+                    } else if let Ok(Value::Object(entries)) = serde_json::from_str(&value)
+                        && entries.values().all(Value::is_string)
+                    {
+                        Vec::from_iter(
+                            entries
+                                .iter()
+                                .map(|(key, value)| format!("{key}={}", value.as_str().unwrap_or_default())),
+                        )
+                        .join(", ")
                     } else {
                         value
                     };
@@ -156,7 +194,7 @@ impl Story {
                         None if has_room && !value.is_empty() => fields.push(PinnedField {
                             pin: index,
                             uid: object.meta.uid,
-                            object_name: world.cluster().names.text(object.meta.name).to_owned(),
+                            object: ObjectRef::of_key(world.cluster(), &object.key()),
                             label: pins[index].label(),
                             values: vec![((position, world.now()), value)],
                         }),
@@ -193,41 +231,110 @@ impl Story {
         }
     }
 
-    /// Draws the fields in the boxes of their objects, or above a picture that has no boxes for them.
+    /// Draws the fields at their objects. An object that has no room for them in the picture gets a box below it.
     pub(crate) fn pin(&mut self, mut fields: Vec<PinnedField>) {
         if let Some(painter) = self.painter.with_pinned_fields(&mut fields) {
             self.painter = painter;
         }
         if !fields.is_empty() {
-            self.add(FieldList(fields));
+            self.add(PinnedObjects::new(fields));
         }
     }
 }
 
-struct FieldList(Vec<PinnedField>);
-
-impl FieldList {
-    /// The font size, the width of the names, and the number of lines for each field.
-    fn metrics(&self, viewport: Viewport) -> (f64, f64, f64) {
-        let size = if viewport.is_narrow() { 13.0 } else { 14.0 };
-        let widest = |width: &dyn Fn(&PinnedField) -> f64| self.0.iter().map(width).fold(0.0, f64::max);
-        let name_width = widest(&|field| text_width(&field.object_name, size * BOLD_WIDTH_FACTOR)) + 12.0;
-        let value_width =
-            widest(&|field| text_width(&format!("{}: {}", field.label, field.longest_value()), size));
-        match name_width + value_width + 20.0 <= viewport.width {
-            true => (size, name_width, 1.0),
-            false => (size, 0.0, 2.0),
-        }
+/// The space that is enough for the fields of any one object.
+pub(super) fn room_for<'f>(fields: impl Iterator<Item = &'f PinnedField> + Clone) -> Size {
+    let widths = fields
+        .clone()
+        .flat_map(|field| field.rows_of(field.longest_value()))
+        .map(|row| text_width(&row, FONT_SIZE) + 12.0);
+    let counts = fields.clone().map(|field| {
+        fields
+            .clone()
+            .filter(|other| other.uid == field.uid)
+            .map(PinnedField::row_count)
+            .sum()
+    });
+    Size {
+        width: widths.fold(0.0, f64::max).min(220.0).ceil(),
+        height: ROW_HEIGHT * counts.max().unwrap_or(0_usize) as f64,
     }
 }
 
-impl Addition for FieldList {
-    fn is_above(&self) -> bool {
-        true
+/// The rows of an object, which is the latest one with its name.
+pub(super) fn rows_of_object(fields: &[PinnedField], subject: &str, position: usize) -> Vec<String> {
+    let own = fields
+        .iter()
+        .filter(|field| field.object.to_string() == subject && field.value_at(position).is_some());
+    let latest = own.clone().next_back().map(|field| field.uid);
+    own.filter(|field| Some(field.uid) == latest)
+        .flat_map(|field| field.rows_at(position))
+        .collect()
+}
+
+/// Draws rows downwards from `origin`, and adds them to the group's label. `share` is the part of a row left of `origin`.
+pub(super) fn draw_rows(group: &mut Group, rows: &[String], (origin, share): (Point, f64), max_width: f64) {
+    for (index, row) in rows.iter().enumerate() {
+        let text = fit(row, FONT_SIZE, max_width - 8.0);
+        let width = text_width(&text, FONT_SIZE) + 8.0;
+        let rect = Rect::new(
+            origin.x - share * width,
+            origin.y + index as f64 * ROW_HEIGHT,
+            width,
+            ROW_HEIGHT - 2.0,
+        );
+        group.rect(rect, 4.0, Some(Ink::AccentBg), None);
+        group.text(centred_line(&text, rect.centre().x, rect.centre().y, FONT_SIZE, Ink::Accent).centred());
+        group.label = Some(
+            group
+                .label
+                .take()
+                .map_or_else(|| row.clone(), |label| format!("{label}, {row}")),
+        );
+    }
+}
+
+/// A box for each object whose fields the view has not taken.
+struct PinnedObjects {
+    fields: Vec<PinnedField>,
+    objects: Vec<ObjectRef>,
+    /// That of a box, with the gap around it.
+    size: Size,
+}
+
+impl PinnedObjects {
+    const METRICS: BoxMetrics = BoxMetrics::new(FONT_SIZE, 13.0, true);
+    const GAP: f64 = 8.0;
+
+    fn new(fields: Vec<PinnedField>) -> Self {
+        let (mut objects, mut size) = (Vec::new(), room_for(fields.iter()));
+        for PinnedField { object, .. } in &fields {
+            size.width = size.width.max(
+                Self::METRICS
+                    .width_for(&object.kind, &object.name, 0.0)
+                    .min(240.0),
+            );
+            objects.extend((!objects.contains(object)).then(|| object.clone()));
+        }
+        size = Size {
+            width: size.width + 2.0 * Self::GAP,
+            height: size.height + Self::METRICS.box_height(0) + Self::GAP,
+        };
+        PinnedObjects {
+            fields,
+            objects,
+            size,
+        }
     }
 
+    fn column_count(&self, viewport: Viewport) -> usize {
+        ((viewport.width / self.size.width) as usize).clamp(1, self.objects.len())
+    }
+}
+
+impl Addition for PinnedObjects {
     fn height(&self, viewport: Viewport) -> f64 {
-        8.0 + self.0.len() as f64 * self.metrics(viewport).2 * LINE_HEIGHT
+        self.objects.len().div_ceil(self.column_count(viewport)) as f64 * self.size.height + 2.0
     }
 
     fn draw(
@@ -238,31 +345,30 @@ impl Addition for FieldList {
         viewport: Viewport,
         _: Lang,
     ) {
-        let (size, indent, line_count) = self.metrics(viewport);
-        for (row, field) in self.0.iter().enumerate() {
-            let Some(value) = field.value_at(position) else {
+        let (Size { width, height }, columns) = (self.size, self.column_count(viewport));
+        let left = (area.width - columns as f64 * width + Self::GAP) / 2.0;
+        for (index, object) in self.objects.iter().enumerate() {
+            let rows = rows_of_object(&self.fields, &object.to_string(), position);
+            if rows.is_empty() {
                 continue;
-            };
-            let text = format!("{}: {value}", field.label);
+            }
             let group = drawing.group(
-                format!("pin:{row}"),
-                4.0,
-                area.y + 14.0 + row as f64 * line_count * LINE_HEIGHT,
+                format!("pin:{index}"),
+                left + (index % columns) as f64 * width,
+                area.y + Self::GAP + (index / columns) as f64 * height,
             );
-            group.describe("", format!("{}, {text}", field.object_name));
-            let name = fit(&field.object_name, size * BOLD_WIDTH_FACTOR, area.width - 8.0);
-            group.text(centred_line(&name, 0.0, 0.0, size, Ink::Text).bold());
-            let (text, y) = (
-                fit(&text, size, area.width - indent - 19.0),
-                (line_count - 1.0) * (LINE_HEIGHT - 2.0),
+            let rect = Rect::new(0.0, 0.0, width - Self::GAP, height - Self::GAP);
+            ObjectSymbol::new(&object.kind, &object.name, Tone::Plain).draw(
+                group.describe("", object.to_string()),
+                rect,
+                Self::METRICS,
             );
-            group.rect(
-                Rect::new(indent, y - 10.0, text_width(&text, size) + 12.0, 20.0),
-                5.0,
-                Some(Ink::AccentBg),
-                None,
+            draw_rows(
+                group,
+                &rows,
+                (Point::new(4.0, Self::METRICS.box_height(0) - 3.0), 0.0),
+                rect.width - 8.0,
             );
-            group.text(centred_line(&text, indent + 6.0, y, size, Ink::Accent));
         }
     }
 }

@@ -11,6 +11,7 @@ use crate::scenario_file::ScenarioFile;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{Object, Time};
 use kubeloupe_core::sim::World;
+use kubeloupe_formats::reference::ObjectRef;
 use kubeloupe_formats::result::ExpectationResult;
 use kubeloupe_formats::scenario::{RunOptions, Scenario, Until, run_scenario};
 use kubeloupe_formats::text::Lang;
@@ -35,6 +36,8 @@ pub struct Story {
     final_world: World,
     events: Rc<[KeyEvent]>,
     rejections: Rc<[KeyEvent]>,
+    /// An event for each whole action, whether or not the view has one.
+    pub(crate) actions: Rc<[KeyEvent]>,
     pub(super) painter: Rc<dyn Painter>,
     /// The virtual time after each number of steps.
     pub(super) times: Rc<[Time]>,
@@ -119,7 +122,30 @@ impl Story {
             skip_idle_end(&mut events, &run);
         }
         cast.name_actors_in(&mut events);
+        let mut actions = Vec::from_iter(run.titles().actions().map(|action| {
+            let subject = action
+                .subject
+                .map(|key| ObjectRef::of_key(run.world().cluster(), &key).to_string());
+            // The last steps of a recovery can end faults that no node has, so they have no event.
+            let earlier = events.iter().rfind(|event| {
+                action.verb() == "recover"
+                    && (action.first_position..=action.position).contains(&event.position)
+                    && event.name == "nodeUp"
+            });
+            let mut event = KeyEvent::new(
+                earlier.map_or(action.position, |event| event.position),
+                action.time,
+                "request",
+                subject.unwrap_or_default(),
+                action.verb().to_owned(),
+                |_| String::new(),
+            );
+            event.reword(|lang| action.title(lang), |lang| action.sentence(lang));
+            event
+        }));
+        cast.name_actors_of(&mut actions);
         let mut story = Story {
+            actions: actions.into(),
             rejections: rejections.into(),
             file: file.into(),
             scenario,

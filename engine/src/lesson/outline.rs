@@ -61,7 +61,7 @@ impl Script {
     /// be the number of steps.
     pub fn events_before_step(&self, step: usize, language_tag: &str) -> String {
         let Some(cursor) = self.step_starts.get(step) else {
-            return json!({ "first": 0, "events": [] }).to_string();
+            return json!({ "first": 0, "events": [], "actions": [] }).to_string();
         };
         let (story, lang) = (&cursor.story, self.language(language_tag).generated_text_lang);
         let notable = self.notable_events(story);
@@ -75,7 +75,21 @@ impl Script {
                 "isNotable": notable[index],
             })
         }));
-        json!({ "first": cursor.first_searched_event(), "events": events }).to_string()
+        let actions = Value::from_iter(story.actions.iter().map(|action| {
+            let events = story.events();
+            let own = events.iter().position(|event| {
+                event.time == action.time
+                    && event.position >= action.position
+                    && event.title(lang) == action.title(lang)
+            });
+            let event = own.unwrap_or_else(|| {
+                events
+                    .partition_point(|event| event.position < action.position)
+                    .min(events.len() - 1)
+            });
+            json!({ "title": action.title(lang), "event": event })
+        }));
+        json!({ "first": cursor.first_searched_event(), "events": events, "actions": actions }).to_string()
     }
 
     /// For each event, whether it is worth offering as a step.

@@ -209,13 +209,17 @@ impl Script {
             // The lesson's `queues` field also shows the garbage collector's absent-owner cache.
             cache: spec.queues,
         };
-        draft.appearance = Appearance {
-            hidden_patterns: spec.hidden_patterns,
-            links: spec.links,
-            extra_details: spec.extra_details,
-            always_shows_collector: spec.queues,
-            ..Appearance::default()
-        };
+        draft.appearance =
+            Appearance {
+                hidden_patterns: spec.hidden_patterns,
+                links: spec.links,
+                extra_details: spec.extra_details,
+                always_shows_collector: spec.queues,
+                may_be_empty: spec.steps.iter().flatten().any(|step| {
+                    step.created.is_some() || !step.kubectl.is_empty() || !step.actions.is_empty()
+                }),
+                ..Appearance::default()
+            };
         if let Some(title) = &spec.title {
             draft.set_default("title", title.plain(Default::default()).into());
         }

@@ -30,7 +30,15 @@ fn link_terms(text: &mut RichText, terms: &mut Vec<Term>) {
     }
     let mut linked_indexes = Vec::new();
     for span in std::mem::take(&mut text.spans) {
+        // In code, a plain word such as `Orphan` can be the value of an operator's own field.
+        let is_plain_code = span.code
+            && span
+                .text
+                .chars()
+                .skip(1)
+                .all(|character| character.is_ascii_lowercase());
         for (part, glossary_term) in glossary::annotate(&span.text, lang) {
+            let glossary_term = glossary_term.filter(|_| !is_plain_code);
             let index = glossary_term.map(|glossary::Term { name, definition, .. }| {
                 let term = Term { name, definition };
                 terms.iter().position(|known| *known == term).unwrap_or_else(|| {

@@ -4,6 +4,7 @@ use super::eviction_events::EvictionEvents;
 use super::faults::FaultEvents;
 use super::{Mark, NodeStateFlags, describe_rate, evicted_pod_node, taint_rate};
 use crate::events::{Importance, Timeline, subject_of};
+use crate::events::{describe_refusal, join_sentences};
 use crate::recorder::RecordedStep;
 use crate::text::format_duration;
 use kubeloupe_core::Set;
@@ -11,8 +12,9 @@ use kubeloupe_core::apiserver::Change;
 use kubeloupe_core::nodes::{NodeAction, NodeEffect, ZoneState};
 use kubeloupe_core::object::{Facts, Name, Object, ObjectKey};
 use kubeloupe_core::sim::{Action, Actor, Effect, Fault};
+use kubeloupe_core::workloads::controller_of;
 use kubeloupe_core::workloads::ready_since;
-use kubeloupe_formats::text::{Lang, describe_request, zone_name};
+use kubeloupe_formats::text::{Lang, zone_name};
 use std::rc::Rc;
 
 /// Formats a caption from the language, a Pod's name, and the number of Pods that the event has happened to.
@@ -34,6 +36,8 @@ pub(crate) struct NodeEvents {
     unknown: Set<Name>,
     tainted: Set<Name>,
     evicted_count: usize,
+    /// The name of the only Pod that was evicted, if it has no controller.
+    pub(crate) bare_pod: Option<String>,
 }
 
 /// Counts the Pods that had the event `name` since the last fault.
@@ -83,9 +87,7 @@ impl NodeEvents {
                     .detail("restartControllers")
                     .caption(|lang, _, _| tr!(lang, node_event_restart).into());
             }
-            Action::Client(request) if !has_own_event => {
-                let cluster = step.world.cluster();
-                let text = describe_request(&cluster.names, &cluster.kinds, request);
+            Action::Client(_) if !has_own_event && step.title.is_some() => {
                 let is_missing =
                     |effect: &Effect| matches!(effect, Effect::Call(call) if call.response.code == 404);
                 let detail = if step.effects.iter().any(is_missing) {
@@ -96,7 +98,8 @@ impl NodeEvents {
                 let event = timeline
                     .add(step, "request", "", Importance::StartsPhase)
                     .detail(detail);
-                event.caption(move |lang, _, _| tr!(lang, node_event_request, request = text));
+                let code = step.title.and_then(|title| title.refusal);
+                event.caption(move |lang, _, _| describe_refusal(code, lang));
             }
             _ => self.faults.observe(timeline, step),
         }
@@ -354,11 +357,24 @@ impl NodeEvents {
         if evicted_pod_node(effect).is_some() {
             self.evicted_count += 1;
             let count = self.evicted_count;
+            let is_bare = count == 1 && controller_of(after).is_none();
+            self.bare_pod = is_bare.then(|| step.world.cluster().names.text(after.meta.name).to_owned());
             self.add_pod_event(
                 step,
                 ("evicted", Importance::FirstAndLastInSeries),
                 after,
-                move |lang, name, _| tr!(lang, node_event_pod_evicted, name = name, count = count),
+                move |lang, name, _| {
+                    let second = if is_bare {
+                        tr!(lang, node_pod_not_replaced, name = name)
+                    } else {
+                        String::new()
+                    };
+                    join_sentences(
+                        tr!(lang, node_event_pod_evicted, name = name, count = count),
+                        &second,
+                        lang,
+                    )
+                },
             );
         }
         let was_ready = || {

@@ -107,10 +107,7 @@ impl FaultEvents {
         let event = timeline
             .add(step, "fault", &subject, Importance::StartsPhase)
             .detail(fault_id);
-        event.caption(move |lang, name, count| {
-            let nodes = tr!(lang, node_name_or_count, name = name, count = count);
-            tr!(lang, node_event_fault, fault = fault_id, nodes = nodes)
-        });
+        event.caption(|_, _, _| String::new());
     }
 
     /// Reports each node's first heartbeat, and the first one that it misses after a fault.
@@ -159,15 +156,9 @@ impl FaultEvents {
         let grace_period = step.world.config().nodes.flags.monitor_grace_period;
         let name = if down { "nodeDown" } else { "nodeUp" };
         let event = timeline.add(step, name, &node_subject(step, node), Importance::StartsPhase);
-        event.caption(move |lang, name, count| match down {
-            true => tr!(
-                lang,
-                node_event_down,
-                name = name,
-                count = count,
-                time = format_duration(lang, grace_period)
-            ),
-            false => tr!(lang, node_event_up, name = name, count = count),
+        event.caption(move |lang, _, _| match down {
+            true => tr!(lang, node_event_down, time = format_duration(lang, grace_period)),
+            false => tr!(lang, node_event_up).to_owned(),
         });
     }
 

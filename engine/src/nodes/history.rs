@@ -6,11 +6,18 @@ use super::{NodeStateFlags, Roster, taint_rate};
 use kubeloupe_core::nodes::{Limiter, NodeFlags, ZoneState};
 use kubeloupe_core::object::{ConditionStatus, Duration, Name, Time};
 use kubeloupe_formats::survival::Survival;
+use kubeloupe_formats::title::ActionTitle;
 use std::rc::Rc;
+use std::sync::Arc;
 
 /// The samples that a [`NodeRecorder`](super::NodeRecorder) has taken.
 #[derive(Clone, Debug)]
 pub struct NodeHistory {
+    /// The width that a figure's pinned fields need, and their heights at a Pod and at a node.
+    pub(crate) pin_room: [f64; 3],
+    /// The whole actions, in order.
+    #[doc(hidden)]
+    pub actions: Vec<Arc<ActionTitle>>,
     /// The list of zones and nodes. The other fields use its indexes.
     pub roster: Rc<Roster>,
     /// The largest number of nodes that were not ready at one time.
@@ -138,6 +145,8 @@ pub(crate) struct PodHistory {
     pub is_elsewhere: bool,
     /// When and why it was evicted or deleted.
     pub end: Option<(Time, PodChange)>,
+    /// See [`PodChange::observed_causes`].
+    pub end_causes: Option<[String; 2]>,
     /// The positions at which a container restarted.
     pub restarts: Vec<usize>,
     /// Whether it was created during the run.

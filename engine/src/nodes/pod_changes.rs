@@ -1,13 +1,17 @@
 //! What happens to Pods, and why.
 
+use super::history::Moment;
 use super::history::PodSample;
 use super::mark::custom_taints;
 use super::{NodeHistory, NodeStateFlags, evicted_pod_node};
+use crate::events::causes::PodCounts;
+use crate::events::{describe_deletion, join_sentences};
 use crate::recorder::RecordedStep;
 use crate::text::format_time;
 use kubeloupe_core::apiserver::Change;
 use kubeloupe_core::controllers::eviction::{EvictionOutcome, NODE_PRESSURE};
 use kubeloupe_core::object::{Facts, Name, Object, ObjectKey, Time};
+use kubeloupe_core::sim::Actor;
 use kubeloupe_core::sim::{Action, ActionKind, Effect, ExtendedAction};
 use kubeloupe_core::workloads::ready_since;
 use kubeloupe_formats::text::Lang;
@@ -35,6 +39,9 @@ pub(crate) enum PodChange {
 #[derive(Clone, Debug)]
 pub(super) struct PodChanges {
     pub time: Time,
+    pub position: usize,
+    /// See [`PodChange::observed_causes`]. They are those of the first Pod.
+    pub causes: Option<[String; 2]>,
     pub change: PodChange,
     /// The name and the node of the first Pod. The others are in the same zone.
     pub name: String,
@@ -128,8 +135,38 @@ impl PodChange {
         )
     }
 
-    /// Why this happens to `count` Pods.
-    pub(super) fn cause(self, lang: Lang, count: usize) -> String {
+    /// What the controller saw that creates or deletes the Pod of `effect`, in each language.
+    pub(super) fn observed_causes(
+        self,
+        step: &RecordedStep<'_>,
+        effect: &Effect,
+        counts: &PodCounts,
+    ) -> Option<[String; 2]> {
+        let Effect::Written {
+            after: pod, by, rule, ..
+        } = effect
+        else {
+            return None;
+        };
+        let observation = match self {
+            Self::CreatedByController => Some(counts.of_creation(step, pod)),
+            Self::DeletedByController => counts
+                .of_pod(step, pod)
+                .filter(|_| *by == Actor::ReplicaSetController),
+            Self::RemovedUnconfirmed if *by != Actor::Client => None,
+            _ => return None,
+        };
+        Some(Lang::ALL.map(|lang| match observation {
+            Some(observation) => observation.describe(&step.world.cluster().names, lang),
+            None => describe_deletion(step, pod, (*by, *rule), lang),
+        }))
+    }
+
+    /// Why this happens to `count` Pods. It is empty if the title of an action says so.
+    pub(super) fn cause(self, observed: Option<&[String; 2]>, lang: Lang, count: usize) -> String {
+        let observed = observed
+            .map(|causes| causes[lang as usize].clone())
+            .unwrap_or_default();
         let cause = match self {
             Self::EvictedForFailure => "failure",
             Self::EvictedForCustomTaint => "taint",
@@ -138,15 +175,21 @@ impl PodChange {
             Self::Drained(EvictionOutcome::Unhealthy | EvictionOutcome::NotRunning) => "unhealthy",
             Self::Drained(EvictionOutcome::Deleted) => "bypassed",
             Self::Drained(_) => "no-budget",
-            Self::DeletedByUser | Self::CreatedByUser => "user",
-            Self::DeletedByController => "unwanted",
+            Self::DeletedByUser
+            | Self::CreatedByUser
+            | Self::DeletedByController
+            | Self::CreatedByController => return observed,
             Self::Removed => "removed",
             Self::RemovedUnconfirmed => "unconfirmed",
-            Self::CreatedByController => "missing",
+
             Self::Started => "started",
             Self::Restarted => "restarted",
         };
-        tr!(lang, node_pod_cause, cause = cause, count = count)
+        join_sentences(
+            observed,
+            &tr!(lang, node_pod_cause, cause = cause, count = count),
+            lang,
+        )
     }
 }
 
@@ -164,14 +207,26 @@ pub struct PodFate {
 }
 
 impl NodeHistory {
-    pub(super) fn add_pod_change(&mut self, time: Time, change: PodChange, name: &str, node: Name) {
+    pub(super) fn add_pod_change(
+        &mut self,
+        Moment { position, time }: Moment,
+        change: PodChange,
+        (name, node): (&str, Name),
+        causes: impl Fn() -> Option<[String; 2]>,
+    ) {
+        let since = self.actions.last().map_or(0, |action| action.first_position);
         let node = self.roster.node_index(node);
         let mut changes = std::mem::take(&mut self.pod_changes);
         let zone = |node: Option<usize>| node.map(|node| self.zone_of(node, usize::MAX));
-        let mut simultaneous = changes.iter_mut().rev().take_while(|other| other.time == time);
+        let mut simultaneous = changes
+            .iter_mut()
+            .rev()
+            .take_while(|other| other.time == time && other.position >= since);
         match simultaneous.find(|other| other.change == change && zone(other.node) == zone(node)) {
             Some(other) => other.count += 1,
             None => changes.push(PodChanges {
+                position,
+                causes: causes(),
                 time,
                 change,
                 name: name.to_owned(),
@@ -212,8 +267,7 @@ impl NodeHistory {
                     node_pod_end,
                     evicted = is_evicted,
                     time = format_time(lang, time),
-                    cause = change.cause(lang, 1),
-                    fate = fate
+                    fate = join_sentences(change.cause(pod.end_causes.as_ref(), lang, 1), &fate, lang)
                 );
             }
             Some(PodFate {

@@ -136,6 +136,7 @@ fn new_pod_history(world: &World, survival: &Survival, pod: &Object, is_new: boo
         is_daemon: owner.is_some_and(|owner| names.text(owner.kind) == "DaemonSet"),
         placed_at: usize::MAX,
         end: None,
+        end_causes: None,
         restarts: Vec::new(),
         node_and_slot: None,
         is_new,

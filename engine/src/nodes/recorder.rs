@@ -6,6 +6,7 @@ use super::mark::custom_taints;
 use super::pod_changes::PodChange;
 use super::pods::PodTracker;
 use super::{Mark, NodeEvents, NodeHistory, NodeStateFlags, Roster, ZoneSample, evicted_pod_node};
+use crate::events::causes::PodCounts;
 use crate::recorder::{RecordedStep, Recorder};
 use kubeloupe_core::Set;
 use kubeloupe_core::nodes::{NodeAction, NodeEffect, NodeLifecycle, Nodes, ZoneKey};
@@ -40,6 +41,7 @@ pub struct NodeRecorder {
     /// The nodes that the last health check skipped.
     skipped_nodes: Set<Name>,
     dirty: DirtyState,
+    pod_counts: PodCounts,
 }
 
 /// What the next sample must read again.
@@ -57,8 +59,12 @@ impl Recorder for NodeRecorder {
     fn before(&mut self, world: &World, action: &Action) -> bool {
         // Samples are compared to find what an action changes, even if it is not the only one at its time.
         let is_input = matches!(action, Action::Client(_) | Action::Fault(_));
-        if self.history.moments.is_empty() && is_input
-            || matches!(action, Action::Client(_)) && !self.dirty.nodes.is_empty()
+        let follows_action = self
+            .history
+            .actions
+            .last()
+            .is_some_and(|last| last.position == self.moment.position);
+        if is_input && !follows_action || matches!(action, Action::Client(_)) && !self.dirty.nodes.is_empty()
         {
             self.sample(world);
         }
@@ -79,6 +85,11 @@ impl Recorder for NodeRecorder {
         if self.follows_workloads {
             self.history.survival.observe(step.action, step.effects);
         }
+        if let Some(title) = step.title {
+            self.history.actions.pop_if(|_| title.continues());
+            self.history.actions.push(title.clone());
+        }
+        self.pod_counts.record(step);
         let is_eviction_step = self.events.record(step);
         // `Sleep` moves the clock forward without simulating the heartbeats in between.
         if matches!(step.action, Action::Fault(Fault::Sleep(_))) {
@@ -127,7 +138,10 @@ impl NodeRecorder {
             has_evicted_pods: vec![false; node_count],
             skipped_nodes: Set::default(),
             dirty: DirtyState::all(),
+            pod_counts: PodCounts::default(),
             history: NodeHistory {
+                actions: Vec::new(),
+                pin_room: [0.0; 3],
                 roster,
                 peak_not_ready: 0,
                 restores_readiness: !config.is_long_form(),
@@ -259,10 +273,14 @@ impl NodeRecorder {
             return;
         };
         let (time, name) = (self.moment.time, step.world.cluster().names.text(pod.meta.name));
-        self.history.add_pod_change(time, change, name, node);
+        let causes = || change.observed_causes(step, effect, &self.pod_counts);
+        self.history
+            .add_pod_change(self.moment, change, (name, node), causes);
         if let Some(index) = self.pods.as_ref().and_then(|pods| pods.index_of(pod.meta.uid)) {
             let pod = &mut self.history.pods[index];
-            pod.end = pod.end.or(change.is_end().then_some((time, change)));
+            if pod.end.is_none() && change.is_end() {
+                (pod.end, pod.end_causes) = (Some((time, change)), causes());
+            }
             pod.restarts
                 .extend((change == PodChange::Restarted).then_some(step.position));
         }

@@ -3,6 +3,7 @@
 use super::history::{PodHistory, PodSample};
 use super::{Mark, NodeHistory, NodeRecorder, NodeStateFlags, NodeStep, steps};
 use crate::events::KeyEvent;
+use crate::events::join_sentences;
 use crate::run::Run;
 use crate::text::format_countdown;
 use kubeloupe_core::object::{Duration, Time};
@@ -147,13 +148,12 @@ impl NodeReport {
 
     /// Describes the steps at `time`. Between steps, it describes an event that has just happened, or else the wait.
     pub fn caption(&self, time: Time, lang: Lang) -> String {
-        let join =
-            |first: String, second: String| tr!(lang, node_caption_pair, first = first, second = second);
+        let join = |first: String, second: String| join_sentences(first, &second, lang);
         let mut steps = self.steps_at(time);
         let main_rank = steps.first().map(|step| step.rank());
         let main_count = steps.iter().filter(|step| Some(step.rank()) == main_rank).count();
         steps.truncate(main_count.max(2));
-        sort_by_key(&mut steps, |step| step.kind);
+        sort_by_key(&mut steps, |step| step.order);
         let sentences = steps.iter().enumerate().map(|(index, step)| {
             let (title, cause) = (
                 tr!(lang, node_step_sentence, title = step.title(lang)),

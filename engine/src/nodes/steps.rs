@@ -3,9 +3,11 @@
 //! Turning points with the same title and cause form a *series*, until the user acts or a rate changes. The first of a
 //! series has its own step, and the others share one.
 
+use super::history::Moment;
 use super::turning_points::{Kind, TurningPoint};
 use super::workloads::describe_losses;
 use super::{KEY_STEP_WINDOW, NodeHistory, describe_rate};
+use crate::events::join_sentences;
 use crate::text::format_countdown;
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sorted::sort_by_key;
@@ -17,6 +19,38 @@ use std::collections::{BTreeMap, BTreeSet};
 const MAX_PARTS: usize = 100;
 /// In a run with lanes, a series of at most this many evictions is not folded.
 const MAX_OWN_EVICTIONS: usize = 12;
+
+/// Orders steps as they happened. Nodes are sampled only before an action and when the clock moves, so within one such
+/// sample, causes precede their effects.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(super) struct Order {
+    /// The number of actions up to the step.
+    action_count: usize,
+    is_effect: bool,
+    time: Time,
+    kind: Kind,
+}
+
+impl Order {
+    fn of_effect(history: &NodeHistory, (position, time): (usize, Time), kind: Kind) -> Self {
+        let action_count = history
+            .actions
+            .partition_point(|action| action.first_position <= position);
+        Order {
+            action_count,
+            is_effect: true,
+            time,
+            kind,
+        }
+    }
+
+    fn of(history: &NodeHistory, point: &TurningPoint<'_>) -> Self {
+        Order {
+            is_effect: point.action.is_none(),
+            ..Self::of_effect(history, point.origin, point.kind)
+        }
+    }
+}
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
@@ -31,6 +65,7 @@ pub struct NodeStep {
     pub node: Option<usize>,
     pub zone: Option<usize>,
     pub(super) kind: Kind,
+    pub(super) order: Order,
     titles: [String; 2],
     causes: [String; 2],
     parts: Vec<(Time, [String; 2])>,
@@ -63,6 +98,7 @@ impl NodeStep {
     /// Of simultaneous steps, a caption describes those with the lowest rank.
     pub(super) fn rank(&self) -> u8 {
         match self.kind {
+            _ if !self.order.is_effect => 0,
             Kind::Down
             | Kind::Up
             | Kind::Rate
@@ -70,7 +106,7 @@ impl NodeStep {
             | Kind::DrainEnded
             | Kind::Cache
             | Kind::Workload => 0,
-            Kind::Request | Kind::Removed | Kind::Created | Kind::Started => 3,
+            Kind::Removed | Kind::Created | Kind::Started => 3,
             Kind::Cordoned | Kind::Unknown | Kind::Ready => 2,
             _ => 1,
         }
@@ -104,6 +140,7 @@ impl NodeStep {
             node: last.node,
             zone: last.zone,
             kind: last.kind,
+            order: Order::of(history, last),
             titles: titles(last, count, continues),
             causes: Lang::ALL.map(|lang| match points {
                 [first, _, ..] => tr!(
@@ -129,6 +166,9 @@ pub(super) fn title(
     more: bool,
     lang: Lang,
 ) -> String {
+    if let Some(action) = point.action {
+        return action.title(lang);
+    }
     let zone = point
         .zone
         .map_or("", |zone| history.roster.zones[zone].name(lang));
@@ -165,39 +205,38 @@ pub(super) fn first_difference<'p, 'a>(
     unique.min_by_key(|(_, point)| (point.time, point.kind))
 }
 
-/// Gives points that follow each other closely the time of the last, and puts causes before their effects.
-fn align(points: &mut [TurningPoint<'_>]) {
-    sort_by_key(points, |point| point.time);
+/// Puts the points in order, and gives those that follow each other closely the time of the last.
+fn align(history: &NodeHistory, points: &mut [TurningPoint<'_>]) {
+    sort_by_key(points, |point| (Order::of(history, point), point.zone));
     for burst in points.chunk_by_mut(|earlier, later| later.time - earlier.time <= KEY_STEP_WINDOW) {
         let time = burst[burst.len() - 1].time;
-        let has_effect = burst
-            .iter()
-            .any(|point| point.kind != Kind::Request && point.kind.is_input());
-        sort_by_key(burst, |point| (point.kind, point.zone));
-        for point in burst {
-            point.time = time;
-            if point.kind == Kind::Request && has_effect {
-                point.count = 0;
-            }
-        }
+        burst.iter_mut().for_each(|point| point.time = time);
     }
 }
 
 pub(super) fn fold(history: &NodeHistory, mut points: Vec<TurningPoint<'_>>) -> Vec<NodeStep> {
     // A workload's own steps already describe its replacement Pods.
     points.retain(|point| {
-        !matches!(point.kind, Kind::Created | Kind::Started) || !history.is_replacement(point.name)
+        point.action.is_some()
+            || !matches!(point.kind, Kind::Created | Kind::Started)
+            || !history.is_replacement(point.name)
     });
-    align(&mut points);
+    align(history, &mut points);
     let (mut series, mut open, mut last_break) = (Vec::<Vec<TurningPoint<'_>>>::new(), BTreeMap::new(), None);
-    for point in points.into_iter().filter(|point| point.count > 0) {
+    for point in points {
+        if point.action.is_some() {
+            open.clear();
+            series.push(vec![point]);
+            continue;
+        }
         let is_break =
             point.kind.is_input() || matches!(point.kind, Kind::Rate | Kind::Cache | Kind::DrainEnded);
         if is_break && last_break.replace(point.time) != Some(point.time) {
             open.clear();
         }
-        // The cause of a refusal has the name of its Pod.
-        let cause = (point.kind != Kind::Blocked).then(|| (point.cause)(Lang::En, 1));
+        // These causes name a Pod or count Pods, so they differ within a series.
+        let cause = (!matches!(point.kind, Kind::Blocked | Kind::Created | Kind::Deleted))
+            .then(|| (point.cause)(Lang::En, 1));
         let index = *open
             .entry((point.title, point.zone, point.budget, cause))
             .or_insert(series.len());
@@ -230,7 +269,7 @@ pub(super) fn fold(history: &NodeHistory, mut points: Vec<TurningPoint<'_>>) -> 
         );
     }
     add_workload_steps(history, &mut steps);
-    sort_by_key(&mut steps, |step| (step.time, step.kind, step.zone));
+    sort_by_key(&mut steps, |step| (step.time, step.order, step.zone));
     steps
 }
 
@@ -238,7 +277,8 @@ pub(super) fn fold(history: &NodeHistory, mut points: Vec<TurningPoint<'_>>) -> 
 fn add_workload_steps(history: &NodeHistory, steps: &mut Vec<NodeStep>) {
     let changes = history.workload_changes();
     for changes in changes.chunk_by(|one, next| next.0.time - one.0.time <= KEY_STEP_WINDOW) {
-        let time = changes[changes.len() - 1].0.time;
+        let Moment { position, time } = changes[changes.len() - 1].0;
+        let order = Order::of_effect(history, (position, time), Kind::Workload);
         let is_near = |step: &NodeStep| (step.time - time).0.abs() <= 2 * KEY_STEP_WINDOW.0;
         let time = steps
             .iter()
@@ -254,12 +294,7 @@ fn add_workload_steps(history: &NodeHistory, steps: &mut Vec<NodeStep>) {
         {
             Some(step) if !losses.is_empty() => {
                 step.causes = Lang::ALL.map(|lang| {
-                    tr!(
-                        lang,
-                        node_caption_pair,
-                        first = step.cause(lang),
-                        second = describe_losses(&losses, lang)
-                    )
+                    join_sentences(step.cause(lang).to_owned(), &describe_losses(&losses, lang), lang)
                 });
             }
             _ => others.extend(losses),
@@ -276,6 +311,7 @@ fn add_workload_steps(history: &NodeHistory, steps: &mut Vec<NodeStep>) {
                 node: None,
                 zone: None,
                 kind: Kind::Workload,
+                order,
                 titles: Lang::ALL.map(|lang| match group {
                     [one] => one.title(lang),
                     _ => tr!(lang, workloads_recover, names = Survival::names(group, 3, lang)),

@@ -3,10 +3,12 @@
 use super::pod_changes::PodChange;
 use super::{Mark, NodeHistory, NodeStateFlags, ZoneSample, describe_rate, taint_rate};
 use crate::events::KeyEvent;
+use crate::events::describe_refusal;
 use crate::text::format_duration;
 use kubeloupe_core::nodes::ZoneState;
 use kubeloupe_core::object::Time;
 use kubeloupe_formats::text::Lang;
+use kubeloupe_formats::title::ActionTitle;
 
 /// The kinds of turning points. At one time, a kind can cause those that follow it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -60,6 +62,10 @@ type Cause<'a> = Box<dyn Fn(Lang, usize) -> String + 'a>;
 
 pub(super) struct TurningPoint<'a> {
     pub time: Time,
+    /// The position and the time at which it happens. Playback may stop slightly later, at `time`.
+    pub origin: (usize, Time),
+    /// Its title replaces that of the point.
+    pub action: Option<&'a ActionTitle>,
     pub kind: Kind,
     /// Selects the message of the title.
     pub title: &'static str,
@@ -78,13 +84,15 @@ pub(super) struct TurningPoint<'a> {
 
 impl<'a> TurningPoint<'a> {
     fn new(
-        time: Time,
+        origin @ (_, time): (usize, Time),
         (kind, title): (Kind, &'static str),
         name: &'a str,
         cause: impl Fn(Lang, usize) -> String + 'a,
     ) -> Self {
         TurningPoint {
             time,
+            origin,
+            action: None,
             kind,
             title,
             name,
@@ -125,6 +133,15 @@ impl NodeHistory {
         }
         self.add_pod_points(&mut points);
         self.add_budget_points(&mut points);
+        // An action whose object is missing is listed as skipped.
+        for action in self
+            .actions
+            .iter()
+            .filter(|action| action.time <= self.end() && action.refusal != Some(404))
+        {
+            add_action_point(action, &mut points);
+        }
+        points.retain(|point| point.action.is_some() || point.kind != Kind::Fault);
         points
     }
 
@@ -174,14 +191,14 @@ impl NodeHistory {
                         Kind::Down | Kind::Up | Kind::Tainted | Kind::TaintedBeforeStop
                     )
                     .then_some(zone),
-                    ..TurningPoint::new(self.time_at(position), (kind, title), name, cause)
+                    ..TurningPoint::new((position, self.time_at(position)), (kind, title), name, cause)
                 });
             };
             let change = |bit| (old.has(bit) != new.has(bit)).then_some(new.has(bit));
             if let Some(is_absent) = change(NodeStateFlags::ABSENT) {
                 match is_absent {
-                    true => add(Kind::NodeDeleted, "node-deleted", "request"),
-                    false => add(Kind::NodeAdded, "node-added", "request"),
+                    true => add(Kind::NodeDeleted, "node-deleted", "node-deleted"),
+                    false => add(Kind::NodeAdded, "node-added", "node-added"),
                 }
                 continue;
             }
@@ -202,7 +219,7 @@ impl NodeHistory {
                 _ => add(Kind::Unknown, "unknown", "unknown"),
             }
             match change(NodeStateFlags::TAINTED) {
-                Some(true) if new.is_ready() => add(Kind::Tainted, "tainted", "request"),
+                Some(true) if new.is_ready() => add(Kind::Tainted, "tainted", "manual"),
                 Some(true) if rate > 0.0 => add(Kind::Tainted, "tainted", "token"),
                 Some(true) => add(Kind::TaintedBeforeStop, "tainted", "last-token"),
                 Some(false) if new.is_ready() => add(Kind::Untainted, "untainted", "recovered"),
@@ -230,8 +247,12 @@ impl NodeHistory {
                     false => ((Kind::CustomTaintRemoved, "taint-removed"), "removed"),
                 };
                 let cause = move |lang, _| tr!(lang, node_step_taint, effect = effect, taint = taint);
-                let point =
-                    TurningPoint::new(self.time_at(position), kind, &self.roster.nodes[node].name, cause);
+                let point = TurningPoint::new(
+                    (position, self.time_at(position)),
+                    kind,
+                    &self.roster.nodes[node].name,
+                    cause,
+                );
                 points.push(TurningPoint {
                     node: Some(node),
                     ..point
@@ -299,7 +320,7 @@ impl NodeHistory {
                     false => first,
                 }
             };
-            let point = TurningPoint::new(time, (Kind::Rate, title), "", cause);
+            let point = TurningPoint::new((*position, time), (Kind::Rate, title), "", cause);
             points.push(TurningPoint {
                 zone: (!is_all_down).then_some(zone),
                 rate: if title == "keeps-rate" { 0.0 } else { rate },
@@ -329,8 +350,8 @@ impl NodeHistory {
                     .node
                     .filter(|_| kind.0 == Kind::Evicted)
                     .map(|node| self.zone_at(node, pods.time)),
-                ..TurningPoint::new(pods.time, kind, &pods.name, |lang, count| {
-                    pods.change.cause(lang, count)
+                ..TurningPoint::new((pods.position, pods.time), kind, &pods.name, |lang, count| {
+                    pods.change.cause(pods.causes.as_ref(), lang, count)
                 })
             });
         }
@@ -370,17 +391,56 @@ impl NodeHistory {
                 };
                 points.push(TurningPoint {
                     budget: Some(&budget.name),
-                    ..TurningPoint::new(self.time_at(position), kind, &budget.name, cause)
+                    ..TurningPoint::new((position, self.time_at(position)), kind, &budget.name, cause)
                 });
             }
         }
     }
 }
 
+/// Replaces the points that only repeat an action with one that has its title, and their cause.
+fn add_action_point<'a>(action: &'a ActionTitle, points: &mut Vec<TurningPoint<'a>>) {
+    let kinds: &[Kind] = match action.verb() {
+        "fail" => &[Kind::Down],
+        "recover" => &[Kind::Up],
+        "cordon" | "drain" => &[Kind::Cordoned],
+        "uncordon" => &[Kind::Uncordoned],
+        "taint" => &[Kind::CustomTaintAdded],
+        "untaint" => &[Kind::CustomTaintRemoved],
+        "create" if action.count > 1 => &[Kind::NodeAdded],
+        "create" => &[Kind::NodeAdded, Kind::BudgetAdded],
+        "delete" | "background" | "foreground" | "orphan" => &[Kind::NodeDeleted],
+        _ => &[],
+    };
+    let is_own = |point: &mut TurningPoint<'_>| {
+        let is_direct = matches!(
+            point.kind,
+            Kind::Fault | Kind::Created | Kind::Deleted | Kind::Removed
+        ) && point.origin.0 <= action.position;
+        point.action.is_none()
+            && point.time == action.time
+            && point.origin.0 >= action.first_position
+            && (is_direct || kinds.contains(&point.kind))
+    };
+    let own = Vec::from_iter(points.extract_if(.., is_own));
+    let (origin, code) = ((action.first_position, action.time), action.refusal);
+    let point = own.into_iter().max_by_key(|point| point.kind);
+    let point = point.unwrap_or_else(|| {
+        TurningPoint::new(origin, (Kind::Request, ""), "", move |lang, _| {
+            describe_refusal(code, lang)
+        })
+    });
+    points.push(TurningPoint {
+        action: Some(action),
+        count: action.count,
+        origin,
+        ..point
+    });
+}
+
 /// The turning point of an event that no sample shows.
 fn from_event(event: &KeyEvent) -> Option<TurningPoint<'_>> {
     let kind = match event.name {
-        "request" if event.detail != "404" => Kind::Request,
         "fault" | "cacheStalled" | "cacheResumed" | "memoryUsed" => Kind::Fault,
         "cacheBehind" | "breakerOpened" | "breakerClosed" => Kind::Cache,
         "evictionRefused" => Kind::Blocked,
@@ -394,11 +454,23 @@ fn from_event(event: &KeyEvent) -> Option<TurningPoint<'_>> {
     };
     let name = event.subject.rsplit([' ', '/']).next().unwrap_or_default();
     if title == "node-drained" {
-        return Some(TurningPoint::new(event.time, (kind, title), name, |lang, _| {
-            tr!(lang, node_step_drained).to_owned()
-        }));
+        return Some(TurningPoint::new(
+            (event.position, event.time),
+            (kind, title),
+            name,
+            |lang, _| tr!(lang, node_step_drained).to_owned(),
+        ));
     }
-    Some(TurningPoint::new(event.time, (kind, title), name, |lang, _| {
-        event.caption(lang).to_owned()
-    }))
+    Some(TurningPoint::new(
+        (event.position, event.time),
+        (kind, title),
+        name,
+        |lang, _| {
+            event
+                .consequences
+                .as_ref()
+                .map_or(event.caption(lang), |texts| &texts[lang as usize])
+                .to_owned()
+        },
+    ))
 }

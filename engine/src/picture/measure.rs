@@ -22,13 +22,46 @@ pub fn text_width(text: &str, size: f64) -> f64 {
     ems.sum::<f64>() * size
 }
 
-/// Shortens text in the middle until it fits, but not below four characters.
+/// A name without the hash and the random suffix at its end. Kubernetes generates both from characters that form no word.
+fn without_generated_part(name: &str) -> &str {
+    let is_generated = |part: &str| {
+        part.len() >= 5
+            && part
+                .chars()
+                .all(|character| "bcdfghjklmnpqrstvwxz2456789".contains(character))
+    };
+    match name.rsplit_once('-') {
+        Some((stem, part)) if is_generated(part) => without_generated_part(stem),
+        _ => name,
+    }
+}
+
+/// Shortens text until it fits, but not below four characters. A name loses its generated part first, and other text its
+/// middle.
 pub fn fit(text: &str, size: f64, max_width: f64) -> String {
+    let (stem, fits) = (without_generated_part(text), |text: &str| {
+        text_width(text, size) <= max_width + 0.01
+    });
+    if stem.len() < text.len() && !fits(text) {
+        // The last characters tell siblings apart.
+        let names = [5, 3, 2, 1, 0]
+            .into_iter()
+            .map(|length| format!("{stem}…{}", &text[text.len() - length..]));
+        let shorter = stem
+            .char_indices()
+            .rev()
+            .take_while(|&(end, _)| end >= 3)
+            .map(|(end, _)| format!("{}…{}", &stem[..end], &text[text.len() - 2..]));
+        return names
+            .chain(shorter)
+            .find(|name| fits(name))
+            .unwrap_or_else(|| fit(stem, size, max_width));
+    }
     let max_length = text.chars().count().min((max_width / (0.3 * size)) as usize);
     (4..=max_length)
         .rev()
         .map(|length| shorten(text, length))
-        .find(|text| text_width(text, size) <= max_width + 0.01)
+        .find(|text| fits(text))
         .unwrap_or_else(|| shorten(text, 4))
 }
 
@@ -63,7 +96,8 @@ mod tests {
     #[test]
     fn text_is_shortened_or_wrapped_to_fit() {
         assert_eq!(fit("web", 12.0, 60.0), "web");
-        assert_eq!(fit("web-58c44d967-mrlgp", 12.0, 80.0), "web-…mrlgp");
+        assert_eq!(fit("web-58c44d967-mrlgp", 12.0, 80.0), "web…mrlgp");
+        assert_eq!(fit("frontend-58c44d967-mrlgp", 12.0, 66.0), "frontend…");
         assert_eq!(wrap("The owner is gone.", 12.0, 70.0), ["The owner", "is gone."]);
         assert_eq!(wrap("属主已删除。", 12.0, 60.0), ["属主已删", "除。"]);
     }

@@ -97,6 +97,7 @@ impl<R: Recorder> Run<R> {
         if data.times.len() > length + 1 {
             data.times.truncate(length + 1);
             data.progress_at.truncate(length + 1);
+            data.titles.truncate(length);
             data.extended_at.take_if(|position| *position > length);
             data.complete = false;
             self.recorder.truncate(self.history.branch(), length);
@@ -106,7 +107,10 @@ impl<R: Recorder> Run<R> {
 
     pub(super) fn add_branch_data(&mut self, parent: BranchId, length: usize) {
         let parent_data = &self.branch_data[parent.0];
+        let mut titles = parent_data.titles.clone();
+        titles.truncate(length);
         self.branch_data.push(BranchData {
+            titles,
             times: parent_data.times[..=length].to_vec(),
             progress_at: parent_data.progress_at[..=length].to_vec(),
             extended_at: parent_data.extended_at.filter(|&position| position <= length),

@@ -14,6 +14,7 @@ use kubeloupe_core::sim::{
     Action, Config, Effect, Fault, History, HistoryError, HistoryLimits, Schedule, World,
 };
 use kubeloupe_formats::scenario::{NextStep, Scenario, ScenarioProgress, Until, next_step, resolve_action};
+use kubeloupe_formats::title::{ActionLog, PendingTitle};
 use std::sync::Arc;
 
 /// One simulated cluster and its steps.
@@ -51,6 +52,7 @@ struct BranchData {
     times: Vec<Time>,
     /// The scenario's progress at each position.
     progress_at: Vec<ScenarioProgress>,
+    titles: ActionLog,
     /// The position at which the user acted after the scenario's end. From there on, the run continues until it is
     /// quiescent.
     extended_at: Option<usize>,
@@ -290,6 +292,12 @@ impl<R: Recorder> Run<R> {
         &self.current_branch_data().times
     }
 
+    /// The titles of the actions on the current branch.
+    #[doc(hidden)]
+    pub fn titles(&self) -> &ActionLog {
+        &self.current_branch_data().titles
+    }
+
     /// The time up to which the run has been simulated.
     pub fn horizon(&self) -> Time {
         self.times()[self.length()].max(self.world().now())
@@ -398,8 +406,11 @@ impl<R: Recorder> Run<R> {
         if recorded_action.is_some_and(|recorded_action| recorded_action != action) {
             self.recorder.diverging(self.history.world(), action, schedule);
         }
-        let needs_effects =
-            recorded_action == Some(action) || self.recorder.before(self.history.world(), action);
+        let is_new = recorded_action != Some(action);
+        let title = is_new
+            .then(|| PendingTitle::new(self.history.world(), action))
+            .flatten();
+        let needs_effects = !is_new || self.recorder.before(self.history.world(), action);
         if self.keeps_history {
             self.effects = self.history.apply(action)?.effects;
             if self.history.branch().0 == self.branch_data.len() {
@@ -426,13 +437,19 @@ impl<R: Recorder> Run<R> {
                 .map_err(HistoryError::Rejected)?;
         }
         self.current_branch_data_mut().complete = false;
+        let position = 1 + if self.keeps_history {
+            start_position
+        } else {
+            self.resume_position
+        };
+        let titles = &mut self.branch_data[self.history.branch().0].titles;
+        if let Some(title) = title {
+            titles.add(title, position, self.history.world(), &self.effects);
+        }
         self.recorder.record(&RecordedStep {
             branch: self.history.branch(),
-            position: if self.keeps_history {
-                start_position
-            } else {
-                self.resume_position
-            } + 1,
+            position,
+            title: titles.at(position),
             world: self.history.world(),
             action,
             effects: &self.effects,

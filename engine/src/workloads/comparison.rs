@@ -5,6 +5,8 @@ use super::recording::Recording;
 use super::timeline_position;
 use crate::events::EventOutline;
 use crate::session::Session;
+use kubeloupe_core::Map;
+use kubeloupe_formats::scenario::Until;
 use kubeloupe_formats::text::Lang;
 
 /// The events of the syncs that create or delete Pods.
@@ -107,4 +109,37 @@ pub fn comparison_steps(session: &Session<Recording>) -> Vec<ComparisonStep> {
         first.is_first_difference = true;
     }
     steps
+}
+
+/// The run without expectations is stopped after this many cycles in which it creates and deletes Pods.
+const RUNAWAY_CYCLES: usize = 3;
+
+/// The position of the second run at which it starts a further cycle, although the first has come to rest.
+#[doc(hidden)]
+pub fn runaway_position(session: &Session<Recording>) -> Option<usize> {
+    let [first, second] = session.runs() else {
+        return None;
+    };
+    let action_count = second
+        .scenario()
+        .filter(|scenario| scenario.until == Until::Quiescent && first.is_complete())?
+        .actions
+        .len();
+    let syncs = second
+        .recorder
+        .syncs
+        .iter()
+        .filter(|sync| sync.changes_pod_count() && second.actions_done(sync.start) == action_count);
+    // A rollout also creates and deletes Pods in turn, but in different ReplicaSets.
+    let mut turns = Map::default();
+    for sync in syncs {
+        let (creates, count) = turns.entry(sync.key).or_insert((sync.creations > 0, 0));
+        if std::mem::replace(creates, sync.creations > 0) != *creates {
+            *count += 1;
+            if *count >= 2 * RUNAWAY_CYCLES && sync.time > first.horizon() {
+                return Some(sync.start);
+            }
+        }
+    }
+    None
 }

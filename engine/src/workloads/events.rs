@@ -4,11 +4,11 @@ use super::PodState;
 use super::recording::{Recording, RequestKind, SyncRecord, replicas};
 use crate::events::{Importance, Timeline, subject_of};
 use crate::recorder::RecordedStep;
-use crate::text::format_duration;
 use kubeloupe_core::apiserver::{Change, Verb};
 use kubeloupe_core::object::{Facts, Name, Object, SyncError};
 use kubeloupe_core::sim::{Action, Actor, Effect, Fault, Item, QueueName};
 use kubeloupe_core::workloads::{ExpectationsCheck, WorkloadEffect, WorkloadEffectKind, controller_of};
+use kubeloupe_formats::title::ActionTitle;
 
 /// Adds the events of a step. The step must already be recorded in `syncs`.
 pub(super) fn record(
@@ -114,34 +114,22 @@ fn add_loop_event(timeline: &mut Timeline, step: &RecordedStep<'_>, effect: &Eff
 }
 
 fn add_fault_event(timeline: &mut Timeline, step: &RecordedStep<'_>, fault: &Fault) {
-    let (fault_id, kind) = match *fault {
-        Fault::Lag { kind, .. } => ("lagEvents", Some(kind)),
-        Fault::LoseEvents { kind, .. } => ("loseEvents", Some(kind)),
-        Fault::Relist(kind) => ("relist", Some(kind)),
-        Fault::Quota { .. } => ("quota", None),
-        Fault::Expectations(true) => ("heedExpectations", None),
-        Fault::Expectations(false) => ("ignoreExpectations", None),
-        Fault::RestartControllers => ("restartControllers", None),
+    let fault_id = match *fault {
+        Fault::Lag { .. } => "lagEvents",
+        Fault::LoseEvents { .. } => "loseEvents",
+        Fault::Relist(_) => "relist",
+        Fault::Quota { .. } => "quota",
+        Fault::Expectations(true) => "heedExpectations",
+        Fault::Expectations(false) => "ignoreExpectations",
+        Fault::RestartControllers => "restartControllers",
         _ => return,
     };
-    let (cluster, fault) = (step.world.cluster(), fault.clone());
-    let kind = kind
-        .map_or("", |kind| cluster.names.text(cluster.kinds.get(kind).kind))
-        .to_owned();
     let event = timeline
         .add(step, "fault", "", Importance::StartsPhase)
         .detail(fault_id);
-    event.caption(move |lang, _, _| match fault {
-        Fault::Lag { by: delay, .. } if delay.0 > 0 => {
-            tr!(
-                lang,
-                expectations_event_lag,
-                kind = kind,
-                time = format_duration(lang, delay)
-            )
-        }
-        Fault::Quota { pods: Some(pods), .. } => tr!(lang, expectations_event_quota, count = pods),
-        _ => tr!(lang, expectations_event_fault, fault = fault_id, kind = kind),
+    event.caption(move |lang, _, _| match fault_id {
+        "lagEvents" | "quota" | "heedExpectations" => String::new(),
+        _ => tr!(lang, expectations_event_fault, fault = fault_id),
     });
 }
 
@@ -336,8 +324,11 @@ fn add_write_events(timeline: &mut Timeline, step: &RecordedStep<'_>, effect: &E
         let event = timeline
             .add(step, "scaled", &subject, Importance::StartsPhase)
             .detail(count);
-        return event
-            .caption(move |lang, name, _| tr!(lang, expectations_event_scaled, name = name, count = count));
+        let is_told = step.title.is_some_and(|action| action.verb() == "scale");
+        return event.caption(move |lang, name, _| match is_told {
+            true => String::new(),
+            false => tr!(lang, expectations_event_scaled, name = name, count = count),
+        });
     }
     let starts_terminating =
         after.meta.is_deleting() && before.as_ref().is_some_and(|old| !old.meta.is_deleting());
@@ -349,13 +340,19 @@ fn add_write_events(timeline: &mut Timeline, step: &RecordedStep<'_>, effect: &E
             Change::Modified if !is_delete => "update",
             _ => "delete",
         };
-        let (event, object) = (
-            timeline.add(step, "request", &subject, Importance::StartsPhase),
-            subject.clone(),
-        );
-        event
+        // Only a drain writes in the client's name after the step of its action.
+        let later = step
+            .title
+            .is_none()
+            .then(|| ActionTitle::of_drain_write(step.world, after).into());
+        let step = RecordedStep {
+            title: step.title.or(later.as_ref()),
+            ..*step
+        };
+        timeline
+            .add(&step, "request", &subject, Importance::StartsPhase)
             .detail(verb)
-            .caption(move |lang, _, _| tr!(lang, expectations_event_request, verb = verb, object = object));
+            .caption(|_, _, _| String::new());
     }
     let has_controller = [before.as_deref(), Some(after)].map(|pod| pod.and_then(controller_of).is_some());
     let is_of_other_workload = !step.world.config().is_long_form()

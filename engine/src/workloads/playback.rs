@@ -3,7 +3,9 @@
 
 use super::comparison_steps;
 use super::recording::{Recording, RequestKind};
+use super::runaway_position;
 use super::scene::Scene;
+use crate::events::{describe_refusal, join_sentences};
 use crate::session::Session;
 use crate::text::format_countdown;
 use kubeloupe_core::object::Time;
@@ -11,11 +13,15 @@ use kubeloupe_core::workloads::ExpectationsCheck;
 use kubeloupe_formats::text::Lang;
 use std::collections::BTreeSet;
 
-/// The positions at which playback stops: the start, the end, the important events of the first run, and the
+/// The positions at which playback stops: the start, the end, the actions, the important events of the first run, and the
 /// [`comparison_steps`].
 pub fn key_positions(session: &Session<Recording>) -> BTreeSet<usize> {
     let mut positions = BTreeSet::from([0, session.length()]);
-    let own = session.primary().recorder.timeline.key_positions();
+    let (timeline, titles) = (&session.primary().recorder.timeline, session.primary().titles());
+    let own = timeline
+        .key_positions()
+        .filter(|&position| titles.at(position).is_none());
+    let own = own.chain(titles.actions().map(|action| action.position));
     positions.extend(own.filter_map(|run_position| timeline_position(session, 0, run_position)));
     positions.extend(comparison_steps(session).iter().map(|step| step.position));
     positions
@@ -47,8 +53,17 @@ pub fn caption(session: &Session<Recording>, position: usize, scene: &Scene, lan
         if run_position == session.run_position(index, position.checked_sub(1)?) {
             return None;
         }
+        let action = || {
+            session.runs()[index].titles().at(run_position).map(|action| {
+                join_sentences(
+                    action.sentence(lang),
+                    &describe_refusal(action.refusal, lang),
+                    lang,
+                )
+            })
+        };
         let text = if important_only {
-            timeline.caption(run_position, lang)
+            timeline.caption(run_position, lang).or_else(action)
         } else {
             timeline.last_event_caption(run_position, lang)
         }?;
@@ -99,7 +114,13 @@ pub fn wait_caption(scenes: &[Scene], time: Time, lang: Lang) -> String {
 pub fn outcome(session: &Session<Recording>, lang: Lang) -> String {
     let created_count = |recording: &Recording| recording.timeline.count("created");
     let recording = &session.primary().recorder;
-    if let Some(other_run) = session.runs().get(1) {
+    if runaway_position(session).is_some() {
+        return tr!(
+            lang,
+            expectations_outcome_runaway,
+            count = created_count(recording)
+        );
+    } else if let Some(other_run) = session.runs().get(1) {
         return tr!(
             lang,
             expectations_outcome_compared,
@@ -136,6 +157,12 @@ pub fn conclusion(session: &Session<Recording>, lang: Lang) -> String {
     let first = tr!(lang, expectations_conclusion, count = count, removed = removed);
     match counts.next() {
         None => first,
+        Some([count, _]) if runaway_position(session).is_some() => tr!(
+            lang,
+            expectations_conclusion_runaway,
+            first = first,
+            count = count
+        ),
         Some(other) if other == [count, removed] => tr!(lang, expectations_conclusion_same, first = first),
         Some([count, removed]) => tr!(
             lang,

@@ -1,5 +1,6 @@
 //! Records the ReplicaSet controller's syncs, requests and counters at each step of a run.
 
+use super::focus::{self, FocusChange};
 use crate::events::Timeline;
 use crate::recorder::{RecordedStep, Recorder};
 use kubeloupe_core::Map;
@@ -22,7 +23,7 @@ pub struct Recording {
     /// The key events: the steps that get a caption.
     pub timeline: Timeline,
     /// The `namespace/name` of the *focused* ReplicaSet, whose counts are sampled. If this is empty, the first
-    /// ReplicaSet to have replicas becomes the focus.
+    /// ReplicaSet to have replicas becomes the focus. Later, the focus follows the actions.
     pub focus: String,
     /// The `namespace/name` of every ReplicaSet seen so far.
     pub replica_sets: BTreeSet<String>,
@@ -42,8 +43,10 @@ pub struct Recording {
     pub(crate) waypoints: Vec<usize>,
     /// Whether the timeline also has the events of the work queue and the kubelet.
     pub(crate) has_loop_events: bool,
+    pub(super) focus_changes: Vec<FocusChange>,
+    pub(super) chosen_after: usize,
     /// The time after the last step.
-    time: Time,
+    pub(super) time: Time,
 }
 
 /// The counts of one ReplicaSet.
@@ -199,17 +202,7 @@ impl Recording {
     /// The ReplicaSet that `focus` names. While `focus` is empty, because no ReplicaSet has replicas yet, this is the
     /// first ReplicaSet.
     pub fn focused<'w>(&self, world: &'w World) -> Option<&'w Arc<Object>> {
-        let names = &world.cluster().names;
-        let focus = self.focus.split_once('/');
-        stored_replica_sets(world).find(|replica_set| {
-            focus.is_none_or(|focus| {
-                focus
-                    == (
-                        names.text(replica_set.meta.namespace),
-                        names.text(replica_set.meta.name),
-                    )
-            })
-        })
+        focus::find(world, &self.focus)
     }
 
     fn add_waypoints(&mut self, position: usize, time: Time) {
@@ -238,7 +231,7 @@ impl Recording {
             );
         }
         let sample = self
-            .focused(world)
+            .focused_at(world, self.samples.len())
             .map(|replica_set| Sample::new(world, replica_set));
         self.samples.push(sample.unwrap_or_default());
     }
@@ -255,6 +248,7 @@ impl Recorder for Recording {
             ..
         }: &RecordedStep<'_>,
     ) {
+        let is_out_of_focus = self.follow(step);
         let is_read_only = match action {
             Action::Deliver(informer) => informer.watcher != Watcher::Workloads,
             action => matches!(action, Action::Advance | Action::Graph),
@@ -306,10 +300,14 @@ impl Recorder for Recording {
         }
         self.add_waypoints(position, time);
         super::events::record(self, step);
+        if is_out_of_focus {
+            self.timeline.demote_events_at(position);
+        }
     }
 
     fn truncate(&mut self, _: BranchId, length: usize) {
         self.timeline.truncate(length);
+        self.focus_changes.retain(|change| change.position <= length);
         self.samples.truncate(length + 1);
         self.lost_events.retain(|loss| loss.0 <= length);
         self.waypoints.retain(|&position| position <= length);

@@ -168,15 +168,8 @@ impl RunView {
                 .unwrap_or_default(),
             ..RunView::default()
         };
-        if let Some(focus) = recording.focused(world) {
-            let related_replica_set = stored_replica_sets(world)
-                .filter(|replica_set| is_related(focus, replica_set))
-                .max_by_key(|replica_set| replicas(replica_set));
-            let replica_sets: Vec<&Object> = [focus]
-                .into_iter()
-                .chain(related_replica_set)
-                .map(AsRef::as_ref)
-                .collect();
+        if let Some(focus) = recording.focused_at(world, position) {
+            let replica_sets = shown_replica_sets(world, focus);
             view.sets = replica_sets
                 .iter()
                 .map(|replica_set| ReplicaSetView::new(world, replica_set, time))
@@ -254,7 +247,15 @@ fn controller_uid(object: &Object) -> Option<Name> {
     controller_of(object).map(|owner| owner.uid)
 }
 
-fn is_related(focus: &Object, other: &Object) -> bool {
+/// See [`RunView::sets`].
+pub(super) fn shown_replica_sets<'w>(world: &'w World, focus: &'w Object) -> Vec<&'w Object> {
+    let related = stored_replica_sets(world)
+        .filter(|other| is_related(focus, other))
+        .max_by_key(|other| replicas(other));
+    [focus].into_iter().chain(related.map(AsRef::as_ref)).collect()
+}
+
+pub(super) fn is_related(focus: &Object, other: &Object) -> bool {
     let (Facts::ReplicaSet(focus_facts), Facts::ReplicaSet(other_facts)) = (&focus.facts, &other.facts)
     else {
         return false;

@@ -142,7 +142,7 @@ impl Scene {
             quota: view.quota,
             ..Scene::default()
         };
-        if let Some(replica_set) = recording.focused(world) {
+        if let Some(replica_set) = recording.focused_at(world, position) {
             scene.namespace = world.cluster().names.text(replica_set.meta.namespace).to_owned();
         }
         let past_effects = recording

@@ -1,12 +1,13 @@
 //! Properties of the app's picture, for seeded random drawings, deletions and moves. Text is measured with the
 //! painter's estimate, and so without a font.
 
-use super::{DESKTOP, PHONE, TestRun, assert_legible, boxes, config_map, object};
+use super::{DESKTOP, PHONE, TestRun, boxes, config_map, object};
 use crate::common::sample;
+use crate::pictures::legibility::assert_text_is_clear;
 use kubeloupe_engine::figure::{
-    Arrangement, DeletionPicture, Drawing, Forecast, Overlays, Playback, Positions, Scope, Viewport,
+    Arrangement, DeletionPicture, Forecast, Overlays, Playback, Positions, Scope, Viewport,
 };
-use kubeloupe_engine::picture::{Anchor, Point, Rect, Shape, text_width};
+use kubeloupe_engine::picture::Point;
 use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
@@ -135,61 +136,6 @@ fn with_positions(picture: &mut DeletionPicture, positions: Positions) {
         positions: Some(positions),
         is_drawing: true,
     });
-}
-
-/// Asserts that no text leaves the drawing or its box, or touches other text or another object's box.
-pub(super) fn assert_text_is_clear(drawing: &Drawing, context: &str) {
-    assert_legible(drawing, 13.0);
-    let (boxes, mut earlier) = (boxes(drawing), Vec::<(Rect, &str)>::new());
-    for group in &drawing.groups {
-        for shape in &group.shapes {
-            let Shape::Text {
-                x,
-                y,
-                size,
-                text,
-                anchor,
-                bold,
-                mono,
-                ..
-            } = shape
-            else {
-                continue;
-            };
-            let width = match (mono, bold) {
-                (true, _) => 0.6 * size * text.len() as f64,
-                (_, true) => text_width(text, 1.1 * size),
-                _ => text_width(text, *size),
-            };
-            let share = anchor.map_or(0.0, |anchor| if anchor == Anchor::Middle { 0.5 } else { 1.0 });
-            let rect = Rect::new(
-                group.x + x - share * width,
-                group.y + y - 0.72 * size,
-                width,
-                0.9 * size,
-            );
-            let (rect, whole) = (
-                rect.expanded(-0.6),
-                Rect::new(0.0, 0.0, drawing.width, drawing.height),
-            );
-            assert!(whole.covers(&rect), "{context}: {text} is clipped");
-            for (uid, outline) in &boxes {
-                let is_placed = match group.key.strip_prefix("object:") == Some(uid) {
-                    true => outline.covers(&rect),
-                    // A request's pill lies on the border of its object.
-                    false if group.key.starts_with("request:") => !outline.expanded(-5.0).intersects(&rect),
-                    false => !outline.intersects(&rect),
-                };
-                assert!(
-                    is_placed,
-                    "{context}: {text} at {rect:?} crosses {uid} at {outline:?}"
-                );
-            }
-            let overlapped = earlier.iter().find(|(other, _)| other.intersects(&rect));
-            assert_eq!(overlapped, None, "{context}: {text} at {rect:?}");
-            earlier.push((rect, text));
-        }
-    }
 }
 
 #[test]

@@ -23,7 +23,7 @@ fn step_list(mut run: TestRun) -> String {
 fn each_step_follows_its_cause() {
     let mut objects = [config_map("web", &[]), config_map("a", &["web"])];
     expect![[r#"
-        cm/web is Terminating: You delete it with the orphan policy.
+        You delete ConfigMap web with the orphan policy: It is Terminating, held by the finalizer orphan.
         The collector is notified: A watch event arrives in graphChanges.
         cm/web is queued: It has the orphan finalizer.
         cm/a loses a reference: The owner ConfigMap web orphans its dependents.
@@ -31,7 +31,7 @@ fn each_step_follows_its_cause() {
     .assert_eq(&step_list(TestRun::deleting_web(&objects, "Orphan")));
     objects[0]["metadata"]["finalizers"] = json!(["example.com/hold"]);
     expect![[r#"
-        cm/web is Terminating: You delete it in the foreground.
+        You delete ConfigMap web in the foreground: It is Terminating, held by the finalizers foregroundDeletion and example.com/hold.
         The collector is notified: A watch event arrives in graphChanges.
         cm/a is queued: The owner ConfigMap web waits for its dependents.
         A worker deletes cm/a: The owner ConfigMap web waits for its dependents.
@@ -49,8 +49,7 @@ fn a_virtual_node_changes_its_identity_in_a_step_of_its_own() {
         KeySteps::default(),
     )));
     expect![[r#"
-        secret/first is created: You send a request.
-        secret/second is created: You send a request.
+        You create Secret first and Secret second: 
         cm/old-name gets a virtual node: Secret first refers to an unknown owner, so the graph builder adds a virtual node for ConfigMap old-name.
         secret/second is queued: An owner reference does not match the graph, so the graph builder adds Secret second to attemptToDelete.
         cm/old-name is not found: A worker cannot find ConfigMap old-name with the expected UID, so it adds a virtual delete event to graphChanges.

@@ -3,16 +3,16 @@
 use serde_json::{Map, Value, json};
 
 /// A value that differs. An absent value is `null`.
-pub(super) struct Change<'v> {
+pub(crate) struct Change<'v> {
     /// Dotted, without the indexes of lists.
-    pub(super) path: String,
-    pub(super) old: &'v Value,
-    pub(super) new: &'v Value,
+    pub(crate) path: String,
+    pub(crate) old: &'v Value,
+    pub(crate) new: &'v Value,
 }
 
 impl Change<'_> {
     /// Whether the value is `field` or a part of it.
-    pub(super) fn is_in(&self, field: &str) -> bool {
+    pub(crate) fn is_in(&self, field: &str) -> bool {
         let rest = self.path.strip_prefix(field);
         rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
     }
@@ -23,7 +23,7 @@ impl Change<'_> {
 }
 
 /// The innermost values that differ. A list whose length changes is one value.
-pub(super) fn changes<'v>(old: &'v Value, new: &'v Value) -> Vec<Change<'v>> {
+pub(crate) fn changes<'v>(old: &'v Value, new: &'v Value) -> Vec<Change<'v>> {
     let mut found = Vec::new();
     add_changes(String::new(), old, new, &mut found);
     found
@@ -72,7 +72,7 @@ pub(super) fn keys<'v>(old: &'v Value, new: &'v Value) -> Vec<&'v str> {
 }
 
 /// The value at a dotted path, or `null`.
-pub(super) fn at<'v>(value: &'v Value, path: &str) -> &'v Value {
+pub(crate) fn at<'v>(value: &'v Value, path: &str) -> &'v Value {
     path.split('.').fold(value, |value, key| &value[key])
 }
 
@@ -95,6 +95,6 @@ pub(super) fn copy(source: &Value, target: &mut Value, path: &str) {
 }
 
 /// The elements of a list, or an empty slice for any other value.
-pub(super) fn items(value: &Value) -> &[Value] {
+pub(crate) fn items(value: &Value) -> &[Value] {
     value.as_array().map_or(&[], Vec::as_slice)
 }

@@ -9,7 +9,7 @@
 mod coverage;
 mod current;
 mod defaults;
-mod diff;
+pub(crate) mod diff;
 mod facts;
 mod faults;
 mod immutable;

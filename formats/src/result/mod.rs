@@ -6,6 +6,7 @@ mod event;
 mod expectation;
 mod metrics;
 mod namespace;
+mod narration;
 mod nodes;
 mod object;
 mod owners;

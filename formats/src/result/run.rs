@@ -1,5 +1,6 @@
 //! Runs a scenario and records its result.
 
+use super::narration::Narration;
 use super::owners::{OwnerChange, owner_changes};
 use super::unfinished::{RunReport, UnfinishedWork, drain_impact};
 use super::{
@@ -12,6 +13,7 @@ use crate::manifest::describe_field_note;
 use crate::scenario::{NextStep, Scenario, ScenarioProgress, next_step};
 use crate::survival::{Survival, Verdict};
 use crate::text::{Lang, describe_note, zone_name};
+use crate::title::PendingTitle;
 use kubeloupe_core::analyse::{Cascade, Forecast, ForecastQuery, Observer};
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::EffectDetail;
@@ -49,6 +51,7 @@ pub struct ScenarioRun<'s> {
     nodes: CappedList<NodeResult>,
     zones: CappedList<ZoneResult>,
     owner_changes: CappedList<OwnerChange>,
+    narration: Narration,
     trace: Option<CappedList<StepResult>>,
     /// Present if an action concerns a node.
     survival: Option<Survival>,
@@ -127,6 +130,7 @@ impl<'s> ScenarioRun<'s> {
             nodes: CappedList::new(&options.limits),
             zones: CappedList::new(&options.limits),
             owner_changes: CappedList::new(&options.limits),
+            narration: Narration::default(),
             trace: options.trace.then(|| CappedList::new(&options.limits)),
         }
     }
@@ -236,6 +240,12 @@ impl<'s> ScenarioRun<'s> {
         sentences
     }
 
+    /// The titles of the actions, and the collector's decisions that an action has overtaken, as a JSON list.
+    #[doc(hidden)]
+    pub fn describe_actions(&self, lang: Lang) -> String {
+        self.narration.to_json(lang)
+    }
+
     /// How each drain ends and what holds it, in the words of a forecast.
     #[doc(hidden)]
     pub fn describe_drains(&self, lang: Lang) -> Vec<String> {
@@ -311,6 +321,7 @@ impl<'s> ScenarioRun<'s> {
 
     fn apply(&mut self, action: &Action) {
         let (mut effects, earlier) = (Effects::default(), self.world.now());
+        let title = PendingTitle::new(&self.world, action);
         if self.world.apply_with(action, &mut effects).is_err() {
             // Only a schedule that chooses an impossible action gets here. Report the state reached so far.
             self.end_reason = Some(EndReason::LimitReached);
@@ -325,6 +336,9 @@ impl<'s> ScenarioRun<'s> {
             survival.observe(action, effects.as_slice());
         }
         self.step_count += 1;
+        let counts = [self.step_count as usize, self.calls.entries.len()];
+        self.narration
+            .record(title, counts, &self.world, effects.as_slice());
         self.namespace_syncs.record(effects.as_slice(), at);
         let cluster = self.world.cluster();
         for (index, effect) in effects.as_slice().iter().enumerate() {

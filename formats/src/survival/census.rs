@@ -2,7 +2,7 @@
 
 use kubeloupe_core::Map;
 use kubeloupe_core::controllers::kinds::{
-    DAEMON_SET, DEPLOYMENT, JOB, POD, REPLICA_SET, REPLICATION_CONTROLLER, STATEFUL_SET,
+    DAEMON_SET, DEPLOYMENT, JOB, NAMESPACE, POD, REPLICA_SET, REPLICATION_CONTROLLER, STATEFUL_SET,
 };
 use kubeloupe_core::object::{Facts, Name, Object, ObjectKey, PodPhase};
 use kubeloupe_core::sim::World;
@@ -138,7 +138,16 @@ impl<'w> Members<'w> {
                 active.max(previous)
             };
         }
-        let Some(owner) = self.owner.filter(|owner| !owner.meta.is_deleting()) else {
+        let namespace = world.cluster().kind_named(NAMESPACE).and_then(|kind| {
+            world.api().get(&ObjectKey {
+                kind,
+                namespace: Name::EMPTY,
+                name: self.id[1],
+            })
+        });
+        let Some(owner) = self.owner.filter(|owner| {
+            !owner.meta.is_deleting() && namespace.is_none_or(|namespace| !namespace.meta.is_deleting())
+        }) else {
             return 0;
         };
         let count = |value: &serde_json::Value| value.as_u64().map(|count| count as usize);

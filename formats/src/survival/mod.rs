@@ -71,11 +71,13 @@ pub struct WorkloadState {
     pub cause: Cause,
     /// The failed zone or node on which it lost a Pod, until that returns.
     failed_place: Option<String>,
+    /// Whether it has recovered, and only waits for Pods that start for another reason, such as a scale-up.
+    is_growing: bool,
 }
 
 impl WorkloadState {
     pub fn is_short(&self) -> bool {
-        self.working < self.wanted
+        self.working < self.wanted && !self.is_growing
     }
 }
 
@@ -263,7 +265,7 @@ impl Workload {
                 (None, _) => Cause::of_missing_pod(&self.kind),
             }
         } else if let Some(node) = self.lost_node {
-            if previous.is_some_and(WorkloadState::is_short) && nodes.state(node) == NodeState::Down {
+            if previous.is_some_and(WorkloadState::is_short) {
                 let mut new_pods = working
                     .iter()
                     .zip(&pods)
@@ -298,12 +300,17 @@ impl Workload {
                 .only_spared_zone(pods.iter().map(|pod| pod.1))
                 .map_or(Cause::Untouched, Cause::OneZone)
         };
+        let is_starting = matches!(cause, Cause::Starting | Cause::NotCreated)
+            && !pods.is_empty()
+            && !self.working_pods.iter().any(|pod| is_lost(&pod));
+        let recovered = previous.filter(|state| is_starting && state.is_affected && !state.is_short());
         self.working_pods = pods;
         WorkloadState {
             working: working.len(),
             wanted,
             is_affected: self.lost_node.is_some(),
-            cause,
+            cause: recovered.map_or(cause, |state| state.cause.clone()),
+            is_growing: recovered.is_some(),
             failed_place: self.lost_node.and_then(|node| nodes.failed_place(world, node)),
         }
     }

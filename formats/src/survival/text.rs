@@ -229,7 +229,11 @@ impl Verdict<'_> {
         tr!(
             lang,
             survival_title,
-            form = self.form(),
+            form = if self.state.wanted == 0 {
+                "none-wanted"
+            } else {
+                self.form()
+            },
             count = self.outage_count,
             name = &self.workload.name,
             working = self.state.working,

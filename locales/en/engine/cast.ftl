@@ -23,38 +23,7 @@ cast_review = { $is_refused ->
     [yes] Refused: { $request }
    *[no] Admitted: { $request }
 }
-cast_title = { $verb ->
-    [refuse] { $actor } refuses the request
-    [create] { $actor } creates { $name }
-    [delete] { $actor } deletes { $name }
-    [evict] { $actor } evicts { $name }
-    [own] { $actor } changes { $name }
-    [scale] { $actor } scales { $name }
-    [cordon] { $actor } cordons { $name }
-    [drain] { $actor } drains { $name }
-    [taint] { $actor } changes { $name }
-    [annotate] { $actor } changes { $name }
-    [label] { $actor } changes { $name }
-    [status] { $actor } changes { $name }
-    [release] { $actor } releases { $name }
-   *[change] { $actor } changes { $name }
-}
-cast_caption = { $verb ->
-    [rejected] { $actor } sends a request for { $object }, which the API server rejects with status { $code }.
-    [create] { $actor } creates { $object }.
-    [delete] { $actor } deletes { $object }.
-    [evict] { $actor } evicts { $object }.
-    [own] { $actor } changes the owner references of { $object }.
-    [scale] { $actor } scales { $object }.
-    [cordon] { $actor } cordons { $object }.
-    [drain] { $actor } drains { $object }.
-    [taint] { $actor } changes the taints of { $object }.
-    [annotate] { $actor } changes the annotations of { $object }.
-    [label] { $actor } changes the labels of { $object }.
-    [status] { $actor } updates the status of { $object }.
-    [release] { $actor } removes its finalizer { $finalizer } from { $object }.
-   *[change] { $actor } changes { $object }.
-}
+cast_refusal_title = { $actor } refuses the request for { $name }
 cast_refusal = { $verb ->
     [create] { $actor } refuses the request to create { $object }: “{ $message }”
     [delete] { $actor } refuses the request to delete { $object }: “{ $message }”
@@ -77,7 +46,6 @@ cast_outcome = { $outcome ->
    *[removed] The { $kind } is removed.
 }
 cast_holds = Holds { $finalizer }
-cast_idle = No request yet
 cast_step_without_request = This field applies to a step's requests. Add `kubectl`, `actions`, `create` or `release` to the step, or remove this field.
 cast_too_many_actors = A figure can name up to { $max } actors. Spell each name in the same way in every step.
 cast_cycle = These new objects own each other, so none can be created first. Add one of the references in a later step, with kubectl patch.

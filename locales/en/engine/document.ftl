@@ -9,7 +9,7 @@ undo_duplicate = duplicate { $name }
 undo_remove = remove { $name }
 undo_name = rename { $name }
 undo_move = move { $name }
-undo_tidy = tidy the drawing
+undo_tidy = tidy the picture
 
 
 invalid_object_count = The editor supports at most { $limit } objects.
@@ -19,7 +19,7 @@ invalid_finalizer_count = The editor supports at most { $limit } finalizers per 
 invalid_owner_count = The editor supports at most { $limit } owners per object.
 invalid_object = The object no longer exists.
 invalid_during_playback = This change is not an API request. Go back to the start to make it.
-invalid_not_drawn = A controller created this object, so it is not part of the drawing. Change its owner instead, or delete it.
+invalid_not_drawn = A controller created this object, so it is not part of the cluster's start. Change its owner instead, or delete it.
 invalid_duplicate_owner = The object already references this owner.
 invalid_uid = The UID must not be empty or contain spaces.
 invalid_duplicate_uid = { $object } already has this UID. UIDs must be unique.

@@ -1,8 +1,5 @@
 event_title = { $event ->
-    [request] A request changes { $name }
-    [deleteRequest] You delete { $name }
-    [createRequest] You create { $name }
-    [anonymousRequest] You send a request
+    [volumeReleased] { $name } is Released
     [refused] The request is refused
     [created] { $name } is created
     [terminating] { $name } becomes Terminating
@@ -25,11 +22,8 @@ event_title = { $event ->
     [invalidReference] { $name } has an invalid reference
     [namespace] The controller checks { $name }
     [dataLost] The data on { $name } is deleted
-    [fault] A fault starts or ends
     [monitorStarted] A watch starts
     [status] { $name } reports { $detail }
-    [nodeDown] { $name } falls silent
-    [nodeUp] { $name } is back
     [heartbeatMissed] { $name } misses a heartbeat
     [nodeNotReady] { $name } is marked not ready
     [nodeReady] { $name } is Ready again
@@ -46,16 +40,13 @@ event_title = { $event ->
     [FullDisruption] All of { $name } is down
     [allZonesDown] Every zone is down
     [evicted] { $name } is evicted
-    [cacheStalled] The cache stops updating
     [cacheBehind] The cache is behind
-    [cacheResumed] The cache catches up
     [breakerOpened] The circuit breaker opens
     [breakerClosed] The circuit breaker closes
     [cordoned] { $name } is cordoned
     [uncordoned] { $name } is uncordoned
     [evictionRefused] Evicting { $name } is refused
     [drainEnded] The drain of { $name } ends
-    [memoryUsed] The memory use of { $name } changes
     [containerRestarted] The container of { $name } restarts
     [budgetViolated] Too few Pods are ready
     [scaled] { $name } is scaled
@@ -78,5 +69,5 @@ event_title = { $event ->
     [collision] The name is taken
     [reused] A ReplicaSet is reused
     [rolledOut] The rollout is complete
-   *[other] { $name } changes
+   *[heartbeat] { $name } sends a heartbeat
     }

@@ -5,31 +5,35 @@ event_object_and_others =
         [one] { $object } and 1 other object
        *[other] { $object } and { $count } other objects
     }
+event_pod_and_others = { $count ->
+    [one] { $object } and 1 other Pod
+   *[other] { $object } and { $count } other Pods
+    }
 
 ## Requests and writes. $object can be event_object_and_others.
 
-event_delete =
-    { $policy ->
-        [foreground] You delete { $object } in the foreground.
-        [background] You delete { $object } in the background.
-        [orphan] You delete { $object } with the orphan policy.
-       *[other] You delete { $object }.
-    }
-event_request =
-    { $verb ->
-        [create] You create { $object }.
-        [patch] You patch { $object }.
-        [finalize] You replace spec.finalizers of { $object }.
-       *[other] You update { $object }.
-    }
-event_rejected = The API server rejects your request for { $object } with status { $code }.
+event_rejected = The API server rejects the request with status { $code }.
 event_created = The cluster now contains a new { $object }.
-event_created_by_controller = The controller of { $other } creates { $object }.
+event_observation = { $reason ->
+    [few] { $owner } counts { $count } of { $desired } active Pods.
+    [many] The Pod count of { $owner } is { $count } instead of { $desired }.
+    [ordinal] { $owner } has no Pod with the ordinal { $count }.
+    [partition] The ordinal { $count } is below the partition { $desired }, so { $owner } does not update this Pod.
+    [node] { $owner } has no Pod on one of its nodes.
+    [pods] { $owner } has fewer active Pods than it needs.
+    [template] { $owner } has no { $kind } with its current template.
+    [schedule] A run of { $owner } is due.
+    [claim] A volume of { $owner } has no claim.
+    [required] { $owner } must exist, but is absent.
+   *[lacks] { $owner } lacks this { $kind }.
+    }
+event_created_by_controller = Its controller creates { $object }.
 event_created_after_collision = An object with other data has the name that the template hashes to. The controller counts a collision, hashes again, and creates { $object }.
 event_removed_by_kubelet = The kubelet confirms that { $object } has stopped, and the API server removes it.
 event_removed = The API server removes { $object }.
 event_deleted_by =
     { $cause ->
+        [kubelet] The kubelet deletes { $object }.
         [user] You delete { $object }.
         [drain] The drain evicts { $object }.
         [collector] The garbage collector deletes { $object }.
@@ -37,11 +41,13 @@ event_deleted_by =
         [definition] The API server deletes { $object }, because the CRD is being deleted.
         [eviction] The taint eviction controller deletes { $object }, because the node has a NoExecute taint.
         [service] The API server deletes { $object } together with the Service.
-        [replicaSet] The ReplicaSet controller deletes { $object }, because there are more Pods than desired.
+        [replicaSet] The ReplicaSet controller deletes { $object }.
         [history] A workload controller deletes { $object } to stay within revisionHistoryLimit.
         [surplus] The controller of { $other } deletes { $object }, which it no longer needs.
-        [replaced] The controller of { $other } deletes { $object } to replace an outdated or terminated Pod.
-        [podGc] The Pod garbage collector deletes { $object }, because { $other } is gone or out of service.
+        [replaced] The controller of { $other } deletes { $object }, because the Pod has an older template.
+        [terminated] The controller of { $other } deletes { $object }, because the Pod has terminated.
+        [podGc] The Pod garbage collector deletes { $object }, because { $other } is gone.
+        [outOfService] The Pod garbage collector deletes { $object }, because { $other } is out of service.
         [reclaimed] The volume controller deletes { $object }, because the reclaim policy is Delete.
         [endpoints] The endpoints controller deletes { $object }, because the Service is gone.
         [token] The token controller deletes { $object }, because the ServiceAccount is gone.
@@ -50,7 +56,7 @@ event_deleted_by =
         [ttl] The TTL controller deletes { $object }, because ttlSecondsAfterFinished has passed.
         [jobHistory] The CronJob controller deletes { $object } to stay within the history limit.
         [detached] The attach/detach controller deletes { $object }, because no Pod on the node needs the volume.
-       *[other] A controller deletes { $object }.
+       *[synced] The controller of { $other } deletes { $object }.
     }
 event_restored =
     { $work ->
@@ -62,11 +68,13 @@ event_restored =
 event_finalizer_added = The finalizer { $finalizer } is added to { $object }.
 event_finalizer_removed =
     { $reason ->
+        [job] The Job controller no longer tracks { $object }, so it removes the finalizer { $finalizer }.
+        [volume] No claim is bound to { $object }, so the finalizer { $finalizer } is removed.
         [user] You remove the finalizer { $finalizer } from { $object }.
         [foreground] A worker finds no dependent that blocks { $object }, and removes its { $finalizer } finalizer.
         [orphan] A worker finds no dependent that refers to { $object }, and removes its { $finalizer } finalizer.
         [claim] No Pod uses { $object }, so the finalizer { $finalizer } is removed.
-       *[other] A controller removes the finalizer { $finalizer } from { $object }.
+       *[other] The cleanup for { $object } is done, so the controller behind the finalizer { $finalizer } removes it.
     }
 event_reference_added = { $owner } becomes an owner of { $object }.
 event_reference_removed = The owner reference to { $owner } is removed from { $object }.
@@ -101,6 +109,7 @@ event_classified =
        *[exists] { $object } has a solid reference: { $owner } exists.
     }
 event_kept = { $object } has a solid reference, so the garbage collector keeps it.
+event_conflict = { $object } has changed since the worker read it, so the API server refuses the worker's deletion with status 409.
 event_blocked =
     { $count ->
         [one] { $object } stays Terminating, because 1 dependent with blockOwnerDeletion still exists.
@@ -165,15 +174,7 @@ event_status =
        *[Failed] The status of { $object } becomes Failed.
     }
 event_monitor_started = API discovery, which runs every 30 s, finds the new kind { $kind }. The garbage collector starts to watch it.
-event_fault =
-    { $detail ->
-        [restartControllers] The controller manager restarts and loses its graph, queues and caches.
-        [discoveryFails] API discovery starts to fail.
-        [discoveryRecovers] API discovery works again.
-        [monitorFails] The garbage collector can no longer watch one kind of object.
-        [monitorRecovers] The garbage collector's failed watch recovers.
-       *[other] A node or workload fault starts or ends.
-    }
+event_restart = They lose their graph, queues and caches.
 
 ## Second sentences
 
@@ -204,6 +205,7 @@ event_then_references_removed = The { $kind } stays, and keeps only its solid re
 
 step_title =
     { $change ->
+        [recycled] { $object } is recycled
         [observed] The collector is notified
         [queued] { $object } is queued
         [unchanged] { $object } is unchanged
@@ -223,12 +225,11 @@ step_title =
         [watched] The collector watches { $object } objects
         [succeeded] { $object } succeeds
         [failed] { $object } fails
-        [fault] A fault starts or ends
         [linked] { $object } gains an owner
         [released] { $object } is Released
         [destroyed] { $object } is deleted with its data
         [emptied] { $object } is empty
-       *[changed] { $object } changes
+       *[updated] { $object } is updated
     }
 step_title_several =
     { $change ->
@@ -240,16 +241,10 @@ step_title_several =
         [succeeded] { $objects } succeed
         [failed] { $objects } fail
         [linked] { $objects } gain an owner
-       *[changed] { $objects } change
+       *[finalized] { $objects } lose a finalizer
     }
 step_cause =
     { $cause ->
-        [foreground] You delete it in the foreground.
-        [background] You delete it in the background.
-        [orphan] You delete it with the orphan policy.
-        [scaleUp] You raise its replicas.
-        [scaleDown] You lower its replicas.
-        [controller] A controller finds that it is missing.
         [collision] Its first name was taken, so the controller counts a collision.
         [noOwner] It has no solid owner.
         [notFound] A lookup does not find the owner { $other }.
@@ -264,8 +259,7 @@ step_cause =
         [unblocked] No dependent blocks it any more.
         [blocked] A dependent with blockOwnerDeletion exists.
         [finalized] Its last finalizer is gone.
-        [namespace] The namespace controller empties the Namespace.
-       *[request] You send a request.
+       *[namespace] The namespace controller empties the Namespace.
     }
 
 ## The closing caption
@@ -291,6 +285,7 @@ event_end_created =
         [one] 1 object was created.
        *[other] { $count } objects were created.
     }
+event_end_failing = Pod { $name } stays in { $status }, and never becomes ready.
 event_end_terminating =
     { $stuck ->
         [yes] { $object } is stuck in Terminating.

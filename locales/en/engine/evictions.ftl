@@ -1,8 +1,8 @@
 ### Cordons, drains and memory pressure in the nodes view.
 
 eviction_cordoned = { $cordons ->
-    [yes] { $name } is cordoned, so no new Pod is scheduled on it.
-   *[no] { $name } is uncordoned, and takes new Pods again.
+    [yes] { $name } is cordoned, so no new Pod is scheduled there.
+   *[no] New Pods can be scheduled on { $name } again.
     }
 eviction_accepted = { $reason ->
     [within-budget] { $budget } allows a disruption, so { $name } is evicted.

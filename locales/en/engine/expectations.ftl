@@ -2,16 +2,11 @@
 
 expectations_event_start = The ReplicaSet controller writes Pods to the API server, but counts them in its cache. Watch events update that cache.
 expectations_event_end = End of the scenario. Active Pods: { $count }. Desired: { $desired }. Created in total: { $created }.
-expectations_event_lag = { $kind } watch events now reach the cache { $time } late.
-expectations_event_quota = A quota limits the number of Pods in the namespace to { $count }.
 expectations_event_fault = { $fault ->
-    [lagEvents] New { $kind } watch events are no longer delayed.
-    [loseEvents] A fault is injected: the informer will miss a { $kind } change.
-    [relist] The informer lists every { $kind } again to correct its cache.
-    [quota] The Pod quota is removed.
-    [heedExpectations] The controller now checks its expectations.
-    [ignoreExpectations] The controller now ignores its expectations, which a real controller never does.
-   *[restartControllers] The controller restarts. It loses its expectations and lists all Pods again.
+    [loseEvents] The cache will miss that change.
+    [relist] This corrects its cache.
+    [ignoreExpectations] A real controller never ignores them.
+   *[restartControllers] The controller loses its expectations, and lists all Pods again.
     }
 expectations_event_expects_creations = { $count ->
     [1] A sync of { $name } counts { $cached } of { $desired } Pods in the cache. It expects 1 creation, and then sends the request.
@@ -35,11 +30,6 @@ expectations_event_pod_ready = The kubelet reports that { $name } is ready.
 expectations_event_delivered = A watch event reaches the cache.
 expectations_event_fulfilled = The controller observes the last expected change, so the next sync of { $name } can scale again.
 expectations_event_scaled = The replica count of ReplicaSet { $name } is set to { $count }.
-expectations_event_request = { $verb ->
-    [create] A user creates { $object }.
-    [delete] A user deletes { $object }.
-   *[update] A user updates { $object }.
-    }
 expectations_pod_name_or_count = { $count ->
     [1] Pod { $name }
    *[other] { $count } Pods
@@ -100,11 +90,16 @@ expectations_outcome_compared = { $count ->
     [one] Outcome: { $count } Pod created with expectations, { $count_without_expectations } without
    *[other] Outcome: { $count } Pods created with expectations, { $count_without_expectations } without
     }
+expectations_outcome_runaway = { $count ->
+    [one] Outcome: { $count } Pod created with expectations. Without them, creations and deletions repeat.
+   *[other] Outcome: { $count } Pods created with expectations. Without them, creations and deletions repeat.
+    }
 expectations_conclusion = { $count ->
     [one] In total, the API server created { $count } Pod and removed { $removed }.
    *[other] In total, the API server created { $count } Pods and removed { $removed }.
     }
 expectations_conclusion_compared = { $first } Without expectations, it created { $count } and removed { $removed }.
+expectations_conclusion_runaway = { $first } Without expectations, it creates too many Pods and then deletes too many. That cycle repeats, so the run was stopped after { $count } new Pods.
 expectations_conclusion_same = { $first } Without expectations, these numbers are the same.
 
 ## Picture

@@ -1,7 +1,7 @@
 picture_reference_solid = solid
 picture_reference_dangling = dangling
 picture_reference_waiting = waiting
-picture_reference_removed = removed
+picture_reference_removed = unlinked
 figure_absent = absent
 figure_virtual = virtual
 figure_deleted = deleted

@@ -143,7 +143,7 @@ lesson_warning_unchanged_picture = This step changes nothing that the picture sh
 lesson_warning_hidden_rejection = The API server refuses the request for { $object } with status { $code }, and no step shows that. Correct the request, or add "at: refused" to its step, which can show one refusal. The response is: { $message }
 lesson_warning_undrawn_object = The caption names { $object }, which the { $view } view does not draw. Set "view: deletion" under "lesson", or change the caption.
 lesson_warning_tied_to_node = The Pods of { $kind } { $name } return to the drained node { $node }, because its template has a nodeName, which the mark "node=" sets. To choose only where they start, write the Pods below the workload, and mark those.
-lesson_warning_empty_budget = PodDisruptionBudget { $name } selects no Pod when the drain starts. Put it in the namespace of its Pods, and select their labels. In a tree, the mark "app=" does that.
+lesson_warning_empty_budget = PodDisruptionBudget { $name } selects no Pod. Put it in the namespace of its Pods, and select their labels. In a tree, the mark "app=" does that.
 lesson_existing_pods = A Pod may already be gone, or not exist yet. At that moment, you can name these Pods: { $pods }.
 lesson_outage_unknown = { $has_nodes ->
     [yes] No Node or zone is named "{ $name }". Name one, or write some nodes of a zone as in "3 of zone-a".

@@ -97,24 +97,15 @@ node_step_title = { $title ->
     [drainEnded] { $name } is not drained
     [budget-added] Budget { $name } is created
     [budget-violated] Budget { $name } has too few ready Pods
-    [cacheStalled] A cache stalls
     [cacheBehind] The cache falls behind
-    [cacheResumed] A cache resumes
     [breakerOpened] The circuit breaker opens
-    [breakerClosed] The circuit breaker closes
-    [memoryUsed] Memory use changes
-    [fault] A fault starts or ends
-   *[request] You change the cluster
+   *[breakerClosed] The circuit breaker closes
     }
 node_step_cause = { $cause ->
-    [down] { $count ->
-        [1] Its heartbeats stop.
-       *[other] Their heartbeats stop.
-        }
-    [up] { $count ->
-        [1] Its heartbeats resume.
-       *[other] Their heartbeats resume.
-        }
+    [node-deleted] Any Pods there are left to the Pod garbage collector.
+    [node-added] The scheduler can place Pods there.
+    [down] The heartbeats stop.
+    [up] The heartbeats resume.
     [cordoned] No new Pod is scheduled there.
     [uncordoned] New Pods can be scheduled there again.
     [reported] { $count ->
@@ -133,7 +124,7 @@ node_step_cause = { $cause ->
         }
     [all-down] All zones are down, so the controller cancels the pending evictions.
     [cancelled] Pending evictions are cancelled.
-   *[request] You sent that request.
+   *[manual] A taint that you add does not pass the gate.
     }
 node_step_rate = { $cause ->
     [all] No node is ready, so the controller suspects its own connection.
@@ -162,7 +153,7 @@ node_step_difference = { $own ->
    *[no] Only the other run has this change now: { $title }.
     }
 node_pod_cause = { $cause ->
-    [unconfirmed] A forced deletion, by you or by the Pod garbage collector, does not wait for the kubelet.
+    [unconfirmed] A forced deletion does not wait for the kubelet.
     [failure] { $count ->
         [1] Its toleration of the NoExecute taint ends.
        *[other] Their toleration of the NoExecute taint ends.
@@ -179,15 +170,9 @@ node_pod_cause = { $cause ->
         [1] No budget selects it.
        *[other] No budget selects them.
         }
-    [user] You sent that request.
-    [unwanted] A controller sent that request.
     [removed] { $count ->
         [1] Its deletion has finished.
        *[other] Their deletion has finished.
-        }
-    [missing] { $count ->
-        [1] Its controller has too few Pods.
-       *[other] Their controllers have too few Pods.
         }
     [restarted] A container that exceeds its memory limit is killed.
    *[started] { $count ->
@@ -196,8 +181,8 @@ node_pod_cause = { $cause ->
         }
     }
 node_pod_end = { $evicted ->
-    [yes] It is evicted at { $time }. { $cause } { $fate }
-   *[no] It is deleted at { $time }. { $cause } { $fate }
+    [yes] It is evicted at { $time }. { $fate }
+   *[no] It is deleted at { $time }. { $fate }
     }
 node_pod_fate = { $state ->
     [terminating] It is still Terminating when the run ends.

@@ -12,34 +12,14 @@ node_event_end = { $evicted_count ->
 node_event_end_eviction_disabled = No Pod was evicted, because the controller tainteviction is switched off. To run it, add it to the setting "controllers".
 node_event_heartbeat = The kubelet on { $name } renews its Lease, as it does every { $time }.
 node_event_heartbeat_missed = { $name } misses a heartbeat. The node controller allows a grace period of { $time }.
-node_event_down = { $count ->
-    [1] { $name } goes down, and its heartbeats stop.
-   *[other] { $count } nodes go down, and their heartbeats stop.
-    } The node controller waits { $time } after the last heartbeat.
-node_event_up = { $count ->
-    [1] { $name } is reachable again.
-   *[other] { $count } nodes are reachable again.
-    }
-node_name_or_count = { $count ->
-    [1] { $name }
-   *[other] { $count } nodes
-    }
-node_event_fault = { $fault ->
-    [leaseStops] Lease renewals stop on { $nodes }.
-    [leaseResumes] Lease renewals resume on { $nodes }.
-    [statusStops] Status updates stop on { $nodes }.
-    [statusResumes] Status updates resume on { $nodes }.
-    [clockBack] The clock is changed on { $nodes }.
-    [kubeletReports] The readiness that the kubelet reports changes on { $nodes }.
-   *[apiErrors] Some of the node controller's next API requests will fail.
-    }
+node_event_down = The heartbeats stop, and the node controller waits { $time } after the last one.
+node_event_up = The heartbeats resume.
 node_event_cache_fault = { $stalls ->
     [yes] The node controller's { $kind } cache stops receiving watch events.
    *[no] The node controller's { $kind } cache receives watch events again.
     }
 node_event_cache_behind = Kubelets still renew their Leases, but the cached Leases only get older. They look expired after { $time }.
-node_event_restart = The controllers restart and lose their queues and timers.
-node_event_request = A user sends a request: { $request }.
+node_event_restart = They lose their queues and timers.
 node_event_ready_unknown = { $count ->
     [1] The controller saw no heartbeat from { $name } within the grace period, and sets its Ready condition to Unknown.
    *[other] The controller has now marked { $count } nodes Unknown, because it saw no heartbeat from them within the grace period.
@@ -90,6 +70,7 @@ node_event_pod_evicted = { $count ->
     [1] Pod { $name } no longer tolerates the taint and is evicted.
    *[other] { $count } Pods have now been evicted, because they no longer tolerate the taint.
     }
+node_pod_not_replaced = Pod { $name } has no controller, so it is not replaced.
 node_event_pod_removed = { $count ->
     [1] Pod { $name } is removed from the API server.
    *[other] { $count } Pods have been removed from the API server.

@@ -45,8 +45,7 @@ timeline_pods_change = { $change ->
     [ready] A Pod becomes ready
     [lost] A Pod stops serving
     [created] A new Pod is created
-    [removed] A stopped Pod is gone
-   *[changed] The workload changes
+   *[removed] A Pod that is not ready leaves
     }
 timeline_limit_unit = { $limit ->
     [surge] Pods

@@ -23,6 +23,7 @@ survival_result = { $form ->
     }
 survival_result_after_outage = { $result }, after { $time } down
 survival_title = { $form ->
+    [none-wanted] { $name } needs no Pods any more
     [down-until] { $name } stays down
     [stays-down] { $name } stays down
     [down] { $name } is down
@@ -102,7 +103,7 @@ survival_disruption_of_nodes = { $state ->
    *[down] { $count } nodes fail
     }
 survival_volume_note = { $shared ->
-    [yes] A real cloud disk stays attached to its failed node, which is not simulated, so { $names } may stay down.
+    [yes] A real cloud disk stays attached to the node of its old Pod, which is not simulated, so { $names } may stay down for longer.
    *[no] For { $names }, a ReadWriteOnce volume is assumed to stay in the zone of its first Pod, as a cloud disk does.
     }
 survival_too_large = The cluster has more than { $max } Pods, so its workloads get no results of their own.

@@ -13,7 +13,7 @@ run_checks = { $passed } of { $total ->
        *[other] { $total } checks
     } passed
 run_mismatch = { $ref }: expected { $expected }, got { $actual }
-run_keeps_an_owner = lost one of several owners
+run_keeps_an_owner = left with another owner
 run_zone_stopped = Zone { $zone } is in the state { $state } from { $time }, with { $notReady } of { $size } nodes not ready. Its eviction rate is 0, so pods on nodes without a NoExecute taint are not evicted.
 run_zone_rate = Zone { $zone } is in the state { $state } from { $time }, with { $notReady } of { $size } nodes not ready. Its eviction rate is { $rate } nodes per second.
 run_evicted = { $ref } was evicted at { $time }.
@@ -51,13 +51,10 @@ revision_no_earlier = The input has no earlier revision to compare with for { $r
 run_unchecked = { $title }
 run_trace_heading = Trace
 run_and_more = { $names } and { $count } more
-run_your_request = { $verb ->
-    [create] At { $time }, you create { $objects }.
-    [delete] At { $time }, you delete { $objects }.
-    [evict] At { $time }, the drain evicts { $objects }.
-   *[update] At { $time }, you change { $objects }.
-    }
+run_action = At { $time }, { $title }.
 run_controller_request = { $verb ->
+    [conflict] At { $time }, the API server refuses the garbage collector's deletion of { $objects } with status 409, because of a change since the collector's decision.
+    [evict] At { $time }, the drain evicts { $objects }.
     [create] At { $time }, the { $by } controller creates { $objects }.
    *[delete] At { $time }, the { $by } controller deletes { $objects }.
     }

@@ -34,15 +34,6 @@ action_kubelet = The kubelet confirms that { $pod } has stopped
 action_finalizer = A controller removes finalizer { $finalizer } from { $object }
 action_crd = The API server deletes the custom resources of { $crd }
 action_pod_start = { $pod } is scheduled and starts
-action_lag = Watch events to the workload controllers are delayed
-action_lose_events = The workload controllers miss watch events
-action_relist = The workload informers relist their objects
-action_quota = A namespace's quota changes
-action_expectations = Controller expectations are turned on or off
-action_restart = The controllers crash and restart
-action_discovery = API discovery fails or recovers
-action_watch_fails = The garbage collector's watch on { $kind } fails
-action_watch_recovers = The garbage collector's watch on { $kind } recovers
 action_node_events = A node controller's cache receives all pending watch events
 action_heartbeats = Kubelets renew their Leases and report node status
 action_node_work = NoSchedule taints are updated on changed nodes
@@ -65,22 +56,6 @@ action_check_node = The health check evaluates { $name } next
 action_check_node_briefly = The health check evaluates { $name } next (6 status write attempts, not 7)
 action_check_ends = The node health check ends and updates the zone states
 action_check_ends_with_zones = The node health check ends; remaining zones: { $name }
-action_node_down = Node { $name } goes down
-action_node_up = Node { $name } recovers
-action_zone_down = All nodes in zone { $name } go down
-action_zone_up = All nodes in zone { $name } recover
-action_lease_stops = { $name } stops renewing its Lease
-action_lease_resumes = { $name } resumes renewing its Lease
-action_status_stops = { $name } stops reporting its status
-action_status_resumes = { $name } resumes reporting its status
-action_clock_skew = The clock on { $name } is { $behind } behind
-action_ready = { $name } reports Ready={ $ready }
-action_cache_stalls = The { $name } cache stops updating
-action_cache_resumes = The { $name } cache resumes updating
-action_reject = { $count ->
-    [one] The API server rejects the next { $count } { $name } request
-   *[other] The API server rejects the next { $count } { $name } requests
-}
 
 watcher_garbage_collector = The garbage collector
 watcher_namespace = The namespace controller

@@ -10,7 +10,7 @@ menu_remove_finalizer = Remove finalizer { $name }
 menu_recreate = Create again with the same name
 menu_rename = Rename
 menu_details = Details and YAML
-menu_erase = Remove from the drawing
+menu_erase = Remove from the start
 
 editor_adds_to_run = Create in this run only
 editor_finalizer_of = Add a finalizer to { $object }
@@ -24,6 +24,7 @@ finalizer_timed = An operator removes it { $time } after the deletion starts.
 status_saved = Saved
 status_in_tab = In this tab only
 status_not_saved = Not saved
+status_private = Private values…
 status_actions_repeated = { $count ->
     [one] Your later action runs again after this one.
    *[other] Your { $count } later actions run again after this one.
@@ -39,8 +40,8 @@ lens_show_objects = Go to Deletion
 lens_controller_off = The { $controller } controller does not run in this cluster. Add it to the scenario’s controllers, or select it under “Kubernetes version and controllers”.
 drawings_rename = Rename
 drawings_save_name = Save
-drawings_name = Name of the drawing
-drawings_rename_failed = The new name was not stored, because the browser's storage is full or another tab has deleted this drawing.
+drawings_name = Name of the cluster
+drawings_rename_failed = The new name was not stored, because the browser's storage is full or another tab has deleted this cluster.
 drawings_edited = { $objects } · edited { $date }
 editor_other_kind = Another kind or name…
 editor_dependent_of = New dependent of { $object }

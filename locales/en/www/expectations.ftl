@@ -87,9 +87,6 @@ expectations_consistency_help = Since 1.36, a sync is requeued while the cache i
 expectations_choose_set = Choose a ReplicaSet
 expectations_cancel = Cancel: { $action }
 expectations_upcoming = Upcoming actions
-expectations_lag = Set the { $kind } watch delay to { $delay }
-expectations_set_quota = Set the Pod quota to { $count }
-expectations_remove_quota = Remove the Pod quota
 
 ## Charts and sync log
 
@@ -124,8 +121,7 @@ expectations_sync_failed = Failed and requeued.
 expectations_sync_stale = Requeued because the cache is stale.
 expectations_sync_nothing = No changes.
 expectations_step_title = { $event ->
-    [request] You send a request
-    [fault] A fault starts or ends
+    [request] The drain continues
     [created] Pods are created
     [terminating] Pods are Terminating
     [removed] Pods are removed

@@ -142,7 +142,6 @@ nodes_chart_evicted = Pods evicted
 nodes_chart_threshold = Disruption threshold (ready)
 ## Building a cluster
 
-nodes_own_cluster = My cluster
 nodes_add_zone = Zone
 nodes_add_node = Node in { $zone }
 nodes_add_pod = Add a Pod

@@ -27,7 +27,7 @@ caption_more_changes = { $count ->
     }
 invalid_name = Use lowercase letters, digits and inner hyphens.
 invalid_finalizer_name = Use a name such as example.com/cleanup.
-status_drawing_forked = Another tab has changed this drawing, so your version is now saved as “{ $title }”. Both are under Saved drawings.
+status_drawing_forked = Another tab has changed this cluster, so your version is now saved as “{ $title }”. Both are under Saved clusters.
 open_in_deletion = { $lens ->
     [nodes] The Nodes view needs a scenario with Nodes and the controller nodelifecycle, so this file is shown under Deletion.
     [expectations] The Expectations view needs a scenario with a ReplicaSet or Deployment and the controller replicaset, so this file is shown under Deletion.
@@ -35,8 +35,6 @@ open_in_deletion = { $lens ->
     }
 source_examples = Examples
 source_open_cluster = The open cluster
-hash_edits_not_stored = A reload discards your edits, unless you allow the tab to store them under Share.
-source_resume = Last drawing
 caption_request = { $unlinks ->
     [yes] The worker sends { $request }, which changes the owner references of that object.
    *[no] The worker sends { $request }, and receives status { $code }.

@@ -18,7 +18,7 @@ forecast_targets = If you delete
 forecast_remove_target = Do not delete { $object }
 forecast_empty = Delete an object to see a forecast.
 forecast_revised = With your actions during the run
-forecast_of_scenario = At the end of the scenario
+forecast_of_scenario = At the end of the run
 forecast_scope = The counts cover only what you delete and the objects that this affects.
 forecast_unrelated = { $count ->
     [one] They omit { $count } object that is deleted, changed or stuck even if you delete nothing.
@@ -72,7 +72,7 @@ details_labels = Labels
 details_labels_about = One key=value per line
 details_uid_about = Normally set by the API server. Owner references are updated to match.
 details_duplicate = Duplicate
-details_erase = Remove from the drawing
+details_erase = Remove from the start
 details_history_empty = No step of this run affects this object.
 details_history_hint = Play a deletion to see the steps that affect this object.
 

@@ -21,7 +21,6 @@ timer_discovery = the garbage collector refreshes API discovery
 timer_client = the client rate limiter allows the next API call
 timer_nodes = a Lease renewal, node health check or eviction is due
 
-caption_partial_repair = The repaired API works again, but discovery still fails for { $apis }.
 caption_still_terminating = { $count ->
     [one] 1 other object is still Terminating.
    *[other] { $count } other objects are still Terminating.

@@ -1,4 +1,4 @@
-scenario_examples = Example scenarios
+scenario_examples = Example clusters
 scenario_try_deletion = Try a deletion
 scenario_back = Back to the scenario
 scenario_needs_file = Open the scenario together with the files it references

@@ -20,38 +20,7 @@ cast_review = { $is_refused ->
     [yes] 已拒绝：{ $request }
    *[no] 已放行：{ $request }
 }
-cast_title = { $verb ->
-    [refuse] { $actor } 拒绝请求
-    [create] { $actor } 创建 { $name }
-    [delete] { $actor } 删除 { $name }
-    [evict] { $actor } 驱逐 { $name }
-    [own] { $actor } 修改 { $name } 的属主
-    [scale] { $actor } 扩缩 { $name }
-    [cordon] { $actor } 封锁 { $name }
-    [drain] { $actor } 腾空 { $name }
-    [taint] { $actor } 修改 { $name } 的污点
-    [annotate] { $actor } 修改 { $name } 的注解
-    [label] { $actor } 修改 { $name } 的标签
-    [status] { $actor } 更新 { $name } 的状态
-    [release] { $actor } 释放 { $name }
-   *[change] { $actor } 修改 { $name }
-}
-cast_caption = { $verb ->
-    [rejected] { $actor } 发出针对 { $object } 的请求，API 服务器以状态码 { $code } 拒绝了它。
-    [create] { $actor } 创建 { $object }。
-    [delete] { $actor } 删除 { $object }。
-    [evict] { $actor } 驱逐 { $object }。
-    [own] { $actor } 修改 { $object } 的属主引用。
-    [scale] { $actor } 扩缩 { $object }。
-    [cordon] { $actor } 封锁 { $object }。
-    [drain] { $actor } 腾空 { $object }。
-    [taint] { $actor } 修改 { $object } 的污点。
-    [annotate] { $actor } 修改 { $object } 的注解。
-    [label] { $actor } 修改 { $object } 的标签。
-    [status] { $actor } 更新 { $object } 的状态。
-    [release] { $actor } 从 { $object } 上移除自己的 Finalizer { $finalizer }。
-   *[change] { $actor } 修改 { $object }。
-}
+cast_refusal_title = { $actor } 拒绝针对 { $name } 的请求
 cast_refusal = { $verb ->
     [create] { $actor } 拒绝了创建 { $object } 的请求：“{ $message }”
     [delete] { $actor } 拒绝了删除 { $object } 的请求：“{ $message }”
@@ -74,7 +43,6 @@ cast_outcome = { $outcome ->
    *[removed] 该 { $kind } 被移除。
 }
 cast_holds = 持有 { $finalizer }
-cast_idle = 尚无请求
 cast_step_without_request = 此字段作用于步骤的请求。请在这一步中加上 `kubectl`、`actions`、`create` 或 `release`，或者删除此字段。
 cast_too_many_actors = 一张图最多可以有 { $max } 个具名角色。请在每一步中用相同的写法书写每个名称。
 cast_cycle = 这些新对象互为属主，因此哪一个都无法先创建。请在后面的步骤中用 kubectl patch 添加其中一个引用。

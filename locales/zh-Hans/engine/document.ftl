@@ -9,7 +9,7 @@ undo_duplicate = 创建 { $name } 的副本
 undo_remove = 移除 { $name }
 undo_name = 重命名 { $name }
 undo_move = 移动 { $name }
-undo_tidy = 整理绘图
+undo_tidy = 整理图形
 
 
 invalid_object_count = 编辑器最多支持 { $limit } 个对象。
@@ -19,7 +19,7 @@ invalid_finalizer_count = 编辑器中每个对象最多有 { $limit } 个 final
 invalid_owner_count = 编辑器中每个对象最多有 { $limit } 个属主。
 invalid_object = 此对象已不存在。
 invalid_during_playback = 此更改不是 API 请求。请先回到起点再更改。
-invalid_not_drawn = 此对象由控制器创建，因此不属于绘图。请改为修改它的属主，或者删除它。
+invalid_not_drawn = 此对象由控制器创建，因此不属于集群的初始状态。请改为修改其属主，或删除它。
 invalid_duplicate_owner = 此对象已引用该属主。
 invalid_uid = UID 不能为空，也不能包含空格。
 invalid_duplicate_uid = { $object } 已使用此 UID。UID 必须唯一。

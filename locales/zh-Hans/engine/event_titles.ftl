@@ -1,8 +1,5 @@
 event_title = { $event ->
-    [request] 请求修改了 { $name }
-    [deleteRequest] 你删除 { $name }
-    [createRequest] 你创建 { $name }
-    [anonymousRequest] 你发出请求
+    [volumeReleased] { $name } 变为 Released
     [refused] 请求被拒绝
     [created] { $name } 被创建
     [terminating] { $name } 进入 Terminating
@@ -25,11 +22,8 @@ event_title = { $event ->
     [invalidReference] { $name } 的引用无效
     [namespace] 控制器检查 { $name }
     [dataLost] { $name } 上的数据被删除
-    [fault] 故障开始或结束
     [monitorStarted] 开始监视
     [status] { $name } 报告 { $detail }
-    [nodeDown] { $name } 失去心跳
-    [nodeUp] { $name } 恢复
     [heartbeatMissed] { $name } 错过一次心跳
     [nodeNotReady] { $name } 被标记为未就绪
     [nodeReady] { $name } 重新就绪
@@ -46,16 +40,13 @@ event_title = { $event ->
     [FullDisruption] { $name } 全部故障
     [allZonesDown] 所有可用区都故障
     [evicted] { $name } 被驱逐
-    [cacheStalled] 缓存停止更新
     [cacheBehind] 缓存已落后
-    [cacheResumed] 缓存追上进度
     [breakerOpened] 熔断器打开
     [breakerClosed] 熔断器关闭
     [cordoned] { $name } 被封锁
     [uncordoned] { $name } 解除封锁
     [evictionRefused] 驱逐 { $name } 被拒绝
     [drainEnded] { $name } 的腾空结束
-    [memoryUsed] { $name } 的内存用量变化
     [containerRestarted] { $name } 的容器重启
     [budgetViolated] 就绪的 Pod 不足
     [scaled] { $name } 被扩缩容
@@ -78,5 +69,5 @@ event_title = { $event ->
     [collision] 名称已被占用
     [reused] 重用 ReplicaSet
     [rolledOut] 上线完成
-   *[other] { $name } 发生变化
+   *[heartbeat] { $name } 发送心跳
     }

@@ -1,29 +1,30 @@
 event_start = 这是发生任何变化之前的集群。
 event_sentences = { $first }{ $second }
 event_object_and_others = { $object }（及另外 { $count } 个对象）
+event_pod_and_others = { $object }（及另外 { $count } 个 Pod）
 
-event_delete =
-    { $policy ->
-        [foreground] 你对 { $object } 发起前台删除。
-        [background] 你对 { $object } 发起后台删除。
-        [orphan] 你以孤立策略删除 { $object }。
-       *[other] 你删除 { $object }。
-    }
-event_request =
-    { $verb ->
-        [create] 你创建 { $object }。
-        [patch] 你修补 { $object }。
-        [finalize] 你替换 { $object } 的 spec.finalizers。
-       *[other] 你更新 { $object }。
-    }
-event_rejected = API 服务器拒绝了你对 { $object } 的请求，状态码为 { $code }。
+event_rejected = API 服务器拒绝了该请求，状态码为 { $code }。
 event_created = 集群中新建了 { $object }。
-event_created_by_controller = { $other } 的控制器创建 { $object }。
+event_observation = { $reason ->
+    [few] { $owner } 需要 { $desired } 个活跃 Pod，但只数到 { $count } 个。
+    [many] { $owner } 的 Pod 数为 { $count }，而不是 { $desired }。
+    [ordinal] { $owner } 没有序号为 { $count } 的 Pod。
+    [partition] 序号 { $count } 小于分区值 { $desired }，因此 { $owner } 不更新这个 Pod。
+    [node] { $owner } 在它的一个节点上没有 Pod。
+    [pods] { $owner } 的活跃 Pod 少于所需数量。
+    [template] { $owner } 没有使用当前模板的 { $kind }。
+    [schedule] { $owner } 到了运行时间。
+    [claim] { $owner } 的一个卷没有申领。
+    [required] { $owner } 必须存在，但它不存在。
+   *[lacks] { $owner } 缺少这个 { $kind }。
+    }
+event_created_by_controller = 它的控制器创建 { $object }。
 event_created_after_collision = 模板哈希得到的名称已被一个数据不同的对象占用。控制器记录一次冲突，重新计算哈希，并创建 { $object }。
 event_removed_by_kubelet = kubelet 确认 { $object } 已停止，API 服务器随即将其移除。
 event_removed = API 服务器移除 { $object }。
 event_deleted_by =
     { $cause ->
+        [kubelet] kubelet 删除 { $object }。
         [user] 你删除 { $object }。
         [drain] 腾空操作驱逐 { $object }。
         [collector] 垃圾收集器删除 { $object }。
@@ -31,11 +32,13 @@ event_deleted_by =
         [definition] CRD 正在被删除，因此 API 服务器删除 { $object }。
         [eviction] 节点带有 NoExecute 污点，因此污点驱逐控制器删除 { $object }。
         [service] API 服务器随 Service 一起删除 { $object }。
-        [replicaSet] Pod 多于期望数量，因此 ReplicaSet 控制器删除 { $object }。
+        [replicaSet] ReplicaSet 控制器删除 { $object }。
         [history] 为了不超过 revisionHistoryLimit，工作负载控制器删除 { $object }。
         [surplus] { $other } 的控制器删除不再需要的 { $object }。
-        [replaced] { $other } 的控制器删除 { $object }，以替换过时或已终止的 Pod。
-        [podGc] { $other } 已不存在或已停止服务，因此 Pod 垃圾收集器删除 { $object }。
+        [replaced] { $other } 的控制器删除 { $object }，因为它使用旧模板。
+        [terminated] { $other } 的控制器删除 { $object }，因为它已终止。
+        [podGc] { $other } 已不存在，因此 Pod 垃圾收集器删除 { $object }。
+        [outOfService] { $other } 已停止服务，因此 Pod 垃圾收集器删除 { $object }。
         [reclaimed] 回收策略是 Delete，因此卷控制器删除 { $object }。
         [endpoints] Service 已不存在，因此端点控制器删除 { $object }。
         [token] ServiceAccount 已不存在，因此令牌控制器删除 { $object }。
@@ -44,7 +47,7 @@ event_deleted_by =
         [ttl] ttlSecondsAfterFinished 已到期，因此 TTL 控制器删除 { $object }。
         [jobHistory] 为了不超过历史限制，CronJob 控制器删除 { $object }。
         [detached] 节点上已没有 Pod 需要该卷，因此挂接/解除挂接控制器删除 { $object }。
-       *[other] 控制器删除 { $object }。
+       *[synced] { $other } 的控制器删除 { $object }。
     }
 event_restored =
     { $work ->
@@ -56,11 +59,13 @@ event_restored =
 event_finalizer_added = { $object } 被加上 finalizer { $finalizer }。
 event_finalizer_removed =
     { $reason ->
+        [job] Job 控制器不再跟踪 { $object }，因此移除 finalizer { $finalizer }。
+        [volume] 没有申领绑定到 { $object }，因此 finalizer { $finalizer } 被移除。
         [user] 你从 { $object } 移除 finalizer { $finalizer }。
         [foreground] 工作线程未发现阻塞 { $object } 的依赖对象，因此移除其 finalizer { $finalizer }。
         [orphan] 工作线程未发现引用 { $object } 的依赖对象，因此移除其 finalizer { $finalizer }。
         [claim] 没有 Pod 使用 { $object }，因此 finalizer { $finalizer } 被移除。
-       *[other] 控制器从 { $object } 移除 finalizer { $finalizer }。
+       *[other] { $object } 的清理已完成，因此负责 finalizer { $finalizer } 的控制器将其移除。
     }
 event_reference_added = { $owner } 成为 { $object } 的属主。
 event_reference_removed = { $object } 中指向 { $owner } 的属主引用被移除。
@@ -93,6 +98,7 @@ event_classified =
        *[exists] { $object } 的引用有效（solid）：{ $owner } 存在。
     }
 event_kept = { $object } 仍有有效（solid）引用，因此垃圾收集器保留它。
+event_conflict = 工作线程读取 { $object } 之后它发生了变化，因此 API 服务器以状态码 409 拒绝删除。
 event_blocked = { $object } 保持 Terminating 状态，因为还有 { $count } 个设置了 blockOwnerDeletion 的依赖对象。
 event_blocked_in_graph = { $object } 保持 Terminating 状态，因为垃圾收集器的图中还有 { $count } 个阻塞删除的依赖对象。
 event_stale_graph =
@@ -147,15 +153,7 @@ event_status =
        *[Failed] { $object } 的状态变为 Failed。
     }
 event_monitor_started = 每 30 秒运行一次的 API 发现找到了新类别 { $kind }。垃圾收集器开始监视它。
-event_fault =
-    { $detail ->
-        [restartControllers] 控制器管理器重启，其图、队列和缓存全部丢失。
-        [discoveryFails] API 发现开始失败。
-        [discoveryRecovers] API 发现恢复正常。
-        [monitorFails] 垃圾收集器无法再监视某一类对象。
-        [monitorRecovers] 垃圾收集器失败的监视已恢复。
-       *[other] 节点或工作负载的故障开始或结束。
-    }
+event_restart = 它们的图、队列和缓存全部丢失。
 
 event_dependent = 依赖对象
 event_then_unchanged = 没有任何变化。
@@ -178,6 +176,7 @@ event_then_references_removed = 该 { $kind } 得以保留，且只留下有效�
 
 step_title =
     { $change ->
+        [recycled] { $object } 被回收
         [observed] 收集器收到通知
         [queued] { $object } 入队
         [unchanged] { $object } 没有变化
@@ -197,12 +196,11 @@ step_title =
         [watched] 收集器开始监视 { $object } 对象
         [succeeded] { $object } 成功
         [failed] { $object } 失败
-        [fault] 故障开始或结束
         [linked] { $object } 获得一个属主
         [released] { $object } 变为 Released
         [destroyed] { $object } 连同数据被删除
         [emptied] { $object } 已清空
-       *[changed] { $object } 发生变化
+       *[updated] { $object } 被更新
     }
 step_title_several =
     { $change ->
@@ -214,16 +212,10 @@ step_title_several =
         [succeeded] { $objects }成功
         [failed] { $objects }失败
         [linked] { $objects }获得一个属主
-       *[changed] { $objects }发生变化
+       *[finalized] { $objects }失去一个 finalizer
     }
 step_cause =
     { $cause ->
-        [foreground] 你对它发起前台删除。
-        [background] 你对它发起后台删除。
-        [orphan] 你以孤立策略删除它。
-        [scaleUp] 你增加它的副本数。
-        [scaleDown] 你减少它的副本数。
-        [controller] 控制器发现缺少它。
         [collision] 它的第一个名称已被占用，因此控制器记录一次冲突。
         [noOwner] 它没有有效（solid）的属主。
         [notFound] 查询没有找到属主 { $other }。
@@ -238,8 +230,7 @@ step_cause =
         [unblocked] 已没有依赖对象阻塞它。
         [blocked] 仍有设置了 blockOwnerDeletion 的依赖对象。
         [finalized] 它的最后一个 finalizer 已被移除。
-        [namespace] 命名空间控制器正在清空该命名空间。
-       *[request] 你发送了一个请求。
+       *[namespace] 命名空间控制器正在清空该命名空间。
     }
 
 event_end_removed =
@@ -250,6 +241,7 @@ event_end_removed =
 event_end_volumes = { $count } 个卷的数据已丢失。
 event_end_orphaned = { $count } 个对象失去了属主，但仍然存在。
 event_end_created = 新建了 { $count } 个对象。
+event_end_failing = Pod { $name } 一直处于 { $status } 状态，无法就绪。
 event_end_terminating =
     { $stuck ->
         [yes] { $object } 卡在 Terminating 状态。

@@ -1,8 +1,8 @@
 ### Cordons, drains and memory pressure in the nodes view.
 
 eviction_cordoned = { $cordons ->
-    [yes] { $name } 被封锁，新的 Pod 不会再调度到它上面。
-   *[no] { $name } 解除封锁，可以再次接收新的 Pod。
+    [yes] { $name } 已被封锁，因此不会有新 Pod 调度到该节点。
+   *[no] 新 Pod 又可以调度到 { $name } 上。
     }
 eviction_accepted = { $reason ->
     [within-budget] { $budget } 允许一次干扰，因此 { $name } 被驱逐。

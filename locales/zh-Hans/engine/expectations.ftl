@@ -2,16 +2,11 @@
 
 expectations_event_start = ReplicaSet 控制器向 API 服务器写入 Pod，却在自己的缓存中计数。缓存由监视事件更新。
 expectations_event_end = 场景结束。活跃 Pod 有 { $count } 个，期望 { $desired } 个，共创建过 { $created } 个。
-expectations_event_lag = { $kind } 的监视事件现在延迟 { $time }到达缓存。
-expectations_event_quota = 配额将该命名空间的 Pod 数限制为 { $count }。
 expectations_event_fault = { $fault ->
-    [lagEvents] 新的 { $kind } 监视事件不再延迟。
-    [loseEvents] 注入故障：Informer 将错过 { $kind } 的变更。
-    [relist] Informer 重新列举所有 { $kind }，以修正缓存。
-    [quota] Pod 配额被取消。
-    [heedExpectations] 控制器开始检查预期。
-    [ignoreExpectations] 控制器开始忽略预期。真实的控制器不会这样做。
-   *[restartControllers] 控制器重启，丢失预期，并重新列举所有 Pod。
+    [loseEvents] 缓存将错过这一变化。
+    [relist] 这会纠正它的缓存。
+    [ignoreExpectations] 真实的控制器从不忽略预期。
+   *[restartControllers] 控制器丢失其预期，并重新列出所有 Pod。
     }
 expectations_event_expects_creations = { $count ->
     [1] 同步 { $name } 时，缓存中有 { $cached } 个 Pod，期望 { $desired } 个。控制器先记下预期 1 次创建，再发送请求。
@@ -35,11 +30,6 @@ expectations_event_pod_ready = kubelet 报告 { $name } 已就绪。
 expectations_event_delivered = 一个监视事件到达缓存。
 expectations_event_fulfilled = 控制器观察到最后一个预期的变更，{ $name } 的下一次同步可以再次扩缩容。
 expectations_event_scaled = ReplicaSet { $name } 的副本数被设为 { $count }。
-expectations_event_request = { $verb ->
-    [create] 用户创建 { $object }。
-    [delete] 用户删除 { $object }。
-   *[update] 用户更新 { $object }。
-    }
 expectations_pod_name_or_count = { $count ->
     [1] Pod { $name }
    *[other] { $count } 个 Pod
@@ -73,8 +63,10 @@ expectations_status_idle = 时间流逝。API 服务器和缓存中的活动 Pod
 expectations_status_expecting = 再观察到 { $count } 次 Pod 变更之前，控制器不会再次扩缩容。
 expectations_outcome = 结果：创建 { $count } 个 Pod，删除 { $deleted } 个，{ $rejected } 个被拒绝
 expectations_outcome_compared = 结果：启用预期时创建 { $count } 个 Pod，停用时 { $count_without_expectations } 个
+expectations_outcome_runaway = 结果：启用预期时创建 { $count } 个 Pod。停用时，创建和删除不断重复。
 expectations_conclusion = API 服务器共创建了 { $count } 个 Pod，移除了 { $removed } 个。
 expectations_conclusion_compared = { $first }停用预期时，它创建了 { $count } 个，移除了 { $removed } 个。
+expectations_conclusion_runaway = { $first }停用预期时，它先创建过多的 Pod，再删除过多的 Pod。这个循环不断重复，因此运行在新建 { $count } 个 Pod 后被停止。
 expectations_conclusion_same = { $first }停用预期时，这些数字相同。
 
 ## Picture

@@ -1,7 +1,7 @@
 picture_reference_solid = 有效
 picture_reference_dangling = 悬空
 picture_reference_waiting = 等待中
-picture_reference_removed = 已移除
+picture_reference_removed = 引用已移除
 figure_absent = 不存在
 figure_virtual = 虚拟节点
 figure_deleted = 已删除

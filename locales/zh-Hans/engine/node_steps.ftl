@@ -97,16 +97,13 @@ node_step_title = { $title ->
     [drainEnded] { $name } 未能腾空
     [budget-added] 预算 { $name } 被创建
     [budget-violated] 预算 { $name } 的就绪 Pod 不足
-    [cacheStalled] 缓存停滞
     [cacheBehind] 缓存落后
-    [cacheResumed] 缓存恢复
     [breakerOpened] 熔断器打开
-    [breakerClosed] 熔断器关闭
-    [memoryUsed] 内存用量发生变化
-    [fault] 故障开始或结束
-   *[request] 你修改了集群
+   *[breakerClosed] 熔断器关闭
     }
 node_step_cause = { $cause ->
+    [node-deleted] 其上的 Pod 留给 Pod 垃圾收集器处理。
+    [node-added] 调度器可以把 Pod 放到那里。
     [down] 心跳停止。
     [up] 心跳恢复。
     [cordoned] 新的 Pod 不会再调度到那里。
@@ -118,7 +115,7 @@ node_step_cause = { $cause ->
     [recovered] 节点重新就绪，因此待执行的驱逐被取消。
     [all-down] 所有可用区都已宕机，因此控制器取消待执行的驱逐。
     [cancelled] 待执行的驱逐被取消。
-   *[request] 这是你请求的。
+   *[manual] 你添加的污点不经过闸门。
     }
 node_step_rate = { $cause ->
     [all] 没有任何节点就绪，因此控制器怀疑是自己的连接出了问题。
@@ -144,7 +141,7 @@ node_step_difference = { $own ->
    *[no] 此刻只有另一次运行发生了这一变化：{ $title }。
     }
 node_pod_cause = { $cause ->
-    [unconfirmed] 由你或 Pod 垃圾收集器发起的强制删除不会等待 kubelet。
+    [unconfirmed] 强制删除不等待 kubelet。
     [failure] 对 NoExecute 污点的容忍到期。
     [taint] Pod 不容忍或不再容忍所添加的污点，而且不受限速。
     [memory] 节点内存不足，而 kubelet 不检查预算。
@@ -152,16 +149,13 @@ node_pod_cause = { $cause ->
     [unhealthy] 未就绪的 Pod 不占用预算允许的干扰次数。
     [bypassed] kubectl 不检查预算，直接删除 Pod。
     [no-budget] 没有预算选中这些 Pod。
-    [user] 这是你请求的。
-    [unwanted] 这是控制器请求的。
     [removed] 删除已完成。
-    [missing] 控制器的 Pod 数量不足。
     [restarted] 超出内存限制的容器会被终止。
    *[started] 容器已启动。
     }
 node_pod_end = { $evicted ->
-    [yes] 它在 { $time }被驱逐。{ $cause }{ $fate }
-   *[no] 它在 { $time }被删除。{ $cause }{ $fate }
+    [yes] 它在 { $time } 被驱逐。{ $fate }
+   *[no] 它在 { $time } 被删除。{ $fate }
     }
 node_pod_fate = { $state ->
     [terminating] 运行结束时它仍处于 Terminating 状态。

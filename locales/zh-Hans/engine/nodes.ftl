@@ -11,34 +11,14 @@ node_event_end = { $evicted_count ->
 node_event_end_eviction_disabled = 控制器 tainteviction 已被关闭，因此没有 Pod 被驱逐。要运行它，请把它加入 "controllers" 设置。
 node_event_heartbeat = { $name } 上的 kubelet 续约 Lease，每 { $time }一次。
 node_event_heartbeat_missed = { $name } 错过了一次心跳。节点控制器的宽限期为 { $time }。
-node_event_down = { $count ->
-    [1] { $name } 宕机，心跳停止。
-   *[other] { $count } 个节点宕机，心跳停止。
-    }节点控制器会从最后一次心跳起等待 { $time }。
-node_event_up = { $count ->
-    [1] { $name } 恢复连接。
-   *[other] { $count } 个节点恢复连接。
-    }
-node_name_or_count = { $count ->
-    [1] 节点 { $name }
-   *[other] { $count } 个节点
-    }
-node_event_fault = { $fault ->
-    [leaseStops] { $nodes }：停止续约。
-    [leaseResumes] { $nodes }：恢复续约。
-    [statusStops] { $nodes }：停止上报状态。
-    [statusResumes] { $nodes }：恢复上报状态。
-    [clockBack] { $nodes }：时钟被调整。
-    [kubeletReports] { $nodes }：kubelet 上报的就绪状态发生变化。
-   *[apiErrors] 节点控制器接下来的部分 API 请求将会失败。
-    }
+node_event_down = 心跳停止，节点控制器在最后一次心跳之后等待 { $time }。
+node_event_up = 心跳恢复。
 node_event_cache_fault = { $stalls ->
     [yes] 节点控制器的 { $kind } 缓存不再收到监视事件。
    *[no] 节点控制器的 { $kind } 缓存重新收到监视事件。
     }
 node_event_cache_behind = kubelet 仍在续约，但缓存中的 Lease 越来越旧，超过 { $time }后就会显得已过期。
-node_event_restart = 控制器重启，队列和计时器全部丢失。
-node_event_request = 用户发送请求：{ $request }。
+node_event_restart = 它们的队列和计时器全部丢失。
 node_event_ready_unknown = { $count ->
     [1] 控制器在宽限期内没有看到 { $name } 的心跳，将其 Ready 状况设为 Unknown。
    *[other] 由于宽限期内没有看到心跳，控制器至此已将 { $count } 个节点标记为 Unknown。
@@ -89,6 +69,7 @@ node_event_pod_evicted = { $count ->
     [1] Pod { $name } 不再容忍该污点，被驱逐。
    *[other] 至此已有 { $count } 个 Pod 因不再容忍该污点而被驱逐。
     }
+node_pod_not_replaced = Pod { $name } 没有控制器，因此不会被替换。
 node_event_pod_removed = { $count ->
     [1] Pod { $name } 从 API 服务器中移除。
    *[other] 已有 { $count } 个 Pod 从 API 服务器中移除。

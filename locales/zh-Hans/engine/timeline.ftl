@@ -45,8 +45,7 @@ timeline_pods_change = { $change ->
     [ready] 有 Pod 就绪
     [lost] 有 Pod 停止服务
     [created] 创建了新的 Pod
-    [removed] 已停止的 Pod 消失
-   *[changed] 工作负载发生变化
+   *[removed] 一个未就绪的 Pod 离开
     }
 timeline_limit_unit = { $limit ->
     [surge] Pod

@@ -21,6 +21,7 @@ survival_result = { $form ->
     }
 survival_result_after_outage = { $result }，此前中断了 { $time }
 survival_title = { $form ->
+    [none-wanted] { $name } 不再需要 Pod
     [down-until] { $name } 持续中断
     [stays-down] { $name } 持续中断
     [down] { $name } 中断
@@ -97,7 +98,7 @@ survival_disruption_of_nodes = { $state ->
    *[down] { $count } 个节点故障
     }
 survival_volume_note = { $shared ->
-    [yes] 真实的云盘会一直挂接在故障节点上，这一点没有被模拟，因此 { $names } 可能持续中断。
+    [yes] 真实的云盘会继续挂接在旧 Pod 所在的节点上，这一点没有模拟，因此 { $names } 可能中断更久。
    *[no] 对于 { $names }，这里假定 ReadWriteOnce 卷像云盘一样，留在其第一个 Pod 所在的可用区。
     }
 survival_too_large = 集群的 Pod 超过 { $max } 个，因此不给出各工作负载的结果。

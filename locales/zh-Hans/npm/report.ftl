@@ -4,7 +4,7 @@ run_quiescent = { $time } 后达到稳定状态，共 { $steps } 步
 run_stopped = 模拟在 { $time } 停止，共 { $steps } 步
 run_checks = { $total } 项检查中有 { $passed } 项通过
 run_mismatch = { $ref }：预期为 { $expected }，实际为 { $actual }
-run_keeps_an_owner = 失去部分属主
+run_keeps_an_owner = 失去属主但仍有其他属主
 run_zone_stopped = 可用区 { $zone } 自 { $time } 起处于 { $state } 状态，{ $size } 个节点中有 { $notReady } 个未就绪。其驱逐速率为 0，因此没有 NoExecute 污点的节点上的 Pod 不会被驱逐。
 run_zone_rate = 可用区 { $zone } 自 { $time } 起处于 { $state } 状态，{ $size } 个节点中有 { $notReady } 个未就绪。其驱逐速率为每秒 { $rate } 个节点。
 run_evicted = { $ref } 在 { $time } 被驱逐。
@@ -57,13 +57,10 @@ revision_no_earlier = { $refs } 在输入中没有更早的修订版本可供对
 run_unchecked = { $title }
 run_trace_heading = 跟踪
 run_and_more = { $names } 及另外 { $count } 个
-run_your_request = { $verb ->
-    [create] 在 { $time }，你创建了 { $objects }。
-    [delete] 在 { $time }，你删除了 { $objects }。
-    [evict] 在 { $time }，腾空驱逐了 { $objects }。
-   *[update] 在 { $time }，你修改了 { $objects }。
-    }
+run_action = 在 { $time }，{ $title }。
 run_controller_request = { $verb ->
+    [conflict] 在 { $time }，由于收集器做出决定之后对象有了变化，API 服务器以状态码 409 拒绝了垃圾收集器对 { $objects } 的删除。
+    [evict] 在 { $time }，腾空驱逐了 { $objects }。
     [create] 在 { $time }，{ $by } 控制器创建了 { $objects }。
    *[delete] 在 { $time }，{ $by } 控制器删除了 { $objects }。
     }

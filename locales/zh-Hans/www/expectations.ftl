@@ -87,9 +87,6 @@ expectations_consistency_help = 从 1.36 起，缓存落后于控制器自身的
 expectations_choose_set = 选择 ReplicaSet
 expectations_cancel = 取消：{ $action }
 expectations_upcoming = 即将执行的操作
-expectations_lag = 将 { $kind } 的监视延迟设为 { $delay }
-expectations_set_quota = 将 Pod 配额设为 { $count }
-expectations_remove_quota = 取消 Pod 配额
 
 ## Charts and sync log
 
@@ -112,8 +109,7 @@ expectations_sync_failed = 失败，已重新入队。
 expectations_sync_stale = 缓存过时，已重新入队。
 expectations_sync_nothing = 没有变更。
 expectations_step_title = { $event ->
-    [request] 你发送请求
-    [fault] 故障开始或结束
+    [request] 腾空继续进行
     [created] Pod 被创建
     [terminating] Pod 进入 Terminating
     [removed] Pod 被移除

@@ -112,7 +112,6 @@ nodes_chart_queued = 等待添加污点的节点
 nodes_chart_tainted = 已添加的 NoExecute 污点
 nodes_chart_evicted = Pod 已驱逐
 nodes_chart_threshold = 部分中断时的就绪比例
-nodes_own_cluster = 我的集群
 nodes_add_zone = 可用区
 nodes_add_node = { $zone } 中的节点
 nodes_add_pod = 添加一个 Pod

@@ -21,7 +21,7 @@ findings_summary = { $count } 项发现
 caption_more_changes = 随后还有 { $count } 项变更。
 invalid_name = 请使用小写字母、数字和中间的连字符。
 invalid_finalizer_name = 请使用 example.com/cleanup 这样的名称。
-status_drawing_forked = 另一个标签页修改了这张图，因此你的版本现已保存为“{ $title }”。两个版本都在已保存的绘图中。
+status_drawing_forked = 另一个标签页修改了此集群，因此你的版本现已保存为“{ $title }”。两个版本都在“已保存的集群”中。
 open_in_deletion = { $lens ->
     [nodes] “节点”视图需要包含节点和控制器 nodelifecycle 的场景，因此该文件显示在“删除”视图中。
     [expectations] “预期”视图需要包含 ReplicaSet 或 Deployment 以及控制器 replicaset 的场景，因此该文件显示在“删除”视图中。
@@ -29,8 +29,6 @@ open_in_deletion = { $lens ->
     }
 source_examples = 示例
 source_open_cluster = 已打开的集群
-hash_edits_not_stored = 重新加载会丢弃你的编辑，除非你在“分享”中允许标签页保存它们。
-source_resume = 上一张绘图
 caption_request = { $unlinks ->
     [yes] 工作线程发送 { $request }，修改该对象的属主引用。
    *[no] 工作线程发送 { $request }，收到状态码 { $code }。

@@ -15,7 +15,7 @@ forecast_targets = 如果删除
 forecast_remove_target = 不删除 { $object }
 forecast_empty = 删除一个对象即可查看预测。
 forecast_revised = 计入你在运行期间的操作后
-forecast_of_scenario = 场景结束时
+forecast_of_scenario = 运行结束时
 forecast_scope = 计数仅涵盖删除目标及受其影响的对象。
 forecast_unrelated = 另有 { $count } 个对象即使不执行删除也会被删除、变更或卡住，未计入其中。
 forecast_list_objects = 列出受影响的对象
@@ -63,7 +63,7 @@ details_labels = 标签
 details_labels_about = 每行一个：key=value
 details_uid_about = 通常由 API 服务器设置。属主引用会同步更新。
 details_duplicate = 创建副本
-details_erase = 从图中移除
+details_erase = 从初始状态中移除
 details_history_empty = 此次运行中没有步骤影响此对象。
 details_history_hint = 播放删除过程即可查看影响此对象的步骤。
 

@@ -21,7 +21,6 @@ timer_discovery = 垃圾收集器刷新 API 发现信息
 timer_client = 客户端限流器放行下一次 API 调用
 timer_nodes = 执行续租、节点健康检查或驱逐
 
-caption_partial_repair = 修复后的 API 已恢复，但 { $apis } 的发现仍然失败。
 caption_still_terminating = 另有 { $count } 个对象仍处于 Terminating 状态。
 
 wait_grace_period = { $count ->

@@ -1,4 +1,4 @@
-scenario_examples = 示例场景
+scenario_examples = 示例集群
 scenario_try_deletion = 尝试删除
 scenario_back = 返回场景
 scenario_needs_file = 请同时打开场景及其引用的文件

@@ -75,7 +75,7 @@ export async function previewDeletion(page, query) {
   return page.locator(".side-panel .forecast");
 }
 
-/** Waits for the toolbar's outcome, such as "4 deleted, 0 stuck". */
+/** Waits for the toolbar's outcome, such as "4 deleted, 1 stuck". */
 export const hasOutcome = (page, totals) =>
   eventuallyEqual(async () => (await page.locator(".outcome-totals").textContent()).replace("Outcome: ", ""), totals);
 

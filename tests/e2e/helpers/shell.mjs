@@ -6,7 +6,7 @@ const choose = async (scope, menu, name) => {
   await scope.locator(`.top ${menu} [role^="menuitem"]`).filter({ hasText: name }).first().click();
 };
 
-/** Chooses an item of the source menu, such as "New drawing", "stuck" or "Import notes". */
+/** Chooses an item of the source menu, such as "New cluster", "stuck" or "Import notes". */
 export const chooseSource = (scope, name) => choose(scope, ".source", name);
 
 /** Chooses an item of the "⋯" menu, such as "Present", "中文", "Dark" or "Glossary". */
@@ -71,4 +71,10 @@ export async function next(scope) {
 export async function download(page, button) {
   const [file] = await Promise.all([page.waitForEvent("download"), button.click()]);
   return { name: file.suggestedFilename(), bytes: readFileSync(await file.path()) };
+}
+
+/** Opens the saved cluster that was edited last. */
+export async function openLastSaved(page) {
+  await chooseSource(page, "Saved clusters");
+  await page.locator(".sheet-choices li").first().getByRole("button").first().click();
 }

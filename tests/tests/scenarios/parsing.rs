@@ -118,13 +118,6 @@ fn errors_name_the_field_and_the_problem() {
             Problem::MissingField("name"),
         ),
         (
-            format!("{header}actions: [{{at: 1s, delete: {{kind: Pod, name: a}}}}]\n"),
-            "actions[0].delete",
-            Problem::NamespaceMissing {
-                kind: "Pod".to_owned(),
-            },
-        ),
-        (
             format!("{header}actions: [{{at: 1s, delete: {{kind: Node, namespace: b, name: a}}}}]\n"),
             "actions[0].delete",
             Problem::NamespaceNotAllowed {

@@ -10,7 +10,7 @@ const names = readdirSync(fixture("reports"));
 async function report(command) {
   const toFile = (word) => {
     const [, number, part = ""] = /^(2\d\d)(\.\w+)?$/.exec(word) ?? [];
-    const name = number && names.find((name) => new RegExp(`^${number}-[a-z-]+${part}\\.\\w+$`).test(name));
+    const name = number && names.find((name) => new RegExp(`^${number}-[a-z\\d-]+${part}\\.\\w+$`).test(name));
     return name ? fixture(`reports/${name}`) : word;
   };
   const { code, stdout, stderr } = await kubeloupe(command.split(" ").map(toFile));
@@ -19,6 +19,10 @@ async function report(command) {
 
 /** The command, its exit code, what its Markdown must say, and what it must not. */
 const CASES = [
+  ["forecast 284 --drain n1 --timeout 10s", 0, /needs 6 ready and has 6/, /has 7/],
+  ["run 285", 0, /decides to delete.*to ResourceSet proxy-v2\.\s.*deletes DaemonSet/s],
+  ["run 285 --kubernetes 1.34", 0, /decides to delete.*to ResourceSet proxy-v2\.\s.*status 409/s],
+  ["run 288", 0, /hello.*no controller/s],
   [
     "hash 220 220.manifest --explain",
     0,

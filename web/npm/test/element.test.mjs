@@ -321,7 +321,7 @@ test("after a crash, each element can save and restore its content", async (t) =
   assert.match(await box("one").getByLabel("Error report").inputValue(), /delete Deployment web with Foreground/);
   const [download] = await Promise.all([
     page.waitForEvent("download"),
-    box("one").getByRole("button", { name: "Save scenario" }).click(),
+    box("one").getByRole("button", { name: "Save cluster" }).click(),
   ]);
   const scenario = JSON.parse(readFileSync(await download.path()));
   assert.equal(scenario.objects.length, 139);

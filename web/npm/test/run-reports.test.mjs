@@ -30,7 +30,7 @@ for (const [format, flags] of [
       "Pod default/zone-b-01-pod-1 was evicted at 405.12s.",
     ]);
     assert.deepEqual(stdout.match(/peaks at \d+/g), ["peaks at 30"]);
-    assert.match(stdout, /1 deleted · 1 lost one of several owners · 1 orphaned/);
+    assert.match(stdout, /1 deleted · 1 left with another owner · 1 orphaned/);
     if (flags.length > 0) {
       assert.match(stdout, /\| 110(\.\d+)?s \| zone-b \| PartialDisruption \| 7 \/ 10 \| 0 \|/);
       assert.match(stdout, /\| stuck \| .*, 405\.12s\)/);

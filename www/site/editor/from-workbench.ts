@@ -1,12 +1,11 @@
 // Turns the run that the workbench shows into a lesson file.
 import * as messages from "../../../web/npm/dist/locales/messages.js";
-import { isCrash } from "../crash.js";
 import type { Origin } from "./draft.js";
-import { editFile, readFile, START } from "./lesson-file.js";
+import { editFile } from "./lesson-file.js";
 import { type Outline, type Simulate, type View, withOutline } from "./outline.js";
+import { describeStart, describeStory, ONE_STEP, stepForms } from "./run-steps.js";
 import { shortForms } from "./short-form.js";
-import { type Manifest, type Scenario, shorten } from "./shorten.js";
-import { placeAt } from "./steps.js";
+import { attempt, type Manifest, type Scenario, shorten } from "./shorten.js";
 import { toYaml } from "./yaml-style.js";
 
 /** The detail of the workbench's `figure` event. */
@@ -16,6 +15,8 @@ export interface FigureRequest {
   origin: Origin;
   /** Whether the scenario was generated from a dump or a drawing, instead of written by someone. */
   isCluster: boolean;
+  /** Whether the user drew the cluster, or opened its manifests. */
+  isWritten: boolean;
   /** The version that a scenario without `kubernetes` has. */
   defaultVersion: string;
   /** The objects that the forecast deletes. */
@@ -25,8 +26,6 @@ export interface FigureRequest {
 /** The most objects that the deletion view draws. */
 const MAX_OBJECTS = 24;
 const INCIDENTAL_KINDS = ["ControllerRevision", "Endpoints", "EndpointSlice", "ServiceAccount"];
-/** Lets the simulator read a file before its steps are chosen. */
-const ONE_STEP = [{ say: "." }];
 
 const subjectOf = ({ kind, metadata: { namespace, name } }: Manifest) =>
   `${kind} ${namespace ? `${namespace}/` : ""}${name}`;
@@ -40,7 +39,7 @@ export function parseJson(text: string): Scenario | undefined {
 }
 
 /**
- * A lesson file, which has no steps unless the user wrote some. `drawn` are the objects in the workbench's picture. Of a
+ * A lesson file, which has no steps if the actions cannot be written as such. `drawn` are the objects in the workbench's picture. Of a
  * larger cluster, the file has only those.
  */
 export function fileOfRun(request: FigureRequest, drawn: string[], simulate: Simulate, lang: string) {
@@ -54,6 +53,8 @@ export function fileOfRun(request: FigureRequest, drawn: string[], simulate: Sim
   }
   // The user's actions outdate a scenario's checks and captions.
   delete scenario.expect;
+  // The Nodes lens pads its run with quiet minutes.
+  if (request.isWritten) delete scenario.until;
   if (scenario.kubernetes === request.defaultVersion) delete scenario.kubernetes;
   const { objects = [] } = scenario;
   if (!view && objects.length === 0 && !scenario.generate && !scenario.files)
@@ -61,10 +62,11 @@ export function fileOfRun(request: FigureRequest, drawn: string[], simulate: Sim
   const isRead = request.origin === "dump" || request.origin === "liveCluster";
   const isDump = scenario.snapshot === true && (isRead || objects.length > MAX_OBJECTS);
   // It is the name of a sample, a file or a host.
-  if (request.isCluster) delete scenario.title;
+  if (request.isCluster || request.isWritten) delete scenario.title;
   const shown = objects.filter((object) => drawn.includes(subjectOf(object)));
   const isCut = isDump && !view && shown.length > 0 && shown.length < objects.length;
   if (isCut) scenario.objects = shown;
+  if (request.isWritten && !view) scenario.objects = withoutBystanders(scenario);
   const surplus = view ? [] : surplusKinds(scenario.objects ?? []);
   const { hide = surplus.length > 0 ? surplus : undefined } = (scenario.lesson ?? {}) as { hide?: string[] };
   const toText = (scenario: Scenario) => JSON.stringify({ ...scenario, lesson: { view, hide, steps: ONE_STEP } });
@@ -85,19 +87,55 @@ export function fileOfRun(request: FigureRequest, drawn: string[], simulate: Sim
   if (request.isCluster && !scenario.actions?.length) warnings.push(messages.author_no_deletion(lang));
   if (hide === surplus)
     warnings.push(messages.author_too_many(lang, { limit: MAX_OBJECTS, kinds: surplus.join(", ") }));
-  const describe = (scenario: Scenario) => withOutline(simulate, toText(scenario), (run) => describeRun(run, true));
-  const isSame = (candidate: Scenario) => {
-    try {
-      return describe(candidate) === describe(short);
-    } catch (error) {
-      if (isCrash(error)) throw error;
-      return false;
-    }
+  const [story, run] = withOutline(
+    simulate,
+    toText(short),
+    (outline) => [describeStory(outline), outline.runBefore(0)] as const,
+  );
+  const isSame = (text: string) => attempt(() => withOutline(simulate, text, describeStory)) === story;
+  const forms = request.isWritten || (request.isCluster && !view) ? shortForms(short, !view) : [];
+  // These policies are about the collector's queues, which a figure with steps omits by default.
+  const queues = !view && /"(Foreground|Orphan)"/.test(actions) ? true : undefined;
+  const lesson = { view, hide, queues, lang: lang === "en" ? undefined : lang };
+  const write = (form: Scenario, steps?: object[]) => {
+    const file = { ...form, ...(steps && { actions: undefined }) };
+    if (form === short) return toYaml({ ...file, lesson: { ...lesson, steps } });
+    return toYaml({
+      ...file,
+      tree: form.tree || (steps ? undefined : ""),
+      lesson: JSON.stringify(lesson) === "{}" ? undefined : lesson,
+      steps,
+    });
   };
-  const withTree = request.isCluster && !view ? shortForms(short).find(isSame) : undefined;
-  const lesson = { view, hide, lang: lang === "en" ? undefined : lang };
-  const hasLesson = withTree === undefined || JSON.stringify(lesson) !== "{}";
-  return { text: toYaml({ ...(withTree ?? short), lesson: hasLesson ? lesson : undefined }), warnings };
+  const start = (form: Scenario) =>
+    attempt(() => withOutline(simulate, toText({ ...form, actions: [] }), describeStart));
+  const [wanted, lists] = [start(short), stepForms(scenario, run)];
+  for (const form of [...forms, short]) {
+    if (form !== short && start(form) !== wanted) continue;
+    const text = lists.map((steps) => write(form, steps)).find(isSame);
+    if (text || isSame(toText(form))) return { text: text ?? write(form), warnings };
+  }
+  return { text: write(short), warnings };
+}
+
+/** If the picture cannot hold all workloads, leaves out those that no action concerns, with the objects of their name. */
+function withoutBystanders({ objects = [], actions = [] }: Scenario): Manifest[] {
+  const text = JSON.stringify(actions);
+  const workloads = objects.filter(({ kind }) => /^(Deployment|StatefulSet|DaemonSet)$/.test(kind));
+  const others = workloads
+    .filter(({ metadata }) => !text.includes(`"${metadata.name}`))
+    .map(({ metadata }) => metadata.name);
+  const concernsAll =
+    others.length === workloads.length ||
+    /"(fault|drain|Node|Namespace)"/.test(text) ||
+    objects.some(({ metadata }) => metadata.ownerReferences);
+  // A workload also has a ReplicaSet or a revision, and a Pod.
+  const fits = objects.length + 2 * workloads.length <= MAX_OBJECTS;
+  return fits || concernsAll
+    ? objects
+    : objects.filter(
+        ({ kind, metadata }) => !(others.includes(metadata.name) && /^(Deployment|\w+Set|Service\w*)$/.test(kind)),
+      );
 }
 
 /** The kinds to hide so that the rest fits into the picture: incidental ones, and then those with the most objects. */
@@ -116,14 +154,12 @@ function surplusKinds(objects: Manifest[]): string[] {
 }
 
 /** What a reader can see of a run: its events, and the words in its first and last picture. */
-function describeRun(outline: Outline, isUnordered = false): string {
+function describeRun(outline: Outline): string {
   const { events } = outline.runBefore(0);
   const pictures = [0, events.length - 1].map((event) => outline.eventPicture(0, event).groups);
   const words = pictures.map((groups) => groups.map(({ label = "" }) => label).sort());
   const described = events.map((event) => JSON.stringify({ ...event, caption: "" }));
-  // The order of the objects in a file decides that of simultaneous events.
-  const notable = described.filter((_, index) => events[index]?.isNotable).sort();
-  return JSON.stringify([isUnordered ? notable : described, words]);
+  return JSON.stringify([described, words]);
 }
 
 /** The objects that are deleted in either the figure or the forecast, but not in both. */
@@ -135,26 +171,4 @@ function differences(outline: Outline, deleted: string[] | null, objects: Manife
   // The figure also draws owners that are only assumed to exist.
   const subjects = new Set([...objects.map(subjectOf), ...removed.filter((one) => !created.includes(one))]);
   return [...subjects].filter((one) => deleted && deleted.includes(one) !== removed.includes(one));
-}
-
-/** Gives a file without steps its start, the user's first action and its end, with their generated captions. */
-export function withFirstSteps(text: string, simulate: Simulate): string {
-  const { lesson } = readFile(text);
-  if (lesson?.steps !== undefined || lesson?.challenge?.incident) return text;
-  const withSteps = (steps: object[]) =>
-    editFile(text, (file) => {
-      file.lesson = Object.assign(file.lesson ?? {}, { steps });
-    });
-  const { events } = withOutline(simulate, withSteps(ONE_STEP), (outline) => outline.runBefore(0));
-  const request = Math.max(
-    1,
-    events.findIndex(({ name }) => name === "request"),
-  );
-  const first = events.findIndex(({ isNotable }, index) => isNotable && index >= request);
-  const chosen = [...new Set([0, Math.max(first, 0), events.length - 1])];
-  return withSteps(
-    chosen.map((event, step) =>
-      step > 0 ? placeAt({ events, first: (chosen[step - 1] ?? 0) + 1 }, event) : { ...START },
-    ),
-  );
 }

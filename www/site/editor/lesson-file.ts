@@ -40,6 +40,9 @@ export interface StepSpec extends Partial<Record<QuestionKind, string>> {
   why?: Text;
   kubectl?: unknown;
   actions?: unknown;
+  fail?: unknown;
+  recover?: unknown;
+  after?: string;
   by?: unknown;
   create?: string;
   release?: unknown;
@@ -50,7 +53,7 @@ export interface StepSpec extends Partial<Record<QuestionKind, string>> {
 
 /** Whether a step sends requests before its picture. */
 export const hasCommand = (step: StepSpec = {}): boolean =>
-  Boolean(step.kubectl || step.actions || step.create || step.release);
+  Boolean(step.kubectl || step.actions || step.create || step.release || step.fail || step.recover);
 
 /** A step without a text gets the generated caption of its moment. */
 export const hasText = (step: StepSpec = {}): boolean => step.say !== undefined || step.ask !== undefined;

@@ -38,6 +38,8 @@ export interface RunEvent {
 export interface Run {
   first: number;
   events: RunEvent[];
+  /** Each action, with the index of the event that shows it. */
+  actions: { title: string; event: number }[];
 }
 
 export type Simulate = (text: string) => Outline;

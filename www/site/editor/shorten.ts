@@ -54,6 +54,16 @@ const CHANGES: Change[] = [
     if (fields.terminationGracePeriodSeconds === 30) delete fields.terminationGracePeriodSeconds;
   }),
   shortenUids,
+  ...[
+    "env envFrom command args",
+    "ports volumeMounts resources securityContext livenessProbe imagePullPolicy",
+    "readinessProbe startupProbe lifecycle",
+  ].map((fields) =>
+    eachObject(({ spec }) => {
+      const { containers = [] } = (spec as { template?: { spec?: { containers?: Fields[] } } })?.template?.spec ?? {};
+      for (const container of containers) for (const field of fields.split(" ")) delete container[field];
+    }),
+  ),
   eachTarget((target) => delete target.apiVersion),
   ({ actions = [] }) => {
     for (const action of actions.filter(({ at }) => at === "0s")) delete action.at;
@@ -110,17 +120,20 @@ function withChanges(scenario: Scenario, changes: Change[]): Scenario {
   return copy;
 }
 
+/** Returns `undefined` if the simulator rejects the file that `run` gives it. */
+export function attempt<T>(run: () => T): T | undefined {
+  try {
+    return run();
+  } catch (error) {
+    if (isCrash(error)) throw error;
+    return undefined;
+  }
+}
+
 /** Makes each change after which `observe` still sees the same run. It throws if the scenario itself is invalid. */
 export function shorten(original: Scenario, observe: (scenario: Scenario) => string, isDump = false): Scenario {
   const expected = observe(original);
-  const isSameRun = (scenario: Scenario) => {
-    try {
-      return observe(scenario) === expected;
-    } catch (error) {
-      if (isCrash(error)) throw error;
-      return false;
-    }
-  };
+  const isSameRun = (scenario: Scenario) => attempt(() => observe(scenario)) === expected;
   // Halving the list takes few simulations, because most changes are harmless.
   const apply = (scenario: Scenario, changes: Change[]): Scenario => {
     const changed = withChanges(scenario, changes);

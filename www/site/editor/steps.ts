@@ -33,7 +33,7 @@ export function textOf({ steps, outline }: Lesson, step: number): string {
 }
 
 /** The shortest `at` and `nth` that select an event. */
-export function placeAt({ events, first }: Run, index: number): Pick<StepSpec, "at" | "nth"> {
+export function placeAt({ events, first }: Omit<Run, "actions">, index: number): Pick<StepSpec, "at" | "nth"> {
   const { name, subject, detail } = events[index] as RunEvent;
   if (name === "end") return { at: name, nth: undefined };
   const similar = events

@@ -84,7 +84,7 @@ fn scenario_file(stores: &Workbench) -> ScenarioFile {
 
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
-    /// The user has yet to agree to share pod templates.
+    /// The user has yet to agree to share private values.
     pub disabled: bool,
     /// Returns whether private data was opened after the sheet last rendered.
     pub became_private: Callback<(), bool>,

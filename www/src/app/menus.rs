@@ -3,7 +3,7 @@
 use super::workbench::Workbench;
 use crate::cluster::Sample;
 use crate::lenses::HASH_SAMPLES;
-use crate::lenses::deletion::state::{DrawingState, SavedDrawing};
+use crate::lenses::deletion::state::DrawingState;
 use crate::state::{Lens, LensSource, LensState, Preset, Sheet};
 use crate::store::ClusterState;
 use crate::ui::MenuItem;
@@ -70,9 +70,6 @@ pub(super) fn source_items(
                 <MenuItem label={tr!(lang, source_open_cluster)} note={source.name.clone()} on_select={on_select(stores, show_templates(LensSource::Cluster))} />
             }
             <hr />
-            if let Some(&SavedDrawing { id, ref title, .. }) = drawing.saved.first().filter(|_| lens != Lens::Hash) {
-                <MenuItem label={tr!(lang, source_resume)} note={title.clone()} on_select={on_select(stores, Rc::new(move |stores| stores.show_drawing(id)))} />
-            }
             <MenuItem label={tr!(lang, source_new_drawing)} on_select={on_select(stores, Rc::new(move |stores| stores.open_new_drawing(lens)))} />
             if saved_count > 0 {
                 {sheet(tr!(lang, source_saved_drawings), saved_count.to_string(), Sheet::Drawings)}

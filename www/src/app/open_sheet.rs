@@ -47,6 +47,7 @@ pub fn OpenSheet() -> Html {
             </label>
             <p><button type="button" class="ghost" onclick={on_pasted}>{tr!(lang, open_pasted)}</button></p>
             <p class="note">{tr!(lang, open_private)}</p>
+            <p class="note">{tr!(lang, private_rule)}</p>
         </SheetFrame>
     }
 }

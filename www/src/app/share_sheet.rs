@@ -4,6 +4,7 @@ use super::workbench::{Workbench, use_workbench};
 use crate::browser::copy;
 use crate::components::SheetFrame;
 use crate::state::{Lens, LinkError, SavedState};
+use crate::store::use_observed;
 use crate::store::{use_cluster, use_shell};
 use crate::ui::use_lang;
 use wasm_bindgen_futures::spawn_local;
@@ -18,15 +19,8 @@ pub fn ShareSheet() -> Html {
     let saved = use_memo((lens, generation, *revision), |_| stores.saved_state(lens).ok());
     let saved = (*saved).as_ref();
     let is_private = saved.is_some_and(SavedState::is_private);
-    let is_built_in = saved.is_some_and(|saved| {
-        let mut clusters = saved.cluster.iter();
-        clusters.all(|cluster| {
-            cluster.scenario_file.is_some() || cluster.sample().is_some() || cluster.plan.is_some()
-        })
-    });
-    let needs_consent = is_private && lens == Lens::Hash;
-    let (consented, keeps_private) = (use_state_eq(|| false), use_state_eq(|| stores.stores_private()));
-    let disabled = needs_consent && !*consented;
+    let allows_private = use_observed(&stores.drawing.state).allows_private;
+    let disabled = is_private && !allows_private;
     // Files can be pasted or finish loading while the sheet is open. Show the warning before sharing them.
     let became_private = {
         let stores = stores.clone();
@@ -37,15 +31,8 @@ pub fn ShareSheet() -> Html {
         })
     };
     let on_consent = {
-        let consented = consented.clone();
-        move |_| consented.set(!*consented)
-    };
-    let on_keep = {
-        let (stores, keeps_private) = (stores.clone(), keeps_private.clone());
-        move |_| {
-            stores.set_stores_private(!*keeps_private);
-            keeps_private.set(!*keeps_private);
-        }
+        let stores = stores.clone();
+        move |_| stores.drawing.allow_private(!allows_private)
     };
     let on_scenario = {
         let (stores, became_private) = (stores.clone(), became_private.clone());
@@ -71,17 +58,15 @@ pub fn ShareSheet() -> Html {
     html! {
         <SheetFrame title={tr!(lang, share_title)} class="share right">
             <p>{tr!(lang, share_link_lead)}</p>
-            if needs_consent {
-                <label class="check share-warning"><input type="checkbox" checked={*consented} onchange={on_consent} />{tr!(lang, share_include_templates)}</label>
-            } else if is_private {
-                <p class="share-warning">{tr!(lang, share_unfiltered)}</p>
+            if is_private {
+                <p class="share-warning">{tr!(lang, private_rule)}</p>
+            }
+            if is_private || allows_private {
+                <label class="check"><input type="checkbox" checked={allows_private} onchange={on_consent} />{tr!(lang, share_allow_private)}</label>
             }
             <p><button type="button" class="primary" {disabled} onclick={on_link}><span aria-live="polite">{if *copied { tr!(lang, app_copied) } else { tr!(lang, share_copy_link) }}</span></button></p>
             if !is_private {
-                <p class="note">{if is_built_in { tr!(lang, share_built_in) } else { tr!(lang, share_private) }}</p>
-            }
-            if is_private || *keeps_private {
-                <label class="check"><input type="checkbox" checked={*keeps_private} onchange={on_keep} />{tr!(lang, share_store_private)}</label>
+                <p class="note">{tr!(lang, share_private)}</p>
             }
             <hr />
             <dl class="share-formats">
@@ -92,8 +77,8 @@ pub fn ShareSheet() -> Html {
                 <EmbedPanel {disabled} {became_private} />
                 <dt>{tr!(lang, share_scenario)}</dt>
                 <dd>
-                    <button type="button" class="ghost" {disabled} onclick={on_scenario}>{tr!(lang, share_save_scenario)}</button>
-                    <small>{tr!(lang, share_scenario_about)}</small>
+                    <button type="button" class="ghost" onclick={on_scenario}>{tr!(lang, share_save_scenario)}</button>
+                    <small>{if is_private { tr!(lang, share_scenario_private) } else { tr!(lang, share_scenario_about) }}</small>
                 </dd>
                 if lens == Lens::Deletion {
                     <DeletionExports />

@@ -39,7 +39,7 @@ pub fn TopBar(props: &Props) -> Html {
             title.unwrap_or_else(|| tr!(lang, source_drawing).to_owned())
         }
         (None, _) if let Some(preset) = preset => preset.title(lang),
-        (None, Some(source)) if source.name.is_empty() => tr!(lang, nodes_own_cluster).to_owned(),
+        (None, Some(source)) if source.name.is_empty() => tr!(lang, source_drawing).to_owned(),
         (None, Some(source)) => source.name.clone(),
         (None, None) => tr!(lang, open_title).to_owned(),
     };

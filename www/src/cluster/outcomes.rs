@@ -128,8 +128,8 @@ pub struct Outcomes {
     /// created objects.
     pub impact: Impact,
     pub counts: Counts,
-    /// The objects that a run both creates and deletes. Their verdicts say only the latter.
-    pub short_lived_count: usize,
+    /// The objects that a run creates, and then deletes or orphans. Their verdicts say only the latter.
+    pub also_created_count: usize,
     by_id: Vec<u32>,
     /// Indexes into [`Impact::if_finalized`].
     finalized: Map<ObjectId, usize>,
@@ -169,7 +169,7 @@ impl Outcomes {
             .filter_map(|(index, verdict)| Some((catalog.of_object(&verdict.object)?, index)))
             .collect();
         Outcomes {
-            short_lived_count: 0,
+            also_created_count: 0,
             impact,
             finalized,
             counts,

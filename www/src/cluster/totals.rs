@@ -31,7 +31,7 @@ impl Totals {
     pub fn of(outcomes: &Outcomes) -> Self {
         let impact = &outcomes.impact;
         let mut totals = Totals::default();
-        totals.marks[Mark::Created as usize] = outcomes.short_lived_count;
+        totals.marks[Mark::Created as usize] = outcomes.also_created_count;
         let mut stuck = [Vec::new(), Vec::new()];
         for verdict in &impact.forecast.verdicts {
             let is_relevant = impact.is_relevant(verdict);
@@ -110,14 +110,15 @@ impl Totals {
         phrases
     }
 
-    /// The [`phrases`](Self::phrases) on one line. It says "0 stuck" only if that holds for the whole cluster.
+    /// The [`phrases`](Self::phrases) on one line, without the objects that only change.
     pub fn line(&self, lang: Lang) -> String {
-        let last = match &self.stuck_elsewhere {
-            _ if !self.stuck.0.is_empty() => None,
-            (objects, _) if objects.is_empty() => Some(tr!(lang, total_stuck, count = 0_usize)),
-            &(_, count) => (count > 0).then(|| tr!(lang, total_stuck_elsewhere, count = count)),
-        };
-        let phrases = self.phrases(lang).into_iter().map(|(_, phrase)| phrase);
+        let count = self.stuck_elsewhere.1;
+        let last =
+            (self.stuck.0.is_empty() && count > 0).then(|| tr!(lang, total_stuck_elsewhere, count = count));
+        let phrases = self
+            .phrases(lang)
+            .into_iter()
+            .filter_map(|(mark, phrase)| (mark != Mark::Changed).then_some(phrase));
         self.join(lang, phrases.chain(last).collect())
     }
 

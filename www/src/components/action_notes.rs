@@ -1,6 +1,9 @@
+use super::InputNotes;
+use crate::store::use_cluster;
 use crate::store::{use_document, use_stores};
 use crate::ui::use_lang;
 use kubeloupe_engine::document::SkippedAction;
+use std::rc::Rc;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -12,10 +15,18 @@ pub struct Props {
 }
 
 /// Says that later actions run again after the user has acted at an earlier step, or that an action is skipped, and
-/// offers to remove them.
+/// offers to remove them. The line of notes follows.
 #[component]
 pub fn ActionNotes(Props { problem, skipped }: &Props) -> Html {
     let (lang, stores, count) = (use_lang(), use_stores(), use_document().repeated_count);
+    let source = use_cluster().source.clone();
+    // The line appears only if a note affects the run. The source menu always lists them.
+    let (urgent, others): (Vec<_>, Vec<_>) = source
+        .iter()
+        .flat_map(|source| &source.notes)
+        .partition(|note| note.idle_object().is_some() || note.is_missing_input());
+    let is_shown = problem.is_some() || !urgent.is_empty();
+    let notes = Rc::from_iter(urgent.into_iter().chain(others).filter(|_| is_shown).cloned());
     let remove = |index: usize| {
         let document = stores.document.clone();
         move |_| document.change(|editor| editor.remove_actions(index..=index))
@@ -42,9 +53,7 @@ pub fn ActionNotes(Props { problem, skipped }: &Props) -> Html {
                     <button type="button" class="ghost" {onclick}>{tr!(lang, status_remove_skipped)}</button>
                 </p>
             }
-            if let Some(problem) = problem {
-                <p class="framing-note" role="status">{problem}</p>
-            }
+            <InputNotes {notes} {source} problem={problem.clone()} />
         </>
     }
 }

@@ -21,7 +21,7 @@ pub use copy_button::CopyButton;
 pub use empty_lens::EmptyLens;
 pub use fate_mark::FateMark;
 pub use framing_note::FramingNote;
-pub use input_notes::{InputNotes, MissingInput};
+pub use input_notes::InputNotes;
 pub use lesson_link::LessonLink;
 pub use opener::use_opener;
 pub use prompt::Prompt;

@@ -2,6 +2,7 @@
 
 mod document;
 mod input;
+mod privacy;
 mod progress;
 mod scenario;
 mod share;
@@ -14,6 +15,7 @@ pub use document::{
 };
 pub use input::{DetectedScenario, FILE_TYPES, Input, Inputs, classify, is_course_list, is_scenario};
 pub use kubeloupe_engine::Lens;
+pub use privacy::is_private;
 pub use progress::Busy;
 pub use scenario::{
     ExampleScenario, OpenScenario, Preset, PreviewedScenario, ScenarioPreview, ScenarioSource,

@@ -154,6 +154,10 @@ impl ShellStore {
     }
 
     pub fn set_sheet(&self, sheet: Option<Sheet>) {
+        // An earlier message would cover the sheet's main button.
+        if sheet == Some(Sheet::Share) {
+            self.clear_problem();
+        }
         self.state.update(|state| state.sheet = sheet);
     }
 

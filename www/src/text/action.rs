@@ -1,14 +1,15 @@
 //! Describes the steps of a simulation.
 
-use super::node_action::{node_action, node_fault};
+use super::node_action::node_action;
 use super::{call_path, call_verb, format_clock};
-use kubeloupe_core::nodes::{NodeAction, NodeFault};
+use kubeloupe_core::nodes::NodeAction;
 use kubeloupe_core::object::{ObjectKey, Time};
 use kubeloupe_core::sim::{
     Action, ActionKind, Agent, Fault, InformerId, Item, QueueName, Watcher, WorkerId, World,
 };
 use kubeloupe_formats::result::choice_subject;
-use kubeloupe_formats::text::{Lang, describe_request, zone_name};
+use kubeloupe_formats::text::Lang;
+use kubeloupe_formats::title::PendingTitle;
 
 /// Describes an action. `since_start` converts simulation time to the displayed time.
 pub fn describe_action(
@@ -78,11 +79,6 @@ pub fn describe_action(
         }
         Action::Wake(Agent::CrdCleanup(key)) => tr!(lang, action_crd, crd = object(world, key)),
         Action::Wake(Agent::PodStart(key)) => tr!(lang, action_pod_start, pod = object(world, key)),
-        Action::Fault(Fault::Lag { .. }) => tr!(lang, action_lag).to_owned(),
-        Action::Fault(Fault::LoseEvents { .. }) => tr!(lang, action_lose_events).to_owned(),
-        Action::Fault(Fault::Relist(_)) => tr!(lang, action_relist).to_owned(),
-        Action::Fault(Fault::Quota { .. }) => tr!(lang, action_quota).to_owned(),
-        Action::Fault(Fault::Expectations(_)) => tr!(lang, action_expectations).to_owned(),
         Action::Nodes(action) => {
             let subject = match *action {
                 NodeAction::One(choice) => choice_subject(world.cluster(), choice),
@@ -90,35 +86,14 @@ pub fn describe_action(
             };
             node_action(lang, *action, &subject)
         }
-        Action::Fault(Fault::Nodes(fault)) => node_fault(lang, *fault, &about(world, *fault)),
-        Action::Fault(Fault::RestartControllers) => tr!(lang, action_restart).to_owned(),
-        Action::Fault(Fault::Discovery(_)) => tr!(lang, action_discovery).to_owned(),
-        Action::Fault(Fault::Monitor { kind, fails }) => {
-            let cluster = world.cluster();
-            let kind = cluster.names.text(cluster.kinds.get(*kind).kind);
-            if *fails {
-                tr!(lang, action_watch_fails, kind = kind)
-            } else {
-                tr!(lang, action_watch_recovers, kind = kind)
-            }
-        }
         Action::Fault(Fault::Sleep(until)) => tr!(
             lang,
             action_advance,
             time = format_clock(lang, since_start(*until))
         ),
-        Action::Client(request)
-            if matches!(action.kind(&world.cluster().names), ActionKind::Extended { .. }) =>
-        {
-            describe_request(&world.cluster().names, &world.cluster().kinds, request)
-        }
-        Action::Client(request) => {
-            format!(
-                "{} {}",
-                call_verb(&request.verb),
-                call_path(world.cluster(), request)
-            )
-        }
+        Action::Fault(_) | Action::Client(_) => PendingTitle::preview(world, action)
+            .map(|action| action.title(lang))
+            .unwrap_or_default(),
     }
 }
 
@@ -134,22 +109,6 @@ fn queue_name(queue: QueueName) -> &'static str {
         QueueName::StatefulSet => "statefulsets",
         QueueName::DaemonSet => "daemonsets",
     }
-}
-
-/// The node, zone or kind that a fault affects.
-fn about(world: &World, fault: NodeFault) -> String {
-    let cluster = world.cluster();
-    let name = match fault {
-        NodeFault::Zone { zone, .. } => return zone_name(zone, &cluster.names),
-        NodeFault::Node { node, .. }
-        | NodeFault::Lease { node, .. }
-        | NodeFault::Status { node, .. }
-        | NodeFault::Clock { node, .. }
-        | NodeFault::Ready { node, .. } => node,
-        NodeFault::Cache { kind, .. } => cluster.kinds.get(kind).kind,
-        NodeFault::Refuse(calls) => cluster.kinds.get(calls.kind).kind,
-    };
-    cluster.names.text(name).to_owned()
 }
 
 fn watcher(lang: Lang, informer: InformerId) -> &'static str {

@@ -1,6 +1,6 @@
-//! Describes the steps and faults of the node controllers.
+//! Describes the steps of the node controllers.
 
-use kubeloupe_core::nodes::{NodeAction, NodeChoice, NodeFault};
+use kubeloupe_core::nodes::{NodeAction, NodeChoice};
 use kubeloupe_formats::text::Lang;
 
 /// Describes a step of the node controllers. `name` is its node, Pod or zone, if any.
@@ -30,26 +30,5 @@ pub fn node_action(lang: Lang, action: NodeAction, name: &str) -> String {
         NodeAction::One(NodeChoice::EvaluateBriefly(_)) => tr!(lang, action_check_node_briefly, name = name),
         NodeAction::One(NodeChoice::EndPass(_)) if name.is_empty() => tr!(lang, action_check_ends).to_owned(),
         NodeAction::One(NodeChoice::EndPass(_)) => tr!(lang, action_check_ends_with_zones, name = name),
-    }
-}
-
-/// Describes a fault. `name` is the affected node, zone or kind.
-pub fn node_fault(lang: Lang, fault: NodeFault, name: &str) -> String {
-    match fault {
-        NodeFault::Node { down: true, .. } => tr!(lang, action_node_down, name = name),
-        NodeFault::Node { down: false, .. } => tr!(lang, action_node_up, name = name),
-        NodeFault::Zone { down: true, .. } => tr!(lang, action_zone_down, name = name),
-        NodeFault::Zone { down: false, .. } => tr!(lang, action_zone_up, name = name),
-        NodeFault::Lease { stops: true, .. } => tr!(lang, action_lease_stops, name = name),
-        NodeFault::Lease { stops: false, .. } => tr!(lang, action_lease_resumes, name = name),
-        NodeFault::Status { stops: true, .. } => tr!(lang, action_status_stops, name = name),
-        NodeFault::Status { stops: false, .. } => tr!(lang, action_status_resumes, name = name),
-        NodeFault::Clock { behind, .. } => {
-            tr!(lang, action_clock_skew, name = name, behind = behind.to_string())
-        }
-        NodeFault::Ready { ready, .. } => tr!(lang, action_ready, name = name, ready = ready.text()),
-        NodeFault::Cache { stalls: true, .. } => tr!(lang, action_cache_stalls, name = name),
-        NodeFault::Cache { stalls: false, .. } => tr!(lang, action_cache_resumes, name = name),
-        NodeFault::Refuse(calls) => tr!(lang, action_reject, count = calls.times, name = name),
     }
 }

@@ -187,7 +187,20 @@ impl DrainedPod {
         match self.state {
             PodState::Rejected => self.filter.map(Hold::Filter),
             PodState::Skipped => None,
-            _ => budget_hold(cx, pod, self.last_answer?.outcome).or(Some(Hold::Terminating)),
+            _ => {
+                let answer = self.last_answer?;
+                Some(match (budget_hold(cx, pod, answer.outcome), answer.budget) {
+                    // The budget may have changed since it refused the eviction.
+                    (Some(Hold::Budget(budget)), Some(status)) if budget.status != status => {
+                        Hold::Budget(Budget {
+                            status,
+                            unready_pods: Vec::new(),
+                            ..budget
+                        })
+                    }
+                    (hold, _) => hold.unwrap_or(Hold::Terminating),
+                })
+            }
         }
     }
 }

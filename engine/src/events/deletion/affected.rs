@@ -2,15 +2,18 @@
 //! replaying the run.
 
 use super::extract::finalizers;
+use super::status::workload_status;
 use crate::recorder::RecordedStep;
 use kubeloupe_core::Map;
 use kubeloupe_core::apiserver::Change;
 use kubeloupe_core::controllers::kinds::{CLAIM, NODE, POD};
 use kubeloupe_core::object::{Facts, Name, Object};
+use kubeloupe_core::object::{ObjectKey, OwnerReference, Time};
 use kubeloupe_core::sim::{Effect, World};
+use std::ops::Range;
 use std::sync::Arc;
 
-/// The maximum number of records. It is several times the number of objects that the ownership graph can show.
+/// The maximum number of records for one [`Episode`]. It is several times the number of objects that the ownership graph can show.
 const MAX_RECORDS: usize = 1_000;
 
 /// An object with the relations (owners, node and storage) that it has from step `position` onwards.
@@ -20,6 +23,8 @@ pub(crate) struct ObjectRecord {
     pub object: Arc<Object>,
     /// The names of a Pod's claims, or of a claim's volume.
     pub storage_names: Vec<String>,
+    /// A status such as `ImagePullBackOff`.
+    pub status: Option<&'static str>,
 }
 
 impl ObjectRecord {
@@ -41,6 +46,7 @@ impl ObjectRecord {
             position,
             object: object.clone(),
             storage_names,
+            status: workload_status(world, object),
         }
     }
 
@@ -57,6 +63,7 @@ impl ObjectRecord {
         let mut owners = self.object.meta.owner_references.iter();
         owners.any(|owner| earlier_owners.iter().all(|other| other.uid != owner.uid))
             || self.node() != earlier.node()
+            || self.status.is_some() && self.status != earlier.status
             || self
                 .storage_names
                 .iter()
@@ -75,21 +82,119 @@ pub(crate) fn is_visible_write(change: Change, before: Option<&Object>, after: &
         })
 }
 
-/// Stores one record for each object that the run changes, and another record whenever that object gains a relation.
+/// The stored owner that a reference from this namespace names.
+pub(crate) fn stored_owner<'w>(
+    world: &'w World,
+    reference: &OwnerReference,
+    namespace: Name,
+) -> Option<&'w Arc<Object>> {
+    let kinds = &world.cluster().kinds;
+    let kind = kinds.find_served(reference.api_version, reference.kind)?;
+    let namespace = if kinds.get(kind).is_namespaced() {
+        namespace
+    } else {
+        Name::EMPTY
+    };
+    world
+        .api()
+        .get(&ObjectKey {
+            kind,
+            namespace,
+            name: reference.name,
+        })
+        .filter(|owner| owner.meta.uid == reference.uid)
+}
+
+/// The actions at one time, and all that follows until the next action. The first episode includes the start of the run.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub(crate) struct Episode {
+    /// The position before its first step.
+    pub start: usize,
+    /// The position after its first action.
+    pub first_action: usize,
+    /// The UIDs of the objects that its actions name.
+    pub subjects: Vec<Name>,
+    pub records: Range<usize>,
+}
+
+/// For each [`Episode`], stores one record for each object that changes and for its owners, and another record whenever
+/// that object gains a relation.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct AffectedObjects {
     /// Each record, with the position of the step that added it.
     records: Vec<(usize, ObjectRecord)>,
+    /// The position, the time and the subject's UID of each action.
+    actions: Vec<(usize, Time, Name)>,
+    /// The position at which a recorded object loses an owner, by their UIDs. Its removal has an empty owner.
+    ends: Map<(Name, Name), usize>,
 }
 
 impl AffectedObjects {
-    /// All records, or `None` if their number has reached `MAX_RECORDS`.
-    pub(crate) fn records(&self) -> Option<impl Iterator<Item = &ObjectRecord>> {
-        (self.records.len() < MAX_RECORDS).then(|| self.records.iter().map(|(_, record)| record))
+    /// The records of an episode or of the whole run, or `None` if their number has reached `MAX_RECORDS`.
+    pub(crate) fn records(&self, episode: Option<&Episode>) -> Option<impl Iterator<Item = &ObjectRecord>> {
+        let records = episode.map_or(&self.records[..], |episode| {
+            &self.records[episode.records.clone()]
+        });
+        (records.len() < MAX_RECORDS).then(|| records.iter().map(|(_, record)| record))
+    }
+
+    pub(crate) fn episode_at(&self, position: usize) -> Episode {
+        let (start, actions) = self.actions_at(position);
+        let end = self
+            .actions
+            .get(actions.end)
+            .map_or(usize::MAX, |next| next.0 - 1);
+        let actions = &self.actions[actions];
+        Episode {
+            start,
+            first_action: actions.first().map_or(usize::MAX, |action| action.0),
+            subjects: actions
+                .iter()
+                .map(|action| action.2)
+                .filter(|&uid| uid != Name::EMPTY)
+                .collect(),
+            records: self.count_up_to(start)..self.count_up_to(end),
+        }
+    }
+
+    /// [`Episode::start`], and the indexes of the episode's actions.
+    fn actions_at(&self, position: usize) -> (usize, Range<usize>) {
+        let latest = self
+            .actions
+            .partition_point(|action| action.0 <= position)
+            .saturating_sub(1);
+        let time = self.actions.get(latest).map_or(Time::START, |action| action.1);
+        let first = self.actions.partition_point(|action| action.1 < time);
+        (
+            if first == 0 { 0 } else { self.actions[first].0 - 1 },
+            first..self.actions.partition_point(|action| action.1 <= time),
+        )
+    }
+
+    fn count_up_to(&self, position: usize) -> usize {
+        self.records.partition_point(|record| record.0 <= position)
+    }
+
+    pub(crate) fn is_removed_by(&self, uid: Name, position: usize) -> bool {
+        self.ends
+            .get(&(uid, Name::EMPTY))
+            .is_some_and(|&end| end <= position)
+    }
+
+    /// Whether a dependent has lost its reference to `owner` by `position`, or is gone itself.
+    pub(crate) fn is_unlinked_by(&self, dependent: Name, owner: Name, position: usize) -> bool {
+        self.is_removed_by(dependent, position)
+            || self
+                .ends
+                .get(&(dependent, owner))
+                .is_some_and(|&end| end <= position)
     }
 
     /// Records the objects that a step writes, if their UIDs are in `first_affected_at`.
     pub(super) fn record(&mut self, step: &RecordedStep<'_>, first_affected_at: &Map<Name, usize>) {
+        self.actions
+            .extend(step.title.map(|action| (step.position, action.time, action.uid)));
+        let first = self.count_up_to(self.actions_at(step.position).0);
         for effect in step.effects {
             let Effect::Written {
                 change,
@@ -106,33 +211,77 @@ impl AffectedObjects {
             let is_named_node = step.world.config().has_zones()
                 && cluster.is_kind(after.kind, NODE)
                 && !cluster.is_implied(after);
-            if self.records.len() >= MAX_RECORDS || !(is_named_node || first_affected_at.contains_key(&uid)) {
+            if self.records.len() - first >= MAX_RECORDS
+                || !(is_named_node || first_affected_at.contains_key(&uid))
+            {
                 continue;
             }
-            let existing_index = self
-                .records
+            let owners = before
                 .iter()
-                .rposition(|(_, record)| record.object.meta.uid == uid);
-            if existing_index.is_none() {
-                if !is_named_node && !is_visible_write(*change, before.as_deref(), after) {
-                    continue;
+                .flat_map(|before| &before.meta.owner_references)
+                .map(|owner| owner.uid);
+            let lost =
+                owners.filter(|&owner| after.meta.owner_references.iter().all(|kept| kept.uid != owner));
+            for owner in lost.chain((*change == Change::Deleted).then_some(Name::EMPTY)) {
+                self.ends.insert((uid, owner), step.position);
+            }
+            let record = ObjectRecord::new(step.world, after, step.position);
+            if self.latest(first, uid).is_none() {
+                match before.as_ref().filter(|_| *change != Change::Added) {
+                    _ if !is_named_node
+                        && record.status.is_none()
+                        && !is_visible_write(*change, before.as_deref(), after) =>
+                    {
+                        continue;
+                    }
+                    None if *change == Change::Added => self.add(step, first, record.clone()),
+                    before => self.add(
+                        step,
+                        first,
+                        ObjectRecord::new(step.world, before.unwrap_or(after), 0),
+                    ),
                 }
-                let first_record = match change {
-                    Change::Added => ObjectRecord::new(step.world, after, step.position),
-                    _ => ObjectRecord::new(step.world, before.as_ref().unwrap_or(after), 0),
-                };
-                self.records.push((step.position, first_record));
             }
-            let latest_record = ObjectRecord::new(step.world, after, step.position);
-            if latest_record
-                .adds_relations_to(&self.records[existing_index.unwrap_or(self.records.len() - 1)].1)
+            if self
+                .latest(first, uid)
+                .is_some_and(|earlier| record.adds_relations_to(earlier))
             {
-                self.records.push((step.position, latest_record));
+                self.add(step, first, record);
             }
+        }
+    }
+
+    /// An object's last record, among those from the index `first`.
+    fn latest(&self, first: usize, uid: Name) -> Option<&ObjectRecord> {
+        self.records[first..]
+            .iter()
+            .map(|record| &record.1)
+            .rfind(|record| record.object.meta.uid == uid)
+    }
+
+    fn add(&mut self, step: &RecordedStep<'_>, first: usize, record: ObjectRecord) {
+        let mut next = self.records.len();
+        self.records.push((step.position, record));
+        while next < self.records.len() && self.records.len() - first < MAX_RECORDS {
+            let object = self.records[next].1.object.clone();
+            for owner in object
+                .meta
+                .owner_references
+                .iter()
+                .filter_map(|owner| stored_owner(step.world, owner, object.meta.namespace))
+            {
+                if self.latest(first, owner.meta.uid).is_none() {
+                    self.records
+                        .push((step.position, ObjectRecord::new(step.world, owner, 0)));
+                }
+            }
+            next += 1;
         }
     }
 
     pub(super) fn truncate(&mut self, length: usize) {
         self.records.retain(|&(position, _)| position <= length);
+        self.actions.retain(|action| action.0 <= length);
+        self.ends.retain(|_, position| *position <= length);
     }
 }

@@ -1,6 +1,7 @@
 //! The captions that describe deletion events.
 
 use super::event::{Consequence, EPHEMERAL, Event, EventKind, short_name};
+use crate::events::join_sentences;
 use kubeloupe_core::apiserver::Policy;
 use kubeloupe_core::object::{Name, Names};
 use kubeloupe_core::sim::{Actor, QueueName, QueueReason, ReferenceClassReason};
@@ -8,9 +9,28 @@ use kubeloupe_formats::text::Lang;
 
 pub(super) const PVC_PROTECTION_FINALIZER: &str = "kubernetes.io/pvc-protection";
 
-/// A sentence that describes an event, and a second one for its consequence if it has one.
+/// A sentence that describes an event, after what its controller saw, and one for its consequence if it has one.
 pub(super) fn caption(event: &Event, names: &Names, lang: Lang) -> String {
-    with_consequence(first_sentence(event, names, lang), event, names, lang)
+    let first = join_sentences(
+        event.observation.describe(names, lang),
+        &first_sentence(event, names, lang),
+        lang,
+    );
+    with_consequence(first, event, names, lang)
+}
+
+/// What follows the title of the action that `event` stands for. It can be empty.
+pub(super) fn consequence_of_action(event: &Event, names: &Names, lang: Lang) -> String {
+    match event.kind {
+        EventKind::Rejected(_) | EventKind::Fault(_) => first_sentence(event, names, lang),
+        EventKind::Removed(_) => with_consequence(
+            String::new(),
+            &event.with_consequence(Consequence::Removed),
+            names,
+            lang,
+        ),
+        _ => with_consequence(String::new(), event, names, lang),
+    }
 }
 
 /// The caption of a client's request that stands for the work of a restored kubelet or controller.
@@ -68,48 +88,24 @@ fn with_consequence(first: String, event: &Event, names: &Names, lang: Lang) -> 
         Consequence::Kept => tr!(lang, event_then_kept, kind = kind),
         Consequence::OwnerReferencesRemoved => tr!(lang, event_then_references_removed, kind = kind),
     };
-    tr!(
-        lang,
-        event_sentences,
-        first = first,
-        second = consequence_sentence
-    )
+    join_sentences(first, &consequence_sentence, lang)
 }
 
 pub(super) fn first_sentence(event: &Event, names: &Names, lang: Lang) -> String {
-    let mut object = short_name(names, event.subject);
-    if event.similar_count > 0 {
-        object = tr!(
-            lang,
-            event_object_and_others,
-            object = object,
-            count = event.similar_count
-        );
-    }
+    let object = event.with_similar(short_name(names, event.subject), names, lang);
     let other_object = short_name(names, event.other);
     let (_, detail) = event.name_and_detail(names);
     match event.kind {
-        EventKind::Delete(policy) => {
-            let policy = match policy {
-                Some(Policy::Foreground) => "foreground",
-                Some(Policy::Background) => "background",
-                Some(Policy::Orphan) => "orphan",
-                _ => "other",
-            };
-            tr!(lang, event_delete, object = object, policy = policy)
-        }
-        EventKind::Request(verb) => tr!(lang, event_request, object = object, verb = verb),
-        EventKind::Rejected(_) => tr!(lang, event_rejected, object = object, code = detail),
+        EventKind::Fault("restartControllers") => tr!(lang, event_restart).to_owned(),
+        // The title of the action says all about these.
+        EventKind::Delete(_) | EventKind::Request(_) | EventKind::Fault(_) => String::new(),
+        EventKind::Rejected(_) => tr!(lang, event_rejected, code = detail),
+        EventKind::Conflict => tr!(lang, event_conflict, object = object),
         EventKind::Created if event.cause == "collision" => {
             tr!(lang, event_created_after_collision, object = object)
         }
         EventKind::Created if event.cause == "controller" && event.other.uid != Name::EMPTY => {
-            tr!(
-                lang,
-                event_created_by_controller,
-                object = object,
-                other = other_object
-            )
+            tr!(lang, event_created_by_controller, object = object)
         }
         EventKind::Created => tr!(lang, event_created, object = object),
         EventKind::Removed(Actor::Kubelet) => tr!(lang, event_removed_by_kubelet, object = object),
@@ -128,6 +124,8 @@ pub(super) fn first_sentence(event: &Event, names: &Names, lang: Lang) -> String
                 Name::FOREGROUND_DELETION => "foreground",
                 Name::ORPHAN => "orphan",
                 _ if detail == PVC_PROTECTION_FINALIZER => "claim",
+                _ if detail == "kubernetes.io/pv-protection" => "volume",
+                _ if detail == "batch.kubernetes.io/job-tracking" => "job",
                 _ => "other",
             };
             tr!(
@@ -238,6 +236,5 @@ pub(super) fn first_sentence(event: &Event, names: &Names, lang: Lang) -> String
             tr!(lang, event_status, object = object, detail = "Error")
         }
         EventKind::Status(_) => tr!(lang, event_status, object = object, detail = detail),
-        EventKind::Fault(_) => tr!(lang, event_fault, detail = detail),
     }
 }

@@ -3,8 +3,10 @@
 use super::caption::PVC_PROTECTION_FINALIZER;
 use super::event::{EPHEMERAL, Event, EventKind, full_name, identity_of, short_name};
 use super::extract::finalizers;
+use super::status::workload_status;
 use super::{ObjectRecord, awaited_disabled_controller};
 use crate::events::KeyEvent;
+use crate::events::join_sentences;
 use kubeloupe_core::controllers::kinds::CLAIM;
 use kubeloupe_core::object::{DiscoveryFailure, Facts, Name, Object};
 use kubeloupe_core::sim::World;
@@ -47,13 +49,25 @@ pub(super) fn end_event(
         .min_by_key(|(sort_key, object)| (*sort_key, object.meta.resource_version));
     let Some((_, object)) = first_terminating else {
         let counts = count_changes(changes);
+        let failing = world
+            .api()
+            .objects()
+            .filter(|object| sort_key(object.meta.uid).is_some())
+            .find_map(|pod| {
+                let status = workload_status(world, pod).filter(|status| status.ends_with("BackOff"))?;
+                Some((names.text(pod.meta.name), status))
+            });
         return KeyEvent::new(
             position,
             world.now(),
             "end",
             String::new(),
             "done".to_owned(),
-            |lang| summary_caption(counts, lang),
+            |lang| {
+                let failure =
+                    failing.map(|(name, status)| tr!(lang, event_end_failing, name = name, status = status));
+                join_sentences(summary_caption(counts, lang), &failure.unwrap_or_default(), lang)
+            },
         );
     };
     let found @ (subject, reason, _) = find_blocker(world, object);

@@ -1,10 +1,13 @@
 //! The compact form of deletion events, from which names and captions are derived.
 
 use crate::events::EdgeState;
+use crate::events::causes::Observation;
 use kubeloupe_core::apiserver::{Cluster, Policy};
 use kubeloupe_core::gc::Identity;
 use kubeloupe_core::object::{Name, Names, Object};
 use kubeloupe_core::sim::{Actor, QueueName, QueueReason, ReferenceClassReason};
+use kubeloupe_formats::text::Lang;
+use kubeloupe_formats::title::ActionTitle;
 
 /// The names by which lessons refer to deletion events.
 pub(crate) const NAMES: &[&str] = &[
@@ -47,12 +50,15 @@ pub(super) struct Event {
     pub(super) other: Identity,
     pub(super) consequence: Consequence,
     /// Who deleted the subject and why, as the `cause` argument of the message `event_deleted_by`. It can be empty.
-    /// For [`EventKind::Created`] and [`EventKind::Request`], it is the `cause` of `step_cause`. For [`EventKind::Volume`], it is [`EPHEMERAL`] or empty.
+    /// For [`EventKind::Created`], it is `request`, `controller` or `collision`. For [`EventKind::Volume`], it is [`EPHEMERAL`] or empty.
     /// For [`EventKind::Blocked`], it is the `cause` of `event_stale_graph`, or empty if the graph is up to date.
     pub(super) cause: &'static str,
     /// The number of other objects that the step affects in the same way as `subject`. It is set only on the event that
     /// represents the step in playback.
     pub(super) similar_count: usize,
+    /// Whether one of them is of another kind.
+    pub(super) has_other_kinds: bool,
+    pub(super) observation: Observation,
 }
 
 /// What happened to the subject. A string in a variant becomes the `detail` of the
@@ -74,6 +80,8 @@ pub(super) enum EventKind {
     Queued(QueueName, QueueReason),
     Dequeued(QueueName),
     Requeued(QueueName),
+    /// The API server refuses the garbage collector's deletion, because the object has changed.
+    Conflict,
     /// The garbage collector classifies an owner reference as solid, dangling or waiting.
     Classified(EdgeState, ReferenceClassReason),
     /// The garbage collector keeps the object, because one of its owners exists.
@@ -134,6 +142,8 @@ impl Event {
             consequence: Consequence::None,
             cause: "",
             similar_count: 0,
+            has_other_kinds: false,
+            observation: Observation::default(),
         }
     }
 
@@ -143,6 +153,33 @@ impl Event {
 
     pub(super) fn with_consequence(self, consequence: Consequence) -> Self {
         Event { consequence, ..self }
+    }
+
+    /// Whether the title of the step's action says what this event does.
+    pub(super) fn is_told_by(&self, action: &ActionTitle) -> bool {
+        match self.kind {
+            EventKind::Delete(_) | EventKind::Request(_) | EventKind::Rejected(_) | EventKind::Fault(_) => {
+                true
+            }
+            kind => {
+                self.subject.uid == action.uid
+                    && (self.is_fate()
+                        || matches!(
+                            kind,
+                            EventKind::FinalizerAdded(_) | EventKind::FinalizerRemoved(..)
+                        ))
+            }
+        }
+    }
+
+    /// `object` and the others that the step affects in the same way.
+    pub(super) fn with_similar(&self, object: String, names: &Names, lang: Lang) -> String {
+        let are_pods = !self.has_other_kinds && names.text(self.subject.kind) == "Pod";
+        match self.similar_count {
+            0 => object,
+            count if are_pods => tr!(lang, event_pod_and_others, object = object, count = count),
+            count => tr!(lang, event_object_and_others, object = object, count = count),
+        }
     }
 
     /// Whether the subject is created, deleted or removed, or its owners change.
@@ -173,6 +210,7 @@ impl Event {
             EventKind::Requeued(queue) => ("requeued", queue_name(queue).unwrap_or_default()),
             EventKind::Classified(state, _) => ("classified", state.name()),
             EventKind::Kept => ("kept", ""),
+            EventKind::Conflict => ("kept", "conflict"),
             EventKind::Blocked(count) => return ("blocked", count.to_string()),
             EventKind::VirtualNode(detail) => ("virtualNode", detail),
             EventKind::AbsentOwner(detail) => ("absentOwner", detail),
@@ -216,7 +254,7 @@ pub(crate) fn full_name(names: &Names, identity: Identity) -> String {
 }
 
 /// `Kind name`.
-pub(super) fn short_name(names: &Names, identity: Identity) -> String {
+pub(in crate::events) fn short_name(names: &Names, identity: Identity) -> String {
     full_name(
         names,
         Identity {

@@ -4,19 +4,26 @@ use super::ephemeral::EphemeralClaims;
 use super::event::{Consequence, EPHEMERAL, Event, EventKind, identity_of};
 use super::stale_graph::blocked_event;
 use super::status::status_event;
+use crate::events::causes::PodCounts;
 use crate::recorder::RecordedStep;
 use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::{Change, Verb};
+use kubeloupe_core::controllers::kinds::NODE;
 use kubeloupe_core::gc::Identity;
-use kubeloupe_core::object::{Facts, Name, Object, ObjectKey};
+use kubeloupe_core::object::{Facts, Name, Object, ObjectKey, PodPhase};
 use kubeloupe_core::sim::{
     Action, ActionKind, Actor, Decision, Effect, EventReason, ExtendedAction, Fault, Item, NamespaceDecision,
     QueueName, QueueReason, Rule, Watcher, World,
 };
 use kubeloupe_core::workloads::controller_of;
+use kubeloupe_formats::text::Lang;
 
 /// The events of a step, in order.
-pub(super) fn step_events(step: &RecordedStep<'_>, ephemeral_claims: &EphemeralClaims) -> Vec<Event> {
+pub(super) fn step_events(
+    step: &RecordedStep<'_>,
+    ephemeral_claims: &EphemeralClaims,
+    counts: &PodCounts,
+) -> Vec<Event> {
     let mut events = Vec::from_iter(user_action_event(step));
     let has_write = (step.effects.iter()).any(|effect| matches!(effect, Effect::Written { .. }));
     let has_unsupported_patch =
@@ -61,6 +68,7 @@ pub(super) fn step_events(step: &RecordedStep<'_>, ephemeral_claims: &EphemeralC
                 match change {
                     Change::Added => events.push(Event {
                         cause: creation_cause(step, *actor, after),
+                        observation: counts.of_creation(step, after),
                         other: controller_of(after)
                             .map(|owner| Identity::of_reference(owner, after.meta.namespace))
                             .unwrap_or_default(),
@@ -85,9 +93,12 @@ pub(super) fn step_events(step: &RecordedStep<'_>, ephemeral_claims: &EphemeralC
                             event.cause = if is_drained {
                                 "drain"
                             } else {
-                                deletion_cause(*actor, *rule)
+                                deletion_cause(step, after, *actor, *rule)
                             };
                             event.other = synced_object(step).unwrap_or_default();
+                            if event.cause == "replicaSet" {
+                                event.observation = counts.of_pod(step, after).unwrap_or_default();
+                            }
                         }
                     }
                 }
@@ -105,6 +116,15 @@ pub(super) fn step_events(step: &RecordedStep<'_>, ephemeral_claims: &EphemeralC
             ),
             Effect::Decided { item, decision, .. } => {
                 events.extend(decision_event(step.world, *item, decision))
+            }
+            Effect::Call(call)
+                if (call.by, call.response.code) == (Actor::GarbageCollector, 409)
+                    && matches!(call.request.verb, Verb::Delete(_)) =>
+            {
+                events.push(Event::new(
+                    EventKind::Conflict,
+                    identity_at(step.world, call.request.target.key()),
+                ));
             }
             // At the start, and after a restart, all monitors start together.
             &Effect::MonitorStarted { kind, .. } if starts_few_monitors(step) => {
@@ -172,9 +192,26 @@ fn creation_cause(step: &RecordedStep<'_>, actor: Actor, object: &Object) -> &'s
 }
 
 /// See [`Event::cause`]. Reconcilers share their actors, so the rule distinguishes them.
-fn deletion_cause(actor: Actor, rule: Rule) -> &'static str {
+fn deletion_cause(step: &RecordedStep<'_>, object: &Object, actor: Actor, rule: Rule) -> &'static str {
+    let has_node = || {
+        let (Facts::Pod(pod), Some(kind)) = (&object.facts, step.world.cluster().kind_named(NODE)) else {
+            return false;
+        };
+        step.world
+            .api()
+            .get(&ObjectKey {
+                kind,
+                namespace: Name::EMPTY,
+                name: pod.node,
+            })
+            .is_some()
+    };
     match (rule.0, actor) {
         ("CTL-4", _) => "surplus",
+        ("CTL-5", _) if matches!(&object.facts, Facts::Pod(pod) if matches!(pod.phase, PodPhase::Succeeded | PodPhase::Failed)) => {
+            "terminated"
+        }
+        ("CTL-9", _) if has_node() => "outOfService",
         ("CTL-5", _) => "replaced",
         ("CTL-9", _) => "podGc",
         ("CTL-15", _) => "reclaimed",
@@ -195,12 +232,13 @@ fn deletion_cause(actor: Actor, rule: Rule) -> &'static str {
         (_, Actor::DeploymentController | Actor::StatefulSetController | Actor::DaemonSetController) => {
             "history"
         }
-        (_, Actor::Kubelet | Actor::FinalizerController | Actor::NodeLifecycle) => "other",
+        (_, Actor::Kubelet) => "kubelet",
+        (_, Actor::FinalizerController | Actor::NodeLifecycle) => "synced",
     }
 }
 
 /// The object that a reconciler syncs in this step.
-fn synced_object(step: &RecordedStep<'_>) -> Option<Identity> {
+pub(in crate::events) fn synced_object(step: &RecordedStep<'_>) -> Option<Identity> {
     match step.action.kind(&step.world.cluster().names) {
         ActionKind::Sync { key, .. } => Some(identity_at(step.world, key)),
         _ => None,
@@ -251,16 +289,7 @@ fn user_action_event(step: &RecordedStep<'_>) -> Option<Event> {
             Effect::Call(call) if !call.response.is_success() => {
                 return Some(Event::new(EventKind::Rejected(call.response.code), event.subject));
             }
-            Effect::Written {
-                change,
-                before,
-                after,
-                ..
-            } if after.kind == key.kind => {
-                event.cause = before
-                    .as_deref()
-                    .and_then(|before| scaling(before, after))
-                    .unwrap_or_default();
+            Effect::Written { change, after, .. } if after.kind == key.kind => {
                 event.subject = identity_of(step.world.cluster(), after);
                 event.consequence = if *change == Change::Deleted {
                     Consequence::Removed
@@ -274,15 +303,22 @@ fn user_action_event(step: &RecordedStep<'_>) -> Option<Event> {
     Some(event)
 }
 
-/// The [`Event::cause`] of a request that changes the replicas of a Deployment or a ReplicaSet.
-fn scaling(before: &Object, after: &Object) -> Option<&'static str> {
-    let replicas = |object: &Object| match &object.facts {
-        Facts::Deployment(facts) => Some(facts.spec.replicas),
-        Facts::ReplicaSet(facts) => Some(facts.spec.replicas),
-        _ => None,
+/// Says which controller deletes an object with this write, and why.
+pub(crate) fn describe_deletion(
+    step: &RecordedStep<'_>,
+    object: &Object,
+    (actor, rule): (Actor, Rule),
+    lang: Lang,
+) -> String {
+    let event = Event {
+        cause: deletion_cause(step, object, actor, rule),
+        other: synced_object(step).unwrap_or_default(),
+        ..Event::new(
+            EventKind::Terminating(actor),
+            identity_of(step.world.cluster(), object),
+        )
     };
-    let (before, after) = (replicas(before)?, replicas(after)?);
-    (before != after).then_some(if after > before { "scaleUp" } else { "scaleDown" })
+    super::caption::first_sentence(&event, &step.world.cluster().names, lang)
 }
 
 fn add_modification_events(

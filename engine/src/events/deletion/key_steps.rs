@@ -5,6 +5,8 @@ use super::event::{Consequence, Event, EventKind, full_name};
 use super::queue_reasons::QueueReasons;
 use super::series::{Stops, SubjectCounts};
 use super::{caption, end_event, extract, summary};
+use crate::events::causes::PodCounts;
+use crate::events::join_sentences;
 use crate::events::{EdgeState, EdgeStates, KeyEvent};
 use crate::recorder::{RecordedStep, Recorder};
 use kubeloupe_core::Map;
@@ -12,6 +14,7 @@ use kubeloupe_core::gc::Identity;
 use kubeloupe_core::object::{Name, Names, Object, ObjectKey, Time};
 use kubeloupe_core::sim::{Action, Actor, BranchId, QueueName, QueueReason, World};
 use kubeloupe_formats::text::Lang;
+use kubeloupe_formats::title::ActionTitle;
 use std::sync::Arc;
 
 /// Finds the key steps of a run: those with an important deletion event. Playback stops at them, but only at the first
@@ -31,6 +34,7 @@ pub struct KeySteps {
     reported_at: Map<(Name, EventKind), usize>,
     /// The changes that the `end` event counts, each with its position and the object's UID.
     changes: Vec<(usize, end_event::Change, Name)>,
+    pod_counts: PodCounts,
     pub(crate) affected_objects: AffectedObjects,
     pub(crate) attempt_log: AttemptLog,
     pub(crate) queue_reasons: QueueReasons,
@@ -42,6 +46,7 @@ struct KeyStep {
     position: usize,
     time: Time,
     event: Event,
+    action: Option<Arc<ActionTitle>>,
     /// The rows by which the app lists the step. Playback does not stop at a step without any.
     rows: Vec<Event>,
     /// Whether the garbage collector does the work.
@@ -52,8 +57,28 @@ struct KeyStep {
 }
 
 impl KeyStep {
+    /// The step's action and its consequence, if the user takes it.
+    fn users_action(&self, actor: Actor, names: &Names, lang: Lang) -> Option<(&ActionTitle, String)> {
+        let action = self.action.as_deref().filter(|_| actor == Actor::Client)?;
+        let is_known = action.count == 1 || action.refusal.is_some();
+        Some((
+            action,
+            if is_known {
+                caption::consequence_of_action(&self.event, names, lang)
+            } else {
+                String::new()
+            },
+        ))
+    }
+
     /// The title and the cause of one of its rows.
     fn summarize(&self, row: &Event, actor: Actor, names: &Names, lang: Lang) -> (String, String) {
+        if let Some((action, consequence)) = self
+            .users_action(actor, names, lang)
+            .filter(|(action, _)| row.is_told_by(action))
+        {
+            return (action.title(lang), consequence);
+        }
         let mut cause = match actor {
             Actor::Client => summary::cause(row, names, lang),
             _ => caption::restored_actor_caption(row, actor, names, lang),
@@ -61,7 +86,7 @@ impl KeyStep {
         if (row.kind, row.subject) == (self.event.kind, self.event.subject) {
             cause = self.with_earlier_steps(cause, names, lang);
         }
-        (summary::title(row, row.similar_count, names, lang), cause)
+        (summary::title(row, names, lang), cause)
     }
 
     /// Adds a sentence about the part of the series that playback skips.
@@ -95,8 +120,7 @@ impl KeySteps {
         self.stops.positions.get(index).copied()
     }
 
-    /// The caption of the key step at `position`, whether or not playback stops there. Node and workload faults have
-    /// none.
+    /// The caption of the key step at `position`, whether or not playback stops there.
     pub fn caption(&self, position: usize, names: &Names, lang: Lang) -> Option<String> {
         self.caption_by(Actor::Client, position, names, lang)
     }
@@ -106,7 +130,9 @@ impl KeySteps {
         let index = self.steps.binary_search_by_key(&position, |step| step.position);
         let step = &self.steps[index.ok()?];
         let first = match actor {
-            _ if step.event.kind == EventKind::Fault("") => return None,
+            _ if let Some((action, consequence)) = step.users_action(actor, names, lang) => {
+                join_sentences(action.sentence(lang), &consequence, lang)
+            }
             Actor::Client => caption::caption(&step.event, names, lang),
             _ => caption::restored_actor_caption(&step.event, actor, names, lang),
         };
@@ -213,6 +239,15 @@ impl KeySteps {
         let (events, important_index) = self.observe(step);
         out.extend(events.iter().enumerate().map(|(index, event)| {
             let (name, detail) = event.name_and_detail(names);
+            let action = step
+                .title
+                .map(|title| &**title)
+                .filter(|action| event.is_told_by(action));
+            let describe = if action.is_some() {
+                caption::consequence_of_action
+            } else {
+                caption::caption
+            };
             KeyEvent {
                 uid: Some(event.subject.uid).filter(|&uid| uid != Name::EMPTY),
                 important: important_index == Some(index),
@@ -223,8 +258,9 @@ impl KeySteps {
                     name,
                     full_name(names, event.subject),
                     detail,
-                    |lang| caption::caption(event, names, lang),
+                    |lang| describe(event, names, lang),
                 )
+                .of_action(action)
             }
         }));
     }
@@ -232,7 +268,8 @@ impl KeySteps {
     /// Records a step. Returns its events and the index of the important one.
     fn observe(&mut self, step: &RecordedStep<'_>) -> (Vec<Event>, Option<usize>) {
         self.ephemeral_claims.record(step);
-        let mut events = extract::step_events(step, &self.ephemeral_claims);
+        self.pod_counts.record(step);
+        let mut events = extract::step_events(step, &self.ephemeral_claims, &self.pod_counts);
         events.retain(|event| !self.is_routine(event, step.world));
         // The loss of a volume's data is counted even if the volume is not shown.
         let names = &step.world.cluster().names;
@@ -279,19 +316,31 @@ impl KeySteps {
         }
         if let Some((_, index)) = best_rank_and_index {
             let important_event = events[index];
-            events[index].similar_count = events
+            let mut similar = events
                 .iter()
-                .filter(|event| is_similar(event, &important_event) && !is_bookkeeping(event))
-                .count();
+                .filter(|event| is_similar(event, &important_event) && !is_bookkeeping(event));
+            (events[index].similar_count, events[index].has_other_kinds) = (
+                similar.clone().count(),
+                similar.any(|event| event.subject.kind != important_event.subject.kind),
+            );
             self.reported_at
                 .extend(repeat_key(&important_event).map(|key| (key, step.position)));
+        }
+        if let Some(action) = step.title {
+            self.add_action(
+                step,
+                action,
+                &events,
+                best_rank_and_index.map(|best| events[best.1]),
+            );
+        } else if let Some((_, index)) = best_rank_and_index {
             let (position, time, event) = (step.position, step.world.now(), events[index]);
             // A worker has nothing to do for dependents that are already deleted, as they are in a Namespace.
             let is_futile = events
                 .iter()
                 .filter(|event| matches!(event.kind, EventKind::Queued(..)))
                 .all(|event| {
-                    event.kind == important_event.kind
+                    event.kind == events[index].kind
                         && stored(step.world, event.subject).is_none_or(|object| object.meta.is_deleting())
                 })
                 && matches!(event.kind, EventKind::Queued(_, QueueReason::OwnerRemoved));
@@ -303,8 +352,9 @@ impl KeySteps {
                 && (*step.action == Action::Graph
                     || event.kind == EventKind::MonitorStarted
                     || Operation::from_step(step.action, step.effects).is_some());
-            let is_repeat = self.stops.add(position, time, &rows);
+            let is_repeat = self.stops.add(position, time, &rows, None);
             self.steps.push(KeyStep {
+                action: None,
                 rows,
                 is_collectors,
                 position,
@@ -324,6 +374,42 @@ impl KeySteps {
         self.attempt_log.record(step);
         self.queue_reasons.record(step);
         (events, best_rank_and_index.map(|best| best.1))
+    }
+
+    /// Every action is a key step, even if it has no event, as the start of a drain does.
+    fn add_action(
+        &mut self,
+        step: &RecordedStep<'_>,
+        action: &Arc<ActionTitle>,
+        events: &[Event],
+        important: Option<Event>,
+    ) {
+        let own = important
+            .iter()
+            .chain(events)
+            .find(|event| event.is_told_by(action));
+        let event = own
+            .copied()
+            .unwrap_or(Event::new(EventKind::Request(""), Identity::default()));
+        let names = &step.world.cluster().names;
+        let others = events.iter().filter(|other| {
+            !other.is_told_by(action) && !names.is_bookkeeping(other.subject.kind, other.subject.name)
+        });
+        let (position, time, rows) = (
+            step.position,
+            step.world.now(),
+            [vec![event], summary::rows(others, &event)].concat(),
+        );
+        self.stops.add(position, time, &rows, Some(action));
+        self.steps.push(KeyStep {
+            position,
+            time,
+            event,
+            action: Some(action.clone()),
+            rows,
+            is_collectors: false,
+            earlier_count: 0,
+        });
     }
 
     /// Whether the event only updates the garbage collector's graph for an object that the run has not affected, as
@@ -386,6 +472,7 @@ impl KeySteps {
             | EventKind::Fault(_)
             | EventKind::MonitorStarted
             | EventKind::Cycle
+            | EventKind::Conflict
             | EventKind::Queued(_, QueueReason::Reidentified)
             | EventKind::Status(_)
             | EventKind::Volume(_) => Some(0),
@@ -446,7 +533,8 @@ impl Recorder for KeySteps {
         self.steps.retain(|step| step.position <= length);
         self.stops = Stops::default();
         for step in &self.steps {
-            self.stops.add(step.position, step.time, &step.rows);
+            self.stops
+                .add(step.position, step.time, &step.rows, step.action.as_deref());
         }
         self.subject_counts.truncate(length);
         Arc::make_mut(&mut self.edge_states).truncate(length);
@@ -455,6 +543,7 @@ impl Recorder for KeySteps {
         self.changes.retain(|change| change.0 <= length);
         self.affected_objects.truncate(length);
         self.attempt_log.truncate(length);
+        self.pod_counts.truncate(length);
         self.queue_reasons.truncate(length);
     }
 }

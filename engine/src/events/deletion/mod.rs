@@ -17,11 +17,13 @@ mod stale_graph;
 pub(crate) mod status;
 mod summary;
 
-pub(crate) use affected::{ObjectRecord, is_visible_write};
+pub(crate) use affected::{AffectedObjects, Episode, ObjectRecord, is_visible_write, stored_owner};
 pub(crate) use attempts::{Operation, http_method};
 pub(crate) use disabled_controller::awaited_disabled_controller;
 pub(super) use event::NAMES;
 pub(crate) use event::full_name;
-pub(crate) use extract::{finalizers, is_drain_step};
+pub(super) use event::short_name;
+pub(super) use extract::synced_object;
+pub(crate) use extract::{describe_deletion, finalizers, is_drain_step};
 pub use key_steps::KeySteps;
 pub use queue_reasons::describe_queue_reason;

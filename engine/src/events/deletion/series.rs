@@ -3,7 +3,7 @@
 use super::event::{Consequence, Event, EventKind};
 use kubeloupe_core::Map;
 use kubeloupe_core::object::{Name, Time};
-use kubeloupe_core::sim::Actor;
+use kubeloupe_formats::title::ActionTitle;
 
 /// The stops of a series whose steps are separated by time and by other key steps, as the levels of a cascade are.
 const MAX_SEPARATE_STOPS: usize = 4;
@@ -39,16 +39,22 @@ pub(super) struct Stops {
 
 impl Stops {
     /// Adds the next key step. Returns whether it replaces the previous stop of its series.
-    pub(super) fn add(&mut self, position: usize, time: Time, rows: &[Event]) -> bool {
-        if rows.is_empty() {
+    pub(super) fn add(
+        &mut self,
+        position: usize,
+        time: Time,
+        rows: &[Event],
+        action: Option<&ActionTitle>,
+    ) -> bool {
+        if let Some(action) = action {
+            self.series = Map::default();
+            self.positions.pop_if(|stop| *stop >= action.first_position);
+            self.positions.push(position);
+            return false;
+        } else if rows.is_empty() {
             return false;
         }
         let key = Vec::from_iter(rows.iter().map(SeriesKey::of));
-        if rows.iter().any(|row| is_user_action(row.kind)) {
-            // Only the requests of one command or fix form a series.
-            self.series
-                .retain(|other, series| *other == key && series.last.0 + 1 == position);
-        }
         let series = self.series.entry(key).or_insert(Series {
             stop_count: 0,
             last: (position, time),
@@ -66,17 +72,6 @@ impl Stops {
         self.positions.push(position);
         is_repeat
     }
-}
-
-fn is_user_action(kind: EventKind) -> bool {
-    matches!(
-        kind,
-        EventKind::Delete(_)
-            | EventKind::Request(_)
-            | EventKind::Rejected(_)
-            | EventKind::Fault(_)
-            | EventKind::FinalizerRemoved(_, Actor::Client)
-    )
 }
 
 /// Counts the different objects that have undergone each change.

@@ -4,7 +4,6 @@ use super::caption::first_sentence;
 use super::event::{Consequence, Event, EventKind, short_name};
 use crate::text::short_kind;
 use kubeloupe_core::Set;
-use kubeloupe_core::apiserver::Policy;
 use kubeloupe_core::object::{Name, Names};
 use kubeloupe_core::sim::{Actor, QueueName, QueueReason, ReferenceClassReason};
 use kubeloupe_formats::text::Lang;
@@ -28,7 +27,10 @@ pub(super) fn rows<'e>(events: impl Iterator<Item = &'e Event>, main: &Event) ->
                 .iter_mut()
                 .find(|row| (row.kind, row.cause) == (event.kind, event.cause))
             {
-                Some(row) => row.similar_count += 1,
+                Some(row) => {
+                    row.similar_count += 1;
+                    row.has_other_kinds |= row.subject.kind != event.subject.kind;
+                }
                 None => rows.push(Event {
                     similar_count: 0,
                     ..*event
@@ -64,44 +66,49 @@ fn change(event: &Event) -> &'static str {
             "checked"
         }
         (EventKind::MonitorStarted, _) => "watched",
-        (EventKind::Fault(_), _) => "fault",
+        (EventKind::Conflict, _) => "kept",
         (EventKind::Status("Succeeded" | "Complete"), _) => "succeeded",
         (EventKind::Status("FailedCreate" | "ImagePullBackOff"), _) => "waits",
         (EventKind::Status(_), _) => "failed",
         (EventKind::ReferenceAdded, _) => "linked",
         (EventKind::Volume("released"), _) => "released",
-        _ => "changed",
+        (EventKind::Volume(_), _) => "recycled",
+        // Only the request of a restored controller is left.
+        _ => "updated",
     }
 }
 
-/// What happens to the subject, and to `others` objects like it.
-pub(super) fn title(event: &Event, others: usize, names: &Names, lang: Lang) -> String {
+/// What happens to the subject, and to the objects like it.
+pub(super) fn title(event: &Event, names: &Names, lang: Lang) -> String {
     let change = change(event);
     // Objects are named as in the queues.
     let object = match [event.subject.kind, event.subject.name].map(|name| names.text(name)) {
         [kind, ""] => kind.to_owned(),
         [kind, name] => format!("{}/{name}", short_kind(kind)),
     };
-    match others {
-        0 => tr!(lang, step_title, change = change, object = object),
-        count => tr!(
-            lang,
-            step_title_several,
-            change = change,
-            objects = tr!(lang, event_object_and_others, object = object, count = count)
-        ),
+    match (event.similar_count, change) {
+        (
+            1..,
+            "queued" | "created" | "removed" | "terminating" | "unlinked" | "succeeded" | "failed" | "linked"
+            | "finalized",
+        ) => {
+            tr!(
+                lang,
+                step_title_several,
+                change = change,
+                objects = event.with_similar(object, names, lang)
+            )
+        }
+        _ => tr!(lang, step_title, change = change, object = object),
     }
 }
 
 /// Why it happens. Where no short sentence says that, it is the first sentence of the caption.
 pub(super) fn cause(event: &Event, names: &Names, lang: Lang) -> String {
+    let observation = event.observation.describe(names, lang);
     let cause = match event.kind {
-        EventKind::Delete(Some(Policy::Foreground)) => "foreground",
-        EventKind::Delete(Some(Policy::Background)) => "background",
-        EventKind::Delete(Some(Policy::Orphan)) => "orphan",
-        EventKind::Request(_) if !event.cause.is_empty() => event.cause,
-        EventKind::Delete(_) | EventKind::Request(_) => "request",
-        EventKind::Created => event.cause,
+        EventKind::Created if event.cause == "collision" => event.cause,
+        _ if !observation.is_empty() => return observation,
         EventKind::Removed(_) | EventKind::Terminating(_) if event.cause == "collector" => "noOwner",
         EventKind::Classified(_, ReferenceClassReason::NotFound) => "notFound",
         EventKind::Removed(Actor::Kubelet) => "stopped",

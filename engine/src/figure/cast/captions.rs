@@ -2,11 +2,26 @@
 
 use super::{Cast, SentRequest, Wording};
 use crate::events::KeyEvent;
-use crate::picture::{fit, text_width};
-use kubeloupe_formats::reference::ObjectRef;
+use crate::events::{describe_refusal, join_sentences};
 use kubeloupe_formats::text::Lang;
+use kubeloupe_formats::title::ActionTitle;
 
 impl Cast {
+    /// `actions` stand for whole actions.
+    pub(in crate::figure) fn name_actors_of(&self, actions: &mut [KeyEvent]) {
+        for action in actions {
+            match self.request_at(action.position) {
+                Some(sent) if sent.request.refusal.is_some() => {
+                    action.reword(|lang| sent.title(lang), |lang| sent.caption(lang))
+                }
+                Some(sent) => {
+                    action.reword(|lang| sent.title(lang), |lang| sent.sentence(&sent.action, lang))
+                }
+                None => {}
+            }
+        }
+    }
+
     pub(in crate::figure) fn name_actors_in(&self, events: &mut [KeyEvent]) {
         for event in events
             .iter_mut()
@@ -42,41 +57,48 @@ impl SentRequest {
         format!("{} {}", self.request.object.kind, self.request.object.name)
     }
 
-    /// The request as a line of the panel of `actor`, such as "Create Backup nightly". If that is wider than `width`, the name is
-    /// shortened or left out.
-    pub(super) fn line(&self, actor: &Wording, lang: Lang, size: f64, width: f64) -> String {
-        let ObjectRef { kind, name, .. } = &self.request.object;
-        let line = |object: &str| {
-            let request = tr!(lang, cast_line, verb = self.request.verb, object = object);
-            match self.is_reviewed_by(actor) {
-                true => tr!(
-                    lang,
-                    cast_review,
-                    request = request,
-                    is_refused = self.request.refusal.is_some()
-                ),
-                false => request,
-            }
-        };
-        let short_name = fit(name, size, width - text_width(&line(&format!("{kind} ")), size));
-        match short_name == *name || short_name.chars().count() >= 7 {
-            true => line(&format!("{kind} {short_name}")),
-            false => line(kind),
+    /// The request in the panel of `actor`, whose name it does not repeat, such as "Scales web from 3 to 10".
+    pub(super) fn line(&self, actor: &Wording, lang: Lang) -> String {
+        let is_refused = self.request.refusal.is_some();
+        if !is_refused && !self.is_reviewed_by(actor) {
+            let mut line = self
+                .action
+                .single_request()
+                .title_by(Some(""), lang)
+                .trim()
+                .to_owned();
+            line.get_mut(..1).into_iter().for_each(str::make_ascii_uppercase);
+            return line;
+        }
+        // A refused request changes nothing, so only its verb is known.
+        let request = tr!(lang, cast_line, verb = self.request.verb, object = self.object());
+        match self.is_reviewed_by(actor) {
+            true => tr!(lang, cast_review, request = request, is_refused = is_refused),
+            false => request,
         }
     }
 
     fn title(&self, lang: Lang) -> String {
-        let (actor, verb) = match (&self.request.refusal, &self.request.sender) {
-            (Some([actor, _]), _) => (actor, "refuse"),
-            (None, Some(actor)) => (actor, self.request.verb),
-            (None, None) => return String::new(),
-        };
+        match &self.request.refusal {
+            Some([actor, _]) => tr!(
+                lang,
+                cast_refusal_title,
+                actor = &actor[lang as usize],
+                name = &self.request.object.name
+            ),
+            None => self.action.title_by(
+                self.request.sender.as_ref().map(|actor| &*actor[lang as usize]),
+                lang,
+            ),
+        }
+    }
+
+    fn sentence(&self, action: &ActionTitle, lang: Lang) -> String {
+        let actor = self.request.sender.as_ref().map(|actor| subject(actor, lang));
         tr!(
             lang,
-            cast_title,
-            actor = &actor[lang as usize],
-            verb = verb,
-            name = &self.request.object.name
+            node_step_sentence,
+            title = action.title_by(actor.as_deref(), lang)
         )
     }
 
@@ -92,23 +114,9 @@ impl SentRequest {
                 message = &message[lang as usize]
             );
         }
-        let actor = request
-            .sender
-            .as_ref()
-            .map(|actor| subject(actor, lang))
-            .unwrap_or_default();
-        let verb = if self.code < 300 { request.verb } else { "rejected" };
-        let first = tr!(
-            lang,
-            cast_caption,
-            actor = actor,
-            verb = verb,
-            object = object,
-            finalizer = &request.finalizer,
-            code = self.code.to_string()
-        );
+        let first = self.sentence(&self.action.single_request(), lang);
         if self.outcome.is_empty() {
-            return first;
+            return join_sentences(first, &describe_refusal(self.action.refusal, lang), lang);
         }
         let second = tr!(
             lang,

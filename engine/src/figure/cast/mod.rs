@@ -16,6 +16,7 @@ use kubeloupe_core::apiserver::Change;
 use kubeloupe_core::object::{Facts, Object, Time};
 use kubeloupe_core::sim::{Action, Actor, Effect, World};
 use kubeloupe_formats::reference::ObjectRef;
+use kubeloupe_formats::title::ActionTitle;
 
 /// An author's text in each language, in the order of [`Lang::ALL`](kubeloupe_formats::text::Lang::ALL).
 pub(crate) type Wording = [String; 2];
@@ -48,6 +49,7 @@ pub(super) struct SentRequest {
     /// The position of the first request of a later step, from which this one is no longer the latest.
     pub end: usize,
     pub code: u16,
+    action: ActionTitle,
     /// Selects the sentence about the result. It can be empty.
     outcome: &'static str,
     /// The owners of a created object, or the finalizer that keeps a deleted one.
@@ -134,6 +136,10 @@ impl Cast {
         });
         let (outcome, others) = written.unwrap_or_default();
         self.requests.push(SentRequest {
+            action: match step.title.filter(|_| request.verb != "evict") {
+                Some(title) => ActionTitle::clone(title),
+                None => ActionTitle::of_eviction(&request.object.name),
+            },
             code: match request.verb {
                 _ if request.refusal.is_some() => DENIED,
                 "evict" => 201,

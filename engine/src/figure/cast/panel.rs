@@ -10,7 +10,10 @@ use crate::picture::{Drawing, Ink, Pen, Point, Rect, fit, text_width, wrap};
 use kubeloupe_core::object::Time;
 use kubeloupe_formats::text::Lang;
 
-const MAX_REQUESTS: usize = 4;
+/// The lines for the latest requests.
+const MAX_REQUEST_LINES: usize = 6;
+/// A request that is wider at a font size of 1 gets further lines.
+const REQUEST_WIDTH_EM: f64 = 17.0;
 /// The width beside a request's text, for its mark, its status code and the margins, at a font size of 1.
 const RESERVED_WIDTH_EM: f64 = 5.1;
 const MAX_MESSAGE_LINES: usize = 3;
@@ -25,20 +28,28 @@ pub(in crate::figure) struct PanelMetrics {
 }
 
 impl Cast {
-    /// The number of lines in an actor's panel, with its title. It is the same during the whole run.
+    /// The number of lines in an actor's panel, with its title. The panel grows to this size as the run goes on.
     pub(in crate::figure) fn line_count(&self, actor: usize) -> usize {
         let holds = self.releases_after(actor, 0).next().is_some();
-        1 + self.requests_of(actor).count().min(MAX_REQUESTS)
-            + self.message_line_count(actor)
-            + usize::from(holds)
+        1 + self.request_line_count(actor) + self.message_line_count(actor) + usize::from(holds)
     }
 
     /// The width inside an actor's panel that its longest request needs, at a font size of 1.
     pub(in crate::figure) fn width_em(&self, actor: usize) -> f64 {
         let lines = self
             .requests_of(actor)
-            .map(|sent| sent.line(&self.actors[actor], Lang::En, 1.0, 1000.0));
+            .flat_map(|sent| wrap(&sent.line(&self.actors[actor], Lang::En), 1.0, REQUEST_WIDTH_EM));
         lines.map(|line| text_width(&line, 1.0)).fold(0.0, f64::max) + RESERVED_WIDTH_EM
+    }
+
+    fn request_line_count(&self, actor: usize) -> usize {
+        let counts = self.requests_of(actor).flat_map(|sent| {
+            Lang::ALL
+                .map(|lang| wrap(&sent.line(&self.actors[actor], lang), 1.0, REQUEST_WIDTH_EM).len())
+                .into_iter()
+                .max()
+        });
+        counts.sum::<usize>().min(MAX_REQUEST_LINES)
     }
 
     fn message_line_count(&self, actor: usize) -> usize {
@@ -69,8 +80,32 @@ impl Cast {
             &self.actors[actor],
             drawing.groups.len(),
         );
-        let (width, group) = (panel.width - 2.0 * padding, drawing.group(&key, panel.x, panel.y));
-        draw_actor(group, panel.at_origin());
+        let width = panel.width - 2.0 * padding;
+        let is_answered = |sent: &SentRequest| !is_in_flight || sent.position < position;
+        let sent = Vec::from_iter(self.requests_of(actor).filter(|sent| sent.position <= position));
+        // The room is the same with and without the status code, so that the text does not change.
+        let (room, text_room) = (
+            self.request_line_count(actor),
+            width - RESERVED_WIDTH_EM * font_size,
+        );
+        let (mut shown, mut used) = (Vec::new(), 0);
+        for (number, sent) in sent.iter().enumerate().rev() {
+            let lines = wrap_within(&sent.line(name, lang), font_size, text_room, room);
+            if used + lines.len() > room {
+                break;
+            }
+            used += lines.len();
+            shown.insert(0, (number, sent, lines));
+        }
+        let latest = sent.last().filter(|sent| is_answered(sent));
+        let message = latest.and_then(|sent| Some(&sent.refusal_by(name)?[lang as usize]));
+        let message_lines = message
+            .map(|text| wrap_within(text, font_size, width - 16.0, self.message_line_count(actor)))
+            .unwrap_or_default();
+        let line_count = used + message_lines.len() + usize::from(held.is_some());
+        let height = (1 + line_count) as f64 * line_height + if line_count > 0 { 1.5 } else { 0.5 } * padding;
+        let group = drawing.group(&key, panel.x, panel.y);
+        draw_actor(group, Rect::new(0.0, 0.0, panel.width, height.min(panel.height)));
         group.describe("", &name[lang as usize]);
         let title = fit(
             &name[lang as usize],
@@ -86,15 +121,12 @@ impl Cast {
         );
 
         let (x, top) = (panel.x + padding, panel.y + line_height + padding / 2.0);
-        let line_count = self.line_count(actor) - 1;
-        let well = Rect::new(0.0, 0.0, width, line_count as f64 * line_height);
-        draw_well(drawing.group(format!("{key}:well"), x, top), well, false);
-        let middle_of = |line: usize| top + (line as f64 + 0.5) * line_height;
-        let sent = Vec::from_iter(self.requests_of(actor).filter(|sent| sent.position <= position));
-        let first_shown = sent.len().saturating_sub(MAX_REQUESTS);
-        let shown = &sent[first_shown..];
-        let is_answered = |sent: &SentRequest| !is_in_flight || sent.position < position;
-        for (line, sent) in shown.iter().enumerate() {
+        if line_count > 0 {
+            let well = Rect::new(0.0, 0.0, width, line_count as f64 * line_height);
+            draw_well(drawing.group(format!("{key}:well"), x, top), well, false);
+        }
+        let (middle_of, mut line) = (|line: usize| top + (line as f64 + 0.5) * line_height, 0);
+        for (number, sent, lines) in &shown {
             let mark = match sent.code {
                 300.. if is_answered(sent) => Mark::Failed,
                 _ if sent.is_latest_at(position) => Mark::Current,
@@ -105,20 +137,22 @@ impl Cast {
             } else {
                 String::new()
             };
-            let group = drawing.group(format!("{key}:{}", first_shown + line), x + 8.0, middle_of(line));
-            // The room is the same with and without the status code, so that the text does not change.
-            let text = sent.line(name, lang, font_size, width - RESERVED_WIDTH_EM * font_size);
-            Check::new(mark, text, code).draw(group, width - 16.0, font_size);
-        }
-        let latest = shown.last().filter(|sent| is_answered(sent));
-        if let Some(message) = latest.and_then(|sent| sent.refusal_by(name)) {
-            let (message, room) = (&message[lang as usize], self.message_line_count(actor));
-            let mut lines = wrap(message, font_size, width - 16.0);
-            if lines.len() > room {
-                let rest = lines.split_off(room.max(1) - 1).join(" ");
-                lines.push(fit(&rest, font_size, width - 16.0));
+            let group = drawing.group(format!("{key}:{number}"), x + 8.0, middle_of(line));
+            Check::new(mark, &lines[0], &code).draw(group, width - 16.0, font_size);
+            group.describe("", format!("{} {code}", sent.line(name, lang)).trim_end());
+            for (row, text) in lines.iter().enumerate().skip(1) {
+                group.text(centred_line(
+                    text,
+                    font_size + 6.0,
+                    row as f64 * 0.8 * line_height,
+                    font_size,
+                    Ink::Text,
+                ));
             }
-            let group = drawing.group(format!("{key}:message"), x + 8.0, middle_of(shown.len()));
+            line += lines.len();
+        }
+        if let Some(message) = message {
+            let group = drawing.group(format!("{key}:message"), x + 8.0, middle_of(line));
             group.describe("", message);
             // The reason of an earlier refusal may no longer hold.
             let ink = if latest.is_some_and(|sent| sent.is_latest_at(position)) {
@@ -126,7 +160,7 @@ impl Cast {
             } else {
                 Ink::Kind
             };
-            for (line, text) in lines.iter().enumerate() {
+            for (line, text) in message_lines.iter().enumerate() {
                 group.text(centred_line(text, 0.0, line as f64 * line_height, font_size, ink));
             }
         }
@@ -142,12 +176,18 @@ impl Cast {
                 Ink::Stuck,
             ));
         }
-        if shown.is_empty() {
-            let group = drawing.group(format!("{key}:idle"), x + 8.0, middle_of(0));
-            Check::new(Mark::Later, tr!(lang, cast_idle), "").draw(group, width - 16.0, font_size);
-        }
         darken(&mut drawing.groups[first..]);
     }
+}
+
+/// Wraps text into at most `max_lines`, of which the last is shortened if necessary.
+fn wrap_within(text: &str, size: f64, width: f64, max_lines: usize) -> Vec<String> {
+    let mut lines = wrap(text, size, width);
+    if lines.len() > max_lines {
+        let rest = lines.split_off(max_lines.max(1) - 1).join(" ");
+        lines.push(fit(&rest, size, width));
+    }
+    lines
 }
 
 /// The panels of all actors, below a picture that has no place for them.

@@ -6,6 +6,7 @@ use crate::picture::symbols::PodSymbol;
 use kubeloupe_core::object::{ConditionMessage, DiscoveryFailure, Facts, Name, Object, Time};
 use kubeloupe_core::sim::{Actor, World};
 use kubeloupe_core::sorted::sort_by_key;
+use kubeloupe_core::workloads::controller_of;
 use kubeloupe_core::workloads::deployment::rolling_update_bounds;
 
 /// A run that would need more panels draws no operator.
@@ -206,17 +207,29 @@ impl Rollout {
         };
         let (min_available, max_total) = rolling_update_bounds(&world.cluster().names, &facts.spec)?;
         let (mut pods, mut available_count, mut active_set_count) = (Vec::new(), 0, 0);
-        for replica_set in model.dependents(deployment) {
-            let objects =
-                (model.dependents(replica_set)).filter_map(|pod| stored(&model.entities[pod], world));
+        // The picture may lack some of the Deployment's Pods.
+        let (cluster, entity) = (world.cluster(), &model.entities[deployment]);
+        let of_kind = |kind| {
+            Some(
+                world
+                    .api()
+                    .list(&cluster.names, cluster.kind_named(kind)?, entity.key?.namespace),
+            )
+        };
+        let (sets, all_pods) = (of_kind(("apps", "ReplicaSet"))?, of_kind(("", "Pod"))?);
+        let is_of =
+            |object: &Object, owner| controller_of(object).is_some_and(|reference| reference.uid == owner);
+        for set in sets.iter().filter(|set| is_of(set, entity.uid)) {
+            let objects = all_pods
+                .iter()
+                .map(|pod| &**pod)
+                .filter(|pod| is_of(pod, set.meta.uid));
             let own_pods =
                 Vec::from_iter(objects.filter_map(PodSymbol::of).filter(|pod| {
                     matches!(pod, PodSymbol::Pending | PodSymbol::NotReady | PodSymbol::Ready)
                 }));
             // A ready Pod becomes available after `minReadySeconds`, which its ReplicaSet's status reports.
-            if let Some(Facts::ReplicaSet(set_facts)) =
-                stored(&model.entities[replica_set], world).map(|set| &set.facts)
-            {
+            if let Facts::ReplicaSet(set_facts) = &set.facts {
                 let ready_count = own_pods.iter().filter(|&&pod| pod == PodSymbol::Ready).count();
                 available_count += match facts.spec.min_ready_seconds {
                     0 => ready_count,

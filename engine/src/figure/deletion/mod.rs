@@ -10,6 +10,7 @@ mod actors;
 mod containers;
 mod details;
 mod draw;
+mod follow;
 mod layout;
 mod memory;
 mod model;
@@ -168,6 +169,7 @@ pub struct DeletionPicture {
     selection: Option<Model>,
     /// The objects in `selection`, and the ones that the run affects.
     model: Model,
+    followed: Option<follow::Followed>,
     arrangement: Arrangement,
     framing: Framing,
     folds_collector: bool,
@@ -179,7 +181,8 @@ impl DeletionPicture {
 
     /// Chooses the objects to draw. This scans the cluster. After an error, the picture is empty.
     pub fn select(&mut self, world: &World, scope: Scope<'_>) -> Result<(), TooManyObjects> {
-        self.selection = select::select(world, scope, Self::MAX_OBJECTS);
+        self.selection = select::select(world, scope, &[], Self::MAX_OBJECTS);
+        self.followed = None;
         self.set_model(world, self.selection.clone())
     }
 
@@ -189,7 +192,7 @@ impl DeletionPicture {
         let model = self.selection.as_ref();
         self.set_model(
             world,
-            model.and_then(|model| model.with_affected_objects(world, key_steps, Self::MAX_OBJECTS)),
+            model.and_then(|model| model.with_affected_objects(world, key_steps, None, Self::MAX_OBJECTS)),
         )
     }
 
@@ -303,6 +306,14 @@ impl DeletionPicture {
         viewport: Viewport,
         lang: Lang,
     ) -> Clip {
+        // The picture has only the objects of the latest episode.
+        let from = from
+            .max(
+                self.followed
+                    .as_ref()
+                    .map_or(0, |followed| followed.episode.start),
+            )
+            .min(to);
         let mut states = Vec::new();
         let is_near_end = |position: &usize| (position - from).min(to - position) <= STEPS_AT_EACH_END;
         for position in (from..to).filter(is_near_end) {
@@ -339,6 +350,7 @@ impl DeletionPicture {
     fn read_state(&self, step: Step<'_>, overlays: &Overlays<'_>) -> State {
         let mut state = State::read(&self.model, step, overlays.collector_only);
         self.parts(overlays).clear_hidden_parts(&mut state);
+        state.hide_predecessors(&self.model);
         state.read_replicas(&self.model, step.world);
         state
     }
@@ -346,9 +358,15 @@ impl DeletionPicture {
     fn scene<'a>(&'a self, overlays: &Overlays<'a>, viewport: Viewport, lang: Lang) -> Scene<'a> {
         let parts = self.parts(overlays);
         let viewport = layout::reduce_viewport(viewport, &self.model, parts);
+        // The positions of boxes are for the whole cluster.
+        let arrangement = if self.is_narrowed() {
+            &Arrangement::default()
+        } else {
+            &self.arrangement
+        };
         Scene {
             model: &self.model,
-            layout: self.layout.get(&self.model, parts, viewport, &self.arrangement),
+            layout: self.layout.get(&self.model, parts, viewport, arrangement),
             overlays: *overlays,
             lang,
         }

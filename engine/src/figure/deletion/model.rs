@@ -2,6 +2,7 @@
 
 use super::actors::ActorKind;
 use super::select::is_omitted_by_default;
+use crate::events::{Episode, stored_owner};
 use crate::events::{KeySteps, ObjectRecord, finalizers};
 use crate::figure::cast::Cast;
 use crate::picture::symbols::finalizer_width;
@@ -11,7 +12,7 @@ use kubeloupe_core::Map;
 use kubeloupe_core::controllers::kinds::{
     API_SERVICE, CLAIM, DEPLOYMENT, NAMESPACE, NODE, POD, REPLICA_SET, SERVICE, STATEFUL_SET, VOLUME,
 };
-use kubeloupe_core::object::{Facts, Name, Object, ObjectKey, OwnerReference, StrategyKind};
+use kubeloupe_core::object::{Facts, Name, Object, ObjectKey, StrategyKind};
 use kubeloupe_core::sim::World;
 use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_core::workloads::controller_of;
@@ -63,6 +64,12 @@ pub(super) struct Entity {
     pub state_width_em: f64,
     /// Whether a finished run gives it a status such as Terminating, for which no mark can stand.
     pub has_status: bool,
+    /// The width of the longest row that must not be shortened, at a font size of 1.
+    pub min_row_width_em: f64,
+    /// The number of rows with pinned fields. An entity that has any always has a box.
+    pub pinned_row_count: usize,
+    /// Whether it is one of several Pods that Services select together, and that share their lines.
+    pub is_grouped: bool,
 }
 
 impl Entity {
@@ -75,6 +82,8 @@ impl Entity {
         self.text_row_count = self.text_row_count.max(other.text_row_count);
         self.state_width_em = self.state_width_em.max(other.state_width_em);
         self.has_status |= other.has_status;
+        self.min_row_width_em = self.min_row_width_em.max(other.min_row_width_em);
+        self.pinned_row_count = self.pinned_row_count.max(other.pinned_row_count);
         self.text_row_width_em = self.text_row_width_em.max(other.text_row_width_em);
     }
 
@@ -145,7 +154,7 @@ pub(super) struct Model {
     pub cast: Cast,
     preview: Preview,
     records: Vec<ObjectRecord>,
-    by_uid: Map<Name, usize>,
+    pub by_uid: Map<Name, usize>,
 }
 
 impl Model {
@@ -161,13 +170,19 @@ impl Model {
             ..Model::default()
         };
         let cluster = world.cluster();
-        for ObjectRecord { object, position, .. } in &records {
+        for ObjectRecord {
+            object,
+            position,
+            status,
+            ..
+        } in &records
+        {
             let is_kind = |kind| cluster.is_kind(object.kind, kind);
             let finalizer_names = finalizers(object).map(|name| cluster.names.text(name));
             // Pods and Namespaces get a countdown, and volumes and Nodes a status.
             let extra_rows =
                 usize::from(is_kind(POD) || is_kind(NAMESPACE) || is_kind(VOLUME) || is_kind(NODE));
-            model.add_entity(world, object.meta.uid, || Entity {
+            let index = model.add_entity(world, object.meta.uid, || Entity {
                 object_ref: ObjectRef::of(cluster, object),
                 key: Some(object.key()),
                 first_position: *position,
@@ -183,6 +198,8 @@ impl Model {
                     .fold(extra_rows as f64 * STATUS_WIDTH_EM, f64::max),
                 ..Entity::default()
             });
+            let width = &mut model.entities[index].min_row_width_em;
+            *width = width.max(text_width(status.unwrap_or_default(), 1.0));
         }
         for record in &records {
             model.add_owners(world, record);
@@ -201,11 +218,12 @@ impl Model {
         Some(Model { records, ..model })
     }
 
-    /// Adds the objects and references that a run affects.
+    /// Adds the objects and references that a run affects, or one of its episodes.
     pub(super) fn with_affected_objects(
         &self,
         world: &World,
         key_steps: &KeySteps,
+        episode: Option<&Episode>,
         limit: usize,
     ) -> Option<Self> {
         let is_drawn = |record: &&ObjectRecord| {
@@ -214,7 +232,7 @@ impl Model {
                 record.position == 0 && record.object.meta.namespace == Name::EMPTY;
             is_preexisting_cluster_scoped || !is_omitted_by_default(world, &record.object)
         };
-        let affected = key_steps.affected_objects.records()?.filter(is_drawn);
+        let affected = key_steps.affected_objects.records(episode)?.filter(is_drawn);
         Model::new(
             world,
             self.records.iter().chain(affected).cloned().collect(),
@@ -322,7 +340,9 @@ impl Model {
         let text = |name| world.cluster().names.text(name).to_owned();
         for reference in &meta.owner_references {
             // Such an owner is outside the picture, and must not look absent.
-            if self.entity_index(reference.uid).is_none() && owner_exists(world, reference, meta.namespace) {
+            if self.entity_index(reference.uid).is_none()
+                && stored_owner(world, reference, meta.namespace).is_some()
+            {
                 continue;
             }
             let owner = self.add_entity(world, reference.uid, || Entity {
@@ -461,8 +481,14 @@ impl Model {
             .filter(|record| matches!(record.object.facts, Facts::Deployment(_)))
             .map(|record| self.by_uid[&record.object.meta.uid]);
         let has_pods = |&replica_set: &usize| self.dependents(replica_set).next().is_some();
-        let deployment =
-            deployments.find(|&deployment| self.dependents(deployment).filter(has_pods).count() > 1);
+        // A ReplicaSet that is only created again has the same template, and so the same name.
+        let deployment = deployments.find(|&deployment| {
+            let mut names = self
+                .dependents(deployment)
+                .filter(has_pods)
+                .map(|set| &self.entities[set].object_ref.name);
+            names.next().is_some_and(|first| names.any(|name| name != first))
+        });
         if deployment.is_none() || self.preview.target.is_some() {
             return;
         }
@@ -521,25 +547,6 @@ impl Model {
             notes.into_iter().for_each(|note| entity.add_note(note));
         }
     }
-}
-
-/// Whether the API server stores the owner that a reference from this namespace names.
-fn owner_exists(world: &World, reference: &OwnerReference, namespace: Name) -> bool {
-    let kinds = &world.cluster().kinds;
-    let owner = kinds
-        .find_served(reference.api_version, reference.kind)
-        .and_then(|kind| {
-            world.api().get(&ObjectKey {
-                kind,
-                namespace: if kinds.get(kind).is_namespaced() {
-                    namespace
-                } else {
-                    Name::EMPTY
-                },
-                name: reference.name,
-            })
-        });
-    owner.is_some_and(|owner| owner.meta.uid == reference.uid)
 }
 
 /// Whether a controller follows a change of the object's `replicas`, and no other controller reverts it.

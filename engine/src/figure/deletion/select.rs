@@ -10,8 +10,9 @@ use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_core::{Map, Set};
 use std::sync::Arc;
 
-/// The objects of a scope, or `None` if they exceed `limit`.
-pub(super) fn select(world: &World, scope: Scope<'_>, limit: usize) -> Option<Model> {
+/// The objects of a scope, or `None` if they exceed `limit`. The whole cluster includes `subjects`, even if they are
+/// omitted by default.
+pub(super) fn select(world: &World, scope: Scope<'_>, subjects: &[Name], limit: usize) -> Option<Model> {
     let roots = scope.roots;
     let mut objects: Vec<&Arc<Object>> = if roots.is_empty() {
         let objects = world
@@ -28,7 +29,10 @@ pub(super) fn select(world: &World, scope: Scope<'_>, limit: usize) -> Option<Mo
     // Add the omitted Namespaces and Leases that own a selected object.
     if roots.is_empty() && objects.len() <= limit {
         let references = objects.iter().flat_map(|object| &object.meta.owner_references);
-        let owners: Set<Name> = references.map(|owner| owner.uid).collect();
+        let owners: Set<Name> = references
+            .map(|owner| owner.uid)
+            .chain(subjects.iter().copied())
+            .collect();
         let omitted_objects = world
             .api()
             .objects()
@@ -147,7 +151,7 @@ impl<'a> ObjectIndex<'a> {
         if with_siblings {
             self.add_owners(&mut selected_uids);
         }
-        // The owners and claims of a Node's Pods outlast the Node, and would hide what happens to it.
+        // The siblings and claims of a Node's Pods outlast the Node, and would hide what happens to it.
         let mut without_relatives: Set<Name> =
             effects.iter().take(limit + 1).map(|effect| effect.0).collect();
         for root in roots
@@ -186,6 +190,10 @@ impl<'a> ObjectIndex<'a> {
         }
         self.add_owners(&mut selected_uids);
         selected_uids.extend(without_relatives.iter().copied());
+        // A forecast lists a real Node's Pods below it, where their many owners would push them out of view.
+        if !self.world.config().is_legacy() {
+            self.add_owners(&mut selected_uids);
+        }
         let objects = self
             .by_uid
             .values()

@@ -2,6 +2,7 @@
 
 use super::model::{Model, Relation};
 use super::state::State;
+use super::state::{Presence, Row};
 use kubeloupe_core::controllers::kinds::{POD, SERVICE};
 use kubeloupe_core::object::Name;
 use kubeloupe_core::sim::World;
@@ -43,6 +44,33 @@ impl Model {
             selections.extend(selected.map(|(to, _)| (from, to)));
         }
         selections
+    }
+
+    /// Groups the Pods of an owner if, in every state, a Service selects all or none of them, and none has a text row.
+    pub(super) fn group_selected_pods(&mut self, states: &[State]) {
+        for owner in 0..self.entities.len() {
+            let pods = Vec::from_iter(self.dependents(owner));
+            let is_selected = self
+                .edges
+                .iter()
+                .any(|edge| edge.relation == Relation::Selects && pods.contains(&edge.to));
+            let is_uniform = |state: &State| {
+                let stored = Vec::from_iter(
+                    pods.iter()
+                        .filter(|&&pod| state.objects[pod].presence == Presence::Stored),
+                );
+                let mut counts = state
+                    .objects
+                    .iter()
+                    .map(|service| stored.iter().filter(|pod| service.selected.contains(pod)).count());
+                let mut rows = stored.iter().flat_map(|&&pod| &state.objects[pod].rows);
+                counts.all(|count| count == 0 || count == stored.len())
+                    && rows.all(|row| matches!(row, Row::Countdown(_)))
+            };
+            if is_selected && states.iter().all(is_uniform) {
+                pods.iter().for_each(|&pod| self.entities[pod].is_grouped = true);
+            }
+        }
     }
 
     pub(super) fn add_selector_edges(&mut self, world: &World) {

@@ -54,10 +54,7 @@ impl SharedLayout {
         if !layout.graph.frames.is_empty() {
             return place(model);
         }
-        let mut layout = Layout::clone(&layout);
-        let graph = &mut layout.graph;
-        graph.placements = indexes.iter().map(|&index| graph.placements[index]).collect();
-        layout.into()
+        Layout::clone(&layout).for_entities(indexes).into()
     }
 }
 

@@ -27,8 +27,6 @@ use std::rc::Rc;
 
 pub(in crate::figure) const MAX_BOXES: usize = 24;
 const MAX_EDGES: usize = 60;
-/// A pinned field with more characters has its value in a second row.
-const MAX_PIN_LENGTH: usize = 24;
 
 struct StoryPainter {
     model: Model,
@@ -82,9 +80,16 @@ pub(in crate::figure) fn new_painter(
         finished_run.run.seek(position)?;
         model.add_selector_edges(finished_run.run.world());
     }
-    // Other figures are often about the difference between two objects that have one name.
-    if !cast.actors.is_empty() && !details.contains(&Detail::Uids) && !details.contains(&Detail::Containers) {
-        model.find_predecessors();
+    // These details are about the difference between two objects that have one name.
+    let affected = &finished_run.run.recorder.key_steps().affected_objects;
+    if !details.contains(&Detail::Uids) && !details.contains(&Detail::Containers) {
+        model.find_predecessors(affected, false);
+        if model.box_count() > MAX_BOXES {
+            model.find_predecessors(affected, true);
+        }
+    }
+    if model.box_count() > box_limit(finished_run.options.lens) {
+        return Err(FigureError::TooManyObjects(box_limit(finished_run.options.lens)));
     }
     let mut states: Vec<State> = Vec::new();
     let (run, mut annotator) = (&mut *finished_run.run, Annotator::new(details));
@@ -146,6 +151,7 @@ pub(in crate::figure) fn new_painter(
         model.actors.extend(named);
     }
     model.cast = cast.clone();
+    model.group_selected_pods(&states);
     for state in &mut states {
         parts.clear_hidden_parts(state);
         state.move_countdowns_to(&model.actors);
@@ -159,18 +165,23 @@ pub(in crate::figure) fn new_painter(
     })
 }
 
+/// The other views can have more objects, which their incidents draw as tiles.
+fn box_limit(lens: Lens) -> usize {
+    if lens == Lens::Deletion {
+        MAX_BOXES
+    } else {
+        4 * MAX_BOXES
+    }
+}
+
 fn read_model(finished_run: &mut FinishedRun<'_>) -> Result<Model, FigureError> {
     let (run, scenario_objects) = (&mut *finished_run.run, &finished_run.scenario.objects);
     run.seek(0)?;
     let conceals_causes = finished_run.appearance.conceals_causes;
-    // The other views can have more objects, which their incidents draw as tiles.
-    let limit = match finished_run.options.lens {
-        Lens::Deletion => MAX_BOXES,
-        _ => 4 * MAX_BOXES,
-    };
+    let limit = box_limit(finished_run.options.lens);
     let too_many_objects_error = || FigureError::TooManyObjects(limit);
-    let mut model =
-        select::select(run.world(), Scope::default(), 4 * MAX_BOXES).ok_or_else(too_many_objects_error)?;
+    let mut model = select::select(run.world(), Scope::default(), &[], 4 * MAX_BOXES)
+        .ok_or_else(too_many_objects_error)?;
     let uids: Vec<_> = scenario_objects.iter().map(|object| object.meta.uid).collect();
     for (index, object) in scenario_objects.iter().enumerate() {
         if let Some(first_index) = uids[..index].iter().position(|&uid| uid == object.meta.uid) {
@@ -188,12 +199,13 @@ fn read_model(finished_run: &mut FinishedRun<'_>) -> Result<Model, FigureError> 
     }
     run.seek(run.length())?;
     match model
-        .with_affected_objects(run.world(), run.recorder.key_steps(), 4 * MAX_BOXES)
+        .with_affected_objects(run.world(), run.recorder.key_steps(), None, 4 * MAX_BOXES)
         .and_then(|model| model.without_hidden(run.world(), &is_hidden, conceals_causes, 4 * MAX_BOXES))
-        .filter(|model| model.entities.iter().filter(|entity| !entity.is_replica).count() <= limit)
         .ok_or_else(too_many_objects_error)?
     {
-        model if model.entities.is_empty() => Err(FigureError::NothingToShow(Lens::Deletion)),
+        model if model.entities.is_empty() && !finished_run.appearance.may_be_empty => {
+            Err(FigureError::NothingToShow(Lens::Deletion))
+        }
         model
             if (model
                 .edges
@@ -245,6 +257,12 @@ fn reserve_rows(model: &mut Model, states: &[State]) {
         entity.state_width_em = labels
             .map(|label| text_width(label, BOLD_WIDTH_FACTOR))
             .fold(0.0, f64::max);
+        // A state can also use the margins of its row.
+        if entity.has_status {
+            entity.min_row_width_em = entity
+                .min_row_width_em
+                .max(entity.state_width_em / BOLD_WIDTH_FACTOR - 0.25);
+        }
     }
 }
 
@@ -326,11 +344,7 @@ impl StoryPainter {
 
 impl Painter for StoryPainter {
     fn with_pinned_fields(&self, fields: &mut Vec<PinnedField>) -> Option<Rc<dyn Painter>> {
-        let box_of = |field: &PinnedField| {
-            self.model
-                .entity_index(field.uid)
-                .filter(|&index| !self.model.entities[index].is_replica)
-        };
+        let box_of = |field: &PinnedField| self.model.entity_index(field.uid);
         let own = Vec::from_iter(fields.extract_if(.., |field| box_of(field).is_some()));
         own.first()?;
         let (mut model, mut states) = (self.model.clone(), self.states.clone());
@@ -348,8 +362,8 @@ impl Painter for StoryPainter {
         }
         for field in &own {
             let (entity, label) = (box_of(field)?, &field.label);
-            let fits = label.len() + 2 + field.longest_value().len() <= MAX_PIN_LENGTH
-                || field.longest_value().len() <= 4;
+            let fits = field.row_count() == 1;
+            model.entities[entity].pinned_row_count += field.row_count();
             for state in &mut states {
                 let Some(value) = field.value_at(state.position) else {
                     continue;

@@ -2,10 +2,13 @@
 
 use super::model::{Model, Relation};
 use super::state::{ObjectState, Presence, State};
+use crate::events::AffectedObjects;
 
 impl Model {
-    /// Sets the `predecessor` of each entity that has the name, the owners and the node of an earlier one.
-    pub(super) fn find_predecessors(&mut self) {
+    /// Sets the `predecessor` of each entity that has the name, the owners and the node of a deleted one. An owner stays
+    /// for as long as a dependent refers to it. With `replaces_any_pod`, a Pod also takes the place of one with another
+    /// name that an earlier action has deleted.
+    pub(super) fn find_predecessors(&mut self, affected: &AffectedObjects, replaces_any_pod: bool) {
         for index in 0..self.entities.len() {
             let sources = |entity: usize| {
                 let edges = self
@@ -16,25 +19,50 @@ impl Model {
             };
             let includes = |one, other| sources(other).all(|source| sources(one).any(|own| own == source));
             let entity = &self.entities[index];
+            if entity.first_position == 0
+                || entity.predecessor.is_some()
+                || entity.is_node
+                || entity.is_namespace
+            {
+                continue;
+            }
             let predecessor = (0..index).rfind(|&earlier| {
                 let other = &self.entities[earlier];
-                other.object_ref == entity.object_ref
-                    && other.key.is_some()
-                    && other.first_position < entity.first_position
+                let position = match [other, entity].map(|entity| &*entity.object_ref.kind) {
+                    _ if other.object_ref == entity.object_ref => entity.first_position,
+                    ["Pod", "Pod"] if replaces_any_pod => affected.episode_at(entity.first_position).start,
+                    _ => return false,
+                };
+                affected.is_removed_by(other.uid, position)
+                    && self
+                        .entities
+                        .iter()
+                        .all(|later| later.predecessor != Some(earlier))
+                    && self.dependents(earlier).all(|dependent| {
+                        affected.is_unlinked_by(self.entities[dependent].uid, other.uid, position)
+                    })
                     && includes(earlier, index)
                     && includes(index, earlier)
             });
-            let Some(predecessor) = predecessor.filter(|_| !entity.is_node && !entity.is_namespace) else {
-                continue;
-            };
+            let Some(predecessor) = predecessor else { continue };
             self.entities[index].predecessor = Some(predecessor);
             // Only one of them is drawn at a time.
             for entity in [predecessor, index] {
-                self.entities[entity]
+                let entity = &mut self.entities[entity];
+                entity.text_row_count -= entity
                     .notes
-                    .retain(|note| !note.starts_with("uid: "));
+                    .extract_if(.., |note| note.starts_with("uid: "))
+                    .count();
             }
         }
+    }
+
+    /// The number of places that the boxes need.
+    pub(super) fn box_count(&self) -> usize {
+        self.entities
+            .iter()
+            .filter(|entity| !entity.is_replica && entity.predecessor.is_none())
+            .count()
     }
 
     /// The model to lay out, in which an entity and its predecessors are one. Also returns each entity's index in it.
@@ -60,6 +88,10 @@ impl Model {
                 edge.first_position,
             );
         }
+        merged
+            .by_uid
+            .values_mut()
+            .for_each(|index| *index = indexes[*index]);
         merged.rollout = self.rollout.map(|entity| indexes[entity]);
         (merged, indexes)
     }

@@ -1,4 +1,4 @@
-//! Follows the templates and ReplicaSets of a scenario's first Deployment.
+//! Follows the templates and ReplicaSets of one Deployment.
 
 use super::HashPipeline;
 use super::pipeline::images;
@@ -55,7 +55,7 @@ pub(super) struct HashEvents {
     pub(super) templates: Vec<KnownTemplate>,
     pub(super) events: Vec<(KeyEvent, Frame)>,
     pub(super) frame: Frame,
-    deployment_key: Option<ObjectKey>,
+    pub(super) deployment_key: Option<ObjectKey>,
     /// The Deployment's `spec` and `status` at the previous call to `observe`.
     previous_facts: Option<Arc<DeploymentFacts>>,
     /// Whether a `rolledOut` event is still to come.
@@ -73,16 +73,9 @@ impl HashEvents {
         if let Some(Effect::Written { after, .. }) =
             (step.effects.iter()).find(|effect| is_delete && matches!(effect, Effect::Written { .. }))
         {
-            let object = subject_of(step.world.cluster(), after);
-            self.add_event(world_at, "request", "delete", |lang| {
-                tr!(
-                    lang,
-                    expectations_event_request,
-                    verb = "delete",
-                    object = &object
-                )
-            })
-            .subject = object.clone();
+            let event = self.add_event(world_at, "request", "delete", |_| String::new());
+            event.subject = subject_of(step.world.cluster(), after);
+            *event = event.clone().of_action(step.title.map(|title| &**title));
         }
         if step
             .effects

@@ -16,6 +16,7 @@ use super::painter::{FinishedRun, Painter};
 use crate::lens::Lens;
 use events::{HashEvents, KnownTemplate};
 use kubeloupe_core::hash::{Template, form_of, prepare};
+use kubeloupe_core::object::Facts;
 use kubeloupe_formats::Source;
 use kubeloupe_formats::scenario::with_actions;
 use kubeloupe_formats::wire::to_hashable_value;
@@ -47,7 +48,20 @@ pub(super) fn painter(mut finished_run: FinishedRun<'_>) -> Result<impl Painter 
             prepared,
         })
     }));
+    // The figure is about the first Deployment that an action changes, or else the first of all.
+    let subjects = Vec::from_iter(
+        finished_run
+            .run
+            .titles()
+            .actions()
+            .filter_map(|title| title.subject),
+    );
     finished_run.run.seek(0)?;
+    let api = finished_run.run.world().api();
+    hash_events.deployment_key = subjects.into_iter().find(|key| {
+        api.get(key)
+            .is_some_and(|object| matches!(object.facts, Facts::Deployment(_)))
+    });
     hash_events.observe((0, finished_run.run.world()));
     finished_run.replay(|step| hash_events.record(step))?;
     let (events, mut frames): (Vec<_>, Vec<_>) = hash_events.events.into_iter().unzip();

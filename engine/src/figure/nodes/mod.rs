@@ -17,8 +17,10 @@ mod tile_layout;
 mod zone;
 
 use super::painter::{FinishedRun, Painter};
+use super::pins::{PinnedField, room_for};
 use super::{Appearance, FigureError, Viewport};
 use crate::events::KeyEvent;
+use crate::events::join_sentences;
 use crate::nodes::evictions::EvictionSample;
 use crate::nodes::history::Moment;
 use crate::nodes::{NodeEvents, NodeHistory, NodeRecorder, Roster};
@@ -28,11 +30,13 @@ use kubeloupe_core::object::Time;
 use kubeloupe_formats::text::Lang;
 use layout::Layout;
 use scene::{Frame, Scene};
+use std::rc::Rc;
 
 /// Draws the zones of one run in one viewport, at any time of that run.
 pub struct ZonePicture<'a> {
     history: &'a NodeHistory,
     layout: Layout,
+    pins: &'a [PinnedField],
     lang: Lang,
 }
 
@@ -90,6 +94,7 @@ impl<'a> ZonePicture<'a> {
             history,
             layout,
             lang,
+            pins: &[],
         }
     }
 
@@ -118,6 +123,7 @@ impl<'a> ZonePicture<'a> {
         let no_evictions = EvictionSample::default();
         let mut drawing = Drawing::new(layout.width, layout.height);
         let scene = Scene {
+            pins: self.pins,
             history,
             layout,
             lang,
@@ -146,7 +152,7 @@ impl<'a> ZonePicture<'a> {
         }
         layout.lanes.draw(
             &mut drawing,
-            &history.survival,
+            (&history.survival, &history.actions),
             (frame.pods_step, frame.moment.time),
             lang,
         );
@@ -157,7 +163,9 @@ impl<'a> ZonePicture<'a> {
 }
 
 /// Draws the nodes view in figures and lessons.
+#[derive(Clone)]
 struct NodePainter {
+    pins: Vec<PinnedField>,
     history: NodeHistory,
     appearance: Appearance,
     has_limiter: bool,
@@ -165,7 +173,10 @@ struct NodePainter {
 
 impl NodePainter {
     fn picture(&self, viewport: Viewport, lang: Lang) -> ZonePicture<'_> {
-        ZonePicture::with_appearance(&self.history, viewport, lang, self.has_limiter, &self.appearance)
+        ZonePicture {
+            pins: &self.pins,
+            ..ZonePicture::with_appearance(&self.history, viewport, lang, self.has_limiter, &self.appearance)
+        }
     }
 }
 
@@ -198,13 +209,32 @@ pub(super) fn painter(mut finished_run: FinishedRun<'_>) -> Result<impl Painter 
     finished_run.replace_events(
         |lang| recorder.history.start_caption(lang),
         events.into_iter(),
-        |lang| recorder.history.end_caption(tainted_count, evicted_count, lang),
+        |lang| {
+            let bare_pod = recorder
+                .events
+                .bare_pod
+                .as_ref()
+                .map(|name| tr!(lang, node_pod_not_replaced, name = name));
+            join_sentences(
+                recorder.history.end_caption(tainted_count, evicted_count, lang),
+                &bare_pod.unwrap_or_default(),
+                lang,
+            )
+        },
     );
     let conceals_causes = finished_run.appearance.conceals_causes;
     if conceals_causes {
         recorder.history.conceal_causes();
     }
+    // The lanes would name the reader as the sender of an operator's drain.
+    if !finished_run.appearance.scripted_requests.is_empty() {
+        recorder
+            .history
+            .actions
+            .retain(|action| ["fail", "recover"].contains(&action.verb()));
+    }
     Ok(NodePainter {
+        pins: Vec::new(),
         history: recorder.history,
         appearance: finished_run.appearance.clone(),
         has_limiter: !conceals_causes && !finished_run.appearance.hides_part(Appearance::RATE_LIMITER),
@@ -216,6 +246,22 @@ fn moment_of(&KeyEvent { position, time, .. }: &KeyEvent) -> Moment {
 }
 
 impl Painter for NodePainter {
+    fn with_pinned_fields(&self, fields: &mut Vec<PinnedField>) -> Option<Rc<dyn Painter>> {
+        let is_drawn = |PinnedField { object, .. }: &mut PinnedField| {
+            let mut pods = self.history.pods.iter().filter(|pod| pod.node_and_slot.is_some());
+            object.kind == "Node" || object.kind == "Pod" && pods.any(|pod| pod.name == object.name)
+        };
+        tile_layout::has_room_for_pins(&self.history).then_some(())?;
+        let mut painter = NodePainter {
+            pins: fields.extract_if(.., is_drawn).collect(),
+            ..self.clone()
+        };
+        let [pod, node] = ["Pod", "Node"]
+            .map(|kind| room_for(painter.pins.iter().filter(|field| field.object.kind == kind)));
+        painter.history.pin_room = [pod.width.max(node.width), pod.height, node.height];
+        (!painter.pins.is_empty()).then(|| Rc::new(painter) as _)
+    }
+
     fn draw(&self, _: usize, event: &KeyEvent, viewport: Viewport, lang: Lang) -> Drawing {
         self.picture(viewport, lang)
             .draw_frame(Frame::at(moment_of(event)))

@@ -4,6 +4,7 @@
 use super::scene::Scene;
 use super::tile::Tile;
 use super::tile_layout::{PodLabels, TileLayout};
+use crate::figure::pins::{draw_rows, rows_of_object};
 use crate::nodes::history::{PodHistory, PodSample};
 use crate::nodes::pod_changes::PodChange;
 use crate::nodes::{NodeHistory, NodeStateFlags, round_to_seconds};
@@ -168,6 +169,19 @@ fn describe_state(scene: &Scene<'_>, index: usize, sample: PodSample, is_short: 
 }
 
 pub(super) fn draw(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Drawing, node: usize, tile: &Tile) {
+    let pinned = |subject: &str| rows_of_object(scene.pins, subject, scene.frame.moment.position);
+    if !scene.pins.is_empty() {
+        let (rows, origin) = (
+            pinned(&format!("Node {}", scene.history.roster.nodes[node].name)),
+            Point::new(layout.padding, layout.pins_top),
+        );
+        draw_rows(
+            drawing.group(format!("pins:{node}"), tile.origin.x, tile.origin.y),
+            &rows,
+            (origin, 0.0),
+            layout.size.width - 2.0 * layout.padding,
+        );
+    }
     let Some(grid) = &layout.pods else { return };
     let (all_pods, radius, size) = (&scene.history.pods, grid.radius, layout.font_size);
     let pods = tile.pods.iter().map(|&(index, sample)| {
@@ -202,6 +216,12 @@ pub(super) fn draw(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Drawing
             centre,
             grid.labels != PodLabels::None,
         );
+        let place = match grid.labels {
+            PodLabels::Beside => (Point::new(-radius, radius.max(size + 3.0) + 2.0), 0.0),
+            _ => (Point::new(0.0, radius + 2.8 * size), 0.5),
+        };
+        let rows = pinned(group.subject.as_deref().unwrap_or_default());
+        draw_rows(group, &rows, place, width);
         match grid.labels {
             PodLabels::None => draw_symbol(group, index, sample, Point::default()),
             PodLabels::Workload => {

@@ -1,6 +1,7 @@
 //! What one drawing shows, and the styles that its parts share.
 
 use super::layout::Layout;
+use crate::figure::pins::PinnedField;
 use crate::nodes::evictions::EvictionSample;
 use crate::nodes::history::Moment;
 use crate::nodes::{Mark, NodeHistory, ZoneSample, round_to_seconds};
@@ -51,6 +52,7 @@ pub(super) struct Scene<'a> {
     pub layout: &'a Layout,
     pub lang: Lang,
     pub frame: Frame,
+    pub pins: &'a [PinnedField],
     pub evictions: &'a EvictionSample,
 }
 

@@ -61,7 +61,9 @@ pub(super) fn draw_all(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Dra
     }
     let existing_tiles = || {
         tiles.iter().enumerate().filter(|&(node, tile)| {
-            tile.flags.mark() != Mark::Absent && !scene.layout.is_strip[zone_of(node)]
+            // The Pods of a deleted Node remain until the Pod garbage collector finds them.
+            (tile.flags.mark() != Mark::Absent || !tile.pods.is_empty())
+                && !scene.layout.is_strip[zone_of(node)]
         })
     };
     for (node, tile) in existing_tiles() {

@@ -61,6 +61,8 @@ pub(super) struct TileLayout {
     /// The bars of the Lease and its cached copy, if they are drawn.
     pub lease_bars: Vec<Rect>,
     pub pods: Option<PodGrid>,
+    /// The top of the node's own pinned fields.
+    pub pins_top: f64,
     columns: usize,
     gap: f64,
 }
@@ -99,10 +101,25 @@ fn has_room_for_labels(history: &NodeHistory) -> bool {
     history.roster.nodes.len() <= 4 && max_pods_per_node(history) <= 6
 }
 
+/// Whether each node can list its Pods, with pinned fields below their names.
+pub(super) fn has_room_for_pins(history: &NodeHistory) -> bool {
+    history.roster.nodes.len() <= 12
+        && max_pods_per_node(history) <= MAX_LIST_ROWS
+        && history.pods.len() <= MAX_POD_GROUPS
+}
+
+fn has_pins(history: &NodeHistory) -> bool {
+    history.pin_room[0] > 0.0
+}
+
+fn lists_pods(history: &NodeHistory) -> bool {
+    history.is_about_single_pods() || has_pins(history)
+}
+
 /// Whether each Pod is drawn with the name of its workload.
 pub(super) fn names_workloads(history: &NodeHistory) -> bool {
     !history.survival.workloads.is_empty()
-        && !history.is_about_single_pods()
+        && !lists_pods(history)
         && (1..=MAX_NAMED.1).contains(&max_pods_per_node(history))
         && history.pods.len() <= MAX_POD_GROUPS
         && !has_room_for_labels(history)
@@ -132,8 +149,8 @@ fn best_grid(count: usize, area: Rect, gap: f64, score: &dyn Fn(Size) -> f64) ->
     (columns.unwrap_or(1), cell(columns.unwrap_or(1)))
 }
 
-fn list_columns(width: f64) -> usize {
-    ((width / LISTED_POD_SIZE.0) as usize).max(1)
+fn list_columns(history: &NodeHistory, width: f64) -> usize {
+    ((width / LISTED_POD_SIZE.0.max(history.pin_room[0])) as usize).max(1)
 }
 
 fn gap_for(node_count: usize) -> f64 {
@@ -151,9 +168,13 @@ impl TileLayout {
     ) -> (f64, f64) {
         let (bar_count, pod_count) = (lease_bar_count(history) as f64, max_pods_per_node(history));
         let gap = gap_for(node_count);
-        let list_rows = node_count.div_ceil((((width + gap) / (MIN_LIST_WIDTH + gap)) as usize).max(1));
+        let [pin_width, pod_pin_height, node_pin_height] = history.pin_room;
+        let list_rows = node_count
+            .div_ceil((((width + gap) / (MIN_LIST_WIDTH.max(pin_width + 18.0) + gap)) as usize).max(1));
         let list_width = ((width + gap) / node_count.div_ceil(list_rows.max(1)).max(1) as f64 - gap).floor();
-        let pod_rows = pod_count.div_ceil(list_columns(list_width - 18.0)).max(1);
+        let pod_rows = pod_count
+            .div_ceil(list_columns(history, list_width - 18.0))
+            .max(1);
         match (node_count, is_figure, density) {
             _ if names_workloads(history) => {
                 // With many Pods, names are shortened so that the lanes stay in view.
@@ -168,9 +189,11 @@ impl TileLayout {
                     25.0 + 5.0 * bar_count + NAMED_POD_SIZE.1 * rows as f64,
                 )
             }
-            _ if history.is_about_single_pods() && pod_rows <= MAX_LIST_ROWS => (
+            _ if lists_pods(history) && pod_rows <= MAX_LIST_ROWS => (
                 list_width,
-                54.0 + 8.0 * bar_count + LISTED_POD_SIZE.1 * pod_rows as f64,
+                54.0 + 8.0 * bar_count
+                    + node_pin_height
+                    + (LISTED_POD_SIZE.1 + pod_pin_height) * pod_rows as f64,
             ),
             _ if (is_figure
                 || history
@@ -229,8 +252,13 @@ impl TileLayout {
         };
         let pod_slot_count = max_pods_per_node(history);
 
-        let labelled_rows = pod_slot_count.div_ceil((((width - 20.0) / LABELLED_POD_SIZE.0) as usize).max(1));
-        let labelled_height = 54.0 + 20.0 * bar_count as f64 + LABELLED_POD_SIZE.1 * labelled_rows as f64;
+        let [pin_width, pod_pin_height, node_pin_height] = history.pin_room;
+        let labelled_rows = pod_slot_count
+            .div_ceil((((width - 20.0) / LABELLED_POD_SIZE.0.max(pin_width + 4.0)) as usize).max(1));
+        let labelled_height = 54.0
+            + 20.0 * bar_count as f64
+            + node_pin_height
+            + (LABELLED_POD_SIZE.1 + pod_pin_height) * labelled_rows as f64;
         let is_named = names_workloads(history);
         let detail = match () {
             () if is_named && height < 62.0 + 18.0 * pod_slot_count as f64 => Detail::Small,
@@ -283,8 +311,8 @@ impl TileLayout {
                 thickness,
             )
         };
-        let pods_top =
-            bar_top + bar_count as f64 * pitch - if detail == Detail::Labelled { 2.0 } else { 0.0 };
+        let pods_top = bar_top + node_pin_height + bar_count as f64 * pitch
+            - if detail == Detail::Labelled { 2.0 } else { 0.0 };
         let pod_area = Rect::new(padding, pods_top, inner_width, height - footer_height - pods_top);
 
         let state_width = match detail {
@@ -310,6 +338,7 @@ impl TileLayout {
             font_size,
             labels,
             has_state_beside_name,
+            pins_top: pods_top - node_pin_height,
             lease_bars: (0..bar_count).map(bar).collect(),
             pods: is_named
                 .then(|| PodGrid::named(history, pod_slot_count, pod_area))
@@ -363,27 +392,27 @@ impl PodGrid {
 
     /// Rows of Pods with their names, if `area` has room for them.
     fn list(history: &NodeHistory, pod_slot_count: usize, area: Rect) -> Option<Self> {
-        let max_rows = (area.height / LISTED_POD_SIZE.1) as usize;
-        let columns = (1..=list_columns(area.width)).find(|columns| pod_slot_count <= columns * max_rows)?;
+        let pin_height = history.pin_room[1];
+        let max_rows = (area.height / (LISTED_POD_SIZE.1 + pin_height)) as usize;
+        let columns =
+            (1..=list_columns(history, area.width)).find(|columns| pod_slot_count <= columns * max_rows)?;
         let cell = Size {
             width: area.width / columns as f64,
-            height: (area.height / pod_slot_count.div_ceil(columns).max(1) as f64).min(54.0),
+            height: (area.height / pod_slot_count.div_ceil(columns).max(1) as f64).min(54.0 + pin_height),
         };
         let radius = if cell.width < 120.0 {
             7.0
         } else {
-            (0.36 * cell.height).floor()
+            (0.36 * (cell.height - pin_height)).floor()
         };
-        (history.is_about_single_pods() || pod_slot_count > 1 && cell.width >= LISTED_POD_SIZE.0).then_some(
-            PodGrid {
-                radius,
-                labels: PodLabels::Beside,
-                cell,
-                has_group_per_pod: true,
-                first_centre: Point::new(area.x + radius, area.y + cell.height / 2.0),
-                columns,
-            },
-        )
+        (lists_pods(history) || pod_slot_count > 1 && cell.width >= LISTED_POD_SIZE.0).then_some(PodGrid {
+            radius,
+            labels: PodLabels::Beside,
+            cell,
+            has_group_per_pod: true,
+            first_centre: Point::new(area.x + radius, area.y + (cell.height - pin_height) / 2.0),
+            columns,
+        })
     }
 
     /// `label_size` is the font size of the two lines below each Pod, if it has them.
@@ -393,9 +422,9 @@ impl PodGrid {
         area: Rect,
         label_size: Option<f64>,
     ) -> Option<Self> {
-        let labels_height = label_size.map_or(0.0, |size| 2.5 * size);
+        let labels_height = label_size.map_or(0.0, |size| 2.5 * size + history.pin_room[1]);
         let score = |Size { width, height }| {
-            let is_too_narrow = label_size.is_some() && width < LABELLED_POD_SIZE.0;
+            let is_too_narrow = label_size.is_some() && width < LABELLED_POD_SIZE.0.max(history.pin_room[0]);
             width.min(height - labels_height) - if is_too_narrow { 1000.0 } else { 0.0 }
         };
         let (columns, cell) = best_grid(pod_slot_count, area, 0.0, &score);

@@ -5,6 +5,7 @@ use super::lanes::{Lane, LaneKind, Sample};
 use super::state::{NEW_VERSION, OLD_VERSION, UNREADY};
 use crate::figure::Viewport;
 use crate::figure::addition::Addition;
+use crate::figure::pins::{ROW_HEIGHT, draw_rows};
 use crate::picture::symbols::{BOLD_WIDTH_FACTOR, Colours, centred_line};
 use crate::picture::{Drawing, Ink, PathSegment, Pen, Point, Rect, Stroke, fit, text_width, wrap};
 use kubeloupe_core::object::Time;
@@ -52,7 +53,28 @@ impl TimelinePainter {
     /// The height of everything except the bars.
     fn spacing(&self, viewport: Viewport) -> f64 {
         let per_lane = LANE_GAP + if viewport.is_narrow() { TITLE_HEIGHT } else { 0.0 };
-        MARGINS[0] + MARGINS[1] + per_lane * self.timeline.lanes.len() as f64
+        MARGINS[0]
+            + MARGINS[1]
+            + per_lane * self.timeline.lanes.len() as f64
+            + (0..self.pins.len())
+                .map(|lane| self.pins_height(lane))
+                .sum::<f64>()
+    }
+
+    /// The pinned values of a lane. Pods with the same value share a row.
+    fn pinned_rows(&self, lane: usize, position: usize) -> Vec<String> {
+        let rows = self.pins[lane]
+            .iter()
+            .filter_map(|field| Some(format!("{}: {}", field.label, field.value_at(position)?)));
+        std::collections::BTreeSet::from_iter(rows).into_iter().collect()
+    }
+
+    fn pins_height(&self, lane: usize) -> f64 {
+        let counts = self.pins[lane]
+            .iter()
+            .flat_map(|field| field.changes())
+            .map(|change| self.pinned_rows(lane, change.0).len());
+        counts.max().unwrap_or(0) as f64 * ROW_HEIGHT
     }
 }
 
@@ -119,7 +141,16 @@ impl Addition for TimelinePainter {
         for (index, (lane, height)) in lanes.iter().zip(self.lane_heights(viewport)).enumerate() {
             y += if is_narrow { TITLE_HEIGHT } else { 0.0 };
             canvas.draw_lane(drawing, index, lane, Rect::new(track.x, y, track.width, height));
-            y += height + LANE_GAP;
+            let rows = self.pinned_rows(index, position);
+            if !rows.is_empty() {
+                draw_rows(
+                    drawing.group(format!("timeline:pin:{index}"), 4.0, y + height + 3.0),
+                    &rows,
+                    (Point::default(), 0.0),
+                    area.width - 8.0,
+                );
+            }
+            y += height + LANE_GAP + self.pins_height(index);
         }
         canvas.draw_marks(
             drawing,

@@ -5,6 +5,7 @@ use crate::figure::Story;
 use crate::figure::deletion::Containers;
 use crate::figure::samples::Selection;
 use crate::picture::symbols::{BAD, GOOD, PodSymbol};
+use kubeloupe_core::Set;
 use kubeloupe_core::object::{Duration, Facts, Name, Object, Time};
 use kubeloupe_core::sim::World;
 use kubeloupe_core::sorted::sort_by_key;
@@ -37,6 +38,8 @@ pub(crate) struct Lane {
     pub(super) kind: LaneKind,
     pub(super) subject: String,
     name: Name,
+    /// The UIDs of the Pods that a lane of Pods has at any time.
+    pub(super) pods: Set<Name>,
     /// There is at least one, and each differs from the one before.
     pub(super) samples: Vec<Sample>,
 }
@@ -85,7 +88,7 @@ impl Lane {
 
     /// The position, the time and the title of each change.
     pub(super) fn changes(&self, lang: Lang) -> impl Iterator<Item = (usize, Time, String)> {
-        self.samples.iter().enumerate().map(
+        self.samples.iter().enumerate().filter_map(
             move |(
                 index,
                 Sample {
@@ -108,7 +111,7 @@ impl Lane {
                     () if content.states.len() > before.states.len() => "created",
                     () if content.states.len() < before.states.len() => "removed",
                     () if waiting_count(content) > waiting_count(before) => "waits",
-                    () => "changed",
+                    () => "",
                 };
                 let title = match content.states.first().filter(|_| self.kind != LaneKind::Pods) {
                     Some(state) => tr!(
@@ -117,9 +120,10 @@ impl Lane {
                         name = self.name(),
                         detail = &state.labels(lang)[1]
                     ),
+                    None if change.is_empty() => return None,
                     None => tr!(lang, timeline_pods_change, change = change),
                 };
-                (*position, *time, title)
+                Some((*position, *time, title))
             },
         )
     }
@@ -151,6 +155,7 @@ impl Story {
                             subject: subject.clone(),
                             name: object.meta.name,
                             samples: Vec::new(),
+                            pods: Set::default(),
                         });
                     }
                 }
@@ -216,7 +221,7 @@ struct Version {
 fn pods(
     world: &World,
     epoch: Epoch,
-    lane: &Lane,
+    lane: &mut Lane,
     workload: Option<&Object>,
     versions: &mut Vec<Version>,
 ) -> Content {
@@ -231,6 +236,7 @@ fn pods(
             .filter(|object| is_owner(object))
             .map(|object| object.meta.uid),
     );
+    let is_rolling = workload.is_some_and(|workload| matches!(&workload.facts, Facts::Deployment(facts) if rolling_update_bounds(&world.cluster().names, &facts.spec).is_some()));
     let mut ranked = Vec::new();
     for pod in world.api().objects() {
         let Some((symbol, owner)) = PodSymbol::of(pod).zip(owner_of(pod)) else {
@@ -264,7 +270,10 @@ fn pods(
         else {
             continue;
         };
+        lane.pods.insert(pod.meta.uid);
         ranked.push(match symbol {
+            // A rolling update does not count Terminating Pods towards its limit.
+            PodSymbol::Terminating if is_rolling => continue,
             PodSymbol::Succeeded | PodSymbol::Failed => continue,
             PodSymbol::Ready if !matches!(lane.subject.split(' ').next(), Some("Deployment")) => {
                 (0, State::new("word", "Ready", GOOD))

@@ -8,6 +8,7 @@ mod workloads;
 
 use super::addition::Addition;
 use super::painter::Painter;
+use super::pins::PinnedField;
 use super::{Story, Viewport};
 use crate::events::KeyEvent;
 use crate::picture::{Clip, Drawing, Rect, Transition};
@@ -36,17 +37,40 @@ struct TimelinePainter {
     timeline: Timeline,
     /// What the user or a fault does during the run.
     marks: Vec<KeyEvent>,
+    /// The pinned fields of each lane.
+    pins: Vec<Vec<PinnedField>>,
 }
 
 impl Story {
-    pub(crate) fn show_timeline(&mut self, timeline: Timeline) {
-        let is_mark = |event: &&KeyEvent| {
-            ["request", "nodeDown", "nodeUp", "poweredOff", "cordoned"].contains(&event.name)
-                && !self.appearance.hides(&event.subject)
-        };
+    /// Takes those of the pinned `fields` that the view or a lane has a place for.
+    pub(crate) fn show_timeline(&mut self, timeline: Timeline, fields: &mut Vec<PinnedField>) {
+        if !timeline.is_alone
+            && let Some(painter) = self.painter.with_pinned_fields(fields)
+        {
+            self.painter = painter;
+        }
+        let pins = Vec::from_iter(timeline.lanes.iter().map(|lane| {
+            fields
+                .extract_if(.., |field| {
+                    field.object.to_string() == lane.subject || lane.pods.contains(&field.uid)
+                })
+                .collect()
+        }));
+        // A power failure says more than the action that causes it.
+        let marks = self
+            .actions
+            .iter()
+            .chain(self.events().iter().filter(|event| event.name == "poweredOff"));
+        let mut marks = Vec::from_iter(
+            marks
+                .filter(|mark| !self.appearance.hides(&mark.subject))
+                .cloned(),
+        );
+        sort_by_key(&mut marks, |mark| mark.position);
         let painter = TimelinePainter {
             timeline,
-            marks: self.events().iter().filter(is_mark).cloned().collect(),
+            marks,
+            pins,
         };
         match painter.timeline.is_alone {
             true => self.painter = Rc::new(painter),
@@ -100,13 +124,8 @@ impl Painter for TimelinePainter {
             .marks
             .iter()
             .map(|mark| (mark.position, mark.time, mark.title(lang)));
-        let mut changes = Vec::from_iter(
-            self.timeline
-                .lanes
-                .iter()
-                .flat_map(|lane| lane.changes(lang))
-                .chain(marks),
-        );
+        let mut changes =
+            Vec::from_iter(marks.chain(self.timeline.lanes.iter().flat_map(|lane| lane.changes(lang))));
         changes.retain(|change| from.position < change.0 && change.0 <= to.position);
         sort_by_key(&mut changes, |change| change.0);
 
@@ -143,9 +162,22 @@ impl Painter for TimelinePainter {
         let [start, end] = self.timeline.range;
         let part = |time: Time| (time.max(start).min(end) - start).0 / (self.span().0 / MAX_STOPS);
         for burst in changes.chunk_by(|one, next| part(one.1) == part(next.1)) {
-            // The first change is the cause of the others.
+            // An action causes the other changes. Without one, the picture rests at the last change.
             let last = &burst[burst.len() - 1];
-            advance((last.0, last.1), Some(&burst[0].2));
+            advance(
+                (last.0, last.1),
+                Some(
+                    &burst
+                        .iter()
+                        .rfind(|change| {
+                            self.marks
+                                .iter()
+                                .any(|mark| mark.position == change.0 && mark.title(lang) == change.2)
+                        })
+                        .unwrap_or(last)
+                        .2,
+                ),
+            );
         }
         advance((to.position, to.time), None);
     }

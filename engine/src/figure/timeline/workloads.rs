@@ -10,6 +10,8 @@ use crate::picture::{Drawing, Ink, Pen, Point, Rect, fit, text_width, wrap};
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_formats::survival::{Cause, Severity, Survival, Verdict, WorkloadState, format_wait};
 use kubeloupe_formats::text::Lang;
+use kubeloupe_formats::title::ActionTitle;
+use std::sync::Arc;
 
 /// The app can scroll, so it has more lanes than a figure.
 const MAX_SCROLLED_LANES: usize = 40;
@@ -157,7 +159,7 @@ impl WorkloadLanes {
     pub(in crate::figure) fn draw(
         &self,
         drawing: &mut Drawing,
-        survival: &Survival,
+        (survival, actions): (&Survival, &[Arc<ActionTitle>]),
         (position, now): (usize, Time),
         lang: Lang,
     ) {
@@ -213,7 +215,7 @@ impl WorkloadLanes {
             }
         }
         if !self.lanes.is_empty() {
-            self.draw_heading(drawing, &canvas, survival, now);
+            self.draw_heading(drawing, &canvas, (survival, actions), now);
         }
         let mut lines = self.footer(survival, position, lang);
         lines.truncate(((area.bottom() - bottom) / LINE_HEIGHT) as usize);
@@ -244,7 +246,13 @@ impl WorkloadLanes {
     }
 
     /// Draws the marks, and the lane of the three waits.
-    fn draw_heading(&self, drawing: &mut Drawing, canvas: &Canvas, survival: &Survival, now: Time) {
+    fn draw_heading(
+        &self,
+        drawing: &mut Drawing,
+        canvas: &Canvas,
+        (survival, actions): (&Survival, &[Arc<ActionTitle>]),
+        now: Time,
+    ) {
         let (lang, track) = (canvas.lang, canvas.track);
         let marks = survival.disruptions.iter().map(|disruption| {
             let mut mark = KeyEvent::new(
@@ -255,7 +263,15 @@ impl WorkloadLanes {
                 String::new(),
                 |_| String::new(),
             );
-            mark.reword(|_| disruption.title(lang), |_| String::new());
+            let action = actions.iter().rfind(|action| {
+                action.time == disruption.time
+                    && action.first_position <= disruption.position
+                    && ["fail", "recover", "cordon", "uncordon", "drain"].contains(&action.verb())
+            });
+            mark.reword(
+                |_| action.map_or_else(|| disruption.title(lang), |action| action.title(lang)),
+                |_| String::new(),
+            );
             mark
         });
         canvas.draw_marks(drawing, &Vec::from_iter(marks), None);

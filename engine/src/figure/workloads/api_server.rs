@@ -152,7 +152,12 @@ fn draw_replica_set(canvas: &mut Canvas<'_>, index: usize, replica_set: &Replica
                 0.3
             };
         symbol.draw_icon(group, Point::new(indent + 7.0, y), 15.0);
-        let name = fit(&format!("rs/{name}"), size + 1.0, name_width - 18.0);
+        let (whole, room) = (format!("rs/{name}"), name_width - 18.0);
+        let name = if text_width(&whole, size + 1.0) <= room {
+            whole
+        } else {
+            fit(name, size + 1.0, room)
+        };
         group.text(centred_line(&name, indent + 18.0, y, size, Ink::Text).bold());
     }
     if !interactive {

@@ -202,7 +202,7 @@ impl Additions {
         }
         let plain = cursor.layout_story.as_ref().unwrap_or(&cursor.story);
         let mut story = Story::clone(plain);
-        let fields = if self.pins.is_empty() {
+        let mut fields = if self.pins.is_empty() {
             Vec::new()
         } else {
             story.read_pins(&self.pins)
@@ -213,23 +213,10 @@ impl Additions {
             }));
         }
         let found = fields.iter().map(|field| field.pin).collect();
-        match self
-            .timeline
-            .as_ref()
-            .map(|plan| plan.timeline(plain, cursor.event().time))
-            .transpose()?
-        {
-            Some(timeline) if timeline.is_alone => {
-                story.show_timeline(timeline);
-                story.pin(fields);
-            }
-            timeline => {
-                story.pin(fields);
-                timeline
-                    .into_iter()
-                    .for_each(|timeline| story.show_timeline(timeline));
-            }
+        if let Some(plan) = &self.timeline {
+            story.show_timeline(plan.timeline(plain, cursor.event().time)?, &mut fields);
         }
+        story.pin(fields);
         cursor.drawn_story = Some(story.into());
         Ok(found)
     }

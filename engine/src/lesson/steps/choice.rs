@@ -58,6 +58,7 @@ impl Resolver<'_> {
                 }));
             }
             let side_state = StepState {
+                before_command: None,
                 cursors,
                 goals: state.goals.clone(),
                 depth: state.depth + 1,

@@ -1,9 +1,11 @@
 //! Chooses the moments and captions that an author leaves out.
 
+use super::outcome;
 use super::seek::moments_following;
 use super::{Resolver, StepState};
 use crate::Lens;
 use crate::events::KeyEvent;
+use crate::events::join_sentences;
 use crate::figure::{Moment, Story};
 use crate::lesson::cursor::Cursor;
 use crate::lesson::{LessonError, Text};
@@ -65,7 +67,10 @@ fn telling_events(cursor: &Cursor) -> Vec<usize> {
             "workloadStuck",
             "workloadRecovered",
         ];
-        indexes.retain(|&index| names.contains(&events[index].name));
+        let has_refusal = events.iter().any(|event| event.name == "evictionRefused");
+        indexes.retain(|&index| {
+            names.contains(&events[index].name) || has_refusal && events[index].name == "evicted"
+        });
     }
     let position = cursor.event().position;
     // A refusal is the point of a drain with a budget, so it replaces the eviction that precedes it.
@@ -94,6 +99,16 @@ fn telling_events(cursor: &Cursor) -> Vec<usize> {
             true
         }
     });
+    // A request can also have an event for its effect, such as `uncordoned`.
+    indexes.dedup_by(|later, first| {
+        events[*later].name == "request"
+            && events[*first].consequences.is_some()
+            && events[*later].position == events[*first].position
+    });
+    // The request's title has the new number already.
+    if indexes.len() > MAX_SCENES && story.lens() == Lens::Expectations {
+        indexes.retain(|&index| events[index].name != "scaled");
+    }
     // The Job controller's tracking finalizer would take the place of the Job's result.
     if indexes.iter().any(|&index| events[index].name == "status") {
         indexes.retain(|&index| events[index].detail != "batch.kubernetes.io/job-tracking");
@@ -117,8 +132,66 @@ fn take_last_effect(story: &Story, indexes: &mut Vec<usize>) -> usize {
     last.filter(|_| is_settled).unwrap_or(end)
 }
 
+/// The caption of `event` for the moment of `cursor`. It starts with the actions after the position `since` that have no
+/// scene. The last scene of a command gets the run without that command, and also says how the command ends.
+fn caption(cursor: &Cursor, since: usize, event: &KeyEvent, before_command: Option<&Story>) -> Text {
+    let (story, position) = (&cursor.story, cursor.event().position);
+    let is_end = cursor.moment == story.last_moment();
+    let actions = |range: std::ops::Range<usize>, lang| {
+        let actions = story.actions.iter().filter(|action| {
+            range.contains(&action.position) && !cursor.draft.appearance.hides(&action.subject)
+        });
+        let untold = actions.filter(|action| {
+            action.position != event.position
+                || event.consequences.is_none() && action.title(lang) != event.title(lang)
+        });
+        untold.take(MAX_SCENES).fold(String::new(), |text, action| {
+            join_sentences(text, action.caption(lang), lang)
+        })
+    };
+    Text::literal(|lang| {
+        let lists_objects = is_end && story.lens() == Lens::Deletion && event.consequences.is_none();
+        let outcome = before_command
+            .map(|earlier| outcome::describe(earlier, cursor, lists_objects, lang))
+            .unwrap_or_default();
+        // The outcome says more than the numbers of deleted and created objects, unless data is lost.
+        let is_replaced = (event.name, &*event.detail) == ("end", "done")
+            && !outcome.is_empty()
+            && story.events().iter().all(|event| event.name != "volume");
+        let later = actions(
+            event.position + 1..if before_command.is_some() {
+                usize::MAX
+            } else {
+                position + 1
+            },
+            lang,
+        );
+        // Only the deletion view has a scene for each object of an action.
+        let whole = story.actions.iter().find(|action| {
+            action.position == event.position
+                && event.name == "request"
+                && story.lens() != Lens::Deletion
+                && !event.caption(lang).contains(&action.title(lang))
+        });
+        let parts = [
+            if is_replaced {
+                ""
+            } else {
+                whole.unwrap_or(event).caption(lang)
+            },
+            &later,
+            &outcome,
+        ];
+        parts
+            .into_iter()
+            .fold(actions(since + 1..event.position + 1, lang), |text, part| {
+                join_sentences(text, part, lang)
+            })
+    })
+}
+
 /// The caption for the moment of `cursor`, in a step that follows the moment of `earlier` and has no text of its own.
-pub(super) fn caption_after(earlier: &Cursor, cursor: &Cursor) -> Text {
+pub(super) fn caption_after(earlier: &Cursor, cursor: &Cursor, before_command: Option<&Story>) -> Text {
     if let Some(time) = cursor.moment.time {
         let first = telling_events(earlier)
             .first()
@@ -146,7 +219,7 @@ pub(super) fn caption_after(earlier: &Cursor, cursor: &Cursor) -> Text {
         }
         false => cursor.event(),
     };
-    Text::literal(|lang| event.caption(lang).to_owned())
+    caption(cursor, earlier.event().position, &event, before_command)
 }
 
 /// The moment at which the picture shows that a command was run.
@@ -182,9 +255,17 @@ impl Resolver<'_> {
         for (scene, index) in spread.chain(shows_end.then_some(end)).enumerate() {
             self.link_exits(&exits);
             self.record_step_start(state);
+            let since = state.cursors[0].event().position;
             state.cursors[0].moment = Moment::at_event(index);
             let described = if index == end { last_caption } else { index };
-            let text = Text::literal(|lang| events[described].caption(lang).to_owned());
+            let is_last = scene + 1 == count + usize::from(shows_end)
+                && matches!(extent, Extent::Effects | Extent::End);
+            let text = caption(
+                &state.cursors[0],
+                since,
+                &events[described],
+                state.before_command.as_deref().filter(|_| is_last),
+            );
             let moments = moments_following(0, &state.cursors);
             let scene_index = self.push_scene(field.to_owned(), text, &moments, state)?;
             let added = &mut self.result.scenes[scene_index];

@@ -7,6 +7,7 @@
 mod additions;
 mod choice;
 mod generated;
+mod outcome;
 mod question;
 mod scene;
 mod seek;
@@ -27,6 +28,7 @@ use super::scenario_draft::ScenarioDraft;
 use super::scripted::Scripted;
 use super::slider::Slider;
 use super::{LessonError, Prediction, Text};
+use crate::figure::Story;
 use crate::figure::{FigureError, Moment};
 use additions::{Additions, TimelinePlan};
 use generated::{Extent, caption_after, moment_of_command};
@@ -62,6 +64,8 @@ struct StepState {
     /// The entries of `reveal` that later steps have.
     hidden_parts: Vec<String>,
     timeline: Option<Rc<TimelinePlan>>,
+    /// The first variant's run without the latest command.
+    before_command: Option<Rc<Story>>,
 }
 
 impl StepState {
@@ -103,6 +107,7 @@ pub(super) fn resolve(
         depth: 0,
         revealed: None,
         timeline: None,
+        before_command: None,
         hidden_parts: staging::revealed_in(specs.unwrap_or_default()),
     };
     let exits = match specs {
@@ -166,6 +171,7 @@ impl Resolver<'_> {
                 if first_generated == first_scene && depth == 0 {
                     exits = self.add_generated_scenes(&field, Extent::Start, None, &mut state, exits)?;
                 }
+                state.before_command = Some(state.cursors[0].story.clone());
                 let earlier_count = state.cursors[0].draft.actions().len();
                 for cursor in &mut state.cursors {
                     *cursor = cursor.branch(command)?;
@@ -197,14 +203,20 @@ impl Resolver<'_> {
                     Some(_) => Extent::Command,
                     None => Extent::End,
                 };
+                let first = self.result.scenes.len();
                 exits = self.add_generated_scenes(&field, extent, command.as_deref(), &mut state, exits)?;
+                self.result.scenes[first..]
+                    .iter_mut()
+                    .for_each(|scene| scene.additions = additions.clone());
             }
             scenes.extend(first_generated..self.result.scenes.len());
             if is_expanded {
                 continue;
             }
             let text = spec.caption.clone().xor(spec.question.clone());
-            if text.is_none() && (is_captioned || spec.at.is_none() || spec.options.is_some()) {
+            if text.is_none()
+                && (is_captioned || spec.at.is_none() && spec.pins.is_empty() || spec.options.is_some())
+            {
                 return Err(one_of_error(&field, "say, ask"));
             }
             if spec.question.is_none() {
@@ -271,6 +283,10 @@ impl Resolver<'_> {
                 caption_after(
                     &earlier_cursors[question_variant],
                     &state.cursors[question_variant],
+                    state
+                        .before_command
+                        .as_deref()
+                        .filter(|_| question_variant == 0 && next.is_none_or(StepSpec::has_command)),
                 )
             });
             let scene = self.push_scene(field, text, &moments, &mut state)?;
@@ -345,10 +361,7 @@ impl Resolver<'_> {
         }
         if spec.caption.is_none() && spec.question.is_none() && spec.at.is_none() {
             Prediction::reject_fields(field, spec)?;
-            let staged_names = spec.revealed_parts.len()
-                + spec.focused_parts.len()
-                + spec.assertions.len()
-                + spec.pins.len();
+            let staged_names = spec.revealed_parts.len() + spec.focused_parts.len() + spec.assertions.len();
             if spec.nth.is_some()
                 || spec.variant.is_some()
                 || spec.options.is_some()

@@ -176,9 +176,6 @@ impl Resolver<'_> {
         let kind_id = self.resolve_kind(action_path, api_version, kind)?;
         let kind_info = self.kinds.get(kind_id);
         let kind_name = || self.names.text(kind).to_owned();
-        if kind_info.is_namespaced() && namespace == Name::EMPTY {
-            return Err(self.error_at(action_path, Problem::NamespaceMissing { kind: kind_name() }));
-        }
         if !kind_info.is_namespaced() && namespace != Name::EMPTY {
             return Err(self.error_at(action_path, Problem::NamespaceNotAllowed { kind: kind_name() }));
         }
@@ -186,6 +183,11 @@ impl Resolver<'_> {
             kind_info.preferred_api_version()
         } else {
             api_version
+        };
+        // As for kubectl, an object is in `default` unless it has another namespace.
+        let namespace = match namespace {
+            Name::EMPTY if kind_info.is_namespaced() => self.names.intern("default"),
+            namespace => namespace,
         };
         Ok(Target {
             kind: kind_id,

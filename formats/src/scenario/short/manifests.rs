@@ -436,6 +436,13 @@ impl Expansion {
             _ if key.starts_with("spec.") || key.starts_with("status.") => (key.to_owned(), parsed(), false),
             _ => return Err(invalid()),
         };
+        if line.kind == "PersistentVolumeClaim" && path.starts_with("spec.resources") {
+            set_default(
+                &mut self.objects[index]["spec"],
+                "accessModes",
+                json!(["ReadWriteOnce"]),
+            );
+        }
         let target = field(&mut self.objects[index], &path).ok_or_else(invalid)?;
         if is_item {
             push(target, value);

@@ -7,9 +7,18 @@ const [MAX_STEPS, MAX_NAMES] = [14, 4];
 
 type OwnerChange = NonNullable<ScenarioResult["ownerChanges"]>[number];
 
+/** An action of the scenario, which follows the first `callCount` API calls. */
+export interface TitledAction {
+  at: string;
+  callCount: number;
+  title: string;
+}
+
 /** Steps with the same `group` share a sentence if they happen within a second. */
 interface Step {
   at: string;
+  /** Orders the steps of one time. A step without it comes last. */
+  order?: number;
   group: string;
   refs: string[];
   describe(objects: string, time: string): string;
@@ -35,16 +44,16 @@ export function describeOwnerChange({ at, by, change, owner, ref }: OwnerChange,
 }
 
 function requests(result: ScenarioResult): Step[] {
-  return result.calls.flatMap(({ at, by, verb, ref, code }) => {
-    const isKey = by === "client" ? !["get", "list"].includes(verb) : /^(create|delete)/.test(verb);
-    // A kubelet only completes deletions, and evictions for taints have sentences of their own.
-    if (!isKey || code >= 300 || by === "kubelet" || by === "tainteviction") return [];
-    const action = ["client", "drain"].includes(by) && isEviction(result, { verb, ref }) ? "evict" : verb;
+  return result.calls.flatMap(({ at, by, verb, ref, code }, order) => {
+    const isEvicted = ["client", "drain"].includes(by) && isEviction(result, { verb, ref });
+    const isConflict = by === "garbagecollector" && verb === "delete" && code === 409;
+    // A kubelet only completes deletions. Actions and evictions for taints have sentences of their own.
+    const isKey = isEvicted || (/^(create|delete)/.test(verb) && !["client", "kubelet", "tainteviction"].includes(by));
+    if (!isKey || (code >= 300 && !isConflict)) return [];
+    const action = isEvicted ? "evict" : isConflict ? "conflict" : verb;
     const describe = (objects: string, time: string) =>
-      by === "client" || action === "evict"
-        ? tr("run_your_request", { time, verb: action, objects })
-        : tr("run_controller_request", { time, by, verb: action, objects });
-    return { at, group: `${by} ${action}`, refs: [ref], describe };
+      tr("run_controller_request", { time, by, verb: action, objects });
+    return { at, order, group: `${by} ${action}`, refs: [ref], describe };
   });
 }
 
@@ -62,13 +71,27 @@ function removals({ objects }: ScenarioResult): Step[] {
 const isRoutine = ({ group, refs }: Step) =>
   (group === "removed" || group.startsWith("replicaset ")) && refs.every((ref) => ref.startsWith("Pod "));
 
-export function keySteps(result: ScenarioResult): string[] {
-  const ownerChanges = (result.ownerChanges ?? []).map((change) => ({
-    at: change.at,
-    group: `${change.by} ${change.change} ${change.owner}`,
-    refs: [change.ref],
-    describe: (objects: string) => describeOwnerChange(change, objects),
+export function keySteps(result: ScenarioResult & { actions: TitledAction[] }): string[] {
+  const actions = result.actions.map(({ at, callCount, title }, index) => ({
+    at,
+    order: callCount - 0.5,
+    group: `action ${index}`,
+    refs: [],
+    describe: () => tr("run_action", { time: at, title: title.replace(/^./, (first) => first.toLowerCase()) }),
   }));
+  const callKey = ({ at, by, ref }: { at: string; by: string; ref: string }) => `${at} ${by} ${ref}`;
+  const patches = new Map(
+    result.calls.flatMap((call, index) => (call.verb === "patch" ? [[callKey(call), index]] : [])),
+  );
+  const ownerChanges = (result.ownerChanges ?? [])
+    .filter(({ by }) => by !== "client")
+    .map((change) => ({
+      order: patches.get(callKey(change)) ?? result.calls.length,
+      at: change.at,
+      group: `${change.by} ${change.change} ${change.owner}`,
+      refs: [change.ref],
+      describe: (objects: string) => describeOwnerChange(change, objects),
+    }));
   const seen = new Set<string>();
   const warnings = result.events
     .filter(({ type, ref, reason }) => type === "Warning" && seen.size < seen.add(`${ref} ${reason}`).size)
@@ -78,9 +101,14 @@ export function keySteps(result: ScenarioResult): string[] {
       refs: [ref],
       describe: (objects: string, time: string) => tr("run_warning", { time, objects, reason, message }),
     }));
-  const all: Step[] = [...requests(result), ...ownerChanges, ...warnings, ...removals(result)];
+  const all: Step[] = [...actions, ...requests(result), ...ownerChanges, ...warnings, ...removals(result)];
   const [steps, latest] = [[] as Step[], new Map<string, Step>()];
-  for (const step of all.sort((first, second) => seconds(first.at) - seconds(second.at))) {
+  const order = (step: Step) => step.order ?? result.calls.length;
+  for (const step of all.sort(
+    (first, second) => seconds(first.at) - seconds(second.at) || order(first) - order(second),
+  )) {
+    // What an action causes must not join a sentence that precedes it.
+    if (step.refs.length === 0) latest.clear();
     const earlier = latest.get(step.group);
     if (earlier && seconds(step.at) - seconds(earlier.at) < 1) {
       earlier.refs.push(...step.refs);

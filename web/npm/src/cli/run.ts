@@ -9,6 +9,7 @@ import type { Command } from "./command.js";
 import { withEngine } from "./engine.js";
 import { explorationMarkdown, explorationSummary } from "./explore.js";
 import { complaint, describe, type ExitCode, Failure } from "./failure.js";
+import type { TitledAction } from "./key-steps.js";
 import { lang, tr } from "./language.js";
 import {
   checkLesson,
@@ -137,13 +138,17 @@ export const run: Command = {
       // This comes first because it refuses the `files` of a lesson that is not authored before they are read.
       const lesson = checkLesson(scenario);
       const mismatches = checkFigure(scenario);
-      const [json, unfinished] = await runScenario(terminal, lesson ? withCommands(scenario) : scenario, settings);
+      const [json, unfinished, actions] = await runScenario(
+        terminal,
+        lesson ? withCommands(scenario) : scenario,
+        settings,
+      );
       const result: ScenarioResult = JSON.parse(json);
       for (const line of mismatches) {
         terminal.remark([`kubeloupe: ${line}`]);
       }
       const title = [placeOf(scenario), result.title || lesson?.title].filter(Boolean).join(": ");
-      const titled = { ...result, ...(block && { title }), unfinished };
+      const titled = { ...result, ...(block && { title }), unfinished, actions };
       // A lesson's first check only counts its captions. Alone, it means that the author wrote no check.
       const checked = lesson?.checks.length === 1 && lesson.checks[0]?.ok ? { ...lesson, checks: [] } : lesson;
       for (const line of warningLines(scenario, result, lesson)) {
@@ -217,7 +222,7 @@ async function runScenario(
   terminal: Terminal,
   scenario: Source,
   settings: Settings,
-): Promise<[json: string, unfinished: string[]]> {
+): Promise<[json: string, unfinished: string[], actions: TitledAction[]]> {
   const { schedule, seed, trace, version } = settings;
   const wanted = await withEngine([scenario.name], (engine) =>
     engine.filesNeeded(scenario.name, scenario.bytes, lang),
@@ -234,6 +239,7 @@ async function runScenario(
     runToEnd(host, scenario, files, { ...options, ...call }, (handle) => [
       handle.json(),
       settings.asText ? handle.describeUnfinished(lang) : [],
+      settings.asText ? JSON.parse(handle.describeActions(lang)) : [],
     ]),
   );
 }

@@ -1,11 +1,11 @@
 import type { ScenarioResult } from "../types.js";
-import { isEviction, keySteps } from "./key-steps.js";
+import { isEviction, keySteps, type TitledAction } from "./key-steps.js";
 import { tr } from "./language.js";
 import type { LessonReport } from "./lesson.js";
 import { milestones } from "./milestones.js";
 
-/** A result, with the sentences that say what is unfinished. */
-export type RunOutcome = ScenarioResult & { unfinished: string[] };
+/** A result, with the sentences that say what is unfinished, and the titles of its actions. */
+export type RunOutcome = ScenarioResult & { unfinished: string[]; actions: TitledAction[] };
 
 /** A scenario's result, for a terminal. A puzzle has only the checks in `lesson`. */
 export function summary(name: string, result: RunOutcome | undefined, lesson?: LessonReport): string[] {

@@ -113,8 +113,11 @@ export class Playback {
     const [stops, wording] = [this.#shownStops, this.#wording];
     const stop = Math.max(0, stops.filter(({ millis }) => millis <= this.#millis).length - 1);
     const first = this.#state === "stopped" ? wording.text("before") : "";
-    // The end keeps the name of the last event.
-    const names = stops.map(({ event }, index) => event ?? (index === 0 ? first : (stops[index - 1]?.event ?? "")));
+    // The end keeps the name of the last event, unless time has passed since.
+    const keyframes = this.#motion.variants[this.#view.pictures.tab] ?? [];
+    const last = keyframes.filter(({ event }) => event !== undefined).at(-1);
+    const end = this.#motion.seconds - (last?.seconds ?? Infinity) < 1 ? (last?.event ?? "") : "";
+    const names = stops.map(({ event }, index) => event ?? (index === 0 ? first : end));
     const canPlay = stops.length > 0 && !prefersReducedMotion();
     const action = this.isPlaying ? "pause" : this.#millis < Infinity ? "play" : "replay";
     this.#view.showPlayback({ names, stop, action: canPlay ? action : undefined });

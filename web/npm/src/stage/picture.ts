@@ -148,6 +148,11 @@ export class Picture {
     update(element, { role: label && "img", "aria-label": label, "data-subject": subject });
   }
 
+  /** Lets a subclass move or reorder what is about to be drawn. */
+  protected arranged(sprites: Sprite[]): Sprite[] {
+    return sprites;
+  }
+
   /** Called after the picture has changed. */
   protected rendered(): void {}
 
@@ -159,7 +164,7 @@ export class Picture {
     }
     const focused = this.element.matches(":focus-within") ? this.element.querySelector<SVGElement>(":focus") : null;
     let next = this.element.firstChild;
-    for (const sprite of sprites) {
+    for (const sprite of this.arranged(sprites)) {
       const { group, x, y, opacity } = sprite;
       const layer = this.layers.get(group.key) ?? { element: createSvg("g", { "data-key": group.key }) };
       const { element, sprite: old } = layer;

@@ -1,8 +1,9 @@
 // The picture in the app, whose controls can be dragged and connected. `www/src/ui/stage.rs` drives it.
 import type { Clip, Drawing } from "../figure-types.js";
+import type { Sprite } from "./blend.js";
 import { ControlPicture, DIRECTIONS, type Ring } from "./controls.js";
 import { listenForDrags, type Offset, withOffset } from "./drag.js";
-import { matchingKeys, topShowing } from "./follow.js";
+import { matchingKeys, type StickyPanel, stickyPanel, topShowing, withPanelInView } from "./follow.js";
 import { type Progress, prefersReducedMotion } from "./picture.js";
 import { createSvg, update } from "./svg.js";
 
@@ -35,6 +36,8 @@ export class Stage extends ControlPicture {
   #end: Progress | undefined;
   /** The keys of the groups that stay in view, until the user scrolls or touches the picture. */
   #followed: string[] = [];
+  /** Present while the picture overflows. The view is in the coordinates of the drawing. */
+  #sticky: { panel: StickyPanel; top: number; height: number } | undefined;
   #closed = false;
 
   /** `listener` receives each event as JSON, in a microtask of its own. */
@@ -59,6 +62,7 @@ export class Stage extends ControlPicture {
       move: (control, offset) => this.#emit({ type: "move", control, ...offset }),
       connect: (from, to) => this.#emit({ type: "connect", from, to }),
     });
+    host.addEventListener("scroll", () => this.#updateSticky(), { passive: true });
     const release = () => {
       this.#followed = [];
     };
@@ -113,14 +117,30 @@ export class Stage extends ControlPicture {
     return ring ? [this.#handle] : [];
   }
 
+  protected override arranged(sprites: Sprite[]): Sprite[] {
+    return this.#sticky ? withPanelInView(sprites, this.#sticky.panel, this.#sticky.top, this.#sticky.height) : sprites;
+  }
+
+  #updateSticky(): void {
+    const [{ scrollHeight, clientHeight, scrollTop }, drawing, before] = [this.#host, this.destination, this.#sticky];
+    const scale = scrollHeight / (drawing?.height ?? 1);
+    const panel = drawing && scrollHeight > clientHeight ? stickyPanel(drawing, clientHeight / scale) : undefined;
+    this.#sticky = panel && { panel, top: scrollTop / scale, height: clientHeight / scale };
+    if ((before || panel) && this.resting) this.stop();
+  }
+
   /** A picture that overflows follows the step, and needs a tab stop, so that it can be scrolled by keyboard. */
   #updateScrolling(): void {
     const { scrollHeight, clientHeight, scrollTop } = this.#host;
     const [drawing, overflows] = [this.destination, scrollHeight > clientHeight];
     update(this.#host, { tabindex: overflows ? 0 : undefined });
+    this.#updateSticky();
     if (!overflows || !drawing || this.#followed.length === 0) return;
     const scale = scrollHeight / drawing.height;
-    const top = scale * topShowing(this.#followed, drawing, scrollTop / scale, clientHeight / scale);
+    const panel = this.#sticky?.panel;
+    const groups = drawing.groups.filter(({ x, y }) => !panel || x < panel.x || y < panel.y);
+    const height = clientHeight / scale - (panel?.covered ?? 0);
+    const top = scale * topShowing(this.#followed, { ...drawing, groups }, scrollTop / scale, height);
     this.#host.scrollTo({ top, behavior: prefersReducedMotion() ? "instant" : "smooth" });
   }
 

@@ -2,6 +2,7 @@
 
 use super::Workbench;
 use crate::cluster::Mark;
+use crate::state::Start;
 use crate::state::{Lens, LinkError};
 use kubeloupe_core::versions::DEFAULT_MINOR;
 use serde_json::{Value, json};
@@ -17,6 +18,7 @@ impl Workbench {
             "scenario": self.lens_scenario(),
             "lens": lens.slug(),
             "isCluster": lens == Lens::Deletion && !self.forecast.state().plays_scenario,
+            "isWritten": matches!(*self.document.get().scenario.start, Start::Authored(..)),
             "origin": self.data_origin(lens),
             "defaultVersion": format!("1.{DEFAULT_MINOR}"),
             "deleted": self.forecast_deletions().filter(|_| lens == Lens::Deletion),
@@ -38,7 +40,7 @@ impl Workbench {
                     "dump"
                 }
             }
-            _ if self.stores_private() => "storedScenario",
+            _ if self.drawing.state.get().allows_private => "storedScenario",
             _ => "scenario",
         }
     }

@@ -5,6 +5,7 @@ use super::open::{Needs, OnOpen, new_editor};
 use crate::browser::{needs_yaml, page_url};
 use crate::lenses::deletion::model::Rejection;
 use crate::lenses::{expectations, nodes};
+use crate::state::is_private;
 use crate::state::{
     Inputs, Lens, LensSource, LensState, LinkError, SavedState, Setup, SharedCluster, Start,
     keep_released_names,
@@ -25,10 +26,13 @@ impl Workbench {
             ..SavedState::default()
         };
         if lens == Lens::Hash {
-            saved
-                .lenses
-                .push((lens, self.lenses.hash_state().ok_or(LinkError::Loading)?));
-            return Ok(saved);
+            let state = self.lenses.hash_state().ok_or(LinkError::Loading)?;
+            let is_of_cluster = state.options["cluster"] == true
+                && matches!(*self.document.get().scenario.start, Start::Authored(..));
+            saved.lenses.push((lens, state));
+            if !is_of_cluster {
+                return Ok(saved);
+            }
         }
         let (source, document, forecast) = (
             self.cluster.source().ok_or(LinkError::Loading)?,
@@ -44,7 +48,7 @@ impl Workbench {
         if let Some(sample) = self.cluster.sample().filter(|_| !self.cluster.is_edited(setup)) {
             cluster.scenario["sample"] = sample.slug.into();
         }
-        (saved.is_unfiltered, saved.cluster) = (!self.is_public() && setup.is_unfiltered(), Some(cluster));
+        (saved.has_private_cluster, saved.cluster) = (is_private(&document), Some(cluster));
         Ok(saved)
     }
 

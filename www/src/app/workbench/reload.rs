@@ -11,15 +11,13 @@ use gloo_events::{EventListener, EventListenerOptions};
 
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
-use std::cell::{Cell, RefCell};
+use std::cell::RefCell;
 use yew::prelude::*;
 
 const STATE_KEY: &str = "kubeloupe.state";
 
 #[derive(Default)]
 pub(super) struct ReloadState {
-    /// The user allows the tab to store unfiltered files.
-    stores_private: Cell<bool>,
     /// The record that is being restored, until its cluster is open.
     restoring: RefCell<Option<String>>,
 }
@@ -57,7 +55,7 @@ enum Omission {
 }
 
 /// Stores the state when the page is unloaded or hidden: browsers discard hidden tabs without notice. Asks before
-/// unloading if a drawing would be lost.
+/// unloading if work would be lost.
 #[hook]
 pub(super) fn use_reload(stores: &Workbench) {
     use_effect_with(stores.clone(), |stores| {
@@ -78,7 +76,7 @@ pub(super) fn use_reload(stores: &Workbench) {
             });
             let (stores, options) = (stores.clone(), EventListenerOptions::enable_prevent_default());
             let warning = EventListener::new_with_options(&window, "beforeunload", options, move |event| {
-                if stores.drawing.state.get().at_risk {
+                if stores.drawing.state.get().at_risk || stores.would_lose_work() {
                     event.prevent_default();
                 }
             });
@@ -89,29 +87,30 @@ pub(super) fn use_reload(stores: &Workbench) {
 }
 
 impl Workbench {
-    /// Whether the user allows the tab to store scenario files and pod templates.
-    pub fn stores_private(&self) -> bool {
-        self.reload.stores_private.get()
+    /// Whether the user has acted or edited a template, and a reload would not restore everything.
+    fn would_lose_work(&self) -> bool {
+        let has_edits = self
+            .lenses
+            .hash_state()
+            .is_some_and(|state| state.options["edited"].is_array());
+        let is_lost = (has_edits || self.playback.has_own_actions()) && !self.store();
+        take(STATE_KEY);
+        is_lost
     }
 
-    /// Changes [`Workbench::stores_private`].
-    pub fn set_stores_private(&self, allowed: bool) {
-        self.reload.stores_private.set(allowed);
-    }
-
-    fn store(&self) {
+    /// Returns whether everything was stored.
+    fn store(&self) -> bool {
         let write =
             |text: &str| session_storage().is_some_and(|storage| storage.set_item(STATE_KEY, text).is_ok());
         if let Some(record) = &*self.reload.restoring.borrow()
             && self.loader.is_running()
         {
-            write(record);
-            return;
+            return write(record);
         }
         let mut record = Record {
             address: checksum(&address()),
             drawing: open_drawing().is_some(),
-            stores_private: self.stores_private(),
+            stores_private: self.drawing.state.get().allows_private,
             panel: Some(self.shell.state().panel),
             view: Some(self.workspace.view.borrow().clone()),
             request: (self.playback.state().request_count).map(|count| (self.playback.position(), count)),
@@ -123,6 +122,17 @@ impl Workbench {
         };
         for lens in [Lens::Deletion, Lens::Hash] {
             let omission = match self.saved_state(lens) {
+                // The Hash lens reads the cluster's templates again when it is shown.
+                Ok(saved)
+                    if lens != self.shell.state().lens
+                        && saved.cluster.is_some()
+                        && saved
+                            .lenses
+                            .iter()
+                            .any(|(_, state)| state.options["edited"].is_null()) =>
+                {
+                    continue;
+                }
                 Ok(saved) if saved.is_private() && !record.stores_private => Omission::Private,
                 Ok(saved) => {
                     all.cluster = all.cluster.or(saved.cluster.filter(|_| {
@@ -159,6 +169,7 @@ impl Workbench {
             all.lenses
                 .retain(|(_, state)| matches!(state.source, LensSource::Preset(_)));
         }
+        record.omitted.is_empty()
     }
 
     /// Whether nothing is open yet, or only what a new tab shows in the Deletion lens.
@@ -235,7 +246,7 @@ impl Workbench {
             .as_deref()
             .and_then(|text| serde_json::from_str(text).ok())
             .unwrap_or_default();
-        self.set_stores_private(record.stores_private);
+        self.drawing.allow_private(record.stores_private);
         record.panel.inspect(|&panel| self.shell.set_panel(panel));
         let is_reload = text.is_some() && record.address == checksum(&address);
         if let Some(crashed) = take(shared_key("crashed")).and_then(|text| SavedState::of_text(&text)) {

@@ -16,7 +16,7 @@ pub struct Focus {
     pub selected: Option<Name>,
     targets: Vec<Name>,
     /// Objects that were selected outside the picture, and so were added to it.
-    pinned: Vec<Name>,
+    pub pinned: Vec<Name>,
 }
 
 impl Focus {

@@ -24,7 +24,8 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// What the stage keeps in view, if a step changes it: the objects that the caption names, then the collector.
-const ACTING_GROUPS: [&str; 7] = [
+const ACTING_GROUPS: [&str; 8] = [
+    "replicas:*",
     "edge:*",
     "request:*",
     "object:*",

@@ -86,6 +86,12 @@ pub struct Presenter {
     root_uids: Vec<Name>,
     /// Whether the cluster is small or a scenario, and so stays whole when a deletion is planned.
     stays_whole: bool,
+    /// Whether the user has asked for the whole cluster, which then does not narrow to the latest action.
+    insists_on_whole: bool,
+    /// Whether the selection alone needs the canvas.
+    is_too_large: bool,
+    /// Whether the picture was narrowed when the user asked for the whole cluster.
+    was_narrowed: bool,
     /// Whether the user has asked for the queues of a collector that has no work.
     shows_idle_queues: bool,
     /// What the planned deletion affects, unless the whole cluster is shown.
@@ -115,7 +121,14 @@ impl Presenter {
     }
 
     pub fn toggle_whole_cluster(&mut self) {
-        self.focus.toggle();
+        self.insists_on_whole = self.picture.whole_cluster != Some(true);
+        // During a run, a cluster that opens whole narrows by itself.
+        let narrows_again = self.stays_whole && self.was_narrowed;
+        if self.focus.whole_cluster != self.insists_on_whole && (self.insists_on_whole || !narrows_again) {
+            self.focus.toggle();
+        }
+        self.was_narrowed = self.painter.is_narrowed();
+        self.pending = Some(Motion::Jump(Transition::CHANGE));
     }
 
     pub fn show_idle_queues(&mut self) {
@@ -223,6 +236,9 @@ impl Presenter {
         } else if let Some(clip) = motion.and_then(|motion| self.draw(stores, inputs, motion)) {
             (self.picture.clip, self.pending) = (Some(Rc::new(clip)), None);
         }
+        if self.painter.is_narrowed() {
+            self.picture.whole_cluster = Some(false);
+        }
         self.picture.is_movable = self.picture.content == Content::Objects && self.painter.is_movable();
         self.picture.is_arranged = self.picture.is_movable && self.painter.is_arranged();
         self.picture.clone()
@@ -285,12 +301,21 @@ impl Presenter {
             self.stays_whole && content != Content::Canvas,
         );
         let is_shown = inputs.selected.is_some_and(|id| match content {
-            Content::Objects => self.painter.contains(uid(&id)),
+            // A new object of the whole cluster is about to be drawn.
+            Content::Objects => {
+                self.painter.contains(uid(&id))
+                    || new_source && self.focus.whole_cluster && catalog.kind_of(id) != "Namespace"
+            }
             Content::Canvas => !new_source && self.surface.contains(id),
             Content::Loading | Content::Empty | Content::Summary => false,
         });
+        let pinned_count = self.focus.pinned.len();
         self.focus
             .select(inputs.selected.as_ref().map(uid), is_shown, new_source);
+        if self.painter.is_narrowed() && self.focus.pinned.len() != pinned_count {
+            self.pending = Some(Motion::Jump(Transition::CHANGE));
+        }
+        self.insists_on_whole &= self.focus.whole_cluster;
         self.picture.roots = self.focus.roots(catalog);
         let root_uids = self.picture.roots.iter().map(uid).collect();
         self.picture.scope += u64::from(std::mem::replace(&mut self.root_uids, root_uids) != self.root_uids);
@@ -355,8 +380,11 @@ impl Presenter {
                 None => Content::Loading,
             },
         };
-        let can_switch =
-            !(whole_cluster && Focus::is_small(catalog)) && self.picture.content != Content::Summary;
+        if new_objects {
+            self.is_too_large = self.picture.content == Content::Canvas;
+        }
+        let can_switch = (self.was_narrowed || !(whole_cluster && Focus::is_small(catalog)))
+            && self.picture.content != Content::Summary;
         self.picture.whole_cluster = can_switch.then_some(whole_cluster);
         self.picture.has_summary = !self.stays_whole && self.picture.content != Content::Summary;
     }
@@ -366,14 +394,24 @@ impl Presenter {
         let (viewport, lang, position) = (inputs.viewport?, inputs.lang, self.position);
         let (catalog, outcomes) = (&inputs.source.catalog, inputs.outcomes.as_deref());
         let destroys_data = |uid| outcomes.is_some_and(|outcomes| destroys_data(catalog, outcomes, uid));
-        if inputs.frame.is_some() && self.picture.content == Content::Objects {
-            let included = stores
+        if inputs.frame.is_some() {
+            let rank = |uid| catalog.by_uid(uid).map_or(usize::MAX, |id| id.0 as usize);
+            let scope = Scope {
+                roots: &self.root_uids,
+                target: self.focus.target(),
+                effects: &self.effects,
+                rank: Some(&rank),
+            };
+            let kept = (!self.insists_on_whole).then_some(&self.focus.pinned[..]);
+            let followed = stores
                 .playback
-                .with_run(|run| self.painter.include_run(run.world(), run.key_steps()))?;
-            if included.is_err() {
-                // The stage shrinks to make room for the canvas, which causes another render.
-                self.picture.content = Content::Canvas;
-            }
+                .with_run(|run| self.painter.follow(run, scope, kept, viewport))?;
+            // The stage shrinks to make room for the canvas, which causes another render.
+            self.picture.content = match followed.is_err() || self.is_too_large && !self.painter.is_narrowed()
+            {
+                true => Content::Canvas,
+                false => Content::Objects,
+            };
         }
         self.marks = self.read_marks(inputs);
         let forecast = |uid| Some(self.marks.0.iter().find(|mark| mark.0 == uid)?.1);

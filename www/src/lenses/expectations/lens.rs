@@ -8,7 +8,7 @@ use super::state::{ComparedScenario, Comparison, MAX_STEPS, MenuAction, Motion, 
 use super::steps::{operation_rows, step_rows};
 use super::store::{ExpectationsState, use_expectations};
 use super::sync_log::sync_log;
-use crate::components::{ActionNotes, EmptyLens, MissingInput, UndoButtons};
+use crate::components::{ActionNotes, EmptyLens, UndoButtons};
 use crate::hooks::use_main_tag;
 use crate::lenses::deletion::SaveStatus;
 use crate::lenses::{Dock, LensProps, describe_other_kinds, use_timeline};
@@ -232,7 +232,6 @@ fn Runs(
             </div>
             <div class="notices">
                 <ActionNotes {problem} {skipped} />
-                <MissingInput source={open.cluster.source.clone()} />
             </div>
             <Stage
                 clip={clip.clone()} label={tr!(lang, expectations_picture)} {position} {time} {acting} {selected} playhead={playhead.clone()}

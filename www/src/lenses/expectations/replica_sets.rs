@@ -27,7 +27,7 @@ pub fn object_tab(state: &Store<ExpectationsState>, open: &OpenDocument, lang: L
             if let Some(source) = source.filter(|_| !keys.is_empty()) {
                 <label class="ex-choice">
                     <b>{tr!(lang, expectations_sets_in, name = source.name)}</b>
-                    <Select value={recorder.focus.clone()} on_change={state.callback(ExpectationsState::choose)}>
+                    <Select value={comparison.focus().to_owned()} on_change={state.callback(ExpectationsState::choose)}>
                         <option value="" disabled=true>{tr!(lang, expectations_choose_set)}</option>
                         {for keys.iter().map(|key| html! { <option value={key.clone()}>{key}</option> })}
                     </Select>

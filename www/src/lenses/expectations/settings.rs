@@ -6,10 +6,8 @@ use crate::state::ExpectationsOptions;
 use crate::store::Store;
 use crate::text::describe_action;
 use crate::ui::{Icon, Shape};
-use kubeloupe_core::informer::EventLoss;
-use kubeloupe_core::sim::{Action, ActionKind, ExtendedAction, Fault, World};
 use kubeloupe_core::versions::Switch;
-use kubeloupe_engine::text::{format_duration, format_time};
+use kubeloupe_engine::text::format_time;
 use kubeloupe_formats::text::Lang;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -56,7 +54,9 @@ fn upcoming(comparison: &Comparison, perform: &Callback<MenuAction>, lang: Lang)
     );
     let count = actions.len();
     let rows = actions.into_iter().take(MAX_UPCOMING).map(|(index, (_, timed))| {
-        let label = action_label(comparison.session.primary().world(), &timed.action, lang);
+        let (run, entry) = (comparison.session.primary(), comparison.scenario().actions.element_offset(timed));
+let title = (0..=run.length()).find(|&position| Some(run.actions_done(position)) > entry).and_then(|position| run.titles().at(position));
+let label = title.map_or_else(|| describe_action(lang, run.world(), &|time| time, &timed.action), |title| title.single_request().title(lang));
         let cancel = tr!(lang, expectations_cancel, action = label);
         html! {
             <li>
@@ -76,47 +76,5 @@ fn upcoming(comparison: &Comparison, perform: &Callback<MenuAction>, lang: Lang)
                 }
             </section>
         }
-    }
-}
-
-fn action_label(world: &World, action: &Action, lang: Lang) -> String {
-    let cluster = world.cluster();
-    match (action.kind(&cluster.names), action) {
-        (
-            ActionKind::Extended {
-                action: ExtendedAction::Scale(count),
-                target,
-                ..
-            },
-            _,
-        ) => {
-            tr!(
-                lang,
-                expectations_scale,
-                name = cluster.names.text(target.name),
-                count = count
-            )
-        }
-        (
-            ActionKind::LoseNext {
-                loss: EventLoss::Add, ..
-            },
-            _,
-        ) => tr!(lang, expectations_lose_add).into(),
-        (ActionKind::LoseNext { .. }, _) => tr!(lang, expectations_lose_deletion).into(),
-        (_, &Action::Fault(Fault::Lag { kind, by })) => {
-            let kind = cluster.names.text(cluster.kinds.get(kind).kind);
-            tr!(
-                lang,
-                expectations_lag,
-                kind = kind,
-                delay = format_duration(lang, by)
-            )
-        }
-        (_, Action::Fault(Fault::Quota { pods: Some(pods), .. })) => {
-            tr!(lang, expectations_set_quota, count = pods)
-        }
-        (_, Action::Fault(Fault::Quota { .. })) => tr!(lang, expectations_remove_quota).into(),
-        _ => describe_action(lang, world, &|time| time, action),
     }
 }

@@ -5,22 +5,36 @@ use crate::lenses::operations::operations;
 use crate::ui::{OperationRow, StepRow};
 use kubeloupe_core::sim::Watcher;
 use kubeloupe_core::sorted::sort_by_key;
+use kubeloupe_engine::events::describe_refusal;
 use kubeloupe_engine::workloads::{comparison_steps, conclusion, timeline_position};
 use kubeloupe_formats::text::Lang;
 
 pub fn step_rows(Comparison { session, .. }: &Comparison, lang: Lang) -> Vec<StepRow> {
-    let own = session
-        .primary()
-        .recorder
-        .timeline
+    let (timeline, titles) = (&session.primary().recorder.timeline, session.primary().titles());
+    let (consequences, events): (Vec<_>, Vec<_>) = timeline
         .important_events(lang)
-        .filter_map(|(position, event, cause)| {
-            Some((
-                timeline_position(session, 0, position)?,
-                tr!(lang, expectations_step_title, event = event),
-                cause,
-            ))
+        .partition(|event| titles.at(event.0).is_some());
+    // An action whose object is missing is listed as skipped.
+    let actions = titles
+        .actions()
+        .filter(|action| action.refusal != Some(404))
+        .map(|action| {
+            let consequence = consequences
+                .iter()
+                .find(|event| event.0 == action.position)
+                .map(|event| event.2.clone());
+            (
+                action.position,
+                action.title(lang),
+                consequence.unwrap_or_else(|| describe_refusal(action.refusal, lang)),
+            )
         });
+    let events = events
+        .into_iter()
+        .map(|(position, event, cause)| (position, tr!(lang, expectations_step_title, event = event), cause));
+    let own = actions.chain(events).filter_map(|(position, title, cause)| {
+        Some((timeline_position(session, 0, position)?, title, cause))
+    });
     let compared = comparison_steps(session)
         .into_iter()
         .map(|step| (step.position, step.title(lang), step.cause(session, lang)));

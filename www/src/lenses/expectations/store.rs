@@ -89,10 +89,20 @@ pub fn use_expectations(
 }
 
 impl ExpectationsState {
-    /// Shows the ReplicaSet with this key.
+    /// Shows the ReplicaSet with this key, until the next action.
     pub fn choose(&mut self, key: String) {
+        let count = {
+            let session = &self.comparison.borrow().session;
+            session
+                .primary()
+                .recorder
+                .action_count_at(session.primary().position())
+        };
         self.stores.document.change(|editor| {
-            editor.edit_all_versions(|setup| setup.settings.expectations.replica_set.clone_from(&key))
+            editor.edit_all_versions(|setup| {
+                let options = &mut setup.settings.expectations;
+                (options.replica_set, options.chosen_after) = (key.clone(), (count > 0).then_some(count));
+            })
         });
     }
 

@@ -5,20 +5,18 @@ use super::state::{
     Busy, Comparison, HashState, HashedTemplate, LabelMatches, Panel, Search, Verdict, version,
     version_ranges,
 };
-use crate::components::RuleLink;
 use crate::store::Store;
 use kubeloupe_formats::catalogue::Piece;
 use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
 
-/// The main sentence, further sentences in smaller text, and the ids of the rules behind them.
-type Caption = (Html, Vec<String>, &'static [&'static str]);
+/// The main sentence, and further sentences in smaller text.
+type Caption = (Html, Vec<String>);
 
 pub fn caption(state: &Store<HashState>, results: Option<&Results>, lang: Lang) -> Html {
     let caption = results.and_then(|results| panel_caption(state, results, lang));
     let is_busy = caption.is_none() || matches!(state.busy, Some(Busy::Reading(..)));
-    let (sentence, mut notes, rules) =
-        caption.unwrap_or_else(|| (tr!(lang, hash_computing).into(), Vec::new(), &[]));
+    let (sentence, mut notes) = caption.unwrap_or_else(|| (tr!(lang, hash_computing).into(), Vec::new()));
     let suggestion = state.suggested_text().filter(|_| !is_busy);
     notes.extend(
         suggestion
@@ -31,9 +29,6 @@ pub fn caption(state: &Store<HashState>, results: Option<&Results>, lang: Lang) 
                 <p>{sentence}</p>
                 <p class="note">{notes.join(if lang == Lang::En { " " } else { "" })}</p>
             </div>
-            for &rule in rules {
-                <RuleLink {rule} />
-            }
             if let Some(text) = suggestion {
                 <button type="button" class="primary" onclick={state.callback(move |state, _| state.enter_text(&text, lang))}>{tr!(lang, dock_next)}</button>
             }
@@ -56,12 +51,8 @@ fn panel_caption(state: &HashState, results: &Results, lang: Lang) -> Option<Cap
     Some(match state.panel {
         Panel::Overview | Panel::Input | Panel::Versions => name_caption(state, &results.hashed, lang),
         Panel::Compare => match &results.revisions {
-            Some(revisions) => (revisions.summary(lang).into(), Vec::new(), &["HS-6"]),
-            None => (
-                verdict(results.comparison.as_ref()?, lang),
-                Vec::new(),
-                &["HS-5", "HS-6"],
-            ),
+            Some(revisions) => (revisions.summary(lang).into(), Vec::new()),
+            None => (verdict(results.comparison.as_ref()?, lang), Vec::new()),
         },
         Panel::Identify => matches_caption(state.label_matches.as_ref()?, lang),
         Panel::Collision => {
@@ -82,7 +73,7 @@ fn panel_caption(state: &HashState, results: &Results, lang: Lang) -> Option<Cap
                 )),
                 Search::Failed(cause) => cause.to_string().into(),
             };
-            (sentence, Vec::new(), &["HS-9"])
+            (sentence, Vec::new())
         }
         Panel::Encoding => {
             let sentence = tr_parts!(
@@ -91,7 +82,7 @@ fn panel_caption(state: &HashState, results: &Results, lang: Lang) -> Option<Cap
                 [hash = &result.hash],
                 sum = result.sum.to_string()
             );
-            (emphasized(sentence), Vec::new(), &["HS-1", "HS-4"])
+            (emphasized(sentence), Vec::new())
         }
     })
 }
@@ -130,12 +121,7 @@ fn name_caption(
     if notes.is_empty() {
         notes.push(tr!(lang, hash_purpose, kind = workload.object.kind));
     }
-    let rules: &[&str] = if workload.hashes_revision_data() {
-        &["HS-17", "HS-19"]
-    } else {
-        &["HS-3", "SP-3"]
-    };
-    (emphasized(sentence), notes, rules)
+    (emphasized(sentence), notes)
 }
 
 fn matches_caption(all: &LabelMatches, lang: Lang) -> Caption {
@@ -159,7 +145,7 @@ fn matches_caption(all: &LabelMatches, lang: Lang) -> Caption {
             .unwrap_or_else(|| tr!(lang, hash_no_labels).into())
             .into()
     };
-    (sentence, unmatched.into_iter().collect(), &["HS-11", "HS-12"])
+    (sentence, unmatched.into_iter().collect())
 }
 
 fn verdict(comparison: &Comparison, lang: Lang) -> Html {

@@ -9,7 +9,7 @@ use yew::prelude::*;
 #[component]
 pub(super) fn Editor(StateProps { state }: &StateProps) -> Html {
     let (lang, node) = (use_lang(), use_node_ref());
-    let is_page = crate::store::use_stores().host().is_page();
+
     let (workload, error) = (state.workload().cloned(), &state.edit_error);
     // Invalid text stays in the field until another workload is selected or the edit is discarded.
     let field = node.clone();
@@ -64,8 +64,6 @@ pub(super) fn Editor(StateProps { state }: &StateProps) -> Html {
             <div id="hash-editor-status" aria-live="polite">
                 if let Some(error) = error {
                     <p class="hash-error"><b>{&**error}</b>{" "}{tr!(lang, hash_last_valid)}</p>
-                } else if workload.is_edited && is_page {
-                    <p class="note">{tr!(lang, hash_edits_not_stored)}</p>
                 } else {
                     <p class="note">{tr!(lang, hash_edit_hint)}</p>
                 }

@@ -118,7 +118,7 @@ fn use_links(state: &Store<HashState>, cluster_minor: u32) {
             return Ok(());
         }
         let mut load = LoadRequest::from_source(link.source, lang)?;
-        load.options = Some(link.options);
+        (load.is_from_cluster, load.options) = (link.options.cluster, Some(link.options));
         store.update(|state| state.set_minor(cluster_minor));
         store.update(|state| state.set_load(Some(Rc::new(load))));
         Ok(())
@@ -148,7 +148,8 @@ fn use_links(state: &Store<HashState>, cluster_minor: u32) {
 #[hook]
 fn use_cluster_workloads(hidden: bool, state: &Store<HashState>) {
     let (stores, store, is_requested) = (use_stores(), state.clone(), use_hash_request().is_some());
-    let shows_authored = use_mut_ref(|| false);
+    let (shows_authored, was_hidden) = (use_mut_ref(|| false), use_mut_ref(|| false));
+    *was_hidden.borrow_mut() |= hidden;
     let inputs = use_open_document(hidden).map(|open| {
         (
             open.cluster.scenario.as_ref().map(std::sync::Arc::as_ptr),
@@ -159,7 +160,11 @@ fn use_cluster_workloads(hidden: bool, state: &Store<HashState>) {
         let document = stores.document.get();
         let is_own = matches!(*document.scenario.start, Start::Authored(..))
             && (stores.cluster.sample().is_none() || !document.actions.is_empty());
-        let is_unused = store.is_from_cluster || !is_requested && store.has_only_samples();
+        // A link keeps its templates and options until the user has been to another lens.
+        let is_unused = match is_requested {
+            true => store.is_from_cluster && *was_hidden.borrow(),
+            false => store.is_from_cluster || store.has_only_samples(),
+        };
         if inputs.is_none() || !is_unused || store.workloads.iter().any(|workload| workload.is_edited) {
             return;
         }

@@ -1,5 +1,6 @@
 use super::StateProps;
 use super::state::{CompareWith, Workload};
+use crate::lenses::deletion::SaveStatus;
 use crate::ui::{Select, use_lang};
 use kubeloupe_core::Set;
 use std::rc::Rc;
@@ -14,6 +15,13 @@ pub(super) fn Toolbar(StateProps { state }: &StateProps) -> Html {
             store.update(|state| state.select(index));
         }
     };
+    let is_private = use_memo(Rc::as_ptr(&state.workloads), |_| {
+        // Holding the list keeps its address from being used again.
+        (
+            state.saved(state.minor).source.is_private(),
+            state.workloads.clone(),
+        )
+    });
     let outcome = state.versions.as_ref().map(|table| {
         let hashes: Set<&str> = table.ranges.iter().map(|range| &*range.newest().hash).collect();
         tr!(
@@ -31,6 +39,7 @@ pub(super) fn Toolbar(StateProps { state }: &StateProps) -> Html {
                     <WorkloadOptions workloads={&state.workloads} />
                 </Select>
             </label>
+            <SaveStatus has_private_templates={is_private.0} />
             <p class="outcome" aria-busy={state.current_versions().is_none().to_string()}>{outcome.unwrap_or_default()}</p>
         </div>
     }

@@ -25,7 +25,7 @@ pub struct Props {
     pub on_close: Callback<()>,
 }
 
-/// The faults that can start on a node or in a zone at the shown time, and the edits of it.
+/// Fails, recovers or edits a node or a zone at the shown time. The other faults are in Settings.
 #[component]
 pub fn FaultMenu(props: &Props) -> Html {
     let (lang, StateProps { state }) = (use_lang(), &props.nodes);
@@ -61,10 +61,6 @@ pub fn FaultMenu(props: &Props) -> Html {
         let disabled = kind == FaultKind::Recovers && !nodes().any(NodeStateFlags::is_faulty);
         html! { <MenuItem {label} {disabled} on_select={state.callback(move |state, ()| state.inject(kind, target))} /> }
     };
-    let main = [FaultKind::Down, FaultKind::Recovers];
-    let others = FaultKind::ALL
-        .into_iter()
-        .filter(|kind| kind.affects_nodes() && !main.contains(kind));
     html! {
         <Menu label={name.clone()} anchor={props.anchor} on_close={&props.on_close}>
             {pod}
@@ -81,9 +77,8 @@ pub fn FaultMenu(props: &Props) -> Html {
             } else if let FaultTarget::Zone(zone) = target {
                 {builder.zone_items(zone, &props.on_count)}
             }
-            <hr />
-            {for others.map(|kind| item(kind, text::fault_kind(lang, kind)))}
             if matches!(target, FaultTarget::Node(_)) {
+                <hr />
                 <MenuItem label={tr!(lang, details_title)} on_select={&props.on_details} />
             }
         </Menu>

@@ -3,7 +3,7 @@ use super::settings::SettingsForm;
 use super::state::{NodesState, ScriptedAction, load, scenario_file, simulate};
 use super::toolbar::Toolbar;
 use super::{StateProps, panel};
-use crate::components::{ActionNotes, MissingInput};
+use crate::components::ActionNotes;
 use crate::hooks::use_main_tag;
 use crate::lenses::{LensProps, describe_other_kinds};
 use crate::state::Lens;
@@ -74,7 +74,6 @@ fn Zones(&Props { hidden, ref open }: &Props) -> Html {
             <Toolbar {hidden} nodes={props.clone()}  />
             <div class="notices">
                 <ActionNotes problem={other_kinds.filter(|_| state.error.is_none())} skipped={state.skipped.clone()} />
-                <MissingInput source={state.open.cluster.source.clone()} />
             </div>
             <Picture nodes={props.clone()} {on_forecast} on_select={move |node| select.set(node)} on_tab={on_panel.reform(PanelState::open)}>
                 <SidePanel state={panel} on_change={&on_panel}>{content}</SidePanel>

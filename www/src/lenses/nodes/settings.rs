@@ -127,6 +127,21 @@ fn action_list(lang: Lang, StateProps { state }: &StateProps) -> Html {
     });
     let mut rows = Vec::from_iter(own.chain(actions));
     sort_by_key(&mut rows, |&(at, ..)| at);
+    // An action has its title once the run has reached it.
+    let taken = state
+        .current_report(0)
+        .map_or(&[][..], |report| &report.history.actions);
+    for rows in rows.chunk_by_mut(|one, next| one.0 == next.0) {
+        let titles = Vec::from_iter(
+            taken
+                .iter()
+                .filter(|action| action.time == rows[0].0)
+                .map(|action| action.title(lang)),
+        );
+        if rows.len() == titles.len() {
+            rows.iter_mut().zip(titles).for_each(|(row, title)| row.1 = title);
+        }
+    }
     let items: Vec<Html> = rows
         .into_iter()
         .map(|(at, label, remove)| item(at, label, remove))

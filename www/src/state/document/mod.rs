@@ -22,6 +22,6 @@ pub use node_settings::{Flag, NodeSettings};
 pub use plan::{MAX_NODES, MAX_PODS_PER_NODE, Plan, PlannedNode, ZONES, zone_name};
 pub use released_names::keep_released_names;
 pub use settings::{ExpectationsOptions, Settings};
-pub use start::{ClusterDocument, Setup, Start};
+pub use start::{ClusterDocument, MAX_SHARED_OBJECTS, Setup, Start};
 pub use workloads::WrittenWorkload;
 pub use zones::NodeSize;

@@ -35,6 +35,9 @@ pub struct Settings {
 pub struct ExpectationsOptions {
     /// The `namespace/name` of the ReplicaSet to show.
     pub replica_set: String,
+    /// The number of steps of actions after which the user has chosen it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub chosen_after: Option<usize>,
     /// Omits the run without expectations.
     pub single: bool,
     pub consistency: Option<bool>,

@@ -23,6 +23,9 @@ pub(super) const DEFAULT_ZONE_COUNT: u32 = 3;
 /// A lens loads a whole dump in one step, so a larger one would block the page.
 const MAX_WHOLE_OBJECTS: usize = 10_000;
 
+/// More objects than this never fit into a link or into the browser's storage.
+pub const MAX_SHARED_OBJECTS: usize = 10_000;
+
 pub type ClusterDocument = Document<Setup>;
 
 /// Everything in a document except the user's actions.
@@ -292,14 +295,9 @@ impl Setup {
         Some((InitialState::of_scenario(source.read(Lang::En).ok()?), file))
     }
 
-    /// Whether it has fields that the reader of dumps would skip, such as environment values.
-    pub fn is_unfiltered(&self) -> bool {
-        match &*self.start {
-            Start::Observed(state) => state.is_unfiltered(),
-            Start::Authored(..) => self.written().is_none_or(|(state, _)| state.is_unfiltered()),
-            Start::Built(_) => false,
-            Start::File(file) => !file.is_example(),
-        }
+    /// Whether it is a live cluster or a large dump, which neither a link nor the browser's storage can hold.
+    pub fn is_unstorable(&self) -> bool {
+        matches!(&*self.start, Start::Observed(state) if !state.listed.is_empty() || state.objects.len() > MAX_SHARED_OBJECTS)
     }
 }
 

@@ -2,6 +2,7 @@
 
 use super::{LensSource, LensState, SharedCluster, SharedPosition, SharedRun, snapshot_controllers};
 use crate::cluster::Sample;
+use crate::state::privacy::has_private_values;
 use crate::state::{ExampleScenario, Lens, Preset, ScenarioSource};
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::versions::SUPPORTED_MINORS;
@@ -30,8 +31,8 @@ pub struct SavedState {
     pub shown_lens: Option<Lens>,
     /// The Hash lens. In earlier releases, Nodes and Expectations had their own states too.
     pub lenses: Vec<(Lens, LensState)>,
-    /// Whether `cluster` has whole manifests from one of the user's files. Links do not record it.
-    pub is_unfiltered: bool,
+    /// Whether `cluster` has private values. Links do not record it.
+    pub has_private_cluster: bool,
 }
 
 impl SavedState {
@@ -42,15 +43,9 @@ impl SavedState {
             .unwrap_or_default()
     }
 
-    /// Whether it contains one of the user's files or pod templates, unfiltered.
+    /// Whether it has private values.
     pub fn is_private(&self) -> bool {
-        let scenario_file = self
-            .cluster
-            .as_ref()
-            .and_then(|cluster| cluster.scenario_file.as_ref());
-        scenario_file.is_some_and(|file| !file.is_example())
-            || self.is_unfiltered
-            || self.lenses.iter().any(|(_, state)| state.source.is_private())
+        self.has_private_cluster || self.lenses.iter().any(|(_, state)| state.source.is_private())
     }
 
     /// Serializes it. Returns `None` if a scenario refers to a binary file.
@@ -151,14 +146,21 @@ impl SavedState {
             cluster,
             shown_lens: content["lens"].as_str().and_then(Lens::from_slug),
             lenses,
-            is_unfiltered: false,
+            has_private_cluster: false,
         })
     }
 }
 
 impl LensSource {
-    /// Whether it is one of the user's files.
+    /// Whether it has private values.
     pub fn is_private(&self) -> bool {
+        // The Hash lens writes its templates as a JSON list.
+        matches!(self, LensSource::Scenario(file) if !file.is_example()
+        && serde_json::from_str(&file.text).ok().is_none_or(|list: Value| !list.is_array() || has_private_values(&list)))
+    }
+
+    /// Whether it is one of the user's files.
+    pub fn is_own_file(&self) -> bool {
         matches!(self, LensSource::Scenario(scenario_file) if !scenario_file.is_example())
     }
 }

@@ -2,6 +2,7 @@
 
 use super::{LinkError, SharedCluster, SharedPosition};
 use crate::cluster::{ObjectId, Source};
+use crate::state::document::MAX_SHARED_OBJECTS;
 use crate::state::document::{ClusterDocument, Settings, Setup, Start, keep_released_names};
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::controllers::ControllerSet;
@@ -11,9 +12,6 @@ use kubeloupe_engine::document::{Document, Editor, RunMoment, UserAction};
 use kubeloupe_formats::text::Lang;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
-
-/// More objects than this never fit into a link or into the browser's storage.
-const MAX_SHARED_OBJECTS: usize = 10_000;
 
 /// The settings and actions of a document, and the moment that is shown. This is part of the link format.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]

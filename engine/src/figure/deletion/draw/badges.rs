@@ -4,7 +4,7 @@ use super::Scene;
 use crate::figure::deletion::Forecast;
 use crate::figure::deletion::state::{ObjectState, Presence};
 use crate::picture::symbols::{Colours, StateLabel};
-use crate::picture::{Ink, Tone, fit, text_width};
+use crate::picture::{Ink, Tone, text_width};
 
 #[derive(Clone, Copy)]
 pub(super) struct Badge {
@@ -120,12 +120,12 @@ impl Scene<'_> {
             .find(|text| badge.label(text).width(self.font_size()) <= room)
     }
 
-    /// The most complete text of a badge that fits in `width`.
+    /// The most complete text of a badge that fits in `width`, or else its mark.
     pub(super) fn fit_badge_text(&self, badge: Badge, width: f64) -> String {
         let font_size = self.font_size();
         let text = self
             .badge_texts(badge)
             .find(|text| text_width(text, font_size) <= width);
-        text.unwrap_or_else(|| fit(badge.text, font_size, width))
+        text.unwrap_or_else(|| badge.symbol.unwrap_or("…").to_owned())
     }
 }

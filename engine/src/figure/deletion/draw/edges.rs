@@ -80,7 +80,7 @@ impl Scene<'_> {
                 .position(|link| link.ends == ends && link.edge.relation == edge.relation)
             {
                 Some(link_index) if priority(style) > priority(styles[link_index]) => {
-                    styles[link_index] = style
+                    (links[link_index].edge, styles[link_index]) = (edge, style)
                 }
                 Some(_) => {}
                 None => {
@@ -131,7 +131,9 @@ impl Scene<'_> {
     }
 
     fn is_tree_edge(&self, edge: Edge) -> bool {
-        self.layout.graph.tree_parents.get(edge.to) == Some(&Some(edge.from))
+        let graph = &self.layout.graph;
+        // An entity shares its place with its predecessors.
+        matches!(graph.tree_parents.get(edge.to), Some(&Some(parent)) if graph.placements[parent] == graph.placements[edge.from])
     }
 
     /// Whether the layout shows an edge. A container replaces the edges to its contents.

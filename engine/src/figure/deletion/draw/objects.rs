@@ -8,7 +8,7 @@ use crate::figure::deletion::state::{Countdown, Presence, Row, State};
 use crate::picture::symbols::{
     BAD, BOLD_WIDTH_FACTOR, GOOD, ObjectSymbol, PodSymbol, centred_line, draw_finalizer, draw_tag,
 };
-use crate::picture::{Drawing, Group, Ink, Label, Line, Pen, Point, Rect, Tone, fit, text_width};
+use crate::picture::{Drawing, Group, Ink, Line, Pen, Point, Rect, Tone, fit, text_width};
 use kubeloupe_core::object::Time;
 
 /// The appearance of an object in one drawing.
@@ -246,15 +246,8 @@ impl Scene<'_> {
         }
     }
 
-    /// Shortens an object's name to `width`. A prefix that repeats the owner's name is dropped first.
     pub(super) fn fit_name(&self, index: usize, font_size: f64, width: f64) -> String {
-        let name = &self.model.entities[index].object_ref.name;
-        if text_width(name, font_size) <= width + 0.01 {
-            return name.clone();
-        }
-        let owner = self.model.first_owner(index);
-        let owner = owner.map(|owner| self.model.entities[owner].object_ref.name.as_str());
-        fit(&Label::relative_name(name, owner), font_size, width)
+        fit(&self.model.entities[index].object_ref.name, font_size, width)
     }
 
     pub(super) fn draw_row(&self, row: &Row, object: &ObjectBox, now: Time, rect: Rect, group: &mut Group) {
@@ -276,7 +269,12 @@ impl Scene<'_> {
             }
             Row::State => {
                 let Some(badge) = object.badge else { return };
-                let text = self.fit_badge_text(badge, (rect.width - 4.0) / BOLD_WIDTH_FACTOR);
+                let text = self.fit_badge_text(badge, rect.width);
+                // A whole word matters more than its weight.
+                if text_width(&text, size * BOLD_WIDTH_FACTOR) > rect.width - 4.0 {
+                    group.text(centred_line(&text, rect.right(), y, size, object.tone.colours().1).right());
+                    return;
+                }
                 return badge
                     .label(&text)
                     .draw(group, Point::new(rect.right() - 2.0, y), size);

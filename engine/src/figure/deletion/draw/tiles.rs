@@ -149,7 +149,14 @@ impl Scene<'_> {
             Some(Row::Finalizer(name)) => finalizer_width(name, font_size) + 1.0,
             _ => 130.0,
         };
-        if let Some(row) = row.filter(|_| row_width >= natural_width.min(100.0)) {
+        if let Some(row) = row.filter(|row| {
+            row_width
+                >= if matches!(row, Row::Condition(_)) {
+                    natural_width.min(MAX_ROW_WIDTH)
+                } else {
+                    natural_width.min(100.0)
+                }
+        }) {
             let rect = take(natural_width.min(row_width).min(MAX_ROW_WIDTH).floor());
             self.draw_row(&row, object, now, rect, group);
         }

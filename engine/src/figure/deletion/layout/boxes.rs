@@ -161,17 +161,22 @@ impl Sizing {
     /// Each object is its own block, except for leaves of one kind that have the same owners and the same place.
     fn group_entities(self, model: &Model, places: &[Place]) -> Vec<Vec<usize>> {
         let group_keys = Vec::from_iter(model.entities.iter().enumerate().map(|(index, entity)| {
-            let is_leaf = model.edges.iter().all(|edge| edge.from != index) && !entity.is_volume;
+            let is_leaf = model.edges.iter().all(|edge| edge.from != index)
+                && !entity.is_volume
+                && entity.pinned_row_count == 0;
             let is_heading = places.iter().any(|place| place.heading == Some(index));
-            (is_leaf && !is_heading && (self.tile_width.is_some() || self.is_circle(entity))).then(|| {
-                let sources = model
-                    .edges
-                    .iter()
-                    .filter(|edge| edge.to == index)
-                    .map(|edge| edge.from);
-                let place = places.iter().position(|place| place.contents.contains(&index));
-                (&entity.object_ref.kind, Vec::from_iter(sources), place)
-            })
+            (is_leaf
+                && !is_heading
+                && (self.tile_width.is_some() || self.is_circle(entity) || entity.is_grouped))
+                .then(|| {
+                    let sources = model
+                        .edges
+                        .iter()
+                        .filter(|edge| edge.to == index)
+                        .map(|edge| edge.from);
+                    let place = places.iter().position(|place| place.contents.contains(&index));
+                    (&entity.object_ref.kind, Vec::from_iter(sources), place)
+                })
         }));
         let mut groups = Vec::new();
         for (entity, group_key) in group_keys.iter().enumerate() {
@@ -180,6 +185,8 @@ impl Sizing {
             if siblings.len()
                 < if self.is_circle(&model.entities[entity]) {
                     1
+                } else if model.entities[entity].is_grouped {
+                    2
                 } else {
                     MIN_GROUP_SIZE
                 }
@@ -193,7 +200,7 @@ impl Sizing {
     }
 
     fn is_circle(self, entity: &Entity) -> bool {
-        self.has_containers && entity.is_replica
+        self.has_containers && entity.is_replica && entity.pinned_row_count == 0
     }
 
     /// `None` if there are too many blocks.
@@ -201,11 +208,12 @@ impl Sizing {
         let groups = Some(self.group_entities(model, places)).filter(|groups| groups.len() <= MAX_BLOCKS)?;
         let is_grid = |entities: &[usize]| entities.len() > 1 || self.is_circle(&model.entities[entities[0]]);
         let grid_count = groups.iter().filter(|group| is_grid(group)).count().clamp(1, 3) as f64;
-        let min_grid_width = if model.rollout.is_some() {
-            0.0
-        } else {
-            width.min(260.0)
-        };
+        let min_grid_width =
+            if model.rollout.is_some() || model.entities.iter().any(|entity| entity.is_grouped) {
+                0.0
+            } else {
+                width.min(260.0)
+            };
         let grid_width = ((width + GAP) / grid_count - GAP).max(min_grid_width);
         let has_namespaces = places.iter().any(|place| !place.is_node);
         let blocks = groups.into_iter().map(|entities| {
@@ -216,7 +224,7 @@ impl Sizing {
                     &entities,
                     self.metrics,
                     grid_width,
-                    self.tile_width.unwrap_or(0.0),
+                    self.tile_width.unwrap_or(self.max_width),
                 )
             });
             // A container replaces the row that names the namespace.
@@ -230,8 +238,16 @@ impl Sizing {
                 .saturating_sub(usize::from(has_namespaces && entity.shows_namespace));
             let row_count = row_count
                 .min(self.max_text_rows)
+                .max(entity.pinned_row_count)
                 .max(usize::from(viewport.interactive));
-            let box_width = natural_width(entity, self.metrics, self.is_generous).min(self.max_width);
+            let row_margins = 4.0 + width - self.metrics.row(Rect::new(0.0, 0.0, width, 0.0), 0).width;
+            let box_width = natural_width(entity, self.metrics, self.is_generous)
+                .min(self.max_width)
+                .max(
+                    (entity.min_row_width_em * self.metrics.font_size + row_margins)
+                        .ceil()
+                        .min(width),
+                );
             let (width, height) = (grid.as_ref())
                 .map_or((box_width, self.metrics.box_height(row_count)), |grid| {
                     (grid.width, grid.height)

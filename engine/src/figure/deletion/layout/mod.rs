@@ -173,6 +173,16 @@ pub(super) struct Layout {
 
 impl Layout {
     fn new(model: &Model, parts: CollectorParts, viewport: Viewport, arrangement: &Arrangement) -> Self {
+        if model.entities.iter().any(|entity| entity.predecessor.is_some()) {
+            let (merged, indexes) = model.with_merged_predecessors();
+            return Layout {
+                is_movable: false,
+                entities: model.entities.clone(),
+                edges: model.edges.clone(),
+                target: model.target(),
+                ..Layout::new(&merged, parts, viewport, arrangement).for_entities(&indexes)
+            };
+        }
         let margin = match viewport.height {
             None => 4.0,
             Some(_) if viewport.interactive && !viewport.is_narrow() => 20.0,
@@ -252,6 +262,17 @@ impl Layout {
         }
     }
 
+    /// The layout of a model whose entities have the places with these indexes.
+    pub(super) fn for_entities(mut self, indexes: &[usize]) -> Self {
+        let graph = &mut self.graph;
+        graph.placements = indexes.iter().map(|&index| graph.placements[index]).collect();
+        let parents = indexes.iter().filter_map(|&index| graph.tree_parents.get(index));
+        graph.tree_parents = parents
+            .map(|&parent| indexes.iter().position(|&index| Some(index) == parent))
+            .collect();
+        self
+    }
+
     pub(super) fn positions_after_move(&self, uid: Name, offset: Point) -> Option<Positions> {
         let mut boxes = self.entities.iter().zip(&self.graph.placements);
         let (mut positions, area) = (Positions::default(), self.visible_area);
@@ -318,6 +339,7 @@ fn place_graph(
         || keeps_boxes
         || viewport.height.is_none()
         || model.rollout.is_some()
+        || model.entities.iter().any(|entity| entity.pinned_row_count > 0)
         || fits && (is_small || !is_cramped)
     {
         return graph;

@@ -3,8 +3,7 @@
 use super::{DeletionSession, Frame, IndexedFindings};
 use crate::text::{Narration, describe_action, request_line, rule_of};
 use kubeloupe_core::apiserver::Verb;
-use kubeloupe_core::object::DiscoveryFailure;
-use kubeloupe_core::sim::{Action, Actor, Effect, Fault};
+use kubeloupe_core::sim::{Action, Actor, Effect};
 use kubeloupe_formats::text::{Lang, sentence};
 
 const MAX_SENTENCES: usize = 3;
@@ -34,32 +33,20 @@ impl Captions {
         let closing = (run.is_complete() && position == run.length()).then(|| closing(run, findings));
         Captions {
             key: Lang::ALL.map(|lang| {
-                partial_repair(run, lang).or_else(|| {
-                    (run.key_steps()).caption_by(requester, position, &world.cluster().names, lang)
-                })
+                run.key_steps()
+                    .caption_by(requester, position, &world.cluster().names, lang)
             }),
             states_data_loss: closing.as_ref().is_some_and(|closing| closing.1),
             closing: closing.map(|closing| closing.0),
             is_restored_actor: requester != Actor::Client,
             action: action.map(|action| {
-                Lang::ALL.map(|lang| describe_action(lang, world, &|time| run.since_start(time), action))
+                Lang::ALL.map(|lang| match run.titles().at(position) {
+                    Some(action) => action.title(lang),
+                    None => describe_action(lang, world, &|time| run.since_start(time), action),
+                })
             }),
         }
     }
-}
-
-/// The caption of a fix that repairs one of several failing APIs. As a fault, it would read as the start of a failure.
-fn partial_repair(run: &DeletionSession, lang: Lang) -> Option<String> {
-    let Action::Fault(Fault::Discovery(Some(DiscoveryFailure::Groups(groups)))) = run.last_action()? else {
-        return None;
-    };
-    run.request_before(run.position())?;
-    let names = &run.world().cluster().names;
-    let apis: Vec<&str> = groups
-        .iter()
-        .map(|group| names.text(group.group_version))
-        .collect();
-    Some(tr!(lang, caption_partial_repair, apis = apis.join(lang.comma())))
 }
 
 /// What blocks the deletion or the objects that a fix was meant to free. If nothing does, what was deleted, and how many

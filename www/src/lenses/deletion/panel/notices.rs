@@ -1,8 +1,7 @@
 use super::parts::use_spoiler;
 use crate::cluster::{Outcomes, Totals};
-use crate::components::{ActionNotes, MissingInput};
+use crate::components::ActionNotes;
 use crate::lenses::deletion::state::{use_forecast, use_playback};
-use crate::store::use_cluster;
 use crate::ui::use_lang;
 
 use kubeloupe_formats::forecast::{Summary, external_data_headline, headline, outage_headline};
@@ -15,7 +14,7 @@ const NAMED_CLAIMS: usize = 6;
 /// Data loss, outages and incomplete input, which stay visible while the panel is closed.
 #[component]
 pub fn Notices() -> Html {
-    let (lang, cluster, forecast, spoiler) = (use_lang(), use_cluster(), use_forecast(), use_spoiler());
+    let (lang, forecast, spoiler) = (use_lang(), use_forecast(), use_spoiler());
     let harm = use_memo((forecast.outcomes().cloned(), lang), |(outcomes, lang)| {
         outcomes
             .as_ref()
@@ -36,7 +35,6 @@ pub fn Notices() -> Html {
                 </p>
             }
             <ActionNotes {skipped} />
-            <MissingInput source={cluster.source.clone()} />
         </div>
     }
 }

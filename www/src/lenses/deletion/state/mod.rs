@@ -11,9 +11,7 @@ mod loader;
 mod playback;
 mod workspace;
 
-pub use drawing::{
-    DrawingContent, DrawingState, DrawingStorage, MAX_TITLE_CHARS, SavedDrawing, open_drawing,
-};
+pub use drawing::{DrawingContent, DrawingState, DrawingStorage, MAX_TITLE_CHARS, open_drawing};
 pub use forecast::{ForecastState, PolicyForecasts};
 pub use hooks::{
     use_deletion, use_drawing, use_forecast, use_playback, use_policy_forecasts, use_positions, use_selection,

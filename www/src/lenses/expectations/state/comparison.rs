@@ -9,6 +9,7 @@ use kubeloupe_core::versions::Switch;
 use kubeloupe_core::workloads::{EXPECTATIONS_TIMEOUT, controller_of};
 use kubeloupe_engine::document::{ActionSource, Editor, Operation, Performance, RunMoment, UserAction};
 use kubeloupe_engine::kubectl::default_namespace;
+use kubeloupe_engine::workloads::runaway_position;
 use kubeloupe_engine::workloads::{Recording, Sample};
 use kubeloupe_engine::{Run, Session};
 use kubeloupe_formats::scenario::{Scenario, TimedAction};
@@ -17,6 +18,7 @@ use std::rc::Rc;
 
 /// Without expectations, a controller with a stale cache may create and delete Pods forever.
 pub const MAX_STEPS: u64 = 40_000;
+const BATCH_STEPS: u32 = 4;
 /// How long a scenario with a fixed end continues after a user action.
 const FOLLOW_UP: Duration = Duration::from_secs(40);
 
@@ -60,7 +62,8 @@ impl Comparison {
         let run = |scenario: Scenario| {
             let mut world = scenario.world(scenario.seed);
             skip_startup(&mut world);
-            let recording = Recording::new(&world, options.replica_set.clone());
+            let recording = Recording::new(&world, options.replica_set.clone())
+                .chosen_after(options.chosen_after.unwrap_or(0));
             Run::new(world, recording).with_scenario(scenario.into())
         };
         let mut session = Session::new(run(scenario.clone()));
@@ -86,7 +89,11 @@ impl Comparison {
 
     /// Simulates a few steps. Returns whether all work is done.
     pub fn advance(&mut self) -> Result<bool, HistoryError> {
-        self.session.advance(4)?;
+        self.session.advance(BATCH_STEPS)?;
+        if let Some(position) = runaway_position(&self.session) {
+            // The end must not depend on where in a batch the cycle starts.
+            self.session.runs_mut()[1].max_steps = position as u64 + u64::from(BATCH_STEPS);
+        }
         self.show_target()?;
         Ok(self.is_complete())
     }
@@ -125,7 +132,11 @@ impl Comparison {
 
     /// Continues with the actions of the document after the user has changed them here, and plays the way to `moment`.
     pub fn follow(&mut self, actions: &[UserAction], moment: RunMoment) -> Result<(), HistoryError> {
-        let is_later = moment.time > self.time();
+        let (is_later, max_steps) = (moment.time > self.time(), self.session.primary().max_steps);
+        self.session
+            .runs_mut()
+            .iter_mut()
+            .for_each(|run| run.max_steps = max_steps);
         self.session.follow(actions)?;
         (self.moment, self.target, self.animated, self.is_new) = (moment, Some(Target::Moment), true, false);
         if is_later {
@@ -179,7 +190,7 @@ impl Comparison {
             .filter(|_| pod.is_empty());
         action.command(
             run.world(),
-            run.recorder.focused(run.world())?,
+            run.recorder.focused_at(run.world(), run.position())?,
             own.map_or(pod, |pod| &pod.name),
             self.session.actions().len() + 1,
         )
@@ -240,9 +251,15 @@ impl Comparison {
         &self.source.options
     }
 
+    /// The `namespace/name` of the shown ReplicaSet.
+    pub fn focus(&self) -> &str {
+        let run = self.session.primary();
+        run.recorder.focus_at(run.position())
+    }
+
     /// The namespace of the shown ReplicaSet.
     pub fn namespace(&self) -> String {
-        let focus = self.session.primary().recorder.focus.split_once('/');
+        let focus = self.focus().split_once('/');
         focus.map_or_else(
             || default_namespace(self.session.primary().world()),
             |(namespace, _)| namespace.to_owned(),
@@ -269,7 +286,7 @@ impl Comparison {
             .iter()
             .filter_map(|scene| Some(scene.replica_sets.first()?.counts.stored as usize))
             .max();
-        match (action, run.recorder.focused(run.world())) {
+        match (action, run.recorder.focused_at(run.world(), run.position())) {
             (MenuAction::Requests(entries), _) => entries.iter().cloned().map(Value::Object).collect(),
             (_, Some(set)) => action.entries(
                 run.world(),

@@ -590,3 +590,17 @@ fn the_quota_menu_manages_a_resource_quota() {
     let released: MenuAction = serde_json::from_str(r#"{"quota":2}"#).unwrap();
     assert_eq!(released, MenuAction::QuotaFault(Some(2)));
 }
+
+#[test]
+fn a_runaway_stops_after_a_few_cycles() {
+    let start = Start::of_sample(crate::cluster::Sample::BASIC, 37, true).unwrap();
+    let mut lens = Compared::new(Editor::new(Document::new(Setup::new(start))));
+    act(&mut lens, MenuAction::Lag(WatchedKind::Pod, 5_000));
+    act(&mut lens, MenuAction::ScaleDeployment("web".into(), 3));
+    let text = conclusion(&lens.session, En);
+    assert!(
+        text.contains("repeat") && lens.session.length() < 5_000,
+        "{}: {text}",
+        lens.session.length()
+    );
+}

@@ -80,7 +80,22 @@ impl LoadRequest {
             manifest
         });
 
-        let manifests = Vec::from_iter(manifests.filter(|manifest| manifest["spec"]["template"].is_object()));
+        let mut manifests =
+            Vec::from_iter(manifests.filter(|manifest| manifest["spec"]["template"].is_object()));
+        // The lens opens the first one, which should be the last that the user acted on.
+        let mut targets = actions
+            .iter()
+            .flat_map(UserAction::requests)
+            .rev()
+            .filter_map(|request| request.as_object())
+            .flat_map(|request| request.values());
+        let subject = targets.find_map(|target| {
+            let name = target.get("name").unwrap_or(&target["metadata"]["name"]);
+            manifests.iter().position(|manifest| {
+                manifest["kind"] == target["kind"] && manifest["metadata"]["name"] == *name
+            })
+        });
+        subject.inspect(|&index| manifests[..=index].rotate_right(1));
         let inputs = Inputs::one(name, serde_json::to_vec(&manifests).ok()?);
         (!manifests.is_empty()).then(|| LoadRequest {
             is_from_cluster: true,

@@ -29,6 +29,8 @@ pub struct HashOptions {
     /// The templates that are hashed as stored. Absent if the source determines them.
     stored: Option<Vec<usize>>,
     edited: Vec<usize>,
+    /// Whether the templates are those of the open cluster.
+    pub cluster: bool,
 }
 
 impl HashOptions {
@@ -101,7 +103,7 @@ impl HashState {
         let source = self
             .source
             .clone()
-            .filter(|source| edited.is_empty() && !source.is_private());
+            .filter(|source| edited.is_empty() && !source.is_own_file());
         let options = HashOptions {
             template: self.selected,
             minor: (self.minor != page_minor).then_some(self.minor),
@@ -117,6 +119,7 @@ impl HashState {
             stored: (self.forms_changed || source.is_none())
                 .then(|| indexes(|workload| workload.object.form != Form::Manifest)),
             edited,
+            cluster: self.is_from_cluster && source.is_none(),
         };
         let source = source.unwrap_or_else(|| {
             let objects: Value = self.workloads.iter().map(|workload| object(workload)).collect();
@@ -265,9 +268,9 @@ mod tests {
     }
 
     #[test]
-    fn edited_templates_are_private_and_keep_their_hashes_and_revisions() {
+    fn edited_templates_keep_their_hashes_and_revisions() {
         let state = HashState::default().after(|state| state.open(sample_workloads(), Vec::new()));
-        assert!(!state.saved(37).source.is_private());
+        assert!(!state.saved(37).source.is_own_file());
         let text = state.workloads[0]
             .text
             .as_ref()
@@ -275,7 +278,7 @@ mod tests {
             .replace("image: nginx", "image: nginx:2");
         let state = state.after(|state| state.edit(state.workloads[0].with_text(&text, En).unwrap().into()));
         let saved = state.saved(37);
-        assert!(saved.source.is_private());
+        assert!(saved.source.is_own_file());
         let restored = reopened(saved.source, saved.options);
         assert_eq!(hashes(&restored), hashes(&state));
         assert_eq!(

@@ -50,7 +50,10 @@ fn a_removal_names_who_asked_for_it_and_why() {
         deletion.starts_with("The Pod garbage collector deletes Pod "),
         "{deletion}"
     );
-    assert!(deletion.ends_with("and 8 other objects, because Node worker-1 is gone or out of service."));
+    assert!(
+        deletion.ends_with("and 8 other Pods, because Node worker-1 is gone."),
+        "{deletion}"
+    );
 }
 
 #[test]

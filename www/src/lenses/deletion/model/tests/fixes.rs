@@ -121,7 +121,10 @@ fn every_fix_shows_its_actor_and_what_remains_stuck_also_from_a_link() {
                 "{title}: {commands:?}"
             );
             if step.commands.is_empty() {
-                assert!(!caption.contains("You "), "{title}: {caption}");
+                assert!(
+                    !caption.contains("You ") || caption.starts_with("You repair API discovery"),
+                    "{title}: {caption}"
+                );
             }
             let restored = ["controller", "kubelet"]
                 .into_iter()

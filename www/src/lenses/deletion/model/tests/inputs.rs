@@ -184,10 +184,10 @@ fn invalid_workload_is_kept_with_a_note() {
 }
 
 #[test]
-fn pasted_manifests_are_private_and_have_no_secret_values() {
+fn pasted_manifests_have_no_secret_values() {
     let secret = "{ apiVersion: v1, kind: Secret, metadata: { name: a }, stringData: { password: hunter2 } }";
     let mut opened = Opened::new(pasted(&format!("{}---\n{secret}", workload("Deployment", 1))).unwrap());
-    assert!(opened.editor.document().scenario.is_unfiltered());
+
     for text in [opened.export(), opened.shared().scenario.to_string()] {
         assert!(text.contains("password") && !text.contains("hunter2"), "{text}");
     }

@@ -250,7 +250,13 @@ fn every_object_that_a_preview_counts_as_changed_is_marked() {
             .filter(|label| label.contains("will change"));
         let (phrase, line) = (
             format!(" {} changed", marked.count()),
-            Totals::of(&outcomes).line(Lang::En),
+            Vec::from_iter(
+                Totals::of(&outcomes)
+                    .phrases(Lang::En)
+                    .into_iter()
+                    .map(|phrase| phrase.1),
+            )
+            .join(", "),
         );
         assert!(line.contains(&phrase), "{target:?}: {line}, but{phrase}");
     }

@@ -128,7 +128,7 @@ fn counts_and_captions_agree_with_the_world_at_every_step() {
                 [ids.len() - remaining.len(), stuck_now, stuck.len() - stuck_now],
                 "{place}"
             );
-            assert_eq!(line.contains("0 stuck"), stuck.is_empty(), "{place}");
+            assert_eq!(line.contains("stuck"), !stuck.is_empty(), "{place}");
             let mut check = |claim: &'static str, holds: &dyn Fn() -> bool| {
                 if caption.contains(claim) {
                     assert!(holds(), "{place}");

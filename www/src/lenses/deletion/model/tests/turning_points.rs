@@ -123,14 +123,14 @@ fn every_change_of_fate_has_a_row_and_is_counted_alike() {
                 };
                 Some(match (change, before) {
                     _ if cluster.is_bookkeeping(after) || cluster.is_implied(after) => return None,
-                    (Write::Deleted, _) => &["removed", "deletes"],
-                    (_, None) => &["created"],
+                    (Write::Deleted, _) => &["removed", "deletes", "You delete"],
+                    (_, None) => &["created", "You create"],
                     (_, Some(old))
                         if !old.meta.is_deleting()
                             && after.meta.is_deleting()
                             && !(after.meta.grace_period_is_zero() && after.meta.finalizers.is_empty()) =>
                     {
-                        &["Terminating", "deletes"]
+                        &["Terminating", "deletes", "You delete"]
                     }
                     (_, Some(old)) if old.meta.owner_references.len() > after.meta.owner_references.len() => {
                         &["reference"]

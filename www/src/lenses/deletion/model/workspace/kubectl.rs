@@ -49,8 +49,11 @@ impl Workspace {
             let is_repair =
                 |position| matches!(run.action(position), Some(Action::Fault(Fault::Discovery(_))));
             // A repair that directly follows a request is its effect, as when an APIService is deleted.
-            let last = (0..run.position())
-                .rfind(|&at| is_request(at) || is_repair(at) && !(at > 0 && is_request(at - 1)));
+            let last = (0..run.position()).rfind(|&at| {
+                is_request(at)
+                    || matches!(run.action(at), Some(Action::Fault(Fault::Nodes(_))))
+                    || is_repair(at) && !(at > 0 && is_request(at - 1))
+            });
             if let Some(position) = last {
                 let action = run
                     .action(position)

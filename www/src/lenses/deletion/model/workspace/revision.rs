@@ -1,6 +1,7 @@
 //! Recomputes outcomes and findings for a run in which the user applied a fix or made a request.
 
 use super::Workspace;
+use crate::cluster::Mark;
 use crate::cluster::Outcomes;
 use crate::lenses::deletion::model::{Frame, IndexedFindings};
 use kubeloupe_core::Set;
@@ -137,11 +138,11 @@ impl RevisionRun {
                 !(verdict.fate == ObjectOutcome::Stuck && self.to_free.contains(&verdict.object.meta.uid));
         }
         let mut outcomes = Outcomes::new(catalog, impact);
-        let deleted = outcomes
+        let others = outcomes
             .impact
             .relevant_verdicts()
-            .filter(|verdict| verdict.fate == ObjectOutcome::Deleted);
-        outcomes.short_lived_count = deleted
+            .filter(|verdict| Mark::of(verdict.fate) != Mark::Created);
+        outcomes.also_created_count = others
             .filter(|verdict| {
                 let initial = workspace.initial_world().api().get(&verdict.object.key());
                 initial.is_none_or(|object| object.meta.uid != verdict.object.meta.uid)

@@ -4,6 +4,7 @@
 use super::DrawingStore;
 use super::entry::Drawing;
 use crate::lenses::deletion::model::{Edit, Rejection, RejectionReason, StoredDrawing, edited};
+use crate::state::is_private;
 use crate::state::{SavedState, SharedCluster, Start};
 use kubeloupe_engine::document::{ChangeName, RunMoment};
 use kubeloupe_engine::figure::Positions;
@@ -56,7 +57,7 @@ impl DrawingStore {
         let (loader, lang) = (&self.loader, self.loader.shell.language());
         let start = loader.document.get().scenario.start.clone();
         let title = match (&*start, start.preset()) {
-            (Start::Built(_), _) => tr!(lang, nodes_own_cluster).to_owned(),
+            (Start::Built(_), _) => tr!(lang, source_drawing).to_owned(),
             (_, Some(preset)) => preset.title(lang),
             _ => loader
                 .cluster
@@ -77,13 +78,13 @@ impl DrawingStore {
     pub fn save(&self) -> Option<()> {
         let (edit_time, before) = (self.new_id(), self.current.get());
         let spare_title = self.unused_title(&self.with_current(|drawing| drawing.title.clone())?);
-        let (id, title, is_private) = self.with_current(|drawing| {
+        let (id, title) = self.with_current(|drawing| {
             (drawing.updated, drawing.is_modified, drawing.is_downloaded) = (edit_time, true, false);
             // Both versions are kept if another tab has changed the stored one.
             if self.is_page() && drawing.is_changed_elsewhere() {
                 (drawing.id, drawing.title) = (edit_time, spare_title);
             }
-            (drawing.id, drawing.title.clone(), drawing.is_private)
+            (drawing.id, drawing.title.clone())
         })?;
         self.current.set(Some(id));
         self.apply_title();
@@ -104,10 +105,8 @@ impl DrawingStore {
         {
             stored.object_count = loader.cluster.source()?.catalog.opened().len();
         }
-        // The fields that a dump would not keep are never stored, unless they come from an example.
-        let may_store = self.is_page()
-            && stored.saved.cluster.is_some()
-            && !(is_private && document.scenario.is_unfiltered());
+        // Even with consent, private values are stored only for the duration of a reload.
+        let may_store = self.is_page() && stored.saved.cluster.is_some() && !is_private(&document);
         self.with_current(|drawing| {
             (drawing.objects, drawing.lens) = (stored.object_count, stored.saved.lens());
             if self.is_page() {

@@ -29,6 +29,8 @@ pub struct DrawingState {
     pub storage: DrawingStorage,
     /// Whether closing the tab would lose edits of any drawing.
     pub at_risk: bool,
+    /// Whether the user allows private values in links and in the tab's storage.
+    pub allows_private: bool,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -142,6 +144,14 @@ impl DrawingStore {
     /// Whether the open drawing, if there is one, started empty or from built-in data.
     pub fn is_public(&self) -> Option<bool> {
         self.with_current(|drawing| !drawing.is_private)
+    }
+
+    /// Changes [`DrawingState::allows_private`].
+    pub fn allow_private(&self, allows_private: bool) {
+        self.state.set(DrawingState {
+            allows_private,
+            ..DrawingState::clone(&self.state.get())
+        });
     }
 
     /// Changes a drawing's name. A blank name is ignored.
@@ -305,6 +315,7 @@ impl DrawingStore {
             saved: saved.collect(),
             storage: current.map(|drawing| drawing.storage).unwrap_or_default(),
             at_risk: drawings.iter().any(Drawing::is_at_risk),
+            allows_private: self.state.get().allows_private,
         });
     }
 

@@ -151,7 +151,7 @@ fn a_recovery_reports_only_what_it_changes() {
     let state = preset("two-outages").then(add(200, FaultKind::Recovers, FaultTarget::Zone(2)));
     assert_eq!(
         state.shown().caption(at(200), Lang::En),
-        "4 nodes are back in zone-c. Their heartbeats resume."
+        "You recover zone-c. The heartbeats resume."
     );
 }
 

@@ -117,7 +117,7 @@ fn object_that_a_controller_created_cannot_be_edited() {
 fn default_sample_is_at_rest_and_has_no_verdict() {
     let opened = Opened::new(Start::of_sample(Sample::BASIC, 37, true).unwrap());
     assert!(opened.source().notes.is_empty() && !opened.source().is_snapshot());
-    assert!(!opened.editor.document().scenario.is_unfiltered());
+    assert!(!crate::state::is_private(opened.editor.document()));
     let catalog = &opened.source().catalog;
     assert_eq!(
         catalog

@@ -1,0 +1,90 @@
+//! The generated captions of actions, their causes and their outcomes.
+
+use crate::upgrade::read_strictly;
+
+fn captions(figure: &str) -> String {
+    let frames = read_strictly(figure).unwrap().frame_file("en").frames;
+    Vec::from_iter(frames.iter().map(|frame| frame.caption.replace('\u{a0}', " "))).join("\n")
+}
+
+#[test]
+fn an_action_has_the_same_title_in_every_view() {
+    for (step, title) in [
+        (
+            "kubectl: kubectl scale deploy web --replicas=5",
+            "You scale web from 3 to 5.",
+        ),
+        (
+            "actions: [{scale: {kind: Deployment, name: web, replicas: 5}}]",
+            "You scale web from 3 to 5.",
+        ),
+        (
+            "by: KEDA, kubectl: kubectl set image deploy/web web=web:2",
+            "KEDA sets the image to web:2.",
+        ),
+        ("kubectl: kubectl cordon zone-a-01", "You cordon zone-a-01."),
+        ("fail: zone-a", "You fail zone-a."),
+    ] {
+        for view in ["deletion", "nodes", "expectations"] {
+            let text = captions(&format!(
+                "zones: 2\ntree: Deployment/web replicas=3\nlesson: {{view: {view}}}\nsteps: [{{{step}}}]"
+            ));
+            assert_eq!(text.matches(title).count(), 1, "{view}: {text}");
+        }
+    }
+}
+
+#[test]
+fn captions_give_what_the_controller_saw_and_the_outcome() {
+    for (tree, command, sentence) in [
+        (
+            "ReplicaSet/web replicas=3",
+            "scale rs web --replicas=5",
+            "ReplicaSet web counts 3 of 5 active Pods.",
+        ),
+        (
+            "StatefulSet/db replicas=1",
+            "set image sts/db db=db:2",
+            "deletes Pod db-0, because the Pod has an older template.",
+        ),
+        (
+            "StatefulSet/db replicas=1",
+            "delete sts db --cascade=orphan",
+            "Pod db-0 remains without an owner.",
+        ),
+    ] {
+        let text = captions(&format!("tree: {tree}\nsteps: [kubectl: kubectl {command}]"));
+        assert!(text.contains(sentence), "{text}");
+    }
+}
+
+#[test]
+fn an_evicted_pod_without_a_controller_is_said_to_stay_away() {
+    let text = captions(include_str!(
+        "../../tests/reports/288-bare-pod-is-never-replaced.yaml"
+    ));
+    assert!(
+        text.ends_with("Pod hello has no controller, so it is not replaced."),
+        "{text}"
+    );
+}
+
+#[test]
+fn later_changes_of_a_workload_are_no_recoveries() {
+    for command in ["scale deploy web -n shop --replicas=3", "delete ns shop"] {
+        let tree = r#""Namespace/shop\n  Deployment/web replicas=2""#;
+        let text = captions(&format!(
+            "zones: 3\ntree: {tree}\nsteps: [fail: zone-a, kubectl: kubectl {command}]"
+        ));
+        let (_, later) = text.split_once(command).unwrap();
+        assert!(
+            !later.contains("is back") && !later.contains("were replaced"),
+            "{text}"
+        );
+    }
+}
+
+#[test]
+fn a_figure_can_start_with_an_empty_cluster() {
+    assert!(captions("steps: [create: Deployment/web replicas=1]").contains("You create Deployment web."));
+}

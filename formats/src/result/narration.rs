@@ -1,0 +1,89 @@
+//! The steps of a run's summary that its list of API calls cannot tell.
+
+use crate::reference::identity_display_name;
+use crate::text::Lang;
+use crate::title::{ActionLog, PendingTitle};
+use kubeloupe_core::Map;
+use kubeloupe_core::apiserver::Verb;
+use kubeloupe_core::object::{Name, Time};
+use kubeloupe_core::sim::Decision;
+use kubeloupe_core::sim::{Effect, World};
+use serde_json::{Value, json};
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Narration {
+    titles: ActionLog,
+    /// The number of API calls before the action at each position.
+    call_counts: Map<usize, usize>,
+    /// The objects that the collector has decided to delete, until it sends the request.
+    pending: Vec<PlannedDeletion>,
+    /// Those that an action has changed in the meantime.
+    overtaken: Vec<PlannedDeletion>,
+}
+
+#[derive(Clone, Debug)]
+struct PlannedDeletion {
+    uid: Name,
+    object: String,
+    time: Time,
+    call_count: usize,
+}
+
+impl Narration {
+    /// `call_count` is the number of API calls before the step that has led to `position`.
+    pub(super) fn record(
+        &mut self,
+        title: Option<PendingTitle>,
+        [position, call_count]: [usize; 2],
+        world: &World,
+        effects: &[Effect],
+    ) {
+        if let Some(title) = title {
+            self.titles.add(title, position, world, effects);
+            self.call_counts.insert(position, call_count);
+            let uid = self.titles.at(position).map(|title| title.uid);
+            self.overtaken
+                .extend(self.pending.extract_if(.., |planned| Some(planned.uid) == uid));
+        }
+        for effect in effects {
+            match effect {
+                Effect::Decided {
+                    item,
+                    decision: Decision::Delete(_),
+                    ..
+                } => self.pending.push(PlannedDeletion {
+                    uid: item.uid,
+                    object: identity_display_name(world.cluster(), item),
+                    time: world.now(),
+                    call_count,
+                }),
+                Effect::Call(call) if let Verb::Delete(options) = &call.request.verb => {
+                    self.pending.retain(|planned| Some(planned.uid) != options.uid);
+                }
+                _ => {}
+            }
+        }
+    }
+
+    pub(super) fn to_json(&self, lang: Lang) -> String {
+        let decisions = self.overtaken.iter().map(|planned| {
+            (
+                planned.time,
+                planned.call_count,
+                tr!(lang, title_collector_decides, object = &planned.object),
+            )
+        });
+        let actions = self.titles.actions().filter(|action| action.refusal.is_none());
+        let actions = actions.map(|action| {
+            (
+                action.time,
+                self.call_counts[&action.position],
+                action.title(lang),
+            )
+        });
+        let steps = decisions.chain(actions).map(
+            |(time, calls, title)| json!({ "at": time.to_string(), "callCount": calls, "title": title }),
+        );
+        Value::from_iter(steps).to_string()
+    }
+}

@@ -1,0 +1,118 @@
+// A user's own run keeps its private values, shows all its notes, and becomes a short figure.
+import assert from "node:assert/strict";
+import { after, test } from "node:test";
+import { fileURLToPath } from "node:url";
+import { copied, openApp } from "./helpers/app.mjs";
+import { startBrowser } from "./helpers/browser.mjs";
+import { box, DESKTOP, finish } from "./helpers/deletion-stage.mjs";
+import { button, exported, makeFigure } from "./helpers/editor.mjs";
+import { shows } from "./helpers/panel.mjs";
+import { chooseSource, idle, next, openFiles, openPasted } from "./helpers/shell.mjs";
+
+const browser = await startBrowser(after);
+
+async function open(t, options) {
+  const page = await openApp(browser, t, {
+    ...DESKTOP,
+    permissions: ["clipboard-read", "clipboard-write"],
+    ...options,
+  });
+  await idle(page);
+  return page;
+}
+
+async function kubectl(page, command) {
+  const input = page.locator(".prompt :is(input, textarea):visible").first();
+  await input.fill(`kubectl ${command}`);
+  await input.press("Enter");
+  await idle(page);
+}
+
+async function newShop(t) {
+  const page = await open(t);
+  await chooseSource(page, "New cluster");
+  await idle(page);
+  await kubectl(page, "create deployment shop --image=nginx --replicas=3");
+  await finish(page);
+  return page;
+}
+
+test("a typed environment value needs the same consent for storage and for links", async (t) => {
+  const page = await newShop(t);
+  await kubectl(page, "set env deployment/shop PASSWORD=hunter2");
+  await shows(page, ".edit-status:visible", "Not saved");
+  const [warns, stored] = await page.evaluate(() => {
+    const warns = !dispatchEvent(new Event("beforeunload", { cancelable: true }));
+    dispatchEvent(new Event("pagehide"));
+    return [warns, JSON.stringify([{ ...localStorage }, { ...sessionStorage }])];
+  });
+  assert.ok(warns && stored.includes("shop") && !stored.includes("hunter2"));
+  await button(page, "Private values…").click();
+  assert.ok(await button(page, "Copy link").isDisabled());
+  await page.getByLabel("Include private values").check();
+  await page.reload();
+  await shows(page, ".edit-status:visible", "In this tab only");
+  await page.getByText("You change the variable PASSWORD of shop").first().waitFor();
+  assert.doesNotMatch(await page.evaluate(() => JSON.stringify({ ...localStorage })), /hunter2/);
+});
+
+test("a link from the hash lens has the cluster too", async (t) => {
+  const page = await newShop(t);
+  await page.locator('a[href="#/hash"]').click();
+  await shows(page, ".hash-answer", "default/shop");
+  await button(page, "Share").click();
+  await button(page, "Copy link").click();
+  const other = await open(t, { hash: new URL(await copied(page, /#v4/)).hash });
+  await shows(other, ".hash-answer", "default/shop");
+  await other.locator('a[href="#/deletion"]').click();
+  await box(other, "Deployment default/shop").waitFor();
+});
+
+test("one line counts and opens all notes", async (t) => {
+  const page = await open(t);
+  await openFiles(page, fileURLToPath(new URL("../cases/287-fourth-note-is-hidden.yaml", import.meta.url)));
+  await page.locator(".input-notes summary", { hasText: "4 notes" }).click();
+  await shows(page, ".input-notes li", "HorizontalPodAutoscaler");
+});
+
+test("the collector stays in view while a long picture scrolls", async (t) => {
+  const page = await open(t, { viewport: { width: 390, height: 844 } });
+  const owner = { apiVersion: "v1", kind: "ConfigMap", name: "a", uid: "a" };
+  const objects = [
+    { apiVersion: "v1", kind: "ConfigMap", metadata: { name: "a", uid: "a" } },
+    ...Array.from({ length: 24 }, (_, index) => ({
+      apiVersion: "v1",
+      kind: ["Secret", "ConfigMap", "ServiceAccount"][index % 3],
+      metadata: { name: `a-rather-long-name-${index}`, ownerReferences: [owner] },
+    })),
+  ];
+  await openPasted(page, objects.map((object) => JSON.stringify(object)).join("\n---\n"));
+  await box(page, "ConfigMap default/a").waitFor();
+  await kubectl(page, "delete configmap a");
+  await next(page);
+  const [panel, dock] = await Promise.all(
+    ['[data-key="collector"]', ".dock"].map((part) => page.locator(`.deletion-lens ${part}`).boundingBox()),
+  );
+  assert.ok(panel.y > 0 && panel.y + panel.height <= dock.y, JSON.stringify([panel, dock]));
+});
+
+test("each action becomes a step of a short figure", async (t) => {
+  const page = await newShop(t);
+  await page.locator('a[href="#/nodes"]').click();
+  await page
+    .getByRole("button", { name: /^Fail zone/ })
+    .first()
+    .click();
+  await idle(page);
+  await next(page);
+  await next(page);
+  await page
+    .getByRole("button", { name: /^Recover/ })
+    .first()
+    .click();
+  await idle(page);
+  await makeFigure(page);
+  const source = String(await exported(page));
+  assert.match(source, /create: Deployment\/shop replicas=3\n.*fail: zone-a\n.*recover: zone-a\n/s);
+  assert.ok(source.split("\n").length <= 22, source);
+});
