@@ -36,7 +36,7 @@ fn a_command_without_a_caption_gets_a_few_without_internals() {
         0s kubectl delete cache sessions · You delete Cache sessions in the background. The Cache is gone.
         0.02s The garbage collector deletes Service sessions.
         0.02s The garbage collector deletes Pod sessions-0. It is Terminating, with a grace period of 30 s.
-        30.06s The kubelet confirms that Pod sessions-0 has stopped, and the API server removes it. In the end, Cache sessions, Service sessions and Pod sessions-0 are gone.
+        30.06s The kubelet confirms that Pod sessions-0 has stopped, and the API server removes it. Once this has settled, Cache sessions, Service sessions and Pod sessions-0 are gone.
     "#]]
     .assert_eq(&outline(text));
     assert_eq!(outline(&text.replace('\n', "\r\n")), outline(text));

@@ -70,7 +70,7 @@ test("a link from the hash lens has the cluster too", async (t) => {
 
 test("one line counts and opens all notes", async (t) => {
   const page = await open(t);
-  await openFiles(page, fileURLToPath(new URL("../cases/287-fourth-note-is-hidden.yaml", import.meta.url)));
+  await openFiles(page, fileURLToPath(new URL("../reports/287-fourth-note-is-hidden.yaml", import.meta.url)));
   await page.locator(".input-notes summary", { hasText: "4 notes" }).click();
   await shows(page, ".input-notes li", "HorizontalPodAutoscaler");
 });

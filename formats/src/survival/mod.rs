@@ -71,7 +71,7 @@ pub struct WorkloadState {
     pub cause: Cause,
     /// The failed zone or node on which it lost a Pod, until that returns.
     failed_place: Option<String>,
-    /// Whether it has recovered, and only waits for Pods that start for another reason, such as a scale-up.
+    /// Whether it was complete, and only waits for Pods that replace none lost to a disruption, as after a scale-up.
     is_growing: bool,
 }
 
@@ -303,14 +303,14 @@ impl Workload {
         let is_starting = matches!(cause, Cause::Starting | Cause::NotCreated)
             && !pods.is_empty()
             && !self.working_pods.iter().any(|pod| is_lost(&pod));
-        let recovered = previous.filter(|state| is_starting && state.is_affected && !state.is_short());
+        let complete = previous.filter(|state| is_starting && !state.is_short());
         self.working_pods = pods;
         WorkloadState {
             working: working.len(),
             wanted,
             is_affected: self.lost_node.is_some(),
-            cause: recovered.map_or(cause, |state| state.cause.clone()),
-            is_growing: recovered.is_some(),
+            cause: complete.map_or(cause, |state| state.cause.clone()),
+            is_growing: complete.is_some(),
             failed_place: self.lost_node.and_then(|node| nodes.failed_place(world, node)),
         }
     }

@@ -1,7 +1,7 @@
 ### What has become of a step's commands.
 
 outcome_sentence = { $is_first ->
-    [yes] In the end, { $clause }.
+    [yes] Once this has settled, { $clause }.
    *[no] { $clause }.
     }
 outcome_workload = { $workload } has { $pods }

@@ -11,7 +11,7 @@ workloads_wait = { $wait ->
 workloads_recover = { $names } recover
 workloads_lose_pods = { $down ->
     [yes] That leaves no working Pod for { $names }.
-   *[no] That leaves too few Pods for { $names }.
+   *[no] That leaves fewer Pods than desired for { $names }.
     }
 workloads_end = In the end, { $summary }.
 workloads_more = { $group ->

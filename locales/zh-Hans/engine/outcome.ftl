@@ -1,5 +1,5 @@
 outcome_sentence = { $is_first ->
-    [yes] 最终，{ $clause }。
+    [yes] 稳定之后，{ $clause }。
    *[no] { $clause }。
     }
 outcome_workload = { $workload } 有 { $pods }

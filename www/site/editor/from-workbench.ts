@@ -94,8 +94,9 @@ export function fileOfRun(request: FigureRequest, drawn: string[], simulate: Sim
   );
   const isSame = (text: string) => attempt(() => withOutline(simulate, text, describeStory)) === story;
   const forms = request.isWritten || (request.isCluster && !view) ? shortForms(short, !view) : [];
-  // These policies are about the collector's queues, which a figure with steps omits by default.
-  const queues = !view && /"(Foreground|Orphan)"/.test(actions) ? true : undefined;
+  // These policies are about the collector's queues, which a figure with steps omits by default. With further
+  // actions, the queues would leave too little room for the objects.
+  const queues = !view && scenario.actions?.length === 1 && /"(Foreground|Orphan)"/.test(actions) ? true : undefined;
   const lesson = { view, hide, queues, lang: lang === "en" ? undefined : lang };
   const write = (form: Scenario, steps?: object[]) => {
     const file = { ...form, ...(steps && { actions: undefined }) };

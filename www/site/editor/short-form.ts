@@ -76,6 +76,8 @@ function specMarks(object: Manifest, cluster: Manifest[], hasDependents: boolean
   const marks = {
     replicas: SCALED_KINDS.includes(object.kind) && object.spec && !hasDependents ? replicas : undefined,
     app: app === object.metadata.name ? undefined : app,
+    // Equal templates would have the same hash.
+    "spec.template.metadata.labels.name": template && app !== object.metadata.name ? object.metadata.name : undefined,
     minAvailable,
     maxUnavailable,
     ...strategy?.rollingUpdate,

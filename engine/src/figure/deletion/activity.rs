@@ -6,7 +6,9 @@ use crate::events::{Operation, describe_queue_reason, full_name, http_method, is
 use crate::text::short_kind;
 use kubeloupe_core::apiserver::{Change, Verb};
 use kubeloupe_core::gc::{GraphChangeKind, Identity};
+use kubeloupe_core::object::Facts;
 use kubeloupe_core::object::{Name, ObjectKey, Time};
+use kubeloupe_core::sim::client::RequestBody;
 use kubeloupe_core::sim::{
     Action, ActionKind, Actor, Agent, Call, Effect, Item, QueueName, QueueReason, World,
 };
@@ -283,6 +285,10 @@ impl Activity {
             Some(&Action::Wake(Agent::Finalizer { finalizer, .. })) => Some(finalizer),
             _ => None,
         };
+        // The actions `scale` and `rollback` are simulated as updates without a manifest, but kubectl sends a patch.
+        let is_patch = call.by == Actor::Client
+            && matches!(&call.request.verb, Verb::Update(new) if matches!(new.facts, Facts::Deployment(_) | Facts::ReplicaSet(_)))
+            && RequestBody::of(&step.world.cluster().names, &call.request).is_none();
         let omits_policy = matches!(&call.request.verb, Verb::Delete(options) if options.policy.is_none());
         for target in targets {
             // A failed request, such as a conflict, does not replace a successful one to the same object.
@@ -304,7 +310,11 @@ impl Activity {
                 controller,
                 finalizer,
                 omits_policy,
-                verb: http_method(&call.request.verb),
+                verb: if is_patch {
+                    "PATCH"
+                } else {
+                    http_method(&call.request.verb)
+                },
                 code: call.response.code,
                 target,
             });
