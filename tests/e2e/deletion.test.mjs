@@ -192,7 +192,7 @@ test("Settings changes the size and order of steps", async (t) => {
   await choose(settings, "Manual");
   const step = Number(await page.locator(".dock").getAttribute("data-step"));
   await assertAccessible(page);
-  await (await openTab(page, "Steps")).getByRole("button", { name: /The controllers crash/ }).click();
+  await (await openTab(page, "Steps")).getByRole("button", { name: /You restart the controllers/ }).click();
   await atStep(page, step + 1);
   await choose(await openTab(page, "Settings"), "Random");
   await seekEnd(page);

@@ -238,7 +238,7 @@ test("a drawing has a timed finalizer, a claim in use and a taint that evicts, a
   const other = await page.context().newPage();
   await other.goto(page.url());
   await idle(other);
-  await chooseSource(other, "My cluster");
+  await openLastSaved(other);
   await dock(other, `[data-steps="${evicted.steps}"]`).waitFor();
   assert.deepEqual(await end(other), evicted);
 });

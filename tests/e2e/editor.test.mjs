@@ -255,7 +255,7 @@ test("a figure of a dump has only the drawn objects and their kept fields, and s
       .sort(),
     kinds,
   );
-  assert.equal(parse(text).lesson.steps[1].at, "removed Deployment shop/web");
+  assert.equal(parse(text).lesson.steps[1].at, "request Deployment shop/web");
   assert.doesNotMatch(text, /everything|resourceVersion|last-applied|\benv\b|\bdata:|[0-9a-f]{8}-[0-9a-f]{4}/);
   assert.equal(await page.locator(".editor .input-notes").count(), 0, "it ends as the forecast does");
   assert.equal(await status(page), "Saved in this tab");
@@ -315,7 +315,10 @@ test("captions that the author has not typed follow the objects, also in an oper
   await item(page, "Rename").click();
   await page.getByRole("textbox", { name: "New name" }).fill("b");
   await page.keyboard.press("Enter");
-  await eventuallyEqual(async () => (await texts()).at(-1), "The garbage collector deletes Service b.");
+  await eventuallyEqual(
+    async () => (await texts()).at(-1),
+    "The garbage collector deletes Service b. Once this has settled, Cache a and Service b are gone.",
+  );
 
   await cards(page).last().click();
   await caption(page).fill("Also mine.");

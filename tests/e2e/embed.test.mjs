@@ -31,6 +31,7 @@ test("Share gives the HTML and the frame file of every view", async (t) => {
     if (lens === "nodes") await click("Open an example");
     await page.locator(`.${lens}-lens .picture text`).first().waitFor();
     await click("Share");
+    await page.getByLabel("Include private values").check();
     await click("Embed");
     await click("Copy HTML");
     assert.match(await page.locator(".embed-details").innerText(), /controls="figure"/);

@@ -244,7 +244,7 @@ actions:
   await openFiles(page, { name: "cart.yaml", mimeType: "text/yaml", buffer: Buffer.from(text) });
   await page.locator('[data-scenario="cart.yaml"]').waitFor();
   await openTab(page, "Settings");
-  await button(page, "Cancel: Scale cart to 4").waitFor();
+  await page.getByRole("button", { name: /^Cancel: You scale cart from \d to 4$/ }).waitFor();
   await closePanel(page);
   await jump(page, "End");
   await hasPods(page, "4 4 4, 4 4 4");

@@ -15,7 +15,7 @@ import {
   UNTIL_TAINTING_STOPS,
 } from "./helpers/nodes.mjs";
 import { closePanel, openTab } from "./helpers/panel.mjs";
-import { chooseSource, openFiles, sourceShown } from "./helpers/shell.mjs";
+import { chooseSource, openFiles, openLastSaved, sourceShown } from "./helpers/shell.mjs";
 
 const browser = await startBrowser(after);
 
@@ -131,7 +131,7 @@ test("an opened dump or scenario replaces the sample", async (t) => {
   await openFiles(page, jsonFile("two.json", scenario));
   await outcomeIs(lens, "6 Pods evicted from zone-a");
   await openTab(page, "Settings");
-  await lens.getByRole("button", { name: "9 s 2 nodes in zone-a: Outage" }).waitFor();
+  await lens.getByRole("button", { name: /^9\ss You fail zone-a/ }).waitFor();
   const loaded = await page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name));
   assert.ok(!loaded.some((name) => /yaml.*\.wasm/.test(name)), "JSON needs no YAML module");
 });
@@ -224,7 +224,7 @@ test("a built zone of 60 nodes slows down, and one of 4 stops", async (t) => {
     await eventuallyEqual(() => texts(lens, "state:"), states);
     await chooseSource(page, "One node fails");
     await eventuallyEqual(async () => (await texts(lens, "state:"))[0], "Normal");
-    await chooseSource(page, "My cluster");
+    await openLastSaved(page);
     await sourceShown(page, "My cluster");
     await lens.getByText(/ of 60 not ready/).waitFor();
   });

@@ -31,7 +31,7 @@ test("the top bar, its menus and its sheets", async (t) => {
     await page.locator(".source > button").click();
     await assertAccessible(page);
     await page.keyboard.press("Escape");
-    for (const item of ["Open files", "Read a live cluster", "Example scenarios", "Kubernetes version"]) {
+    for (const item of ["Open files", "Read a live cluster", "More examples", "Kubernetes version"]) {
       await chooseSource(page, item);
       await page.locator(".sheet:focus").waitFor();
       await assertAccessible(page);

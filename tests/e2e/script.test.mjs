@@ -62,6 +62,7 @@ test("a scenario's actions are steps of the list, and a link keeps that step", a
   await shows(page, ".step-list .ahead", "in the foreground");
 
   await page.getByRole("button", { name: "Share", exact: true }).click();
+  await page.getByLabel("Include private values").check();
   await page.getByRole("button", { name: "Copy link" }).click();
   const fresh = await openDeletion(browser, t, { hash: new URL(await copied(page, /#v\d\//)).hash });
   await eventuallyEqual(() => position(fresh), await position(page));
@@ -101,7 +102,7 @@ test("a scenario needs the files that it references", async (t) => {
 
 test("the example scenarios meet their expectations", async (t) => {
   const page = await openDeletion(browser, t);
-  await chooseSource(page, "Example scenarios");
+  await chooseSource(page, "More examples");
   await page.locator("[data-scenario]").first().waitFor();
   const examples = await page
     .locator("[data-scenario]")

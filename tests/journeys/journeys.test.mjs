@@ -72,7 +72,7 @@ test("a lesson is played to its solved challenge, and opens in Expectations", as
 
 test("Deletion: a run goes through the queues, takes a command and Undo, and is shared as a link", async (t) => {
   const page = await openDeletion(browser, t);
-  await hasOutcome(page, "4 deleted, 1 loses an owner, 0 stuck");
+  await hasOutcome(page, "4 deleted, 1 loses an owner");
   const steps = await openTab(page, "Steps");
   await steps.getByRole("button", { name: /^A worker deletes rs\/web-1/ }).click();
   await shows(steps, ".operations li", "Take rs/web-1 from attemptToDelete");

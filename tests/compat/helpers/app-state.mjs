@@ -203,14 +203,14 @@ export async function savedDrawings(page) {
   const drawings = [];
   for (let index = 0, count = 1; index < count; index += 1) {
     await idle(page);
-    await chooseSource(page, "Saved drawings");
+    await chooseSource(page, /Saved (drawings|clusters)/);
     await rows.first().waitFor();
     count = await rows.count();
     await rows.nth(index).getByRole("button").first().click();
     await rows.first().waitFor({ state: "detached" });
     await idle(page);
     await page.getByRole("button", { name: "Share", exact: true }).click();
-    const { bytes } = await download(page, page.getByRole("button", { name: "Save scenario" }));
+    const { bytes } = await download(page, page.getByRole("button", { name: /Save (scenario|cluster)/ }));
     await page.locator(".sheet").getByRole("button", { name: "Close" }).click();
     drawings.push(JSON.parse(bytes).objects.map(objectLine).sort());
   }

@@ -2,7 +2,7 @@
 import { openApp } from "./app.mjs";
 
 export const UNTIL_TAINTING_STOPS = [
-  "6 nodes go down",
+  "You fail 6 nodes of zone-c",
   "3 nodes are Unknown",
   "zone-c-04 is tainted",
   "stops tainting",

@@ -43,7 +43,7 @@ export async function openPasted(scope, text) {
 
 /** Opens a built-in scenario, such as "foreground". */
 export async function openScenario(scope, slug) {
-  await chooseSource(scope, /Example scenarios|示例场景/);
+  await chooseSource(scope, /More examples|更多示例/);
   await scope.locator(`[data-scenario="${slug}"]`).click();
 }
 
