@@ -85,7 +85,7 @@ async function assertRestored(t, page, { isFile = false } = {}) {
   await simulated(page);
   const expected = await moment(page);
   await button(page, "Share").click();
-  if (isFile) await page.getByLabel("so that a reload restores them").check();
+  if (isFile) await page.getByLabel("Include private values").check();
   await button(page, "Copy link").click();
   const { hash } = new URL(await copied(page, /#/));
   await page.reload();

@@ -2,7 +2,7 @@
 import { openApp } from "./app.mjs";
 
 export const UNTIL_TAINTING_STOPS = [
-  "You fail 6 nodes of zone-c",
+  "You fail zone-b. The heartbeats stop. You fail 4 nodes of zone-c.",
   "3 nodes are Unknown",
   "zone-c-04 is tainted",
   "stops tainting",
