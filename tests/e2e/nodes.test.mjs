@@ -43,7 +43,7 @@ test("faults and commands apply at the shown time, and survive a link and a relo
   await stepThrough(lens, ...UNTIL_TAINTING_STOPS);
   await button(lens, "Recover: zone-b").click();
   await outcomeIs(lens, "3 Pods evicted from zone-c");
-  await lens.locator(".dock-caption", { hasText: "6 nodes are back" }).waitFor();
+  await lens.locator(".dock-caption", { hasText: "You recover zone-b" }).waitFor();
 
   await lens.locator('[data-control="node:0"]').focus();
   await page.keyboard.press("Enter");
