@@ -161,6 +161,12 @@ pub(super) fn check_graph(world: &World, drawing: &Drawing, faults: &mut Faults)
     for &(uid, group) in &drawn {
         let marks = Vec::from_iter(group.label.as_deref().unwrap().split(", "));
         let is_gone = ["deleted", "absent"].iter().any(|mark| marks.contains(mark));
+        let is_terminating_symbol = |shape: &Shape| matches!(shape, Shape::Text { text, .. } if text == "…");
+        faults.check(
+            "a symbol is false",
+            marks.contains(&"Terminating") || !group.shapes.iter().any(is_terminating_symbol),
+            &marks,
+        );
         let Some(object) = stored(uid) else {
             faults.check("a state is false", is_gone || marks.contains(&"virtual"), &marks);
             continue;

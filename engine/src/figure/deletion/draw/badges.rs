@@ -29,7 +29,8 @@ impl Badge {
         self.symbol.unwrap_or(match tone {
             Tone::Gone => "×",
             Tone::Virtual => "?",
-            _ => "…",
+            _ if self.text == "Terminating" => "…",
+            _ => "•",
         })
     }
 
@@ -121,11 +122,11 @@ impl Scene<'_> {
     }
 
     /// The most complete text of a badge that fits in `width`, or else its mark.
-    pub(super) fn fit_badge_text(&self, badge: Badge, width: f64) -> String {
+    pub(super) fn fit_badge_text(&self, badge: Badge, tone: Tone, width: f64) -> String {
         let font_size = self.font_size();
         let text = self
             .badge_texts(badge)
             .find(|text| text_width(text, font_size) <= width);
-        text.unwrap_or_else(|| badge.symbol.unwrap_or("…").to_owned())
+        text.unwrap_or_else(|| badge.mark(tone).to_owned())
     }
 }

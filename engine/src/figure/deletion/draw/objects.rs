@@ -199,7 +199,13 @@ impl Scene<'_> {
                     let has_room = object.tone != Tone::Gone
                         || metrics.state_room(symbol.kind, rect.width) >= metrics.font_size;
                     let mark = has_room.then(|| badge.mark(object.tone).to_owned());
-                    self.heading_state(index, badge).or(mark)
+                    // A status matters more than the kind, which the icon also shows.
+                    let replaces_kind = badge.symbol.is_none()
+                        && !matches!(object.tone, Tone::Gone | Tone::Virtual)
+                        && badge.label(badge.text).width(metrics.font_size)
+                            <= metrics.state_room("", rect.width);
+                    let status = replaces_kind.then(|| badge.text.to_owned());
+                    self.heading_state(index, badge).or(status).or(mark)
                 });
                 (symbol.name, symbol.state) = (
                     &name,
@@ -269,7 +275,7 @@ impl Scene<'_> {
             }
             Row::State => {
                 let Some(badge) = object.badge else { return };
-                let text = self.fit_badge_text(badge, rect.width);
+                let text = self.fit_badge_text(badge, object.tone, rect.width);
                 // A whole word matters more than its weight.
                 if text_width(&text, size * BOLD_WIDTH_FACTOR) > rect.width - 4.0 {
                     group.text(centred_line(&text, rect.right(), y, size, object.tone.colours().1).right());

@@ -83,7 +83,7 @@ impl Scene<'_> {
         );
         let state = object
             .badge
-            .map(|badge| (badge, self.fit_badge_text(badge, 0.6 * width)));
+            .map(|badge| (badge, self.fit_badge_text(badge, object.tone, 0.6 * width)));
         if let Some((badge, text)) = &state {
             right -= Pill::new(text, size, badge.pill_colours()).draw_until(group, right, y) + 2.0;
         }

@@ -135,7 +135,7 @@ impl Scene<'_> {
         let has_badge_space = row != Some(Row::DataLoss) || spare_width >= 2.0 * BADGE_WIDTH + 20.0;
         let mut row_width = width - 3.0 - end;
         if let Some(badge) = object.badge.filter(|_| has_badge_space) {
-            let text = self.fit_badge_text(badge, spare_width - 11.0);
+            let text = self.fit_badge_text(badge, object.tone, spare_width - 11.0);
             let rect = take(badge.label(&text).width(font_size) + 2.0);
             badge
                 .label(&text)
@@ -217,7 +217,9 @@ impl Scene<'_> {
                 group.add_dial(centre, 3.0, fraction, Stroke::new(ink, 6.0));
                 return SYMBOL_WIDTH;
             }
-            (_, _, Tone::Waiting | Tone::Stuck) => "…",
+            (_, _, Tone::Waiting | Tone::Stuck) => {
+                object.badge.map_or("•", |badge| badge.mark(object.tone))
+            }
             (_, _, Tone::Virtual) => "?",
             (_, _, Tone::Gone) if width <= 2.0 * height => "×",
             _ => return SYMBOL_WIDTH,
