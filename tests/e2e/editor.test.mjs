@@ -88,7 +88,10 @@ test("a figure of four steps with a prediction takes at most 30 pointer actions 
   assert.deepEqual(await verdicts(page), ["disappears", "disappears"]);
   await page.getByLabel("Reason for Pod default/web-1-a").fill("Its owner goes.");
   await assertAccessible(page);
-  await addStep(page, 3, "deletes ReplicaSet web-1");
+  await cards(page).filter({ hasText: "deletes Pod web-1-a" }).click();
+  await button(page, "Remove step").click();
+  await cards(page).filter({ hasText: "deletes ReplicaSet web-1" }).click();
+  await caption(page).fill("");
   await page.keyboard.type("The collector: at work.\nAll gone.");
   assert.match(await cards(page).nth(3).innerText(), /All gone\./);
   await button(page, "Export").click();
@@ -170,21 +173,11 @@ test("the Broker figure", async (t) => {
   await t.test("exports in at most 50 lines", async () => {
     await page.locator('.editor-canvas [data-control^="ControllerRevision"]').click();
     await item(page, "Hide in this figure").click();
-    await addStep(page, 3, "removes Broker events");
-    await addStep(page, 4, "deletes StatefulSet events");
     const text = await exported(page);
     t.diagnostic(`${text.split("\n").length - 1} lines`);
     assert.ok(text.split("\n").length <= 51, text);
-    assert.deepEqual(
-      parse(text).lesson.steps.map(({ at }) => at),
-      [
-        "start",
-        "terminating Broker prod/events",
-        "removed Broker prod/events",
-        "removed StatefulSet prod/events",
-        "end",
-      ],
-    );
+    assert.deepEqual(parse(text).lesson.steps, [{ kubectl: "kubectl delete broker events -n prod" }]);
+    assert.match((await cards(page).allInnerTexts()).join(), /You delete Broker.*cleanup.*deletes StatefulSet/s);
     assert.equal(await page.locator('.editor [data-subject^="ControllerRevision"]').count(), 0);
   });
 
@@ -226,7 +219,7 @@ test("the Broker figure", async (t) => {
     await cards(page).first().click();
     await caption(page).fill("");
     await page.reload();
-    await eventuallyEqual(() => cards(page).count(), 6);
+    await eventuallyEqual(() => cards(page).count(), 7);
     assert.equal(await caption(page).inputValue(), "");
     await button(page, "Export").click();
     await page.getByText("Step 2 has an empty caption").waitFor();

@@ -59,7 +59,7 @@ test("faults and commands apply at the shown time, and survive a link and a relo
   };
   await run("kubectl get node zone-c-01", /zone-c-01\s+NotReady/);
   await run("kubectl delete node zone-a-06", 'node "zone-a-06" deleted');
-  await lens.locator('[data-key="Node zone-a-06"]').waitFor({ state: "detached" });
+  await lens.locator('[data-key="Node zone-a-06"][aria-label*="Node does not exist"]').waitFor();
   // The open log makes the picture smaller, and so changes its labels.
   await page.keyboard.press("Escape");
   await lens.locator(".picture", { hasText: "All nodes are ready." }).waitFor();
@@ -81,7 +81,7 @@ test("faults and commands apply at the shown time, and survive a link and a relo
 test("Settings changes faults and flags, and compares two runs", async (t) => {
   const { page, lens } = await openNodes(browser, t);
   await openTab(page, "Settings");
-  await button(lens, 'Remove "zone-b: Outage" at 11 s').click();
+  await button(lens, 'Remove "You fail zone-b" at 11 s').click();
   await outcomeIs(lens, "3 Pods evicted from zone-c");
   await lens.getByText("Add a fault at any time").click();
   await lens.getByRole("spinbutton", { name: "Nodes", exact: true }).fill("2");

@@ -55,9 +55,12 @@ test("stepping, scrubbing and acting at an earlier step", async (t) => {
 
   await t.test("a deleted target can be created again, or deleted with another policy", async () => {
     await choose(page, WEB, "Create again with the same name");
-    await eventuallyEqual(() => box(page, WEB).count(), 2);
     await finish(page);
-    await box(page, WEB).and(page.locator(":not([data-handle])")).click();
+    await eventuallyEqual(() => box(page, WEB).count(), 1);
+    await expectBox(page, WEB, /^(?!.*deleted)/i);
+    await page.getByRole("button", { name: "Undo: the last action" }).click();
+    await expectBox(page, WEB, /, deleted/i);
+    await box(page, WEB).click();
     await menuItem(page, "Orphan").click();
     await finish(page);
     await eventuallyEqual(() => box(page, WEB).count(), 1);

@@ -6,7 +6,7 @@ import { parse } from "yaml";
 import { importSources } from "./helpers/sources.mjs";
 
 const { editFile, readFile, shorten, textIn, toYaml, withFirstSteps, withText, ...tree } = await importSources(
-  ...["lesson-file", "yaml-style", "shorten", "from-workbench", "tree"].map((name) => `www/site/editor/${name}.ts`),
+  ...["lesson-file", "yaml-style", "shorten", "run-steps", "tree"].map((name) => `www/site/editor/${name}.ts`),
 );
 
 const LESSON = `# About the file

@@ -165,7 +165,7 @@ test("a result is told in Markdown, in both languages, and names are no markup",
   await writeFile(file("markup.scenario.json"), JSON.stringify({ ...wrong, title: "a | <b> [c](d)\n# e" }));
   const { code, stdout } = await kubeloupe(["run", file("markup.scenario.json"), "--markdown"]);
   assert.equal(code, 1);
-  assert.ok(stdout.startsWith("# a \\| \\<b\\> \\[c\\](d) \\# e\n\n- At 0s, you delete ConfigMap shop/owner.\n"), stdout);
+  assert.ok(stdout.startsWith("# a \\| \\<b\\> \\[c\\](d) \\# e\n\n- At 0s, you delete ConfigMap owner in the background.\n"), stdout);
   assert.match(stdout, /## Expected results\n\n\| passed \| object \| expected \| actual \|\n\| --- \| --- \| --- \| --- \|\n\| ✗ \| ConfigMap shop\/dependent \| orphaned \| deleted, at /);
   assert.match(stdout, /\| ConfigMap shop\/owner \| deleted \| .*API-\d+/);
   assert.match(stdout, /\| ConfigMap shop\/dependent \| deleted \| .*; ConfigMap shop\/owner: it is the target/);

@@ -133,7 +133,7 @@ test("the scrubber rests at each key event, and names it while the caption stays
     assert.equal(await player.locator(".caption").evaluate((one) => getComputedStyle(one).opacity), "1");
     await scrubber.press("ArrowRight");
   }
-  assert.match(names.join("|"), /^Before this step\|zone-b\S* falls silent\|.*\|The countdown of/);
+  assert.match(names.join("|"), /^Before this step\|You fail zone-b-01 and zone-b-02\|.*\|The countdown of/);
   assert.equal(await picture(), end);
   await scrubber.click({ position: { x: 4, y: 18 } });
   assert.notEqual(await picture(), end);

@@ -85,6 +85,7 @@ export function fileOfRun(request: FigureRequest, drawn: string[], simulate: Sim
     : [];
   const warnings = differing.map((object) => messages.author_differs(lang, { object }));
   if (request.isCluster && !scenario.actions?.length) warnings.push(messages.author_no_deletion(lang));
+  if (view === "expectations" && actions.includes('"lagEvents"')) warnings.push(messages.author_one_run(lang));
   if (hide === surplus)
     warnings.push(messages.author_too_many(lang, { limit: MAX_OBJECTS, kinds: surplus.join(", ") }));
   const [story, run] = withOutline(
@@ -110,7 +111,9 @@ export function fileOfRun(request: FigureRequest, drawn: string[], simulate: Sim
   };
   const start = (form: Scenario) =>
     attempt(() => withOutline(simulate, toText({ ...form, actions: [] }), describeStart));
-  const [wanted, lists] = [start(short), stepForms(scenario, run)];
+  // The times in an example or a scenario file are deliberate, so its actions stay in place.
+  const isTimed = !request.isWritten && !request.isCluster && (scenario.actions ?? []).length > 1;
+  const [wanted, lists] = [start(short), isTimed ? [] : stepForms(scenario, run)];
   for (const form of [...forms, short]) {
     if (form !== short && start(form) !== wanted) continue;
     const text = lists.map((steps) => write(form, steps)).find(isSame);
