@@ -88,3 +88,31 @@ fn later_changes_of_a_workload_are_no_recoveries() {
 fn a_figure_can_start_with_an_empty_cluster() {
     assert!(captions("steps: [create: Deployment/web replicas=1]").contains("You create Deployment web."));
 }
+
+#[test]
+fn simultaneous_faults_of_two_zones_have_a_title_each() {
+    let text = captions(
+        "kubeloupe: v1
+controllers: [nodelifecycle]
+generate: { zones: 3, nodesPerZone: 6, podsPerNode: 1 }
+actions:
+  - { at: 11s, fault: { zoneOutage: { zone: zone-b } } }
+  - { at: 11s, fault: { zoneOutage: { zone: zone-c, count: 4 } } }
+until: 2m
+lesson: { view: nodes, steps: [at: start, at: end] }",
+    );
+    assert!(
+        text.contains("You fail zone-b. You fail 4 nodes of zone-c."),
+        "{text}"
+    );
+}
+
+#[test]
+fn a_step_about_another_variant_does_not_repeat_a_title() {
+    let text = captions(
+        "tree: Deployment/web replicas=2
+lesson: { view: expectations, variants: [name: a, name: b] }
+steps: [kubectl: kubectl scale deploy web --replicas=5, { at: end, in: b }]",
+    );
+    assert_eq!(text.matches("You scale web").count(), 1, "{text}");
+}

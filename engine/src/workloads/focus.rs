@@ -113,7 +113,7 @@ impl Recording {
     /// Moves the focus if the step calls for that. Returns whether the step is about a ReplicaSet that is not drawn.
     pub(super) fn follow(&mut self, step: &RecordedStep<'_>) -> bool {
         let (world, position, subject) = (step.world, step.position, subject(step));
-        if subject.is_none() && step.title.is_none() {
+        if subject.is_none() && step.title.is_none() && self.terminating_focus.is_none() {
             return false;
         }
         let action_count = self.action_count_at(position) + usize::from(step.title.is_some());
@@ -150,6 +150,10 @@ impl Recording {
                 action_count,
             });
         }
+        let terminating = self
+            .focused_at(world, position)
+            .filter(|set| set.meta.is_deleting());
+        self.terminating_focus = terminating.map(|set| world.cluster().names.text(set.meta.name).to_owned());
         let is_focused = |set: &Object| queue_key(&world.cluster().names, set) == self.focus_at(position);
         step.title.is_none()
             && subject

@@ -154,7 +154,10 @@ pub fn conclusion(session: &Session<Recording>, lang: Lang) -> String {
     let timelines = session.runs().iter().map(|run| &run.recorder.timeline);
     let mut counts = timelines.map(|timeline| ["created", "removed"].map(|name| timeline.count(name)));
     let [count, removed] = counts.next().unwrap_or_default();
-    let first = tr!(lang, expectations_conclusion, count = count, removed = removed);
+    let terminating = session.primary().recorder.terminating_focus.as_ref();
+    let state = terminating.map(|name| tr!(lang, expectations_conclusion_terminating, name = name));
+    let totals = tr!(lang, expectations_conclusion, count = count, removed = removed);
+    let first = join_sentences(state.unwrap_or_default(), &totals, lang);
     match counts.next() {
         None => first,
         Some([count, _]) if runaway_position(session).is_some() => tr!(

@@ -45,6 +45,8 @@ pub struct Recording {
     pub(crate) has_loop_events: bool,
     pub(super) focus_changes: Vec<FocusChange>,
     pub(super) chosen_after: usize,
+    /// The name of the focused ReplicaSet, if it is Terminating after the last recorded step.
+    pub(super) terminating_focus: Option<String>,
     /// The time after the last step.
     pub(super) time: Time,
 }

@@ -199,7 +199,10 @@ impl Verdict<'_> {
         let result = tr!(
             lang,
             survival_result,
-            form = self.form(),
+            form = match self.severity {
+                Severity::StayedUp if state.wanted == 0 => "none-wanted",
+                _ => self.form(),
+            },
             count = self.outage_count,
             working = state.working,
             wanted = state.wanted,

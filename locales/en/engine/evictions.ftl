@@ -5,7 +5,7 @@ eviction_cordoned = { $cordons ->
    *[no] New Pods can be scheduled on { $name } again.
     }
 eviction_accepted = { $reason ->
-    [within-budget] { $budget } allows a disruption, so { $name } is evicted.
+    [within-budget] Budget { $budget } allows a disruption, so { $name } is evicted.
     [unhealthy] { $name } is evicted. It is not ready, so it uses none of { $budget }'s disruptions.
     [not-running] { $name } is not running, so it is evicted whatever its budget says.
     [deleted] kubectl deletes { $name } without consulting a budget.

@@ -138,9 +138,9 @@ expectations_step_title = { $event ->
     [syncWaits] The sync waits
     [expired] Expectations expire
     [eventLost] A watch event is lost
-    [adopted] A Pod is adopted
+    [adopted] Pods are adopted
     [adoptionRefused] A Pod is not adopted
-   *[released] A Pod is released
+   *[released] Pods are released
     }
 expectations_step_caption = { $title }. { $cause }
 expectations_suggestion = Press Next to scale { $name } to { $count } replicas, and see how the controller counts the Pods that it has not seen yet.

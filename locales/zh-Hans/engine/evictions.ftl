@@ -5,7 +5,7 @@ eviction_cordoned = { $cordons ->
    *[no] 新 Pod 又可以调度到 { $name } 上。
     }
 eviction_accepted = { $reason ->
-    [within-budget] { $budget } 允许一次干扰，因此 { $name } 被驱逐。
+    [within-budget] 预算 { $budget } 允许一次干扰，因此 { $name } 被驱逐。
     [unhealthy] { $name } 被驱逐。它未就绪，因此不占用 { $budget } 允许的干扰次数。
     [not-running] { $name } 没有在运行，因此无论预算如何都会被驱逐。
     [deleted] kubectl 不检查预算，直接删除 { $name }。

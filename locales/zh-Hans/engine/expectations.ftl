@@ -64,10 +64,11 @@ expectations_status_expecting = 再观察到 { $count } 次 Pod 变更之前，�
 expectations_outcome = 结果：创建 { $count } 个 Pod，删除 { $deleted } 个，{ $rejected } 个被拒绝
 expectations_outcome_compared = 结果：启用预期时创建 { $count } 个 Pod，停用时 { $count_without_expectations } 个
 expectations_outcome_runaway = 结果：启用预期时创建 { $count } 个 Pod。停用时，创建和删除不断重复。
-expectations_conclusion = API 服务器共创建了 { $count } 个 Pod，移除了 { $removed } 个。
+expectations_conclusion = 在整个集群中，API 服务器共创建了 { $count } 个 Pod，移除了 { $removed } 个。
 expectations_conclusion_compared = { $first }停用预期时，它创建了 { $count } 个，移除了 { $removed } 个。
 expectations_conclusion_runaway = { $first }停用预期时，它先创建过多的 Pod，再删除过多的 Pod。这个循环不断重复，因此运行在新建 { $count } 个 Pod 后被停止。
 expectations_conclusion_same = { $first }停用预期时，这些数字相同。
+expectations_conclusion_terminating = ReplicaSet { $name } 处于 Terminating 状态，因此它的 Pod 不会被替换。
 
 ## Picture
 

@@ -102,7 +102,7 @@ fn title_with_replica_set(canvas: &Canvas<'_>, title: &str, width: f64) -> Strin
     match canvas.scene.replica_sets.len() {
         2.. => fit(
             &format!("{title}: {}", canvas.scene.expectations.replica_set_name),
-            canvas.layout.font_size,
+            canvas.layout.font_size + 1.0,
             width,
         ),
         _ => title.to_owned(),

@@ -118,6 +118,11 @@ fn draw_column(
                 .chars()
                 .skip(pod.name.chars().count().saturating_sub(NAME_SUFFIX_LENGTH)),
         );
+        // A name that someone chose is cut only between its parts.
+        let suffix = match suffix.split_once('-') {
+            Some((_, parts)) if suffix != pod.name => format!("…{parts}"),
+            _ => suffix,
+        };
         let y = layout.pod_rows[0].centre().y - radius - 0.5 * layout.small_font_size - 4.0;
         let mut line = centred_line(&suffix, 0.0, y, layout.small_font_size, Ink::Kind)
             .mono()

@@ -280,8 +280,14 @@ impl Resolver<'_> {
                 }
             }
             let text = text.unwrap_or_else(|| {
+                // Generated scenes move only the first variant's cursor, although they show every variant.
+                let mut earlier = earlier_cursors[question_variant].clone();
+                let shown = moments_following(0, &earlier_cursors)[question_variant];
+                if shown.event > earlier.moment.event {
+                    earlier.moment = shown;
+                }
                 caption_after(
-                    &earlier_cursors[question_variant],
+                    &earlier,
                     &state.cursors[question_variant],
                     state
                         .before_command

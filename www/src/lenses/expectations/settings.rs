@@ -54,9 +54,13 @@ fn upcoming(comparison: &Comparison, perform: &Callback<MenuAction>, lang: Lang)
     );
     let count = actions.len();
     let rows = actions.into_iter().take(MAX_UPCOMING).map(|(index, (_, timed))| {
-        let (run, entry) = (comparison.session.primary(), comparison.scenario().actions.element_offset(timed));
-let title = (0..=run.length()).find(|&position| Some(run.actions_done(position)) > entry).and_then(|position| run.titles().at(position));
-let label = title.map_or_else(|| describe_action(lang, run.world(), &|time| time, &timed.action), |title| title.single_request().title(lang));
+        let run = comparison.session.primary();
+        let entry = comparison.scenario().actions.element_offset(timed);
+        let position = (0..=run.length()).find(|&position| Some(run.actions_done(position)) > entry);
+        let label = match position.and_then(|position| run.titles().at(position)) {
+            Some(title) => title.single_request().title(lang),
+            None => describe_action(lang, run.world(), &|time| time, &timed.action),
+        };
         let cancel = tr!(lang, expectations_cancel, action = label);
         html! {
             <li>

@@ -239,7 +239,7 @@ fn the_first_example_starts_without_pods_and_ends_with_the_comparison() {
     assert_eq!((peak(&lens, 0), peak(&lens, 1)), (3, 6));
     assert_eq!(
         conclusion(&lens.session, En),
-        "In total, the API server created 3 Pods and removed 0. Without expectations, it created 9 and removed 6."
+        "In the whole cluster, the API server created 3 Pods and removed 0. Without expectations, it created 9 and removed 6."
     );
 }
 
@@ -603,4 +603,23 @@ fn a_runaway_stops_after_a_few_cycles() {
         "{}: {text}",
         lens.session.length()
     );
+}
+
+#[test]
+fn the_conclusion_says_that_the_replica_set_is_terminating() {
+    for (finalizers, is_terminating) in [(r#"["a.example/b"]"#, true), ("[]", false)] {
+        let start = Start::of_sample(crate::cluster::Sample::BASIC, 37, true).unwrap();
+        let mut lens = Compared::new(Editor::new(Document::new(Setup::new(start))));
+        let patch = format!(
+            r#"kubectl patch pod web-1-a -p '{{"metadata":{{"labels":{{"a":"b"}},"finalizers":{finalizers}}}}}'"#
+        );
+        run_command(&mut lens, &patch);
+        run_command(&mut lens, "kubectl delete deployment web --cascade=foreground");
+        let text = conclusion(&lens.session, En);
+        assert_eq!(
+            text.starts_with("ReplicaSet web-1 is Terminating"),
+            is_terminating,
+            "{text}"
+        );
+    }
 }
