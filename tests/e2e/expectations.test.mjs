@@ -182,7 +182,8 @@ test("controls and commands change both runs at the shown step", async (t) => {
 
   await act(page, "0:api-server", "Add a second ReplicaSet");
   await openTab(page, "Settings");
-  await page.getByLabel("Compare without expectations").uncheck();
+  await page.getByLabel("Compare without expectations").click();
+  await part(page, "1:api-server").waitFor({ state: "detached" });
   await assertAccessible(page);
   await closePanel(page);
   await jump(page, "End");

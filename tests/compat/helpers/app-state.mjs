@@ -220,7 +220,8 @@ export async function savedDrawings(page) {
 /** Opens one of the clusters that the user has built in the Nodes view. */
 export async function openSavedCluster(page, title) {
   await page.locator('.nodes-lens .dock[data-complete="true"]').waitFor();
-  await chooseSource(page, title);
+  await chooseSource(page, "Saved clusters");
+  await page.locator(".sheet-choices li", { hasText: title }).getByRole("button").first().click();
 }
 
 /** The routes of the figures in the gallery. */

@@ -1,7 +1,7 @@
 // The cases of 5a8a844f, whose links hold the user's actions in one format for all views.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { openSavedCluster } from "../helpers/app-state.mjs";
+import { chooseSource } from "../../e2e/helpers/shell.mjs";
 import { visit } from "../helpers/visit.mjs";
 import { click, press, stableState } from "./controls.mjs";
 import { open, recorded, storedOver, withState } from "./recording.mjs";
@@ -80,7 +80,8 @@ export function recordSavedWork() {
     await visit(page, stored);
     const initial = await stableState(page);
     const title = "My cluster";
-    await openSavedCluster(page, title);
+    await page.locator('.nodes-lens .dock[data-complete="true"]').waitFor();
+    await chooseSource(page, title);
     recorded.savedCluster = { ...stored, title, state: await stableState(page) };
     assert.notDeepEqual(recorded.savedCluster.state, initial);
   });
