@@ -116,3 +116,29 @@ steps: [kubectl: kubectl scale deploy web --replicas=5, { at: end, in: b }]",
     );
     assert_eq!(text.matches("You scale web").count(), 1, "{text}");
 }
+
+#[test]
+fn a_recreate_rollout_is_said_to_wait_for_the_pod_on_a_failed_node() {
+    let text = captions(
+        "zones: 3
+tree: Deployment/web replicas=3 spec.strategy.type=Recreate
+steps: [fail: zone-a, kubectl: kubectl set image deploy/web web=web:2]",
+    );
+    assert!(
+        text.contains("stays Terminating, so it is not replaced"),
+        "{text}"
+    );
+}
+
+#[test]
+fn a_drain_shows_the_flag_that_lets_it_evict_a_pod_without_a_controller() {
+    for (object, is_shown) in [("Pod/p", true), ("Deployment/p replicas=1", false)] {
+        let figure = format!("zones: 1\ntree: {object}\nsteps: [kubectl: kubectl drain --force zone-a-01]");
+        let frames = serde_json::to_string(&read_strictly(&figure).unwrap().frame_file("en")).unwrap();
+        assert_eq!(
+            frames.contains("kubectl drain zone-a-01 --force"),
+            is_shown,
+            "{object}"
+        );
+    }
+}

@@ -57,9 +57,18 @@ pub(super) fn check(sitting: &Sitting, faults: &mut Faults) {
             .subject
             .filter(|_| action.refusal.is_none())
             .map_or("", |key| names.text(key.name));
+        // Any of its Nodes stands for a zone.
+        let is_zone = action.count > 1 && matches!(action.verb(), "fail" | "recover");
+        let zone = name
+            .rsplit_once('-')
+            .filter(|_| is_zone)
+            .map(|(zone, _)| format!("Node {zone}"));
+        let is_in_zone = |subject: &str| zone.as_ref().is_some_and(|zone| subject.starts_with(zone));
         faults.check(
             "the action's subject is not drawn",
-            subjects.iter().any(|subject| subject.ends_with(name)),
+            subjects
+                .iter()
+                .any(|subject| subject.ends_with(name) || is_in_zone(subject)),
             name,
         );
         for (uid, group) in objects(world, &drawing) {

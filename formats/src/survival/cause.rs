@@ -1,6 +1,6 @@
 //! Why a workload lacks a working Pod.
 
-use super::census::{SIMULATED_KINDS, node_of};
+use super::census::{Members, SIMULATED_KINDS, node_of};
 use super::nodes::{NodeState, NodeStates, is_ready};
 use kubeloupe_core::nodes::{Limiter, ZoneState, names_if_comparison_operators_enabled, tolerated_for};
 use kubeloupe_core::object::{Duration, Facts, Name, Object};
@@ -20,7 +20,7 @@ pub enum Cause {
     Replaced,
     /// Its Pods were replaced after a toleration of this length.
     ReplacedAfter(Duration),
-    /// This Pod of a StatefulSet stayed Terminating until something else removed it.
+    /// This Pod stayed Terminating until something else removed it.
     Removed(String),
     Returned,
     /// It has no Pod in this zone, whose nodes have returned.
@@ -38,7 +38,7 @@ pub enum Cause {
     NeverEvicted,
     GateClosed,
     AllZonesDown,
-    /// This Pod of a StatefulSet stays Terminating.
+    /// This Pod of a StatefulSet, or of a rollout with the Recreate strategy, stays Terminating.
     Terminating(String),
     JobFailed,
     /// The Pod's controller is not simulated.
@@ -71,10 +71,19 @@ impl Cause {
     }
 
     /// Why a Pod of a workload of this kind does not work. [`Cause::of_pending_pod`] completes a [`Cause::Pending`].
-    pub(super) fn of_pod(world: &World, nodes: &NodeStates, kind: &str, pod: &Object) -> Self {
+    pub(super) fn of_pod(
+        world: &World,
+        nodes: &NodeStates,
+        members: &Members<'_>,
+        kind: &str,
+        pod: &Object,
+    ) -> Self {
         let (name, cluster) = (node_of(pod), world.cluster());
         let is_down = nodes.state(name) == NodeState::Down;
-        if is_down && pod.meta.is_deleting() && kind == "StatefulSet" {
+        if is_down
+            && pod.meta.is_deleting()
+            && (kind == "StatefulSet" || members.waits_to_recreate(world, pod))
+        {
             return Cause::Terminating(cluster.names.text(pod.meta.name).to_owned());
         } else if !is_active(pod) || nodes.state(name) == NodeState::Deleted {
             return Cause::of_missing_pod(kind);

@@ -4,7 +4,7 @@ use kubeloupe_core::Map;
 use kubeloupe_core::controllers::kinds::{
     DAEMON_SET, DEPLOYMENT, JOB, NAMESPACE, POD, REPLICA_SET, REPLICATION_CONTROLLER, STATEFUL_SET,
 };
-use kubeloupe_core::object::{Facts, Name, Object, ObjectKey, PodPhase};
+use kubeloupe_core::object::{Facts, Name, Object, ObjectKey, PodPhase, StrategyKind};
 use kubeloupe_core::sim::World;
 use kubeloupe_core::workloads::{controller_of, is_active};
 
@@ -108,6 +108,23 @@ impl<'w> Members<'w> {
             .gaps()
             .zip(self.owner)
             .is_some_and(|(gaps, owner)| gaps.incomplete.contains(&owner.meta.uid))
+    }
+
+    /// Whether a Deployment with the Recreate strategy has scaled down the ReplicaSet of this Pod, and waits for it to go.
+    pub(super) fn waits_to_recreate(&self, world: &World, pod: &Object) -> bool {
+        let is_emptied = || {
+            let (kind, name) = (world.cluster().kind_named(REPLICA_SET)?, controller_of(pod)?.name);
+            let set = world.api().get(&ObjectKey {
+                kind,
+                name,
+                ..pod.key()
+            })?;
+            Some(matches!(&set.facts, Facts::ReplicaSet(facts) if facts.spec.replicas == 0))
+        };
+        let Some(Facts::Deployment(facts)) = self.owner.map(|owner| &owner.facts) else {
+            return false;
+        };
+        facts.spec.strategy.kind == StrategyKind::Recreate && is_emptied() == Some(true)
     }
 
     pub(super) fn is_failed_job(&self, world: &World) -> bool {

@@ -243,7 +243,7 @@ impl Workload {
             let causes = Vec::from_iter(
                 others
                     .iter()
-                    .map(|pod| (Cause::of_pod(world, nodes, &self.kind, pod), *pod)),
+                    .map(|pod| (Cause::of_pod(world, nodes, members, &self.kind, pod), *pod)),
             );
             let waits = causes.iter().map(|entry| entry.0.clone()).filter(Cause::is_wait);
             *wait = waits

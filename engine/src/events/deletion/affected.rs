@@ -114,6 +114,8 @@ pub(crate) struct Episode {
     pub first_action: usize,
     /// The UIDs of the objects that its actions name.
     pub subjects: Vec<Name>,
+    /// The UIDs of the Nodes whose last action was to fail or recover together with others.
+    pub grouped_nodes: Vec<Name>,
     pub records: Range<usize>,
 }
 
@@ -123,8 +125,8 @@ pub(crate) struct Episode {
 pub(crate) struct AffectedObjects {
     /// Each record, with the position of the step that added it.
     records: Vec<(usize, ObjectRecord)>,
-    /// The position, the time and the subject's UID of each action.
-    actions: Vec<(usize, Time, Name)>,
+    /// The position, the time and the subject's UID of each action, and whether it continues a fault of several Nodes.
+    actions: Vec<(usize, Time, Name, bool)>,
     /// The position at which a recorded object loses an owner, by their UIDs. Its removal has an empty owner.
     ends: Map<(Name, Name), usize>,
 }
@@ -144,8 +146,16 @@ impl AffectedObjects {
             .actions
             .get(actions.end)
             .map_or(usize::MAX, |next| next.0 - 1);
+        let mut grouped_nodes = Vec::new();
+        for (index, action) in self.actions[..actions.end].iter().enumerate() {
+            match action.3 || self.actions.get(index + 1).is_some_and(|next| next.3) {
+                true => grouped_nodes.push(action.2),
+                false => grouped_nodes.retain(|&uid| uid != action.2),
+            }
+        }
         let actions = &self.actions[actions];
         Episode {
+            grouped_nodes,
             start,
             first_action: actions.first().map_or(usize::MAX, |action| action.0),
             subjects: actions
@@ -192,8 +202,10 @@ impl AffectedObjects {
 
     /// Records the objects that a step writes, if their UIDs are in `first_affected_at`.
     pub(super) fn record(&mut self, step: &RecordedStep<'_>, first_affected_at: &Map<Name, usize>) {
-        self.actions
-            .extend(step.title.map(|action| (step.position, action.time, action.uid)));
+        self.actions.extend(step.title.map(|action| {
+            let is_grouped = action.count > 1 && matches!(action.verb(), "fail" | "recover");
+            (step.position, action.time, action.uid, is_grouped)
+        }));
         let first = self.count_up_to(self.actions_at(step.position).0);
         for effect in step.effects {
             let Effect::Written {

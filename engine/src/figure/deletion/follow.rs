@@ -4,9 +4,10 @@
 use super::model::Model;
 use super::select::select;
 use super::{DeletionPicture, Overlays, Playback, Scope, TooManyObjects};
-use crate::events::Episode;
+use crate::events::{Episode, ObjectRecord};
 use crate::figure::Viewport;
 use kubeloupe_core::object::Name;
+use kubeloupe_core::sim::World;
 use kubeloupe_formats::text::Lang;
 
 /// A picture with at most this many objects always stays whole.
@@ -23,6 +24,31 @@ pub(super) struct Followed {
     /// The viewport, the folding of the collector and the number of objects for which the whole scope did not fit.
     overflow: Option<(Viewport, bool, usize)>,
     is_narrowed: bool,
+}
+
+/// After a fault of several Nodes, those with Pods stand for all. The others would push the workloads out of view.
+pub(super) fn omit_empty_nodes(world: &World, episode: &Episode, records: &mut Vec<ObjectRecord>) {
+    let occupied = Vec::from_iter(records.iter().filter_map(ObjectRecord::node));
+    let is_optional = |record: &ObjectRecord| episode.grouped_nodes.contains(&record.object.meta.uid);
+    let has_pods = |record: &ObjectRecord| occupied.contains(&record.object.meta.name);
+    // The name of a generated Node starts with its zone.
+    let zone = |record: &ObjectRecord| {
+        world
+            .cluster()
+            .names
+            .text(record.object.meta.name)
+            .rsplit_once('-')
+            .map(|parts| parts.0)
+    };
+    if world.config().has_zones() {
+        let shown = Vec::from_iter(
+            records
+                .iter()
+                .filter(|record| is_optional(record) && has_pods(record))
+                .map(zone),
+        );
+        records.retain(|record| !is_optional(record) || has_pods(record) || !shown.contains(&zone(record)));
+    }
 }
 
 impl DeletionPicture {

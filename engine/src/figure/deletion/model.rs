@@ -233,12 +233,11 @@ impl Model {
             is_preexisting_cluster_scoped || !is_omitted_by_default(world, &record.object)
         };
         let affected = key_steps.affected_objects.records(episode)?.filter(is_drawn);
-        Model::new(
-            world,
-            self.records.iter().chain(affected).cloned().collect(),
-            self.preview.clone(),
-            limit,
-        )
+        let mut records = Vec::from_iter(self.records.iter().chain(affected).cloned());
+        if let Some(episode) = episode {
+            super::follow::omit_empty_nodes(world, episode, &mut records);
+        }
+        Model::new(world, records, self.preview.clone(), limit)
     }
 
     /// Omits hidden objects and the references to them. `is_hidden` receives each object as `Kind namespace/name`.
@@ -493,6 +492,7 @@ impl Model {
             return;
         }
         self.rollout = deployment;
+        let mut templates = Vec::new();
         for record in records {
             let index = self.by_uid[&record.object.meta.uid];
             let owner = self.first_owner(index);
@@ -514,12 +514,26 @@ impl Model {
                     .names
                     .template_json(&facts.spec.template)
                     .unwrap_or_default();
-                let image = template["spec"]["containers"][0]["image"].as_str();
-                let note = image
-                    .and_then(|image| image.rsplit('/').next())
-                    .map(|image| format!("image: {image}"));
-                entity.add_note(note.filter(|note| !entity.notes.contains(note)));
+                templates.push((index, template["spec"]["containers"].clone()));
             }
+        }
+        // The image of the first container in which the templates differ.
+        let count = templates
+            .first()
+            .and_then(|first| first.1.as_array())
+            .map_or(0, Vec::len);
+        let differs = |&at: &usize| {
+            templates
+                .iter()
+                .any(|other| other.1[at]["image"] != templates[0].1[at]["image"])
+        };
+        let shown = (0..count).find(differs).unwrap_or(0);
+        for (index, containers) in templates {
+            let (entity, image) = (&mut self.entities[index], containers[shown]["image"].as_str());
+            let note = image
+                .and_then(|image| image.rsplit('/').next())
+                .map(|image| format!("image: {image}"));
+            entity.add_note(note.filter(|note| !entity.notes.contains(note)));
         }
     }
 

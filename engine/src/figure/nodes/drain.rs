@@ -7,7 +7,7 @@ use crate::picture::symbols::{
     BAD, BOLD_WIDTH_FACTOR, Check, Glyph, Mark, REQUEST, darken, draw_actor_title, draw_circle,
 };
 use crate::picture::{Drawing, Ink, Pen, Point, Rect, Stroke, text_width};
-use kubeloupe_core::controllers::eviction::{EvictionOutcome, PodState, RETRY_INTERVAL};
+use kubeloupe_core::controllers::eviction::{DrainEnd, EvictionOutcome, PodFilter, PodState, RETRY_INTERVAL};
 use kubeloupe_core::object::Duration;
 use kubeloupe_core::sorted::sort_by_key;
 
@@ -43,7 +43,17 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, row: usize, drain: 
     let (x, width) = (area.x + 12.0, area.width - 24.0);
     let line_y = |line: usize| area.y + 6.0 + (line as f64 + 0.5) * LINE_HEIGHT;
     let is_narrow = area.width < STATE_BESIDE_TITLE_WIDTH;
-    let title = format!("kubectl drain {}", scene.history.roster.nodes[drain.node].name);
+    // Without this flag, kubectl would not evict a Pod that has no controller.
+    let is_forced = drain.end != Some(DrainEnd::Rejected)
+        && drain
+            .pods
+            .iter()
+            .any(|pod| pod.progress.filter == Some(PodFilter::Unmanaged));
+    let flag = if is_forced { " --force" } else { "" };
+    let title = format!(
+        "kubectl drain {}{flag}",
+        scene.history.roster.nodes[drain.node].name
+    );
     let title = scene.fit(
         &title,
         (if is_narrow { width } else { width - 25.0 * size } - 20.0) / BOLD_WIDTH_FACTOR,
