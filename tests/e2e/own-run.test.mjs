@@ -116,3 +116,32 @@ test("each action becomes a step of a short figure", async (t) => {
   assert.match(source, /create: Deployment\/shop replicas=3\n.*fail: zone-a\n.*recover: zone-a\n/s);
   assert.ok(source.split("\n").length <= 22, source);
 });
+
+test("a figure keeps the fields that decide a rollout, and the container that was changed", async (t) => {
+  for (const [field, command, expected] of [
+    ["strategy: { type: Recreate }", "rollout restart deploy/pay", /pay replicas=2 spec.strategy.type=Recreate/],
+    ["minReadySeconds: 20", "rollout restart deploy/pay", /minReadySeconds: 20/],
+    ["", "set image deploy/pay proxy=envoy:2", /pay:1.*set image deployment pay proxy=envoy:2/s],
+  ]) {
+    const page = await open(t);
+    await openPasted(
+      page,
+      `apiVersion: apps/v1
+kind: Deployment
+metadata: { name: pay }
+spec:
+  replicas: 2
+  ${field}
+  selector: { matchLabels: { app: pay } }
+  template:
+    metadata: { labels: { app: pay } }
+    spec: { containers: [{ name: pay, image: "pay:1" }, { name: proxy, image: "envoy:1" }] }`,
+    );
+    await box(page, "Deployment default/pay").waitFor();
+    await kubectl(page, command);
+    await finish(page);
+    if (!field) await shows(page, ".deletion-lens .picture", "envoy:2");
+    await makeFigure(page);
+    assert.match(await exported(page), expected);
+  }
+});

@@ -88,6 +88,7 @@ author_hides_choice = { $name } is a choice in step { $number }. Remove that cho
 author_no_objects = A figure needs at least one object in its picture.
 author_no_deletion = Nothing was deleted in this run. To show a deletion, delete an object in the workbench, and make the figure again.
 author_one_run = The figure shows only the run with expectations. To show both runs, share a link from the workbench.
+author_other_names = The source leaves out what does not affect the run, so images, template hashes and generated names can differ from those in your cluster.
 author_no_answer = After that change, no choice in step { $number } would be the answer, so nothing has changed. Add a choice, or make that step a caption first.
 author_not_a_time = "{ $typed }" is not a time. Type one such as 30s, 1m30s or never.
 author_source = Source

@@ -88,6 +88,7 @@ author_hides_choice = { $name } 是第 { $number } 步的一个选项。请先�
 author_no_objects = 插图的画面中至少需要一个对象。
 author_no_deletion = 这次运行中没有删除任何对象。如需展示删除过程，请在工作台中删除一个对象，然后重新制作插图。
 author_one_run = 插图只显示启用预期的运行。要显示两次运行，请从工作台分享链接。
+author_other_names = 源码省略了不影响运行的内容，因此镜像、模板哈希和生成的名称可能与你的集群不同。
 author_no_answer = 这样更改之后，第 { $number } 步的选项中将没有正确答案，因此没有做任何更改。请先添加一个选项，或把该步骤改为说明文字。
 author_not_a_time = “{ $typed }”不是时间。请输入 30s、1m30s 或 never 这样的值。
 author_source = 源码

@@ -45,7 +45,7 @@ const quote = (word: string) => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word
 const oneOrList = (items: unknown[]) => (items.length === 1 ? items[0] : items);
 
 /** The arguments of the kubectl command for an entry. Those that are not strings are left out. */
-function argumentsOf(verb: string, target: Target, hasTree: boolean): unknown[] | undefined {
+function argumentsOf(verb: string, target: Target, cluster: Manifest[] = []): unknown[] | undefined {
   const {
     kind = "",
     name,
@@ -76,19 +76,27 @@ function argumentsOf(verb: string, target: Target, hasTree: boolean): unknown[] 
     case "patch": {
       const { body = { metadata, spec }, type = "merge" } = target;
       const [text, containers = []] = [JSON.stringify(body), body.spec?.template?.spec?.containers];
+      const workloads = cluster.filter((object) => object.kind === kind && object.metadata.name === name) as Patch[];
+      const hasOneContainer =
+        workloads.length > 0 && workloads.every(({ spec }) => spec?.template?.spec?.containers?.length === 1);
       if (/^{"spec":{"replicas":\d+}}$/.test(text)) return ["scale", ...object, `--replicas=${body.spec?.replicas}`];
       if (text.includes("kubectl.kubernetes.io/restartedAt")) return ["rollout", "restart", ...object];
       if (
         containers.length > 0 &&
         containers.every((container) => Object.keys(container).sort().join() === "image,name")
       )
-        return ["set", "image", ...object, ...containers.map(({ name, image }) => `${hasTree ? "*" : name}=${image}`)];
+        return [
+          "set",
+          "image",
+          ...object,
+          ...containers.map(({ name, image }) => `${hasOneContainer ? "*" : name}=${image}`),
+        ];
       if (kind === "Deployment" && /^{"spec":{"paused":\w+}}$/.test(text))
         return ["rollout", body.spec?.paused ? "pause" : "resume", ...object];
       const variables = containers[0]?.env?.flatMap(({ name, value }) =>
         value === undefined ? [] : `${name}=${value}`,
       );
-      if (hasTree && variables?.length) return ["set", "env", ...object, ...variables];
+      if (hasOneContainer && variables?.length) return ["set", "env", ...object, ...variables];
       return [verb, ...object, `--type=${type}`, "-p", text];
     }
     default:
@@ -112,7 +120,7 @@ export function stepOf(timed: Entry[], cluster?: Manifest[]): StepSpec {
     return { create: treeOf(targets("create") as Manifest[], cluster).trimEnd() };
   const commands = parts.flatMap(([verb, target]) => {
     const { namespace = "default" } = target;
-    const words = argumentsOf(verb, target, cluster !== undefined)?.filter((word) => typeof word === "string");
+    const words = argumentsOf(verb, target, cluster)?.filter((word) => typeof word === "string");
     return words
       ? ["kubectl", ...words, ...(namespace && namespace !== "default" ? ["-n", namespace] : [])].map(quote).join(" ")
       : [];

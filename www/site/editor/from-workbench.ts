@@ -3,7 +3,7 @@ import * as messages from "../../../web/npm/dist/locales/messages.js";
 import type { Origin } from "./draft.js";
 import { editFile } from "./lesson-file.js";
 import { type Outline, type Simulate, type View, withOutline } from "./outline.js";
-import { describeStart, describeStory, ONE_STEP, stepForms } from "./run-steps.js";
+import { describeFigure, describeStart, ONE_STEP, stepForms } from "./run-steps.js";
 import { shortForms } from "./short-form.js";
 import { attempt, type Manifest, type Scenario, shorten } from "./shorten.js";
 import { toYaml } from "./yaml-style.js";
@@ -75,6 +75,7 @@ export function fileOfRun(request: FigureRequest, drawn: string[], simulate: Sim
     const references = withOutline(simulate, toText(scenario), (run) => run.references);
     scenario.actions = JSON.parse(actions, (key, value) => (key === "name" && references.get(value)) || value);
   }
+  const { podNames } = withOutline(simulate, toText(scenario), describeFigure);
   const short = shorten(
     scenario,
     (scenario) => withOutline(simulate, toText(scenario), (run) => describeRun(run)),
@@ -88,12 +89,22 @@ export function fileOfRun(request: FigureRequest, drawn: string[], simulate: Sim
   if (view === "expectations" && actions.includes('"lagEvents"')) warnings.push(messages.author_one_run(lang));
   if (hide === surplus)
     warnings.push(messages.author_too_many(lang, { limit: MAX_OBJECTS, kinds: surplus.join(", ") }));
-  const [story, run] = withOutline(
+  const [original, run] = withOutline(
     simulate,
     toText(short),
-    (outline) => [describeStory(outline), outline.runBefore(0)] as const,
+    (outline) => [describeFigure(outline), outline.runBefore(0)] as const,
   );
-  const isSame = (text: string) => attempt(() => withOutline(simulate, text, describeStory)) === story;
+  const figures = new Map<string, typeof original | undefined>([[toText(short), original]]);
+  const figureOf = (text: string) => {
+    if (!figures.has(text))
+      figures.set(
+        text,
+        attempt(() => withOutline(simulate, text, describeFigure)),
+      );
+    return figures.get(text);
+  };
+  const isSame = (text: string, exact: string) =>
+    figureOf(text)?.story === original.story && figureOf(text)?.details === figureOf(exact)?.details;
   const forms = request.isWritten || (request.isCluster && !view) ? shortForms(short, !view) : [];
   // These policies are about the collector's queues, which a figure with steps omits by default. With further
   // actions, the queues would leave too little room for the objects.
@@ -116,8 +127,11 @@ export function fileOfRun(request: FigureRequest, drawn: string[], simulate: Sim
   const [wanted, lists] = [start(short), isTimed ? [] : stepForms(scenario, run)];
   for (const form of [...forms, short]) {
     if (form !== short && start(form) !== wanted) continue;
-    const text = lists.map((steps) => write(form, steps)).find(isSame);
-    if (text || isSame(toText(form))) return { text: text ?? write(form), warnings };
+    const { steps } = lists.find(({ steps, exact }) => isSame(write(form, steps), write(short, exact))) ?? {};
+    if (!steps && !isSame(toText(form), toText(short))) continue;
+    if (figureOf(steps ? write(form, steps) : toText(form))?.podNames !== podNames)
+      warnings.push(messages.author_other_names(lang));
+    return { text: write(form, steps), warnings };
   }
   return { text: write(short), warnings };
 }

@@ -1,5 +1,6 @@
 // Gives each action of a run a step, followed by its turning points.
 
+import type { Clip } from "../../../web/npm/src/figure-types.js";
 import { type Entry, stepOf } from "./commands.js";
 import { editFile, readFile, START, type StepSpec } from "./lesson-file.js";
 import { type Outline, type Run, type Simulate, withOutline } from "./outline.js";
@@ -21,24 +22,27 @@ const EFFECTS =
 /** The events that are no turning points. */
 const DETAILS = /^(heartbeat|breaker|zoneState|pod(Not)?Ready|nodeReady|untainted|evictionScheduled|workloadAffected)/;
 
-/** The words in the first picture. */
-export function describeStart(outline: Outline): string {
-  return JSON.stringify(
-    outline
-      .eventPicture(0, 0)
-      .groups.flatMap(({ label }) => label?.replace(GENERATED, "") ?? [])
-      .sort(),
-  );
-}
+const wordsOf = ({ groups }: Clip) =>
+  groups.flatMap(({ label }) => label?.replace(GENERATED, "").replace(/image: [^,]*/, "") ?? []).sort();
 
-/** What a reader learns from a whole figure: its actions and their effects, without their times. */
-export function describeStory(outline: Outline): string {
+/** The words in the first picture. */
+export const describeStart = (outline: Outline): string => JSON.stringify(wordsOf(outline.eventPicture(0, 0)));
+
+/**
+ * What a reader learns from a whole figure. The `story` is its actions and their effects. The `details` are the times of
+ * those effects and the last picture, which also depend on when the actions are taken.
+ */
+export function describeFigure(outline: Outline): { story: string; details: string; podNames: string } {
   const { events, actions } = outline.runBefore(outline.steps.length);
+  const effects = events.filter(({ name }) => EFFECTS.test(name));
+  const texts = effects.map(({ name, subject, detail }) => `${name} ${subject} ${detail}`.replace(GENERATED, ""));
+  const times = effects.map(({ name, seconds }) => `${name} ${Math.round(seconds)}`);
   // The order of the objects in a file decides that of simultaneous events.
-  const effects = events.flatMap(({ name, subject, detail }) =>
-    EFFECTS.test(name) ? `${name} ${subject} ${detail}`.replace(GENERATED, "") : [],
-  );
-  return JSON.stringify([actions.map(({ title }) => title.replace(GENERATED, "")), effects.sort()]);
+  return {
+    story: JSON.stringify([actions.map(({ title }) => title.replace(GENERATED, "")), texts.sort()]),
+    details: JSON.stringify([times.sort(), wordsOf(outline.eventPicture(outline.steps.length, events.length - 1))]),
+    podNames: [...outline.references.keys()].sort().join(),
+  };
 }
 
 /** For each action, the indexes of its event and of a few different ones before the next action. */
@@ -71,9 +75,10 @@ function groupsOf(entries: Entry[]): Entry[][] {
 
 /**
  * Ways to write a scenario's actions as steps, the shortest first. In the longer ones, an action comes before the previous
- * one has had all its effects. The caller checks whether one gives the same story as `run`.
+ * one has had all its effects. Each comes with its `exact` form, which has whole manifests and the names of containers. The
+ * caller checks whether one gives the same story as `run`.
  */
-export function stepForms({ actions = [], objects = [] }: Scenario, run: Run): StepSpec[][] {
+export function stepForms({ actions = [], objects = [] }: Scenario, run: Run): Record<"steps" | "exact", StepSpec[]>[] {
   const [groups, points, { events }] = [groupsOf(actions), turningPoints(run), run];
   const cluster = [...objects, ...actions.flatMap(({ create }) => (create ?? []) as Manifest[])];
   const timeOf = (action: number) => `${Math.ceil(events[points[action]?.[0] ?? 0]?.seconds ?? 0)}s`;
@@ -90,13 +95,14 @@ export function stepForms({ actions = [], objects = [] }: Scenario, run: Run): S
       return later.length > 0 ? [{ ...step, ...first }, ...later, wait] : [{ ...step, ...wait }];
     });
   const plain = [cluster, undefined].map((known) => groups.map((group) => stepOf(group, known)));
-  const forms = plain.flatMap((commands) => {
+  const [brief = [], exact = []] = plain.map((commands) => {
     if (points.length !== groups.length) return [commands];
     // The time of a recovery decides how long the outage lasts.
     return [timed(commands, ({ recover }) => recover), timed(commands, () => true)];
   });
+  const forms = [brief, exact].flatMap((lists) => lists.map((steps, index) => ({ steps, exact: exact[index] })));
   return groups.length > 0 && groups.length <= MAX_ACTIONS
-    ? [...new Set(forms.map((steps) => JSON.stringify(steps)))].map((text) => JSON.parse(text))
+    ? [...new Set(forms.map((form) => JSON.stringify(form)))].map((text) => JSON.parse(text))
     : [];
 }
 

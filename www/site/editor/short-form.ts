@@ -6,7 +6,8 @@ interface Spec {
   replicas?: number;
   minAvailable?: unknown;
   maxUnavailable?: unknown;
-  strategy?: { rollingUpdate?: object };
+  terminationGracePeriodSeconds?: number;
+  strategy?: { type?: string; rollingUpdate?: object };
   selector?: { matchLabels?: object };
   template?: { metadata?: { labels?: Record<string, string> }; spec?: Spec };
   volumes?: { persistentVolumeClaim?: { claimName: string } }[];
@@ -18,7 +19,7 @@ const SCALED_KINDS = ["Deployment", "ReplicaSet", "StatefulSet"];
 const UNDRAWN_KINDS = /^(Service(Account)?|ConfigMap|Secret|Ingress|NetworkPolicy|(Cluster)?Role(Binding)?)$/;
 /** The fields that often affect a run, and have no mark. */
 const UNMARKED_FIELDS =
-  /"(volumeClaimTemplates|affinity|topologySpreadConstraints|nodeSelector|tolerations|jobTemplate)"/;
+  /"(volumeClaimTemplates|affinity|topologySpreadConstraints|nodeSelector|tolerations|jobTemplate|minReadySeconds|initialDelaySeconds)"/;
 
 /** Ways to write a scenario with a `tree`, the shortest first. The caller checks whether one gives the same run. */
 export function shortForms(scenario: Scenario, isGraph: boolean): Scenario[] {
@@ -73,6 +74,7 @@ function specMarks(object: Manifest, cluster: Manifest[], hasDependents: boolean
   const [workload = object] = selected(object);
   const app = (cluster.find((other) => selected(other).length > 1 && selected(other).includes(workload)) ?? workload)
     .metadata.name;
+  const gracePeriod = template?.spec?.terminationGracePeriodSeconds;
   const marks = {
     replicas: SCALED_KINDS.includes(object.kind) && object.spec && !hasDependents ? replicas : undefined,
     app: app === object.metadata.name ? undefined : app,
@@ -81,6 +83,8 @@ function specMarks(object: Manifest, cluster: Manifest[], hasDependents: boolean
     minAvailable,
     maxUnavailable,
     ...strategy?.rollingUpdate,
+    "spec.strategy.type": strategy?.type === "Recreate" ? strategy.type : undefined,
+    "spec.template.spec.terminationGracePeriodSeconds": gracePeriod === 30 ? undefined : gracePeriod,
   };
   return [
     ...Object.entries(marks).flatMap(([key, value]) => (value === undefined ? [] : `${key}=${value}`)),
