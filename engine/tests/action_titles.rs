@@ -142,3 +142,14 @@ fn a_drain_shows_the_flag_that_lets_it_evict_a_pod_without_a_controller() {
         );
     }
 }
+
+#[test]
+fn a_part_of_a_toleration_is_not_shown_as_its_length() {
+    let figure = "zones: 3
+tree: Deployment/web replicas=3
+steps: [{ fail: zone-a, at: 100s }, recover: zone-a]";
+    let frames = serde_json::to_string(&read_strictly(figure).unwrap().frame_file("en")).unwrap();
+    let frames = frames.replace('\u{a0}', " ");
+    assert!(frames.contains("Tolerated 50 s of 5 min") && frames.contains("Toleration cut short"));
+    assert!(!frames.contains("Toleration 50 s"));
+}

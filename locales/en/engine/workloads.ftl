@@ -8,6 +8,8 @@ workloads_wait = { $wait ->
     [toleration] Toleration { $time }
    *[other] Gate closed
     }
+workloads_toleration_unused = Toleration cut short
+workloads_toleration_part = Tolerated { $time } of { $length }
 workloads_recover = { $names } recover
 workloads_lose_pods = { $down ->
     [yes] That leaves no working Pod for { $names }.

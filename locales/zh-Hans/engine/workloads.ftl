@@ -6,6 +6,8 @@ workloads_wait = { $wait ->
     [toleration] 容忍 { $time }
    *[other] 闸门关闭
     }
+workloads_toleration_unused = 容忍提前结束
+workloads_toleration_part = 已容忍 { $time }，共 { $length }
 workloads_recover = { $names } 恢复
 workloads_lose_pods = { $down ->
     [yes] { $names } 因此没有任何工作中的 Pod。

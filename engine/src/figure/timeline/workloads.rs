@@ -302,7 +302,22 @@ impl WorkloadLanes {
                 continue;
             };
             let time = format_wait(lang, end.unwrap_or(now) - *start);
-            let title = tr!(lang, workloads_wait, wait = wait.id(), time = &time);
+            let title = match wait {
+                // A shorter time alone would be read as the toleration's length.
+                Cause::Toleration(length)
+                    if end.unwrap_or(now) + Duration::from_secs(1) - *start < *length =>
+                {
+                    let mut earlier = starts[..bar].iter().rev().map_while(|wait| wait.1.as_ref());
+                    let is_cut_short = starts.get(bar + 1).is_some_and(|next| next.1.is_none())
+                        && !earlier.any(|wait| matches!(wait, Cause::Toleration(_)));
+                    let length = format_wait(lang, *length);
+                    match is_cut_short {
+                        true => tr!(lang, workloads_toleration_unused).to_owned(),
+                        false => tr!(lang, workloads_toleration_part, time = &time, length = length),
+                    }
+                }
+                _ => tr!(lang, workloads_wait, wait = wait.id(), time = &time),
+            };
             let colours = match wait {
                 Cause::Gate => PAUSED,
                 Cause::Noticing | Cause::Toleration(_) => NEUTRAL,
@@ -343,8 +358,14 @@ impl WorkloadLanes {
             } else {
                 (track.right() - self.area.x + 12.0, 0.0)
             };
+            let mut shown = text.as_str();
+            while let Some((_, later)) = shown.split_once(" → ")
+                && text_width(shown, SMALL_FONT_SIZE) > self.area.width - x
+            {
+                shown = later;
+            }
             group.text(centred_line(
-                &fit(&text, SMALL_FONT_SIZE, self.area.width - x),
+                &fit(shown, SMALL_FONT_SIZE, self.area.width - x),
                 x,
                 y,
                 SMALL_FONT_SIZE,
