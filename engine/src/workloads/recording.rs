@@ -309,6 +309,7 @@ impl Recorder for Recording {
 
     fn truncate(&mut self, _: BranchId, length: usize) {
         self.timeline.truncate(length);
+        self.terminating_focus = None;
         self.focus_changes.retain(|change| change.position <= length);
         self.samples.truncate(length + 1);
         self.lost_events.retain(|loss| loss.0 <= length);

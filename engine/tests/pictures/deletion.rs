@@ -57,11 +57,15 @@ pub(super) fn check(sitting: &Sitting, faults: &mut Faults) {
             .subject
             .filter(|_| action.refusal.is_none())
             .map_or("", |key| names.text(key.name));
-        // Any of its Nodes stands for a zone.
+        // In the fault of a zone, another Node stands for one without Pods.
+        let has_pods = world
+            .api()
+            .objects()
+            .any(|pod| matches!(&pod.facts, Facts::Pod(facts) if names.text(facts.node) == name));
         let is_zone = action.count > 1 && matches!(action.verb(), "fail" | "recover");
         let zone = name
             .rsplit_once('-')
-            .filter(|_| is_zone)
+            .filter(|_| is_zone && !has_pods)
             .map(|(zone, _)| format!("Node {zone}"));
         let is_in_zone = |subject: &str| zone.as_ref().is_some_and(|zone| subject.starts_with(zone));
         faults.check(

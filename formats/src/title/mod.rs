@@ -360,10 +360,13 @@ impl ActionLog {
             )
         });
         let previous = self.0.last().filter(|previous| previous.position + 1 == position);
+        // The fault of a whole zone has no subject, and is an action of its own.
         let is_alike = |previous: &ActionTitle| {
             (&previous.operation, previous.refusal) == (&title.operation, title.refusal)
-                // The fault of a whole zone has no subject, and is an action of its own.
-&& previous.subject.zip(title.subject).is_some_and(|(one, other)| one != other)
+                && previous
+                    .subject
+                    .zip(title.subject)
+                    .is_some_and(|(one, other)| one != other)
                 && previous.zone.as_ref().is_none_or(|zone| zone.1 > previous.count)
         };
         match previous {

@@ -95,8 +95,8 @@ expectations_outcome_runaway = { $count ->
    *[other] Outcome: { $count } Pods created with expectations. Without them, creations and deletions repeat.
     }
 expectations_conclusion = { $count ->
-    [one] Across all ReplicaSets, the API server created { $count } Pod and removed { $removed }.
-   *[other] Across all ReplicaSets, the API server created { $count } Pods and removed { $removed }.
+    [one] In total, the API server created { $count } Pod and removed { $removed }.
+   *[other] In total, the API server created { $count } Pods and removed { $removed }.
     }
 expectations_conclusion_compared = { $first } Without expectations, it created { $count } and removed { $removed }.
 expectations_conclusion_runaway = { $first } Without expectations, it creates too many Pods and then deletes too many. That cycle repeats, so the run was stopped after { $count } new Pods.

@@ -8,7 +8,7 @@ survival_duration = { $minutes ->
         }
     }
 survival_result = { $form ->
-    [none-wanted] Deleted or scaled to 0
+    [none-wanted] Needs no Pods any more
     [down-until] Down until { $place } returns
     [stays-down] Stays down
     [down] Down

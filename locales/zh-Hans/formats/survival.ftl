@@ -6,7 +6,7 @@ survival_duration = { $minutes ->
         }
     }
 survival_result = { $form ->
-    [none-wanted] 已删除或已缩容到 0
+    [none-wanted] 不再需要 Pod
     [down-until] 中断，直到 { $place } 恢复
     [stays-down] 持续中断
     [down] 中断

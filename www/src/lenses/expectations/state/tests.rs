@@ -239,7 +239,7 @@ fn the_first_example_starts_without_pods_and_ends_with_the_comparison() {
     assert_eq!((peak(&lens, 0), peak(&lens, 1)), (3, 6));
     assert_eq!(
         conclusion(&lens.session, En),
-        "Across all ReplicaSets, the API server created 3 Pods and removed 0. Without expectations, it created 9 and removed 6."
+        "In total, the API server created 3 Pods and removed 0. Without expectations, it created 9 and removed 6."
     );
 }
 
