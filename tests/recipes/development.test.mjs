@@ -102,6 +102,8 @@ for (const [name, preview] of Object.entries(PREVIEWS)) {
     for (const stream of [server.stdout, server.stderr]) stream.on("data", (chunk) => (output += chunk));
     const browser = await launch();
     const page = await browser.newPage();
+    // A route turns off the HTTP cache. `Last-Modified` has whole seconds, so the cache can hide the later of two builds.
+    await page.route("**", (route) => route.continue());
     // A server can be unreachable, or reload the page, while it builds.
     const reloadUntil = async (check) => {
       for (const deadline = Date.now() + 90_000; ; await setTimeout(500)) {
