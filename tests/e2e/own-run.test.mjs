@@ -142,6 +142,13 @@ spec:
     await finish(page);
     if (!field) await shows(page, ".deletion-lens .picture", "envoy:2");
     await makeFigure(page);
+    if (field.includes("Recreate")) await shows(page, ".input-notes:visible li", "generated names can differ");
     assert.match(await exported(page), expected);
   }
+});
+
+test("a figure of a delayed watch says that it has only one of the two runs", async (t) => {
+  const page = await open(t, { hash: "#/expectations" });
+  await makeFigure(page);
+  await shows(page, ".input-notes:visible li", "only the run with expectations");
 });

@@ -1,7 +1,7 @@
 //! Records the [`KeyEvent`](crate::events::KeyEvent)s of the app's view of ReplicaSet expectations.
 
 use super::PodState;
-use super::recording::{Recording, RequestKind, SyncRecord, replicas};
+use super::recording::{Recording, RequestKind, SyncRecord, is_pod_of_other_workload, replicas};
 use crate::events::{Importance, Timeline, subject_of};
 use crate::recorder::RecordedStep;
 use kubeloupe_core::apiserver::{Change, Verb};
@@ -355,15 +355,8 @@ fn add_write_events(timeline: &mut Timeline, step: &RecordedStep<'_>, effect: &E
             .caption(|_, _, _| String::new());
     }
     let has_controller = [before.as_deref(), Some(after)].map(|pod| pod.and_then(controller_of).is_some());
-    let is_of_other_workload = !step.world.config().is_long_form()
-        && controller_of(after).is_some_and(|owner| {
-            matches!(
-                step.world.cluster().names.text(owner.kind),
-                "DaemonSet" | "Job" | "StatefulSet"
-            )
-        });
     let (event_name, importance) = match (change, has_controller) {
-        _ if is_of_other_workload || !matches!(after.facts, Facts::Pod(_)) => return,
+        _ if is_pod_of_other_workload(step.world, after) || !matches!(after.facts, Facts::Pod(_)) => return,
         (Change::Added, _) => ("created", Importance::Never),
         (Change::Deleted, _) => ("removed", Importance::LastInSeries),
         _ if starts_terminating => ("terminating", Importance::FirstAndLastInSeries),

@@ -16,6 +16,7 @@ pub(super) struct FocusChange {
     key: String,
     /// Whether the latest action has yet to affect a ReplicaSet.
     is_open: bool,
+    is_terminating: bool,
     action_count: usize,
 }
 
@@ -110,10 +111,20 @@ impl Recording {
         }
     }
 
+    /// The name of the focused ReplicaSet, if it is Terminating after the last recorded step.
+    pub(super) fn terminating_focus(&self) -> Option<&str> {
+        let change = self.focus_changes.last().filter(|change| change.is_terminating)?;
+        Some(self.focus_at(change.position).split_once('/')?.1)
+    }
+
     /// Moves the focus if the step calls for that. Returns whether the step is about a ReplicaSet that is not drawn.
     pub(super) fn follow(&mut self, step: &RecordedStep<'_>) -> bool {
         let (world, position, subject) = (step.world, step.position, subject(step));
-        if subject.is_none() && step.title.is_none() && self.terminating_focus.is_none() {
+        let was_terminating = self
+            .focus_changes
+            .last()
+            .is_some_and(|change| change.is_terminating);
+        if subject.is_none() && step.title.is_none() && !was_terminating {
             return false;
         }
         let action_count = self.action_count_at(position) + usize::from(step.title.is_some());
@@ -142,18 +153,19 @@ impl Recording {
             }
         }
         let is_open = was_open && changed.is_none();
-        if step.title.is_some() || is_open != was_open || key != self.focus_at(position) {
+        let is_terminating = find(world, &key).is_some_and(|set| set.meta.is_deleting());
+        if step.title.is_some()
+            || (is_open, is_terminating) != (was_open, was_terminating)
+            || key != self.focus_at(position)
+        {
             self.focus_changes.push(FocusChange {
                 position,
                 key,
                 is_open,
+                is_terminating,
                 action_count,
             });
         }
-        let terminating = self
-            .focused_at(world, position)
-            .filter(|set| set.meta.is_deleting());
-        self.terminating_focus = terminating.map(|set| world.cluster().names.text(set.meta.name).to_owned());
         let is_focused = |set: &Object| queue_key(&world.cluster().names, set) == self.focus_at(position);
         step.title.is_none()
             && subject

@@ -154,11 +154,13 @@ pub fn conclusion(session: &Session<Recording>, lang: Lang) -> String {
     let timelines = session.runs().iter().map(|run| &run.recorder.timeline);
     let mut counts = timelines.map(|timeline| ["created", "removed"].map(|name| timeline.count(name)));
     let [count, removed] = counts.next().unwrap_or_default();
-    let terminating = session.primary().recorder.terminating_focus.as_ref();
-    let state = terminating.map(|name| tr!(lang, expectations_conclusion_terminating, name = name));
+    let recording = &session.primary().recorder;
+    let state = recording
+        .terminating_focus()
+        .map(|name| tr!(lang, expectations_conclusion_terminating, name = name));
     let totals = tr!(lang, expectations_conclusion, count = count, removed = removed);
     let first = join_sentences(state.unwrap_or_default(), &totals, lang);
-    match counts.next() {
+    let text = match counts.next() {
         None => first,
         Some([count, _]) if runaway_position(session).is_some() => tr!(
             lang,
@@ -174,6 +176,10 @@ pub fn conclusion(session: &Session<Recording>, lang: Lang) -> String {
             count = count,
             removed = removed
         ),
+    };
+    match recording.first_uncounted_pod {
+        Some(_) => join_sentences(text, tr!(lang, expectations_conclusion_uncounted), lang),
+        None => text,
     }
 }
 

@@ -4,7 +4,7 @@ use super::focus::{self, FocusChange};
 use crate::events::Timeline;
 use crate::recorder::{RecordedStep, Recorder};
 use kubeloupe_core::Map;
-use kubeloupe_core::apiserver::Verb;
+use kubeloupe_core::apiserver::{Change, Verb};
 use kubeloupe_core::controllers::kinds::{POD, REPLICA_SET};
 use kubeloupe_core::object::{Duration, Facts, Name, Names, Object, Time};
 use kubeloupe_core::sim::{Action, Actor, BranchId, Effect, Item, QueueName, Watcher, WorkerId, World};
@@ -45,8 +45,8 @@ pub struct Recording {
     pub(crate) has_loop_events: bool,
     pub(super) focus_changes: Vec<FocusChange>,
     pub(super) chosen_after: usize,
-    /// The name of the focused ReplicaSet, if it is Terminating after the last recorded step.
-    pub(super) terminating_focus: Option<String>,
+    /// The first position at which a Pod was created or removed without an event in the timeline.
+    pub(super) first_uncounted_pod: Option<usize>,
     /// The time after the last step.
     pub(super) time: Time,
 }
@@ -265,6 +265,12 @@ impl Recorder for Recording {
             _ => None,
         };
         for (index, effect) in effects.iter().enumerate() {
+            if let Effect::Written { change, after, .. } = effect
+                && *change != Change::Modified
+                && is_pod_of_other_workload(world, after)
+            {
+                self.first_uncounted_pod.get_or_insert(position);
+            }
             match effect {
                 Effect::Written {
                     before: None, after, ..
@@ -309,7 +315,7 @@ impl Recorder for Recording {
 
     fn truncate(&mut self, _: BranchId, length: usize) {
         self.timeline.truncate(length);
-        self.terminating_focus = None;
+        self.first_uncounted_pod.take_if(|position| *position > length);
         self.focus_changes.retain(|change| change.position <= length);
         self.samples.truncate(length + 1);
         self.lost_events.retain(|loss| loss.0 <= length);
@@ -390,4 +396,16 @@ pub fn queue_key(names: &Names, replica_set: &Object) -> String {
         names.text(replica_set.meta.namespace),
         names.text(replica_set.meta.name)
     )
+}
+
+/// These Pods have no events in the timeline, because the ReplicaSet controller does not manage them.
+pub(super) fn is_pod_of_other_workload(world: &World, object: &Object) -> bool {
+    matches!(object.facts, Facts::Pod(_))
+        && !world.config().is_long_form()
+        && controller_of(object).is_some_and(|owner| {
+            matches!(
+                world.cluster().names.text(owner.kind),
+                "DaemonSet" | "Job" | "StatefulSet"
+            )
+        })
 }

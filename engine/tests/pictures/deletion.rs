@@ -5,6 +5,7 @@ use kubeloupe_core::object::{Facts, Name, Object, Time};
 use kubeloupe_core::sim::{Actor, World};
 use kubeloupe_core::workloads::controller_of;
 use kubeloupe_engine::Run;
+use kubeloupe_engine::document::{Operation, UserAction};
 use kubeloupe_engine::events::KeySteps;
 use kubeloupe_engine::figure::{DeletionPicture, Overlays, Playback, Scope, Step, desired_replicas};
 use kubeloupe_engine::picture::{Drawing, Group, Point, Shape};
@@ -257,5 +258,38 @@ pub(super) fn check_graph(world: &World, drawing: &Drawing, faults: &mut Faults)
             counts.any(|count| label.contains(&format!(": {count},"))),
             label,
         );
+    }
+}
+
+#[test]
+fn a_failed_zone_is_drawn_without_its_empty_nodes() {
+    for (replicas, expected) in [(2, 1), (4, 2)] {
+        let mut sitting = Sitting::of_tree(&format!("Deployment/web replicas={replicas}"));
+        // The button of a zone fails each of its Nodes.
+        let outages = ["zone-a-01", "zone-a-02"]
+            .map(|node| serde_json::json!({ "fault": { "nodeOutage": { "node": node } } }));
+        sitting.actions.push(UserAction::after(
+            Time::START,
+            Operation::Requests(outages.into()),
+        ));
+        let mut performance = sitting.perform(KeySteps::default());
+        let (mut player, mut picture) = (Player(&mut performance.runs_mut()[0]), DeletionPicture::default());
+        let (viewport, position) = (
+            Faults::default().viewport(),
+            player.0.titles().actions().next().unwrap().position,
+        );
+        picture
+            .select(&sitting.scenario.world(0), Scope::default())
+            .unwrap();
+        player.go_to(position);
+        picture
+            .follow(&mut player, Scope::default(), Some(&[]), viewport)
+            .unwrap();
+        let drawing = picture.draw(player.step(), &Overlays::default(), viewport, Lang::En);
+        let subjects = Vec::from_iter(drawing.groups.iter().filter_map(|group| group.subject.as_deref()));
+        let failed = subjects
+            .iter()
+            .filter(|subject| subject.starts_with("Node zone-a"));
+        assert_eq!(failed.count(), expected, "{subjects:?}");
     }
 }

@@ -50,21 +50,26 @@ const COMMANDS: [&str; 22] = [
 pub(super) struct Sitting {
     pub file: ScenarioFile,
     pub scenario: Arc<Scenario>,
-    actions: Vec<UserAction>,
+    pub actions: Vec<UserAction>,
 }
 
 impl Sitting {
+    /// A cluster with two zones of two Nodes, and no actions.
+    pub(super) fn of_tree(tree: &str) -> Self {
+        let text = json!({ "zones": { "zone-a": 2, "zone-b": 2 }, "tree": tree }).to_string();
+        let file = ScenarioFile::new("random.json", text);
+        Sitting {
+            scenario: file.read().unwrap().into(),
+            file,
+            actions: Vec::new(),
+        }
+    }
+
     pub(super) fn new(seed: u64) -> Self {
         let random = &mut Random::new(seed);
         let parts = PARTS.into_iter().filter(|_| random.below(8) <= seed as usize % 6);
         let tree = Vec::from_iter(["Deployment/web replicas=2"].into_iter().chain(parts)).join("\n");
-        let text = json!({ "zones": { "zone-a": 2, "zone-b": 2 }, "tree": tree }).to_string();
-        let file = ScenarioFile::new("random.json", text);
-        let mut sitting = Sitting {
-            scenario: file.read().unwrap().into(),
-            file,
-            actions: Vec::new(),
-        };
+        let mut sitting = Sitting::of_tree(&tree);
         let mut performance = sitting.perform(());
         while sitting.actions.len() < 4 {
             let (run, last) = (

@@ -68,6 +68,7 @@ expectations_conclusion = API 服务器共创建了 { $count } 个 Pod，移除�
 expectations_conclusion_compared = { $first }停用预期时，它创建了 { $count } 个，移除了 { $removed } 个。
 expectations_conclusion_runaway = { $first }停用预期时，它先创建过多的 Pod，再删除过多的 Pod。这个循环不断重复，因此运行在新建 { $count } 个 Pod 后被停止。
 expectations_conclusion_same = { $first }停用预期时，这些数字相同。
+expectations_conclusion_uncounted = StatefulSet、DaemonSet 和 Job 的 Pod 不计在内。
 expectations_conclusion_terminating = ReplicaSet { $name } 处于 Terminating 状态，因此它的 Pod 不会被替换。
 
 ## Picture

@@ -121,6 +121,29 @@ pub fn act(
     finish(comparison);
 }
 
+fn undo(
+    Compared {
+        comparison, editor, ..
+    }: &mut Compared,
+) {
+    assert!(editor.undo());
+    comparison
+        .follow(&editor.document().actions, editor.moment)
+        .unwrap();
+    finish(comparison);
+}
+
+fn authored(text: &str) -> Compared {
+    let source = kubeloupe_formats::Source {
+        name: "web.yaml",
+        bytes: text.as_bytes(),
+    };
+    let file = kubeloupe_formats::scenario::read_expanded(source, Default::default()).unwrap();
+    Compared::new(Editor::new(Document::new(Setup::new(Start::of_authored_file(
+        file,
+    )))))
+}
+
 /// The active Pods of both runs at the position.
 fn stored(lens: &Comparison) -> [i64; 2] {
     [0, 1].map(|run| lens.scenes()[run].replica_sets[0].counts.stored)
@@ -554,14 +577,7 @@ fn the_first_difference_has_a_step_and_later_cycles_are_folded() {
 
 #[test]
 fn a_rejected_batch_names_the_written_quota() {
-    let source = kubeloupe_formats::Source {
-        name: "web.yaml",
-        bytes: b"tree: ReplicaSet/web replicas=2",
-    };
-    let file = kubeloupe_formats::scenario::read_expanded(source, Default::default()).unwrap();
-    let mut lens = Compared::new(Editor::new(Document::new(Setup::new(Start::of_authored_file(
-        file,
-    )))));
+    let mut lens = authored("tree: ReplicaSet/web replicas=2");
     run_command(&mut lens, "kubectl create quota small --hard=pods=4");
     run_command(&mut lens, "kubectl scale rs web --replicas=9");
     let rows = crate::lenses::expectations::steps::step_rows(&lens, En);
@@ -621,5 +637,22 @@ fn the_conclusion_says_that_the_replica_set_is_terminating() {
             is_terminating,
             "{text}"
         );
+        act(&mut lens, MenuAction::Wait);
+        undo(&mut lens);
+        assert_eq!(conclusion(&lens.session, En), text);
+        undo(&mut lens);
+        assert!(!conclusion(&lens.session, En).contains("Terminating"));
     }
+}
+
+#[test]
+fn the_conclusion_says_when_its_total_omits_pods() {
+    let mut lens = authored("tree: |\n  Deployment/web replicas=2\n  StatefulSet/db replicas=1");
+    let omits_pods = |lens: &Compared| conclusion(&lens.session, En).ends_with("are not counted.");
+    run_command(&mut lens, "kubectl scale deployment web --replicas=3");
+    assert!(!omits_pods(&lens));
+    run_command(&mut lens, "kubectl scale statefulset db --replicas=2");
+    assert!(omits_pods(&lens));
+    undo(&mut lens);
+    assert!(!omits_pods(&lens));
 }
