@@ -56,6 +56,7 @@ impl PodChange {
             change,
             before,
             after,
+            rule,
             ..
         } = effect
         else {
@@ -89,7 +90,11 @@ impl PodChange {
                 Self::EvictedForFailure
             }
         } else if before.meta.is_deleting() {
-            let is_lost = pod.node != Name::EMPTY && (node.is_none() || world.is_kubelet_down(pod.node));
+            // PodGC marks a Pod as failed without knowing that it has stopped.
+            let has_stopped = pod.phase.is_finished() && rule.0 != "CTL-9";
+            let is_lost = !has_stopped
+                && pod.node != Name::EMPTY
+                && (node.is_none() || world.is_kubelet_down(pod.node));
             (*change == Change::Deleted).then_some(if is_lost {
                 Self::RemovedUnconfirmed
             } else {

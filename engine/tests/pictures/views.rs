@@ -1,15 +1,17 @@
 //! The Nodes and Expectations lenses, and the figures of all four views.
 
 use super::{Faults, Sitting, deletion, subject};
-use kubeloupe_core::object::{ConditionStatus, Facts, Name, PodPhase};
+use kubeloupe_core::object::{ConditionStatus, Facts, Name, PodPhase, Time};
 use kubeloupe_core::sim::World;
 use kubeloupe_core::workloads::controller_of;
 use kubeloupe_engine::Lens;
+use kubeloupe_engine::document::{Operation, UserAction};
 use kubeloupe_engine::figure::{ExpectationsPicture, FigureError, Story, Width, ZonePicture};
 use kubeloupe_engine::nodes::{NodeRecorder, NodeReport, Roster};
 use kubeloupe_engine::picture::Drawing;
 use kubeloupe_engine::workloads::{Recording, Scene, caption, key_positions};
 use kubeloupe_formats::text::Lang;
+use serde_json::json;
 
 pub(super) fn check_nodes(sitting: &Sitting, faults: &mut Faults) {
     let mut performance = sitting.perform(NodeRecorder::new(
@@ -189,5 +191,29 @@ pub(super) fn check_figures(sitting: &Sitting, faults: &mut Faults) {
                 _ => faults.check_legibility(&drawing),
             }
         }
+    }
+}
+
+#[test]
+fn only_a_pod_that_may_still_run_is_removed_by_force() {
+    for (tree, is_forced) in [("Job/report runs=5s", false), ("Pod/debug", true)] {
+        let mut sitting = Sitting::of_tree(tree);
+        for (seconds, request) in [
+            (60, json!({ "fault": { "nodeOutage": { "node": "zone-a-01" } } })),
+            (600, json!({ "delete": { "kind": "Node", "name": "zone-a-01" } })),
+        ] {
+            sitting.actions.push(UserAction::after(
+                Time::from_secs(seconds),
+                Operation::Requests(vec![request]),
+            ));
+        }
+        let recorder = NodeRecorder::new(Roster::new(&sitting.scenario).into(), &sitting.scenario.config);
+        let report = NodeReport::finish(&mut sitting.perform(recorder).runs_mut()[0]).unwrap();
+        let removal = report
+            .steps()
+            .iter()
+            .find(|step| step.title(Lang::En).ends_with("is removed"));
+        let cause = removal.unwrap().cause(Lang::En);
+        assert_eq!(cause.contains("forced"), is_forced, "{cause}");
     }
 }

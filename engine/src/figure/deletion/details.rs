@@ -201,7 +201,10 @@ impl<'a> Annotator<'a> {
                 object_state.rows.insert(0, Row::Warning("silent"))
             }
             Facts::Pod(pod) => {
-                if world.is_kubelet_down(pod.node) && !self.pods_on_down_nodes.contains(&(index, pod.node)) {
+                if world.is_kubelet_down(pod.node)
+                    && pod.phase != PodPhase::Succeeded
+                    && !self.pods_on_down_nodes.contains(&(index, pod.node))
+                {
                     self.pods_on_down_nodes.push((index, pod.node));
                 }
                 let mut timers = nodes
