@@ -3,6 +3,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { dirname } from "node:path";
 import * as messages from "../dist/locales/messages.js";
 import { type Figure, FigureError, type FigureOptions, type FigureProblem, figure } from "./figure.js";
+import { cachedFigure, type FigureStore, memoryStore } from "./figure-cache.js";
 import { describeProblem } from "./figure-error.js";
 import { withoutSource } from "./image/source.js";
 
@@ -20,19 +21,20 @@ export interface Fence {
 
 /** A figure with its fallback `<img>`, for a plugin that puts both into the page. */
 export function renderFence(fence: Fence, defaults: FigureOptions) {
-  const { svg, alt, ...rest } = drawFence(fence, defaults);
+  const { svg, alt, ...rest } = drawFence(fence, defaults, memoryStore);
   // Unlike base64, percent-encoded text compresses well.
   return { ...rest, image: { src: `data:image/svg+xml,${encodeURIComponent(withoutSource(svg))}`, alt } };
 }
 
 /** Prints the warnings and the notes. They and the errors name the lines of the page. */
-export function drawFence(fence: Fence, defaults: FigureOptions): Figure {
+export function drawFence(fence: Fence, defaults: FigureOptions, store?: FigureStore): Figure {
   const path = fence.path ?? "<markdown>";
   const inPage = ({ message, line = 0 }: FigureProblem) => ({ message, line: openingLine(fence) + line });
   try {
     const folder = fence.path === undefined ? undefined : dirname(fence.path);
     const options = { folder, ...defaults, ...parseMeta(fence.meta, defaults.lang ?? "en") };
-    const result = figure(fence.text, options.animate ? options : { step: "auto", ...options });
+    const withStep: FigureOptions = options.animate ? options : { step: "auto", ...options };
+    const result = store ? cachedFigure(store, fence.text, withStep) : figure(fence.text, withStep);
     for (const warning of result.warnings) {
       const text = describeProblem(path, inPage(warning));
       console.warn(`kubeloupe: ${messages.figure_warning(options.lang ?? "en", { text })}`);

@@ -190,6 +190,32 @@ const RENDERERS = {
 const fenced = (text, meta = "") => `# Title\n\n\`\`\`kubeloupe ${meta}\n${text}\`\`\`\n`;
 
 for (const [name, render] of Object.entries(RENDERERS)) {
+  test(`${name}: a figure is compiled again only after a change, and repeats its warnings`, async (t) => {
+    const page = fenced(
+      `files: [${name}.yaml]\nsteps: [{ kubectl: kubectl delete cm a }]\nlesson: { hide: [Secrt] }\n`,
+    );
+    const save = (finalizers) =>
+      writeFile(
+        join(folder, `${name}.yaml`),
+        JSON.stringify({ apiVersion: "v1", kind: "ConfigMap", metadata: { name: "a", finalizers } }),
+      );
+    await save([]);
+    const warn = t.mock.method(console, "warn", () => {});
+    const first = await render(page);
+    // Every text that the WebAssembly module returns is decoded.
+    const decode = t.mock.method(TextDecoder.prototype, "decode");
+    const hasCompiled = () => decode.mock.calls.some(({ result }) => result.includes('"frames"'));
+    assert.equal(await render(`\n${page}`), first);
+    assert.ok(!hasCompiled());
+    assert.deepEqual(
+      warn.mock.calls.map((call) => /page\.md:(\d+)/.exec(call.arguments[0])[1]),
+      ["6", "7"],
+    );
+    await save(["example.com/hold"]);
+    assert.match(await render(page), /example\.com\/hold/);
+    assert.ok(hasCompiled());
+  });
+
   test(`${name}: a block becomes a figure with a still, and its text stays text`, async () => {
     const title = `{6 * 7} '"><b>bold</b> &amp; *stars*`;
     const scenario = `${OWNER.replace(/title: .*/, `title: ${JSON.stringify(title)}`)}files: [extra.yaml]\n`;

@@ -8,7 +8,7 @@ import { escapeText } from "../markup.js";
 import type { Command } from "./command.js";
 import { complaint, Failure } from "./failure.js";
 import { tr } from "./language.js";
-import { drawCached } from "./site-cache.js";
+import { diskStore } from "./site-cache.js";
 import { packaged, SiteFolder, sha256, writeIfChanged } from "./site-folder.js";
 import type { Terminal } from "./terminal.js";
 
@@ -94,15 +94,11 @@ const usageError = () => new Failure(tr("site_usage"), tr("cli_example", { comma
 const hasElement = (page: string) => /<\s*kube-loupe/.test(page);
 
 /** Returns a function that turns a block into HTML. In a preview, a block with a mistake becomes its error message. */
-async function createRenderer(
-  target: SiteFolder,
-  { strict, isPreview, terminal }: Omit<Options, "folder" | "hasBuiltIns">,
-) {
-  const { findFences } = await import("../page.js");
+function createRenderer(target: SiteFolder, { strict, isPreview, terminal }: Omit<Options, "folder" | "hasBuiltIns">) {
   return (fence: Fence, root: string): string => {
     if (!isPreview) return target.addFigure(drawFence(fence, { strict }), root);
     try {
-      return target.addFigure(drawCached(fence, strict, findFences), root);
+      return target.addFigure(drawFence(fence, { strict }, diskStore), root);
     } catch (error) {
       const message = complaint(error).join("\n");
       terminal.remark(message.split("\n"));
@@ -124,7 +120,7 @@ async function prepareHugo({ folder = ".", hasBuiltIns, ...options }: Options): 
   const [content, target] = [join(folder, "content"), new SiteFolder(join(folder, "static/kubeloupe"))];
   if (!existsSync(content)) throw new Failure(tr("site_not_hugo", { path: content }));
   const { findFences } = await import("../page.js");
-  const render = await createRenderer(target, options);
+  const render = createRenderer(target, options);
   const figures: Record<string, { path: string; options: string; html: string }[]> = {};
   const files = readdirSync(content, { recursive: true, encoding: "utf8" }).sort();
   for (const file of files.filter((name) => /\.(md|markdown)$/.test(name))) {
@@ -157,7 +153,7 @@ async function readRequest() {
 async function convertMkDocsPage({ folder = "", ...options }: Options): Promise<string> {
   const [{ path, text, root }, { replaceFences }] = [await readRequest(), await import("../page.js")];
   const target = new SiteFolder(folder);
-  const render = await createRenderer(target, options);
+  const render = createRenderer(target, options);
   if (hasElement(text)) target.copyBuiltIns();
   // Admonitions and tabs indent their content.
   const page = replaceFences(path, text, (fence) => render(fence, root), true);
@@ -171,7 +167,7 @@ async function preprocessBook({ hasBuiltIns, ...options }: Options): Promise<unk
   const target = new SiteFolder(join(source, "kubeloupe"));
   // `mdbook serve` adds this setting.
   const isPreview = options.isPreview || context.config.output?.html?.["live-reload-endpoint"] !== undefined;
-  const render = await createRenderer(target, { ...options, isPreview });
+  const render = createRenderer(target, { ...options, isPreview });
   const pending: BookItem[] = [...(book.items ?? book.sections)];
   for (const { Chapter: chapter } of pending) {
     pending.push(...(chapter?.sub_items ?? []));
