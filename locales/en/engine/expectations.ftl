@@ -99,7 +99,7 @@ expectations_conclusion = { $count ->
    *[other] In total, the API server created { $count } Pods and removed { $removed }.
     }
 expectations_conclusion_compared = { $first } Without expectations, it created { $count } and removed { $removed }.
-expectations_conclusion_runaway = { $first } Without expectations, it creates too many Pods and then deletes too many. That cycle repeats, so the run was stopped after { $count } new Pods.
+expectations_conclusion_runaway = { $first } Without expectations, the controller creates too many Pods and then deletes too many. That cycle repeats, so the run was stopped after { $count } new Pods.
 expectations_conclusion_same = { $first } Without expectations, these numbers are the same.
 expectations_conclusion_uncounted = The Pods of StatefulSets, DaemonSets and Jobs are not counted.
 expectations_conclusion_terminating = ReplicaSet { $name } is Terminating, so its Pods are not replaced.
