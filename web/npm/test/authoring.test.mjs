@@ -254,3 +254,8 @@ for (const [name, render] of Object.entries(RENDERERS)) {
 test("remark writes a figure back as its block", async () => {
   assert.equal(String(await remark().use(remarkPlugin).process(fenced(OWNER, "step=1"))), fenced(OWNER, "step=1"));
 });
+
+test("the steps of a figure that has only `files` are checked, whatever their keys", () => {
+  const text = "files: [extra.yaml]\nsteps: [{ delete: ConfigMap/extra }]\n";
+  assert.throws(() => figure(text, { folder }), /:2: steps\[0\]\.delete: unknown field/);
+});

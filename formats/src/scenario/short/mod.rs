@@ -41,7 +41,9 @@ pub fn is_short_form(source: Source<'_>) -> bool {
     // Other tools' files have `steps` too.
     has("tree")
         || has("steps")
-            && (["objects", "generate", "kubeloupe", "zones"].into_iter().any(has)
+            && (["objects", "files", "generate", "kubeloupe", "zones"]
+                .into_iter()
+                .any(has)
                 || read_tree(source, Limits::default()).is_ok_and(|file| steps::are_ours(&file["steps"])))
 }
 
