@@ -29,7 +29,7 @@ async function edit(page, name) {
   await button(page, "Prediction").click();
   await button(page, "Caption").click();
   await button(page, "Remove step").click();
-  await page.locator(".editor-canvas > button").click();
+  await page.locator(".editor-canvas > :first-child > button").last().click();
   await item(-1);
   await button(page, "Undo").click();
   await cards(page).last().click();
