@@ -207,6 +207,15 @@ fn rollout_whose_pods_are_refused_is_a_finding() {
 }
 
 #[test]
+fn list_with_its_kind_last_keeps_the_conditions_of_its_items() {
+    let text = diagnose(&file("reports/list-with-its-kind-last")).text(Lang::En);
+    assert!(
+        text.starts_with("1. The rollout of Deployment default/api has passed its progress deadline."),
+        "{text}"
+    );
+}
+
+#[test]
 fn deployment_has_its_own_deadline() {
     let dump = file(STALLED);
     let dump = replaced(

@@ -3,7 +3,7 @@
 
 use super::document::PartialDocument;
 use super::dot_objects;
-use super::draft::{Draft, Origin};
+use super::draft::{Draft, Origin, TypeMeta};
 use super::note::{Note, Skipped};
 use super::pages::Page;
 use super::source_notes::SourceNotes;
@@ -14,7 +14,7 @@ use crate::error::{LoadError, Place};
 use crate::input::Checkpoint;
 use crate::input::source::FileSkipReason;
 use crate::limits::Limits;
-use kubeloupe_core::object::{Names, Suffix};
+use kubeloupe_core::object::{Kinds, Names, Suffix};
 
 /// The drafts, notes and other data that have been read from the sources so far.
 #[derive(Default)]
@@ -40,6 +40,9 @@ pub(crate) struct Accumulator {
     pub(super) node_count: usize,
     /// The names of the sources, in order. The last is the current one.
     pub(super) sources: Vec<String>,
+    /// The kinds that a path in a support bundle can name, and the type that the current source's path names.
+    pub(super) bundle_kinds: Kinds,
+    pub(super) source_type: TypeMeta,
     /// Tracks the notes about the current source, so that repeated messages share one note.
     pub(super) source_notes: SourceNotes,
     /// The pages of paginated lists, for detecting missing ones.

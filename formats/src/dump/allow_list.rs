@@ -5,7 +5,9 @@
 use super::custom_references::references_in;
 use super::json_buffer::JsonBuffer;
 use crate::input::{MapReader, ReadError, Seed, SeqReader, Token};
-use kubeloupe_core::controllers::{CUSTOM_RESOURCE_FIELDS, annotations_read, fields_read};
+use kubeloupe_core::controllers::{
+    CUSTOM_RESOURCE_FIELDS, HELM_POLICY_ANNOTATION, annotations_read, fields_read,
+};
 use std::sync::LazyLock;
 
 /// The keys of large collections. Only a few fields in them are read, in a pod or a pod template.
@@ -20,8 +22,29 @@ pub(super) const PRUNABLE_KEYS: &[&str] = &[
     "projected",
 ];
 
+/// The fields that become [`DraftFacts`](super::DraftFacts).
+const FACT_FIELDS: &[&str] = &[
+    "spec.finalizers",
+    "spec.group",
+    "spec.names",
+    "spec.nodeName",
+    "spec.parentRef",
+    "spec.renewTime",
+    "spec.scope",
+    "spec.taints",
+    "spec.template.metadata.labels",
+    "spec.terminationGracePeriodSeconds",
+    "spec.tolerations",
+    "spec.unschedulable",
+    "spec.version",
+    "spec.versions.name",
+    "spec.versions.served",
+    "status.conditions",
+    "status.phase",
+];
+
 /// A tree of allowed fields. A node without children allows the whole value.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(super) struct Filter {
     children: Vec<(&'static str, Filter)>,
     /// Only the presence of the value matters, so it is replaced with `{}`, `[]`, `""` or `null`.
@@ -34,6 +57,8 @@ pub(super) struct Filter {
     allows_whole_value: bool,
     /// The fields that are not among `children` keep their references. Set for the spec of a custom resource.
     pub(super) keeps_references: bool,
+    /// Otherwise, a number that is not an integer becomes `null`.
+    keeps_floats: bool,
 }
 
 struct Filters {
@@ -73,7 +98,6 @@ static FILTERS: LazyLock<Filters> = LazyLock::new(|| {
         custom: new_custom_filter(),
         annotations: new_annotations_filter(),
     };
-    // Typed lists of built-in kinds are read with the union, and would be slowed down.
     filters.union.get_or_insert("spec").keeps_references = false;
     for ((group, kind), path) in fields_read() {
         let position = filters
@@ -122,6 +146,47 @@ impl Filter {
     /// The filter for an object whose group or kind is not known yet.
     pub(super) fn any_kind() -> &'static Filter {
         &FILTERS.union
+    }
+
+    /// Like [`Self::any_kind`], for a copy from which the object's facts are read later.
+    pub(super) fn any_kind_with_facts() -> &'static Filter {
+        static FILTER: LazyLock<Filter> = LazyLock::new(|| {
+            let mut filter = FILTERS.union.clone();
+            FACT_FIELDS.iter().for_each(|path| filter.allow(path));
+            filter
+        });
+        &FILTER
+    }
+
+    /// The filter for an exact copy.
+    pub(super) fn everything() -> &'static Filter {
+        static FILTER: LazyLock<Filter> = LazyLock::new(|| Filter {
+            keeps_floats: true,
+            ..Filter::default()
+        });
+        &FILTER
+    }
+
+    /// The filter for `metadata.managedFields`, which shows who owns the annotation `helm.sh/resource-policy`.
+    pub(super) fn managed_fields() -> &'static Filter {
+        static FILTER: LazyLock<Filter> = LazyLock::new(|| {
+            let mut filter = Filter::default();
+            filter.allow("manager");
+            let annotation = format!("f:{HELM_POLICY_ANNOTATION}").leak();
+            ["fieldsV1", "f:metadata", "f:annotations", annotation]
+                .into_iter()
+                .fold(&mut filter, Filter::get_or_insert);
+            filter
+        });
+        &FILTER
+    }
+
+    /// Whether a built-in kind of this name has a filter of its own.
+    pub(super) fn has_built_in_kind(kind: &str) -> bool {
+        FILTERS
+            .by_kind
+            .iter()
+            .any(|entry| entry.1 == kind && !is_custom_group(entry.0))
     }
 
     /// The filter for `metadata.annotations`.
@@ -188,6 +253,20 @@ impl Filter {
 pub(super) struct CapturedFields(JsonBuffer);
 
 impl CapturedFields {
+    /// The allowed fields of an object that [`Self::take`] has returned.
+    pub(super) fn filtered(json: &str, filter: &Filter) -> Self {
+        let (mut object, mut fields) = (JsonBuffer::default(), JsonBuffer::default());
+        let mut input = serde_json::Deserializer::from_slice(json.as_bytes());
+        if FilteredCopy(filter, &mut object).read(&mut input).is_ok() {
+            fields.push_json(&object.as_str()[1..object.len - 1]);
+        }
+        CapturedFields(fields)
+    }
+
+    pub(super) fn shrink_to_fit(&mut self) {
+        self.0.shrink_to_fit();
+    }
+
     /// Copies the allowed part of the next value, and returns it.
     pub(super) fn read<'de>(
         &mut self,
@@ -254,6 +333,9 @@ impl Seed for FilteredCopy<'_> {
             Token::Bool(value) => json.push_json(if value { "true" } else { "false" }),
             Token::Signed(value) => json.push_json(&value.to_string()),
             Token::Unsigned(value) => json.push_json(&value.to_string()),
+            Token::Float(value) if filter.keeps_floats => {
+                json.push_json(&serde_json::Value::from(value).to_string())
+            }
             _ => json.push_json("null"),
         }
         Ok(allows_all)

@@ -1,9 +1,9 @@
 //! Reads each JSON or YAML document as an object, a list of objects or a watch event.
 
 use super::accumulator::{Accumulator, Graph};
-use super::allow_list::{Filter, PRUNABLE_KEYS, is_custom_group};
+use super::allow_list::{CapturedFields, Filter, PRUNABLE_KEYS, is_custom_group};
 use super::body::{KindClass, ObjectBody};
-use super::draft::{Draft, DraftFields};
+use super::draft::{Draft, DraftFacts, DraftFields, Origin, TypeMeta};
 use super::metadata::Metadata;
 use super::note::Skipped;
 use super::watch::WatchEvent;
@@ -11,12 +11,12 @@ use crate::error::Issue;
 use crate::error::{LoadError, Problem};
 use crate::input::source::FileSkipReason;
 use crate::input::{
-    Checkpoint, Context, DocumentSink, Input, MapReader, MappingSeed, ReadError, Seed, Segment, SeqReader,
-    SingleValueMap, SourceDiagnostic, Text, TextPrefix, Token,
+    Checkpoint, Context, DocumentSink, FieldVisitor, Input, MapReader, MappingSeed, ReadError, Seed, Segment,
+    SeqReader, SingleValueMap, SourceDiagnostic, Text, TextPrefix, Token,
 };
 use crate::limits::Limit;
 use kubeloupe_core::controllers::HELM_POLICY_ANNOTATION;
-use kubeloupe_core::object::Name;
+use kubeloupe_core::object::{Name, Names};
 
 /// Passes whole documents to [`Document`], and those that arrive field by field to [`PartialDocument`].
 pub(crate) struct Reader<'c, 'n> {
@@ -63,6 +63,9 @@ impl<'n> DocumentSink<'n> for Reader<'_, 'n> {
 
     fn begin_source(&mut self, name: &str) {
         self.accumulator.begin_source(name);
+        let kinds = &self.accumulator.bundle_kinds;
+        self.accumulator.source_type =
+            super::bundle::type_from_path(name, self.context.names, kinds).unwrap_or_default();
     }
 
     fn end_source(&mut self, start: &Checkpoint) -> Result<(), Problem> {
@@ -93,12 +96,7 @@ impl<'n> DocumentSink<'n> for Reader<'_, 'n> {
     // Returns `true` to receive the document's fields and elements one at a time.
     fn begin_streamed_document(&mut self, number: u32, is_array: bool) -> bool {
         self.accumulator.begin_document(number);
-        self.accumulator.partial_document = Some(PartialDocument::new(
-            self.accumulator,
-            KindClass::Any,
-            0,
-            is_array,
-        ));
+        self.accumulator.partial_document = Some(PartialDocument::new(self.accumulator, None, 0, is_array));
         true
     }
 
@@ -113,8 +111,7 @@ impl<'n> DocumentSink<'n> for Reader<'_, 'n> {
 
     fn begin_items(&mut self) {
         if let Some(partial) = &mut self.accumulator.partial_document {
-            partial.has_items = true;
-            partial.assumed_element_class = assumed_element_class(self.context.names.text(partial.kind));
+            partial.begin_items(self.context.names, self.accumulator.source_type);
         }
     }
 
@@ -122,7 +119,7 @@ impl<'n> DocumentSink<'n> for Reader<'_, 'n> {
         let partial = self.accumulator.partial_document.as_ref();
         Document {
             item_number: index.saturating_add(1),
-            assumed_class: partial.map_or(KindClass::Any, |partial| partial.assumed_element_class),
+            list_type: partial.map(|partial| partial.element_type),
             // The elements of a top-level array are parsed on their own, so they start at depth 0.
             depth: partial.map_or(0, |partial| u32::from(!partial.is_array)),
             ..Document::new(self.context, self.accumulator)
@@ -132,10 +129,7 @@ impl<'n> DocumentSink<'n> for Reader<'_, 'n> {
 
     fn end_streamed_document(&mut self) -> Result<(), ReadError> {
         match self.accumulator.partial_document.take() {
-            Some(partial) if partial.is_array => {
-                partial.finish_array(self.accumulator, 0);
-                Ok(())
-            }
+            Some(partial) if partial.is_array => partial.finish_array(self.context, self.accumulator, 0),
             Some(partial) => partial.finish_mapping(self.context, self.accumulator, 0),
             None => Ok(()),
         }
@@ -156,8 +150,8 @@ pub(crate) struct Document<'c, 'n> {
     accumulator: &'c mut Accumulator,
     /// The position in the enclosing list, from 1; 0 for a top-level document.
     item_number: u32,
-    /// The kind class to assume if the document has no `kind`: that of the elements of the enclosing typed list.
-    assumed_class: KindClass,
+    /// What the enclosing list, if there is one, has said so far about the type of its elements.
+    list_type: Option<TypeMeta>,
     /// The number of enclosing lists and watch events.
     depth: u32,
 }
@@ -168,7 +162,7 @@ impl<'c, 'n> Document<'c, 'n> {
             context,
             accumulator,
             item_number: 0,
-            assumed_class: KindClass::Any,
+            list_type: None,
             depth: 0,
         }
     }
@@ -202,10 +196,10 @@ impl Seed for Document<'_, '_> {
             context,
             accumulator,
             item_number,
-            assumed_class,
+            list_type,
             depth,
         } = self;
-        let mut partial = PartialDocument::new(accumulator, assumed_class, depth, false);
+        let mut partial = PartialDocument::new(accumulator, list_type, depth, false);
         while let Some(key) = map.key()? {
             if let Err(error) = partial.read_field(context, accumulator, &key, &mut map) {
                 context.add_to_path(Segment::Field(key.into()));
@@ -223,29 +217,35 @@ impl Seed for Document<'_, '_> {
             depth,
             ..
         } = self;
-        let partial = PartialDocument::new(accumulator, KindClass::Any, depth, true);
+        let partial = PartialDocument::new(accumulator, None, depth, true);
         ItemsReader {
             context,
             accumulator: &mut *accumulator,
-            assumed_class: KindClass::Any,
+            element_type: partial.element_type,
             depth,
         }
         .list(list)?;
-        partial.finish_array(accumulator, item_number);
-        Ok(())
+        partial.finish_array(context, accumulator, item_number)
     }
 }
 
 /// A partly read document. Whether it is an object or a list is often known only at its end, because kubectl prints
 /// `items` before `kind`.
-pub(super) struct PartialDocument {
+pub(crate) struct PartialDocument {
     /// The indexes in the accumulator at which this document's objects ([`Draft`]s) and [`Note`](super::Note)s begin.
     first_draft_index: usize,
     first_note_index: usize,
     api_version: Name,
     kind: Name,
     metadata: Metadata,
+    has_metadata: bool,
     body: ObjectBody,
+    /// The fields that came before the type or the metadata, which decide how they are read.
+    deferred_fields: CapturedFields,
+    /// The pod template was already offered to the sample that indicates the version.
+    is_sampled: bool,
+    /// See [`Document::list_type`].
+    list_type: Option<TypeMeta>,
     has_items: bool,
     /// `type` of a watch event, and whether it has an `object`.
     event_type: Option<WatchEvent>,
@@ -255,26 +255,61 @@ pub(super) struct PartialDocument {
     depth: u32,
     /// The document is an array instead of a mapping.
     is_array: bool,
-    /// The kind class to assume for list elements that have no `kind`.
-    assumed_element_class: KindClass,
+    /// The type to assume for list elements that have none.
+    element_type: TypeMeta,
 }
 
 impl PartialDocument {
-    fn new(accumulator: &Accumulator, assumed_class: KindClass, depth: u32, is_array: bool) -> Self {
+    fn new(accumulator: &Accumulator, list_type: Option<TypeMeta>, depth: u32, is_array: bool) -> Self {
         PartialDocument {
             first_draft_index: accumulator.drafts.len(),
             first_note_index: accumulator.notes.len(),
             api_version: Name::EMPTY,
             kind: Name::EMPTY,
             metadata: Metadata::default(),
-            body: ObjectBody::new(assumed_class),
+            has_metadata: false,
+            body: ObjectBody::default(),
+            deferred_fields: CapturedFields::default(),
+            is_sampled: false,
+            list_type,
             has_items: false,
             event_type: None,
             has_object: false,
             status_message: None,
             depth,
             is_array,
-            assumed_element_class: KindClass::Any,
+            element_type: accumulator.source_type,
+        }
+    }
+
+    /// The document's own type, completed with that of the enclosing list unless their kinds differ.
+    fn type_meta(&self) -> TypeMeta {
+        let list_type = self
+            .list_type
+            .filter(|list| [Name::EMPTY, list.kind].contains(&self.kind));
+        TypeMeta {
+            api_version: self.api_version,
+            kind: self.kind,
+        }
+        .or(list_type.unwrap_or_default())
+    }
+
+    /// The type of the elements, as far as it is known: `Pod` for a `PodList`, and none for a `List`.
+    fn declared_element_type(&self, names: &mut Names) -> TypeMeta {
+        match names.text(self.kind).strip_suffix("List").map(str::to_owned) {
+            Some(kind) if !kind.is_empty() => TypeMeta {
+                api_version: self.api_version,
+                kind: names.intern(&kind),
+            },
+            _ => TypeMeta::default(),
+        }
+    }
+
+    fn begin_items(&mut self, names: &mut Names, source_type: TypeMeta) {
+        self.has_items = true;
+        self.element_type = self.declared_element_type(names).or(source_type);
+        if self.kind == Name::EMPTY && self.element_type.kind == Name::EMPTY {
+            self.element_type.api_version = self.api_version;
         }
     }
 
@@ -287,16 +322,17 @@ impl PartialDocument {
     ) -> Result<(), ReadError> {
         match key {
             "apiVersion" => self.api_version = map.read(Text::new(context))?,
-            "kind" => {
-                self.kind = map.read(Text::new(context))?;
-                self.body.class = KindClass::from_kind(self.kind, context.names);
-            }
+            "kind" => self.kind = map.read(Text::new(context))?,
             "metadata" => {
+                self.has_metadata = true;
                 self.metadata = Metadata::default();
                 map.read(MappingSeed::strict(context, &mut self.metadata))?;
             }
             "type" if self.lacks_type_and_name() => {
-                self.event_type = WatchEvent::from_type(&map.read(TextPrefix)?)
+                let text = map.read(TextPrefix)?;
+                self.event_type = WatchEvent::from_type(&text);
+                // A Secret has a type too.
+                self.body.capture(key, &text.into());
             }
             "object" if self.lacks_type_and_name() => {
                 self.has_object = true;
@@ -307,48 +343,33 @@ impl PartialDocument {
                     ..Document::new(context, accumulator)
                 })?;
             }
-            "message" if context.names.text(self.kind) == "Status" => {
+            "message" if matches!(context.names.text(self.kind), "" | "Status") => {
                 self.status_message = Some(map.read(TextPrefix)?)
             }
             "items" => {
-                self.has_items = true;
-                let assumed_class = assumed_element_class(context.names.text(self.kind));
+                self.begin_items(context.names, accumulator.source_type);
                 let depth = self.depth + 1;
                 context.check_limit(Limit::Depth, depth as usize)?;
                 map.read(ItemsReader {
                     context,
                     accumulator,
-                    assumed_class,
+                    element_type: self.element_type,
                     depth,
                 })?;
             }
-            // Sample ReplicaSet templates to infer the Kubernetes version. `repairs_uids` tells a dump from a scenario:
-            // it is set only while a dump is read.
-            "spec"
-                if self.body.class == KindClass::Workload
-                    && accumulator.repairs_uids
-                    && !context.keep_workload_fields
-                    && let Some(hash_label) = accumulator
-                        .template_sample
-                        .hash_label_if_sampled(context.names, &self.metadata.meta) =>
+            // Only the workload controllers read these in full, and only in a ControllerRevision.
+            "data" | "revision"
+                if !context.keep_workload_fields || context.names.text(self.api_version) == "v1" =>
             {
-                let spec = map.read_json_value()?;
-                self.body.capture(key, &spec);
-                accumulator
-                    .template_sample
-                    .add(&self.metadata.meta, hash_label, &spec);
+                self.body.read_other_field(key, map)?
             }
-            "spec" => self.body.read_spec(context, map)?,
-            "status" if self.is_terminating_custom_resource(context) => {
-                self.body.capture_status_with_conditions(&map.read_json_value()?);
-            }
-            "status" => self.body.read_status(context, map)?,
-            "data" | "revision" => {
-                // kubectl prints `data` before `kind`. In the apps group, only a ControllerRevision has it.
-                if self.kind == Name::EMPTY && context.names.text(self.api_version).starts_with("apps/") {
-                    self.body.class = KindClass::RevisionHistory;
+            "spec" | "status" | "data" | "revision" => {
+                if self.has_metadata && self.type_meta().is_complete() {
+                    self.read_deferred_fields(context, accumulator)?;
+                    self.read_body_field(context, accumulator, key, map)?;
+                } else {
+                    self.deferred_fields.read(key, Filter::everything(), map)?;
                 }
-                self.body.read_revision_field(context, key, map)?;
             }
             "subjects" => {
                 // The names of users and groups identify people, and kept fields can enter a link.
@@ -363,28 +384,101 @@ impl PartialDocument {
             _ => self.body.read_other_field(key, map)?,
         }
         // Select the allow-list of fields for this group and kind, unless fields were already copied without it.
-        if self.body.filter.is_none()
-            && self.body.captured_fields.is_empty()
-            && ![self.api_version, self.kind].contains(&Name::EMPTY)
-        {
-            let (group, _) = context
-                .names
-                .text(self.api_version)
-                .split_once('/')
-                .unwrap_or_default();
-            self.body.filter = Some(Filter::for_kind(group, context.names.text(self.kind)));
+        if matches!(key, "apiVersion" | "kind") && self.body.captured_fields.is_empty() {
+            self.body.filter = self.type_meta().filter(context.names);
         }
         Ok(())
+    }
+
+    /// Reads a field whose meaning depends on the object's type or metadata.
+    fn read_body_field<'de>(
+        &mut self,
+        context: &mut Context<'_>,
+        accumulator: &mut Accumulator,
+        key: &str,
+        map: &mut impl MapReader<'de>,
+    ) -> Result<(), ReadError> {
+        if self.body.filter.is_none()
+            && matches!(key, "spec" | "status")
+            && let Some(filter) = self.type_meta().filter(context.names)
+        {
+            self.body.set_filter(filter);
+        }
+        match key {
+            "spec"
+                if self.body.class == KindClass::Workload
+                    && let Some(hash_label) = self.hash_label_if_sampled(context, accumulator) =>
+            {
+                let spec = map.read_json_value()?;
+                self.body.capture(key, &spec);
+                accumulator
+                    .template_sample
+                    .add(&self.metadata.meta, hash_label, &spec);
+            }
+            "spec" => self.body.read_spec(context, map)?,
+            "status" if self.is_terminating_custom_resource(context) => {
+                self.body.capture_status_with_conditions(&map.read_json_value()?);
+            }
+            "status" => self.body.read_status(context, map)?,
+            _ => self.body.read_revision_field(context, key, map)?,
+        }
+        Ok(())
+    }
+
+    /// Classifies the object by the kind that is known now, and reads the fields that had to wait for it.
+    fn read_deferred_fields(
+        &mut self,
+        context: &mut Context<'_>,
+        accumulator: &mut Accumulator,
+    ) -> Result<(), ReadError> {
+        self.body.class = KindClass::from_kind(self.type_meta().kind, context.names);
+        let Some(json) = self.deferred_fields.take() else {
+            return Ok(());
+        };
+        MappingSeed::strict(context, &mut DeferredFieldReader(self, accumulator))
+            .read(&mut serde_json::Deserializer::from_slice(json.as_bytes()))
+    }
+
+    /// Reduces the deferred fields of an element that waits for the end of its list to those that some kind needs.
+    fn shrink_deferred_fields(&mut self, context: &Context<'_>, accumulator: &mut Accumulator) {
+        let type_meta = self.type_meta();
+        // Any field of a custom resource can hold a reference.
+        let is_built_in = match type_meta.api_version {
+            Name::EMPTY => Filter::has_built_in_kind(context.names.text(type_meta.kind)),
+            _ => !is_custom_group(type_meta.group(context.names)),
+        };
+        if is_built_in
+            && !context.keep_workload_fields
+            && let Some(json) = self.deferred_fields.take()
+        {
+            if let Some(hash_label) = self.hash_label_if_sampled(context, accumulator)
+                && json.contains(r#""template":"#)
+                && let Ok(fields) = serde_json::from_str::<serde_json::Value>(&json)
+            {
+                accumulator
+                    .template_sample
+                    .add(&self.metadata.meta, hash_label, &fields["spec"]);
+            }
+            self.is_sampled = true;
+            self.deferred_fields = CapturedFields::filtered(&json, Filter::any_kind_with_facts());
+        }
+        self.deferred_fields.shrink_to_fit();
+    }
+
+    /// ReplicaSet templates are sampled to infer the Kubernetes version of a dump, for which `repairs_uids` is set.
+    fn hash_label_if_sampled(&self, context: &Context<'_>, accumulator: &Accumulator) -> Option<Name> {
+        if self.is_sampled || !accumulator.repairs_uids || context.keep_workload_fields {
+            return None;
+        }
+        accumulator
+            .template_sample
+            .hash_label_if_sampled(context.names, &self.metadata.meta)
     }
 
     fn is_terminating_custom_resource(&self, context: &Context<'_>) -> bool {
         self.metadata.meta.is_deleting()
             && self.body.filter.is_some()
-            && context
-                .names
-                .text(self.api_version)
-                .split_once('/')
-                .is_some_and(|(group, _)| is_custom_group(group))
+            && is_custom_group(self.type_meta().group(context.names))
     }
 
     /// Whether no apiVersion, kind or name has been read yet.
@@ -393,11 +487,45 @@ impl PartialDocument {
     }
 
     /// Finishes a document that is an array.
-    fn finish_array(self, accumulator: &mut Accumulator, item_number: u32) {
+    fn finish_array(
+        self,
+        context: &mut Context<'_>,
+        accumulator: &mut Accumulator,
+        item_number: u32,
+    ) -> Result<(), ReadError> {
         if accumulator.drafts.len() == self.first_draft_index {
             accumulator.remove_skipped_notes(self.first_note_index);
             accumulator.record_skipped_value(accumulator.origin_of_item(item_number), Skipped::List);
         }
+        self.finish_elements(context, accumulator)
+    }
+
+    /// Gives the elements of a list the type that they omit, and finishes those that have waited for it.
+    fn finish_elements(
+        &self,
+        context: &mut Context<'_>,
+        accumulator: &mut Accumulator,
+    ) -> Result<(), ReadError> {
+        let declared_type = self.declared_element_type(context.names);
+        for index in self.first_draft_index..accumulator.drafts.len() {
+            let draft = &mut accumulator.drafts[index];
+            let own_type = TypeMeta {
+                api_version: draft.api_version,
+                kind: draft.kind,
+            };
+            let TypeMeta { api_version, kind } =
+                own_type.or(declared_type).or_if_kindless(accumulator.source_type);
+            (draft.api_version, draft.kind) = (api_version, kind);
+            match std::mem::take(&mut draft.facts) {
+                DraftFacts::Deferred(mut element) => {
+                    let origin = draft.origin;
+                    (element.api_version, element.kind) = (api_version, kind);
+                    accumulator.drafts[index] = element.into_draft(context, accumulator, origin)?;
+                }
+                facts => draft.facts = facts,
+            }
+        }
+        Ok(())
     }
 
     /// Finishes a document that is a mapping: a watch event, a `Status`, a list or an object.
@@ -426,7 +554,11 @@ impl PartialDocument {
             accumulator.record_watch_event((object_count == 1).then_some(self.first_draft_index), event_type);
             return Ok(());
         }
-        if let Some(message) = self.status_message.as_ref().filter(|_| !has_name) {
+        if let Some(message) = self
+            .status_message
+            .as_ref()
+            .filter(|_| !has_name && kind == "Status")
+        {
             accumulator.record_status(message);
             return Ok(());
         }
@@ -446,7 +578,7 @@ impl PartialDocument {
         if is_list {
             accumulator.increment_list_count();
             let Metadata {
-                meta,
+                ref meta,
                 has_continue_token,
                 remaining_item_count,
                 ..
@@ -456,15 +588,11 @@ impl PartialDocument {
                 object_count as u64,
                 has_continue_token.then_some(remaining_item_count),
             );
-            let item_kind = element_kind(kind).map(str::to_owned);
-            if let Some(item_kind) = item_kind {
-                let item_kind = context.names.intern(&item_kind);
-                if object_count == 0 && !has_continue_token {
-                    context.names.empty_lists.push((self.api_version, item_kind));
-                }
-                fill_in_type_meta(accumulator, self.first_draft_index, self.api_version, item_kind);
+            let item_kind = self.declared_element_type(context.names).kind;
+            if item_kind != Name::EMPTY && object_count == 0 && !has_continue_token {
+                context.names.empty_lists.push((self.api_version, item_kind));
             }
-            return Ok(());
+            return self.finish_elements(context, accumulator);
         }
         // This is not a list, so its `items` were not objects, even if they looked like objects.
         accumulator.drop_drafts(self.first_draft_index);
@@ -488,6 +616,36 @@ impl PartialDocument {
             );
             return Ok(());
         }
+        if self.list_type.is_none() {
+            TypeMeta {
+                api_version: self.api_version,
+                kind: self.kind,
+            } = self.type_meta().or_if_kindless(accumulator.source_type);
+        }
+        let draft = if self.list_type.is_none() || self.type_meta().is_complete() {
+            self.into_draft(context, accumulator, origin)?
+        } else {
+            self.shrink_deferred_fields(context, accumulator);
+            Draft {
+                api_version: self.api_version,
+                kind: self.kind,
+                origin,
+                facts: DraftFacts::Deferred(Box::new(self)),
+                ..Draft::default()
+            }
+        };
+        accumulator.drafts.push(draft);
+        context.check_limit(Limit::Objects, accumulator.drafts.len())
+    }
+
+    fn into_draft(
+        mut self,
+        context: &mut Context<'_>,
+        accumulator: &mut Accumulator,
+        origin: Origin,
+    ) -> Result<Draft, ReadError> {
+        self.read_deferred_fields(context, accumulator)?;
+        let type_meta = self.type_meta();
         let Metadata {
             meta,
             annotations,
@@ -515,8 +673,9 @@ impl PartialDocument {
         let mut body = self.body;
         let allowed_annotations =
             (!annotations.is_empty()).then(|| Filter::annotations().apply(&annotations.clone().into()));
-        let managed_fields_json =
-            helm_policy_managed_fields.map_or_else(String::new, |json| format!(r#","managedFields":{json}"#));
+        let managed_fields_json = helm_policy_managed_fields
+            .filter(|_| annotations.contains_key(HELM_POLICY_ANNOTATION))
+            .map_or_else(String::new, |json| format!(r#","managedFields":{json}"#));
         body.captured_fields.push(
             "metadata",
             allowed_annotations.map(|json| format!(r#"{{"annotations":{json}{managed_fields_json}}}"#)),
@@ -525,8 +684,8 @@ impl PartialDocument {
             Some(_) => DraftFields::Final(context.names.intern(&json)),
             None => DraftFields::Provisional(json.into()),
         });
-        let is_deployment = context.names.text(self.kind) == "Deployment"
-            && context.names.text(self.api_version) == "apps/v1";
+        let is_deployment = context.names.text(type_meta.kind) == "Deployment"
+            && context.names.text(type_meta.api_version) == "apps/v1";
         // The deletion cost of a pod is read from its JSON, even if it has no spec.
         if class == KindClass::Pod && !annotations.is_empty() && body.keeps_full_json(context) {
             body.full_json.get_or_insert_default();
@@ -555,7 +714,7 @@ impl PartialDocument {
         let PartialDocument {
             api_version, kind, ..
         } = self;
-        accumulator.drafts.push(Draft {
+        Ok(Draft {
             api_version,
             kind,
             meta,
@@ -563,8 +722,20 @@ impl PartialDocument {
             origin,
             full_json,
             fields_json,
-        });
-        context.check_limit(Limit::Objects, accumulator.drafts.len())
+        })
+    }
+}
+
+struct DeferredFieldReader<'a>(&'a mut PartialDocument, &'a mut Accumulator);
+
+impl FieldVisitor for DeferredFieldReader<'_> {
+    fn field<'de>(
+        &mut self,
+        context: &mut Context<'_>,
+        key: &str,
+        map: &mut impl MapReader<'de>,
+    ) -> Result<(), ReadError> {
+        self.0.read_body_field(context, self.1, key, map)
     }
 }
 
@@ -573,33 +744,11 @@ pub(crate) fn is_truncated_list(api_version: &str, kind: &str) -> bool {
     !api_version.is_empty() && kind != "List" && "List".starts_with(kind)
 }
 
-/// The kind class to assume for the elements of a list of kind `list_kind`.
-fn assumed_element_class(list_kind: &str) -> KindClass {
-    element_kind(list_kind).map_or(KindClass::Any, KindClass::from_kind_name)
-}
-
-/// Copies a typed list's apiVersion and element kind to its elements, which omit both.
-fn fill_in_type_meta(accumulator: &mut Accumulator, first_draft_index: usize, api_version: Name, kind: Name) {
-    for draft in &mut accumulator.drafts[first_draft_index..] {
-        if draft.kind == Name::EMPTY {
-            draft.kind = kind;
-        }
-        if draft.api_version == Name::EMPTY {
-            draft.api_version = api_version;
-        }
-    }
-}
-
-/// Returns `Pod` for `PodList`, and `None` for `List`, whose elements can be of any kind.
-fn element_kind(list_kind: &str) -> Option<&str> {
-    list_kind.strip_suffix("List").filter(|kind| !kind.is_empty())
-}
-
 /// Reads `items`. A value that is not an array is ignored.
 struct ItemsReader<'c, 'n> {
     context: &'c mut Context<'n>,
     accumulator: &'c mut Accumulator,
-    assumed_class: KindClass,
+    element_type: TypeMeta,
     depth: u32,
 }
 
@@ -614,7 +763,7 @@ impl Seed for ItemsReader<'_, '_> {
         let ItemsReader {
             context,
             accumulator,
-            assumed_class,
+            element_type,
             depth,
         } = self;
         let mut item_number: u32 = 0;
@@ -624,7 +773,7 @@ impl Seed for ItemsReader<'_, '_> {
                 context,
                 accumulator,
                 item_number,
-                assumed_class,
+                list_type: Some(element_type),
                 depth,
             };
             match list.read(element) {

@@ -1,6 +1,8 @@
+use super::allow_list::Filter;
 use super::body::ObjectBody;
+use super::document::PartialDocument;
 use super::node_fields::NodeControllerFields;
-use kubeloupe_core::object::{Name, NamespaceCondition, ObjectMeta, PodFacts};
+use kubeloupe_core::object::{Name, Names, NamespaceCondition, ObjectMeta, PodFacts};
 
 /// A parsed object whose kind is not resolved yet. Its times are in nanoseconds since 1970.
 #[derive(Default)]
@@ -14,6 +16,45 @@ pub(crate) struct Draft {
     pub(crate) fields_json: Option<DraftFields>,
     /// The JSON of a workload, revision or pod, if the workload controllers need it.
     pub(crate) full_json: Option<Box<serde_json::Value>>,
+}
+
+/// An apiVersion and a kind, each of which is empty if it is unknown.
+#[derive(Clone, Copy, Default)]
+pub(super) struct TypeMeta {
+    pub(super) api_version: Name,
+    pub(super) kind: Name,
+}
+
+impl TypeMeta {
+    pub(super) fn is_complete(self) -> bool {
+        self.api_version != Name::EMPTY && self.kind != Name::EMPTY
+    }
+
+    /// Takes what is unknown from `other`.
+    pub(super) fn or(self, other: Self) -> Self {
+        let or = |own, other| if own == Name::EMPTY { other } else { own };
+        TypeMeta {
+            api_version: or(self.api_version, other.api_version),
+            kind: or(self.kind, other.kind),
+        }
+    }
+
+    pub(super) fn or_if_kindless(self, other: Self) -> Self {
+        if self.kind == Name::EMPTY {
+            other.or(self)
+        } else {
+            self
+        }
+    }
+
+    pub(super) fn group(self, names: &Names) -> &str {
+        names.text(self.api_version).split_once('/').unwrap_or_default().0
+    }
+
+    pub(super) fn filter(self, names: &Names) -> Option<&'static Filter> {
+        self.is_complete()
+            .then(|| Filter::for_kind(self.group(names), names.text(self.kind)))
+    }
 }
 
 /// The JSON of the fields that the [allow-list](super::allow_list) selects.
@@ -49,7 +90,9 @@ impl Draft {
 pub(crate) enum DraftFacts {
     #[default]
     None,
-    /// The object has no `kind`. The enclosing list may supply it later.
+    /// The object waits for the type of its list. The whole draft is replaced at the end of that list.
+    Deferred(Box<PartialDocument>),
+    /// Neither the object nor its list has a `kind`. A live cluster's discovery may supply it.
     KindUnknown(Box<ObjectBody>),
     /// A pod. The fields that the node controllers read are present only if those controllers are simulated.
     Pod(PodFacts, Option<Box<NodeControllerFields>>),

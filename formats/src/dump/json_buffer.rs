@@ -67,6 +67,10 @@ impl JsonBuffer {
         self.push(b':');
     }
 
+    pub(super) fn shrink_to_fit(&mut self) {
+        self.bytes = self.since(0).to_vec();
+    }
+
     /// What was written since `len` was `start`.
     pub(super) fn since(&self, start: usize) -> &[u8] {
         &self.bytes[start..self.len]

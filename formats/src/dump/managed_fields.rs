@@ -6,7 +6,11 @@ use serde_json::{Value, json};
 
 /// Returns, as JSON, the entries of `managed_fields` whose manager owns the annotation. Each keeps only its manager and
 /// that annotation. Returns `None` if there are no such entries.
-pub(super) fn helm_policy_managed_fields(managed_fields: &Value) -> Option<String> {
+pub(super) fn helm_policy_managed_fields(managed_fields: &[u8]) -> Option<String> {
+    str::from_utf8(managed_fields)
+        .ok()
+        .filter(|json| json.contains(HELM_POLICY_ANNOTATION))?;
+    let managed_fields: Value = serde_json::from_slice(managed_fields).ok()?;
     let field = format!("f:{HELM_POLICY_ANNOTATION}");
     let owning_entries = managed_fields
         .as_array()?

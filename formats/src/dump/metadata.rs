@@ -1,4 +1,4 @@
-use super::allow_list::Filter;
+use super::allow_list::{CapturedFields, Filter};
 use crate::error::Expected;
 use crate::input::{
     Bool, Context, ElementVisitor, FieldVisitor, Integer, LenientInteger, ListSeed, MapReader, MappingSeed,
@@ -18,6 +18,7 @@ pub(super) struct Metadata {
     pub(super) has_generate_name: bool,
     /// Annotations that controllers read.
     pub(super) annotations: serde_json::Map<String, serde_json::Value>,
+    has_annotations: bool,
     /// The entries of `managedFields` whose manager owns the annotation `helm.sh/resource-policy`, as JSON.
     pub(super) helm_policy_managed_fields: Option<String>,
     /// For a list: whether it has a continue token, and its `remainingItemCount`.
@@ -87,15 +88,18 @@ impl FieldVisitor for Metadata {
                 meta.labels = labels.0.into();
             }
             "annotations" => {
+                self.has_annotations = true;
                 map.read(MappingSeed::lenient(
                     context,
                     &mut Annotations(&mut self.annotations),
                 ))?;
             }
-            // The API server and kubectl both write `annotations` before `managedFields`.
-            "managedFields" if self.annotations.contains_key(HELM_POLICY_ANNOTATION) => {
-                self.helm_policy_managed_fields =
-                    super::managed_fields::helm_policy_managed_fields(&map.read_json_value()?);
+            "managedFields"
+                if !self.has_annotations || self.annotations.contains_key(HELM_POLICY_ANNOTATION) =>
+            {
+                let mut copy = CapturedFields::default();
+                let json = copy.read(key, Filter::managed_fields(), map)?;
+                self.helm_policy_managed_fields = super::managed_fields::helm_policy_managed_fields(json);
             }
             // The official JavaScript client renames this field.
             "continue" | "_continue" => self.has_continue_token = !map.read(TextPrefix)?.is_empty(),

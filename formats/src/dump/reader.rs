@@ -1,6 +1,6 @@
 use super::assemble::assemble_in_slices;
 use super::document::Reader;
-use super::{Accumulator, AssembledObjects, Dump, Options, bundle};
+use super::{Accumulator, AssembledObjects, Dump, Options};
 use crate::dump::inference::InferredVersion;
 use crate::error::{LoadError, Problem};
 use crate::input::source::FileSkipReason;
@@ -60,6 +60,7 @@ impl<'a> DumpReader<'a> {
     pub fn new(cluster: Cluster, options: Options) -> Self {
         let mut accumulator = Accumulator::default();
         accumulator.repairs_uids = true;
+        accumulator.bundle_kinds = (*cluster.kinds).clone();
         DumpReader {
             cluster,
             options,
@@ -157,7 +158,6 @@ impl<'a> DumpReader<'a> {
     /// Infers the Kubernetes version from the Nodes and ReplicaSets. If they indicate a version, the cluster's minor
     /// and kinds become those of that version. Call it when [`Progress::done`] is true, before [`Self::finish`].
     pub fn infer_version(&mut self) -> Option<InferredVersion> {
-        bundle::fill_in_kinds_from_paths(&mut self.accumulator, &self.cluster.names, &self.cluster.kinds);
         let version = super::node_status::infer_version(&self.cluster.names, &self.accumulator)?;
         self.cluster.minor = version.minor;
         self.cluster.kinds = Arc::new(builtin_kinds(
@@ -180,7 +180,6 @@ impl<'a> DumpReader<'a> {
         work_budget: &mut WorkBudget,
     ) -> (Cluster, Result<Dump, LoadError>) {
         let result = self.with_reader(|feed, reader| feed.finish(reader));
-        bundle::fill_in_kinds_from_paths(&mut self.accumulator, &self.cluster.names, &self.cluster.kinds);
         self.accumulator.replay_watch_events();
         self.accumulator.note_missing_pages();
         let names = Arc::make_mut(&mut self.cluster.names);

@@ -23,22 +23,25 @@ impl TemplateSample {
             .then_some(*label)
     }
 
-    /// Whether an unparsed YAML list item may belong in the sample, judging by its first lines and its first
-    /// `creationTimestamp`.
+    /// Whether an unparsed YAML list item may belong in the sample.
     pub(super) fn may_belong_in_sample(&self, item_text: &str) -> bool {
-        if !item_text
+        // kubectl prints the kind on the item's second line, and the text starts with the line `items:`.
+        let may_be_replica_set = match item_text
             .lines()
-            .take(4)
-            .any(|line| line.ends_with("kind: ReplicaSet"))
+            .nth(2)
+            .and_then(|line| line.strip_prefix("  kind: "))
         {
-            return false;
-        }
-        let creation_time = item_text
-            .lines()
-            .find_map(|line| line.trim_start().strip_prefix("creationTimestamp: "));
-        self.is_new_enough(
-            creation_time.and_then(|text| parse_timestamp(text.trim_matches(['"', '\''])).ok()?),
-        )
+            Some(kind) => kind.contains("ReplicaSet"),
+            None => item_text.contains("template:") && item_text.contains(HASH_LABEL),
+        };
+        let creation_times = item_text.lines().filter_map(|line| {
+            let text = line.trim_start().strip_prefix("creationTimestamp: ")?;
+            parse_timestamp(text.trim_matches(['"', '\''])).ok()?
+        });
+        may_be_replica_set
+            && creation_times
+                .max()
+                .is_none_or(|time| self.is_new_enough(Some(time)))
     }
 
     pub(super) fn add(&mut self, meta: &ObjectMeta, hash_label: Name, spec: &Value) {

@@ -2,6 +2,7 @@
 
 mod clusters;
 mod errors;
+mod key_order;
 mod manifests;
 
 use crate::support::read_data;

@@ -81,11 +81,7 @@ pub(crate) struct ObjectBody {
 
 impl KindClass {
     pub(super) fn from_kind(kind: Name, names: &Names) -> Self {
-        Self::from_kind_name(names.text(kind))
-    }
-
-    pub(super) fn from_kind_name(kind: &str) -> Self {
-        match kind {
+        match names.text(kind) {
             "" => KindClass::Any,
             "Pod" => KindClass::Pod,
             "Node" => KindClass::Node,
@@ -107,10 +103,11 @@ impl KindClass {
 }
 
 impl ObjectBody {
-    pub(super) fn new(class: KindClass) -> Self {
-        ObjectBody {
-            class,
-            ..ObjectBody::default()
+    /// Selects the allow-list, and applies it to the fields that were copied without it.
+    pub(super) fn set_filter(&mut self, filter: &'static Filter) {
+        self.filter = Some(filter);
+        if let Some(json) = self.captured_fields.take() {
+            self.captured_fields = CapturedFields::filtered(&json, filter);
         }
     }
 
@@ -399,7 +396,7 @@ impl FieldVisitor for Section<'_> {
     }
 }
 
-/// Reads the fields of `spec` that [`DraftFacts`] needs.
+/// Reads the fields of `spec` that [`DraftFacts`] needs. `FACT_FIELDS` in the allow-list must name each.
 struct Spec<'p>(&'p mut ObjectBody);
 
 impl FieldVisitor for Spec<'_> {
@@ -471,7 +468,7 @@ impl FieldVisitor for Spec<'_> {
     }
 }
 
-/// Reads the fields of `status` that [`DraftFacts`] needs.
+/// Reads the fields of `status` that [`DraftFacts`] needs. `FACT_FIELDS` in the allow-list must name each.
 struct Status<'p>(&'p mut ObjectBody);
 
 impl FieldVisitor for Status<'_> {
