@@ -216,6 +216,69 @@ fn list_with_its_kind_last_keeps_the_conditions_of_its_items() {
 }
 
 #[test]
+fn unready_pods_of_all_workloads_have_one_rule() {
+    let stateful_set = file("reports/statefulset-that-never-started");
+    for (kind, dump) in [
+        ("Deployment", file("reports/deployment-that-never-started")),
+        ("DaemonSet", replaced(&stateful_set, "StatefulSet", "DaemonSet")),
+        ("StatefulSet", stateful_set),
+    ] {
+        let text = diagnose(&dump).text(Lang::En);
+        assert!(
+            text.starts_with(&format!("1. {kind} default/search has pods that are not ready.")),
+            "{text}"
+        );
+        assert!(text.contains("is 26h old, and is not ready."), "{text}");
+        let earlier = diagnose(&replaced(&dump, "03-02T11:00", "03-01T09:09"));
+        assert!(!earlier.is_anything_wrong(), "{kind}");
+    }
+}
+
+#[test]
+fn conditions_of_pods_date_a_dump() {
+    let text = diagnose(&file("reports/unready-pod-without-leases")).text(Lang::En);
+    assert!(
+        text.starts_with(
+            "1. StatefulSet default/queue has pods that are not ready.\n   Pod default/queue-0 is 26h old"
+        ),
+        "{text}"
+    );
+}
+
+#[test]
+fn unready_pod_of_unknown_age_is_not_passed() {
+    let dump = replaced(
+        &file("reports/unready-pod-without-leases"),
+        "03-02T11",
+        "03-01T09",
+    );
+    let summary = diagnose(&dump).summary(Lang::En);
+    assert!(
+        summary[0].contains("could not be checked, because the current time is unknown"),
+        "{summary:?}"
+    );
+    assert!(summary[1].ends_with("or pass --now."), "{summary:?}");
+}
+
+#[test]
+fn part_of_a_workload_is_not_passed() {
+    for (workload, missing) in [
+        ("statefulset", "Pod"),
+        ("statefulset", "StatefulSet"),
+        ("deployment", "ReplicaSet"),
+    ] {
+        let dump = file(&format!("reports/{workload}-that-never-started"));
+        let items = dump.trim_end_matches("kind: List\n").split("\n- ");
+        let kept = Vec::from_iter(items.filter(|item| !item.contains(&format!("\n  kind: {missing}\n"))));
+        let text = diagnose(&format!("{}\nkind: List\n", kept.join("\n- "))).text(Lang::En);
+        assert!(
+            text.contains("Some rollouts could not be checked, because the input"),
+            "{missing}: {text}"
+        );
+    }
+}
+
+#[test]
 fn deployment_has_its_own_deadline() {
     let dump = file(STALLED);
     let dump = replaced(

@@ -1,7 +1,7 @@
 //! Assigns every finding to its root causes, and corrects the finding's outcome where the causes contradict it.
 
 use super::advice::eviction::find_unevicted_pods;
-use super::advice::rollouts::find_stalled_rollouts;
+use super::advice::rollouts::{UncheckedRollouts, find_stalled_rollouts};
 use super::advice::{Context, finalizers, references};
 use super::cause::{Message, RootCause};
 use super::command::missing_input_command;
@@ -42,6 +42,7 @@ pub(super) struct Grouping {
     pub(super) non_eviction_reasons: Map<ObjectKey, Message>,
     /// For each workload whose rollout is stalled, the counts of its pods.
     pub(super) stalled_rollouts: Map<ObjectKey, Message>,
+    pub(super) unchecked_rollouts: UncheckedRollouts,
     /// The number of pods that should have been evicted by now.
     pub(super) overdue_pod_count: usize,
     /// The number of findings that are omitted because they are outside the selected namespace.
@@ -78,7 +79,8 @@ pub(super) async fn group_findings(
         }
     }
     let (mut stalled_rollouts, mut rollout_causes) = (Map::default(), Vec::new());
-    for rollout in find_stalled_rollouts(cx, work_budget).await {
+    let (rollouts, unchecked_rollouts) = find_stalled_rollouts(cx, work_budget).await;
+    for rollout in rollouts {
         findings.push(staying_object_finding(
             &rollout.workload,
             STALLED_ROLLOUT_PROBLEM,
@@ -147,6 +149,7 @@ pub(super) async fn group_findings(
     Grouping {
         causes,
         stalled_rollouts,
+        unchecked_rollouts,
         overdue_pod_count: unevicted_by_node
             .values()
             .flatten()

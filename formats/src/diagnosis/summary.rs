@@ -73,7 +73,12 @@ impl Findings {
     pub(super) fn all_clear(&self, lang: Lang) -> Option<String> {
         let causes = &self.grouping.causes;
         let is_benign_cause = |id| ["in-progress", "finalizing", "incomplete-input"].contains(&id);
-        let no_problems = if self.checks_rollouts {
+        let unchecked = self.grouping.unchecked_rollouts;
+        let no_problems = if unchecked.lacks_time {
+            tr!(lang, diagnosis_no_problems_rollouts_lack_time)
+        } else if unchecked.lacks_objects {
+            tr!(lang, diagnosis_no_problems_rollouts_lack_objects)
+        } else if self.checks_rollouts {
             tr!(lang, diagnosis_no_problems_with_rollouts)
         } else {
             tr!(lang, diagnosis_no_problems)
@@ -112,6 +117,9 @@ impl Findings {
         }
         if !self.options.time_is_known && causes.iter().any(|cause| cause.outcome == Outcome::Slow) {
             lines.push(tr!(lang, diagnosis_time_unknown).to_owned());
+        }
+        if self.grouping.unchecked_rollouts.lacks_time {
+            lines.push(tr!(lang, diagnosis_pod_age_unknown).to_owned());
         }
         lines.extend(
             self.has_future_timestamps

@@ -300,6 +300,10 @@ impl CapturedFields {
         }
     }
 
+    pub(super) fn newest_condition_time(&self) -> Option<i64> {
+        self.0.newest_condition_time
+    }
+
     pub(super) fn is_empty(&self) -> bool {
         self.0.len == 0
     }
@@ -353,7 +357,13 @@ impl Seed for FilteredCopy<'_> {
         while let Some(key) = map.key()? {
             let key = &*key;
             let Some(child) = (if allows_all { Some(filter) } else { filter.get(key) }) else {
-                map.skip_value()?;
+                match key {
+                    "lastTransitionTime" | "lastUpdateTime" => {
+                        json.newest_condition_time =
+                            json.newest_condition_time.max(map.read(LenientTimestamp)?)
+                    }
+                    _ => map.skip_value()?,
+                }
                 continue;
             };
             let start = json.len;
@@ -392,6 +402,20 @@ impl Seed for FilteredCopy<'_> {
         }
         json.push(b']');
         Ok(keep)
+    }
+}
+
+/// A timestamp in nanoseconds since 1970, or `None` for any other value.
+struct LenientTimestamp;
+
+impl Seed for LenientTimestamp {
+    type Value = Option<i64>;
+
+    fn token(self, token: Token<'_>) -> Result<Option<i64>, ReadError> {
+        Ok(match token {
+            Token::Text(text) => crate::epoch::parse_timestamp(text).ok().flatten(),
+            _ => None,
+        })
     }
 }
 

@@ -663,6 +663,11 @@ impl PartialDocument {
             meta.creation_timestamp.map(|time| time.0),
             deletion_requested_at,
             self.body.renew_time,
+            // Conditions date a dump, but do not move the clock of a scenario.
+            self.body
+                .captured_section
+                .newest_condition_time()
+                .filter(|_| accumulator.repairs_uids),
         ]
         .into_iter()
         .flatten()

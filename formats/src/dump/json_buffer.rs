@@ -10,6 +10,8 @@ pub(super) struct JsonBuffer {
     bytes: Vec<u8>,
     /// The rest of `bytes` is unused.
     pub(super) len: usize,
+    /// The newest time that was left out of a copied condition, in nanoseconds since 1970.
+    pub(super) newest_condition_time: Option<i64>,
 }
 
 impl JsonBuffer {

@@ -168,6 +168,10 @@ advice_evidence_pod_unscheduled = { $pod } has been Pending for { $duration }, b
 advice_evidence_pod_unready = { $pod } is { $duration } old, and is not ready.
 advice_evidence_pod_waiting = { $pod } is { $duration } old, and a container waits with the reason { $reason }.
 advice_cause_rollout_past_deadline = The rollout of { $object } has passed its progress deadline.
+advice_unready_pod_count = { $count ->
+    [one] 1 of its pods is not ready.
+   *[other] { $count } of its pods are not ready.
+    }
 advice_rollout_status = Its condition Progressing has the reason ProgressDeadlineExceeded.
 advice_evidence_failed_create = The API server refuses its new pods, according to the condition ReplicaFailure. A quota or an admission policy can cause that.
 advice_confirm_deployment = Find the reason in the Deployment's conditions, and in the events of its new ReplicaSet and pods.

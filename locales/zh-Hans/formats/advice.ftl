@@ -156,6 +156,7 @@ advice_evidence_pod_unscheduled = { $pod } 因无法被调度，已处于 Pendin
 advice_evidence_pod_unready = { $pod } 已创建 { $duration }，且未就绪。
 advice_evidence_pod_waiting = { $pod } 已创建 { $duration }，其中有容器正在等待，原因是 { $reason }。
 advice_cause_rollout_past_deadline = { $object } 的上线已超过进度期限。
+advice_unready_pod_count = 它有 { $count } 个 Pod 未就绪。
 advice_rollout_status = 它的 Progressing 状况的原因是 ProgressDeadlineExceeded。
 advice_evidence_failed_create = 根据 ReplicaFailure 状况，API 服务器拒绝了它的新 Pod。配额或准入策略都可能导致这种情况。
 advice_confirm_deployment = 请在该 Deployment 的状况以及它的新 ReplicaSet 和 Pod 的事件中查找原因。

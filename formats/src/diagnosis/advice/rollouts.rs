@@ -5,15 +5,14 @@ use crate::diagnosis::cause::{Message, Remedy, RootCause, message, short_duratio
 use crate::diagnosis::unfinished::UnfinishedRollout;
 use crate::snapshot::view::{FIELD_PARSING_COST, array_items, str_or_empty};
 use crate::text::Lang;
+use kubeloupe_core::Map;
 use kubeloupe_core::analyse::diagnosis::Outcome;
 use kubeloupe_core::controllers::is_healthy;
-use kubeloupe_core::controllers::kinds::{DEPLOYMENT, NODE, POD, REPLICA_SET};
+use kubeloupe_core::controllers::kinds::{DAEMON_SET, DEPLOYMENT, NODE, POD, REPLICA_SET, STATEFUL_SET};
 use kubeloupe_core::job::WorkBudget;
 use kubeloupe_core::object::{Duration, Facts, Name, Object, Time};
-use kubeloupe_core::sim::unfinished::RolloutBlocker;
 use kubeloupe_core::workloads::controller_of;
-use kubeloupe_core::{Map, Set};
-use std::sync::Arc;
+use std::sync::{Arc, LazyLock};
 
 /// The default of `progressDeadlineSeconds`. It also serves for the kinds that have no deadline.
 const DEFAULT_DEADLINE: Duration = Duration::from_secs(600);
@@ -25,9 +24,18 @@ pub(in crate::diagnosis) struct StalledRollout {
     pub(in crate::diagnosis) cause: RootCause,
 }
 
+/// Why a workload could not be checked.
+#[derive(Clone, Copy, Debug, Default)]
+pub(in crate::diagnosis) struct UncheckedRollouts {
+    /// A pod is unready, and may be older than it appears.
+    pub(in crate::diagnosis) lacks_time: bool,
+    /// The input lacks a workload's spec, ReplicaSets or pods, or an unready pod's workload or creation time.
+    pub(in crate::diagnosis) lacks_objects: bool,
+}
+
 struct UnreadyPod<'a> {
     pod: &'a Arc<Object>,
-    /// The time since its creation. A dump does not keep the time at which a pod became unready.
+    /// The time since its creation, or 0 if that is unknown. A dump does not keep the time at which a pod became unready.
     age: Duration,
     is_unscheduled: bool,
 }
@@ -36,25 +44,83 @@ struct UnreadyPod<'a> {
 pub(in crate::diagnosis) async fn find_stalled_rollouts(
     cx: &Context<'_>,
     work_budget: &mut WorkBudget,
-) -> Vec<StalledRollout> {
+) -> (Vec<StalledRollout>, UncheckedRollouts) {
+    let (mut stalled, mut unchecked) = (Vec::new(), UncheckedRollouts::default());
     if !cx.is_snapshot() {
-        return Vec::new();
+        return (stalled, unchecked);
     }
-    let mut stalled = rollouts_with_unready_pods(cx, work_budget).await;
-    let found = Set::from_iter(stalled.iter().map(|rollout| rollout.workload.meta.uid));
-    for deployment in cx.input.list(DEPLOYMENT) {
+    let world = cx.baseline.world();
+    let is_selected = |object: &Object| {
+        cx.options
+            .namespace
+            .as_ref()
+            .is_none_or(|namespace| namespace == cx.input.text(object.meta.namespace))
+    };
+    let mut unready_pods = unready_pods_by_workload(cx, work_budget).await;
+    let rollouts = LazyLock::new(|| {
+        Map::from_iter(
+            world
+                .unfinished_rollouts()
+                .into_iter()
+                .map(|rollout| (rollout.workload, rollout)),
+        )
+    });
+    let kinds = [DEPLOYMENT, STATEFUL_SET, DAEMON_SET];
+    let workloads = Vec::from_iter(kinds.into_iter().flat_map(|kind| cx.input.list(kind)));
+    for workload in workloads {
         work_budget.record_work(FIELD_PARSING_COST).await;
-        if !found.contains(&deployment.meta.uid) {
-            stalled.extend(rollout_past_deadline(cx, deployment));
+        let pods = unready_pods.remove(&workload.meta.uid).unwrap_or_default();
+        let fields = cx.input.fields(workload);
+        // A paused Deployment has no deadline.
+        if fields["spec"]["paused"] == true || workload.meta.is_deleting() {
+            continue;
+        }
+        let deadline = fields["spec"]["progressDeadlineSeconds"]
+            .as_i64()
+            .map_or(DEFAULT_DEADLINE, |seconds| {
+                Duration::from_secs(seconds.clamp(0, i32::MAX.into()))
+            });
+        let (overdue, recent): (Vec<_>, Vec<_>) = pods.into_iter().partition(|pod| pod.age >= deadline);
+        if !overdue.is_empty() {
+            let rollout = rollouts.get(&workload.key());
+            stalled.push(StalledRollout {
+                workload: workload.clone(),
+                description: match rollout.map(|rollout| UnfinishedRollout::of(world, *rollout)) {
+                    Some(counts) => Message(Lang::ALL.map(|lang| counts.sentence(lang).into())),
+                    None => message!(advice_unready_pod_count, count = overdue.len() + recent.len()),
+                },
+                cause: stalled_rollout_cause(
+                    cx,
+                    workload,
+                    rollout.is_some_and(|rollout| rollout.old > 0),
+                    &overdue,
+                ),
+            });
+        } else if let Some(rollout) = rollout_past_deadline(cx, workload, &fields["status"]) {
+            stalled.push(rollout);
+        } else if is_selected(workload) {
+            unchecked.lacks_time |= !recent.is_empty() && !cx.options.time_is_known;
+            unchecked.lacks_objects |= recent
+                .iter()
+                .any(|unready| unready.pod.meta.creation_timestamp.is_none())
+                || world
+                    .gaps()
+                    .is_some_and(|gaps| gaps.incomplete.contains(&workload.meta.uid));
         }
     }
-    stalled
+    unchecked.lacks_objects |= unready_pods
+        .values()
+        .flatten()
+        .any(|unready| is_selected(unready.pod));
+    (stalled, unchecked)
 }
 
 /// Reports a Deployment whose current status says that its rollout has passed the deadline.
-fn rollout_past_deadline(cx: &Context<'_>, deployment: &Arc<Object>) -> Option<StalledRollout> {
-    let fields = cx.input.fields(deployment);
-    let status = &fields["status"];
+fn rollout_past_deadline(
+    cx: &Context<'_>,
+    deployment: &Arc<Object>,
+    status: &serde_json::Value,
+) -> Option<StalledRollout> {
     let has_condition = |wanted: [&str; 3]| {
         let mut conditions = array_items(&status["conditions"]).iter();
         conditions
@@ -64,8 +130,6 @@ fn rollout_past_deadline(cx: &Context<'_>, deployment: &Arc<Object>) -> Option<S
         || status["observedGeneration"]
             .as_i64()
             .is_some_and(|observed| observed < deployment.meta.generation)
-        || fields["spec"]["paused"] == true
-        || deployment.meta.is_deleting()
     {
         return None;
     }
@@ -89,41 +153,6 @@ fn rollout_past_deadline(cx: &Context<'_>, deployment: &Arc<Object>) -> Option<S
             .with_evidence(cannot_create.then(|| message!(advice_evidence_failed_create)))
             .with_remedy(Remedy::manual(message!(advice_fix_rollout), Vec::new())),
     })
-}
-
-/// Finds the workloads whose rollout the simulation does not finish, and that have an unready pod that is older than
-/// the deadline.
-async fn rollouts_with_unready_pods(cx: &Context<'_>, work_budget: &mut WorkBudget) -> Vec<StalledRollout> {
-    let mut unready_pods = unready_pods_by_workload(cx, work_budget).await;
-    if unready_pods.is_empty() {
-        return Vec::new();
-    }
-    let world = cx.baseline.world();
-    let stalled = world.unfinished_rollouts().into_iter().filter_map(|rollout| {
-        let workload = cx.input.get(rollout.workload)?;
-        let deadline = cx.input.fields(workload)["spec"]["progressDeadlineSeconds"].as_i64();
-        let deadline = deadline.map_or(DEFAULT_DEADLINE, |seconds| {
-            Duration::from_secs(seconds.clamp(0, i32::MAX.into()))
-        });
-        let mut pods = unready_pods.remove(&workload.meta.uid)?;
-        pods.retain(|pod| pod.age >= deadline);
-        // A paused Deployment has no deadline, and without a kubelet the simulation starts no pod.
-        if pods.is_empty()
-            || matches!(
-                rollout.blocker,
-                Some(RolloutBlocker::Paused | RolloutBlocker::NoKubelet)
-            )
-        {
-            return None;
-        }
-        let counts = UnfinishedRollout::of(world, rollout);
-        Some(StalledRollout {
-            workload: workload.clone(),
-            description: Message(Lang::ALL.map(|lang| counts.sentence(lang).into())),
-            cause: stalled_rollout_cause(cx, workload, rollout.old > 0, &pods),
-        })
-    });
-    stalled.collect()
 }
 
 /// The pods that are unready both in the input and at the end of the simulation, by the UID of their workload. The pods
@@ -159,28 +188,27 @@ async fn unready_pods_by_workload<'a>(
             conditions.any(|condition| condition["type"] == kind && condition["status"] == "False")
         };
         let is_unscheduled = has_false_condition("PodScheduled");
-        let Some(created_at) = pod
-            .meta
-            .creation_timestamp
-            .filter(|_| is_unscheduled || has_false_condition("Ready"))
-        else {
+        if !is_unscheduled && !has_false_condition("Ready") {
             continue;
-        };
+        }
         let replica_set = cx.input.get_by_name(
             REPLICA_SET,
             cx.input.text(pod.meta.namespace),
             cx.input.text(owner.name),
         );
-        let deployment = replica_set
+        let workload = replica_set
             .filter(|set| set.meta.uid == owner.uid)
-            .and_then(|set| controller_of(set));
-        pods.entry(deployment.unwrap_or(owner).uid)
-            .or_default()
-            .push(UnreadyPod {
-                pod,
-                age: Time::START - created_at,
-                is_unscheduled,
-            });
+            .map_or(Some(owner), |set| controller_of(set));
+        let Some(workload) =
+            workload.filter(|workload| cx.input.text(workload.api_version).starts_with("apps/"))
+        else {
+            continue;
+        };
+        pods.entry(workload.uid).or_default().push(UnreadyPod {
+            pod,
+            age: Time::START - pod.meta.creation_timestamp.unwrap_or(Time::START),
+            is_unscheduled,
+        });
     }
     pods
 }

@@ -76,7 +76,7 @@ pub(crate) struct ObjectBody {
     /// The fields of the object that `filter` allows.
     pub(super) captured_fields: CapturedFields,
     /// The allowed fields of the `spec` or `status` that is being read.
-    captured_section: CapturedFields,
+    pub(super) captured_section: CapturedFields,
 }
 
 impl KindClass {
