@@ -448,3 +448,31 @@ actions: [{delete: {kind: ConfigMap, namespace: n1, name: a}}]";
     expect!["ConfigMap n1/a stays Terminating, and waits for finalizer example.com/hold."]
         .assert_eq(&unfinished(held));
 }
+
+#[test]
+fn snake_case_keys_are_refused() {
+    for text in [
+        &file("reports/snake-case-keys"),
+        r#"{"metadata": {"name": "web"}, "kind": "Deployment", "api_version": "apps/v1"}"#,
+        "apiVersion: v1\nkind: Pod\nmetadata: {name: web, owner_references: []}",
+    ] {
+        let (name, bytes) = ("dump", text.as_bytes());
+        let dump_error =
+            Forecaster::read(&[Source { name, bytes }], Config::default(), &Options::default()).err();
+        let hash_error = TemplateReader::new(name, bytes, Limits::default())
+            .and_then(|reader| reader.finish_into(&mut Templates::default()))
+            .err();
+        for error in [dump_error, hash_error] {
+            assert!(
+                error
+                    .expect(text)
+                    .to_string()
+                    .contains("the keys are in snake_case"),
+                "{text}"
+            );
+        }
+    }
+    diagnose(
+        "api_version: 2\n---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata: {api_version: b}",
+    );
+}

@@ -84,6 +84,7 @@ issue_ids! {
     "<unselected-controller>" => UnselectedController(text),
     "<long-form-fields>" => LongFormFields(text),
     "<long-form-recovery>" => LongFormRecovery,
+    "<snake-case-keys>" => SnakeCaseKeys,
 }
 
 impl Problem {

@@ -239,6 +239,7 @@ pub(crate) struct PartialDocument {
     kind: Name,
     metadata: Metadata,
     has_metadata: bool,
+    has_snake_case_version: bool,
     body: ObjectBody,
     /// The fields that came before the type or the metadata, which decide how they are read.
     deferred_fields: CapturedFields,
@@ -268,6 +269,7 @@ impl PartialDocument {
             kind: Name::EMPTY,
             metadata: Metadata::default(),
             has_metadata: false,
+            has_snake_case_version: false,
             body: ObjectBody::default(),
             deferred_fields: CapturedFields::default(),
             is_sampled: false,
@@ -322,6 +324,10 @@ impl PartialDocument {
     ) -> Result<(), ReadError> {
         match key {
             "apiVersion" => self.api_version = map.read(Text::new(context))?,
+            "api_version" => {
+                self.has_snake_case_version = true;
+                map.skip_value()?;
+            }
             "kind" => self.kind = map.read(Text::new(context))?,
             "metadata" => {
                 self.has_metadata = true;
@@ -615,6 +621,14 @@ impl PartialDocument {
                 },
             );
             return Ok(());
+        }
+        // In a scenario, a stray key of an object that has an apiVersion is only an unknown field.
+        let is_snake_case = match self.api_version {
+            Name::EMPTY => self.has_snake_case_version || self.metadata.has_snake_case_key,
+            _ => accumulator.repairs_uids && self.metadata.has_snake_case_key,
+        };
+        if is_snake_case {
+            return Err(context.fail(Issue::SnakeCaseKeys.into()));
         }
         if self.list_type.is_none() {
             TypeMeta {

@@ -10,12 +10,21 @@ use kubeloupe_core::object::{Name, ObjectMeta, OwnerReference, Time};
 use kubeloupe_core::sorted::sort_by;
 use serde::Deserializer;
 
+/// Keys of `metadata` as the Python client's `to_dict()` writes them.
+pub(crate) const SNAKE_CASE_KEYS: [&str; 4] = [
+    "creation_timestamp",
+    "deletion_timestamp",
+    "owner_references",
+    "resource_version",
+];
+
 /// The `metadata` of an object or a list. Times are in nanoseconds since 1970.
 #[derive(Default)]
 pub(super) struct Metadata {
     pub(super) meta: ObjectMeta,
     pub(super) generate_name: Name,
     pub(super) has_generate_name: bool,
+    pub(super) has_snake_case_key: bool,
     /// Annotations that controllers read.
     pub(super) annotations: serde_json::Map<String, serde_json::Value>,
     has_annotations: bool,
@@ -106,7 +115,10 @@ impl FieldVisitor for Metadata {
             "remainingItemCount" => {
                 self.remaining_item_count = map.read(LenientInteger)?.unwrap_or(0).unsigned_abs()
             }
-            _ => map.skip_value()?,
+            _ => {
+                self.has_snake_case_key |= SNAKE_CASE_KEYS.contains(&key);
+                map.skip_value()?;
+            }
         }
         Ok(())
     }

@@ -46,6 +46,7 @@ pub(crate) use convert::{draft_to_object, intern_draft_fields};
 pub(crate) use custom_kinds::{CustomKind, group_of, guess_plural, register_crd_kind};
 pub(crate) use document::{Document, is_truncated_list};
 pub(crate) use draft::{Draft, DraftFacts};
+pub(crate) use metadata::SNAKE_CASE_KEYS;
 pub(crate) use shared_uids::is_redacted;
 pub(crate) use watch::{WatchEvent, keep_flags_after_events};
 

@@ -131,6 +131,8 @@ pub enum Issue {
     LongFormRecovery,
     /// Warning: the controller of a workload does not run. Holds the object and the name of that controller.
     UnselectedController(String),
+    /// An object has keys such as `api_version`.
+    SnakeCaseKeys,
 }
 
 impl Issue {
@@ -191,6 +193,7 @@ impl Issue {
     pub(crate) fn describe(self, lang: Lang) -> String {
         match self {
             Issue::DescribeOutput => tr!(lang, error_describe_output).to_owned(),
+            Issue::SnakeCaseKeys => tr!(lang, error_snake_case_keys).to_owned(),
             Issue::Table => tr!(lang, error_table).to_owned(),
             Issue::ErrorMessage(message) => tr!(lang, error_file_is_error_message, message = message),
             Issue::NoResources => tr!(lang, error_no_resources).to_owned(),

@@ -2,7 +2,9 @@
 
 use super::collection::Templates;
 use super::values::{PathSeed, ValueSeed};
-use crate::dump::{Accumulator, FileSkipReason, WatchEvent, is_truncated_list, resource_from_bundle_path};
+use crate::dump::{
+    Accumulator, FileSkipReason, SNAKE_CASE_KEYS, WatchEvent, is_truncated_list, resource_from_bundle_path,
+};
 use crate::error::Issue;
 use crate::error::{LoadError, Problem};
 use crate::input::{
@@ -200,7 +202,7 @@ impl PartialDocument {
             let path = &["spec", "template"];
             self.fields
                 .push((key.into(), map.read(PathSeed { path, value })?));
-        } else if READ_FIELDS.contains(&key) {
+        } else if READ_FIELDS.contains(&key) || key == "api_version" {
             let value_budget = &mut self.value_budget;
             self.fields.push((
                 key.into(),
@@ -230,6 +232,17 @@ impl PartialDocument {
             return Ok(());
         }
         let (api_version, kind) = (self.text_field("apiVersion"), self.text_field("kind"));
+        let has_metadata_key = |key| {
+            self.get("metadata")
+                .and_then(|metadata| metadata.get(key))
+                .is_some()
+        };
+        if has_metadata_key("name")
+            && (api_version.is_empty() && self.get("api_version").is_some()
+                || SNAKE_CASE_KEYS.into_iter().any(has_metadata_key))
+        {
+            return Err(context.fail(Issue::SnakeCaseKeys.into()));
+        }
         if let Some(item_count) = self.item_count {
             if context.is_yaml && assumed_kind.is_none() && is_truncated_list(api_version, kind) {
                 return Err(context.fail(Issue::ListTruncated.into()));
