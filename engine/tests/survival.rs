@@ -352,6 +352,18 @@ fn steps_fail_a_node_a_zone_or_some_of_its_nodes() {
 }
 
 #[test]
+fn advised_figure_applies_a_manifest() {
+    let figure = "files: [shop.yaml]\nsteps: [kubectl: kubectl delete deployment/web -n shop]";
+    let chart = include_bytes!("../../tests/reports/rendered-chart.yaml");
+    let text = inline_files(source(figure), &mut |_| Ok(chart.into()))
+        .unwrap()
+        .unwrap();
+    let frames = read_strictly(&text).unwrap().frame_file("en").frames;
+    let captions = String::from_iter(frames.iter().map(|frame| frame.caption.to_string()));
+    assert!(captions.contains("ReplicaSet"), "{captions}");
+}
+
+#[test]
 fn files_bring_whole_manifests_into_a_figure_without_secrets() {
     let file = format!(
         "---\n{}\n---\n{{apiVersion: v1, kind: Secret, metadata: {{name: key}}, stringData: {{a: hidden}}}}",

@@ -22,11 +22,27 @@ pub struct Provenance {
     /// resource was forbidden.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub incomplete: bool,
+    /// The input has manifests in place of a dump.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub has_only_manifests: bool,
 }
 
 impl Provenance {
-    /// Describes the inferred version and the resources that were not read, as sentences for the user.
+    /// Describes the input, the inferred version and the resources that were not read, as sentences for the user.
     pub fn describe(&self, lang: Lang) -> Vec<String> {
+        self.manifest_warning(lang)
+            .into_iter()
+            .chain(self.closing_notes(lang))
+            .collect()
+    }
+
+    fn manifest_warning(&self, lang: Lang) -> Option<String> {
+        self.has_only_manifests
+            .then(|| tr!(lang, note_manifests, advice = tr!(lang, note_manifests_advice)))
+    }
+
+    fn closing_notes(&self, lang: Lang) -> Vec<String> {
         let version = self
             .inferred_version
             .iter()
@@ -36,11 +52,14 @@ impl Provenance {
             .collect()
     }
 
-    /// Appends the output of [`Self::describe`] to a text or Markdown report. If the input is incomplete, also puts a
+    /// Adds the output of [`Self::describe`] to a text or Markdown report. If the input is incomplete, also puts a
     /// warning before the report.
     pub fn annotate_text(&self, report: String, lang: Lang) -> String {
         let append = |report: String, sentence| format!("{}\n\n{sentence}\n", report.trim_end());
-        let report = self.describe(lang).into_iter().fold(report, append);
+        let mut report = self.closing_notes(lang).into_iter().fold(report, append);
+        if let Some(warning) = self.manifest_warning(lang) {
+            report = format!("{warning}\n\n{report}");
+        }
         if self.incomplete {
             return format!("{}\n\n{report}", tr!(lang, note_incomplete_input));
         }

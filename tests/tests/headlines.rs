@@ -7,10 +7,11 @@ use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::sim::Config;
 use kubeloupe_formats::Source;
 use kubeloupe_formats::diagnosis::Findings;
-use kubeloupe_formats::dump::Options;
+use kubeloupe_formats::dump::{Options, are_manifests};
 use kubeloupe_formats::forecast::Forecaster;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::manifest::three_way_patch;
+use kubeloupe_formats::provenance::Provenance;
 use kubeloupe_formats::scenario::{RunOptions, ScenarioRun, read_scenario};
 use kubeloupe_formats::template::{HashOptions, HashReport, TemplateReader, Templates};
 use kubeloupe_formats::text::Lang;
@@ -475,4 +476,55 @@ fn snake_case_keys_are_refused() {
     diagnose(
         "api_version: 2\n---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata: {api_version: b}",
     );
+}
+
+#[test]
+fn manifest_is_called_a_manifest() {
+    let chart = file("reports/rendered-chart");
+    let with_metadata = |field| replaced(&chart, "{name: web,", &format!("{{name: web, {field},"));
+    for (text, is_manifest) in [
+        (format!("---\n# Source: empty.yaml\n---\n{chart}"), true),
+        (with_metadata("creationTimestamp: null"), true),
+        (with_metadata("uid: a"), true),
+        (with_metadata("resourceVersion: '7'"), false),
+        (file(STALLED), false),
+    ] {
+        let source = Source {
+            name: "input",
+            bytes: text.as_bytes(),
+        };
+        let error = read_scenario(source, &mut |name| Err(name.to_owned()), Limits::default()).unwrap_err();
+        assert_eq!(
+            error.to_string().contains("is a manifest, not a scenario"),
+            is_manifest,
+            "{error}"
+        );
+        let mut provenance = Provenance::default();
+        provenance.has_only_manifests = are_manifests(&[source]);
+        let report = provenance.annotate_text("Report".to_owned(), Lang::En);
+        assert_eq!(
+            report.starts_with("Warning: the input is a manifest"),
+            is_manifest,
+            "{text}"
+        );
+    }
+}
+
+#[test]
+fn advised_scenario_applies_a_manifest() {
+    let bytes = b"files: [shop.yaml]\nkubeloupe: v1\nauthored: true\nactions:\n- delete: {kind: Deployment, namespace: shop, name: web}";
+    let mut load = |_: &str| Ok(file("reports/rendered-chart").into_bytes());
+    let scenario = read_scenario(
+        Source {
+            name: "scenario",
+            bytes,
+        },
+        &mut load,
+        Limits::default(),
+    )
+    .unwrap();
+    let mut run = ScenarioRun::new(&scenario, RunOptions::default());
+    run.advance(u64::MAX);
+    // The Deployment, its ReplicaSet and three pods are gone.
+    assert_eq!(scenario.objects.len() - run.world().api().len(), 5);
 }

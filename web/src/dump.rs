@@ -91,6 +91,7 @@ impl DumpHandle {
         }
         self.stage = match std::mem::replace(&mut self.stage, Stage::Failed) {
             Stage::Reading(mut reader) => {
+                self.provenance.has_only_manifests = reader.has_only_manifests();
                 if self.options.version.minor.is_none() {
                     self.provenance.inferred_version = reader.infer_version();
                 }

@@ -2,6 +2,7 @@
 
 use js_sys::{Error, JsString, Object, Reflect};
 use kubeloupe_formats::dump::Note;
+use kubeloupe_formats::error::Issue;
 use kubeloupe_formats::forecast::SelectionError;
 use kubeloupe_formats::text::{Lang, describe_error};
 use kubeloupe_formats::{LoadError, Problem, tr};
@@ -9,13 +10,16 @@ use wasm_bindgen::JsValue;
 
 /// The error for invalid input. Its `code` is `yaml` if the input needs the YAML parser and none is registered, and
 /// otherwise `input`. Its `place` property locates the error by `source`, `document`, `line`, `column` and `field`,
-/// where they are known.
+/// where they are known. Its `reason` is `manifests` if manifests were given in place of a scenario.
 pub(crate) fn input_error(error: &LoadError, lang: Lang) -> JsValue {
     let code = match error.problem {
         Problem::YamlNotBuiltIn => "yaml",
         _ => "input",
     };
     let exception = js_error(&describe_error(error, lang), code);
+    if error.problem == Issue::Manifests.into() {
+        set_property(&exception, "reason", JsString::from("manifests").into());
+    }
     let js_location = Object::new();
     let LoadError {
         place: location,

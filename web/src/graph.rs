@@ -10,6 +10,7 @@ use kubeloupe_formats::dot::{GraphDiff, SimulatedGraph, read};
 use kubeloupe_formats::dump::DumpReader;
 use kubeloupe_formats::forecast::built_in_cluster;
 use kubeloupe_formats::limits::Limits;
+use kubeloupe_formats::provenance::Provenance;
 use kubeloupe_formats::text::{Lang, describe_notes};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -19,6 +20,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 #[derive(Debug)]
 pub struct GraphReport {
     graph: SimulatedGraph,
+    provenance: Provenance,
     /// Whether the DOT output lists a missing owner under its dependent's UID, as the garbage collector's debug endpoint
     /// does, or under its own UID.
     form: DotForm,
@@ -44,7 +46,8 @@ impl GraphReport {
     #[wasm_bindgen(js_name = remarks)]
     pub fn notes(&self, language: &str) -> String {
         let lang = Lang::of_tag(language);
-        describe_notes(self.graph.notes(), self.graph.cluster(), lang).join("\n")
+        let notes = describe_notes(self.graph.notes(), self.graph.cluster(), lang);
+        [notes, self.provenance.describe(lang)].concat().join("\n")
     }
 }
 
@@ -141,10 +144,13 @@ impl GraphHandle {
 
     /// Builds the graph, once everything is read.
     pub fn finish(self) -> Result<GraphReport, JsValue> {
+        let mut provenance = Provenance::default();
+        provenance.has_only_manifests = self.reader.has_only_manifests();
         let (cluster, dump) = self.reader.finish();
         let dump = dump.map_err(|error| input_error(&error, self.lang))?;
         Ok(GraphReport {
             graph: SimulatedGraph::of_dump(cluster, dump, self.config),
+            provenance,
             form: self.form,
         })
     }

@@ -85,6 +85,7 @@ issue_ids! {
     "<long-form-fields>" => LongFormFields(text),
     "<long-form-recovery>" => LongFormRecovery,
     "<snake-case-keys>" => SnakeCaseKeys,
+    "<manifests>" => Manifests,
 }
 
 impl Problem {

@@ -53,6 +53,9 @@ pub(crate) struct Accumulator {
     document_number: u32,
     /// The newest timestamp in the input, in nanoseconds since 1970.
     pub(crate) newest_timestamp: Option<i64>,
+    /// Whether an object has metadata that only an API server sets.
+    pub(super) has_stored_object: bool,
+    pub(super) has_object_without_uid: bool,
     /// The number of lists read, including empty ones.
     list_count: u64,
     /// The number of skipped values, and how many of them have no note of their own.

@@ -606,6 +606,12 @@ impl PartialDocument {
             accumulator.remove_skipped_notes(self.first_note_index);
         }
         let origin = accumulator.origin_of_item(item_number);
+        if has_name || self.metadata.has_generate_name {
+            let meta = &self.metadata.meta;
+            accumulator.has_stored_object |=
+                meta.resource_version != 0 || meta.creation_timestamp.is_some() || meta.is_deleting();
+            accumulator.has_object_without_uid |= meta.uid == Name::EMPTY;
+        }
         if !has_name {
             let lacks_type = self.kind == Name::EMPTY && self.api_version == Name::EMPTY;
             // Like a list of such manifests, this is Kubernetes data, which the caller can still apply.

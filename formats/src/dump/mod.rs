@@ -35,7 +35,7 @@ pub use crate::input::source::FileSkipReason;
 pub use accumulator::Graph;
 pub(crate) use note::NoteKind;
 pub use note::{Note, Skipped};
-pub use reader::{DumpReader, Progress};
+pub use reader::{DumpReader, Progress, are_manifests};
 
 pub(crate) use accumulator::Accumulator;
 pub(crate) use accumulator::NameGenerator;

@@ -4,7 +4,7 @@ use super::{Accumulator, AssembledObjects, Dump, Options};
 use crate::dump::inference::InferredVersion;
 use crate::error::{LoadError, Problem};
 use crate::input::source::FileSkipReason;
-use crate::input::{Context, Feed};
+use crate::input::{Context, Feed, Source};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::job::{WorkBudget, run_to_completion};
 use kubeloupe_core::object::builtin_kinds;
@@ -155,6 +155,13 @@ impl<'a> DumpReader<'a> {
         })
     }
 
+    /// Whether the objects read so far are manifests that someone wrote: none comes from an API server, and not all have
+    /// UIDs.
+    #[doc(hidden)]
+    pub fn has_only_manifests(&self) -> bool {
+        !self.accumulator.has_stored_object && self.accumulator.has_object_without_uid
+    }
+
     /// Infers the Kubernetes version from the Nodes and ReplicaSets. If they indicate a version, the cluster's minor
     /// and kinds become those of that version. Call it when [`Progress::done`] is true, before [`Self::finish`].
     pub fn infer_version(&mut self) -> Option<InferredVersion> {
@@ -222,4 +229,17 @@ impl<'a> DumpReader<'a> {
         };
         (self.cluster, Ok(dump))
     }
+}
+
+/// Whether the readable sources [have only manifests](DumpReader::has_only_manifests). Reads only the start of a dump.
+#[doc(hidden)]
+pub fn are_manifests(sources: &[Source<'_>]) -> bool {
+    let mut reader = DumpReader::new(Cluster::default(), Options::default());
+    for source in sources {
+        reader.add_from_folder(source.name, source.bytes);
+    }
+    while !reader.accumulator.has_stored_object
+        && reader.advance(1 << 16).is_ok_and(|progress| !progress.done)
+    {}
+    reader.has_only_manifests()
 }

@@ -133,6 +133,8 @@ pub enum Issue {
     UnselectedController(String),
     /// An object has keys such as `api_version`.
     SnakeCaseKeys,
+    /// A file of manifests was given in place of a scenario.
+    Manifests,
 }
 
 impl Issue {
@@ -194,6 +196,7 @@ impl Issue {
         match self {
             Issue::DescribeOutput => tr!(lang, error_describe_output).to_owned(),
             Issue::SnakeCaseKeys => tr!(lang, error_snake_case_keys).to_owned(),
+            Issue::Manifests => tr!(lang, error_manifests, advice = tr!(lang, note_manifests_advice)),
             Issue::Table => tr!(lang, error_table).to_owned(),
             Issue::ErrorMessage(message) => tr!(lang, error_file_is_error_message, message = message),
             Issue::NoResources => tr!(lang, error_no_resources).to_owned(),

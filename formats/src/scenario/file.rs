@@ -7,11 +7,11 @@ use super::flags::{Flags, set_if_some};
 use super::manifests::read_manifests;
 use super::resolve::resolve;
 use super::schema::{DeclaredKind, ScenarioField};
-use super::tree::read_tree;
+use super::tree::{has_section, read_tree};
 use super::{Expectation, Loader, Scenario, Until, pod_names};
-use crate::dump::{Accumulator, read_listed_file};
+use crate::dump::{Accumulator, are_manifests, read_listed_file};
 use crate::error::{Issue, LoadError, Place, Problem};
-use crate::input::{Context, ReadError, Seed, Source};
+use crate::input::{Context, ReadError, Seed, Source, source_error};
 use crate::limits::{Limit, Limits};
 use crate::manifest::ListedManifest;
 use crate::version_choice::VersionChoice;
@@ -265,6 +265,10 @@ impl ScenarioFile {
     /// Parses a scenario file. If a JSON file repeats a key, the file is parsed again without the overridden entries.
     fn read(source: Source<'_>, context: &mut Context<'_>) -> Result<Self, LoadError> {
         Self::read_rejecting_duplicate_keys(source, context).or_else(|error| {
+            if are_manifests(&[source]) && !has_section(source, "kubeloupe") && !super::is_short_form(source)
+            {
+                return Err(source_error(source.name, Issue::Manifests.into()));
+            }
             let has_duplicate_key =
                 matches!(&error.problem, Problem::Syntax(text) if text.starts_with("duplicate field"));
             let bytes = &has_duplicate_key

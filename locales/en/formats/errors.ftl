@@ -47,6 +47,7 @@ error_support_bundle_errors = this file lists requests that failed while the sup
 error_empty_file = the file is empty. If its export failed, export it again.
 error_no_break_space = this line has no-break spaces (U+00A0) in place of spaces, as text from a web page or chat can. Replace them with spaces, or save the output of kubectl to a file.
 error_snake_case_keys = the keys are in snake_case, such as `api_version` for `apiVersion`, so export the objects again with `kubectl get -o json` or the Python client's `sanitize_for_serialization()`.
+error_manifests = this file is a manifest, not a scenario. { $advice }
 error_terminal_colours = the text contains terminal colour codes. Export it without colours, for example with `jq -M` or `yq -M`.
 error_list_truncated = the list seems to be truncated, because `kind: List` is missing after its items. Export it again, or add that line if the list is complete.
 error_repeated_key = the key `{ $key }` occurs twice in one mapping. Remove one of them.

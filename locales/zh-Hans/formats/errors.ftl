@@ -43,6 +43,7 @@ error_support_bundle_errors = 此文件列出了收集支持包时失败的请�
 error_empty_file = 文件为空。如果导出失败，请重新导出。
 error_no_break_space = 此行用不换行空格（U+00A0）代替了普通空格，从网页或聊天中复制的文本常有此问题。请将其替换为普通空格，或将 kubectl 的输出直接保存到文件。
 error_snake_case_keys = 键名采用了 snake_case 形式（例如把 `apiVersion` 写成 `api_version`），请使用 `kubectl get -o json` 或 Python 客户端的 `sanitize_for_serialization()` 重新导出这些对象。
+error_manifests = 此文件是清单，而不是场景。{ $advice }
 error_terminal_colours = 文本中含有终端颜色代码。请在导出时关闭颜色，例如使用 `jq -M` 或 `yq -M`。
 error_list_truncated = 列表似乎被截断，因为其条目之后缺少 `kind: List`。请重新导出；如果列表是完整的，请补上这一行。
 error_repeated_key = 键 `{ $key }` 在同一个映射中出现了两次。请删除其中一个。

@@ -21,6 +21,22 @@ for (const input of scenarios) {
   });
 }
 
+test("a manifest is called a manifest", async () => {
+  const manifest = fixture("reports/rendered-chart.yaml");
+  for (const [exitCode, command, ...rest] of [
+    [0, "forecast", "deploy/shop/web"],
+    [0, "diagnose"],
+    [0, "graph"],
+    [2, "run"],
+    [2, "figure", "-o", "unwritten.svg"],
+  ]) {
+    const { code, stdout, stderr } = await kubeloupe([command, manifest, ...rest]);
+    assert.equal(code, exitCode, stderr);
+    assert.match(stdout + stderr, /is a manifest, not a .*`files: \[FILE\]`/, command);
+    assert.doesNotMatch(stderr, /looks like/);
+  }
+});
+
 test("what the right command refuses leads nowhere else", async () => {
   const refused = [
     await kubeloupe(["forecast", dumps[0], "--delete", "po/no-such-pod"]),

@@ -1,3 +1,4 @@
+import { isThrown } from "../errors.js";
 import { Failure, isRefusal } from "./failure.js";
 import { tr } from "./language.js";
 import { type FileSource, STANDARD_INPUT } from "./sources.js";
@@ -25,6 +26,10 @@ export function advised(
   sources: readonly Pick<FileSource, "name" | "head" | "found">[],
 ): unknown {
   if (!isRefusal(error)) {
+    return error;
+  }
+  // The engine's message already says how to use a manifest.
+  if ([error, error.cause].some((thrown) => isThrown(thrown) && thrown.reason === "manifests")) {
     return error;
   }
   for (const { name, head, found } of sources) {

@@ -1,37 +1,31 @@
-//! Tells manifests that someone wrote from a dump of a running cluster.
+//! Makes an authored cluster of manifests that someone wrote.
 
 use super::Start;
 use kubeloupe_core::Map;
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_engine::document::initial::InitialState;
 use kubeloupe_formats::Source;
-use kubeloupe_formats::dump::{Note, Skipped};
+use kubeloupe_formats::dump::{Note, Skipped, are_manifests};
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::manifest::redact_secret;
 use kubeloupe_formats::scenario::read_trees;
 use serde_json::{Value, json};
 
-/// Only an API server sets these.
-const SERVER_FIELDS: [&str; 3] = ["resourceVersion", "creationTimestamp", "deletionTimestamp"];
-
 /// The authored cluster that has the manifests in `files`, without the values of Secrets. `dump` is what the reader of
 /// dumps has found in them. Returns `None` if an object comes from an API server, or if all have UIDs.
 pub fn authored_manifests(files: &[(String, Vec<u8>)], dump: &InitialState) -> Option<Start> {
     let mut documents = Vec::new();
-    for (name, bytes) in files {
+    let sources = Vec::from_iter(files.iter().map(|(name, bytes)| Source { name, bytes }));
+    for source in &sources {
         // The notes of the dump name each file that cannot be read.
-        let trees = read_trees(Source { name, bytes }, Limits::default());
+        let trees = read_trees(*source, Limits::default());
         trees
             .into_iter()
             .flatten()
             .for_each(|tree| add_items(tree, &mut documents));
     }
     let has_field = |document: &Value, field: &str| !document["metadata"][field].is_null();
-    if documents
-        .iter()
-        .any(|document| SERVER_FIELDS.iter().any(|field| has_field(document, field)))
-        || documents.iter().all(|document| has_field(document, "uid"))
-    {
+    if documents.is_empty() || !are_manifests(&sources) {
         return None;
     }
 
