@@ -11,7 +11,8 @@ pub(crate) fn markers(collection: &str, is_template: bool) -> &'static [&'static
     }
 }
 
-/// The keys that are read in a list of containers or of their statuses. Each is kept with its whole value.
+/// The keys that are read in a list of containers or of their statuses. They apply at every depth, except that
+/// `ports` and `resources` are kept whole.
 pub(crate) fn kept_keys(list: &str, is_template: bool) -> Option<&'static [&'static str]> {
     const STATUS_KEYS: [&str; 12] = [
         "name",
@@ -126,7 +127,8 @@ fn copy_kept_lines(
                 let (column, content) = line.after_dashes();
                 match content.split_once(':').filter(|(key, _)| is_plain_key(key)) {
                     Some((key, value)) if kept_keys.contains(&key) && value != " {}" => {
-                        open_value = (!value.is_empty()).then_some((column, true));
+                        open_value = (!value.is_empty() || matches!(key, "ports" | "resources"))
+                            .then_some((column, true));
                         line.content
                     }
                     Some(_) => {
