@@ -5,6 +5,16 @@ use crate::json::to_json;
 /// Enough for the kept fields of most objects.
 const INITIAL_BYTES: usize = 1024;
 
+/// For each byte, whether a JSON string must escape it.
+static NEEDS_ESCAPE: [bool; 256] = {
+    let (mut table, mut byte) = ([false; 256], 0);
+    while byte < 256 {
+        table[byte] = matches!(byte as u8, b'"' | b'\\' | 0..0x20);
+        byte += 1;
+    }
+    table
+};
+
 #[derive(Default)]
 pub(super) struct JsonBuffer {
     bytes: Vec<u8>,
@@ -43,12 +53,13 @@ impl JsonBuffer {
     /// Appends a quoted string.
     pub(super) fn push_text(&mut self, text: &str) {
         let (text_bytes, target) = (text.as_bytes(), self.spare(text.len() + 2));
+        let content = &mut target[1..][..text_bytes.len()];
         let mut index = 0;
         while index < text_bytes.len() {
-            if matches!(text_bytes[index], b'"' | b'\\' | 0..0x20) {
+            if NEEDS_ESCAPE[text_bytes[index] as usize] {
                 return self.push_json(&to_json(text));
             }
-            target[index + 1] = text_bytes[index];
+            content[index] = text_bytes[index];
             index += 1;
         }
         (target[0], target[index + 1]) = (b'"', b'"');

@@ -19,6 +19,8 @@ pub(super) struct Unindenter {
 impl Unindenter {
     /// Returns a copy of what appears to be the object at the start of `text`, and the length of the original. Only
     /// spaces after a line break are left out, so the copy is valid JSON only if the original is.
+    // Inlining makes its loop slower.
+    #[inline(never)]
     pub(super) fn unindent(&mut self, text: &[u8]) -> Option<(&[u8], usize)> {
         // Near the end of what has arrived, the object may be incomplete.
         if self.pause > 0 || text.len() < CAPACITY / 4 || !text.starts_with(b"{\n") {
