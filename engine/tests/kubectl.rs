@@ -1,5 +1,7 @@
 //! Tests of the simulated kubectl.
 
+mod bash;
+mod blocks;
 mod commands;
 mod describe;
 mod get;

@@ -75,3 +75,15 @@ pub fn gzip(bytes: &[u8]) -> Vec<u8> {
     encoder.write_all(bytes).unwrap();
     encoder.finish().unwrap()
 }
+
+/// Blocks with each form that the shell reader accepts. A null character precedes the answer to a request for a file.
+pub const SHELL_BLOCKS: [&str; 8] = [
+    "$ kubectl scale deploy web \\\n> --replicas=2 # more\nscaled\n$ sleep 5; get pods && echo $?",
+    "export A=web B=\"$(get deploy -o name | head -1)\"\nlabel $B a=${A} 'b=c'",
+    "A=b\ncat <<-EOF > a\n\t{apiVersion: v1, kind: ConfigMap, metadata: {name: $A$(date +%s)}}\n\tEOF\napply -f a",
+    "apply -f b.yaml\ndelete -f b.yaml; ls; rm b.yaml",
+    "vi a\npatch deploy web --patch-file a\0spec: {replicas: 2}",
+    "get pods -o json | jq -r '.items[] | select(.kind == \"Pod\") | .metadata.name' | sed 's/\\(a\\)/&\\1/g'",
+    "config set-context a --namespace=b && config use-context a; config view --minify",
+    "set image deploy/web *=web:2\nset resources deploy/web --limits=cpu=1\nrollout status deploy/web",
+];

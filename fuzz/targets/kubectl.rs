@@ -1,9 +1,9 @@
-//! Requests tab completions for an input of the prompt, and runs it. Lines after the first are the text that it reads.
+//! Requests tab completions for an input of the prompt, and runs it alone and as a block in the workbench.
 //! Every action that the command returns must be valid in a scenario.
 #![no_main]
 
 use kubeloupe_core::sim::{Schedule, World};
-use kubeloupe_engine::kubectl::{self, Context};
+use kubeloupe_engine::kubectl::{self, Context, Environment, Input, Shell};
 use kubeloupe_formats::dump::Epoch;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::scenario::{read_action, read_scenario};
@@ -26,6 +26,13 @@ fn check(world: &World, epoch: Epoch, line: &str) {
         lang: Lang::En,
     };
     kubectl::complete(context, line);
+    let (mut shell, environment) = (Shell::default(), Environment::of_workbench::<()>(None));
+    let (block, answer) = line.split_once('\0').unwrap_or((line, ""));
+    for input in [Input::Pasted(block), Input::Saved(answer), Input::Cancelled, Input::Offer(0)] {
+        let reply = shell.run(context, environment, input);
+        assert!(reply.requests.is_sorted_by_key(|(delay, _)| *delay));
+    }
+    shell.files.changed_manifests();
     let outcome = kubectl::run(context, line);
     assert!(!outcome.failed || !outcome.output.is_empty() || !outcome.notes.is_empty());
     if outcome.actions.is_empty() {
@@ -67,5 +74,6 @@ fn commands() -> Vec<Vec<u8>> {
     let with_text = ["edit cm a", "apply -f - <<EOF", "cat <<EOF | kubectl replace -f -"].map(|command| {
         format!("{command}\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\n  labels: {{ tier: b }}\nEOF")
     });
-    commands.map(str::to_owned).chain(with_text).map(String::into_bytes).collect()
+    let commands = commands.chain(seeds::SHELL_BLOCKS).map(str::to_owned);
+    commands.chain(with_text).map(String::into_bytes).collect()
 }

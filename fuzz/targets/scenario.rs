@@ -2,13 +2,16 @@
 #![no_main]
 
 use kubeloupe_engine::figure::Width;
-use kubeloupe_engine::lesson::{Lesson, is_lesson};
+use kubeloupe_engine::lesson::{Lesson, inline_files, is_lesson};
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::scenario::{RunOptions, ScenarioRun, read_scenario, read_tree};
 use kubeloupe_formats::text::Lang;
 use kubeloupe_fuzz::{check_error, seeds, small_limits, source};
 
 libfuzzer_sys::fuzz_target!(init: seeds::write(scenarios), |bytes: &[u8]| {
+    let inlined = inline_files(source(bytes), &mut |_| Ok(b"{apiVersion: v1, kind: ConfigMap, metadata: {name: b}}".into()));
+    let inlined = inlined.ok().flatten();
+    let bytes = inlined.as_ref().map_or(bytes, String::as_bytes);
     let scenario = match read_scenario(source(bytes), &mut |name| Err(name.to_owned()), small_limits()) {
         Ok(scenario) => scenario,
         Err(error) => return check_error(&error),
@@ -35,7 +38,8 @@ fn scenarios() -> Vec<Vec<u8>> {
         "content/gallery",
         "engine/tests/operator_figures",
     ];
-    let mut found = Vec::new();
+    let figure = |block: &str| serde_json::json!({ "tree": "Deployment/web replicas=1", "steps": [{ "kubectl": block }] });
+    let mut found = Vec::from(seeds::SHELL_BLOCKS.map(|block| figure(block).to_string().into_bytes()));
     for file in folders.into_iter().flat_map(seeds::files) {
         if let Ok(tree) = read_tree(source(&file), Limits::default())
             && ["kubeloupe", "tree"].iter().any(|key| tree.get(key).is_some())

@@ -128,6 +128,32 @@ test("the workbench's prompt and glossary", async (t) => {
   });
 });
 
+test("a tutorial is pasted block by block", async (t) => {
+  const page = await openApp(browser, t, { ...DESKTOP, permissions: ["clipboard-read", "clipboard-write"] });
+  await idle(page);
+  const paste = async (text) => {
+    await page.evaluate((text) => navigator.clipboard.writeText(text), text);
+    await page.getByRole("textbox", { name: "Simulated kubectl command" }).press("Control+V");
+  };
+  const printed = (text) => page.getByRole("log").getByText(text).last().waitFor();
+  const dialog = page.getByRole("dialog");
+  await paste("$ kubectl apply -f https://example.com/a.yaml\ncreated\n$ kubectl set image deploy/web *=web:typo\n");
+  await dialog.getByText("downloads nothing").waitFor();
+  await dialog.getByRole("textbox").fill("apiVersion: v1\nkind: ConfigMap\nmetadata: { name: notes }");
+  await dialog.getByRole("button", { name: "Save" }).click();
+  await printed("configmap/notes created");
+  await page.getByRole("button", { name: "Make web:typo fail" }).click();
+  await paste("kubectl get pods\nkubectl apply -f b.yaml\nkubectl delete deploy web");
+  await dialog.getByRole("button", { name: "Cancel" }).click();
+  await printed("ImagePullBackOff");
+  await printed("from line 3 on, were not run");
+
+  await page.reload();
+  await idle(page);
+  await paste("# The file is remembered.\nkubectl delete -f https://example.com/a.yaml");
+  await printed('configmap "notes" deleted');
+});
+
 test("an incident is inspected and repaired at the prompt", async (t) => {
   const permissions = ["clipboard-read", "clipboard-write"];
   const page = await openApp(browser, t, { ...DESKTOP, permissions, hash: "#/learn/incidents/certificate" });

@@ -2,6 +2,7 @@
 
 use super::history::MAX_STEPS;
 use super::{ChangeName, Document, Operation, RunMoment, UndoHistory, UserAction};
+use kubeloupe_core::object::Duration;
 use std::ops::RangeBounds;
 
 /// A document with its undo history, and the moment that is shown.
@@ -65,6 +66,39 @@ impl<S: Clone> Editor<S> {
                 ..moment
             };
         }
+    }
+
+    /// Takes several actions as one change, each with a delay after `start`. Then shows the moment at the delay `end`.
+    pub(crate) fn act_in_order(
+        &mut self,
+        start: RunMoment,
+        operations: Vec<(Duration, Operation)>,
+        end: Duration,
+    ) {
+        if !operations.is_empty() {
+            self.edit(ChangeName::Action, 0, |_| ());
+        }
+        let (mut moment, mut has_waited) = (start, false);
+        for (delay, operation) in operations {
+            if start.time + delay > moment.time {
+                moment = RunMoment::after(start.time + delay);
+            }
+            has_waited = operation == Operation::Wait;
+            let action_count = Some(self.document.act(moment, operation) + 1);
+            (moment, self.repeated_from) = (
+                RunMoment {
+                    after_steps: 0,
+                    action_count,
+                    ..moment
+                },
+                action_count,
+            );
+        }
+        self.moment = if has_waited || start.time + end > moment.time {
+            RunMoment::after(start.time + end)
+        } else {
+            moment
+        };
     }
 
     /// The actions that run again, because the latest one was taken before them.

@@ -10,7 +10,7 @@ use kubeloupe_formats::manifest::{check_new_spec, current, redact_secret, three_
 use kubeloupe_formats::reference::qualified_name;
 use serde_json::{Value, json};
 
-const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
+pub(super) const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 
 pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
     if let Some(word) = args.positionals.first() {
@@ -19,11 +19,10 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
             client.context.lang,
         ));
     }
-    let (documents, source) = documents::read(client, args)?;
-    for document in documents {
+    for document in documents::read(client, args)? {
         let result = match args.string_flag("raw") {
             Some(path) => finalize(client, path, &document.manifest),
-            None => submit(client, args, source, document.manifest.clone()),
+            None => submit(client, args, &document.source, document.manifest.clone()),
         };
         document.record_result(client, result);
     }
@@ -226,7 +225,7 @@ fn apply(client: &mut Client<'_>, object: &Object, applied: &Value) -> Result<&'
             client.text(kind.resource),
             applied["metadata"]["name"].as_str().unwrap_or_default(),
         );
-        client.print(format!(
+        client.warn(format!(
             "Warning: resource {resource}/{name} is missing the {LAST_APPLIED} annotation which is required by kubectl apply. kubectl apply should only be used on resources created declaratively by either kubectl create --save-config or kubectl apply. The missing annotation will be patched automatically."
         ));
     }

@@ -6,14 +6,13 @@ use kubeloupe_formats::text::Lang;
 use lexopt::{Arg, Parser};
 
 /// The commands that need more than the control plane, each with a command that helps instead.
-const UNSIMULATED: [(&str, &str); 8] = [
+const UNSIMULATED: [(&str, &str); 7] = [
     ("logs exec attach cp debug port-forward", "describe pod NAME"),
     ("top", "describe node NAME"),
     ("explain", "get TYPE NAME -o yaml"),
     ("diff kustomize", "apply --dry-run=server -f -"),
     ("autoscale", "scale TYPE NAME --replicas=N"),
-    ("api-versions auth certificate proxy", "api-resources"),
-    ("config", "get namespaces"),
+    ("api-versions auth certificate", "api-resources"),
     ("cluster-info version completion plugin", "get nodes"),
 ];
 
@@ -47,16 +46,18 @@ pub(super) enum Verb {
     Resume,
     Wait,
     ApiResources,
+    SetResources,
+    Config,
 }
 
 use Verb::{
-    Annotate, ApiResources, Apply, Cordon, Create, Delete, Describe, Drain, Edit, Events, Expose, Get,
-    History, Label, Patch, Pause, Replace, Restart, Resume, Run, Scale, SetEnv, SetImage, Status, Taint,
-    Uncordon, Undo, Wait,
+    Annotate, ApiResources, Apply, Config, Cordon, Create, Delete, Describe, Drain, Edit, Events, Expose,
+    Get, History, Label, Patch, Pause, Replace, Restart, Resume, Run, Scale, SetEnv, SetImage, SetResources,
+    Status, Taint, Uncordon, Undo, Wait,
 };
 
 impl Verb {
-    pub(super) const ALL: [Verb; 28] = [
+    pub(super) const ALL: [Verb; 30] = [
         Get,
         Describe,
         Events,
@@ -73,6 +74,7 @@ impl Verb {
         Drain,
         SetImage,
         SetEnv,
+        SetResources,
         Status,
         History,
         Undo,
@@ -85,9 +87,10 @@ impl Verb {
         Replace,
         Wait,
         ApiResources,
+        Config,
     ];
 
-    fn synopsis(self) -> &'static str {
+    pub(super) fn synopsis(self) -> &'static str {
         match self {
             Get => {
                 "get TYPE [NAME] [-A] [-l SELECTOR] [-o wide|name|yaml|json|jsonpath=…|custom-columns=…] [-L LABEL] [-w]"
@@ -115,6 +118,12 @@ impl Verb {
             Pause => "rollout pause deployment/NAME",
             Resume => "rollout resume deployment/NAME",
             SetEnv => "set env deployment/NAME KEY=VALUE|KEY-",
+            SetResources => {
+                "set resources deployment/NAME [-c CONTAINER] [--limits=KEY=VALUE] [--requests=KEY=VALUE]"
+            }
+            Config => {
+                "config view|current-context|use-context NAME|set-context NAME|--current [--namespace=NAME]"
+            }
             Create => "create -f FILE|-, or create TYPE NAME",
             Edit => "edit TYPE NAME",
             Apply => "apply -f FILE|-",
@@ -137,7 +146,7 @@ impl Verb {
     pub(super) fn is_for_deployments(self) -> bool {
         matches!(
             self,
-            SetImage | SetEnv | Restart | Undo | History | Status | Pause | Resume
+            SetImage | SetEnv | SetResources | Restart | Undo | History | Status | Pause | Resume
         )
     }
 
@@ -193,8 +202,24 @@ const FLAGS: &[Flag] = &[
         None,
         FlagType::Optional("client"),
         &[
-            Cordon, Uncordon, Drain, Delete, Patch, Apply, Replace, Create, Run, Scale, Label, Annotate,
-            Taint, SetImage, SetEnv, Undo, Expose,
+            Cordon,
+            Uncordon,
+            Drain,
+            Delete,
+            Patch,
+            Apply,
+            Replace,
+            Create,
+            Run,
+            Scale,
+            Label,
+            Annotate,
+            Taint,
+            SetImage,
+            SetEnv,
+            SetResources,
+            Undo,
+            Expose,
         ],
     ),
     flag(
@@ -209,6 +234,7 @@ const FLAGS: &[Flag] = &[
             Apply,
             Replace,
             ApiResources,
+            Config,
             Patch,
             Scale,
             Label,
@@ -226,6 +252,7 @@ const FLAGS: &[Flag] = &[
     flag("for", None, FlagType::Text, &[Events, Wait]),
     flag("types", None, FlagType::Text, &[Events]),
     flag("patch", Some('p'), FlagType::Text, &[Patch]),
+    flag("patch-file", None, FlagType::Text, &[Patch]),
     flag("subresource", None, FlagType::Text, &[Patch]),
     flag("type", None, FlagType::Text, &[Patch, Create, Expose]),
     flag("replicas", None, FlagType::Integer, &[Scale, Create]),
@@ -235,7 +262,10 @@ const FLAGS: &[Flag] = &[
         "filename",
         Some('f'),
         FlagType::Text,
-        &[Create, Apply, Replace, Delete],
+        &[
+            Create, Apply, Replace, Delete, Get, Describe, Patch, Scale, Label, Annotate, SetImage, SetEnv,
+            Wait,
+        ],
     ),
     flag("current-replicas", None, FlagType::Integer, &[Scale]),
     flag("revision", None, FlagType::Integer, &[History]),
@@ -294,6 +324,13 @@ const FLAGS: &[Flag] = &[
     flag("resource", None, FlagType::Text, &[Create]),
     flag("schedule", None, FlagType::Text, &[Create]),
     flag("tcp", None, FlagType::Text, &[Create]),
+    flag("containers", Some('c'), FlagType::Text, &[SetResources]),
+    flag("limits", None, FlagType::Text, &[SetResources]),
+    flag("requests", None, FlagType::Text, &[SetResources]),
+    flag("current", None, FlagType::Bool, &[Config]),
+    flag("minify", None, FlagType::Bool, &[Config]),
+    flag("cluster", None, FlagType::Text, &[Config]),
+    flag("user", None, FlagType::Text, &[Config]),
     flag("verb", None, FlagType::Text, &[Create]),
 ];
 
@@ -326,8 +363,8 @@ impl Args {
     }
 
     /// Parses the last command of a line.
-    pub(super) fn parse(line: &str, lang: Lang) -> Result<Args> {
-        Self::from_words(&shell::parse(line, lang)?.stages.pop().unwrap_or_default(), lang)
+    pub(super) fn parse(line: &str) -> Option<Args> {
+        Self::from_words(&shell::last_command(line)?, Lang::En).ok()
     }
 
     pub(super) fn from_words(words: &[String], lang: Lang) -> Result<Args> {
@@ -449,6 +486,14 @@ pub(super) fn unsupported_error(feature: &str, lang: Lang) -> Error {
     Error::Simulator(tr!(lang, kubectl_unsupported, feature = feature))
 }
 
+pub(super) fn template_error(lang: Lang) -> Error {
+    Error::Simulator(tr!(
+        lang,
+        kubectl_go_template,
+        example = "-o jsonpath='{.metadata.name}'"
+    ))
+}
+
 /// Lists the commands whose names start with `prefix`.
 fn help(prefix: &str, lang: Lang) -> Error {
     let verbs = Verb::ALL
@@ -473,15 +518,9 @@ fn unknown_command_error(command: &str, lang: Lang) -> Error {
         .find(|(name, _)| *name == command)
         .map(|(_, instead)| instead);
     Error::Simulator(match (instead, closest_match(command, &names)) {
+        _ if command == "proxy" => tr!(lang, shell_no_network, command = "kubectl proxy"),
         _ if command == "help" => return help("", lang),
-        _ if [
-            "set resources",
-            "set selector",
-            "set serviceaccount",
-            "set subject",
-        ]
-        .contains(&command) =>
-        {
+        _ if ["set selector", "set serviceaccount", "set subject"].contains(&command) => {
             tr!(
                 lang,
                 kubectl_not_simulated,
@@ -512,6 +551,9 @@ fn unknown_command_error(command: &str, lang: Lang) -> Error {
 }
 
 fn unknown_flag_error(flag: &str, verb: Option<Verb>, lang: Lang) -> Error {
+    if flag == "--template" {
+        return template_error(lang);
+    }
     let Some(verb) = verb else {
         return if matches!(flag, "-h" | "--help") {
             help("", lang)
@@ -530,6 +572,20 @@ fn unknown_flag_error(flag: &str, verb: Option<Verb>, lang: Lang) -> Error {
             .strip_prefix("--")
             .and_then(|name| closest_match(name, &names))
         {
+            _ if verb == Run && matches!(flag, "-i" | "-t" | "--stdin" | "--tty" | "--rm" | "--attach") => {
+                tr!(
+                    lang,
+                    kubectl_not_simulated,
+                    command = format!("kubectl run {flag}"),
+                    instead = "kubectl run NAME --image=IMAGE"
+                )
+            }
+            _ if flag == "--record" => tr!(
+                lang,
+                kubectl_not_simulated,
+                command = flag,
+                instead = "kubectl annotate TYPE NAME kubernetes.io/change-cause=TEXT"
+            ),
             _ if matches!(flag, "-h" | "--help") => {
                 tr!(lang, kubectl_command_help, usage = verb.synopsis(), flags = flags)
             }

@@ -1,6 +1,8 @@
 //! Sends a command's requests to a copy of the world (the simulated cluster), and collects the command's output.
 
-use super::{Context, Editor, Environment, Error, Outcome, Reply, Result, get, pending, review};
+use super::config::Contexts;
+use super::images::ImageChange;
+use super::{Context, Environment, Error, Files, Outcome, Result, get, pending, review};
 use kubeloupe_core::Map;
 use kubeloupe_core::apiserver::{Cluster, PatchForm, Reason, Request, Status, Verb};
 use kubeloupe_core::controllers::eviction::{Budget, BudgetStatus};
@@ -39,7 +41,17 @@ pub(super) struct Client<'a> {
     pub(super) has_file_input: bool,
     /// The first line of that text with an error.
     pub(super) error_line: Option<u64>,
-    editor: Option<Editor>,
+    pub(super) files: Files,
+    /// The fields of an [`Error::NeedsText`].
+    pub(super) question: Option<(Option<String>, String)>,
+    /// Whether the standard output goes to a pipe, a file or a word.
+    pub(super) is_captured: bool,
+    /// Whether the output lacks a final line break.
+    pub(super) ends_within_line: bool,
+    /// Whether the simulator has rejected a command.
+    pub(super) is_refused: bool,
+    pub(super) contexts: Contexts,
+    pub(super) image_changes: Vec<ImageChange>,
     /// The targets of the accepted requests.
     written: Vec<Object>,
     /// The name of the object in the latest response.
@@ -69,7 +81,13 @@ impl<'a> Client<'a> {
             stdin: None,
             has_file_input: false,
             error_line: None,
-            editor: None,
+            files: Files::default(),
+            question: None,
+            is_captured: false,
+            ends_within_line: false,
+            is_refused: false,
+            contexts: Contexts::default(),
+            image_changes: Vec::new(),
             written: Vec::new(),
             last_written_name: Name::EMPTY,
             waited: Duration::ZERO,
@@ -137,6 +155,14 @@ impl<'a> Client<'a> {
         self.output.push(text.into());
     }
 
+    /// Prints a line to the standard error.
+    pub(super) fn warn(&mut self, text: impl Into<String>) {
+        match self.is_captured {
+            true => self.errors.push(text.into()),
+            false => self.print(text),
+        }
+    }
+
     /// Prints a text that may be empty or end with a line break.
     pub(super) fn print_lines(&mut self, text: &str) {
         self.output.extend(text.lines().map(str::to_owned));
@@ -144,14 +170,21 @@ impl<'a> Client<'a> {
 
     /// The input of the command. Without one, the command asks for an editor with the `initial` text.
     pub(super) fn read_stdin(&mut self, initial: impl FnOnce() -> String) -> Result<String> {
-        self.stdin.take().ok_or_else(|| Error::NeedsText(initial()))
+        self.stdin.take().ok_or_else(|| Error::NeedsText(None, initial()))
     }
 
-    /// Makes the output so far the input of the next command. Returns whether that command should run.
-    pub(super) fn pipe(&mut self) -> bool {
-        let is_broken = self.editor.is_some() || self.outcome.failed && self.output.is_empty();
-        self.stdin = Some(std::mem::take(&mut self.output).join("\n"));
-        !is_broken
+    /// Removes the output so far. Returns `None` if the command has asked for a text, or has failed without output.
+    pub(super) fn take_output(&mut self) -> Option<String> {
+        let is_broken = self.question.is_some() || self.outcome.failed && self.output.is_empty();
+        let mut text = String::from_iter(self.output.drain(..).map(|line| line + "\n"));
+        if std::mem::take(&mut self.ends_within_line) {
+            text.pop();
+        }
+        (!is_broken).then_some(text)
+    }
+
+    pub(super) fn last_request(&self) -> Value {
+        self.outcome.actions.last().cloned().unwrap_or_default()
     }
 
     /// Records that the command blocks for this time.
@@ -228,9 +261,10 @@ impl<'a> Client<'a> {
     /// Records the error in `result`, if there is one. The command then continues with its next object.
     pub(super) fn record_result(&mut self, result: Result) {
         self.outcome.failed |= matches!(result, Err(Error::Kubectl(_) | Error::Simulator(_)));
+        self.is_refused |= matches!(result, Err(Error::Simulator(_)));
         match result {
             Ok(()) => {}
-            Err(Error::NeedsText(text)) => self.editor = Some(Editor { text, line: None }),
+            Err(Error::NeedsText(file, text)) => self.question = Some((file, text)),
             Err(Error::Kubectl(message)) => self.errors.push(message),
             Err(Error::Simulator(note)) => self.add_note(&note),
         }
@@ -401,11 +435,7 @@ impl<'a> Client<'a> {
             .find(|status| status.key == budget.key())
     }
 
-    /// After a failure, the editor opens again with `typed_text`.
-    pub(super) fn finish(mut self, typed_text: Option<String>) -> Reply {
-        if self.waited > Duration::ZERO && self.environment.scenario.is_none() {
-            self.add_note(tr!(self.context.lang, kubectl_clock_not_advanced));
-        }
+    pub(super) fn finish(&mut self) -> Outcome {
         let (world, old_count) = (&self.updated_world, self.context.world.field_notes().len());
         let notes = world.field_notes()[old_count..].iter();
         for note in
@@ -420,17 +450,10 @@ impl<'a> Client<'a> {
         ) {
             self.add_note(&note);
         }
-        let line = self.error_line.and_then(|line| line.try_into().ok());
-        Reply {
-            editor: self.editor.or(typed_text
-                .filter(|_| self.outcome.failed)
-                .map(|text| Editor { text, line })),
-            waited: self.waited,
-            remarks: self.remarks,
-            outcome: Outcome {
-                output: sanitize_lines(&[self.output, self.errors].concat().join("\n")),
-                ..self.outcome
-            },
+        self.output.append(&mut self.errors);
+        Outcome {
+            output: sanitize_lines(&self.output.join("\n")),
+            ..std::mem::take(&mut self.outcome)
         }
     }
 }
@@ -442,7 +465,7 @@ pub(super) fn type_name(cluster: &Cluster, kind: KindId) -> String {
 }
 
 /// Replaces control characters, except for line breaks and tabs.
-fn sanitize_lines(text: &str) -> String {
+pub(super) fn sanitize_lines(text: &str) -> String {
     let sanitize_line = |line: &str| Vec::from_iter(line.split('\t').map(sanitize)).join("\t");
     Vec::from_iter(text.split('\n').map(sanitize_line)).join("\n")
 }

@@ -2,10 +2,10 @@
 
 use super::args::Args;
 use super::client::Client;
-use super::{Context, Result, usage_error};
+use super::{Context, Environment, Result, usage_error};
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_core::sim::{Action, Schedule, World};
-use kubeloupe_formats::scenario::{NextStep, ScenarioProgress, Until, next_step, parse_duration};
+use kubeloupe_formats::scenario::{NextStep, Scenario, ScenarioProgress, Until, next_step, parse_duration};
 
 const MAX_STEPS: u64 = 20_000;
 const STEPS_PER_CHECK: u64 = 50;
@@ -31,43 +31,23 @@ pub(super) fn wait(
     limit: Duration,
     mut is_done: impl FnMut(&mut Client<'_>) -> bool,
 ) -> bool {
-    let (mut world, scenario) = (
-        client.updated_world.clone().into_owned(),
-        client.environment.scenario,
-    );
+    let mut world = client.updated_world.clone().into_owned();
     let (start, mut seen_state) = (world.now(), None);
-    let acted = scenario.map_or(0, |scenario| {
-        scenario.actions.partition_point(|action| action.at <= start)
-    });
-    let mut progress = ScenarioProgress {
-        started: true,
-        acted,
-        ended: false,
-    };
+    let mut stepper = Stepper::new(client.environment, start);
     for step in 1..=MAX_STEPS {
         let state = Some((world.api().last_version(), world.recorded_events().count()));
-        if std::mem::replace(&mut seen_state, state) != state
-            && is_done(&mut Client::new(Context {
+        if std::mem::replace(&mut seen_state, state) != state {
+            let mut later = Client::new(Context {
                 world: &world,
                 ..client.context
-            }))
-        {
-            client.wait_for(world.now() - start);
-            return true;
+            });
+            (later.files, later.environment) = (client.files.clone(), client.environment);
+            if is_done(&mut later) {
+                client.wait_for(world.now() - start);
+                return true;
+            }
         }
-        let action = match scenario {
-            Some(scenario) => match next_step(
-                scenario,
-                Until::Time(start + limit),
-                &world,
-                scenario.schedule,
-                &mut progress,
-            ) {
-                NextStep::Own(action) | NextStep::Asked(action) => Some(action),
-                NextStep::End { .. } => None,
-            },
-            None => next_action(&world, start + limit),
-        };
+        let action = stepper.next(&world, start + limit);
         let is_allowed =
             step % STEPS_PER_CHECK != 0 || crate::budget::spend_steps(STEPS_PER_CHECK, &world, None);
         if !is_allowed || action.is_none_or(|action| world.apply_silently(&action).is_err()) {
@@ -77,7 +57,56 @@ pub(super) fn wait(
     false
 }
 
-fn next_action(world: &World, deadline: Time) -> Option<Action> {
-    (world.next(Schedule::Fair))
-        .filter(|action| *action != Action::Advance || world.next_due() <= Some(deadline))
+/// Chooses the steps of a copy of the world, including the upcoming actions of its scenario.
+#[derive(Clone)]
+pub(super) struct Stepper<'a> {
+    scenario: Option<&'a Scenario>,
+    progress: ScenarioProgress,
+}
+
+impl<'a> Stepper<'a> {
+    pub(super) fn new(
+        Environment {
+            scenario,
+            done_actions,
+            ..
+        }: Environment<'a>,
+        now: Time,
+    ) -> Self {
+        let due = scenario.map_or(0, |scenario| {
+            scenario.actions.partition_point(|action| action.at <= now)
+        });
+        let progress = ScenarioProgress {
+            started: true,
+            acted: done_actions.unwrap_or(due),
+            ended: false,
+        };
+        Stepper { scenario, progress }
+    }
+
+    pub(super) fn done_actions(&self) -> usize {
+        self.progress.acted
+    }
+
+    pub(super) fn next(&mut self, world: &World, deadline: Time) -> Option<Action> {
+        let Some(scenario) = self.scenario else {
+            return (world.next(Schedule::Fair))
+                .filter(|action| *action != Action::Advance || world.next_due() <= Some(deadline));
+        };
+        let schedule = if scenario.schedule == Schedule::Manual {
+            Schedule::Fair
+        } else {
+            scenario.schedule
+        };
+        match next_step(
+            scenario,
+            Until::Time(deadline),
+            world,
+            schedule,
+            &mut self.progress,
+        ) {
+            NextStep::Own(action) | NextStep::Asked(action) => Some(action),
+            NextStep::End { .. } => None,
+        }
+    }
 }

@@ -26,9 +26,19 @@ pub(super) fn cells(client: &Client<'_>, object: &Object, wide: bool) -> Vec<Cel
     );
     if let Facts::Pod(facts) = &object.facts {
         let node = ("NODE", wide.then(|| comma_list(scalar_text(&spec["nodeName"]))));
+        // Nothing is preempted, so no Pod has a nominated node.
+        let none = (wide && client.context.world.is_whole(object)).then(|| "<none>".to_owned());
+        let ip = scalar_text(&status["podIP"]).filter(|_| wide).or(none.clone());
+        let gates = none.clone().filter(|_| spec["readinessGates"].is_null());
         return pod_status::cells(client, object, facts, &manifest)
             .into_iter()
-            .chain([age, ("IP", scalar_text(&status["podIP"]).filter(|_| wide)), node])
+            .chain([
+                age,
+                ("IP", ip),
+                node,
+                ("NOMINATED NODE", none),
+                ("READINESS GATES", gates),
+            ])
             .collect();
     }
     let phase = if object.meta.is_deleting() {

@@ -49,7 +49,7 @@ pub fn complete(context: Context<'_>, line: &str) -> Vec<Completion> {
 /// The words that can follow `head`, the line up to its last word. `partial_word` is that last word, which selects
 /// the kind of candidate. The caller filters the candidates by it.
 fn candidates(context: Context<'_>, head: &str, partial_word: &str) -> Option<Vec<String>> {
-    let parse = |suffix: &str| Args::parse(&format!("{head}{suffix}"), context.lang).ok();
+    let parse = |suffix: &str| Args::parse(&format!("{head}{suffix}"));
     let Some(args) = parse("") else {
         // Either the last flag lacks its value, or the line lacks a verb. Append placeholders to find out which.
         if let Some(args) = parse("0").or_else(|| parse("0 get")) {
@@ -108,6 +108,10 @@ fn candidates(context: Context<'_>, head: &str, partial_word: &str) -> Option<Ve
             .collect()
     } else if let Some((kind, _)) = partial_word.split_once('/') {
         with_prefix(format!("{kind}/"), object_names(context, &args, kind))
+    } else if args.verb == Verb::Config && args.positionals.is_empty() {
+        ["set-context", "use-context", "current-context", "view"]
+            .map(str::to_owned)
+            .into()
     } else if let Some(kind) = args.positionals.first() {
         object_names(context, &args, kind)
     } else if args.verb == Verb::Taint {

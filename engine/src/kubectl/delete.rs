@@ -2,8 +2,8 @@
 
 use super::args::{Args, parse_bool};
 use super::client::{Client, type_name};
-use super::select::{Selection, select, select_in};
-use super::{Result, apply, clock, documents, usage_error, wait};
+use super::select::select;
+use super::{Result, clock, usage_error, wait};
 use kubeloupe_core::object::Name;
 use serde_json::{Value, json};
 
@@ -17,12 +17,9 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
         options["gracePeriodSeconds"] = seconds.into();
     }
     let timeout = clock::duration_flag(args, "timeout")?;
-    let selection = match args.string_flag("filename") {
-        Some(_) => select_from_file(client, args)?,
-        None => select(client, args, &args.positionals)?,
-    };
+    let selection = select(client, args, &args.positionals)?;
     let operation = if grace_seconds == Some(0) {
-        client.print(FORCE_WARNING);
+        client.warn(FORCE_WARNING);
         "force deleted"
     } else {
         "deleted"
@@ -36,7 +33,7 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
             .iter()
             .any(|object| object.meta.namespace == Name::EMPTY)
     {
-        client.print("Warning: deleting cluster-scoped resources, not scoped to the provided namespace");
+        client.warn("Warning: deleting cluster-scoped resources, not scoped to the provided namespace");
     }
     let mut remaining = Vec::new();
     for object in selection.objects {
@@ -59,7 +56,7 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
         return Ok(());
     }
     let lang = client.context.lang;
-    if !client.environment.waits_for_deletion && timeout.is_none() {
+    if !(client.environment.waits_for_deletion || client.environment.blocks) && timeout.is_none() {
         client.add_note(tr!(lang, kubectl_delete_does_not_wait));
     } else if let Some(object) = wait::until(client, &remaining, timeout, &Value::is_null).first() {
         let note = tr!(
@@ -70,22 +67,6 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
         timeout.is_none().then(|| client.add_note(&note));
     }
     Ok(())
-}
-
-/// The objects that the manifests of `-f` name.
-fn select_from_file<'a>(client: &mut Client<'a>, args: &Args) -> Result<Selection<'a>> {
-    let ((documents, source), mut selection) = (documents::read(client, args)?, Selection::default());
-    for mut manifest in documents.into_iter().map(|document| document.manifest) {
-        let kind = apply::resolve(client, args, source, &mut manifest)?;
-        let [namespace, name] =
-            ["namespace", "name"].map(|key| manifest["metadata"][key].as_str().unwrap_or_default());
-        let words = [format!("{}/{name}", type_name(client.cluster(), kind))];
-        selection
-            .objects
-            .extend(select_in(client, args, Some(namespace), &words)?.objects);
-        selection.named_count += 1;
-    }
-    Ok(selection)
 }
 
 fn propagation_policy(client: &mut Client<'_>, args: &Args) -> Result<&'static str> {
@@ -102,7 +83,7 @@ fn propagation_policy(client: &mut Client<'_>, args: &Args) -> Result<&'static s
     };
     if parse_bool(cascade).is_some() {
         let cascade_value = policy.to_lowercase();
-        client.print(format!("warning: --cascade={cascade} is deprecated (boolean value) and can be replaced with --cascade={cascade_value}."));
+        client.warn(format!("warning: --cascade={cascade} is deprecated (boolean value) and can be replaced with --cascade={cascade_value}."));
     }
     Ok(policy)
 }

@@ -1,21 +1,23 @@
-//! The manifests that `-f` reads. The prompt has no file system, so they are typed, piped or provided by a lesson.
+//! The manifests that `-f` reads.
 
 use super::args::Args;
 use super::client::Client;
 use super::select::MAX_CHANGED_OBJECTS;
-use super::{Error, Result, usage_error};
+use super::{Error, Result, files, usage_error};
 use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::scenario::{locate, read_tree};
-use kubeloupe_formats::text::{Lang, describe_error};
+use kubeloupe_formats::text::describe_error;
 use kubeloupe_formats::wire::to_hashable_value;
+use regex_lite::Regex;
 use serde_json::Value;
+use std::sync::LazyLock;
 
-/// A file that `-f` and `cat` can read.
+/// A file of a lesson that `-f` and `cat` can read.
 #[derive(Clone, Debug)]
 pub struct ManifestFile {
     pub(super) name: String,
-    objects: Vec<Value>,
+    pub(super) objects: Vec<Value>,
 }
 
 impl ManifestFile {
@@ -25,10 +27,7 @@ impl ManifestFile {
             .iter()
             .filter_map(|action| action.get("create").or(action.get("update")));
         Some(ManifestFile {
-            name: Args::parse(command, Lang::En)
-                .ok()?
-                .string_flag("filename")?
-                .to_owned(),
+            name: Args::parse(command)?.string_flag("filename")?.to_owned(),
             objects: objects.cloned().collect(),
         })
     }
@@ -37,6 +36,8 @@ impl ManifestFile {
 /// One object of a text.
 pub(super) struct Document {
     pub(super) manifest: Value,
+    /// kubectl's name for its file.
+    pub(super) source: String,
     /// Its YAML document, after empty lines that keep its line numbers.
     text: String,
     /// The path of the object in that document, which is not empty in a `List`.
@@ -77,46 +78,54 @@ impl Document {
 }
 
 pub(super) fn to_yaml(manifest: &Value) -> String {
-    crate::yaml::document(&to_hashable_value(manifest))
+    // kubectl does not quote quantities, and tutorials search for them.
+    static QUANTITY: LazyLock<Regex> =
+        LazyLock::new(|| Regex::new(r#"(?m): "(\d+(?:m|[KMGT]i|%))"$"#).expect("the pattern is valid"));
+    QUANTITY
+        .replace_all(&crate::yaml::document(&to_hashable_value(manifest)), ": $1")
+        .into_owned()
 }
 
-/// The text of a lesson's file. If there is none of that name, adds a note that lists the files.
-pub(super) fn read_file(client: &mut Client<'_>, path: &str) -> Option<String> {
-    let (files, lang) = (client.environment.files, client.context.lang);
-    let file = files
-        .iter()
-        .find(|file| file.name == path.trim_start_matches("./"));
-    client.has_file_input = true;
-    if file.is_none() {
-        let names = Vec::from_iter(files.iter().map(|file| file.name.as_str()));
-        client.add_note(&match names.as_slice() {
-            [] => tr!(lang, kubectl_no_files).to_owned(),
-            names => tr!(lang, kubectl_available_files, files = names.join(lang.comma())),
-        });
+/// The objects of each `-f`.
+pub(super) fn read(client: &mut Client<'_>, args: &Args) -> Result<Vec<Document>> {
+    if args.string_flag("filename").is_none() {
+        return usage_error("must specify one of -f and -k");
     }
-    Some(Vec::from_iter(file?.objects.iter().map(to_yaml)).join("---\n"))
+    let mut documents = Vec::new();
+    for path in Vec::from_iter(
+        args.list("filename")
+            .flat_map(|path| files::expand_folder(client, path)),
+    ) {
+        let (text, source) = match path.as_str() {
+            "-" => (client.read_stdin(String::new)?, "STDIN"),
+            path => (
+                files::read(client, path, format!("error: the path {path:?} does not exist"))?,
+                path,
+            ),
+        };
+        documents.extend(parse(client, &text, source)?);
+        check_count(client, documents.len())?;
+    }
+    if documents.is_empty() {
+        return usage_error(&format!("no objects passed to {}", args.verb.name()));
+    }
+    Ok(documents)
 }
 
-/// The objects that `-f` names, and kubectl's name for their source.
-pub(super) fn read<'a>(client: &mut Client<'_>, args: &'a Args) -> Result<(Vec<Document>, &'a str)> {
-    let (text, name) = match args.string_flag("filename") {
-        None => return usage_error("must specify one of -f and -k"),
-        Some("-") => (client.read_stdin(String::new)?, "STDIN"),
-        Some(path) => match read_file(client, path) {
-            Some(text) => (text, path),
-            None => return usage_error(&format!("the path {path:?} does not exist")),
-        },
-    };
-    match parse(client, &text)? {
-        documents if documents.is_empty() => {
-            usage_error(&format!("no objects passed to {}", args.verb.name()))
-        }
-        documents => Ok((documents, name)),
+fn check_count(client: &Client<'_>, count: usize) -> Result {
+    match count {
+        0..=MAX_CHANGED_OBJECTS => Ok(()),
+        _ => Err(Error::Simulator(tr!(
+            client.context.lang,
+            kubectl_too_many_objects,
+            limit = MAX_CHANGED_OBJECTS,
+            count = count
+        ))),
     }
 }
 
 /// Reads YAML documents or JSON.
-pub(super) fn parse(client: &mut Client<'_>, text: &str) -> Result<Vec<Document>> {
+pub(super) fn parse(client: &mut Client<'_>, text: &str, source: &str) -> Result<Vec<Document>> {
     let (lang, lines) = (client.context.lang, Vec::from_iter(text.lines()));
     let (mut documents, mut next_line) = (Vec::new(), 0);
     for lines in lines.split(|line| line.trim_end() == "---") {
@@ -149,17 +158,10 @@ pub(super) fn parse(client: &mut Client<'_>, text: &str) -> Result<Vec<Document>
             ),
             None => vec![(&tree, String::new())],
         };
-        let count = documents.len() + objects.len();
-        if count > MAX_CHANGED_OBJECTS {
-            return Err(Error::Simulator(tr!(
-                lang,
-                kubectl_too_many_objects,
-                limit = MAX_CHANGED_OBJECTS,
-                count = count
-            )));
-        }
+        check_count(client, documents.len() + objects.len())?;
         let document = |(manifest, prefix): (&Value, _)| Document {
             manifest: manifest.clone(),
+            source: source.to_owned(),
             text: text.clone(),
             prefix,
         };

@@ -124,6 +124,9 @@ fn drain(client: &mut Client<'_>, args: &Args, nodes: &[&Object], dry_run_suffix
             break;
         }
     }
+    if client.environment.blocks && world.drains()[first..].iter().all(|drain| drain.end.is_some()) {
+        client.wait_for(world.now() - client.context.world.now());
+    }
     let (mut failed_nodes, mut failures) = (String::new(), Vec::new());
     for index in first..world.drains().len() {
         let (drain, names) = (&world.drains()[index], &*world.cluster().names);
@@ -222,7 +225,7 @@ fn print_progress(
     if !rejections.is_empty() {
         return rejections;
     } else if !warnings.is_empty() {
-        client.print(format!("Warning: {}", warnings.join("; ")));
+        client.warn(format!("Warning: {}", warnings.join("; ")));
     }
     let quoted = |pod: &DrainedPod| (names.text(pod.key.name), names.text(pod.key.namespace));
     let mut attempt_counts = vec![0; drain.pods.len()];

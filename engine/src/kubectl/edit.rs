@@ -21,7 +21,7 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
     };
     let original = manifest(client, object);
     let text = client.read_stdin(|| to_yaml(&original))?;
-    let documents = parse(client, &text)?;
+    let documents = parse(client, &text, "")?;
     let edited = match &documents[..] {
         [] => {
             client.print("Edit cancelled, saved file was empty.");

@@ -1,6 +1,6 @@
 //! `kubectl get`.
 
-use super::args::{Args, unsupported_error};
+use super::args::{Args, template_error, unsupported_error};
 use super::client::Client;
 use super::columns::{cells, comma_list};
 use super::documents::to_yaml;
@@ -8,7 +8,7 @@ use super::jsonpath::{Template, find, plain_text};
 use super::manifest::{is_whole, manifest};
 use super::select::{Selection, label_value, namespace, select};
 use super::table::{Row, format_table, watch};
-use super::{Error, Result, events, storage, usage_error};
+use super::{Error, Result, Venue, events, storage, usage_error};
 use kubeloupe_core::object::{Name, Object};
 use kubeloupe_core::sorted::{sort_by, sort_by_key};
 use serde_json::{Value, json};
@@ -25,12 +25,14 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
                 "--show-labels option cannot be used with {format} printer"
             ));
         }
-        _ if args.positionals.is_empty() => return Err(Error::Kubectl(MISSING_TYPE_ERROR.into())),
+        _ if args.positionals.is_empty() && args.string_flag("filename").is_none() => {
+            return Err(Error::Kubectl(MISSING_TYPE_ERROR.into()));
+        }
         _ => {}
     }
     let mut selection = select(client, args, &args.positionals)?;
-    if args.positionals[0] == "ev" {
-        client.print(
+    if args.positionals.first().is_some_and(|word| word == "ev") {
+        client.warn(
             r#"Warning: short name "ev" could also match lower priority resource events.events.k8s.io"#,
         );
     }
@@ -70,9 +72,17 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
         }
         Some(format) if !is_table => {
             let document = output_document(client, &selection);
+            let has_status = |object: &Value| object["status"].is_object();
+            if client.environment.venue == Venue::Workbench
+                && matches!(format, "yaml" | "json")
+                && (has_status(&document) || has_status(&document["items"][0]))
+                && selection.objects.iter().all(|object| is_whole(client, object))
+            {
+                client.add_note(tr!(lang, kubectl_fields_omitted));
+            }
             print_document(client, format, &document)?;
         }
-        _ => client.print(format_tables(client, args, &columns, &selection)),
+        _ => print_tables(client, args, &columns, &selection),
     }
     client.note_endless_jobs(&selection.objects);
     let (world, gaps) = (client.context.world, client.context.world.gaps());
@@ -111,6 +121,7 @@ pub(super) fn print_document(client: &mut Client<'_>, format: &str, document: &V
     match format.split_once('=').unwrap_or((format, "")) {
         ("jsonpath", template) => {
             let output = Template::parse(template, lang)?.execute(document, lang)?;
+            client.ends_within_line = !output.ends_with('\n');
             client.print(output.strip_suffix('\n').unwrap_or(&output));
         }
         ("json", "") => {
@@ -120,6 +131,9 @@ pub(super) fn print_document(client: &mut Client<'_>, format: &str, document: &V
             }
         }
         ("yaml", "") => client.print_lines(&to_yaml(document)),
+        ("go-template" | "go-template-file" | "template" | "templatefile", _) => {
+            return Err(template_error(lang));
+        }
         _ => return Err(unsupported_error(&format!("-o {format}"), lang)),
     }
     Ok(())
@@ -266,12 +280,7 @@ fn go_text(value: &Value) -> String {
     }
 }
 
-fn format_tables(
-    client: &Client<'_>,
-    args: &Args,
-    columns: &ExtraColumns<'_>,
-    selection: &Selection<'_>,
-) -> String {
+fn print_tables(client: &mut Client<'_>, args: &Args, columns: &ExtraColumns<'_>, selection: &Selection<'_>) {
     let (tables, show_headers) = (
         tables(client, args, columns, selection),
         !args.is_enabled("no-headers"),
@@ -279,10 +288,12 @@ fn format_tables(
     if tables.is_empty() {
         let namespaced =
             (selection.kinds.iter()).all(|kind| client.cluster().kinds.get(*kind).is_namespaced());
-        return no_resources_message(namespace(client.context, args).filter(|_| namespaced));
+        return client.warn(no_resources_message(
+            namespace(client.context, args).filter(|_| namespaced),
+        ));
     }
     let texts = Vec::from_iter(tables.iter().map(|rows| format_table(rows, show_headers)));
-    texts.join(if show_headers { "\n\n" } else { "\n" })
+    client.print(texts.join(if show_headers { "\n\n" } else { "\n" }));
 }
 
 /// The rows for each kind that has any.

@@ -237,6 +237,8 @@ impl<'t> Parser<'t> {
                 self.expect("']")?;
             } else if self.accept("[*]") {
                 steps.push(Step::AllItems);
+            } else if self.accept("[]") {
+                steps.push(Step::Index(0));
             } else if self.accept("[") {
                 steps.push(Step::Index(self.take_until("]:,").parse().ok()?));
                 self.expect("]")?;

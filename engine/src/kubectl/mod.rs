@@ -13,6 +13,7 @@ mod client;
 mod clock;
 mod columns;
 mod complete;
+mod config;
 mod create;
 mod delete;
 mod describe;
@@ -25,8 +26,11 @@ mod events;
 mod events_command;
 mod expose;
 mod field_selector;
+mod files;
 mod get;
+mod images;
 mod job_status;
+mod jq;
 mod jsonpath;
 mod label;
 mod manifest;
@@ -35,6 +39,7 @@ mod pending;
 mod pod_status;
 mod programs;
 mod replicas;
+mod reply;
 mod review;
 mod revisions;
 mod rollout;
@@ -42,11 +47,13 @@ mod scale;
 mod select;
 mod set_env;
 mod set_image;
+mod set_resources;
 mod shell;
 mod storage;
 mod table;
 mod taint;
 mod template;
+mod text_filters;
 mod wait;
 
 pub use crate::compat::renamed::kubectl::*;
@@ -56,18 +63,23 @@ pub use complete::{Completion, complete};
 pub use documents::ManifestFile;
 pub use equivalent::{delete_command, equivalent_command, patch_body, remove_finalizer_command};
 pub(crate) use equivalent::{patch_command, target_args};
-pub(crate) use {describe::selector_text, shell::split_command};
+pub(crate) use {describe::selector_text, shell::files_read};
+#[doc(hidden)]
+pub use {
+    files::Files,
+    reply::{Editor, LogEntry, Reply},
+    shell::{Input, Shell},
+};
 
+use crate::{Recorder, Run};
 use args::{Args, Verb};
 use client::Client;
 use kubeloupe_core::Map;
 use kubeloupe_core::object::{Duration, Name};
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::dump::Epoch;
-use kubeloupe_formats::manifest::review::Remark;
 use kubeloupe_formats::scenario::Scenario;
 use kubeloupe_formats::text::Lang;
-use serde::Serialize;
 use serde_json::Value;
 
 /// The cluster and settings that a command runs with.
@@ -95,13 +107,19 @@ pub struct Outcome {
     pub actions: Vec<Value>,
 }
 
-/// What a lesson adds to a command's [`Context`].
+/// What a lesson or the workbench adds to a command's [`Context`].
 #[doc(hidden)]
 #[derive(Clone, Copy, Default)]
 pub struct Environment<'a> {
     pub(crate) files: &'a [ManifestFile],
-    /// The scenario that the world runs. If it is set, the caller advances its clock by [`Reply::waited`].
+    pub(crate) venue: Venue,
+    pub(crate) pace: Pace,
+    /// The scenario that the world runs.
     pub(crate) scenario: Option<&'a Scenario>,
+    /// The number of its actions that have been performed. The default is all up to the world's time.
+    pub(crate) done_actions: Option<usize>,
+    /// Whether `delete` and `drain` wait as in a terminal, because another command can follow.
+    pub(crate) blocks: bool,
     /// Whether `delete` waits until its objects are gone.
     pub(crate) waits_for_deletion: bool,
     /// How long `--watch` runs.
@@ -110,7 +128,37 @@ pub struct Environment<'a> {
     pub(crate) accepts_invalid_fields: bool,
 }
 
+/// Where commands are entered.
+#[derive(Clone, Copy, PartialEq, Default)]
+pub(crate) enum Venue {
+    #[default]
+    Library,
+    Workbench,
+    Challenge,
+    Figure,
+}
+
+/// How much time the controllers get between a change and the next line.
+#[derive(Clone, Copy, PartialEq, Default)]
+pub(crate) enum Pace {
+    #[default]
+    Stopped,
+    OneSecond,
+    UntilQuiet,
+}
+
 impl<'a> Environment<'a> {
+    /// For the workbench's prompt at the position of a run, if there is one.
+    pub fn of_workbench<R: Recorder>(run: Option<&'a Run<R>>) -> Self {
+        Environment {
+            venue: Venue::Workbench,
+            pace: Pace::UntilQuiet,
+            scenario: run.and_then(Run::scenario).map(|scenario| &**scenario),
+            done_actions: run.map(|run| run.actions_done(run.position())),
+            ..Self::default()
+        }
+    }
+
     pub fn with_files(files: &'a [ManifestFile]) -> Self {
         Environment {
             files,
@@ -119,33 +167,9 @@ impl<'a> Environment<'a> {
     }
 }
 
-/// An [`Outcome`], with what a prompt does next.
-#[doc(hidden)]
-#[derive(Clone, PartialEq, Debug, Default)]
-pub struct Reply {
-    pub outcome: Outcome,
-    /// If set, the prompt lets the user edit a text, and runs the command again with that text after its line.
-    pub editor: Option<Editor>,
-    /// How long the command has blocked.
-    pub(crate) waited: Duration,
-    /// Those of the notes that are about the fields of a manifest.
-    pub(crate) remarks: Vec<Remark>,
-}
-
-/// The text for a command that reads one.
-#[doc(hidden)]
-#[derive(Clone, PartialEq, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct Editor {
-    pub text: String,
-    /// The line that has an error.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub line: Option<u32>,
-}
-
 enum Error {
-    /// The command reads a text, which starts as this one.
-    NeedsText(String),
+    /// The command needs the text of this file, or else of its standard input. The text box starts with the second field.
+    NeedsText(Option<String>, String),
     /// Real kubectl fails with this output.
     Kubectl(String),
     /// The simulator rejects the command with this note.
@@ -159,45 +183,18 @@ fn usage_error<T>(message: &str) -> Result<T> {
     Err(Error::Kubectl(format!("error: {message}")))
 }
 
-/// Runs a command line. A leading `kubectl` or `k` is optional. Further lines are the text that `-f -` or `edit` reads.
+/// Runs one or more commands. A leading `kubectl` or `k` is optional. If the first command has `-f -` or is `edit`, the
+/// further lines can be the text that it reads. No time passes between two commands.
 pub fn run(context: Context<'_>, line: &str) -> Outcome {
-    let mut reply = reply(context, Environment::default(), line);
-    if reply.editor.is_some() && !reply.outcome.failed {
-        reply.outcome.failed = true;
-        reply
-            .outcome
-            .notes
-            .push(tr!(context.lang, kubectl_needs_text).into());
-    }
-    reply.outcome
+    reply(context, Environment::default(), line)
+        .without_question(context.lang)
+        .outcome
 }
 
 /// Like [`run`], for a prompt that has an editor.
 #[doc(hidden)]
 pub fn reply(context: Context<'_>, environment: Environment<'_>, input: &str) -> Reply {
-    let shown = context.world.with_system_namespaces();
-    let mut client = Client::new(Context {
-        world: shown.as_ref().unwrap_or(context.world),
-        ..context
-    });
-    client.environment = environment;
-    let mut typed_text = split_command(input).1.map(str::to_owned);
-    let result = shell::parse(input, context.lang).map(|input| {
-        typed_text.clone_from(&input.text);
-        client.stdin = input.text;
-        for (index, words) in input.stages.iter().enumerate() {
-            if index > 0 && !client.pipe() {
-                break;
-            }
-            let result = programs::run(&mut client, words).unwrap_or_else(|| run_kubectl(&mut client, words));
-            if index == 0 && client.stdin.is_some() && result.is_ok() && !client.has_failed() {
-                client.add_note(tr!(context.lang, kubectl_text_unused));
-            }
-            client.record_result(result);
-        }
-    });
-    client.record_result(result);
-    client.finish(typed_text)
+    Shell::default().run(context, environment, Input::Typed(input))
 }
 
 /// What `kubectl get -o jsonpath={.PATH}` prints for an object. It is empty if the path selects nothing.
@@ -249,6 +246,7 @@ fn run_kubectl(client: &mut Client<'_>, words: &[String]) -> Result {
                     | Verb::Apply
                     | Verb::Replace
                     | Verb::ApiResources
+                    | Verb::Config
             ) =>
         {
             client.print_written_objects(format, |client| dispatch(client, &args))
@@ -295,6 +293,8 @@ fn dispatch(client: &mut Client<'_>, args: &Args) -> Result {
         Verb::History => rollout::run(client, args, rollout::history),
         Verb::Status => rollout::run(client, args, rollout::status),
         Verb::Pause | Verb::Resume => rollout::run(client, args, rollout::set_paused),
+        Verb::SetResources => set_resources::run(client, args),
+        Verb::Config => config::run(client, args),
         Verb::Wait => wait::run(client, args),
         Verb::ApiResources => api_resources::run(client, args),
     }

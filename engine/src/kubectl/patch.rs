@@ -3,7 +3,7 @@
 use super::args::{Args, unsupported_error};
 use super::client::Client;
 use super::select::select;
-use super::{Error, Result, documents, usage_error};
+use super::{Error, Result, documents, files, usage_error};
 use kubeloupe_core::controllers::kinds::VOLUME;
 use kubeloupe_core::object::Object;
 use kubeloupe_core::sim::World;
@@ -13,7 +13,16 @@ pub(super) const TYPES: [&str; 3] = ["strategic", "merge", "json"];
 
 pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
     let lang = client.context.lang;
-    let Some(patch) = args.string_flag("patch") else {
+    let file = match (args.string_flag("patch"), args.string_flag("patch-file")) {
+        (Some(_), Some(_)) => return usage_error("cannot specify --patch and --patch-file together"),
+        (_, Some(path)) => Some(files::read(
+            client,
+            path,
+            format!("error: unable to read patch file: open {path}: no such file or directory"),
+        )?),
+        _ => None,
+    };
+    let Some(patch) = args.string_flag("patch").or(file.as_deref()) else {
         return usage_error("must specify --patch or --patch-file containing the contents of the patch");
     };
     let patch_type = args.string_flag("type").unwrap_or("strategic").to_lowercase();
@@ -28,7 +37,7 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
     }
     let patch: Value = serde_json::from_str(patch).or_else(|error| {
         // kubectl also accepts YAML. A shell that removes the quotes from JSON leaves keys without values.
-        let documents = documents::parse(client, patch)
+        let documents = documents::parse(client, patch, "")
             .ok()
             .filter(|_| patch.contains(": "));
         let yaml = documents.and_then(|mut documents| Some(documents.pop()?.manifest));

@@ -1,37 +1,86 @@
-//! The programs other than kubectl that a pipeline can have.
+//! Runs a pipeline, and those of its programs that are not kubectl.
 
 use super::client::Client;
-use super::documents::read_file;
-use super::jsonpath::find;
+use super::jq::jq;
+use super::text_filters::{count_flag, grep, sed, select_lines};
 use super::{Error, Result};
-use kubeloupe_formats::text::Lang;
-use lexopt::{Arg, Parser, ValueExt};
-use regex_lite::RegexBuilder;
-use serde_json::Value;
+use super::{clock, files};
+use kubeloupe_core::object::Duration;
+use kubeloupe_formats::scenario::parse_duration;
 
-/// Bounds the work for each character of the input.
-const MAX_REGEX_BYTES: usize = 20_000;
 /// The most commands that `xargs` runs.
 const MAX_INVOCATIONS: usize = 200;
 
 /// The name of a program, and its supported arguments.
-const USAGES: [(&str, &str); 9] = [
+const USAGES: [(&str, &str); 19] = [
+    ("date", "[-u] +FORMAT (%Y %m %d %H %M %S %F %T %s)"),
+    ("more", ""),
+    ("less", ""),
+    ("egrep", "PATTERN"),
+    ("sed", "[-E] s/PATTERN/TEXT/[g]"),
+    ("sleep", "SECONDS (0–3600)"),
+    ("rm", "FILE"),
+    ("vi", "FILE"),
+    ("vim", "FILE"),
+    ("nano", "FILE"),
     ("cat", "FILE"),
     ("ls", ""),
-    ("echo", "TEXT"),
+    ("echo", "[-n] TEXT"),
     ("grep", "[-icnvwEF] [-A N] [-B N] [-C N] PATTERN"),
     ("head", "[-n N]"),
     ("tail", "[-n N]"),
     ("wc", "-l"),
-    ("jq", "[-r] .PATH"),
+    (
+        "jq",
+        "[-r] .PATH | select(.PATH == VALUE) | not | length | del(.PATH)",
+    ),
     ("xargs", "[-n N] kubectl COMMAND"),
 ];
 
-/// Runs a command. Returns `None` if it is not one of these programs.
-pub(super) fn run(client: &mut Client<'_>, words: &[String]) -> Option<Result> {
-    let (name, words) = words.split_first()?;
-    let (name, usage) = USAGES.into_iter().find(|(known, _)| known == name)?;
+pub(super) fn exists(name: &str) -> bool {
+    USAGES.iter().any(|(known, _)| *known == name)
+}
+
+/// Runs commands that each read the output of the previous one. The last output goes to `file` if there is one, and
+/// otherwise is returned if it `is_captured`.
+pub(super) fn run_pipeline(
+    client: &mut Client<'_>,
+    stages: &[Vec<String>],
+    file: Option<&str>,
+    is_captured: bool,
+) -> String {
     let lang = client.context.lang;
+    for (index, words) in stages.iter().enumerate() {
+        client.is_captured = is_captured || file.is_some() || index + 1 < stages.len();
+        let result = run(client, words).unwrap_or_else(|| super::run_kubectl(client, words));
+        if index == 0 && client.stdin.is_some() && result.is_ok() && !client.has_failed() {
+            client.add_note(tr!(lang, kubectl_text_unused));
+        }
+        client.record_result(result);
+        client.stdin = client.is_captured.then(|| client.take_output()).flatten();
+        if client.stdin.is_none() {
+            break;
+        }
+    }
+    let output = client.stdin.take().unwrap_or_default();
+    let Some(name) = file.filter(|_| !client.is_refused) else {
+        return output;
+    };
+    let result = client.files.write(name, &output, lang);
+    client.record_result(result.map_err(Error::Simulator));
+    String::new()
+}
+
+/// Runs a command. Returns `None` if it is not one of these programs.
+fn run(client: &mut Client<'_>, words: &[String]) -> Option<Result> {
+    let ((name, words), lang) = (words.split_first()?, client.context.lang);
+    let Some((name, usage)) = USAGES.into_iter().find(|(known, _)| known == name) else {
+        return Some(Err(Error::Simulator(match name.as_str() {
+            "curl" | "wget" => tr!(lang, shell_no_network, command = name),
+            "awk" | "cut" | "tr" | "yq" => tr!(lang, shell_no_text_tool, command = name),
+            _ => return None,
+        })));
+    };
     let misuse = || {
         Error::Simulator(tr!(
             lang,
@@ -40,101 +89,52 @@ pub(super) fn run(client: &mut Client<'_>, words: &[String]) -> Option<Result> {
         ))
     };
     let output = match (name, words) {
-        ("cat", []) => client.read_stdin(String::new),
-        ("cat", [path]) => read_file(client, path)
-            .ok_or_else(|| Error::Kubectl(format!("cat: {path}: No such file or directory"))),
-        ("ls", _) if client.environment.files.is_empty() => {
-            Err(Error::Simulator(tr!(lang, kubectl_no_files).into()))
+        ("date", _) => date(client, words).ok_or_else(misuse),
+        ("cat" | "more" | "less", []) => client.read_stdin(String::new),
+        ("cat", [path]) => files::read(client, path, format!("cat: {path}: No such file or directory")),
+        ("ls", _) => match files::names(client) {
+            names if names.is_empty() => Err(Error::Simulator(tr!(lang, kubectl_no_files).into())),
+            names => Ok(names.join("\n")),
+        },
+        ("rm", [path]) if client.files.remove(path) => Ok(String::new()),
+        ("rm", [path]) => Err(Error::Kubectl(format!(
+            "rm: cannot remove '{path}': No such file or directory"
+        ))),
+        ("vi" | "vim" | "nano", [path]) => {
+            let old = files::find(client, path).unwrap_or_default();
+            let new = client.read_stdin(|| old);
+            return Some(
+                new.and_then(|text| client.files.write(path, &text, lang).map_err(Error::Simulator)),
+            );
         }
-        ("ls", _) => {
-            Ok(Vec::from_iter(client.environment.files.iter().map(|file| file.name.as_str())).join("\n"))
+        ("sleep", [time]) => {
+            let time = parse_duration(&format!("{time}s"))
+                .filter(|_| !time.ends_with(char::is_alphabetic))
+                .or(parse_duration(time));
+            let time = time.filter(|time| (Duration::ZERO..=clock::MAX_WAIT).contains(time));
+            return Some(time.map(|time| client.wait_for(time)).ok_or_else(misuse));
         }
-        ("echo", _) => Ok(words.join(" ")),
+        ("echo", [flag, words @ ..]) if flag == "-n" => {
+            client.ends_within_line = true;
+            Ok(words.join(" ") + "\n")
+        }
+        ("echo", [flag, ..]) if ["-e", "-E", "-ne", "-en"].contains(&flag.as_str()) => Err(misuse()),
+        ("echo", _) => Ok(words.join(" ") + "\n"),
         _ => match client.stdin.take() {
             Some(input) if name == "xargs" => {
                 return Some(xargs(client, words, &input).unwrap_or_else(|| Err(misuse())));
             }
             Some(input) if name == "grep" => grep(words, &input, lang).unwrap_or_else(|| Err(misuse())),
+            Some(input) if name == "egrep" => {
+                grep(&[&["-E".into()], words].concat(), &input, lang).unwrap_or_else(|| Err(misuse()))
+            }
+            Some(input) if name == "sed" => sed(words, &input).ok_or_else(misuse),
             Some(input) if name == "jq" => jq(words, &input).ok_or_else(misuse),
             Some(input) => select_lines(name, words, &input).ok_or_else(misuse),
             None => Err(misuse()),
         },
     };
     Some(output.map(|text| client.print_lines(&text)))
-}
-
-/// The number after `-n` at the start of `words`, and the remaining words.
-fn count_flag(words: &[String]) -> Option<(Option<usize>, &[String])> {
-    match words {
-        [flag, count, rest @ ..] if flag == "-n" => Some((Some(count.parse().ok()?), rest)),
-        [flag, rest @ ..] if flag.starts_with('-') => {
-            Some((Some(flag.trim_start_matches(['-', 'n']).parse().ok()?), rest))
-        }
-        _ => Some((None, words)),
-    }
-}
-
-fn select_lines(name: &str, words: &[String], input: &str) -> Option<String> {
-    let lines = Vec::from_iter(input.lines());
-    if name == "wc" {
-        return (words == ["-l"]).then(|| lines.len().to_string());
-    }
-    let (count, _) = count_flag(words).filter(|(_, rest)| rest.is_empty())?;
-    let count = count.unwrap_or(10).min(lines.len());
-    match name {
-        "head" => Some(lines[..count].join("\n")),
-        "tail" => Some(lines[lines.len() - count..].join("\n")),
-        _ => None,
-    }
-}
-
-/// The values at a path such as `.items[].metadata.name`.
-fn jq(words: &[String], input: &str) -> Option<String> {
-    let (is_raw, path) = match words {
-        [flag, path] if flag == "-r" => (true, path.as_str()),
-        [path] => (false, path.as_str()),
-        [] => (false, "."),
-        _ => return None,
-    };
-    if let Some(paths) = path.strip_prefix("del(").and_then(|rest| rest.strip_suffix(')')) {
-        return without_fields(input.parse().ok()?, paths);
-    }
-    let is_path = path.starts_with('.')
-        && path
-            .chars()
-            .all(|character| character.is_ascii_alphanumeric() || ".[]_".contains(character));
-    let document: Value = input.parse().ok().filter(|_| is_path)?;
-    let values = find(
-        &document,
-        path.replace("[]", "[*]").replace(".[", "[").trim_end_matches('.'),
-    )
-    .into_iter();
-    let texts = values.map(|value| {
-        value
-            .as_str()
-            .filter(|_| is_raw)
-            .map_or_else(|| format!("{value:#}"), str::to_owned)
-    });
-    Some(
-        texts
-            .reduce(|all, next| all + "\n" + &next)
-            .unwrap_or_else(|| "null".into()),
-    )
-}
-
-/// jq's `del`, for paths that consist of keys.
-fn without_fields(mut document: Value, paths: &str) -> Option<String> {
-    for path in paths.split(',').map(str::trim) {
-        let is_plain = path.starts_with('.')
-            && path
-                .chars()
-                .all(|character| character.is_ascii_alphanumeric() || "._".contains(character));
-        let (parent, key) = path.rsplit_once('.').filter(|_| is_plain)?;
-        if let Some(Value::Object(fields)) = document.pointer_mut(&parent.replace('.', "/")) {
-            fields.remove(key);
-        }
-    }
-    Some(format!("{document:#}"))
 }
 
 fn xargs(client: &mut Client<'_>, words: &[String], input: &str) -> Option<Result> {
@@ -158,85 +158,28 @@ fn xargs(client: &mut Client<'_>, words: &[String], input: &str) -> Option<Resul
     Some(Ok(()))
 }
 
-/// `None` if the arguments are not supported.
-fn grep(words: &[String], input: &str, lang: Lang) -> Option<Result<String>> {
-    let (mut parser, mut flags, mut patterns) = (Parser::from_args(words), String::new(), Vec::new());
-    let (mut before, mut after) = (None, None);
-    while let Some(arg) = parser.next().ok()? {
-        match arg {
-            Arg::Short(flag @ ('A' | 'B' | 'C')) => {
-                let count: usize = parser.value().ok()?.parse().ok()?;
-                before = if flag == 'A' { before } else { Some(count) };
-                after = if flag == 'B' { after } else { Some(count) };
-            }
-            Arg::Short('e') => patterns.push(parser.value().ok()?.string().ok()?),
-            Arg::Short(flag) if "icnvwEF".contains(flag) => flags.push(flag),
-            Arg::Value(pattern) if patterns.is_empty() => patterns.push(pattern.string().ok()?),
-            _ => return None,
-        }
-    }
-    let to_extended = |pattern: &String| match (flags.contains('F'), flags.contains('E')) {
-        (true, _) => regex_lite::escape(pattern),
-        (_, true) => pattern.clone(),
-        _ => from_basic_syntax(pattern),
+/// The simulated time in UTC. `None` if the arguments are not supported.
+fn date(client: &Client<'_>, words: &[String]) -> Option<String> {
+    let [format] = words.strip_prefix(&["-u".to_owned()]).unwrap_or(words) else {
+        return None;
     };
-    let (pattern, boundary) = (
-        patterns
-            .iter()
-            .map(to_extended)
-            .reduce(|all, next| all + "|" + &next)?,
-        if flags.contains('w') { r"\b" } else { "" },
+    let (epoch, now) = (client.context.epoch, client.context.world.now());
+    let (time, seconds) = (
+        epoch.timestamp(now),
+        epoch.unix_s + now.0 / Duration::from_secs(1).0,
     );
-    let mut builder = RegexBuilder::new(&format!("{boundary}(?:{pattern}){boundary}"));
-    let regex = match builder
-        .case_insensitive(flags.contains('i'))
-        .size_limit(MAX_REGEX_BYTES)
-        .build()
-    {
-        Ok(regex) => regex,
-        Err(error) => {
-            return Some(Err(Error::Simulator(tr!(
-                lang,
-                kubectl_invalid_pattern,
-                detail = error.to_string()
-            ))));
-        }
-    };
-    let lines = Vec::from_iter(input.lines());
-    let matches =
-        Vec::from_iter((0..lines.len()).filter(|&index| regex.is_match(lines[index]) != flags.contains('v')));
-    if flags.contains('c') {
-        return Some(Ok(matches.len().to_string()));
-    } else if matches.is_empty() {
-        return Some(Err(Error::Simulator(tr!(lang, kubectl_no_line_matches).into())));
+    let mut text = format.strip_prefix('+')?.replace("%s", &seconds.to_string());
+    for (code, range) in [
+        ("%F", 0..10),
+        ("%T", 11..19),
+        ("%Y", 0..4),
+        ("%m", 5..7),
+        ("%d", 8..10),
+        ("%H", 11..13),
+        ("%M", 14..16),
+        ("%S", 17..19),
+    ] {
+        text = text.replace(code, time.get(range)?);
     }
-    let (mut output, mut next) = (Vec::new(), 0);
-    for &found in &matches {
-        let start = found.saturating_sub(before.unwrap_or(0)).max(next);
-        output.extend((next > 0 && start > next && before.or(after).is_some()).then(|| "--".to_owned()));
-        next = lines
-            .len()
-            .min(found.saturating_add(after.unwrap_or(0)).saturating_add(1));
-        output.extend((start..next).map(|index| {
-            match (flags.contains('n'), matches.binary_search(&index)) {
-                (true, Ok(_)) => format!("{}:{}", index + 1, lines[index]),
-                (true, Err(_)) => format!("{}-{}", index + 1, lines[index]),
-                (false, _) => lines[index].to_owned(),
-            }
-        }));
-    }
-    Some(Ok(output.join("\n")))
-}
-
-/// In a basic regular expression, `|+?(){}` are special only after a backslash.
-fn from_basic_syntax(pattern: &str) -> String {
-    let (mut extended, mut is_escaped) = (String::new(), false);
-    for character in pattern.chars() {
-        if character != '\\' || is_escaped {
-            extended.extend(("|+?(){}".contains(character) != is_escaped).then_some('\\'));
-            extended.push(character);
-        }
-        is_escaped = character == '\\' && !is_escaped;
-    }
-    extended
+    (!text.contains('%') && !format.contains("%%")).then_some(text)
 }

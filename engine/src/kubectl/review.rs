@@ -1,9 +1,10 @@
 //! Refuses the fields that the API server refuses, and notes those that are not simulated.
 
 use super::client::Client;
-use super::manifest::is_whole;
-use super::{Error, Result, select};
-use kubeloupe_core::controllers::kinds::NAMESPACE;
+use super::manifest::{array_items, is_whole};
+use super::{Error, Result, Venue, select};
+use kubeloupe_core::controllers::kinds::{NAMESPACE, NODE};
+use kubeloupe_core::controllers::program::{EXIT_CODE_ANNOTATION, Program, RUN_TIME_ANNOTATION};
 use kubeloupe_core::object::Object;
 use kubeloupe_formats::manifest::current;
 use kubeloupe_formats::manifest::review::{
@@ -76,6 +77,13 @@ fn refuse(client: &mut Client<'_>, manifest: &Value, faults: &[FieldFault]) -> R
 
 /// Adds a note if a write has given an object fields that are not simulated. `before` is `null` for a new object.
 pub(super) fn note_uncovered(client: &mut Client<'_>, before: &Value, after: &Value) {
+    super::images::record_changes(client, before, after);
+    if before.is_null()
+        && client.environment.venue == Venue::Workbench
+        && !client.context.world.config().is_legacy()
+    {
+        note_assumptions(client, after);
+    }
     let (world, namespace) = (
         &*client.updated_world,
         after["metadata"]["namespace"].as_str().unwrap_or_default(),
@@ -114,4 +122,37 @@ pub(super) fn note_uncovered(client: &mut Client<'_>, before: &Value, after: &Va
         Remark::of_uncovered
     };
     client.remarks.extend(remark(after, &new));
+}
+
+/// Says what the simulated kubelet assumes about the Pods of a new object.
+fn note_assumptions(client: &mut Client<'_>, manifest: &Value) {
+    let (pod, lang) = (
+        manifest.pointer("/spec/template").unwrap_or(manifest),
+        client.context.lang,
+    );
+    let is_marked = [RUN_TIME_ANNOTATION, EXIT_CODE_ANNOTATION]
+        .iter()
+        .any(|key| pod["metadata"]["annotations"][key].is_string());
+    let mut containers = array_items(&pod["spec"]["containers"]).iter();
+    if manifest["kind"] == "Job"
+        && !is_marked
+        && containers.any(|container| Program::of(container) == Program::Unknown)
+    {
+        client.add_note(&tr!(
+            lang,
+            kubectl_unknown_program,
+            time = RUN_TIME_ANNOTATION,
+            code = EXIT_CODE_ANNOTATION
+        ));
+    }
+    if let Some((kind, name)) = client
+        .cluster()
+        .kind_named(NODE)
+        .zip(pod["spec"]["nodeName"].as_str())
+        && client.updated_world.api().of_kind(kind).next().is_some()
+        && !name.is_empty()
+        && select::find(&client.updated_world, kind, "", name).is_none()
+    {
+        client.add_note(&tr!(lang, kubectl_unknown_node, name = name));
+    }
 }

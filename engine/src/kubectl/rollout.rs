@@ -26,7 +26,7 @@ pub(super) fn run(
     let selection = select(client, args, &args.positionals)?;
     if selection.objects.is_empty() && selection.named_count == 0 {
         let namespace = namespace(client.context, args).unwrap_or_default();
-        client.print(format!("No resources found in {namespace} namespace."));
+        client.warn(format!("No resources found in {namespace} namespace."));
     }
     for object in selection.objects {
         let result = subcommand(client, args, object);

@@ -1,9 +1,9 @@
-//! Finds the objects that `TYPE NAME`, `TYPE/NAME`, `--selector` and `--all` select.
+//! Finds the objects that `TYPE NAME`, `TYPE/NAME`, `-f`, `--selector` and `--all` select.
 
 use super::args::{Args, Verb};
 use super::client::{Client, type_name};
 use super::field_selector::FieldSelector;
-use super::{Context, Error, Result, events, usage_error};
+use super::{Context, Error, Result, apply, documents, events, usage_error};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::controllers::kinds::CRD;
 use kubeloupe_core::controllers::kinds::NAMESPACE;
@@ -39,11 +39,39 @@ pub(super) fn namespace<'a>(context: Context<'a>, args: &'a Args) -> Option<&'a 
 
 /// Finds the objects that `words` and the flags select. Names that are not found are reported to `client`.
 pub(super) fn select<'a>(client: &mut Client<'a>, args: &Args, words: &[String]) -> Result<Selection<'a>> {
-    select_in(client, args, namespace(client.context, args), words)
+    match (args.string_flag("filename"), words) {
+        (None, _) => select_in(client, args, namespace(client.context, args), words),
+        (_, []) => select_from_file(client, args),
+        _ => usage_error(
+            "when paths, URLs, or stdin is provided as input, you may not specify a resource by arguments as well",
+        ),
+    }
+}
+
+/// The objects that the manifests of `-f` name.
+fn select_from_file<'a>(client: &mut Client<'a>, args: &Args) -> Result<Selection<'a>> {
+    let mut selection = Selection::default();
+    for documents::Document {
+        mut manifest, source, ..
+    } in documents::read(client, args)?
+    {
+        let kind = apply::resolve(client, args, &source, &mut manifest)?;
+        selection
+            .kinds
+            .extend((!selection.kinds.contains(&kind)).then_some(kind));
+        let [namespace, name] =
+            ["namespace", "name"].map(|key| manifest["metadata"][key].as_str().unwrap_or_default());
+        let words = [format!("{}/{name}", type_name(client.cluster(), kind))];
+        selection
+            .objects
+            .extend(select_in(client, args, Some(namespace), &words)?.objects);
+        selection.named_count += 1;
+    }
+    Ok(selection)
 }
 
 /// Like [`select`], in `namespace` or in all.
-pub(super) fn select_in<'a>(
+fn select_in<'a>(
     client: &mut Client<'a>,
     args: &Args,
     namespace: Option<&str>,

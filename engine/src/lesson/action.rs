@@ -7,7 +7,7 @@ use super::format::{OptionSpec, Overrides};
 use super::outages::Outages;
 use super::scenario_draft::ScenarioDraft;
 use super::scripted::Scripted;
-use crate::kubectl::{self, Context, Environment, ManifestFile, Outcome, Reply};
+use crate::kubectl::{Context, Environment, Input, ManifestFile, Outcome, Reply, Venue};
 use kubeloupe_core::object::{Duration, Suffix, Time};
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::error::Issue;
@@ -140,14 +140,16 @@ impl UserAction {
             };
             let environment = Environment {
                 scenario: Some(&scenario),
+                venue: Venue::Figure,
                 ..environment
             };
             let Reply {
                 outcome,
                 waited,
                 remarks,
+                requests,
                 ..
-            } = kubectl::reply(context, environment, line);
+            } = self.run_block(draft, context, environment, line);
             // A released figure must still build, so the long form gets its note from `Script::notes`.
             for remark in remarks.iter().filter(|remark| {
                 !scenario.config.is_legacy() || matches!(remark.issue, Issue::InvalidFields(_))
@@ -158,9 +160,11 @@ impl UserAction {
                         remark.describe(lang)
                     }));
             }
-            for action in outcome.actions {
-                self.scripted
-                    .send(draft, format!("{field}.kubectl"), action, at)?;
+            for (delay, actions) in requests {
+                for action in actions {
+                    self.scripted
+                        .send(draft, format!("{field}.kubectl"), action, at + delay)?;
+                }
             }
             at = at + waited;
             combined_outcome.output = format!("{}\n{}", combined_outcome.output, outcome.output)
@@ -176,6 +180,35 @@ impl UserAction {
             self.scripted.release(draft, field, at)?;
         }
         Ok((combined_outcome, at - start))
+    }
+
+    /// Runs one entry of `kubectl`. A released figure can have a command that works only if nothing in it is expanded.
+    fn run_block(
+        &self,
+        draft: &mut ScenarioDraft,
+        context: Context<'_>,
+        environment: Environment<'_>,
+        text: &str,
+    ) -> Reply {
+        let reply = draft
+            .shell
+            .run(context, environment, Input::Typed(text))
+            .without_question(context.lang);
+        let literal = reply
+            .outcome
+            .failed
+            .then(|| draft.shell.run_literally(context, environment, text));
+        let Some(literal) = literal
+            .flatten()
+            .filter(|reply| !reply.outcome.failed && reply.editor.is_none())
+        else {
+            return reply;
+        };
+        let warning = LessonError::new(format!("{}.kubectl", self.field), |lang| {
+            tr!(lang, shell_taken_literally).to_owned()
+        });
+        draft.command_warnings.push(warning);
+        literal
     }
 }
 

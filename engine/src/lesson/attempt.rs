@@ -10,7 +10,9 @@ use super::scenario_draft::ScenarioDraft;
 use super::text::ReaderLanguage;
 use super::{Challenge, GoalStatus, LessonError, Text};
 use crate::figure::{Moment, Story};
-use crate::kubectl::{self, Completion, Context, Environment, ManifestFile, Outcome, Reply};
+use crate::kubectl::{
+    self, Completion, Context, Environment, Input, LogEntry, ManifestFile, Outcome, Pace, Reply, Shell, Venue,
+};
 use kubeloupe_core::apiserver::Policy;
 use kubeloupe_core::object::{Duration, Object, Time};
 use kubeloupe_core::sim::World;
@@ -43,6 +45,7 @@ pub struct Attempt {
     /// The cluster state that kubectl commands read.
     world: Rc<World>,
     namespace: String,
+    shell: Shell,
     goals: Vec<GoalStatus>,
     /// Whether every goal is met at the end of the run.
     meets_goals_at_end: bool,
@@ -157,6 +160,7 @@ impl Attempt {
                 .map(|(harm, position, _)| (harm, position)),
             namespace: kubectl::default_namespace(&scenario.world(scenario.seed)),
             world: world.into(),
+            shell: cursor.draft.shell.clone(),
             time_waited: Duration(0),
             hidden_changes: Vec::new(),
             goal_progress,
@@ -177,6 +181,7 @@ impl Attempt {
         )?;
         *self = Attempt {
             hidden_changes: std::mem::take(&mut self.hidden_changes),
+            shell: std::mem::take(&mut self.shell),
             ..next
         };
         Ok(())
@@ -197,21 +202,24 @@ impl Attempt {
     ///
     /// If the run then has too many objects or steps to draw, the command fails and the attempt is unchanged.
     pub fn run(&mut self, line: &str, lang: Lang) -> Outcome {
-        self.reply(line, lang).outcome
+        self.reply(Input::Typed(line), lang).outcome
     }
 
-    fn reply(&mut self, input: &str, lang: Lang) -> Reply {
+    fn reply(&mut self, input: Input<'_>, lang: Lang) -> Reply {
         let files = Vec::from_iter(
             self.challenge
                 .moves
                 .iter()
                 .filter_map(|offered| offered.action.file()),
         );
-        let reply = kubectl::reply(self.context(lang), self.environment(&files), input);
+        let mut shell = self.shell.clone();
+        let reply = shell.run(self.context(lang), self.environment(&files), input);
         let result = if !reply.outcome.actions.is_empty() {
             let (mut draft, at) = self.prepare_change();
-            for action in &reply.outcome.actions {
-                draft.add_user_action(String::new(), action.clone(), at);
+            for (delay, actions) in &reply.requests {
+                for action in actions {
+                    draft.add_user_action(String::new(), action.clone(), at + *delay);
+                }
             }
             self.resimulate(draft, false, reply.waited)
         } else if reply.waited > Duration::ZERO && self.challenge.wait.is_some() {
@@ -219,7 +227,18 @@ impl Attempt {
         } else {
             Ok(())
         };
-        result.map_or_else(|error| failed_reply(error, input, lang), |()| reply)
+        let Err(error) = result else {
+            self.shell = shell;
+            return reply;
+        };
+        let mut failure = failed_reply(error, &reply.entries[0].command, lang);
+        if let Input::Saved(text) = input {
+            failure.editor = Some(kubectl::Editor {
+                text: text.to_owned(),
+                line: None,
+            });
+        }
+        failure
     }
 
     fn environment<'a>(&'a self, files: &'a [ManifestFile]) -> Environment<'a> {
@@ -228,16 +247,25 @@ impl Attempt {
             scenario: Some(self.story().scenario()),
             waits_for_deletion: self.challenge.allowed.is_some(),
             watch_time: self.challenge.wait,
-            accepts_invalid_fields: false,
+            venue: Venue::Challenge,
+            pace: match (self.challenge.wait, self.challenge.commands_at) {
+                (Some(_), _) => Pace::OneSecond,
+                (None, Some(_)) => Pace::Stopped,
+                (None, None) => Pace::UntilQuiet,
+            },
+            ..Environment::default()
         }
     }
 
     /// Applies one input of the reader or of a solution: `wait`, the name of a move or of a setting's option, or a
-    /// kubectl command. If the input ran a command, returns that command and its outcome.
-    pub(super) fn apply_input(&mut self, input: &str, lang: Lang) -> Option<(String, Reply)> {
+    /// kubectl command. If the input ran a command, returns its reply.
+    pub(super) fn apply_input(&mut self, input: &str, lang: Lang) -> Option<Reply> {
         // An empty text after the command is still a text.
-        let (challenge, full_input, input) = (self.challenge.clone(), input.trim_start(), input.trim());
-        let command = kubectl::split_command(input).0.replace("\\\n", "");
+        let (challenge, full_input) = (self.challenge.clone(), Input::decode(input.trim_start()));
+        let input = match full_input {
+            Input::Typed(text) | Input::Pasted(text) => text.trim(),
+            _ => input,
+        };
         let named_option = challenge
             .settings
             .iter()
@@ -267,15 +295,10 @@ impl Attempt {
                             self.hidden_changes.push(input.to_owned());
                         }
                     }
-                    Ok(authored_move.action.command().map(|command| {
-                        (
-                            command,
-                            Reply {
-                                outcome,
-                                ..Reply::default()
-                            },
-                        )
-                    }))
+                    Ok(authored_move
+                        .action
+                        .command()
+                        .map(|command| Reply::of_entries(vec![LogEntry::of(&command, &outcome)])))
                 })
         } else if let Some((argument, default_wait)) = wait_argument(input).zip(challenge.wait) {
             let wait_time = if argument.is_empty() {
@@ -287,13 +310,13 @@ impl Attempt {
                 .and_then(|wait_time| self.wait(wait_time))
                 .map(|()| None)
         } else if challenge.has_kubectl {
-            Ok(Some((command.clone(), self.reply(full_input, lang))))
+            Ok(Some(self.reply(full_input, lang)))
         } else {
             Err(LessonError::new("", |lang| {
                 tr!(lang, lesson_no_such_move).to_owned()
             }))
         };
-        result.unwrap_or_else(|error| Some((command, failed_reply(error, input, lang))))
+        result.unwrap_or_else(|error| Some(failed_reply(error, input, lang)))
     }
 
     fn wait(&mut self, duration: Duration) -> Result<(), LessonError> {
@@ -489,7 +512,7 @@ impl Attempt {
         Context {
             world: &self.world,
             epoch: self.story().scenario().epoch,
-            namespace: &self.namespace,
+            namespace: self.shell.namespace().unwrap_or(&self.namespace),
             lang,
         }
     }
@@ -503,21 +526,9 @@ pub(super) fn wait_argument(input: &str) -> Option<&str> {
 
 fn failed_reply(mut error: LessonError, input: &str, lang: Lang) -> Reply {
     error.field.clear();
-    let notes = vec![tr!(
-        lang,
-        lesson_command_not_applied,
-        cause = error.describe(lang)
-    )];
-    Reply {
-        outcome: Outcome {
-            failed: true,
-            notes,
-            ..Outcome::default()
-        },
-        editor: kubectl::split_command(input).1.map(|text| kubectl::Editor {
-            text: text.to_owned(),
-            line: None,
-        }),
-        ..Reply::default()
-    }
+    Reply::note(
+        input,
+        &tr!(lang, lesson_command_not_applied, cause = error.describe(lang)),
+        true,
+    )
 }

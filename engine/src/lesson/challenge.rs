@@ -222,11 +222,15 @@ impl Challenge {
         let attempt = Attempt::new(self.clone().into(), self.options_for_solution(solution));
         let mut attempt = attempt.map_err(|error| error.describe(lang))?;
         for input in solution.iter().filter(|_| self.settings.is_empty()) {
-            if let Some((command, reply)) = attempt
+            if let Some(reply) = attempt
                 .apply_input(input, lang)
-                .filter(|(_, reply)| reply.outcome.failed || reply.editor.is_some())
+                .filter(|reply| reply.outcome.failed || reply.editor.is_some())
             {
-                return Err(describe_failure(&command, &reply.outcome, lang));
+                return Err(describe_failure(
+                    reply.entries.last().map_or(input, |entry| &entry.command),
+                    &reply.outcome,
+                    lang,
+                ));
             }
         }
         Ok(attempt)

@@ -402,12 +402,11 @@ pub(super) struct Message {
 #[derive(Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub(super) struct Output {
-    pub command: String,
-    pub text: String,
-    /// Notes from the simulator.
-    pub notes: Vec<String>,
-    pub failed: bool,
-    /// A text for the reader to edit. The next input is the command, a line break and the edited text.
+    /// The lines of a block before its last one.
+    pub earlier: Vec<crate::kubectl::LogEntry>,
+    #[serde(flatten)]
+    pub last: crate::kubectl::LogEntry,
+    /// A text that the reader must edit before the last line runs.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub editor: Option<crate::kubectl::Editor>,
 }

@@ -8,7 +8,7 @@ use super::run_warnings::possible_causes;
 use super::scenario_draft::ScenarioDraft;
 use crate::events::KeyEvent;
 use crate::figure::{Moment, Staging, Story, Viewport, Width};
-use crate::kubectl::Environment;
+use crate::kubectl::{Environment, Pace};
 use crate::picture::Clip;
 use crate::{Lens, budget};
 use kubeloupe_core::object::Time;
@@ -56,6 +56,7 @@ impl Cursor {
     ) -> Result<Self, LessonError> {
         let environment = Environment {
             accepts_invalid_fields: true,
+            pace: Pace::UntilQuiet,
             ..Environment::default()
         };
         let (outcome, waited) = action.apply(&mut draft, at, environment, Lang::En)?;

@@ -84,20 +84,24 @@ impl Exercise {
             Clip::default(),
         );
         let shows_notes = self.language.is_built_in_language(&self.attempt.challenge.task);
-        let output = self
-            .attempt
-            .apply_input(input, lang)
-            .map(|(command, Reply { outcome, editor, .. })| Output {
-                command,
+        let output = self.attempt.apply_input(input, lang).and_then(
+            |Reply {
+                 mut entries, editor, ..
+             }| {
                 // In a third language, notes remain only if nothing else explains a failure.
-                notes: match shows_notes || outcome.failed && outcome.output.is_empty() {
-                    true => outcome.notes,
-                    false => Vec::new(),
-                },
-                text: outcome.output,
-                failed: outcome.failed,
-                editor,
-            });
+                for entry in entries
+                    .iter_mut()
+                    .filter(|entry| !(shows_notes || entry.failed && entry.text.is_empty()))
+                {
+                    entry.notes.clear();
+                }
+                Some(Output {
+                    last: entries.pop()?,
+                    earlier: entries,
+                    editor,
+                })
+            },
+        );
         let cursor = &self.attempt.cursor;
         let has_changed =
             !Rc::ptr_eq(&before.cursor.story, &cursor.story) || before.cursor.moment != cursor.moment;

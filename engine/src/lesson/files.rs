@@ -1,91 +1,129 @@
-//! Puts the manifests that a figure lists under `files` into its source, which can then be opened anywhere.
+//! Puts the manifests that a figure lists under `files`, or reads with `-f`, into its source, which can then be opened
+//! anywhere.
 
 use super::LessonError;
 use super::script::{MAX_BYTES, is_lesson};
+use crate::kubectl::files_read;
 use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::manifest::redact_secret;
 use kubeloupe_formats::scenario::{Loader, files_needed, is_short_form, read_tree, read_trees};
+use kubeloupe_formats::text::Lang;
 use serde_json::Value;
 
-/// The source with the objects of its `files` under `objects`, without the values of Secrets. `None` if it has no files,
-/// or is no figure or lesson of an authored cluster.
+/// The source with the objects of its `files` under `objects`, and with those that its commands read under
+/// `lesson.files`. The values of Secrets are omitted. `None` if it is no figure or lesson, if it has no files, or if it
+/// has `files` for a cluster that is not authored.
 pub fn inline_files(source: Source<'_>, load: Loader<'_>) -> Result<Option<String>, LessonError> {
     let limits = Limits::default();
     let names = (source.bytes.len() <= MAX_BYTES && is_lesson(source)).then(|| files_needed(source, limits));
-    let Some(names) = names.and_then(Result::ok).filter(|names| !names.is_empty()) else {
+    let Some((names, original)) = names.and_then(|names| names.ok().zip(read_tree(source, limits).ok()))
+    else {
         return Ok(None);
     };
-    let mut file = read_tree(source, limits)?;
-    if !is_short_form(source) && file["authored"] != true {
+    if !names.is_empty() && !is_short_form(source) && original["authored"] != true {
         return Ok(None);
     }
-    let (mut objects, mut size) = (
-        file["objects"].as_array().cloned().unwrap_or_default(),
-        source.bytes.len(),
-    );
-    for (index, name) in names.iter().enumerate() {
-        let field = format!("files[{index}]");
+    let (mut file, mut size) = (original.clone(), source.bytes.len());
+    let mut read = |field: &str, name: &str, is_valid: fn(&Value) -> bool| {
+        let error = |message: &dyn Fn(Lang) -> String| LessonError::new(field, message).locate(source);
         let bytes = load(name).map_err(|reason| {
-            LessonError::new(&field, |lang| {
-                tr!(lang, lesson_file_unreadable, name = name, reason = &reason)
-            })
-            .locate(source)
+            error(&|lang| tr!(lang, lesson_file_unreadable, name = name, reason = &reason))
         })?;
         size += bytes.len();
         if size > MAX_BYTES {
-            return Err(LessonError::new(field, |lang| {
+            return Err(error(&|lang| {
                 tr!(lang, lesson_file_too_large, max = MAX_BYTES / 1024)
-            })
-            .locate(source));
+            }));
         }
-        let count = objects.len();
-        add_objects(
-            read_trees(Source { name, bytes: &bytes }, limits)?.into(),
-            &mut objects,
-        );
-        if objects.len() == count
-            || objects[count..]
-                .iter()
-                .any(|object| !object["kind"].is_string() || object["metadata"]["name"].is_null())
-        {
-            return Err(LessonError::new(field, |lang| {
+        let objects = shareable_objects(read_trees(Source { name, bytes: &bytes }, limits)?.into());
+        if objects.is_empty() || !objects.iter().all(is_valid) {
+            return Err(error(&|lang| {
                 tr!(lang, lesson_file_without_manifests, name = name)
-            })
-            .locate(source));
+            }));
+        }
+        Ok(objects)
+    };
+    for (index, name) in names.iter().enumerate() {
+        let mut objects = file["objects"].as_array().cloned().unwrap_or_default();
+        let is_named = |object: &Value| object["kind"].is_string() && !object["metadata"]["name"].is_null();
+        objects.extend(read(&format!("files[{index}]"), name, is_named)?);
+        file.as_object_mut().map(|fields| fields.remove("files"));
+        file["objects"] = objects.into();
+    }
+    let commands = ["steps", "lesson"]
+        .map(|key| commands(key.to_owned(), &original[key], false))
+        .concat();
+    // The lesson's reader reports any other value.
+    let is_mapping = |value: &Value| value.is_object() || value.is_null();
+    for name in files_read(&Vec::from_iter(commands.iter().map(|(_, text)| *text))) {
+        let known = &file["lesson"]["files"];
+        if is_mapping(&file["lesson"]) && is_mapping(known) && known[&name].is_null() {
+            let field = commands
+                .iter()
+                .find(|(_, text)| text.contains(&name))
+                .map_or("", |(field, _)| field);
+            file["lesson"]["files"][&name] = read(field, &name, |object| object["kind"].is_string())?.into();
         }
     }
-    file.as_object_mut().map(|fields| fields.remove("files"));
-    file["objects"] = objects.into();
+    Ok((file != original)
+        .then(|| with_same_lines(source, &original, &file).unwrap_or_else(|| file.to_string())))
+}
 
-    // Errors keep their lines if the objects can take the place of `files`.
+/// The entries of all `kubectl` fields in a value, each after its path.
+fn commands(path: String, value: &Value, is_command: bool) -> Vec<(String, &str)> {
+    match value {
+        Value::String(text) if is_command => vec![(path, text)],
+        Value::Array(items) => (items.iter().enumerate())
+            .flat_map(|(index, item)| commands(format!("{path}[{index}]"), item, is_command))
+            .collect(),
+        Value::Object(fields) => (fields
+            .iter()
+            .filter(|(key, _)| !["files", "actions", "set"].contains(&key.as_str())))
+        .flat_map(|(key, field)| commands(format!("{path}.{key}"), field, key == "kubectl"))
+        .collect(),
+        _ => Vec::new(),
+    }
+}
+
+/// Writes `file` as a change of the source in which errors keep their lines, if that is possible.
+fn with_same_lines(source: Source<'_>, original: &Value, file: &Value) -> Option<String> {
     let (text, mut is_in_files) = (String::from_utf8_lossy(source.bytes), false);
-    let lines = text.lines().map(|line| {
+    let mut text = String::from_iter(text.lines().map(|line| {
         is_in_files = line.starts_with("files:") || is_in_files && !line.starts_with(char::is_alphabetic);
         match line.starts_with("files:") {
             true => format!("objects: {}\n", file["objects"]),
             false => format!("{}\n", if is_in_files { "" } else { line }),
         }
-    });
-    let text = String::from_iter(lines);
-    let is_equal = read_tree(
+    }));
+    if file["lesson"] != original["lesson"] {
+        let section = if original["lesson"].is_null() {
+            "lesson:\n"
+        } else {
+            ""
+        };
+        text += &format!("{section}  files: {}\n", file["lesson"]["files"]);
+    }
+    let tree = read_tree(
         Source {
             bytes: text.as_bytes(),
             ..source
         },
-        limits,
+        Limits::default(),
     )
-    .is_ok_and(|tree| tree == file)
-        && text.matches("\nobjects:").count() + usize::from(text.starts_with("objects:")) == 1;
-    Ok(Some(if is_equal { text } else { file.to_string() }))
+    .ok()?;
+    let has_repeated_key = text.lines().filter(|line| line.starts_with("objects:")).count() > 1
+        || file["lesson"] != original["lesson"] && !original["lesson"]["files"].is_null();
+    (tree == *file && !has_repeated_key).then_some(text)
 }
 
-fn add_objects(mut tree: Value, objects: &mut Vec<Value>) {
+/// The objects of some documents and of their lists, without the values of Secrets.
+pub(crate) fn shareable_objects(mut tree: Value) -> Vec<Value> {
     match tree {
-        Value::Null => {}
-        Value::Array(items) => items.into_iter().for_each(|item| add_objects(item, objects)),
+        Value::Null => Vec::new(),
+        Value::Array(items) => items.into_iter().flat_map(shareable_objects).collect(),
         _ if tree["items"].is_array() && tree["metadata"]["name"].is_null() => {
-            add_objects(tree["items"].take(), objects)
+            shareable_objects(tree["items"].take())
         }
         _ => {
             if tree["kind"] == "Secret" {
@@ -95,7 +133,7 @@ fn add_objects(mut tree: Value, objects: &mut Vec<Value>) {
                     .and_then(Value::as_object_mut)
                     .map(|metadata| metadata.remove("annotations"));
             }
-            objects.push(tree);
+            vec![tree]
         }
     }
 }

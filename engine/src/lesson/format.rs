@@ -55,6 +55,9 @@ pub(super) struct LessonSpec {
     pub(super) variants: Vec<VariantSpec>,
     /// Captions and predictions, in the order of their events. The default is the generated frames and captions.
     pub(super) steps: Option<Vec<StepSpec>>,
+    /// The objects of each file that a command reads with `-f`. The CLI and the site generators fill it in.
+    #[serde(default)]
+    pub(super) files: BTreeMap<String, Vec<Value>>,
     /// A final exercise that the simulator judges.
     pub(super) challenge: Option<ChallengeSpec>,
     /// What the page of a built-in lesson or incident adds to its steps.

@@ -25,6 +25,8 @@ pub(super) struct ScenarioDraft<P = RefCell<Option<Rc<Performance<()>>>>> {
     pub appearance: Appearance,
     /// What the commands so far have reported about their manifests.
     pub command_warnings: Vec<LessonError>,
+    /// The variables and files of the commands so far.
+    pub shell: kubectl::Shell,
     name: String,
     /// The scenario, and the reader's actions since the last override.
     document: Document<Value>,
@@ -45,6 +47,7 @@ impl<P> ScenarioDraft<P> {
             options: self.options,
             appearance: self.appearance,
             command_warnings: self.command_warnings,
+            shell: self.shell,
             name: self.name,
             document: self.document,
             origins: self.origins,
@@ -62,6 +65,7 @@ impl ScenarioDraft {
             options: StoryOptions::default(),
             appearance: Appearance::default(),
             command_warnings: Vec::new(),
+            shell: kubectl::Shell::default(),
             name: name.to_owned(),
             document: Document::new(tree),
             origins: Vec::new(),

@@ -203,6 +203,7 @@ impl Script {
         if view != Lens::Deletion && !spec.links.is_empty() {
             return Err(requires_error("lesson.links".into(), "view: deletion"));
         }
+        draft.shell.files.set_manifests(&spec.files);
         draft.options = StoryOptions {
             lens: view,
             queues: spec.queues,

@@ -104,7 +104,7 @@ impl Search {
         self.run_count += 1;
         // The reader cannot make a move that fails either.
         let output = attempt.apply_input(&input, self.language.generated_text_lang);
-        if output.is_some_and(|(_, reply)| reply.outcome.failed) {
+        if output.is_some_and(|reply| reply.outcome.failed) {
             return None;
         }
         Some((self.add(Some((from, input)), &attempt)?, attempt))

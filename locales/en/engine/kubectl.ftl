@@ -1,8 +1,6 @@
 kubectl_supported_commands = The simulation supports these commands:
 kubectl_unsupported = { $feature } is not supported here.
 kubectl_command_too_long = A command can have at most { $limit } bytes.
-kubectl_unclosed_quote = The command has an unclosed quote or ends with a backslash.
-kubectl_unsupported_shell_syntax = This prompt is not a shell. Enter one command without redirection. You can pipe it to grep, head, tail, wc, jq, xargs or kubectl.
 kubectl_invalid_selector = The selector is invalid at column { $column }. Examples: app=web, 'tier in (a,b)'.
 kubectl_truncated = Only the first { $limit } of { $count } objects are shown. Narrow the selection with -n, -l or a name.
 kubectl_too_many_objects = One command can change at most { $limit } objects, and this one selects { $count }. Narrow the selection with -l or names.
@@ -34,7 +32,7 @@ kubectl_not_simulated = { $command } is not simulated. Try { $instead }.
 kubectl_create_kinds = kubectl create supports { $kinds }. For anything else, use kubectl create -f -.
 kubectl_text_too_long = The text can have at most { $limit } bytes. Remove what the command does not need.
 kubectl_needs_text = This command reads a manifest. Put the manifest on the lines after the command.
-kubectl_text_unused = Only the first line was run, because its command reads no text.
+kubectl_text_unused = The command reads no text, so its here-document was not used.
 kubectl_error_line = The error is on line { $line }.
 kubectl_edit_one_object = The editor takes exactly one object. Give its type and name.
 kubectl_invalid_pattern = The pattern is invalid: { $detail }. Use grep -F to search for plain text.
@@ -51,3 +49,37 @@ kubectl_columns_not_kept = A dump does not keep the fields of every column, so a
 kubectl_path_not_kept = A dump keeps only some fields of this object, so a real cluster can have that path. Try a merge patch.
 kubectl_kind_not_dumped = The dump may omit this kind, so a real cluster can show more.
 kubectl_env_not_kept = A dump does not keep the values of environment variables. Use kubectl patch to set one.
+kubectl_go_template = Go templates are not supported here. Use JSONPath, as in { $example }.
+kubectl_image_assumed = The simulation assumes that the new image exists, even if its name is mistyped.
+kubectl_image_offer = Make { $image } fail
+kubectl_image_fails = The image { $image } cannot be pulled, from the moment at which you set it. The output above does not show that, so repeat the commands that read the cluster.
+kubectl_image_change_gone = That change of the image is no longer part of the run. Set the image again.
+shell_refused = Nothing was run, because of line { $line }. { $cause }
+shell_unsupported_syntax = The shell syntax "{ $text }" is not supported here. You can use quotes, variables, $(…), pipes, ;, &&, > FILE and here-documents. To keep it as text, put it in single quotes, or write <<'EOF'.
+shell_background = A command cannot run in the background here. Remove the &. To delete without waiting, add --wait=false.
+shell_loop = Loops are not supported here. Write one line for each object, select several with -l, or use kubectl wait.
+shell_placeholder = Replace the placeholder { $text } with a value from your cluster.
+shell_unclosed = The command has an unclosed quote or $(, or ends with a backslash, | or &&.
+shell_too_many_parentheses = A word with $(…) can have at most { $limit } opening parentheses. Put some of its parts in variables.
+shell_too_many_commands = A block can have at most { $limit } commands. Enter it in parts.
+shell_too_many_steps = This command was not run, because the simulation has taken too many steps for one block. Enter the rest separately.
+shell_too_many_files = The prompt keeps at most { $limit } files. Remove one with rm FILE.
+shell_no_command = This text has no command. Enter help to list the commands.
+shell_sample_output = The sample output in this block was not run. Its number of lines is { $count }.
+shell_cancelled = The command was cancelled.
+shell_rest_not_run = The remaining commands, from line { $line } on, were not run.
+shell_unset_variable = The variable { $name } is not set, so the command was not run. Set it with { $name }=VALUE. To keep it as text, put it in single quotes, or write <<'EOF'.
+shell_substitution_failed = The command was not run, because its $(…) gave no value. To keep $(…) as text, put it in single quotes, or write <<'EOF'.
+shell_time_passed = This took { $time } of simulated time.
+shell_paste_url = The prompt downloads nothing. Paste the content of { $name } here, and it is remembered under that address.
+shell_paste_file = There is no file { $name } yet. Paste its content here. You can change it later with vi { $name }.
+shell_figure_file = A figure downloads nothing. Save the file in the figure's folder, name it without a variable, and build the figure with the CLI or a site generator. Otherwise, use -f - with a here-document.
+shell_no_network = { $command } is not simulated, because there is no network. To call the API, use kubectl get TYPE NAME -o json, or kubectl delete TYPE NAME --cascade=background|foreground|orphan. To use a manifest from a URL, enter kubectl apply -f URL, and paste it.
+shell_no_text_tool = { $command } is not simulated. Select fields with -o jsonpath, or change a file with vi FILE.
+shell_taken_literally = This command has an unset variable or other shell syntax that cannot be expanded, so it was taken as text. A real shell would expand it. Set the variable, put the text in single quotes, or write <<'EOF'.
+kubectl_one_cluster = The simulation has one cluster and one user, so a context only chooses a namespace.
+kubectl_containers_not_kept = A dump does not keep the containers of a Pod template. Use kubectl patch to change one.
+shell_maybe_output = "{ $word }" is not a command. If this line is sample output, paste only the commands.
+kubectl_fields_omitted = A real cluster can show further fields, mainly in the status.
+kubectl_unknown_program = The simulation does not run programs, so it assumes that this one succeeds after 10 seconds. To change that, give the Pod template the annotations { $time } and { $code }.
+kubectl_unknown_node = There is no Node { $name }. In a real cluster, a Pod with that nodeName stays Pending until it is deleted. Here, it can appear as Running.

@@ -1,8 +1,6 @@
 kubectl_supported_commands = 模拟支持以下命令：
 kubectl_unsupported = 此处不支持 { $feature }。
 kubectl_command_too_long = 命令最多只能有 { $limit } 字节。
-kubectl_unclosed_quote = 命令中有未闭合的引号，或以反斜杠结尾。
-kubectl_unsupported_shell_syntax = 此提示符不是 shell。请只输入一条命令，不要使用重定向。可以通过管道把它交给 grep、head、tail、wc、jq、xargs 或 kubectl。
 kubectl_invalid_selector = 选择算符的第 { $column } 列无效。示例：app=web、'tier in (a,b)'。
 kubectl_truncated = 共 { $count } 个对象，仅显示前 { $limit } 个。请用 -n、-l 或名称缩小范围。
 kubectl_too_many_objects = 一条命令最多更改 { $limit } 个对象，而此命令选中了 { $count } 个。请用 -l 或名称缩小范围。
@@ -34,7 +32,7 @@ kubectl_not_simulated = 未模拟 { $command }。请试试 { $instead }。
 kubectl_create_kinds = kubectl create 支持 { $kinds }。要创建其他对象，请使用 kubectl create -f -。
 kubectl_text_too_long = 文本最多只能有 { $limit } 字节。请删除命令不需要的内容。
 kubectl_needs_text = 此命令需要读取清单。请把清单写在命令之后的各行中。
-kubectl_text_unused = 只运行了第一行，因为其中的命令不读取文本。
+kubectl_text_unused = 该命令不读取文本，因此没有使用它的 here-document。
 kubectl_error_line = 错误位于第 { $line } 行。
 kubectl_edit_one_object = 编辑器一次只能处理一个对象。请给出它的类型和名称。
 kubectl_invalid_pattern = 模式无效：{ $detail }。要搜索纯文本，请使用 grep -F。
@@ -51,3 +49,37 @@ kubectl_columns_not_kept = 转储不会保留每一列所需的字段，因此�
 kubectl_path_not_kept = 转储只保留该对象的部分字段，因此真实集群中可能存在该路径。请尝试使用合并补丁。
 kubectl_kind_not_dumped = 转储可能没有包含该类别，因此真实集群可能显示更多内容。
 kubectl_env_not_kept = 转储不保留环境变量的值。请使用 kubectl patch 来设置。
+kubectl_go_template = 这里不支持 Go 模板。请使用 JSONPath，例如 { $example }。
+kubectl_image_assumed = 模拟假定新镜像存在，即使它的名称有拼写错误。
+kubectl_image_offer = 让 { $image } 拉取失败
+kubectl_image_fails = 从你设置镜像 { $image } 的那一刻起，它就无法拉取。上面的输出没有反映这一点，请重新运行读取集群的命令。
+kubectl_image_change_gone = 那次镜像更改已不在本次运行中。请重新设置镜像。
+shell_refused = 由于第 { $line } 行的问题，没有运行任何命令。{ $cause }
+shell_unsupported_syntax = 这里不支持 shell 语法“{ $text }”。可以使用引号、变量、$(…)、管道、;、&&、> FILE 和 here-document。若要把它当作文本，请加上单引号，或写成 <<'EOF'。
+shell_background = 这里的命令不能在后台运行。请去掉 &。若要删除而不等待，请加上 --wait=false。
+shell_loop = 这里不支持循环。请为每个对象各写一行，用 -l 选择多个对象，或使用 kubectl wait。
+shell_placeholder = 请把占位符 { $text } 替换为集群中的实际值。
+shell_unclosed = 命令中的引号或 $( 没有闭合，或者命令以反斜杠、| 或 && 结尾。
+shell_too_many_parentheses = 含有 $(…) 的词最多只能有 { $limit } 个左括号。请把其中一部分放入变量。
+shell_too_many_commands = 一个代码块最多只能有 { $limit } 条命令。请分几次输入。
+shell_too_many_steps = 模拟在这个代码块中执行的步骤过多，因此没有运行这条命令。请单独输入其余部分。
+shell_too_many_files = 命令行最多保留 { $limit } 个文件。请用 rm FILE 删除一个。
+shell_no_command = 这段文本中没有命令。输入 help 可列出命令。
+shell_sample_output = 代码块中的 { $count } 行示例输出没有运行。
+shell_cancelled = 命令已取消。
+shell_rest_not_run = 从第 { $line } 行起的其余命令没有运行。
+shell_unset_variable = 变量 { $name } 未设置，因此没有运行该命令。请用 { $name }=VALUE 设置它。若要把它当作文本，请加上单引号，或写成 <<'EOF'。
+shell_substitution_failed = 命令中的 $(…) 没有得到值，因此没有运行该命令。若要把 $(…) 当作文本，请加上单引号，或写成 <<'EOF'。
+shell_time_passed = 这用了 { $time } 的模拟时间。
+shell_paste_url = 命令行不会下载任何内容。请在此粘贴 { $name } 的内容，它会以该地址保存。
+shell_paste_file = 还没有文件 { $name }。请在此粘贴它的内容。之后可以用 vi { $name } 修改。
+shell_figure_file = 图示不会下载任何内容。请把文件保存在图示所在的文件夹中，不用变量直接写出文件名，并用 CLI 或站点生成器构建图示。也可以使用 -f - 和 here-document。
+shell_no_network = 这里没有网络，因此不模拟 { $command }。若要调用 API，请使用 kubectl get TYPE NAME -o json 或 kubectl delete TYPE NAME --cascade=background|foreground|orphan。若要使用某个 URL 的清单，请输入 kubectl apply -f URL，然后粘贴清单。
+shell_no_text_tool = 不模拟 { $command }。请用 -o jsonpath 选择字段，或用 vi FILE 修改文件。
+shell_taken_literally = 这条命令含有未设置的变量或其他无法展开的 shell 语法，因此被当作文本。真实的 shell 会展开它。请设置该变量、给文本加上单引号，或写成 <<'EOF'。
+kubectl_one_cluster = 模拟中只有一个集群和一个用户，因此上下文只用于选择命名空间。
+kubectl_containers_not_kept = 转储不保留 Pod 模板中的容器。请用 kubectl patch 修改容器。
+shell_maybe_output = “{ $word }”不是命令。如果这一行是示例输出，请只粘贴命令。
+kubectl_fields_omitted = 真实集群可能显示更多字段，主要在 status 中。
+kubectl_unknown_program = 模拟不运行程序，因此假定该程序在 10 秒后成功结束。若要改变这一点，请给 Pod 模板加上注解 { $time } 和 { $code }。
+kubectl_unknown_node = 没有名为 { $name } 的节点。在真实集群中，使用该 nodeName 的 Pod 会一直处于 Pending，直到被删除。在这里，它可能显示为 Running。

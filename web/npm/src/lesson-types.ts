@@ -83,6 +83,16 @@ export interface LessonFile {
   readonly lesson: Script,
 }
 
+/** A line of input with its result. */
+export interface LogEntry {
+  readonly command: string,
+  readonly text: string,
+  /** Notes from the simulator. */
+  readonly notes: ReadonlyArray<string>,
+  readonly failed: boolean,
+  readonly offers: ReadonlyArray<Offer>,
+}
+
 
 export interface Message {
   readonly tone: "neutral" | "right" | "wrong",
@@ -103,6 +113,12 @@ export interface Move {
   readonly selected?: boolean,
 }
 
+/** A button below the result of a command. */
+export interface Offer {
+  readonly id: number,
+  readonly label: string,
+}
+
 /** Whether the reader can still solve a challenge. If that is unknown, `lost` is false and `solution` is absent. */
 export interface Outlook {
   /** Whether a goal can no longer be met, or no offered move leads to a solution. */
@@ -115,13 +131,16 @@ export interface Outlook {
 
 /** The result of a kubectl command. */
 export interface Output {
+  /** The lines of a block before its last one. */
+  readonly earlier: ReadonlyArray<LogEntry>,
+  /** A text that the reader must edit before the last line runs. */
+  readonly editor?: Editor,
   readonly command: string,
   readonly text: string,
   /** Notes from the simulator. */
   readonly notes: ReadonlyArray<string>,
   readonly failed: boolean,
-  /** A text for the reader to edit. The next input is the command, a line break and the edited text. */
-  readonly editor?: Editor,
+  readonly offers: ReadonlyArray<Offer>,
 }
 
 

@@ -1,7 +1,8 @@
 //! The simulated kubectl. Its script is shared with lessons: see `web/npm/src/lesson/prompt.ts`.
 
-use js_sys::{Array, Function, Reflect};
-use kubeloupe_engine::kubectl::{Completion, Outcome, Reply};
+use crate::store::use_stores;
+use js_sys::{Array, Function, Promise, Reflect};
+use kubeloupe_engine::kubectl::{Completion, Reply};
 use serde_json::{Value, json};
 use std::cell::RefCell;
 use wasm_bindgen::prelude::*;
@@ -33,7 +34,7 @@ pub struct Props {
     /// The commands that correspond to what the user did by other means. They end the history.
     #[prop_or_default]
     pub equivalents: Vec<String>,
-    /// Runs a command at the shown step. Returns `None` if there is no cluster to run it against.
+    /// Runs an input at the shown step. Returns `None` if there is no cluster to run it against.
     pub run: Callback<String, Option<Reply>>,
     pub complete: Callback<String, Vec<Completion>>,
 }
@@ -47,7 +48,21 @@ pub fn Prompt(props: &Props) -> Html {
         use_mut_ref(|| None::<PromptScript>),
     );
     let latest = use_mut_ref(|| props.clone());
-    latest.replace(props.clone());
+    let (document, render) = (use_stores().document, use_force_update());
+    let (chosen, run_in_lens) = (document.prompt_namespace(), props.run.clone());
+    let namespace = chosen.clone().map_or(props.namespace.clone(), AttrValue::from);
+    let run_and_store = move |input| {
+        let reply = run_in_lens.emit(input);
+        document.store_files();
+        if document.prompt_namespace() != chosen {
+            render.force_update();
+        }
+        reply
+    };
+    latest.replace(Props {
+        run: run_and_store.into(),
+        ..props.clone()
+    });
     let slot = script.clone();
     use_effect_with(host.clone(), move |host| {
         let handlers = [run as fn(&Props, String) -> Value, complete].map(|handle| {
@@ -57,17 +72,25 @@ pub fn Prompt(props: &Props) -> Html {
                 handle(&props, line).to_string()
             })
         });
+        let prepare = Closure::<dyn Fn() -> Promise>::new(|| {
+            wasm_bindgen_futures::future_to_promise(async { Ok(crate::browser::load_yaml().await.into()) })
+        });
         if let Some((class, host)) = CLASS.with_borrow(Clone::clone).zip(host.cast::<Element>()) {
-            let arguments = Array::of3(&host, handlers[0].as_ref(), handlers[1].as_ref());
+            let arguments = Array::of4(
+                &host,
+                handlers[0].as_ref(),
+                handlers[1].as_ref(),
+                prepare.as_ref(),
+            );
             slot.replace(
                 Reflect::construct(&class, &arguments)
                     .ok()
                     .map(JsCast::unchecked_into),
             );
         }
-        move || drop(handlers)
+        move || drop((handlers, prepare))
     });
-    let context = (lang, props.namespace.clone(), props.equivalents.clone());
+    let context = (lang, namespace, props.equivalents.clone());
     use_effect_with(context, move |(lang, namespace, equivalents)| {
         if let Some(script) = &*script.borrow() {
             script.update(lang.tag(), namespace, equivalents.clone());
@@ -77,15 +100,7 @@ pub fn Prompt(props: &Props) -> Html {
 }
 
 fn run(props: &Props, line: String) -> Value {
-    let describe = |Reply { outcome, editor, .. }| {
-        let Outcome {
-            output,
-            notes,
-            failed,
-            actions,
-        } = outcome;
-        json!({ "text": output, "notes": notes, "failed": failed, "editor": editor, "hasChanged": !actions.is_empty() })
-    };
+    let describe = |reply: Reply| json!({ "entries": reply.entries, "editor": reply.editor, "hasChanged": !reply.requests.is_empty() });
     props.run.emit(line).map(describe).into()
 }
 

@@ -2,6 +2,7 @@
 
 mod dumps;
 mod names;
+mod pasting;
 #[cfg(not(target_family = "wasm"))]
 mod scripts;
 
@@ -9,11 +10,12 @@ use super::deletion::model::{Change, MenuAction, Opened, read_state};
 use super::expectations::{self, Compared};
 use super::nodes::{self, NodesState};
 use crate::state::*;
+use crate::store::DocumentStore;
 use crate::ui::Move;
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::sim::{Random, World};
 use kubeloupe_engine::document::{Document, Editor, Operation};
-use kubeloupe_engine::kubectl::{self, Context, Environment};
+use kubeloupe_engine::kubectl::{self, Context, Environment, Reply};
 use kubeloupe_engine::lesson::{Lesson, Script};
 use kubeloupe_formats::Source;
 use kubeloupe_formats::dump::Epoch;
@@ -92,25 +94,47 @@ impl View {
 
     /// Runs a command. Returns whether it has changed something without an error.
     fn kubectl(&mut self, command: &str) -> bool {
+        let outcome = self.enter(&DocumentStore::default(), command).outcome;
+        !outcome.actions.is_empty() && !outcome.failed
+    }
+
+    /// Gives an input to the shell of `store`.
+    fn enter(&mut self, store: &DocumentStore, input: &str) -> Reply {
         let context = Context {
             world: &self.world(),
             epoch: Epoch::default(),
             namespace: "default",
             lang: Lang::En,
         };
-        let outcome = kubectl::reply(context, Environment::default(), command).outcome;
-        if outcome.actions.is_empty() {
-            return false;
-        }
+        let run = |environment: Environment<'_>| store.run_input(context, environment, input);
+        let mut reply = match self {
+            View::Deletion(lens) => run(Environment::of_workbench(lens.run().map(|run| &**run))),
+            View::Nodes(lens) => run(Environment::of_workbench(
+                lens.shown_run.borrow().as_ref().map(|shown| shown.run()),
+            )),
+            View::Expectations(lens) => run(Environment::of_workbench(Some(lens.session.primary()))),
+        };
         match self {
-            View::Deletion(lens) => lens.act(Operation::Requests(outcome.actions)),
-            View::Nodes(lens) => **lens = lens.then(|state| state.add_requests(outcome.actions)),
+            _ if !reply.has_effect() => {}
+            View::Deletion(lens) => {
+                let moment = lens.moment_for(&Operation::Requests(reply.outcome.actions.clone()));
+                reply.apply(&mut lens.editor, moment, Lang::En);
+                lens.sync();
+            }
+            View::Nodes(lens) => **lens = lens.then(|state| state.apply_reply(&mut reply, Lang::En)),
             View::Expectations(lens) => {
-                let action = expectations::MenuAction::from_requests(&outcome.actions, &lens.scenes()[0]);
-                expectations::act(lens, action.unwrap());
+                let Compared {
+                    comparison, editor, ..
+                } = &mut **lens;
+                comparison.apply_reply(&mut reply, editor, Lang::En).unwrap();
+                comparison
+                    .follow(&editor.document().actions, editor.moment)
+                    .unwrap();
+                while !comparison.advance().unwrap() {}
             }
         }
-        !outcome.failed
+        store.store_files();
+        reply
     }
 
     /// Chooses an item of one of the lens's menus.

@@ -26,13 +26,14 @@ const OWN_ANNOTATIONS: [&str; 3] = [
     "example.com/sync",
 ];
 
-/// Whether the cluster or one of the user's actions has a private value. A user's scenario file always counts, because it
-/// is kept as text, with its comments and the files that it names.
+/// Whether the cluster, one of the user's actions or a file of the prompt has a private value. A user's scenario file
+/// always counts, because it is kept as text, with its comments and the files that it names.
 pub fn is_private(document: &ClusterDocument) -> bool {
     document
         .actions
         .iter()
         .flat_map(UserAction::requests)
+        .chain(document.scenario.settings.files.values().flatten())
         .any(has_private_values)
         || match &*document.scenario.start {
             Start::Observed(state) => {

@@ -3,6 +3,8 @@
 use super::Observable;
 use crate::state::{ClusterDocument, Settings, Setup, Start};
 use kubeloupe_engine::document::{ChangeName, Document, Editor, RunMoment};
+use kubeloupe_engine::kubectl::{Context, Environment, Input, Reply, Shell};
+use kubeloupe_formats::input::decode_text;
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -19,6 +21,8 @@ pub struct DocumentState {
 pub struct DocumentStore {
     pub state: Observable<DocumentState>,
     editor: RefCell<Editor<Setup>>,
+    /// The shell that the prompts of all lenses share.
+    shell: RefCell<Shell>,
     /// Runs after each change that the user makes.
     pub on_change: RefCell<Box<dyn Fn()>>,
 }
@@ -43,6 +47,7 @@ impl Default for DocumentStore {
         DocumentStore {
             state: Observable::new(DocumentState::of(&editor)),
             editor: editor.into(),
+            shell: RefCell::default(),
             on_change: RefCell::new(Box::new(|| ())),
         }
     }
@@ -81,14 +86,45 @@ impl DocumentStore {
         result
     }
 
-    /// Makes another document the open one.
+    /// Makes another document the open one. The prompt keeps only the files that the user has opened.
     pub fn replace(&self, editor: Editor<Setup>) {
+        let mut files = self.shell.take().files;
+        files.set_manifests(&editor.document().scenario.settings.files);
+        self.shell.borrow_mut().files = files;
         self.change_silently(|current| *current = editor);
+    }
+
+    /// Lets the prompt read these files, until the page is closed.
+    pub fn add_opened_files(&self, files: &[(String, Vec<u8>)]) {
+        for (name, bytes) in files {
+            decode_text(bytes).inspect(|text| self.shell.borrow_mut().files.add_opened(name, text));
+        }
+    }
+
+    /// The namespace that the user has chosen at the prompt.
+    pub fn prompt_namespace(&self) -> Option<String> {
+        self.shell.borrow().namespace().map(str::to_owned)
+    }
+
+    /// Runs an input of the prompt. The caller applies the reply, and then calls [`DocumentStore::store_files`].
+    pub fn run_input(&self, context: Context<'_>, environment: Environment<'_>, input: &str) -> Reply {
+        self.shell
+            .borrow_mut()
+            .run(context, environment, Input::decode(input))
+    }
+
+    /// Makes the prompt's manifests part of the document. This is not a change that can be undone.
+    pub fn store_files(&self) {
+        let files = self.shell.borrow_mut().files.changed_manifests();
+        if let Some(files) = files {
+            self.change(|editor| editor.edit_all_versions(|setup| setup.settings.files.clone_from(&files)));
+        }
     }
 
     /// Drops the document, and the listener, which refers to the stores.
     pub fn clear(&self) {
         *self.on_change.borrow_mut() = Box::new(|| ());
+        self.shell.take();
         self.replace(Self::default().editor());
     }
 

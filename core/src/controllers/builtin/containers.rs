@@ -1,9 +1,9 @@
 //! The kubelet's reports about containers that wait, exit or crash (upstream: `getPhase` in `pkg/kubelet`). It runs for
 //! whole pods. Pods that just run and become ready are started by `agents::pod_start` alone.
 
-use super::program::Behaviour;
+use super::program::{Behaviour, MISSING_IMAGE_ANNOTATION, marks_as_missing};
 use super::{placement, pods, startup};
-use crate::controllers::reconcile::{ReconcileContext, Reconciler, json_array, kinds::*};
+use crate::controllers::reconcile::{ReconcileContext, Reconciler, json_array, json_str, kinds::*};
 use crate::model::{Actor, Rule, Verb};
 use crate::object::{
     ConditionStatus, Duration, Facts, Name, Object, ObjectKey, PodCondition, PodFacts, PodPhase, Time,
@@ -105,6 +105,22 @@ pub(crate) fn is_managed(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool {
     (cx.is_whole(pod) || cx.stored_manifest(pod).is_some()) && PodProgram::of(cx, pod).is_some()
 }
 
+/// The manifests of a pod's controller and of the one above it, if they can mark an image as missing.
+fn marked_workloads(cx: &ReconcileContext<'_>, pod: &Object) -> Vec<Value> {
+    let parent = [REPLICA_SET, JOB]
+        .into_iter()
+        .find_map(|kind| cx.get(cx.own_or_controller_key(pod, kind)?));
+    let owners = parent
+        .into_iter()
+        .chain([pod])
+        .filter_map(crate::workloads::controller_of);
+    let manifests = owners.filter_map(|owner| cx.latest_manifest(owner.uid));
+    let marked = manifests.filter(|manifest| manifest.json.contains(MISSING_IMAGE_ANNOTATION));
+    marked
+        .filter_map(|manifest| serde_json::from_str(&manifest.json).ok())
+        .collect()
+}
+
 impl PodProgram {
     /// Returns `None` for a pod that just runs and becomes ready.
     fn of(cx: &mut ReconcileContext<'_>, pod: &Object) -> Option<Self> {
@@ -112,7 +128,14 @@ impl PodProgram {
         // A pod that is written as Running has no default run time.
         let is_in_job = cx.own_or_controller_key(pod, JOB).is_some()
             && (has_report || pods::phase(pod) == PodPhase::Pending);
-        let mut containers = Vec::new();
+        let (mut containers, workloads) = (Vec::new(), marked_workloads(cx, pod));
+        let behaviour = |container: &Value, is_init| {
+            let mut behaviour = Behaviour::of(&manifest, container, is_init, is_in_job);
+            behaviour.lacks_image |= workloads
+                .iter()
+                .any(|workload| marks_as_missing(workload, json_str(&container["image"])));
+            behaviour
+        };
         for (list, is_init) in [("initContainers", true), ("containers", false)] {
             containers.extend(
                 json_array(&manifest["spec"][list])
@@ -121,7 +144,7 @@ impl PodProgram {
                         name: container["name"].clone(),
                         is_init,
                         is_sidecar: is_init && container["restartPolicy"] == "Always",
-                        behaviour: Behaviour::of(&manifest, container, is_init, is_in_job),
+                        behaviour: behaviour(container, is_init),
                     }),
             );
         }

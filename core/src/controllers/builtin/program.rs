@@ -194,7 +194,7 @@ impl Behaviour {
         {
             (exit, is_approximate) = (None, true);
         }
-        let lacks_image = image.ends_with(":missing") || marks[MISSING_IMAGE_ANNOTATION] == image;
+        let lacks_image = image.ends_with(":missing") || marks_as_missing(pod, image);
         Behaviour {
             exit,
             restarts,
@@ -202,6 +202,12 @@ impl Behaviour {
             lacks_image,
         }
     }
+}
+
+/// Whether the annotation of an object or a template lists this image.
+pub(super) fn marks_as_missing(manifest: &Value, image: &str) -> bool {
+    let images = manifest["metadata"]["annotations"][MISSING_IMAGE_ANNOTATION].as_str();
+    images.is_some_and(|images| images.split(',').any(|listed| listed == image))
 }
 
 #[cfg(test)]

@@ -331,9 +331,14 @@ impl<'a> ReconcileContext<'a> {
     pub(crate) fn stored_manifest(&self, object: &Object) -> Option<&Manifest> {
         let written = self.manifests.get(&object.meta.uid);
         match self.is_whole(object) {
-            true => written.or(self.cluster.names.manifest(object.meta.uid)),
+            true => self.latest_manifest(object.meta.uid),
             false => written.filter(|manifest| manifest.is_inherited && self.knows_written_template(object)),
         }
+    }
+
+    /// What clients have written to an object, or else its initial manifest.
+    pub(crate) fn latest_manifest(&self, uid: Name) -> Option<&Manifest> {
+        self.manifests.get(&uid).or(self.cluster.names.manifest(uid))
     }
 
     /// The time on the clock of containers and Jobs. It stands still until the scenario starts.

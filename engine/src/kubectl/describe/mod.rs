@@ -30,7 +30,7 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
     }
     if objects.is_empty() {
         if !client.has_failed() {
-            client.print(no_resources_message(namespace(client.context, args)));
+            client.warn(no_resources_message(namespace(client.context, args)));
         }
         return Ok(());
     }

@@ -59,7 +59,11 @@ pub(super) fn format_value(client: &Client<'_>, value: &Value, format: &str) -> 
     };
     let text = match format {
         "age" => age_since(client, value)?,
-        "annotations" => pairs(value, ": ").join("\n\t"),
+        "annotations" => {
+            let mut lines = pairs(value, ": ");
+            lines.retain(|line| !line.starts_with(crate::kubectl::apply::LAST_APPLIED));
+            lines.join("\n\t")
+        }
         "date" => date(value)?,
         "entries" => pairs(value, ":\n----\n").join("\n\n"),
         "interval" => interval(client, value),

@@ -35,10 +35,13 @@ pub(super) fn have_drain(steps: &Value) -> bool {
             .as_array()
             .map_or(std::slice::from_ref(value), Vec::as_slice)
     });
-    commands.filter_map(Value::as_str).any(|command| {
-        let mut words = command.split_whitespace().filter(|word| !word.starts_with('-'));
-        words.find(|word| !["$", "kubectl", "k"].contains(word)) == Some("drain")
-    })
+    commands
+        .filter_map(Value::as_str)
+        .flat_map(|block| block.split(['\n', ';', '&']))
+        .any(|command| {
+            let mut words = command.split_whitespace().filter(|word| !word.starts_with('-'));
+            words.find(|word| !["$", "kubectl", "k"].contains(word)) == Some("drain")
+        })
 }
 
 /// The values of a field in steps, and in their options and sliders.

@@ -135,7 +135,7 @@ export class Challenge {
       return;
     }
     const hasChanged = turn.clip.keyframes.length > 0;
-    if (turn.output) this.prompt?.print(turn.output, hasChanged);
+    if (turn.output) this.prompt?.print([...turn.output.earlier, turn.output], turn.output.editor, hasChanged);
     this.#enable(turn.canUndo);
     if (!hasChanged) {
       if (turn.message && !turn.output) this.#showVerdict(turn);

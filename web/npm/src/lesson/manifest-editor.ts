@@ -1,23 +1,33 @@
 import { button, create, setAttributes } from "../dom.js";
 import type { Wording } from "./strings.js";
-import type { Editor } from "./types.js";
+import type { Editor, LogEntry } from "./types.js";
 
 export const PLAIN_TEXT = { autocomplete: "off", autocapitalize: "off", autocorrect: "off", spellcheck: "false" };
 
-/** The dialog in which the user writes the text for `kubectl edit` or `-f -`. */
+/** The dialog in which the user writes the text for `kubectl edit`, for `-f -` or for a file. */
 export class ManifestEditor {
   readonly element = create("dialog", { class: "manifest-editor" });
   readonly #command = create("code", {});
+  readonly #hint = create("p", {});
   readonly #text = create("textarea", { wrap: "off", ...PLAIN_TEXT });
   readonly #error = create("pre", { role: "alert" });
   readonly #save: HTMLElement;
   readonly #cancel = button("", "", () => this.element.close());
   #initialText = "";
+  /** Whether a command waits for the text. */
+  isAsking = false;
 
-  constructor(onSave: (text: string) => void) {
+  constructor(onSave: (text: string) => void, onCancel: () => void) {
+    this.element.addEventListener("close", () => this.isAsking && !this.element.open && onCancel());
     const save = () => onSave(this.#text.value);
     this.#save = button("save", "", save);
-    this.element.append(this.#command, this.#text, this.#error, create("div", {}, this.#cancel, this.#save));
+    this.element.append(
+      this.#command,
+      this.#hint,
+      this.#text,
+      this.#error,
+      create("div", {}, this.#cancel, this.#save),
+    );
     this.element.addEventListener("keydown", (event) => {
       // The keys belong to the dialog, not to the prompt or the page around it.
       event.stopPropagation();
@@ -33,8 +43,15 @@ export class ManifestEditor {
     setAttributes(this.#text, wording.label("manifest"));
   }
 
+  close(): void {
+    this.isAsking = false;
+    this.element.close();
+  }
+
   /** Shows the text, and selects the line that has an error. */
-  open(command: string, { text, line }: Editor, error: string): void {
+  open({ command, text: output, notes, failed }: LogEntry, { text, line }: Editor): void {
+    const error = failed ? [output, ...notes].join("\n").trim() : "";
+    this.isAsking = true;
     const area = this.#text;
     this.#command.textContent = `$ ${command}`;
     this.element.ariaLabel = command;
@@ -42,6 +59,7 @@ export class ManifestEditor {
     if (!this.element.open) {
       // Setting the value again would clear the browser's undo history.
       area.value = text;
+      this.#hint.textContent = failed ? "" : notes.join(" ");
       this.#initialText = error ? "" : text;
       area.setSelectionRange(0, 0);
       this.element.showModal();

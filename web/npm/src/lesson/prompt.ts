@@ -1,14 +1,18 @@
 import { button, create, setAttributes } from "../dom.js";
 import { ManifestEditor, PLAIN_TEXT } from "./manifest-editor.js";
 import type { Wording } from "./strings.js";
-import type { Turn } from "./types.js";
+import type { Editor, LogEntry } from "./types.js";
 
-const MAX_ENTRIES = 50;
+const MAX_ENTRIES = 100;
 const MAX_COMPLETIONS = 8;
 /** The top of the log fades out over this height. */
 const FADE_PIXELS = 8;
 /** Commands whose lines end in text that the reader needs. Other tables scroll sideways, to keep their columns. */
 const HAS_MESSAGES = /\b(describe|events?|jsonpath)\b/;
+
+/** Marks an input that was not typed. `Input::decode` in the engine reads it. */
+const encode = (kind: "pasted" | "saved" | "cancelled" | "offer", text: string | number = ""): string =>
+  `\0${kind}:${text}`;
 
 export interface Completion {
   word: string;
@@ -31,8 +35,11 @@ export class Prompt {
   readonly #submit = create("button", { type: "submit", class: "loupe-button" });
   readonly #complete: (line: string) => Completion[];
   readonly #editor: ManifestEditor;
-  /** The command whose text is being edited. */
-  #editedCommand = "";
+  readonly #run: (input: string) => void;
+  /** Whether the line began with pasted text. */
+  #isPasted = false;
+  /** The first line of the last input that failed, or else its last line. */
+  #mainEntry: HTMLElement | undefined;
   readonly #history: string[] = [];
   /** How many commands back the input is. 0 is the line that the user typed. */
   #recalled = 0;
@@ -44,22 +51,27 @@ export class Prompt {
     this.element = element;
     this.#complete = complete;
     this.log.append(this.#about, this.#entries);
-    this.#editor = new ManifestEditor((text) => run(`${this.#editedCommand}\n${text}`));
+    this.#run = run;
+    this.#editor = new ManifestEditor(
+      (text) => run(encode("saved", text)),
+      () => run(encode("cancelled")),
+    );
     element.append(create("div", { class: "terminal" }, this.log, this.#completions, form), this.#editor.element);
-    // An input has only one line, so a pasted here-document runs at once, as it does in a terminal.
+    // An input has only one line, so several pasted lines run at once, as they do in a terminal.
     this.input.addEventListener("paste", (event) => {
-      const pasted = event.clipboardData?.getData("text").replace(/\r\n/g, "\n") ?? "";
-      const joined = pasted.replace(/^(.*\\\n)+/, (lines) => lines.replaceAll("\\\n", ""));
-      const isDocument = /^.*<<.*\n/.test(this.input.value + joined.trimStart());
-      if (!isDocument && joined === pasted) return;
+      const pasted = event.clipboardData?.getData("text") ?? "";
+      const { value, selectionStart, selectionEnd } = this.input;
+      const [before, after] = [value.slice(0, selectionStart ?? 0), value.slice(selectionEnd ?? 0)];
+      this.#isPasted ||= !before;
+      if (!/[\r\n]/.test(pasted.trim())) return;
       event.preventDefault();
-      if (isDocument) run(this.input.value + joined.trimStart());
-      this.#type(isDocument ? "" : this.input.value + joined);
+      run(encode("pasted", (before + pasted + after).replace(/\r\n?/g, "\n").trimEnd()));
+      this.#type("");
     });
     form.addEventListener("submit", (event) => {
       event.preventDefault();
       const line = this.input.value.trim();
-      if (line) run(line);
+      if (line) run(this.#isPasted ? encode("pasted", line) : line);
       this.#type("");
     });
     // Keeps the focus in the input, and a phone's keyboard open.
@@ -89,26 +101,39 @@ export class Prompt {
     setAttributes(this.#completions, wording.label("completions"));
   }
 
-  /** Adds a command to the log, or opens the editor for it. `data-changed` tells whether it changed the picture. */
-  print({ command, text, notes, failed, editor }: NonNullable<Turn["output"]>, hasChanged: boolean): void {
-    const lines = command.split("\n");
-    if (!this.#editor.element.open) this.#history.push(...lines);
+  /** Adds lines to the log, and opens any editor for the last one. `data-changed` tells whether the picture changed. */
+  print(entries: LogEntry[], editor: Editor | null | undefined, hasChanged: boolean): void {
+    const entered = entries.slice(this.#editor.isAsking ? 1 : 0);
+    this.#history.push(...entered.flatMap(({ command }) => command.split("\n")).filter(Boolean));
     this.#history.splice(0, this.#history.length - MAX_ENTRIES);
-    if (editor) {
-      this.#editedCommand = command;
-      this.#editor.open(command, editor, failed ? [text, ...notes].join("\n").trim() : "");
-      if (!hasChanged) return;
-    } else {
-      this.#editor.element.close();
-    }
-    const commands = lines.map((line) => create("code", {}, `$ ${line}`));
-    const wraps = hasChanged || HAS_MESSAGES.test(command);
-    const output = create("pre", { class: failed ? "failed wraps" : wraps ? "wraps" : "" }, text.trimEnd());
-    const remarks = notes.map((note) => create("p", { class: "prompt-note" }, note));
-    this.#entries.append(create("div", { class: "prompt-entry" }, ...commands, output, ...remarks));
-    if (this.#entries.childElementCount > MAX_ENTRIES) this.#entries.firstChild?.remove();
+    const asking = editor ? entries.at(-1) : undefined;
+    if (!asking?.failed || entries.length > 1) this.#editor.close();
+    if (editor && asking) this.#editor.open(asking, editor);
+    const finished = asking && !(asking.failed && hasChanged) ? entries.slice(0, -1) : entries;
+    if (finished.length === 0) return;
+    const elements = finished.map((entry) => this.#createEntry(entry, hasChanged && !entry.text.includes("   ")));
+    this.#entries.append(...elements);
+    this.#mainEntry = elements.at(finished.findIndex(({ failed }) => failed));
+    if (!this.input.value) this.#completions.replaceChildren();
+    while (this.#entries.childElementCount > MAX_ENTRIES) this.#entries.firstChild?.remove();
     this.element.toggleAttribute("data-changed", hasChanged);
     this.scroll();
+  }
+
+  #createEntry({ command, text, notes, failed, offers }: LogEntry, isMessage: boolean): HTMLElement {
+    const commands = command ? command.split("\n").map((line) => create("code", {}, `$ ${line}`)) : [];
+    const wraps = isMessage || HAS_MESSAGES.test(command);
+    const output = create("pre", { class: failed ? "failed wraps" : wraps ? "wraps" : "" }, text.trimEnd());
+    const remarks = notes.map((note) => create("p", { class: "prompt-note" }, note));
+    const buttons = offers.map(({ id, label }) => {
+      const control = button("prompt-offer", label, () => {
+        this.input.focus();
+        control.remove();
+        this.#run(encode("offer", id));
+      });
+      return control;
+    });
+    return create("div", { class: "prompt-entry" }, ...commands, output, ...remarks, ...buttons);
   }
 
   /** Moves the focus to the log, which then grows to show its last entry. */
@@ -123,6 +148,7 @@ export class Prompt {
   /** Removes the commands from the log, but not from the history. */
   clear(): void {
     this.#entries.replaceChildren();
+    this.#mainEntry = undefined;
   }
 
   protected close(): void {
@@ -130,16 +156,17 @@ export class Prompt {
     this.scroll();
   }
 
-  /** Shows the last entry, from its start if it does not fit. */
+  /** Shows the main entry, from its start if it does not fit. */
   protected scroll(): void {
     const { log } = this;
     log.scrollTop = log.scrollHeight;
-    const [top, entryTop] = [log, this.#entries.lastElementChild ?? log].map((one) => one.getBoundingClientRect().top);
+    const [top, entryTop] = [log, this.#mainEntry ?? log].map((one) => one.getBoundingClientRect().top);
     log.scrollTop -= Math.max(0, (top ?? 0) - (entryTop ?? 0) + (this.#entries.firstChild ? FADE_PIXELS : 0));
   }
 
   #type(line: string): void {
     this.#typed = line;
+    if (!line) this.#isPasted = false;
     this.#recall(0);
   }
 

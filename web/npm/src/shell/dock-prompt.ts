@@ -17,12 +17,22 @@ export class DockPrompt extends Prompt {
   readonly #close = button({ class: "square prompt-close" }, () => this.close(), icon("cross"));
   readonly #placeholder = this.input.placeholder;
 
-  constructor(element: HTMLElement, run: Handler, complete: Handler) {
+  /** `prepare` loads the YAML parser. Inputs wait for it, and keep their order. */
+  constructor(element: HTMLElement, run: Handler, complete: Handler, prepare: () => Promise<boolean>) {
+    let isPrepared = false;
+    let queue = Promise.resolve();
     const runAndPrint = (input: string) => {
-      const outcome = JSON.parse(run(input));
-      if (outcome !== null) this.print({ command: input.split("\n")[0], ...outcome }, outcome.hasChanged);
+      const reply = element.isConnected && JSON.parse(run(input));
+      if (reply) this.print(reply.entries, reply.editor, reply.hasChanged);
     };
-    super(element, runAndPrint, (line) => JSON.parse(complete(line)));
+    const enqueue = (input: string) => {
+      if (isPrepared) return runAndPrint(input);
+      queue = queue.then(async () => {
+        isPrepared = await prepare();
+        runAndPrint(input);
+      });
+    };
+    super(element, enqueue, (line) => JSON.parse(complete(line)));
     this.input.after(this.#badge);
     this.log.append(this.#equivalent);
     this.log.before(this.#close);

@@ -211,6 +211,8 @@ impl Workbench {
                 self.shell.enter_workbench();
                 self.dismiss_overlays();
                 let manifests = inputs.manifests();
+                self.document
+                    .add_opened_files(manifests.as_deref().unwrap_or_default());
                 // The manifests that a page gives to an element keep their steps.
                 let has_zones = self.host().is_page() || matches!(origin, Origin::Files(_));
                 self.open(

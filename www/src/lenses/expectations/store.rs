@@ -2,12 +2,14 @@
 
 use super::state::{ComparedScenario, Comparison, MenuAction};
 use crate::lenses::automatic_actions;
-use crate::state::{ExpectationsOptions, Lens, scenario_text};
+use crate::state::{ExpectationsOptions, Lens, Setup, scenario_text};
 use crate::store::{OpenDocument, Store, Stores, use_store, use_stores};
 use crate::ui::{Move, use_job};
 use kubeloupe_core::sim::HistoryError;
-use kubeloupe_engine::document::RunMoment;
+use kubeloupe_engine::document::{Editor, RunMoment};
+use kubeloupe_engine::kubectl::Reply;
 use kubeloupe_engine::workloads::key_positions;
+use kubeloupe_formats::text::Lang;
 use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -113,10 +115,22 @@ impl ExpectationsState {
             .configure("expectations", |settings| settings.expectations = options);
     }
 
-    /// Performs an action at the shown step. Clicks and kubectl commands both come here.
+    /// Performs an action at the shown step.
     pub fn perform(&mut self, action: MenuAction) {
+        self.change(|comparison, editor| comparison.act(&action, editor));
+    }
+
+    /// Performs an input of the prompt at the shown step.
+    pub fn apply_reply(&mut self, reply: &mut Reply, lang: Lang) {
+        self.change(|comparison, editor| comparison.apply_reply(reply, editor, lang));
+        if reply.plays {
+            self.stores.lenses.timeline.set_playing(Lens::Expectations, true);
+        }
+    }
+
+    fn change(&mut self, act: impl FnOnce(&mut Comparison, &mut Editor<Setup>) -> Result<(), HistoryError>) {
         let (document, mut comparison) = (&self.stores.document, self.comparison.borrow_mut());
-        let acted = document.change(|editor| comparison.act(&action, editor));
+        let acted = document.change(|editor| act(&mut comparison, editor));
         self.or_report(
             acted.and_then(|()| comparison.follow(&automatic_actions(&document.get()), document.moment())),
         );

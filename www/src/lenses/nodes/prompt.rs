@@ -1,11 +1,13 @@
 use super::StateProps;
-use super::state::RunRequest;
+use super::state::{RunRequest, ShownRun};
 use crate::components::Prompt;
+use crate::state::Lens;
+use crate::store::use_stores;
 
 use crate::ui::use_lang;
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::World;
-use kubeloupe_engine::kubectl::{self, Context, Environment};
+use kubeloupe_engine::kubectl::{self, Context, Environment, Reply};
 use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
 
@@ -20,6 +22,7 @@ pub struct Props {
 #[component]
 pub fn NodesPrompt(props: &Props) -> Html {
     let (lang, StateProps { state }) = (use_lang(), &props.nodes);
+    let stores = use_stores();
     let (request, time) = (state.request(state.options().side), state.cursor());
     // Completion uses the world of the last command, or the initial one.
     let world = use_mut_ref(|| {
@@ -50,24 +53,32 @@ pub fn NodesPrompt(props: &Props) -> Html {
         let (namespace, store, on_forecast) = (namespace.clone(), state.clone(), props.on_forecast.clone());
         move |command: String| {
             let current = request.world_at(time, &mut store.shown_run.borrow_mut())?;
-            let mut reply = kubectl::reply(
+            let mut reply = stores.document.run_input(
                 context(&current, &request, &namespace, lang),
-                Environment::default(),
+                Environment::of_workbench(store.shown_run.borrow().as_ref().map(ShownRun::run)),
                 &command,
             );
-            let outcome = &mut reply.outcome;
-            // This lens has not read the open cluster's budgets.
-            if store.partial().is_some() && outcome.actions.iter().any(|action| action["drain"].is_object()) {
-                for action in std::mem::take(&mut outcome.actions) {
-                    action["drain"]["node"]
-                        .as_str()
-                        .inspect(|node| on_forecast.emit((*node).to_owned()));
-                }
-                (outcome.output, outcome.failed) = (String::new(), false);
-                outcome.notes = vec![tr!(lang, nodes_drain_is_forecast).to_owned()];
-            }
             world.replace(Some(current));
-            store.update(|state| state.add_requests(outcome.actions.clone()));
+            let mut drained = reply
+                .outcome
+                .actions
+                .iter()
+                .filter_map(|action| action["drain"]["node"].as_str());
+            // This lens has not read the open cluster's budgets.
+            if let Some(node) = store.partial().and(drained.next_back()) {
+                on_forecast.emit(node.to_owned());
+                return Some(Reply::note(
+                    &reply.entries[0].command,
+                    tr!(lang, nodes_drain_is_forecast),
+                    false,
+                ));
+            }
+            if reply.has_effect() {
+                store.update(|state| state.apply_reply(&mut reply, lang));
+            }
+            if reply.plays {
+                stores.lenses.timeline.set_playing(Lens::Nodes, true);
+            }
             Some(reply)
         }
     };

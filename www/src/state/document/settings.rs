@@ -25,6 +25,9 @@ pub struct Settings {
     /// Whether an earlier release has saved actions that depend on a lens simulating only a part of a dump.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub is_partial: bool,
+    /// The manifests that the user has written or pasted at the prompt, by file name.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub files: BTreeMap<String, Vec<Value>>,
     pub nodes: NodeOptions,
     pub expectations: ExpectationsOptions,
 }

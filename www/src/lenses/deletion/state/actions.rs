@@ -4,6 +4,7 @@ use super::DeletionStores;
 use crate::cluster::ObjectId;
 use crate::lenses::deletion::model::{MenuAction, Rejection, RejectionReason, Workspace};
 use kubeloupe_core::analyse::Cascade;
+use kubeloupe_core::object::Duration;
 use kubeloupe_engine::document::{ChangeName, Operation};
 use kubeloupe_engine::figure::desired_replicas;
 use kubeloupe_engine::kubectl::{self, Completion, Environment, Reply};
@@ -79,8 +80,8 @@ impl DeletionStores {
     }
 
     /// An action at the start replaces a deletion that was only played, and a deletion there replaces any single one.
-    fn send(&self, operation: Operation) {
-        let keeps_actions = match &operation {
+    fn prepare_for(&self, operation: &Operation) {
+        let keeps_actions = match operation {
             Operation::Requests(requests) if requests.iter().all(|request| request["delete"].is_object()) => {
                 self.playback.state().has_acted
             }
@@ -89,6 +90,10 @@ impl DeletionStores {
         if self.is_at_start() && !keeps_actions {
             self.playback.start_over();
         }
+    }
+
+    fn send(&self, operation: Operation) {
+        self.prepare_for(&operation);
         self.playback.perform(operation);
     }
 
@@ -102,15 +107,33 @@ impl DeletionStores {
             .read_shown(|workspace| workspace.kubectl_for(action))?
     }
 
-    /// Runs a command at the shown step.
-    pub fn run_kubectl(&self, namespace: &str, line: &str) -> Option<Reply> {
-        let lang = self.shell.language();
-        let reply = self.workspace.write(|workspace| {
+    /// Runs an input of the prompt at the shown step.
+    pub fn run_kubectl(&self, namespace: &str, input: &str) -> Option<Reply> {
+        let (lang, keeps_run) = (
+            self.shell.language(),
+            !self.is_at_start() || self.playback.has_own_actions(),
+        );
+        let mut reply = self.workspace.write(|workspace| {
             workspace.return_to_position();
-            kubectl::reply(workspace.kubectl(namespace, lang), Environment::default(), line)
+            let run = workspace.run().filter(|_| keeps_run).map(|run| &**run);
+            self.document.run_input(
+                workspace.kubectl(namespace, lang),
+                Environment::of_workbench(run),
+                input,
+            )
         })?;
-        if !reply.outcome.actions.is_empty() {
-            self.send(Operation::Requests(reply.outcome.actions.clone()));
+        if reply.has_effect() {
+            // Only a single command can be the deletion that a forecast covers.
+            let first = match reply.waited {
+                Duration::ZERO if !reply.requests.is_empty() => {
+                    Operation::Requests(reply.outcome.actions.clone())
+                }
+                _ => Operation::Wait,
+            };
+            self.prepare_for(&first);
+            self.playback.perform_with(&first, reply.plays, |editor, moment| {
+                reply.apply(editor, moment, lang)
+            });
         }
         Some(reply)
     }
@@ -124,15 +147,18 @@ impl DeletionStores {
             .with_world(|world| Some(desired_replicas(world, world.api().get(&key)?)))??;
         let replicas = u32::try_from(current + change).ok()?;
         let command = format!(
-            "kubectl scale {} {} --replicas={replicas}",
+            "kubectl scale {} {} --replicas={replicas} -n {}",
             catalog.kind_of(id),
-            shell_word(catalog.name_of(id))
+            shell_word(catalog.name_of(id)),
+            shell_word(catalog.namespace_of(id))
         );
         self.run_kubectl(catalog.namespace_of(id), &command)
     }
 
     pub fn complete_kubectl(&self, namespace: &str, line: &str) -> Vec<Completion> {
         let lang = self.shell.language();
+        let chosen = self.document.prompt_namespace();
+        let namespace = chosen.as_deref().unwrap_or(namespace);
         let complete = |workspace: &Workspace| kubectl::complete(workspace.kubectl(namespace, lang), line);
         self.workspace.read(complete).unwrap_or_default()
     }

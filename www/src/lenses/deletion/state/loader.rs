@@ -108,7 +108,7 @@ impl Loader {
         if self.reloading.borrow().is_some()
             && let Some(editor) = self.loaded_editor.borrow().clone()
         {
-            self.document.replace(editor);
+            self.document.change_silently(|current| *current = editor);
         }
         self.stop();
         self.pending_minor.take();

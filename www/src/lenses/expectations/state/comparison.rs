@@ -8,11 +8,12 @@ use kubeloupe_core::sim::{Action, Fault, HistoryError, World};
 use kubeloupe_core::versions::Switch;
 use kubeloupe_core::workloads::{EXPECTATIONS_TIMEOUT, controller_of};
 use kubeloupe_engine::document::{ActionSource, Editor, Operation, Performance, RunMoment, UserAction};
-use kubeloupe_engine::kubectl::default_namespace;
+use kubeloupe_engine::kubectl::{Context, Environment, Reply, default_namespace};
 use kubeloupe_engine::workloads::runaway_position;
 use kubeloupe_engine::workloads::{Recording, Sample};
 use kubeloupe_engine::{Run, Session};
 use kubeloupe_formats::scenario::{Scenario, TimedAction};
+use kubeloupe_formats::text::Lang;
 use serde_json::Value;
 use std::rc::Rc;
 
@@ -102,14 +103,58 @@ impl Comparison {
         self.session.is_complete()
     }
 
-    /// Adds an action at the shown step to the document. Call [`Comparison::follow`] afterwards.
-    pub fn act(&mut self, action: &MenuAction, editor: &mut Editor<Setup>) -> Result<(), HistoryError> {
+    /// Calls `read` with what a command needs at the shown step.
+    pub fn with_context<T>(
+        &mut self,
+        lang: Lang,
+        read: impl FnOnce(Context<'_>, Environment<'_>) -> T,
+    ) -> Option<T> {
+        // The previous input can have ended at a moment that is not simulated yet.
+        while matches!(self.target, Some(Target::Moment)) && !self.advance().ok()? {}
+        self.world().ok()?;
+        let (run, epoch, namespace) = (self.session.primary(), self.scenario().epoch, &self.namespace());
+        Some(read(
+            Context {
+                world: run.world(),
+                epoch,
+                namespace,
+                lang,
+            },
+            Environment::of_workbench(Some(run)),
+        ))
+    }
+
+    fn moment_of_action(&mut self) -> Result<RunMoment, HistoryError> {
         self.world()?;
-        let moment = if self.target.is_some() {
+        Ok(if self.target.is_some() {
             self.moment
         } else {
             self.session.moment()
-        };
+        })
+    }
+
+    /// Like [`Comparison::act`], for an input of the prompt.
+    pub fn apply_reply(
+        &mut self,
+        reply: &mut Reply,
+        editor: &mut Editor<Setup>,
+        lang: Lang,
+    ) -> Result<(), HistoryError> {
+        let moment = self.moment_of_action()?;
+        // Only the Pods that are shown have a known counterpart in the other run.
+        if let Some((Duration::ZERO, requests)) = reply.requests.first_mut()
+            && let Some(action) = MenuAction::from_requests(requests, &self.scenes()[0])
+        {
+            *requests = self.requests(&action);
+        }
+        self.last_command = None;
+        reply.apply(editor, moment, lang);
+        Ok(())
+    }
+
+    /// Adds an action at the shown step to the document. Call [`Comparison::follow`] afterwards.
+    pub fn act(&mut self, action: &MenuAction, editor: &mut Editor<Setup>) -> Result<(), HistoryError> {
+        let moment = self.moment_of_action()?;
         self.last_command = self.command_for(action, "");
         match *action {
             MenuAction::Cancel(index) => {

@@ -16,7 +16,7 @@ use std::ops::{Deref, DerefMut};
 
 /// A comparison with its document.
 pub struct Compared {
-    comparison: Comparison,
+    pub comparison: Comparison,
     pub editor: Editor<Setup>,
     open: OpenDocument,
 }

@@ -6,6 +6,7 @@ use super::{FaultKind, FaultPlan, FaultTarget, LoadedScenario, NodesState, Repor
 use crate::state::{Changes, NodeOptions, NodeSettings, Plan, Settings, Setup, Start};
 use crate::store::OpenDocument;
 use kubeloupe_engine::document::{ChangeName, Editor, Operation, RunMoment, UserAction};
+use kubeloupe_engine::kubectl::Reply;
 use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};
 use std::ops::Range;
@@ -125,7 +126,7 @@ impl NodesState {
         self.change(|editor| editor.skip(indexes));
     }
 
-    /// Performs the scenario actions of a click or a kubectl command at the shown time.
+    /// Performs the scenario actions of a click at the shown time.
     pub fn add_requests(&mut self, requests: Vec<Value>) {
         if !requests.is_empty() {
             self.act(Operation::Requests(requests), Vec::new());
@@ -202,16 +203,30 @@ impl NodesState {
         result
     }
 
-    /// Adds an action after the steps that are shown, and leaves time for its effects.
     fn act(&mut self, operation: Operation, skipped: Vec<usize>) {
+        self.act_with(|editor, moment| {
+            editor.act_at(moment, operation);
+            editor.skip_with_last_change(skipped);
+        });
+    }
+
+    /// Performs an input of the prompt at the shown time. The time that it takes does not pause playback.
+    pub fn apply_reply(&mut self, reply: &mut Reply, lang: Lang) {
+        let jumps = self.jumps;
+        self.act_with(|editor, moment| reply.apply(editor, moment, lang));
+        self.jumps = jumps;
+    }
+
+    /// Adds actions after the steps that are shown, and leaves time for their effects.
+    fn act_with(&mut self, change: impl FnOnce(&mut Editor<Setup>, RunMoment)) {
         let cursor = self.cursor();
         self.seek(cursor);
         self.change(|editor| {
-            editor.act_at(RunMoment::after(cursor), operation);
-            editor.skip_with_last_change(skipped);
+            change(editor, RunMoment::after(cursor));
+            let end = editor.moment.time;
             editor.edit_all_versions(|setup| {
                 let until = &mut setup.settings.nodes.until;
-                *until = until.map(|seconds| seconds.max(seconds_after(cursor)));
+                *until = until.map(|seconds| seconds.max(seconds_after(end)));
             });
         });
     }

@@ -77,6 +77,12 @@ pub struct ShownRun {
     performance: Performance<NodeRecorder>,
 }
 
+impl ShownRun {
+    pub fn run(&self) -> &Run<NodeRecorder> {
+        self.performance.primary()
+    }
+}
+
 impl RunRequest {
     /// The world after all steps up to `time`, simulated at once. It continues `shown` if possible, and replaces it.
     pub fn world_at(&self, time: Time, shown: &mut Option<ShownRun>) -> Option<World> {

@@ -3,20 +3,33 @@
 use super::PlaybackStore;
 use crate::cluster::ObjectId;
 use crate::lenses::deletion::model::{SimulatedFix, Workspace};
+use crate::state::Setup;
 use crate::ui::Move;
 use kubeloupe_core::object::Facts;
 use kubeloupe_core::sim::{Action, Schedule, World};
-use kubeloupe_engine::document::{ChangeName, Operation};
+use kubeloupe_engine::document::{ChangeName, Editor, Operation, RunMoment};
 use std::rc::Rc;
 
 impl PlaybackStore {
     /// Takes an action, and selects its target. A run that it starts plays, and a paused one stays paused.
     pub fn perform(self: &Rc<Self>, operation: Operation) {
+        self.perform_with(&operation, false, |editor, moment| {
+            editor.act_at(moment, operation.clone())
+        });
+    }
+
+    /// Like [`Self::perform`], for a `change` that starts with the action `first`. With `plays`, a paused run plays too.
+    pub fn perform_with(
+        self: &Rc<Self>,
+        first: &Operation,
+        plays: bool,
+        change: impl FnOnce(&mut Editor<Setup>, RunMoment),
+    ) {
         let starts_run = self.state().is_editing() && !self.is_simulating();
-        self.act(operation);
+        self.act_with(first, change);
         let target = self.workspace.read(Workspace::last_written).flatten();
         self.workspace.select(target.or(self.workspace.selected()));
-        if starts_run {
+        if starts_run || plays {
             self.autoplay();
         }
     }
@@ -127,19 +140,29 @@ impl PlaybackStore {
         }
     }
 
-    /// Moves to the step after the action at once, so that the next one can follow before the rest is simulated.
     fn act(self: &Rc<Self>, operation: Operation) {
+        self.act_with(&operation, |editor, moment| {
+            editor.act_at(moment, operation.clone())
+        });
+    }
+
+    /// Moves to the step after the action at once, so that the next one can follow before the rest is simulated.
+    fn act_with(self: &Rc<Self>, first: &Operation, change: impl FnOnce(&mut Editor<Setup>, RunMoment)) {
         let before = self.position();
-        let Some(moment) = self.workspace.write(|workspace| workspace.moment_for(&operation)) else {
+        let Some(moment) = self.workspace.write(|workspace| workspace.moment_for(first)) else {
             return;
         };
-        self.document.change(|editor| editor.act_at(moment, operation));
+        self.document.change(|editor| change(editor, moment));
         if let Some(Err(error)) = self
             .workspace
             .write(|workspace| workspace.reach(self.document.moment()))
         {
             self.report(error);
         }
-        self.destination.set((None, Some(before)));
+        // A change that takes time is shown at its end, without motion.
+        self.destination.set((
+            None,
+            (self.document.moment().time == moment.time).then_some(before),
+        ));
     }
 }

@@ -1,0 +1,184 @@
+//! The files of a prompt. They exist only in memory, and nothing is fetched.
+
+use super::client::Client;
+use super::documents::to_yaml;
+use super::shell::MAX_TEXT_BYTES;
+use super::{Error, Result, Venue};
+use kubeloupe_formats::Source;
+use kubeloupe_formats::limits::Limits;
+use kubeloupe_formats::scenario::read_trees;
+use kubeloupe_formats::text::Lang;
+use serde_json::Value;
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+const MAX_WRITTEN_FILES: usize = 50;
+
+/// Texts by their file names or URLs.
+#[doc(hidden)]
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct Files {
+    opened: BTreeMap<String, Arc<str>>,
+    written: BTreeMap<String, Arc<str>>,
+    has_changed: bool,
+}
+
+impl Files {
+    pub(super) fn key(name: &str) -> &str {
+        name.trim_start_matches("./")
+    }
+
+    /// Adds a file that the user has opened. It is not among the [`Files::changed_manifests`].
+    pub fn add_opened(&mut self, name: &str, text: &str) {
+        self.opened.insert(name.to_owned(), text.into());
+    }
+
+    /// Replaces the written files.
+    pub fn set_manifests(&mut self, files: &BTreeMap<String, Vec<Value>>) {
+        let texts = files
+            .iter()
+            .map(|(name, objects)| (Self::key(name).to_owned(), as_text(objects).into()));
+        self.written = texts.collect();
+    }
+
+    /// The objects of each written file that has only manifests, without the values of Secrets. `None` if no file
+    /// has changed since the last call.
+    pub fn changed_manifests(&mut self) -> Option<BTreeMap<String, Vec<Value>>> {
+        let read = |(name, text): (&String, &Arc<str>)| {
+            let trees = read_trees(
+                Source {
+                    name,
+                    bytes: text.as_bytes(),
+                },
+                Limits::default(),
+            )
+            .ok()?;
+            let objects = crate::lesson::shareable_objects(trees.into());
+            let is_manifest = |object: &Value| {
+                object["kind"].is_string()
+                    && object["apiVersion"].is_string()
+                    && object["metadata"].is_object()
+            };
+            objects.iter().all(is_manifest).then(|| (name.clone(), objects))
+        };
+        std::mem::take(&mut self.has_changed).then(|| self.written.iter().filter_map(read).collect())
+    }
+
+    /// The error is a note for the user.
+    pub(super) fn write(&mut self, name: &str, text: &str, lang: Lang) -> std::result::Result<(), String> {
+        let name = Self::key(name);
+        if name == "/dev/null" {
+            return Ok(());
+        } else if text.len() > MAX_TEXT_BYTES {
+            return Err(tr!(lang, kubectl_text_too_long, limit = MAX_TEXT_BYTES));
+        } else if self.written.len() >= MAX_WRITTEN_FILES && !self.written.contains_key(name) {
+            return Err(tr!(lang, shell_too_many_files, limit = MAX_WRITTEN_FILES));
+        }
+        self.has_changed = true;
+        self.written.insert(name.to_owned(), text.into());
+        Ok(())
+    }
+
+    /// Returns whether the file existed.
+    pub(super) fn remove(&mut self, name: &str) -> bool {
+        self.has_changed = true;
+        self.written
+            .remove(Self::key(name))
+            .or(self.opened.remove(Self::key(name)))
+            .is_some()
+    }
+
+    /// A file of an opened folder can be named without that folder.
+    fn get(&self, name: &str) -> Option<&str> {
+        let is_in_folder = |path: &str| path.split_once('/').is_some_and(|(_, rest)| rest == name);
+        let in_folder = || {
+            self.opened
+                .iter()
+                .find_map(|(path, text)| is_in_folder(path).then_some(text))
+        };
+        self.written
+            .get(name)
+            .or(self.opened.get(name))
+            .or_else(in_folder)
+            .map(|text| &**text)
+    }
+}
+
+fn as_text(objects: &[Value]) -> String {
+    Vec::from_iter(objects.iter().map(to_yaml)).join("---\n")
+}
+
+/// The sorted names of all files, including those of a lesson.
+pub(super) fn names(client: &Client<'_>) -> Vec<String> {
+    let own = client.files.opened.keys().chain(client.files.written.keys());
+    let all = own.chain(client.environment.files.iter().map(|file| &file.name));
+    std::collections::BTreeSet::from_iter(all.cloned())
+        .into_iter()
+        .collect()
+}
+
+/// The manifest files that are directly in a folder, or else `path` itself.
+pub(super) fn expand_folder(client: &Client<'_>, path: &str) -> Vec<String> {
+    let (folder, mut names) = (format!("{}/", path.trim_end_matches('/')), names(client));
+    names.retain(|name| {
+        name.strip_prefix(Files::key(&folder))
+            .is_some_and(|rest| !rest.contains('/'))
+            && [".yaml", ".yml", ".json"].iter().any(|end| name.ends_with(end))
+    });
+    if names.is_empty() {
+        vec![path.to_owned()]
+    } else {
+        names
+    }
+}
+
+pub(super) fn find(client: &mut Client<'_>, path: &str) -> Option<String> {
+    if let Some(text) = client.files.get(Files::key(path)) {
+        return Some(text.to_owned());
+    }
+    let file = client
+        .environment
+        .files
+        .iter()
+        .find(|file| file.name == Files::key(path))?;
+    client.has_file_input = true;
+    Some(as_text(&file.objects))
+}
+
+/// The text of a file. A prompt asks for an unknown one. Elsewhere, the command fails with the output `missing`.
+pub(super) fn read(client: &mut Client<'_>, path: &str, missing: String) -> Result<String> {
+    let (lang, venue) = (client.context.lang, client.environment.venue);
+    match find(client, path) {
+        Some(text) if text.len() > MAX_TEXT_BYTES => {
+            return Err(Error::Simulator(tr!(
+                lang,
+                kubectl_text_too_long,
+                limit = MAX_TEXT_BYTES
+            )));
+        }
+        Some(text) => return Ok(text),
+        None if path.contains('*') => {
+            return Err(Error::Simulator(tr!(lang, shell_unsupported_syntax, text = path)));
+        }
+        None => {}
+    }
+    let (names, is_url) = (names(client), path.contains("://"));
+    match venue {
+        Venue::Library if names.is_empty() => client.add_note(tr!(lang, kubectl_no_files)),
+        Venue::Library => {}
+        Venue::Figure => client.add_note(tr!(lang, shell_figure_file)),
+        _ if is_url => client.add_note(&tr!(lang, shell_paste_url, name = path)),
+        _ => client.add_note(&tr!(lang, shell_paste_file, name = path)),
+    }
+    if !names.is_empty() && !is_url {
+        client.add_note(&tr!(
+            lang,
+            kubectl_available_files,
+            files = names.join(lang.comma())
+        ));
+    }
+    Err(match venue {
+        Venue::Library | Venue::Figure => Error::Kubectl(missing),
+        Venue::Workbench | Venue::Challenge => Error::NeedsText(Some(path.to_owned()), String::new()),
+    })
+}

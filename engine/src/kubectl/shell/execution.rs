@@ -1,0 +1,340 @@
+//! Runs the statements of a block in order.
+
+use super::rehearsal::{Pause, Rehearsal, SECOND};
+use super::syntax::{MAX_COMMANDS, Separator, Statement};
+use super::{Question, Shell, rest_note};
+use crate::kubectl::client::Client;
+use crate::kubectl::{Context, Editor, Environment, LogEntry, Pace, Reply, Venue, images, programs};
+use crate::text::format_duration;
+use kubeloupe_core::object::Duration;
+use kubeloupe_formats::manifest::review::Remark;
+use std::mem::take;
+
+/// Why the rest of a block does not run.
+pub(super) enum Interruption {
+    /// The block ends with this note.
+    Stop(String),
+    /// The statement needs a text, for this file or else for its standard input.
+    Ask(Option<String>, Editor),
+}
+
+pub(super) struct Execution<'s, 'a> {
+    pub(super) shell: &'s mut Shell,
+    pub(super) context: Context<'a>,
+    environment: Environment<'a>,
+    /// Whether the input was pasted, or has several commands.
+    is_pasted: bool,
+    rehearsal: Rehearsal<'a>,
+    /// The time that passes before the next command.
+    pause: Option<Pause>,
+    /// The output of the current statement.
+    entry: LogEntry,
+    /// The text that the last command has read, and the line of its error.
+    last_input: (Option<String>, Option<u32>),
+
+    /// Whether a command has waited since the last change.
+    has_waited: bool,
+    command_count: usize,
+    remarks: Vec<Remark>,
+}
+
+impl<'s, 'a> Execution<'s, 'a> {
+    pub(super) fn new(
+        shell: &'s mut Shell,
+        context: Context<'a>,
+        environment: Environment<'a>,
+        is_pasted: bool,
+    ) -> Self {
+        Execution {
+            shell,
+            context,
+            environment,
+            is_pasted,
+            rehearsal: Rehearsal::new(context, environment),
+            pause: None,
+            entry: LogEntry::default(),
+            last_input: (None, None),
+
+            has_waited: false,
+            command_count: 0,
+            remarks: Vec::new(),
+        }
+    }
+
+    /// `answer` is the text for which the first statement has asked, after the name of its file.
+    pub(super) fn run(mut self, statements: &[Statement], mut answer: Option<(Option<&str>, &str)>) -> Reply {
+        let (mut entries, mut editor) = (Vec::<LogEntry>::new(), None);
+        let (lang, venue) = (self.context.lang, self.environment.venue);
+        if self.is_pasted {
+            self.finish_previous_block(&statements[0]);
+        }
+        for (index, statement) in statements.iter().enumerate() {
+            if index > 0 && statement.separator == Separator::And && self.shell.has_failed {
+                continue;
+            }
+            let (rest, is_last) = (&statements[index + 1..], index + 1 == statements.len());
+            self.environment.blocks = self.environment.pace == Pace::UntilQuiet
+                && self.is_pasted
+                && (venue == Venue::Workbench || !is_last);
+            let result = (self.pass_pause(statement, statement.separator))
+                .and_then(|()| self.run_or_ask(statement, answer.take(), statements.len() == 1));
+            let mut entry = LogEntry {
+                command: statement.source.clone(),
+                ..take(&mut self.entry)
+            };
+            let ends = result.is_err() || entry.failed && venue == Venue::Figure;
+            match result {
+                Ok(()) => {}
+                Err(Interruption::Stop(note)) => {
+                    (entry.failed, self.shell.has_failed) = (true, true);
+                    entry
+                        .notes
+                        .extend([note].into_iter().chain(rest_note(rest, lang)));
+                }
+                Err(Interruption::Ask(file, text)) => {
+                    let (statements, entry) = (statements[index..].to_vec(), entry.clone());
+                    self.shell.question = Some(Question {
+                        statements,
+                        file,
+                        entry,
+                        is_pasted: self.is_pasted,
+                    });
+                    editor = Some(text);
+                }
+            }
+            match entries.last_mut() {
+                Some(line) if statement.separator != Separator::Line && editor.is_none() => {
+                    line.append(entry)
+                }
+                _ => entries.push(entry),
+            }
+            if ends {
+                break;
+            }
+        }
+        self.finish(Reply {
+            editor,
+            ..Reply::of_entries(entries)
+        })
+    }
+
+    fn finish(self, mut reply: Reply) -> Reply {
+        let (lang, is_workbench) = (self.context.lang, self.environment.venue == Venue::Workbench);
+        reply.waited = match self.pause {
+            // The workbench plays the effects of the last change.
+            Some(pause) if is_workbench && pause.has_changed => {
+                self.shell.pause = self.pause.filter(|_| self.is_pasted);
+                self.rehearsal.elapsed()
+            }
+            Some(pause) => pause.end - self.context.world.now(),
+            None => self.rehearsal.elapsed(),
+        };
+        if is_workbench && reply.waited >= SECOND && reply.editor.is_none() {
+            let time = format_duration(lang, Duration(reply.waited.0 - reply.waited.0 % SECOND.0));
+            reply.add_note(&tr!(lang, shell_time_passed, time = time));
+        }
+        // A library user gets the exit code of the last command, whereas a lesson must have no failure at all.
+        reply.outcome.failed &= self.shell.has_failed || self.environment.venue != Venue::Library;
+        let requests = self.rehearsal.requests;
+        reply.outcome.actions = requests
+            .iter()
+            .flat_map(|(_, requests)| requests.clone())
+            .collect();
+        Reply {
+            plays: self.is_pasted && !requests.is_empty() && self.shell.pause.is_some(),
+            ends_with_wait: self.has_waited,
+            requests,
+            remarks: self.remarks,
+            ..reply
+        }
+    }
+
+    /// Lets the controllers finish what the previous pasted block has caused, unless they already have.
+    fn finish_previous_block(&mut self, first: &Statement) {
+        let unchanged = self.rehearsal.clone();
+        self.pause = self
+            .shell
+            .pause
+            .take()
+            .filter(|pause| pause.includes(self.context.world.now()));
+        if self.pass_pause(first, Separator::Line).is_err() || self.rehearsal.last_write.is_none() {
+            self.rehearsal = unchanged;
+        }
+    }
+
+    /// Lets the time pass that precedes a statement. Before `sleep`, that is only the time until the last command returns.
+    fn pass_pause(&mut self, next: &Statement, separator: Separator) -> Result<(), Interruption> {
+        let (Some(pause), rehearsal) = (self.pause.take(), &mut self.rehearsal) else {
+            return Ok(());
+        };
+        let result = match (self.environment.pace, separator) {
+            (Pace::Stopped, _) => rehearsal.send(),
+            _ if !pause.has_changed || next.starts_with("sleep") => rehearsal.advance_to(pause.end),
+            (Pace::UntilQuiet, Separator::Line) => rehearsal
+                .advance_to(pause.end)
+                .and_then(|()| rehearsal.advance_until_quiet()),
+            _ => rehearsal.advance_to(pause.end + SECOND),
+        };
+        result.ok_or_else(|| Interruption::Stop(tr!(self.context.lang, shell_too_many_steps).into()))
+    }
+
+    /// Runs a statement. It asks for a text that it lacks, and for the correction of one that has made it fail.
+    fn run_or_ask(
+        &mut self,
+        statement: &Statement,
+        answer: Option<(Option<&str>, &str)>,
+        is_alone: bool,
+    ) -> Result<(), Interruption> {
+        let (file, lang) = (answer.and_then(|(file, _)| file), self.context.lang);
+        let ask = |text: &str, line| {
+            Interruption::Ask(
+                file.map(str::to_owned),
+                Editor {
+                    text: text.into(),
+                    line,
+                },
+            )
+        };
+        if let Some((Some(name), text)) = answer.filter(|(_, text)| !text.trim().is_empty())
+            && let Err(note) = self.shell.files.write(name, text, lang)
+        {
+            (self.entry.failed, self.entry.notes) = (true, vec![note]);
+            return Err(ask(text, None));
+        }
+        let before = (self.rehearsal.clone(), self.shell.variables.clone());
+        match (
+            self.run_statement(statement, None),
+            take(&mut self.last_input),
+            answer,
+        ) {
+            // The statement runs again with the answer, and so do its substitutions.
+            (result @ Err(Interruption::Ask(..)), ..) => {
+                ((self.rehearsal, self.shell.variables), self.pause) = (before, None);
+                result
+            }
+            (Err(Interruption::Stop(note)), _, Some((None, text))) => {
+                (self.entry.failed, self.entry.notes) = (true, vec![note]);
+                Err(ask(text, None))
+            }
+            (Ok(()), (_, line @ Some(_)), Some((Some(name), text))) => {
+                self.shell.files.remove(name);
+                Err(ask(text, line))
+            }
+            (Ok(()), (Some(text), line), _)
+                if self.shell.has_failed && file.is_none() && (is_alone || answer.is_some()) =>
+            {
+                Err(ask(&text, line))
+            }
+            (result, ..) => result,
+        }
+    }
+
+    /// Within `$(…)`, the standard output goes to `captured`.
+    pub(super) fn run_statement(
+        &mut self,
+        statement: &Statement,
+        captured: Option<&mut String>,
+    ) -> Result<(), Interruption> {
+        let lang = self.context.lang;
+        self.command_count += statement.stages.len();
+        if self.command_count > MAX_COMMANDS {
+            return Err(Interruption::Stop(tr!(
+                lang,
+                shell_too_many_commands,
+                limit = MAX_COMMANDS
+            )));
+        } else if let Some(words) = statement.assignments() {
+            let count = self.command_count;
+            for word in words {
+                let text = self.text(word)?;
+                self.shell.variables.extend(
+                    text.split_once('=')
+                        .map(|(name, value)| (name.into(), value.into())),
+                );
+            }
+            // The status is that of the last substitution, if there is one.
+            self.shell.has_failed &= self.command_count > count;
+            return Ok(());
+        }
+        let stages: Vec<_> = statement
+            .stages
+            .iter()
+            .map(|words| self.arguments(words))
+            .collect::<Result<_, _>>()?;
+        let input = statement.input.as_ref().map(|word| self.text(word)).transpose()?;
+        let file = statement
+            .output
+            .as_ref()
+            .map(|word| self.text(word))
+            .transpose()?;
+        self.pass_pause(statement, Separator::Semicolon)?;
+
+        let moves_clock = match self.environment.venue {
+            Venue::Library => false,
+            Venue::Workbench => self.is_pasted || statement.starts_with("sleep"),
+            Venue::Challenge | Venue::Figure => true,
+        };
+        let (shown, namespace) = (
+            self.rehearsal.world().with_system_namespaces(),
+            self.shell.namespace().map(str::to_owned),
+        );
+        let mut client = Client::new(Context {
+            world: shown.as_ref().unwrap_or(self.rehearsal.world()),
+            namespace: namespace.as_deref().unwrap_or(self.context.namespace),
+            ..self.context
+        });
+        client.environment = Environment {
+            done_actions: Some(self.rehearsal.stepper.done_actions()),
+            ..self.environment
+        };
+        (client.stdin, client.files) = (input.clone(), self.shell.files.clone());
+        client.contexts = self.shell.contexts.clone();
+        let output = programs::run_pipeline(&mut client, &stages, file.as_deref(), captured.is_some());
+        if client.waited > Duration::ZERO && !moves_clock {
+            client.waited = Duration::ZERO;
+            client.add_note(tr!(lang, kubectl_clock_not_advanced));
+        }
+        let outcome = client.finish();
+        self.shell.has_failed = outcome.failed;
+        self.last_input = (input, client.error_line.and_then(|line| line.try_into().ok()));
+        self.entry.append(LogEntry::of("", &outcome));
+        if captured.is_some() && (client.is_refused || matches!(client.question, Some((None, _)))) {
+            return Err(Interruption::Stop(tr!(lang, shell_substitution_failed).into()));
+        } else if let Some((file, text)) = client.question {
+            return Err(Interruption::Ask(file, Editor { text, line: None }));
+        }
+        captured.into_iter().for_each(|captured| *captured += &output);
+        self.remarks.append(&mut client.remarks);
+        self.shell.files = take(&mut client.files);
+        self.shell.contexts = take(&mut client.contexts);
+        images::offer(
+            take(&mut client.image_changes),
+            &outcome,
+            &mut self.shell.image_changes,
+            &mut self.entry,
+            lang,
+        );
+
+        let (start, waited, has_changed) = (
+            client.context.world.now(),
+            client.waited,
+            !outcome.actions.is_empty(),
+        );
+        if has_changed || waited > Duration::ZERO {
+            (self.pause, self.has_waited) = (
+                Some(Pause {
+                    start,
+                    end: start + waited,
+                    has_changed,
+                }),
+                !has_changed,
+            );
+        }
+        if has_changed {
+            self.rehearsal
+                .requests
+                .push((self.rehearsal.elapsed(), outcome.actions));
+        }
+        Ok(())
+    }
+}

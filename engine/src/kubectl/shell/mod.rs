@@ -1,0 +1,185 @@
+//! The shell of the workbench, of challenges and of figures. It reads a block of commands, and runs them in order.
+
+mod execution;
+mod expansion;
+mod rehearsal;
+mod syntax;
+mod words;
+
+pub(super) use syntax::{MAX_LINE_BYTES, MAX_TEXT_BYTES};
+
+use super::args::Args;
+use super::config::Contexts;
+use super::files::Files;
+use super::images::ImageChange;
+use super::{Context, Environment, LogEntry, Reply};
+use execution::Execution;
+use kubeloupe_formats::text::Lang;
+use rehearsal::Pause;
+use std::collections::BTreeMap;
+use syntax::{Mode, Statement};
+use words::{Content, Word};
+
+/// What a prompt remembers between its inputs.
+#[doc(hidden)]
+#[derive(Clone, Debug, Default)]
+pub struct Shell {
+    pub files: Files,
+    contexts: Contexts,
+    /// Whether the last command has failed.
+    has_failed: bool,
+    variables: BTreeMap<String, String>,
+    question: Option<Question>,
+    /// The time that the controllers get before the next pasted block.
+    pause: Option<Pause>,
+    image_changes: Vec<ImageChange>,
+}
+
+/// A block that waits for the text box.
+#[derive(Clone, Debug)]
+struct Question {
+    /// The statement that has asked, and those after it.
+    statements: Vec<Statement>,
+    /// The file that it has asked for. Without one, the text is its standard input.
+    file: Option<String>,
+    entry: LogEntry,
+    is_pasted: bool,
+}
+
+/// An input of a prompt.
+#[doc(hidden)]
+#[derive(Clone, Copy, PartialEq, Debug)]
+#[non_exhaustive]
+pub enum Input<'a> {
+    Typed(&'a str),
+    Pasted(&'a str),
+    /// The content of the text box.
+    Saved(&'a str),
+    /// The text box was closed.
+    Cancelled,
+    /// The button with this id was pressed.
+    Offer(usize),
+}
+
+impl<'a> Input<'a> {
+    /// Reads what `web/npm/src/lesson/prompt.ts` sends: typed text, or `\0KIND:TEXT`.
+    pub fn decode(text: &'a str) -> Self {
+        match text.split_once(':') {
+            Some(("\0pasted", text)) => Input::Pasted(text),
+            Some(("\0saved", text)) => Input::Saved(text),
+            Some(("\0cancelled", _)) => Input::Cancelled,
+            Some(("\0offer", id)) if let Ok(id) = id.parse() => Input::Offer(id),
+            _ => Input::Typed(text),
+        }
+    }
+}
+
+impl Shell {
+    /// The namespace of commands without `-n`, if the user has chosen one.
+    pub fn namespace(&self) -> Option<&str> {
+        self.contexts.namespace()
+    }
+
+    pub fn run(&mut self, context: Context<'_>, environment: Environment<'_>, input: Input<'_>) -> Reply {
+        let lang = context.lang;
+        match (input, self.question.take()) {
+            (Input::Typed(text) | Input::Pasted(text), _) => match syntax::parse(text, Mode::Block) {
+                Ok(block) if block.statements.is_empty() => {
+                    Reply::note(text, tr!(lang, shell_no_command), false)
+                }
+                Ok(block) => {
+                    let is_pasted = input == Input::Pasted(text) || block.statements.len() > 1;
+                    let mut reply =
+                        Execution::new(self, context, environment, is_pasted).run(&block.statements, None);
+                    if block.skipped_lines > 0 {
+                        reply.add_note(&tr!(lang, shell_sample_output, count = block.skipped_lines));
+                    }
+                    reply
+                }
+                Err(error) => Reply::note(text, &error.describe(lang), true),
+            },
+            (Input::Saved(text), Some(mut question)) => {
+                if question.file.is_none() {
+                    question.statements[0].input = Some(Word::quoted(text));
+                }
+                Execution::new(self, context, environment, question.is_pasted)
+                    .run(&question.statements, Some((question.file.as_deref(), text)))
+            }
+            (
+                Input::Cancelled,
+                Some(Question {
+                    statements,
+                    mut entry,
+                    ..
+                }),
+            ) => {
+                if !entry.failed {
+                    entry.notes = vec![tr!(lang, shell_cancelled).into()];
+                }
+                entry.notes.extend(rest_note(&statements[1..], lang));
+                Reply::of_entries(vec![entry])
+            }
+            (Input::Offer(id), _) if let Some(change) = self.image_changes.get(id) => change.reply(context),
+            _ => Reply::default(),
+        }
+    }
+
+    /// Runs a single command in which nothing is expanded. A released figure can have `$` in such a command.
+    pub(crate) fn run_literally(
+        &mut self,
+        context: Context<'_>,
+        environment: Environment<'_>,
+        text: &str,
+    ) -> Option<Reply> {
+        let statements = syntax::parse(text, Mode::Literal).ok()?.statements;
+        let is_released =
+            matches!(&statements[..], [only] if only.output.is_none()) && self.variables.is_empty();
+        is_released.then(|| Execution::new(self, context, environment, false).run(&statements, None))
+    }
+}
+
+/// Says that these statements were not run, if there are any.
+fn rest_note(rest: &[Statement], lang: Lang) -> Option<String> {
+    Some(tr!(
+        lang,
+        shell_rest_not_run,
+        line = rest.first()?.line.to_string()
+    ))
+}
+
+/// The words of the last command of a line.
+pub(super) fn last_command(line: &str) -> Option<Vec<String>> {
+    syntax::parse(line, Mode::Block)
+        .ok()?
+        .statements
+        .last()?
+        .literal_stages()
+        .last()
+}
+
+/// The names of the files that some blocks read, but do not write.
+pub(crate) fn files_read(blocks: &[&str]) -> Vec<String> {
+    let blocks = blocks
+        .iter()
+        .filter_map(|text| syntax::parse(text, Mode::Block).ok());
+    let mut pending = Vec::from_iter(blocks.flat_map(|block| block.statements));
+    let (mut read, mut written) = (Vec::new(), Vec::new());
+    while let Some(statement) = pending.pop() {
+        written.extend(statement.output.as_ref().and_then(Word::literal));
+        for words in statement.literal_stages() {
+            match Args::from_words(&words, Lang::En) {
+                Ok(args) => read.extend(args.list("filename").map(str::to_owned)),
+                Err(_) if words[0] == "cat" => read.extend_from_slice(&words[1..]),
+                Err(_) => {}
+            }
+        }
+        for part in statement.stages.into_iter().flatten().flat_map(|word| word.0) {
+            if let Content::Substitution(statements) = part.content {
+                pending.extend(statements);
+            }
+        }
+    }
+    let is_written = |name: &str| written.iter().any(|other| Files::key(other) == Files::key(name));
+    read.retain(|name| !(name == "-" || name == "$" || name.contains("://") || is_written(name)));
+    read
+}

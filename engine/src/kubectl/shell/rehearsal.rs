@@ -1,0 +1,172 @@
+//! A copy of the world that receives the requests of a block, and in which time passes between its commands.
+
+use crate::kubectl::clock::Stepper;
+use crate::kubectl::{Context, Environment};
+use kubeloupe_core::object::{Duration, Time};
+use kubeloupe_core::sim::{Action, Agent, Effect, Fault, World};
+use kubeloupe_formats::Source;
+use kubeloupe_formats::limits::Limits;
+use kubeloupe_formats::scenario::read_action;
+use serde_json::Value;
+use std::rc::Rc;
+
+pub(super) const SECOND: Duration = Duration::from_secs(1);
+/// The controllers have finished if they write nothing for this long, and no Pod is stopping.
+const QUIET_TIME: Duration = Duration::from_secs(4);
+/// The volume binder can leave a claim for its next resync.
+const BINDING_TIME: Duration = Duration::from_secs(15);
+const MAX_PAUSE: Duration = Duration::from_secs(120);
+/// The most steps between all commands of a block.
+const MAX_STEPS: u32 = 100_000;
+
+/// The time after a command.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Pause {
+    pub(super) start: Time,
+    /// When the command returns.
+    pub(super) end: Time,
+    pub(super) has_changed: bool,
+}
+
+impl Pause {
+    /// Whether the controllers can still be busy with the command at this time.
+    pub(super) fn includes(self, time: Time) -> bool {
+        (self.start..self.end + MAX_PAUSE).contains(&time)
+    }
+}
+
+#[derive(Clone)]
+pub(super) struct Rehearsal<'a> {
+    context: Context<'a>,
+    pub(super) stepper: Stepper<'a>,
+    /// `None` until it differs from the context's world.
+    world: Option<Rc<World>>,
+    /// The requests of each command, with the time since the start.
+    pub(super) requests: Vec<(Duration, Vec<Value>)>,
+    /// The number of `requests` that `world` has received.
+    sent_count: usize,
+    step_count: u32,
+    /// The time of the controllers' last write, other than a heartbeat.
+    pub(super) last_write: Option<Time>,
+}
+
+impl<'a> Rehearsal<'a> {
+    pub(super) fn new(context: Context<'a>, environment: Environment<'a>) -> Self {
+        Rehearsal {
+            context,
+            stepper: Stepper::new(environment, context.world.now()),
+            world: None,
+            requests: Vec::new(),
+            sent_count: 0,
+            step_count: 0,
+            last_write: None,
+        }
+    }
+
+    pub(super) fn world(&self) -> &World {
+        self.world.as_deref().unwrap_or(self.context.world)
+    }
+
+    fn world_mut(&mut self) -> &mut World {
+        Rc::make_mut(
+            self.world
+                .get_or_insert_with(|| self.context.world.clone().into()),
+        )
+    }
+
+    pub(super) fn elapsed(&self) -> Duration {
+        self.world().now() - self.context.world.now()
+    }
+
+    /// Sends the requests that the world lacks. Here and below, `None` means that the simulation cannot continue.
+    pub(super) fn send(&mut self) -> Option<()> {
+        let unsent = self.requests[self.sent_count..]
+            .iter()
+            .flat_map(|(_, requests)| requests);
+        for text in Vec::from_iter(unsent.map(Value::to_string)) {
+            let (epoch, world) = (self.context.epoch, self.world_mut());
+            let source = Source {
+                name: "kubectl",
+                bytes: text.as_bytes(),
+            };
+            let action = read_action(source, world, epoch, Limits::default()).ok()?;
+            world.apply_silently(&action).ok()?;
+        }
+        self.sent_count = self.requests.len();
+        Some(())
+    }
+
+    /// Takes all steps up to a time.
+    pub(super) fn advance_to(&mut self, time: Time) -> Option<()> {
+        self.send()?;
+        let time = time.max(self.world().now());
+        loop {
+            let world = self.world.as_deref().unwrap_or(self.context.world);
+            // As in a run in which an action is ahead, idle nodes keep sending heartbeats.
+            let has_idle_timers = world.nodes().is_some() || world.cluster().discovery_failure.is_some();
+            let idle_step = || {
+                world
+                    .next_due()
+                    .filter(|&due| has_idle_timers && due <= time)
+                    .map(|_| Action::Advance)
+            };
+            let Some(action) = self.stepper.next(world, time).or_else(idle_step) else {
+                break;
+            };
+            self.step_count += 1;
+            if self.step_count > MAX_STEPS || !crate::budget::spend_steps(1, world, None) {
+                return None;
+            }
+            let effects = self.world_mut().apply(&action).ok()?.effects;
+            let is_heartbeat = |kind| {
+                self.world()
+                    .cluster()
+                    .is_kind(kind, ("coordination.k8s.io", "Lease"))
+            };
+            if effects
+                .iter()
+                .any(|effect| matches!(effect, Effect::Written { after, .. } if !is_heartbeat(after.kind)))
+            {
+                self.last_write = Some(self.world().now());
+            }
+        }
+        if self.world().now() < time {
+            self.world_mut()
+                .apply_silently(&Action::Fault(Fault::Sleep(time)))
+                .ok()?;
+        }
+        Some(())
+    }
+
+    /// Lets the controllers finish.
+    pub(super) fn advance_until_quiet(&mut self) -> Option<()> {
+        let start = self.world().now();
+        loop {
+            let (now, since) = (self.world().now(), self.last_write.unwrap_or(start).max(start));
+            let is_stopping = self
+                .world()
+                .agents()
+                .iter()
+                .any(|(_, agent)| matches!(agent, Agent::Kubelet(_)));
+            if now >= start + MAX_PAUSE
+                || now >= since + QUIET_TIME && !is_stopping && !has_new_pending_claim(self.world())
+            {
+                return Some(());
+            }
+            self.advance_to(now.truncate_to_seconds() + SECOND)?;
+        }
+    }
+}
+
+fn has_new_pending_claim(world: &World) -> bool {
+    let kind = world.cluster().kind_named(("", "PersistentVolumeClaim"));
+    kind.into_iter()
+        .flat_map(|kind| world.api().of_kind(kind))
+        .any(|claim| {
+            claim
+                .meta
+                .creation_timestamp
+                .is_some_and(|time| world.now() <= time + BINDING_TIME)
+                && world.fields(claim)["status"]["phase"] == "Pending"
+        })
+}

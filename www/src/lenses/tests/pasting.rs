@@ -1,0 +1,165 @@
+//! Blocks that are pasted at the workbench's prompt.
+
+use super::*;
+
+struct Sitting(View, DocumentStore);
+
+impl Sitting {
+    fn new(lens: Lens) -> Self {
+        Sitting(View::new(lens, cluster()), DocumentStore::default())
+    }
+
+    fn enter(&mut self, input: &str) -> Reply {
+        self.0.enter(&self.1, input)
+    }
+
+    fn paste(&mut self, block: &str) -> Reply {
+        self.enter(&format!("\0pasted:{block}"))
+    }
+
+    /// The output of the last line.
+    fn output(&mut self, block: &str) -> String {
+        let mut reply = self.paste(block);
+        assert!(!reply.outcome.failed, "{reply:?}");
+        reply.entries.pop().unwrap().text
+    }
+}
+
+#[test]
+fn a_block_prints_what_the_run_then_shows_and_is_undone_at_once() {
+    let list = "kubectl get pods,rs,cm -o json";
+    for lens in LENSES {
+        let mut sitting = Sitting::new(lens);
+        let printed = sitting.output(&format!(
+            "kubectl create deployment web --image=web --replicas=3
+            kubectl delete $(kubectl get pods -l app=web -o name | head -1)
+            kubectl drain node-1 && kubectl rollout restart deploy/first
+            sleep 70
+            {list}"
+        ));
+        assert_eq!(sitting.enter(list).outcome.output, printed, "{lens:?}");
+        let mut editor = sitting.0.editor();
+        assert!(editor.undo() && editor.document().actions.is_empty());
+    }
+}
+
+#[test]
+fn controllers_get_time_after_a_pasted_command_but_not_after_a_typed_one() {
+    for lens in LENSES {
+        let (mut sitting, count) = (Sitting::new(lens), "kubectl get pods -o name | wc -l");
+        sitting.paste("kubectl scale deploy first --replicas=1");
+        assert_eq!(sitting.output(count), "1");
+        assert_eq!(sitting.enter(count).outcome.output, "1", "{lens:?}");
+        sitting.enter("kubectl scale deploy first --replicas=0");
+        assert_eq!(sitting.output(count), "1");
+        sitting.enter("sleep 40");
+        assert_eq!(sitting.output(count), "0", "{lens:?}");
+    }
+}
+
+#[test]
+fn one_click_makes_a_changed_image_fail_without_changing_its_hash() {
+    for lens in LENSES {
+        let mut sitting = Sitting::new(lens);
+        let notes = ["first:2", "first:typo"].map(|image| {
+            sitting
+                .paste(&format!("set image deploy/first first={image}"))
+                .outcome
+                .notes
+                .concat()
+        });
+        assert_eq!(notes.map(|note| note.contains("assumes")), [true, false]);
+        let sets = sitting.output("get rs -o name");
+        assert!(!sitting.output("get pods").contains("ImagePullBackOff"));
+        sitting.enter("\0offer:1");
+        assert_eq!(
+            sitting.output("get pods | grep -c ImagePullBackOff"),
+            "1",
+            "{lens:?}"
+        );
+        assert_eq!(sitting.output("get rs -o name"), sets);
+        assert!(
+            sitting
+                .output("rollout undo deploy/first\nrollout status deploy/first")
+                .ends_with("rolled out")
+        );
+    }
+}
+
+#[test]
+fn an_unknown_file_is_asked_for_once_and_follows_the_privacy_rule() {
+    let mut sitting = Sitting::new(Lens::Deletion);
+    let asked = sitting.paste("create cm before\napply -f https://example.com/a.yaml\nget secret -o name");
+    assert_eq!((asked.requests.len(), asked.editor.is_some()), (1, true));
+    assert_eq!(
+        sitting.enter("\0saved:a: b\nc: d: e").editor.unwrap().line,
+        Some(2)
+    );
+    let saved = sitting.enter(
+        "\0saved:# comment\n{apiVersion: v1, kind: Secret, metadata: {name: key}, stringData: {a: hunter2}}",
+    );
+    assert_eq!(saved.outcome.output, "secret/key created\nsecret/key");
+    sitting.paste("echo hunter2 > password");
+    let stored = json!(sitting.1.get().scenario.settings).to_string();
+    assert!(
+        !stored.contains("hunter2") && !stored.contains("comment") && !is_private(&sitting.1.get()),
+        "{stored}"
+    );
+
+    sitting
+        .1
+        .add_opened_files(&[("app/first.yaml".into(), DEPLOYMENT.into())]);
+    sitting.1.replace(sitting.1.editor());
+    assert_eq!(
+        sitting.output("get -f https://example.com/a.yaml -f app/ -o name"),
+        "secret/key\ndeployment.apps/first"
+    );
+    sitting.paste("create cm a --from-literal=a=b --dry-run=client -o yaml > b.yaml");
+    assert!(is_private(&sitting.1.get()));
+
+    sitting.paste("apply -f c.yaml\ndelete cm before");
+    let cancelled = sitting.enter("\0cancelled:");
+    assert!(!cancelled.has_effect() && cancelled.outcome.notes.concat().contains("from line 2"));
+}
+
+#[test]
+fn what_tutorials_look_at_is_equal_or_noted() {
+    let mut sitting = Sitting::new(Lens::Deletion);
+    let apply = |kind: &str, spec: &str| {
+        format!(
+            "echo '{{apiVersion: v1, kind: {kind}, metadata: {{name: a}}, spec: {{{spec}}}}}' | kubectl apply -f -"
+        )
+    };
+    let class = "storageClassName: manual, accessModes: [ReadWriteOnce]";
+    let claim = apply(
+        "PersistentVolumeClaim",
+        &format!("{class}, resources: {{requests: {{storage: 1Gi}}}}"),
+    );
+    let volume = apply(
+        "PersistentVolume",
+        &format!("{class}, capacity: {{storage: 1Gi}}, hostPath: {{path: /a}}"),
+    );
+    for (block, expected) in [
+        (&*format!("{claim}; {volume}\nget pvc"), "Bound"),
+        ("get pv -o yaml", "storage: 1Gi"),
+        ("describe pvc | grep -c last-applied", "0"),
+        ("get pods -o wide", "NOMINATED NODE   READINESS GATES"),
+        ("get pods -o yaml", "further fields"),
+        (
+            "create job a --image=python -- python3 a.py",
+            "assumes that this one succeeds",
+        ),
+        (
+            &apply("Pod", "nodeName: none, containers: [{name: a, image: a}]"),
+            "There is no Node none.",
+        ),
+        (
+            "config set-context --current --namespace=kube-public\nget pods",
+            "in kube-public namespace",
+        ),
+    ] {
+        let outcome = sitting.paste(block).outcome;
+        let text = outcome.output + &outcome.notes.concat();
+        assert!(text.contains(expected), "{block}: {text}");
+    }
+}
