@@ -68,6 +68,8 @@ pub(super) struct Client<'a> {
     budgets: OnceCell<Vec<Budget>>,
     pending_reports: OnceCell<Vec<pending::Report<'a>>>,
     outcome: Outcome,
+    /// Whether the current command of the pipeline has failed.
+    has_failed: bool,
     output: Vec<String>,
     /// Error messages, which kubectl prints after all other output.
     pub(super) errors: Vec<String>,
@@ -98,6 +100,7 @@ impl<'a> Client<'a> {
             controlled_objects: OnceCell::new(),
             budgets: OnceCell::new(),
             outcome: Outcome::default(),
+            has_failed: false,
             output: Vec::new(),
             errors: Vec::new(),
         }
@@ -173,9 +176,9 @@ impl<'a> Client<'a> {
         self.stdin.take().ok_or_else(|| Error::NeedsText(None, initial()))
     }
 
-    /// Removes the output so far. Returns `None` if the command has asked for a text, or has failed without output.
+    /// Removes the output so far. Returns `None` if the command has asked for a text, or was refused without output.
     pub(super) fn take_output(&mut self) -> Option<String> {
-        let is_broken = self.question.is_some() || self.outcome.failed && self.output.is_empty();
+        let is_broken = self.question.is_some() || self.is_refused && self.output.is_empty();
         let mut text = String::from_iter(self.output.drain(..).map(|line| line + "\n"));
         if std::mem::take(&mut self.ends_within_line) {
             text.pop();
@@ -260,7 +263,8 @@ impl<'a> Client<'a> {
 
     /// Records the error in `result`, if there is one. The command then continues with its next object.
     pub(super) fn record_result(&mut self, result: Result) {
-        self.outcome.failed |= matches!(result, Err(Error::Kubectl(_) | Error::Simulator(_)));
+        self.has_failed |= matches!(result, Err(Error::Kubectl(_) | Error::Simulator(_)));
+        self.outcome.failed |= self.has_failed;
         self.is_refused |= matches!(result, Err(Error::Simulator(_)));
         match result {
             Ok(()) => {}
@@ -271,7 +275,11 @@ impl<'a> Client<'a> {
     }
 
     pub(super) fn has_failed(&self) -> bool {
-        self.outcome.failed
+        self.has_failed
+    }
+
+    pub(super) fn start_command(&mut self) {
+        self.has_failed = false;
     }
 
     /// Performs the scenario action `verb` with these fields on an object.

@@ -4,8 +4,10 @@ use super::client::Client;
 use super::documents::to_yaml;
 use super::shell::MAX_TEXT_BYTES;
 use super::{Error, Result, Venue};
+use kubeloupe_core::versions::DEFAULT_MINOR;
 use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::Limits;
+use kubeloupe_formats::manifest::review::{FaultKind, field_faults};
 use kubeloupe_formats::scenario::read_trees;
 use kubeloupe_formats::text::Lang;
 use serde_json::Value;
@@ -41,26 +43,10 @@ impl Files {
         self.written = texts.collect();
     }
 
-    /// The objects of each written file that has only manifests, without the values of Secrets. `None` if no file
+    /// The objects of each written file that has only valid manifests, without the values of Secrets. `None` if no file
     /// has changed since the last call.
     pub fn changed_manifests(&mut self) -> Option<BTreeMap<String, Vec<Value>>> {
-        let read = |(name, text): (&String, &Arc<str>)| {
-            let trees = read_trees(
-                Source {
-                    name,
-                    bytes: text.as_bytes(),
-                },
-                Limits::default(),
-            )
-            .ok()?;
-            let objects = crate::lesson::shareable_objects(trees.into());
-            let is_manifest = |object: &Value| {
-                object["kind"].is_string()
-                    && object["apiVersion"].is_string()
-                    && object["metadata"].is_object()
-            };
-            objects.iter().all(is_manifest).then(|| (name.clone(), objects))
-        };
+        let read = |(name, text): (&String, &Arc<str>)| Some((name.clone(), valid_manifests(text)?));
         std::mem::take(&mut self.has_changed).then(|| self.written.iter().filter_map(read).collect())
     }
 
@@ -102,6 +88,41 @@ impl Files {
             .or_else(in_folder)
             .map(|text| &**text)
     }
+}
+
+/// The rule for private values knows only valid fields, so a text with a misplaced one must not be stored.
+fn valid_manifests(text: &str) -> Option<Vec<Value>> {
+    let trees = read_trees(
+        Source {
+            name: "",
+            bytes: text.as_bytes(),
+        },
+        Limits::default(),
+    )
+    .ok()?;
+    let objects = crate::lesson::shareable_objects(trees.into());
+    let is_valid = |object: &Value| {
+        object["kind"]
+            .as_str()
+            .is_some_and(|kind| kind.starts_with(char::is_uppercase))
+            && object["apiVersion"].is_string()
+            && object["metadata"].is_object()
+            && field_faults(object, DEFAULT_MINOR)
+                .iter()
+                .all(|fault| !matches!(fault.kind, FaultKind::Unknown | FaultKind::WrongType))
+    };
+    objects.iter().all(is_valid).then_some(objects)
+}
+
+/// Writes a file, with a note if the workbench cannot save it.
+pub(super) fn write(client: &mut Client<'_>, name: &str, text: &str) -> Result {
+    let lang = client.context.lang;
+    client.files.write(name, text, lang).map_err(Error::Simulator)?;
+    if client.environment.venue == Venue::Workbench && name != "/dev/null" && valid_manifests(text).is_none()
+    {
+        client.add_note(&tr!(lang, shell_file_not_saved, name = name));
+    }
+    Ok(())
 }
 
 fn as_text(objects: &[Value]) -> String {

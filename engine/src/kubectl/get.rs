@@ -72,6 +72,14 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
         }
         Some(format) if !is_table => {
             let document = output_document(client, &selection);
+            if client.environment.venue == Venue::Workbench
+                && selection
+                    .objects
+                    .iter()
+                    .any(|object| client.group_kind(object.kind) == ("", "Secret"))
+            {
+                client.add_note(tr!(lang, kubectl_secret_values));
+            }
             let has_status = |object: &Value| object["status"].is_object();
             if client.environment.venue == Venue::Workbench
                 && matches!(format, "yaml" | "json")

@@ -9,6 +9,9 @@ pub(super) fn jq(words: &[String], input: &str) -> Option<String> {
         [] => (false, "."),
         _ => return None,
     };
+    if input.is_empty() {
+        return Some(String::new());
+    }
     let texts = evaluate(filter, input.parse().ok()?)?
         .into_iter()
         .map(|value| match value {

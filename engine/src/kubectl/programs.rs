@@ -51,6 +51,7 @@ pub(super) fn run_pipeline(
 ) -> String {
     let lang = client.context.lang;
     for (index, words) in stages.iter().enumerate() {
+        client.start_command();
         client.is_captured = is_captured || file.is_some() || index + 1 < stages.len();
         let result = run(client, words).unwrap_or_else(|| super::run_kubectl(client, words));
         if index == 0 && client.stdin.is_some() && result.is_ok() && !client.has_failed() {
@@ -66,8 +67,8 @@ pub(super) fn run_pipeline(
     let Some(name) = file.filter(|_| !client.is_refused) else {
         return output;
     };
-    let result = client.files.write(name, &output, lang);
-    client.record_result(result.map_err(Error::Simulator));
+    let result = files::write(client, name, &output);
+    client.record_result(result);
     String::new()
 }
 
@@ -103,9 +104,7 @@ fn run(client: &mut Client<'_>, words: &[String]) -> Option<Result> {
         ("vi" | "vim" | "nano", [path]) => {
             let old = files::find(client, path).unwrap_or_default();
             let new = client.read_stdin(|| old);
-            return Some(
-                new.and_then(|text| client.files.write(path, &text, lang).map_err(Error::Simulator)),
-            );
+            return Some(new.and_then(|text| files::write(client, path, &text)));
         }
         ("sleep", [time]) => {
             let time = parse_duration(&format!("{time}s"))

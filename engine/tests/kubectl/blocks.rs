@@ -26,6 +26,11 @@ fn lines_run_in_order() {
         ),
         ("cat <<'EOF' |\n$ a\nEOF\n  wc -l\necho b", "1\nb", 0),
         ("echo a \\\n> -b\n\nName: (a)\n  b=<none>", "a -b", 0),
+        (
+            "get cm x | wc -l; echo $?",
+            "0\nError from server (NotFound): configmaps \"x\" not found\n0",
+            0,
+        ),
         ("cat <<EOF > a\nb\nEOF\ncat ./a; rm a", "b", 0),
         (
             "get cm x -o name && delete cm a; echo $?",
@@ -79,6 +84,8 @@ fn other_syntax_refuses_the_whole_block_with_its_line() {
         ("echo $(echo a)$", "$(echo a)$"),
         ("echo \\$'\\\n'", "\\$'"),
         ("echo $(echo a  #)", "unclosed"),
+        ("exit", "exit"),
+        ("set -e", "set -e"),
         ("get cm &&", "unclosed"),
         (&"$(".repeat(4_000), "at most 100"),
         (

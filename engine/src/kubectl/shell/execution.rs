@@ -295,7 +295,7 @@ impl<'s, 'a> Execution<'s, 'a> {
             client.add_note(tr!(lang, kubectl_clock_not_advanced));
         }
         let outcome = client.finish();
-        self.shell.has_failed = outcome.failed;
+        self.shell.has_failed = client.has_failed();
         self.last_input = (input, client.error_line.and_then(|line| line.try_into().ok()));
         self.entry.append(LogEntry::of("", &outcome));
         if captured.is_some() && (client.is_refused || matches!(client.question, Some((None, _)))) {

@@ -17,7 +17,8 @@ pub(in crate::kubectl) const MAX_TEXT_BYTES: usize = 65_536;
 pub(super) const MAX_COMMANDS: usize = 100;
 /// Takes the place of the second character of `<<` for the tokenizer.
 const DOCUMENT_MARK: char = '\u{1}';
-const KEYWORDS: &str = "if then else elif fi case esac select do done function coproc time { } [[ ]] !";
+/// Reserved words, and the built-in commands that would change the meaning of later lines.
+const KEYWORDS: &str = "cd eval exit read source trap unset if then else elif fi case esac select do done function coproc time { } [[ ]] !";
 
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum Mode {
@@ -338,6 +339,12 @@ impl<'a> Parser<'a> {
             let (text, mode) = (token.to_str(), self.mode);
             let parse = |text: &str| Word::parse(&text.replace(DOCUMENT_MARK, "<"), mode);
             match (token, text, rest) {
+                (_, "set", [Token::Word(flag, _), ..])
+                    if self.words.is_empty()
+                        && matches!(flag.as_bytes(), [b'-' | b'+', b'e' | b'u' | b'x' | b'o', ..]) =>
+                {
+                    return Err(Refusal::Syntax(format!("set {flag}")));
+                }
                 (_, "for" | "while" | "until", _) if self.words.is_empty() => return Err(Refusal::Loop),
                 _ if self.words.is_empty() && KEYWORDS.split(' ').any(|word| word == text) => {
                     return Err(Refusal::Syntax(text.into()));
