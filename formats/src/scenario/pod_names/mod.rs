@@ -28,6 +28,10 @@ const MAX_OTHER_PODS: usize = 3;
 /// The steps that all trial runs of a scenario may take together.
 const MAX_STEPS: u64 = 1_000_000;
 
+/// A trial run ends once its objects have doubled and grown by this many more. A ReplicaSet that does not select its own
+/// Pods creates them without end, and each makes the next step slower.
+const MAX_GROWTH: usize = 2_000;
+
 /// One attempt to run a file.
 pub struct Trial<T> {
     pub result: T,
@@ -161,11 +165,13 @@ pub fn resolve_scenario<E>(
         return read(file);
     }
     let mut steps_left = MAX_STEPS;
+    // Released names had no such limit.
+    let limits_growth = ReleasedNames::of(file, is_released).is_none();
     let (scenario, approximated) = resolve(file, is_released, &mut |file| {
         let result = read(file);
         let pods = result
             .as_ref()
-            .map(|scenario| created_pods(scenario, &mut steps_left));
+            .map(|scenario| created_pods(scenario, &mut steps_left, limits_growth));
         Trial {
             is_valid: pods.is_ok(),
             pods: pods.unwrap_or_default(),
@@ -181,7 +187,7 @@ pub fn resolve_scenario<E>(
 }
 
 /// Runs a scenario with at most half of the steps that are left.
-fn created_pods(scenario: &Scenario, steps_left: &mut u64) -> Vec<CreatedPod> {
+fn created_pods(scenario: &Scenario, steps_left: &mut u64, limits_growth: bool) -> Vec<CreatedPod> {
     let (mut world, mut progress) = (scenario.world(scenario.seed), ScenarioProgress::default());
     for _ in 0..scenario.max_steps.min(*steps_left / 2) {
         match next_step(scenario, scenario.until, &world, scenario.schedule, &mut progress) {
@@ -189,6 +195,9 @@ fn created_pods(scenario: &Scenario, steps_left: &mut u64) -> Vec<CreatedPod> {
             NextStep::End { .. } => break,
         }
         *steps_left -= 1;
+        if limits_growth && world.api().len() > 2 * scenario.objects.len() + MAX_GROWTH {
+            break;
+        }
     }
     CreatedPod::all_in(&world)
 }
