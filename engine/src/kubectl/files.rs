@@ -7,6 +7,7 @@ use super::{Error, Result, Venue};
 use kubeloupe_core::versions::DEFAULT_MINOR;
 use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::Limits;
+use kubeloupe_formats::manifest::redact_secret;
 use kubeloupe_formats::manifest::review::{FaultKind, field_faults};
 use kubeloupe_formats::scenario::read_trees;
 use kubeloupe_formats::text::Lang;
@@ -90,6 +91,27 @@ impl Files {
     }
 }
 
+/// The objects of some documents and of their lists, without the values of Secrets.
+pub(crate) fn shareable_objects(mut tree: Value) -> Vec<Value> {
+    match tree {
+        Value::Null => Vec::new(),
+        Value::Array(items) => items.into_iter().flat_map(shareable_objects).collect(),
+        _ if tree["items"].is_array() && tree["metadata"]["name"].is_null() => {
+            shareable_objects(tree["items"].take())
+        }
+        _ => {
+            if tree["kind"] == "Secret" {
+                redact_secret(&mut tree, "");
+                // The last applied configuration repeats the values.
+                tree.get_mut("metadata")
+                    .and_then(Value::as_object_mut)
+                    .map(|metadata| metadata.remove("annotations"));
+            }
+            vec![tree]
+        }
+    }
+}
+
 /// The rule for private values knows only valid fields, so a text with a misplaced one must not be stored.
 fn valid_manifests(text: &str) -> Option<Vec<Value>> {
     let trees = read_trees(
@@ -100,7 +122,7 @@ fn valid_manifests(text: &str) -> Option<Vec<Value>> {
         Limits::default(),
     )
     .ok()?;
-    let objects = crate::lesson::shareable_objects(trees.into());
+    let objects = shareable_objects(trees.into());
     let is_valid = |object: &Value| {
         object["kind"]
             .as_str()

@@ -3,10 +3,9 @@
 
 use super::LessonError;
 use super::script::{MAX_BYTES, is_lesson};
-use crate::kubectl::files_read;
+use crate::kubectl::{files_read, shareable_objects};
 use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::manifest::redact_secret;
 use kubeloupe_formats::scenario::{Loader, files_needed, is_short_form, read_tree, read_trees};
 use kubeloupe_formats::text::Lang;
 use serde_json::Value;
@@ -115,25 +114,4 @@ fn with_same_lines(source: Source<'_>, original: &Value, file: &Value) -> Option
     let has_repeated_key = text.lines().filter(|line| line.starts_with("objects:")).count() > 1
         || file["lesson"] != original["lesson"] && !original["lesson"]["files"].is_null();
     (tree == *file && !has_repeated_key).then_some(text)
-}
-
-/// The objects of some documents and of their lists, without the values of Secrets.
-pub(crate) fn shareable_objects(mut tree: Value) -> Vec<Value> {
-    match tree {
-        Value::Null => Vec::new(),
-        Value::Array(items) => items.into_iter().flat_map(shareable_objects).collect(),
-        _ if tree["items"].is_array() && tree["metadata"]["name"].is_null() => {
-            shareable_objects(tree["items"].take())
-        }
-        _ => {
-            if tree["kind"] == "Secret" {
-                redact_secret(&mut tree, "");
-                // The last applied configuration repeats the values.
-                tree.get_mut("metadata")
-                    .and_then(Value::as_object_mut)
-                    .map(|metadata| metadata.remove("annotations"));
-            }
-            vec![tree]
-        }
-    }
 }

@@ -68,7 +68,6 @@ pub use exercise::Exercise;
 pub use explore::{Exploration, Route, explore, explore_in};
 #[doc(hidden)]
 pub use files::inline_files;
-pub(crate) use files::shareable_objects;
 pub use format::parse_at;
 pub use goal::GoalStatus;
 pub use harmful_commands::{HarmfulCommands, HarmfulWin};
