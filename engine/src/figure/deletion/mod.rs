@@ -15,7 +15,6 @@ mod layout;
 mod memory;
 mod model;
 mod motion;
-mod positions;
 mod select;
 mod selectors;
 mod shared_layout;
@@ -24,10 +23,10 @@ mod story;
 mod successors;
 mod symptoms;
 
+pub use crate::picture::Positions;
 pub(super) use containers::Containers;
 pub(crate) use details::Detail;
 pub use model::desired_replicas;
-pub use positions::Positions;
 pub(super) use shared_layout::SharedLayout;
 pub(super) use story::{MAX_BOXES, new_painter};
 

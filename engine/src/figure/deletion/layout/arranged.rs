@@ -1,8 +1,8 @@
 //! Moves boxes from their automatic places to the positions that the user chose.
 
 use super::{GraphLayout, TOP_MARGIN};
+use crate::figure::deletion::Positions;
 use crate::figure::deletion::model::Model;
-use crate::figure::deletion::positions::Positions;
 use crate::picture::{Point, Rect};
 use kubeloupe_core::sorted::sort_by_key;
 
@@ -20,7 +20,7 @@ pub(super) fn arrange(
     area: Rect,
 ) -> GraphLayout {
     let mut rects: Vec<Option<Rect>> = vec![None; model.entities.len()];
-    let mut anchors: Vec<(usize, Point)> = positions.anchors(model, area).collect();
+    let mut anchors = Vec::from_iter(anchors(positions, model, area));
     sort_by_key(&mut anchors, |(_, anchor)| anchor.y as i64);
     for &(entity, anchor) in &anchors {
         let rect = automatic.placements[entity].rect;
@@ -160,4 +160,16 @@ fn nearest_free(wanted: Rect, clearance: Point, min_y: f64, others: &[Option<Rec
         }
     }
     best
+}
+
+/// The placed entities of `model`, each with the middle of its top edge in `area`.
+pub(super) fn anchors(
+    positions: &Positions,
+    model: &Model,
+    area: Rect,
+) -> impl Iterator<Item = (usize, Point)> {
+    let find = |uid| model.entities.iter().position(|entity| entity.uid_text() == uid);
+    positions
+        .anchors(area)
+        .filter_map(move |(uid, anchor)| Some((find(uid)?, anchor)))
 }

@@ -324,8 +324,9 @@ fn place_graph(
         return outline::place(model, area, viewport);
     }
     let count = model.entities.len();
-    let positions = (arrangement.positions.as_ref())
-        .filter(|positions| count <= boxes::MAX_BLOCKS && positions.anchors(model, area).next().is_some());
+    let positions = (arrangement.positions.as_ref()).filter(|positions| {
+        count <= boxes::MAX_BLOCKS && arranged::anchors(positions, model, area).next().is_some()
+    });
     let keeps_boxes = positions.is_some() || arrangement.is_drawing && count <= MAX_SMALL_DRAWING;
     let (graph, is_cramped) = boxes::place(model, area, viewport, !keeps_boxes);
     if let Some(positions) = positions {

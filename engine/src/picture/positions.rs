@@ -1,7 +1,6 @@
 //! The places to which the user moved the boxes.
 
-use super::model::Model;
-use crate::picture::{Point, Rect};
+use super::{Point, Rect};
 use serde::{Deserialize, Serialize};
 
 /// The number of units across the graph's area, and down it.
@@ -37,7 +36,7 @@ impl Positions {
         }
     }
 
-    pub(super) fn push(&mut self, uid: &str, rect: Rect, area: Rect) {
+    pub(crate) fn push(&mut self, uid: &str, rect: Rect, area: Rect) {
         let units = |length: f64, whole: f64| (length / whole * UNITS).round() as u16;
         self.0.push((
             uid.to_owned(),
@@ -46,18 +45,14 @@ impl Positions {
         ));
     }
 
-    /// The placed entities of `model`, each with the middle of its top edge in `area`.
-    pub(super) fn anchors(&self, model: &Model, area: Rect) -> impl Iterator<Item = (usize, Point)> {
-        self.0.iter().filter_map(move |(uid, x, y)| {
-            let entity = model
-                .entities
-                .iter()
-                .position(|entity| entity.uid_text() == uid)?;
+    /// The UIDs of the placed objects, each with the middle of its top edge in `area`.
+    pub(crate) fn anchors(&self, area: Rect) -> impl Iterator<Item = (&str, Point)> {
+        self.0.iter().map(move |(uid, x, y)| {
             let anchor = Point::new(
                 area.x + f64::from(*x) / UNITS * area.width,
                 area.y + f64::from(*y) / UNITS * usable_height(area),
             );
-            Some((entity, anchor))
+            (uid.as_str(), anchor)
         })
     }
 }
