@@ -185,3 +185,4 @@ nodes_manifest_identity = The text must be one manifest of { $workload }. Restor
 nodes_manifest_refused = The API server refuses { $cause }. Correct the manifest, and apply it again.
 nodes_workload_gone = The cluster no longer has { $workload }. Restore it with Undo or Redo, and apply the manifest again.
 nodes_outcome_workloads = Outcome: { $summary }
+nodes_drain_not_alone = The cluster was not changed. A drain of the open cluster is shown as a forecast, which cannot include other commands or a second node. Run each drain by itself.

@@ -59,19 +59,10 @@ pub fn NodesPrompt(props: &Props) -> Html {
                 &command,
             );
             world.replace(Some(current));
-            let mut drained = reply
-                .outcome
-                .actions
-                .iter()
-                .filter_map(|action| action["drain"]["node"].as_str());
             // This lens has not read the open cluster's budgets.
-            if let Some(node) = store.partial().and(drained.next_back()) {
-                on_forecast.emit(node.to_owned());
-                return Some(Reply::note(
-                    &reply.entries[0].command,
-                    tr!(lang, nodes_drain_is_forecast),
-                    false,
-                ));
+            if let Some((node, reply)) = store.partial().and_then(|_| as_forecast(&reply, lang)) {
+                node.into_iter().for_each(|node| on_forecast.emit(node));
+                return Some(reply);
             }
             if reply.has_effect() {
                 store.update(|state| state.apply_reply(&mut reply, lang));
@@ -85,6 +76,27 @@ pub fn NodesPrompt(props: &Props) -> Html {
     html! { <Prompt namespace={(*namespace).clone()} {run} {complete} /> }
 }
 
+/// For an input with a drain, the node to forecast and the reply to show instead. A forecast cannot include anything
+/// else, so an input that does more is refused, and has no node.
+fn as_forecast(reply: &Reply, lang: Lang) -> Option<(Option<String>, Reply)> {
+    let mut nodes = reply
+        .outcome
+        .actions
+        .iter()
+        .filter_map(|action| action["drain"]["node"].as_str());
+    let node = nodes.next()?;
+    let is_alone = nodes.next().is_none() && reply.entries.len() == 1 && reply.requests.len() == 1;
+    let note = if is_alone {
+        tr!(lang, nodes_drain_is_forecast)
+    } else {
+        tr!(lang, nodes_drain_not_alone)
+    };
+    Some((
+        is_alone.then(|| node.to_owned()),
+        Reply::note(&reply.entries[0].command, note, !is_alone),
+    ))
+}
+
 fn context<'a>(world: &'a World, request: &RunRequest, namespace: &'a str, lang: Lang) -> Context<'a> {
     let epoch = request.loaded.scenario.epoch;
     Context {
@@ -92,5 +104,48 @@ fn context<'a>(world: &'a World, request: &RunRequest, namespace: &'a str, lang:
         epoch,
         namespace,
         lang,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use kubeloupe_engine::kubectl::{Input, Shell};
+    use kubeloupe_formats::Source;
+    use kubeloupe_formats::limits::Limits;
+    use kubeloupe_formats::scenario::read_scenario;
+
+    #[test]
+    fn only_a_single_drain_becomes_a_forecast() {
+        let bytes = br#"{"kubeloupe": "v1", "objects": [
+            {"apiVersion": "v1", "kind": "Node", "metadata": {"name": "a"}},
+            {"apiVersion": "v1", "kind": "Node", "metadata": {"name": "b"}}]}"#;
+        let scenario = read_scenario(
+            Source { name: "", bytes },
+            &mut |_| unreachable!(),
+            Limits::default(),
+        )
+        .unwrap();
+        let context = Context {
+            world: &scenario.world(1),
+            epoch: scenario.epoch,
+            namespace: "default",
+            lang: Lang::En,
+        };
+        for (input, expected) in [
+            ("cordon a", None),
+            ("drain a", Some((Some("a".into()), false))),
+            ("drain a b", Some((None, true))),
+            ("cordon b; drain a", Some((None, true))),
+            ("drain a\nget nodes", Some((None, true))),
+        ] {
+            let reply = Shell::default().run(
+                context,
+                Environment::of_workbench::<()>(None),
+                Input::Pasted(input),
+            );
+            let result = as_forecast(&reply, Lang::En).map(|(node, reply)| (node, reply.outcome.failed));
+            assert_eq!(result, expected, "{input}: {reply:?}");
+        }
     }
 }
