@@ -101,6 +101,7 @@ pub(super) fn cells(client: &Client<'_>, object: &Object, wide: bool) -> Vec<Cel
             endpoints::slice_cells(&manifest, age),
         ),
         ("", "ResourceQuota") => known_if(is_whole || status["hard"].is_object(), quota_cells(status, age)),
+        ("", "ConfigMap" | "Secret") => data_cells(client, object, &manifest, age),
         storage::STORAGE_CLASS => known_if(is_whole, storage::class_cells(&manifest, age)),
         DEPLOYMENT => vec![
             (
@@ -173,6 +174,26 @@ fn known_if(is_known: bool, mut cells: Vec<Cell<'static>>) -> Vec<Cell<'static>>
         .filter(|cell| !is_known && cell.0 != "AGE")
         .for_each(|cell| cell.1 = None);
     cells
+}
+
+/// The cells of a ConfigMap or a Secret.
+fn data_cells(
+    client: &Client<'_>,
+    object: &Object,
+    manifest: &Value,
+    age: Cell<'static>,
+) -> Vec<Cell<'static>> {
+    let count = |field| manifest[field].as_object().map_or(0, |entries| entries.len());
+    let is_secret = manifest["kind"] == "Secret";
+    // A simulated cluster has no certificate to publish.
+    let has_certificate = !is_secret && manifest["metadata"]["name"] == "kube-root-ca.crt";
+    let count = (count("data") + count("binaryData")).max(has_certificate.into());
+    let secret_type = is_secret.then(|| manifest["type"].as_str().unwrap_or("Opaque").to_owned());
+    let world = client.context.world;
+    known_if(
+        world.is_whole(object) || has_certificate && !world.is_filtered(object),
+        vec![("TYPE", secret_type), ("DATA", Some(count.to_string())), age],
+    )
 }
 
 fn quota_cells(status: &Value, age: Cell<'static>) -> Vec<Cell<'static>> {

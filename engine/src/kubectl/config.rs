@@ -38,7 +38,10 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
         .iter()
         .chain(args.is_enabled("current").then_some(&current));
     match Vec::from_iter(words.map(String::as_str))[..] {
-        ["current-context"] => client.print(&current),
+        ["current-context"] => {
+            client.print(&current);
+            client.add_note(tr!(lang, kubectl_one_cluster));
+        }
         ["use-context", name] if client.contexts.namespaces.contains_key(name) => {
             client.contexts.current = name.into();
             client.print(format!("Switched to context {name:?}."));

@@ -102,15 +102,35 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
         client.add_note(tr!(lang, kubectl_kind_not_dumped));
     }
     let lacks_columns = |object: &&Object| {
-        let has_own_fields = ["CronJob", "Endpoints", "EndpointSlice", "Service", "StorageClass"]
-            .contains(&client.group_kind(object.kind).1);
+        let has_own_fields = [
+            "ConfigMap",
+            "CronJob",
+            "Endpoints",
+            "EndpointSlice",
+            "Secret",
+            "Service",
+            "StorageClass",
+        ]
+        .contains(&client.group_kind(object.kind).1);
         client.context.world.is_filtered(object)
             && (has_own_fields
                 || !columns.custom.is_empty()
                 || gaps.is_some_and(|gaps| gaps.incomplete.contains(&object.meta.uid)))
     };
+    let mut kinds = selection.objects.chunk_by(|left, right| left.kind == right.kind);
+    let has_only_age = |objects: &[&Object]| {
+        cells(client, objects[0], false)
+            .iter()
+            .all(|(heading, value)| *heading == "AGE" || value.is_none())
+    };
     if is_table && selection.objects.iter().any(lacks_columns) {
         client.add_note(tr!(lang, kubectl_columns_not_kept));
+    } else if is_table
+        && columns.custom.is_empty()
+        && client.environment.venue == Venue::Workbench
+        && kinds.any(has_only_age)
+    {
+        client.add_note(tr!(lang, kubectl_only_name_and_age));
     }
     if selection.named_count == 0
         && selection

@@ -1,6 +1,7 @@
 //! Runs a pipeline, and those of its programs that are not kubectl.
 
 use super::client::Client;
+use super::files::Files;
 use super::jq::jq;
 use super::text_filters::{count_flag, grep, sed, select_lines};
 use super::{Error, Result};
@@ -50,6 +51,13 @@ pub(super) fn run_pipeline(
     is_captured: bool,
 ) -> String {
     let lang = client.context.lang;
+    let is_output = |path: &String| file.map(Files::key) == Some(Files::key(path));
+    if stages
+        .iter()
+        .any(|words| matches!(&words[..], [name, path] if name == "cat" && is_output(path)))
+    {
+        client.add_note(tr!(lang, shell_file_read_and_written));
+    }
     for (index, words) in stages.iter().enumerate() {
         client.start_command();
         client.is_captured = is_captured || file.is_some() || index + 1 < stages.len();

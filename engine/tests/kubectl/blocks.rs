@@ -4,6 +4,7 @@ use super::Shell;
 use crate::challenge_routes::start_built_in;
 use crate::common::source;
 use crate::lesson_challenges::play;
+use kubeloupe_engine::kubectl::{self, Environment, Input};
 use kubeloupe_engine::lesson::{Script, inline_files};
 use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};
@@ -195,4 +196,38 @@ fn a_figure_contains_the_files_that_it_reads() {
         error.contains(":3: steps[0].kubectl") && error.contains("a.yaml"),
         "{error}"
     );
+}
+
+#[test]
+fn differences_from_a_real_terminal_are_noted() {
+    let cluster = Shell::new();
+    for (block, note) in [
+        ("echo a > f\ncat ./f | sed s/a/b/ > f", "usually empties"),
+        ("config current-context", "one cluster"),
+        ("create serviceaccount x\nget sa x", "only the name and the age"),
+        ("get cm", "does not keep"),
+    ] {
+        let reply = kubectl::Shell::default().run(
+            cluster.context(),
+            Environment::of_workbench::<()>(None),
+            Input::Pasted(block),
+        );
+        assert!(reply.outcome.notes.concat().contains(note), "{block}: {reply:?}");
+    }
+}
+
+#[test]
+fn tables_count_the_keys_of_config_maps_and_secrets() {
+    for (create, kind, row) in [("cm", "cm", "x 2 "), ("secret generic", "secret", "x Opaque 2 ")] {
+        let block = format!(
+            "create {create} x --from-literal=a=1 --from-literal=b=2 > /dev/null\nget {kind} x --no-headers"
+        );
+        let output = Shell::new().run(&block).output;
+        assert!(
+            Vec::from_iter(output.split_whitespace())
+                .join(" ")
+                .starts_with(row),
+            "{output}"
+        );
+    }
 }

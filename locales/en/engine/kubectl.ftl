@@ -85,3 +85,5 @@ kubectl_unknown_program = The simulation does not run programs, so it assumes th
 kubectl_unknown_node = There is no Node { $name }. In a real cluster, a Pod with that nodeName stays Pending until it is deleted. Here, it can appear as Running.
 kubectl_secret_values = The simulation does not keep the values of Secrets.
 shell_file_not_saved = { $name } is not a valid manifest, so it lasts only until you reload the page.
+kubectl_only_name_and_age = kubeloupe prints only the name and the age of some kinds, so a real cluster can show more. Use -o yaml for their other fields.
+shell_file_read_and_written = This command reads and writes the same file. A real shell usually empties the file before it is read, so write to another name there.

@@ -85,3 +85,5 @@ kubectl_unknown_program = 模拟不运行程序，因此假定该程序在 10 �
 kubectl_unknown_node = 没有名为 { $name } 的节点。在真实集群中，使用该 nodeName 的 Pod 会一直处于 Pending，直到被删除。在这里，它可能显示为 Running。
 kubectl_secret_values = 模拟不保留 Secret 的值。
 shell_file_not_saved = { $name } 不是有效的清单，因此只保留到重新加载页面为止。
+kubectl_only_name_and_age = 对于某些类别，kubeloupe 只输出名称和存在时长，因此真实集群可能显示更多内容。要查看其他字段，请使用 -o yaml。
+shell_file_read_and_written = 此命令读写同一个文件。真实的 shell 通常会在读取之前清空该文件，因此在真实环境中请写入另一个文件。

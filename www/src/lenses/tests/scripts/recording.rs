@@ -6,9 +6,8 @@ use std::fs;
 use std::sync::LazyLock;
 
 /// The columns that may differ or be missing.
-const PERMITTED_COLUMNS: [&str; 11] = [
+const PERMITTED_COLUMNS: [&str; 10] = [
     "AGE",
-    "DATA",
     "SECRETS",
     "CREATED AT",
     "DURATION",
