@@ -30,8 +30,8 @@ lesson:
   page:
     seen:
       - kubectl get secret tls
-      - NAME   AGE
-      - tls    1s
+      - NAME   TYPE                DATA   AGE
+      - tls    kubernetes.io/tls   2      1s
   show: [uids]
   hide: ["* shop/web-*"]
   challenge:
@@ -54,6 +54,7 @@ lesson:
               annotations: &issued { example.com/issued-for: shop.example.com }
               ownerReferences: [{ apiVersion: apps/v1, kind: Deployment, name: web, uid: e90b }]
             type: kubernetes.io/tls
+            data: { tls.crt: "", tls.key: "" }
         # The slow cluster takes 22 seconds to start it.
         - at: 158s
           create:
