@@ -109,4 +109,3 @@ steps:
 related: [heartbeats, recovery, expectations]
 gallery: [node-failure]
 incident: reports
-internal: true

@@ -146,4 +146,3 @@ steps:
 related: [owners, invalid-references, references, discovery]
 gallery: [background-deletion, names-and-uids]
 incident: wiki
-internal: true

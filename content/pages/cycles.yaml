@@ -99,4 +99,3 @@ steps:
 related: [cascade, references, collector]
 gallery: [blocking-references, foreground-deletion]
 incident: orders
-internal: true

@@ -125,4 +125,3 @@ sections:
 related: [expectations, pod-termination, controller]
 gallery: [self-healing]
 incident: chat
-internal: true

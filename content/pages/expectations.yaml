@@ -170,4 +170,3 @@ sections:
 related: [rollout, controller, deletion-expectations]
 gallery: [self-healing]
 incident: encoders
-internal: true

@@ -112,4 +112,3 @@ steps:
 related: [template-hash, adoption, cleanup]
 gallery: [rolling-update]
 incident: encoders
-internal: true

@@ -121,4 +121,3 @@ steps:
 related: [zones, heartbeats, circuit-breaker]
 gallery: [zone-rates]
 incident: mail
-internal: true

@@ -93,7 +93,7 @@ test("the first result for an article's own message is its case", () => {
   const misses = ARTICLES.flatMap(({ id, cases }) =>
     cases.flatMap((one) =>
       (one.messages ?? []).flatMap((message) => {
-        const [first] = find(message).entries;
+        const [first] = find(message);
         return first.path === `learn/${id}/#case-${one.id}` && first.message ? [] : [[message, first.path]];
       }),
     ),
@@ -103,23 +103,24 @@ test("the first result for an article's own message is its case", () => {
 
 test("one of the first three results states the answer, and no other cause has the pasted message", () => {
   const misses = Object.entries(QUERIES).filter(([query, answer]) => {
-    const { entries } = find(query);
+    const entries = find(query);
     const answers = ({ title, summary }) => new RegExp(answer, "i").test(`${title} ${summary}`);
     return !entries.slice(0, 3).some(answers) || !entries.filter(({ message }) => message).every(answers);
   });
   assert.deepEqual(misses, []);
 });
 
-test("a query that has little in common with any page is called a weak match", () => {
-  assert.equal(find("ingress returns 502 bad gateway behind cloudflare for my pod").isWeak, true);
-  assert.equal(find("x509: certificate has expired or is not yet valid").isWeak, true);
-  assert.equal(find("0/3 nodes are available: pod has unbound immediate PersistentVolumeClaims").isWeak, true);
-  assert.equal(find("namespace stuck in terminating").isWeak, false);
-  assert.equal(find("namespace stuck in termin").isWeak, false);
+test("quotation marks do not change the results", () => {
+  const query = 'my billing-test namespace is stuck in "Terminating"';
+  assert.deepEqual(find(query), find(query.replaceAll('"', "")));
+});
+
+test("the last word of a query may be unfinished", () => {
+  assert.match(find("namespace stuck in termin")[0].path, /^learn\/namespaces\//);
 });
 
 test("the case that quotes a pasted message comes before one that only shares its other words", () => {
-  const [first] = find('error killing pod: failed to "KillContainer" context deadline exceeded FailedKillPod').entries;
+  const [first] = find('error killing pod: failed to "KillContainer" context deadline exceeded FailedKillPod');
   assert.equal(first.path, "learn/pod-termination/#case-cannot-stop");
 });
 

@@ -124,8 +124,6 @@ test("the search loads on first use, finds what askers need, and keeps the query
   const first = page.locator("dialog.search a").first();
   assert.match(await first.locator("code").innerText(), /progress deadline|ProgressDeadlineExceeded/);
   assert.match(await first.getAttribute("href"), /learn\/rollout\/#case-/);
-  await search(page, "ingress returns 502 bad gateway behind cloudflare for my pod");
-  await page.getByText("Nothing matches well.").waitFor();
   await search(page, '<img src=/secret onerror=alert(1)> "finalizer');
   await assertAccessible(page);
   assert.equal(searchFiles().length, 2);

@@ -13,15 +13,11 @@ export interface SearchEntry {
   messages?: string[];
   summary: string;
   text?: string;
-  /** Whether it is about a controller's internals. */
-  isInternal?: boolean;
 }
 
-export interface SearchResults {
-  /** Each has the message that the query repeats, if there is one. */
-  entries: (SearchEntry & { message: string | undefined })[];
-  /** Whether the first entries show too little of what the query is about. */
-  isWeak: boolean;
+export interface SearchResult extends SearchEntry {
+  /** The message that the query repeats, if there is one. */
+  message: string | undefined;
 }
 
 const MAX_RESULTS = 10;
@@ -30,10 +26,8 @@ const MIN_SHARE_OF_BEST_SCORE = 0.2;
 const MAX_QUERY_LENGTH = 2000;
 const FIELD_WEIGHTS = { title: 2, asked: 2, messages: 2, summary: 1.5, text: 1 };
 const KIND_WEIGHTS = { lesson: 1, case: 1, incident: 0.6, puzzle: 0.6, figure: 0.6, manual: 0.5 };
-const INTERNAL_WEIGHT = 0.6;
 /** A query repeats a message if they have this share of the shorter one's words in common. */
 const MIN_SHARE_OF_MESSAGE = 0.7;
-const MIN_COVERAGE = 0.4;
 const STOP_WORDS = new Set(
   "a an and are as at be but by can do does for from how i in is it its my of on or that the this to vs was what when which who why with 的 了 是 吗 我".split(
     " ",
@@ -71,14 +65,12 @@ export class SearchIndex {
   }
 
   /** A page of the manual appears only with its best section. */
-  find(query: string): SearchResults {
-    const all = words(query.slice(0, MAX_QUERY_LENGTH));
-    // A message quotes the user's own names.
-    const wanted = all.length > 5 ? words(query.slice(0, MAX_QUERY_LENGTH).replace(/"[^"\s]*"/g, " ")) : all;
+  find(query: string): SearchResult[] {
+    const wanted = words(query.slice(0, MAX_QUERY_LENGTH));
     const entryOf = (id: number) => this.#entries[id] as SearchEntry;
     const results = this.#index.search([...new Set(wanted)].join(" "), {
       boost: FIELD_WEIGHTS,
-      boostDocument: (id) => KIND_WEIGHTS[entryOf(id).kind] * (entryOf(id).isInternal ? INTERNAL_WEIGHT : 1),
+      boostDocument: (id) => KIND_WEIGHTS[entryOf(id).kind],
       // The last word may be unfinished.
       prefix: (word, index, terms) => index === terms.length - 1 && word.length > 2,
     });
@@ -93,27 +85,10 @@ export class SearchIndex {
     // A message that is only similar has another cause, so it is not shown.
     const matches = [...pages.values()].map((entry) => ({ entry, match: matchingMessage(entry, terms) }));
     const mostShared = Math.max(1, ...matches.map(({ match }) => match?.shared ?? 0));
-    const entries = matches
+    return matches
       .map(({ entry, match }) => ({ ...entry, message: match?.shared === mostShared ? match.message : undefined }))
       .sort((a, b) => Number(a.message === undefined) - Number(b.message === undefined))
       .slice(0, MAX_RESULTS);
-    const isGood = (entry: (typeof entries)[number]) =>
-      entry.message !== undefined || this.#coverage(entry, wanted) >= MIN_COVERAGE;
-    return { entries, isWeak: !entries.slice(0, 3).some(isGood) };
-  }
-
-  /** The share of a query's words that an entry has outside its long text. A rare word counts for more. */
-  #coverage({ kind, title, asked = [], messages = [], summary, text = "" }: SearchEntry, query: string[]): number {
-    const own = [...termsOf(words([title, ...asked, ...messages, summary, kind === "lesson" ? "" : text].join(" ")))];
-    let [covered, total] = [0, 0];
-    for (const [index, word] of query.entries()) {
-      const wanted = term(word);
-      if (wanted === null) continue;
-      const weight = Math.log((1 + this.#entries.length) / (1 + this.#index.search(word).length));
-      total += weight;
-      if (own.some((one) => (index === query.length - 1 ? one.startsWith(wanted) : one === wanted))) covered += weight;
-    }
-    return covered / total;
   }
 }
 

@@ -1,7 +1,7 @@
 // The search dialog. It downloads the whole index, so a query never leaves the page.
 import * as messages from "../../web/npm/dist/locales/messages.js";
 import { create } from "../../web/npm/src/dom.js";
-import { SearchIndex, type SearchResults } from "./search-index.js";
+import { SearchIndex, type SearchResult } from "./search-index.js";
 
 const KIND_LABELS = {
   lesson: messages.search_lesson,
@@ -28,7 +28,7 @@ export function showSearch(indexUrls: Record<"en" | "zh", URL>, lang: string): v
   const [status, list] = [create("p", { role: "status" }, messages.search_about(lang)), create("ol", {})];
   const close = create("button", { type: "button" }, messages.app_close(lang));
   const dialog = create("dialog", { class: "search", "aria-label": label }, input, close, status, list);
-  const item = ({ message, ...entry }: SearchResults["entries"][number]) => {
+  const item = ({ message, ...entry }: SearchResult) => {
     const link = create(
       "a",
       { href: new URL(`../${entry.path}`, indexUrls.en).href },
@@ -44,9 +44,9 @@ export function showSearch(indexUrls: Record<"en" | "zh", URL>, lang: string): v
       const query = input.value.trim();
       const index = await loadIndex(indexUrls[lang === "en" && !/\p{Script=Han}/u.test(query) ? "en" : "zh"]);
       if (query !== input.value.trim()) return;
-      const { entries, isWeak } = index.find(query);
+      const entries = index.find(query);
       list.replaceChildren(...entries.map(item));
-      const found = isWeak ? messages.search_weak(lang) : messages.search_count(lang, { count: entries.length });
+      const found = messages.search_count(lang, { count: entries.length });
       const result = entries.length > 0 ? found : messages.search_nothing(lang);
       status.textContent = query ? result : messages.search_about(lang);
     } catch {

@@ -48,7 +48,6 @@ search_label = Search, or paste an error
 search_about = This searches the lessons, incidents, puzzles, figures and manual. Your query stays in this page.
 search_count = Results: { $count }
 search_nothing = Nothing matches. Try other words, or the exact message.
-search_weak = Nothing matches well. These pages only have some of your words.
 search_failed = The search could not be loaded. Check your connection, and try again.
 search_lesson = Lesson
 search_case = Answer

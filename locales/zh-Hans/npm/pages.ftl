@@ -48,7 +48,6 @@ search_label = 搜索，或粘贴错误信息
 search_about = 搜索范围包括课程、故障排查、谜题、插图和手册。你的查询不会离开本页面。
 search_count = 结果：{ $count } 条
 search_nothing = 没有匹配的结果。请换几个词，或粘贴完整的消息。
-search_weak = 没有很匹配的结果。下面的页面只包含你输入的部分词语。
 search_failed = 无法加载搜索。请检查网络连接后重试。
 search_lesson = 课程
 search_case = 解答

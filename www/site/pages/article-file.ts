@@ -41,8 +41,6 @@ export interface ArticleFile {
   related: string[];
   gallery: string[];
   incident: string;
-  /** Whether the lesson is about a controller's internals, which few people search for. */
-  internal?: boolean;
 }
 
 const files = new Map<string, ArticleFile>();

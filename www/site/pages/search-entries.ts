@@ -21,10 +21,7 @@ const shortened = (text: string) => (text.length > SUMMARY_LENGTH ? `${text.slic
 
 /** One entry for the article's own question, and one for each of its cases. `markup` is the article's content. */
 export function articleEntries(source: Source, lang: string, markup: string): SearchEntry[] {
-  const [{ answer, asked, cases, internal: isInternal = false }, path] = [
-    articleFile(source),
-    pagePath(source.id, lang),
-  ];
+  const [{ answer, asked, cases }, path] = [articleFile(source), pagePath(source.id, lang)];
   // The related pages and the incident are not the article's subject.
   const text = textOf(/<article>(.*)<h2 id="related"/s.exec(markup)?.[1] ?? "");
   const page = plainText(source.question, lang);
@@ -37,7 +34,6 @@ export function articleEntries(source: Source, lang: string, markup: string): Se
       asked: inLanguage(asked),
       summary: plainText(answer, lang),
       text: `${plainText(source.title, lang)} ${text}`,
-      isInternal,
     },
     ...cases.map(
       ({ id, question, asked, messages, answer }): SearchEntry => ({
@@ -47,7 +43,6 @@ export function articleEntries(source: Source, lang: string, markup: string): Se
         asked: inLanguage(asked),
         messages: messages ?? [],
         summary: plainText(answer, lang),
-        isInternal,
       }),
     ),
   ];
