@@ -66,6 +66,20 @@ cases:
       en: A ReplicaSet replaces a Failed Pod but does not delete it, and by default PodGC deletes finished Pods only when the cluster has more than 12,500. Delete them yourself, or lower the controller manager's `--terminated-pod-gc-threshold`.
       zh: ReplicaSet 会替换 Failed 的 Pod，但不会删除它；默认情况下，集群中已结束的 Pod 超过 12500 个时 PodGC 才会清理。请自己删除它们，或者调低控制器管理器的 `--terminated-pod-gc-threshold`。
     fix: delete-finished
+  - id: rejected-pods
+    question:
+      en: Why does my ReplicaSet have hundreds of Failed Pods?
+      zh: ReplicaSet 为什么有成百上千个 Failed 的 Pod？
+    asked:
+      en: [deployment creates thousands of pods in OutOfcpu or OutOfmemory, pods fail with NodeAffinity or SysctlForbidden]
+      zh: [Deployment 不断创建 OutOfcpu 的 Pod, kubelet 拒绝 Pod]
+    messages:
+      # pkg/kubelet/kubelet.go and pkg/kubelet/lifecycle/predicate.go
+      - "Pod was rejected: Node didn't have enough resource: cpu, requested: 2000, used: 3100, capacity: 4000"
+    answer:
+      en: Usually a kubelet rejects each new Pod, and the ReplicaSet replaces it at once without deleting it. A common cause is `nodeName` in the template, which bypasses the scheduler and sends every Pod to the same full node. Fix the cause before you delete the Pods.
+      zh: 通常是 kubelet 拒绝了每个新 Pod，而 ReplicaSet 会立即替换它，却不删除它。常见的原因是模板中的 `nodeName`：它绕过调度器，把每个 Pod 都送到同一个已满的节点上。请先消除原因，再删除这些 Pod。
+    fix: stop-rejections
 fixes:
   - id: find-failure
     title:
@@ -122,6 +136,18 @@ fixes:
     risk:
       en: You can no longer roll back to a revision whose ReplicaSet was deleted.
       zh: ReplicaSet 被删除之后，你就无法再回滚到对应的版本。
+  - id: stop-rejections
+    title:
+      en: Stop creating Pods that the kubelet rejects
+      zh: 不再创建会被 kubelet 拒绝的 Pod
+    say:
+      en: The STATUS column has the kubelet's reason, such as `OutOfcpu` or `SysctlForbidden`. If the template sets `nodeName`, replace it with a `nodeSelector`, so that the scheduler checks the node first. Otherwise, remove the setting that the node refuses, or select nodes that allow it. Then [delete the Failed Pods](cleanup#fix-delete-finished).
+      zh: STATUS 列显示 kubelet 给出的原因，例如 `OutOfcpu` 或 `SysctlForbidden`。如果模板设置了 `nodeName`，请改用 `nodeSelector`，让调度器先检查节点。否则，请去掉节点拒绝的设置，或者选择允许该设置的节点。然后[删除 Failed 的 Pod](cleanup#fix-delete-finished)。
+    commands:
+      - kubectl get pods -n NAMESPACE --field-selector=status.phase=Failed
+    risk:
+      en: Changing the template starts a rollout, and the new Pods stay Pending if no selected node has room. Until they are available, the old ReplicaSet can keep creating Pods that fail. With the `Recreate` strategy, a rollout stops every Pod before it starts a new one.
+      zh: 修改模板会触发上线；如果选中的节点都放不下，新的 Pod 会一直 Pending。在它们可用之前，旧的 ReplicaSet 可能继续创建会失败的 Pod。如果策略是 `Recreate`，上线时会先停止所有 Pod，再启动新的。
   - id: delete-finished
     title:
       en: Delete finished Pods and Jobs now

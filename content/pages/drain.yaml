@@ -78,6 +78,17 @@ cases:
       en: The eviction was accepted, and kubectl is waiting for the Pod to be removed. The Pod is held by its grace period, a finalizer or a kubelet that does not answer.
       zh: 驱逐已被接受，kubectl 正在等待 Pod 被移除。拖住这个 Pod 的是宽限期、终结器，或者没有响应的 kubelet。
     page: pod-termination
+  - id: outage
+    question:
+      en: Why did a drain cause an outage, although there is a budget?
+      zh: 明明有干扰预算，腾空为什么还是导致了服务中断？
+    asked:
+      en: [downtime during a node upgrade despite a pdb, drain evicts the pod before its replacement is ready]
+      zh: [配置了 PDB 升级节点时仍然停机, drain 不等新 Pod 就绪]
+    answer:
+      en: "A drain evicts a Pod before its replacement exists, so `maxUnavailable: 1` lets a single replica go down. A budget also counts only the Pods that its selector matches, and trusts their readiness, so a Pod without a readiness probe counts before it can serve."
+      zh: "腾空会在替代者出现之前就驱逐 Pod，所以 `maxUnavailable: 1` 允许唯一的副本停止。此外，预算只统计选择算符匹配的 Pod，并以就绪状态为准，所以没有就绪探针的 Pod 还不能提供服务就会被计入。"
+    fix: keep-serving
   - id: still-cordoned
     question:
       en: Why is the node still SchedulingDisabled after a drain?
@@ -130,6 +141,18 @@ fixes:
     risk:
       en: "The application must be able to run another replica, and another node must have room for it. More replicas do not help with `maxUnavailable: 0` or `minAvailable: 100%`."
       zh: "应用必须能多运行一个副本，其他节点也必须有余量。对于 `maxUnavailable: 0` 或 `minAvailable: 100%`，增加副本没有用。"
+  - id: keep-serving
+    title:
+      en: Keep a replica serving during the next drain
+      zh: 让下一次腾空期间始终有副本提供服务
+    say:
+      en: "Run at least two replicas with a readiness probe, and check that the budget's selector matches them. The budget must allow fewer disruptions than there are replicas. Percentages are rounded up, so even `maxUnavailable: 10%` allows the eviction of a single replica. Do not drain with `--disable-eviction`, which bypasses budgets."
+      zh: "至少运行两个带就绪探针的副本，并确认预算的选择算符能匹配它们。预算允许的干扰数必须小于副本数。百分比会向上取整，所以即使是 `maxUnavailable: 10%`，也允许驱逐唯一的副本。腾空时不要使用 `--disable-eviction`，它会绕过预算。"
+    commands:
+      - kubectl get pdb -A
+    risk:
+      en: The application must be able to run two replicas, and the drain waits if a replacement has no room or never becomes ready. Adding a probe starts a rollout. With the `Recreate` strategy, a rollout stops every Pod before it starts a new one.
+      zh: 应用必须能同时运行两个副本；如果替代的 Pod 无处可放或始终不就绪，腾空就会一直等待。添加探针会触发上线。如果策略是 `Recreate`，上线时会先停止所有 Pod，再启动新的。
   - id: evict-unready
     title:
       en: Allow the eviction of unready Pods

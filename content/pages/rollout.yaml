@@ -76,6 +76,17 @@ cases:
       en: "If its `FailedScheduling` Event reports insufficient resources, the new Pod may need the room that the old one holds. Add capacity, or set `maxSurge: 0` and `maxUnavailable: 1`, so that an old Pod goes first."
       zh: "如果它的 `FailedScheduling` 事件报告资源不足，新 Pod 需要的可能正是旧 Pod 占用的资源。请增加容量，或设置 `maxSurge: 0` 和 `maxUnavailable: 1`，让旧 Pod 先被删除。"
     fix: delete-first
+  - id: wait-for-old
+    question:
+      en: How do I make a rollout wait until the old Pod has gone?
+      zh: 如何让上线等到旧 Pod 消失之后再启动新 Pod？
+    asked:
+      en: [new pod starts while the old one is still terminating, never run two versions at once, Recreate vs RollingUpdate]
+      zh: [旧 Pod 还没退出新 Pod 就启动了, 先停后启, Recreate 和滚动更新的区别]
+    answer:
+      en: "Use the `Recreate` strategy, which creates new Pods only after all old ones have stopped, so the application is down in between. A rolling update does not wait for Terminating Pods, even with `maxSurge: 0`."
+      zh: "请使用 `Recreate` 策略：所有旧 Pod 都停止之后，它才创建新 Pod，所以应用在此期间会中断。滚动更新不会等待 Terminating 的 Pod，即使设置了 `maxSurge: 0` 也是如此。"
+    fix: stop-first
   - id: limits
     question:
       en: What is the difference between `maxSurge` and `maxUnavailable`?
@@ -152,6 +163,16 @@ fixes:
     risk:
       en: An old Pod is deleted before its replacement is known to work. With one replica, the application is down until the new Pod is ready.
       zh: 旧 Pod 会在确认替代者能正常工作之前就被删除。如果只有一个副本，应用会中断，直到新 Pod 就绪。
+  - id: stop-first
+    title:
+      en: Stop all old Pods before new ones start
+      zh: 先停止所有旧 Pod，再启动新 Pod
+    say:
+      en: If two versions must not run together, [change the strategy to `Recreate`](dead-node#fix-recreate). This affects only rollouts, so a Pod that you delete or drain is still replaced while it terminates. A StatefulSet waits in that case too.
+      zh: 如果两个版本不能同时运行，请[把策略改为 `Recreate`](dead-node#fix-recreate)。这只影响上线，所以被删除或被腾空的 Pod 仍会在终止期间就被替换。StatefulSet 在这种情况下也会等待。
+    risk:
+      en: The application is down during every rollout or restart, including one that is already in progress. It stays down if the new version is broken, or if an old Pod is stuck in Terminating on a dead node.
+      zh: 每次上线或重启期间应用都会中断，已经在进行的上线也不例外。如果新版本有问题，或者某个旧 Pod 在故障节点上卡在 Terminating，中断就会一直持续。
 steps:
   2:
     en: A new Pod counts as available once it is ready, which lets the controller delete another old one. A healthy rollout therefore proceeds in rounds, and a larger `maxSurge` can reduce their number.
