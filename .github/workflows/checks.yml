@@ -28,6 +28,11 @@ jobs:
     # The push has already checked a pull request from a branch of this repository.
     if: github.event_name != 'pull_request' || github.event.pull_request.head.repo.full_name != github.repository
     runs-on: ubuntu-24.04
+    strategy:
+      fail-fast: false
+      matrix:
+        # The oldest version that the package supports, and a current one.
+        node: ["20", "24"]
     timeout-minutes: ${{ inputs.release && 180 || 90 }}
     permissions:
       contents: read
@@ -44,6 +49,8 @@ jobs:
         with:
           python-version: "3.11"
       - uses: ./.github/actions/setup
+        with:
+          node-version: ${{ matrix.node }}
       - uses: Swatinem/rust-cache@c19371144df3bb44fab255c43d04cbc2ab54d1c4 # v2.9.1
       - if: ${{ !inputs.release }}
         run: bash .ci/run

@@ -1,12 +1,17 @@
 name: Set up
 description: Installs Node, the Rust version in RUSTUP_TOOLCHAIN, and micromamba.
 
+inputs:
+  node-version:
+    description: The major version of Node.
+    default: "24"
+
 runs:
   using: composite
   steps:
     - uses: actions/setup-node@48b55a011bda9f5d6aeb4c2d9c7362e8dae4041e # v6.4.0
       with:
-        node-version: "20"
+        node-version: ${{ inputs.node-version }}
     - name: Install Rust
       shell: bash
       run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal --no-self-update --component clippy,rustfmt
