@@ -34,6 +34,7 @@ for (const name of ["mkdocs", "zensical"]) {
       '\n--8<-- "included.md"\n',
       fence('--8<-- "owner.yaml"'),
       `\n!!! note\n${indent(fence("two-owners"))}`,
+      "\n``` { .kubeloupe }\nforeground\n```\n",
       fence(LESSON),
     ];
     const site = await createSite(t, name, (text) => text + blocks.join(""));
@@ -50,7 +51,7 @@ for (const name of ["mkdocs", "zensical"]) {
     const { url } = await serveOutput(t, name, site);
     for (let builds = 0; builds < 2; builds++) {
       await build(name, site, url);
-      await readPage(new URL("deletion/", url), { figures: 5, lessons: 1 });
+      await readPage(new URL("deletion/", url), { figures: 6, lessons: 1 });
       await readPage(url, { figures: 1 });
     }
   });

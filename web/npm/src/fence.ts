@@ -75,6 +75,8 @@ export function parseMeta(meta: string, lang: string): FigureOptions {
 function openingLine({ text, meta, path, line }: Fence): number {
   const lines = path !== undefined && existsSync(path) ? readFileSync(path, "utf8").split("\n") : [];
   const block = `${meta.trim() || "kubeloupe"}\n${text}`.split("\n");
-  const startsAt = (start: number) => block.every((row, index) => lines[start + index]?.trimEnd().endsWith(row.trim()));
+  // The opening line can have its options in braces.
+  const bare = (row = "") => row.trim().replace(/\}$/, "").trimEnd();
+  const startsAt = (start: number) => block.every((row, index) => bare(lines[start + index]).endsWith(bare(row)));
   return startsAt(line - 1) ? line : lines.findIndex((_, start) => startsAt(start)) + 1 || line;
 }

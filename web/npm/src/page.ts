@@ -9,6 +9,8 @@ import { FigureError, type FigureProblem, figure } from "./figure.js";
 const FRONT_MATTER = /^(---|\+\+\+)[ \t]*\n(?:.*\n)*?\1[ \t]*$/my;
 /** In MDX, indentation and tags do not hide a fence. */
 const MDX = { disable: { null: ["codeIndented", "htmlFlow", "htmlText"] } };
+/** What follows a fence's marker: `kubeloupe OPTIONS`, or `{ .kubeloupe OPTIONS }` as in Python-Markdown. */
+const INFO = /^(?:kubeloupe (.*)|\{\s*\.kubeloupe(?=[\s}])(.*)\}\s*)$/;
 
 /** A fenced `kubeloupe` block. */
 export interface Block {
@@ -59,9 +61,12 @@ export function findFences(path: string, page: string, isIndented = /\.mdx$/i.te
   for (let node = pending.pop(); node !== undefined; node = pending.pop()) {
     if ("children" in node) {
       for (const child of node.children.reverse()) pending.push(child);
-    } else if (node.type === "code" && node.lang === "kubeloupe") {
+    } else if (node.type === "code") {
+      const [, plain, inBraces] = INFO.exec(`${node.lang} ${node.meta ?? ""}`) ?? [];
+      const meta = plain ?? inBraces;
+      if (meta === undefined) continue;
       const { start: { line = 1, offset: start = 0 } = {}, end: { offset: end = 0 } = {} } = node.position ?? {};
-      fences.push({ text: `${node.value}\n`, meta: node.meta ?? "", path, line, start, end });
+      fences.push({ text: `${node.value}\n`, meta, path, line, start, end });
     }
   }
   return fences;

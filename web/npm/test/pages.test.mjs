@@ -52,6 +52,22 @@ test("blocks are found wherever Markdown allows them, and nowhere else", async (
   assert.deepEqual([tabs.code, results(tabs)[0].scenario], [0, "a.mdx:3"]);
 });
 
+test("a block can name its language and options in braces, as in MkDocs", async () => {
+  const block = (info, text) => `\`\`\`${info}\n${text}\`\`\`\n\n`;
+  const page = [
+    block("{.kubeloupe}", SCENARIO),
+    block(' { .kubeloupe lens="nodes" }', NODES),
+    block("{ .yaml .kubeloupe }", "wrong\n"),
+    block("{ .kubeloupe-example }", "wrong\n"),
+  ];
+  const output = await run("a.md", page.join(""));
+  assert.deepEqual([output.code, output.stderr], [0, ""]);
+  assert.deepEqual(
+    results(output).map(({ scenario }) => scenario),
+    ["a.md:1", "a.md:7"],
+  );
+});
+
 test("each mistake has the page's line, and later blocks still run", async () => {
   const page = [
     fence(`${SCENARIO}lesson: { steps: [{ at: created Secret *, say: a }] }\n`),

@@ -21,7 +21,7 @@ from markdown.postprocessors import Postprocessor
 from markdown.preprocessors import Preprocessor
 
 CLI = Path(__file__).resolve().parents[1] / "cli.js"
-FENCE = re.compile(r"(```|~~~) *kubeloupe\b")
+FENCE = re.compile(r"(```|~~~) *(\{ *\.)?kubeloupe\b")
 # Neither generator tells a Markdown extension which command is running. No option before the command takes a value.
 IS_PREVIEW = next((argument for argument in sys.argv[1:] if not argument.startswith("-")), None) == "serve"
 # MkDocs counts the warnings of the loggers below its own, and fails a strict build if there are any.
