@@ -124,6 +124,8 @@ test("the search loads on first use, finds what askers need, and keeps the query
   const first = page.locator("dialog.search a").first();
   assert.match(await first.locator("code").innerText(), /progress deadline|ProgressDeadlineExceeded/);
   assert.match(await first.getAttribute("href"), /learn\/rollout\/#case-/);
+  assert.deepEqual(await search(page, "xyzzy"), []);
+  await page.getByText("Nothing matches.").waitFor();
   await search(page, '<img src=/secret onerror=alert(1)> "finalizer');
   await assertAccessible(page);
   assert.equal(searchFiles().length, 2);

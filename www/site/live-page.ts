@@ -1,5 +1,6 @@
 // Makes the figures of an article live, and lets the reader copy its commands.
 import * as messages from "../../web/npm/dist/locales/messages.js";
+import { isBrowserSupported } from "../../web/npm/src/browser-support.js";
 import { create } from "../../web/npm/src/dom.js";
 import { LessonPlayer } from "../../web/npm/src/lesson/player.js";
 import type { FrameFile } from "../../web/npm/src/lesson/types.js";
@@ -34,7 +35,7 @@ const visibility = new IntersectionObserver(
   },
   { rootMargin: "300px" },
 );
-for (const box of document.querySelectorAll("[data-wide]")) visibility.observe(box);
+if (isBrowserSupported()) for (const box of document.querySelectorAll("[data-wide]")) visibility.observe(box);
 addEventListener("resize", () => [...players.keys()].map(show));
 
 // Only a secure page has a clipboard.

@@ -1,5 +1,7 @@
 // Registers `<kube-loupe>`. Importing this module on a server does nothing.
 import { FIGURES } from "../dist/generated/element.js";
+import * as messages from "../dist/locales/messages.js";
+import { isBrowserSupported } from "./browser-support.js";
 import type { Rescued } from "./crash.js";
 import { button } from "./dom.js";
 import { Attributes } from "./element/attributes.js";
@@ -259,6 +261,7 @@ export class KubeLoupe extends Base {
     this.removeAttribute("data-lesson");
     await this.#replace(async (downloads) => {
       const { lang, signal } = downloads;
+      if (!isBrowserSupported()) throw new Error(messages.site_old_browser(lang));
       const [source = this.#attributes.isFigure ? undefined : DEFAULT_SOURCE, strings] = await Promise.all([
         this.#opened
           ? textSource(this.#opened.name, this.#opened.text, lang)
