@@ -68,7 +68,7 @@ cargo xtask <command>
   release [--keep-going] [filter…]      run every stage, and make the sampled tests exhaustive
   dist [--brotli]                       what is published, in dist: the site, the npm tarball, the app in one file, checksums
   package [--quick]                     only the npm package, in web/npm/dist; --quick does not optimise it
-  recipes [case…]                       test the site generators, Firefox and both ways to install
+  recipes [case…]                       test the site generators, Firefox, WebKit and both ways to install
   replay PATH…                          replay recordings of the real controllers and compare
   conformance [--help] [option…]        compare forecasts and advice with a real control plane on 127.0.0.1
   schema [1.NN]                         write the core's table of Go types; with a release, add its types first (needs Go)

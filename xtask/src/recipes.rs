@@ -15,7 +15,7 @@ use crate::{
 pub(crate) const SUITE_FOLDER: &str = "tests/recipes";
 
 /// The title of each test starts with one of these names and a colon.
-const CASES: [&str; 9] = [
+const CASES: [&str; 10] = [
     "docusaurus",
     "vitepress",
     "starlight",
@@ -23,6 +23,7 @@ const CASES: [&str; 9] = [
     "hugo",
     "mdbook",
     "firefox",
+    "webkit",
     "tarball",
     "git",
 ];
@@ -52,11 +53,12 @@ pub(crate) fn run(workspace: &Workspace, cases: &[&str]) -> TaskResult {
         tests.env("KUBELOUPE_URL", &url);
         process::run(tests.env("CARGO_TARGET_DIR", workspace.target_dir()))
     };
+    let has_browser_case = cases.contains(&"firefox") || cases.contains(&"webkit");
     // A site build uses every core, and can make a browser test beside it time out. An installation uses only one.
     let (installations, others): (Vec<_>, Vec<_>) = node_tests::test_files(&suite)?
         .into_iter()
-        // This file imports Puppeteer, which only its own case installs.
-        .filter(|file| cases.contains(&"firefox") || !file.ends_with("firefox.test.mjs"))
+        // This file imports Puppeteer and Selenium, which are not installed for every case.
+        .filter(|file| has_browser_case || !file.ends_with("browsers.test.mjs"))
         .partition(|file| file.ends_with("install.test.mjs"));
     process::in_parallel(&[installations, others], |files| run_in_turn(files))
 }
@@ -68,7 +70,9 @@ fn install_programs(workspace: &Workspace, cases: &[&str]) -> TaskResult<Vec<(St
         npm::install(&suite)?;
     }
     let mut variables = Vec::new();
-    for &case in cases {
+    // WebKitGTK has no headless mode, so it needs an X server.
+    let x_server = cases.contains(&"webkit").then_some("xvfb");
+    for case in cases.iter().copied().chain(x_server) {
         let variable = format!("KUBELOUPE_{}", case.to_uppercase());
         let program = match case {
             _ if env::var_os(&variable).is_some() => continue,
@@ -76,6 +80,8 @@ fn install_programs(workspace: &Workspace, cases: &[&str]) -> TaskResult<Vec<(St
             "mdbook" => manual::install_mdbook(workspace)?,
             "hugo" => find_or_install_program(case, "hugo", &variable)?,
             "firefox" => find_or_install_program(case, "firefox-esr", &variable)?,
+            "webkit" => find_or_install_program("WebKitWebDriver", "webkit2gtk-driver", &variable)?,
+            "xvfb" => find_or_install_program("Xvfb", "xvfb", &variable)?,
             _ => continue,
         };
         variables.push((variable, program));

@@ -1,4 +1,4 @@
-// Stills and animated SVG files. tests/recipes plays one in Firefox.
+// Stills and animated SVG files. tests/recipes plays one in Firefox and WebKit.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, test } from "node:test";
@@ -31,7 +31,8 @@ const seek = (page, seconds) =>
 const captionsOf = (page) =>
   page.$$eval(":root > g > set:has(+ rect)", (timings) =>
     timings.map((timing) => {
-      const start = Number(timing.getAttribute("begin").split("+")[1]);
+      const loopStart = Number.parseFloat(document.querySelector("set[id]").getAttribute("begin"));
+      const start = loopStart + Number(timing.getAttribute("begin").split("+")[1]);
       const lines = [...timing.parentNode.querySelectorAll("text")].map((line) => line.textContent.trim());
       return { text: lines.join(" "), start, end: start + Number(timing.getAttribute("dur")) };
     }),

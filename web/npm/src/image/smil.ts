@@ -5,11 +5,13 @@ import { type Appearance, GEOMETRY, type Sample } from "./recorder.js";
 import { element, type SvgFile, translated } from "./svg-file.js";
 import { type Point, simplify, withoutRest } from "./track.js";
 
-/**
- * The id of the animation that restarts at the end of the loop, after the file's prefix. All others are timed from its
- * start.
- */
+/** The id of the animation that restarts once in each loop, after the file's prefix. All others are timed from it. */
 const LOOP = "";
+/**
+ * How long before each loop that animation restarts, which must be while the last picture is at rest. If another
+ * animation ends in the same frame as the restart, WebKit keeps its effect during the next loop.
+ */
+const LEAD_MS = 1000;
 /** How far a simplified track can be from the samples. */
 const TOLERANCE = { pixels: 1, opacity: 0.2 };
 /** The curve of `ease` in stage/blend.ts, and a straight line. */
@@ -17,7 +19,7 @@ const SPLINES = { eased: ".37 0 .63 1", linear: "0 0 1 1" };
 
 const short = (number: number, digits: number) => String(Number(number.toFixed(digits))).replace(/^0\./, ".");
 const period = (start: number, end: number) => ({
-  begin: `${LOOP}.begin+${start / 1000}`,
+  begin: `${LOOP}.begin+${(LEAD_MS + start) / 1000}`,
   dur: `${(end - start) / 1000}`,
 });
 const show = (start: number, end: number) =>
@@ -25,7 +27,7 @@ const show = (start: number, end: number) =>
 
 /** Starts the loop, and hides `poster`, which remains in programs that do not animate. */
 export function loop(duration: number, poster: string): string {
-  const timing = { begin: `0;${LOOP}.end`, dur: `${duration / 1000}` };
+  const timing = { begin: `-${LEAD_MS / 1000};${LOOP}.end`, dur: `${duration / 1000}` };
   return element("g", {}, element("set", { id: LOOP, attributeName: "display", to: "none", ...timing }) + poster);
 }
 

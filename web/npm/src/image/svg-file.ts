@@ -80,7 +80,7 @@ function idPrefix(content: string): string {
 /** Gives ids and classes their prefixes, so that several files can be inlined in one page. Text has no bare quotes. */
 function withOwnNames(markup: string, id: string): string {
   return markup
-    .replace(/ (id="|href="#|(?:begin|end)="(?:0;)?(?=\.[a-z]))/g, ` $1${id}`)
+    .replace(/ (id="|href="#|(?:begin|end)="(?:-[\d.]+;)?(?=\.[a-z]))/g, ` $1${id}`)
     .replace(/(?<= class=")[^"]*/g, (names) => names.replace(/\S+/g, `${CLASS_PREFIX}$&`));
 }
 
