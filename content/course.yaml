@@ -20,7 +20,7 @@
 
 - title: { en: Deletion, zh: 删除 }
   symptom: { en: It will not go away., zh: 它就是删不掉。 }
-  deeper: [cycles, invalid-references, discovery, jobs, cleanup, pod-termination, claims]
+  deeper: [cycles, invalid-references, discovery, jobs, cleanup, claims]
   objectives:
     - en: Choose between background, foreground and orphan deletion.
       zh: 在后台删除、前台删除和孤立删除之间做出选择。

@@ -7,7 +7,7 @@ nodes: { taintDuringPass: true }
 until: 9m
 lesson:
   view: nodes
-  hide: [zone-b, legend]
+  hide: [zone-b, legend, leases]
   title: { en: Failed nodes and evicted Pods, zh: 故障节点与被驱逐的 Pod }
   steps:
     - say: { en: Drag to fail more nodes., zh: 拖动滑块，让更多节点故障。 }

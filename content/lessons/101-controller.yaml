@@ -22,42 +22,46 @@ lesson:
   view: expectations
   hide: [expectations]
   steps:
-    - heading: { en: The API server stores the desired state, zh: API 服务器保存期望状态 }
+    - heading: { en: A deleted Pod is replaced, zh: 被删除的 Pod 会被替换 }
       at: 1s
       say:
-        en: The **API server** stores every object, and kubectl talks only to it. Here it stores a ReplicaSet, `web`, that asks for 3 Pods (`replicas`), and those Pods.
-        zh: "**API 服务器**保存所有对象，kubectl 只与它通信。这里它保存着一个要求有 3 个 Pod（`replicas`）的 ReplicaSet `web`，以及这些 Pod。"
+        en: Each circle is a Pod, a running copy of your application. The ReplicaSet `web` asks for 3 of them. Delete one, and see what happens.
+        zh: 每个圆圈是一个 Pod，即你的应用正在运行的一个副本。ReplicaSet `web` 要求有 3 个。请删除一个，看看会发生什么。
       assert: [{ has: [{ ref: Pod *, count: 3 }] }]
-    - reveal: [controller]
-      say:
-        en: A ReplicaSet is only data. A separate program, a **controller**, keeps making the actual state match the desired state. Give it some work.
-        zh: ReplicaSet 只是数据。另有一个程序不断让实际状态符合期望状态，它就是**控制器**。请给它找点事做。
       options:
         - label: { en: "Delete `web-c`", zh: "删除 `web-c`" }
           on: Pod shop/web-c
           kubectl: kubectl delete pod web-c
+    - at: 9500ms
+      say:
+        en: "`web-c` is shutting down, but **a new Pod has taken its place**. You did not create it, and the **API server** only stores objects. So who did?"
+        zh: "`web-c` 正在关闭，但**一个新的 Pod 已经取代了它**。它不是你创建的，而 **API 服务器**只负责保存对象。那么是谁创建的？"
+      assert: [{ happens: created, times: 1 }, { happens: podReady }]
+      options:
+        - label: { en: Replay it slowly, zh: 慢速重放 }
+          set: { until: 40s }
     - heading: { en: A watch reports each change, zh: 监视报告每一次变化 }
       at: 2s
-      reveal: [watch]
+      reveal: [controller, watch]
       say:
-        en: The deleted Pod is *Terminating* while it shuts down. The controller keeps a request open, a **watch**, on which the API server reports each change as an *event*. This watch is slowed down.
-        zh: 被删除的 Pod 在关闭期间处于 *Terminating* 状态。控制器保持着一个不关闭的请求，即**监视**，API 服务器通过它把每一次变化报告为一个*事件*。这里的监视被放慢了。
-    - reveal: [cache, queues]
-      ask:
-        en: You have deleted `web-c`. The controller's **informer** receives the event, and updates its *cache*, a local copy of the objects. Then it adds an object of the namespace `shop` to the **work queue**, the list of objects to check. Which one?
-        zh: 你删除了 `web-c`。控制器的 **Informer** 接收这个事件，并更新*缓存*，即对象的本地副本。然后它把命名空间 `shop` 中的一个对象加入**工作队列**，即待检查对象的列表。是哪一个？
+        en: It was a **controller**, a program that makes the actual state match the desired state. The API server sends it each change as an *event*, over a **watch**. The purple event says that `web-c` was modified.
+        zh: 是**控制器**，一个让实际状态符合期望状态的程序。API 服务器通过**监视**，把每一次变化作为*事件*发给它。紫色的事件表示 `web-c` 被修改了。
+    - ask:
+        en: The event for `web-c` updates the controller's *cache*, its own copy of the Pods. Then one object joins the **work queue**, the list of things to check. Which one?
+        zh: "`web-c` 的事件更新了控制器的*缓存*，即它自己保存的 Pod 副本。随后有一个对象加入**工作队列**，即待检查对象的列表。是哪一个？"
       next: queued
       choices:
         - value: Pod shop/web-c
+          label: { en: "The Pod `web-c`", zh: "Pod `web-c`" }
           why:
             en: The Pod changed, but it does not say how many Pods there should be.
             zh: 变化的是 Pod，但它并没有说明应该有多少个 Pod。
-        - ReplicaSet shop/web
+        - value: ReplicaSet shop/web
+          label: { en: "The ReplicaSet `web`", zh: "ReplicaSet `web`" }
       why:
         en: The queue gets only the ReplicaSet's name. It does not say what happened.
         zh: 进入队列的只有 ReplicaSet 的名称。队列并不记录发生了什么。
     - at: queued
-      reveal: [worker]
       ask:
         en: A *worker* takes the name `web` from the queue, and counts the Pods in the cache. The deleted Pod, `web-c`, has up to 30 seconds to shut down. When is its replacement created?
         zh: "*工作线程*从队列中取出名称 `web`，并统计缓存中的 Pod。被删除的 `web-c` 最多有 30 秒的时间来关闭。替代它的 Pod 何时被创建？"
@@ -71,17 +75,16 @@ lesson:
           why:
             en: A Terminating Pod no longer counts, so a Pod is already missing.
             zh: Terminating 状态的 Pod 不再计入，所以现在就已经少了一个。
-        - value: never
-          label: { en: "Never, because you deleted it on purpose", zh: 不会创建，因为你是有意删除的 }
+        - value: 10s
+          label: { en: At the next periodic check, zh: 等到下一次定期检查 }
           why:
-            en: The controller does not know why a Pod is missing. It only compares numbers.
-            zh: 控制器不知道 Pod 为什么少了，它只比较数量。
+            en: The controller does not wait for a timer. The event has already put `web` into the queue.
+            zh: 控制器不等定时器。事件已经把 `web` 放进了队列。
       why:
         en: The worker finds fewer Pods than desired, and sends a request (POST) to create one. This pass of comparing and acting is a **sync**.
         zh: 工作线程发现 Pod 比期望的少，于是发出请求（POST）再创建一个。这样一轮比较和行动称为一次**同步**。
     - heading: { en: The kubelet starts the new Pod, zh: kubelet 启动新的 Pod }
       at: podReady
-      focus: [apiServer]
       say:
         en: The worker's *sync* created a replacement, but only as an object. The Pod is assigned to a node, whose agent, the **kubelet**, starts the container and reports that it is ready.
         zh: 工作线程的*同步*创建了替代的 Pod，但它还只是一个对象。Pod 被分配到某个节点，该节点上的代理 **kubelet** 启动容器，并报告它已就绪。
@@ -99,7 +102,7 @@ lesson:
       why:
         en: The actual state matches the desired state, so there is nothing to do. An extra sync is harmless.
         zh: 实际状态已符合期望状态，因此无事可做。多同步一次没有坏处。
-    - pictureOf: 5
+    - at: 10200ms
       say:
         en: "**Recap.** The API server stores the desired state. A watch keeps the controller's cache up to date, and fills its work queue. A worker compares, and sends requests that close the gap."
         zh: "**小结。** API 服务器保存期望状态。监视使控制器的缓存保持最新，并填充工作队列。工作线程进行比较，并发出请求来消除差距。"

@@ -50,8 +50,8 @@ lesson:
   steps:
     - heading: { en: A dependent refers to its owner, zh: 依赖对象引用它的属主 }
       say:
-        en: This is a small web app. Its Pod stores data in a PersistentVolumeClaim, or *claim*. The two arrows that point up are *owner references*, from a *dependent* to its *owner*. Each object also has an identifier, its `uid`.
-        zh: 这是一个小型 Web 应用，它的 Pod 把数据存放在 PersistentVolumeClaim（*PVC*）中。两个向上的箭头是*属主引用*，从*依赖对象*指向它的*属主*。每个对象还有一个标识符，即 `uid`。
+        en: This is a small web app. Each arrow that points up is an **owner reference**, from a *dependent* to its *owner*. The Pod also uses a *claim* for storage.
+        zh: 这是一个小型 Web 应用。每个向上的箭头都是一个**属主引用**，从*依赖对象*指向它的*属主*。Pod 还使用一个 *PVC* 来存储数据。
       assert: [{ has: [{ ref: "* *", count: 2, without: { metadata: { ownerReferences: [] } } }] }]
     - ask:
         en: You delete the Deployment. Which other objects disappear?
@@ -78,28 +78,28 @@ lesson:
             en: The Pod uses the claim, but does not own it.
             zh: Pod 只是使用这个 PVC，并不是它的属主。
       why:
-        en: Deletion follows owner references, one level at a time, and nothing else. The lock on the claim plays no part, because nothing tries to delete the claim.
-        zh: 删除只沿着属主引用逐层传播。PVC 上的锁与此无关，因为没有谁试图删除它。
+        en: Deletion follows owner references, one level at a time. The Service and the claim have none, so they stay.
+        zh: 删除沿着属主引用逐层传播。Service 和 PVC 没有属主引用，所以会留下。
     - heading: { en: The garbage collector deletes the dependents, zh: 垃圾收集器删除依赖对象 }
       at: terminating Pod shop/web-1-a
       say:
-        en: The API server removed only the Deployment. A controller, the *garbage collector*, then sent a DELETE request for each object whose owner was gone. The Pod has a *grace period* of 30 seconds in which to stop.
-        zh: API 服务器只移除了 Deployment。随后，一个叫做*垃圾收集器*的控制器为每个失去属主的对象发送 DELETE 请求。Pod 有 30 秒的*宽限期*用来停止。
+        en: Go back to the first second of the deletion. The API server removed only the Deployment. A controller, the **garbage collector**, deletes each object whose owner is gone. The Pod gets 30 seconds to stop.
+        zh: 回到删除后的第一秒。API 服务器只移除了 Deployment。一个叫做**垃圾收集器**的控制器会删除每个失去属主的对象。Pod 有 30 秒的时间来停止。
       assert:
         - { happens: removed ReplicaSet shop/web-1, after: removed Deployment shop/web }
         - { happens: removed Pod shop/web-1-a, at: 30s..31s }
     - heading: { en: A backup includes owner references, zh: 备份中包含属主引用 }
       at: removed Pod shop/web-1-a
       say:
-        en: The Pod has stopped, and the kubelet has removed it. Suppose that the deletion was a mistake. Restore the Deployment from a backup.
-        zh: Pod 已经停止，kubelet 移除了它。假设这次是误删。请从备份中恢复 Deployment。
+        en: The Pod has stopped too. Suppose that the deletion was a mistake, and that you restore a backup in a new cluster. Note the old Deployment's identifier, its `uid`.
+        zh: Pod 也停止了。假设这次是误删，你要在新的集群中恢复备份。请留意旧 Deployment 的标识符，即它的 `uid`。
       options:
         - label: { en: Restore it, zh: 恢复它 }
           command: kubectl create -f backup/deployment.yaml
-          after: 1s
-          actions:
-            - create: { apiVersion: apps/v1, kind: Deployment, metadata: { name: web, namespace: shop }, spec: *spec }
-    - at: created Deployment shop/web
+          set:
+            actions: null
+            objects: &restored [{ apiVersion: apps/v1, kind: Deployment, metadata: { name: web, namespace: shop, uid: f58b }, spec: *spec }]
+    - at: 1s
       ask:
         en: You deleted the Deployment `web`, and restored it from a backup. (Its new ReplicaSet and Pod are not drawn.) You also restore a Secret that it owned, with its owner reference. What happens to the Secret?
         zh: 你删除了 Deployment `web`，又从备份中恢复了它。（图中省略了它新建的 ReplicaSet 和 Pod。）你再恢复一个原本属于它的 Secret，连同其属主引用。这个 Secret 会怎样？
@@ -117,7 +117,7 @@ lesson:
                   ownerReferences: [{ apiVersion: apps/v1, kind: Deployment, name: web, uid: a1f3 }]
       time: removed Secret shop/tls
       choices:
-        - value: 32s
+        - value: 2s
           label: { en: It is deleted at once, zh: 立即被删除 }
         - value: 6m
           label: { en: It is deleted after a few minutes, zh: 几分钟后被删除 }
@@ -138,18 +138,18 @@ lesson:
       say:
         en: The Secret's reference has the old UID. That owner does not exist, so the reference is *dangling*. The API server accepts it without a check, and the collector deletes the Secret within a second.
         zh: Secret 的引用中写的是旧的 UID。那个属主并不存在，所以引用是*悬空*的。API 服务器不加检查就接受了它，而垃圾收集器不到一秒就删除了 Secret。
-      assert: [{ happens: created Secret shop/tls, at: 32s..33s }, { happens: removed Secret shop/tls, at: 32s..33s }]
+      assert: [{ happens: created Secret shop/tls, at: 2s..3s }, { happens: removed Secret shop/tls, at: 2s..3s }]
     - pin: { Secret shop/tls: "metadata.ownerReferences[0].uid", Deployment shop/web: metadata.uid }
       say:
-        en: Try again in another cluster, where `web` got the UID `f58b`. Edit the Secret's `metadata.ownerReferences` before you restore it.
-        zh: 在另一个集群中再试一次，那里的 `web` 得到的 UID 是 `f58b`。恢复 Secret 之前，请先修改它的 `metadata.ownerReferences`。
+        en: The restored `web` has the UID `f58b`. Edit the Secret's `metadata.ownerReferences`, and restore it again.
+        zh: 恢复出来的 `web` 的 UID 是 `f58b`。请修改 Secret 的 `metadata.ownerReferences`，再恢复一次。
       goals:
         - say: { en: The Secret stays and has an owner, zh: Secret 得以保留，并且有属主 }
           has: [{ ref: Secret shop/tls, without: { metadata: { ownerReferences: [] } } }]
       slider:
         label: { en: Name and UID in the reference, zh: 引用中的名称和 UID }
         set:
-          objects: [{ apiVersion: apps/v1, kind: Deployment, metadata: { name: web, namespace: shop, uid: f58b }, spec: *spec }]
+          objects: *restored
         values:
           - value: old
             label: "`web`, `a1f3`"

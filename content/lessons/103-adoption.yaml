@@ -36,8 +36,8 @@ lesson:
   steps:
     - heading: { en: A ReplicaSet selects Pods by label, zh: ReplicaSet 按标签选择 Pod }
       say:
-        en: "This ReplicaSet wants one Pod with the labels in its *selector*. `controller: true` on the reference marks it as the owner that manages `web-a`, or the Pod's *controller* for short. The arrow is thick because of `blockOwnerDeletion`, which matters only in a foreground deletion."
-        zh: "这个 ReplicaSet 需要一个 Pod，其标签要与它的*选择算符*匹配。引用上的 `controller: true` 表明它是负责管理 `web-a` 的属主，简称这个 Pod 的*控制器*。箭头较粗是因为 `blockOwnerDeletion`，它只在前台删除时起作用。"
+        en: This ReplicaSet wants one Pod with the label in its **selector**, `app=web`. The word *controller* on the arrow marks it as the owner that manages `web-a`.
+        zh: 这个 ReplicaSet 需要一个带有其**选择算符**中的标签 `app=web` 的 Pod。箭头上的*控制器*一词表明它是负责管理 `web-a` 的属主。
     - ask:
         en: You change the label of `web-a` to `app=debug`. What does the ReplicaSet do?
         zh: 你把 `web-a` 的标签改为 `app=debug`。ReplicaSet 会怎么做？
@@ -60,8 +60,8 @@ lesson:
     - heading: { en: A Pod that stops matching is released, zh: 不再匹配的 Pod 会被释放 }
       at: 30s
       say:
-        en: "`web-a` no longer matches, so the ReplicaSet has *released* it by removing its reference, with a PATCH request. The Pod runs on without an owner, and you can debug it undisturbed."
-        zh: "`web-a` 不再匹配，所以 ReplicaSet 用 PATCH 请求移除了自己的引用，*释放*了它。这个 Pod 没了属主，继续运行，你可以不受打扰地调试它。"
+        en: "`web-a` no longer matches, so the ReplicaSet has **released** it. The Pod runs on without an owner, and you can debug it undisturbed."
+        zh: "`web-a` 不再匹配，所以 ReplicaSet **释放**了它。这个 Pod 没了属主，继续运行，你可以不受打扰地调试它。"
       assert: [{ has: [{ ref: Pod shop/web-a, with: { metadata: { ownerReferences: [], deletionTimestamp: null } } }] }]
     - ask:
         en: The ReplicaSet has released `web-a` and created a replacement. You label `web-a` with `app=web` again. How many Pods does the ReplicaSet delete?
@@ -81,13 +81,13 @@ lesson:
             en: It deletes only the surplus, and it still wants one Pod.
             zh: 它只删除多余的部分，仍然需要保留一个 Pod。
       why:
-        en: A ReplicaSet *adopts* every Pod that matches its selector and has no controller, whoever created it. It then has one more Pod than it wants.
-        zh: 只要 Pod 与选择算符匹配、又没有控制器，ReplicaSet 就会*收养*它，无论它是谁创建的。这样一来就多出了一个。
+        en: A ReplicaSet *adopts* every matching Pod that has no controller, whoever created it.
+        zh: 只要 Pod 匹配又没有控制器，ReplicaSet 就会*收养*它，无论它是谁创建的。
     - heading: { en: An adopted Pod can push out another, zh: 被收养的 Pod 可能挤掉别的 Pod }
       at: terminating Pod *
       say:
-        en: The ReplicaSet *adopted* `web-a` and deleted the much newer Pod, which is *Terminating* while it stops. Between Pods of about the same age, the choice is random. A stray Pod with a matching label can push out a real one in this way.
-        zh: ReplicaSet *收养*了 `web-a`，并删除了明显较新的那个 Pod，该 Pod 在停止期间处于 *Terminating* 状态。如果 Pod 年龄相近，选择就是随机的。一个标签碰巧匹配的无关 Pod，就可能这样挤掉正常的 Pod。
+        en: The ReplicaSet **adopted** `web-a`, and deleted the much newer Pod. Any stray Pod with a matching label can push out a real one in this way.
+        zh: ReplicaSet **收养**了 `web-a`，并删除了明显较新的那个 Pod。任何标签碰巧匹配的 Pod，都可能这样挤掉正常的 Pod。
       assert: [{ keeps: [Pod shop/web-a] }]
     - at: removed Pod *
       ask:
@@ -113,8 +113,8 @@ lesson:
         zh: "一个对象可以有多个属主，但只有一个能带 `controller: true`。其他控制器不会去动它。"
     - at: 90s
       say:
-        en: "`copy` has created its own Pod. Now delete `web`. With `--cascade=orphan`, the garbage collector *orphans* its Pod instead of deleting it, by removing the reference."
-        zh: "`copy` 创建了自己的 Pod。现在请删除 `web`。加上 `--cascade=orphan`，垃圾收集器就不会删除它的 Pod，而只是移除引用，把 Pod *孤立*出来。"
+        en: Now delete `web`. If you **orphan** its Pod, the Pod stays and only loses its owner.
+        zh: 现在请删除 `web`。如果**孤立**它的 Pod，这个 Pod 就会保留，只是失去属主。
       options:
         - label: { en: Delete it and orphan its Pod, zh: 删除它并孤立其 Pod }
           on: ReplicaSet shop/web

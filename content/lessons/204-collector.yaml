@@ -47,17 +47,16 @@ lesson:
     - heading: { en: The collector keeps a graph of owner references, zh: 垃圾收集器维护一张属主引用图 }
       at: 1s
       say:
-        en: The garbage collector is a controller that watches every kind. It keeps this graph of owner references in its own memory, apart from the objects in the API server.
-        zh: 垃圾收集器是一个监视所有资源类型的控制器。它在自己的内存中维护这张属主引用图，与 API 服务器中的对象是分开的。
+        en: The garbage collector keeps this graph of owner references in its memory. Everything that it deletes passes through the queue `attemptToDelete`. Give it some work.
+        zh: 垃圾收集器在内存中维护这张属主引用图。它删除的每个对象都要经过队列 `attemptToDelete`。请给它找点事做。
       options:
         - label: { en: "Delete `blue`", zh: "删除 `blue`" }
           on: App shop/blue
           kubectl: kubectl delete app blue
     - at: queued App shop/blue (graphChanges)
-      reveal: [queues]
       ask:
-        en: You have deleted `blue`. The graph still has it, and its watch event waits in `graphChanges`. Which objects will the *graph builder* put into the work queue `attemptToDelete` for this event?
-        zh: 你删除了 `blue`。图中仍然有它，它的监视事件正在 `graphChanges` 中等待。*图构建器*处理这个事件时，会把哪些对象放入工作队列 `attemptToDelete`？
+        en: You have deleted `blue`, and its event waits in `graphChanges`. Which objects does this event put into `attemptToDelete`?
+        zh: 你删除了 `blue`，它的事件正在 `graphChanges` 中等待。这个事件会把哪些对象放入 `attemptToDelete`？
       all: queued (attemptToDelete)
       before: dequeued (attemptToDelete)
       choices:
@@ -74,14 +73,13 @@ lesson:
             en: The Secret's owner is `page`, which still exists.
             zh: Secret 的属主是 `page`，而它还在。
       why:
-        en: The graph lets the builder follow arrows backwards, one level for each event. It also records `blue` in `absentOwnerCache`.
-        zh: 有了这张图，图构建器就能逆着箭头查找，每个事件只查一层。它还把 `blue` 记入 `absentOwnerCache`。
+        en: The *graph builder* follows the arrows backwards, one level for each event.
+        zh: "*图构建器*逆着箭头查找，每个事件只查一层。"
     - heading: { en: A worker checks before it deletes, zh: 工作线程先核实再删除 }
       at: removed ConfigMap shop/page
-      reveal: [worker]
       say:
-        en: The builder queued `page`. The graph can be stale, so a worker first reads `page` with a GET. `absentOwnerCache` saves it a request for the owner, and it sends the DELETE.
-        zh: 图构建器把 `page` 加入了队列。图可能已经过时，所以工作线程先用 GET 读取 `page`。`absentOwnerCache` 让它省去了查询属主的请求，随后它发出 DELETE。
+        en: A **worker** takes `page` from the queue. The graph can be stale, so it first reads `page` again. `absentOwnerCache` says that the owner is gone, and the worker sends the DELETE.
+        zh: "**工作线程**从队列中取出 `page`。图可能已经过时，所以它先重新读取 `page`。`absentOwnerCache` 表明属主已经消失，于是工作线程发出 DELETE。"
     - ask:
         en: The collector has deleted `page`. `token` names it in `metadata.ownerReferences`, and `green` names it in `spec.configMapName`. Which of them are deleted?
         zh: 垃圾收集器删除了 `page`。`token` 在 `metadata.ownerReferences` 中引用了它，`green` 则在 `spec.configMapName` 中引用了它。哪些会被删除？
@@ -99,14 +97,12 @@ lesson:
       why:
         en: The collector reads **only metadata**. It never sees `spec`, and so works for any kind, even a custom one like App.
         zh: 垃圾收集器**只读取元数据**。它从不查看 `spec`，因此适用于任何资源类型，包括 App 这样的自定义类型。
-    - at: 2s
+    - kubectl: kubectl delete app green --cascade=orphan
+      after: 2s
+      at: queued App shop/green (attemptToOrphan)
       ask:
         en: You delete `green` with the orphan policy, which adds a finalizer. A worker must remove that, and a reference. Which goes first, if `theme` is to survive?
         zh: 你用孤立策略删除 `green`，这会添加一个 Finalizer。工作线程要移除它，还要移除一个引用。要让 `theme` 保留下来，必须先移除哪一个？
-      options:
-        - label: { en: "Delete `green` and orphan", zh: "孤立删除 `green`" }
-          after: 1s
-          kubectl: kubectl delete app green --cascade=orphan
       count: referenceRemoved ConfigMap shop/theme
       before: finalizerRemoved App shop/green
       choices:

@@ -134,7 +134,7 @@ lesson:
                 spec: { storageClassName: manual, accessModes: [ReadWriteOnce], resources: *size }
                 status: { phase: Pending }
     - at: end
-      pin: { PersistentVolume disk: spec.claimRef.uid }
+      pin: { PersistentVolume disk: spec.claimRef.uid, PersistentVolumeClaim: status.phase }
       say:
         en: The new claim stays Pending. It has the same name, but another UID, so the volume does not accept it. If its StorageClass could create volumes, it would get a new, empty one.
         zh: 新的 PVC 一直处于 Pending。它的名称相同，UID 却不同，所以卷不接受它。如果它的 StorageClass 能够创建卷，它会得到一个新的空卷。

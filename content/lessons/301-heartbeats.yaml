@@ -54,10 +54,10 @@ lesson:
         zh: 控制器分不清节点是宕机还是失联。50 秒（Kubernetes 1.32 之前为 40 秒）没有心跳后，它把状况设为 Unknown，kubectl 把它显示为 NotReady。
     - heading: { en: A taint starts the countdown, zh: 污点启动倒计时 }
       at: tainted Node node-1
-      pin: { Pod shop/web: &seconds "spec.tolerations[0].tolerationSeconds", Pod shop/api: *seconds, Pod shop/agent: "spec.tolerations[0].operator" }
+      pin: { Pod shop/api: "spec.tolerations[0].tolerationSeconds", Pod shop/agent: "spec.tolerations[0].operator" }
       say:
-        en: When `node-1` misses its heartbeats, its Pods are marked not ready, and it gets a NoExecute **taint**, a mark that tells Pods to leave. A Pod with a matching **toleration** can stay for a time, or forever. Otherwise it is **evicted**, which here means deleted. The API server adds a toleration to each new Pod that has none.
-        zh: "`node-1` 的心跳中断后，它的 Pod 被标记为未就绪，节点被添加 NoExecute **污点**，这个标记要求 Pod 离开。带有匹配**容忍度**的 Pod 可以留下一段时间，或一直留下；否则就会被**驱逐**，在这里也就是被删除。API 服务器会给没有容忍度的新 Pod 添加一个。"
+        en: The silent node gets a NoExecute **taint**, a mark that tells its Pods to leave. Each Pod's **toleration** says how long it may stay. When its ring runs out, the Pod is **evicted**, which here means deleted.
+        zh: 失联的节点得到一个 NoExecute **污点**，这种标记要求它的 Pod 离开。每个 Pod 的**容忍度**规定它还能停留多久。圆环走完时，Pod 就被**驱逐**，在这里也就是被删除。
     - timeline: { lanes: [Node node-1, Pod shop/api, Pod shop/web, Pod shop/agent], alone: true, until: 12m }
       ask:
         en: "`node-1` is tainted. `api` has a toleration of 60 seconds, `agent` one without a time, and `web` the API server's default. Which is evicted first?"

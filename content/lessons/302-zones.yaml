@@ -15,32 +15,34 @@ lesson:
     en: Why are Pods not evicted when many nodes are NotReady?
     zh: 大量节点 NotReady 时，Pod 为什么没有被驱逐？
   view: nodes
-  hide: [zone-b, legend]
+  hide: [zone-b, legend, leases]
   steps:
     - heading: { en: Failed nodes are tainted one at a time, zh: 故障节点逐个被添加污点 }
+      at: 1s
       say:
-        en: A **zone** is a group of nodes that can fail together, such as one data centre. Each tile is a node, and each circle a Pod.
-        zh: "**可用区**是一组可能同时故障的节点，例如一个数据中心。每个方块是一个节点，每个圆圈是一个 Pod。"
+        en: Each tile is a **node**, a machine of your cluster. Each circle is a **Pod**, a running copy of an application. These nodes share a **zone**, such as one data centre, so they can fail together.
+        zh: 每个方块是一个**节点**，即集群中的一台机器。每个圆圈是一个 **Pod**，即应用正在运行的一个副本。这些节点同属一个**可用区**（例如一个数据中心），所以可能同时故障。
       options:
         - label: { en: Fail five nodes, zh: 让五个节点故障 }
           on: zone-a
-          after: 25s
+          after: 24s
           actions: [{ fault: { zoneOutage: { zone: zone-a, count: 5 } } }]
     - at: queued
       reveal: [rateLimiter]
       nth: 5
       say:
-        en: Nodes that fail become Unknown, and join their zone's queue. To get its NoExecute taint, a node needs a **token** from the zone's **rate limiter**. Until then, its Pods get no traffic, but are not evicted.
-        zh: 发生故障的节点变为 Unknown，进入所在可用区的队列。节点必须从可用区的**限速器**拿到**令牌**，才会被添加 NoExecute 污点。在此之前，它的 Pod 不再接收流量，但不会被驱逐。
+        en: A *controller* of Kubernetes notices the silent nodes, and queues them at a gate. A node that passes turns red, and gets a **taint** named NoExecute. A taint is a mark that tells the node's Pods to leave.
+        zh: Kubernetes 的一个*控制器*发现了失联的节点，让它们在闸门前排队。通过闸门的节点变成红色，并得到名为 NoExecute 的**污点**。污点是一种标记，要求节点上的 Pod 离开。
     - reveal: [threshold]
-      at: 2m
+      at: 7m
       say:
-        en: A token arrives every 10 seconds. It admits one node, however many Pods that node runs. The failed nodes are soon all tainted, and their Pods' timers run. The bar shows the share of nodes that are not ready, with a threshold.
-        zh: 每 10 秒产生一个令牌。一个令牌放行一个节点，与节点上有多少 Pod 无关。这些故障节点很快都有了污点，它们的 Pod 开始倒计时。进度条显示未就绪节点的比例，以及一个阈值。
+        en: The gate lets one node through every 10 seconds. Five minutes after its taint, a node's Pods are **evicted**, or deleted, so that they can be replaced elsewhere. The bar counts the failed nodes.
+        zh: 闸门每 10 秒放行一个节点。得到污点五分钟后，节点上的 Pod 会被**驱逐**，也就是删除，以便在别处得到替换。进度条统计故障的节点。
       assert:
         - { happens: tainted, times: 5 }
         - { happens: tainted, at: 70s..71s }
         - { happens: tainted, at: 110s..111s }
+        - { happens: evicted, times: 5, at: 370s..411s }
         - { never: zoneState }
     - ask:
         en: Five failed nodes of `zone-a` were tainted in turn. Suppose that six of its ten nodes fail instead. What does the controller do with the rate at which it taints them?
@@ -63,8 +65,8 @@ lesson:
         - value: PartialDisruption
           label: { en: It lowers the rate, zh: 降低速率 }
       why:
-        en: "At least 3 nodes, and at least 55%, are not ready: a **partial disruption**. That suggests a network problem, so the rate drops to 0. A zone with over 50 nodes would only slow down. Running timers continue."
-        zh: 至少 3 个节点、且至少 55% 的节点未就绪：这是**部分中断**。它更像是网络问题，于是速率降为 0。节点超过 50 个的可用区则只会放慢速度。已经开始的计时不受影响。
+        en: With at least 3 nodes and 55% of a zone not ready, it is in a **partial disruption**, and the gate closes. A zone of over 50 nodes would only slow down.
+        zh: 可用区中至少 3 个且至少 55% 的节点未就绪时，就是**部分中断**，闸门随之关闭。节点超过 50 个的可用区则只会放慢速度。
       assert: [{ happens: tainted, times: 5 }, { has: [{ ref: Node zone-a-*, count: 10 }] }]
     - heading: { en: Partial and full disruptions, zh: 部分中断与完全中断 }
       at: 140s
@@ -81,8 +83,8 @@ lesson:
             - race: true
               timeline: { lanes: [Node zone-a-01, Node zone-a-02, Node zone-a-03, Node zone-a-04, Node zone-a-05, Node zone-a-06], alone: true, from: 60s, until: 90s }
               say:
-                en: The controller notices the nodes a few seconds apart, and the first one takes a waiting token before the rate drops. This is a race, so a real cluster usually taints about one node.
-                zh: 控制器是相隔几秒陆续发现这些节点的，第一个节点赶在速率下降之前拿到了现成的令牌。这是一场竞态，所以真实集群通常会给大约一个节点添加污点。
+                en: The controller notices the nodes a few seconds apart, and the first one passes before the gate closes. This is a race, so a real cluster usually taints about one node.
+                zh: 控制器是相隔几秒陆续发现这些节点的，第一个节点赶在闸门关闭之前通过了。这是一场竞态，所以真实集群通常会给大约一个节点添加污点。
               assert: [{ happens: tainted, times: 1 }]
         - label: { en: Continue, zh: 继续 }
     - ask:

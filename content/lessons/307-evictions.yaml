@@ -62,14 +62,13 @@ lesson:
     en: Why was my Pod Evicted or OOMKilled?
     zh: 我的 Pod 为什么被驱逐（Evicted）或 OOMKilled？
   view: nodes
-  hide: [rateLimiter, legend]
+  hide: [rateLimiter, legend, leases]
   steps:
     - heading: { en: A node can run out of memory, zh: 节点的内存可能耗尽 }
       at: 500ms
-      pin: { Pod shop/web-a: &limit "spec.containers[0].resources.limits" }
       say:
-        en: A container's memory **request** is what its node reserves for it. Its **limit** is the most that it may use. `db` requests 700Mi. Each `web` Pod requests 100Mi, with a limit of 420Mi.
-        zh: 容器的内存**请求量**是节点为它预留的量，**上限**是它最多可以使用的量。`db` 请求了 700Mi；每个 `web` Pod 请求 100Mi，上限是 420Mi。
+        en: A container's memory **request** is what its node reserves for it, and its **limit** is the most that it may use. A *disruption budget* asks that every `web` Pod stay up. See how much that helps.
+        zh: 容器的内存**请求量**是节点为它预留的量，**上限**是它最多可以使用的量。一个*干扰预算*要求每个 `web` Pod 都保持运行。看看它能起多大作用。
       assert:
         - { has: [{ ref: Pod shop/db, with: { spec: { containers: [{ resources: { requests: { memory: 700Mi } } }] } } }] }
         - { has: [{ ref: Pod shop/web-*, count: 3, with: { spec: { containers: [{ resources: { requests: { memory: 100Mi }, limits: { memory: 420Mi } } }] } } }] }
@@ -102,7 +101,6 @@ lesson:
         - { happens: budgetViolated }
         - { has: [{ ref: Pod shop/web-a, with: { status: { phase: Failed, reason: Evicted } } }] }
     - focus: [Node node-2]
-      pin: { Pod shop/web-b: *limit }
       ask:
         en: "`web-b` grows to 600Mi, past its memory limit. Its node has memory to spare. What happens to the Pod?"
         zh: "`web-b` 用到了 600Mi，超过了内存上限，而它的节点还有富余的内存。这个 Pod 会怎样？"
@@ -125,8 +123,7 @@ lesson:
         zh: 内核杀死容器，kubelet 随后在同一个 Pod 中重新启动它。
     - heading: { en: An OOM kill restarts only the container, zh: OOM 只会让容器重启 }
       at: 30s
-      reveal: [budgets]
-      pin: { Pod shop/web-b: [*limit, "status.containerStatuses[0].lastState.terminated.reason"] }
+      pin: { Pod shop/web-b: "status.containerStatuses[0].lastState.terminated.reason" }
       say:
         en: Past its limit, `web-b` gets **a container restart**, which is no eviction. The trace is a restart count, and `OOMKilled` as the last state. A third way is to drain `node-2`.
         zh: 超过上限的 `web-b` 发生了**容器重启**，这并不是驱逐。痕迹是重启次数，以及上一次状态中的 `OOMKilled`。第三种方式是腾空 `node-2`。
@@ -175,7 +172,6 @@ lesson:
         zh: 预算只能拦住使用 Eviction API 的客户端，例如腾空。调度器为腾出空间而*抢占* Pod 时也会考虑预算，但可以不遵守它。
     - heading: { en: A taint evicts regardless of budgets, zh: 污点驱逐不考虑预算 }
       pin: { Pod shop/web-c: *cause }
-      timeline: { lanes: [Node node-3, Pod shop/web-c], alone: true, from: 1m, until: 4m }
       at: 3m
       say:
         en: "**A NoExecute taint**, as on the failed `node-3`, leaves the condition `DisruptionTarget` too, but with the reason `DeletionByTaintManager`. On a dead node, the Pod stays Terminating."

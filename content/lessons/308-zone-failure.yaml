@@ -44,15 +44,17 @@ lesson:
   hide: [legend]
   steps:
     - heading: { en: Only the Pods in other zones keep working, zh: 只有其他可用区的 Pod 还能工作 }
+      at: 1s
       say:
         en: A **zone** is a group of nodes that can fail together, such as one data centre. The Deployments `web` and `api` have a Pod in each zone, and `cart` has a single Pod.
         zh: "**可用区**是一组可能同时故障的节点，例如一个数据中心。Deployment `web` 和 `api` 在每个可用区各有一个 Pod，`cart` 则只有一个 Pod。"
       options:
         - label: { en: Fail `zone-a`, zh: 让 `zone-a` 故障 }
           on: zone-a
-          after: 25s
+          after: 24s
           actions: [{ fault: { zoneOutage: { zone: zone-a } } }]
     - at: 55s
+      reveal: [workloads]
       say:
         en: "`web` and `api` each lose a Pod at once, but Kubernetes needs about 50 seconds to notice. `cart` is only lucky: if its own zone had failed, it would be down."
         zh: "`web` 和 `api` 立刻各失去一个 Pod，而 Kubernetes 大约要 50 秒才会发现。`cart` 只是运气好：如果故障的是它所在的可用区，它就中断了。"
@@ -62,15 +64,16 @@ lesson:
         - { never: nodeNotReady }
         - { happens: nodeNotReady, times: 4, at: 65s..80s }
     - heading: { en: Replacements take about six minutes, zh: 替换大约需要六分钟 }
-      at: 3m
+      at: 90s
       reveal: [rateLimiter]
       say:
         en: The failed nodes pass their zone's **gate** one at a time, and get a mark called a **taint**. By default, a Pod tolerates that for 5 minutes. Only then is it **evicted**, or deleted, so that its Deployment creates a replacement.
         zh: 故障节点逐个通过所在可用区的**闸门**，并得到一个称为**污点**的标记。默认情况下，Pod 可以容忍它 5 分钟，之后才被**驱逐**（即删除），Deployment 这时才会创建替代的 Pod。
       assert:
-        - { happens: tainted, times: 4 }
+        - { happens: tainted, times: 4, at: < 3m }
         - { happens: evicted, times: 2, at: 365s..405s }
-    - ask:
+    - at: 3m
+      ask:
         en: "`zone-a` is down. `api` has a strict **spread constraint**: its Pod counts in the zones may differ by at most 1. `web` has none. Which of them get a working replacement?"
         zh: "`zone-a` 宕机了。`api` 有一条严格的**分布约束**：它在各可用区的 Pod 数最多相差 1。`web` 没有约束。哪些能得到正常工作的替代 Pod？"
       assert: [{ has: [{ ref: Pod default/api-*, count: 3, with: { spec: { topologySpreadConstraints: [{ maxSkew: 1 }] } } }] }]
@@ -126,13 +129,14 @@ lesson:
       options:
         - label: { en: Start again, zh: 重新开始 }
           set: { actions: null }
-    - ask:
+    - at: 1s
+      ask:
         en: When all of `zone-a` failed, `web` recovered, and a spread constraint blocked `api`. Suppose that only three of its four nodes fail, with the same Pods on them. What happens?
         zh: "`zone-a` 完全故障时，`web` 恢复了，`api` 则被分布约束挡住。假设它的四个节点中只有三个故障，失去的还是那些 Pod，结果会怎样？"
       assert: [{ has: [{ ref: Node zone-a-04 }] }]
       options:
         - label: { en: Fail three nodes, zh: 让三个节点故障 }
-          after: 25s
+          after: 24s
           actions: [{ fault: { zoneOutage: { zone: zone-a, count: 3 } } }]
       detail: workloadStuck
       choices:

@@ -17,9 +17,9 @@ objects:
         metadata: { labels: { app: web } }
         spec: { containers: [{ name: web, image: nginx }] }
 actions:
-  - { at: 0s, fault: { lagEvents: { kind: Pod, by: 5s } } }
-  - { at: 2s, fault: { lagEvents: { kind: Pod, by: 0s } } }
-  - { at: 20s, fault: { quota: { namespace: shop, pods: 8 } } }
+  - &lag { at: 0s, fault: { lagEvents: { kind: Pod, by: 5s } } }
+  - &recovery { at: 10s, fault: { lagEvents: { kind: Pod, by: 0s } } }
+  - &quota { at: 20s, fault: { quota: { namespace: shop, pods: 8 } } }
 until: 21s
 lesson:
   title:
@@ -29,46 +29,25 @@ lesson:
     en: Why is my Deployment or ReplicaSet not creating Pods?
     zh: Deployment 或 ReplicaSet 为什么不创建 Pod？
   view: expectations
-  variants:
-    - name: real
-      label:
-        en: With expectations
-        zh: 启用预期
-    - name: naive
-      label:
-        en: Without (hypothetical)
-        zh: 停用预期（假设）
-      set:
-        actions:
-          - { at: 0s, fault: { ignoreExpectations: {} } }
-          - { at: 0s, fault: { lagEvents: { kind: Pod, by: 5s } } }
-          - { at: 2s, fault: { lagEvents: { kind: Pod, by: 0s } } }
-          - { at: 20s, fault: { quota: { namespace: shop, pods: 8 } } }
   steps:
     - heading: { en: The controller counts Pods in its cache, zh: 控制器在缓存中统计 Pod }
       at: 1s
       say:
-        en: In each **sync**, the ReplicaSet controller counts the Pods in its cache, and creates the missing ones. Here, watch events take 5 seconds to reach the cache.
-        zh: 每次**同步**时，ReplicaSet 控制器统计缓存中的 Pod，并创建缺少的部分。这里的监视事件需要 5 秒才能到达缓存。
+        en: In each **sync**, the ReplicaSet controller counts the Pods in its cache, and creates the missing ones. Here, the cache is 5 seconds behind. First see what would happen without its safeguard, the **expectations**.
+        zh: 每次**同步**时，ReplicaSet 控制器统计缓存中的 Pod，并创建缺少的部分。这里的缓存落后 5 秒。先看看没有**预期**这一保护机制时会发生什么。
       assert: [{ has: [{ ref: Pod *, count: 0 }] }]
       options:
         - label: { en: Scale `web` to 3, zh: 把 `web` 扩容到 3 }
           on: ReplicaSet shop/web
-          kubectl: kubectl scale replicaset web --replicas=3
+          actions:
+            - fault: { ignoreExpectations: {} }
+            - scale: &three { kind: ReplicaSet, namespace: shop, name: web, replicas: 3 }
     - at: batch (2)
-      reveal: [counters]
-      say:
-        en: "You scale `web` to 3. The real controller and a hypothetical one each create 3 Pods, and both caches are still empty. The real one also records its **expectations**: 3 creations that it has not observed yet."
-        zh: 你把 `web` 扩容到 3。真实的控制器和一个假设的控制器各创建了 3 个 Pod，两边的缓存都还是空的。真实的控制器还记下了它的**预期**：有 3 次创建尚未观察到。
-      assert:
-        - { in: real, happens: expectsCreations (3) }
-        - { happens: created, times: 3 }
-        - { never: observed }
-    - in: naive
       ask:
         en: The controller has created the 3 Pods of `web`, but its cache is still empty when another sync starts. **Without** expectations, how many more Pods are created?
         zh: 控制器已经创建了 `web` 的 3 个 Pod，但下一次同步开始时，它的缓存还是空的。**停用**预期时，还会再创建几个 Pod？
       assert: [{ happens: created, times: 3 }]
+      options: [{ label: { en: Let it sync, zh: 让它同步 } }]
       count: created
       choices:
         - value: 0
@@ -81,29 +60,30 @@ lesson:
             zh: 一次同步不会只创建一个 Pod，而是补足全部差额。
         - 3
       why:
-        en: The sync counts 0 Pods in the cache and wants 3. The real controller counts the same, but it still expects 3 events, so it creates nothing.
-        zh: 同步时缓存中有 0 个 Pod，而需要的是 3 个。真实的控制器数到的一样多，但它还在等 3 个事件，因此不会创建。
+        en: The sync counts 0 Pods in the cache and wants 3, so it creates them all again.
+        zh: 同步时缓存中有 0 个 Pod，而需要的是 3 个，所以它又全部创建了一遍。
+    - at: 3s
+      say:
+        en: You asked for 3 Pods and got **6**, because their watch events are still on the way to the cache. The real controller does not make this mistake.
+        zh: 你要的是 3 个 Pod，却得到了 **6** 个，因为它们的监视事件还没有到达缓存。真实的控制器不会犯这个错误。
+      assert: [{ happens: created, times: 6 }]
+      options:
+        - label: { en: Replay with expectations, zh: 启用预期并重放 }
+          set: { actions: null }
+          actions: [*lag, { scale: *three }, { <<: *recovery, at: 7s }, { <<: *quota, at: 16s }]
     - heading: { en: Expectations wait for the watch events, zh: 预期会等待监视事件 }
-      at: 3s
+      at: 5s
+      reveal: [counters]
       say:
-        en: The watch events are still on their way. The real controller waits for them, while the other has trusted its empty cache and created the Pods again.
-        zh: 监视事件还在路上。真实的控制器在等待它们，而另一个控制器相信了空的缓存，把 Pod 又创建了一遍。
-      assert:
-        - { in: real, happens: created, times: 3 }
-        - { in: naive, happens: created, times: 6 }
-    - at: terminating
-      nth: 3
-      in: naive
+        en: The real controller notes that it **expects** 3 creations. Its cache is just as empty at the next sync, but the expectations are not satisfied, so it waits.
+        zh: 真实的控制器会记下它**预期**有 3 次创建。下一次同步时缓存同样是空的，但预期尚未满足，所以它会等待。
+      assert: [{ happens: expectsCreations (3) }, { happens: created, times: 3 }, { never: observed }]
+    - at: 9s
       say:
-        en: Each Pod that reaches the cache lowers the real controller's counter. At 0, it can scale again. The controller without expectations has created 6 Pods, and has to delete 3.
-        zh: 每有一个 Pod 到达缓存，真实控制器的计数就减一，减到 0 后就可以再次扩缩容。停用预期的控制器创建了 6 个 Pod，只好删除其中 3 个。
-      assert:
-        - { in: real, happens: observed, times: 3 }
-        - { in: real, happens: fulfilled }
-        - { happens: created, times: 6 }
-        - { happens: terminating, times: 3 }
+        en: Each Pod that reaches the cache lowers the counter. At 0, the controller trusts its cache again, and finds that nothing is missing.
+        zh: 每有一个 Pod 到达缓存，计数就减一。减到 0 后，控制器重新相信缓存，并发现一个 Pod 也不少。
+      assert: [{ happens: observed, times: 3 }, { happens: fulfilled }, { happens: created, times: 3 }]
     - at: 20s
-      in: real
       reveal: [slowStart]
       ask:
         en: A quota limits the namespace to 8 Pods, and the controller does not know. You scale `web` from 3 to 100. How many requests does the API server reject in the first sync?
@@ -133,7 +113,6 @@ lesson:
         zh: 通过**慢启动**，它按 1、2、4……个一批发送请求，某一批出现失败后就停止。
     - heading: { en: Slow start limits failed requests, zh: 慢启动限制了失败的请求数 }
       at: batchFailed
-      in: real
       say:
         en: "On the way to 100 Pods, the growing batches hit the quota: 2 requests failed, and 90 were never sent. The controller subtracts all 92 from its expectations, because no watch event will come for them."
         zh: 扩容到 100 个 Pod 的途中，逐批增多的请求撞上了配额：2 个请求失败，另外 90 个根本没有发出。控制器把这 92 个全部从预期中减去，因为它们不会有监视事件。
@@ -169,7 +148,6 @@ lesson:
           count: created
           threshold: { above: 4m, label: { en: Expiry, zh: 过期 } }
     - at: batchFailed (1)
-      in: real
       pictureOf: 4
       say:
         en: "**Recap.** Expectations make the controller wait for its own Pods, for up to 5 minutes. Slow start keeps failures cheap, so each retry against a full quota costs one rejected request."

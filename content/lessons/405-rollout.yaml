@@ -35,13 +35,12 @@ lesson:
     - at: 1s
       heading: { en: A rolling update has two limits, zh: 滚动更新有两个限制 }
       say:
-        en: A Deployment replaces its Pods gradually, within two limits. `maxSurge` is how many Pods it may have above `replicas`, not counting Terminating ones, and `maxUnavailable` is how far the available Pods may fall below it. Both default to 25%, which is one of these four Pods.
-        zh: Deployment 在两个限制之内逐步替换 Pod。`maxSurge` 是 Pod 总数（不含 Terminating 的 Pod）最多可以比 `replicas` 多几个，`maxUnavailable` 是可用的 Pod 最多可以比它少几个。两者默认都是 25%，即这四个 Pod 中的一个。
+        en: A Deployment replaces its Pods within two limits. `maxSurge` is how many extra Pods it may have, and `maxUnavailable` is how many may be missing. Both default to 25%, which is one of these four Pods.
+        zh: Deployment 在两个限制之内替换 Pod。`maxSurge` 是最多可以多出几个 Pod，`maxUnavailable` 是最多可以缺少几个。两者默认都是 25%，即这四个 Pod 中的一个。
       assert: [{ has: [{ ref: Deployment shop/web, with: { status: { availableReplicas: 4 } } }] }]
-    - timeline: { lanes: [&pods { pods: Deployment shop/web }], alone: true, until: 45s }
-      say:
-        en: A new Pod counts as available once it is ready, which lets the controller delete another old one. A healthy rollout therefore proceeds in rounds. Change `maxSurge` to see how long it takes.
-        zh: 新 Pod 就绪后才算可用，这时控制器才能再删除一个旧 Pod。因此，正常的上线是一轮一轮进行的。改变 `maxSurge`，看看需要多长时间。
+    - say:
+        en: Each new Pod that becomes ready lets an old one go, so a rollout proceeds in rounds. Change `maxSurge`, and watch them.
+        zh: 每有一个新 Pod 就绪，就可以删除一个旧 Pod，所以上线是一轮一轮进行的。改变 `maxSurge`，观察这些轮次。
       goals:
         - say: { en: All the new Pods start together, zh: 所有新 Pod 同时启动 }
           happens: created Pod *
@@ -104,7 +103,6 @@ lesson:
         en: One new Pod is the surge. The other replaces the old Pod that `maxUnavailable` lets the controller delete without waiting.
         zh: 一个新 Pod 占用额外名额。另一个顶替了旧 Pod，因为 `maxUnavailable` 允许控制器不经等待就删除它。
     - at: 20s
-      timeline: { lanes: [*pods], alone: true, until: 32s }
       say:
         en: The Pods of a broken release never become ready, so its rollout stops after two of them. A sixth Pod would exceed `maxSurge`, and deleting another old one would violate `maxUnavailable`. So the controller waits, and three old Pods keep serving.
         zh: 有问题的版本，其 Pod 始终无法就绪，所以上线在创建两个之后就停住了。第六个 Pod 会超出 `maxSurge`，再删除一个旧 Pod 又会违反 `maxUnavailable`。于是控制器等待，三个旧 Pod 继续提供服务。
@@ -112,13 +110,15 @@ lesson:
         - &stalled
           has:
             - { ref: Deployment shop/web, with: { status: { replicas: 5, updatedReplicas: 2, availableReplicas: 3 } } }
-    - timeline: []
-      pin: { Pod shop/web-67c97c59b-*: "status.containerStatuses[0].state.waiting.reason" }
+    - focus: [ReplicaSet shop/web-67c97c59b, Pod shop/web-67c97c59b-*]
+      assert:
+        - has: [{ ref: Pod *, count: 2, with: { status: { containerStatuses: [{ state: { waiting: { reason: CreateContainerConfigError } } }] } } }]
       say:
-        en: The new Pods' status says why they wait. Here a ConfigMap is missing, but a wrong image name or a failing readiness probe also stops a rollout. `maxUnavailable` determines how much capacity you lose before that.
-        zh: 新 Pod 的状态说明了它们在等什么。这里是缺少一个 ConfigMap，但镜像名称写错或就绪探针失败，同样会让上线停下。`maxUnavailable` 决定了在此之前会损失多少容量。
+        en: Look for the cause in the new Pods. Here, `kubectl get pods` reports `CreateContainerConfigError`, because a ConfigMap is missing. A wrong image name or a failing readiness probe stops a rollout in the same way.
+        zh: 要到新 Pod 中查找原因。这里 `kubectl get pods` 报告 `CreateContainerConfigError`，因为缺少一个 ConfigMap。镜像名称写错或就绪探针失败，同样会让上线停下。
     - heading: { en: The progress deadline, zh: 进度期限 }
-      timeline: { lanes: [Deployment shop/web, *pods], alone: true, until: 15m }
+      pin: &progress
+        Deployment shop/web: ['status.conditions[?(@.type=="Progressing")].status', 'status.conditions[?(@.type=="Progressing")].reason']
       ask:
         en: This rollout is stuck, because the two `web:v2` Pods never become ready. `progressDeadlineSeconds` has its default of 10 minutes. What does the controller do with the Pods when that deadline passes?
         zh: 这次上线卡住了，因为两个 `web:v2` Pod 始终无法就绪。`progressDeadlineSeconds` 取默认值，即 10 分钟。超过这个期限后，控制器会如何处理这些 Pod？
@@ -141,8 +141,7 @@ lesson:
         en: The deadline changes only a condition in the Deployment's status.
         zh: 这个期限只会改变 Deployment 状态中的一个状况。
     - at: 11m
-      pin:
-        Deployment shop/web: ['status.conditions[?(@.type=="Progressing")].status', &reason 'status.conditions[?(@.type=="Progressing")].reason']
+      pin: *progress
       say:
         en: After 10 minutes without progress, the `Progressing` condition becomes `False`, with the reason `ProgressDeadlineExceeded`. **Nothing is rolled back**, and the rollout would still continue if the new Pods became ready.
         zh: 连续 10 分钟没有进展后，`Progressing` 状况变为 `False`，原因是 `ProgressDeadlineExceeded`。**不会发生任何回滚**；如果新 Pod 之后就绪了，上线仍会继续。
@@ -151,8 +150,7 @@ lesson:
         - has:
             - ref: Deployment shop/web
               with: { status: { conditions: [{ type: Progressing, status: "False", reason: ProgressDeadlineExceeded }] } }
-    - timeline: []
-      pin: { Deployment shop/web: *reason }
+    - pin: *progress
       focus: [Deployment shop/web]
       say:
         en: "`kubectl rollout status` waits for the rollout, and then fails with `exceeded its progress deadline` and exit code `1`. A pipeline needs this check, because `kubectl apply` succeeds as soon as the change is stored."
@@ -180,13 +178,12 @@ lesson:
         en: The old ReplicaSet becomes the current one again, and lacks only one Pod.
         zh: 旧的 ReplicaSet 重新成为当前版本，它只缺一个 Pod。
     - at: 11m20s
-      timeline: { lanes: [*pods], alone: true, from: 10m45s, until: 11m20s }
       say:
         en: "`kubectl rollout undo` copies the previous Pod template into the Deployment, which starts an ordinary rollout. The broken Pods are deleted at once, because they were not available. Fix your manifest too, or the next `kubectl apply` brings them back."
         zh: "`kubectl rollout undo` 把上一个 Pod 模板复制回 Deployment，从而开始一次普通的上线。有问题的 Pod 本来就不可用，所以会被立即删除。别忘了同时修正清单，否则下一次 `kubectl apply` 又会把它们带回来。"
       assert:
         - has: [{ ref: Deployment shop/web, with: { status: { replicas: 4, updatedReplicas: 4, availableReplicas: 4 } } }]
-    - pictureOf: 7
+    - pictureOf: 4
       say:
         en: "**Recap.** A rolling update waits when it has reached both `maxSurge` and `maxUnavailable`, so look at why the new Pods are not ready. The progress deadline only reports the problem. You fix the cause, or roll back."
         zh: "**小结。** 滚动更新同时达到 `maxSurge` 和 `maxUnavailable` 时就会等待，所以要查的是新 Pod 为什么没有就绪。进度期限只报告问题，修复原因或回滚要由你来做。"

@@ -130,6 +130,9 @@ steps:
   4:
     en: The reverse also happens. When `web-a` gets its old label back, it matches the selector and has no controller, so the ReplicaSet takes it and has one Pod too many.
     zh: 反过来也一样。`web-a` 恢复原来的标签后，它与选择算符匹配，又没有控制器，于是 ReplicaSet 收下它，Pod 就多出了一个。
+  5:
+    en: The ReplicaSet **adopted** `web-a`, and deleted the much newer Pod. Between Pods of about the same age, the choice is random. Any stray Pod with a matching label can push out a real one in this way.
+    zh: ReplicaSet **收养**了 `web-a`，并删除了明显较新的那个 Pod。如果 Pod 年龄相近，选择就是随机的。任何标签碰巧匹配的 Pod，都可能这样挤掉正常的 Pod。
   6:
     en: "A second ReplicaSet with the same selector, `copy`, cannot adopt `web-a`. An object can have many owners, but only one with `controller: true`."
     zh: "选择算符相同的另一个 ReplicaSet `copy` 无法收养 `web-a`。一个对象可以有多个属主，但只有一个能带 `controller: true`。"

@@ -1,7 +1,7 @@
 answer:
   en: A controller creates a new Pod, because the workload that owned the old one still asks for it. To get rid of the Pod for good, scale down or delete that workload, which is usually a Deployment.
   zh: 拥有这个 Pod 的工作负载仍然需要它，所以控制器又创建了一个新的。要彻底删除 Pod，请缩容或删除那个工作负载，它通常是一个 Deployment。
-figure: 5
+figure: 2
 check:
   say:
     en: "The line `Controlled By` names the Pod's owner:"
@@ -156,9 +156,15 @@ fixes:
       en: "A StatefulSet with `whenDeleted: Delete` takes its claims with it, which can destroy their data, so [check its retention policy](controller#fix-keep-claims) first. All of the workload's Pods stop, and a deletion cannot be undone. Keep the manifest if you might need it."
       zh: "设置了 `whenDeleted: Delete` 的 StatefulSet 会连同 PVC 一起被删除，这可能销毁数据，所以请先[检查它的保留策略](controller#fix-keep-claims)。工作负载的所有 Pod 都会停止，而且删除无法撤销。如果以后可能用到，请保留清单。"
 steps:
+  1:
+    en: The **API server** stores every object. Here it stores a ReplicaSet, `web`, that asks for 3 Pods (`replicas`), and those Pods. You delete one of them.
+    zh: "**API 服务器**保存所有对象。这里它保存着一个要求有 3 个 Pod（`replicas`）的 ReplicaSet `web`，以及这些 Pod。你删除了其中一个。"
   2:
-    en: A ReplicaSet is only data. A separate program, a **controller**, keeps making the actual state match the desired state. Deleting the Pod `web-c` changes the actual state, but `web` still asks for 3 Pods.
-    zh: ReplicaSet 只是数据。另有一个程序不断让实际状态符合期望状态，它就是**控制器**。删除 Pod `web-c` 改变的是实际状态，而 `web` 仍然要求 3 个 Pod。
+    en: A new Pod takes the place of `web-c` within seconds, because `web` still asks for 3.
+    zh: 几秒之内，一个新的 Pod 就取代了 `web-c`，因为 `web` 仍然要求 3 个。
+  3:
+    en: A **controller** is a program that makes the actual state match the desired state. The API server sends it each change as an *event*, over a **watch**. The figure repeats the deletion, and its watch is slowed down.
+    zh: "**控制器**是让实际状态符合期望状态的程序。API 服务器通过**监视**，把每一次变化作为*事件*发给它。图中重放了这次删除，其中的监视被放慢了。"
   4:
     en: The controller's **informer** receives the event, and updates its *cache*, a local copy of the objects. Then it adds the name of the Pod's ReplicaSet to the **work queue**. The queue does not say what happened, so the controller cannot know that you deleted the Pod on purpose.
     zh: 控制器的 **Informer** 接收这个事件，并更新*缓存*，即对象的本地副本。然后它把 Pod 所属 ReplicaSet 的名称加入**工作队列**。队列并不记录发生了什么，所以控制器无从知道你是有意删除的。

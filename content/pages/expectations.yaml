@@ -144,12 +144,12 @@ fixes:
       en: This starts a rollout. An image that needs root or one of the dropped capabilities no longer works. With the `Recreate` strategy, a rollout stops every Pod before it starts a new one.
       zh: 这会触发上线。需要 root 或被移除的权能的镜像将无法运行。如果策略是 `Recreate`，上线时会先停止所有 Pod，再启动新的。
 steps:
-  2:
-    en: "The figure compares the real controller with a hypothetical one. After `web` is scaled to 3, each creates 3 Pods, and both caches are still empty. The real one also records its **expectations**: 3 creations that it has not observed yet."
-    zh: 图中对比了真实的控制器和一个假设的控制器。`web` 扩容到 3 之后，两者各创建了 3 个 Pod，两边的缓存都还是空的。真实的控制器还记下了它的**预期**：有 3 次创建尚未观察到。
-  4:
-    en: Another sync starts before the watch events arrive, and counts no Pods. The real controller creates nothing, because it still expects 3 events. The other trusts its empty cache, and creates the Pods again.
-    zh: 监视事件到达之前，又一次同步开始了，它数到的 Pod 是 0 个。真实的控制器还在等待 3 个事件，因此不会创建。另一个控制器相信了空的缓存，把 Pod 又创建了一遍。
+  1:
+    en: In each **sync**, the ReplicaSet controller counts the Pods in its cache, and creates the missing ones. Here, the cache is 5 seconds behind. The first figure shows a hypothetical controller without a safeguard against that.
+    zh: 每次**同步**时，ReplicaSet 控制器统计缓存中的 Pod，并创建缺少的部分。这里的缓存落后 5 秒。第一幅图展示的是一个假设的控制器，它对此没有任何保护。
+  3:
+    en: It creates 3 Pods. Another sync starts before their watch events arrive, trusts the empty cache, and creates 3 more.
+    zh: 它创建了 3 个 Pod。它们的监视事件到达之前，又一次同步开始了，它相信了空的缓存，又创建了 3 个。
   6:
     en: "The controller does not read quotas, and learns of one only from a rejection. It therefore uses **slow start**: it sends batches of 1, 2, 4 and so on, and stops after the first batch with a failure. Here a quota allows 8 Pods, and `web` is scaled from 3 to 100."
     zh: 控制器不读取配额，只有被拒绝后才知道它的存在。因此它采用**慢启动**：按 1、2、4……个一批发送请求，某一批出现失败后就停止。这里的配额允许 8 个 Pod，而 `web` 从 3 扩容到 100。

@@ -174,6 +174,9 @@ fixes:
       en: The application is down during every rollout or restart, including one that is already in progress. It stays down if the new version is broken, or if an old Pod is stuck in Terminating on a dead node.
       zh: 每次上线或重启期间应用都会中断，已经在进行的上线也不例外。如果新版本有问题，或者某个旧 Pod 在故障节点上卡在 Terminating，中断就会一直持续。
 steps:
+  1:
+    en: A Deployment replaces its Pods gradually, within two limits. `maxSurge` is how many Pods it may have above `replicas`, not counting Terminating ones, and `maxUnavailable` is how far the available Pods may fall below it. Both default to 25%, which is one of these four Pods.
+    zh: Deployment 在两个限制之内逐步替换 Pod。`maxSurge` 是 Pod 总数（不含 Terminating 的 Pod）最多可以比 `replicas` 多几个，`maxUnavailable` 是可用的 Pod 最多可以比它少几个。两者默认都是 25%，即这四个 Pod 中的一个。
   2:
     en: A new Pod counts as available once it is ready, which lets the controller delete another old one. A healthy rollout therefore proceeds in rounds, and a larger `maxSurge` can reduce their number.
     zh: 新 Pod 就绪后才算可用，这时控制器才能再删除一个旧 Pod。因此，正常的上线是一轮一轮进行的，增大 `maxSurge` 可以减少轮数。

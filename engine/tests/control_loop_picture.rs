@@ -40,3 +40,21 @@ fn the_collectors_graph_follows_the_api_server_when_the_event_arrives() {
         );
     }
 }
+
+#[test]
+fn the_two_queues_have_the_largest_text_in_their_lesson() {
+    let layouts =
+        json!({ "wide": { "width": 900, "height": 560 }, "narrow": { "width": 366, "height": 420 } });
+    let file = read_script(include_str!("../../content/lessons/204-collector.yaml"))
+        .compile("en", serde_json::from_value(layouts).unwrap());
+    let file: Value = serde_json::from_str(&file.unwrap()).unwrap();
+    for sheet in [&file["wide"], &file["narrow"]] {
+        let frame = array_items(&sheet["scenes"][0][0]).next_back().unwrap();
+        let shapes = array_items(&frame["groups"])
+            .flat_map(|index| array_items(&sheet["groups"][index.as_u64().unwrap() as usize]["shapes"]));
+        let mut texts =
+            Vec::from_iter(shapes.filter_map(|shape| shape["size"].as_f64().zip(shape["text"].as_str())));
+        texts.sort_by(|one, other| other.0.total_cmp(&one.0));
+        assert_eq!([texts[0].1, texts[1].1], ["attemptToDelete", "attemptToOrphan"]);
+    }
+}

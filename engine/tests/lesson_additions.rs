@@ -37,6 +37,15 @@ fn a_timeline_grows_and_stays_until_it_is_removed() {
     );
     assert!(shown(&file, "Third", "object:").contains("held"));
     assert_eq!(shown(&file, "Fourth", "timeline:"), "");
+    let labels = Vec::from_iter(
+        groups(&file, last_keyframe(&file, 2))
+            .filter(|group| group["key"].as_str().unwrap().starts_with("timeline:"))
+            .filter_map(|group| group["label"].as_str()),
+    );
+    expect_test::expect![[r#"
+        held: Waits for example.com/logs
+        Timeline of held. From 0 s: Exists. From 10 s: Waits for example.com/logs.
+        At 10 s: You delete ConfigMap held"#]].assert_eq(&labels.join("\n"));
     let width = |key: &str| {
         groups(&file, last_keyframe(&file, 2))
             .find(|group| group["key"] == key)
@@ -97,7 +106,7 @@ fn lessons_draw_what_their_captions_name() {
     let lessons: [(&str, &[(&str, &str)]); 7] = [
         (
             "102-owners",
-            &[("has the old UID", "owner: a1f3"), ("sent a DELETE", "DELETE")],
+            &[("has the old UID", "owner: a1f3"), ("first second", "DELETE")],
         ),
         ("202-finalizers", &[("marked with a", "deletionTimestamp")]),
         (
@@ -117,13 +126,18 @@ fn lessons_draw_what_their_captions_name() {
         ),
         (
             "307-evictions",
-            &[("reserves for it", "700Mi"), ("OOMKilled", "reason: OOMKilled")],
+            &[
+                ("reserves for it", "700Mi"),
+                ("OOMKilled", "reason: OOMKilled"),
+                ("OOMKilled", "was killed at its limit"),
+                ("OOMKilled", "limit 420Mi"),
+            ],
         ),
         (
             "405-rollout",
             &[
                 ("A sixth Pod", "at most 5"),
-                ("why they wait", "CreateContainerConfigError"),
+                ("Look for the cause", "web:v2"),
                 ("Nothing is rolled back", "ProgressDeadlineExceeded"),
             ],
         ),

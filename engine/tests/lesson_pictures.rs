@@ -35,7 +35,7 @@ fn assert_shows(file: &Value, scene: usize, expected: &[&str]) {
 }
 
 #[test]
-fn the_first_lesson_adds_one_part_at_a_time() {
+fn the_first_lesson_shows_the_effect_before_the_machinery() {
     let file = compile_file("content/lessons/101-controller");
     let parts = [
         "API server",
@@ -48,10 +48,33 @@ fn the_first_lesson_adds_one_part_at_a_time() {
         let texts = texts(&file, last_keyframe(&file, scene), "");
         Vec::from_iter(parts.into_iter().filter(|part| texts.contains(part)))
     };
-    for scene in 0..parts.len() {
-        assert_eq!(shown(scene), parts[..=scene]);
-    }
-    assert_eq!(shown(5), ["API server"], "the step's focus dims the rest");
+    assert_eq!([shown(0), shown(1)], [["API server"]; 2]);
+    assert_shows(&file, 1, &["3 Pods", "+1 terminating"]);
+    assert_eq!(shown(2), parts);
+    assert!(
+        !texts(&file, last_keyframe(&file, 4), "").contains("Nothing to do"),
+        "a Pod is missing"
+    );
+}
+
+#[test]
+fn a_gate_takes_a_second_to_close() {
+    let file = compile_file("content/lessons/302-zones");
+    let keyframes = Vec::from_iter(array_items(&file["wide"]["results"][3][0]));
+    let is_closed = |keyframe| texts(&file, keyframe, "token:") == "Closed";
+    let closing = keyframes.iter().find(|keyframe| is_closed(keyframe)).unwrap();
+    assert_eq!(
+        (&closing["millis"], &closing["keepsPace"]),
+        (&1000.into(), &true.into())
+    );
+    assert_eq!(
+        keyframes
+            .iter()
+            .filter(|keyframe| keyframe["keepsPace"] == true)
+            .count(),
+        1
+    );
+    assert_shows(&file, 2, &["55%", "5 evicted"]);
 }
 
 #[test]

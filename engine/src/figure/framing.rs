@@ -32,7 +32,7 @@ impl Framing {
         for entry in entries.filter_map(Value::as_str) {
             match entry {
                 Appearance::RATE_LIMITER => framing.hides_rate_limiter = true,
-                Appearance::EXPECTATIONS | Appearance::WORKLOADS => {}
+                Appearance::EXPECTATIONS | Appearance::WORKLOADS | Appearance::LEASES => {}
                 _ => framing.hidden_objects.push(entry.to_owned()),
             }
         }

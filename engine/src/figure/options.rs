@@ -150,6 +150,8 @@ impl Appearance {
 
     /// The entry for the nodes view's lanes of workloads.
     pub(crate) const WORKLOADS: &str = "workloads";
+    /// The entry for the bars that show the age of each node's Lease.
+    pub(crate) const LEASES: &str = "leases";
     /// The entry for the legend of the deletion or nodes view.
     pub(crate) const LEGEND: &str = "legend";
 

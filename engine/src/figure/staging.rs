@@ -14,7 +14,7 @@ const PARTS: &[(Lens, &str, &[&str])] = &[
     (Lens::Deletion, "controller", &["loop", "collector", "traffic", "namespaces", "rollout"]),
     (Lens::Deletion, "operators", &["operator"]),
     (Lens::Deletion, "cache", &["memory"]),
-    (Lens::Deletion, "queues", &["work-queues", "queue-names", "arrows", "graphChanges", "attemptToDelete", "attemptToOrphan", "absentOwnerCache"]),
+    (Lens::Deletion, "queues", &["queue-names", "arrows", "graphChanges", "attemptToDelete", "attemptToOrphan", "absentOwnerCache"]),
     (Lens::Deletion, "worker", &["worker"]),
     (Lens::Nodes, "threshold", &["share"]),
     (Lens::Nodes, "rateLimiter", &["limiter"]),
@@ -26,7 +26,7 @@ const PARTS: &[(Lens, &str, &[&str])] = &[
     (Lens::Expectations, "watch", &["watch", "watch-track", "column", "event", "events", "delay", "arrival", "loss"]),
     (Lens::Expectations, "cache", &["cache"]),
     (Lens::Expectations, "queues", &["work-queue", "observes"]),
-    (Lens::Expectations, "counters", &["expectations"]),
+    (Lens::Expectations, "counters", &["expectations", "check", "observes", "gate"]),
     (Lens::Expectations, "worker", &["sync", "gate", "request-track", "request-label", "request", "rejected"]),
     (Lens::Expectations, "slowStart", &["batches", "batch", "totals"]),
     (Lens::Hash, "hash", &["panel", "arrow"]),
@@ -54,6 +54,15 @@ impl Staging {
 
     pub(crate) fn matches_subject(entry: &str, subject: &str) -> bool {
         entry == subject || Appearance::matches(entry, subject)
+    }
+
+    /// The groups that an entry names. It can also be the first part of a group's key.
+    pub(crate) fn groups_named<'a>(entry: &str, lens: Lens, groups: &[&'a Group]) -> Vec<&'a Group> {
+        groups
+            .iter()
+            .copied()
+            .filter(|group| name_of(group) == entry || is_named_by(entry, lens, group))
+            .collect()
     }
 
     /// Appends the keyframes that `draw` adds to a clip, as this step shows them.
@@ -122,19 +131,17 @@ fn name_of(group: &Group) -> &str {
         .unwrap_or_default()
 }
 
+fn is_named_by(entry: &str, lens: Lens, group: &Group) -> bool {
+    match PARTS.iter().find(|part| (part.0, part.1) == (lens, entry)) {
+        Some((_, _, keys)) => keys.contains(&name_of(group)),
+        None => (group.subject.as_ref()).is_some_and(|subject| Staging::matches_subject(entry, subject)),
+    }
+}
+
 /// For each group, whether one of `entries` names it or a group that it lies in. A focus also takes the backgrounds
 /// of its groups, and the lines between two of them. Otherwise, a line is selected with either of its ends.
 fn select(entries: &[String], lens: Lens, groups: &[Group], is_focus: bool) -> Vec<bool> {
-    let is_named = |group: &&Group| {
-        entries.iter().any(
-            |entry| match PARTS.iter().find(|part| (part.0, part.1) == (lens, entry)) {
-                Some((_, _, keys)) => keys.contains(&name_of(group)),
-                None => {
-                    (group.subject.as_ref()).is_some_and(|subject| Staging::matches_subject(entry, subject))
-                }
-            },
-        )
-    };
+    let is_named = |group: &&Group| entries.iter().any(|entry| is_named_by(entry, lens, group));
     let mut named = Vec::from_iter(groups.iter().filter(is_named));
     // A Namespace or a Node is the heading of its container.
     let is_container = |group: &&Group| {

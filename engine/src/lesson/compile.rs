@@ -7,6 +7,7 @@ use super::cursor::Cursor;
 use super::error::within_budget;
 use super::steps::Scene;
 use super::text::ReaderLanguage;
+use super::topic::Topic;
 use super::{Attempt, LessonError, Prediction, Script};
 use crate::budget;
 use crate::figure::{Frame, FrameFile, Sheet, Staging, Viewport, Width, to_json};
@@ -176,24 +177,41 @@ impl Script {
             if let Some(slider) = &scene.slider {
                 viewport = slider.shrink(viewport);
             }
-            let mut draw = |cursors, staging: &Staging, is_animated| {
-                draw_variants(
+            let mut draw = |cursors, staging: &Staging, is_animated, topic: Option<Topic>| {
+                let mut clips = draw_variants(
                     &mut clip,
                     (cursors, staging),
                     viewport,
                     lang,
                     is_animated,
                     columns > 1,
-                )
+                );
+                // A picture without a fixed height does not scroll.
+                if let Some(topic) = topic.filter(|_| viewport.height.is_some()) {
+                    for keyframe in clips.iter_mut().filter_map(|keyframes| keyframes.last_mut()) {
+                        topic.mark(keyframe, clip.groups_mut());
+                    }
+                }
+                clips
             };
-            let clips = draw(scene.drawn_cursors(), &scene.staging, is_animated && index > 0);
+            let clips = draw(
+                scene.drawn_cursors(),
+                &scene.staging,
+                is_animated && index > 0,
+                Some(Topic::of_step(scene)),
+            );
             if scene.reveal.is_some() {
                 // The result of a question can be anywhere in the picture.
                 let staging = Staging {
                     focused: Vec::new(),
                     ..scene.staging.clone()
                 };
-                let results = draw(scene.revealed_cursors(), &staging, is_animated);
+                let results = draw(
+                    scene.revealed_cursors(),
+                    &staging,
+                    is_animated,
+                    Topic::of_answer(scene),
+                );
                 for last_keyframe in results.iter().filter_map(|keyframes| keyframes.last()) {
                     sheet.height = sheet.height.max(last_keyframe.height);
                 }

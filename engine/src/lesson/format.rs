@@ -34,7 +34,7 @@ pub(super) struct LessonSpec {
     #[cfg_attr(test, schemars(with = "BTreeMap<String, Text>"))]
     pub(super) strings: Map<String, Value>,
     /// Objects that the deletion view omits: a kind, or `Kind namespace/name` with `*` as a wildcard. In the
-    /// other views, `rateLimiter`, `expectations`, or a zone, which becomes one line. `legend` omits the legend.
+    /// other views, `rateLimiter`, `leases`, `expectations`, or a zone, which becomes one line. `legend` omits the legend.
     #[serde(rename = "hide", default)]
     pub(super) hidden_patterns: Vec<String>,
     /// Further fields for the deletion view to draw.

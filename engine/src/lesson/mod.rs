@@ -55,6 +55,7 @@ mod steps;
 mod strings;
 mod terms;
 mod text;
+mod topic;
 mod warnings;
 
 pub use attempt::Attempt;

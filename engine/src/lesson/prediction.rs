@@ -45,7 +45,7 @@ pub struct Choice {
 
 /// What a question asks for. Each variant corresponds to the [`StepSpec`] field of the same name.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum QuestionKind {
+pub(super) enum QuestionKind {
     All,
     Next,
     Time,
@@ -188,7 +188,7 @@ impl Prediction {
     }
 }
 
-fn question_kinds(spec: &StepSpec) -> [(&'static str, QuestionKind, &Option<Pattern>); 5] {
+pub(super) fn question_kinds(spec: &StepSpec) -> [(&'static str, QuestionKind, &Option<Pattern>); 5] {
     [
         ("all", QuestionKind::All, &spec.all),
         ("next", QuestionKind::Next, &spec.next),

@@ -235,10 +235,10 @@ impl Script {
             let mut draft = draft.clone();
             if view == Lens::Nodes {
                 // The reader can act on any node, so no zone is reduced to a line.
-                draft
-                    .appearance
-                    .hidden_patterns
-                    .retain(|entry| [Appearance::RATE_LIMITER, Appearance::LEGEND].contains(&entry.as_str()));
+                draft.appearance.hidden_patterns.retain(|entry| {
+                    [Appearance::RATE_LIMITER, Appearance::LEGEND, Appearance::LEASES]
+                        .contains(&entry.as_str())
+                });
             }
             Challenge::new(spec, draft)
         });

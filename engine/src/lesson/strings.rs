@@ -8,7 +8,7 @@ use super::{LessonError, Text};
 const KEYS: &str = "back next play pause replay scrubber before findValue found:value explore untried \
     try return returnLesson workbench restart step:step:steps picture \
     variants clock seconds:seconds minutes:minutes hours:hours choose tried chooseAgain predict selectOne \
-    selectAll check reveal rightAnswer wrongAnswer correct incorrect explanation goalMet goalUnmet \
+    selectAll none check reveal rightAnswer wrongAnswer correct incorrect explanation goalMet goalUnmet \
     goalFailed challenge inspectObject selectObject wait:time undo reset hint nextMove solution hideSolution hintUndo \
     hintSolvable hintFromStart solved loading retry \
     prompt promptAbout:namespace output completions run manifest save cancel lesson:number nextLesson puzzle:number nextPuzzle \

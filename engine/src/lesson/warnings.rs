@@ -200,7 +200,10 @@ impl KnownNames {
             let is_part = matches!(
                 (script.view, entry.as_str()),
                 (Lens::Nodes | Lens::Deletion, Appearance::LEGEND)
-                    | (Lens::Nodes, Appearance::RATE_LIMITER | Appearance::WORKLOADS)
+                    | (
+                        Lens::Nodes,
+                        Appearance::RATE_LIMITER | Appearance::WORKLOADS | Appearance::LEASES
+                    )
                     | (Lens::Expectations, Appearance::EXPECTATIONS)
             );
             if !is_part

@@ -41,6 +41,12 @@ pub(crate) struct Keyframe {
     /// The title of the key event that this drawing shows, if any. A scrubber stops here.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) event: Option<String>,
+    /// Whether this is the turning point of its animation, which keeps its duration when the rest is sped up.
+    #[serde(rename = "keepsPace", default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) keeps_pace: bool,
+    /// The keys of the groups that the step is about, with the most important first. A picture that scrolls shows them.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) about: Vec<String>,
 }
 
 /// The transition to a drawing from the previous one. Both variants hold its duration in real milliseconds.
@@ -87,6 +93,8 @@ impl Clip {
             position,
             seconds: time.0 as f64 / 1e9,
             event: None,
+            keeps_pace: false,
+            about: Vec::new(),
         });
     }
 

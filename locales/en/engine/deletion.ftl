@@ -112,7 +112,6 @@ deletion_collector = Garbage collector
 deletion_memory = Memory
 deletion_memory_stale = stale
 deletion_memory_node = In the collector's graph: { $name } { $note }
-deletion_work_queues = Work queues
 deletion_watch_broken = The { $kind } watch is broken
 deletion_graph_builder = graph builder
 deletion_worker = Worker
@@ -129,7 +128,7 @@ deletion_queue_reason =
         [ownerRemoved] Its owner is gone
         [ownerWaits] Its owner waits
         [waits] It starts to wait
-        [orphans] It has the orphan finalizer
+        [orphans] Its policy is orphan
         [unblocked] It is unblocked
         [dependentRemoved] A dependent is gone
         [virtual] It may not exist
@@ -174,3 +173,8 @@ deletion_category = { $category ->
     [access] Access control
    *[other] Other objects
     }
+deletion_queue_purpose = { $queue ->
+    [attemptToOrphan] Owners whose dependents stay
+   *[other] Objects that may be garbage
+    }
+deletion_queue_taken = The worker has { $name }.

@@ -63,8 +63,7 @@ eviction_drain_state = { $end ->
     }
 eviction_memory_title = { $node } uses { $used } of { $allocatable }
 eviction_memory_title_unused = { $node } has { $allocatable }
-eviction_memory_pod_unused = requests { $requested }
-eviction_memory_pod = uses { $used }, requests { $requested }
+eviction_memory_pod = uses { $used }
 eviction_memory_rule = When memory runs out, the kubelet evicts from the top. It ignores budgets.
 eviction_budget = Budget
 eviction_more_budgets = Budgets that are not shown: { $count }
@@ -84,3 +83,6 @@ eviction_blocker = { $form ->
     }
 eviction_budget_failed = Replicas unknown
 eviction_memory_pod_evicted = was evicted at { $used }
+eviction_memory_pod_killed = was killed at its limit
+eviction_memory_request = requests { $quantity }
+eviction_memory_limit = limit { $quantity }

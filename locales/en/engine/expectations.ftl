@@ -144,7 +144,7 @@ expectations_figure_creations = creations
 expectations_figure_deletions = deletions
 expectations_figure_expiry = until expiry
 expectations_figure_work_queue = Work queue
-expectations_figure_worker = Worker: last sync
+expectations_figure_worker = Worker
 expectations_figure_desired = Desired: { $count }
 expectations_figure_actual = Found in the cache: { $count }
 expectations_figure_sync = Last sync
@@ -156,7 +156,7 @@ expectations_figure_check_result = { $verdict ->
     [waiting] Expectations not satisfied
     [ignored] Expectations ignored
     [stale] Stale cache
-   *[unset] No expectations were set
+   *[unset] Began with no expectations
     }
 expectations_figure_pod_counts = { $cached } cached, { $desired } desired
 expectations_figure_decision = { $decision ->
@@ -213,3 +213,4 @@ expectations_figure_dated_sync = { $part ->
     [worker] Worker: sync at { $time }
    *[sync] Sync at { $time }
     }
+expectations_figure_idle = Waiting for work

@@ -215,3 +215,5 @@ node_event_end_pods = { $state ->
         }
     }
 node_zone_strip = { $name }: { $count } of { $total } ready
+node_queue_title = Waiting for a taint
+node_queue_passed = These nodes have passed the gate and are tainted: { $names }.

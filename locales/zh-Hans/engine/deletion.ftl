@@ -105,7 +105,6 @@ deletion_collector = 垃圾收集器
 deletion_memory = 内存
 deletion_memory_stale = 过时
 deletion_memory_node = 垃圾收集器的图中：{ $name } { $note }
-deletion_work_queues = 工作队列
 deletion_watch_broken = 对 { $kind } 的监视已中断
 deletion_graph_builder = 图构建器
 deletion_worker = 工作线程
@@ -167,3 +166,8 @@ deletion_category = { $category ->
     [access] 访问控制
    *[other] 其他对象
     }
+deletion_queue_purpose = { $queue ->
+    [attemptToOrphan] 要保留依赖对象的属主
+   *[other] 可能是垃圾的对象
+    }
+deletion_queue_taken = 工作线程取走了 { $name }。

@@ -57,8 +57,7 @@ eviction_drain_state = { $end ->
     }
 eviction_memory_title = { $node } 已用 { $used }，共 { $allocatable }
 eviction_memory_title_unused = { $node } 共有 { $allocatable }
-eviction_memory_pod_unused = 请求 { $requested }
-eviction_memory_pod = 使用 { $used }，请求 { $requested }
+eviction_memory_pod = 已用 { $used }
 eviction_memory_rule = 内存耗尽时，kubelet 从上往下驱逐，并且不考虑预算。
 eviction_budget = 预算
 eviction_more_budgets = 未显示的预算：{ $count } 个
@@ -78,3 +77,6 @@ eviction_blocker = { $form ->
     }
 eviction_budget_failed = 副本数未知
 eviction_memory_pod_evicted = 用到 { $used } 时被驱逐
+eviction_memory_pod_killed = 达到上限时被杀死
+eviction_memory_request = 请求 { $quantity }
+eviction_memory_limit = 上限 { $quantity }

@@ -105,7 +105,7 @@ expectations_figure_creations = 次创建
 expectations_figure_deletions = 次删除
 expectations_figure_expiry = 后过期
 expectations_figure_work_queue = 工作队列
-expectations_figure_worker = 工作线程：上次同步
+expectations_figure_worker = 工作线程
 expectations_figure_desired = 期望：{ $count }
 expectations_figure_actual = 当时缓存中有：{ $count }
 expectations_figure_sync = 最近一次同步
@@ -171,3 +171,4 @@ expectations_figure_dated_sync = { $part ->
     [worker] 工作线程：{ $time }时的同步
    *[sync] { $time }时的同步
     }
+expectations_figure_idle = 等待任务

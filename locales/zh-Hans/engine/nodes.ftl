@@ -190,3 +190,5 @@ node_event_end_pods = { $state ->
    *[not-ready] 真实的 kubelet 会重新报告 { $count } 个 Pod 已就绪，但对这种输入不模拟这一点。
     }
 node_zone_strip = { $name }：{ $count }/{ $total } 就绪
+node_queue_title = 等待添加污点
+node_queue_passed = 这些节点已通过闸门并被添加污点：{ $names }。

@@ -119,6 +119,10 @@ export interface Keyframe {
   readonly seconds: number,
   /** The title of the key event that this drawing shows, if any. A scrubber stops here. */
   readonly event?: string,
+  /** Whether this is the turning point of its animation, which keeps its duration when the rest is sped up. */
+  readonly keepsPace?: boolean,
+  /** The keys of the groups that the step is about, with the most important first. A picture that scrolls shows them. */
+  readonly about?: ReadonlyArray<string>,
 }
 
 /** The text of a scenario and of the files that it names. */

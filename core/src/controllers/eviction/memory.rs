@@ -32,14 +32,20 @@ pub struct MemoryUse {
     pub used: i64,
     pub requested: i64,
     pub priority: i64,
+    /// The sum of the containers' limits, if each has one.
+    #[doc(hidden)]
+    pub limit: Option<i64>,
     is_critical: bool,
+    /// Whether its last use was above the limit, so that its container was killed.
+    #[doc(hidden)]
+    pub was_killed: bool,
 }
 
 /// The kubelets' eviction managers.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct MemoryManagers {
-    /// The bytes in use, by the UID of the pod. Later entries replace earlier ones.
-    uses: Vec<(Name, i64)>,
+    /// The bytes in use, by the UID of the pod. Later entries replace earlier ones. A killed container has `None`.
+    uses: Vec<(Name, Option<i64>)>,
     /// When each node is checked next.
     checks: Vec<(ObjectKey, Time)>,
     /// When each node that reports pressure last lacked memory.
@@ -58,7 +64,9 @@ impl MemoryManagers {
             let requests = resources::Amounts(resources::requests(cx, pod).to_vec());
             ranking.extend((pods::phase(pod) == PodPhase::Running).then_some(MemoryUse {
                 pod: pod.key(),
-                used: used.map_or(0, |(_, bytes)| *bytes),
+                used: used.and_then(|(_, bytes)| *bytes).unwrap_or(0),
+                limit: memory_limit(&cx.fields(pod)),
+                was_killed: matches!(used, Some((_, None))),
                 requested: requests.get(memory) / 1000,
                 priority,
                 is_critical: priority >= CRITICAL_PRIORITY
@@ -83,13 +91,7 @@ impl MemoryManagers {
         let pod = cx.get(key).filter(|pod| pods::phase(pod) == PodPhase::Running)?;
         let fields = cx.fields(pod);
         let containers = json_array(&fields["spec"]["containers"]);
-        let limit =
-            containers.iter().try_fold(0, |sum: i64, container| {
-                Some(sum.saturating_add(
-                    resources::milli_value(&container["resources"]["limits"]["memory"])? / 1000,
-                ))
-            });
-        if limit.is_some_and(|limit| limit > 0 && bytes > limit) {
+        if memory_limit(&fields).is_some_and(|limit| bytes > limit) {
             let restart_count =
                 pods::count_or(&fields["status"]["containerStatuses"][0]["restartCount"], 0) + 1;
             let last_state = json!({ "terminated": { "reason": "OOMKilled", "exitCode": 137 } });
@@ -109,10 +111,10 @@ impl MemoryManagers {
                 let patch = not_ready_patch(cx, containers.len() == 1);
                 cx.patch(Rule("CTL-48"), pod, patch);
             }
-            self.uses.push((pod.meta.uid, 0));
+            self.uses.push((pod.meta.uid, None));
             return Some(());
         }
-        self.uses.push((pod.meta.uid, bytes));
+        self.uses.push((pod.meta.uid, Some(bytes)));
         let next_check = Time(cx.now.0 - cx.now.0 % CHECK_INTERVAL.0) + CHECK_INTERVAL;
         self.schedule(pods::node_of(cx, pod)?.key(), Some(next_check));
         Some(())
@@ -167,6 +169,18 @@ impl MemoryManagers {
         }
         Some(last_short.is_some())
     }
+}
+
+fn memory_limit(pod: &serde_json::Value) -> Option<i64> {
+    let sum =
+        json_array(&pod["spec"]["containers"])
+            .iter()
+            .try_fold(0, |sum: i64, container| {
+                Some(sum.saturating_add(
+                    resources::milli_value(&container["resources"]["limits"]["memory"])? / 1000,
+                ))
+            });
+    sum.filter(|&limit| limit > 0)
 }
 
 /// The status patch for a pod with a container that has stopped for good.

@@ -368,6 +368,7 @@ impl Painter for StoryPainter {
                 let Some(value) = field.value_at(state.position) else {
                     continue;
                 };
+                let fits = fits || value.len() <= 4;
                 let text = if fits {
                     format!("{label}: {value}")
                 } else {

@@ -29,7 +29,14 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing) {
     if !layout.is_interactive {
         draw_clock(
             drawing,
-            layout.width - layout.margin - 2.0,
+            Point::new(
+                layout.width - layout.margin - 2.0,
+                if layout.has_clock_below() {
+                    layout.legend.origin.y - 6.0
+                } else {
+                    17.0
+                },
+            ),
             layout.font_size,
             scene.frame.moment.time,
             lang,
@@ -101,7 +108,7 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing) {
     scene.pill(&breaker, colours).draw_from(group, GLYPH_WIDTH, 11.0);
 }
 
-fn draw_clock(drawing: &mut Drawing, right: f64, font_size: f64, time: Time, lang: Lang) {
+fn draw_clock(drawing: &mut Drawing, end: Point, font_size: f64, time: Time, lang: Lang) {
     // Show whole seconds, so that the number can be animated while time elapses.
     let seconds = time.0 / Time::from_secs(1).0;
     let time = match seconds {
@@ -114,7 +121,7 @@ fn draw_clock(drawing: &mut Drawing, right: f64, font_size: f64, time: Time, lan
         ),
     };
     drawing
-        .group("clock", right, 17.0)
+        .group("clock", end.x, end.y)
         .describe("", tr!(lang, figure_time, time = time))
         .text(
             Line::new(&time, 0.0, 0.0, Ink::Text)

@@ -26,6 +26,8 @@ pub(super) enum Density {
     Compact,
     /// Zones have space for labels, and for a sentence that explains their eviction rate.
     Spacious,
+    /// The only zone that is not reduced to a line. It has no frame, and shows the nodes on both sides of its gate.
+    CloseUp,
 }
 
 pub(super) struct Layout {
@@ -123,6 +125,15 @@ impl Layout {
         self.density == Density::Spacious
     }
 
+    pub(super) fn is_close_up(&self) -> bool {
+        self.density == Density::CloseUp
+    }
+
+    /// Whether the clock shares the line of the last zone, because nothing else needs a row above the zones.
+    pub(super) fn has_clock_below(&self) -> bool {
+        self.top == 0.0
+    }
+
     /// The width of a zone's content.
     pub(super) fn inner_width(&self) -> f64 {
         self.body.width
@@ -143,7 +154,16 @@ impl Layout {
             && history.is_about_single_pods()
             && width >= 820.0
             && viewport.height >= Some(480.0);
-        let font_size = if is_enlarged {
+        let is_large = is_enlarged
+            || !is_interactive
+                && width >= 680.0
+                && roster
+                    .zones
+                    .iter()
+                    .filter(|zone| appearance.hides_part(zone.name(lang)))
+                    .count()
+                    == roster.zones.len().max(2) - 1;
+        let font_size = if is_large {
             15.0
         } else if viewport.height.is_some() {
             13.0
@@ -196,7 +216,13 @@ impl Layout {
                 inner_width,
             )
         };
-        let mut top = header::height(history, is_interactive, inner_width);
+        let stands_alone = strip_count > 0 && zone_count == 1 && max_zone_nodes <= 10;
+        let is_close_up = stands_alone && has_limiter;
+        let mut top =
+            match is_close_up && !history.has_stale_cache() && pods::unscheduled_height(history) == 0.0 {
+                true => 0.0,
+                false => header::height(history, is_interactive, inner_width),
+            };
         let bottom = if is_interactive { 6.0 } else { 1.0 };
         let has_zones =
             has_limiter || is_interactive || roster.zones.len() > 1 || !history.is_about_single_pods();
@@ -252,6 +278,7 @@ impl Layout {
                 Density::Spacious => (14.0, if has_limiter { 88.0 } else { 48.0 }),
                 _ if !has_limiter => (8.0, 36.0),
                 _ if has_button_below => (8.0, 70.0),
+                Density::CloseUp => (0.0, 52.0),
                 Density::Tight => (8.0, 47.0),
                 Density::Compact => (8.0, 54.0),
             };
@@ -269,15 +296,13 @@ impl Layout {
                 density,
             );
             // A zone that stands alone takes the room of the others.
-            let min_tile_size =
-                match strip_count > 0 && zone_count == 1 && max_zone_nodes <= 10 && viewport.height.is_none()
-                {
-                    true => (
-                        min_tile_size.0.max(body_width / 5.0 - 6.0),
-                        min_tile_size.1.max((body_width / 6.6).floor().clamp(60.0, 98.0)),
-                    ),
-                    false => min_tile_size,
-                };
+            let min_tile_size = match stands_alone && viewport.height.is_none() {
+                true => (
+                    min_tile_size.0.max(body_width / 5.0 - 6.0),
+                    min_tile_size.1.max((body_width / 6.6).floor().clamp(60.0, 98.0)),
+                ),
+                false => min_tile_size,
+            };
             let required_height = match has_tiles {
                 true => TileLayout::min_height(max_zone_nodes, body_width, min_tile_size),
                 false => node_states_in_run(history).count() as f64 * COUNT_ROW_HEIGHT,
@@ -291,7 +316,9 @@ impl Layout {
             (body, min_tile_size, header_height + body.height + footer_height)
         };
         let fits = |density| arrange(density).2 <= zone_max_height;
-        let density = if zone_width >= 290.0
+        let density = if is_close_up {
+            Density::CloseUp
+        } else if zone_width >= 290.0
             && !needs_room
             && zone_max_height >= 410.0
             && !omits_heartbeats(history)

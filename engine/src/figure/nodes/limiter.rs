@@ -4,10 +4,10 @@
 use super::gate::draw_gate;
 use super::layout::Density;
 use super::scene::Scene;
-use super::{tile, zone};
-use crate::nodes::{Mark, ZoneSample, describe_rate, taint_rate};
+use super::zone;
+use crate::nodes::{ZoneSample, describe_rate, taint_rate};
 use crate::picture::symbols::{
-    BAD, BOLD_WIDTH_FACTOR, GOOD, NodeSymbol, WARNING, darken, draw_actor, draw_circle, draw_well,
+    BAD, BOLD_WIDTH_FACTOR, GOOD, WARNING, darken, draw_actor, draw_circle, draw_well,
 };
 use crate::picture::{Drawing, Ink, Line, Pen, Point, Rect, Stroke, fit, text_width};
 use crate::text::format_countdown;
@@ -24,54 +24,73 @@ pub(super) fn height(density: Density, zone_width: f64) -> f64 {
         Density::Compact if zone_width >= RATE_BESIDE_GATE_WIDTH => 68.0,
         Density::Compact => 80.0,
         Density::Spacious => 140.0,
+        Density::CloseUp if zone_width < RATE_BESIDE_GATE_WIDTH => 94.0,
+        Density::CloseUp => 124.0,
     }
 }
 
 /// The queue and the centre of its gate, in the drawing's coordinates.
-struct Geometry {
-    queue_rect: Rect,
-    gate: Point,
+pub(super) struct Geometry {
+    pub queue_rect: Rect,
+    pub gate: Point,
+    /// The place of the nodes that have passed the gate, if they are drawn.
+    pub exit_rect: Option<Rect>,
+    /// The width of the panel's content.
+    pub width: f64,
     has_rate_beside_gate: bool,
 }
 
 impl Geometry {
-    fn new(scene: &Scene<'_>, zone: usize) -> Self {
+    pub(super) fn new(scene: &Scene<'_>, zone: usize) -> Self {
         let (layout, origin) = (scene.layout, scene.layout.origin(zone));
         let (top_margin, height) = match layout.density {
             Density::Tight => (8.0, 24.0),
             Density::Compact => (28.0, 30.0),
             Density::Spacious => (38.0, 40.0),
+            Density::CloseUp if layout.zone_size.width < RATE_BESIDE_GATE_WIDTH => (36.0, 32.0),
+            Density::CloseUp => (44.0, 48.0),
         };
         let has_rate_beside_gate =
             layout.density == Density::Compact && layout.zone_size.width >= RATE_BESIDE_GATE_WIDTH;
-        let exit_width = match layout.inner_width() {
+        let (padding, gate_margin) = match layout.density {
+            Density::CloseUp => (height / 4.0, height / 4.0),
+            _ => (layout.padding, 7.0),
+        };
+        let width = layout.zone_size.width - 2.0 * padding;
+        let exit_width = match width {
             _ if has_rate_beside_gate => 165.0,
+            _ if layout.is_close_up() => width / 2.0 + gate_margin,
             ..300.0 => 80.0,
             _ => 135.0,
         };
         let queue_rect = Rect::new(
-            origin.x + layout.padding,
+            origin.x + padding,
             origin.y + layout.body.bottom() - layout.unused_heights[zone] + top_margin,
-            layout.inner_width() - exit_width,
+            width - exit_width,
             height,
         );
         Geometry {
             queue_rect,
-            gate: Point::new(queue_rect.right() + 7.0, queue_rect.centre().y),
+            width,
+            exit_rect: layout.is_close_up().then_some(Rect {
+                x: queue_rect.right() + 2.0 * gate_margin,
+                ..queue_rect
+            }),
+            gate: Point::new(queue_rect.right() + gate_margin, queue_rect.centre().y),
             has_rate_beside_gate,
         }
     }
 }
 
 /// Whether the head of the queue is on its way through the gate.
-fn is_passing(scene: &Scene<'_>, zone: usize) -> bool {
+pub(super) fn is_passing(scene: &Scene<'_>, zone: usize) -> bool {
     scene.zone_sample(zone, scene.frame.limiter_step).tainted_count
         > scene.zone_sample(zone, scene.frame.queues_step).tainted_count
 }
 
 pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
     let (layout, lang, geometry) = (scene.layout, scene.lang, Geometry::new(scene, zone));
-    let (queue_rect, width) = (geometry.queue_rect, layout.inner_width());
+    let (queue_rect, width) = (geometry.queue_rect, geometry.width);
     let [sample, queue] =
         [scene.frame.zones_and_cache_step, scene.frame.queues_step].map(|step| scene.zone_sample(zone, step));
     // Until the controller has seen the zone, draw the limiter that the controller will create for it.
@@ -82,7 +101,12 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
     let rate = taint_rate(&limiter);
 
     let (first, origin) = (drawing.groups.len(), layout.origin(zone));
-    let top = layout.body.bottom() + if layout.is_spacious() { 8.0 } else { 4.0 };
+    let top = layout.body.bottom()
+        + match layout.density {
+            Density::CloseUp => queue_rect.height / 4.0,
+            Density::Spacious => 8.0,
+            Density::Compact | Density::Tight => 4.0,
+        };
     let panel = Rect::new(0.0, top, layout.zone_size.width, layout.zone_size.height - top);
     draw_actor(
         drawing.group(
@@ -103,6 +127,10 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
         _ if geometry.has_rate_beside_gate => (
             layout.font_size,
             Point::new(geometry.gate.x + 11.0, queue_rect.bottom() + 1.0),
+        ),
+        Density::CloseUp => (
+            layout.font_size,
+            Point::new(queue_rect.x, queue_rect.bottom() + layout.font_size + 5.0),
         ),
         Density::Spacious => (16.0, Point::new(queue_rect.x, queue_rect.bottom() + 27.0)),
         _ => (
@@ -140,7 +168,18 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
         .group(format!("queue:{zone}"), queue_rect.x, queue_rect.y)
         .describe("", &texts[0]);
     draw_well(group, queue_rect.at_origin(), false);
-    if layout.density != Density::Tight {
+    if let Some(exit_rect) = geometry.exit_rect {
+        draw_well(
+            group,
+            Rect {
+                x: exit_rect.x - queue_rect.x,
+                y: 0.0,
+                ..exit_rect
+            },
+            false,
+        );
+        group.text(scene.text_line(tr!(lang, node_queue_title), 0.0, -10.0, Ink::Heading));
+    } else if layout.density != Density::Tight {
         let text = texts
             .iter()
             .find(|text| fits(text, width + 8.0))
@@ -189,69 +228,6 @@ fn describe_queue(scene: &Scene<'_>, sample: &ZoneSample) -> [String; 3] {
     })
 }
 
-/// Draws the nodes in the queue, from right to left, starting with its head next to the gate.
-pub(super) fn draw_queued_nodes(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
-    let (layout, Geometry { queue_rect, gate, .. }) = (scene.layout, Geometry::new(scene, zone));
-    let (sample, roster) = (
-        scene.zone_sample(zone, scene.frame.queues_step),
-        &scene.history.roster,
-    );
-    let label = |node: usize| {
-        let tile_label = layout.tiles.as_ref().map(|tiles| tiles.labels[node].as_str());
-        let name = &roster.nodes[node].name;
-        let host = name.split('.').next().unwrap_or(name);
-        let short_name = tile_label
-            .filter(|label| !label.is_empty())
-            .or_else(|| host.rsplit('-').next());
-        fit(short_name.unwrap_or(name), layout.font_size, 90.0)
-    };
-    let labels: Vec<String> = sample.queue.iter().map(|&node| label(node)).collect();
-    let width = labels
-        .iter()
-        .map(|label| text_width(label, layout.font_size).ceil() + 12.0)
-        .fold(0.0, f64::max);
-    let (height, pitch) = ((queue_rect.height - 8.0).clamp(20.0, 28.0), width + 4.0);
-    let mut visible_count = sample
-        .queue
-        .len()
-        .min(((queue_rect.width - 6.0) / pitch) as usize);
-    if visible_count < sample.queue_length {
-        let counter_width = text_width(&format!("+{}", sample.queue_length), layout.font_size);
-        visible_count = visible_count.min(((queue_rect.width - 14.0 - counter_width) / pitch) as usize);
-        let text = format!("+{}", sample.queue_length - visible_count);
-        let group = drawing.group(format!("more:{zone}"), queue_rect.x + 8.0, gate.y + 4.5);
-        group.text(scene.text_line(&text, 0.0, 0.0, WARNING.0).bold());
-        darken(std::slice::from_mut(group));
-    }
-    for (queue_index, (&node, label)) in sample.queue.iter().zip(&labels).enumerate().take(visible_count) {
-        let x = match queue_index {
-            0 if is_passing(scene, zone) => {
-                (gate.x + 8.0 + width / 2.0).min(queue_rect.x + layout.inner_width() - width / 2.0)
-            }
-            _ => queue_rect.x + queue_rect.width - 5.0 - width / 2.0 - queue_index as f64 * pitch,
-        };
-        let (source_key, destination_key) = match layout.tiles {
-            Some(_) => (tile::key(scene, node), tile::key(scene, node)),
-            None => (
-                zone::count_key(zone, Mark::Unknown),
-                zone::count_key(zone, Mark::Tainted),
-            ),
-        };
-        let group = drawing
-            .group(format!("queued:{node}"), x, gate.y)
-            .enter_from(source_key)
-            .exit_to(destination_key);
-        let rect = Rect::new(-width / 2.0, -height / 2.0, width, height);
-        let node = NodeSymbol {
-            colours: Some(WARNING),
-            is_dashed: false,
-            header_height: None,
-        };
-        node.draw(group, rect);
-        group.text(scene.text_line(label, 0.0, 4.5, Ink::Text).centred());
-    }
-}
-
 /// Draws the gate, and beyond it a ring that fills up until it holds the next token.
 fn draw_gate_and_token(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize, limiter: &Limiter) {
     let (lang, time, geometry) = (scene.lang, scene.frame.moment.time, Geometry::new(scene, zone));
@@ -285,8 +261,14 @@ fn draw_gate_and_token(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize, li
         state = state,
         time = scene.seconds(wait.unwrap_or_default())
     );
-    let y = geometry.gate.y - if geometry.has_rate_beside_gate { 7.0 } else { 0.0 };
-    let group = drawing.group(format!("token:{zone}"), geometry.gate.x + 11.0, y);
+    let at = match geometry.exit_rect {
+        Some(rect) => Point::new(rect.x, rect.y - 14.5),
+        None => Point::new(
+            geometry.gate.x + 11.0,
+            geometry.gate.y - if geometry.has_rate_beside_gate { 7.0 } else { 0.0 },
+        ),
+    };
+    let group = drawing.group(format!("token:{zone}"), at.x, at.y);
     group.describe("", tr!(lang, node_limiter_description, state = text));
     if wait.is_some() {
         let centre = Point::new(7.0, 0.0);

@@ -11,6 +11,7 @@ mod limiter;
 mod motion;
 mod panel;
 mod pods;
+mod queued_nodes;
 mod scene;
 mod tile;
 mod tile_layout;
@@ -148,7 +149,7 @@ impl<'a> ZonePicture<'a> {
         }
         // Draw queued nodes last, because they move across the other parts.
         for index in (0..history.zones.len()).filter(|&zone| layout.has_limiter && !layout.is_strip[zone]) {
-            limiter::draw_queued_nodes(&scene, &mut drawing, index);
+            queued_nodes::draw(&scene, &mut drawing, index);
         }
         layout.lanes.draw(
             &mut drawing,
@@ -225,6 +226,9 @@ pub(super) fn painter(mut finished_run: FinishedRun<'_>) -> Result<impl Painter 
     let conceals_causes = finished_run.appearance.conceals_causes;
     if conceals_causes {
         recorder.history.conceal_causes();
+    }
+    if finished_run.appearance.hides_part(Appearance::LEASES) {
+        recorder.history.lease_renewals.clear();
     }
     // The lanes would name the reader as the sender of an operator's drain.
     if !finished_run.appearance.scripted_requests.is_empty() {

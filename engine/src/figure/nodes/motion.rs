@@ -6,12 +6,14 @@ use super::ZonePicture;
 use super::scene::Frame;
 use crate::nodes::evictions::DrainSample;
 use crate::nodes::history::{Moment, layer};
-use crate::nodes::{KEY_STEP_WINDOW, NodeHistory};
+use crate::nodes::{KEY_STEP_WINDOW, NodeHistory, taint_rate};
 use crate::picture::{Clip, Drawing, Transition};
 use kubeloupe_core::object::{Duration, Time};
 
 /// A longer animation is sped up to this length.
 const MAX_MILLIS: u32 = 6_000;
+/// The time in which a gate closes, however long the animation is.
+const CLOSING_MILLIS: u32 = 1_000;
 /// If an animation has more changes than this, only the last one is shown layer by layer.
 const MAX_LAYERED_CHANGES: usize = 4;
 /// Of the changes that are not shown layer by layer, at most this many get a keyframe.
@@ -46,12 +48,14 @@ pub(super) fn animate(
         min_drawing_millis: min_drawing_millis(picture),
     };
     let changes = changes_between(picture.history, from, to);
+    let closing = first_closing(picture, from, &changes);
     let stride = changes.len().div_ceil(MAX_SINGLE_KEYFRAME_CHANGES);
     let passes_gate = |layers: u8| layers & layer::RATE_LIMITER != 0;
     let shows_each_pass = changes.iter().filter(|change| passes_gate(change.1)).count() <= MAX_SHOWN_PASSES;
     for (index, &(moment, layers)) in changes.iter().enumerate() {
         if changes.len() <= MAX_LAYERED_CHANGES
             || index + 1 == changes.len()
+            || Some(moment.position) == closing
             || stride == 1 && layers & layer::EVICTIONS != 0
         {
             plan.advance_clock(moment);
@@ -73,7 +77,7 @@ pub(super) fn animate(
     plan.push(Frame::at(to), Transition::CHANGE);
 
     let (mut keyframes, mut previous) = (
-        Vec::<(Drawing, Transition, Moment)>::new(),
+        Vec::<(Drawing, Transition, Frame)>::new(),
         picture.draw_frame(Frame::at(from)),
     );
     let keyframe_count = plan.keyframes.len();
@@ -89,19 +93,44 @@ pub(super) fn animate(
                 } else {
                     Transition::Change(0)
                 },
-                frame.moment,
+                frame,
             ));
         }
     }
     let total_millis: u32 = keyframes.iter().map(|keyframe| millis(keyframe.1)).sum();
-    for (drawing, transition, moment) in keyframes {
-        let scaled_millis = millis(transition) * MAX_MILLIS / total_millis.max(MAX_MILLIS);
+    let turning_point = keyframes
+        .iter()
+        .position(|keyframe| Some(keyframe.2.zones_and_cache_step) == closing);
+    let available_millis = MAX_MILLIS - turning_point.map_or(0, |_| CLOSING_MILLIS);
+    for (index, (drawing, transition, Frame { moment, .. })) in keyframes.into_iter().enumerate() {
+        let scaled_millis = millis(transition) * available_millis / total_millis.max(available_millis);
         let transition = match transition {
+            _ if Some(index) == turning_point => Transition::Change(CLOSING_MILLIS),
             Transition::Change(_) => Transition::Change(scaled_millis),
             Transition::Elapse(_) => Transition::Elapse(scaled_millis),
         };
         clip.push(drawing, transition, position(moment), moment.time);
+        if let Some(keyframe) = clip.keyframes_mut().last_mut() {
+            keyframe.keeps_pace = Some(index) == turning_point;
+        }
     }
+}
+
+/// The position of the first of `changes` at which a gate in the picture closes.
+fn first_closing(picture: &ZonePicture<'_>, from: Moment, changes: &[(Moment, u8)]) -> Option<usize> {
+    let (layout, zones) = (&picture.layout, &picture.history.zones);
+    let is_closed = |zone: usize, position| {
+        zones[zone]
+            .at(position)
+            .and_then(|sample| sample.limiter.as_ref())
+            .is_some_and(|limiter| taint_rate(limiter) <= 0.0)
+    };
+    let open_zones = (0..zones.len())
+        .filter(|&zone| layout.has_limiter && !layout.is_strip[zone] && !is_closed(zone, from.position));
+    changes
+        .iter()
+        .map(|change| change.0.position)
+        .find(|&position| open_zones.clone().any(|zone| is_closed(zone, position)))
 }
 
 fn millis(transition: Transition) -> u32 {

@@ -8,7 +8,7 @@ use crate::nodes::{NodeHistory, format_bytes};
 use crate::picture::symbols::{
     BAD, BOLD_WIDTH_FACTOR, GOOD, Glyph, darken, draw_actor, draw_actor_title, draw_bar,
 };
-use crate::picture::{Drawing, Ink, Pen, Point, Rect, Stroke, wrap};
+use crate::picture::{Drawing, Ink, Pen, Point, Rect, Stroke, text_width, wrap};
 use kubeloupe_core::controllers::eviction::MemoryUse;
 
 const MAX_RANKED_PODS: usize = 6;
@@ -18,9 +18,9 @@ const ONE_LINE_WIDTH: f64 = 600.0;
 /// The height of each ranked Pod, and that of the sentence below them.
 fn ranking_heights(width: f64) -> (f64, f64) {
     if width < ONE_LINE_WIDTH {
-        (34.0, 42.0)
+        (50.0, 42.0)
     } else {
-        (28.0, 26.0)
+        (46.0, 26.0)
     }
 }
 
@@ -90,7 +90,7 @@ fn last_evicted<'a>(scene: &Scene<'a>, memory: &NodeMemory) -> Option<&'a (Strin
         .last()
 }
 
-/// Draws the Pods in the order of eviction, each with a bar for its use and a mark for its request.
+/// Draws the Pods in the order of eviction, each with a bar for its use and marks for its request and its limit.
 fn draw_ranking(scene: &Scene<'_>, drawing: &mut Drawing, memory: &NodeMemory) {
     let (lang, size, area, first_group) = (
         scene.lang,
@@ -145,23 +145,39 @@ fn draw_ranking(scene: &Scene<'_>, drawing: &mut Drawing, memory: &NodeMemory) {
     let row_count = (((area.height - 32.0 - footer_height) / pitch) as usize).min(MAX_RANKED_PODS);
     let scale = rows
         .iter()
-        .map(|(_, pod)| pod.used.max(pod.requested))
+        .map(|(_, pod)| pod.used.max(pod.requested).max(pod.limit.unwrap_or(0)))
         .fold(1, i64::max) as f64;
     for (rank, (name, pod)) in rows.iter().take(row_count).enumerate() {
         // A Pod's usage is known only after an action has set it.
-        let requested = format_bytes(pod.requested);
         let text = match pod.used {
             used if rank == 0 && evicted.is_some() => {
                 tr!(lang, eviction_memory_pod_evicted, used = format_bytes(used))
             }
-            0 => tr!(lang, eviction_memory_pod_unused, requested = requested),
-            used => tr!(
-                lang,
-                eviction_memory_pod,
-                used = format_bytes(used),
-                requested = requested
-            ),
+            _ if pod.was_killed => tr!(lang, eviction_memory_pod_killed).to_owned(),
+            0 => String::new(),
+            used => tr!(lang, eviction_memory_pod, used = format_bytes(used)),
         };
+        let request = (
+            pod.requested,
+            tr!(
+                lang,
+                eviction_memory_request,
+                quantity = format_bytes(pod.requested)
+            ),
+            Ink::Text,
+        );
+        let limit = pod.limit.map(|limit| {
+            (
+                limit,
+                tr!(lang, eviction_memory_limit, quantity = format_bytes(limit)),
+                BAD.0,
+            )
+        });
+        let marks = Vec::from_iter([request].into_iter().chain(limit));
+        let facts = [text.as_str()]
+            .into_iter()
+            .chain(marks.iter().map(|mark| mark.1.as_str()));
+        let facts = Vec::from_iter(facts.filter(|fact| !fact.is_empty())).join(lang.comma());
         // Pods in different namespaces can have the same name.
         let namesakes = rows[..rank].iter().filter(|(other, _)| other == name).count();
         let group = drawing.group(
@@ -169,13 +185,13 @@ fn draw_ranking(scene: &Scene<'_>, drawing: &mut Drawing, memory: &NodeMemory) {
             area.x + 12.0,
             area.y + 32.0 + rank as f64 * pitch,
         );
-        group.describe("", format!("{name}: {text}"));
+        group.describe("", format!("{name}: {facts}"));
         group.text(
             scene
                 .text_line(
                     &scene.fit(
                         name,
-                        width * if area.width < ONE_LINE_WIDTH { 0.22 } else { 0.125 },
+                        width * if area.width < ONE_LINE_WIDTH { 0.35 } else { 0.125 },
                     ),
                     0.0,
                     size,
@@ -183,20 +199,38 @@ fn draw_ranking(scene: &Scene<'_>, drawing: &mut Drawing, memory: &NodeMemory) {
                 )
                 .bold(),
         );
-        group.text(scene.text_line(&text, width, size, Ink::Heading).right());
+        if !text.is_empty() {
+            group.text(scene.text_line(&text, width, size, Ink::Text).right());
+        }
         let track = match area.width < ONE_LINE_WIDTH {
             true => Rect::new(0.0, size + 7.0, width, 8.0),
-            false => Rect::new(0.14 * width, size - 13.0, 0.86 * width - 17.0 * size, 16.0),
+            false => Rect::new(0.14 * width, size - 13.0, 0.86 * width - 13.0 * size, 16.0),
         };
-        let ink = if pod.used > pod.requested { BAD.0 } else { GOOD.0 };
-        draw_bar(group, track, pod.used as f64 / scale, (ink, Ink::Panel));
-        let mark = Rect::new(
-            track.x + (track.width - 2.0) * pod.requested as f64 / scale,
-            track.y - 3.0,
-            2.0,
-            track.height + 6.0,
+        let used = pod.limit.filter(|_| pod.was_killed).unwrap_or(pod.used);
+        let ink = if pod.was_killed || used > pod.requested {
+            BAD.0
+        } else {
+            GOOD.0
+        };
+        draw_bar(group, track, used as f64 / scale, (ink, Ink::Panel));
+        // Each label is centred on its mark, as far as the others leave room for that.
+        let label_width = |text: &str| text_width(text, size) + 8.0;
+        let (mut left, mut needed) = (
+            track.x,
+            marks.iter().map(|mark| label_width(&mark.1)).sum::<f64>(),
         );
-        group.rect(mark, 0.0, Some(Ink::Text), None);
+        for (bytes, label, ink) in &marks {
+            let x = track.x + (track.width - 2.0) * *bytes as f64 / scale;
+            group.rect(
+                Rect::new(x, track.y - 3.0, 2.0, track.height + 6.0),
+                0.0,
+                Some(*ink),
+                None,
+            );
+            left = (x - label_width(label) / 2.0).min(width + 8.0 - needed).max(left);
+            group.text(scene.text_line(label, left, track.bottom() + size + 2.0, *ink));
+            (left, needed) = (left + label_width(label), needed - label_width(label));
+        }
     }
     darken(&mut drawing.groups[first_group..]);
 }

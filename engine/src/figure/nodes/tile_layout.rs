@@ -398,7 +398,8 @@ impl PodGrid {
             (1..=list_columns(history, area.width)).find(|columns| pod_slot_count <= columns * max_rows)?;
         let cell = Size {
             width: area.width / columns as f64,
-            height: (area.height / pod_slot_count.div_ceil(columns).max(1) as f64).min(54.0 + pin_height),
+            height: (area.height / pod_slot_count.div_ceil(columns).max(1) as f64)
+                .min((area.width / 6.0).clamp(54.0, 90.0) + pin_height),
         };
         let radius = if cell.width < 120.0 {
             7.0

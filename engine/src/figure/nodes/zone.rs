@@ -12,6 +12,8 @@ use crate::picture::{Drawing, Ink, Line, PathSegment, Pen, Point, Rect, Stroke, 
 use kubeloupe_core::nodes::ZoneState;
 
 const BUTTON_WIDTH: f64 = 76.0;
+/// From this width, a close-up has its name and its threshold on one line.
+const ONE_LINE_WIDTH: f64 = 620.0;
 
 pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
     let (layout, lang) = (scene.layout, scene.lang);
@@ -52,11 +54,15 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
                 _ => tr!(lang, nodes_name_with_detail, name = name, detail = label),
             },
         );
-    draw_zone(
-        group,
-        zone_rect,
-        [WARNING, BAD].contains(&colours).then_some(colours.0),
-    );
+    if layout.is_close_up() {
+        group.rect(zone_rect, 12.0, None, None);
+    } else {
+        draw_zone(
+            group,
+            zone_rect,
+            [WARNING, BAD].contains(&colours).then_some(colours.0),
+        );
+    }
     let short_label = match state {
         Some(ZoneState::PartialDisruption) => tr!(lang, nodes_state_partial_short),
         Some(ZoneState::FullDisruption) => tr!(lang, nodes_state_full_short),
@@ -94,17 +100,18 @@ pub(super) fn draw_strip(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) 
         count = counts.counted_for_health - counts.unhealthy,
         total = counts.counted_for_health
     );
+    let room = scene.layout.width
+        - if scene.layout.has_clock_below() {
+            7.5 * scene.layout.font_size
+        } else {
+            20.0
+        };
     let group = drawing
         .group(format!("strip:{zone}"), origin.x + scene.layout.padding, origin.y)
         .describe(name, &text);
-    group.text(scene.text_line(
-        &scene.fit(&text, scene.layout.width - 20.0),
-        0.0,
-        18.0,
-        Ink::Heading,
-    ));
+    group.text(scene.text_line(&scene.fit(&text, room), 0.0, 18.0, Ink::Heading));
     let left = text_width(&text, scene.layout.font_size) + 8.0;
-    if left + 13.0 * marks.len() as f64 <= scene.layout.width - 20.0 {
+    if left + 13.0 * marks.len() as f64 <= room {
         for (index, &mark) in marks.iter().enumerate() {
             let ink = if mark == Mark::Ready {
                 GOOD.0
@@ -140,8 +147,19 @@ fn draw_heading(
         Density::Tight => (layout.font_size + 2.0, 24.0, 4.0),
         Density::Compact => (layout.font_size + 2.0, 26.0, 5.0),
         Density::Spacious => (18.0, 30.0, 10.0),
+        Density::CloseUp if layout.width < ONE_LINE_WIDTH => (15.0, 24.0, 0.0),
+        Density::CloseUp => (20.0, 30.0, 16.0),
     };
-    let (x, y, width) = (origin.x + layout.padding, origin.y + top, layout.inner_width());
+    let share = match layout.density {
+        Density::CloseUp if layout.width < ONE_LINE_WIDTH => 0.68,
+        Density::CloseUp => 0.42,
+        _ => 1.0,
+    };
+    let (x, y, width) = (
+        origin.x + layout.padding,
+        origin.y + top,
+        share * layout.inner_width(),
+    );
     let name = scene.history.roster.zones[zone].name(lang);
     let button_labels = [tr!(lang, node_zone_fail), tr!(lang, node_zone_recover)];
     let (button_width, chevron_width) = if layout.is_interactive {
@@ -193,7 +211,7 @@ fn draw_heading(
     let spare_width = width - title_width - chevron_width - beside_width - scene.pill(state, colours).width();
     let state_offset = title_width
         + chevron_width
-        + if layout.is_interactive {
+        + if layout.is_interactive || layout.is_close_up() {
             (spare_width / 2.0).min(10.0)
         } else {
             spare_width
@@ -265,7 +283,23 @@ fn draw_unhealthy_fraction(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize
         origin.x + layout.padding,
         origin.y + layout.body.y,
     );
-    let track = if layout.is_spacious() || layout.has_button_below {
+    let track = if layout.is_close_up() {
+        let (x, y) = if layout.width < ONE_LINE_WIDTH {
+            (label_width, -19.0)
+        } else {
+            (0.68 * width, -26.0)
+        };
+        let track = Rect::new(x, y, width - x, 10.0);
+        let tick_x = (x + track.width * threshold).clamp(0.68 * width + 16.0, width - 18.0);
+        group.text(scene.text_line(&label, x - label_width, y + 10.0, Ink::Heading));
+        group.text(
+            scene
+                .text_line(&percent, tick_x, y - 7.0, Ink::Text)
+                .bold()
+                .centred(),
+        );
+        track
+    } else if layout.is_spacious() || layout.has_button_below {
         group.text(scene.text_line(&label, 0.0, -26.0, Ink::Heading));
         let x = (width * threshold).min(width - 16.0).max(label_width + 16.0);
         if !layout.has_button_below {

@@ -89,7 +89,15 @@ impl Canvas {
             places.push(x);
             let group = drawing
                 .group(format!("timeline:mark:{x}"), x, self.track.y)
-                .describe("", &title);
+                .describe(
+                    "",
+                    tr!(
+                        self.lang,
+                        timeline_mark_at,
+                        time = crate::text::format_time(self.lang, time),
+                        title = &title
+                    ),
+                );
             draw_circle(group, Point::new(0.0, -5.0), 3.5, Some(ink), None);
             if ink == Ink::Deleted && !self.is_narrow {
                 group.rect(

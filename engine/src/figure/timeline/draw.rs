@@ -244,6 +244,26 @@ impl Canvas {
             Ink::Heading,
         ));
 
+        let states = samples.iter().map(|sample| {
+            let rows = sample
+                .content
+                .states
+                .chunk_by(|one, next| one == next)
+                .map(|same| {
+                    let [label, _] = same[0].labels(self.lang);
+                    if lane.kind == LaneKind::Pods {
+                        format!("{} × {label}", same.len())
+                    } else {
+                        label
+                    }
+                });
+            (sample.time, Vec::from_iter(rows).join(self.lang.comma()))
+        });
+        drawing
+            .group(format!("timeline:history:{index}"), area.x, area.y)
+            .describe("", self.describe_states(lane.name(), states))
+            .rect(area.at_origin(), 0.0, None, None);
+
         let (capacity, row_count) = (lane.capacity(), lane.capacity().min(MAX_ROWS));
         let (pitch, gap) = (
             area.height / row_count as f64,

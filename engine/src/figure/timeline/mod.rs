@@ -1,6 +1,7 @@
 //! The timeline: a lane for each chosen object, with a bar for each of its states. It grows as the run plays.
 
 mod axis;
+mod description;
 mod draw;
 mod lanes;
 mod state;

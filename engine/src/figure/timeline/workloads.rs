@@ -396,8 +396,20 @@ impl WorkloadLanes {
             (area.y + 3.0, area.height - 6.0)
         };
         let track = Rect::new(0.0, 0.0, canvas.track.width - 1.0, height);
+        let states = starts.iter().map(|start| {
+            (
+                start.time,
+                tr!(
+                    lang,
+                    workloads_count,
+                    working = start.state.working,
+                    wanted = start.state.wanted
+                ),
+            )
+        });
         drawing
             .group(format!("timeline:track:{index}"), canvas.track.x, y)
+            .describe("", canvas.describe_states(&workload.name, states))
             .rect(track, 5.0, Some(Ink::Sunk), None);
         for (bar, start) in starts.iter().enumerate() {
             let (end, (working, wanted)) = (starts.get(bar + 1).map(|next| next.time), counts(&start.state));

@@ -224,8 +224,13 @@ fn draw_sync(canvas: &mut Canvas<'_>) {
         true => tr!(lang, expectations_figure_worker),
         false => tr!(lang, expectations_figure_sync),
     };
-    // The rows are what that sync saw, which can differ from the present.
-    let title = scene.sync.map_or(title.to_owned(), |sync| {
+    // The rows are what that sync saw, which can differ from the present. A worker shows them only while they are new.
+    let is_idle = has_work_queue
+        && scene.sync.is_some_and(|sync| {
+            scene.time - sync.time >= SYNC_HIGHLIGHT_TIME && sync.decision == Decision::Nothing
+        });
+    let sync = scene.sync.filter(|_| !is_idle);
+    let title = sync.map_or(title.to_owned(), |sync| {
         let time = crate::text::format_time(lang, Time::from_secs(sync.time.0 / 1_000_000_000));
         tr!(
             lang,
@@ -250,10 +255,14 @@ fn draw_sync(canvas: &mut Canvas<'_>) {
             .describe("", &text);
         group.text(centred_line(&text, 0.0, 0.0, layout.small_font_size, Ink::Stuck).right());
     }
-    let Some(sync) = scene.sync else {
+    let Some(sync) = sync else {
         let group = canvas.group("check", area.x + indent, y + pitch);
         return group.text(centred_line(
-            tr!(lang, expectations_figure_no_sync),
+            if is_idle {
+                tr!(lang, expectations_figure_idle)
+            } else {
+                tr!(lang, expectations_figure_no_sync)
+            },
             0.0,
             0.0,
             size,
@@ -323,7 +332,8 @@ fn draw_sync(canvas: &mut Canvas<'_>) {
             group.rect(highlight, 6.0, Some(Ink::AccentBg), None);
         }
         Check::new(mark, text, "").draw(group, area.width - indent, size);
-        if !is_recent {
+        // A sync that acts sets new expectations, so its check of the old ones is out of date.
+        if !is_recent || name == "check" && count > 0 && mark == Mark::Passed {
             group.dim(0.7);
         }
     }

@@ -96,9 +96,23 @@ fn draw_single_events(canvas: &mut Canvas<'_>, column_width: f64) {
     for (column, pod) in scene.pods.iter().enumerate() {
         let mut pod_events: Vec<_> = scene.events.iter().filter(|event| event.uid == pod.uid).collect();
         pod_events.dedup_by_key(|event| event.resource_version);
+        let mut heights = Vec::from_iter(pod_events.iter().map(|event| event_y(canvas, event)));
+        // Two events that were sent together travel one behind the other.
+        if let [first, second] = &mut heights[..]
+            && (*first - *second).abs() < EVENT_HEIGHT
+        {
+            *first = (*second + EVENT_HEIGHT).min(canvas.layout.column_end_y() - EVENT_HEIGHT / 2.0);
+            *second = *first - EVENT_HEIGHT;
+        }
+        let is_alone = scene.events.iter().all(|event| event.uid == pod.uid);
+        let room = if is_alone {
+            column_width.max(50.0)
+        } else {
+            column_width
+        };
         // The event that will arrive first is drawn in front, and is the only one that can be clicked.
         for (index, event) in pod_events.into_iter().enumerate().rev() {
-            let (x, y) = (column_x(canvas, column_width, column), event_y(canvas, event));
+            let (x, y) = (column_x(canvas, column_width, column), heights[index]);
             let [source_key, destination_key] =
                 [0, 1].map(|row| canvas.key(&format!("slot:{row}:{}", pod.uid)));
             let id = (index == 0).then(|| format!("event:{column}"));
@@ -129,7 +143,7 @@ fn draw_single_events(canvas: &mut Canvas<'_>, column_width: f64) {
             let mut widths = candidates
                 .into_iter()
                 .map(|text| (text, Pill::new(text, size, WATCH_EVENT).width() - 4.0));
-            let first_fit = widths.find(|(_, width)| width + 3.0 <= column_width);
+            let first_fit = widths.find(|(_, width)| width + 3.0 <= room);
             let (text, width) = first_fit.unwrap_or((symbol(event), EVENT_HEIGHT.min(column_width - 1.0)));
             let label = tr!(
                 lang,

@@ -142,6 +142,10 @@ impl TimelinePlan {
 }
 
 impl Additions {
+    pub(in crate::lesson) fn pinned_objects(&self) -> impl Iterator<Item = String> {
+        self.pins.iter().map(|pin| pin.objects.clone())
+    }
+
     /// Whether the step draws only the view's own picture.
     pub(in crate::lesson) fn is_empty(&self) -> bool {
         self.timeline.is_none() && self.pins.is_empty()

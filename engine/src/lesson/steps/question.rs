@@ -7,6 +7,7 @@ use crate::lesson::action::UserAction;
 use crate::lesson::cursor::Cursor;
 use crate::lesson::error::{check_length, not_allowed_error};
 use crate::lesson::format::StepSpec;
+use crate::lesson::prediction::question_kinds;
 use crate::lesson::{LessonError, Prediction};
 
 /// What the picture plays when the reader checks a prediction.
@@ -45,6 +46,9 @@ impl Resolver<'_> {
         let (prediction, deciding_event) =
             Prediction::from_step(&field, spec, cursor, &mut self.result.warnings)?;
         self.result.scenes[scene].prediction = Some(prediction);
+        self.result.scenes[scene].asked = question_kinds(spec)
+            .into_iter()
+            .find_map(|(.., pattern)| pattern.clone());
         // Before a choice, the reader's own action plays the result.
         if later_choice.is_none() {
             let mut cursors = state.cursors.clone();

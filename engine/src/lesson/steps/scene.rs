@@ -7,6 +7,7 @@ use crate::lesson::assertion::Assertion;
 use crate::lesson::challenge::CHALLENGE_FIELD;
 use crate::lesson::cursor::Cursor;
 use crate::lesson::goal::Goal;
+use crate::lesson::pattern::Pattern;
 use crate::lesson::slider::Slider;
 use crate::lesson::{Attempt, Prediction, Text};
 use std::rc::Rc;
@@ -26,6 +27,8 @@ pub(in crate::lesson) struct Scene {
     pub goals: Rc<Vec<Goal>>,
     pub assertions: Vec<Assertion>,
     pub prediction: Option<Prediction>,
+    /// The events that the prediction asks about.
+    pub asked: Option<Pattern>,
     pub reveal: Option<Reveal>,
     pub slider: Option<Slider>,
     pub staging: Staging,
@@ -71,6 +74,7 @@ impl Scene {
             goals: Rc::default(),
             assertions: Vec::new(),
             prediction: None,
+            asked: None,
             reveal: None,
             slider: None,
             staging: Staging::default(),

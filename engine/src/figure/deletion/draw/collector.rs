@@ -8,7 +8,7 @@ use crate::figure::deletion::state::{Countdown, State};
 use crate::picture::symbols::{
     BOLD_WIDTH_FACTOR, Glyph, WATCH_EVENT, darken, draw_actor, draw_actor_title, draw_well,
 };
-use crate::picture::{Drawing, Group, Ink, Line, Pen, Point, Rect, Stroke, fit, text_width};
+use crate::picture::{Drawing, Group, Ink, Line, Pen, Point, Rect, Stroke, fit, text_width, wrap};
 use crate::text::format_duration;
 use kubeloupe_core::gc::GraphChangeKind;
 use kubeloupe_core::object::{Name, Time};
@@ -70,7 +70,11 @@ impl Scene<'_> {
             );
         }
         let group = drawing.group("queue-names", layout.panel.x, layout.panel.y);
-        for lane_layout in &layout.lane_layouts {
+        for lane_layout in layout
+            .lane_layouts
+            .iter()
+            .filter(|layout| !self.is_on_card(layout.lane))
+        {
             let name = Line::new(
                 lane_layout.lane.name(),
                 lane_layout.name_position.x,
@@ -92,6 +96,15 @@ impl Scene<'_> {
         }
         darken(&mut drawing.groups[first..]);
         self.draw_current_items(state, foreground);
+    }
+
+    /// Whether the control loop draws a card with the lane's name around it.
+    fn is_on_card(&self, lane: Lane) -> bool {
+        self.layout
+            .collector
+            .control_loop
+            .iter()
+            .any(|layout| layout.queues.iter().any(|queue| queue.0 == lane))
     }
 
     /// Draws one line, which is a button that shows the queues.
@@ -187,8 +200,7 @@ impl Scene<'_> {
             count = items.len(),
             items = names
         );
-        let is_on_card = (layout.control_loop.as_ref())
-            .is_some_and(|parts| parts.is_wide && parts.queues.covers(&lane_rect));
+        let is_on_card = self.is_on_card(lane);
         let lane_group = drawing
             .group(lane.name(), lane_rect.x, lane_rect.y)
             .describe("", label);
@@ -198,6 +210,23 @@ impl Scene<'_> {
             Some(if is_on_card { Ink::Sunk } else { Ink::Panel }),
             None,
         );
+
+        if let Some(attempt) = &state.activity.attempt
+            && attempt.lane == lane
+            && is_on_card
+            && items.is_empty()
+        {
+            let (text, size) = (
+                tr!(self.lang, deletion_queue_taken, name = attempt.item.name),
+                (layout.card_font_size() - 3.0).max(layout.font_size),
+            );
+            let lines = wrap(&text, size, lane_rect.width - 16.0);
+            for (row, line) in lines.iter().take(2).enumerate() {
+                let y = lane_rect.height / 2.0
+                    + 1.25 * size * (row as f64 - (lines.len().min(2) - 1) as f64 / 2.0);
+                lane_group.text(Line::new(line, 8.0, baseline(y, size), Ink::Accent).size(size));
+            }
+        }
 
         let is_interactive = self.layout.viewport.interactive;
         if is_interactive && !items.is_empty() {
@@ -350,10 +379,11 @@ impl Scene<'_> {
                 purpose = "",
                 seconds = Countdown::seconds_left(due, now)
             ),
-            _ if is_interactive => reason.clone(),
+            _ if is_interactive || height > layout.item_height => reason.clone(),
             _ => String::new(),
         };
         if height > layout.item_height {
+            let font_size = layout.card_font_size();
             if item.due.is_some() && !reason.is_empty() {
                 suffix = format!("{reason} · {suffix}");
             }
@@ -409,13 +439,14 @@ impl Scene<'_> {
             Some(border),
         );
         if is_card {
+            let [name_y, reason_y] = [5.0, 10.0].map(|twelfths| (chip.height * twelfths / 12.0).round());
             group.text(
-                Line::new(&chip.name, 0.35 * height, 15.0, ink)
-                    .size(font_size)
+                Line::new(&chip.name, 0.35 * height, name_y, ink)
+                    .size(self.layout.collector.card_font_size())
                     .bold(),
             );
             return group
-                .text(Line::new(&chip.suffix, 0.35 * height, 30.0, Ink::Heading).size(REASON_FONT_SIZE));
+                .text(Line::new(&chip.suffix, 0.35 * height, reason_y, Ink::Heading).size(REASON_FONT_SIZE));
         }
         if chip.suffix.is_empty() {
             return group.text(

@@ -9,7 +9,7 @@ use crate::figure::deletion::state::State;
 use crate::picture::symbols::{
     Glyph, centred_line, darken, draw_actor, draw_actor_title, draw_arrow, draw_server, draw_well,
 };
-use crate::picture::{Drawing, Group, Ink, Pen, Point, Rect, Stroke, fit, text_width};
+use crate::picture::{Drawing, Group, Ink, Line, Pen, Point, Rect, Stroke, fit, text_width};
 use crate::text::short_kind;
 use kubeloupe_core::sim::Actor;
 
@@ -25,42 +25,62 @@ impl Scene<'_> {
         group.text(centred_line(title, indent, title_y, title_size, Ink::Text).bold());
         let (title, y) = (tr!(lang, deletion_collector), collector.panel.y + title_y);
         let first = drawing.groups.len();
+        if let Some(wing) = layout.wing {
+            draw_actor(drawing.group("loop:wing", 0.0, 0.0), wing);
+        }
         let group = drawing.group("loop", 0.0, 0.0);
         draw_actor(group, collector.panel);
         draw_actor_title(group, Glyph::GEAR, title, Point::new(indent, y), title_size);
-        let LoopLayout { memory, queues, .. } = *layout;
+        let memory = layout.memory;
         let group = drawing.group("memory", 0.0, 0.0);
         draw_well(group, memory, false);
         let position = Point::new(memory.x + 8.0, memory.y + 13.0);
         draw_actor_title(group, Glyph::CACHE, tr!(lang, deletion_memory), position, size);
-        if layout.is_wide {
-            let group = drawing.group("work-queues", 0.0, 0.0);
-            draw_well(group, queues, false);
-            let y = queues.centre().y;
-            draw_actor_title(
-                group,
-                Glyph::QUEUE,
-                tr!(lang, deletion_work_queues),
-                Point::new(queues.x + 8.0, y),
-                size,
-            );
-            let point = |y| Point::new(memory.centre().x, y);
-            draw_arrow(
-                group,
-                point(memory.bottom() + 2.0),
-                point(queues.y - 2.0),
-                Ink::Border,
-            );
-            draw_arrow(
-                group,
-                Point::new(queues.x - 2.0, y),
-                Point::new(queues.x - 14.0, y),
-                Ink::Border,
-            );
-        }
+        self.draw_queue_cards(layout, state, drawing);
         darken(&mut drawing.groups[first..]);
         self.draw_traffic(layout, state, drawing.group("traffic", 0.0, 0.0));
         self.draw_memory(layout, state, drawing);
+    }
+
+    /// Draws each work queue's card, with its name and what it holds. The items come later.
+    fn draw_queue_cards(&self, layout: &LoopLayout, state: &State, drawing: &mut Drawing) {
+        let (collector, lang) = (&self.layout.collector, self.lang);
+        for lane_layout in &collector.lane_layouts {
+            let Some(place) = layout.queues.iter().position(|queue| queue.0 == lane_layout.lane) else {
+                continue;
+            };
+            let (lane, card) = layout.queues[place];
+            let is_active = state
+                .activity
+                .attempt
+                .as_ref()
+                .is_some_and(|attempt| attempt.lane == lane);
+            let group = drawing.group(format!("{}:card", lane.name()), 0.0, 0.0);
+            draw_well(group, card, is_active || !state.queues[lane as usize].is_empty());
+            let (x, y) = (
+                lane_layout.name_position.x,
+                collector.panel.y + lane_layout.name_position.y,
+            );
+            let size = (collector.card_font_size() + 2.0).min(card.width / 10.0).floor();
+            group.text(Line::new(lane.name(), x, y, Ink::Text).size(size).mono().bold());
+            let purpose = tr!(lang, deletion_queue_purpose, queue = lane.name());
+            if 10.0 * size + text_width(&purpose, collector.font_size) + 20.0 <= card.width {
+                group.text(
+                    Line::new(&purpose, card.right() - 10.0, y, Ink::Heading)
+                        .size(collector.font_size)
+                        .right(),
+                );
+            }
+            if layout.is_wide {
+                let [from, to] = [2.0, 18.0].map(|gap| Point::new(card.x - gap, card.centre().y));
+                draw_arrow(group, from, to, if is_active { Ink::Accent } else { Ink::Border });
+            }
+            if layout.is_wide && place == 0 {
+                let [from, to] = [layout.memory.bottom() + 2.0, card.y - 2.0]
+                    .map(|y| Point::new(layout.memory.centre().x, y));
+                draw_arrow(group, from, to, Ink::Border);
+            }
+        }
     }
 
     /// Draws the arrows of the requests and of the watch, between the two panels.
@@ -84,24 +104,23 @@ impl Scene<'_> {
             Ink::Kind,
         ));
 
-        let x = collector.panel.width
-            - if layout.is_wide {
-                layout.memory.width / 2.0
-            } else {
-                14.0
-            };
+        let x = layout.api_server.right() - if layout.is_wide { 2.0 } else { 14.0 };
+        let (from, to, y) = match layout.wing {
+            Some(wing) => (Point::new(x - 6.0, 19.0), Point::new(wing.x - 2.0, 19.0), 19.0),
+            None => (Point::new(x, top), Point::new(x, bottom), y),
+        };
         let has_event = !state.queues[Lane::GraphChanges as usize].is_empty();
         let Some(entity) = state.memory.unwatched_entity else {
             draw_arrow(
                 group,
-                Point::new(x, top),
-                Point::new(x, bottom),
+                from,
+                to,
                 if has_event { Ink::Orphaned } else { Ink::Border },
             );
             let title = tr!(lang, expectations_label_watch_events);
             return group.text(centred_line(title, x - 12.0, y, size, Ink::Kind).right());
         };
-        draw_arrow(group, Point::new(x, top), Point::new(x, bottom), Ink::Stuck);
+        draw_arrow(group, from, to, Ink::Stuck);
         let kind = &self.model.entities[entity].object_ref.kind;
         let text = fit(&tr!(lang, deletion_watch_broken, kind = kind), size, x - 110.0);
         group.describe("", &text);
@@ -113,10 +132,11 @@ impl Scene<'_> {
         let rect_of = |entity: usize| {
             let above = self.layout.graph.placements[entity].rect;
             let row = layout.rows.iter().find(|row| row.0 == above.y);
+            let scale = layout.memory.width / layout.api_server.width;
             Rect::new(
-                above.x,
+                layout.memory.x + scale * above.x,
                 row.map_or(0.0, |row| row.1),
-                above.width,
+                scale * above.width,
                 collector.item_height,
             )
         };
@@ -153,7 +173,9 @@ impl Scene<'_> {
             };
             let (object, size) = (&entity.object_ref, collector.font_size);
             let full_name = format!("{}/{}", short_kind(&object.kind), object.name);
-            let note_width = text_width(note, size);
+            let has_note = !note.is_empty()
+                && text_width(&object.name, size).min(40.0) + text_width(note, size) + 12.0 <= rect.width;
+            let note_width = if has_note { text_width(note, size) } else { 0.0 };
             let room = rect.width - note_width - 12.0;
             let name = match text_width(&full_name, size) <= room {
                 true => full_name.clone(),
@@ -164,7 +186,7 @@ impl Scene<'_> {
             group.describe("", label.trim_end());
             group.rect(rect.at_origin(), 5.0, Some(fill), Some(stroke));
             group.text(centred_line(&name, 6.0, rect.height / 2.0, size, Ink::Text));
-            if !note.is_empty() {
+            if has_note {
                 group.text(centred_line(note, rect.width - 4.0, rect.height / 2.0, size, stroke.ink).right());
             }
         }

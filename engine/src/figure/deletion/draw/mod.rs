@@ -95,8 +95,11 @@ impl Scene<'_> {
                 Point::new(drawing.width - margin, 13.0),
             ),
             Some(layout) if layout.is_wide => (
-                Some(Point::new(14.0, 34.0)),
-                Point::new(drawing.width - 9.0, layout.api_server.bottom() + 27.0),
+                Some(Point::new(145.0, layout.api_server.bottom() + 3.0)),
+                Point::new(
+                    layout.api_server.right() + 20.0,
+                    layout.api_server.bottom() + 16.0,
+                ),
             ),
             Some(_) => (None, Point::new(drawing.width - 9.0, 17.0)),
         };

@@ -21,7 +21,8 @@ const FIGURE_METRICS: [BoxMetrics; 2] = [
     BoxMetrics::new(12.0, 13.0, false),
     BoxMetrics::new(12.0, 13.0, true),
 ];
-const FIXED_HEIGHT_METRICS: [BoxMetrics; 5] = [
+const FIXED_HEIGHT_METRICS: [BoxMetrics; 6] = [
+    BoxMetrics::new(19.0, 25.0, false),
     BoxMetrics::new(15.0, 19.0, false),
     BoxMetrics::new(14.0, 17.0, false),
     BoxMetrics::new(13.0, 15.0, false),
@@ -71,7 +72,9 @@ pub(super) fn place(
 ) -> (GraphLayout, bool) {
     let metrics_candidates = match viewport.height {
         None => &FIGURE_METRICS[usize::from(area.width < 320.0)..],
-        Some(_) => &FIXED_HEIGHT_METRICS[usize::from(viewport.interactive)..],
+        Some(_) if viewport.interactive => &FIXED_HEIGHT_METRICS[2..],
+        // A few objects would be lost on a large stage.
+        Some(_) => &FIXED_HEIGHT_METRICS[usize::from(model.entities.len() > 3 || area.width < 800.0)..],
     };
     let smallest_metrics = metrics_candidates[metrics_candidates.len() - 1];
     let new_sizing = |metrics, max_width: f64, max_text_rows, tile_width| Sizing {

@@ -63,7 +63,7 @@ impl CollectorParts {
         }
     }
 
-    fn visible_lanes(self, lanes: &[Lane]) -> Vec<Lane> {
+    pub(super) fn visible_lanes(self, lanes: &[Lane]) -> Vec<Lane> {
         lanes
             .iter()
             .copied()
@@ -90,6 +90,8 @@ pub(in crate::figure::deletion) struct CollectorLayout {
     pub is_band: bool,
     /// Whether the items of `attemptToDelete` and `attemptToOrphan` have their reasons on a second line.
     pub(super) has_cards: bool,
+    /// The share by which those items and the names of their queues are larger than usual.
+    pub card_growth: f64,
     pub is_below_graph: bool,
     pub font_size: f64,
     pub item_height: f64,
@@ -180,9 +182,16 @@ impl CollectorLayout {
     /// The height of an item in a lane.
     pub(in crate::figure::deletion) fn item_height_in(&self, lane: Lane) -> f64 {
         match lane {
-            Lane::AttemptToDelete | Lane::AttemptToOrphan if self.has_cards => CARD_HEIGHT,
+            Lane::AttemptToDelete | Lane::AttemptToOrphan if self.has_cards => {
+                (CARD_HEIGHT * (1.0 + self.card_growth)).round()
+            }
             _ => self.item_height,
         }
+    }
+
+    /// The font size of the names on cards.
+    pub(in crate::figure::deletion) fn card_font_size(&self) -> f64 {
+        (self.font_size * (1.0 + self.card_growth)).round()
     }
 
     /// Three columns in the order of the work: the graph builder, the two queues, and the worker with its cache.

@@ -1,6 +1,6 @@
-//! The garbage collector as a control loop, arranged like the ReplicaSet controller in the expectations view. Watch
-//! events come down from the API server on the right, and requests go up from the worker on the left. Each node of the
-//! collector's graph is directly below its object.
+//! The garbage collector as a control loop. Watch events go from the API server to the collector's memory, whose graph
+//! repeats the arrangement of the objects. Below it, the two work queues take the most room. They feed the worker, whose
+//! requests go back up. A wide picture has the memory beside the API server, and a narrow one stacks all parts.
 
 use super::collector::LaneLayout;
 use super::tiles::TILE_HEIGHT;
@@ -12,17 +12,21 @@ use crate::picture::{Point, Rect};
 
 /// The height of a panel's title row.
 const TITLE_HEIGHT: f64 = 24.0;
-/// Objects keep their boxes if that makes the drawing at most this much higher than the viewport.
+/// Objects keep their boxes if those need at most this much more height than they were offered.
 const MAX_OVERFLOW: f64 = 40.0;
+/// A tile can be this much narrower than the box of its object.
+const TILE_SQUEEZE: f64 = 1.35;
 
 /// The parts that only the loop has, in the coordinates of the drawing.
 #[derive(Clone, Debug)]
 pub(in crate::figure::deletion) struct LoopLayout {
     pub is_wide: bool,
     pub api_server: Rect,
+    /// The part of the collector's panel that stands beside the API server in a wide picture.
+    pub wing: Option<Rect>,
     pub memory: Rect,
-    /// The card around the work queues. A narrow picture does not draw it.
-    pub queues: Rect,
+    /// The card around each work queue.
+    pub queues: Vec<(Lane, Rect)>,
     /// For each row of objects, its `y` in the API server and in the memory.
     pub rows: Vec<(f64, f64)>,
 }
@@ -35,130 +39,215 @@ pub(super) fn place(
 ) -> (Rect, GraphLayout, CollectorLayout) {
     let (width, is_wide) = (viewport.width, viewport.width >= MIN_WIDE_LAYOUT_WIDTH);
     let font_size = if viewport.height.is_some() { 13.0 } else { 12.0 };
-    let (padding, gap, watch_height) = if is_wide {
-        (10.0, 16.0, 46.0)
-    } else {
-        (5.0, 3.0, 28.0)
+    let (item_height, height) = (font_size + 6.0, viewport.height.unwrap_or(0.0));
+    let (padding, server_width, graph_height) = match is_wide {
+        true => (10.0, (0.53 * width).round(), (0.37 * height).round()),
+        false => (5.0, width, (height - 420.0).max(0.0)),
     };
-    let worker_width = (0.36 * width).clamp(240.0, 330.0).round();
-    let left = if is_wide {
-        padding + worker_width + gap
-    } else {
-        padding
-    };
-    let column_width = width - padding - left;
-
-    let top = if is_wide { 7.0 } else { TITLE_HEIGHT };
-    let usual_controller_height = if is_wide { 254.0 } else { 320.0 };
-    let spare_height = viewport.height.unwrap_or(0.0) - top - watch_height - usual_controller_height;
-    let mut area = Rect::new(left + 4.0, top, column_width - 8.0, spare_height.max(0.0));
-    let (mut graph, _) = boxes::place(model, area, viewport, false);
-    let mut rows = row_tops(&graph);
-    if viewport.height.is_some() && graph.bottom > area.bottom() + MAX_OVERFLOW {
-        let pitch = (area.height / rows.len() as f64).floor().max(TILE_HEIGHT + 15.0);
-        for placement in &mut graph.placements {
-            let row = rows.partition_point(|&y| y < placement.rect.y);
-            (placement.rect.y, placement.rect.height) = (top + row as f64 * pitch, TILE_HEIGHT);
-            placement.max_text_rows = None;
-        }
-        rows = row_tops(&graph);
-        graph.bottom = rows.last().unwrap_or(&top) + TILE_HEIGHT;
-    }
-    area.height = area.height.max(graph.bottom - top);
-    let api_server = Rect::new(0.0, 0.0, width, area.bottom() + 5.0);
-    let panel_y = api_server.bottom() + watch_height;
-
-    // From here on, coordinates are relative to the collector's panel.
-    let (item_height, mut line_height) = (font_size + 6.0, font_size + 5.0);
-    let (name_width, lane_pitch) = (10.0 * font_size, item_height + 6.0);
-    let mut lane_layouts = Vec::new();
-    let mut add_lane = |lane: Lane, x: f64, y: f64, right: f64| {
-        if !parts.lanes[lane as usize] {
-            return y;
-        }
-        let rect = Rect::new(x + name_width, y, right - x - name_width, item_height + 4.0);
-        let name_position = Point::new(x, rect.centre().y + 4.0);
-        lane_layouts.push(LaneLayout {
-            lane,
-            name_position,
-            rect,
-        });
-        y + lane_pitch
-    };
-    let right = width - padding;
-    let y = add_lane(
-        Lane::GraphChanges,
-        left,
-        if is_wide { padding } else { TITLE_HEIGHT },
-        right,
+    let mut area = Rect::new(
+        9.0,
+        TITLE_HEIGHT + 2.0 * padding - 10.0,
+        server_width - 18.0,
+        graph_height,
     );
-    let builder_x = left + name_width - if is_wide { 0.0 } else { 12.0 };
-    let builder = Rect::new(builder_x, y - 1.0, right - 3.0 - builder_x, TITLE_HEIGHT);
-    let (nodes_y, node_pitch) = (
-        builder.bottom() + padding - 3.0,
-        item_height + if is_wide { 15.0 } else { 11.0 },
+    let graph = place_objects(model, area, viewport);
+    area.height = area.height.max(graph.bottom - area.y);
+    let (rows, api_server) = (
+        row_tops(&graph),
+        Rect::new(0.0, 0.0, server_width, area.bottom() + 5.0),
     );
-    let nodes_bottom = nodes_y + (rows.len() as f64 - 1.0) * node_pitch + item_height;
-    let memory = Rect::new(left, y, column_width, nodes_bottom + padding - 1.0 - y);
-    let (inset, indent) = if is_wide {
-        (6.0, 10.0 * font_size)
-    } else {
-        (0.0, 0.0)
-    };
-    let queues_y = memory.bottom() + gap;
-    let y = add_lane(
-        Lane::AttemptToDelete,
-        left + indent,
-        queues_y + inset,
-        right - inset,
-    );
-    let y = add_lane(Lane::AttemptToOrphan, left + indent, y, right - inset);
-    let queues = Rect::new(left, queues_y, column_width, y - 2.0 + inset - queues_y);
-    let min_worker_height = lane_pitch + 3.0 * line_height;
-    let (worker, bottom);
-    if is_wide {
-        let y = padding + TITLE_HEIGHT + 2.0;
-        let y = add_lane(Lane::AbsentOwnerCache, padding, y, padding + worker_width) + 4.0;
-        worker = Rect::new(
-            padding,
-            y,
-            worker_width,
-            (queues.bottom() - y).max(min_worker_height + 8.0),
-        );
-        let lines_height = worker.height - item_height - 14.0;
-        line_height = lines_height / (lines_height / 24.0).floor().max(3.0);
-        bottom = worker.bottom();
-    } else {
-        worker = Rect::new(left, y, column_width, min_worker_height);
-        bottom = add_lane(Lane::AbsentOwnerCache, left, worker.bottom() + 2.0, right) - 2.0;
-    }
-    let in_drawing = |rect: Rect| Rect {
-        y: panel_y + rect.y,
+    let panel_y = api_server.bottom() + 24.0;
+    let on_panel = |rect: Rect| Rect {
+        y: rect.y - panel_y,
         ..rect
     };
+    let minor_lane = |lane: Lane, x: f64, y: f64, right: f64| {
+        let indent = (0.61 * font_size * lane.name().len() as f64 + 5.0).ceil();
+        let rect = on_panel(Rect::new(x + indent, y, right - x - indent, item_height + 4.0));
+        LaneLayout {
+            lane,
+            name_position: Point::new(x, rect.centre().y + 4.0),
+            rect,
+        }
+    };
+
+    let wing = is_wide.then(|| {
+        Rect::new(
+            server_width + 24.0,
+            0.0,
+            width - server_width - 24.0,
+            panel_y + 24.0,
+        )
+    });
+    let (left, top) = wing.map_or((padding, panel_y + TITLE_HEIGHT), |wing| (wing.x + padding, 8.0));
+    let right = width - padding;
+    let mut lane_layouts = vec![minor_lane(Lane::GraphChanges, left, top, right)];
+    // In a narrow picture, the graph builder shares the memory's title row.
+    let builder_x = left + if is_wide { -10.0 } else { 7.5 * font_size };
+    let builder = Rect::new(
+        builder_x,
+        top + item_height + padding + 1.0,
+        right - 3.0 - builder_x,
+        TITLE_HEIGHT,
+    );
+    let memory_y = if is_wide {
+        builder.bottom() + 4.0
+    } else {
+        builder.y
+    };
+    let nodes_y = memory_y + if is_wide { 32.0 } else { 25.0 };
+    let node_pitch = ((panel_y - 10.0 - nodes_y) / rows.len() as f64)
+        .floor()
+        .clamp(item_height + 9.0, 56.0);
+    let nodes_bottom = nodes_y + (rows.len() as f64 - 1.0) * node_pitch + item_height;
+    let memory = Rect::new(left, memory_y, right - left, nodes_bottom + padding - memory_y);
+
+    let lanes = parts.visible_lanes(&[Lane::AttemptToDelete, Lane::AttemptToOrphan]);
+    let (count, worker_width) = (
+        lanes.len().max(1) as f64,
+        (0.33 * width).clamp(240.0, 330.0).round(),
+    );
+    let (card_scale, first_card, worker, cache_y, bottom);
+    if is_wide {
+        let (x, y) = (
+            padding + worker_width + 20.0,
+            (memory.bottom() + 18.0).max(panel_y + padding),
+        );
+        bottom = (height - padding - 2.0).max(y + 176.0);
+        first_card = Rect::new(
+            x,
+            y,
+            right - x,
+            ((bottom - y + padding) / count - padding).floor(),
+        );
+        card_scale = ((first_card.height - 47.0) / 48.0).clamp(1.0, 1.7);
+        cache_y = bottom - item_height - 4.0;
+        worker = Rect::new(padding, panel_y + 36.0, worker_width, cache_y - panel_y - 42.0);
+    } else {
+        let card_width = ((width - padding) / count - padding).floor();
+        (card_scale, first_card) = (1.15, Rect::new(left, memory.bottom() + padding, card_width, 81.0));
+        worker = Rect::new(
+            left,
+            first_card.bottom() + padding,
+            right - left,
+            item_height + 6.0 + 3.0 * (font_size + 5.0),
+        );
+        cache_y = worker.bottom() + 2.0;
+        bottom = cache_y + item_height + 4.0;
+    }
+    let queues = Vec::from_iter(
+        lanes
+            .into_iter()
+            .zip([0.0, 1.0])
+            .map(|(lane, place)| match is_wide {
+                true => (
+                    lane,
+                    Rect {
+                        y: first_card.y + place * (first_card.height + padding),
+                        ..first_card
+                    },
+                ),
+                false => (
+                    lane,
+                    Rect {
+                        x: first_card.x + place * (first_card.width + padding),
+                        ..first_card
+                    },
+                ),
+            }),
+    );
+    lane_layouts.extend(queues.iter().map(|&(lane, card)| {
+        let (inner, title_height) = (
+            on_panel(card).expanded(-0.8 * padding),
+            (24.0 * card_scale).round(),
+        );
+        LaneLayout {
+            lane,
+            name_position: Point::new(inner.x + 2.0, inner.y + 0.62 * title_height),
+            rect: Rect::new(
+                inner.x,
+                inner.y + title_height,
+                inner.width,
+                inner.height - title_height,
+            ),
+        }
+    }));
+    lane_layouts.push(minor_lane(
+        Lane::AbsentOwnerCache,
+        padding,
+        cache_y,
+        worker.right(),
+    ));
+    lane_layouts.retain(|layout| parts.lanes[layout.lane as usize]);
+
+    let lines_height = worker.height - item_height - 14.0;
     let rows = rows
         .iter()
         .enumerate()
-        .map(|(row, &y)| (y, panel_y + nodes_y + row as f64 * node_pitch));
+        .map(|(row, &y)| (y, nodes_y + row as f64 * node_pitch));
     let collector = CollectorLayout {
         parts,
-        panel: Rect::new(0.0, panel_y, width, bottom + padding),
+        panel: Rect::new(0.0, panel_y, width, bottom + padding - panel_y),
         font_size,
         item_height,
-        line_height,
+        has_cards: true,
+        card_growth: card_scale - 1.0,
+        line_height: if is_wide {
+            lines_height / (lines_height / 24.0).floor().max(3.0)
+        } else {
+            font_size + 5.0
+        },
         lane_layouts,
-        graph_builder: Some(builder),
-        worker: Some(worker),
+        graph_builder: Some(on_panel(builder)),
+        worker: Some(on_panel(worker)),
         control_loop: Some(LoopLayout {
             is_wide,
             api_server,
-            memory: in_drawing(memory),
-            queues: in_drawing(queues),
+            wing,
+            memory,
+            queues,
             rows: rows.collect(),
         }),
         ..CollectorLayout::default()
     };
     (area, graph, collector)
+}
+
+/// The objects become tiles if their boxes would take the room of the queues.
+fn place_objects(model: &Model, area: Rect, viewport: Viewport) -> GraphLayout {
+    let (graph, _) = boxes::place(model, area, viewport, false);
+    if viewport.height.is_none() || graph.bottom <= area.bottom() + MAX_OVERFLOW {
+        return graph;
+    }
+    let (wider, _) = boxes::place(
+        model,
+        Rect {
+            width: TILE_SQUEEZE * area.width,
+            ..area
+        },
+        viewport,
+        false,
+    );
+    let (mut graph, squeeze) = if row_tops(&wider).len() < row_tops(&graph).len() {
+        (wider, TILE_SQUEEZE)
+    } else {
+        (graph, 1.0)
+    };
+    let rows = row_tops(&graph);
+    let pitch = (area.height / rows.len() as f64).floor().max(TILE_HEIGHT + 15.0);
+    for placement in &mut graph.placements {
+        let Rect { x, y, width, .. } = placement.rect;
+        let row = rows.partition_point(|&top| top < y) as f64;
+        placement.rect = Rect::new(
+            area.x + (x - area.x) / squeeze,
+            area.y + row * pitch,
+            width / squeeze,
+            TILE_HEIGHT,
+        );
+        placement.max_text_rows = None;
+    }
+    graph.bottom = row_tops(&graph).last().unwrap_or(&area.y) + TILE_HEIGHT;
+    graph
 }
 
 /// The `y` of each row of objects, from top to bottom.
