@@ -6,7 +6,8 @@ use kubeloupe_engine::ScenarioFile;
 use kubeloupe_engine::figure::Width;
 use kubeloupe_engine::kubectl::{self, Context};
 use kubeloupe_engine::lesson::{Lesson, Script};
-use kubeloupe_formats::scenario::{RunOptions, ScenarioRun, run_scenario};
+use kubeloupe_formats::limits::Limits;
+use kubeloupe_formats::scenario::{RunOptions, ScenarioRun, read_scenario, run_scenario};
 use kubeloupe_formats::text::{Lang, describe_note};
 
 /// A figure of a tree, whose lines are separated by `;`.
@@ -560,4 +561,20 @@ fn an_object_in_a_system_namespace_gets_no_note() {
     let text = "tree: Secret/a\nobjects: [{apiVersion: v1, kind: ConfigMap, metadata: {name: a, namespace: kube-system}}]";
     let notes = ScenarioFile::new("a.yaml", text).read().unwrap().notes;
     assert!(notes.iter().all(|note| note.idle_object().is_none()), "{notes:?}");
+}
+
+#[test]
+fn a_manifest_in_a_file_keeps_its_command() {
+    let job = "apiVersion: batch/v1\nkind: Job\nmetadata: { name: a }\nspec: { template: { spec: { restartPolicy: Never, containers: [{ name: a, image: a, command: [sleep, '7'] }] } } }";
+    let text = source("kubeloupe: v1\nauthored: true\nfiles: [job.yaml]");
+    let scenario = read_scenario(text, &mut |_| Ok(job.into()), Limits::default()).unwrap();
+    let run = ScenarioRun::new(&scenario, RunOptions::default());
+    let context = Context {
+        world: run.world(),
+        epoch: scenario.epoch,
+        namespace: "default",
+        lang: Lang::En,
+    };
+    let output = kubectl::run(context, "kubectl get job a -o yaml").output;
+    assert!(output.contains("- sleep"), "{output}");
 }

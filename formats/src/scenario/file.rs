@@ -238,23 +238,14 @@ fn read_files(
                 value: max_bytes,
             }));
         }
-        read_listed_file(
-            Source {
-                name: &name,
-                bytes: &content,
-            },
-            context,
-            &mut file.accumulator,
-        )?;
-        // The scheduler needs whole manifests.
-        if !file.zones.is_empty() {
-            let trees = super::read_trees(
-                Source {
-                    name: &name,
-                    bytes: &content,
-                },
-                context.limits,
-            )?;
+        let source = Source {
+            name: &name,
+            bytes: &content,
+        };
+        read_listed_file(source, context, &mut file.accumulator)?;
+        // An authored cluster has whole objects. A dump stays filtered, unless the scheduler needs its fields.
+        if !file.zones.is_empty() || file.is_authored && are_manifests(&[source]) {
+            let trees = super::read_trees(source, context.limits)?;
             file.manifests.extend(ListedManifest::all_in(trees.into()));
         }
     }
