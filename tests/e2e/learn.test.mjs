@@ -123,9 +123,15 @@ test("the home page has three tasks, and shares its settings with the workbench"
     await page.getByRole("button", { name: "Open your cluster" }).click();
     await page.locator('.sheet input[type="file"]').first().setInputFiles(file("pod.json", POD));
   };
+  const openManifests = async () => {
+    const chooser = page.waitForEvent("filechooser");
+    await page.getByRole("button", { name: "Open your manifests" }).click();
+    await (await chooser).setFiles(file("shop.yaml", POD));
+  };
   for (const [go, text, hash] of [
     [() => page.getByRole("link", { name: "Learn" }).click(), `0 of ${MAIN_PATH.length} completed`, "#/learn"],
     [() => page.getByRole("link", { name: "Fail a zone" }).click(), "", "#/nodes"],
+    [openManifests, "shop.yaml", "#/deletion"],
     [openFile, "pod.json", "#/deletion"],
     [() => send(page, "drop", POD), "mine.yaml", "#/deletion"],
     [() => page.getByRole("button", { name: "Draw" }).click(), "My cluster", "#/deletion"],
@@ -146,6 +152,12 @@ test("the home page has three tasks, and shares its settings with the workbench"
   await page.getByRole("link", { name: "Learn" }).waitFor();
   await page.getByRole("link", { name: "kubeloupe" }).click();
   await page.getByRole("heading", { name: "Five nodes fail" }).waitFor();
+});
+
+test("the home page's main button starts the zone lesson", async (t) => {
+  const page = await openApp(browser, t, { ...CONTEXT, hash: "" });
+  await page.getByRole("link", { name: "Find out in 5 minutes" }).click();
+  await player(page).getByRole("button", { name: "Fail five nodes" }).waitFor();
 });
 
 test("lessons can be completed with the keyboard", async (t) => {

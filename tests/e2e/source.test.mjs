@@ -67,7 +67,8 @@ test("objects can be changed in the picture or in the source, and the steps stay
 
 test("the gallery shows each figure with its source, which can be copied and edited", async (t) => {
   const page = await openApp(browser, t, { ...CONTEXT, hash: "" });
-  await page.evaluate(() => location.assign("#/gallery/orphan-deletion"));
+  await page.evaluate(() => location.assign("#/gallery"));
+  await page.getByRole("link", { name: "Orphan deletion", exact: true }).locator("svg:has(text)").click();
   const section = page.locator('[data-name="orphan-deletion"]');
   await section.getByRole("button", { name: "Next" }).click();
   const files = readdirSync(new URL("../../content/gallery", import.meta.url));

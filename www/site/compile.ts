@@ -16,7 +16,7 @@ export type BuiltInList = ({ id: string } & Record<"title" | "question", Record<
 
 /** The space for the picture on a phone and at 1280x720, in pixels. The player scales it to other windows. */
 export const LESSON_STAGES = { narrow: { width: 366, height: 420 }, wide: { width: 900, height: 560 } };
-const HOME_STAGES = { narrow: { width: 344 }, wide: { width: 700 } };
+const HOME_STAGES = { narrow: { width: 330 }, wide: { width: 684 } };
 export const stagesOf = (id: string): Record<Layout, object> => (isHomeFigure(id) ? HOME_STAGES : LESSON_STAGES);
 
 export const fileName = (id: string, lang: Language, layout: Layout): string => `lessons/${id}.${lang}.${layout}.json`;

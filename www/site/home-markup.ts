@@ -28,9 +28,10 @@ export function homeMarkup(lang: string, hasPages: boolean): Html {
         <h1>${messages.home_claim(lang)} <span>${messages.home_surprise(lang)}</span></h1>
         <p>${messages.home_product(lang)}</p>
         <p class="buttons">
-          <a class="primary" href="${to("zones")}">${messages.home_find_out(lang)}</a>
+          <a class="primary" href="${LEARN}/zones?step=1">${messages.home_find_out(lang)}</a>
           <a href="${LEARN}">${messages.home_course(lang)}</a>
         </p>
+        <button type="button" class="home-drop" data-task="files">${task(messages.home_manifests(lang), messages.home_manifests_about(lang))}</button>
       </div>
       <figure>
         <div class="home-demo"></div>

@@ -22,9 +22,16 @@ export class Home implements Screen {
   #version = "";
 
   constructor(workbench: Workbench) {
+    const picker = create("input", { type: "file", multiple: "" }) as HTMLInputElement;
+    picker.addEventListener("change", () => {
+      const files = [...(picker.files ?? [])];
+      picker.value = "";
+      if (files.length > 0) workbench.request((player) => player.receive([], files));
+    });
     this.element.addEventListener("click", ({ target }) => {
       const task = (target as Element).closest<HTMLElement>("[data-task]")?.dataset.task;
-      if (task) workbench.request((player) => (task === "draw" ? player.resumeDrawing() : player.showOpenSheet()));
+      if (task === "files") picker.click();
+      else if (task) workbench.request((player) => (task === "draw" ? player.resumeDrawing() : player.showOpenSheet()));
     });
   }
 

@@ -54,3 +54,5 @@ search_case = Answer
 search_puzzle = Puzzle
 search_incident = Incident
 search_figure = Figure
+home_manifests = Open your manifests
+home_manifests_about = Or drop them here, and fail a zone under your own application. Nothing is uploaded.

@@ -9,6 +9,7 @@ import type { Screen } from "../screen.js";
 import type { Subject } from "../subject-bar.js";
 import type { EditorHost } from "./context.js";
 import { markdownBlock } from "./exports.js";
+import { GalleryIndex } from "./gallery-index.js";
 import { editFile, readFile, textIn, titleOf } from "./lesson-file.js";
 import { showPreview } from "./preview.js";
 
@@ -56,9 +57,8 @@ export class Gallery implements Screen {
       this.#visibility?.observe(place);
       return { name, title: titleOf(readFile(text), lang), text, place };
     });
-    const links = figures.map(({ name, title }) =>
-      create("li", {}, create("a", { href: `${GALLERY}/${name}` }, title)),
-    );
+    const index = new GalleryIndex(this.#host.module, this.subject ? [] : figures, lang);
+    this.#closers.push(() => index.close());
     this.element.replaceChildren(
       create("h1", {}, (this.subject ? messages.subject_embed_title : messages.site_gallery)(lang)),
       create(
@@ -70,7 +70,7 @@ export class Gallery implements Screen {
           ? create("a", { href: GALLERY }, messages.site_gallery(lang))
           : create("a", { href: FIGURES }, messages.site_figures(lang)),
       ),
-      this.subject ? "" : create("ul", { class: "gallery-index" }, ...links),
+      this.subject ? "" : index.element,
       ...figures.map(({ name, title, text, place }) =>
         create(
           "section",
