@@ -5,7 +5,8 @@ import { importSources } from "../../web/npm/test/helpers/sources.mjs";
 import { LESSONS, plain } from "./helpers/lesson.mjs";
 import { readAsset } from "./helpers/site-files.mjs";
 
-const { Route, parseFrameFile } = await importSources(
+const { Route, parseFrameFile, pacedRun } = await importSources(
+  "web/npm/src/lesson/stops.ts",
   "web/npm/src/lesson/route.ts",
   "web/npm/src/lesson/frame-file.ts",
 );
@@ -130,3 +131,11 @@ for (const { id, steps, challenge } of LESSONS) {
     }
   });
 }
+
+test("a slider's run is sped up, except for its turning point", () => {
+  const run = pacedRun([{ millis: 0 }, { millis: 8000 }, { millis: 1000, keepsPace: true }, { millis: 8000 }]);
+  const [before, turn, later] = run.slice(-3).map(({ millis }) => millis);
+  assert.equal(turn, 1000);
+  assert.ok(before + later <= 4000);
+  assert.match(readAsset("lessons/home.en.wide.values.json"), /"keepsPace":true/);
+});

@@ -3,10 +3,11 @@ import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { openApp } from "./helpers/app.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
-import { go } from "./helpers/course.mjs";
+import { answer, go } from "./helpers/course.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
-import { atPage, LESSONS, plain, player } from "./helpers/lesson.mjs";
+import { atPage, feedback, LESSONS, plain, player } from "./helpers/lesson.mjs";
 import { sample } from "./helpers/sample.mjs";
+import { chooseMore } from "./helpers/shell.mjs";
 
 const browser = await startBrowser(after);
 const PHONE = { viewport: { width: 390, height: 760 }, locale: "en-US", reducedMotion: "reduce", hasTouch: true };
@@ -69,4 +70,19 @@ test("another variant is shown at the same moment of the step", async (t) => {
   await player(page).locator('.tabs [aria-pressed="true"]', { hasText: "Orphan" }).waitFor();
   assert.equal(await player(page).locator(".clock").textContent(), time);
   assert.equal(await player(page).locator(".stop-name").textContent(), "Before this step");
+});
+
+test("the tabs of a lesson fold into the menu", async (t) => {
+  const page = await openApp(browser, t, { ...PHONE, hash: "#/learn/finalizers" });
+  await atPage(page, 0);
+  assert.ok(await page.locator(".subject-bar").isHidden());
+  await chooseMore(page, "Embed");
+  await page.locator(".subject-bar [aria-current]", { hasText: "Embed" }).waitFor();
+});
+
+test("a reader can answer that no option applies", async (t) => {
+  const page = await openApp(browser, t, { ...PHONE, hash: "#/learn/finalizers?step=2" });
+  await page.locator(".options button").first().tap();
+  await answer(page, "None of them");
+  assert.match(await feedback(page, "right"), /^Correct\s+Answer None of them/);
 });

@@ -43,6 +43,7 @@ export class LessonScreen implements Screen {
     this.#course = course;
     this.#workbench = workbench;
     this.subject = course?.chapters && !isIncidentName(lesson.id) ? { lesson, view: "steps" } : undefined;
+    this.#place.content.toggleAttribute("data-below-subject", this.subject !== undefined);
   }
 
   title(): string {

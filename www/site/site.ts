@@ -41,7 +41,16 @@ export class Site {
       const gallery = menuItem(messages.site_gallery(language()), () => location.assign(GALLERY));
       const toIncidents = () => location.assign(pagePath("incidents/", language()));
       const incidents = siteParts.hasPages ? [menuItem(messages.site_incidents(language()), toIncidents)] : [];
-      return [...own, ...incidents, gallery, figures, ...common, ...themeItems(), ...aboutItems()];
+      return [
+        ...this.#subjectBar.menuItems(),
+        ...own,
+        ...incidents,
+        gallery,
+        figures,
+        ...common,
+        ...themeItems(),
+        ...aboutItems(),
+      ];
     },
   });
   readonly #workbench = new Workbench(this.#shell, (type, detail) => {

@@ -1,6 +1,7 @@
 // The header that a built-in lesson, its figures and its scenario in the workbench share with its article.
 import * as messages from "../../web/npm/dist/locales/messages.js";
 import { create } from "../../web/npm/src/dom.js";
+import { menuItem } from "../../web/npm/src/shell/controls.js";
 import { siteParts } from "./bar-search.js";
 import { html } from "./html.js";
 import type { Entry } from "./library.js";
@@ -15,6 +16,13 @@ export interface Subject {
 export class SubjectBar {
   readonly element = create("nav", { class: "subject-tabs subject-bar", hidden: "" });
   #markup = "";
+
+  /** The links to the other views, while the bar is folded away. */
+  menuItems(): HTMLElement[] {
+    if (this.element.hidden || this.element.offsetHeight > 0) return [];
+    const links = [...this.element.querySelectorAll<HTMLAnchorElement>("a:not([aria-current])")];
+    return [...links.map(({ text, href }) => menuItem(text, () => location.assign(href))), create("hr", {})];
+  }
 
   show(subject: Subject | undefined): void {
     this.element.hidden = subject === undefined;

@@ -70,3 +70,4 @@ player_export = Export progress
 player_import = Import progress
 player_imported = Progress was imported for { $count } of the { $total } lessons in the file.
 player_import_invalid = { $name } is not a progress file. Choose a file that was saved with “Export progress”.
+player_none = None of them

@@ -70,3 +70,4 @@ player_export = 导出进度
 player_import = 导入进度
 player_imported = 文件中共有 { $total } 节课，已导入其中 { $count } 节的进度。
 player_import_invalid = { $name } 不是进度文件。请选择通过“导出进度”保存的文件。
+player_none = 都不是

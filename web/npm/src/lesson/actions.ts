@@ -64,7 +64,10 @@ export class Actions {
       if (!control) return false;
       if (this.#asCards && this.#placeCard(control, subject)) return true;
       if (subjects.length <= MAX_BADGES) {
-        const { x, y } = badgeCorner(this.#boxOf(control), texts);
+        const { x, y } = badgeCorner(this.#boxOf(control), [
+          ...texts,
+          ...[...overlay.children].map((one) => this.#boxOf(one)),
+        ]);
         const badge = create("span", { class: "badge", "aria-hidden": "true" });
         badge.style.inset = `${y}px auto auto ${x}px`;
         overlay.append(badge);
@@ -106,8 +109,13 @@ export class Actions {
     // A card may cover frames and lines.
     const isFrame = (box: Box) => box.width * box.height > MIN_FRAME_AREA;
     const drawn = [...element.querySelectorAll("g:not(.rings) > :is(rect, text, circle), .tabs *, .variant-label *")];
-    const obstacles = drawn.map((one) => this.#boxOf(one)).filter((box) => !isFrame(box));
-    obstacles.push(...[...overlay.children].map((card) => this.#boxOf(card)));
+    // It may cover the bars of its own lane, but no other lane.
+    const lanes = [...element.querySelectorAll('[data-key^="timeline:lane"]')].filter((lane) => lane !== control);
+    const obstacles = drawn
+      .filter((one) => !one.matches('[data-key^="timeline:"] > rect') || lanes.length === 0)
+      .map((one) => this.#boxOf(one))
+      .filter((box) => !isFrame(box));
+    obstacles.push(...[...lanes, ...overlay.children].map((one) => this.#boxOf(one)));
     const actions = this.#actions.filter(({ on }) => on === subject);
     const card = create("div", { class: "choices card", role: "group", "aria-label": subject }, ...rows(actions));
     overlay.append(card);

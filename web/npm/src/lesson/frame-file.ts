@@ -68,6 +68,8 @@ const keyframe = object({
   millis: between(0, 10_000),
   elapses: flag,
   event: optional(string),
+  keepsPace: flag,
+  about: optional(list(string, 0, 100)),
 });
 const sheet = { ...size, groups: list(group), frames: list(indexes) };
 const common = {

@@ -11,7 +11,8 @@ import { richText } from "./text.js";
 import type { RichText } from "./types.js";
 
 const COLUMN_GAP = 16;
-const LABEL_HEIGHT = 36;
+/** The room for the tabs of variants, or for their labels on a large screen. */
+const LABEL_HEIGHT = 48;
 /** A picture that would have to be smaller than this scrolls instead. */
 const MIN_SCALE = 0.7;
 /** In a space that is narrower than `PHONE_WIDTH`, a picture scrolls before its text becomes smaller than this. */
@@ -28,6 +29,8 @@ export interface Showing {
   current?: number;
   /** The subjects that are buttons. */
   controls?: readonly (string | undefined)[];
+  /** Whether the actions of those subjects appear as cards, instead of menus. */
+  hasCards?: boolean;
   /** Called when the reader selects another variant, which is shown by the next call to `show`. */
   onTab?(): void;
   /** Called during the motion, and with `undefined` once all pictures are at rest. */
@@ -49,6 +52,8 @@ export class Pictures {
   #end: Progress | undefined;
   /** The drawing at the end of the last clip. */
   #drawing: Drawing | undefined;
+  /** The keys of the groups to keep in view, with the most important first. */
+  #followed: string[] = [];
   #selected: string[] = [];
 
   /** Pictures that fill their space are scaled to it. The others keep their size. */
@@ -87,9 +92,14 @@ export class Pictures {
     return [...controls].find(({ dataset }) => dataset.control === subject);
   }
 
-  /** Scales the pictures to their space. */
+  /** Adapts the pictures to their space. */
   fit(): void {
-    const { clips, sideBySide } = this.#showing;
+    this.#scale();
+    this.#scroll();
+  }
+
+  #scale(): void {
+    const { clips } = this.#showing;
     const keyframes = clips.flatMap(({ keyframes }) => keyframes.slice(-1));
     const columns = this.#columns.length;
     const [width, height] = [
@@ -98,8 +108,7 @@ export class Pictures {
     ];
     if (this.#fills) {
       const across = (this.element.clientWidth - 16 - (columns - 1) * COLUMN_GAP) / columns / width;
-      const down =
-        (this.element.clientHeight - 8 - (clips.length > 1 ? LABEL_HEIGHT + (sideBySide ? 0 : 8) : 0)) / height;
+      const down = (this.element.clientHeight - 8 - (clips.length > 1 ? LABEL_HEIGHT : 0)) / height;
       const minScale = this.element.clientWidth < PHONE_WIDTH ? MIN_TEXT_SIZE / smallestText(clips) : MIN_SCALE;
       const scale = Math.min(across, Math.max(down, minScale));
       this.element.style.setProperty("--scaled-width", `${Math.ceil(width * scale)}px`);
@@ -133,7 +142,7 @@ export class Pictures {
     }
     while (this.#columns.length < shown.length) this.#addColumn();
     for (const [tab, element] of [...this.#tabs.children].entries()) element.ariaPressed = String(tab === this.#tab);
-    this.fit();
+    this.#scale();
     const start = this.#end;
     this.#end = clips[this.#tab]?.keyframes.at(-1);
     let moving = shown.length;
@@ -155,20 +164,38 @@ export class Pictures {
     this.#follow(clips[this.#tab]);
   }
 
-  /** Scrolls a picture that overflows to the groups that the clip changes. Warnings come first, and then objects. */
+  /** Chooses what to keep in view: what the step is about, its controls, and then the groups that the clip changes. */
   #follow(clip: Clip | undefined): void {
     const [before, last] = [this.#drawing, clip?.keyframes.at(-1)];
-    const { scrollHeight, clientHeight, scrollTop } = this.element;
     this.#drawing = clip && last && drawingOf(clip, last);
-    if (!this.#fills || !this.#drawing || scrollHeight <= clientHeight) return;
-    const offset = this.#row.offsetTop;
-    const scale = this.#row.offsetHeight / this.#drawing.height;
-    const changed = matchingKeys(["*"], before, this.#drawing);
-    const groups = this.#drawing.groups.filter(({ key }) => key !== "clock" && changed.includes(key));
+    if (!this.#fills || !this.#drawing) return;
+    const [{ groups }, changed] = [this.#drawing, matchingKeys(["*"], before, this.#drawing)];
     const rank = ({ shapes, subject }: Group) =>
       shapes.some(({ fill = "" }) => WARNING_INK.test(fill)) ? 0 : subject ? 1 : 2;
-    const keys = groups.sort((one, other) => rank(one) - rank(other)).map(({ key }) => key);
-    const top = topShowing(keys, this.#drawing, Math.max(0, scrollTop - offset) / scale, clientHeight / scale);
+    const changes = groups
+      .filter(({ key }) => key !== "clock" && changed.includes(key))
+      .sort((one, other) => rank(one) - rank(other));
+    const controls = groups.filter(({ subject }) => subject && this.#showing.controls?.includes(subject));
+    const others = this.#showing.hasCards ? [...controls, ...changes] : [...changes, ...controls];
+    this.#followed = [...(last?.about ?? []), ...others.map(({ key }) => key)];
+    // Other objects come last, so that no empty room is shown instead of them.
+    this.#followed.push(...groups.filter(({ subject }) => subject).map(({ key }) => key));
+    this.#scroll();
+  }
+
+  #scroll(): void {
+    const { scrollHeight, clientHeight, scrollTop } = this.element;
+    if (!this.#fills || !this.#drawing || scrollHeight <= clientHeight) return;
+    // The tabs of variants stay in front of the picture.
+    const covered = this.#tabs.offsetHeight;
+    const offset = this.#row.offsetTop - covered;
+    const scale = (this.#row.querySelector("svg")?.clientWidth || 1) / this.#drawing.width;
+    const top = topShowing(
+      this.#followed,
+      this.#drawing,
+      Math.max(0, scrollTop - offset) / scale,
+      (clientHeight - covered) / scale,
+    );
     this.element.scrollTo({
       top: top && offset + scale * top,
       behavior: prefersReducedMotion() ? "instant" : "smooth",

@@ -20,7 +20,6 @@ export interface Motion extends Omit<Showing, "clips" | "onProgress" | "onTab"> 
   /** The picture of each variant before the motion. Without one, the motion cannot be rewound. */
   starts: readonly (Keyframe | undefined)[];
   actions: readonly Action[];
-  /** Whether actions appear as cards, instead of menus. */
   hasCards: boolean;
   /** The virtual time at the end. */
   seconds: number;

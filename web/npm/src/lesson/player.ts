@@ -292,7 +292,9 @@ export class LessonPlayer {
     if (!this.#isRevealing) return;
     this.#isRevealing = false;
     this.#showResponse();
-    this.#view.status.scrollIntoView({ block: "nearest" });
+    // Of feedback that does not fit, the beginning is shown.
+    const { status } = this.#view;
+    for (const part of [status, status.querySelector("b")]) part?.scrollIntoView({ block: "nearest" });
   }
 
   #go(scene: number): void {
@@ -323,7 +325,7 @@ export class LessonPlayer {
     else this.#view.actions.activate(subject);
   }
 
-  #toggle(answer: number): void {
+  #toggle(answer?: number): void {
     if (!this.#route.isAsking) return;
     this.#route.toggle(answer);
     this.#showResponse();
@@ -366,6 +368,10 @@ export class LessonPlayer {
   #showResponse(): void {
     const { scene, response } = this.#route;
     this.#view.status.replaceChildren(this.#question?.update(this.#route, !this.#isRevealing) ?? "");
+    const options = this.#question?.element;
+    const hadFocus = options?.matches(":focus-within");
+    this.element.toggleAttribute("data-checked", response.checked);
+    if (hadFocus && !options?.offsetParent) this.#view.navigation.focus();
     if (response.checked && scene.question?.command) this.#view.showCommand(scene.question.command);
     // Once a prediction is checked, the picture marks the right answer.
     const marked = scene.question?.answers.filter(({ correct }, index) =>
@@ -393,12 +399,11 @@ export class LessonPlayer {
   }
 
   #mainAction(): MainAction {
-    const [{ scene, script, response, isAsking, isAtEnd }, wording] = [this.#route, this.#wording];
+    const [{ scene, script, hasAnswered, isAsking, isAtEnd }, wording] = [this.#route, this.#wording];
     const [{ onward }, challenge, wait] = [this.#options, this.#activeChallenge, script.challenge?.wait];
     const { next, back, options } = scene;
     const run = () => this.#forward();
     if (isAsking) {
-      const hasAnswered = response.selected.size > 0;
       return { label: wording.span(hasAnswered ? "check" : "reveal"), run, quiet: !hasAnswered };
     }
     if (this.#isRevealing) return { label: wording.span("next"), run, quiet: true };

@@ -7,6 +7,8 @@ const MAX_BUTTON_LABEL = 24;
 /** The reader's answer to one question. */
 export interface Response {
   readonly selected: Set<number>;
+  /** Whether the reader says that no answer applies, which differs from not answering. */
+  isNone?: boolean;
   checked: boolean;
 }
 
@@ -149,9 +151,16 @@ export class Route {
     this.#trail = this.#mainLine.slice(0, Math.max(0, page || 0) + 1);
   }
 
-  toggle(answer: number): void {
+  get hasAnswered(): boolean {
+    return this.response.selected.size > 0 || !!this.response.isNone;
+  }
+
+  /** Without an `answer`, toggles "none of them". */
+  toggle(answer?: number): void {
     if (!this.isAsking) return;
-    const { selected } = this.response;
+    const { selected, isNone } = this.response;
+    this.response.isNone = answer === undefined && !isNone;
+    if (answer === undefined) return void selected.clear();
     if (selected.delete(answer)) return;
     if (!this.scene.question?.multiple) selected.clear();
     selected.add(answer);

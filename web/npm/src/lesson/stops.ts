@@ -18,13 +18,20 @@ export interface Stop {
 export const durationOf = (keyframes: readonly Keyframe[]): number =>
   keyframes.reduce((sum, { millis }) => sum + millis, 0);
 
-/** Retimes the run of a slider's value to about four seconds. A short run is only slowed down a little. */
+/**
+ * Retimes the run of a slider's value to about four seconds, plus the time of its turning point. A short run is only
+ * slowed down a little.
+ */
 export function pacedRun([first, ...rest]: readonly Keyframe[]): Keyframe[] {
-  const weight = ({ millis, elapses }: Keyframe) => millis * (elapses ? WAITING_WEIGHT : 1);
+  const weight = ({ millis, elapses, keepsPace }: Keyframe) =>
+    keepsPace ? 0 : millis * (elapses ? WAITING_WEIGHT : 1);
   const total = rest.reduce((sum, keyframe) => sum + weight(keyframe), 0);
   const scale = Math.min(RUN_MS, 2 * durationOf(rest)) / (total || 1);
   const opening = first ? [0, OPENING_MS].map((millis) => ({ ...first, millis })) : [];
-  return [...opening, ...rest.map((keyframe) => ({ ...keyframe, millis: Math.round(weight(keyframe) * scale) }))];
+  return [
+    ...opening,
+    ...rest.map((one) => (one.keepsPace ? one : { ...one, millis: Math.round(weight(one) * scale) })),
+  ];
 }
 
 /** The start, each key event and the end. */

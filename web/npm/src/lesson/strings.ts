@@ -33,6 +33,7 @@ const DEFAULTS = {
   predict: messages.player_predict,
   selectOne: messages.player_select_one,
   selectAll: messages.player_select_all,
+  none: messages.player_none,
   check: messages.player_check,
   reveal: messages.player_reveal,
   rightAnswer: messages.player_right_answer,
