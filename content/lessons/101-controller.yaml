@@ -25,8 +25,8 @@ lesson:
     - heading: { en: A deleted Pod is replaced, zh: 被删除的 Pod 会被替换 }
       at: 1s
       say:
-        en: Each circle is a Pod, a running copy of your application. The ReplicaSet `web` asks for 3 of them. Delete one, and see what happens.
-        zh: 每个圆圈是一个 Pod，即你的应用正在运行的一个副本。ReplicaSet `web` 要求有 3 个。请删除一个，看看会发生什么。
+        en: Each circle is a Pod, a running copy of your application. A Deployment keeps its Pods running through a *ReplicaSet*, and this one asks for 3. Delete a Pod, and see what happens.
+        zh: 每个圆圈是一个 Pod，即你的应用正在运行的一个副本。Deployment 通过 *ReplicaSet* 来维持它的 Pod，这个 ReplicaSet 要求有 3 个。请删除一个 Pod，看看会发生什么。
       assert: [{ has: [{ ref: Pod *, count: 3 }] }]
       options:
         - label: { en: "Delete `web-c`", zh: "删除 `web-c`" }

@@ -27,7 +27,7 @@ objects:
         - { apiVersion: apps/v1, kind: ReplicaSet, name: web-1, uid: b27c, controller: true }
     spec:
       nodeName: node-1
-      terminationGracePeriodSeconds: 30
+      terminationGracePeriodSeconds: 0
       volumes: [{ name: data, persistentVolumeClaim: { claimName: data } }]
   - &service
     apiVersion: v1
@@ -81,40 +81,38 @@ lesson:
         en: Deletion follows owner references, one level at a time. The Service and the claim have none, so they stay.
         zh: 删除沿着属主引用逐层传播。Service 和 PVC 没有属主引用，所以会留下。
     - heading: { en: The garbage collector deletes the dependents, zh: 垃圾收集器删除依赖对象 }
-      at: terminating Pod shop/web-1-a
-      say:
-        en: Go back to the first second of the deletion. The API server removed only the Deployment. A controller, the **garbage collector**, deletes each object whose owner is gone. The Pod gets 30 seconds to stop.
-        zh: 回到删除后的第一秒。API 服务器只移除了 Deployment。一个叫做**垃圾收集器**的控制器会删除每个失去属主的对象。Pod 有 30 秒的时间来停止。
-      assert:
-        - { happens: removed ReplicaSet shop/web-1, after: removed Deployment shop/web }
-        - { happens: removed Pod shop/web-1-a, at: 30s..31s }
-    - heading: { en: A backup includes owner references, zh: 备份中包含属主引用 }
       at: removed Pod shop/web-1-a
       say:
-        en: The Pod has stopped too. Suppose that the deletion was a mistake, and that you restore a backup in a new cluster. Note the old Deployment's identifier, its `uid`.
-        zh: Pod 也停止了。假设这次是误删，你要在新的集群中恢复备份。请留意旧 Deployment 的标识符，即它的 `uid`。
+        en: Your request removed only the Deployment. A controller, the **garbage collector**, deletes each object whose owner is gone. It took the ReplicaSet first, and then the Pod.
+        zh: 你的请求只删除了 Deployment。一个叫作**垃圾收集器**的控制器会删除每个属主已消失的对象：先是 ReplicaSet，然后是 Pod。
+      assert:
+        - { happens: removed ReplicaSet shop/web-1, after: removed Deployment shop/web }
+        - { happens: removed Pod shop/web-1-a, after: removed ReplicaSet shop/web-1 }
+    - heading: { en: A backup includes owner references, zh: 备份中包含属主引用 }
+      at: 1s
+      focus: [Deployment shop/web]
+      say:
+        en: "Suppose that the deletion was a mistake, and that you restore a backup in a new cluster. Note the old Deployment's identifier, its `uid`, which is `a1f3`."
+        zh: "假设这次删除是个失误，你在一个新集群中恢复备份。请留意旧 Deployment 的标识符 `uid: a1f3`。"
       options:
         - label: { en: Restore it, zh: 恢复它 }
-          command: kubectl create -f backup/deployment.yaml
           set:
             actions: null
             objects: &restored [{ apiVersion: apps/v1, kind: Deployment, metadata: { name: web, namespace: shop, uid: f58b }, spec: *spec }]
-    - at: 1s
+    - at: created Secret shop/tls
+      pin: &uids { Secret shop/tls: "metadata.ownerReferences[0].uid", Deployment shop/web: metadata.uid }
       ask:
         en: You deleted the Deployment `web`, and restored it from a backup. (Its new ReplicaSet and Pod are not drawn.) You also restore a Secret that it owned, with its owner reference. What happens to the Secret?
         zh: 你删除了 Deployment `web`，又从备份中恢复了它。（图中省略了它新建的 ReplicaSet 和 Pod。）你再恢复一个原本属于它的 Secret，连同其属主引用。这个 Secret 会怎样？
-      options:
-        - label: { en: Restore the Secret, zh: 恢复 Secret }
-          command: kubectl create -f backup/secret.yaml
-          after: 1s
-          actions:
-            - create:
-                apiVersion: v1
-                kind: Secret
-                metadata:
-                  name: tls
-                  namespace: shop
-                  ownerReferences: [{ apiVersion: apps/v1, kind: Deployment, name: web, uid: a1f3 }]
+      after: 2s
+      actions:
+        - create:
+            apiVersion: v1
+            kind: Secret
+            metadata:
+              name: tls
+              namespace: shop
+              ownerReferences: [{ apiVersion: apps/v1, kind: Deployment, name: web, uid: a1f3 }]
       time: removed Secret shop/tls
       choices:
         - value: 2s
@@ -134,12 +132,12 @@ lesson:
         zh: 每个新建的对象都会得到一个唯一标识符，即 *UID*。这个引用中写的是旧 Deployment 的 UID `a1f3`。
     - heading: { en: A restored owner is a different object, zh: 恢复的属主是另一个对象 }
       at: removed Secret shop/tls
-      pin: { Secret shop/tls: "metadata.ownerReferences[0].uid", Deployment shop/web: metadata.uid }
+      pin: *uids
       say:
         en: The Secret's reference has the old UID. That owner does not exist, so the reference is *dangling*. The API server accepts it without a check, and the collector deletes the Secret within a second.
         zh: Secret 的引用中写的是旧的 UID。那个属主并不存在，所以引用是*悬空*的。API 服务器不加检查就接受了它，而垃圾收集器不到一秒就删除了 Secret。
       assert: [{ happens: created Secret shop/tls, at: 2s..3s }, { happens: removed Secret shop/tls, at: 2s..3s }]
-    - pin: { Secret shop/tls: "metadata.ownerReferences[0].uid", Deployment shop/web: metadata.uid }
+    - pin: { Secret shop/tls: ["metadata.ownerReferences[0].name", "metadata.ownerReferences[0].uid"], Deployment shop/web: metadata.uid }
       say:
         en: The restored `web` has the UID `f58b`. Edit the Secret's `metadata.ownerReferences`, and restore it again.
         zh: 恢复出来的 `web` 的 UID 是 `f58b`。请修改 Secret 的 `metadata.ownerReferences`，再恢复一次。

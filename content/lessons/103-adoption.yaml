@@ -142,17 +142,21 @@ lesson:
           has: [{ ref: Pod *, count: 3 }]
       slider:
         label: { en: "`replicas` of `copy`", zh: "`copy` 的 `replicas`" }
-        default: 4
+        default: 3
         values:
           - value: 0
             say:
               en: "`copy` adopts the strays only to delete them."
               zh: "`copy` 收养了这两个 Pod，紧接着就把它们删除了。"
             assert: [{ happens: referenceAdded, times: 2 }, { happens: removed Pod shop/stray-*, times: 2 }]
-          - 1
-          - 2
-          - 3
-          - 4
+          - value: 1
+            say: { en: "`copy` adopts both strays, and deletes one.", zh: "`copy` 收养了两个游离的 Pod，并删除其中一个。" }
+            assert: [{ happens: removed Pod shop/stray-*, times: 1 }]
+          - value: 2
+            say: { en: The strays are all that `copy` needs., zh: 游离的 Pod 正好满足 `copy` 的需要。 }
+            assert: [{ never: created Pod * }]
+          - { value: 3, say: &rest { en: "`copy` adopts both strays, and creates the rest.", zh: "`copy` 收养了两个游离的 Pod，并创建其余的。" } }
+          - { value: 4, say: *rest }
         set:
           objects:
             - apiVersion: v1

@@ -126,10 +126,9 @@ lesson:
     - heading: { en: Orphan deletion keeps the dependents, zh: 孤立删除会保留依赖对象 }
       at: 31s
       in: orphan
-      pictureOf: 3
       say:
-        en: Look back at the start. With `orphan`, this finalizer keeps the Deployment only until the collector has removed the ReplicaSet's reference. That cuts one level only, so the Pod still belongs to the ReplicaSet.
-        zh: 回头看看开始的时候。采用 `orphan` 时，这个 Finalizer 只把 Deployment 保留到垃圾收集器移除 ReplicaSet 的引用为止。这只断开一层关系，所以 Pod 仍然属于 ReplicaSet。
+        en: With `orphan`, the collector only removed the ReplicaSet's reference, and then let the Deployment go. That cuts one level, so the Pod still runs, and still belongs to the ReplicaSet.
+        zh: 使用 `orphan` 时，垃圾收集器只移除了 ReplicaSet 的引用，然后就让 Deployment 消失。这只切断一层，所以 Pod 仍在运行，也仍然属于 ReplicaSet。
       assert:
         - { happens: finalizerRemoved Deployment shop/web, after: referenceRemoved ReplicaSet shop/web-1 }
         - { has: [{ ref: Pod shop/web-1-a, with: { metadata: { ownerReferences: [{ name: web-1 }] } } }] }

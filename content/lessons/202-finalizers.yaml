@@ -31,8 +31,8 @@ lesson:
   steps:
     - heading: { en: Controllers add finalizers for their cleanup, zh: 控制器为清理工作添加 Finalizer }
       say:
-        en: This Database is a *custom resource*, managed by controllers that you install yourself. Before the Database is removed, one must take a backup, and another must remove a DNS record. Each has added a lock, called a **finalizer**.
-        zh: 这个 Database 是*自定义资源*，由你自行安装的控制器管理。在 Database 被移除之前，一个控制器要做备份，另一个要删除 DNS 记录。它们各加了一把锁，称为 **Finalizer**。
+        en: This Database is a *custom resource*, managed by *operators*, which are controllers that you install. Before the Database is removed, one operator must take a backup, and another must remove a DNS record. Each has added a lock, called a **finalizer**.
+        zh: 这个 Database 是*自定义资源*，由 *Operator*（你自行安装的控制器）管理。在 Database 被移除之前，一个 Operator 要做备份，另一个要删除 DNS 记录。它们各加了一把锁，称为 **Finalizer**。
       assert:
         - { has: [{ ref: Database *, with: { metadata: { finalizers: [example.com/backup, example.com/dns] } } }] }
     - pin: &deleted { Database shop/orders: metadata.deletionTimestamp }

@@ -47,16 +47,15 @@ lesson:
     - heading: { en: The collector keeps a graph of owner references, zh: 垃圾收集器维护一张属主引用图 }
       at: 1s
       say:
-        en: The garbage collector keeps this graph of owner references in its memory. Everything that it deletes passes through the queue `attemptToDelete`. Give it some work.
-        zh: 垃圾收集器在内存中维护这张属主引用图。它删除的每个对象都要经过队列 `attemptToDelete`。请给它找点事做。
+        en: Like any controller, the garbage collector has a cache, work queues and workers. It keeps this graph of owners in its **memory**, and whatever it deletes passes through the queue `attemptToDelete`.
+        zh: 和其他控制器一样，垃圾收集器也有缓存、工作队列和工作线程。它在**内存**中维护这张属主图，它删除的每个对象都要经过队列 `attemptToDelete`。
       options:
         - label: { en: "Delete `blue`", zh: "删除 `blue`" }
-          on: App shop/blue
           kubectl: kubectl delete app blue
     - at: queued App shop/blue (graphChanges)
       ask:
-        en: You have deleted `blue`, and its event waits in `graphChanges`. Which objects does this event put into `attemptToDelete`?
-        zh: 你删除了 `blue`，它的事件正在 `graphChanges` 中等待。这个事件会把哪些对象放入 `attemptToDelete`？
+        en: You have deleted `blue`. Its watch event waits in `graphChanges`, the collector's inbox. Which objects does this event put into `attemptToDelete`?
+        zh: 你删除了 `blue`。它的监视事件正在垃圾收集器的收件箱 `graphChanges` 中等待。这个事件会把哪些对象放入 `attemptToDelete`？
       all: queued (attemptToDelete)
       before: dequeued (attemptToDelete)
       choices:
@@ -73,13 +72,13 @@ lesson:
             en: The Secret's owner is `page`, which still exists.
             zh: Secret 的属主是 `page`，而它还在。
       why:
-        en: The *graph builder* follows the arrows backwards, one level for each event.
-        zh: "*图构建器*逆着箭头查找，每个事件只查一层。"
+        en: The *graph builder* applies the event to the graph, and queues only the direct dependents.
+        zh: "*图构建器*把事件应用到图上，并且只把直接的依赖对象加入队列。"
     - heading: { en: A worker checks before it deletes, zh: 工作线程先核实再删除 }
       at: removed ConfigMap shop/page
       say:
-        en: A **worker** takes `page` from the queue. The graph can be stale, so it first reads `page` again. `absentOwnerCache` says that the owner is gone, and the worker sends the DELETE.
-        zh: "**工作线程**从队列中取出 `page`。图可能已经过时，所以它先重新读取 `page`。`absentOwnerCache` 表明属主已经消失，于是工作线程发出 DELETE。"
+        en: A **worker** takes the ConfigMap (`cm`) `page`, and reads it again in case the graph is stale. Its owner is in `absentOwnerCache`, the list of owners known to be gone, so the worker deletes it.
+        zh: "**工作线程**取出 ConfigMap（`cm`）`page`，并重新读取它，以防图已经过时。它的属主在 `absentOwnerCache`（已知消失的属主列表）中，于是工作线程删除它。"
     - ask:
         en: The collector has deleted `page`. `token` names it in `metadata.ownerReferences`, and `green` names it in `spec.configMapName`. Which of them are deleted?
         zh: 垃圾收集器删除了 `page`。`token` 在 `metadata.ownerReferences` 中引用了它，`green` 则在 `spec.configMapName` 中引用了它。哪些会被删除？
@@ -97,7 +96,7 @@ lesson:
       why:
         en: The collector reads **only metadata**. It never sees `spec`, and so works for any kind, even a custom one like App.
         zh: 垃圾收集器**只读取元数据**。它从不查看 `spec`，因此适用于任何资源类型，包括 App 这样的自定义类型。
-    - kubectl: kubectl delete app green --cascade=orphan
+    - actions: [{ delete: { kind: App, namespace: shop, name: green, propagationPolicy: Orphan } }]
       after: 2s
       at: queued App shop/green (attemptToOrphan)
       ask:

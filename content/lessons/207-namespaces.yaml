@@ -43,8 +43,8 @@ lesson:
   steps:
     - heading: { en: A namespace has its own finalizer, zh: 命名空间有自己的 Finalizer }
       say:
-        en: The data of this Pod's claim is on a *volume*, outside the namespace. The finalizer `kubernetes` keeps a namespace until it is empty. The Secret's finalizer belongs to an operator that was uninstalled.
-        zh: 这个 Pod 的 PVC 把数据存放在命名空间之外的一个*卷*上。Finalizer `kubernetes` 会把命名空间保留到清空为止。Secret 的 Finalizer 属于一个已被卸载的 Operator。
+        en: This Pod keeps its data on a *volume* outside the namespace, whose *reclaim policy* is `Delete`. The finalizer `kubernetes` keeps a namespace until it is empty. The Secret's finalizer belongs to an operator that was uninstalled.
+        zh: 这个 Pod 的数据保存在命名空间之外的一个*卷*上，其*回收策略*是 `Delete`。Finalizer `kubernetes` 会保留命名空间，直到它被清空。Secret 的 Finalizer 属于一个已被卸载的 Operator。
     - reveal: [controller]
       ask:
         en: You delete the namespace, and the *namespace controller* starts to empty it. What does it delete in its first pass?
@@ -73,8 +73,8 @@ lesson:
     - heading: { en: Pods are deleted first, zh: Pod 最先被删除 }
       at: terminating Pod team/db
       say:
-        en: The controller waits for the Pod first, and the namespace's `status.conditions` should say so. They say `ContentHasNoFinalizers`, although two objects have one. While a Pod remains, the conditions report nothing.
-        zh: 控制器先等待 Pod，命名空间的 `status.conditions`（状况）本应说明这一点，现在却显示 `ContentHasNoFinalizers`，可里面明明有两个对象带着 Finalizer。只要还有 Pod，这些状况就不会报告任何内容。
+        en: The grey text below the namespace's lock is from its `status.conditions`. While a Pod remains, **these conditions are misleading**. They say `ContentHasNoFinalizers`, although two objects have one.
+        zh: 命名空间的锁下方的灰色文字来自它的 `status.conditions`。只要还有 Pod，**这些状况就会误导人**：它们显示 `ContentHasNoFinalizers`，可是有两个对象带有 Finalizer。
       assert: [{ has: [{ ref: "* team/*", count: 2, without: { metadata: { finalizers: [] } } }] }]
     - at: removed Pod team/db
       ask:
@@ -104,7 +104,7 @@ lesson:
     - heading: { en: A stuck namespace still loses its data, zh: 卡住的命名空间照样会丢失数据 }
       at: end
       say:
-        en: The volume went with its claim. **The data is lost**, and the namespace is still Terminating. Its conditions now name the finalizer that it waits for.
+        en: The volume went with its claim. **The data is lost**, and the namespace is still Terminating. Its conditions now name the Secret's finalizer, for which it waits.
         zh: 卷随 PVC 一起消失了。**数据丢失了**，而命名空间仍处于 Terminating 状态。它的状况现在指出了所等待的 Finalizer。
       assert: [{ happens: removed PersistentVolume disk }, { has: [{ ref: Namespace team }] }]
     - focus: [Secret team/token]

@@ -24,7 +24,7 @@ lesson:
         zh: 这些 Pod 各有 30 秒的*宽限期*，也就是留给它们关闭的时间。`report` 还带有一个 Finalizer，负责它的 Operator 已被卸载。`db` 运行在 `node-2` 上，这个节点的网络即将中断。
       assert: [{ has: [{ ref: Pod *, count: 3, with: { spec: { terminationGracePeriodSeconds: 30 } } }] }]
       options:
-        - label: { en: Cut its network, zh: 切断它的网络 }
+        - label: { en: Disconnect `node-2`, zh: 断开 `node-2` 的网络 }
           on: Node node-2
           after: 1s
           actions: [{ fault: { nodeOutage: { node: node-2, cause: network } } }]

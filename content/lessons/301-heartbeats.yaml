@@ -54,10 +54,10 @@ lesson:
         zh: 控制器分不清节点是宕机还是失联。50 秒（Kubernetes 1.32 之前为 40 秒）没有心跳后，它把状况设为 Unknown，kubectl 把它显示为 NotReady。
     - heading: { en: A taint starts the countdown, zh: 污点启动倒计时 }
       at: tainted Node node-1
-      pin: { Pod shop/api: "spec.tolerations[0].tolerationSeconds", Pod shop/agent: "spec.tolerations[0].operator" }
+      pin: { Pod shop/api: "spec.tolerations[0].tolerationSeconds" }
       say:
-        en: The silent node gets a NoExecute **taint**, a mark that tells its Pods to leave. Each Pod's **toleration** says how long it may stay. When its ring runs out, the Pod is **evicted**, which here means deleted.
-        zh: 失联的节点得到一个 NoExecute **污点**，这种标记要求它的 Pod 离开。每个 Pod 的**容忍度**规定它还能停留多久。圆环走完时，Pod 就被**驱逐**，在这里也就是被删除。
+        en: The silent node gets a NoExecute **taint**, a mark that tells its Pods to leave. Each Pod's **toleration** says how long it may stay. After that time, the Pod is **evicted**, which here means deleted.
+        zh: 失联的节点得到一个 NoExecute **污点**，这种标记要求它的 Pod 离开。每个 Pod 的**容忍度**规定它还能停留多久。时间一到，Pod 就被**驱逐**，在这里也就是被删除。
     - timeline: { lanes: [Node node-1, Pod shop/api, Pod shop/web, Pod shop/agent], alone: true, until: 12m }
       ask:
         en: "`node-1` is tainted. `api` has a toleration of 60 seconds, `agent` one without a time, and `web` the API server's default. Which is evicted first?"

@@ -99,8 +99,8 @@ lesson:
         - value: 0
           label: { en: "No, the rate stays 0", zh: 不会，速率仍为 0 }
           why:
-            en: The controller holds back when it doubts what it sees. Heartbeats from `zone-b` show that its own connection works.
-            zh: 控制器只在怀疑自己的判断时才会暂停。`zone-b` 的心跳说明它自己的连接没有问题。
+            en: The controller holds back when it doubts what it sees. `zone-b` still answers, which shows that its own connection works.
+            zh: 控制器只在怀疑自己的判断时才会暂停。`zone-b` 仍有响应，说明它自己的连接没有问题。
         - value: 1
           label: { en: "Yes", zh: 会 }
       why:
@@ -191,8 +191,8 @@ lesson:
           en: A full disruption would restart the queue, but only by taking down Pods that still work.
           zh: 完全中断确实能让队列恢复，但代价是让仍在工作的 Pod 停机。
     hint:
-      en: A partial disruption needs at least 3 nodes that are not ready. The controller counts Node objects, not machines.
-      zh: 部分中断需要至少 3 个未就绪的节点。控制器统计的是 Node 对象，而不是机器。
+      en: A partial disruption needs at least 3 nodes that are not ready. The controller counts Node objects, which are the cluster's records of the machines.
+      zh: 部分中断需要至少 3 个未就绪的节点。控制器统计的是 Node 对象，也就是集群对各台机器的记录。
     why:
       en: With fewer than 3 Nodes not ready, the zone is Normal again, and its queue empties. Deleting one destroyed Node is enough for that.
       zh: 未就绪的 Node 少于 3 个后，可用区恢复为 Normal，队列随之清空。为此只需删除一个被烧毁的 Node。

@@ -35,7 +35,7 @@ lesson:
         zh: StatefulSet 给每个 Pod 一个固定的名称。`db-0` 是一个数据库，同时运行两个副本可能会损坏它的数据。
       assert: [{ has: [{ ref: Pod shop/db-0, count: 1, with: { spec: { nodeName: node-1 } } }] }]
       options:
-        - label: { en: Cut its network, zh: 切断它的网络 }
+        - label: { en: Disconnect `node-1`, zh: 断开 `node-1` 的网络 }
           on: Node node-1
           after: 1s
           actions: [{ fault: { nodeOutage: { node: node-1, cause: network } } }]
@@ -114,7 +114,7 @@ lesson:
               assert:
                 - { happens: removed Node node-1, at: 420s..421s }
                 - { happens: removed Pod shop/db-0, at: 475s..485s }
-        - label: { en: Power it off, zh: 切断它的电源 }
+        - label: { en: Power off `node-1`, zh: 切断 `node-1` 的电源 }
           on: Node node-1
           set: *longer
           actions: [{ fault: { nodeOutage: { node: node-1, cause: power } } }]

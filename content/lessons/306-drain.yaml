@@ -193,8 +193,8 @@ lesson:
       assert: [{ happens: drainEnded (drained) }, { never: budgetViolated, at: ">= 0s" }]
   challenge:
     task:
-      en: Now `web` has one healthy replica, and its budget needs one. Drain `node-1` without a moment of downtime.
-      zh: 现在 `web` 只有一个健康的副本，而它的预算需要一个。请腾空 `node-1`，并且不能有片刻中断。
+      en: Now the ReplicaSet `web` has one healthy replica, and its budget needs one. Drain `node-1` without a moment of downtime.
+      zh: 现在 ReplicaSet `web` 只有一个健康的副本，而它的预算需要一个。请腾空 `node-1`，并且不能有片刻中断。
     wait: 20s
     set:
       until: 5m

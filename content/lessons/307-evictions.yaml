@@ -123,7 +123,6 @@ lesson:
         zh: 内核杀死容器，kubelet 随后在同一个 Pod 中重新启动它。
     - heading: { en: An OOM kill restarts only the container, zh: OOM 只会让容器重启 }
       at: 30s
-      pin: { Pod shop/web-b: "status.containerStatuses[0].lastState.terminated.reason" }
       say:
         en: Past its limit, `web-b` gets **a container restart**, which is no eviction. The trace is a restart count, and `OOMKilled` as the last state. A third way is to drain `node-2`.
         zh: 超过上限的 `web-b` 发生了**容器重启**，这并不是驱逐。痕迹是重启次数，以及上一次状态中的 `OOMKilled`。第三种方式是腾空 `node-2`。
@@ -145,20 +144,18 @@ lesson:
             - kubectl drain node-2
     - heading: { en: A drain uses the Eviction API, zh: 腾空使用 Eviction API }
       at: evicted Pod shop/web-b
-      pin: { Pod shop/web-b: &cause 'status.conditions[?(@.type=="DisruptionTarget")].reason' }
       say:
         en: If the budget allows it, **a drain** deletes the Pod, so its trace is brief. The Pod's `DisruptionTarget` condition says `EvictionByEvictionAPI`. Afterwards, only the cordoned node remains.
         zh: 如果预算允许，**腾空**会删除 Pod，所以痕迹很短暂：Pod 的 `DisruptionTarget` 状况写着 `EvictionByEvictionAPI`。之后就只剩下被封锁的节点。
       assert: [{ has: [{ ref: Pod shop/web-b, with: { status: { conditions: [{ type: DisruptionTarget, reason: EvictionByEvictionAPI }] } } }] }]
-    - at: 70s
+    - after: 40s
+      actions: [{ fault: { nodeOutage: { node: node-3 } } }]
+      at: 135s
       focus: [Node node-3, budgets]
       ask:
         en: "`node-3` fails, and `web-c` tolerates that for 30 seconds. By then, its disruption budget has no Pod to spare. Is `web-c` evicted?"
         zh: "`node-3` 发生故障，`web-c` 可以容忍 30 秒。到那时，它的干扰预算已经没有富余的 Pod。`web-c` 会被驱逐吗？"
       assert: [{ has: [{ ref: Pod shop/web-c, with: { spec: { tolerations: [{ tolerationSeconds: 30 }] } } }] }]
-      options:
-        - label: { en: Cut the power of `node-3`, zh: 切断 `node-3` 的电源 }
-          actions: [{ fault: { nodeOutage: { node: node-3 } } }]
       count: evicted Pod shop/web-c
       choices:
         - value: 0
@@ -171,8 +168,8 @@ lesson:
         en: A budget can stop only clients of the Eviction API, such as a drain. The scheduler also weighs it when it *preempts* Pods to make room, but can override it.
         zh: 预算只能拦住使用 Eviction API 的客户端，例如腾空。调度器为腾出空间而*抢占* Pod 时也会考虑预算，但可以不遵守它。
     - heading: { en: A taint evicts regardless of budgets, zh: 污点驱逐不考虑预算 }
-      pin: { Pod shop/web-c: *cause }
       at: 3m
+      focus: [Node node-3]
       say:
         en: "**A NoExecute taint**, as on the failed `node-3`, leaves the condition `DisruptionTarget` too, but with the reason `DeletionByTaintManager`. On a dead node, the Pod stays Terminating."
         zh: "**NoExecute 污点**（例如故障的 `node-3` 上的）同样会留下 `DisruptionTarget` 状况，但原因是 `DeletionByTaintManager`。在故障节点上，Pod 会一直处于 Terminating 状态。"
@@ -239,7 +236,7 @@ lesson:
           - { name: nothing, label: { en: Nothing, zh: 不修改 } }
           - name: budget
             label: { en: Add a budget, zh: 添加预算 }
-            set: { objects: [*node1, *db, *report, *webA, *budget] }
+            set: { objects: [*node1, *db, *report, *webA, { <<: *budget, spec: { minAvailable: 1, selector: *selector } }] }
           - name: limit
             label: { en: Limit it to 200Mi, zh: 把上限设为 200Mi }
             set:
@@ -275,4 +272,12 @@ lesson:
       en: A Pod within its request is evicted last, so the kubelet takes `report` instead.
       zh: 没有超过请求量的 Pod 最后才会被驱逐，所以 kubelet 改为驱逐 `report`。
     right: [[request]]
-    wrong: [[budget], [limit]]
+    wrong:
+      - do: [budget]
+        why:
+          en: The kubelet consults no budget, so it still evicts `web-a`.
+          zh: kubelet 不查看任何预算，所以仍然驱逐了 `web-a`。
+      - do: [limit]
+        why:
+          en: "`web-a` needs more than this limit, so its container is killed."
+          zh: "`web-a` 需要的内存超过了这个上限，所以它的容器被杀死了。"

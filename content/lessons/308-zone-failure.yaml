@@ -54,7 +54,6 @@ lesson:
           after: 24s
           actions: [{ fault: { zoneOutage: { zone: zone-a } } }]
     - at: 55s
-      reveal: [workloads]
       say:
         en: "`web` and `api` each lose a Pod at once, but Kubernetes needs about 50 seconds to notice. `cart` is only lucky: if its own zone had failed, it would be down."
         zh: "`web` 和 `api` 立刻各失去一个 Pod，而 Kubernetes 大约要 50 秒才会发现。`cart` 只是运气好：如果故障的是它所在的可用区，它就中断了。"
@@ -64,7 +63,7 @@ lesson:
         - { never: nodeNotReady }
         - { happens: nodeNotReady, times: 4, at: 65s..80s }
     - heading: { en: Replacements take about six minutes, zh: 替换大约需要六分钟 }
-      at: 90s
+      at: 85s
       reveal: [rateLimiter]
       say:
         en: The failed nodes pass their zone's **gate** one at a time, and get a mark called a **taint**. By default, a Pod tolerates that for 5 minutes. Only then is it **evicted**, or deleted, so that its Deployment creates a replacement.
@@ -94,9 +93,10 @@ lesson:
         zh: 两个 Deployment 都创建了 Pod，但调度器只为 `web` 的 Pod 找到了节点。
     - heading: { en: A strict spread constraint blocks the replacement, zh: 严格的分布约束会挡住替代的 Pod }
       at: 8m
+      focus: [Pod default/api-*]
       say:
-        en: "**The failed zone still counts**, with 0 Pods of `api`. Another Pod in a healthy zone would make 2, which `maxSkew: 1` with `DoNotSchedule` forbids. So the replacement stays Pending, although there is room."
-        zh: "**故障的可用区仍被计入**，`api` 在那里的 Pod 数为 0。健康的可用区再多一个 Pod 就是 2 个，而 `maxSkew: 1` 加上 `DoNotSchedule` 不允许这样。所以尽管还有余量，替代的 Pod 仍一直 Pending。"
+        en: "**The failed zone still counts**, so `api` has 0, 1 and 1 Pods in the zones. A replacement would make that 0, 2 and 1, which `maxSkew: 1` with `DoNotSchedule` forbids. It stays Pending, although there is room."
+        zh: "**故障的可用区仍然计入**，所以 `api` 在各可用区的 Pod 数是 0、1、1。替代的 Pod 会让它变成 0、2、1，而 `maxSkew: 1` 加上 `DoNotSchedule` 不允许这样。因此即使还有空间，它也一直处于 Pending。"
       assert:
         - { happens: workloadStuck Deployment default/api (spread-failed) }
         - { has: [{ ref: Pod default/api-*, with: { status: { phase: Pending } }, count: 1 }] }
@@ -127,7 +127,7 @@ lesson:
         - { never: created, after: nodeUp }
         - { has: [{ ref: Pod default/web-*, count: 3 }] }
       options:
-        - label: { en: Start again, zh: 重新开始 }
+        - label: { en: Try a smaller failure, zh: 试试更小的故障 }
           set: { actions: null }
     - at: 1s
       ask:

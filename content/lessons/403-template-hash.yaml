@@ -29,6 +29,7 @@ lesson:
   steps:
     - heading: { en: A ReplicaSet's name ends in a hash, zh: ReplicaSet 的名称以哈希值结尾 }
       at: 10s
+      focus: [ReplicaSet]
       ask:
         en: A Deployment runs its Pods through ReplicaSets, whose names end in a hash. You scale `web` from 2 to 3. Which ReplicaSet runs the Pods then?
         zh: Deployment 通过 ReplicaSet 来运行 Pod，而 ReplicaSet 的名称以一个哈希值结尾。你把 `web` 从 2 扩容到 3。之后由哪个 ReplicaSet 运行这些 Pod？
@@ -37,7 +38,6 @@ lesson:
         - label: { en: Scale to 3 replicas, zh: 扩容到 3 个副本 }
           kubectl: kubectl scale deployment web --replicas=3
       count: created
-      before: rolledOut
       choices:
         - value: 0
           label: { en: The same one, zh: 还是原来那个 }
@@ -51,7 +51,6 @@ lesson:
         zh: 参与哈希的只有 **Pod 模板**，即 `spec.template`。模板的每个版本对应一个 ReplicaSet。
     - heading: { en: The hash comes from the Pod template, zh: 哈希值来自 Pod 模板 }
       at: 20s
-      reveal: [hash]
       say:
         en: The image is part of the Pod template. Change it to `web:v2`, and follow the new name down the picture.
         zh: 镜像是 Pod 模板的一部分。把它改为 `web:v2`，然后顺着图往下看新名称是怎么来的。
@@ -117,7 +116,6 @@ lesson:
                     metadata: { labels: { app: web } }
                     spec: { containers: [{ name: web, image: "web:v1" }] }
       count: created
-      before: rolledOut
       choices:
         - value: 0
           label: { en: The first one, zh: 第一个 }
@@ -156,8 +154,7 @@ lesson:
                 template:
                   metadata: { labels: { app: web } }
                   spec: { containers: [{ name: web, image: "web:$value" }] }
-    - at: rolledOut
-      pictureOf: 5
+    - pictureOf: 6
       say:
         en: "**Recap.** Any change to the template, even to its metadata, starts a rollout. The hash names the new ReplicaSet, and as a label it keeps the versions' Pods apart."
         zh: "**小结。** 模板的任何变化，哪怕只是元数据，都会触发上线。哈希值为新的 ReplicaSet 命名，并作为标签把不同版本的 Pod 区分开。"

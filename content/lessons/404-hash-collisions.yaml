@@ -140,7 +140,6 @@ lesson:
           command: kubectl rollout undo deployment/web --to-revision=1
           actions: [{ update: *v1 }]
       count: created
-      before: rolledOut
       choices:
         - value: 0
           label: { en: "The first one, under its old name", zh: 第一个，沿用原来的名称 }
@@ -152,8 +151,7 @@ lesson:
       why:
         en: The controller finds a ReplicaSet by its template, whatever its name. So an upgrade of Kubernetes that changes only the hash replaces no Pods either.
         zh: 控制器按模板查找 ReplicaSet，与名称无关。因此，即使 Kubernetes 升级改变了哈希结果，也不会仅因此就替换 Pod。
-    - at: rolledOut
-      pictureOf: 3
+    - pictureOf: 3
       say:
         en: "**Recap.** Equal hashes are rare, but a released ReplicaSet can hold the name too. The controller raises `collisionCount`, and hashes again. A hash only provides a name, so do not use it to compare templates."
         zh: "**小结。** 哈希值相同的情况很罕见，但被释放的 ReplicaSet 也可能占着这个名称。控制器会增加 `collisionCount`，再重新计算哈希。哈希值只是用来起名的，不要用它来比较模板。"

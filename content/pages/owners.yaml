@@ -145,8 +145,8 @@ steps:
     en: Deleting the Deployment also removes its ReplicaSet and the Pod, because deletion follows owner references. The Service only shares a name with the Deployment, and the Pod only uses the claim, so both stay.
     zh: 删除 Deployment 时，它的 ReplicaSet 和 Pod 也会消失，因为删除沿着属主引用传播。Service 只是与 Deployment 同名，PVC 也只是被 Pod 使用，所以两者都会留下。
   4:
-    en: The Pod has stopped, and the kubelet has removed it. Suppose that the deletion was a mistake, and that you restore the Deployment from a backup in a new cluster.
-    zh: Pod 已经停止，kubelet 移除了它。假设这次是误删，于是你在新的集群中从备份恢复 Deployment。
+    en: Suppose that the deletion was a mistake, and that you restore the Deployment from a backup in a new cluster.
+    zh: 假设这次删除是个失误，你在一个新集群中从备份恢复了 Deployment。
   5:
     en: The restored Deployment has the same name, but a new UID. (Its new ReplicaSet and Pod are not drawn.) The backup also has a Secret, whose owner reference still has the old UID, `a1f3`.
     zh: 恢复出来的 Deployment 名称相同，UID 却是新的。（图中省略了它新建的 ReplicaSet 和 Pod。）备份中还有一个 Secret，它的属主引用里仍是旧的 UID `a1f3`。

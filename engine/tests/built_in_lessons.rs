@@ -27,7 +27,7 @@ const EXPECTED_IN_PICTURES: &[(&str, &str, &str)] = &[
     ("collector", "missed two deletions", "The App watch is broken"),
     ("controller", "takes the name", "Work queue: web"),
     ("controller", "starts the container", "The kubelet reports"),
-    ("namespaces", "conditions report nothing", "ContentHasNoFinalizers"),
+    ("namespaces", "conditions are misleading", "ContentHasNoFinalizers"),
     ("namespaces", "conditions now name", "SomeFinalizersRemain, example.com/vault"),
     ("discovery", "keeps its finalizer", "APIService v1beta1.metrics.k8s.io, Unavailable"),
     ("adoption", "marks it as the owner", "owns Pod shop/web-a, blockOwnerDeletion, controller"),

@@ -45,7 +45,8 @@ fn a_timeline_grows_and_stays_until_it_is_removed() {
     expect_test::expect![[r#"
         held: Waits for example.com/logs
         Timeline of held. From 0 s: Exists. From 10 s: Waits for example.com/logs.
-        At 10 s: You delete ConfigMap held"#]].assert_eq(&labels.join("\n"));
+        At 10 s: You delete ConfigMap held"#]]
+    .assert_eq(&labels.join("\n"));
     let width = |key: &str| {
         groups(&file, last_keyframe(&file, 2))
             .find(|group| group["key"] == key)
@@ -106,7 +107,10 @@ fn lessons_draw_what_their_captions_name() {
     let lessons: [(&str, &[(&str, &str)]); 7] = [
         (
             "102-owners",
-            &[("has the old UID", "owner: a1f3"), ("first second", "DELETE")],
+            &[
+                ("has the old UID", "owner: a1f3"),
+                ("Your request removed", "DELETE"),
+            ],
         ),
         ("202-finalizers", &[("marked with a", "deletionTimestamp")]),
         (
@@ -128,7 +132,7 @@ fn lessons_draw_what_their_captions_name() {
             "307-evictions",
             &[
                 ("reserves for it", "700Mi"),
-                ("OOMKilled", "reason: OOMKilled"),
+                ("OOMKilled", "1 restart"),
                 ("OOMKilled", "was killed at its limit"),
                 ("OOMKilled", "limit 420Mi"),
             ],

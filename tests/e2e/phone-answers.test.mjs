@@ -108,6 +108,6 @@ for (const [width, height] of [
         else for (const label of wrong) await respond(label);
       }
     }
-    assert.deepEqual(faults, []);
+    assert.ok(faults.length === 0, faults.join("\n"));
   });
 }

@@ -75,6 +75,9 @@ impl Pin {
         if self.path.starts_with("metadata.ownerReferences") && self.path.ends_with(".uid") {
             return "owner".to_owned();
         }
+        if self.path.starts_with("metadata.ownerReferences") && self.path.ends_with(".name") {
+            return "owner.name".to_owned();
+        }
         if self.path.ends_with("claimRef.uid") {
             return "claimRef.uid".to_owned();
         }

@@ -92,7 +92,8 @@ fn describe_input(attempt: &Attempt, previous: &Attempt, language: &ReaderLangua
     let mut key_frames = story.key_frames().into_iter();
     // The reader knows their own request. In an incident, a caption could name the cause.
     let is_described = |index: usize| {
-        !["end", "request"].contains(&story.events()[index].name) && !attempt.challenge.is_incident
+        !["end", "request", "heartbeat"].contains(&story.events()[index].name)
+            && !attempt.challenge.is_incident
     };
     let latest = key_frames.rfind(|index| new_events.contains(index) && is_described(*index));
     let description = latest

@@ -45,7 +45,10 @@ impl Topic {
                 .filter_map(|choice| choice.subject.clone())
         };
         let mut entries = parts_showing(&answer, lens);
-        entries.extend(subjects(true).chain([answer.subject]).chain(subjects(false)));
+        entries.extend(subjects(true).chain([answer.subject]));
+        // A picture that has the collector's queues is about them.
+        entries.extend(["attemptToDelete", "attemptToOrphan"].map(str::to_owned));
+        entries.extend(subjects(false));
         Some(Topic { lens, entries })
     }
 
@@ -78,11 +81,13 @@ fn parts_showing(event: &Pattern, lens: Lens) -> Vec<String> {
     let parts: &[&str] = match (lens, event.name.as_str()) {
         (Lens::Deletion, "queued") => &[&event.detail],
         (Lens::Nodes, "zoneState") => &["rateLimiter"],
+        (Lens::Nodes, "workloadStuck") if event.detail == "gate-closed" => &["rateLimiter"],
         (Lens::Nodes, "evictionRefused") => &["budgets"],
         (Lens::Expectations, "queued") => &["work-queue"],
         (Lens::Expectations, "batchFailed") => &["slowStart"],
         (Lens::Expectations, "created" | "terminating") => &["decision"],
         (Lens::Expectations, "observed" | "fulfilled" | "expired") => &["counters"],
+        (Lens::Hash, "created") => &["ReplicaSet"],
         _ => &[],
     };
     parts.iter().map(|&part| part.to_owned()).collect()

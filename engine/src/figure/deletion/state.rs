@@ -283,7 +283,13 @@ impl ObjectState {
                 _ => None,
             };
             if !parts.is_empty() {
-                self.rows.push(Row::Note(parts.join(" · ")));
+                // Until a volume is deleted, its policy matters more than its finalizer.
+                let row = if parts[0] == "Bound" && !object.meta.is_deleting() {
+                    Row::Condition
+                } else {
+                    Row::Note
+                };
+                self.rows.push(row(parts.join(" · ")));
             }
         }
         for finalizer in finalizers(object) {

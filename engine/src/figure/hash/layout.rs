@@ -42,6 +42,7 @@ pub(super) struct Layout {
     /// The box of each ReplicaSet.
     pub replica_sets: Vec<Rect>,
     pub replica_set_metrics: BoxMetrics,
+    pub has_selectors: bool,
 }
 
 impl Layout {
@@ -130,7 +131,9 @@ impl Layout {
             true => ((panel.width / MIN_REPLICA_SET_WIDTH) as usize).min(count.max(3)),
             false => 1,
         };
-        let (spacing, rows) = if is_wide { (12.0, 2) } else { (4.0, 1) };
+        let spacing = if is_wide { 12.0 } else { 4.0 };
+        let has_selectors = is_wide || count <= 2 && viewport.height >= Some(400.0);
+        let rows = 1 + usize::from(has_selectors);
         let replica_set_metrics = BoxMetrics::new(font_size.min(13.0), font_size.min(14.0) + 1.0, false);
         let replica_set_width = ((panel.width + spacing) / columns as f64 - spacing).floor();
         let replica_set_height = replica_set_metrics.box_height(rows);
@@ -163,6 +166,7 @@ impl Layout {
             name,
             replica_sets,
             replica_set_metrics,
+            has_selectors,
         }
     }
 

@@ -65,7 +65,7 @@ fn draw_replica_set(
     );
     group.describe(replica_set.subject.clone(), description.trim_end_matches(", "));
     symbol.draw(group, rect.at_origin(), metrics);
-    if layout.is_wide && !replica_set.hash_label.is_empty() {
+    if layout.has_selectors && !replica_set.hash_label.is_empty() {
         let selector = |key| format!("selector: {key}={}", replica_set.hash_label);
         let texts = [selector("pod-template-hash"), selector("…hash")];
         let text = texts

@@ -38,8 +38,9 @@ pub(super) struct Layout {
     pub is_interactive: bool,
     /// Whether the viewport has no fixed height, as in a static figure.
     pub is_figure: bool,
-    /// Whether zones have their threshold, taint queue and rate limiter.
-    pub has_limiter: bool,
+    /// Whether each zone has its threshold, taint queue and rate limiter. Beside the lanes of a figure, only a zone in
+    /// which a node fails has them.
+    pub has_gate: Vec<bool>,
     /// Whether the nodes are drawn in zones. A single zone is left out if it has nothing to say.
     pub has_zones: bool,
     /// Whether a zone's button is on its second line, which leaves the first to its name and state.
@@ -67,6 +68,8 @@ pub(super) struct Layout {
     /// The `y` of the first row of zones.
     top: f64,
     gap: f64,
+    /// The room that a stacked zone without a gate saves above its nodes.
+    threshold_height: f64,
     columns: usize,
 }
 
@@ -119,6 +122,16 @@ impl Layout {
             self.top + (place / self.columns) as f64 * (self.zone_size.height + self.gap)
                 - self.unused_heights[..zone].iter().sum::<f64>(),
         )
+    }
+
+    /// The `y` of a zone's nodes, relative to the zone.
+    pub(super) fn body_top(&self, zone: usize) -> f64 {
+        self.body.y
+            - if self.has_gate[zone] {
+                0.0
+            } else {
+                self.threshold_height
+            }
     }
 
     pub(super) fn is_spacious(&self) -> bool {
@@ -248,6 +261,20 @@ impl Layout {
                 lang,
             ),
         };
+        let mut has_gate = Vec::from_iter(
+            history
+                .zones
+                .iter()
+                .map(|zone| zone.iter().any(|(_, sample)| sample.counts.unhealthy > 0)),
+        );
+        if !has_limiter
+            || is_interactive
+            || strip_count > 0
+            || lanes.area.height == 0.0
+            || !has_gate.contains(&true)
+        {
+            has_gate.fill(has_limiter);
+        }
         // Stacked zones would push the answer off the screen.
         let are_lanes_first = rows > 1 && lanes.area.height > 0.0;
         if are_lanes_first {
@@ -336,9 +363,19 @@ impl Layout {
         let tiles =
             has_tiles.then(|| TileLayout::new(history, max_zone_nodes, body, min_tile_size, font_size));
         let stacked_tiles = tiles.as_ref().filter(|_| columns == 1);
-        let unused_heights = Vec::from_iter(zone_sizes.iter().zip(&is_strip).map(|(size, is_strip)| {
-            stacked_tiles.filter(|_| !is_strip).map_or(0.0, |tiles| {
-                tiles.origin(max_zone_nodes - 1).y - tiles.origin(size - 1).y
+        let threshold_height = if has_limiter && stacked_tiles.is_some() {
+            18.0
+        } else {
+            0.0
+        };
+        let unused_heights = Vec::from_iter(zone_sizes.iter().enumerate().map(|(zone, size)| {
+            stacked_tiles.filter(|_| !is_strip[zone]).map_or(0.0, |tiles| {
+                let gate_height = if has_gate[zone] {
+                    0.0
+                } else {
+                    zone_height - body.bottom() - body.x + threshold_height
+                };
+                tiles.origin(max_zone_nodes - 1).y - tiles.origin(size - 1).y + gate_height
             })
         }));
         let zones_bottom = top + strips_height + rows as f64 * (zone_height + gap)
@@ -360,7 +397,8 @@ impl Layout {
             font_size,
             is_interactive,
             is_figure: viewport.height.is_none(),
-            has_limiter,
+            has_gate,
+            threshold_height,
             has_zones,
             has_button_below,
             unscheduled: lanes

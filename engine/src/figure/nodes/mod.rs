@@ -148,7 +148,8 @@ impl<'a> ZonePicture<'a> {
             tile::draw_all(&scene, tiles, &mut drawing);
         }
         // Draw queued nodes last, because they move across the other parts.
-        for index in (0..history.zones.len()).filter(|&zone| layout.has_limiter && !layout.is_strip[zone]) {
+        for index in (0..history.zones.len()).filter(|&zone| layout.has_gate[zone] && !layout.is_strip[zone])
+        {
             queued_nodes::draw(&scene, &mut drawing, index);
         }
         layout.lanes.draw(

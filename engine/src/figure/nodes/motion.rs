@@ -126,7 +126,7 @@ fn first_closing(picture: &ZonePicture<'_>, from: Moment, changes: &[(Moment, u8
             .is_some_and(|limiter| taint_rate(limiter) <= 0.0)
     };
     let open_zones = (0..zones.len())
-        .filter(|&zone| layout.has_limiter && !layout.is_strip[zone] && !is_closed(zone, from.position));
+        .filter(|&zone| layout.has_gate[zone] && !layout.is_strip[zone] && !is_closed(zone, from.position));
     changes
         .iter()
         .map(|change| change.0.position)

@@ -127,10 +127,14 @@ fn draw_ranking(scene: &Scene<'_>, drawing: &mut Drawing, memory: &NodeMemory) {
         Point::new(0.0, 17.0),
         size,
     );
-    for (index, line) in wrap(tr!(lang, eviction_memory_rule), size * 0.94, width)
-        .iter()
-        .enumerate()
-    {
+    // A lesson can ask which Pod is evicted.
+    let is_explained = scene.layout.is_interactive || last_evicted(scene, memory).is_some();
+    let rule = if is_explained {
+        tr!(lang, eviction_memory_rule)
+    } else {
+        ""
+    };
+    for (index, line) in wrap(rule, size * 0.94, width).iter().enumerate() {
         group.text(scene.text_line(
             line,
             0.0,

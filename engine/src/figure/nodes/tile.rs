@@ -43,7 +43,7 @@ pub(super) fn draw_all(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Dra
         Tile {
             origin: Point::new(
                 zone_origin.x + body.x + offset.x,
-                zone_origin.y + body.y + offset.y,
+                zone_origin.y + scene.layout.body_top(zone) + offset.y,
             ),
             flags,
             colours: mark_colours(flags.mark()),

@@ -69,13 +69,13 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
         _ => label,
     };
     draw_heading(scene, drawing, zone, [label, short_label], colours);
-    if layout.has_limiter {
+    if layout.has_gate[zone] {
         draw_unhealthy_fraction(scene, drawing, zone, colours);
     }
     if layout.tiles.is_none() {
         draw_counts(scene, drawing, zone);
     }
-    if layout.has_limiter {
+    if layout.has_gate[zone] {
         limiter::draw(scene, drawing, zone);
     }
 }

@@ -59,10 +59,18 @@ export class Actions {
       this.#crowded = { width: overlay.clientWidth, subjects: new Set() };
     const subjects = [...new Set(this.#actions.map(({ on }) => on))];
     const texts = [...this.#pictures.element.querySelectorAll("text")].map((text) => this.#boxOf(text));
+    // If only some choices were listed below the caption, they would read as its instruction.
+    const hasCards =
+      this.#asCards &&
+      subjects.every((subject) => {
+        const control = this.#pictures.control(subject);
+        return !control || this.#placeCard(control, subject);
+      });
+    if (!hasCards) overlay.replaceChildren();
     const placed = subjects.filter((subject) => {
       const control = this.#pictures.control(subject);
       if (!control) return false;
-      if (this.#asCards && this.#placeCard(control, subject)) return true;
+      if (hasCards) return true;
       if (subjects.length <= MAX_BADGES) {
         const { x, y } = badgeCorner(this.#boxOf(control), [
           ...texts,

@@ -177,9 +177,10 @@ export class Pictures {
       .sort((one, other) => rank(one) - rank(other));
     const controls = groups.filter(({ subject }) => subject && this.#showing.controls?.includes(subject));
     const others = this.#showing.hasCards ? [...controls, ...changes] : [...changes, ...controls];
-    this.#followed = [...(last?.about ?? []), ...others.map(({ key }) => key)];
-    // Other objects come last, so that no empty room is shown instead of them.
-    this.#followed.push(...groups.filter(({ subject }) => subject).map(({ key }) => key));
+    const objects = groups.filter(({ subject }) => subject).sort((one, other) => one.y - other.y);
+    // Lanes tell the outcome. The remaining objects come last, so that no empty room is shown instead of them.
+    const lanes = objects.filter(({ key }) => key.startsWith("timeline:"));
+    this.#followed = [...(last?.about ?? []), ...[...lanes, ...others, ...objects].map(({ key }) => key)];
     this.#scroll();
   }
 

@@ -88,11 +88,12 @@ impl Scene<'_> {
         // A decision says least once the request that follows from it is listed, so it is the first line to go.
         // The workbench keeps it, because it stops at each line.
         let mut lines = lines;
-        if lines.len() > self.max_visible_lines() && !self.layout.viewport.interactive {
+        while lines.len() > self.max_visible_lines() && !self.layout.viewport.interactive {
             let is_decision = |line: &OperationLine| line.verb.is_empty() && line.result.is_empty();
-            if let Some(index) = lines[..lines.len() - 1].iter().position(is_decision) {
-                lines.remove(index);
-            }
+            let Some(index) = lines[..lines.len() - 1].iter().position(is_decision) else {
+                break;
+            };
+            lines.remove(index);
         }
         let first_visible = lines.len().saturating_sub(self.max_visible_lines());
         for (index, line) in lines.iter().enumerate().skip(first_visible) {

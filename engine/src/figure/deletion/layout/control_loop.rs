@@ -234,7 +234,9 @@ fn place_objects(model: &Model, area: Rect, viewport: Viewport) -> GraphLayout {
         (graph, 1.0)
     };
     let rows = row_tops(&graph);
-    let pitch = (area.height / rows.len() as f64).floor().max(TILE_HEIGHT + 15.0);
+    let pitch = (area.height / rows.len() as f64)
+        .floor()
+        .max(TILE_HEIGHT + if rows.len() > 2 { 24.0 } else { 15.0 });
     for placement in &mut graph.placements {
         let Rect { x, y, width, .. } = placement.rect;
         let row = rows.partition_point(|&top| top < y) as f64;
