@@ -1,6 +1,7 @@
 // Reads and changes the text of a lesson. A change keeps the comments and the layout of all that it does not touch.
 import {
   type Document,
+  isAlias,
   isCollection,
   isMap,
   isNode,
@@ -136,10 +137,21 @@ export function editFile(text: string, change: (file: FileSpec) => void): string
   return last.text;
 }
 
+/** A text that changes when the node does. The node's own `toJSON` fails if it merges an alias with `<<`. */
+function contentOf(node: Node): string {
+  const parts: unknown[] = [];
+  visit(node, (key, part) => {
+    if (isScalar(part)) parts.push(key, part.value);
+    else if (isAlias(part)) parts.push(key, [part.source]);
+    else if (isCollection(part)) parts.push(key, [isMap(part), part.items.length]);
+  });
+  return JSON.stringify(parts);
+}
+
 function anchorsOf(document: Document): string {
-  const anchored: unknown[] = [];
+  const anchored: Node[] = [];
   visit(document, (_, node) => void ((isScalar(node) || isCollection(node)) && node.anchor && anchored.push(node)));
-  return JSON.stringify(anchored);
+  return anchored.map(contentOf).join();
 }
 
 /** Records the node of each list and map, so that it follows its data to another index. */
@@ -154,11 +166,11 @@ function linkNodes(node: unknown, data: unknown, nodes: Map<unknown, Node>): voi
 function keepFlowCollections(document: Document, source: string): void {
   visit(document, (_, node) => {
     if (!isCollection(node) || !node.flow || !node.range) return;
-    const [text, content, write] = [source.slice(node.range[0], node.range[1]), JSON.stringify(node), node.toString];
+    const [text, content, write] = [source.slice(node.range[0], node.range[1]), contentOf(node), node.toString];
     node.toString = (...context) => {
       // Writing also registers the anchors inside.
       const written = write.apply(node, context);
-      return JSON.stringify(node) === content ? text : written;
+      return contentOf(node) === content ? text : written;
     };
   });
 }
