@@ -196,7 +196,8 @@ lesson:
               en: The collector never deletes an object that has no owner reference.
               zh: 没有属主引用的对象，垃圾收集器永远不会删除。
             assert: [{ has: [{ ref: Secret shop/tls }] }]
-    - pictureOf: 1
+    - at: end
+      pictureOf: 1
       say:
         en: "**Recap.** Owner references decide what else is deleted. The dependent stores them, and the UID in each one says exactly which object it means."
         zh: "**小结。** 还要删除什么，由属主引用决定。引用保存在依赖对象中，其中的 UID 确切地指明了是哪一个对象。"

@@ -77,8 +77,8 @@ lesson:
     - heading: { en: A worker checks before it deletes, zh: 工作线程先核实再删除 }
       at: removed ConfigMap shop/page
       say:
-        en: A **worker** takes the ConfigMap (`cm`) `page`, and reads it again in case the graph is stale. Its owner is in `absentOwnerCache`, the list of owners known to be gone, so the worker deletes it.
-        zh: "**工作线程**取出 ConfigMap（`cm`）`page`，并重新读取它，以防图已经过时。它的属主在 `absentOwnerCache`（已知消失的属主列表）中，于是工作线程删除它。"
+        en: A **worker** takes the ConfigMap (`cm`) `page`, and first reads it from the API server. Its owner is in `absentOwnerCache`, the list of owners known to be gone, so the worker deletes it.
+        zh: "**工作线程**取出 ConfigMap（`cm`）`page`，先从 API 服务器读取它。它的属主在 `absentOwnerCache`（已知消失的属主列表）中，于是工作线程删除它。"
     - ask:
         en: The collector has deleted `page`. `token` names it in `metadata.ownerReferences`, and `green` names it in `spec.configMapName`. Which of them are deleted?
         zh: 垃圾收集器删除了 `page`。`token` 在 `metadata.ownerReferences` 中引用了它，`green` 则在 `spec.configMapName` 中引用了它。哪些会被删除？

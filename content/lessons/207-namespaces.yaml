@@ -73,8 +73,8 @@ lesson:
     - heading: { en: Pods are deleted first, zh: Pod 最先被删除 }
       at: terminating Pod team/db
       say:
-        en: The grey text below the namespace's lock is from its `status.conditions`. While a Pod remains, **these conditions are misleading**. They say `ContentHasNoFinalizers`, although two objects have one.
-        zh: 命名空间的锁下方的灰色文字来自它的 `status.conditions`。只要还有 Pod，**这些状况就会误导人**：它们显示 `ContentHasNoFinalizers`，可是有两个对象带有 Finalizer。
+        en: The grey text near the namespace's lock is from its `status.conditions`. While a Pod remains, **these conditions are misleading**. They say `ContentHasNoFinalizers`, although two objects have one.
+        zh: 命名空间的锁附近的灰色文字来自它的 `status.conditions`。只要还有 Pod，**这些状况就会误导人**：它们显示 `ContentHasNoFinalizers`，可是有两个对象带有 Finalizer。
       assert: [{ has: [{ ref: "* team/*", count: 2, without: { metadata: { finalizers: [] } } }] }]
     - at: removed Pod team/db
       ask:

@@ -112,7 +112,6 @@ lesson:
       options:
         - label: { en: Restore the power, zh: 恢复供电 }
           on: Node node-1
-          set: { until: 12m }
           actions: [{ fault: { nodeRecovers: { node: node-1 } } }]
           expect: [{ ref: Pod shop/web, fate: deleted, at: ">= 10m" }]
           steps:
@@ -123,7 +122,6 @@ lesson:
               assert: [{ has: [{ ref: Pod shop/agent, with: { status: { conditions: [{ type: Ready, status: "True" }] } } }] }]
         - label: { en: Delete the Node, zh: 删除 Node }
           on: Node node-1
-          set: { until: 12m }
           kubectl: kubectl delete node node-1
           expect: [{ ref: Pod shop/web, fate: deleted }]
           steps:

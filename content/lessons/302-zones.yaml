@@ -24,7 +24,6 @@ lesson:
         zh: 每个方块是一个**节点**，即集群中的一台机器。每个圆圈是一个 **Pod**，即应用正在运行的一个副本。这些节点同属一个**可用区**（例如一个数据中心），所以可能同时故障。
       options:
         - label: { en: Fail five nodes, zh: 让五个节点故障 }
-          on: zone-a
           after: 24s
           actions: [{ fault: { zoneOutage: { zone: zone-a, count: 5 } } }]
     - at: queued

@@ -79,7 +79,6 @@ lesson:
       options:
         - label: { en: Force its deletion, zh: 强制删除 }
           on: Pod shop/db-0
-          set: &longer { until: 9m }
           kubectl: kubectl delete pod db-0 --force --grace-period=0
           steps:
             - at: 9m
@@ -99,7 +98,6 @@ lesson:
                 - { has: [{ ref: Pod *, count: 1, with: { spec: { volumes: [] } } }] }
         - label: { en: Delete the Node, zh: 删除 Node }
           on: Node node-1
-          set: *longer
           kubectl: kubectl delete node node-1
           steps:
             - at: removed Node node-1
@@ -116,7 +114,6 @@ lesson:
                 - { happens: removed Pod shop/db-0, at: 475s..485s }
         - label: { en: Power off `node-1`, zh: 切断 `node-1` 的电源 }
           on: Node node-1
-          set: *longer
           actions: [{ fault: { nodeOutage: { node: node-1, cause: power } } }]
     - heading: { en: Only you can confirm that the machine is off, zh: 只有你能确认机器已经关机 }
       at: poweredOff Node node-1
@@ -142,8 +139,8 @@ lesson:
             en: A taint does not delete a Node. It stays, so that the machine can return after its repair.
             zh: 污点不会删除 Node。Node 会保留下来，机器修好之后还可以回来。
       why:
-        en: PodGC force-deletes the Terminating Pods of a node that is not ready and has this taint. Their volumes are detached at once, and the Node stays.
-        zh: 对于未就绪且带有这个污点的节点，PodGC 会强制删除其上 Terminating 的 Pod。它们的卷会立即解除挂接，Node 则保留。
+        en: A controller called PodGC force-deletes the Terminating Pods of a node that is not ready and has this taint. Their volumes are detached at once, and the Node stays.
+        zh: 对于未就绪且带有这个污点的节点，名为 PodGC 的控制器会强制删除其上 Terminating 的 Pod。它们的卷会立即解除挂接，Node 则保留。
     - heading: { en: The replacement starts once the name is free, zh: 名称空出后，替代的 Pod 才会启动 }
       at: 9m
       say:

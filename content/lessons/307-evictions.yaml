@@ -129,7 +129,6 @@ lesson:
       assert: [{ keeps: [Pod shop/web-b] }, { never: evicted Pod shop/web-b }]
       options:
         - label: { en: Drain `node-2`, zh: 腾空 `node-2` }
-          on: Node node-2
           kubectl: kubectl drain node-2
           steps:
             - at: evictionRefused Pod shop/web-b
@@ -138,7 +137,6 @@ lesson:
                 zh: 预算需要全部 `web` Pod，所以 API 服务器拒绝了请求。只有腾空，或者 Eviction API 的其他客户端，才能被这样拦住。
               assert: [{ never: evicted Pod shop/web-b, at: ">= 0s" }]
         - label: { en: "Relax the budget, then drain", zh: 先放宽预算再腾空 }
-          on: Node node-2
           kubectl:
             - kubectl patch pdb web-budget --type=merge -p '{"spec":{"minAvailable":2}}'
             - kubectl drain node-2
@@ -150,7 +148,7 @@ lesson:
       assert: [{ has: [{ ref: Pod shop/web-b, with: { status: { conditions: [{ type: DisruptionTarget, reason: EvictionByEvictionAPI }] } } }] }]
     - after: 40s
       actions: [{ fault: { nodeOutage: { node: node-3 } } }]
-      at: 135s
+      at: nodeNotReady Node node-3
       focus: [Node node-3, budgets]
       ask:
         en: "`node-3` fails, and `web-c` tolerates that for 30 seconds. By then, its disruption budget has no Pod to spare. Is `web-c` evicted?"

@@ -95,8 +95,8 @@ lesson:
       at: 8m
       focus: [Pod default/api-*]
       say:
-        en: "**The failed zone still counts**, so `api` has 0, 1 and 1 Pods in the zones. A replacement would make that 0, 2 and 1, which `maxSkew: 1` with `DoNotSchedule` forbids. It stays Pending, although there is room."
-        zh: "**故障的可用区仍然计入**，所以 `api` 在各可用区的 Pod 数是 0、1、1。替代的 Pod 会让它变成 0、2、1，而 `maxSkew: 1` 加上 `DoNotSchedule` 不允许这样。因此即使还有空间，它也一直处于 Pending。"
+        en: "**The failed zone still counts**, so `api` has 0, 1 and 1 Pods in the zones. A replacement would make that 0, 2 and 1, which `maxSkew: 1` with `DoNotSchedule` forbids. It stays Pending, although there is room. `nodeTaintsPolicy: Honor` would leave the tainted nodes out."
+        zh: "**故障的可用区仍然计入**，所以 `api` 在各可用区的 Pod 数是 0、1、1。替代的 Pod 会让它变成 0、2、1，而 `maxSkew: 1` 加上 `DoNotSchedule` 不允许这样。因此即使还有空间，它也一直处于 Pending。设置 `nodeTaintsPolicy: Honor` 就不会计入带污点的节点。"
       assert:
         - { happens: workloadStuck Deployment default/api (spread-failed) }
         - { has: [{ ref: Pod default/api-*, with: { status: { phase: Pending } }, count: 1 }] }

@@ -44,7 +44,7 @@ fn a_timeline_grows_and_stays_until_it_is_removed() {
     );
     expect_test::expect![[r#"
         held: Waits for example.com/logs
-        Timeline of held. From 0 s: Exists. From 10 s: Waits for example.com/logs.
+        Timeline of held (ConfigMap). From 0 s: Exists. From 10 s: Waits for example.com/logs.
         At 10 s: You delete ConfigMap held"#]]
     .assert_eq(&labels.join("\n"));
     let width = |key: &str| {
@@ -218,4 +218,11 @@ fn a_pin_needs_no_caption_and_stands_at_its_pod_during_a_rollout() {
         figure("  - kubectl: kubectl set image deploy/web web=web:2\n    pin: { Pod: spec.nodeName }\n");
     let boxes = crate::scripted_actors::shown(&file, "You set the image", "object:");
     assert_eq!(boxes.matches("nodeName: node-1").count(), 2, "{boxes}");
+}
+
+#[test]
+fn a_deleted_node_does_not_look_healthy_while_its_pods_remain() {
+    let text = "tree: |\n  Zone/zone-a nodes=2 pods=1\nlesson: { view: nodes }\nsteps:\n  - { say: Gone, kubectl: kubectl delete node zone-a-01, at: 5s }";
+    let label = shown(&compile(text, "en"), "Gone", "label:0");
+    assert!(label.contains("deleted"), "{label}");
 }

@@ -59,6 +59,9 @@ fn describe_basic_problem(problem: &Problem, lang: Lang) -> String {
         Problem::Syntax(detail) if detail.starts_with("mapping values are not allowed") => {
             tr!(lang, error_unquoted_colon).to_owned()
         }
+        Problem::Syntax(detail) if detail == "expected string scalar" => {
+            tr!(lang, error_collection_as_key).to_owned()
+        }
         Problem::Syntax(detail) => tr!(lang, error_syntax, detail = detail),
         Problem::Truncated => tr!(lang, error_truncated).to_owned(),
         Problem::WrongType { expected, found } => {

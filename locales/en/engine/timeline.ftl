@@ -71,3 +71,4 @@ timeline_history = { $omitted ->
     }
 timeline_state_since = From { $time }: { $state }.
 timeline_mark_at = At { $time }: { $title }
+timeline_lane_name = { $name } ({ $note })

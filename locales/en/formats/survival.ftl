@@ -67,7 +67,7 @@ survival_cause = { $cause ->
     [unready] The containers of a Pod are not ready.
     [daemon] A DaemonSet's Pods stay with their nodes.
     [never-evicted] Its Pods tolerate the taint without a time limit.
-    [gate-closed] The zone's gate is closed, so no Pod is evicted.
+    [gate-closed] The zone's gate is closed, so evictions stop.
     [all-zones-down] Every zone is down, so no Pod is evicted.
     [terminating] { $detail } stays Terminating, so it is not replaced.
     [job-failed] The Job has failed, so it starts no more Pods.

@@ -71,3 +71,4 @@ timeline_history = { $omitted ->
     }
 timeline_state_since = 从 { $time }起：{ $state }。
 timeline_mark_at = { $time }：{ $title }
+timeline_lane_name = { $name }（{ $note }）

@@ -65,7 +65,7 @@ survival_cause = { $cause ->
     [unready] 有 Pod 的容器未就绪。
     [daemon] DaemonSet 的 Pod 始终留在各自的节点上。
     [never-evicted] 它的 Pod 无限期地容忍该污点。
-    [gate-closed] 该可用区的闸门已关闭，因此不会驱逐 Pod。
+    [gate-closed] 该可用区的闸门已关闭，因此不再驱逐 Pod。
     [all-zones-down] 所有可用区都已故障，因此不会驱逐 Pod。
     [terminating] { $detail } 一直处于 Terminating，因此不会被替换。
     [job-failed] 该 Job 已失败，因此不再启动 Pod。

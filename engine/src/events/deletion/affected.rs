@@ -239,8 +239,13 @@ impl AffectedObjects {
             }
             let record = ObjectRecord::new(step.world, after, step.position);
             if self.latest(first, uid).is_none() {
+                // A Pod that an earlier action created can get its node only now.
+                let is_binding = before.as_ref().is_some_and(
+                    |before| matches!(&before.facts, Facts::Pod(pod) if Some(pod.node) != record.node()),
+                );
                 match before.as_ref().filter(|_| *change != Change::Added) {
                     _ if !is_named_node
+                        && !is_binding
                         && record.status.is_none()
                         && !is_visible_write(*change, before.as_deref(), after) =>
                     {

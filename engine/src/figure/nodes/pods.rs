@@ -292,7 +292,9 @@ impl PodSample {
     pub(super) fn symbol(self, node: NodeStateFlags) -> PodSymbol {
         match self {
             PodSample::Pending => PodSymbol::Pending,
-            PodSample::Tolerating { .. } if node.is_ready() => PodSymbol::Ready,
+            PodSample::Tolerating { .. } if node.is_ready() && !node.has(NodeStateFlags::ABSENT) => {
+                PodSymbol::Ready
+            }
             PodSample::Ready => PodSymbol::Ready,
             PodSample::NotReady | PodSample::Tolerating { .. } => PodSymbol::NotReady,
             PodSample::Succeeded => PodSymbol::Succeeded,

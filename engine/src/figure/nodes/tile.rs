@@ -5,7 +5,7 @@ use super::tile_layout::{Detail, PodLabels, TileLayout};
 use super::{ZoneControl, pods};
 use crate::nodes::history::PodSample;
 use crate::nodes::{Mark, NodeStateFlags, round_to_seconds};
-use crate::picture::symbols::{BAD, Colours, NodeSymbol, WARNING, draw_bar, draw_heartbeat};
+use crate::picture::symbols::{BAD, Colours, NEUTRAL, NodeSymbol, WARNING, draw_bar, draw_heartbeat};
 use crate::picture::{Drawing, Group, Ink, Line, Pen, Point, Rect, fit, text_width};
 
 pub(super) const CACHED_LEASE_INK: Ink = Ink::Orphaned;
@@ -117,13 +117,14 @@ fn draw_blocker_name(
     );
 }
 
-/// The symbol, word and colours for what keeps Pods off a node that is Ready.
+/// The symbol, word and colours for what keeps Pods off a node that is Ready, or for a deleted one.
 fn restriction(
     scene: &Scene<'_>,
     flags: NodeStateFlags,
     taints: &[String],
 ) -> Option<(&'static str, &'static str, Colours)> {
     Some(match flags.mark() {
+        Mark::Absent => ("–", tr!(scene.lang, figure_deleted), NEUTRAL),
         mark if !matches!(mark, Mark::Ready | Mark::Excluded) => return None,
         _ if taints.iter().any(|taint| taint.ends_with(":NoExecute")) => {
             (Mark::Tainted.symbol(), "NoExecute", BAD)
@@ -156,7 +157,7 @@ fn draw(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Drawing, node: usi
     let (width, height, left) = (layout.size.width, layout.size.height, layout.padding);
     let symbol = NodeSymbol {
         colours,
-        is_dashed: flags.has(NodeStateFlags::SILENT) && flags.is_ready(),
+        is_dashed: flags.has(NodeStateFlags::SILENT | NodeStateFlags::ABSENT) && flags.is_ready(),
         header_height: (layout.detail != Detail::Small)
             .then_some((layout.title.1 + 0.5 * layout.title.0).round()),
     };
@@ -196,7 +197,11 @@ fn draw(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Drawing, node: usi
             0.0
         };
         let centre = Point::new(width - left - word_width - 9.0, baseline - 0.35 * size);
-        draw_heartbeat(group, centre, !flags.has(NodeStateFlags::SILENT));
+        draw_heartbeat(
+            group,
+            centre,
+            !flags.has(NodeStateFlags::SILENT | NodeStateFlags::ABSENT),
+        );
     }
     if layout.has_state_beside_name && (layout.detail != Detail::Card || !has_heartbeat) {
         group.text(

@@ -73,7 +73,7 @@ impl Canvas {
         let marks = past.map(|mark| (mark.time, mark.title(self.lang), Ink::Text));
         let deadline =
             deadline.map(|time| (time, tr!(self.lang, timeline_deadline).to_owned(), Ink::Deleted));
-        let (mut row, mut places) = (LabelRow::default(), Vec::new());
+        let (mut row, mut places, first) = (LabelRow::default(), Vec::new(), drawing.groups.len());
         for (time, title, ink) in deadline
             .into_iter()
             .chain(marks)
@@ -111,6 +111,8 @@ impl Canvas {
                 group.text(centred_line(&text, left - x, -19.0, self.font_size, ink));
             }
         }
+        // A screen reader gets the marks in the order of time.
+        drawing.groups[first..].reverse();
     }
 
     pub(super) fn draw_present(&self, drawing: &mut Drawing) {

@@ -9,11 +9,11 @@ use kubeloupe_core::object::Time;
 const MAX_STATES: usize = 12;
 
 impl Canvas {
-    /// One sentence for each state within the axis. Of the states that start in one second, the last is told.
+    /// One sentence for each state, also before the axis starts. Of the states that start in one second, the last is told.
     pub(super) fn describe_states(&self, name: &str, states: impl Iterator<Item = (Time, String)>) -> String {
         let mut told: Vec<(Time, String)> = Vec::new();
         for (time, state) in states {
-            let time = Time::from_secs(time.max(self.range[0]).0 / Time::from_secs(1).0);
+            let time = Time::from_secs(time.0 / Time::from_secs(1).0);
             told.pop_if(|last| last.0 == time);
             if !state.is_empty() && told.last().is_none_or(|last| last.1 != state) {
                 told.push((time, state));

@@ -244,6 +244,8 @@ impl Canvas {
             Ink::Heading,
         ));
 
+        // A Node and its machine have the same name.
+        let full_name = tr!(self.lang, timeline_lane_name, name = lane.name(), note = &note);
         let states = samples.iter().map(|sample| {
             let rows = sample
                 .content
@@ -261,7 +263,7 @@ impl Canvas {
         });
         drawing
             .group(format!("timeline:history:{index}"), area.x, area.y)
-            .describe("", self.describe_states(lane.name(), states))
+            .describe("", self.describe_states(&full_name, states))
             .rect(area.at_origin(), 0.0, None, None);
 
         let (capacity, row_count) = (lane.capacity(), lane.capacity().min(MAX_ROWS));

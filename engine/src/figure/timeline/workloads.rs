@@ -81,6 +81,10 @@ impl WorkloadLanes {
             range: [Time(start.0 - span / 14), start + Duration(span + span / 5)],
             is_interactive,
         };
+        // The lanes of a figure keep their places when another run has other results.
+        if !is_interactive {
+            lanes.lanes.sort_unstable();
+        }
         let ends = survival.disruptions[1..]
             .iter()
             .map(|next| next.position - 1)

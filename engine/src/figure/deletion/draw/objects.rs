@@ -278,7 +278,10 @@ impl Scene<'_> {
                 let text = self.fit_badge_text(badge, object.tone, rect.width);
                 // A whole word matters more than its weight.
                 if text_width(&text, size * BOLD_WIDTH_FACTOR) > rect.width - 4.0 {
-                    group.text(centred_line(&text, rect.right(), y, size, object.tone.colours().1).right());
+                    group.text(
+                        centred_line(&text, rect.right(), y, size, badge.border.unwrap_or(Ink::Heading))
+                            .right(),
+                    );
                     return;
                 }
                 return badge
