@@ -97,7 +97,7 @@ test("a course of one's own", async (t) => {
     await atPage(page, 0);
     await page.keyboard.press("ArrowRight");
     await answer(page, "ConfigMap shop/b");
-    assert.deepEqual(await page.locator(".feedback p").allInnerTexts(), ["Solo uno."], "no reason in English");
+    assert.deepEqual(await page.locator(".feedback p:visible").allInnerTexts(), ["Solo uno."], "no reason in English");
     await page.reload();
     await atPage(page, 1);
     await answer(page, "ConfigMap shop/a");

@@ -137,5 +137,5 @@ test("a slider's run is sped up, except for its turning point", () => {
   const [before, turn, later] = run.slice(-3).map(({ millis }) => millis);
   assert.equal(turn, 1000);
   assert.ok(before + later <= 4000);
-  assert.match(readAsset("lessons/home.en.wide.values.json"), /"keepsPace":true/);
+  assert.match(readAsset("lessons/home.en.wide.json"), /"keepsPace":true/);
 });

@@ -26,7 +26,11 @@ export class Home implements Screen {
     picker.addEventListener("change", () => {
       const files = [...(picker.files ?? [])];
       picker.value = "";
-      if (files.length > 0) workbench.request((player) => player.receive([], files));
+      if (files.length === 0) return;
+      workbench.request((player) => {
+        player.receive([], files);
+        player.setLens("nodes");
+      });
     });
     this.element.addEventListener("click", ({ target }) => {
       const task = (target as Element).closest<HTMLElement>("[data-task]")?.dataset.task;

@@ -21,7 +21,14 @@ export class SubjectBar {
   menuItems(): HTMLElement[] {
     if (this.element.hidden || this.element.offsetHeight > 0) return [];
     const links = [...this.element.querySelectorAll<HTMLAnchorElement>("a:not([aria-current])")];
-    return [...links.map(({ text, href }) => menuItem(text, () => location.assign(href))), create("hr", {})];
+    return [
+      ...links.map(({ text, href }) =>
+        menuItem(href.endsWith("/workbench") ? messages.player_workbench(language()) : text, () =>
+          location.assign(href),
+        ),
+      ),
+      create("hr", {}),
+    ];
   }
 
   show(subject: Subject | undefined): void {

@@ -55,4 +55,4 @@ search_puzzle = Puzzle
 search_incident = Incident
 search_figure = Figure
 home_manifests = Open your manifests
-home_manifests_about = Or drop them here, and fail a zone under your own application. Nothing is uploaded.
+home_manifests_about = Or drop them here. Then fail a zone under them in Nodes. Nothing is uploaded.

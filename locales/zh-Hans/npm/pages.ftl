@@ -55,4 +55,4 @@ search_puzzle = 谜题
 search_incident = 故障排查
 search_figure = 插图
 home_manifests = 打开你的清单
-home_manifests_about = 也可以把它们拖到这里，看看可用区故障时你的应用会怎样。不会上传任何内容。
+home_manifests_about = 也可以把文件拖到这里，然后在“节点”中让可用区故障。不会上传任何内容。

@@ -53,7 +53,7 @@ export class QuestionView {
       const isMistake = correct ? multiple && !selected.has(index) : selected.has(index);
       if (!hasAnswered || !isMistake || !why) return [];
       const reason = richText(why, script.terms);
-      return multiple ? create("span", { class: "reason" }, richText(label), " ", reason) : reason;
+      return create("span", { class: multiple ? "reason" : "reason single" }, richText(label), " ", reason);
     });
     const [result, heading] = isCorrect
       ? (["right", "correct"] as const)
