@@ -47,6 +47,10 @@ test("the README's animation is that of the built-in foreground figure, and at m
   assert.ok(Buffer.byteLength(svg) <= 100_000, `${Buffer.byteLength(svg)} bytes`);
 });
 
+test("the README's zone failure is the gallery's", () => {
+  assertGenerated("docs/zone-failure.svg", figure(read("content/gallery/26-zone-failure.yaml"), { animate: true }).svg);
+});
+
 test("the README shows its block with that block's animation", () => {
   const text = read("docs/figures/sessions.yaml");
   assert.ok(read("README.md").includes(text));
