@@ -63,8 +63,8 @@ lesson:
       choices:
         - value: ReplicaSet shop/web-1
           why:
-            en: The ReplicaSet's only owner was the Deployment.
-            zh: ReplicaSet 唯一的属主就是这个 Deployment。
+            en: Its owner is gone.
+            zh: 它的属主已经消失。
         - value: Pod shop/web-1-a
           why:
             en: The Pod loses its owner when the ReplicaSet is deleted.
@@ -78,8 +78,8 @@ lesson:
             en: The Pod uses the claim, but does not own it.
             zh: Pod 只是使用这个 PVC，并不是它的属主。
       why:
-        en: Deletion follows owner references, one level at a time. The Service and the claim have none, so they stay.
-        zh: 删除沿着属主引用逐层传播。Service 和 PVC 没有属主引用，所以会留下。
+        en: Deletion follows only owner references, one level at a time.
+        zh: 删除只沿着属主引用逐层进行。
     - heading: { en: The garbage collector deletes the dependents, zh: 垃圾收集器删除依赖对象 }
       at: removed Pod shop/web-1-a
       say:

@@ -83,18 +83,22 @@ lesson:
       all: removed
       choices:
         - value: PersistentVolumeClaim team/data
+          label: { en: The claim, zh: PVC }
           why:
             en: "`pvc-protection` holds a claim only while a Pod uses it."
             zh: "`pvc-protection` 只在有 Pod 使用 PVC 时才留住它。"
         - value: PersistentVolume disk
+          label: { en: The volume, zh: 卷 }
           why:
             en: The volume is outside the namespace, but it is set to follow its claim.
             zh: 卷虽然在命名空间之外，却被设置为跟随它的 PVC。
         - value: Secret team/token
+          label: { en: The Secret, zh: Secret }
           why:
             en: No controller is left to remove `example.com/vault`.
             zh: 已经没有控制器会移除 `example.com/vault` 了。
         - value: Namespace team
+          label: { en: The namespace, zh: 命名空间 }
           why:
             en: A namespace stays until it is empty, and the Secret is still in it.
             zh: 命名空间要清空之后才会消失，而 Secret 还在里面。

@@ -226,3 +226,27 @@ fn a_deleted_node_does_not_look_healthy_while_its_pods_remain() {
     let label = shown(&compile(text, "en"), "Gone", "label:0");
     assert!(label.contains("deleted"), "{label}");
 }
+
+#[test]
+fn a_pod_stands_in_the_node_that_it_gets_after_a_later_action() {
+    let file = figure(
+        "  - { say: Closed, kubectl: kubectl cordon node-1 }
+  - { say: Waiting, kubectl: kubectl run late --image=a }
+  - { say: Placed, after: 5s, kubectl: kubectl uncordon node-1 }
+lesson: { view: deletion }",
+    );
+    let last = array_items(&file["lesson"]["scenes"]).count() - 1;
+    let find = |field: &str, value: &str| {
+        groups(&file, last_keyframe(&file, last))
+            .find(|group| group[field] == value)
+            .unwrap()
+    };
+    let (node, pod) = (find("key", "place:node-1"), find("subject", "Pod default/late"));
+    for (axis, size) in [("x", "width"), ("y", "height")] {
+        let offset = pod[axis].as_f64().unwrap() - node[axis].as_f64().unwrap();
+        assert!(
+            (0.0..node["shapes"][0][size].as_f64().unwrap()).contains(&offset),
+            "{axis}"
+        );
+    }
+}

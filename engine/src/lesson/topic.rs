@@ -85,7 +85,7 @@ fn parts_showing(event: &Pattern, lens: Lens) -> Vec<String> {
         (Lens::Nodes, "evictionRefused") => &["budgets"],
         (Lens::Expectations, "queued") => &["work-queue"],
         (Lens::Expectations, "batchFailed") => &["slowStart"],
-        (Lens::Expectations, "created" | "terminating") => &["decision"],
+        (Lens::Expectations, "created") => &["decision"],
         (Lens::Expectations, "observed" | "fulfilled" | "expired") => &["counters"],
         (Lens::Hash, "created") => &["ReplicaSet"],
         _ => &[],

@@ -50,7 +50,7 @@ function drawThumbnail(place: Element, module: Module, text: string, lang: strin
     picture.play({ groups: sheet?.groups ?? [], keyframes: blendTo(sheet?.scenes[tellingStep(file)]?.[0] ?? [], 0) });
     for (const part of picture.element.querySelectorAll('[data-key^="legend"], [data-key="clock"]')) part.remove();
     place.append(picture.element);
-    const { x, y, width, height } = picture.element.getBBox();
+    const { x, y, width, height } = (picture.element as SVGSVGElement).getBBox();
     picture.element.setAttribute("viewBox", `${x - 8} ${y - 8} ${width + 16} ${height + 16}`);
   } finally {
     figure.free();
