@@ -5,11 +5,11 @@ use crate::events::join_sentences;
 use crate::text::format_time;
 use kubeloupe_core::object::Time;
 
-/// Of more states than this, only the latest are told.
+/// If a lane has more states than this, only the latest ones are described.
 const MAX_STATES: usize = 12;
 
 impl Canvas {
-    /// One sentence for each state, also before the axis starts. Of the states that start in one second, the last is told.
+    /// Writes one sentence for each state. If several start in the same second, only the last one is described.
     pub(super) fn describe_states(&self, name: &str, states: impl Iterator<Item = (Time, String)>) -> String {
         let mut told: Vec<(Time, String)> = Vec::new();
         for (time, state) in states {
