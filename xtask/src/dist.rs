@@ -111,6 +111,7 @@ pub(crate) fn build_site(
     site::assemble(
         workspace,
         &site::bundle_scripts(workspace)?,
+        &site::bundle_styles(workspace)?,
         &bindings.folder,
         Some(&lessons::compiled_for(workspace, &bindings, Use::App)?),
         out,

@@ -85,6 +85,7 @@ fn build(workspace: &Workspace, folder: &Path, profile: Profile) -> TaskResult<B
     site::assemble(
         workspace,
         &scripts,
+        &site::bundle_styles(workspace)?,
         &bindings.folder,
         None,
         folder,

@@ -81,11 +81,21 @@ pub(crate) fn bundle_script(workspace: &Workspace, entry: &str) -> TaskResult<St
     process::read_stdout(Command::new(npm::find_node()?).arg(bundler).arg(entry))
 }
 
+/// The app's style sheets without comments and white space. One file takes fewer round trips than several, and
+/// compresses better. The bundler must be installed.
+pub(crate) fn bundle_styles(workspace: &Workspace) -> TaskResult<String> {
+    let joined = workspace.target_dir().join("app.css");
+    write(&joined, &concatenate_style_sheets(workspace)?)?;
+    let esbuild = npm::bin_path(&workspace.npm_package_dir(), "esbuild");
+    process::read_stdout(Command::new(esbuild).arg(joined).arg("--minify-whitespace"))
+}
+
 /// Writes `index.html` and its assets to `out`. `scripts` comes from [`bundle_scripts`], `bindings` from
 /// [`crate::modules::build_app`], and `lessons` from [`crate::lessons::compiled_for`].
 pub(crate) fn assemble(
     workspace: &Workspace,
     scripts: &[(String, String)],
+    styles: &str,
     bindings: &Path,
     lessons: Option<&Path>,
     out: &Path,
@@ -112,8 +122,7 @@ pub(crate) fn assemble(
             site.write_and_register(&format!("lessons/{}", files::name(&path)), &read(&path)?)?;
         }
     }
-    // One style sheet takes fewer round trips than several, and compresses better.
-    let mut style_sheet_name = Some(site.write("app.css", &concatenate_style_sheets(workspace, &page)?)?);
+    let mut style_sheet_name = Some(site.write("app.css", styles.as_bytes())?);
     let mut html = page.replace_asset_tags(|asset| {
         let file = asset.file.rsplit('/').next().unwrap_or(&asset.file);
         let bytes = read(&workspace.path(&asset.file))?;
@@ -190,13 +199,11 @@ pub(crate) fn write_modules(workspace: &Workspace, bindings: &Path, out: &Path) 
     }
     recreate_folder(&out.join("texts"))?;
     texts::write(workspace, &out.join("texts"))?;
-    write(
-        &out.join("player.css"),
-        &concatenate_style_sheets(workspace, &Page::read(workspace)?)?,
-    )
+    write(&out.join("player.css"), &concatenate_style_sheets(workspace)?)
 }
 
-fn concatenate_style_sheets(workspace: &Workspace, page: &Page) -> TaskResult<Vec<u8>> {
+fn concatenate_style_sheets(workspace: &Workspace) -> TaskResult<Vec<u8>> {
+    let page = Page::read(workspace)?;
     let mut style = Vec::new();
     for asset in page.assets.iter().filter(|asset| asset.kind == AssetKind::Css) {
         style.extend(read(&workspace.path(&asset.file))?);
@@ -240,7 +247,7 @@ mod tests {
         recreate_folder(&lessons).unwrap();
         write(&lessons.join("a.en.wide.json"), b"{}").unwrap();
         let scripts = ["boot.js", "lazy.js"].map(|name| (name.to_owned(), String::new()));
-        assemble(&workspace, &scripts, &bindings, Some(&lessons), &out, naming).unwrap();
+        assemble(&workspace, &scripts, "", &bindings, Some(&lessons), &out, naming).unwrap();
         let read = |file: &str| fs::read_to_string(out.join(file)).unwrap();
         let (worker, html) = (read("offline.js"), read("index.html"));
         for line in worker.lines().filter_map(|line| line.strip_prefix("  \"./")) {
