@@ -4,6 +4,8 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
+import pixelmatch from "pixelmatch";
+import { PNG } from "pngjs";
 import { open } from "./helpers/browsers.mjs";
 import { serveArticle } from "./helpers/figure.mjs";
 import { inCheckout, install, kubeloupe, setting } from "./helpers/project.mjs";
@@ -25,6 +27,12 @@ async function playUntil(loop, seconds) {
   svg.unpauseAnimations();
   while (svg.getCurrentTime() < time) await new Promise(requestAnimationFrame);
   svg.pauseAnimations();
+}
+
+/** Ignores anti-aliasing, because WebKit does not smooth an edge in the same way each time. */
+function differentPixels(...screenshots) {
+  const [first, second] = screenshots.map((screenshot) => PNG.sync.read(Buffer.from(screenshot, "base64")));
+  return pixelmatch(first.data, second.data, null, first.width, first.height, { threshold: 0.02 });
 }
 
 for (const browser of ["firefox", "webkit"]) {
@@ -54,10 +62,10 @@ for (const browser of ["firefox", "webkit"]) {
     const page = await open(t, browser, await animationPage(t, paused));
     const pictureAt = (loop, seconds) => page.evaluate(playUntil, loop, seconds).then(page.screenshot);
     const [start, end] = [await pictureAt(0, 0.3), await pictureAt(1, -1.8)];
-    assert.ok(start !== end, "the animation does not play");
+    assert.ok(differentPixels(start, end) > 0, "the animation does not play");
     for (const loop of [1, 2]) {
-      assert.ok((await pictureAt(loop, 0.3)) === start, `the start of loop ${loop + 1} differs`);
-      assert.ok((await pictureAt(loop + 1, -1.8)) === end, `the end of loop ${loop + 1} differs`);
+      assert.equal(differentPixels(await pictureAt(loop, 0.3), start), 0, `the start of loop ${loop + 1} differs`);
+      assert.equal(differentPixels(await pictureAt(loop + 1, -1.8), end), 0, `the end of loop ${loop + 1} differs`);
     }
   });
 
