@@ -126,6 +126,7 @@ lesson:
     - heading: { en: Orphan deletion keeps the dependents, zh: 孤立删除会保留依赖对象 }
       at: 31s
       in: orphan
+      focus: [ReplicaSet shop/web-1, Pod shop/web-1-a]
       say:
         en: With `orphan`, the collector only removed the ReplicaSet's reference, and then let the Deployment go. That cuts one level, so the Pod still runs, and still belongs to the ReplicaSet.
         zh: 使用 `orphan` 时，垃圾收集器只移除了 ReplicaSet 的引用，然后就让 Deployment 消失。这只切断一层，所以 Pod 仍在运行，也仍然属于 ReplicaSet。
