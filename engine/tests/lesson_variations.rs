@@ -90,6 +90,10 @@ impl Variation {
     /// `is_at_start` says whether the picture still shows the start of the run.
     fn steps(&self, steps: Option<&mut Value>, mut is_at_start: bool) {
         for step in items(steps) {
+            if is_at_start && step["actions"].is_array() {
+                self.delay(step, "after");
+                is_at_start = false;
+            }
             is_at_start &= step["at"]
                 .as_str()
                 .is_none_or(|at| !self.has_actions && milliseconds(at).is_none());
@@ -107,7 +111,7 @@ impl Variation {
             }
             is_at_start &= step["options"].is_null() && (step["ask"].is_null() || !self.has_actions);
             // This option starts again from an empty run.
-            is_at_start |= step["options"][0]["set"] == json!({ "actions": null });
+            is_at_start |= step["options"][0]["set"].get("actions") == Some(&Value::Null);
             if let Some(slider) = step.get_mut("slider") {
                 self.delay(slider, "after");
                 self.shift(slider.get_mut("at"));
