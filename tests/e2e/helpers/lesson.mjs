@@ -49,7 +49,10 @@ async function arrowTo(page, subject) {
     const isHorizontal = Math.abs(dx) > Math.abs(dy) !== (presses % 5 === 4);
     return isHorizontal ? (dx > 0 ? "ArrowRight" : "ArrowLeft") : dy > 0 ? "ArrowDown" : "ArrowUp";
   };
-  await pressUntilDone(page, player(page).locator(`[data-control="${subject}"]`), nextKey);
+  // `web@1` is the first Pod of `web`, whose name is generated.
+  const [name, position] = subject.split("@");
+  const selector = position ? `:nth-match([data-control^="${name}-"], ${position})` : `[data-control="${name}"]`;
+  await pressUntilDone(page, player(page).locator(selector), nextKey);
 }
 
 /** `nextKey` runs in the page, with the element and `values`. It returns a key, or `undefined` when it is done. */
