@@ -74,7 +74,7 @@ test("the parser of YAML is loaded for YAML alone", async () => {
   const { readFileSync } = process.getBuiltinModule("node:fs");
   const fs = process.getBuiltinModule("node:fs");
   fs.readFileSync = (path, ...rest) => {
-    asked.push(String(path).split("/").at(-1));
+    if (String(path).endsWith(".wasm")) asked.push(String(path).split("/").at(-1));
     return readFileSync(path, ...rest);
   };
   try {
