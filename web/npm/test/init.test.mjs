@@ -74,13 +74,15 @@ test("the parser of YAML is loaded for YAML alone", async () => {
   const { readFileSync } = process.getBuiltinModule("node:fs");
   const fs = process.getBuiltinModule("node:fs");
   fs.readFileSync = (path, ...rest) => {
-    if (String(path).endsWith(".wasm")) asked.push(String(path).split("/").at(-1));
+    asked.push(String(path).split("/").at(-1));
     return readFileSync(path, ...rest);
   };
   try {
     assert.equal((await fresh.load(objects)).objects, 1);
     assert.deepEqual(asked, ["engine_bg.wasm"]);
     assert.equal((await fresh.load("apiVersion: v1\nkind: ConfigMap\nmetadata: { name: a, namespace: b }\n")).objects, 1);
+    // Node 24 also reads the imported script through `fs.readFileSync`.
+    if (asked[1] === "yaml.js") asked.splice(1, 1);
     assert.deepEqual(asked, ["engine_bg.wasm", "yaml_bg.wasm"]);
     // Both are there now, and neither is read again.
     assert.equal((await fresh.diagnose(objects)).objects, 1);
