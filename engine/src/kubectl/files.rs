@@ -7,8 +7,8 @@ use super::{Error, Result, Venue};
 use kubeloupe_core::versions::DEFAULT_MINOR;
 use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::manifest::redact_secret;
 use kubeloupe_formats::manifest::review::{FaultKind, field_faults};
+use kubeloupe_formats::manifest::{kinds, redact_secrets_in};
 use kubeloupe_formats::scenario::read_trees;
 use kubeloupe_formats::text::Lang;
 use serde_json::Value;
@@ -100,13 +100,7 @@ pub(crate) fn shareable_objects(mut tree: Value) -> Vec<Value> {
             shareable_objects(tree["items"].take())
         }
         _ => {
-            if tree["kind"] == "Secret" {
-                redact_secret(&mut tree, "");
-                // The last applied configuration repeats the values.
-                tree.get_mut("metadata")
-                    .and_then(Value::as_object_mut)
-                    .map(|metadata| metadata.remove("annotations"));
-            }
+            redact_secrets_in(&mut tree);
             vec![tree]
         }
     }
@@ -128,6 +122,7 @@ fn valid_manifests(text: &str) -> Option<Vec<Value>> {
             .as_str()
             .is_some_and(|kind| kind.starts_with(char::is_uppercase))
             && object["apiVersion"].is_string()
+            && !kinds::may_be_secret(object)
             && object["metadata"].is_object()
             && field_faults(object, DEFAULT_MINOR)
                 .iter()

@@ -14,11 +14,14 @@ mod facts;
 mod faults;
 mod immutable;
 mod initial;
+#[doc(hidden)]
+pub mod kinds;
 mod notes;
 mod patch;
 #[doc(hidden)]
 pub mod review;
 mod schema;
+mod secret;
 mod stored;
 mod strategy;
 mod validation;
@@ -29,7 +32,7 @@ pub(crate) use initial::{ListedManifest, keep_conditions, keep_listed, read_with
 pub use initial::{has_unread_fields, keep, keep_current};
 pub use notes::describe_field_note;
 pub use patch::apply_patch;
-pub use stored::redact_secret;
+pub use secret::{redact_secret, redact_secrets_in};
 #[doc(hidden)]
 pub use validation::check_new_spec;
 pub use write::as_metadata_patch;

@@ -1,6 +1,7 @@
 //! Converts manifests to and from the text that the core stores.
 
 use super::diff::{items, merge_patch, set};
+use super::secret::redact_secret;
 use kubeloupe_core::object::{Facts, Object, merge_fields};
 use kubeloupe_core::sim::World;
 use serde_json::{Value, json};
@@ -25,7 +26,7 @@ pub(super) const OBJECT_METADATA: [&str; 11] = [
 pub(crate) fn to_text(mut manifest: Value) -> Arc<str> {
     if is_secret(&manifest) {
         merge_string_data(&mut manifest);
-        redact(&mut manifest, false, "");
+        redact_secret(&mut manifest, "");
     }
     remove_object_fields(&mut manifest);
     manifest.to_string().into()
@@ -113,39 +114,4 @@ pub(super) fn merge_string_data(secret: &mut Value) {
     if let Some(string_data @ Value::Object(_)) = string_data {
         merge_fields(&mut secret["data"], &string_data);
     }
-}
-
-/// Replaces the values in a Secret, or in any type of patch of one. Returns whether there were any.
-pub fn redact_secret(body: &mut Value, replacement: &str) -> bool {
-    redact(body, false, replacement)
-}
-
-fn redact(value: &mut Value, is_data: bool, replacement: &str) -> bool {
-    let is_data_key = |key: &str| matches!(key, "data" | "stringData");
-    let is_operation_on_data =
-        (value["path"].as_str()).is_some_and(|path| path.split('/').nth(1).is_some_and(is_data_key));
-    let mut has_values = false;
-    match value {
-        Value::Null => {}
-        Value::Array(entries) => {
-            for entry in entries {
-                has_values |= redact(entry, is_data, replacement);
-            }
-        }
-        Value::Object(fields) => {
-            for (key, field) in fields.iter_mut().filter(|(key, _)| !key.starts_with('$')) {
-                let is_data = is_data || is_data_key(key) || is_operation_on_data && key == "value";
-                has_values |= redact(field, is_data, replacement);
-            }
-        }
-        // `kubectl apply` and similar tools copy the whole Secret into an annotation.
-        Value::String(text)
-            if !is_data
-                && !["data\"", "Data\"", "data:", "Data:"]
-                    .iter()
-                    .any(|key| text.contains(key)) => {}
-        Value::Bool(_) | Value::Number(_) if !is_data => {}
-        _ => (*value, has_values) = (replacement.into(), true),
-    }
-    has_values
 }

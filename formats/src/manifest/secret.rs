@@ -1,0 +1,118 @@
+//! Drops the values of Secrets. A wrong indentation can put a value anywhere, so only known harmless fields keep theirs.
+
+use kubeloupe_core::controllers::annotations_read;
+use serde_json::Value;
+
+const DATA_FIELDS: [&str; 2] = ["data", "stringData"];
+
+/// Replaces the values in a Secret, or in any type of patch of one. Returns whether there were any. Keys stay, because
+/// Pods refer to them, and because a note must name an unknown field.
+pub fn redact_secret(body: &mut Value, replacement: &str) -> bool {
+    let Value::Array(operations) = body else {
+        return redact(body, &[], replacement);
+    };
+    let mut has_values = false;
+    for operation in operations {
+        let pointer = operation["path"].as_str().unwrap_or_default().split('/').skip(1);
+        let keys = Vec::from_iter(pointer.map(|key| key.replace("~1", "/").replace("~0", "~")));
+        let path = Vec::from_iter(keys.iter().map(String::as_str));
+        let Value::Object(fields) = operation else {
+            has_values |= redact(operation, &["data"], replacement);
+            continue;
+        };
+        for (key, value) in fields {
+            has_values |= match key.as_str() {
+                "op" | "path" | "from" => false,
+                "value" => redact(value, &path, replacement),
+                _ => redact(value, &["data"], replacement),
+            };
+        }
+    }
+    has_values
+}
+
+/// Empties the values of each Secret in a manifest, including one that is embedded in another object.
+pub fn redact_secrets_in(manifest: &mut Value) {
+    // A reference to a Secret has its kind too.
+    let has_body = ["metadata", "data", "stringData"]
+        .iter()
+        .any(|key| manifest.get(key).is_some());
+    if has_body
+        && manifest["kind"]
+            .as_str()
+            .is_some_and(|kind| kind.eq_ignore_ascii_case("Secret"))
+    {
+        redact_secret(manifest, "");
+        return;
+    }
+    match manifest {
+        Value::Array(items) => items.iter_mut().for_each(redact_secrets_in),
+        Value::Object(fields) => fields.values_mut().for_each(redact_secrets_in),
+        _ => {}
+    }
+}
+
+fn redact(value: &mut Value, path: &[&str], replacement: &str) -> bool {
+    let mut has_values = false;
+    match value {
+        Value::Null => {}
+        Value::Array(items) => {
+            for item in items {
+                has_values |= redact(item, &[path, &["-"]].concat(), replacement);
+            }
+        }
+        Value::Object(fields) => {
+            // Without a space after its colon, a value becomes a part of its key.
+            fields.retain(|key, _| !key.contains([':', '=', ' ']));
+            let has_slipped_data = path == ["metadata", "labels"]
+                && fields.len() > 1
+                && DATA_FIELDS
+                    .iter()
+                    .any(|&key| fields.get(key) == Some(&Value::Null));
+            for (key, field) in fields {
+                let parent = if has_slipped_data { &["data"] } else { path };
+                has_values |= redact(field, &[parent, &[key]].concat(), replacement);
+            }
+        }
+        // A line that is indented too far continues the value above it, after a space.
+        _ if is_harmless(path)
+            && !value
+                .as_str()
+                .is_some_and(|text| text.contains(char::is_whitespace)) => {}
+        _ => (*value, has_values) = (replacement.into(), true),
+    }
+    has_values
+}
+
+fn is_harmless(path: &[&str]) -> bool {
+    match *path {
+        ["apiVersion" | "kind" | "type" | "immutable"] | [.., "$patch"] | [.., "$retainKeys", _] => true,
+        ["metadata", "annotations", key] => {
+            key.starts_with("kubeloupe/") || annotations_read().any(|known| known == key)
+        }
+        ["metadata", field, ref rest @ ..] => matches!(
+            // A directive of a strategic merge patch ends with the name of its list.
+            (field.rsplit('/').next().unwrap_or(field), rest),
+            (
+                "name"
+                    | "generateName"
+                    | "namespace"
+                    | "uid"
+                    | "resourceVersion"
+                    | "generation"
+                    | "creationTimestamp"
+                    | "deletionTimestamp"
+                    | "deletionGracePeriodSeconds",
+                []
+            ) | ("labels" | "finalizers", [_])
+                | (
+                    "ownerReferences",
+                    [
+                        _,
+                        "apiVersion" | "kind" | "name" | "uid" | "controller" | "blockOwnerDeletion"
+                    ]
+                )
+        ),
+        _ => false,
+    }
+}
