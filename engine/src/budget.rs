@@ -11,6 +11,8 @@ use std::cell::Cell;
 
 /// The units for all runs of a lesson.
 pub(crate) const SIMULATION: u64 = 5_000_000;
+/// The units for the steps of a scenario that is only run.
+pub(crate) const RUN: u64 = 40 * SIMULATION;
 /// The units after which a lesson is not run again to find the Pods that it names.
 pub(crate) const RESOLUTION: u64 = 3 * SIMULATION;
 /// The units for all drawings of a lesson.
@@ -20,6 +22,7 @@ const STEPS_PER_CHECK: u64 = 50;
 thread_local! {
     /// The units that are left. `Some(0)` means that the budget is exhausted.
     static REMAINING: Cell<Option<u64>> = const { Cell::new(None) };
+    static IS_UNDRAWN: Cell<bool> = const { Cell::new(false) };
     static TOTAL_SPENT: Cell<u64> = const { Cell::new(0) };
 }
 
@@ -37,6 +40,18 @@ impl Drop for Enclosing {
 pub(crate) fn limited<T>(units: u64, work: impl FnOnce() -> T) -> (T, u64) {
     let _enclosing = Enclosing(REMAINING.replace(Some(units)));
     (work(), REMAINING.get().unwrap_or(0))
+}
+
+/// Runs `work`. If `is_undrawn`, no picture is needed, so the limits on a figure's size and length do not apply.
+pub(crate) fn with_undrawn<T>(is_undrawn: bool, work: impl FnOnce() -> T) -> T {
+    let enclosing = IS_UNDRAWN.replace(is_undrawn);
+    let result = work();
+    IS_UNDRAWN.set(enclosing);
+    result
+}
+
+pub(crate) fn is_undrawn() -> bool {
+    IS_UNDRAWN.get()
 }
 
 /// Runs work that only improves a message. It gets half of the remaining units, and is dropped if it needs more.

@@ -1,6 +1,7 @@
 //! The engine's integration tests. They form one binary, so that the engine is linked once.
 
 mod action_titles;
+mod application;
 mod authored;
 mod built_in_content;
 mod built_in_lessons;

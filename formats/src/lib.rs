@@ -60,6 +60,8 @@ mod epoch;
 pub mod error;
 mod finalizer;
 pub mod forecast;
+#[doc(hidden)]
+pub mod imported;
 pub mod input;
 mod json;
 pub mod limits;

@@ -3,8 +3,10 @@
 use crate::catalogue::Lang;
 use crate::dump::Note;
 use crate::dump::NoteKind;
+use crate::dump::Skipped;
 use crate::error::Issue;
 use crate::error::message::describe_error;
+use crate::imported::{Defect, ImportNote};
 use crate::json::to_json;
 use crate::text::describe_note;
 use kubeloupe_core::apiserver::Cluster;
@@ -83,6 +85,25 @@ impl SkippedInput {
             Note::FileSkipped(error) if let NoteKind::Warning(issue) = note.kind() => match issue {
                 Issue::WatchEvents | Issue::FieldNotApplied(_) => return None,
                 _ if issue.idle_object().is_some() => return None,
+                Issue::Imported(_) => match issue.import_note()? {
+                    ImportNote::Skipped {
+                        place, field, cause, ..
+                    } => {
+                        let reason = match (cause, field.as_str()) {
+                            (Defect::Missing, "kind") => Skipped::NoKind.as_str(),
+                            (Defect::Missing, "apiVersion") => Skipped::NoApiVersion.as_str(),
+                            (Defect::Missing, _) => Skipped::NoName.as_str(),
+                            _ => "missing",
+                        };
+                        SkippedInput {
+                            source: place.file,
+                            line: place.line,
+                            ..entry_at(&unknown_place, reason, 1)
+                        }
+                    }
+                    ImportNote::Unreadable { .. } => entry_at(&unknown_place, "missing", 1),
+                    _ => return None,
+                },
                 Issue::DuplicateKey(_) => entry_at(&error.place, "duplicateKey", 1),
                 _ => entry_at(&error.place, "missing", 1),
             },

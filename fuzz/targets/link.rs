@@ -75,7 +75,8 @@ fn replay_link(shared: &SharedCluster) -> Option<()> {
 
 fn observed_start(shared: &SharedCluster) -> Option<Start> {
     let minor = shared.minor().unwrap_or(Config::default().minor);
-    let parser = DumpParser::new(Inputs::of_shared(shared), minor, Lang::En);
+    let inputs = Inputs::of_shared(shared);
+    let parser = DumpParser::new(&inputs, minor, Lang::En);
     let budget = &mut WorkBudget::default();
     let dump = run_to_completion(parser.finish_in_slices(budget)).ok()?;
     Some(Start::Observed(run_to_completion(dump.into_state(budget)).into()))

@@ -31,8 +31,8 @@ pub(crate) fn parse_scenario(
     options: &CommandOptions,
 ) -> Result<Scenario, JsValue> {
     let mut load_file = |path: &str| {
-        let file = files.files().iter().find(|file| file.name == path);
-        file.map(|file| file.bytes.clone())
+        let files = files.files().iter().map(|file| (&*file.name, &*file.bytes));
+        scenario::application::find_listed(path, files)
             .ok_or_else(|| tr!(options.lang, error_file_missing).to_owned())
     };
     let source = Source {

@@ -27,6 +27,8 @@ pub use builtin::{annotations_read, fields_read, needs_body};
 pub(crate) use builtin::{containers, daemon_set, resource_claims, volume_matching};
 pub(crate) use builtin::{is_finalizer_handled, operators, reconciler_named, stateful_set, volumes};
 pub(crate) use builtin::{job, placement, pods, references, resources, routes, scheduling, startup};
+#[doc(hidden)]
+pub use builtin::{placement::matches_requirement, references::references_in, resources::milli_value};
 pub use limits::{AdmissionRisk, KindEffect, LIMITS, Limit, built_in_effect, rule_matches};
 #[doc(hidden)]
 pub use limits::{

@@ -30,13 +30,15 @@ impl Authorship {
 }
 
 impl Names {
-    /// Whether an object exists only because every cluster has it, and the user has not named it.
+    /// Whether an object is assumed or exists in every cluster, and the user has not named it.
     #[doc(hidden)]
     pub fn is_implied(&self, kind: Name, name: Name) -> bool {
         let Some(authorship) = &self.authorship else {
             return false;
         };
         let is_implied = match self.text(kind) {
+            "Namespace" => false,
+            _ if self.assumed_objects.contains(&(kind, name)) => true,
             // A Node that is not named comes from `zones`.
             "Node" => true,
             "ServiceAccount" => self.text(name) == "default",

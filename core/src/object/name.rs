@@ -52,6 +52,9 @@ pub struct Names {
     /// Set if a user wrote the cluster. The released `Config` cannot hold it.
     #[doc(hidden)]
     pub authorship: Option<super::Authorship>,
+    /// The kind and name of each object that was supplied for the user's manifests. It affects only pictures and captions.
+    #[doc(hidden)]
+    pub assumed_objects: crate::Set<(Name, Name)>,
     /// The state with which a new world's API server starts. The released `Scenario` cannot hold it.
     #[doc(hidden)]
     pub generated: alloc::sync::Arc<super::GeneratedNames>,
@@ -207,6 +210,7 @@ impl Default for Names {
             ignored_resources: Vec::new(),
             empty_lists: Vec::new(),
             authorship: None,
+            assumed_objects: Default::default(),
             generated: Default::default(),
             text: String::new(),
             ends: Vec::new(),

@@ -83,7 +83,7 @@ impl Story {
             )?;
             let is_allowed =
                 budget::spend_steps(STEPS_PER_LIMIT_CHECK.into(), run.world(), Some(options.lens));
-            if run.length() > MAX_STEPS as usize || !is_allowed {
+            if run.length() > MAX_STEPS as usize && !budget::is_undrawn() || !is_allowed {
                 return Err(FigureError::TooManySteps(MAX_STEPS));
             }
         }
@@ -103,7 +103,14 @@ impl Story {
                 .is_none_or(|sent| sent.request.refusal.is_none())
         });
         let mut painter: Rc<dyn Painter> = match options.lens {
-            Lens::Deletion => Rc::new(deletion::new_painter(finished_run.reborrow(), details, &cast)?),
+            Lens::Deletion => match deletion::new_painter(finished_run.reborrow(), details, &cast) {
+                Err(FigureError::TooManyObjects(_) | FigureError::TooManyEdges(_))
+                    if budget::is_undrawn() =>
+                {
+                    Rc::new(NoPicture)
+                }
+                painter => Rc::new(painter?),
+            },
             Lens::Nodes => Rc::new(nodes::painter(finished_run.reborrow())?),
             Lens::Expectations => Rc::new(workloads::painter(finished_run.reborrow())?),
             Lens::Hash => Rc::new(hash::painter(finished_run.reborrow())?),
@@ -278,8 +285,18 @@ impl Story {
     }
 }
 
+/// Takes the place of a picture that would be too large, in a run that needs none.
+struct NoPicture;
+
+impl Painter for NoPicture {
+    fn draw(&self, _: usize, _: &KeyEvent, _: Viewport, _: Lang) -> Drawing {
+        Drawing::default()
+    }
+}
+
 fn check_size(object_count: usize, lens: Lens) -> Result<(), FigureError> {
     match lens {
+        _ if budget::is_undrawn() => Ok(()),
         Lens::Deletion if object_count > MAX_DELETION_OBJECTS => {
             Err(FigureError::TooManyObjects(deletion::MAX_BOXES))
         }

@@ -295,8 +295,24 @@ impl Script {
                 kubeloupe_formats::text::describe_note(&note, &scenario.cluster, lang)
             }))
         });
+        let scenario = self.scenes[0].cursor().story.scenario();
+        // The result of `kubeloupe run` has these notes already.
+        let imported = scenario
+            .notes
+            .iter()
+            .filter(|note| note.imported().is_some() && !budget::is_undrawn());
+        let imported = imported.map(|note| {
+            LessonError::new("objects", |lang| {
+                kubeloupe_formats::text::describe_note(note, &scenario.cluster, lang)
+            })
+        });
         Warning::from_errors(
-            self.notes.iter().cloned().chain(long_form).collect(),
+            self.notes
+                .iter()
+                .cloned()
+                .chain(long_form)
+                .chain(imported)
+                .collect(),
             self.source(),
             lang,
         )

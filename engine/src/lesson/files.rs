@@ -2,20 +2,24 @@
 //! anywhere.
 
 use super::LessonError;
-use super::script::{MAX_BYTES, is_lesson};
+use super::script::{MAX_RUN_BYTES, is_lesson};
 use crate::kubectl::{files_read, shareable_objects};
-use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::scenario::{Loader, files_needed, is_short_form, read_tree, read_trees};
-use kubeloupe_formats::text::Lang;
+use kubeloupe_formats::manifest::kinds::may_be_secret;
+use kubeloupe_formats::scenario::application::read_whole;
+use kubeloupe_formats::scenario::{Loader, files_needed, has_section, is_short_form, read_tree, read_trees};
+use kubeloupe_formats::text::{Lang, describe_error};
+use kubeloupe_formats::{Problem, Source};
 use serde_json::Value;
 
 /// The source with the objects of its `files` under `objects`, and with those that its commands read under
-/// `lesson.files`. The values of Secrets are omitted. `None` if it is no figure or lesson, if it has no files, or if it
-/// has `files` for a cluster that is not authored.
+/// `lesson.files`. The values of Secrets are omitted. `None` if it has neither steps nor `assume`, if it has no files,
+/// or if it has `files` for a cluster that is not authored.
 pub fn inline_files(source: Source<'_>, load: Loader<'_>) -> Result<Option<String>, LessonError> {
     let limits = Limits::default();
-    let names = (source.bytes.len() <= MAX_BYTES && is_lesson(source)).then(|| files_needed(source, limits));
+    let is_candidate =
+        source.bytes.len() <= MAX_RUN_BYTES && (is_lesson(source) || has_section(source, "assume"));
+    let names = is_candidate.then(|| files_needed(source, limits));
     let Some((names, original)) = names.and_then(|names| names.ok().zip(read_tree(source, limits).ok()))
     else {
         return Ok(None);
@@ -23,33 +27,59 @@ pub fn inline_files(source: Source<'_>, load: Loader<'_>) -> Result<Option<Strin
     if !names.is_empty() && !is_short_form(source) && original["authored"] != true {
         return Ok(None);
     }
-    let (mut file, mut size) = (original.clone(), source.bytes.len());
-    let mut read = |field: &str, name: &str, is_valid: fn(&Value) -> bool| {
-        let error = |message: &dyn Fn(Lang) -> String| LessonError::new(field, message).locate(source);
-        let bytes = load(name).map_err(|reason| {
-            error(&|lang| tr!(lang, lesson_file_unreadable, name = name, reason = &reason))
-        })?;
-        size += bytes.len();
-        if size > MAX_BYTES {
-            return Err(error(&|lang| {
-                tr!(lang, lesson_file_too_large, max = MAX_BYTES / 1024)
-            }));
-        }
-        let objects = shareable_objects(read_trees(Source { name, bytes: &bytes }, limits)?.into());
-        if objects.is_empty() || !objects.iter().all(is_valid) {
-            return Err(error(&|lang| {
-                tr!(lang, lesson_file_without_manifests, name = name)
-            }));
-        }
-        Ok(objects)
+    let error =
+        |field: &str, message: &dyn Fn(Lang) -> String| LessonError::new(field, message).locate(source);
+    let no_manifests = |field: &str, name: &str| {
+        error(field, &|lang| {
+            tr!(lang, lesson_file_without_manifests, name = name)
+        })
     };
+    let mut load = |field: &str, name: &str| {
+        load(name).map_err(|reason| {
+            error(field, &|lang| {
+                tr!(lang, lesson_file_unreadable, name = name, reason = &reason)
+            })
+        })
+    };
+    let (mut file, mut listed) = (original.clone(), Vec::new());
     for (index, name) in names.iter().enumerate() {
-        let mut objects = file["objects"].as_array().cloned().unwrap_or_default();
-        let is_named = |object: &Value| object["kind"].is_string() && !object["metadata"]["name"].is_null();
-        objects.extend(read(&format!("files[{index}]"), name, is_named)?);
-        file.as_object_mut().map(|fields| fields.remove("files"));
-        file["objects"] = objects.into();
+        listed.push((name.clone(), load(&format!("files[{index}]"), name)?));
     }
+    if !listed.is_empty() {
+        let application =
+            read_whole(&listed, original["assume"] == true, limits).map_err(|cause| {
+                match names.iter().position(|name| *name == cause.place.source) {
+                    Some(index) if cause.problem == Problem::NothingFound => {
+                        no_manifests(&format!("files[{index}]"), &names[index])
+                    }
+                    _ => error("files", &|lang| describe_error(&cause, lang)),
+                }
+            })?;
+        application.add_to(&mut file);
+    }
+    // A command reports the mistakes in its own file, as kubectl does.
+    let mut read = |field: &str, name: &str| {
+        let trees = read_trees(
+            Source {
+                name,
+                bytes: &load(field, name)?,
+            },
+            limits,
+        );
+        let objects = shareable_objects(
+            trees
+                .map_err(|cause| error(field, &|lang| describe_error(&cause, lang)))?
+                .into(),
+        );
+        match !objects.is_empty()
+            && objects
+                .iter()
+                .all(|object| object["kind"].is_string() && !may_be_secret(object))
+        {
+            true => Ok(objects),
+            false => Err(no_manifests(field, name)),
+        }
+    };
     let commands = ["steps", "lesson"]
         .map(|key| commands(key.to_owned(), &original[key], false))
         .concat();
@@ -62,7 +92,7 @@ pub fn inline_files(source: Source<'_>, load: Loader<'_>) -> Result<Option<Strin
                 .iter()
                 .find(|(_, text)| text.contains(&name))
                 .map_or("", |(field, _)| field);
-            file["lesson"]["files"][&name] = read(field, &name, |object| object["kind"].is_string())?.into();
+            file["lesson"]["files"][&name] = read(field, &name)?.into();
         }
     }
     Ok((file != original)
@@ -102,6 +132,12 @@ fn with_same_lines(source: Source<'_>, original: &Value, file: &Value) -> Option
             ""
         };
         text += &format!("{section}  files: {}\n", file["lesson"]["files"]);
+    }
+    for key in ["imported", "nodes"]
+        .into_iter()
+        .filter(|&key| file[key] != original[key])
+    {
+        text += &format!("{key}: {}\n", file[key]);
     }
     let tree = read_tree(
         Source {

@@ -75,6 +75,8 @@ pub use harmful_commands::{HarmfulCommands, HarmfulWin};
 pub use linear::{Lesson, Step, Variant};
 pub use player::{Feedback, Player};
 pub use prediction::{Choice, Prediction};
+#[doc(hidden)]
+pub use script::for_run;
 pub use script::{Script, is_lesson};
 pub use text::{ReaderLanguage, Span, Text};
 pub use warnings::{Warning, scenario_warnings};

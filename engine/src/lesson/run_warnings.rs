@@ -10,7 +10,7 @@ use kubeloupe_core::sim::{Action, ActionKind, World};
 use kubeloupe_core::workloads::controller_of;
 use kubeloupe_formats::dump::Note;
 use kubeloupe_formats::error::{Issue, ProblemKind};
-use kubeloupe_formats::manifest::review::review_listed;
+use kubeloupe_formats::manifest::review::Listing;
 use kubeloupe_formats::scenario::{RunOptions, Scenario, ScenarioRun};
 use kubeloupe_formats::text::describe_note;
 
@@ -171,13 +171,9 @@ pub(super) fn manifest_warnings(draft: &ScenarioDraft, scenario: &Scenario) -> V
         .iter()
         .any(|object| matches!(object.facts, Facts::Node(_)));
     manifests.extend(has_node.then(|| serde_json::json!({ "kind": "Node" })));
+    let listing = Listing::new(&manifests);
     let warnings = fields.iter().zip(&manifests).filter_map(|(field, manifest)| {
-        let remark = review_listed(
-            manifest,
-            &manifests,
-            scenario.config.minor,
-            !scenario.config.is_legacy(),
-        )?;
+        let remark = listing.review(manifest, scenario.config.minor, !scenario.config.is_legacy())?;
         let field = draft.path_in_file(&format!("{field}.{}", remark.path));
         // A command reports its own objects.
         (!field.contains(".kubectl") && misspelled.iter().all(|other| other.field != field))

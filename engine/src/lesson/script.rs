@@ -13,14 +13,17 @@ use super::{Challenge, LessonError, Text, pod_log};
 use crate::figure::{Appearance, StoryOptions};
 use crate::{Lens, ScenarioFile, budget};
 use kubeloupe_formats::Source;
+use kubeloupe_formats::imported::MAX_MANIFEST_BYTES;
 use kubeloupe_formats::input::decode_text;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::scenario::pod_names::{self, Trial};
-use kubeloupe_formats::scenario::{files_needed, has_section, is_short_form, read_expanded};
+use kubeloupe_formats::scenario::{files_needed, has_section, is_short_form, read_expanded, read_tree};
 use kubeloupe_formats::text::Lang;
 use serde_json::Value;
 
-pub(super) const MAX_BYTES: usize = 256 * 1024;
+const MAX_BYTES: usize = 256 * 1024;
+/// The limit of a scenario that is only run. Manifests can grow when they are written as JSON.
+pub(super) const MAX_RUN_BYTES: usize = 2 * MAX_MANIFEST_BYTES as usize;
 const MAX_VARIANTS: usize = 3;
 const MAX_STRINGS: usize = 100;
 
@@ -70,6 +73,23 @@ pub fn is_lesson(source: Source<'_>) -> bool {
             && has_section(source, "lesson")
 }
 
+/// Runs `work` on a file for `kubeloupe run`. The limits of a figure then apply only to a file that is written as a
+/// lesson: one that has a `lesson` section, or a step that asks its reader something.
+#[doc(hidden)]
+pub fn for_run<T>(source: Source<'_>, work: impl FnOnce() -> T) -> T {
+    let file = (source.bytes.len() <= MAX_RUN_BYTES)
+        .then(|| read_tree(source, Limits::default()).ok())
+        .flatten();
+    let is_plain = file.is_some_and(|file| {
+        let mut steps = file["steps"].as_array().into_iter().flatten();
+        file["lesson"]
+            .as_object()
+            .is_none_or(|section| section.keys().all(|key| ["files", "view"].contains(&&**key)))
+            && steps.all(|step| ["ask", "options", "slider"].iter().all(|key| step[key].is_null()))
+    });
+    budget::with_undrawn(is_plain, work)
+}
+
 /// Whether a file is gzip or UTF-16.
 fn is_packed(source: Source<'_>) -> bool {
     matches!(source.bytes, [0x1f | 0xfe | 0xff | 0, ..] | [_, 0, ..])
@@ -89,7 +109,12 @@ impl Script {
     }
 
     fn simulate(source: Source<'_>, file: Value, view: Option<Lens>) -> Result<Self, LessonError> {
-        let (script, budget) = within_budget(budget::SIMULATION, || Self::build(source, file, view))?;
+        let units = if budget::is_undrawn() {
+            budget::RUN
+        } else {
+            budget::SIMULATION
+        };
+        let (script, budget) = within_budget(units, || Self::build(source, file, view))?;
         Ok(Script { budget, ..script })
     }
 
@@ -288,9 +313,14 @@ pub(super) fn read_file(source: Source<'_>) -> Result<Value, LessonError> {
             tr!(lang, lesson_file_packed).to_owned()
         }));
     }
-    if source.bytes.len() > MAX_BYTES {
+    let max_bytes = if budget::is_undrawn() {
+        MAX_RUN_BYTES
+    } else {
+        MAX_BYTES
+    };
+    if source.bytes.len() > max_bytes {
         return Err(LessonError::new("", |lang| {
-            tr!(lang, lesson_file_too_large, max = MAX_BYTES / 1024)
+            tr!(lang, lesson_file_too_large, max = max_bytes / 1024)
         }));
     }
     // This also reports invalid scenario fields at their original positions.

@@ -9,7 +9,8 @@
 //! Add no other encoding. A new problem or warning is a new variant of [`Issue`], with an id in the table below.
 
 use crate::dump::{Note, NoteKind};
-use crate::error::{Issue, Problem, ProblemKind, Vocabulary};
+use crate::error::{Issue, LoadError, Place, Problem, ProblemKind, Vocabulary};
+use crate::imported::ImportNote;
 
 macro_rules! issue_ids {
     ($($id:literal => $variant:ident $(($value:ident))?,)+) => {
@@ -86,6 +87,11 @@ issue_ids! {
     "<long-form-recovery>" => LongFormRecovery,
     "<snake-case-keys>" => SnakeCaseKeys,
     "<manifests>" => Manifests,
+    "<manifests-too-large>" => ManifestsTooLarge,
+    "<assume-not-authored>" => AssumeNotAuthored,
+    "<invalid-imported>" => InvalidImported,
+    "<imported>" => Imported(json),
+    "<import-failed>" => ImportFailed(json),
 }
 
 impl Problem {
@@ -123,6 +129,22 @@ impl Note {
             NoteKind::Warning(issue) => issue.idle_object().map(String::from),
             NoteKind::Basic => None,
         }
+    }
+
+    /// What the note says about opened manifests, if it is about them.
+    #[doc(hidden)]
+    pub fn imported(&self) -> Option<ImportNote> {
+        match self.kind() {
+            NoteKind::Warning(issue) => issue.import_note(),
+            NoteKind::Basic => None,
+        }
+    }
+
+    pub(crate) fn of_import(note: &ImportNote) -> Self {
+        Note::FileSkipped(LoadError::for_document(
+            Place::default(),
+            Issue::of_import(note).into(),
+        ))
     }
 
     /// Whether the note recommends `authored: true`.

@@ -11,10 +11,11 @@ use super::template_sample::TemplateSample;
 use super::watch::{self, WatchEvent};
 use crate::dot;
 use crate::error::{LoadError, Place};
+use crate::imported::ImportNote;
 use crate::input::Checkpoint;
 use crate::input::source::FileSkipReason;
 use crate::limits::Limits;
-use kubeloupe_core::object::{Kinds, Names, Suffix};
+use kubeloupe_core::object::{Kinds, Name, Names, ObjectMeta, Suffix};
 
 /// The drafts, notes and other data that have been read from the sources so far.
 #[derive(Default)]
@@ -53,8 +54,10 @@ pub(crate) struct Accumulator {
     document_number: u32,
     /// The newest timestamp in the input, in nanoseconds since 1970.
     pub(crate) newest_timestamp: Option<i64>,
-    /// Whether an object has metadata that only an API server sets.
-    pub(super) has_stored_object: bool,
+    /// Names the first object with metadata that only an API server sets.
+    pub(super) stored_object: Option<ImportNote>,
+    /// Whether an object has no such metadata, and no uid.
+    pub(super) has_written_object: bool,
     pub(super) has_object_without_uid: bool,
     /// The number of lists read, including empty ones.
     list_count: u64,
@@ -266,6 +269,28 @@ impl Accumulator {
             count,
         };
         self.notes.extend(skipped_files.into_iter().map(to_note));
+    }
+
+    /// Records whether an object comes from an API server, or someone wrote it.
+    pub(super) fn observe_metadata(&mut self, kind: &str, meta: &ObjectMeta, names: &Names) {
+        let fields = [
+            ("resourceVersion", meta.resource_version != 0),
+            ("creationTimestamp", meta.creation_timestamp.is_some()),
+            ("deletionTimestamp", meta.is_deleting()),
+        ];
+        self.has_object_without_uid |= meta.uid == Name::EMPTY;
+        match fields.into_iter().find(|field| field.1) {
+            Some((field, _)) if self.stored_object.is_none() => {
+                self.stored_object = Some(ImportNote::ReadAsDump {
+                    object: format!("{kind} {}", names.text(meta.name)),
+                    file: self.source_name().to_owned(),
+                    field: field.to_owned(),
+                });
+            }
+            Some(_) => {}
+            // The API server does not store a ComponentStatus.
+            None => self.has_written_object |= meta.uid == Name::EMPTY && kind != "ComponentStatus",
+        }
     }
 
     pub(super) fn observe_timestamp(&mut self, unix_ns: i64) {

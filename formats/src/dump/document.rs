@@ -608,9 +608,7 @@ impl PartialDocument {
         let origin = accumulator.origin_of_item(item_number);
         if has_name || self.metadata.has_generate_name {
             let meta = &self.metadata.meta;
-            accumulator.has_stored_object |=
-                meta.resource_version != 0 || meta.creation_timestamp.is_some() || meta.is_deleting();
-            accumulator.has_object_without_uid |= meta.uid == Name::EMPTY;
+            accumulator.observe_metadata(kind, meta, context.names);
         }
         if !has_name {
             let lacks_type = self.kind == Name::EMPTY && self.api_version == Name::EMPTY;

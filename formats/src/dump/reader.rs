@@ -1,8 +1,9 @@
 use super::assemble::assemble_in_slices;
 use super::document::Reader;
-use super::{Accumulator, AssembledObjects, Dump, Options};
+use super::{Accumulator, AssembledObjects, Dump, Note, Options};
 use crate::dump::inference::InferredVersion;
 use crate::error::{LoadError, Problem};
+use crate::imported::ImportNote;
 use crate::input::source::FileSkipReason;
 use crate::input::{Context, Feed, Source};
 use kubeloupe_core::apiserver::Cluster;
@@ -159,7 +160,32 @@ impl<'a> DumpReader<'a> {
     /// UIDs.
     #[doc(hidden)]
     pub fn has_only_manifests(&self) -> bool {
-        !self.accumulator.has_stored_object && self.accumulator.has_object_without_uid
+        self.accumulator.stored_object.is_none() && self.accumulator.has_object_without_uid
+    }
+
+    /// Whether the input may be an application's files, which only a
+    /// [`ManifestReader`](crate::scenario::application::ManifestReader) can decide. A plain dump is thus read only once.
+    #[doc(hidden)]
+    pub fn may_have_manifests(&self, is_done: bool) -> bool {
+        let read = &self.accumulator;
+        read.has_written_object
+            || read.stored_object.is_none() && (self.error.is_some() || is_done && read.drafts.is_empty())
+    }
+
+    /// The note that says why the objects are not manifests.
+    #[doc(hidden)]
+    pub fn dump_reason(&self) -> Option<Note> {
+        let read = &self.accumulator;
+        let by_uids =
+            (!read.has_object_without_uid && !read.drafts.is_empty()).then(|| ImportNote::ReadAsDump {
+                object: String::new(),
+                file: String::new(),
+                field: "uid".into(),
+            });
+        read.stored_object
+            .as_ref()
+            .or(by_uids.as_ref())
+            .map(Note::of_import)
     }
 
     /// Infers the Kubernetes version from the Nodes and ReplicaSets. If they indicate a version, the cluster's minor
@@ -238,7 +264,7 @@ pub fn are_manifests(sources: &[Source<'_>]) -> bool {
     for source in sources {
         reader.add_from_folder(source.name, source.bytes);
     }
-    while !reader.accumulator.has_stored_object
+    while reader.accumulator.stored_object.is_none()
         && reader.advance(1 << 16).is_ok_and(|progress| !progress.done)
     {}
     reader.has_only_manifests()

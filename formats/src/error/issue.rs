@@ -1,6 +1,7 @@
 //! Problems and warnings that have no variant in [`Problem`](super::Problem).
 
 use crate::catalogue::Lang;
+use crate::imported::{ImportNote, MAX_MANIFEST_BYTES};
 
 // The limits that `Issue::TreeTooLarge` reports.
 pub(crate) const MAX_TREE_LINES: usize = 200;
@@ -135,9 +136,30 @@ pub enum Issue {
     SnakeCaseKeys,
     /// A file of manifests was given in place of a scenario.
     Manifests,
+    /// Manifests exceed their size limit.
+    ManifestsTooLarge,
+    /// A scenario that is not authored has `assume`.
+    AssumeNotAuthored,
+    /// A scenario's `imported` is invalid.
+    InvalidImported,
+    /// Warning: something was skipped or assumed in manifests. Holds the JSON of an entry of `imported`.
+    Imported(String),
+    /// Like [`Issue::Imported`], if it keeps the manifests from opening.
+    ImportFailed(String),
 }
 
 impl Issue {
+    pub(crate) fn of_import(note: &ImportNote) -> Self {
+        Issue::Imported(serde_json::json!(note).to_string())
+    }
+
+    pub(crate) fn import_note(&self) -> Option<ImportNote> {
+        match self {
+            Issue::Imported(json) | Issue::ImportFailed(json) => serde_json::from_str(json).ok(),
+            _ => None,
+        }
+    }
+
     /// If this is about an object that the controllers ignore, wholly or in part, returns its kind and name.
     pub(crate) fn idle_object(&self) -> Option<&str> {
         use Issue::*;
@@ -172,6 +194,7 @@ impl Issue {
                 | ApproximatedName(_)
                 | LongFormFields(_)
                 | LongFormRecovery
+                | Imported(_)
         ) || self.idle_object().is_some()
     }
 
@@ -190,6 +213,7 @@ impl Issue {
                 | WatchEvents
                 | FieldNotApplied(_)
         ) && self.idle_object().is_none()
+            && self.import_note().is_none_or(|note| note.is_missing_input())
     }
 
     pub(crate) fn describe(self, lang: Lang) -> String {
@@ -197,6 +221,14 @@ impl Issue {
             Issue::DescribeOutput => tr!(lang, error_describe_output).to_owned(),
             Issue::SnakeCaseKeys => tr!(lang, error_snake_case_keys).to_owned(),
             Issue::Manifests => tr!(lang, error_manifests, advice = tr!(lang, note_manifests_advice)),
+            Issue::ManifestsTooLarge => tr!(lang, import_too_large, max = MAX_MANIFEST_BYTES >> 20),
+            Issue::AssumeNotAuthored => tr!(lang, import_not_authored).to_owned(),
+            Issue::InvalidImported => tr!(lang, import_invalid_record).to_owned(),
+            Issue::Imported(_) | Issue::ImportFailed(_) => {
+                let note = self.import_note();
+                note.map(|note| note.describe(!self.is_warning(), lang))
+                    .unwrap_or_default()
+            }
             Issue::Table => tr!(lang, error_table).to_owned(),
             Issue::ErrorMessage(message) => tr!(lang, error_file_is_error_message, message = message),
             Issue::NoResources => tr!(lang, error_no_resources).to_owned(),

@@ -76,6 +76,20 @@ pub(crate) trait DocumentSink<'n> {
     /// Reads the next document. Errors other than syntax errors are stored in the context.
     fn document(&mut self, number: u32, input: Input<'_, '_>) -> Result<(), ReadError>;
 
+    /// Follows [`Self::document`] for YAML, with the text of the document and its first line. If the document is
+    /// invalid, return `Ok` to continue with the next one.
+    fn end_yaml_document(
+        &mut self,
+        _line: u64,
+        _text: &str,
+        result: Result<(), LoadError>,
+    ) -> Result<(), LoadError> {
+        result
+    }
+
+    /// Reports how many bytes of the current file's text were read, and its size as far as that is known.
+    fn measure(&mut self, _read: u64, _size: u64) {}
+
     fn report(&mut self, _line: u64, _diagnostic: SourceDiagnostic) {}
 
     /// Returns `true` if a YAML key may be repeated, in which case its last value is used, and `false` if that is an

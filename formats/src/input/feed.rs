@@ -245,6 +245,7 @@ impl<'a> Feed<'a> {
             Stage::Text(stream) => {
                 let ended = stream.advance(&mut layer.input, documents, budget)?;
                 let bytes_processed = (layer.input.position() - start_position) as usize;
+                documents.measure(layer.input.position(), layer_text_bytes);
                 if ended {
                     // Report an empty file, because it may result from a failed export or a full disk. The exception is
                     // the error list of a support bundle, which may be empty on purpose.

@@ -269,10 +269,11 @@ impl YamlDocument {
                 documents.context().take_error(place, problem)
             })?;
         } else {
-            let document_number = self.place.document;
-            events::read_document(self.place, &piece, documents, &mut |documents, input| {
+            let (document_number, line) = (self.place.document, self.place.line);
+            let result = events::read_document(self.place, &piece, documents, &mut |documents, input| {
                 documents.document(document_number, Input::Yaml(input))
-            })?;
+            });
+            documents.end_yaml_document(line, &piece, result)?;
         }
         documents.set_missing_note_lines(first_line);
         Ok(())

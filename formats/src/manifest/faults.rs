@@ -2,6 +2,7 @@
 
 use super::diff::items;
 use super::schema::{Struct, is_later, structs};
+use crate::imported::Defect;
 use crate::text::label_error;
 use base64::DecodeError;
 use base64::prelude::{BASE64_STANDARD, Engine};
@@ -28,6 +29,8 @@ pub struct FieldFault {
     pub kind: FaultKind,
     pub path: String,
     pub message: String,
+    /// The cause in a form that quotes no value.
+    pub(crate) defect: Defect,
 }
 
 /// The faults of a manifest in version 1.`minor`. Like the API server, this reports only those of the first stage that
@@ -41,6 +44,7 @@ pub fn field_faults(manifest: &Value, minor: u32) -> Vec<FieldFault> {
                 Some(Some(field_type)) => faults.extend(check_value(part.name, &path, field_type, value)),
                 Some(None) => faults.push(FieldFault {
                     kind: FaultKind::Unknown,
+                    defect: Defect::Invalid,
                     message: format!("unknown field {path:?}"),
                     path,
                 }),
@@ -51,6 +55,7 @@ pub fn field_faults(manifest: &Value, minor: u32) -> Vec<FieldFault> {
             let path = format!("{}{key}", part.path);
             faults.push(FieldFault {
                 kind: FaultKind::Unsupported,
+                defect: Defect::Invalid,
                 message: format!("{path}: {cause}"),
                 path,
             });
@@ -69,6 +74,7 @@ pub fn field_faults(manifest: &Value, minor: u32) -> Vec<FieldFault> {
                     let path = format!("{}{key}", part.path);
                     FieldFault {
                         kind: FaultKind::Missing,
+                        defect: Defect::Missing,
                         message: format!("{path}: {cause}"),
                         path,
                     }
@@ -97,6 +103,7 @@ fn undecodable_data(manifest: &Value) -> Option<FieldFault> {
         };
         Some(FieldFault {
             kind: FaultKind::WrongType,
+            defect: Defect::NotBase64,
             path: format!("data.{key}"),
             message: format!("illegal base64 data at input byte {offset}"),
         })
@@ -115,6 +122,11 @@ fn check_value(owner: &str, path: &str, field_type: &str, value: &Value) -> Opti
             kind,
             path: path.to_owned(),
             message,
+            defect: match (field_type, value) {
+                ("string", Value::Number(_) | Value::Bool(_)) => Defect::NotText,
+                ("Quantity", _) => Defect::NotQuantity,
+                _ => Defect::Invalid,
+            },
         })
     };
     let found = match (value, field_type) {

@@ -4,9 +4,11 @@ pub use super::coverage::{Lookup, uncovered_fields};
 pub use super::faults::{FaultKind, FieldFault, field_faults};
 use crate::catalogue::Lang;
 use crate::error::Issue;
+use crate::imported::is_assumed;
 use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::sim::Config;
 use serde_json::Value;
+use std::collections::BTreeMap;
 
 /// A note names at most this many fields.
 const MAX_FIELDS: usize = 3;
@@ -101,51 +103,68 @@ fn is_sketch(value: &Value) -> bool {
     }
 }
 
-/// The note for an object that a file lists among `all`. A scenario in the long form states only the fields that it
-/// needs, and chooses its controllers, so only its wrong fields are reported.
-pub fn review_listed(manifest: &Value, all: &[Value], minor: u32, is_authored: bool) -> Option<Remark> {
-    let [version, kind] = ["apiVersion", "kind"].map(|key| manifest[key].as_str().unwrap_or_default());
-    if is_authored
-        && ["extensions/v1beta1", "apps/v1beta1", "apps/v1beta2"].contains(&version)
-        && ["DaemonSet", "Deployment", "ReplicaSet", "StatefulSet"].contains(&kind)
-    {
-        return Some(Remark {
-            path: "apiVersion".into(),
-            issue: Issue::RemovedApiVersion(text(manifest, &[version.into()])),
-        });
-    }
-    let (mut faults, is_sketch) = (field_faults(manifest, minor), is_sketch(&manifest["spec"]));
-    faults.retain(|fault| fault.kind != FaultKind::Missing || is_authored && !is_sketch);
-    let lookup = |kind: &str, name: &str| find(manifest, all, kind, name);
-    // A drawn ReplicationController is completed, and then works.
-    let is_examined = is_authored && !(is_sketch && manifest["kind"] == "ReplicationController");
-    let uncovered = || is_examined.then(|| uncovered_fields(manifest, true, &lookup));
-    Remark::of_faults(manifest, &faults).or_else(|| Remark::of_uncovered(manifest, &uncovered()?))
-}
+/// The objects that a file lists, by kind, name and namespace.
+pub struct Listing<'m>(BTreeMap<[&'m str; 3], &'m Value>);
 
-/// A [`Lookup`] among listed objects.
-fn find(manifest: &Value, all: &[Value], kind: &str, name: &str) -> Option<Value> {
-    let mut same_kind = all
-        .iter()
-        .filter(|other| other["kind"] == kind)
-        .map(|other| (other, &other["metadata"]));
-    let found = same_kind.find(|(_, metadata)| {
-        name.is_empty()
-            || metadata["name"] == name
-                && (kind == "PriorityClass" || metadata["namespace"] == manifest["metadata"]["namespace"])
-    });
-    Some(found?.0.clone())
+impl<'m> Listing<'m> {
+    pub fn new(all: &'m [Value]) -> Self {
+        let entries = all.iter().rev().map(|object| {
+            let fields = [
+                &object["kind"],
+                &object["metadata"]["name"],
+                &object["metadata"]["namespace"],
+            ];
+            (fields.map(|field| field.as_str().unwrap_or_default()), object)
+        });
+        Listing(entries.collect())
+    }
+
+    /// A [`Lookup`] for the references of `manifest`.
+    fn find(&self, manifest: &Value, kind: &str, name: &str) -> Option<Value> {
+        let namespace = manifest["metadata"]["namespace"]
+            .as_str()
+            .filter(|_| kind != "PriorityClass" && !name.is_empty());
+        let (key, object) = self
+            .0
+            .range([kind, name, namespace.unwrap_or_default()]..)
+            .next()?;
+        let is_named = key[1] == name && (kind == "PriorityClass" || key[2] == namespace.unwrap_or_default());
+        (key[0] == kind && (name.is_empty() || is_named)).then(|| Value::clone(object))
+    }
+
+    /// The note for one of the objects. A scenario in the long form states only the fields that it needs, and chooses its
+    /// controllers, so only its wrong fields are reported.
+    pub fn review(&self, manifest: &Value, minor: u32, is_authored: bool) -> Option<Remark> {
+        (!is_assumed(manifest)).then_some(())?;
+        let [version, kind] = ["apiVersion", "kind"].map(|key| manifest[key].as_str().unwrap_or_default());
+        if is_authored
+            && ["extensions/v1beta1", "apps/v1beta1", "apps/v1beta2"].contains(&version)
+            && ["DaemonSet", "Deployment", "ReplicaSet", "StatefulSet"].contains(&kind)
+        {
+            return Some(Remark {
+                path: "apiVersion".into(),
+                issue: Issue::RemovedApiVersion(text(manifest, &[version.into()])),
+            });
+        }
+        let (mut faults, is_sketch) = (field_faults(manifest, minor), is_sketch(&manifest["spec"]));
+        faults.retain(|fault| fault.kind != FaultKind::Missing || is_authored && !is_sketch);
+        let lookup = |kind: &str, name: &str| self.find(manifest, kind, name);
+        // A drawn ReplicationController is completed, and then works.
+        let is_examined = is_authored && !(is_sketch && manifest["kind"] == "ReplicationController");
+        let uncovered = || is_examined.then(|| uncovered_fields(manifest, true, &lookup));
+        Remark::of_faults(manifest, &faults).or_else(|| Remark::of_uncovered(manifest, &uncovered()?))
+    }
 }
 
 /// The fields of a listed object that have their effect only in an authored cluster.
-pub(crate) fn needs_authored(manifest: &Value, all: &[Value], config: &Config) -> Vec<String> {
+pub(crate) fn needs_authored(manifest: &Value, all: &Listing<'_>, config: &Config) -> Vec<String> {
     if is_sketch(&manifest["spec"]) {
         return Vec::new();
     } else if config.selected().is_none() && lacks_controller(manifest, config) {
         return vec!["spec".to_owned()];
     }
     let [mut own, others] = [false, true]
-        .map(|is_whole| uncovered_fields(manifest, is_whole, &|kind, name| find(manifest, all, kind, name)));
+        .map(|is_whole| uncovered_fields(manifest, is_whole, &|kind, name| all.find(manifest, kind, name)));
     own.retain(|path| !others.contains(path));
     own
 }

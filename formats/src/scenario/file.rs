@@ -1,6 +1,7 @@
 //! Reads a scenario file and the dumps that it lists.
 
 use super::action::{DraftAction, OneAction};
+use super::application::{DumpPolicy, read_listed};
 use super::derive::{Variants, check_limit, fail, read_document};
 use super::fault::Monitor;
 use super::flags::{Flags, set_if_some};
@@ -9,8 +10,9 @@ use super::resolve::resolve;
 use super::schema::{DeclaredKind, ScenarioField};
 use super::tree::{has_section, read_tree};
 use super::{Expectation, Loader, Scenario, Until, pod_names};
-use crate::dump::{Accumulator, are_manifests, read_listed_file};
-use crate::error::{Issue, LoadError, Place, Problem};
+use crate::dump::{Accumulator, Note, are_manifests, read_listed_file};
+use crate::error::{Issue, LoadError, Place, Problem, ProblemKind};
+use crate::imported::ImportNote;
 use crate::input::{Context, ReadError, Seed, Source, source_error};
 use crate::limits::{Limit, Limits};
 use crate::manifest::ListedManifest;
@@ -18,6 +20,8 @@ use crate::version_choice::VersionChoice;
 use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::object::{Name, Names};
 use kubeloupe_core::sim::{Config, Schedule, World};
+use serde_json::Value;
+use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
 /// A parsed scenario file whose references to kinds, nodes and zones are not resolved yet.
@@ -47,6 +51,8 @@ pub(super) struct ScenarioFile {
     pub(super) is_first_release: bool,
     has_format_version: bool,
     is_short_form: bool,
+    should_assume: bool,
+    imported: Vec<ImportNote>,
     controllers: Option<Vec<&'static str>>,
     /// Whether the objects are a dump of a running cluster.
     is_snapshot: bool,
@@ -98,14 +104,31 @@ fn read_as_written(
     context.keep_workload_fields = true;
     context.keep_node_fields = true;
     let mut file = ScenarioFile::read(source, &mut context)?;
-    if file.is_short_form {
-        let text = super::read_expanded(source, limits)?.to_string();
-        let expanded = Source {
+    let place = Place {
+        source: source.name.to_owned(),
+        document: 1,
+        ..Place::default()
+    };
+    let read_rewritten = |file: Value, loader: Loader<'_>| {
+        let text = file.to_string();
+        let rewritten = Source {
             bytes: text.as_bytes(),
             ..source
         };
-        return read_as_written(expanded, loader, limits, version, allow_reconcilers)
-            .map_err(|error| super::short::relocate(error, source));
+        read_as_written(rewritten, loader, limits, version, allow_reconcilers)
+            .map_err(|error| super::short::relocate(error, source))
+    };
+    if file.should_assume {
+        if file.is_snapshot || !file.is_authored && !file.is_short_form {
+            return Err(LoadError::for_field(
+                place,
+                "assume".to_owned(),
+                Issue::AssumeNotAuthored.into(),
+            ));
+        }
+        return read_rewritten(read_with_assumptions(source, loader, limits)?, loader);
+    } else if file.is_short_form {
+        return read_rewritten(super::read_expanded(source, limits)?, loader);
     }
     if file.is_authored {
         file.controllers.get_or_insert_with(|| vec!["*"]);
@@ -131,11 +154,6 @@ fn read_as_written(
     context.keep_workload_fields = file.config.runs_workloads() && !file.is_snapshot;
     context.keep_node_fields =
         (file.config.nodes.is_on() || file.config.runs_reconcilers()) && !file.is_snapshot;
-    let place = Place {
-        source: source.name.to_owned(),
-        document: 1,
-        ..Place::default()
-    };
     if !file.has_format_version {
         return Err(LoadError::for_document(place, Problem::MissingField("kubeloupe")));
     }
@@ -155,7 +173,10 @@ fn read_as_written(
     }
     file.config.set_zones(!file.zones.is_empty());
     file.version_choice = file.version_choice.merged_with(version);
-    read_files(&mut context, &mut file, loader, source.bytes.len() as u64, &place)?;
+    let listed = load_files(&file.files, source, loader, limits)?;
+    read_files(&mut context, &mut file, &listed)?;
+    drop(listed);
+    let imported = std::mem::take(&mut file.imported);
     let (is_authored, should_settle) = (file.is_authored, file.should_settle.unwrap_or(file.is_authored));
     let generated = Arc::make_mut(&mut names.generated);
     (generated.are_stable, generated.replacements) = (is_authored, file.replaced_names.drain(..).collect());
@@ -169,6 +190,7 @@ fn read_as_written(
         let config = scenario.config.clone();
         super::settle::settle(&mut scenario, config);
     }
+    add_import_notes(&mut scenario.notes, &imported);
     if allow_reconcilers {
         scenario.notes.extend(super::long_form_note(&scenario));
     }
@@ -214,42 +236,108 @@ pub(super) fn files_needed(source: Source<'_>, limits: Limits) -> Result<Vec<Str
     Ok(ScenarioFile::read(source, &mut context)?.files)
 }
 
-/// Loads and reads the dumps listed under `files`. `total_bytes` is the size of the input so far.
-fn read_files(
-    context: &mut Context<'_>,
-    file: &mut ScenarioFile,
+/// A scenario that has `assume`, in the long form, with the objects of its files and with its assumptions.
+#[doc(hidden)]
+pub fn read_with_assumptions(
+    source: Source<'_>,
     loader: Loader<'_>,
-    mut total_bytes: u64,
-    place: &Place,
-) -> Result<(), LoadError> {
-    for (index, name) in std::mem::take(&mut file.files).into_iter().enumerate() {
-        let file_error = |problem| LoadError::for_field(place.clone(), format!("files[{index}]"), problem);
-        let content = loader(&name).map_err(|reason| {
+    limits: Limits,
+) -> Result<Value, LoadError> {
+    let listed = load_files(&files_needed(source, limits)?, source, loader, limits)?;
+    let mut file = read_tree(source, limits)?;
+    super::application::read_whole(&listed, true, limits)?.add_to(&mut file);
+    super::short::expand(file, source)
+}
+
+/// Loads the entries of `files`, each with its name.
+fn load_files(
+    names: &[String],
+    source: Source<'_>,
+    loader: Loader<'_>,
+    limits: Limits,
+) -> Result<Vec<(String, Vec<u8>)>, LoadError> {
+    let mut total_bytes = source.bytes.len() as u64;
+    let files = names.iter().enumerate().map(|(index, name)| {
+        let file_error = |problem| {
+            let place = Place {
+                source: source.name.to_owned(),
+                document: 1,
+                ..Place::default()
+            };
+            LoadError::for_field(place, format!("files[{index}]"), problem)
+        };
+        let content = loader(name).map_err(|reason| {
             file_error(Problem::File {
                 name: name.clone(),
                 reason,
             })
         })?;
         total_bytes = total_bytes.saturating_add(content.len() as u64);
-        let max_bytes = context.limits.get(Limit::InputBytes);
-        if total_bytes > max_bytes {
-            return Err(file_error(Problem::Limit {
-                limit: Limit::InputBytes,
-                value: max_bytes,
-            }));
-        }
-        let source = Source {
-            name: &name,
-            bytes: &content,
-        };
+        limits.check(Limit::InputBytes, total_bytes).map_err(file_error)?;
+        Ok((name.clone(), content))
+    });
+    files.collect()
+}
+
+/// Reads the manifests and dumps that are listed under `files`.
+fn read_files(
+    context: &mut Context<'_>,
+    file: &mut ScenarioFile,
+    listed: &[(String, Vec<u8>)],
+) -> Result<(), LoadError> {
+    if let Some((name, _)) = listed.first().filter(|_| file.is_authored)
+        && let Some(application) = read_listed(listed, DumpPolicy::Decline, context.limits)?
+    {
+        let objects = Value::from(application.objects);
+        let text = objects.to_string();
+        read_listed_file(
+            Source {
+                name,
+                bytes: text.as_bytes(),
+            },
+            context,
+            &mut file.accumulator,
+        )?;
+        file.manifests.extend(ListedManifest::all_in(objects));
+        file.imported.extend(application.imported);
+        file.accumulator.notes.extend(application.notes);
+        return Ok(());
+    }
+    for (name, bytes) in listed {
+        let source = Source { name, bytes };
         read_listed_file(source, context, &mut file.accumulator)?;
-        // An authored cluster has whole objects. A dump stays filtered, unless the scheduler needs its fields.
+        // Manifests beside a dump are whole. The dump stays filtered, unless the scheduler needs its fields.
         if !file.zones.is_empty() || file.is_authored && are_manifests(&[source]) {
             let trees = super::read_trees(source, context.limits)?;
             file.manifests.extend(ListedManifest::all_in(trees.into()));
         }
     }
     Ok(())
+}
+
+/// Puts the entries of `imported` before a scenario's own notes.
+fn add_import_notes(notes: &mut Vec<Note>, imported: &[ImportNote]) {
+    let (mut places, mut added) = (BTreeMap::<_, VecDeque<_>>::new(), Vec::new());
+    for entry in imported {
+        match entry {
+            ImportNote::FaultPlace { object, place } => {
+                places.entry(object.as_str()).or_default().push_back(place)
+            }
+            ImportNote::WrittenZones(_) => {}
+            _ => added.push(Note::of_import(entry)),
+        }
+    }
+    for note in notes.iter_mut() {
+        if let Note::FileSkipped(error) = note
+            && let ProblemKind::Issue(issue @ Issue::InvalidFields(_)) = error.problem.kind()
+            && let Some(place) = issue
+                .idle_object()
+                .and_then(|object| places.get_mut(object)?.pop_front())
+        {
+            (error.place.source, error.place.line) = (place.file.clone(), place.line);
+        }
+    }
+    notes.splice(0..0, added);
 }
 
 impl ScenarioFile {
@@ -329,6 +417,11 @@ impl ScenarioFile {
             }
             ScenarioField::Nodes(settings) => settings.apply(&mut self.config),
             ScenarioField::Files(names) => self.files.extend(names),
+            ScenarioField::Assume(assume) => self.should_assume = assume == Some(true),
+            ScenarioField::Imported(notes) => {
+                self.imported =
+                    serde_json::from_value(notes).map_err(|_| fail(Issue::InvalidImported.into()))?
+            }
             ScenarioField::Actions(actions) => self.actions.extend(actions),
             ScenarioField::Until(until) => self.until = Some(until),
             ScenarioField::MaxSteps(steps) => self.max_steps = steps,

@@ -3,7 +3,7 @@
 use super::Scenario;
 use crate::dump::Note;
 use crate::error::{Issue, LoadError, Place};
-use crate::manifest::review::{Remark, needs_authored};
+use crate::manifest::review::{Listing, Remark, needs_authored};
 use crate::wire::object_json;
 use kubeloupe_core::apiserver::Verb;
 use kubeloupe_core::nodes::NodeFault;
@@ -32,9 +32,10 @@ pub fn long_form_note(scenario: &Scenario) -> Option<Note> {
         .filter(|object| cluster.names.manifest(object.meta.uid).is_some());
     let listed = listed.map(|object| object_json(cluster, scenario.epoch, &[], object));
     let all: Vec<Value> = created.chain(listed).take(MAX_EXAMINED_OBJECTS).collect();
+    let listing = Listing::new(&all);
     let remark = all
         .iter()
-        .find_map(|manifest| Remark::of_long_form(manifest, &needs_authored(manifest, &all, config)));
+        .find_map(|manifest| Remark::of_long_form(manifest, &needs_authored(manifest, &listing, config)));
     let has_recovery = scenario.actions.iter().any(|timed| {
         matches!(
             timed.action,

@@ -2,6 +2,8 @@
 
 mod action;
 mod amend;
+#[doc(hidden)]
+pub mod application;
 mod authored;
 mod derive;
 mod drain;
@@ -37,6 +39,7 @@ pub use crate::result::run::{RunOptions, ScenarioRun, run_scenario};
 pub use amend::{PlacedAction, with_actions};
 pub use duration::parse_duration;
 pub use expectation::{Comparison, Expectation, ExpectedWait, Operator};
+pub use file::read_with_assumptions;
 pub use generate::Topology;
 pub use initial_object::read_initial_object;
 pub use keywords::keywords;

@@ -66,6 +66,10 @@ pub(super) enum ScenarioField {
     Zones(serde_json::Value),
     Nodes(#[serde(deserialize_with = "deserialize_record")] NodeSettings),
     Files(#[serde(with = "FileNames")] Vec<String>),
+    /// Whether the scenario gets what its objects refer to and lack.
+    Assume(#[serde(with = "OptionalBool")] Option<bool>),
+    /// What was skipped and assumed when the objects were read from manifests.
+    Imported(serde_json::Value),
     Actions(#[serde(with = "Actions")] Vec<DraftAction>),
     Until(#[serde(with = "EndCondition")] Until),
     MaxSteps(#[serde(with = "Steps")] Option<u64>),

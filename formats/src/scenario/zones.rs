@@ -37,7 +37,7 @@ impl Zone {
         let room =
             json!({ "cpu": self.cpu, "memory": self.memory, "pods": "110", "ephemeral-storage": "100Gi" });
         (1..=self.nodes).map(move |number| {
-            let name = format!("{}-{number:02}", self.name);
+            let name = format!("{}-{number:02}", node_stem(&self.name));
             json!({
                 "apiVersion": "v1", "kind": "Node",
                 "metadata": { "name": name, "uid": format!("node-{name}"), "labels": { "topology.kubernetes.io/zone": self.name } },
@@ -64,11 +64,20 @@ impl Zone {
                 _ => return None,
             }
         }
-        (name.len() <= MAX_NAME_LENGTH && NameForm::Subdomain.has_valid_syntax(name)).then_some(zone)
+        is_valid_name(name).then_some(zone)
     }
 }
 
-fn default_zones(count: usize) -> Vec<Zone> {
+/// The value of a label can have characters that the name of a Node cannot.
+pub fn node_stem(label: &str) -> String {
+    label.to_ascii_lowercase().replace('_', "-")
+}
+
+pub(super) fn is_valid_name(name: &str) -> bool {
+    name.len() <= MAX_NAME_LENGTH && NameForm::Subdomain.has_valid_syntax(&node_stem(name))
+}
+
+pub(super) fn default_zones(count: usize) -> Vec<Zone> {
     ('a'..='z')
         .take(count)
         .map(|letter| Zone::new(format!("zone-{letter}")))

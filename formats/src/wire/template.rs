@@ -3,9 +3,10 @@ use super::metadata::{read_interned_strings, read_labels};
 use super::tolerations::read_tolerations;
 use super::{WireError, WireProblem};
 use crate::wire::number::go_float;
-use kubeloupe_core::hash::{self, Form, Template, form_of, prepare};
+use kubeloupe_core::hash::{self, Form, HashError, Template, form_of, prepare};
 use kubeloupe_core::object::{Name, Names, PodDetail, PodFacts, PodPhase, PodTemplate};
 use kubeloupe_core::sorted::sort_by;
+use kubeloupe_core::versions::DEFAULT_MINOR;
 use serde_json::Value;
 use std::sync::Arc;
 
@@ -59,6 +60,18 @@ pub fn to_hashable_value(value: &Value) -> hash::Value {
     hash::Value::from_json(value, go_float)
 }
 
+/// The path of the value that keeps the API server from decoding a template.
+fn invalid_field(template: &Value) -> Option<String> {
+    let template = Template::new(to_hashable_value(template)).ok()?;
+    match prepare(&template, form_of(&template), DEFAULT_MINOR).err()? {
+        HashError::WrongType { field, .. }
+        | HashError::Number { field, .. }
+        | HashError::Quantity { field, .. }
+        | HashError::Time { field, .. } => Some(field),
+        _ => None,
+    }
+}
+
 /// Reads a pod template. `path` is its field path, for errors.
 pub fn read_template(
     names: &mut Names,
@@ -70,7 +83,12 @@ pub fn read_template(
     let (meta, spec) = (field.get("metadata"), field.get("spec"));
     let hashes = hasher
         .hash_ignoring_label(template)
-        .ok_or_else(|| field.error(WireProblem::Expected("a pod template")))?;
+        .ok_or_else(|| match invalid_field(template) {
+            Some(inner) => JsonField::new(template, &format!("{path}.{inner}")).error(WireProblem::Expected(
+                "a value of the type that a pod template has there",
+            )),
+            None => field.error(WireProblem::Expected("a pod template")),
+        })?;
     let annotation = meta.get("annotations").get(POD_DELETION_COST);
     let deletion_cost = annotation.text()?.map_or(0, parse_deletion_cost);
     let tolerations = read_tolerations(names, &spec.get("tolerations"))?;

@@ -30,6 +30,8 @@ figure_animate_with_step = an animation plays every frame, so animate cannot be 
 figure_invalid_step = invalid step; this figure has frames 0 to { $last }
 figure_unknown_option = invalid option "{ $option }"; write NAME=VALUE, where NAME is one of { $names }
 figure_no_folder = set the `folder` option to read files
+figure_folder_link = The folder contains { $path }, which is a link or a special file. Remove it, or list the files one by one.
+figure_folder_empty = The folder has no YAML or JSON files.
 figure_not_a_file = it is not a file; for a folder, list each of its files
 figure_file_not_text = it is compressed or has an unsupported encoding; save it as UTF-8 text
 figure_file_outside = it is outside the scenario's folder; move it there

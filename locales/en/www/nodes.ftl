@@ -124,6 +124,7 @@ nodes_size =
         [one] 1 pod
        *[other] { $pods } pods
     }
+nodes_none_in_dump = This dump has no Nodes. Run this command, which includes them, and open its output.
 nodes_none = This cluster has no Nodes. Open a file that has some, such as a dump that includes them.
 nodes_too_many_zones = This view can generate at most { $max } zones. Enter a smaller number.
 nodes_too_large = This view supports at most { $nodes } nodes and { $pods } pods. Use a smaller cluster.

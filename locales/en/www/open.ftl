@@ -20,6 +20,13 @@ notes_count = { $count ->
     [one] { $count } note
    *[other] { $count } notes
 }
+assumptions_count = { $count ->
+    [one] { $count } assumption
+   *[other] { $count } assumptions
+}
+assumptions_count_of = Assumptions in use: { $count } of { $total }
+assumptions_lead = These are assumed so that your application runs. If a name is misspelled or your cluster differs, clear its box.
+details_assumed = Your files refer to this object but do not contain it, so it is assumed to exist.
 notes_title = Import notes
 notes_incomplete = Incomplete input.
 notes_incomplete_about = Results cover only the objects that were read.

@@ -29,6 +29,8 @@ figure_animate_with_step = 动画会播放每一帧，因此 animate 不能与 s
 figure_invalid_step = step 无效；此插图的帧编号为 0 到 { $last }
 figure_unknown_option = 选项“{ $option }”无效；请写成 NAME=VALUE，其中 NAME 是 { $names } 之一
 figure_no_folder = 请设置 `folder` 选项以读取文件
+figure_folder_link = 文件夹中的 { $path } 是链接或特殊文件。请移除它，或逐个列出文件。
+figure_folder_empty = 文件夹中没有 YAML 或 JSON 文件。
 figure_not_a_file = 它不是文件；如果是目录，请逐一列出其中的文件
 figure_file_not_text = 该文件已压缩或使用了不支持的编码；请将其保存为 UTF-8 文本
 figure_file_outside = 该文件不在场景所在的目录中；请将其移入该目录

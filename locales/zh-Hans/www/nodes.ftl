@@ -96,6 +96,7 @@ nodes_pods_per_node = 每个节点的 Pod 数
 nodes_replaces = 由 ReplicaSet 替换被驱逐的 Pod
 nodes_duration = 模拟时长
 nodes_size = { $zones } 个可用区，{ $nodes } 个节点，{ $pods } 个 Pod
+nodes_none_in_dump = 这份转储没有节点。下面的命令会把节点包含进来，请运行它并打开它的输出。
 nodes_none = 此集群没有 Node。请打开包含 Node 的文件，例如带有 Node 的转储。
 nodes_too_many_zones = 此视图最多可生成 { $max } 个可用区。请输入更小的数字。
 nodes_too_large = 此视图最多支持 { $nodes } 个节点和 { $pods } 个 Pod。请使用更小的集群。

@@ -17,6 +17,10 @@ open_text_unavailable = 无法加载 { $name }。请检查网络连接后重试�
 open_yaml_unavailable = 无法加载 YAML 解析器。请刷新页面，或改用 JSON：kubectl get -o json。
 
 notes_count = { $count } 条说明
+assumptions_count = { $count } 项假设
+assumptions_count_of = { $total } 项假设中有 { $count } 项生效
+assumptions_lead = 为了让你的应用运行，这里做了以下假设。如果名称拼错了，或你的集群并非如此，请取消勾选。
+details_assumed = 你的文件引用了这个对象，但没有包含它，因此假设它存在。
 notes_title = 导入说明
 notes_incomplete = 输入不完整。
 notes_incomplete_about = 结果仅涵盖已读取的对象。

@@ -1,12 +1,13 @@
 //! Compiles a scenario or a lesson, for the player and for `kubeloupe/figure`.
 
-use js_sys::{Error, Function, JSON};
+use js_sys::{Array, Error, Function, JSON, Uint8Array};
 use kubeloupe_engine::figure::{FigureError, FrameFile, Story};
 use kubeloupe_engine::lesson::{
     Exercise, Layout, Layouts, LessonError, Script, inline_files, is_lesson, scenario_warnings,
 };
 use kubeloupe_engine::{Lens, ScenarioFile};
 use kubeloupe_formats::limits::Limits;
+use kubeloupe_formats::scenario::application::pack_folder;
 use kubeloupe_formats::scenario::{files_needed, is_short_form, locate, read_scenario};
 use kubeloupe_formats::text::{Lang, describe_error, describe_note};
 use kubeloupe_formats::{Problem, Source};
@@ -56,10 +57,8 @@ impl FigureHandle {
             name,
             bytes: text.as_bytes(),
         };
-        let inlined = inline_files(source, &mut |name| {
-            read_text(read_file, name, lang).map(String::into_bytes)
-        })
-        .map_err(|error| lesson_error(error, lang))?;
+        let inlined = inline_files(source, &mut |name| read_entry(read_file, name, lang))
+            .map_err(|error| lesson_error(error, lang))?;
         let text = inlined.as_deref().unwrap_or(text);
         let source = Source {
             name,
@@ -175,10 +174,9 @@ impl FigureHandle {
         let notes = match &self.content {
             Content::Scenario(played) => {
                 let scenario = played.0.scenario();
-                let notes = scenario
-                    .notes
-                    .iter()
-                    .filter(|note| note.is_approximated_name() || note.is_about_long_form());
+                let notes = scenario.notes.iter().filter(|note| {
+                    note.is_approximated_name() || note.is_about_long_form() || note.imported().is_some()
+                });
                 Value::from_iter(
                     notes.map(|note| problem(&describe_note(note, &scenario.cluster, self.lang), 0)),
                 )
@@ -270,7 +268,10 @@ fn play(
 ) -> Result<(Story, FrameFile), Error> {
     let mut file = ScenarioFile::new(source.name, text);
     let mut load = |name: &str| {
-        let text = read_text(read_file, name, lang)?;
+        let text = String::from_utf8(read_entry(read_file, name, lang)?).ok();
+        let text = text
+            .filter(|text| !text.contains('\0'))
+            .ok_or(tr!(lang, authoring_file_not_text))?;
         file.files.insert(name.to_owned(), text.clone());
         Ok(text.into_bytes())
     };
@@ -281,16 +282,30 @@ fn play(
         .map_err(|error| scenario_error(error, source, lang))
 }
 
-/// Calls the function that returns the text of an entry of `files`.
-pub(crate) fn read_text(read_file: &Function, name: &str, lang: Lang) -> Result<String, String> {
-    let result = read_file.call1(&JsValue::NULL, &name.into());
-    let text = result.as_ref().ok().and_then(JsValue::as_string);
-    text.ok_or_else(
-        || match result.err().and_then(|error| error.dyn_into::<Error>().ok()) {
-            Some(error) => error.message().into(),
-            None => tr!(lang, authoring_file_unavailable).to_owned(),
-        },
-    )
+/// Calls the function that reads an entry of `files`. It returns text, the bytes of an archive, or a folder as a list
+/// of paths with their bytes.
+pub(crate) fn read_entry(read_file: &Function, name: &str, lang: Lang) -> Result<Vec<u8>, String> {
+    let unavailable = || tr!(lang, authoring_file_unavailable).to_owned();
+    let content = read_file.call1(&JsValue::NULL, &name.into());
+    let content = content.map_err(|error| {
+        error
+            .dyn_into::<Error>()
+            .map_or_else(|_| unavailable(), |error| error.message().into())
+    })?;
+    let bytes = |value: &JsValue| {
+        value
+            .dyn_ref()
+            .map(Uint8Array::to_vec)
+            .or_else(|| Some(value.as_string()?.into_bytes()))
+    };
+    let folder = || {
+        let pairs = content.dyn_ref::<Array>()?.iter().map(|pair| Array::from(&pair));
+        let files: Vec<_> = pairs
+            .map(|pair| pair.get(0).as_string().zip(bytes(&pair.get(1))))
+            .collect::<Option<_>>()?;
+        pack_folder(files.iter().map(|(path, bytes)| (&**path, &**bytes)))
+    };
+    bytes(&content).or_else(folder).ok_or_else(unavailable)
 }
 
 fn read_layout(json: &str) -> Result<Layout, Error> {

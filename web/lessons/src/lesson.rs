@@ -5,7 +5,8 @@ use kubeloupe_formats::Source;
 use kubeloupe_formats::text::Lang;
 use wasm_bindgen::prelude::*;
 
-/// The report as JSON, or `undefined` if the file is not a lesson. Throws a string if the lesson is invalid.
+/// A JSON list of the report and of the scenario in which the steps' commands are actions, if they have any. It is
+/// `undefined` if the file is not a lesson. Throws a string if the lesson is invalid.
 #[wasm_bindgen(js_name = checkLesson)]
 pub fn check_lesson(
     name: &str,
@@ -17,9 +18,12 @@ pub fn check_lesson(
     if !lesson::is_lesson(source) {
         return Ok(None);
     }
-    let report = lesson::Script::read(source, read_lens(lens, lang)?)
-        .and_then(|script| script.review(lang))
-        .map_err(|error| error.describe(lang))?;
+    let view = read_lens(lens, lang)?;
+    let report = lesson::for_run(source, || {
+        let script = lesson::Script::read(source, view)?;
+        Ok((script.review(lang)?, script.scenario_with_commands()))
+    });
+    let report = report.map_err(|error: lesson::LessonError| error.describe(lang))?;
     serde_json::to_string(&report)
         .map(Some)
         .map_err(|error| error.to_string())
@@ -34,15 +38,8 @@ pub fn inline_files(
     read_file: &js_sys::Function,
 ) -> Result<Option<String>, String> {
     let lang = Lang::of_tag(lang);
-    let mut load = |name: &str| crate::figure::read_text(read_file, name, lang).map(String::into_bytes);
+    let mut load = |name: &str| crate::figure::read_entry(read_file, name, lang);
     lesson::inline_files(Source { name, bytes }, &mut load).map_err(|error| error.describe(lang))
-}
-
-/// The scenario with the commands of its steps as actions, as JSON, or `undefined` if they have none.
-#[wasm_bindgen(js_name = scenarioWithCommands)]
-pub fn scenario_with_commands(name: &str, bytes: &[u8], lens: Option<String>) -> Option<String> {
-    let script = lesson::Script::read(Source { name, bytes }, read_lens(lens, Lang::En).ok()?);
-    script.ok()?.scenario_with_commands()
 }
 
 /// The wins and dead ends of a lesson's challenge, as JSON. Throws a string if the file is invalid or has no challenge.

@@ -1,5 +1,5 @@
-import { readFileSync, realpathSync, statSync } from "node:fs";
-import { isAbsolute, relative, resolve, sep } from "node:path";
+import { readdirSync, readFileSync, realpathSync, statSync } from "node:fs";
+import { isAbsolute, join, relative, resolve, sep } from "node:path";
 import * as messages from "../dist/locales/messages.js";
 
 /** Whether `name` is a relative path inside `folder`, also after following links. Throws if no such file exists. */
@@ -13,16 +13,50 @@ function contains(folder: string, path: string): boolean {
   return rest.split(sep)[0] !== ".." && !isAbsolute(rest);
 }
 
-/** The text of an entry of a figure's `files`. Windows PowerShell saves a command's output as UTF-16. */
-export function readListedFile(path: string, lang: string): string {
+/** A folder's files, each with its path in the folder. */
+type FolderFiles = [path: string, bytes: Uint8Array][];
+
+const MANIFEST_NAME = /\.(ya?ml|json|jsonl|ndjson)(\.gz)?$/i;
+const ARCHIVE_NAME = /\.(zip|tar|tgz|gz)$/i;
+
+/** Reads an entry of `files`: a text, an archive or a folder. Windows PowerShell saves a command's output as UTF-16. */
+export function readListedFile(path: string, lang: string): string | Uint8Array | FolderFiles {
+  if (statSync(path).isDirectory()) {
+    return readFolder(path, lang);
+  }
   if (!statSync(path).isFile()) {
     throw new Error(messages.figure_not_a_file(lang));
   }
   const bytes = readFileSync(path);
+  if (ARCHIVE_NAME.test(path)) {
+    return bytes;
+  }
   const encoding = bytes[0] === 0xff && bytes[1] === 0xfe ? "utf-16le" : "utf-8";
   try {
     return new TextDecoder(encoding, { fatal: true }).decode(bytes);
   } catch {
     throw new Error(messages.figure_file_not_text(lang));
   }
+}
+
+/** Reads the JSON and YAML files in a folder and below it, except hidden ones. A link could lead outside, so it is refused. */
+export function readFolder(folder: string, lang: string): FolderFiles {
+  function list(prefix: string): string[] {
+    const entries = readdirSync(join(folder, prefix), { withFileTypes: true });
+    return entries
+      .filter(({ name }) => !name.startsWith("."))
+      .sort((left, right) => (left.name < right.name ? -1 : 1))
+      .flatMap((entry) => {
+        const path = prefix + entry.name;
+        if (entry.isDirectory()) return list(`${path}/`);
+        if (entry.isFile()) return MANIFEST_NAME.test(path) ? [path] : [];
+        if (!MANIFEST_NAME.test(path) && !statSync(join(folder, path), { throwIfNoEntry: false })?.isDirectory()) return [];
+        throw new Error(messages.figure_folder_link(lang, { path }));
+      });
+  }
+  const paths = list("");
+  if (paths.length === 0) {
+    throw new Error(messages.figure_folder_empty(lang));
+  }
+  return paths.map((path) => [path, readFileSync(join(folder, path))]);
 }

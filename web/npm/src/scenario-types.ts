@@ -28,6 +28,10 @@ export interface Scenario {
   readonly garbageCollector?: CollectorSettings | undefined;
   readonly objects?: readonly object[] | undefined;
   readonly files?: readonly string[] | undefined;
+  /** Supplies what the objects refer to and lack, such as Secrets, storage classes and Nodes that fit. */
+  readonly assume?: boolean | undefined;
+  /** What was skipped and assumed when manifests were opened. kubeloupe writes it. */
+  readonly imported?: readonly object[] | undefined;
   readonly actions?: readonly TimedRequest[] | undefined;
   readonly until?: string | undefined;
   readonly generate?: Topology | undefined;

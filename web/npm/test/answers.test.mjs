@@ -9,7 +9,7 @@ const names = readdirSync(fixture("reports"));
 /** Runs a command, in which `221` or `220.control` stands for the file of that case. */
 async function report(command) {
   const toFile = (word) => {
-    const [, number, part = ""] = /^(2\d\d)(\.\w+)?$/.exec(word) ?? [];
+    const [, number, part = ""] = /^([23]\d\d)(\.\w+)?$/.exec(word) ?? [];
     const name = number && names.find((name) => new RegExp(`^${number}-[a-z\\d-]+${part}\\.\\w+$`).test(name));
     return name ? fixture(`reports/${name}`) : word;
   };
@@ -22,6 +22,9 @@ const CASES = [
   ["forecast 284 --drain n1 --timeout 10s", 0, /needs 6 ready and has 6/, /has 7/],
   ["run 285", 0, /decides to delete.*to ResourceSet proxy-v2\.\s.*deletes DaemonSet/s],
   ["run 285 --kubernetes 1.34", 0, /decides to delete.*to ResourceSet proxy-v2\.\s.*status 409/s],
+  ["run 303", 0, /Was down for [56] min.*Assumed: Secret default\/web-login exists/s],
+  ["run 307", 0, /Deployment.*web/, /does not exist/],
+  ["run 310", 0, /toleration of 1 h 40 min/],
   ["run 288", 0, /hello.*no controller/s],
   [
     "hash 220 220.manifest --explain",

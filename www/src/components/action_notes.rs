@@ -1,8 +1,12 @@
 use super::InputNotes;
+use super::import_notices::{ImportNotices, has_own_notice};
+use crate::cluster::Source;
 use crate::store::use_cluster;
 use crate::store::{use_document, use_stores};
 use crate::ui::use_lang;
 use kubeloupe_engine::document::SkippedAction;
+use kubeloupe_formats::dump::Note;
+use kubeloupe_formats::imported::ImportNote;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -21,12 +25,19 @@ pub fn ActionNotes(Props { problem, skipped }: &Props) -> Html {
     let (lang, stores, count) = (use_lang(), use_stores(), use_document().repeated_count);
     let source = use_cluster().source.clone();
     // The line appears only if a note affects the run. The source menu always lists them.
-    let (urgent, others): (Vec<_>, Vec<_>) = source
-        .iter()
-        .flat_map(|source| &source.notes)
-        .partition(|note| note.idle_object().is_some() || note.is_missing_input());
-    let is_shown = problem.is_some() || !urgent.is_empty();
-    let notes = Rc::from_iter(urgent.into_iter().chain(others).filter(|_| is_shown).cloned());
+    let notes = use_memo((source.clone(), problem.is_some()), |(source, has_problem)| {
+        let Some(source) = source else {
+            return Rc::default();
+        };
+        let notes = source
+            .notes
+            .iter()
+            .filter(|note| note.imported().is_none_or(|note| !has_own_notice(&note)));
+        let (urgent, others): (Vec<_>, Vec<_>) = notes.partition(|note| affects_run(note, source));
+        let is_shown = *has_problem || !urgent.is_empty();
+        Rc::<[Note]>::from_iter(urgent.into_iter().chain(others).filter(|_| is_shown).cloned())
+    });
+    let notes = Rc::clone(&*notes);
     let remove = |index: usize| {
         let document = stores.document.clone();
         move |_| document.change(|editor| editor.remove_actions(index..=index))
@@ -53,7 +64,26 @@ pub fn ActionNotes(Props { problem, skipped }: &Props) -> Html {
                     <button type="button" class="ghost" {onclick}>{tr!(lang, status_remove_skipped)}</button>
                 </p>
             }
+            <ImportNotices />
             <InputNotes {notes} {source} problem={problem.clone()} />
         </>
+    }
+}
+
+fn affects_run(note: &Note, source: &Source) -> bool {
+    let has = |kinds: &[&str]| {
+        source
+            .catalog
+            .opened()
+            .any(|id| kinds.contains(&source.catalog.kind_of(id)))
+    };
+    match note.imported() {
+        // Workloads without any Pod suggest that the user meant to apply them.
+        Some(ImportNote::ReadAsDump { .. }) => {
+            !has(&["Pod", "ReplicaSet"]) && has(&["Deployment", "StatefulSet", "DaemonSet"])
+        }
+        Some(ImportNote::Duplicate { differs, .. }) => differs,
+        Some(_) => true,
+        None => note.idle_object().is_some() || note.is_missing_input(),
     }
 }

@@ -12,6 +12,8 @@ pub struct Props {
     /// The main button, if one can add what is missing.
     #[prop_or_default]
     pub remedy: Option<Html>,
+    #[prop_or_default]
+    pub children: Html,
 }
 
 /// Takes the place of the picture if the open cluster has nothing that a lens can show.
@@ -21,6 +23,7 @@ pub fn EmptyLens(props: &Props) -> Html {
     html! {
         <div class="empty-lens">
             <p role="status">{&props.text}</p>
+            {props.children.clone()}
             <div>
                 {props.remedy.clone()}
                 if let Some(preset) = Preset::of_lens(props.lens).next() {

@@ -39,11 +39,13 @@ pub fn InputNotes(
         lang,
     )));
     let is_incomplete = notes.iter().any(Note::is_missing_input);
+    // A note about opened manifests says what to correct, so it is shown whole.
+    let is_about_import = problem.is_none() && notes.first().is_some_and(|note| note.imported().is_some());
     html! {
-        <details class={classes!("input-notes", is_incomplete.then_some("incomplete"))}>
+        <details class={classes!("input-notes", is_incomplete.then_some("incomplete"), is_about_import.then_some("whole"))}>
             <summary>
                 <b>{tr!(lang, notes_count, count = sentences.len())}</b>{" "}
-                if is_incomplete {
+                if is_incomplete && !is_about_import {
                     {tr!(lang, notes_incomplete)}{" "}{tr!(lang, notes_incomplete_about)}
                 } else {
                     <span>{sentences.first().cloned()}</span>

@@ -173,9 +173,7 @@ impl View {
 /// The cluster in which the scripts were recorded, and a Deployment.
 fn cluster() -> Editor<Setup> {
     let text = std::fs::read_to_string(format!("{SCRIPTS}/cluster.yaml")).unwrap() + "---" + DEPLOYMENT;
-    let inputs = Inputs::one("cluster.yaml", text.into_bytes());
-    let mut setup =
-        Setup::new(authored_manifests(&inputs.manifests().unwrap(), &read_state(inputs)).unwrap());
+    let mut setup = Setup::new(Start::of_manifests(&text, false).unwrap());
     setup.settings.expectations.single = true;
     Editor::new(Document::new(setup))
 }

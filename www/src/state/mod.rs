@@ -11,7 +11,7 @@ mod shell;
 pub use document::{
     Changes, ClusterDocument, EditableStart, ExpectationsOptions, Flag, MAX_NODES, MAX_PODS_PER_NODE,
     MAX_SECONDS, NodeOptions, NodeSettings, NodeSize, Plan, PlannedNode, Settings, Setup, Start,
-    WrittenWorkload, ZONES, authored_manifests, keep_released_names, scenario_text, yaml, zone_name,
+    WrittenWorkload, ZONES, keep_released_names, scenario_text, yaml, zone_name,
 };
 pub use input::{DetectedScenario, FILE_TYPES, Input, Inputs, classify, is_course_list, is_scenario};
 pub use kubeloupe_engine::Lens;

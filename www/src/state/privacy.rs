@@ -40,7 +40,9 @@ pub fn is_private(document: &ClusterDocument) -> bool {
                 state.is_unfiltered()
                     && has_private_values(&state.to_scenario(&[], Cascade::Background)["objects"])
             }
-            Start::Authored(file, _) => has_private_values(&file["objects"]),
+            Start::Authored(file, _) => {
+                has_private_values(&file["objects"]) || has_private_values(&file["imported"])
+            }
             Start::Built(_) => false,
             Start::File(file) => !file.is_example(),
         }

@@ -210,7 +210,7 @@ pub(super) fn may_run_on(cx: &mut ReconcileContext<'_>, pod: &Object, node: &Obj
 }
 
 /// Whether a label or field with this value matches a `NodeSelectorRequirement`.
-fn matches_requirement(value: Option<&str>, requirement: &Value) -> bool {
+pub fn matches_requirement(value: Option<&str>, requirement: &Value) -> bool {
     let is_listed = value.is_some_and(|value| {
         json_array(&requirement["values"])
             .iter()

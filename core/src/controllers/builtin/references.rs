@@ -130,6 +130,21 @@ pub(super) fn pod_fields() -> impl Iterator<Item = (GroupKind, &'static str)> {
     paths.map(|path| (POD, *path))
 }
 
+/// The references in a pod spec that are not optional: the kind and name of each object, and the mapping that names it.
+pub fn references_in(pod_spec: &Value) -> impl Iterator<Item = (GroupKind, &str, &Value)> {
+    POD_REFERENCES.iter().flat_map(move |&(kind, _, path, field)| {
+        let parents = values_at_path(pod_spec, path).into_iter();
+        parents
+            .flat_map(|parent| {
+                parent
+                    .as_array()
+                    .map_or(core::slice::from_ref(parent), Vec::as_slice)
+            })
+            .filter(|parent| parent["optional"] != true)
+            .filter_map(move |parent| Some((kind, parent[field].as_str()?, parent)))
+    })
+}
+
 /// The pod template in the fields of a workload.
 pub(crate) fn pod_template(fields: &Value) -> Option<&Value> {
     let spec = &fields["spec"];

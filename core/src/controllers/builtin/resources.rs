@@ -32,7 +32,7 @@ pub(super) const READS: &[(GroupKind, &[&str])] = &[
 ];
 
 /// A quantity in thousandths of its unit.
-pub(crate) fn milli_value(quantity: &Value) -> Option<i64> {
+pub fn milli_value(quantity: &Value) -> Option<i64> {
     let text = quantity.as_str().map_or_else(|| quantity.to_string(), Into::into);
     Some(Quantity::parse(&text).ok()?.milli_value())
 }

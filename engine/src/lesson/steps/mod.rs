@@ -409,7 +409,10 @@ impl Resolver<'_> {
     /// Adds one scene for each important event of the first variant, for a lesson without steps. Returns the exits.
     fn add_default_scenes(&mut self, mut state: StepState) -> Result<Vec<usize>, LessonError> {
         let (story, mut exits) = (state.cursors[0].story.clone(), Vec::new());
-        let event_indexes = story.key_frames();
+        let mut event_indexes = story.key_frames();
+        if crate::budget::is_undrawn() {
+            event_indexes.truncate(MAX_STEPS);
+        }
         if event_indexes.len() > MAX_STEPS {
             return Err(LessonError::new("lesson", |lang| {
                 FigureError::TooManyFrames(MAX_STEPS).describe(lang)

@@ -6,7 +6,9 @@ mod objects;
 use super::Scenario;
 use super::settle::settle;
 use crate::error::Issue;
-use crate::manifest;
+use crate::imported::{Defect, ImportNote, MAX_REPLICAS, is_assumed};
+use crate::manifest::review::Listing;
+use crate::manifest::{self, kinds};
 use crate::text::status_message;
 use drawn::is_workload;
 use kubeloupe_core::Set;
@@ -36,16 +38,21 @@ const CLEANING_CONTROLLERS: [&str; 5] = [
 /// Applies the scenario's objects to an empty cluster. With `should_settle`, its controllers then run until it is at
 /// rest. `provided_nodes` are the UIDs of the Nodes that the user has not written.
 pub(super) fn start(scenario: &mut Scenario, provided_nodes: &Set<Name>, should_settle: bool) {
-    let kind_and_name =
-        |object: &Arc<Object>| (scenario.cluster.kinds.get(object.kind).kind, object.meta.name);
-    let named = scenario
-        .objects
-        .iter()
-        .filter(|object| !provided_nodes.contains(&object.meta.uid))
-        .map(kind_and_name)
-        .collect();
     let mut objects = Objects::new(scenario);
-    review(&mut objects);
+    let assumed = review(&mut objects);
+    let (mut named, mut assumed_objects) = (Set::default(), Set::default());
+    for index in 0..objects.len() {
+        let object = objects.get(index);
+        let key = (
+            objects.scenario().cluster.kinds.get(object.kind).kind,
+            object.meta.name,
+        );
+        if assumed.contains(&index) {
+            assumed_objects.insert(key);
+        } else if !provided_nodes.contains(&object.meta.uid) {
+            named.insert(key);
+        }
+    }
     if should_settle && objects.scenario().config.has_zones() {
         unbind_drawn_pods(&mut objects);
     }
@@ -76,7 +83,8 @@ pub(super) fn start(scenario: &mut Scenario, provided_nodes: &Set<Name>, should_
     for timed_action in &scenario.actions {
         add_target(&mut authorship, cluster, &timed_action.action);
     }
-    Arc::make_mut(&mut cluster.names).authorship = Some(authorship);
+    let names = Arc::make_mut(&mut cluster.names);
+    (names.authorship, names.assumed_objects) = (Some(authorship), assumed_objects);
 }
 
 /// Records that the user has named the target of an action.
@@ -106,19 +114,32 @@ pub(super) fn add_target(authorship: &mut Authorship, cluster: &Cluster, action:
     }
 }
 
-/// Adds a note for each written object that a real cluster would treat differently.
-fn review(objects: &mut Objects<'_>) {
+/// Adds a note for each written object that a real cluster would treat differently. Returns the indexes of the assumed
+/// objects.
+fn review(objects: &mut Objects<'_>) -> Set<usize> {
     let written = (0..objects.len()).filter(|&index| objects.is_whole(index));
     // A generated Node has no whole manifest.
-    let node = objects.of_kind(NODE).into_iter().take(1);
-    let manifests = Vec::from_iter(written.chain(node).map(|index| objects.manifest(index)));
-    for written in &manifests {
-        if let Some(remark) =
-            manifest::review::review_listed(written, &manifests, objects.scenario().config.minor, true)
-        {
+    let indexes = Vec::from_iter(written.chain(objects.of_kind(NODE).into_iter().take(1)));
+    let manifests = Vec::from_iter(indexes.iter().map(|&index| objects.manifest(index)));
+    let (listing, mut assumed) = (Listing::new(&manifests), Set::default());
+    for (index, written) in indexes.into_iter().zip(&manifests) {
+        assumed.extend(is_assumed(written).then_some(index));
+        let cause = if kinds::is_unknown(written) {
+            Some(Defect::UnknownKind(kinds::suggestion(written)))
+        } else {
+            let is_too_large = written["spec"]["replicas"].as_u64() > Some(MAX_REPLICAS);
+            (is_too_large && is_workload(objects, index)).then_some(Defect::TooManyReplicas)
+        };
+        if let Some(cause) = cause {
+            objects.add_note(Issue::of_import(&ImportNote::Idle {
+                object: objects.subject(index),
+                cause,
+            }));
+        } else if let Some(remark) = listing.review(written, objects.scenario().config.minor, true) {
             objects.add_note(remark.issue);
         }
     }
+    assumed
 }
 
 /// Leaves it to the scheduler to place the running Pods whose Nodes are not in the cluster.

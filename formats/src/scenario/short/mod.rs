@@ -8,6 +8,7 @@ mod steps;
 
 pub use created::expand_created;
 
+use super::application::{assume, place_in_namespaces};
 use super::tree::{has_section, locate, read_tree};
 use crate::error::{Issue, LoadError, Problem};
 use crate::input::{Source, decode_text};
@@ -50,7 +51,24 @@ pub fn is_short_form(source: Source<'_>) -> bool {
 /// Like [`read_tree`], but a scenario in the short form is expanded.
 #[doc(hidden)]
 pub fn read_expanded(source: Source<'_>, limits: Limits) -> Result<Value, LoadError> {
-    let mut file = read_tree(source, limits)?;
+    expand(read_tree(source, limits)?, source)
+}
+
+/// Expands the short form, and also `assume` unless some objects are still in `files`.
+pub(super) fn expand(mut file: Value, source: Source<'_>) -> Result<Value, LoadError> {
+    if file["assume"] != true || !file["files"][0].is_null() {
+        return expand_short_form(file, source);
+    }
+    // The short form would put them in `default`.
+    place_in_namespaces(&mut file);
+    let mut file = expand_short_form(file, source)?;
+    if file["authored"] == true {
+        assume(&mut file);
+    }
+    Ok(file)
+}
+
+fn expand_short_form(mut file: Value, source: Source<'_>) -> Result<Value, LoadError> {
     let Some(fields) = file
         .as_object_mut()
         .filter(|fields| fields.contains_key("tree") || fields.contains_key("steps"))
@@ -198,6 +216,7 @@ impl Expansion {
             listed_count: objects.len(),
             has_nodes: !file["generate"].is_null()
                 || !file["zones"].is_null()
+                || file["assume"] == true
                 || objects.iter().any(|object| object["kind"] == "Node"),
             has_zones: !file["generate"].is_null(),
             is_authored: file["authored"].as_bool().unwrap_or(file["snapshot"] != true),
@@ -258,11 +277,12 @@ impl Expansion {
 
     fn write(mut self, file: &mut Value, steps: Option<Value>) {
         // If there is any Namespace, the others are not assumed to exist.
+        let lists_namespaces = self.has_kind("Namespace") && file["assume"] != true;
         for index in 0..self.objects.len() {
             let name = self.objects[index]["metadata"]["namespace"].clone();
             let is_listed =
                 |object: &Value| object["kind"] == "Namespace" && object["metadata"]["name"] == name;
-            if name.is_string() && self.has_kind("Namespace") && !self.objects.iter().any(is_listed) {
+            if name.is_string() && lists_namespaces && !self.objects.iter().any(is_listed) {
                 self.objects.push(json!({ "apiVersion": "v1", "kind": "Namespace", "metadata": { "name": name }, "spec": { "finalizers": ["kubernetes"] } }));
             }
         }

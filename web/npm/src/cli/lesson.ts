@@ -51,33 +51,26 @@ export function exploreChallenge({ name, bytes, block }: Scenario, maxMoves: num
   return JSON.parse(withFailure(() => loadPlayer().exploreChallenge(name, bytes, lang, maxMoves, block?.lens)));
 }
 
-/** Checks a scenario's `lesson` section, if it has one. */
-export function checkLesson({ name, bytes, block }: Scenario): LessonReport | undefined {
-  // Plain scenarios do not need the player's module. The word does not show in gzip or UTF-16.
+/** Plain scenarios do not need the player's module, which parses the others. No key shows in gzip or UTF-16. */
+function mayBeLesson({ bytes }: Scenario): boolean {
   const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-  const isMentioned = ["lesson", "tree", "steps"].some((field) => buffer.includes(field));
-  if (!isMentioned && buffer[0] !== GZIP_FIRST_BYTE && !buffer.subarray(0, 4).includes(0)) {
-    return undefined;
-  }
-  const json = withFailure(() => loadPlayer().checkLesson(name, bytes, lang, block?.lens));
-  return json === undefined ? undefined : JSON.parse(json);
+  const isPacked = buffer[0] === GZIP_FIRST_BYTE || buffer.subarray(0, 4).includes(0);
+  return isPacked || ["lesson", "tree", "steps"].some((field) => buffer.includes(field));
 }
 
-/** A figure with the manifests of its `files` in its own text. Any other scenario stays as it is. */
-export function withManifests(scenario: Scenario, readFile: (name: string) => string): Scenario {
+/** Checks a scenario's steps, if it has any. Also returns the scenario in which their commands are actions. */
+export function checkLesson(scenario: Scenario): [LessonReport | undefined, Scenario] {
+  const { name, bytes, block } = scenario;
+  const json = mayBeLesson(scenario) && withFailure(() => loadPlayer().checkLesson(name, bytes, lang, block?.lens));
+  const [report, played]: [LessonReport?, string?] = JSON.parse(json || "[]");
+  return [report, played ? { ...scenario, bytes: Buffer.from(played) } : scenario];
+}
+
+/** A figure with the manifests that it reads in its own text. Any other scenario stays as it is. */
+export function withManifests(scenario: Scenario, readFile: (name: string) => unknown): Scenario {
   const { name, bytes } = scenario;
-  const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-  if (!buffer.includes("files") || !["lesson", "tree", "steps"].some((field) => buffer.includes(field))) {
-    return scenario;
-  }
-  const text = withFailure(() => loadPlayer().inlineFiles(name, bytes, lang, readFile));
-  return text === undefined ? scenario : { ...scenario, bytes: Buffer.from(text) };
-}
-
-/** The scenario in which the commands of a lesson's steps are actions. */
-export function withCommands(scenario: Scenario): Scenario {
-  const json = loadPlayer().scenarioWithCommands(scenario.name, scenario.bytes, scenario.block?.lens);
-  return json === undefined ? scenario : { ...scenario, bytes: Buffer.from(json) };
+  const text = mayBeLesson(scenario) && withFailure(() => loadPlayer().inlineFiles(name, bytes, lang, readFile));
+  return text ? { ...scenario, bytes: Buffer.from(text) } : scenario;
 }
 
 /** Checks a file's `puzzle` section, if it has one. With `trace`, the report also has the requests of its `runs`. */

@@ -1,7 +1,8 @@
+import { statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { runToEnd } from "../api.js";
 import { host } from "../engines.js";
-import { isInside, readListedFile } from "../folder.js";
+import { isInside, readFolder, readListedFile } from "../folder.js";
 import type { ScenarioResult } from "../types.js";
 import { advised } from "./advice.js";
 import { checkFigure, placeOf, type Scenario, scenariosIn, withLine } from "./blocks.js";
@@ -19,7 +20,6 @@ import {
   type LessonReport,
   listEvents,
   warningLines,
-  withCommands,
   withManifests,
 } from "./lesson.js";
 import { checksMarkdown, runMarkdown } from "./markdown.js";
@@ -136,11 +136,11 @@ export const run: Command = {
         return true;
       }
       // This comes first because it refuses the `files` of a lesson that is not authored before they are read.
-      const lesson = checkLesson(scenario);
+      const [lesson, played] = checkLesson(scenario);
       const mismatches = checkFigure(scenario);
       const [json, unfinished, actions] = await runScenario(
         terminal,
-        lesson ? withCommands(scenario) : scenario,
+        played,
         settings,
       );
       const result: ScenarioResult = JSON.parse(json);
@@ -231,7 +231,7 @@ async function runScenario(
   });
   const files: Source[] = [];
   for (const name of wanted) {
-    files.push({ ...(await readSource(pathBeside(scenario, name, settings))), name });
+    files.push(...(await readEntry(name, pathBeside(scenario, name, settings))));
   }
   const { kubernetes, switches, gates } = version;
   const options = { kubernetes, switches, featureGates: gates, schedule, seed, trace, lang };
@@ -242,6 +242,18 @@ async function runScenario(
       settings.asText ? JSON.parse(handle.describeActions(lang)) : [],
     ]),
   );
+}
+
+/** The file that an entry of `files` names, or the files in that folder. */
+async function readEntry(name: string, path: string): Promise<Source[]> {
+  try {
+    if (!statSync(path).isDirectory()) {
+      return [{ ...(await readSource(path)), name }];
+    }
+    return readFolder(path, lang).map(([file, bytes]) => ({ name: `${name.replace(/\/+$/, "")}/${file}`, bytes }));
+  } catch (error) {
+    throw unreadable(path, error);
+  }
 }
 
 /** The path of a file that a scenario names. A scenario may come from anybody, so it only gets at what lies beside it. */

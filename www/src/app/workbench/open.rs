@@ -6,7 +6,7 @@ use crate::cluster::Sample;
 use crate::lenses::deletion::state::{DrawingContent, Loader};
 use crate::state::{
     Busy, DetectedScenario, ExampleScenario, Inputs, Lens, LensSource, LensState, Preset, SavedState,
-    ScenarioSource, Setup, Start, authored_manifests, is_scenario,
+    ScenarioSource, Setup, Start, is_scenario,
 };
 use crate::store::{Origin, ShellState};
 use crate::ui::Job;
@@ -210,23 +210,16 @@ impl Workbench {
             None => {
                 self.shell.enter_workbench();
                 self.dismiss_overlays();
-                let manifests = inputs.manifests();
-                self.document
-                    .add_opened_files(manifests.as_deref().unwrap_or_default());
+                self.document.add_opened_files(&inputs.small_files());
                 // The manifests that a page gives to an element keep their steps.
-                let has_zones = self.host().is_page() || matches!(origin, Origin::Files(_));
+                let should_assume = self.host().is_page() || matches!(origin, Origin::Files(_));
                 self.open(
                     origin,
                     Needs::Nothing,
                     Box::new(Workbench::show_opened_cluster),
                     async move |loader, job| {
-                        let dump = loader.read(job, inputs, None).await?;
-                        let authored = manifests.and_then(|files| authored_manifests(&files, &dump));
-                        let authored =
-                            authored.map(|start| if has_zones { start.with_zones() } else { start });
-                        Some(new_editor(Setup::new(
-                            authored.unwrap_or_else(|| Start::Observed(dump.into())),
-                        )))
+                        let start = loader.read_files(job, &inputs, should_assume).await?;
+                        Some(new_editor(Setup::new(start)))
                     },
                 );
             }

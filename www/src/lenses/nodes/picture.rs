@@ -6,6 +6,7 @@ use super::prompt::NodesPrompt;
 use super::state::{FaultKind, FaultTarget, NodesState, Report};
 use super::text;
 use super::workload_menu::{Manifest, ManifestEditor, WorkloadMenu};
+use crate::components::Command;
 use crate::components::{EmptyLens, FramingNote};
 use crate::lenses::{Dock, use_playing};
 use crate::state::{EditableStart, Lens, Start};
@@ -18,6 +19,7 @@ use kubeloupe_engine::nodes::PodFate;
 use kubeloupe_engine::picture::{Clip, Rect, Transition};
 use kubeloupe_formats::reference::ObjectRef;
 use kubeloupe_formats::text::Lang;
+use kubeloupe_formats::text::describe_note;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -232,9 +234,27 @@ pub fn Picture(props: &Props) -> Html {
     }
 }
 
+/// Saves the kinds that decide where Pods can run.
+const DUMP_WITH_NODES: &str = "kubectl get all,nodes,leases,pv,pvc,sc,pdb -A -o json > dump.json";
+
 /// Says why the cluster cannot be shown, or offers zones for it.
 fn empty_lens(lang: Lang, StateProps { state }: &StateProps, error: String) -> Html {
-    if !state.can_add_default_zones() {
+    if let Some(source) = state
+        .open
+        .cluster
+        .source
+        .as_ref()
+        .filter(|_| error == tr!(lang, nodes_none))
+        && source.is_snapshot()
+    {
+        let reason = source.notes.iter().find(|note| note.imported().is_some());
+        return html! {
+            <EmptyLens lens={Lens::Nodes} text={tr!(lang, nodes_none_in_dump).to_owned()}>
+                <Command text={DUMP_WITH_NODES} />
+                if let Some(note) = reason { <small>{describe_note(note, &source.cluster, lang)}</small> }
+            </EmptyLens>
+        };
+    } else if !state.can_add_default_zones() {
         return html! { <EmptyLens lens={Lens::Nodes} text={error} /> };
     }
     let onclick = state.callback(move |state, _| {

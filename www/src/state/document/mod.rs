@@ -16,7 +16,6 @@ mod zones;
 
 pub use editable::EditableStart;
 pub use export::scenario_text;
-pub use manifests::authored_manifests;
 pub use node_options::{Changes, MAX_SECONDS, NodeOptions};
 pub use node_settings::{Flag, NodeSettings};
 pub use plan::{MAX_NODES, MAX_PODS_PER_NODE, Plan, PlannedNode, ZONES, zone_name};

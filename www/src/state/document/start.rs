@@ -75,7 +75,10 @@ impl Start {
     }
 
     pub fn blank(title: String, minor: u32) -> Self {
-        Start::authored(&InitialState::blank(title, minor), Value::Null).with_zones()
+        Start::authored(
+            &InitialState::blank(title, minor),
+            json!({ "zones": DEFAULT_ZONE_COUNT }),
+        )
     }
 
     /// A sample that was written by hand. The others are dumps. In released links and in elements, it has no zones.
@@ -99,29 +102,6 @@ impl Start {
             }
         }
         Some(Start::of_authored_file(file))
-    }
-
-    /// Gives an authored cluster the default zones, unless it lists a Node or binds a Pod to one. Among other Nodes, such
-    /// a Pod would be deleted as an orphan.
-    pub fn with_zones(mut self) -> Self {
-        let names_node = |object: &Value| {
-            let spec = &object["spec"];
-            let pod_specs = [
-                spec,
-                &spec["template"]["spec"],
-                &spec["jobTemplate"]["spec"]["template"]["spec"],
-            ];
-            object["kind"] == "Node"
-                || pod_specs
-                    .iter()
-                    .any(|spec| spec["nodeName"].as_str().is_some_and(|name| !name.is_empty()))
-        };
-        if let Start::Authored(file, _) = &mut self
-            && !file["objects"].as_array().into_iter().flatten().any(names_node)
-        {
-            file["zones"] = DEFAULT_ZONE_COUNT.into();
-        }
-        self
     }
 
     pub fn is_example(&self) -> bool {

@@ -5,6 +5,7 @@ use super::start::DEFAULT_ZONE_COUNT;
 use super::{EditableStart, MAX_NODES};
 use kubeloupe_core::Set;
 use kubeloupe_core::object::merge_fields;
+use kubeloupe_formats::imported::is_assumed;
 use kubeloupe_formats::limits::Limit;
 use kubeloupe_formats::scenario::zones::{self, Zone};
 use kubeloupe_formats::text::Lang;
@@ -32,6 +33,41 @@ impl EditableStart {
 
     pub fn add_zone(&mut self, name: &str) {
         self.edit_provided(|zones| zones.push(Zone::new(name)));
+        self.complete_assumed_nodes(name);
+    }
+
+    /// If the provided Nodes have assumed labels or resources, gives those to the zone's new Nodes too.
+    fn complete_assumed_nodes(&mut self, zone: &str) -> Option<()> {
+        let zones = self.provided();
+        let own = zones.iter().find(|other| other.name == zone)?;
+        let listed = |name: &str| {
+            self.objects()
+                .iter()
+                .find(|object| is_node(object) && meta(object, "name") == name)
+        };
+        let model = [own]
+            .into_iter()
+            .chain(&zones)
+            .find_map(|zone| listed(&node_name(&zone.name, 1)).filter(|node| is_assumed(node)))?;
+        let names = (1..=own.nodes)
+            .map(|number| node_name(zone, number))
+            .filter(|name| listed(name).is_none());
+        let nodes = Vec::from_iter(names.map(|name| {
+            let mut node = node_like(model, &name);
+            node["metadata"]["annotations"] = model["metadata"]["annotations"].clone();
+            for value in node["metadata"]["labels"]
+                .as_object_mut()
+                .into_iter()
+                .flat_map(|labels| labels.values_mut())
+            {
+                if value == zone_of(model) {
+                    *value = zone.into();
+                }
+            }
+            node
+        }));
+        self.objects_mut().extend(nodes);
+        Some(())
     }
 
     /// Adds nodes like the zone's others, or removes its last ones. A count of 0 removes the zone. The error is a
@@ -54,6 +90,7 @@ impl EditableStart {
             .take(count - own.len());
         if let Some(index) = self.provided().iter().position(|other| other.name == zone) {
             self.edit_provided(|zones| zones[index].nodes = numbers.last().unwrap_or_default());
+            self.complete_assumed_nodes(zone);
         } else if let Some(model) = self
             .objects()
             .iter()
@@ -197,7 +234,7 @@ fn zone_of(node: &Value) -> &str {
 /// A label's value can be empty, and can have characters that a name cannot.
 fn node_name(zone: &str, number: u32) -> String {
     let stem = if zone.is_empty() { "node" } else { zone };
-    format!("{}-{number:02}", stem.to_lowercase().replace('_', "-"))
+    format!("{}-{number:02}", zones::node_stem(stem))
 }
 
 /// A healthy Node with the labels, the size and the custom taints of `model`.

@@ -1,7 +1,7 @@
 //! Recognises scenario files among the inputs.
 
 use super::{Input, Inputs};
-use crate::state::scenario::is_file;
+use crate::state::scenario::{is_file, path_in_folder};
 use crate::state::share::snapshot_controllers;
 use crate::state::{ScenarioSource, SharedCluster};
 use kubeloupe_core::versions::SUPPORTED_MINORS;
@@ -49,9 +49,11 @@ impl Inputs {
             // An unreferenced file would be dropped silently. An invalid scenario reports its own error later.
             let needed = files_needed(text, Limits::default());
             if let Ok(named) = needed
-                && !others
-                    .iter()
-                    .all(|other| named.iter().any(|name| is_file(&other.name, name)))
+                && !others.iter().all(|other| {
+                    named
+                        .iter()
+                        .any(|name| is_file(&other.name, name) || path_in_folder(&other.name, name).is_some())
+                })
             {
                 return None;
             }
@@ -102,7 +104,8 @@ pub(super) fn is_scenario_text(name: &str, text: &str) -> bool {
 
 /// Whether a scenario only deletes some of its objects at time 0, all with one policy.
 fn is_planned_deletion(scenario: &Value) -> bool {
-    const FIELDS: [&str; 10] = [
+    const FIELDS: [&str; 11] = [
+        "imported",
         "zones",
         "authored",
         "snapshot",

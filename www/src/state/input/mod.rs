@@ -11,6 +11,7 @@ use super::share::snapshot_controllers;
 use crate::cluster::Sample;
 use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_formats::dump::{Epoch, FileSkipReason};
+use kubeloupe_formats::scenario::application::{DumpPolicy, ManifestReader};
 use serde_json::{Value, json};
 use std::borrow::Cow;
 
@@ -100,18 +101,30 @@ impl Inputs {
         }
     }
 
-    /// A copy of the files, if they are small enough to be manifests that someone wrote.
-    pub fn manifests(&self) -> Option<Vec<(String, Vec<u8>)>> {
+    /// The names and contents of the files that the prompt can read.
+    pub fn small_files(&self) -> Vec<(String, Vec<u8>)> {
         const MAX_BYTES: usize = 1 << 20;
-        let size: usize = self.files.iter().map(|file| file.bytes.len()).sum();
-        let is_small = size <= MAX_BYTES && self.files.iter().all(|file| file.blob.is_none());
-        is_small.then(|| {
-            Vec::from_iter(
-                self.files
-                    .iter()
-                    .map(|file| (file.name.clone(), file.bytes.to_vec())),
-            )
-        })
+        let files = self
+            .files
+            .iter()
+            .filter(|file| file.blob.is_none() && file.bytes.len() <= MAX_BYTES);
+        files
+            .map(|file| (file.name.clone(), file.bytes.to_vec()))
+            .collect()
+    }
+
+    pub fn manifest_reader(&self) -> ManifestReader<'_> {
+        let mut reader = ManifestReader::new(DumpPolicy::UseNodes, Default::default());
+        for file in &self.files {
+            match &file.blob {
+                Some(blob) => reader.add_streamed(&file.name, blob.size() as u64, file.found),
+                None => reader.add(&file.name, &*file.bytes, file.found),
+            }
+        }
+        for (name, reason) in &self.skipped {
+            reader.note_skipped_file(name, *reason);
+        }
+        reader
     }
 
     pub fn title(&self) -> String {

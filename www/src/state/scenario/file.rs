@@ -5,7 +5,8 @@ use kubeloupe_engine::figure::Framing;
 use kubeloupe_formats::input::Source as Text;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::scenario::{
-    Scenario, read_scenario_as, read_scenario_without_reconcilers, with_actions,
+    Scenario, application::pack_folder, read_scenario_as, read_scenario_without_reconcilers,
+    read_with_assumptions, with_actions,
 };
 use kubeloupe_formats::text::{Lang, describe_error};
 use kubeloupe_formats::versions::VersionChoice;
@@ -52,13 +53,37 @@ impl ScenarioSource {
     /// The file as JSON in the long form, without `until`, `expect` and `lesson`.
     pub fn expanded(&self) -> Option<Value> {
         let text = self.written();
+        let source = Text {
+            name: &self.name,
+            bytes: text.as_bytes(),
+        };
+        let file = with_actions(source, Vec::new())?;
+        if file["assume"] != true {
+            return Some(file);
+        }
+        let text = read_with_assumptions(source, &mut |name| self.load(name, Lang::En), Limits::default())
+            .ok()?
+            .to_string();
         with_actions(
             Text {
-                name: &self.name,
                 bytes: text.as_bytes(),
+                ..source
             },
             Vec::new(),
         )
+    }
+
+    /// The bytes of an entry of the scenario's `files`.
+    fn load(&self, name: &str, lang: Lang) -> Result<Vec<u8>, String> {
+        let file = self.files.iter().find(|(given, _)| is_file(given, name));
+        let in_folder = self
+            .files
+            .iter()
+            .filter_map(|(given, bytes)| Some((path_in_folder(given, name)?, &**bytes)));
+        let bytes = file
+            .map(|(_, bytes)| bytes.clone())
+            .or_else(|| pack_folder(in_folder));
+        bytes.ok_or_else(|| tr!(lang, scenario_needs_file).to_owned())
     }
 
     pub fn is_json(&self) -> bool {
@@ -134,11 +159,7 @@ impl ScenarioSource {
             minor: self.minor,
             ..VersionChoice::default()
         };
-        let mut loader = |name: &str| {
-            let file = self.files.iter().find(|(given, _)| is_file(given, name));
-            let missing = || tr!(language, scenario_needs_file).to_owned();
-            file.map(|(_, bytes)| bytes.clone()).ok_or_else(missing)
-        };
+        let mut loader = |name: &str| self.load(name, language);
         let text = Text {
             name: &self.name,
             bytes: self.text.as_bytes(),
@@ -163,6 +184,12 @@ impl ScenarioSource {
 pub fn is_file(given: &str, named: &str) -> bool {
     let named = named.trim_start_matches("./");
     given == named || given.ends_with(&format!("/{named}"))
+}
+
+/// The path of an opened file in a folder that a scenario references.
+pub fn path_in_folder<'p>(given: &'p str, folder: &str) -> Option<&'p str> {
+    let folder = folder.trim_start_matches("./").trim_end_matches('/');
+    (given.strip_prefix(&format!("{folder}/"))).or_else(|| Some(given.split_once(&format!("/{folder}/"))?.1))
 }
 
 #[cfg(test)]

@@ -6,6 +6,6 @@ mod preset;
 mod preview;
 
 pub use example::ExampleScenario;
-pub use file::{ScenarioSource, is_file};
+pub use file::{ScenarioSource, is_file, path_in_folder};
 pub use preset::Preset;
 pub use preview::{OpenScenario, PreviewedScenario, ScenarioPreview};

@@ -10,21 +10,18 @@ use kubeloupe_core::job::WorkBudget;
 use kubeloupe_core::object::{KindId, Names, builtin_kinds};
 use kubeloupe_core::sim::Config;
 use kubeloupe_engine::document::initial::{InitialState, declare_kinds};
-use kubeloupe_formats::dump::{Dump, DumpReader, Note, Options, Progress, Skipped};
+use kubeloupe_formats::LoadError;
+use kubeloupe_formats::dump::{Dump, DumpReader, Note, Options};
 use kubeloupe_formats::live::LiveSnapshot;
 use kubeloupe_formats::text::{Lang, describe_error, describe_note};
 use kubeloupe_formats::versions::InferredVersion;
-use kubeloupe_formats::{LoadError, Problem};
 use serde_json::Value;
 use std::sync::Arc;
 
-pub struct DumpParser {
+pub struct DumpParser<'a> {
     title: String,
     language: Lang,
-    reader: DumpReader<'static>,
-    lacks_yaml: bool,
-    /// The reader skips manifests that have only `generateName`, but they are applied afterwards.
-    may_generate_names: bool,
+    pub reader: DumpReader<'a>,
     inferred_version: Option<InferredVersion>,
     controllers: Option<ControllerSet>,
     scenario: Value,
@@ -43,9 +40,9 @@ pub struct ParsedDump {
     listed: Set<KindId>,
 }
 
-impl DumpParser {
+impl<'a> DumpParser<'a> {
     /// Starts to read files as a cluster of version 1.`minor`. Errors are messages in `language`.
-    pub fn new(inputs: Inputs, minor: u32, language: Lang) -> Self {
+    pub fn new(inputs: &'a Inputs, minor: u32, language: Lang) -> Self {
         let mut names = Names::default();
         let kinds = builtin_kinds(&mut names, minor);
         let mut cluster = Cluster {
@@ -56,9 +53,6 @@ impl DumpParser {
         };
         declare_kinds(&mut cluster, &inputs.scenario["kinds"]);
         let title = inputs.title();
-        let mut manifests = inputs.manifests().into_iter().flatten();
-        let may_generate_names =
-            manifests.any(|(_, bytes)| String::from_utf8_lossy(&bytes).contains("generateName"));
         let options = Options {
             epoch: inputs.epoch,
             ..Options::default()
@@ -67,55 +61,24 @@ impl DumpParser {
         if inputs.controllers.is_none() {
             reader.keep_shared_uids();
         }
-        for file in inputs.files {
-            match file.blob {
-                Some(blob) => reader.add_streamed(file.name, blob.size() as u64, file.found),
-                None if file.found => reader.add_from_folder(file.name, file.bytes),
-                None => reader.add(file.name, file.bytes),
+        for file in &inputs.files {
+            match &file.blob {
+                Some(blob) => reader.add_streamed(&file.name, blob.size() as u64, file.found),
+                None if file.found => reader.add_from_folder(&file.name, &*file.bytes),
+                None => reader.add(&file.name, &*file.bytes),
             }
         }
-        for (name, why) in inputs.skipped {
-            reader.note_skipped_file(name, why);
+        for (name, why) in &inputs.skipped {
+            reader.note_skipped_file(name, *why);
         }
         DumpParser {
             title,
             language,
             reader,
-            lacks_yaml: false,
-            may_generate_names,
             inferred_version: None,
             controllers: inputs.controllers,
-            scenario: inputs.scenario,
+            scenario: inputs.scenario.clone(),
         }
-    }
-
-    /// Parses about `bytes` more bytes.
-    pub fn advance(&mut self, bytes: usize) -> Result<Progress, String> {
-        let read = self.reader.advance(bytes);
-        read.map_err(|error| {
-            self.lacks_yaml = error.problem == Problem::YamlNotBuiltIn;
-            self.refuse(&error)
-        })
-    }
-
-    /// The index of the streamed file whose next chunk is needed, if any.
-    pub fn wanted(&self) -> Option<usize> {
-        self.reader.awaited_source()
-    }
-
-    /// Supplies the next chunk of that file. An empty chunk ends it.
-    pub fn supply(&mut self, chunk: &[u8]) {
-        self.reader.supply(chunk);
-    }
-
-    /// Clears [`DumpParser::lacks_yaml`], once the parser is loaded.
-    pub fn resume(&mut self) {
-        self.lacks_yaml = false;
-    }
-
-    /// Whether the last error was that the YAML parser is not loaded. Reading can resume once it is.
-    pub fn lacks_yaml(&self) -> bool {
-        self.lacks_yaml
     }
 
     /// Switches to the version that the objects indicate, if any. Call it once everything is read.
@@ -123,7 +86,8 @@ impl DumpParser {
         self.inferred_version = self.reader.infer_version();
     }
 
-    fn refuse(&self, error: &LoadError) -> String {
+    /// The message for an error in these files.
+    pub fn refuse(&self, error: &LoadError) -> String {
         let why = describe_error(error, self.language);
         format!("{} {why}", tr!(self.language, open_failed, name = self.title))
     }
@@ -133,7 +97,7 @@ impl DumpParser {
         kubeloupe_core::job::run_to_completion(self.finish_in_slices(&mut WorkBudget::default()))
     }
 
-    /// Returns the objects. Call it when [`DumpParser::advance`] reports that it is done.
+    /// Returns the objects. Call it when the reader reports that it is done.
     pub async fn finish_in_slices(self, work_budget: &mut WorkBudget) -> Result<ParsedDump, String> {
         let DumpParser {
             title,
@@ -142,22 +106,11 @@ impl DumpParser {
             controllers,
             inferred_version,
             scenario,
-            may_generate_names,
-            ..
         } = self;
         let refuse = |why: &str| format!("{} {why}", tr!(language, open_failed, name = title));
         let (cluster, dump) = reader.finish_in_slices(work_budget).await;
         let dump = dump.map_err(|error| refuse(&describe_error(&error, language)))?;
-        let is_unnamed = |note: &Note| {
-            matches!(
-                note,
-                Note::Skipped {
-                    why: Skipped::NoName,
-                    ..
-                }
-            )
-        };
-        if dump.objects.is_empty() && !(may_generate_names && dump.notes.iter().any(is_unnamed)) {
+        if dump.objects.is_empty() {
             // If everything was skipped, report the first reason.
             let omitted = dump.notes.iter().find(|note| {
                 matches!(

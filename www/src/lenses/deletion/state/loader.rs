@@ -6,10 +6,10 @@ use super::BATCH_STEPS;
 use super::forecast::ForecastStore;
 use super::playback::PlaybackStore;
 use super::workspace::WorkspaceStore;
-use crate::browser::{BlobChunks, load_sample, load_yaml, needs_yaml};
+use crate::browser::{load_yaml, needs_yaml};
 use crate::cluster::Source;
-use crate::lenses::deletion::model::{DumpParser, InitialState, Workspace};
-use crate::state::{Busy, Inputs, Lens, ScenarioPreview, Setup};
+use crate::lenses::deletion::model::Workspace;
+use crate::state::{Busy, Lens, ScenarioPreview, Setup};
 use crate::store::{Activity, ClusterStore, DocumentStore, Origin, ShellStore, Stores};
 use crate::ui::{Job, JobSlot, paint};
 use kubeloupe_core::analyse::Cascade;
@@ -22,9 +22,6 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use std::sync::Arc;
 use web_sys::{AbortController, AbortSignal};
-
-/// The number of bytes that are parsed between two checks for the end of a time slice.
-const BATCH_BYTES: usize = 16 << 10;
 
 /// A cluster that is ready to replace the open one.
 pub struct LoadedCluster {
@@ -159,45 +156,6 @@ impl Loader {
             Some(source) if source.inferred_version.is_some() => self.shell.preferred_minor(),
             _ => state.minor,
         }
-    }
-
-    /// Parses a dump. Without `minor`, the version is inferred if possible.
-    pub async fn read(&self, job: &mut Job, inputs: Inputs, minor: Option<u32>) -> Option<InitialState> {
-        paint().await;
-        let lang = self.shell.language();
-        let inputs = load_sample(inputs, lang).await;
-        job.ensure_active()?;
-        let inputs = self.or_report(inputs)?;
-        let mut chunks = BlobChunks::new(&inputs.files);
-        let mut parser = DumpParser::new(inputs, minor.unwrap_or_else(|| self.default_minor()), lang);
-        loop {
-            let supplied = match parser.wanted() {
-                Some(index) => chunks.next(index, lang).await.map(|chunk| parser.supply(chunk)),
-                None => Ok(()),
-            };
-            let result = supplied.and_then(|()| parser.advance(BATCH_BYTES));
-            let yielded = job.checkpoint().await?;
-            if result.is_err() && parser.lacks_yaml() {
-                self.require_yaml(job).await?;
-                parser.resume();
-                continue;
-            }
-            let progress = self.or_report(result)?;
-            if progress.done {
-                break;
-            }
-            if yielded {
-                self.show_progress(Busy::Reading(progress.read, progress.added));
-            }
-        }
-        if minor.is_none() {
-            parser.infer_version();
-        }
-        let read = job
-            .run(parser.finish_in_slices(&mut WorkBudget::default()))
-            .await?;
-        job.run(self.or_report(read)?.into_state(&mut WorkBudget::default()))
-            .await
     }
 
     /// Reads the scenario of a setup. An observed cluster has none.

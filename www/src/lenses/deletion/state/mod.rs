@@ -9,6 +9,7 @@ mod forecast;
 mod hooks;
 mod loader;
 mod playback;
+mod reading;
 mod workspace;
 
 pub use drawing::{DrawingContent, DrawingState, DrawingStorage, MAX_TITLE_CHARS, open_drawing};

@@ -125,8 +125,7 @@ fn scenario_key_is_recognised_in_every_syntax() {
 
 /// The start of pasted text.
 fn pasted(text: &str) -> Option<Start> {
-    let inputs = Inputs::one("hello.yaml", text.as_bytes().to_vec());
-    authored_manifests(&inputs.manifests().unwrap(), &read_state(inputs))
+    Start::of_manifests(text, false)
 }
 
 fn workload(kind: &str, replicas: u32) -> String {

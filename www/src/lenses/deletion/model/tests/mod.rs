@@ -32,8 +32,12 @@ fn read(inputs: Inputs) -> Result<ParsedDump, String> {
 }
 
 fn read_for(inputs: Inputs, minor: u32) -> Result<ParsedDump, String> {
-    let mut parser = DumpParser::new(inputs, minor, Lang::En);
-    while !parser.advance(1 << 10)?.done {}
+    let mut parser = DumpParser::new(&inputs, minor, Lang::En);
+    while parser
+        .reader
+        .advance(1 << 10)
+        .is_ok_and(|progress| !progress.done)
+    {}
     parser.finish()
 }
 

@@ -31,13 +31,8 @@ fn cluster(random: &mut Random) -> Opened {
         workload("Deployment", "web"),
         workload("StatefulSet", "db"),
     ];
-    let inputs = Inputs::one(
-        "cluster.json",
-        json!({"apiVersion": "v1", "kind": "List", "items": items})
-            .to_string()
-            .into_bytes(),
-    );
-    Opened::new(authored_manifests(&inputs.manifests().unwrap(), &read_state(inputs)).unwrap())
+    let list = json!({"apiVersion": "v1", "kind": "List", "items": items});
+    Opened::new(Start::of_manifests(&list.to_string(), false).unwrap())
 }
 
 /// The number before the first of `words` in `text`, or 0.

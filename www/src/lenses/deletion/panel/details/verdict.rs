@@ -5,8 +5,12 @@ use crate::components::{FateMark, RuleLink};
 use crate::text::{explain, format_time, kind_and_name, outcome_sentence};
 use kubeloupe_core::analyse::{ObjectOutcome, Verdict, WaitsFor};
 use kubeloupe_core::object::DiscoveryFailure;
+use kubeloupe_core::object::Object;
+use kubeloupe_core::sim::World;
 use kubeloupe_core::sorted::sort_by_key;
+use kubeloupe_formats::imported;
 use kubeloupe_formats::text::{Lang, assumption};
+use std::sync::Arc;
 use yew::prelude::*;
 
 const MAX_ROWS: usize = 24;
@@ -30,6 +34,8 @@ pub fn section(
     let later = outcomes.and_then(|outcomes| Some((outcomes, outcomes.finalized_verdict(id)?)));
     let note = if catalog.is_absent(id) {
         Some(tr!(lang, details_absent))
+    } else if subject.read(is_assumed) == Some(true) {
+        Some(tr!(lang, details_assumed))
     } else if catalog.is_created(id) {
         Some(tr!(lang, details_created))
     } else if catalog.is_implied(id) {
@@ -47,6 +53,13 @@ pub fn section(
             }
         </>
     }
+}
+
+fn is_assumed(world: &World, object: &Arc<Object>) -> bool {
+    let manifest = world
+        .manifest(object)
+        .and_then(|manifest| manifest.json.parse().ok());
+    manifest.is_some_and(|manifest| imported::is_assumed(&manifest))
 }
 
 fn has_happened(fate: ObjectOutcome, live: ObjectStatus, is_end: bool) -> bool {

@@ -3,7 +3,7 @@
 use super::runs::assert_matches_run;
 use super::*;
 use crate::cluster::Sample;
-use crate::lenses::deletion::model::{Edit, MenuAction, edited, read_state};
+use crate::lenses::deletion::model::{Edit, MenuAction, edited};
 use crate::lenses::nodes::text::caption;
 use crate::ui::Move;
 use kubeloupe_engine::document::{ChangeName, RunMoment};
@@ -31,9 +31,7 @@ const BOUND_POD: &str = "
 ";
 
 pub fn manifests(text: &str) -> NodesState {
-    let inputs = Inputs::one("app.yaml", text.as_bytes().to_vec());
-    let start = authored_manifests(&inputs.manifests().unwrap(), &read_state(inputs)).unwrap();
-    opened_setup(Setup::new(start.with_zones()))
+    opened_setup(Setup::new(Start::of_manifests(text, true).unwrap()))
 }
 
 pub fn sample(has_zones: bool) -> NodesState {

@@ -1,0 +1,92 @@
+//! A scenario's `files` and `assume`, as `kubeloupe run` reads them.
+
+use super::{REPORTS, assert_says, case};
+use crate::common::source;
+use crate::scheduler::workload;
+use kubeloupe_engine::ScenarioFile;
+use kubeloupe_engine::lesson::{Script, for_run, inline_files};
+use kubeloupe_formats::scenario::{RunOptions, ScenarioRun, read_scenario};
+
+fn load(name: &str) -> Result<Vec<u8>, String> {
+    std::fs::read(format!("{REPORTS}/{name}")).map_err(|error| error.to_string())
+}
+
+/// The JSON of the result.
+fn run(text: &str) -> String {
+    let text = inline_files(source(text), &mut load)
+        .unwrap()
+        .unwrap_or(text.into());
+    let script = for_run(source(&text), || Script::read(source(&text), None)).unwrap();
+    let scenario = ScenarioFile::new("a.json", script.scenario_with_commands().unwrap())
+        .read()
+        .unwrap();
+    let mut run = ScenarioRun::new(&scenario, RunOptions::default());
+    assert!(run.advance(u64::MAX));
+    run.report().to_json()
+}
+
+#[test]
+fn scenario_assumes_only_if_it_asks() {
+    let text = case("303-secret-is-kept-out-of-git");
+    assert_says(
+        &run(&text),
+        &[
+            r#""result":"interrupted""#,
+            "Assumed: Secret default/web-login exists. Deployment default/web needs this.",
+        ],
+    );
+    assert_says(
+        &run(&text.replace("assume: true", "")),
+        &[r#""result":"unready""#, "Secret web-login is missing"],
+    );
+}
+
+#[test]
+fn both_forms_of_a_scenario_assume_for_their_files() {
+    let files = "assume: true\nfiles: [308-helm-test-pod-is-the-worst-result.yaml]\n";
+    let result = run(&format!("{files}steps: [fail: zone-a]"));
+    assert_says(&result, &["shop-test-connection is not installed"]);
+    assert!(!result.contains("shop-test-connection\""));
+    let read = |fields: &str| {
+        read_scenario(
+            source(&format!("kubeloupe: v1\n{files}{fields}")),
+            &mut load,
+            Default::default(),
+        )
+    };
+    assert!(read("authored: true").unwrap().config.has_zones());
+    assert_says(&read("").unwrap_err().to_string(), &["Add \"authored: true\""]);
+}
+
+#[test]
+fn error_in_a_listed_file_names_that_file() {
+    let figure = "files: [304-error-names-a-line-that-does-not-exist.yaml]\nsteps: [say: a]";
+    let error = inline_files(source(figure), &mut load).unwrap_err();
+    assert_says(
+        &error.to_string(),
+        &["does-not-exist.yaml, line 20: Deployment web", "env[0].value"],
+    );
+    let error = inline_files(source(figure), &mut |_| Ok(b"kind: Pod\n  a: b".into())).unwrap_err();
+    assert_says(&error.to_string(), &["does-not-exist.yaml", "line 2"]);
+}
+
+#[test]
+fn misspelled_kind_gets_a_note() {
+    assert_says(
+        &run(&case("311-misspelled-kind")),
+        &["DEPLOYMENT default/web", "Did you mean apps/v1 Deployment?"],
+    );
+}
+
+#[test]
+fn size_limits_of_a_figure_do_not_apply_to_a_run() {
+    let objects = serde_json::Value::from_iter(
+        (0..30).map(|number| workload("Deployment", &format!("web{number}"), 1, "")),
+    );
+    let text = format!(
+        "objects: {objects}\nsteps: [kubectl: kubectl delete deploy web7]\n#{}",
+        "-".repeat(300_000)
+    );
+    assert!(Script::read(source(&text), None).is_err());
+    assert_says(&run(&text), &[r#""fate":"deleted""#]);
+}

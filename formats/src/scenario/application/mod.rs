@@ -1,0 +1,18 @@
+//! Loads an application's manifests, for the app, for a scenario's `files` and for the command line.
+//!
+//! A [`ManifestReader`] finds the objects and their places, and decides whether they are manifests or a dump. It
+//! returns an [`Application`], whose objects go into a scenario. [`assume`] then adds what they refer to and lack.
+
+mod assumptions;
+mod collector;
+mod entry;
+mod files;
+mod namespaces;
+mod reader;
+mod rendering;
+
+pub(super) use assumptions::place_in_namespaces;
+pub use assumptions::{assume, set_assumption};
+pub(super) use files::read_listed;
+pub use files::{find_listed, pack_folder, read_whole};
+pub use reader::{Application, DumpPolicy, ManifestReader};

@@ -1,0 +1,67 @@
+//! Decides which objects belong in a namespace, and in which.
+
+use crate::manifest::kinds::{built_in_kind, group_of};
+use serde_json::Value;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The namespaces of Kubernetes itself.
+pub(super) const SYSTEM_NAMESPACES: [&str; 3] = ["kube-system", "kube-public", "kube-node-lease"];
+
+pub(super) fn text(value: &Value) -> &str {
+    value.as_str().unwrap_or_default()
+}
+
+pub(super) fn name_of(manifest: &Value) -> &str {
+    text(&manifest["metadata"]["name"])
+}
+
+pub(super) fn namespace_of(manifest: &Value) -> &str {
+    text(&manifest["metadata"]["namespace"])
+}
+
+pub(super) struct Scopes {
+    /// Whether each custom kind is namespaced, by its group and name.
+    custom: BTreeMap<[String; 2], bool>,
+    /// The only namespace that the objects name, or else `default`.
+    pub(super) own_namespace: String,
+}
+
+impl Scopes {
+    pub(super) fn new<'m>(objects: impl Iterator<Item = &'m Value> + Clone) -> Self {
+        let mut scopes = Scopes {
+            custom: BTreeMap::new(),
+            own_namespace: "default".into(),
+        };
+        for object in objects.clone() {
+            let spec = &object["spec"];
+            if object["kind"] == "CustomResourceDefinition" {
+                let key = [&spec["group"], &spec["names"]["kind"]].map(|field| text(field).to_owned());
+                scopes.custom.insert(key, spec["scope"] != "Cluster");
+            } else if !namespace_of(object).is_empty() {
+                scopes.custom.entry(kind_key(object)).or_insert(true);
+            }
+        }
+        let names = objects.map(|object| match scopes.is_namespaced(object) {
+            true => namespace_of(object),
+            false if object["kind"] == "Namespace" => name_of(object),
+            false => "",
+        });
+        let names =
+            BTreeSet::from_iter(names.filter(|name| !name.is_empty() && !SYSTEM_NAMESPACES.contains(name)));
+        if let (1, Some(&name)) = (names.len(), names.first()) {
+            scopes.own_namespace = name.to_owned();
+        }
+        scopes
+    }
+
+    pub(super) fn is_namespaced(&self, object: &Value) -> bool {
+        built_in_kind(object).map_or_else(
+            || self.custom.get(&kind_key(object)) == Some(&true),
+            |kind| kind.is_namespaced,
+        )
+    }
+}
+
+fn kind_key(object: &Value) -> [String; 2] {
+    [group_of(object), text(&object["kind"])].map(String::from)
+}

@@ -1,0 +1,339 @@
+//! Reads files, folders and archives, and decides which of their objects are applied.
+
+use super::collector::{Collection, Collector};
+use super::entry::{Entry, drop_server_fields, is_exported, pod_template, ready_node, remove};
+use super::namespaces::{Scopes, name_of, namespace_of, text};
+use crate::catalogue::Lang;
+use crate::dump::{FileSkipReason, Note, Progress};
+use crate::error::{Issue, LoadError, Problem};
+use crate::imported::{Defect, FileLine, ImportNote, MAX_MANIFEST_BYTES, object_name};
+use crate::input::{Context, Feed, source_error};
+use crate::limits::Limits;
+use crate::manifest::kinds::{built_in_kind, group_of};
+use crate::text::describe_note;
+use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_core::object::Names;
+use serde_json::{Value, json};
+use std::borrow::Cow;
+use std::collections::BTreeMap;
+
+const SLICE_BYTES: usize = 1 << 16;
+
+/// What becomes of objects that were exported from a cluster.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum DumpPolicy {
+    /// Manifests run on the Nodes of a dump. Without a dump, exported objects become manifests.
+    UseNodes,
+    /// They are all kept as they are.
+    Keep,
+    /// Input that includes a dump is no application. Without a dump, exported objects are kept as they are.
+    Decline,
+}
+
+/// Reads manifests in slices. Its methods work like those of a [`DumpReader`](crate::dump::DumpReader).
+pub struct ManifestReader<'a> {
+    feed: Feed<'a>,
+    names: Names,
+    limits: Limits,
+    policy: DumpPolicy,
+    found: Collection,
+}
+
+/// The objects of some manifests, without the values of Secrets.
+#[derive(Debug, Default)]
+pub struct Application {
+    pub objects: Vec<Value>,
+    pub imported: Vec<ImportNote>,
+    /// The notes about text and files without objects, which need not be stored.
+    pub notes: Vec<Note>,
+}
+
+impl<'a> ManifestReader<'a> {
+    pub fn new(policy: DumpPolicy, limits: Limits) -> Self {
+        let mut found = Collection::default();
+        found.keeps_dumps = policy == DumpPolicy::Keep;
+        ManifestReader {
+            feed: Feed::default(),
+            names: Names::default(),
+            limits,
+            policy,
+            found,
+        }
+    }
+
+    pub fn add(&mut self, name: &str, bytes: impl Into<Cow<'a, [u8]>>, skip_if_invalid: bool) {
+        self.feed.add(name.into(), bytes.into(), skip_if_invalid);
+    }
+
+    pub fn add_streamed(&mut self, name: &str, size: u64, skip_if_invalid: bool) {
+        self.feed.add_streamed(name.into(), size, skip_if_invalid);
+    }
+
+    pub fn note_skipped_file(&mut self, name: &str, reason: FileSkipReason) {
+        self.found.sources.note_skipped_file(name.into(), reason);
+    }
+
+    pub fn awaited_source(&self) -> Option<usize> {
+        self.feed.awaited_source()
+    }
+
+    pub fn supply(&mut self, chunk: &[u8]) {
+        self.feed.supply(chunk);
+    }
+
+    pub fn advance(&mut self, bytes: usize) -> Result<Progress, LoadError> {
+        let mut context = Context::new(&mut self.names, self.limits);
+        (context.keep_workload_fields, context.keep_node_fields) = (true, true);
+        let result = self.feed.advance(
+            &mut Collector {
+                context,
+                found: &mut self.found,
+            },
+            bytes,
+        );
+        let done = result.map_err(|error| match self.found.tools.notes().first() {
+            Some(note) if error.problem != Problem::YamlNotBuiltIn => failure(note),
+            _ => error,
+        })?;
+        if self.found.whole_bytes() > MAX_MANIFEST_BYTES && !self.is_dump() {
+            return Err(source_error(
+                self.found.sources.source_name(),
+                Issue::ManifestsTooLarge.into(),
+            ));
+        }
+        let (read, added) = self.feed.progress();
+        let done = done
+            || self.is_dump()
+                && (self.policy == DumpPolicy::Decline || self.found.whole_bytes() > MAX_MANIFEST_BYTES);
+        Ok(Progress {
+            read,
+            added,
+            objects: self.found.entries.len(),
+            done,
+        })
+    }
+
+    /// Whether the input has a dump, which no manifests run on.
+    fn is_dump(&self) -> bool {
+        self.found.has_dump
+            && match self.policy {
+                DumpPolicy::UseNodes => !self.found.has_own_workload(),
+                DumpPolicy::Keep => false,
+                DumpPolicy::Decline => true,
+            }
+    }
+
+    fn is_application(&self) -> bool {
+        let manifests = self.found.entries.iter().map(|entry| &entry.manifest);
+        let is_written =
+            |manifest: &&Value| !is_exported(manifest) && text(&manifest["metadata"]["uid"]).is_empty();
+        let written_count = manifests.clone().filter(is_written).count();
+        let has_workload = manifests
+            .clone()
+            .any(|manifest| manifest["kind"] != "Pod" && pod_template(manifest).is_some());
+        self.policy == DumpPolicy::Keep
+            || !self.is_dump()
+                && written_count > 0
+                && (has_workload || written_count >= self.found.exported_count)
+    }
+
+    /// Reads any remaining input. Returns `None` if it must be read as a dump. Invalid objects are skipped with a note,
+    /// unless that leaves none.
+    pub fn finish(self) -> Result<Option<Application>, LoadError> {
+        self.finish_with(true)
+    }
+
+    /// Unless `is_lenient`, input that must be corrected or rendered is an error.
+    pub(super) fn finish_with(mut self, is_lenient: bool) -> Result<Option<Application>, LoadError> {
+        while !self.advance(SLICE_BYTES)?.done && self.awaited_source().is_none() {}
+        let (is_application, policy, mut found) = (self.is_application(), self.policy, self.found);
+        let mut imported = found.tools.notes();
+        if !is_application && (imported.is_empty() || found.exported_count > 0) {
+            return Ok(None);
+        } else if let Some(note) = imported.first().filter(|_| !is_lenient) {
+            return Err(failure(note));
+        }
+
+        let mut entries = Vec::new();
+        for entry in found.entries {
+            let fault = entry
+                .fault
+                .as_ref()
+                .filter(|fault| is_lenient || !fault.is_listable);
+            let Some((fault, Some(cause))) = fault.map(|fault| (fault, fault.defect.clone())) else {
+                entries.push(entry);
+                continue;
+            };
+            let is_error = !is_lenient && !matches!(cause, Defect::Missing | Defect::UnknownKind(_));
+            let place = FileLine {
+                line: fault.line,
+                ..entry.place
+            };
+            let note = ImportNote::Skipped {
+                object: object_name(&entry.manifest),
+                place,
+                field: fault.field.clone(),
+                cause,
+            };
+            if is_error {
+                return Err(failure(&note));
+            }
+            imported.push(note);
+        }
+        if let Some(note) = imported.first().filter(|_| entries.is_empty()) {
+            return Err(failure(note));
+        }
+
+        found.sources.add_summary_notes();
+        let (damaged, notes): (Vec<_>, _) = found.sources.notes.into_iter().partition(Note::is_missing_input);
+        for note in damaged {
+            match &note {
+                Note::FileSkipped(error)
+                    if !is_lenient && matches!(error.problem, Problem::Syntax(_) | Problem::Truncated) =>
+                {
+                    return Err(error.clone());
+                }
+                _ => {
+                    let cluster = Cluster::default();
+                    imported.push(ImportNote::Unreadable {
+                        message: Lang::ALL.map(|lang| describe_note(&note, &cluster, lang)),
+                    });
+                }
+            }
+        }
+        if policy == DumpPolicy::UseNodes {
+            imported.extend(convert_exported(
+                &mut entries,
+                found.has_dump,
+                found.exported_count,
+            ));
+        }
+        let entries = without_duplicates(entries, policy == DumpPolicy::UseNodes, &mut imported);
+        let objects = Vec::from_iter(entries.into_iter().map(
+            |Entry {
+                 manifest,
+                 place,
+                 fault,
+             }| {
+                imported.extend(fault.map(|fault| ImportNote::FaultPlace {
+                    object: format!("{} {}", text(&manifest["kind"]), name_of(&manifest)),
+                    place: FileLine {
+                        line: fault.line,
+                        ..place
+                    },
+                }));
+                manifest
+            },
+        ));
+        Ok(Some(Application {
+            objects,
+            imported,
+            notes,
+        }))
+    }
+}
+
+fn failure(note: &ImportNote) -> LoadError {
+    source_error("", Issue::ImportFailed(json!(note).to_string()).into())
+}
+
+/// Applies [`DumpPolicy::UseNodes`] to the `count` exported objects of the input.
+fn convert_exported(entries: &mut Vec<Entry>, has_dump: bool, count: usize) -> Option<ImportNote> {
+    let (mut nodes, mut first) = (0, None);
+    entries.retain_mut(|Entry { manifest, .. }| {
+        if !is_exported(manifest) {
+            return true;
+        } else if !has_dump {
+            first.get_or_insert_with(|| object_name(manifest));
+            drop_server_fields(manifest);
+            return true;
+        }
+        let node = ready_node(manifest).filter(|_| manifest["kind"] == "Node");
+        node.map(|node| (*manifest, nodes) = (node, nodes + 1)).is_some()
+    });
+    match has_dump {
+        true => Some(ImportNote::DumpNodes {
+            nodes,
+            unused: count - nodes,
+        }),
+        false => first.map(|object| ImportNote::Exported { object, count }),
+    }
+}
+
+/// As with `kubectl apply`, the last definition of an object counts, unless it is invalid, as a patch is.
+fn without_duplicates(
+    entries: Vec<Entry>,
+    has_own_namespace: bool,
+    notes: &mut Vec<ImportNote>,
+) -> Vec<Entry> {
+    let scopes = Scopes::new(entries.iter().map(|entry| &entry.manifest));
+    let (mut kept, mut indexes) = (Vec::<Entry>::new(), BTreeMap::new());
+    for mut entry in entries {
+        // Kubernetes ignores the namespace of a cluster-scoped object.
+        if built_in_kind(&entry.manifest).is_some_and(|kind| !kind.is_namespaced) {
+            remove(&mut entry.manifest, "/metadata", &["namespace"]);
+        }
+        let manifest = &entry.manifest;
+        let namespace = match namespace_of(manifest) {
+            "" if has_own_namespace => &scopes.own_namespace,
+            "" => "default",
+            stated => stated,
+        };
+        let key = [
+            group_of(manifest),
+            text(&manifest["kind"]),
+            namespace,
+            name_of(manifest),
+        ]
+        .map(String::from);
+        // The reader of scenarios tells the copies of an exported object apart by their versions.
+        let is_comparable = !name_of(manifest).is_empty() && !is_exported(manifest);
+        let index = if is_comparable {
+            *indexes.entry(key).or_insert(kept.len())
+        } else {
+            kept.len()
+        };
+        let Some(used) = kept.get_mut(index) else {
+            kept.push(entry);
+            continue;
+        };
+        if entry.fault.is_none() || used.fault.is_some() {
+            std::mem::swap(used, &mut entry);
+        }
+        notes.push(ImportNote::Duplicate {
+            object: object_name(&used.manifest),
+            differs: used.manifest != entry.manifest,
+            used: used.place.clone(),
+            ignored: entry.place,
+        });
+    }
+    kept
+}
+
+impl Application {
+    /// Adds the objects to those of a scenario, in place of its `files`. Returns the notes that it does not store.
+    pub fn add_to(self, file: &mut Value) -> Vec<Note> {
+        remove(file, "", &["files"]);
+        let has_real_nodes =
+            (self.imported.iter()).any(|note| matches!(note, ImportNote::DumpNodes { nodes: 1.., .. }));
+        if has_real_nodes && file["nodes"].is_null() {
+            file["nodes"] = json!({ "zonalVolumes": true });
+        }
+        append(file, "objects", self.objects);
+        add_notes(file, self.imported);
+        self.notes
+    }
+}
+
+pub(super) fn append(file: &mut Value, field: &str, items: Vec<Value>) {
+    match &mut file[field] {
+        Value::Array(list) => list.extend(items),
+        absent => *absent = items.into(),
+    }
+}
+
+pub(super) fn add_notes(file: &mut Value, notes: Vec<ImportNote>) {
+    if !notes.is_empty() {
+        append(file, "imported", notes.iter().map(|note| json!(note)).collect());
+    }
+}

@@ -1,0 +1,63 @@
+### What was skipped and assumed when manifests were opened.
+
+import_helm = These files are a Helm chart, which must be rendered first. Run this command, and use its output instead:
+import_kustomize = These files are the input of Kustomize, whose patches and settings are not applied here. Render the folder that you deploy, and use the output instead:
+import_template = These files contain templates, which must be rendered first. For a Helm chart, run this command, and use its output instead:
+import_too_large = The manifests are larger than { $max } MiB. Open one application at a time, or leave out its CustomResourceDefinitions.
+import_skipped = { $place }: { $object } was skipped. { $cause }
+import_refused = { $place }: { $object } is invalid. { $cause }
+import_idle = { $object } does not run as it is written. { $cause }
+import_unnamed = An object
+import_missing = It has no { $field }. Add that field, or check its indentation.
+import_not_text = The field { $field } has a number or a boolean in place of text. Put the value in quotes.
+import_not_quantity = The field { $field } has a value that is not a quantity, such as 500m or 1Gi. Correct the value, or fill in its variable.
+import_not_base64 = The field { $field } is not encoded in base64. Encode the value, or move it to stringData.
+import_invalid = The field { $field } has a value of the wrong type or form. Check its indentation and quotes, and fill in any variable.
+import_too_many_replicas = It has more than { $max } replicas, which is the limit of the simulation. Lower spec.replicas.
+import_misspelled_kind = Kubernetes has no such kind in that apiVersion. Did you mean { $meant }?
+import_unknown_kind = Kubernetes has no such kind in that apiVersion. Check the spelling of both fields.
+import_duplicate = { $object } is defined twice. The definition at { $used } is used, and the one at { $ignored } is ignored. If they belong to different environments, open one at a time.
+import_dump_nodes =
+    { $unused ->
+        [0] The manifests run on the ready Nodes of the dump ({ $nodes }), which start empty.
+       *[other] The manifests run on the ready Nodes of the dump ({ $nodes }), which start empty. Its other objects ({ $unused }) are not used. To see those, open the dump alone.
+    }
+import_dump_without_nodes = The dump among these files has no ready Nodes, so its objects ({ $count }) are not used. To run the manifests on your Nodes, open them with the output of `kubectl get nodes -o yaml`.
+import_exported =
+    { $count ->
+        [one] { $object } was exported from a cluster. It is applied as a manifest, without its status.
+       *[other] { $count } objects, including { $object }, were exported from a cluster. They are applied as manifests, without their status.
+    }
+import_dump = The input is read as a dump of a cluster, because { $object } in { $file } has metadata.{ $field }. To apply objects as manifests, remove their uid, resourceVersion and timestamps.
+import_dump_by_uids = The input is read as a dump of a cluster, because every object has metadata.uid. To apply the objects as manifests, remove that field.
+import_not_authored = Only an authored cluster can have "assume". Add "authored: true".
+import_invalid_record = The field "imported" is damaged. kubeloupe writes it when it opens manifests, so remove it, or open them again.
+
+## Assumptions
+
+assumed_note = Assumed: { $statement } { $reason }
+assumed_note_off = No longer assumed: { $statement } { $reason }
+assumed_object = { $object } exists.
+assumed_keys =
+    { $count ->
+        [one] { $object } exists, with the key { $keys }.
+       *[other] { $object } exists, with the keys { $keys }.
+    }
+assumed_storage = { $object } exists, with the access mode { $mode }.
+assumed_target_namespace = Objects without a namespace are in { $name }.
+assumed_target_namespace_reason = This applies to { $objects }.
+assumed_replicas = { $workload } has { $count } replicas.
+assumed_replicas_reason = That is the minimum of { $autoscaler }. Scaling is not simulated.
+assumed_test_hook = { $object } is not installed.
+assumed_test_hook_reason = Helm creates it only when it tests a release.
+assumed_no_tests_title = no Helm tests
+assumed_zone = The cluster has the zone { $name }.
+assumed_label = Nodes have the label { $label }.
+assumed_resource = The Nodes have enough { $name }, even after a zone has failed.
+assumed_count = There are enough Nodes, even after a zone has failed.
+assumed_count_title = more Nodes
+assumed_needed_by =
+    { $count ->
+        [one] { $objects } needs this.
+       *[other] { $objects } need this.
+    }

@@ -1,0 +1,51 @@
+### What was skipped and assumed when manifests were opened.
+
+import_helm = 这些文件是 Helm chart，必须先渲染。请运行以下命令，并改用它的输出：
+import_kustomize = 这些文件是 Kustomize 的输入，其中的补丁和设置在这里不会生效。请渲染你实际部署的文件夹，并改用它的输出：
+import_template = 这些文件含有模板，必须先渲染。如果是 Helm chart，请运行以下命令，并改用它的输出：
+import_too_large = 清单超过了 { $max } MiB。请一次只打开一个应用，或去掉其中的 CustomResourceDefinition。
+import_skipped = { $place }：已跳过 { $object }。{ $cause }
+import_refused = { $place }：{ $object } 无效。{ $cause }
+import_idle = { $object } 无法按所写的内容运行。{ $cause }
+import_unnamed = 一个对象
+import_missing = 它没有 { $field }。请添加该字段，或检查它的缩进。
+import_not_text = 字段 { $field } 需要文本，却写成了数字或布尔值。请给该值加上引号。
+import_not_quantity = 字段 { $field } 中有一个值不是 500m 或 1Gi 这样的数量。请更正该值，或填入其中的变量。
+import_not_base64 = 字段 { $field } 没有用 base64 编码。请对该值编码，或把它移到 stringData。
+import_invalid = 字段 { $field } 的值类型或格式不对。请检查缩进和引号，并填入其中的变量。
+import_too_many_replicas = 它的副本数超过了模拟的上限 { $max }。请调低 spec.replicas。
+import_misspelled_kind = Kubernetes 的这个 apiVersion 中没有这种 kind。你是想写 { $meant } 吗？
+import_unknown_kind = Kubernetes 的这个 apiVersion 中没有这种 kind。请检查这两个字段的拼写。
+import_duplicate = { $object } 被定义了两次。采用的是 { $used } 的定义，{ $ignored } 的定义被忽略。如果它们属于不同的环境，请一次只打开一个。
+import_dump_nodes =
+    { $unused ->
+        [0] 清单运行在转储中的 { $nodes } 个就绪节点上，这些节点起初是空的。
+       *[other] 清单运行在转储中的 { $nodes } 个就绪节点上，这些节点起初是空的。转储中的其他 { $unused } 个对象没有被使用。要查看它们，请单独打开转储。
+    }
+import_dump_without_nodes = 这些文件中的转储没有就绪的节点，因此其中的 { $count } 个对象没有被使用。要让清单运行在你的节点上，请把它们和 `kubectl get nodes -o yaml` 的输出一起打开。
+import_exported = 有 { $count } 个对象是从集群导出的，其中包括 { $object }。它们会去掉状态，作为清单应用。
+import_dump = 输入被当作集群的转储读取，因为 { $file } 中的 { $object } 带有 metadata.{ $field }。要把对象作为清单应用，请删除它们的 uid、resourceVersion 和时间戳。
+import_dump_by_uids = 输入被当作集群的转储读取，因为每个对象都带有 metadata.uid。要把对象作为清单应用，请删除该字段。
+import_not_authored = 只有编写的集群才能使用“assume”。请添加“authored: true”。
+import_invalid_record = 字段“imported”已损坏。它是 kubeloupe 在打开清单时写入的，请删除它，或重新打开清单。
+
+## Assumptions
+
+assumed_note = 已假设：{ $statement }{ $reason }
+assumed_note_off = 不再假设：{ $statement }{ $reason }
+assumed_object = { $object } 存在。
+assumed_keys = { $object } 存在，并有 { $count } 个键：{ $keys }。
+assumed_storage = { $object } 存在，访问模式为 { $mode }。
+assumed_target_namespace = 没有写命名空间的对象位于 { $name }。
+assumed_target_namespace_reason = 这适用于 { $objects }。
+assumed_replicas = { $workload } 有 { $count } 个副本。
+assumed_replicas_reason = 这是 { $autoscaler } 的最小值。这里不模拟扩缩容。
+assumed_test_hook = { $object } 没有被安装。
+assumed_test_hook_reason = Helm 只在测试发布时才创建它。
+assumed_no_tests_title = 不含 Helm 测试
+assumed_zone = 集群有可用区 { $name }。
+assumed_label = 节点带有标签 { $label }。
+assumed_resource = 即使一个可用区发生故障，节点也有足够的 { $name }。
+assumed_count = 即使一个可用区发生故障，节点的数量也足够。
+assumed_count_title = 更多节点
+assumed_needed_by = 有 { $count } 个对象需要这一项：{ $objects }。
