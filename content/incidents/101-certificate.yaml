@@ -61,7 +61,9 @@ lesson:
             apiVersion: v1
             kind: Pod
             metadata: { name: gateway, namespace: shop }
-            spec: { containers: [{ name: gateway, image: gateway }], volumes: [{ name: tls, secret: { secretName: tls } }] }
+            spec:
+              containers: [{ name: gateway, image: gateway, volumeMounts: [{ name: tls, mountPath: /etc/tls }] }]
+              volumes: [{ name: tls, secret: { secretName: tls } }]
     moves:
       - name: restore
         label: { en: Restore the Secret again, zh: 再次恢复 Secret }

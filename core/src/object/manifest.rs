@@ -1,7 +1,7 @@
 //! Manifests, which hold the fields that an [`Object`](super::Object) does not.
 
 use super::{Name, Names};
-use crate::Map;
+use crate::{Map, Set};
 use alloc::sync::Arc;
 use core::any::Any;
 use core::fmt;
@@ -36,6 +36,8 @@ pub(crate) struct ManifestTable {
     pub(crate) initial: Map<Name, Manifest>,
     /// For each placeholder UID of a request, the UID that it replaces and the request's body.
     pub(crate) bodies: Map<Name, (Name, OpaqueBody)>,
+    /// The UIDs of the initial workloads and pods whose containers are placeholders.
+    drawn: Set<Name>,
 }
 
 impl fmt::Debug for ManifestTable {
@@ -61,6 +63,16 @@ impl Names {
             fields_json: self.interned_fields(uid).unwrap_or_default(),
         };
         Arc::make_mut(&mut self.manifests).initial.insert(uid, manifest);
+    }
+
+    /// Records that the user wrote no containers for the object with this UID.
+    #[doc(hidden)]
+    pub fn set_drawn(&mut self, uid: Name) {
+        Arc::make_mut(&mut self.manifests).drawn.insert(uid);
+    }
+
+    pub(crate) fn is_drawn(&self, uid: Name) -> bool {
+        self.manifests.drawn.contains(&uid)
     }
 
     /// Makes the initial objects like those of a dump.

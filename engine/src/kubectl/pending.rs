@@ -163,22 +163,32 @@ fn missing_configuration<'a>(client: &Client<'a>, pod: &'a Object) -> Option<Rep
         })
     };
     let manifest = current(world, client.context.epoch, pod);
-    let from_volume = find(&manifest, ".spec.volumes[*]")
-        .into_iter()
-        .find_map(|volume| {
-            let message = format!(
-                "MountVolume.SetUp failed for volume {:?} : {}",
-                plain_text(&volume["name"]),
-                first_missing(volume)?
-            );
-            Some(("FailedMount", message, "ContainerCreating"))
-        });
-    let (reason, message, waiting_reason) = from_volume.or_else(|| {
+    let mounted = ["initContainers", "containers"]
+        .map(|list| find(&manifest, &format!(".spec.{list}[*].volumeMounts[*].name")))
+        .concat();
+    let from_volume = |needs_mount: bool| {
+        let volumes = find(&manifest, ".spec.volumes[*]").into_iter();
+        volumes
+            .filter(|volume| !needs_mount || mounted.contains(&&volume["name"]))
+            .find_map(|volume| {
+                let message = format!(
+                    "MountVolume.SetUp failed for volume {:?} : {}",
+                    plain_text(&volume["name"]),
+                    first_missing(volume)?
+                );
+                Some(("FailedMount", message, "ContainerCreating"))
+            })
+    };
+    let from_container = || {
         let cause = find(&manifest, ".spec.containers[*]")
             .into_iter()
             .find_map(first_missing)?;
         Some(("Failed", format!("Error: {cause}"), "CreateContainerConfigError"))
-    })?;
+    };
+    // The volumes of a filtered or drawn pod count as mounted.
+    let (reason, message, waiting_reason) = from_volume(world.is_whole(pod))
+        .or_else(from_container)
+        .or_else(|| from_volume(false))?;
     Some(Report {
         pod,
         event: ["kubelet".into(), reason.into(), message],

@@ -66,13 +66,16 @@ pub(super) fn stored_json(world: &World, object: &Object) -> Value {
 /// `fields` are those of the pod. They have the volumes that a StatefulSet adds.
 fn pod_from_template(template: &Value, mut fields: Value) -> Value {
     let mut volumes = items(&fields["spec"]["volumes"]).to_vec();
-    let template_volumes = items(&template["spec"]["volumes"]);
-    volumes.retain(|volume| {
-        template_volumes
-            .iter()
-            .all(|other| other["name"] != volume["name"])
-    });
-    volumes.extend_from_slice(template_volumes);
+    let claim = |volume: &Value| volume["persistentVolumeClaim"].get("claimName").cloned();
+    for written in items(&template["spec"]["volumes"]) {
+        // A claim template replaces the volume of its name.
+        volumes.retain(|own| {
+            own["name"] != written["name"] || claim(own).is_some() && claim(own) != claim(written)
+        });
+        if written["name"].is_null() || volumes.iter().all(|own| own["name"] != written["name"]) {
+            volumes.push(written.clone());
+        }
+    }
     let from_template = json!({ "metadata": { "annotations": template["metadata"]["annotations"] }, "spec": template["spec"] });
     let annotations = fields["metadata"]["annotations"].clone();
     merge_fields(&mut fields, &from_template);

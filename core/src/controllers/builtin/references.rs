@@ -1,6 +1,7 @@
 //! The objects that a workload refers to by name, and what fails without them.
 
-use crate::controllers::reconcile::{ReconcileContext, json_str, kinds::*, values_at_path};
+use super::volumes;
+use crate::controllers::reconcile::{ReconcileContext, json_array, json_str, kinds::*, values_at_path};
 use crate::object::{Name, Object, ObjectKey};
 use alloc::format;
 use alloc::vec::Vec;
@@ -168,14 +169,28 @@ pub(crate) fn required_objects(
     let fields = cx.fields(object);
     let spec = &fields["spec"];
     let pod_spec = pod_template(&fields).map_or(spec, |template| &template["spec"]);
+    let mut pod_volumes = Vec::from_iter(json_array(&pod_spec["volumes"]));
+    pod_volumes.retain(|volume| volumes::replacing_claim_template(spec, volume).is_none());
+    if purpose_filter == Some(Purpose::Startup)
+        && !pod_volumes.is_empty()
+        && let Some(mounted) = volumes::mounted_names(cx, object)
+    {
+        pod_volumes.retain(|volume| mounted.contains(&volume["name"]));
+    }
     let mut found = Vec::new();
     for (references, spec) in [(POD_REFERENCES, pod_spec), (SPEC_REFERENCES, spec)] {
         for &(kind, purpose, path, field_name) in references {
             if purpose_filter.is_some_and(|selected| selected != purpose) {
                 continue;
             }
-            let parents = values_at_path(spec, path).into_iter();
-            for reference in parents.flat_map(|parent| {
+            let parents = match path.strip_prefix("volumes.") {
+                Some(path) => pod_volumes
+                    .iter()
+                    .flat_map(|volume| values_at_path(volume, path))
+                    .collect(),
+                None => values_at_path(spec, path),
+            };
+            for reference in parents.into_iter().flat_map(|parent| {
                 parent
                     .as_array()
                     .map_or(core::slice::from_ref(parent), Vec::as_slice)

@@ -346,7 +346,12 @@ fn create_pod(
     let mut template = earlier
         .and_then(|data| serde_json::from_str::<Value>(data).ok())
         .map_or_else(|| spec["template"].clone(), pod_fields);
-    pod_volumes.extend_from_slice(json_array(&template["spec"]["volumes"]));
+    for volume in json_array(&template["spec"]["volumes"]) {
+        match volumes::replacing_claim_template(spec, volume).and_then(|index| pod_volumes.get_mut(index)) {
+            Some(replacement) => replacement["name"] = volume["name"].clone(),
+            None => pod_volumes.push(volume.clone()),
+        }
+    }
     let name = format!("{}-{ordinal}", cx.text(set.meta.name));
     let mut labels = json!({ pods::REVISION_LABEL: revision, "statefulset.kubernetes.io/pod-name": name });
     if !cx.config.is_legacy() || cx.initial_fields(set).is_null() {

@@ -3,7 +3,7 @@
 
 use super::pods;
 use crate::controllers::reconcile::kinds::*;
-use crate::controllers::reconcile::{ReconcileContext, Reconciler, json_array, json_str};
+use crate::controllers::reconcile::{ReconcileContext, Reconciler, json_array, json_str, values_at_path};
 use crate::model::Rule;
 use crate::object::{Facts, List, Name, Object, ObjectKey};
 use crate::workloads::controller_reference;
@@ -88,6 +88,33 @@ pub(crate) struct Mount {
 pub fn ephemeral_claim_name(pod_name: &str, volume: &Value) -> Option<alloc::string::String> {
     volume["ephemeral"].get("volumeClaimTemplate")?;
     Some(format!("{pod_name}-{}", json_str(&volume["name"])))
+}
+
+/// The index of the StatefulSet's claim template that replaces this volume of its pod template (upstream:
+/// `updateStorage` in `statefulset`).
+pub(super) fn replacing_claim_template(set_spec: &Value, volume: &Value) -> Option<usize> {
+    let name = volume.get("name")?;
+    json_array(&set_spec["volumeClaimTemplates"])
+        .iter()
+        .position(|template| template["metadata"]["name"] == *name)
+}
+
+/// The names of the volumes that the pod's containers use. The kubelet sets up no others (upstream: `processPodVolumes`
+/// in its volume manager). `None` if the containers are filtered or drawn, so that every volume counts as mounted.
+pub(super) fn mounted_names(cx: &ReconcileContext<'_>, pod: &Object) -> Option<Vec<Value>> {
+    cx.stored_manifest(pod)
+        .filter(|manifest| manifest.is_whole && cx.is_whole(pod) && cx.is_kind(pod.kind, POD))?;
+    // The longest chain is a pod, its ReplicaSet and its Deployment.
+    let mut chain = core::iter::successors(Some(pod), |object| cx.controller(object)).take(3);
+    if chain.any(|object| cx.cluster.names.is_drawn(object.meta.uid)) {
+        return None;
+    }
+    let spec = &cx.manifest(pod)["spec"];
+    let lists = [spec.get("containers")?, &spec["initContainers"]];
+    let names = lists
+        .into_iter()
+        .flat_map(|list| ["volumeMounts.name", "volumeDevices.name"].map(|path| values_at_path(list, path)));
+    Some(names.flatten().cloned().collect())
 }
 
 /// The claims that a pod uses; none for other kinds.

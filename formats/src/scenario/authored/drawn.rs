@@ -40,6 +40,13 @@ pub(super) fn ready_conditions() -> Value {
 
 /// Returns the UIDs of the Deployments that were drawn without a ReplicaSet and without replicas.
 pub(super) fn complete(objects: &mut Objects<'_>) -> Set<Name> {
+    for index in 0..objects.len() {
+        if (is_workload(objects, index) || objects.is_kind(index, POD))
+            && drawn_manifest(objects, index).is_some()
+        {
+            objects.set_drawn(index);
+        }
+    }
     let mut empty_deployments = Set::default();
     for index in objects.of_kind(DEPLOYMENT) {
         let is_empty = drawn_manifest(objects, index)

@@ -142,6 +142,11 @@ impl<'s> Objects<'s> {
         }
     }
 
+    pub(super) fn set_drawn(&mut self, index: usize) {
+        let uid = self.get(index).meta.uid;
+        Arc::make_mut(&mut self.scenario.cluster.names).set_drawn(uid);
+    }
+
     pub(super) fn intern(&mut self, text: &str) -> Name {
         Arc::make_mut(&mut self.scenario.cluster.names).intern(text)
     }

@@ -443,6 +443,23 @@ impl Expansion {
                 json!(["ReadWriteOnce"]),
             );
         }
+        // The placeholder container mounts the ConfigMaps and Secrets that a mark gives to its Pod.
+        if let Some(spec) = key
+            .strip_suffix(".volumes")
+            .filter(|_| self.is_authored && index >= self.listed_count)
+            && let Some(container @ Value::Object(_)) =
+                field(&mut self.objects[index], spec).and_then(|spec| spec.pointer_mut("/containers/0"))
+        {
+            for (number, volume) in value.as_array().into_iter().flatten().enumerate() {
+                if ["configMap", "projected", "secret"]
+                    .iter()
+                    .any(|source| volume[source].is_object())
+                {
+                    let mount = json!({ "name": volume["name"], "mountPath": format!("/mnt/{number}") });
+                    push(&mut container["volumeMounts"], mount);
+                }
+            }
+        }
         let target = field(&mut self.objects[index], &path).ok_or_else(invalid)?;
         if is_item {
             push(target, value);
