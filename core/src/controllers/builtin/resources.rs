@@ -125,13 +125,20 @@ fn admitted_spec(cx: &ReconcileContext<'_>, controller_uid: Name) -> Value {
 
 /// What the pod requests, including its place in the node's limit on pods. No amount is zero.
 pub(crate) fn requests(cx: &mut ReconcileContext<'_>, pod: &Object) -> List<(Name, i64)> {
-    let key = (cx.fields_json(pod), creator(cx, pod));
+    let creator = creator(cx, pod);
+    let key = (
+        cx.fields_json(pod),
+        cx.stored_manifest(pod).map_or(creator, |_| pod.meta.uid),
+    );
     if let Some(requests) = cx.requests_by_fields.get(&key) {
         return requests.clone();
     }
-    let (fields, admitted) = (cx.fields(pod), admitted_spec(cx, key.1));
+    let (fields, admitted) = (cx.fields(pod), admitted_spec(cx, creator));
     let mut amounts = spec_requests(cx, &fields["spec"], &[]);
-    amounts.merge(&spec_requests(cx, &admitted, &[]).0, i64::max);
+    // The fields of a template have only CPU and memory.
+    for spec in [&admitted, &cx.manifest(pod)["spec"]] {
+        amounts.merge(&spec_requests(cx, spec, &[]).0, i64::max);
+    }
     amounts.0.push((cx.intern("pods"), 1000));
     amounts.0.retain(|(_, amount)| *amount > 0);
     let requests = List::from(amounts.0);
@@ -174,8 +181,9 @@ pub(super) fn allocatable(cx: &mut ReconcileContext<'_>, node: &Object) -> Optio
     let fields = cx.fields(node);
     let stated = fields["status"].get("allocatable")?;
     let mut amounts = Amounts::parse(cx, stated);
-    // A kubelet always reports these three, so a scenario that omits one does not mean zero.
-    for resource in ["cpu", "memory", "pods"] {
+    // A kubelet always reports these, so a scenario that omits one does not mean zero.
+    let storage = cx.is_whole(node).then_some("ephemeral-storage");
+    for resource in ["cpu", "memory", "pods"].into_iter().chain(storage) {
         if stated.get(resource).is_none() {
             amounts.0.push((cx.intern(resource), i64::MAX));
         }

@@ -24,7 +24,8 @@ pub(crate) struct ReconcileContext<'a> {
     pub(crate) unfinalizable_uids: &'a Set<Name>,
     /// For each Argo CD Application, the objects whose `tracking-id` annotation names it. Built on first use.
     pub(crate) argo_tracked_objects: &'a mut Option<Map<Name, Vec<ObjectKey>>>,
-    /// Caches what pods request, by their interned fields and, for a new pod, its controller.
+    /// Caches what pods request, by their interned fields and a UID: that of a pod with a manifest, or else that of a
+    /// new pod's controller.
     pub(crate) requests_by_fields: &'a mut Map<(Name, Name), List<(Name, i64)>>,
     pub(crate) node_infos: &'a mut NodeInfos,
     /// When each finished Job finished, by its UID.
