@@ -3,6 +3,7 @@
 
 use super::{Actor, Effect, EffectDetail, Effects, World};
 use crate::Set;
+use crate::agents::{AWAITS_PODS, AWAITS_RELEASE};
 use crate::controllers::Plan;
 use crate::controllers::{Gaps, ReconcileContext, kinds};
 use crate::interface::Controller;
@@ -207,6 +208,13 @@ impl World {
                     .any(|&kind| cx.cluster.is_kind(key.kind, kind))
             {
                 controllers.agents.resume(Name::EMPTY, cx.now);
+                // A pod may have found volumes only on nodes that other filters reject.
+                let fields: Value =
+                    serde_json::from_str(cx.cluster.names.text(fields_json)).unwrap_or_default();
+                if fields["status"]["phase"] == "Available" {
+                    controllers.agents.resume(AWAITS_RELEASE, cx.now);
+                    controllers.agents.resume(AWAITS_PODS, cx.now);
+                }
             }
         }
         for write in plan.writes {

@@ -14,9 +14,9 @@ impl World {
     /// Finds a node if the agent starts a pod that has none. The error is the key under which the pod must wait.
     pub(super) fn place(&mut self, agent: Agent) -> Result<StartConstraints, Name> {
         let (effects, mut placed) = (&mut Effects::off(), StartConstraints::default());
-        let (controllers, mut cx) = self.controllers_and_context(effects);
+        let (controllers, mut context) = self.controllers_and_context(effects);
         let (cx, scheduler) = (
-            &mut controllers.reconcilers.reconcile_context(0, &mut cx),
+            &mut controllers.reconcilers.reconcile_context(0, &mut context),
             &mut controllers.agents.scheduler,
         );
         let pod = match agent {
@@ -66,6 +66,12 @@ impl World {
                 scheduler.advance_past(offset);
             }
             placed.node = Some(nodes[offset].meta.name);
+            volume_binding::PodVolumes::of(cx, pod).reserve(cx, pod, nodes[offset]);
+            for (key, fields_json) in core::mem::take(&mut cx.plan.field_updates) {
+                controllers
+                    .reconcilers
+                    .set_fields_json(key, fields_json, &mut context);
+            }
             return Ok(placed);
         }
         let depends_on_bindings = cycle

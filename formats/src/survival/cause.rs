@@ -163,7 +163,7 @@ impl Cause {
             FilterFailure::Insufficient(resource) | FilterFailure::ExceedsNode(resource) => {
                 (3, "room", resource)
             }
-            FilterFailure::VolumeAffinity => (4, "volume", Name::EMPTY),
+            FilterFailure::VolumeAffinity | FilterFailure::VolumeZone => (4, "volume", Name::EMPTY),
             FilterFailure::SpreadLabel => (5, "spread-label", Name::EMPTY),
             FilterFailure::Spread(Name::EMPTY) => (6, "spread-domains", Name::EMPTY),
             FilterFailure::Spread(domain) if nodes.is_unavailable(domain) => (6, "spread-failed", domain),

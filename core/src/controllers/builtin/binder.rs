@@ -14,9 +14,9 @@ use alloc::format;
 use alloc::vec::Vec;
 use serde_json::{Value, json};
 
-const PROVISIONED_BY: &str = "pv.kubernetes.io/provisioned-by";
+pub(super) const PROVISIONED_BY: &str = "pv.kubernetes.io/provisioned-by";
 /// The finalizer of a volume whose storage a CSI provisioner must delete.
-const PROVISIONER_FINALIZER: &str = "external-provisioner.volume.kubernetes.io/finalizer";
+pub(super) const PROVISIONER_FINALIZER: &str = "external-provisioner.volume.kubernetes.io/finalizer";
 /// The finalizer of a volume whose storage an in-tree plugin must delete.
 const IN_TREE_FINALIZER: &str = "kubernetes.io/pv-controller";
 const FINALIZERS: &[&str] = &[PROVISIONER_FINALIZER, IN_TREE_FINALIZER, ATTACHER_FINALIZER];

@@ -6,6 +6,7 @@ use crate::controllers::reconcile::{ReconcileContext, json_array, json_str, kind
 use crate::hash::Quantity;
 use crate::object::{Name, Object, ObjectKey};
 use alloc::string::ToString;
+use alloc::sync::Arc;
 use alloc::vec::Vec;
 use core::cmp::Reverse;
 use serde_json::Value;
@@ -62,7 +63,7 @@ pub(super) fn storage_class_of<'a>(cx: &mut ReconcileContext<'a>, spec: &Value) 
         .min_by_key(|class| (Reverse(class.meta.creation_timestamp), cx.text(class.meta.name)))
 }
 
-fn parse_bytes(quantity: &Value) -> Option<i64> {
+pub(super) fn parse_bytes(quantity: &Value) -> Option<i64> {
     quantity
         .as_i64()
         .or_else(|| Some(Quantity::parse(quantity.as_str()?).ok()?.value()))
@@ -156,33 +157,34 @@ pub(super) fn awaits_claim(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool 
         let Some(claim) = cx.get(mount.claim) else {
             return cx.is_missing(mount.claim) || mount.template.is_some() && cx.is_whole(pod);
         };
-        if !cx.is_whole(claim) || !cx.knows_kind(STORAGE_CLASS) {
-            return false;
-        }
-        let fields = cx.fields(claim);
-        let phase = &fields["status"]["phase"];
-        if fields["spec"]["resources"].is_null()
-            || phase == "Bound"
-            || phase.is_null() && cx.is_from_snapshot(claim)
-        {
-            return false;
-        }
-        let class = storage_class_of(cx, &fields["spec"])
-            .map(|class| cx.fields(class))
-            .unwrap_or_default();
-        class["volumeBindingMode"] != "WaitForFirstConsumer"
-            || class["provisioner"] == NO_PROVISIONER && future_volume(cx, claim, pod).is_none()
+        is_unbound(cx, claim) && !can_bind_later(cx, claim, pod)
     })
 }
 
-/// The volume that a claim will get once the pod has a node.
-pub(super) fn future_volume<'a>(
-    cx: &mut ReconcileContext<'a>,
-    claim: &Object,
-    pod: &Object,
-) -> Option<&'a Object> {
+/// Whether the claim is known to lack a volume. A drawn claim requests no storage, and needs none.
+pub(super) fn is_unbound(cx: &mut ReconcileContext<'_>, claim: &Object) -> bool {
+    let fields = cx.fields(claim);
+    let phase = &fields["status"]["phase"];
     cx.is_whole(claim)
-        .then(|| best_volume(cx, claim, Some(pod), &mut cx.list(VOLUME, None)))?
+        && !(fields["spec"]["resources"].is_null()
+            || phase == "Bound"
+            || phase.is_null() && cx.is_from_snapshot(claim))
+        && cx.knows_kind(STORAGE_CLASS)
+}
+
+/// The fields of the claim's StorageClass, if that delays binding until a pod is scheduled.
+pub(super) fn delaying_class(cx: &mut ReconcileContext<'_>, claim: &Object) -> Option<Arc<Value>> {
+    let fields = cx.fields(claim);
+    let class = storage_class_of(cx, &fields["spec"])?;
+    Some(cx.fields(class)).filter(|class| class["volumeBindingMode"] == "WaitForFirstConsumer")
+}
+
+/// Whether an unbound claim can get a volume once the pod has a node.
+pub(super) fn can_bind_later(cx: &mut ReconcileContext<'_>, claim: &Object, pod: &Object) -> bool {
+    delaying_class(cx, claim).is_some_and(|class| {
+        class["provisioner"] != NO_PROVISIONER
+            || best_volume(cx, claim, Some(pod), &mut cx.list(VOLUME, None)).is_some()
+    })
 }
 
 /// Whether a new pod stays pending because of one of its claims: an ephemeral claim that the pod does not own, or a new

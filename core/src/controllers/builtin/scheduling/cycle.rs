@@ -50,7 +50,7 @@ impl<'a> Cycle<'a> {
         }));
         let (target, volumes) = (
             placement::target_node(cx, pod),
-            volume_binding::node_selectors(cx, pod),
+            volume_binding::PodVolumes::of(cx, pod),
         );
         let spread = PodTopologySpread::new(cx, (pod, &rules), (&nodes, &inclusions), true);
         let affinity = InterPodAffinity::new(cx, pod, &rules, &nodes);
@@ -73,11 +73,10 @@ impl<'a> Cycle<'a> {
                 vec![FilterFailure::HostPort]
             } else if !shortages.is_empty() {
                 shortages
-            } else if !volumes
-                .iter()
-                .all(|selector| placement::matches_node_selector(cx, selector, node))
+            } else if let conflicts = volumes.filter(cx, pod, node)
+                && !conflicts.is_empty()
             {
-                vec![FilterFailure::VolumeAffinity]
+                conflicts
             } else {
                 Vec::from_iter(spread.filter(info).or_else(|| affinity.filter(info)))
             }

@@ -19,6 +19,10 @@ pub enum FilterFailure {
     /// The request for this resource would not fit on the empty node either.
     ExceedsNode(Name),
     VolumeAffinity,
+    /// The node can reach no Available volume that matches the claim with this name.
+    VolumeBinding(Name),
+    /// The node does not match the zone or region label of a volume.
+    VolumeZone,
     /// The node lacks the topology key of a spread constraint.
     SpreadLabel,
     /// The pod would exceed `maxSkew`. Holds the emptiest domain, or no name if `minDomains` is not met.
@@ -45,6 +49,8 @@ impl FilterFailure {
             Self::NodeAffinity => "didn't match Pod's node affinity/selector",
             Self::HostPort => "didn't have free ports for the requested pod ports",
             Self::VolumeAffinity => "didn't match PersistentVolume's node affinity",
+            Self::VolumeBinding(_) => "didn't find available persistent volumes to bind",
+            Self::VolumeZone => "had no available volume zone",
             Self::SpreadLabel => "didn't match pod topology spread constraints (missing required label)",
             Self::Spread(_) => "didn't match pod topology spread constraints",
             Self::PodAffinity => "didn't match pod affinity rules",
