@@ -288,6 +288,9 @@ impl Expansion {
         }
         if self.is_authored {
             set_default(file, "authored", json!(true));
+            if self.has_zones && file["generate"].is_null() {
+                set_default(&mut file["nodes"], "zonalVolumes", json!(true));
+            }
         }
         set_default(file, "kubeloupe", json!("v1"));
         set_default(file, "lesson", json!({}));
