@@ -37,7 +37,7 @@ pub type Refusal = (Reason, String);
 pub struct Write {
     /// The new [`Manifest::json`] and [`Manifest::is_whole`].
     pub manifest: Option<(Arc<str>, bool)>,
-    /// For a PATCH, interned JSON to merge into the [`World::fields`].
+    /// For a PATCH, interned JSON to merge into the [`World::fields`]. For a POST, it replaces those of the request.
     pub changed_fields: Option<Name>,
     /// For a PATCH, the new facts.
     pub facts: Option<Facts>,

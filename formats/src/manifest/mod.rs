@@ -16,6 +16,7 @@ mod immutable;
 mod initial;
 #[doc(hidden)]
 pub mod kinds;
+pub(crate) mod node;
 mod notes;
 mod patch;
 #[doc(hidden)]

@@ -6,12 +6,13 @@ use super::facts::{Edit, keep_pull_policies, recognise_template};
 use super::patch::apply_patch;
 use super::secret::redact_secret;
 use super::stored::{OBJECT_METADATA, is_secret, merge_string_data, to_text};
-use super::{defaults, immutable, initial, notes, validation};
+use super::{defaults, immutable, initial, node, notes, validation};
 use crate::epoch::Epoch;
 use crate::reference::qualified_name;
 use crate::text::{Lang, describe_error};
 use crate::wire::{WireError, read_patch};
 use kubeloupe_core::apiserver::{Patch, PatchForm, Reason, Request, Verb};
+use kubeloupe_core::controllers::kinds::NODE;
 use kubeloupe_core::object::{Facts, KindId, Names, Object};
 use kubeloupe_core::sim::World;
 use kubeloupe_core::sim::client::{FieldNote, Refusal, RequestBody, Write};
@@ -76,7 +77,10 @@ pub fn as_metadata_patch(manifest: &Value, form: PatchForm, body: &Value) -> Opt
 }
 
 fn read(world: &mut World, request: &mut Request, body: &RequestBody) -> Result<Write, Refusal> {
-    let json: Value = serde_json::from_str(&body.json).unwrap_or_default();
+    let epoch = Epoch {
+        unix_s: body.epoch_unix_s,
+    };
+    let mut json: Value = serde_json::from_str(&body.json).unwrap_or_default();
     let kind = request.target.kind;
     let is_custom = world.cluster().kinds.get(kind).custom;
     let stored = match (&request.verb, world.api().get(&request.target.key())) {
@@ -86,15 +90,20 @@ fn read(world: &mut World, request: &mut Request, body: &RequestBody) -> Result<
             return Ok(Write::default());
         }
         (_, None) => {
+            let mut changed_fields = None;
             if let Verb::Create(create) = &mut request.verb {
                 recognise_template(world, &mut create.object.facts, request.target.namespace);
+                // The long form does not register its initial Nodes either.
+                if world.cluster().is_kind(kind, NODE) && !world.config().is_long_form() {
+                    changed_fields = node::register(world, epoch, &mut create.object, &mut json);
+                }
             }
-            return Ok(create(world, kind, json));
+            return Ok(Write {
+                changed_fields,
+                ..create(world, kind, json)
+            });
         }
         (_, Some(stored)) => stored.clone(),
-    };
-    let epoch = Epoch {
-        unix_s: body.epoch_unix_s,
     };
     let writer = Writer {
         is_whole: world.manifest(&stored).is_some_and(|manifest| manifest.is_whole),

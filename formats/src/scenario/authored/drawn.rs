@@ -5,6 +5,7 @@
 
 use super::objects::{Objects, merge};
 use crate::error::Issue;
+use crate::manifest::node::{MAX_LABEL_LENGTH, ready_conditions};
 use kubeloupe_core::Set;
 use kubeloupe_core::controllers::kinds::{
     DAEMON_SET, DEPLOYMENT, JOB, NODE, POD, REPLICA_SET, REPLICATION_CONTROLLER, STATEFUL_SET,
@@ -18,7 +19,6 @@ use kubeloupe_core::workloads::deployment::pod_template_hash;
 use kubeloupe_core::workloads::is_active;
 use serde_json::{Value, json};
 
-pub(super) const MAX_LABEL_LENGTH: usize = 63;
 const TRACKING_FINALIZER: &str = "batch.kubernetes.io/job-tracking";
 
 /// The kinds whose controllers own Pods directly.
@@ -32,10 +32,6 @@ pub(super) fn is_workload(objects: &Objects<'_>, index: usize) -> bool {
         .iter()
         .chain([&DEPLOYMENT])
         .any(|&kind| objects.is_kind(index, kind))
-}
-
-pub(super) fn ready_conditions() -> Value {
-    json!([{ "type": "Ready", "status": "True" }])
 }
 
 /// Returns the UIDs of the Deployments that were drawn without a ReplicaSet and without replicas.

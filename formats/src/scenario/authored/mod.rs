@@ -167,27 +167,16 @@ fn unbind_drawn_pods(objects: &mut Objects<'_>) {
 /// Gives each Node the labels and the condition with which its kubelet registers it.
 fn register_nodes(objects: &mut Objects<'_>) {
     for index in objects.of_kind(NODE) {
-        let name = objects.name(index);
-        let platform = [("arch", "amd64"), ("os", "linux")].map(|(key, usual)| {
-            (
-                key,
-                objects
-                    .label(index, &format!("kubernetes.io/{key}"))
-                    .unwrap_or_else(|| usual.to_owned()),
-            )
-        });
-        for (key, value) in platform {
-            objects.set_default_label(index, &format!("kubernetes.io/{key}"), &value);
-            objects.set_default_label(index, &format!("beta.kubernetes.io/{key}"), &value);
-        }
-        if name.len() <= drawn::MAX_LABEL_LENGTH {
-            objects.set_default_label(index, "kubernetes.io/hostname", &name);
+        for (key, value) in
+            manifest::node::kubelet_labels(&objects.name(index), |key| objects.label(index, key))
+        {
+            objects.set_default_label(index, &key, &value);
         }
         if !matches!(&objects.get(index).facts, Facts::Node(node) if !node.conditions.is_empty()) {
             let mut node = objects.manifest(index);
             objects::merge(
                 &mut node,
-                &json!({ "status": { "conditions": drawn::ready_conditions() } }),
+                &json!({ "status": { "conditions": manifest::node::ready_conditions() } }),
             );
             objects.replace(index, &node);
         }
