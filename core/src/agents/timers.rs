@@ -23,6 +23,8 @@ pub(crate) struct StartConstraints {
     /// The node that the scheduler's scores have chosen.
     pub(crate) node: Option<Name>,
     pub(crate) awaits_volume: bool,
+    /// When the pod starts, if it is only bound now.
+    pub(crate) delayed_start: Option<Time>,
 }
 
 /// The timers of all [`Agent`]s: simplified actors, such as a kubelet, that run when their timer fires. Each agent has
@@ -127,6 +129,13 @@ impl Agents {
             .values()
             .flatten()
             .any(|&(other, _)| other == agent)
+    }
+
+    /// Drops the suspended start of an earlier pod with this key, which would replace a new pod's timer when it resumes.
+    pub(crate) fn forget_suspended_start(&mut self, pod: ObjectKey) {
+        for agents in self.suspended.values_mut() {
+            agents.retain(|&(agent, _)| agent != Agent::PodStart(pod));
+        }
     }
 
     pub(crate) fn set_timer(&mut self, agent: Agent, due: Time, uid: Name) {
@@ -255,6 +264,10 @@ impl Agents {
                 let awaited_node = match pod_start::start(cluster, key, uid, node_hooks, now, send) {
                     StartOutcome::Done => return true,
                     StartOutcome::Unschedulable => Name::EMPTY,
+                    StartOutcome::NodeDown(_) if let Some(time) = constraints.delayed_start => {
+                        self.set_timer(agent, time, uid);
+                        return true;
+                    }
                     StartOutcome::NodeDown(_) if constraints.awaits_volume => AWAITS_RELEASE,
                     StartOutcome::NodeDown(node) => node,
                 };

@@ -269,15 +269,18 @@ impl World {
         };
         let is_only_bound = startup_blocker.is_some()
             || matches!(agent, Agent::PodStart(pod) if controllers.reconcilers.runs_containers_of(pod, &mut cx));
-        if startup_blocker.is_some_and(|blocker| !blocker.allows_binding()) {
+        let placement = match startup_blocker {
             // Suspended agents are grouped by the node that they wait for. This pod has no node, so use the empty
             // name. That group resumes when a PersistentVolumeClaim is written.
-            controllers.agents.suspend(agent, Name::EMPTY);
-            return Ok(());
-        }
-        let constraints = match self.place(agent) {
+            Some(blocker) if !blocker.allows_binding() => Err(Name::EMPTY),
+            _ => self.place(agent),
+        };
+        let delayed_start = self.record_placement(agent, &placement);
+        let is_only_bound = is_only_bound || delayed_start.is_some();
+        let constraints = match placement {
             Ok(placed) => StartConstraints {
                 awaits_volume: startup_blocker == Some(StartupBlocker::VolumeAttached),
+                delayed_start,
                 ..placed
             },
             Err(awaited) => {

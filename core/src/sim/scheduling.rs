@@ -5,9 +5,9 @@ use super::{Effects, World};
 use crate::agents::{AWAITS_PODS, AWAITS_RELEASE, StartConstraints};
 use crate::controllers::kinds::NODE;
 use crate::controllers::scheduling::{Cycle, Demand, FilterFailure, NodeRejection, volume_binding};
-use crate::controllers::{placement, pods, references, startup, volumes};
+use crate::controllers::{containers, placement, pods, references, startup, volumes};
 use crate::model::Agent;
-use crate::object::{Facts, Name, Object, ObjectKey};
+use crate::object::{Facts, Name, Object, ObjectKey, Time};
 use alloc::vec::Vec;
 
 impl World {
@@ -94,6 +94,32 @@ impl World {
         })
     }
 
+    /// Records an attempt to schedule a pod, and returns the time of its start if that is later than now.
+    ///
+    /// The first attempt comes when the start delay has already passed. If it fails, the delay begins again once the
+    /// pod has a node. A forecast does not run the scheduler's rules, and has no such second delay.
+    pub(super) fn record_placement(
+        &mut self,
+        agent: Agent,
+        placement: &Result<StartConstraints, Name>,
+    ) -> Option<Time> {
+        let Agent::PodStart(key) = agent else { return None };
+        let pod = self
+            .api
+            .get(&key)
+            .filter(|pod| pods::node_name(pod) == Name::EMPTY)?;
+        let (uid, is_whole) = (pod.meta.uid, self.is_whole(pod));
+        let times = &mut self.controllers.reconcilers.pod_start_times;
+        let start = match placement {
+            Err(_) => None,
+            Ok(placed) if placed.node.is_none() && !is_whole => return None,
+            Ok(_) if times.get(&uid) == Some(&None) => Some(self.now + self.config.pod_start?),
+            Ok(_) => Some(self.now),
+        };
+        times.insert(uid, start);
+        start.filter(|&start| start > self.now)
+    }
+
     /// For each of these pods and each node, why the scheduler rejects the node. Takes no step.
     #[doc(hidden)]
     pub fn filter_failures(&self, pods: &[&Object]) -> Vec<Vec<Vec<FilterFailure>>> {
@@ -125,6 +151,14 @@ impl World {
     #[doc(hidden)]
     pub fn is_start_blocked(&self, pod: &Object) -> bool {
         self.agents().is_suspended(Agent::PodStart(pod.key()))
+    }
+
+    /// Whether the pod's kubelet will report a change by itself, as it does when a probe's initial delay ends.
+    #[doc(hidden)]
+    pub fn awaits_containers(&self, pod: &Object) -> bool {
+        self.controllers
+            .reconcilers
+            .is_queued(containers::CONTAINERS.name, pod.key())
     }
 
     /// The first ConfigMap or Secret that the pod needs in order to start, and that does not exist. Takes no step.

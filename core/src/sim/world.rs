@@ -441,6 +441,9 @@ impl World {
                 self.fill_reconciler_cache();
             }
             self.notify_controllers(event, false);
+            if event.change == Change::Added && self.is_whole(&event.object) {
+                self.controllers.agents.forget_suspended_start(event.object.key());
+            }
             self.retry_after_failure_ends(event);
             self.unregister_api_service(event);
             self.track_manifest(event);

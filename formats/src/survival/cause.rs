@@ -92,7 +92,7 @@ impl Cause {
             .get(name)
             .filter(|node| is_down || !is_ready(&node.facts) && !nodes.has_returned(name))
         else {
-            return match world.is_start_blocked(pod) {
+            return match world.is_start_blocked(pod) && !world.awaits_containers(pod) {
                 true => Cause::Pending("", String::new()),
                 false => Cause::Starting,
             };

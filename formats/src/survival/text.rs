@@ -1,6 +1,6 @@
 //! Judges each workload, and puts the result and its cause into words.
 
-use super::{Cause, Disruption, NodeState, Survival, Workload, WorkloadState};
+use super::{Cause, Disruption, NodeState, Sample, Survival, Workload, WorkloadState};
 use crate::text::Lang;
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_core::sorted::sort_by_key;
@@ -281,6 +281,22 @@ impl Verdict<'_> {
     }
 }
 
+/// The node lifecycle controller briefly marks a new Pod as not ready if its node has only just returned. That belongs
+/// to the outage which the Pod ends.
+fn count_outages(samples: &[Sample]) -> usize {
+    let is_down = |state: &WorkloadState| state.working == 0 && state.is_affected && state.is_short();
+    let (mut count, mut last_end) = (0, None);
+    for (old, new) in samples.iter().zip(&samples[1..]) {
+        if is_down(&old.state) {
+            last_end = Some(new.time);
+        } else if old.state.working > 0 && is_down(&new.state) {
+            let has_just_ended = last_end.is_some_and(|end| new.time - end < Duration::from_secs(1));
+            count += usize::from(!has_just_ended || new.state.cause != Cause::Starting);
+        }
+    }
+    count
+}
+
 impl Survival {
     /// The verdict after `position` steps, at the time `now`. `None` if the workload does not exist yet.
     pub fn verdict(&self, index: usize, position: usize, now: Time) -> Option<Verdict<'_>> {
@@ -326,13 +342,7 @@ impl Survival {
                     .is_none_or(|first| first.position <= past[0].position),
             down_for,
             short_for,
-            outage_count: past
-                .windows(2)
-                .filter(|pair| {
-                    let (old, new) = (&pair[0].state, &pair[1].state);
-                    old.working > 0 && new.working == 0 && new.is_affected && new.is_short()
-                })
-                .count(),
+            outage_count: count_outages(past),
         })
     }
 

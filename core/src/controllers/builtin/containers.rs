@@ -51,6 +51,8 @@ struct Container {
     is_init: bool,
     is_sidecar: bool,
     behaviour: Behaviour,
+    /// For how many seconds it runs before it is ready.
+    probe_delay: i64,
 }
 
 /// The containers of a pod, in the order in which they start.
@@ -121,10 +123,21 @@ fn marked_workloads(cx: &ReconcileContext<'_>, pod: &Object) -> Vec<Value> {
         .collect()
 }
 
+/// Both initial delays count from the container's start, and the first probe succeeds (upstream: `doProbe` in
+/// `pkg/kubelet/prober`).
+fn probe_delay(container: &Value) -> i64 {
+    let delay = |probe: &str| pods::count_or(&container[probe]["initialDelaySeconds"], 0);
+    delay("startupProbe").max(delay("readinessProbe")) as i64
+}
+
+fn start_delay_seconds(cx: &ReconcileContext<'_>) -> i64 {
+    cx.config.pod_start.unwrap_or_default().0 / Duration::from_secs(1).0
+}
+
 impl PodProgram {
     /// Returns `None` for a pod that just runs and becomes ready.
     fn of(cx: &mut ReconcileContext<'_>, pod: &Object) -> Option<Self> {
-        let (manifest, has_report) = (cx.manifest(pod), has_report(cx, pod));
+        let (manifest, fields, has_report) = (cx.manifest(pod), cx.fields(pod), has_report(cx, pod));
         // A pod that is written as Running has no default run time.
         let is_in_job = cx.own_or_controller_key(pod, JOB).is_some()
             && (has_report || pods::phase(pod) == PodPhase::Pending);
@@ -136,20 +149,28 @@ impl PodProgram {
                 .any(|workload| marks_as_missing(workload, json_str(&container["image"])));
             behaviour
         };
-        for (list, is_init) in [("initContainers", true), ("containers", false)] {
-            containers.extend(
-                json_array(&manifest["spec"][list])
-                    .iter()
-                    .map(|container| Container {
-                        name: container["name"].clone(),
-                        is_init,
-                        is_sidecar: is_init && container["restartPolicy"] == "Always",
-                        behaviour: behaviour(container, is_init),
-                    }),
-            );
+        // The pods that a cluster starts with have passed their probes.
+        let is_new = !cx.config.overrides.settling && (has_report || pods::phase(pod) == PodPhase::Pending);
+        for (list, statuses, is_init) in [
+            ("initContainers", "initContainerStatuses", true),
+            ("containers", "containerStatuses", false),
+        ] {
+            containers.extend(json_array(&manifest["spec"][list]).iter().enumerate().map(
+                |(index, container)| Container {
+                    name: container["name"].clone(),
+                    is_init,
+                    is_sidecar: is_init && container["restartPolicy"] == "Always",
+                    behaviour: behaviour(container, is_init),
+                    probe_delay: match is_new && fields["status"][statuses][index]["ready"] != true {
+                        true => probe_delay(container),
+                        false => 0,
+                    },
+                },
+            ));
         }
         let is_usual = |one: &Container| {
             !one.behaviour.lacks_image
+                && one.probe_delay <= start_delay_seconds(cx)
                 && one.behaviour.exit == (one.is_init && !one.is_sidecar).then_some((0, 0))
         };
         let readiness_gates = manifest["spec"]["readinessGates"].clone();
@@ -175,7 +196,9 @@ impl PodProgram {
             .sum()
     }
 
-    fn report(&self, elapsed: i64) -> Report {
+    /// `head_start` is the part of the probes' delays that had passed when `elapsed` was zero.
+    fn report(&self, elapsed: i64, head_start: i64) -> Report {
+        let mut awaits_probe = false;
         let (mut statuses, mut changes) = ([Vec::new(), Vec::new()], Vec::new());
         // When the next container starts, unless an init container holds it back.
         let mut next_start = Some(0);
@@ -186,6 +209,7 @@ impl PodProgram {
             is_init,
             is_sidecar,
             behaviour,
+            probe_delay,
         } in &self.containers
         {
             let mut status = json!({ "name": name, "ready": false, "restartCount": 0 });
@@ -225,7 +249,13 @@ impl PodProgram {
                 _ => {
                     changes.extend(exit.map(|exit| exit.0));
                     is_active |= !is_sidecar;
-                    (status["ready"], status["started"]) = ((!blocks).into(), true.into());
+                    let first_probe = start
+                        .map(|start| start + probe_delay - head_start)
+                        .filter(|&time| probe_delay > 0 && time > elapsed);
+                    changes.extend(first_probe);
+                    awaits_probe |= first_probe.is_some();
+                    (status["ready"], status["started"]) =
+                        ((!blocks && first_probe.is_none()).into(), true.into());
                     json!({ "running": {} })
                 }
             };
@@ -238,7 +268,7 @@ impl PodProgram {
             (.., true) => PodPhase::Failed,
             _ => PodPhase::Succeeded,
         };
-        let are_containers_ready = statuses[0].iter().all(|status| status["ready"] == true);
+        let are_containers_ready = !awaits_probe && statuses[0].iter().all(|status| status["ready"] == true);
         Report {
             phase,
             are_containers_ready,
@@ -274,6 +304,8 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
         return None;
     }
 
+    let planned_start = cx.pod_start_times.get(&pod.meta.uid).copied().flatten();
+    cx.wait_until(planned_start.unwrap_or(cx.now))?;
     let (fields, now) = (cx.fields(pod), cx.workload_time());
     let lacks_image = program.containers.iter().any(|one| one.behaviour.lacks_image);
     let is_initialized = cx.config.overrides.settling || facts.phase == PodPhase::Running || lacks_image;
@@ -282,7 +314,10 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
         .as_i64()
         .filter(|_| !lacks_image)
         .map_or(new_start, Time);
-    let report = program.report((now - start).0 / Duration::from_secs(1).0);
+    // The start delay counts towards the probes' delays, unless something else has held the containers back.
+    let is_on_time = planned_start.is_some_and(|planned| start <= planned + cx.config.watch_latency);
+    let head_start = if is_on_time { start_delay_seconds(cx) } else { 0 };
+    let report = program.report((now - start).0 / Duration::from_secs(1).0, head_start);
     if let Some(&seconds) = report.changes.iter().min().filter(|_| !lacks_image) {
         cx.wake_at(start + Duration::from_secs(seconds));
     }

@@ -41,6 +41,8 @@ pub(crate) struct Reconcilers {
     node_infos: NodeInfos,
     /// See [`ReconcileContext::job_finish_times`].
     job_finish_times: Map<Name, Time>,
+    /// See [`ReconcileContext::pod_start_times`].
+    pub(crate) pod_start_times: Map<Name, Option<Time>>,
     /// See [`ReconcileContext::epoch_unix_s`].
     pub(crate) epoch_unix_s: Option<i64>,
     /// Whether the cache is maintained although no reconciler needs it.
@@ -174,6 +176,7 @@ impl Reconcilers {
             requests_by_fields: &mut self.requests_by_fields,
             node_infos: &mut self.node_infos,
             job_finish_times: &mut self.job_finish_times,
+            pod_start_times: &self.pod_start_times,
             epoch_unix_s: self.epoch_unix_s,
             plan: Plan::default(),
             config: cx.config,
@@ -342,6 +345,13 @@ impl Reconcilers {
         if is_small {
             self.dirty = dirty;
         }
+    }
+
+    pub(crate) fn is_queued(&self, controller: &str, key: ObjectKey) -> bool {
+        let mut running = self.running.iter().enumerate();
+        running.any(|(index, (reconciler, _))| {
+            reconciler.name == controller && self.queued.contains_key(&(index, key))
+        })
     }
 
     fn requeue(&mut self, task: Task, due: Option<Time>) {

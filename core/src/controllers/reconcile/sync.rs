@@ -30,6 +30,8 @@ pub(crate) struct ReconcileContext<'a> {
     pub(crate) node_infos: &'a mut NodeInfos,
     /// When each finished Job finished, by its UID.
     pub(crate) job_finish_times: &'a mut Map<Name, Time>,
+    /// When the start delay of each scheduled pod ends, by its UID. A pod for which no node was found has `None`.
+    pub(crate) pod_start_times: &'a Map<Name, Option<Time>>,
     /// The Unix time at [`Time::START`], if it is known.
     pub(crate) epoch_unix_s: Option<i64>,
     pub(crate) plan: Plan,
