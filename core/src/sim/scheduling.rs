@@ -4,7 +4,9 @@ use super::client::FieldNote;
 use super::{Effects, World};
 use crate::agents::{AWAITS_PODS, AWAITS_RELEASE, StartConstraints};
 use crate::controllers::kinds::NODE;
-use crate::controllers::scheduling::{Cycle, Demand, FilterFailure, NodeRejection, volume_binding};
+use crate::controllers::scheduling::{
+    Cycle, Demand, FilterFailure, MissingRequirement, NodeRejection, volume_binding,
+};
 use crate::controllers::{containers, placement, pods, references, startup, volumes};
 use crate::model::Agent;
 use crate::object::{Facts, Name, Object, ObjectKey, Time};
@@ -159,6 +161,29 @@ impl World {
         self.controllers
             .reconcilers
             .is_queued(containers::CONTAINERS.name, pod.key())
+    }
+
+    /// For each of these pods, the first thing that it needs and the cluster lacks. Takes no step.
+    #[doc(hidden)]
+    pub fn missing_requirements(&self, pods: &[ObjectKey]) -> Vec<Option<MissingRequirement>> {
+        if pods.is_empty() {
+            return Vec::new();
+        }
+        self.clone().with_reconcile_context(|cx| {
+            Vec::from_iter(
+                pods.iter()
+                    .map(|&key| cx.get(key).and_then(|pod| MissingRequirement::of(cx, pod))),
+            )
+        })
+    }
+
+    /// The ServiceAccount, PriorityClass or RuntimeClass without which admission refuses a workload's pods. Takes no step.
+    #[doc(hidden)]
+    pub fn missing_for_admission(&self, workload: &Object) -> Option<ObjectKey> {
+        self.gaps()
+            .filter(|_| !self.controllers.reconcilers.rejected_workloads.is_empty())?;
+        self.clone()
+            .with_reconcile_context(|cx| references::missing_for_admission(cx, workload).first().copied())
     }
 
     /// The first ConfigMap or Secret that the pod needs in order to start, and that does not exist. Takes no step.

@@ -6,7 +6,8 @@ use crate::diagnosis::UnfinishedRollout;
 use crate::forecast::{DrainReport, drain_reports};
 use crate::json::to_json;
 use crate::reference::key_display_name;
-use crate::survival::WorkloadReport;
+use crate::survival::{Cause, WorkloadReport};
+use crate::text::Lang;
 use kubeloupe_core::analyse::{Cascade, Forecast, ForecastQuery, Impact};
 use kubeloupe_core::controllers::eviction::DrainEnd;
 use kubeloupe_core::object::{Facts, Time};
@@ -138,6 +139,11 @@ pub(crate) struct PendingPod {
     /// For `claim-gone` and `claim-terminating`, the PersistentVolumeClaim.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) blocked_by: Option<String>,
+    /// For another reason, a sentence in English that names the object, label or resource that the cluster lacks.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    message: Option<String>,
+    #[serde(skip)]
+    pub(crate) cause: Option<Cause>,
 }
 
 impl UnfinishedWork {
@@ -147,7 +153,9 @@ impl UnfinishedWork {
             .unfinished_rollouts()
             .into_iter()
             .map(|rollout| UnfinishedRollout::of(world, rollout));
-        let pods = world.pending_pods().into_iter().map(|(pod, reason)| {
+        let pods = world.pending_pods();
+        let missing = world.missing_requirements(&Vec::from_iter(pods.iter().map(|pod| pod.0)));
+        let pods = pods.into_iter().zip(missing).map(|((pod, reason), missing)| {
             let (reason, claim) = match reason {
                 PendingReason::ClaimGone(claim) => ("claim-gone", Some(claim)),
                 PendingReason::ClaimTerminating(claim) => ("claim-terminating", Some(claim)),
@@ -160,10 +168,14 @@ impl UnfinishedWork {
                 PendingReason::AntiAffinity => ("anti-affinity", None),
                 PendingReason::Other => ("other", None),
             };
+            let missing = missing.filter(|_| claim.is_none());
+            let cause = missing.and_then(|missing| Cause::of_requirement(world, missing));
             PendingPod {
                 reference: name(pod),
                 reason,
                 blocked_by: claim.map(name),
+                message: cause.as_ref().map(|cause| cause.describe(Lang::En)),
+                cause,
             }
         });
         UnfinishedWork {

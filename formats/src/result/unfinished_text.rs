@@ -54,6 +54,14 @@ pub(super) fn describe_unfinished(
         }
     });
     let pending = work.pending_pods.iter().map(|pod| {
+        if let Some(cause) = &pod.cause {
+            return tr!(
+                lang,
+                unfinished_pod_lacks,
+                object = pod.reference,
+                cause = cause.describe(lang)
+            );
+        }
         let blocker = pod.blocked_by.as_deref().unwrap_or_default();
         tr!(
             lang,

@@ -3,9 +3,9 @@
 use super::census::{Members, SIMULATED_KINDS, node_of};
 use super::nodes::{NodeState, NodeStates, is_ready};
 use kubeloupe_core::nodes::{Limiter, ZoneState, names_if_comparison_operators_enabled, tolerated_for};
-use kubeloupe_core::object::{Duration, Facts, Name, Object};
+use kubeloupe_core::object::{Duration, Facts, Name, Object, ObjectKey};
 use kubeloupe_core::sim::World;
-use kubeloupe_core::sim::unfinished::{FilterFailure, PendingReason};
+use kubeloupe_core::sim::unfinished::{FilterFailure, MissingRequirement, PendingReason};
 use kubeloupe_core::workloads::is_active;
 
 /// If the Pods of a workload have several causes, the one that comes last here stands for all.
@@ -145,16 +145,43 @@ impl Cause {
     }
 
     pub(super) fn of_missing_configuration(world: &World, pod: &Object) -> Option<Self> {
-        let (key, cluster) = (world.missing_configuration(pod)?, world.cluster());
-        let [kind, name] = [cluster.kinds.get(key.kind).kind, key.name].map(|name| cluster.names.text(name));
-        Some(Cause::Pending("configuration", format!("{kind} {name}")))
+        Some(Cause::of_missing_object(
+            world,
+            "configuration",
+            world.missing_configuration(pod)?,
+        ))
     }
 
-    /// The reason of the node that passes the most filters.
+    pub(super) fn of_missing_object(world: &World, id: &'static str, key: ObjectKey) -> Self {
+        let cluster = world.cluster();
+        let [kind, name] = [cluster.kinds.get(key.kind).kind, key.name].map(|name| cluster.names.text(name));
+        Cause::Pending(id, format!("{kind} {name}"))
+    }
+
+    pub(crate) fn of_requirement(world: &World, missing: MissingRequirement) -> Option<Self> {
+        let named = |id, name| Cause::Pending(id, world.cluster().names.text(name).to_owned());
+        Some(match missing {
+            MissingRequirement::Configuration(key) => Cause::of_missing_object(world, "configuration", key),
+            MissingRequirement::Storage(key) => Cause::of_missing_object(world, "missing-storage", key),
+            MissingRequirement::Claim(claim) => named("claim", claim.name),
+            MissingRequirement::VolumeFor(claim) => named("missing-volume", claim.name),
+            MissingRequirement::Resource(resource) => named("missing-resource", resource),
+            MissingRequirement::NodeLabel(label) => Cause::Pending("missing-label", label),
+            MissingRequirement::VolumeLabel(label) => Cause::Pending("missing-volume-label", label),
+            MissingRequirement::SpreadKey(key) => Cause::Pending("missing-spread-key", key),
+            MissingRequirement::AffinityKey(key) => Cause::Pending("missing-affinity-key", key),
+            _ => return None,
+        })
+    }
+
+    /// What the cluster lacks, or else the reason of the node that passes the most filters.
     pub(super) fn of_pending_pod(world: &World, nodes: &NodeStates, pod: &Object) -> Self {
+        let missing = world.missing_requirements(&[pod.key()]).pop().flatten();
+        if let Some(cause) = missing.and_then(|missing| Cause::of_requirement(world, missing)) {
+            return cause;
+        }
         let failures = match node_of(pod) {
             Name::EMPTY => world.filter_failures(&[pod]).concat(),
-            _ if let Some(cause) = Cause::of_missing_configuration(world, pod) => return cause,
             _ => Vec::new(),
         };
         let reasons = failures.iter().flatten().map(|failure| match *failure {
@@ -164,6 +191,7 @@ impl Cause {
                 (3, "room", resource)
             }
             FilterFailure::VolumeAffinity | FilterFailure::VolumeZone => (4, "volume", Name::EMPTY),
+            FilterFailure::VolumeBinding(claim) => (4, "missing-volume", claim),
             FilterFailure::SpreadLabel => (5, "spread-label", Name::EMPTY),
             FilterFailure::Spread(Name::EMPTY) => (6, "spread-domains", Name::EMPTY),
             FilterFailure::Spread(domain) if nodes.is_unavailable(domain) => (6, "spread-failed", domain),

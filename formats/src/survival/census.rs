@@ -24,7 +24,7 @@ pub(super) type WorkloadId = [Name; 3];
 pub(super) struct Members<'w> {
     id: WorkloadId,
     /// `None` for a Pod without a controller, and if the controller is gone.
-    owner: Option<&'w Object>,
+    pub owner: Option<&'w Object>,
     pub pods: Vec<&'w Object>,
 }
 

@@ -261,6 +261,11 @@ impl Workload {
                     cause
                 }
                 (Some((Cause::NotCreated, _)) | None, _) if members.is_incomplete(world) => Cause::Incomplete,
+                (Some((Cause::NotCreated, _)) | None, _)
+                    if let Some(key) = members.owner.and_then(|owner| world.missing_for_admission(owner)) =>
+                {
+                    Cause::of_missing_object(world, "missing-for-admission", key)
+                }
                 (Some((cause, _)), _) => cause,
                 (None, _) => Cause::of_missing_pod(&self.kind),
             }

@@ -110,6 +110,14 @@ impl Cause {
             Cause::Toleration(_) => ("toleration", "heartbeats#case-still-waiting"),
             Cause::Gate => ("gate", "zones"),
             Cause::Noticing => ("noticing", "heartbeats"),
+            // A cause that names what is missing has the id of the general one.
+            Cause::Pending("missing-for-admission", _) => ("not-created", "controller"),
+            Cause::Pending("missing-storage" | "missing-volume", _) => ("unbound", "claims"),
+            Cause::Pending("missing-label", _) => ("selector", "zone-failure#case-no-node"),
+            Cause::Pending("missing-resource", _) => ("room", "zone-failure#case-no-node"),
+            Cause::Pending("missing-affinity-key", _) => ("affinity", "zone-failure#case-no-node"),
+            Cause::Pending("missing-spread-key", _) => ("spread-label", "zone-failure#case-spread"),
+            Cause::Pending("missing-volume-label", _) => ("volume", "zones#case-volume-zone"),
             Cause::Pending(id @ ("configuration" | "unready"), _) => (id, "rollout"),
             Cause::Pending(id @ ("claim" | "unbound"), _) => (id, "claims"),
             Cause::Pending(id @ "attached", _) => (id, "dead-node"),
@@ -146,7 +154,11 @@ impl Cause {
             Cause::ReplacedAfter(duration) | Cause::Toleration(duration) => format_wait(lang, *duration),
             _ => String::new(),
         };
-        tr!(lang, survival_cause, cause = self.id(), detail = detail)
+        let cause = match *self {
+            Cause::Pending(reason, _) => reason,
+            _ => self.id(),
+        };
+        tr!(lang, survival_cause, cause = cause, detail = detail)
     }
 }
 

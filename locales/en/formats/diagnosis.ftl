@@ -94,6 +94,7 @@ unfinished_pod_pending = { $reason ->
     [anti-affinity] { $object } stays Pending, because anti-affinity keeps it off every node.
    *[other] { $object } stays Pending.
     }
+unfinished_pod_lacks = { $object } stays Pending. { $cause }
 unfinished_pods_missing = { $object } has { $current } of { $desired } pods.
 unfinished_pods_refused = { $object } has { $current } of { $desired } pods, because the API server refuses the others.
 unfinished_stuck = { $object } stays Terminating, and { $description }.

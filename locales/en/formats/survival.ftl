@@ -61,6 +61,14 @@ survival_cause = { $cause ->
     [anti-affinity] Pod anti-affinity rules out every suitable node.
     [taints] Every node for it is cordoned or tainted.
     [configuration] { $detail } is missing.
+    [missing-for-admission] { $detail } is missing, so its Pods are refused.
+    [missing-storage] { $detail } is missing.
+    [missing-volume] No usable volume matches its claim { $detail }.
+    [missing-label] No node matches { $detail }.
+    [missing-volume-label] No node matches { $detail } for its volume.
+    [missing-spread-key] No node has the label { $detail }.
+    [missing-affinity-key] No node has the label { $detail }.
+    [missing-resource] No node offers { $detail }.
     [claim] Its claim { $detail } is missing or Terminating.
     [attached] Its volume is still attached to a failed node.
     [unbound] A Pod has an unbound claim or a scheduling gate.

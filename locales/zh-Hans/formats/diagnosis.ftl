@@ -69,6 +69,7 @@ unfinished_pod_pending = { $reason ->
     [anti-affinity] { $object } 保持 Pending 状态，因为反亲和性使它无法使用任何节点。
    *[other] { $object } 保持 Pending 状态。
     }
+unfinished_pod_lacks = { $object } 保持 Pending 状态。{ $cause }
 unfinished_pods_missing = { $object } 需要 { $desired } 个 Pod，现有 { $current } 个。
 unfinished_pods_refused = { $object } 需要 { $desired } 个 Pod，现有 { $current } 个，因为 API 服务器拒绝创建其余的 Pod。
 unfinished_stuck = { $object } 停留在 Terminating，{ $description }。

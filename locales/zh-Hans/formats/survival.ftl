@@ -59,6 +59,14 @@ survival_cause = { $cause ->
     [anti-affinity] Pod 反亲和性排除了所有合适的节点。
     [taints] 它能用的节点都已被封锁或带有污点。
     [configuration] { $detail } 不存在。
+    [missing-for-admission] { $detail } 不存在，因此它的 Pod 被拒绝创建。
+    [missing-storage] { $detail } 不存在。
+    [missing-volume] 没有可用的卷与它的申领 { $detail } 匹配。
+    [missing-label] 没有节点符合 { $detail }。
+    [missing-volume-label] 没有节点符合它的卷所需的 { $detail }。
+    [missing-spread-key] 没有节点带有标签 { $detail }。
+    [missing-affinity-key] 没有节点带有标签 { $detail }。
+    [missing-resource] 没有节点提供 { $detail }。
     [claim] 它的申领 { $detail } 不存在或正在终止。
     [attached] 它的卷仍挂接在故障节点上。
     [unbound] 有 Pod 的申领未绑定，或带有调度门控。

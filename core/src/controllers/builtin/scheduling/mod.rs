@@ -6,6 +6,7 @@
 mod cycle;
 mod demand;
 mod inter_pod_affinity;
+mod missing;
 mod node_info;
 mod node_resources;
 mod pod_topology_spread;
@@ -14,6 +15,7 @@ pub(crate) mod volume_binding;
 
 pub(crate) use cycle::Cycle;
 pub(crate) use demand::{Demand, Shortage, separating_keys, shortage};
+pub use missing::MissingRequirement;
 pub use rejection::{FilterFailure, NodeRejection};
 
 /// `MaxNodeScore`.
