@@ -3,7 +3,7 @@
 use crate::common::{sample, source};
 use kubeloupe_engine::ScenarioFile;
 use kubeloupe_engine::figure::Width;
-use kubeloupe_engine::lesson::Script;
+use kubeloupe_engine::lesson::{Script, inline_files};
 use kubeloupe_formats::scenario::{RunOptions, run_scenario};
 use kubeloupe_formats::text::Lang;
 use regex_lite::Regex;
@@ -24,6 +24,9 @@ static STATE: LazyLock<Regex> = LazyLock::new(|| {
 struct Recording {
     name: String,
     source: String,
+    /// The text of each file that the figure reads, by its name.
+    #[serde(default)]
+    files: BTreeMap<String, String>,
     /// `None` if `--strict` refused the figure.
     result: Option<Figure>,
 }
@@ -61,6 +64,16 @@ pub(crate) fn read_strictly(figure: &str) -> Result<Script, String> {
     let failed = checks.filter(|check| !check.ok).map(|check| check.message);
     let mut messages = failed.chain(problems.into_iter().map(|problem| problem.message));
     messages.next().map_or(Ok(script), Err)
+}
+
+/// Adds a figure's files to its source, as the CLI does, and then reads it.
+fn read_with_files(figure: &str, files: &BTreeMap<String, String>) -> Result<Script, String> {
+    if files.is_empty() {
+        return read_strictly(figure);
+    }
+    let mut load = |name: &str| Ok(files[name].clone().into_bytes());
+    let inlined = inline_files(source(figure), &mut load).map_err(|error| error.to_string())?;
+    read_strictly(inlined.as_deref().unwrap_or(figure))
 }
 
 impl Figure {
@@ -178,8 +191,13 @@ fn assert_same_meaning(release: &str) {
     let (mut changed_count, mut approximated_count, mut failures) = (0, 0, Vec::new());
     let lines = Vec::from_iter(sample(recordings.lines(), 10));
     for line in &lines {
-        let Recording { name, source, result } = serde_json::from_str(line).unwrap();
-        let (script, prefix) = (read_strictly(&source), format!("{release} {name} "));
+        let Recording {
+            name,
+            source,
+            files,
+            result,
+        } = serde_json::from_str(line).unwrap();
+        let (script, prefix) = (read_with_files(&source, &files), format!("{release} {name} "));
         let found = differences(
             &source,
             result.as_ref(),
@@ -228,4 +246,9 @@ fn figures_of_5a8a844f_mean_the_same() {
 #[test]
 fn figures_of_83ed94b2_mean_the_same() {
     assert_same_meaning("83ed94b2");
+}
+
+#[test]
+fn figures_of_712eebc4_mean_the_same() {
+    assert_same_meaning("712eebc4");
 }

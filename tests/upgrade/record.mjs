@@ -2,7 +2,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
-import { seededFigure } from "./seeded.mjs";
+import { applicationFigure } from "./applications.mjs";
+import { randomSource, seededFigure } from "./seeded.mjs";
 
 const SEEDED_COUNT = 100;
 const [checkout, firstSeed = "0"] = process.argv.slice(2);
@@ -59,19 +60,29 @@ async function createdPods(scenario) {
   return [...pods].sort().flatMap(([uid, name]) => (uid.startsWith("5eed") ? [name] : []));
 }
 
-async function record(name, source) {
+async function record(name, source, files) {
+  if (acceptedEarlier.has(source)) return;
+  const inlined = files ? player.inlineFiles("figure.yaml", Buffer.from(source), "en", (file) => files[file]) : source;
   const scenario = unlessRefused(
-    () => new player.FigureHandle("figure.yaml", source, "", "en", () => undefined, false),
+    () => new player.FigureHandle("figure.yaml", inlined, "", "en", () => undefined, false),
     (handle) => handle.warnings(true) && handle.scenario(1000, 0),
   );
-  const result = scenario && { pods: await createdPods(scenario), steps: outline(source).steps };
-  console.log(JSON.stringify({ name, source, result }));
+  const result = scenario && { pods: await createdPods(scenario), steps: outline(inlined).steps };
+  console.log(JSON.stringify({ name, source, files, result }));
 }
 
 const filesIn = (folder, extension) =>
   readdirSync(folder)
     .filter((name) => name.endsWith(extension))
     .map((name) => [name.slice(0, -extension.length), readFileSync(join(folder, name), "utf8")]);
+
+/** An earlier recording and `differences.md` already determine the meaning of these figures. */
+const acceptedEarlier = new Set(
+  filesIn(import.meta.dirname, ".jsonl")
+    .flatMap(([, text]) => text.split("\n").filter(Boolean))
+    .map((line) => JSON.parse(line))
+    .flatMap(({ source, result }) => (result ? [source] : [])),
+);
 
 for (const [group, folder] of [
   ["gallery", join(checkout, "content/gallery")],
@@ -87,6 +98,11 @@ for (const [page, text] of pages) {
   for (const [index, source] of figures.entries()) await record(`manual/${page}-${index + 1}`, source);
 }
 const hasAdditions = pages.some(([, text]) => text.includes("`pin`"));
+const hasZones = pages.some(([page]) => page === "zones");
 for (let seed = Number(firstSeed); seed < Number(firstSeed) + SEEDED_COUNT; seed++) {
-  await record(`seeded/${seed}`, seededFigure(seed, outline, hasAdditions));
+  const { source, files } =
+    hasZones && seed % 5 < 3
+      ? applicationFigure(randomSource(seed))
+      : { source: seededFigure(seed, outline, hasAdditions) };
+  await record(`seeded/${seed}`, source, files);
 }

@@ -3,7 +3,7 @@
 const GENERATED_POD = /^Pod \S+-[b-z2-9]{5}$/;
 const POD_EVENTS = ["created", "terminating", "removed", "evicted", "evictionRefused"];
 
-function randomSource(seed) {
+export function randomSource(seed) {
   let state = Math.imul(seed + 1, 0x9e3779b1);
   const below = (limit) => {
     state = (Math.imul(state, 1664525) + 1013904223) >>> 0;
