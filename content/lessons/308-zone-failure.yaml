@@ -258,8 +258,8 @@ lesson:
       en: "`api` needs a Pod in another zone, an earlier eviction, and a constraint that either leaves out tainted nodes or is only a preference."
       zh: "`api` 需要位于其他可用区的 Pod、更早的驱逐，以及一条排除带污点节点或只作为偏好的约束。"
     why:
-      en: The other replicas keep `api` up, and the short toleration brings the eviction forward. `Honor` leaves the tainted nodes out of the count, whereas `ScheduleAnyway` makes the spread a preference. Either lets the replacement start.
-      zh: 其他副本让 `api` 不中断，较短的容忍时间让驱逐提前。`Honor` 在计数时排除带污点的节点，`ScheduleAnyway` 则把分布变成偏好。两者都能让替代的 Pod 启动。
+      en: The other replicas keep `api` up, and the short toleration brings the eviction forward. `Honor` leaves the tainted nodes out of the count, whereas `ScheduleAnyway` makes the spread a preference. Every strict constraint needs one of them.
+      zh: 其他副本让 `api` 不中断，较短的容忍时间让驱逐提前。`Honor` 在计数时排除带污点的节点，`ScheduleAnyway` 则把分布变成偏好。每条严格的约束都需要其中之一。
     right: [[three, honor, quick], [three, anyway, quick]]
     wrong:
       - [honor, quick]

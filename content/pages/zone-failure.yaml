@@ -19,8 +19,8 @@ cases:
       # recorded
       - 'node(s) didn''t match pod topology spread constraints'
     answer:
-      en: "While its Nodes exist, the failed zone still counts, with 0 Pods. With `DoNotSchedule`, no other zone may then exceed `maxSkew` Pods. Set `nodeTaintsPolicy: Honor`, or use `ScheduleAnyway`. If no zone has failed, look for a full zone, too few zones for `minDomains`, or nodes without the `topologyKey` label."
-      zh: "只要 Node 还在，故障的可用区就仍被计入，Pod 数为 0。使用 `DoNotSchedule` 时，其他可用区的 Pod 数因此不能超过 `maxSkew`。请设置 `nodeTaintsPolicy: Honor`，或改用 `ScheduleAnyway`。如果没有可用区故障，请检查是否有可用区已满、可用区数少于 `minDomains`，或节点缺少 `topologyKey` 标签。"
+      en: "While its Nodes exist, the failed zone still counts, with 0 Pods. With `DoNotSchedule`, no other zone may then exceed `maxSkew` Pods. Set `nodeTaintsPolicy: Honor` on every such constraint, or use `ScheduleAnyway`. If no zone has failed, look for a full zone, too few zones for `minDomains`, or nodes without the `topologyKey` label."
+      zh: "只要 Node 还在，故障的可用区就仍被计入，Pod 数为 0。使用 `DoNotSchedule` 时，其他可用区的 Pod 数因此不能超过 `maxSkew`。请为每一条这样的约束设置 `nodeTaintsPolicy: Honor`，或改用 `ScheduleAnyway`。如果没有可用区故障，请检查是否有可用区已满、可用区数少于 `minDomains`，或节点缺少 `topologyKey` 标签。"
     fix: honor-taints
   - id: no-node
     question:
@@ -111,20 +111,21 @@ fixes:
       en: Leave failed nodes out of the spread
       zh: 计算分布时排除故障节点
     say:
-      en: "With `nodeTaintsPolicy: Honor`, a constraint ignores the nodes whose taints the Pod does not tolerate, so a zone that has failed completely no longer counts. This patch changes an existing zone constraint, and also works during the outage. If `minDomains` is more than the number of remaining zones, lower it too. Alternatively, remove `minDomains` and set `whenUnsatisfiable: ScheduleAnyway`, which makes the spread only a preference."
-      zh: "设置 `nodeTaintsPolicy: Honor` 后，约束会忽略带有 Pod 不能容忍的污点的节点，因此完全故障的可用区不再被计入。这个补丁修改已有的可用区约束，在故障期间同样有效。如果 `minDomains` 大于剩余的可用区数，还需要把它调低。另一种办法是移除 `minDomains` 并设置 `whenUnsatisfiable: ScheduleAnyway`，让分布只是一种偏好。"
+      en: "With `nodeTaintsPolicy: Honor`, a constraint ignores the nodes whose taints the Pod does not tolerate, so a zone that has failed completely no longer counts. Every constraint with `DoNotSchedule` needs this setting. The first patch changes an existing zone constraint. Run the second only if the Deployment also has such a constraint for hostnames. Both work during the outage. They also set `matchLabelKeys`, because a later rollout would otherwise count the old Pods, and could leave a zone empty. If `minDomains` is more than the number of remaining zones, lower it too. Alternatively, remove `minDomains` and set `whenUnsatisfiable: ScheduleAnyway`, which makes the spread only a preference."
+      zh: "设置 `nodeTaintsPolicy: Honor` 后，约束会忽略带有 Pod 不能容忍的污点的节点，因此完全故障的可用区不再被计入。每一条 `DoNotSchedule` 约束都需要这项设置。第一个补丁修改已有的可用区约束；只有当 Deployment 还有按主机名分布的此类约束时，才运行第二个。两个补丁在故障期间同样有效。它们还会设置 `matchLabelKeys`，否则之后的上线会计入旧 Pod，可能让某个可用区空着。如果 `minDomains` 大于剩余的可用区数，还需要把它调低。另一种办法是移除 `minDomains` 并设置 `whenUnsatisfiable: ScheduleAnyway`，让分布只是一种偏好。"
     commands:
-      - kubectl patch deployment DEPLOYMENT -n NAMESPACE -p '{"spec":{"template":{"spec":{"topologySpreadConstraints":[{"topologyKey":"topology.kubernetes.io/zone","nodeTaintsPolicy":"Honor"}]}}}}'
+      - kubectl patch deployment DEPLOYMENT -n NAMESPACE -p '{"spec":{"template":{"spec":{"topologySpreadConstraints":[{"topologyKey":"topology.kubernetes.io/zone","nodeTaintsPolicy":"Honor","matchLabelKeys":["pod-template-hash"]}]}}}}'
+      - kubectl patch deployment DEPLOYMENT -n NAMESPACE -p '{"spec":{"template":{"spec":{"topologySpreadConstraints":[{"topologyKey":"kubernetes.io/hostname","nodeTaintsPolicy":"Honor","matchLabelKeys":["pod-template-hash"]}]}}}}'
     risk:
-      en: Changing the template starts a rollout. With the `Recreate` strategy, that stops the working Pods, and starts no new ones while an old Pod is Terminating on a failed node.
-      zh: 修改模板会触发上线。如果策略是 `Recreate`，正常工作的 Pod 会被停止，而且只要故障节点上还有处于 Terminating 的旧 Pod，就不会启动新的 Pod。
+      en: Changing the template starts a rollout. With the `Recreate` strategy, that stops the working Pods, and starts no new ones while an old Pod is Terminating on a failed node. The patches replace `matchLabelKeys`, so add any keys that you already use.
+      zh: 修改模板会触发上线。如果策略是 `Recreate`，正常工作的 Pod 会被停止，而且只要故障节点上还有处于 Terminating 的旧 Pod，就不会启动新的 Pod。补丁会替换整个 `matchLabelKeys`，所以请加上你已在使用的键。
   - id: spread-replicas
     title:
       en: Run replicas in several zones
       zh: 在多个可用区运行副本
     say:
-      en: The command shows each node's zone. If all the Pods of a Deployment are in one, add these fields, with your own Pods' label. `matchLabelKeys` makes a rollout spread the new Pods without counting the old ones. To have lost Pods replaced sooner, also [shorten their tolerations](heartbeats#fix-shorten-toleration).
-      zh: 这条命令显示每个节点所在的可用区。如果 Deployment 的 Pod 都在同一个可用区，请添加这些字段，并换成你自己的 Pod 标签。`matchLabelKeys` 让上线在分散新 Pod 时不计入旧 Pod。要让失去的 Pod 更快得到替换，还可以[缩短容忍时间](heartbeats#fix-shorten-toleration)。
+      en: The command shows each node's zone. If all the Pods of a Deployment are in one, add these fields, with your own Pods' label. `matchLabelKeys` makes a rollout spread the new Pods without counting the old ones. Any other constraint with `DoNotSchedule` [needs the same policy for taints](zone-failure#fix-honor-taints). To have lost Pods replaced sooner, also [shorten their tolerations](heartbeats#fix-shorten-toleration).
+      zh: 这条命令显示每个节点所在的可用区。如果 Deployment 的 Pod 都在同一个可用区，请添加这些字段，并换成你自己的 Pod 标签。`matchLabelKeys` 让上线在分散新 Pod 时不计入旧 Pod。其他 `DoNotSchedule` 约束也[需要同样的污点策略](zone-failure#fix-honor-taints)。要让失去的 Pod 更快得到替换，还可以[缩短容忍时间](heartbeats#fix-shorten-toleration)。
     commands:
       - kubectl get nodes -L topology.kubernetes.io/zone
     manifest: |
@@ -142,8 +143,8 @@ fixes:
                     app: cart
                 matchLabelKeys: [pod-template-hash]
     risk:
-      en: The application must be able to run several replicas, and they cannot share a volume that belongs to one zone. The change starts a rollout, which stops every Pod first if the strategy is `Recreate`.
-      zh: 应用必须能运行多个副本，而且这些副本不能共用只属于一个可用区的卷。这项修改会触发上线；如果策略是 `Recreate`，所有 Pod 会先被停止。
+      en: The application must be able to run several replicas, and they cannot share a volume that belongs to one zone. A full zone still counts, so Pods can stay Pending although other zones have room. `ScheduleAnyway` avoids that, but does not guarantee the spread. The change starts a rollout, which stops every Pod first if the strategy is `Recreate`.
+      zh: 应用必须能运行多个副本，而且这些副本不能共用只属于一个可用区的卷。已满的可用区仍被计入，所以即使其他可用区还有余量，Pod 也可能一直 Pending。`ScheduleAnyway` 可以避免这种情况，但不保证分散。这项修改会触发上线；如果策略是 `Recreate`，所有 Pod 会先被停止。
   - id: rebalance
     title:
       en: Restart the workload when the zone is back
@@ -152,8 +153,8 @@ fixes:
       en: When the zone's nodes are Ready, [restart the Deployment](template-hash#fix-restart), and then check where its new Pods run.
       zh: 等可用区的节点就绪后，[重启 Deployment](template-hash#fix-restart)，然后检查新 Pod 运行在哪里。
     risk:
-      en: Every Pod is replaced, and without [a spread constraint](zone-failure#fix-spread-replicas) the result can still be uneven. With the `Recreate` strategy, all Pods stop at once.
-      zh: 所有 Pod 都会被替换；如果没有[分布约束](zone-failure#fix-spread-replicas)，结果仍可能不均匀。如果策略是 `Recreate`，所有 Pod 会同时停止。
+      en: Every Pod is replaced. A zone can still end up empty, unless the Deployment has [a strict spread constraint](zone-failure#fix-spread-replicas) whose `matchLabelKeys` lists `pod-template-hash`. With the `Recreate` strategy, all Pods stop at once.
+      zh: 所有 Pod 都会被替换。除非 Deployment 有[严格的分布约束](zone-failure#fix-spread-replicas)，且其 `matchLabelKeys` 包含 `pod-template-hash`，否则仍可能有可用区空着。如果策略是 `Recreate`，所有 Pod 会同时停止。
   - id: relax-rule
     title:
       en: Relax a rule that needs the failed zone

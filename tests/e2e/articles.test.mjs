@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
+import { kubeloupe } from "../../web/npm/test/helpers/cli.mjs";
 import { importSources } from "../../web/npm/test/helpers/sources.mjs";
 import { articleOf, commandsOf, LESSONS, LINK } from "./helpers/pages.mjs";
 import { readSiteFile } from "./helpers/site-files.mjs";
@@ -70,6 +71,68 @@ test("a fix's risk names the setting that makes its command harmful", () => {
       assert.ok(risk.en.includes(setting) && risk.zh.includes(setting), `${target} lacks ${setting}`);
   }
 });
+
+const ZONE = "topology.kubernetes.io/zone";
+
+/** A Deployment that has a strict spread constraint for each topology key. */
+function spreadDeployment(replicas, keys) {
+  const labels = { app: "api" };
+  const selector = { matchLabels: labels };
+  const strict = { maxSkew: 1, whenUnsatisfiable: "DoNotSchedule", labelSelector: selector };
+  const spec = {
+    containers: [{ name: "api", image: "api:1" }],
+    topologySpreadConstraints: keys.map((topologyKey) => ({ topologyKey, ...strict })),
+  };
+  const template = { metadata: { labels }, spec };
+  return {
+    apiVersion: "apps/v1",
+    kind: "Deployment",
+    metadata: { name: "api" },
+    spec: { replicas, selector, template },
+  };
+}
+
+/** The steps that run a fix's commands on that Deployment. */
+const stepsOf = (fix) =>
+  FIXES.find(({ target }) => target === fix).commands.map((command) => ({
+    kubectl: command.replace("NAMESPACE", "default").replace(/DEPLOYMENT|NAME/, "api"),
+    say: "A caption.",
+  }));
+
+/** A step that lists the nodes of the running Pods in a ConfigMap's name, because a result has only metadata. */
+const savePlacement = (moment) => ({
+  kubectl: `NODES=$(kubectl get pods --field-selector status.phase=Running -o jsonpath='{range .items[*]}.{.spec.nodeName}{end}')
+kubectl create configmap ${moment}$NODES`,
+  say: "A caption.",
+});
+
+function podsPerZone({ final }, moment) {
+  const nodes = final.find(({ metadata }) => metadata.name.startsWith(moment)).metadata.name.split(".");
+  return ["zone-a", "zone-b", "zone-c"].map((zone) => nodes.filter((node) => node.startsWith(zone)).length);
+}
+
+for (const [replicas, keys] of [
+  [3, [ZONE]],
+  [12, [ZONE, "kubernetes.io/hostname"]],
+]) {
+  test(`the fixes for a zone failure restore all replicas, and then use all zones: ${keys.join(", ")}`, async () => {
+    const steps = [
+      { fail: "zone-a", say: "A caption." },
+      ...stepsOf("zone-failure#fix-honor-taints").slice(0, keys.length),
+      savePlacement("patched"),
+      { recover: "zone-a", say: "A caption." },
+      ...stepsOf("template-hash#fix-restart"),
+      savePlacement("restarted"),
+    ];
+    const input = JSON.stringify({ zones: 3, objects: [spreadDeployment(replicas, keys)], steps });
+    const { code, stdout, stderr } = await kubeloupe(["run", "-", "--json"], { input });
+    assert.equal(code, 0, stderr);
+    const result = JSON.parse(stdout);
+    const [, inB, inC] = podsPerZone(result, "patched");
+    assert.equal(inB + inC, replicas);
+    assert.deepEqual(podsPerZone(result, "restarted"), Array(3).fill(replicas / 3));
+  });
+}
 
 test("a fix has the same links in both languages", () => {
   for (const fix of FIXES) assert.deepEqual(linksOf(fix, "zh"), linksOf(fix, "en"), fix.target);
