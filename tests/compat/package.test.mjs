@@ -124,6 +124,7 @@ const FRAME_FILES = [
   ...MOVING_VIEWS.map((view) => ["b0935944", view]),
   ["5a8a844f", "short-form"],
   ["83ed94b2", "actors"],
+  ["712eebc4", "zones"],
 ];
 
 for (const [release, view] of FRAME_FILES) {

@@ -13,6 +13,7 @@ import { chooseMore, chooseSource, chooseVersion, click, LABELS, press, stableSt
 import { DELETION_CASES, draw } from "./record/deletion.mjs";
 import { recordCoursesAndFigures, recordImages, recordLearning, recordMovesAndPages } from "./record/learn.mjs";
 import { ONE_CLUSTER_CASES, recordAddedRoutes } from "./record/one-cluster.mjs";
+import { MANIFEST_CASES } from "./record/opened-manifests.mjs";
 import { open, recorded, savedFile, storedOver, withState } from "./record/recording.mjs";
 import { builtIn, contentPath, path, RELEASE, since, writeFixture, writeJson } from "./record/release.mjs";
 import { ACTION_CASES, addObject, drawOnStage, STAGE_CASES } from "./record/stage.mjs";
@@ -30,6 +31,7 @@ const CASES = {
   "7947a94d": ACTION_CASES,
   "5a8a844f": WORKBENCH_CASES,
   "83ed94b2": ONE_CLUSTER_CASES,
+  "712eebc4": MANIFEST_CASES,
 }[RELEASE];
 
 after(() => writeJson("app.json", recorded));
@@ -187,6 +189,8 @@ if (RELEASE === "b0935944") {
 } else if (RELEASE === "83ed94b2") {
   recordAddedRoutes();
   recordSavedWork();
+} else if (RELEASE === "712eebc4") {
+  recordAddedRoutes();
 }
 
 /** With the other fixtures, these use every field that the release's built-in lessons and incidents use. */
@@ -194,6 +198,7 @@ const SAMPLE = {
   "7947a94d": /^lessons.(204|205|206|208|209|305|307|401|403)|^incidents.(203|303)/,
   "5a8a844f": /^lessons.101/,
   "83ed94b2": /^lessons.211/,
+  "712eebc4": /^lessons.308/,
 }[RELEASE];
 
 if (since("ff55295")) {

@@ -25,6 +25,7 @@ const FIGURES = {
   "7947a94d": { slider: ["tests/compat/inputs/slider.yaml", "deletion"] },
   "5a8a844f": { "short-form": ["tests/compat/inputs/short-form.yaml", "deletion"] },
   "83ed94b2": { actors: ["tests/compat/inputs/actors.yaml", "deletion"] },
+  "712eebc4": { zones: ["tests/compat/inputs/zones.yaml", "nodes"] },
 };
 
 const earlierReleases = RELEASES.filter((other) => !isAtLeast(other, RELEASE));

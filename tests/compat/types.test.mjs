@@ -19,6 +19,7 @@ const CONSUMERS = {
   "7947a94d": "consumer-7947a94d.ts",
   "5a8a844f": "consumer-5a8a844f.ts",
   "83ed94b2": "consumer-83ed94b2.ts",
+  "712eebc4": "consumer-712eebc4.ts",
 };
 
 const declarations = (release, module) => readFileSync(frozenPath(`types/${module}.d.ts`, release), "utf8");

@@ -5,8 +5,8 @@ use std::{env, fs, path::Path, process::Command};
 use crate::{TaskResult, files, process, workspace::Workspace};
 
 /// The commit of each release whose API must still be supported, oldest first.
-pub(crate) const COMMITS: [&str; 6] = [
-    "0a554b4", "ff55295", "b0935944", "7947a94d", "5a8a844f", "83ed94b2",
+pub(crate) const COMMITS: [&str; 7] = [
+    "0a554b4", "ff55295", "b0935944", "7947a94d", "5a8a844f", "83ed94b2", "712eebc4",
 ];
 
 /// The folders of the library crates. Each package is named `kubeloupe-FOLDER`.

@@ -195,6 +195,15 @@ const runEndState = (name) => async () => {
   return { exact: { code, ...endState(result), finishedJobs } };
 };
 
+/** The result of each workload. It omits the times, which `tests/upgrade` compares. */
+const runWorkloads = (name) => async () => {
+  const report = JSON.parse((await run(["run", `compat/inputs/${name}`])).stdout);
+  return {
+    exact: report.workloads.map(({ ref, result, working, desired }) => `${ref} ${result} ${working}/${desired}`).sort(),
+    names: shape(report),
+  };
+};
+
 /** The names in a folder, in which each checksum is replaced by `*`. */
 const filesIn = async (folder) =>
   (await readdir(folder, { recursive: true })).map((name) => name.replace(/[\da-f]{16}/, "*"));
@@ -314,5 +323,17 @@ export const cliProbes = {
     "kubeloupe run of each lesson of 83ed94b2": () => runEach("83ed94b2", "lessons", endState),
     // `mkdocs.yml` names this path.
     "Python-Markdown extension": () => ({ exact: existsSync(fixture("../web/npm/dist/site/markdown_extension.py")) }),
+  },
+  "712eebc4": {
+    "kubeloupe run of zones, fail, recover and files": runWorkloads("zones.yaml"),
+    "kubeloupe run of shell blocks and numbered Pods": runEndState("shell.yaml"),
+    "kubeloupe run of each gallery figure of 712eebc4": () => runEach("712eebc4", "gallery", endState),
+    "kubeloupe run of each lesson of 712eebc4": () => runEach("712eebc4", "lessons", endState),
+    async "kubeloupe site hugo --preview"(t) {
+      const folder = await temporaryFolder(t);
+      await mkdir(join(folder, "content"));
+      await writeFile(join(folder, "content/page.md"), "```kubeloupe\nunknown-name\n```\n");
+      return { exact: { code: (await run(["site", "hugo", folder, "--preview"])).code } };
+    },
   },
 };

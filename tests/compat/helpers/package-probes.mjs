@@ -271,6 +271,18 @@ const release83ed94b2 = {
   },
 };
 
+const release712eebc4 = {
+  ...cliProbes["712eebc4"],
+  "figure() of each gallery figure of 712eebc4": galleryFigures("712eebc4"),
+  "names of built-in figures of 712eebc4": builtInNames("712eebc4"),
+  async "Pods of an export that lacks a Secret"() {
+    const { final, pendingPods } = await (await entry(".")).run(
+      readFileSync(frozenPath("scenarios/missing-secret.json", "712eebc4")),
+    );
+    return { exact: { pending: pendingPods.length, hasSecret: final.some(({ kind }) => kind === "Secret") } };
+  },
+};
+
 /** The probes that each release adds to those of earlier ones. They are functions, because some list fixtures. */
 const ADDED = {
   "v0.1.0": () => ({
@@ -283,6 +295,7 @@ const ADDED = {
   "7947a94d": () => ({ ...release7947a94d, ...scenarioProbes("7947a94d") }),
   "5a8a844f": () => ({ ...release5a8a844f, ...scenarioProbes("5a8a844f") }),
   "83ed94b2": () => ({ ...release83ed94b2, ...scenarioProbes("83ed94b2") }),
+  "712eebc4": () => ({ ...release712eebc4, ...scenarioProbes("712eebc4") }),
 };
 
 /** The probes that apply to a release, by name. */

@@ -25,7 +25,7 @@ export const LABELS = {
     copyLink: "Copy link",
     manual: "Manual",
     applyFix: "Simulate this fix",
-    export: "Save scenario",
+    export: since("712eebc4") ? "Save cluster" : "Save scenario",
   },
 }[since("b0935944") ? "b0935944" : RELEASE];
 

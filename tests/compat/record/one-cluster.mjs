@@ -1,8 +1,8 @@
 // The cases of 83ed94b2, whose `#v4/` links hold one cluster and the lens that shows it.
 import { test } from "node:test";
-import { frozen } from "../helpers/fixtures.mjs";
+import { frozen, isAtLeast, RELEASES } from "../helpers/fixtures.mjs";
 import { recorded } from "./recording.mjs";
-import { builtIn } from "./release.mjs";
+import { builtIn, RELEASE } from "./release.mjs";
 import { STAGE_CASES } from "./stage.mjs";
 import { WORKBENCH_CASES } from "./workbench.mjs";
 
@@ -15,7 +15,8 @@ export const ONE_CLUSTER_CASES = {
 
 export function recordAddedRoutes() {
   test("routes of new pages and gallery figures", () => {
-    const { pages, gallery } = frozen("app.json", "5a8a844f");
+    const earlier = RELEASES.filter((other) => !isAtLeast(other, RELEASE)).map((other) => frozen("app.json", other));
+    const [pages, gallery] = ["pages", "gallery"].map((list) => earlier.flatMap((app) => app[list] ?? []));
     recorded.pages = builtIn("lessons", "incidents")
       .map(({ id }) => id)
       .filter((id) => !pages.includes(id));
