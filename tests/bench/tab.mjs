@@ -3,13 +3,13 @@
 //   node tests/bench/tab.mjs DUMP [--app FOLDER] [--only app|worker] [--profile]
 //
 // DUMP is a cluster from cluster.ts. `--profile` lists the functions in each long task, if the module has their names.
-import { readFileSync } from "node:fs";
 import { basename, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { serveSite } from "../../web/npm/test/helpers/site.mjs";
 import { launch } from "../e2e/helpers/browser.mjs";
 import { chooseSource } from "../e2e/helpers/shell.mjs";
+import { peakMegabytes } from "./memory.mjs";
 
 const BUDGET_MS = 50;
 const CANCEL_AFTER_MS = 1000;
@@ -124,15 +124,6 @@ async function measure(host, page, browser) {
     ({ pid, tid, name, tdur }) => pid === mark.pid && tid === mark.tid && name.endsWith("RunTask") && tdur,
   );
   return { seconds, ...renderers.get(mark.pid), tasks, profile, origin: mark.ts };
-}
-
-/** The peak resident memory of a process. Only Linux reports it. */
-function peakMegabytes(pid) {
-  try {
-    return (Number(/VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${pid}/status`, "utf8"))[1]) * 1024) / 1e6;
-  } catch {
-    return Number.NaN;
-  }
 }
 
 /** The functions that were on the stack for at least a tenth of a task. */

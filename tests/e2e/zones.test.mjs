@@ -8,7 +8,7 @@ import { makeFigure } from "./helpers/editor.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
 import { button, outcomeIs } from "./helpers/nodes.mjs";
 import { openDeletion, openTab } from "./helpers/panel.mjs";
-import { next, objectCount, openPasted } from "./helpers/shell.mjs";
+import { next, objectCount, openFiles, openPasted } from "./helpers/shell.mjs";
 
 const browser = await startBrowser(after);
 
@@ -98,6 +98,32 @@ test("a manifest's workload is repaired from its lane, and meets the same failur
   await button(editor, "Apply").click();
   await editor.waitFor({ state: "detached" });
   await result.getByText(/^Was down for/).waitFor();
+});
+
+test("assumptions and skipped objects are shown, and outlast Start over and a reload", async (t) => {
+  const page = await openDeletion(browser, t);
+  const cart = CART.replace('"cart:1"', '"cart:1", envFrom: [{ secretRef: { name: login } }]');
+  // A file of this size is streamed.
+  const text = `${cart}---\napiVersion: v1\nkind: Secrte\nmetadata: { name: login }\n---\n#${"-".repeat(3e6)}`;
+  await openFiles(page, { name: "shop.yaml", mimeType: "text/yaml", buffer: Buffer.from(text) });
+  await eventuallyEqual(() => objectCount(page), 3);
+  const lens = await show(page, "nodes");
+  await lens.locator('[data-control="fail:0"]').click();
+  await lens.getByText("1 assumption").click();
+  await lens.getByLabel("Secret default/login exists. Deployment default/cart needs this.").click();
+  await (await openTab(page, "Outcome")).getByText("Secret login is missing").first().waitFor();
+  await assertAccessible(page);
+  await button(lens, "Start over").click();
+  await page.reload();
+  await lens.getByText("Assumptions in use: 0 of 1").waitFor();
+  await lens.locator("summary", { hasText: "shop.yaml, line 12: Secrte login was skipped" }).waitFor();
+});
+
+test("a dump without Nodes says why it is a dump, and how to include them", async (t) => {
+  const page = await openDeletion(browser, t);
+  await openPasted(page, CART.replace("{ name: cart }", '{ name: cart, resourceVersion: "7" }'));
+  await page.locator("summary", { hasText: "Deployment cart in pasted has metadata.resourceVersion" }).waitFor();
+  await (await show(page, "nodes")).getByText("kubectl get all,nodes").waitFor();
 });
 
 test("Nodes offers to start over after the sample's deletion, and a figure keeps the zones", async (t) => {

@@ -32,6 +32,9 @@ const EDITOR_SECTION: &str = "editor";
 /// Measures a change of lens and a kubectl command in the workbench. Runs only when it is named.
 const WORKBENCH_SECTION: &str = "workbench";
 
+/// Measures how the app opens large bundles of manifests. Runs only when it is named.
+const MANIFESTS_SECTION: &str = "manifests";
+
 /// Takes `[--dist FOLDER]… [SECTION…]`.
 pub(crate) fn run(workspace: &Workspace, options: &[&str]) -> TaskResult {
     let (mut dist_folders, mut names) = (Vec::new(), options);
@@ -46,6 +49,7 @@ pub(crate) fn run(workspace: &Workspace, options: &[&str]) -> TaskResult {
             COURSE_SECTION,
             EDITOR_SECTION,
             FIGURES_SECTION,
+            MANIFESTS_SECTION,
             MOTION_SECTION,
             PUZZLES_SECTION,
             TAB_SECTION,
@@ -75,6 +79,7 @@ pub(crate) fn run(workspace: &Workspace, options: &[&str]) -> TaskResult {
         COURSE_SECTION,
         EDITOR_SECTION,
         FIGURES_SECTION,
+        MANIFESTS_SECTION,
         MOTION_SECTION,
         WORKBENCH_SECTION,
     ] {

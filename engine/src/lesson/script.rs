@@ -74,7 +74,7 @@ pub fn is_lesson(source: Source<'_>) -> bool {
 }
 
 /// Runs `work` on a file for `kubeloupe run`. The limits of a figure then apply only to a file that is written as a
-/// lesson: one that has a `lesson` section, or a step that asks its reader something.
+/// lesson: in the long form, or with variants, a challenge or a step that asks its reader something.
 #[doc(hidden)]
 pub fn for_run<T>(source: Source<'_>, work: impl FnOnce() -> T) -> T {
     let file = (source.bytes.len() <= MAX_RUN_BYTES)
@@ -82,9 +82,10 @@ pub fn for_run<T>(source: Source<'_>, work: impl FnOnce() -> T) -> T {
         .flatten();
     let is_plain = file.is_some_and(|file| {
         let mut steps = file["steps"].as_array().into_iter().flatten();
-        file["lesson"]
-            .as_object()
-            .is_none_or(|section| section.keys().all(|key| ["files", "view"].contains(&&**key)))
+        is_short_form(source)
+            && ["steps", "challenge", "variants"]
+                .iter()
+                .all(|key| file["lesson"][key].is_null())
             && steps.all(|step| ["ask", "options", "slider"].iter().all(|key| step[key].is_null()))
     });
     budget::with_undrawn(is_plain, work)

@@ -1,6 +1,8 @@
 use super::{assert_says, case, notes, open, running_pods, start, started};
 use crate::scheduler::{ZONE, finish, workload, yaml};
 use kubeloupe_formats::scenario::application::set_assumption;
+use kubeloupe_formats::survival::describe_unstarted;
+use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};
 
 const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
@@ -97,8 +99,13 @@ fn each_assumption_lets_its_workload_run_and_can_be_turned_off() {
         let before = file.clone();
         set_assumption(&mut file, 0, false).unwrap();
         assert_ne!(running_pods(&file), replicas, "{statement}");
+        let unstarted = |file: &Value| describe_unstarted(&start(file).world(1), Lang::En).concat();
+        assert_says(
+            &unstarted(&file),
+            &["default/web starts with", "add what it needs"],
+        );
         set_assumption(&mut file, 0, true).unwrap();
-        assert_eq!(file, before);
+        assert_eq!((unstarted(&file), file), (String::new(), before));
     }
 }
 

@@ -7,10 +7,12 @@ mod cause;
 mod census;
 mod nodes;
 mod text;
+mod unstarted;
 
 pub use cause::Cause;
 pub use nodes::{Disruption, NodeState};
 pub use text::{Severity, Verdict, WorkloadReport, format_wait};
+pub use unstarted::describe_unstarted;
 
 use census::{Members, WorkloadId};
 use kubeloupe_core::Map;

@@ -32,7 +32,7 @@ figure_unknown_option = invalid option "{ $option }"; write NAME=VALUE, where NA
 figure_no_folder = set the `folder` option to read files
 figure_folder_link = The folder contains { $path }, which is a link or a special file. Remove it, or list the files one by one.
 figure_folder_empty = The folder has no YAML or JSON files.
-figure_not_a_file = it is not a file; for a folder, list each of its files
+figure_not_a_file = it is neither a file nor a folder
 figure_file_not_text = it is compressed or has an unsupported encoding; save it as UTF-8 text
 figure_file_outside = it is outside the scenario's folder; move it there
 figure_puzzle = a puzzle cannot be drawn as a figure; publish the file, and embed it with <kube-loupe puzzle="URL">

@@ -49,3 +49,10 @@ assumed_resource = 即使一个可用区发生故障，节点也有足够的 { $
 assumed_count = 即使一个可用区发生故障，节点的数量也足够。
 assumed_count_title = 更多节点
 assumed_needed_by = 有 { $count } 个对象需要这一项：{ $objects }。
+
+## Workloads that do not start
+
+unstarted_workload = { $object } 开始时，{ $wanted } 个 Pod 中有 { $ready } 个就绪。{ $cause }
+unstarted_pending = { $cause }请修改它的清单，或补上它需要的东西。
+unstarted_containers = 有 Pod 仍在运行 Init 容器、其容器会退出，或在等待就绪门控。请在命令行中输入 `kubectl describe pods` 查看是哪一种。
+unstarted_not_created = 它的控制器还没有创建其余的 Pod。请在命令行中输入 `kubectl get events`，查看它们是否被拒绝。

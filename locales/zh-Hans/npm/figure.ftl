@@ -31,7 +31,7 @@ figure_unknown_option = 选项“{ $option }”无效；请写成 NAME=VALUE，�
 figure_no_folder = 请设置 `folder` 选项以读取文件
 figure_folder_link = 文件夹中的 { $path } 是链接或特殊文件。请移除它，或逐个列出文件。
 figure_folder_empty = 文件夹中没有 YAML 或 JSON 文件。
-figure_not_a_file = 它不是文件；如果是目录，请逐一列出其中的文件
+figure_not_a_file = 它既不是文件，也不是文件夹
 figure_file_not_text = 该文件已压缩或使用了不支持的编码；请将其保存为 UTF-8 文本
 figure_file_outside = 该文件不在场景所在的目录中；请将其移入该目录
 figure_puzzle = 谜题不能绘制成插图；请发布该文件，并用 <kube-loupe puzzle="URL"> 嵌入

@@ -67,7 +67,8 @@ async function openManifests(page: Page, url: string, files: string[]): Promise<
   ]);
   await chooser.setFiles(files);
   const result = page.locator(`${LENS} :is(.dock[data-complete="true"], .empty-lens):visible`);
-  await result.or(page.locator(ERROR)).first().waitFor();
+  // The app can show its sample until it has read the files.
+  await page.locator(`.top[data-objects]:not([data-source="web-app"]), ${ERROR}`).first().waitFor();
   if ((await page.locator(".top[data-objects]").count()) === 0) return false;
   await result.first().waitFor();
   await idle(page);

@@ -75,7 +75,7 @@ test("a scenario reads files only from its folder", async () => {
   assert.throws(withFile("missing.yaml", inner), /scenario.yaml:17: .*missing.yaml/);
   assert.throws(withFile("broken.yaml", inner), /scenario.yaml: broken.yaml.*line 2/);
   assert.throws(withFile("extra.yaml"), /`folder` option/);
-  assert.throws(withFile("inner", folder), /scenario.yaml:17: .*list each of its files/);
+  assert.throws(withFile("inner", folder), /scenario.yaml:17: .*link.yaml, which is a link/);
 });
 
 test("a listed file is UTF-8 or UTF-16 text", async () => {

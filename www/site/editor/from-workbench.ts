@@ -53,6 +53,8 @@ export function fileOfRun(request: FigureRequest, drawn: string[], simulate: Sim
   }
   // The user's actions outdate a scenario's checks and captions.
   delete scenario.expect;
+  // The assumed objects keep their annotation, and a figure cannot turn them off.
+  delete scenario.imported;
   // The Nodes lens pads its run with quiet minutes.
   if (request.isWritten) delete scenario.until;
   if (scenario.kubernetes === request.defaultVersion) delete scenario.kubernetes;

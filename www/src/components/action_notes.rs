@@ -1,12 +1,14 @@
 use super::InputNotes;
 use super::import_notices::{ImportNotices, has_own_notice};
 use crate::cluster::Source;
+use crate::state::Start;
 use crate::store::use_cluster;
 use crate::store::{use_document, use_stores};
 use crate::ui::use_lang;
 use kubeloupe_engine::document::SkippedAction;
 use kubeloupe_formats::dump::Note;
 use kubeloupe_formats::imported::ImportNote;
+use kubeloupe_formats::survival::describe_unstarted;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -23,7 +25,18 @@ pub struct Props {
 #[component]
 pub fn ActionNotes(Props { problem, skipped }: &Props) -> Html {
     let (lang, stores, count) = (use_lang(), use_stores(), use_document().repeated_count);
-    let source = use_cluster().source.clone();
+    let cluster = use_cluster();
+    let source = cluster.source.clone();
+    let unstarted = use_memo((source.clone(), lang), |_| {
+        let is_written = cluster
+            .setup
+            .as_ref()
+            .is_some_and(|setup| matches!(*setup.start, Start::Authored(..)));
+        let scenario = cluster.scenario.as_ref().filter(|_| is_written);
+        scenario
+            .map(|scenario| describe_unstarted(&scenario.world(scenario.seed), lang))
+            .unwrap_or_default()
+    });
     // The line appears only if a note affects the run. The source menu always lists them.
     let notes = use_memo((source.clone(), problem.is_some()), |(source, has_problem)| {
         let Some(source) = source else {
@@ -65,7 +78,7 @@ pub fn ActionNotes(Props { problem, skipped }: &Props) -> Html {
                 </p>
             }
             <ImportNotices />
-            <InputNotes {notes} {source} problem={problem.clone()} />
+            <InputNotes {notes} {source} {unstarted} problem={problem.clone()} />
         </>
     }
 }

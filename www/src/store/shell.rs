@@ -53,6 +53,8 @@ impl ShellState {
 /// A kind of background work. If several run, the progress of the first is shown.
 #[derive(Clone, Copy)]
 pub enum Activity {
+    /// Listing the chosen files, and loading their parser.
+    Gathering,
     Loading,
     Playback,
     Forecast,
@@ -61,7 +63,7 @@ pub enum Activity {
 pub struct ShellStore {
     pub host: Host,
     pub state: Observable<ShellState>,
-    pub progress: Observable<[Option<Busy>; 3]>,
+    pub progress: Observable<[Option<Busy>; 4]>,
     /// Receives the name and detail of each event for the host.
     pub on_event: RefCell<Callback<(&'static str, Value)>>,
     /// Whether captions and findings were computed with the Chinese messages.

@@ -92,9 +92,11 @@ pub(super) fn resolve(
                 .filter(|object| !listed_keys.contains(&object.key())),
         );
     }
+    let node_kind = kinds.find_by_group(Name::EMPTY, Name::NODE);
     let mut provided_nodes = kubeloupe_core::Set::default();
     if !file.zones.is_empty() {
-        let listed_keys: kubeloupe_core::Set<_> = objects.iter().map(Object::key).collect();
+        let listed = objects.iter().filter(|object| Some(object.kind) == node_kind);
+        let listed_names: kubeloupe_core::Set<_> = listed.map(|node| node.meta.name).collect();
         let mut cluster = Cluster {
             names: names.into(),
             kinds: kinds.into(),
@@ -102,13 +104,18 @@ pub(super) fn resolve(
             ..Cluster::default()
         };
         for manifest in file.zones.iter().flat_map(Zone::node_manifests) {
+            // Reading a Node that is replaced would overwrite the fields of a listed one with the same UID.
+            let name = cluster
+                .names
+                .find(manifest["metadata"]["name"].as_str().unwrap_or_default());
+            if name.is_some_and(|name| listed_names.contains(&name)) {
+                continue;
+            }
             let mut node = read_initial_object(&mut cluster, &config, epoch, &manifest)?;
             node.meta.resource_version = 1;
-            if !listed_keys.contains(&node.key()) {
-                crate::manifest::keep(&mut cluster, [&node], manifest);
-                provided_nodes.insert(node.meta.uid);
-                objects.push(node);
-            }
+            crate::manifest::keep(&mut cluster, [&node], manifest);
+            provided_nodes.insert(node.meta.uid);
+            objects.push(node);
         }
         (names, kinds) = (
             Arc::unwrap_or_clone(cluster.names),
@@ -125,7 +132,6 @@ pub(super) fn resolve(
             .iter_mut()
             .for_each(|object| drop_node_facts(object, config.runs_reconcilers()));
     }
-    let node_kind = kinds.find_by_group(Name::EMPTY, Name::NODE);
     let mut resolver = Resolver {
         names: &mut names,
         kinds: &mut kinds,

@@ -231,7 +231,9 @@ fn sites<'d>(
     }
     let mut spare = zones::default_zones(MAX_ZONES);
     spare.retain(|zone| !ledger.users.contains_key(&NodeFeature::Zone(zone.name.clone())));
-    let mut spare = spare.into_iter().filter(|_| !is_fixed);
+    // After two zones with names of their own, the third is `zone-c`.
+    let own_names = (sites.len() + spare.len()).saturating_sub(MAX_ZONES);
+    let mut spare = spare.into_iter().skip(own_names).filter(|_| !is_fixed);
     let missing = count.saturating_sub(sites.len());
     sites.extend(spare.by_ref().take(missing).map(|zone| Site {
         zone,
