@@ -7,7 +7,9 @@ use crate::controllers::kinds::NODE;
 use crate::controllers::scheduling::{
     Cycle, Demand, FilterFailure, MissingRequirement, NodeRejection, volume_binding,
 };
-use crate::controllers::{containers, placement, pods, references, startup, volumes};
+use crate::controllers::{
+    ReconcileContext, containers, placement, pods, references, resources, startup, volumes,
+};
 use crate::model::Agent;
 use crate::object::{Facts, Name, Object, ObjectKey, Time};
 use alloc::vec::Vec;
@@ -118,7 +120,10 @@ impl World {
             Ok(_) if times.get(&uid) == Some(&None) => Some(self.now + self.config.pod_start?),
             Ok(_) => Some(self.now),
         };
-        times.insert(uid, start);
+        if times.insert(uid, start).is_none() && start.is_none() {
+            // The filters may not have run, and `filter_failures` can return only names that this world has interned.
+            self.with_reconcile_context(|cx| cx.get(key).map(|pod| resources::requests(cx, pod)));
+        }
         start.filter(|&start| start > self.now)
     }
 
@@ -182,8 +187,11 @@ impl World {
     pub fn missing_for_admission(&self, workload: &Object) -> Option<ObjectKey> {
         self.gaps()
             .filter(|_| !self.controllers.reconcilers.rejected_workloads.is_empty())?;
-        self.clone()
-            .with_reconcile_context(|cx| references::missing_for_admission(cx, workload).first().copied())
+        self.clone().with_reconcile_context(|cx| {
+            references::missing_for_admission(cx, workload)
+                .into_iter()
+                .find(|&key| self.has_name_of(cx, key))
+        })
     }
 
     /// The first ConfigMap or Secret that the pod needs in order to start, and that does not exist. Takes no step.
@@ -194,8 +202,13 @@ impl World {
             required
                 .into_iter()
                 .map(|(key, _)| key)
-                .find(|&key| cx.is_absent(key))
+                .find(|&key| cx.is_absent(key) && self.has_name_of(cx, key))
         })
+    }
+
+    /// Whether a key from a copy of this world is valid here. It is once a controller has looked for the object.
+    fn has_name_of(&self, copy: &ReconcileContext<'_>, key: ObjectKey) -> bool {
+        self.cluster.names.find(copy.text(key.name)).is_some()
     }
 
     /// Whether the pod has a volume that is assumed to belong to one zone, and whether a pod on another node uses

@@ -169,7 +169,7 @@ impl UnfinishedWork {
                 PendingReason::Other => ("other", None),
             };
             let missing = missing.filter(|_| claim.is_none());
-            let cause = missing.and_then(|missing| Cause::of_requirement(world, missing));
+            let cause = missing.and_then(Cause::of_requirement);
             PendingPod {
                 reference: name(pod),
                 reason,

@@ -158,14 +158,13 @@ impl Cause {
         Cause::Pending(id, format!("{kind} {name}"))
     }
 
-    pub(crate) fn of_requirement(world: &World, missing: MissingRequirement) -> Option<Self> {
-        let named = |id, name| Cause::Pending(id, world.cluster().names.text(name).to_owned());
+    pub(crate) fn of_requirement(missing: MissingRequirement) -> Option<Self> {
         Some(match missing {
-            MissingRequirement::Configuration(key) => Cause::of_missing_object(world, "configuration", key),
-            MissingRequirement::Storage(key) => Cause::of_missing_object(world, "missing-storage", key),
-            MissingRequirement::Claim(claim) => named("claim", claim.name),
-            MissingRequirement::VolumeFor(claim) => named("missing-volume", claim.name),
-            MissingRequirement::Resource(resource) => named("missing-resource", resource),
+            MissingRequirement::Configuration(object) => Cause::Pending("configuration", object),
+            MissingRequirement::Storage(object) => Cause::Pending("missing-storage", object),
+            MissingRequirement::Claim(claim) => Cause::Pending("claim", claim),
+            MissingRequirement::VolumeFor(claim) => Cause::Pending("missing-volume", claim),
+            MissingRequirement::Resource(resource) => Cause::Pending("missing-resource", resource),
             MissingRequirement::NodeLabel(label) => Cause::Pending("missing-label", label),
             MissingRequirement::VolumeLabel(label) => Cause::Pending("missing-volume-label", label),
             MissingRequirement::SpreadKey(key) => Cause::Pending("missing-spread-key", key),
@@ -177,7 +176,7 @@ impl Cause {
     /// What the cluster lacks, or else the reason of the node that passes the most filters.
     pub(super) fn of_pending_pod(world: &World, nodes: &NodeStates, pod: &Object) -> Self {
         let missing = world.missing_requirements(&[pod.key()]).pop().flatten();
-        if let Some(cause) = missing.and_then(|missing| Cause::of_requirement(world, missing)) {
+        if let Some(cause) = missing.and_then(Cause::of_requirement) {
             return cause;
         }
         let failures = match node_of(pod) {

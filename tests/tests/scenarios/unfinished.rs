@@ -117,7 +117,7 @@ fn unschedulable_pod_is_reported_with_the_rollout_that_waits_for_it() {
         unfinished(&rollout("StatefulSet", "", "nodeSelector: {disk: ssd},")),
         json!({
             "unfinishedRollouts": [{"ref": "StatefulSet d/w", "desired": 2, "updated": 1, "old": 1, "available": 1}],
-            "pendingPods": [{"ref": "Pod d/w-1", "reason": "unschedulable"}],
+            "pendingPods": [{"ref": "Pod d/w-1", "reason": "unschedulable", "message": "No node matches disk=ssd."}],
         })
     );
 }

@@ -686,6 +686,8 @@ export interface PendingPod {
   readonly reason: string,
   /** For `claim-gone` and `claim-terminating`, the PersistentVolumeClaim. */
   readonly blockedBy?: string,
+  /** For another reason, a sentence in English that names the object, label or resource that the cluster lacks. */
+  readonly message?: string,
 }
 
 /** The preconditions of a request. */

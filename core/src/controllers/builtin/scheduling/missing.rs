@@ -15,17 +15,18 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use serde_json::{Value, json};
 
-/// Something without which a pod cannot start. Labels are in the syntax of a label selector.
+/// Something without which a pod cannot start. Labels are in the syntax of a label selector. The variants hold
+/// text, because the name of a missing thing may not be interned.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum MissingRequirement {
-    /// A ConfigMap or a Secret.
-    Configuration(ObjectKey),
-    Claim(ObjectKey),
-    /// The StorageClass or PersistentVolume that an unbound claim names.
-    Storage(ObjectKey),
+    /// A ConfigMap or a Secret, as `Kind name`.
+    Configuration(String),
+    Claim(String),
+    /// The StorageClass or PersistentVolume that an unbound claim names, as `Kind name`.
+    Storage(String),
     /// A volume that matches this claim.
-    VolumeFor(ObjectKey),
+    VolumeFor(String),
     /// A Node with the labels of the pod's node selector or node affinity.
     NodeLabel(String),
     /// A Node with the labels that one of the pod's volumes requires.
@@ -35,7 +36,7 @@ pub enum MissingRequirement {
     /// A Node with the topology key of a pod affinity term.
     AffinityKey(String),
     /// A Node that offers this resource.
-    Resource(Name),
+    Resource(String),
 }
 
 impl MissingRequirement {
@@ -44,12 +45,14 @@ impl MissingRequirement {
             let mut required = required_objects(cx, pod, Some(Purpose::Startup)).into_iter();
             return required
                 .find(|&(key, _)| cx.is_absent(key) || cx.is_missing(key))
-                .map(|(key, _)| Self::Configuration(key));
+                .map(|(key, _)| Self::Configuration(kind_and_name(cx, key)));
         }
         let mut unbound_claim = None;
         for mount in volumes::mounts(cx, pod) {
             match cx.get(mount.claim) {
-                None if cx.is_missing(mount.claim) => return Some(Self::Claim(mount.claim)),
+                None if cx.is_missing(mount.claim) => {
+                    return Some(Self::Claim(cx.text(mount.claim.name).into()));
+                }
                 Some(claim)
                     if volume_matching::is_unbound(cx, claim)
                         && !volume_matching::can_bind_later(cx, claim, pod) =>
@@ -70,11 +73,10 @@ impl MissingRequirement {
                         fields["spec"][field].as_str().filter(|name| !name.is_empty())?,
                     )
                 });
-            Some(
-                named
-                    .filter(|&named| cx.is_missing(named))
-                    .map_or(Self::VolumeFor(key), Self::Storage),
-            )
+            Some(named.filter(|&named| cx.is_missing(named)).map_or_else(
+                || Self::VolumeFor(cx.text(key.name).into()),
+                |named| Self::Storage(kind_and_name(cx, named)),
+            ))
         })
     }
 
@@ -116,9 +118,17 @@ impl MissingRequirement {
                     resources::allocatable(cx, node).is_some_and(|amounts| amounts.get(resource) == 0)
                 })
             });
-            lacking.map(Self::Resource)
+            lacking.map(|resource| Self::Resource(cx.text(resource).into()))
         }
     }
+}
+
+fn kind_and_name(cx: &ReconcileContext<'_>, key: ObjectKey) -> String {
+    format!(
+        "{} {}",
+        cx.text(cx.cluster.kinds.get(key.kind).kind),
+        cx.text(key.name)
+    )
 }
 
 /// If no node matches all these node selectors, the first requirement that none meets, or else their combination. Of
