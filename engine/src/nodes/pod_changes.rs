@@ -10,7 +10,7 @@ use crate::recorder::RecordedStep;
 use crate::text::format_time;
 use kubeloupe_core::apiserver::Change;
 use kubeloupe_core::controllers::eviction::{EvictionOutcome, NODE_PRESSURE};
-use kubeloupe_core::object::{Facts, Name, Object, ObjectKey, Time};
+use kubeloupe_core::object::{ConditionStatus, Facts, Name, Object, ObjectKey, PodFacts, Time};
 use kubeloupe_core::sim::Actor;
 use kubeloupe_core::sim::{Action, ActionKind, Effect, ExtendedAction};
 use kubeloupe_core::workloads::ready_since;
@@ -47,6 +47,17 @@ pub(super) struct PodChanges {
     pub name: String,
     pub node: Option<usize>,
     pub count: usize,
+}
+
+/// Whether a Pod is not ready although its node has been ready for all that time, as before its first probe.
+fn is_unready_by_itself(pod: &PodFacts, node: &Object) -> bool {
+    let (Facts::Node(node), Some(detail)) = (&node.facts, &pod.detail) else {
+        return false;
+    };
+    let conditions = detail.condition(Name::READY).zip(node.condition(Name::READY));
+    conditions.is_some_and(|(pod, node)| {
+        pod.status == ConditionStatus::False && node.last_transition <= pod.last_transition
+    })
 }
 
 impl PodChange {
@@ -121,6 +132,13 @@ impl PodChange {
                     ..
                 } => Self::Restarted,
                 _ if old.phase != pod.phase && ready_since(after, Name::READY).is_some() => Self::Started,
+                _ if rule.0 == "CTL-49"
+                    && ready_since(after, Name::READY).is_some()
+                    && node.is_some_and(|node| is_unready_by_itself(old, node))
+                    && world.fields(after)["status"]["startedAt"].is_number() =>
+                {
+                    Self::Started
+                }
                 _ => return None,
             }
         };

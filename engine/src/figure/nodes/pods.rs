@@ -129,11 +129,13 @@ fn blocks_drain(scene: &Scene<'_>, index: usize) -> bool {
 fn describe_state(scene: &Scene<'_>, index: usize, sample: PodSample, is_short: bool) -> (String, Ink) {
     let (lang, pod, position) = (scene.lang, &scene.history.pods[index], scene.frame.pods_step);
     let restart_count = pod.restarts.partition_point(|&restart| restart <= position);
-    let start = pod
-        .samples
-        .iter()
-        .nth(1)
-        .filter(|next| next.1 == PodSample::Ready && pod.placed_at < next.0);
+    // A new Pod is Pending, and then runs without being ready until its first probe.
+    let mut samples = pod.samples.iter();
+    let start = samples
+        .next()
+        .filter(|first| first.1 == PodSample::Pending)
+        .and_then(|_| samples.find(|next| next.1 != PodSample::NotReady))
+        .filter(|next| next.1 == PodSample::Ready && pod.placed_at.max(position) < next.0);
     match (sample, start) {
         _ if blocks_drain(scene, index) => (
             tr!(
@@ -152,7 +154,7 @@ fn describe_state(scene: &Scene<'_>, index: usize, sample: PodSample, is_short: 
             ("DaemonSet".into(), Ink::Heading)
         }
         (PodSample::Ready, _) => ("Ready".into(), Ink::Kept),
-        (PodSample::Pending, Some(&(start, _))) if !is_short => {
+        (PodSample::Pending | PodSample::NotReady, Some(&(start, _))) if !is_short => {
             let time = scene.seconds(scene.history.time_at(start) - scene.frame.moment.time);
             (tr!(lang, eviction_pod_starts_in, time = time), Ink::Heading)
         }
