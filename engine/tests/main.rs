@@ -35,6 +35,7 @@ mod operator_figures;
 mod past;
 mod pictures;
 mod pod_names;
+mod pod_start;
 mod scheduler;
 mod scripted_actors;
 mod session;
