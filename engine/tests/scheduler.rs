@@ -153,7 +153,7 @@ fn invalid_zones_name_the_field_and_a_remedy() {
             "authored: true\nzones: {a: 4000000000, b: 4000000000}",
             "1,000 nodes",
         ),
-        ("authored: true\nzones: {A_1: 2}", "lowercase"),
+        ("authored: true\nzones: {a/1: 2}", "letters, digits"),
         ("authored: true\nzones: {a: {cpus: 2}}", "positive values"),
         ("authored: true\nzones: {a: {memory: lots}}", "positive values"),
         ("zones: 3", "authored: true"),

@@ -112,6 +112,7 @@ fn each_assumption_lets_its_workload_run_and_can_be_turned_off() {
 #[test]
 fn nothing_is_assumed_that_is_present_optional_or_in_every_cluster() {
     let spec = "nodeSelector: {kubernetes.io/os: linux}, priorityClassName: system-node-critical, serviceAccountName: default,
+        volumes: [{name: unmounted, secret: {secretName: c}}],
         containers: [{envFrom: [{secretRef: {name: a}}, {secretRef: {name: b, optional: true}}]}]";
     let file = open_all(&[
         web(3, spec),
@@ -197,7 +198,7 @@ fn there_is_room_after_a_zone_has_failed() {
                 + ", nodeSelector: {kubernetes.io/arch: arm64, topology.kubernetes.io/region: eu}"),
         ),
     ]);
-    file["actions"] = yaml("[{fault: {zoneOutage: {zone: zone-a}}}]");
+    file["actions"] = yaml("[{fault: {zoneOutage: {zone: 'eu:zone-a'}}}]");
     let result: Value = finish(&start(&file)).report().to_json().parse().unwrap();
     let results = Vec::from_iter(
         result["workloads"]

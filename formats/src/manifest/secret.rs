@@ -31,7 +31,8 @@ pub fn redact_secret(body: &mut Value, replacement: &str) -> bool {
     has_values
 }
 
-/// Empties the values of each Secret in a manifest, including one that is embedded in another object.
+/// Empties the values of each Secret in a manifest from a file, including one that is embedded in another object. Such a
+/// Secret also loses the annotations that no controller reads.
 pub fn redact_secrets_in(manifest: &mut Value) {
     // A reference to a Secret has its kind too.
     let has_body = ["metadata", "data", "stringData"]
@@ -43,6 +44,11 @@ pub fn redact_secrets_in(manifest: &mut Value) {
             .is_some_and(|kind| kind.eq_ignore_ascii_case("Secret"))
     {
         redact_secret(manifest, "");
+        if let Some(Value::Object(annotations)) = manifest.pointer_mut("/metadata/annotations") {
+            annotations.retain(|key, _| {
+                key.starts_with("kubeloupe/") || annotations_read().any(|known| known == key)
+            });
+        }
         return;
     }
     match manifest {
@@ -64,7 +70,7 @@ fn redact(value: &mut Value, path: &[&str], replacement: &str) -> bool {
         Value::Object(fields) => {
             // Without a space after its colon, a value becomes a part of its key.
             fields.retain(|key, _| !key.contains([':', '=', ' ']));
-            let has_slipped_data = path == ["metadata", "labels"]
+            let has_slipped_data = matches!(path, ["metadata", "labels" | "annotations"])
                 && fields.len() > 1
                 && DATA_FIELDS
                     .iter()
@@ -74,6 +80,12 @@ fn redact(value: &mut Value, path: &[&str], replacement: &str) -> bool {
                 has_values |= redact(field, &[parent, &[key]].concat(), replacement);
             }
         }
+        // A figure can check an annotation. `kubectl apply` and similar tools copy the whole Secret into one.
+        Value::String(text)
+            if matches!(path, ["metadata", "annotations", _])
+                && !["data\"", "Data\"", "data:", "Data:"]
+                    .iter()
+                    .any(|key| text.contains(key)) => {}
         // A line that is indented too far continues the value above it, after a space.
         _ if is_harmless(path)
             && !value
@@ -87,9 +99,6 @@ fn redact(value: &mut Value, path: &[&str], replacement: &str) -> bool {
 fn is_harmless(path: &[&str]) -> bool {
     match *path {
         ["apiVersion" | "kind" | "type" | "immutable"] | [.., "$patch"] | [.., "$retainKeys", _] => true,
-        ["metadata", "annotations", key] => {
-            key.starts_with("kubeloupe/") || annotations_read().any(|known| known == key)
-        }
         ["metadata", field, ref rest @ ..] => matches!(
             // A directive of a strategic merge patch ends with the name of its list.
             (field.rsplit('/').next().unwrap_or(field), rest),

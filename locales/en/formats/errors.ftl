@@ -145,6 +145,6 @@ error_tree_nothing_new = Every object on these lines exists already, so nothing 
 error_tree_too_large = A tree can have { $lines } lines and { $levels } levels, and stand for { $objects } objects. Make it smaller, or use "objects" or "generate".
 error_authored_snapshot = A cluster is either written by you or taken from a dump. Remove "authored" or "snapshot".
 error_invalid_zones = A cluster can have 1 to 26 zones, with at most 1,000 nodes in all. Write the number of zones, such as "zones: 3", or a mapping from each zone's name to its number of nodes.
-error_invalid_zone = The zone "{ $name }" is invalid. Give it a name of up to 58 lowercase letters, digits and hyphens, and either a number of nodes or a mapping with positive values for "nodes", "cpu" and "memory".
+error_invalid_zone = The zone "{ $name }" is invalid. Give it a name of up to 58 letters, digits and hyphens, and either a number of nodes or a mapping with positive values for "nodes", "cpu" and "memory".
 error_zones_not_authored = Only an authored cluster can have "zones". Add "authored: true", or use "generate".
 error_collection_as_key = syntax error: a key must be a string. If this file is a Helm template, render it with `helm template` first.

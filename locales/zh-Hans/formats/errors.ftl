@@ -133,6 +133,6 @@ error_tree_nothing_new = 这些行中的对象都已存在，因此不会创建�
 error_tree_too_large = tree 最多可以有 { $lines } 行、{ $levels } 层，并代表 { $objects } 个对象。请将它缩小，或改用“objects”或“generate”。
 error_authored_snapshot = 集群要么由你编写，要么来自转储。请删除“authored”或“snapshot”。
 error_invalid_zones = 集群可以有 1 到 26 个可用区，节点总数最多为 1,000。请写出可用区的数量（例如“zones: 3”），或者写出各可用区名称到其节点数的映射。
-error_invalid_zone = 可用区“{ $name }”无效。名称最多由 58 个小写字母、数字和连字符组成；其值应为节点数，或者是“nodes”“cpu”和“memory”均为正值的映射。
+error_invalid_zone = 可用区“{ $name }”无效。名称最多由 58 个字母、数字和连字符组成；其值应为节点数，或者是“nodes”“cpu”和“memory”均为正值的映射。
 error_zones_not_authored = 只有编写的集群才能使用“zones”。请添加“authored: true”，或改用“generate”。
 error_collection_as_key = 语法错误：键必须是字符串。如果这个文件是 Helm 模板，请先用 `helm template` 渲染它。

@@ -162,7 +162,7 @@ struct Workload<'m> {
     pods: u64,
 }
 
-fn containers(spec: &Value) -> impl Iterator<Item = &Value> {
+pub(super) fn containers(spec: &Value) -> impl Iterator<Item = &Value> {
     items(&spec["containers"])
         .iter()
         .chain(items(&spec["initContainers"]))

@@ -1,6 +1,6 @@
 //! Supplies the objects that workloads refer to by name.
 
-use super::demand::pod_count;
+use super::demand::{containers, pod_count};
 use super::{note, storage};
 use crate::imported::{ASSUMED_ANNOTATION, ImportNote, Subject, object_name};
 use crate::manifest::diff::items;
@@ -61,6 +61,14 @@ pub(super) fn supply(objects: &mut Vec<Value>) -> Vec<ImportNote> {
             spec["serviceAccountName"] = spec["serviceAccount"].clone();
         }
         if let Value::Array(volumes) = &mut spec["volumes"] {
+            // The kubelet ignores a volume that no container mounts, but the scheduler still needs its claim.
+            let mounts = Vec::from_iter(
+                containers(&template["spec"]).flat_map(|container| items(&container["volumeMounts"])),
+            );
+            volumes.retain(|volume| {
+                volume["persistentVolumeClaim"].is_object()
+                    || mounts.iter().any(|mount| mount["name"] == volume["name"])
+            });
             // A claim template replaces the volume of its name.
             let templates = items(&object["spec"]["volumeClaimTemplates"]);
             volumes.retain(|volume| templates.iter().all(|claim| volume["name"] != name_of(claim)));

@@ -133,12 +133,26 @@ fn a_link_to_the_sample_has_zones_only_if_it_was_made_with_them() {
 }
 
 #[test]
+fn added_nodes_get_the_assumed_labels() {
+    let agent = "{ apiVersion: apps/v1, kind: DaemonSet, metadata: { name: a }, spec: { selector: { matchLabels: { app: a } }, template: {
+        metadata: { labels: { app: a } }, spec: { nodeSelector: { pool: a }, containers: [{ name: a, image: a }] } } } }";
+    let state = manifests(agent).then(|state| state.resize_zone("zone-a", 5, Lang::En).unwrap());
+    let state = state.then(|state| state.add_zone("zone-d", Lang::En).unwrap());
+    assert_eq!(pod_counts(&state).iter().sum::<usize>(), 17);
+}
+
+#[test]
 fn adding_zones_moves_the_pods_there_and_can_be_undone() {
     let tree = "kubeloupe: v1\ntree: |\n  Deployment/web\n    ReplicaSet/web-1\n      Pod/web-1-a\n";
     let long_form = r#"{"kubeloupe": "v1", "objects": [{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "a", "namespace": "default"}}]}"#;
     for (state, pods) in [
         (sample(false), 2),
-        (manifests(&[WEB, BOUND_POD].concat()), 4),
+        (
+            opened_setup(Setup::new(
+                Start::of_manifests(&[WEB, BOUND_POD].concat(), false).unwrap(),
+            )),
+            4,
+        ),
         (file(tree), 1),
         (file(long_form), 1),
     ] {
