@@ -63,7 +63,11 @@ function watch(name) {
   const chosen = new Promise((resolve) => addEventListener("change", resolve, { capture: true, once: true }));
   window.opened = chosen.then(async ({ timeStamp }) => {
     const states = new Set();
-    const parts = [`.top[data-source="${name}"]`, '.busy[data-busy="false"]', '.nodes-lens .dock[data-complete="true"]'];
+    const parts = [
+      `.top[data-source="${name}"]`,
+      '.busy[data-busy="false"]',
+      '.nodes-lens .dock[data-complete="true"]',
+    ];
     do {
       await frame();
       for (const bar of document.querySelectorAll('.busy[data-busy="true"]')) states.add(bar.innerHTML);

@@ -44,7 +44,8 @@ export function cachedFigure(store: FigureStore, scenario: string, options: Figu
   const key = JSON.stringify([folder, scenario, options]);
   try {
     const entry = store.get(key);
-    if (entry && Object.entries(entry.files).every(([name, text]) => fingerprint(readFile(name)) === text)) return entry.figure;
+    if (entry && Object.entries(entry.files).every(([name, text]) => fingerprint(readFile(name)) === text))
+      return entry.figure;
   } catch {
     // The entry is absent or incomplete, or one of the scenario's files is gone.
   }

@@ -50,7 +50,8 @@ export function readFolder(folder: string, lang: string): FolderFiles {
         const path = prefix + entry.name;
         if (entry.isDirectory()) return list(`${path}/`);
         if (entry.isFile()) return MANIFEST_NAME.test(path) ? [path] : [];
-        if (!MANIFEST_NAME.test(path) && !statSync(join(folder, path), { throwIfNoEntry: false })?.isDirectory()) return [];
+        if (!MANIFEST_NAME.test(path) && !statSync(join(folder, path), { throwIfNoEntry: false })?.isDirectory())
+          return [];
         throw new Error(messages.figure_folder_link(lang, { path }));
       });
   }

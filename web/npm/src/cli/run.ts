@@ -138,11 +138,7 @@ export const run: Command = {
       // This comes first because it refuses the `files` of a lesson that is not authored before they are read.
       const [lesson, played] = checkLesson(scenario);
       const mismatches = checkFigure(scenario);
-      const [json, unfinished, actions] = await runScenario(
-        terminal,
-        played,
-        settings,
-      );
+      const [json, unfinished, actions] = await runScenario(terminal, played, settings);
       const result: ScenarioResult = JSON.parse(json);
       for (const line of mismatches) {
         terminal.remark([`kubeloupe: ${line}`]);
@@ -250,7 +246,11 @@ async function readEntry(name: string, path: string): Promise<Source[]> {
     if (!statSync(path).isDirectory()) {
       return [{ ...(await readSource(path)), name }];
     }
-    return readFolder(path, lang).map(([file, bytes]) => ({ name: `${name.replace(/\/+$/, "")}/${file}`, bytes }));
+    return readFolder(path, lang).map(([file, bytes]) => ({
+      name: `${name.replace(/\/+$/, "")}/${file}`,
+      bytes,
+      found: true,
+    }));
   } catch (error) {
     throw unreadable(path, error);
   }
