@@ -15,6 +15,7 @@ use super::{Attempt, LessonError, Script, Warning};
 use crate::figure::Story;
 use crate::{Lens, budget};
 use kubeloupe_formats::Source;
+use kubeloupe_formats::imported::ImportNote;
 use kubeloupe_formats::scenario::{Expectation, Scenario, conflicting_finalizer, locate};
 use kubeloupe_formats::text::Lang;
 use serde::Serialize;
@@ -296,11 +297,12 @@ impl Script {
             }))
         });
         let scenario = self.scenes[0].cursor().story.scenario();
-        // The result of `kubeloupe run` has these notes already.
+        // The result of `kubeloupe run` lists the assumptions already.
+        let is_shown = |note| !matches!(note, ImportNote::Assumed(_)) || !budget::is_undrawn();
         let imported = scenario
             .notes
             .iter()
-            .filter(|note| note.imported().is_some() && !budget::is_undrawn());
+            .filter(|note| note.imported().is_some_and(is_shown));
         let imported = imported.map(|note| {
             LessonError::new("objects", |lang| {
                 kubeloupe_formats::text::describe_note(note, &scenario.cluster, lang)

@@ -172,12 +172,24 @@ pub(super) fn manifest_warnings(draft: &ScenarioDraft, scenario: &Scenario) -> V
         .any(|object| matches!(object.facts, Facts::Node(_)));
     manifests.extend(has_node.then(|| serde_json::json!({ "kind": "Node" })));
     let listing = Listing::new(&manifests);
+    // The note about an object from `files` has its file and line.
+    let placed = Vec::from_iter(scenario.notes.iter().filter_map(|note| match note {
+        Note::FileSkipped(error) if error.place.line > 0 => Some((error.problem.kind(), note)),
+        _ => None,
+    }));
     let warnings = fields.iter().zip(&manifests).filter_map(|(field, manifest)| {
         let remark = listing.review(manifest, scenario.config.minor, !scenario.config.is_legacy())?;
         let field = draft.path_in_file(&format!("{field}.{}", remark.path));
+        let note = placed
+            .iter()
+            .find(|(kind, _)| matches!(kind, ProblemKind::Issue(issue) if *issue == remark.issue));
+        let describe = |lang| match note {
+            Some((_, note)) => describe_note(note, &scenario.cluster, lang),
+            None => remark.describe(lang),
+        };
         // A command reports its own objects.
         (!field.contains(".kubectl") && misspelled.iter().all(|other| other.field != field))
-            .then(|| LessonError::new(field, |lang| remark.describe(lang)))
+            .then(|| LessonError::new(field, describe))
     });
     warnings.chain(draft.command_warnings.iter().cloned()).collect()
 }

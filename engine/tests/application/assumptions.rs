@@ -88,7 +88,7 @@ fn each_assumption_lets_its_workload_run_and_can_be_turned_off() {
         ),
         (web(1, spread), "label rack"),
         (web(4, &excludes(ZONE)), "zone zone-d"),
-        (web(13, &excludes("kubernetes.io/hostname")), "enough Nodes"),
+        (web(13, &excludes("kubernetes.io/hostname")), "Nodes were added"),
         (web(1, &requests("memory: 24Gi")), "enough memory"),
         (web(1, &requests("example.com/gpu: 2")), "enough example.com/gpu"),
     ] {

@@ -5,7 +5,9 @@ use crate::common::source;
 use crate::scheduler::workload;
 use kubeloupe_engine::ScenarioFile;
 use kubeloupe_engine::lesson::{Script, for_run, inline_files};
+use kubeloupe_formats::scenario::application::pack_folder;
 use kubeloupe_formats::scenario::{RunOptions, ScenarioRun, read_scenario};
+use kubeloupe_formats::text::Lang;
 
 fn load(name: &str) -> Result<Vec<u8>, String> {
     std::fs::read(format!("{REPORTS}/{name}")).map_err(|error| error.to_string())
@@ -89,4 +91,43 @@ fn size_limits_of_a_figure_do_not_apply_to_a_run() {
     );
     assert!(Script::read(source(&text), None).is_err());
     assert_says(&run(&text), &[r#""fate":"deleted""#]);
+}
+
+/// The notes and warnings of a figure whose only entry of `files` has these bytes.
+fn review(bytes: &[u8]) -> String {
+    let text = inline_files(source("files: [app]\nsteps: [say: a]"), &mut |_| {
+        Ok(bytes.to_vec())
+    });
+    let text = text.unwrap().unwrap();
+    let script = Script::read(source(&text), None).unwrap();
+    serde_json::to_string(&script.review(Lang::En).unwrap()).unwrap()
+}
+
+#[test]
+fn warnings_name_the_file_and_line() {
+    let web = workload("Deployment", "web", 1, "").to_string();
+    for faulty in [
+        web.replace("replicas", "replica"),
+        web.replace("apps/v1", "apps/v1beta1"),
+        web.replace("apps/v1", "extensions/v1beta1"),
+        web.replace(r#""matchLabels":{"#, r#""matchLabels":{"other":"a","#),
+        "{apiVersion: v1, kind: Secret, metadata: {name: a}, data: {a: '!'}}".into(),
+    ] {
+        let text = format!("apiVersion: v1\nkind: ConfigMap\nmetadata: {{name: a}}\n---\n{faulty}");
+        assert_says(&review(text.as_bytes()), &["app, line 5"]);
+    }
+}
+
+#[test]
+fn folder_survives_a_foreign_file_and_repeated_objects() {
+    let web = workload("Deployment", "web", 1, "").to_string();
+    let files = [
+        ("a.yaml", &*web),
+        ("b.yaml", &web),
+        ("c.yaml", &web),
+        ("launch.json", "{\n  // a comment\n  \"a\": [}"),
+    ];
+    let notes = review(&pack_folder(files.map(|(name, text)| (name, text.as_bytes()))).unwrap());
+    assert_says(&notes, &["launch.json"]);
+    assert_eq!(notes.matches("c.yaml, line 1 is used").count(), 2, "{notes}");
 }

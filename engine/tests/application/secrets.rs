@@ -67,6 +67,8 @@ fn no_misspelling_or_wrapper_keeps_a_value() {
         ["password: ", "password: !!int "],
         ["password: ", "- password: "],
         ["password: made-up-305", "{password:made-up-305}"],
+        ["made-up-305", "{made-up-305}"],
+        ["password: made-up-305", "{password: a,made-up-305}"],
     ] {
         assert_dropped(&SECRET.replace(written, typed));
     }

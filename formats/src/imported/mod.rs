@@ -39,6 +39,13 @@ pub enum ImportNote {
         field: String,
         cause: Defect,
     },
+    /// The object is simulated as if it did not have this defect.
+    Invalid {
+        object: String,
+        place: FileLine,
+        field: String,
+        cause: Defect,
+    },
     /// Objects may be missing. The message is in each language.
     Unreadable {
         message: [String; 2],

@@ -62,6 +62,12 @@ impl ImportNote {
                 place,
                 field,
                 cause,
+            }
+            | Self::Invalid {
+                object,
+                place,
+                field,
+                cause,
             } => {
                 let object = if object.is_empty() {
                     tr!(lang, import_unnamed)
@@ -69,7 +75,7 @@ impl ImportNote {
                     object
                 };
                 let (place, cause) = (place.describe(lang), cause.describe(field, lang));
-                match is_error {
+                match is_error || !self.is_missing_input() {
                     true => tr!(
                         lang,
                         import_refused,
@@ -185,6 +191,9 @@ impl Assumption {
     pub fn reason(&self, lang: Lang) -> String {
         let objects = list(&self.needed_by, lang);
         match &self.subject {
+            Subject::Namespace { held, .. } if !held.is_empty() => {
+                tr!(lang, assumed_namespace_off, count = held.len())
+            }
             Subject::TestHook(_) => tr!(lang, assumed_test_hook_reason).into(),
             Subject::Replicas { .. } => tr!(lang, assumed_replicas_reason, autoscaler = objects),
             Subject::TargetNamespace { .. } => tr!(lang, assumed_target_namespace_reason, objects = objects),

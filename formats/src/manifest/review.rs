@@ -103,6 +103,12 @@ fn is_sketch(value: &Value) -> bool {
     }
 }
 
+pub(crate) fn has_removed_version(manifest: &Value) -> bool {
+    let [version, kind] = ["apiVersion", "kind"].map(|key| manifest[key].as_str().unwrap_or_default());
+    ["extensions/v1beta1", "apps/v1beta1", "apps/v1beta2"].contains(&version)
+        && ["DaemonSet", "Deployment", "ReplicaSet", "StatefulSet"].contains(&kind)
+}
+
 /// The objects that a file lists, by kind, name and namespace.
 pub struct Listing<'m>(BTreeMap<[&'m str; 3], &'m Value>);
 
@@ -136,11 +142,8 @@ impl<'m> Listing<'m> {
     /// controllers, so only its wrong fields are reported.
     pub fn review(&self, manifest: &Value, minor: u32, is_authored: bool) -> Option<Remark> {
         (!is_assumed(manifest)).then_some(())?;
-        let [version, kind] = ["apiVersion", "kind"].map(|key| manifest[key].as_str().unwrap_or_default());
-        if is_authored
-            && ["extensions/v1beta1", "apps/v1beta1", "apps/v1beta2"].contains(&version)
-            && ["DaemonSet", "Deployment", "ReplicaSet", "StatefulSet"].contains(&kind)
-        {
+        if is_authored && has_removed_version(manifest) {
+            let version = manifest["apiVersion"].as_str()?;
             return Some(Remark {
                 path: "apiVersion".into(),
                 issue: Issue::RemovedApiVersion(text(manifest, &[version.into()])),

@@ -9,6 +9,14 @@ const DATA_FIELDS: [&str; 2] = ["data", "stringData"];
 /// Pods refer to them, and because a note must name an unknown field.
 pub fn redact_secret(body: &mut Value, replacement: &str) -> bool {
     let Value::Array(operations) = body else {
+        // In `{a: b,c}`, the end of a value becomes a key. Only in a patch does a null have a meaning.
+        if body["kind"].is_string() {
+            for field in DATA_FIELDS {
+                if let Some(Value::Object(data)) = body.get_mut(field) {
+                    data.retain(|_, value| !value.is_null());
+                }
+            }
+        }
         return redact(body, &[], replacement);
     };
     let mut has_values = false;
@@ -67,6 +75,11 @@ fn redact(value: &mut Value, path: &[&str], replacement: &str) -> bool {
                 has_values |= redact(item, &[path, &["-"]].concat(), replacement);
             }
         }
+        // A value in braces is read as a key.
+        Value::Object(fields) if !is_mapping(path) => {
+            has_values = !fields.is_empty();
+            fields.clear();
+        }
         Value::Object(fields) => {
             // Without a space after its colon, a value becomes a part of its key.
             fields.retain(|key, _| !key.contains([':', '=', ' ']));
@@ -94,6 +107,14 @@ fn redact(value: &mut Value, path: &[&str], replacement: &str) -> bool {
         _ => (*value, has_values) = (replacement.into(), true),
     }
     has_values
+}
+
+fn is_mapping(path: &[&str]) -> bool {
+    match *path {
+        [] | ["data" | "stringData" | "metadata"] | ["metadata", "labels" | "annotations"] => true,
+        ["metadata", list, _] => list.ends_with("ownerReferences"),
+        _ => false,
+    }
 }
 
 fn is_harmless(path: &[&str]) -> bool {

@@ -329,10 +329,13 @@ fn add_import_notes(notes: &mut Vec<Note>, imported: &[ImportNote]) {
     }
     for note in notes.iter_mut() {
         if let Note::FileSkipped(error) = note
-            && let ProblemKind::Issue(issue @ Issue::InvalidFields(_)) = error.problem.kind()
-            && let Some(place) = issue
-                .idle_object()
-                .and_then(|object| places.get_mut(object)?.pop_front())
+            && let ProblemKind::Issue(issue) = error.problem.kind()
+            && let Issue::InvalidFields(_) | Issue::RemovedApiVersion(_) | Issue::ObjectRefused(_) = issue
+            && let Some((kind, path)) = issue.idle_object().and_then(|object| object.split_once(' '))
+            && let Some(name) = path.rsplit('/').next()
+            && let Some(place) = places
+                .get_mut(&*format!("{kind} {name}"))
+                .and_then(VecDeque::pop_front)
         {
             (error.place.source, error.place.line) = (place.file.clone(), place.line);
         }

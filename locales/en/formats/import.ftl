@@ -44,6 +44,7 @@ assumed_keys =
        *[other] { $object } exists, with the keys { $keys }.
     }
 assumed_storage = { $object } exists, with the access mode { $mode }.
+assumed_namespace_off = Without it, its objects ({ $count }) cannot be created, and are left out.
 assumed_target_namespace = Objects without a namespace are in { $name }.
 assumed_target_namespace_reason = This applies to { $objects }.
 assumed_replicas = { $workload } has { $count } replicas.
@@ -53,8 +54,8 @@ assumed_test_hook_reason = Helm creates it only when it tests a release.
 assumed_no_tests_title = no Helm tests
 assumed_zone = The cluster has the zone { $name }.
 assumed_label = Nodes have the label { $label }.
-assumed_resource = The Nodes have enough { $name }, even after a zone has failed.
-assumed_count = There are enough Nodes, even after a zone has failed.
+assumed_resource = The Nodes were sized to have enough { $name }, even after a zone has failed.
+assumed_count = Nodes were added until the Pods fit, even after a zone has failed.
 assumed_count_title = more Nodes
 assumed_needed_by =
     { $count ->

@@ -6,14 +6,18 @@ use crate::store::{Stores, use_cluster, use_stores};
 use crate::ui::use_lang;
 use kubeloupe_engine::document::ChangeName;
 use kubeloupe_formats::dump::Note;
-use kubeloupe_formats::imported::ImportNote;
+use kubeloupe_formats::imported::{ImportNote, Subject};
 use yew::prelude::*;
 
 /// The line has room for no more names than this.
 const MAX_TITLES: usize = 8;
 
 pub(super) fn has_own_notice(note: &ImportNote) -> bool {
-    matches!(note, ImportNote::Unrendered { .. } | ImportNote::Assumed(_))
+    match note {
+        // Objects that are left out need a note that is seen without opening the list.
+        ImportNote::Assumed(one) => one.enabled || !matches!(one.subject, Subject::Namespace { .. }),
+        _ => matches!(note, ImportNote::Unrendered { .. }),
+    }
 }
 
 #[component]
@@ -73,7 +77,7 @@ pub fn ImportNotices() -> Html {
         }
     });
     html! {
-        <div class="import-notices" hidden={!notes.iter().any(has_own_notice)}>
+        <div class="import-notices" hidden={assumptions.is_empty() && !notes.iter().any(has_own_notice)}>
             {Html::from_iter(unrendered)}
             if !assumptions.is_empty() {
                 <details class="assumptions">

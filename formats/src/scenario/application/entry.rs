@@ -1,11 +1,12 @@
 //! Examines one object of the input.
 
+use super::namespaces::{name_of, text};
 use crate::dump::{Accumulator, read_listed_file};
 use crate::error::{Expected, Found, Problem};
-use crate::imported::{Defect, FileLine, MAX_REPLICAS};
+use crate::imported::{Defect, FileLine, ImportNote, MAX_REPLICAS, object_name};
 use crate::input::{Context, Source};
-use crate::manifest::kinds;
-use crate::manifest::review::{FaultKind, field_faults};
+use crate::manifest::review::{FaultKind, field_faults, has_removed_version};
+use crate::manifest::{check_new_spec, kinds};
 use kubeloupe_core::versions::DEFAULT_MINOR;
 use serde_json::{Value, json};
 
@@ -103,6 +104,35 @@ pub(super) fn ready_node(node: &Value) -> Option<Value> {
     is_ready.then_some(node)
 }
 
+impl Entry {
+    /// The note for an object that is simulated despite its fault.
+    pub(super) fn fault_note(&self) -> Option<ImportNote> {
+        let (fault, manifest) = (self.fault.as_ref()?, &self.manifest);
+        let kind = text(&manifest["kind"]);
+        let place = FileLine {
+            line: fault.line,
+            ..self.place.clone()
+        };
+        // The cluster keeps neither the values of a Secret nor the version of a known group, so it cannot see these.
+        let cause = match has_removed_version(manifest) && kinds::group_of(manifest) == "apps" {
+            true => Some(Defect::UnknownKind(Some(format!("apps/v1 {kind}")))),
+            false => fault.defect.clone().filter(|_| kind == "Secret"),
+        };
+        Some(match cause {
+            Some(cause) => ImportNote::Invalid {
+                object: object_name(manifest),
+                place,
+                field: fault.field.clone(),
+                cause,
+            },
+            None => ImportNote::FaultPlace {
+                object: format!("{kind} {}", name_of(manifest)),
+                place,
+            },
+        })
+    }
+}
+
 impl Fault {
     /// The result holds nothing of the object but the path of a field.
     pub(super) fn find(manifest: &Value, context: &mut Context<'_>) -> Option<Self> {
@@ -160,7 +190,10 @@ impl Fault {
                 _ if error.field.is_empty() => fault("metadata", Some(Defect::Invalid), false),
                 _ => fault(&error.field, Some(Defect::Invalid), false),
             },
-            (first, None) => fault(&first?.path, None, true),
+            _ if has_removed_version(manifest) => fault("apiVersion", None, true),
+            (Some(first), None) => fault(&first.path, None, true),
+            _ if pod_template(manifest).is_none() || manifest["kind"] == "Pod" => None,
+            _ => fault(&check_new_spec(manifest).err()?, None, true),
         }
     }
 }

@@ -15,7 +15,7 @@ pub(in crate::scenario) fn read_listed(
     for (name, bytes) in files {
         reader.add(name.trim_end_matches('/'), bytes, false);
     }
-    reader.finish_with(false)
+    reader.finish_with(Some(&Vec::from_iter(files.iter().map(|file| file.0.as_str()))))
 }
 
 /// Like `read_listed`, for a scenario that must list the objects, even those of a dump.

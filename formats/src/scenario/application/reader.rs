@@ -140,11 +140,12 @@ impl<'a> ManifestReader<'a> {
     /// Reads any remaining input. Returns `None` if it must be read as a dump. Invalid objects are skipped with a note,
     /// unless that leaves none.
     pub fn finish(self) -> Result<Option<Application>, LoadError> {
-        self.finish_with(true)
+        self.finish_with(None)
     }
 
-    /// Unless `is_lenient`, input that must be corrected or rendered is an error.
-    pub(super) fn finish_with(mut self, is_lenient: bool) -> Result<Option<Application>, LoadError> {
+    /// `listed` names the entries of a scenario's `files`. In those, input that must be corrected or rendered is an error.
+    pub(super) fn finish_with(mut self, listed: Option<&[&str]>) -> Result<Option<Application>, LoadError> {
+        let is_lenient = listed.is_none();
         while !self.advance(SLICE_BYTES)?.done && self.awaited_source().is_none() {}
         let (is_application, policy, mut found) = (self.is_application(), self.policy, self.found);
         let mut imported = found.tools.notes();
@@ -186,15 +187,17 @@ impl<'a> ManifestReader<'a> {
 
         found.sources.add_summary_notes();
         let (damaged, notes): (Vec<_>, _) = found.sources.notes.into_iter().partition(Note::is_missing_input);
+        let cluster = Cluster::default();
         for note in damaged {
             match &note {
+                // A folder or an archive can also hold files of other tools.
                 Note::FileSkipped(error)
-                    if !is_lenient && matches!(error.problem, Problem::Syntax(_) | Problem::Truncated) =>
+                    if listed.is_some_and(|names| names.contains(&error.place.source.as_str()))
+                        && matches!(error.problem, Problem::Syntax(_) | Problem::Truncated) =>
                 {
                     return Err(error.clone());
                 }
                 _ => {
-                    let cluster = Cluster::default();
                     imported.push(ImportNote::Unreadable {
                         message: Lang::ALL.map(|lang| describe_note(&note, &cluster, lang)),
                     });
@@ -209,22 +212,8 @@ impl<'a> ManifestReader<'a> {
             ));
         }
         let entries = without_duplicates(entries, policy == DumpPolicy::UseNodes, &mut imported);
-        let objects = Vec::from_iter(entries.into_iter().map(
-            |Entry {
-                 manifest,
-                 place,
-                 fault,
-             }| {
-                imported.extend(fault.map(|fault| ImportNote::FaultPlace {
-                    object: format!("{} {}", text(&manifest["kind"]), name_of(&manifest)),
-                    place: FileLine {
-                        line: fault.line,
-                        ..place
-                    },
-                }));
-                manifest
-            },
-        ));
+        imported.extend(entries.iter().filter_map(Entry::fault_note));
+        let objects = Vec::from_iter(entries.into_iter().map(|entry| entry.manifest));
         Ok(Some(Application {
             objects,
             imported,
@@ -267,7 +256,7 @@ fn without_duplicates(
     notes: &mut Vec<ImportNote>,
 ) -> Vec<Entry> {
     let scopes = Scopes::new(entries.iter().map(|entry| &entry.manifest));
-    let (mut kept, mut indexes) = (Vec::<Entry>::new(), BTreeMap::new());
+    let (mut kept, mut ignored, mut indexes) = (Vec::<Entry>::new(), Vec::new(), BTreeMap::new());
     for mut entry in entries {
         // Kubernetes ignores the namespace of a cluster-scoped object.
         if built_in_kind(&entry.manifest).is_some_and(|kind| !kind.is_namespaced) {
@@ -300,6 +289,10 @@ fn without_duplicates(
         if entry.fault.is_none() || used.fault.is_some() {
             std::mem::swap(used, &mut entry);
         }
+        ignored.push((index, entry));
+    }
+    for (index, entry) in ignored {
+        let used = &kept[index];
         notes.push(ImportNote::Duplicate {
             object: object_name(&used.manifest),
             differs: used.manifest != entry.manifest,
