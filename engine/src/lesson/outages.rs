@@ -1,7 +1,7 @@
 //! The fields with which a step fails and recovers nodes: `fail` and `recover`.
 
 use super::LessonError;
-use super::error::{check_length, suggestion};
+use super::error::{check_length, sentence_separator, suggestion};
 use super::format::StepSpec;
 use super::scenario_draft::ScenarioDraft;
 use kubeloupe_core::controllers::kinds::NODE;
@@ -9,6 +9,7 @@ use kubeloupe_core::nodes::ZoneKey;
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sorted::sort;
 use serde_json::json;
+use std::collections::BTreeSet;
 
 const MAX_ENTRIES: usize = 24;
 
@@ -65,6 +66,9 @@ impl Outages {
                     Some(("Zone" | "zone", name)) => (true, name),
                     _ => (nodes.iter().all(|node| node.0[0] != name), name),
                 };
+                let zones = Vec::from_iter(BTreeSet::from_iter(
+                    nodes.iter().map(|node| node.0[1]).filter(|zone| !zone.is_empty()),
+                ));
                 nodes.retain(|node| !name.is_empty() && node.0[usize::from(is_zone)] == name);
                 if nodes.is_empty() {
                     return Err(LessonError::new(&field, |lang| {
@@ -73,7 +77,13 @@ impl Outages {
                             lesson_outage_unknown,
                             name = name,
                             has_nodes = !known.is_empty()
-                        ) + &suggestion(name, &known, lang)
+                        ) + &match suggestion(name, &known, lang) {
+                            hint if hint.is_empty() && !zones.is_empty() => {
+                                sentence_separator(lang).to_owned()
+                                    + &tr!(lang, lesson_outage_zones, zones = zones.join(lang.comma()))
+                            }
+                            hint => hint,
+                        }
                     }));
                 }
                 nodes.retain(|node| node.1 != fails);

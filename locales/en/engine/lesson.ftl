@@ -145,6 +145,7 @@ lesson_warning_undrawn_object = The caption names { $object }, which the { $view
 lesson_warning_tied_to_node = The Pods of { $kind } { $name } return to the drained node { $node }, because its template has a nodeName, which the mark "node=" sets. To choose only where they start, write the Pods below the workload, and mark those.
 lesson_warning_empty_budget = PodDisruptionBudget { $name } selects no Pod. Put it in the namespace of its Pods, and select their labels. In a tree, the mark "app=" does that.
 lesson_existing_pods = A Pod may already be gone, or not exist yet. At that moment, you can name these Pods: { $pods }.
+lesson_outage_zones = The cluster has these zones: { $zones }.
 lesson_outage_unknown = { $has_nodes ->
     [yes] No Node or zone is named "{ $name }". Name one, or write some nodes of a zone as in "3 of zone-a".
    *[no] The cluster has no Nodes. Add `zones: 3` to give it some.

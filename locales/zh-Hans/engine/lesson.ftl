@@ -136,6 +136,7 @@ lesson_warning_undrawn_object = 说明文字提到了 { $object }，但 { $view 
 lesson_warning_tied_to_node = { $kind } { $name } 的 Pod 会回到被腾空的节点 { $node } 上，因为它的模板带有 nodeName（标记“node=”会设置该字段）。如果只想指定 Pod 最初所在的节点，请把 Pod 写在工作负载下面，并给这些 Pod 加上标记。
 lesson_warning_empty_budget = PodDisruptionBudget { $name } 没有选中任何 Pod。请把它放在这些 Pod 所在的命名空间中，并选择这些 Pod 的标签。在树中，可以使用标记“app=”。
 lesson_existing_pods = Pod 可能已经消失，也可能尚未创建。在那一刻，可以指定这些 Pod：{ $pods }。
+lesson_outage_zones = 集群有以下可用区：{ $zones }。
 lesson_outage_unknown = { $has_nodes ->
     [yes] 没有名为“{ $name }”的节点或可用区。请写出其中之一的名称，或用“3 of zone-a”的形式指定某个可用区的部分节点。
    *[no] 集群中没有节点。请添加 `zones: 3` 来提供节点。
