@@ -93,7 +93,8 @@ impl Workbench {
             .lenses
             .hash_state()
             .is_some_and(|state| state.options["edited"].is_array());
-        let is_lost = (has_edits || self.playback.has_own_actions()) && !self.store();
+        let has_outage = self.shell.state().lens == Lens::Nodes && !self.document.get().actions.is_empty();
+        let is_lost = (has_edits || has_outage || self.playback.has_own_actions()) && !self.store();
         take(STATE_KEY);
         is_lost
     }
