@@ -37,7 +37,7 @@ fn misindented_value_is_dropped_and_its_field_is_noted() {
     assert!(!file.to_string().contains(VALUE));
     assert_says(
         &notes(&file),
-        &["app.yaml, line 24", "Secret login", "unknown field \"password\""],
+        &["app.yaml, line 24", "Secret login", "unknown field"],
     );
 }
 
@@ -68,6 +68,11 @@ fn no_misspelling_or_wrapper_keeps_a_value() {
         ["password: ", "- password: "],
         ["password: made-up-305", "{password:made-up-305}"],
         ["made-up-305", "{made-up-305}"],
+        ["made-up-305", "|\nmade-up-305: admin"],
+        [
+            "stringData:\n  password: made-up-305",
+            "  password: |\n  made-up-305: admin",
+        ],
         ["password: made-up-305", "{password: a,made-up-305}"],
     ] {
         assert_dropped(&SECRET.replace(written, typed));

@@ -4,6 +4,8 @@ use kubeloupe_core::controllers::annotations_read;
 use serde_json::Value;
 
 const DATA_FIELDS: [&str; 2] = ["data", "stringData"];
+/// The name that replaces those of unknown fields, so that a note can still report them.
+const HIDDEN_FIELD: &str = "…";
 
 /// Replaces the values in a Secret, or in any type of patch of one. Returns whether there were any. Keys stay, because
 /// Pods refer to them, and because a note must name an unknown field.
@@ -40,7 +42,7 @@ pub fn redact_secret(body: &mut Value, replacement: &str) -> bool {
 }
 
 /// Empties the values of each Secret in a manifest from a file, including one that is embedded in another object. Such a
-/// Secret also loses the annotations that no controller reads.
+/// Secret also loses the annotations that no controller reads, and the names of its unknown fields.
 pub fn redact_secrets_in(manifest: &mut Value) {
     // A reference to a Secret has its kind too.
     let has_body = ["metadata", "data", "stringData"]
@@ -52,6 +54,10 @@ pub fn redact_secrets_in(manifest: &mut Value) {
             .is_some_and(|kind| kind.eq_ignore_ascii_case("Secret"))
     {
         redact_secret(manifest, "");
+        hide_unknown_fields(manifest, &[]);
+        if let Some(metadata) = manifest.get_mut("metadata") {
+            hide_unknown_fields(metadata, &["metadata"]);
+        }
         if let Some(Value::Object(annotations)) = manifest.pointer_mut("/metadata/annotations") {
             annotations.retain(|key, _| {
                 key.starts_with("kubeloupe/") || annotations_read().any(|known| known == key)
@@ -63,6 +69,27 @@ pub fn redact_secrets_in(manifest: &mut Value) {
         Value::Array(items) => items.iter_mut().for_each(redact_secrets_in),
         Value::Object(fields) => fields.values_mut().for_each(redact_secrets_in),
         _ => {}
+    }
+}
+
+/// If a value of several lines has lost its indentation, the start of each line is read as the name of a field.
+fn hide_unknown_fields(value: &mut Value, path: &[&str]) {
+    let Value::Object(fields) = value else { return };
+    let count = fields.len();
+    fields.retain(|key, _| {
+        let path = [path, &[key]].concat();
+        is_harmless(&path)
+            || is_mapping(&path)
+            || matches!(
+                path[..],
+                [
+                    "metadata",
+                    "finalizers" | "ownerReferences" | "managedFields" | "selfLink"
+                ]
+            )
+    });
+    if fields.len() < count {
+        fields.insert(HIDDEN_FIELD.into(), "".into());
     }
 }
 
