@@ -384,6 +384,13 @@ fn cause_names_what_the_cluster_lacks() {
 }
 
 #[test]
+fn cause_names_the_node_to_which_replacements_are_pinned() {
+    let web = workload("Deployment", "web", 1, "nodeName: zone-a-01");
+    let report = report(&cluster(&[web], &format!("until: 20m, {FAILURE}")));
+    assert_eq!(report["workloads"][0]["cause"], "pinned", "{report}");
+}
+
+#[test]
 fn pod_that_lacks_several_things_gets_a_cause() {
     let spec =
         "containers: [{envFrom: [{secretRef: {name: unseen}}], resources: {limits: {example.com/gpu: 1}}}]";

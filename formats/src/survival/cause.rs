@@ -35,6 +35,8 @@ pub enum Cause {
     /// The scheduler or the kubelet cannot start a Pod. Holds the id of the reason, and a name that it mentions.
     Pending(&'static str, String),
     Daemon,
+    /// The `nodeName` of its template sends each replacement to this failed node.
+    Pinned(String),
     NeverEvicted,
     GateClosed,
     AllZonesDown,
@@ -115,6 +117,8 @@ impl Cause {
             .any(|taint| [Name::TAINT_UNREACHABLE, Name::TAINT_NOT_READY].contains(&taint.key));
         if kind == "DaemonSet" {
             Cause::Daemon
+        } else if members.is_pinned_replacement(pod) {
+            Cause::Pinned(cluster.names.text(name).to_owned())
         } else if is_ready(&node.facts) {
             Cause::Noticing
         } else if has_passed_gate {

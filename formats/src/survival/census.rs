@@ -127,6 +127,16 @@ impl<'w> Members<'w> {
         facts.spec.strategy.kind == StrategyKind::Recreate && is_emptied() == Some(true)
     }
 
+    /// Whether the Pod has not started, and is on the node that the workload's template names.
+    pub(super) fn is_pinned_replacement(&self, pod: &Object) -> bool {
+        let template = match self.owner.map(|owner| &owner.facts) {
+            Some(Facts::Deployment(facts)) => &facts.spec.template,
+            Some(Facts::ReplicaSet(facts)) => &facts.spec.template,
+            _ => return false,
+        };
+        matches!(&pod.facts, Facts::Pod(facts) if facts.phase == PodPhase::Pending && facts.node == template.pod.node)
+    }
+
     pub(super) fn is_failed_job(&self, world: &World) -> bool {
         self.has_job_condition(world, ["Failed", "FailureTarget"])
     }

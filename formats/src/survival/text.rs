@@ -125,6 +125,7 @@ impl Cause {
             Cause::Pending(id, _) if id.starts_with("spread") => (id, "zone-failure#case-spread"),
             Cause::Pending(id, _) => (id, "zone-failure#case-no-node"),
             Cause::Daemon => ("daemon", "heartbeats#case-never-evicted"),
+            Cause::Pinned(_) => ("pinned", "zone-failure#case-no-node"),
             Cause::NeverEvicted => ("never-evicted", "heartbeats#case-never-evicted"),
             Cause::GateClosed => ("gate-closed", "zones"),
             Cause::AllZonesDown => ("all-zones-down", "zones"),
@@ -149,6 +150,7 @@ impl Cause {
             Cause::OneZone(name)
             | Cause::NotMovedBack(name)
             | Cause::Pending(_, name)
+            | Cause::Pinned(name)
             | Cause::Removed(name)
             | Cause::Terminating(name) => name.clone(),
             Cause::ReplacedAfter(duration) | Cause::Toleration(duration) => format_wait(lang, *duration),
@@ -188,7 +190,11 @@ impl Verdict<'_> {
     fn form(&self) -> &'static str {
         let needs_node = matches!(
             self.state.cause,
-            Cause::Terminating(_) | Cause::NeverEvicted | Cause::Daemon | Cause::Pending("volume", _)
+            Cause::Terminating(_)
+                | Cause::NeverEvicted
+                | Cause::Daemon
+                | Cause::Pinned(_)
+                | Cause::Pending("volume", _)
         );
         match (self.severity, self.is_lasting) {
             (Severity::Down | Severity::Degraded, _)

@@ -136,6 +136,10 @@ pub(super) fn node_effect_parts(effect: &NodeEffect, names: &Names, lang: Lang) 
         NodeEffect::EvictionCancelled { namespace, name } => {
             parts!(lang, node_eviction_cancelled, [pod = pod_part(namespace, name)])
         }
+        NodeEffect::Heartbeats {
+            leases: 0,
+            statuses: 0,
+        } => parts!(lang, node_no_heartbeats, []),
         NodeEffect::Heartbeats { leases, statuses } => {
             parts!(lang, node_heartbeats, [], leases = leases, statuses = statuses)
         }

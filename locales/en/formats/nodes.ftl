@@ -38,5 +38,6 @@ node_ready_set_to_unknown = The Ready condition of Node { $node } is set to Unkn
 node_pod_eviction_scheduled = Pod { $pod } will be evicted at { $time } unless its node's NoExecute taints are removed.
 node_eviction_cancelled = The eviction of Pod { $pod } is cancelled.
 node_heartbeats = Kubelets send heartbeats (Lease renewals: { $leases }, status updates: { $statuses }).
+node_no_heartbeats = A heartbeat is due, but the API server receives none.
 node_kubelet_unreachable = Pod { $pod } stays Terminating because the kubelet on Node { $node } is unreachable and cannot confirm that it has stopped.
 node_controller_would_crash = A real controller would crash here while processing Node { $node }.

@@ -38,7 +38,7 @@ survival_title = { $form ->
     }
 survival_cause = { $cause ->
     [one-zone] All its Pods are in { $detail }, which did not fail.
-    [none-wanted] It no longer needs any Pod.
+    [none-wanted] It was deleted or scaled to 0, or has finished.
     [replaced] The Pods that it lost were replaced.
     [replaced-after] Replacements came after a toleration of { $detail }.
     [removed] A replacement came only after { $detail } was removed.
@@ -74,6 +74,7 @@ survival_cause = { $cause ->
     [unbound] A Pod has an unbound claim or a scheduling gate.
     [unready] The containers of a Pod are not ready.
     [daemon] A DaemonSet's Pods stay with their nodes.
+    [pinned] Its nodeName sends every replacement to { $detail }.
     [never-evicted] Its Pods tolerate the taint without a time limit.
     [gate-closed] The zone's gate is closed, so evictions stop.
     [all-zones-down] Every zone is down, so no Pod is evicted.

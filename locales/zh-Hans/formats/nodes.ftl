@@ -28,5 +28,6 @@ node_ready_set_to_unknown = 节点 { $node } 的 Ready 状况被设为 Unknown�
 node_pod_eviction_scheduled = 除非其节点的 NoExecute 污点被移除，否则 Pod { $pod } 将在 { $time } 被驱逐。
 node_eviction_cancelled = 对 Pod { $pod } 的驱逐已取消。
 node_heartbeats = kubelet 发送心跳（续租 { $leases } 次，状态更新 { $statuses } 次）。
+node_no_heartbeats = 到了发送心跳的时间，但 API 服务器没有收到任何心跳。
 node_kubelet_unreachable = 节点 { $node } 上的 kubelet 不可达，无法确认 Pod { $pod } 已停止，因此该 Pod 保持 Terminating 状态。
 node_controller_would_crash = 真实的控制器会在此处处理节点 { $node } 时崩溃。

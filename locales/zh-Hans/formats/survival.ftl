@@ -36,7 +36,7 @@ survival_title = { $form ->
     }
 survival_cause = { $cause ->
     [one-zone] 它的 Pod 全部位于没有发生故障的 { $detail }。
-    [none-wanted] 它不再需要任何 Pod。
+    [none-wanted] 它已被删除、缩容到 0，或已经结束。
     [replaced] 它损失的 Pod 已被替换。
     [replaced-after] 替代的 Pod 在 { $detail }的容忍期之后才出现。
     [removed] 直到 { $detail } 被移除后，替代的 Pod 才出现。
@@ -72,6 +72,7 @@ survival_cause = { $cause ->
     [unbound] 有 Pod 的申领未绑定，或带有调度门控。
     [unready] 有 Pod 的容器未就绪。
     [daemon] DaemonSet 的 Pod 始终留在各自的节点上。
+    [pinned] 它的 nodeName 把每个替代 Pod 都送到 { $detail }。
     [never-evicted] 它的 Pod 无限期地容忍该污点。
     [gate-closed] 该可用区的闸门已关闭，因此不再驱逐 Pod。
     [all-zones-down] 所有可用区都已故障，因此不会驱逐 Pod。
