@@ -254,12 +254,50 @@ fn autoscaler_sets_the_least_number_of_replicas() {
 }
 
 #[test]
-fn only_test_hooks_are_left_out() {
-    let text = case("308-helm-test-pod-is-the-worst-result");
-    assert_eq!(
-        running_pods(&open(&text.replace("hook: test", "hook: test,pre-install"))),
-        7
+fn claim_gets_the_class_of_the_volume_that_it_names() {
+    let mut file = open_all(&[
+        web(
+            1,
+            "volumes: [{name: a, persistentVolumeClaim: {claimName: data}}]",
+        ),
+        yaml(
+            "{apiVersion: v1, kind: PersistentVolume, metadata: {name: disk}, spec: {accessModes: [ReadWriteOnce], capacity: {storage: 1Gi}, hostPath: {path: /a}}}",
+        ),
+        yaml(
+            "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}, volumeName: disk}}",
+        ),
+    ]);
+    assert_says(
+        &notes(&file),
+        &["default/data has the storage class of the volume"],
     );
+    for (enabled, pods) in [(false, 0), (true, 1)] {
+        set_assumption(&mut file, 0, enabled).unwrap();
+        assert_eq!(running_pods(&file), pods);
+    }
+}
+
+#[test]
+fn custom_resource_of_unknown_scope_joins_the_only_namespace() {
+    let file = open_all(&[
+        yaml("{apiVersion: v1, kind: Namespace, metadata: {name: shop}}"),
+        yaml("{apiVersion: example.com/v1, kind: Monitor, metadata: {name: a}}"),
+    ]);
+    assert_eq!(started(&file, "Monitor")[0]["metadata"]["namespace"], "shop");
+    assert_says(&notes(&file), &["are in shop. This applies to Monitor a"]);
+}
+
+#[test]
+fn only_the_hooks_of_an_installation_are_applied() {
+    let text = case("308-helm-test-pod-is-the-worst-result");
+    for (events, pods) in [
+        ("test,pre-install", 7),
+        ("post-install,post-upgrade", 7),
+        ("pre-delete, pre-upgrade", 6),
+    ] {
+        let text = text.replace("hook: test", &format!("hook: '{events}'"));
+        assert_eq!(running_pods(&open(&text)), pods, "{events}");
+    }
     let mut file = open(&text);
     assert_eq!(running_pods(&file), 6);
     set_assumption(&mut file, 0, false).unwrap();

@@ -108,6 +108,7 @@ fn warnings_name_the_file_and_line() {
     let web = workload("Deployment", "web", 1, "").to_string();
     for faulty in [
         web.replace("replicas", "replica"),
+        workload("Deployment", "Bad_Name", 1, "").to_string(),
         web.replace("apps/v1", "apps/v1beta1"),
         web.replace("apps/v1", "extensions/v1beta1"),
         web.replace(r#""matchLabels":{"#, r#""matchLabels":{"other":"a","#),
@@ -116,6 +117,30 @@ fn warnings_name_the_file_and_line() {
         let text = format!("apiVersion: v1\nkind: ConfigMap\nmetadata: {{name: a}}\n---\n{faulty}");
         assert_says(&review(text.as_bytes()), &["app, line 5"]);
     }
+}
+
+#[test]
+fn manifests_beside_a_chart_run_without_its_templates() {
+    let [web, other] = ["web", "other"].map(|name| workload("Deployment", name, 1, "").to_string());
+    let files = [
+        ("web.yaml", &*web),
+        ("chart/Chart.yaml", "apiVersion: v2\nname: shop"),
+        ("chart/templates/valid.yaml", &other),
+        (
+            "chart/templates/invalid.yaml",
+            "{{- if .Values.a }}\nkind: Pod\n{{- end }}",
+        ),
+    ];
+    let folder = pack_folder(files.map(|(name, text)| (name, text.as_bytes()))).unwrap();
+    let notes = review(&folder);
+    assert_says(&notes, &["helm template ./app/chart"]);
+    assert!(!notes.contains("invalid.yaml"), "{notes}");
+    let file = super::try_open(&[("shop.tar", &folder)]).unwrap().unwrap();
+    assert_eq!(super::running_pods(&file), 1);
+    assert_says(
+        &super::notes(&file),
+        &["Unpack the archive", "helm template ./chart"],
+    );
 }
 
 #[test]

@@ -17,6 +17,13 @@ pub fn is_assumed(manifest: &Value) -> bool {
     manifest["metadata"]["annotations"][ASSUMED_ANNOTATION] == "true"
 }
 
+/// The events at which Helm creates the object, separated by commas. Empty for an ordinary object.
+pub(crate) fn hook_events(manifest: &Value) -> &str {
+    manifest["metadata"]["annotations"]["helm.sh/hook"]
+        .as_str()
+        .unwrap_or_default()
+}
+
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct FileLine {
     pub file: String,
@@ -31,6 +38,8 @@ pub enum ImportNote {
     Unrendered {
         tool: Tool,
         commands: Vec<String>,
+        /// Whether an archive must be unpacked first.
+        is_packed: bool,
     },
     /// Nothing else is kept of the object, because it may be a Secret.
     Skipped {
@@ -138,8 +147,13 @@ pub enum Subject {
         written: Option<u64>,
         assumed: u64,
     },
-    /// This manifest is not applied.
-    TestHook(Value),
+    /// The claim has no class of its own, and gets that of the volume that it names.
+    ClaimClass {
+        claim: String,
+        class: String,
+    },
+    /// This manifest is not applied, because Helm creates it only for a test, an upgrade, a rollback or a deletion.
+    Hook(Value),
     Nodes(NodeFeature),
 }
 

@@ -1,7 +1,8 @@
 //! Describes the notes about opened manifests.
 
 use super::{
-    Assumption, Defect, FileLine, ImportNote, MAX_REPLICAS, NodeFeature, Subject, Tool, object_name,
+    Assumption, Defect, FileLine, ImportNote, MAX_REPLICAS, NodeFeature, Subject, Tool, hook_events,
+    object_name,
 };
 use crate::catalogue::Lang;
 
@@ -25,12 +26,13 @@ impl FileLine {
 
 impl Tool {
     /// Says that the files must be rendered.
-    pub fn advice(self, lang: Lang) -> &'static str {
-        match self {
+    pub fn advice(self, is_packed: bool, lang: Lang) -> String {
+        let cause = match self {
             Tool::Helm => tr!(lang, import_helm),
             Tool::Kustomize => tr!(lang, import_kustomize),
             Tool::Template => tr!(lang, import_template),
-        }
+        };
+        tr!(lang, import_unrendered, cause = cause, is_packed = is_packed)
     }
 }
 
@@ -53,9 +55,13 @@ impl ImportNote {
     /// `is_error` is set if nothing is opened because of it.
     pub(crate) fn describe(&self, is_error: bool, lang: Lang) -> String {
         match self {
-            Self::Unrendered { tool, commands } => {
+            Self::Unrendered {
+                tool,
+                commands,
+                is_packed,
+            } => {
                 let commands = Vec::from_iter(commands.iter().map(|command| format!("`{command}`")));
-                format!("{} {}", tool.advice(lang), list(&commands, lang))
+                format!("{} {}", tool.advice(*is_packed, lang), list(&commands, lang))
             }
             Self::Skipped {
                 object,
@@ -141,7 +147,8 @@ impl Assumption {
                 format!("Namespace {name}")
             }
             Subject::Replicas { .. } => "minReplicas".into(),
-            Subject::TestHook(_) => tr!(lang, assumed_no_tests_title).into(),
+            Subject::ClaimClass { .. } => "storageClassName".into(),
+            Subject::Hook(_) => tr!(lang, assumed_no_hooks_title).into(),
             Subject::Nodes(NodeFeature::Count) => tr!(lang, assumed_count_title).into(),
             Subject::Nodes(NodeFeature::Host(name)) => format!("Node {name}"),
             Subject::Nodes(
@@ -179,7 +186,8 @@ impl Assumption {
             Subject::Replicas {
                 workload, assumed, ..
             } => tr!(lang, assumed_replicas, workload = workload, count = assumed),
-            Subject::TestHook(manifest) => tr!(lang, assumed_test_hook, object = object_name(manifest)),
+            Subject::ClaimClass { claim, .. } => tr!(lang, assumed_claim_class, claim = claim),
+            Subject::Hook(manifest) => tr!(lang, assumed_hook, object = object_name(manifest)),
             Subject::Nodes(NodeFeature::Zone(name)) => tr!(lang, assumed_zone, name = name),
             Subject::Nodes(NodeFeature::Label(label)) => tr!(lang, assumed_label, label = label),
             Subject::Nodes(NodeFeature::Resource(name)) => tr!(lang, assumed_resource, name = name),
@@ -194,7 +202,8 @@ impl Assumption {
             Subject::Namespace { held, .. } if !held.is_empty() => {
                 tr!(lang, assumed_namespace_off, count = held.len())
             }
-            Subject::TestHook(_) => tr!(lang, assumed_test_hook_reason).into(),
+            Subject::ClaimClass { .. } => tr!(lang, assumed_claim_class_reason).into(),
+            Subject::Hook(manifest) => tr!(lang, assumed_hook_reason, events = hook_events(manifest)),
             Subject::Replicas { .. } => tr!(lang, assumed_replicas_reason, autoscaler = objects),
             Subject::TargetNamespace { .. } => tr!(lang, assumed_target_namespace_reason, objects = objects),
             _ => tr!(

@@ -1,6 +1,7 @@
 //! Compares the kind of a manifest with those that Kubernetes has.
 
 use crate::error::closest_match;
+use kubeloupe_core::apiserver::NameForm;
 use kubeloupe_core::object::{Names, builtin_kinds};
 use kubeloupe_core::versions::DEFAULT_MINOR;
 use serde_json::Value;
@@ -21,6 +22,7 @@ pub(crate) struct BuiltInKind {
     kind: String,
     pub(crate) api_version: String,
     pub(crate) is_namespaced: bool,
+    pub(crate) name_form: NameForm,
 }
 
 static BUILT_IN: LazyLock<Vec<BuiltInKind>> = LazyLock::new(|| {
@@ -31,6 +33,7 @@ static BUILT_IN: LazyLock<Vec<BuiltInKind>> = LazyLock::new(|| {
         kind: names.text(kind.kind).into(),
         api_version: names.text(kind.preferred_api_version()).into(),
         is_namespaced: kind.is_namespaced(),
+        name_form: NameForm::for_kind(&names, kind),
     }))
 });
 

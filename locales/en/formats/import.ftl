@@ -1,8 +1,13 @@
 ### What was skipped and assumed when manifests were opened.
 
-import_helm = These files are a Helm chart, which must be rendered first. Run this command, and use its output instead:
-import_kustomize = These files are the input of Kustomize, whose patches and settings are not applied here. Render the folder that you deploy, and use the output instead:
-import_template = These files contain templates, which must be rendered first. For a Helm chart, run this command, and use its output instead:
+import_helm = These files contain a Helm chart, whose templates cannot be used until they are rendered.
+import_kustomize = These files contain the input of Kustomize, whose patches and settings are not applied here.
+import_template = These files contain templates, such as those of a Helm chart, which cannot be used until they are rendered.
+import_unrendered =
+    { $is_packed ->
+        [yes] { $cause } Unpack the archive, render the folder that you deploy, and use the output instead:
+       *[no] { $cause } Render the folder that you deploy, and use the output instead:
+    }
 import_too_large = The manifests are larger than { $max } MiB. Open one application at a time, or leave out its CustomResourceDefinitions.
 import_skipped = { $place }: { $object } was skipped. { $cause }
 import_refused = { $place }: { $object } is invalid. { $cause }
@@ -49,9 +54,11 @@ assumed_target_namespace = Objects without a namespace are in { $name }.
 assumed_target_namespace_reason = This applies to { $objects }.
 assumed_replicas = { $workload } has { $count } replicas.
 assumed_replicas_reason = That is the minimum of { $autoscaler }. Scaling is not simulated.
-assumed_test_hook = { $object } is not installed.
-assumed_test_hook_reason = Helm creates it only when it tests a release.
-assumed_no_tests_title = no Helm tests
+assumed_claim_class = { $claim } has the storage class of the volume that it names.
+assumed_claim_class_reason = It states no class, and the default class would keep it from binding.
+assumed_hook = { $object } is not installed.
+assumed_hook_reason = Helm creates it only for the hook { $events }.
+assumed_no_hooks_title = Helm hooks left out
 assumed_zone = The cluster has the zone { $name }.
 assumed_label = Nodes have the label { $label }.
 assumed_resource = The Nodes were sized to have enough { $name }, even after a zone has failed.

@@ -1,8 +1,13 @@
 ### What was skipped and assumed when manifests were opened.
 
-import_helm = 这些文件是 Helm chart，必须先渲染。请运行以下命令，并改用它的输出：
-import_kustomize = 这些文件是 Kustomize 的输入，其中的补丁和设置在这里不会生效。请渲染你实际部署的文件夹，并改用它的输出：
-import_template = 这些文件含有模板，必须先渲染。如果是 Helm chart，请运行以下命令，并改用它的输出：
+import_helm = 这些文件含有 Helm chart，其模板必须渲染后才能使用。
+import_kustomize = 这些文件含有 Kustomize 的输入，其中的补丁和设置在这里不会生效。
+import_template = 这些文件含有模板（例如 Helm chart 的模板），必须渲染后才能使用。
+import_unrendered =
+    { $is_packed ->
+        [yes] { $cause }请解压归档文件，渲染你实际部署的文件夹，并改用它的输出：
+       *[no] { $cause }请渲染你实际部署的文件夹，并改用它的输出：
+    }
 import_too_large = 清单超过了 { $max } MiB。请一次只打开一个应用，或去掉其中的 CustomResourceDefinition。
 import_skipped = { $place }：已跳过 { $object }。{ $cause }
 import_refused = { $place }：{ $object } 无效。{ $cause }
@@ -41,9 +46,11 @@ assumed_target_namespace = 没有写命名空间的对象位于 { $name }。
 assumed_target_namespace_reason = 这适用于 { $objects }。
 assumed_replicas = { $workload } 有 { $count } 个副本。
 assumed_replicas_reason = 这是 { $autoscaler } 的最小值。这里不模拟扩缩容。
-assumed_test_hook = { $object } 没有被安装。
-assumed_test_hook_reason = Helm 只在测试发布时才创建它。
-assumed_no_tests_title = 不含 Helm 测试
+assumed_claim_class = { $claim } 使用它所指定的卷的存储类。
+assumed_claim_class_reason = 它没有写存储类，而默认存储类会使它无法绑定。
+assumed_hook = { $object } 没有被安装。
+assumed_hook_reason = Helm 只为钩子 { $events } 创建它。
+assumed_no_hooks_title = 略去的 Helm 钩子
 assumed_zone = 集群有可用区 { $name }。
 assumed_label = 节点带有标签 { $label }。
 assumed_resource = 已调整节点的规格，使其在一个可用区发生故障后仍有足够的 { $name }。

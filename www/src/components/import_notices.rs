@@ -32,9 +32,13 @@ pub fn ImportNotices() -> Html {
         )
     });
     let unrendered = notes.iter().filter_map(|note| match note {
-        ImportNote::Unrendered { tool, commands } => Some(html! {
+        ImportNote::Unrendered {
+            tool,
+            commands,
+            is_packed,
+        } => Some(html! {
             <div class="unrendered" role="status">
-                <p>{tool.advice(lang)}</p>
+                <p>{tool.advice(*is_packed, lang)}</p>
                 for command in commands { <Command text={command.clone()} /> }
             </div>
         }),

@@ -7,6 +7,7 @@ use crate::imported::{Defect, FileLine, ImportNote, MAX_REPLICAS, object_name};
 use crate::input::{Context, Source};
 use crate::manifest::review::{FaultKind, field_faults, has_removed_version};
 use crate::manifest::{check_new_spec, kinds};
+use kubeloupe_core::apiserver::NameForm;
 use kubeloupe_core::versions::DEFAULT_MINOR;
 use serde_json::{Value, json};
 
@@ -36,6 +37,12 @@ pub(super) fn is_exported(manifest: &Value) -> bool {
         .iter()
         .any(|field| is_set(&manifest["metadata"][field]))
         || manifest["kind"] == "ComponentStatus"
+}
+
+fn has_invalid_name(manifest: &Value) -> bool {
+    let name = name_of(manifest);
+    let form = kinds::built_in_kind(manifest).map_or(NameForm::Subdomain, |kind| kind.name_form);
+    !(name.is_empty() || form.has_valid_length(name) && form.has_valid_syntax(name))
 }
 
 /// Whether an exported object shows a cluster at work. Nobody applies such an object.
@@ -192,6 +199,7 @@ impl Fault {
             },
             _ if has_removed_version(manifest) => fault("apiVersion", None, true),
             (Some(first), None) => fault(&first.path, None, true),
+            _ if has_invalid_name(manifest) => fault("metadata.name", None, true),
             _ if pod_template(manifest).is_none() || manifest["kind"] == "Pod" => None,
             _ => fault(&check_new_spec(manifest).err()?, None, true),
         }

@@ -41,7 +41,7 @@ impl Scopes {
                 scopes.custom.entry(kind_key(object)).or_insert(true);
             }
         }
-        let names = objects.map(|object| match scopes.is_namespaced(object) {
+        let names = objects.map(|object| match scopes.is_namespaced(object) == Some(true) {
             true => namespace_of(object),
             false if object["kind"] == "Namespace" => name_of(object),
             false => "",
@@ -54,11 +54,16 @@ impl Scopes {
         scopes
     }
 
-    pub(super) fn is_namespaced(&self, object: &Value) -> bool {
-        built_in_kind(object).map_or_else(
-            || self.custom.get(&kind_key(object)) == Some(&true),
-            |kind| kind.is_namespaced,
-        )
+    /// A custom resource of unknown scope joins the files' own namespace, so that it is listed with that assumption.
+    pub(super) fn needs_namespace(&self, object: &Value) -> bool {
+        self.is_namespaced(object)
+            .unwrap_or(self.own_namespace != "default")
+    }
+
+    /// `None` if the files do not show the scope of a custom kind.
+    fn is_namespaced(&self, object: &Value) -> Option<bool> {
+        let built_in = built_in_kind(object).map(|kind| kind.is_namespaced);
+        built_in.or_else(|| self.custom.get(&kind_key(object)).copied())
     }
 }
 

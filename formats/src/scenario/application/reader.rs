@@ -6,7 +6,7 @@ use super::namespaces::{Scopes, name_of, namespace_of, text};
 use crate::catalogue::Lang;
 use crate::dump::{FileSkipReason, Note, Progress};
 use crate::error::{Issue, LoadError, Problem};
-use crate::imported::{Defect, FileLine, ImportNote, MAX_MANIFEST_BYTES, object_name};
+use crate::imported::{Defect, FileLine, ImportNote, MAX_MANIFEST_BYTES, Tool, object_name};
 use crate::input::{Context, Feed, source_error};
 use crate::limits::Limits;
 use crate::manifest::kinds::{built_in_kind, group_of};
@@ -151,7 +151,22 @@ impl<'a> ManifestReader<'a> {
         let mut imported = found.tools.notes();
         if !is_application && (imported.is_empty() || found.exported_count > 0) {
             return Ok(None);
-        } else if let Some(note) = imported.first().filter(|_| !is_lenient) {
+        }
+        found
+            .entries
+            .retain(|entry| !found.tools.is_in_chart(&entry.place.file));
+        found.sources.notes.retain(
+            |note| !matches!(note, Note::FileSkipped(error) if found.tools.is_in_chart(&error.place.source)),
+        );
+        // A chart can be left out, but the patches and templates of other tools change the remaining objects.
+        let has_workload = found
+            .entries
+            .iter()
+            .any(|entry| pod_template(&entry.manifest).is_some());
+        let is_fatal = |note: &&ImportNote| {
+            !has_workload || !matches!(note, ImportNote::Unrendered { tool: Tool::Helm, .. })
+        };
+        if let Some(note) = imported.iter().find(is_fatal).filter(|_| !is_lenient) {
             return Err(failure(note));
         }
 

@@ -7,8 +7,6 @@ use crate::manifest::kinds::group_of;
 use serde_json::Value;
 use std::collections::BTreeSet;
 
-const MAX_COMMANDS: usize = 5;
-
 #[derive(Default)]
 pub(super) struct ToolFiles {
     charts: BTreeSet<String>,
@@ -41,6 +39,13 @@ impl ToolFiles {
         true
     }
 
+    /// Whether the file is a template of one of the charts. Even a valid one may be excluded by a condition.
+    pub(super) fn is_in_chart(&self, path: &str) -> bool {
+        let folders = path.match_indices("/templates/").map(|(end, _)| &path[..end]);
+        let mut folders = folders.chain(path.starts_with("templates/").then_some("."));
+        folders.any(|folder| self.charts.contains(folder))
+    }
+
     pub(super) fn notes(&self) -> Vec<ImportNote> {
         let is_subchart = |folder: &str| {
             folder
@@ -67,20 +72,22 @@ impl ToolFiles {
                         |folder: &&String| format!("{program} {} > rendered.yaml", argument(folder));
                     ImportNote::Unrendered {
                         tool,
-                        commands: folders.iter().take(MAX_COMMANDS).map(command).collect(),
+                        commands: folders.iter().map(command).collect(),
+                        is_packed: folders.iter().any(|folder| folder.split('/').any(is_archive)),
                     }
                 });
         notes.collect()
     }
 }
 
+fn is_archive(name: &str) -> bool {
+    [".zip", ".tar", ".tgz", ".gz"]
+        .iter()
+        .any(|end| name.ends_with(end))
+}
+
 /// The path of a folder in a shell, once any archive around it is unpacked.
 fn argument(folder: &str) -> String {
-    let is_archive = |part: &&str| {
-        [".zip", ".tar", ".tgz", ".gz"]
-            .iter()
-            .any(|end| part.ends_with(end))
-    };
     let parts = folder
         .split('/')
         .filter(|part| !is_archive(part) && !["", "."].contains(part));

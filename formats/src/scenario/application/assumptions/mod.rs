@@ -11,7 +11,7 @@ mod storage;
 use super::entry::{pod_template, remove};
 use super::namespaces::{Scopes, name_of, namespace_of, text};
 use super::reader::{add_notes, append};
-use crate::imported::{Assumption, ImportNote, MAX_REPLICAS, Subject, is_assumed, object_name};
+use crate::imported::{Assumption, ImportNote, MAX_REPLICAS, Subject, hook_events, is_assumed, object_name};
 use crate::manifest::kinds::group_of;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
@@ -38,9 +38,11 @@ pub fn assume(file: &mut Value) {
     remove(file, "", &["assume"]);
     place_in_namespaces(file);
     let objects = objects_mut(file);
-    let hooks = Vec::from_iter(objects.extract_if(.., |object| is_test_hook(object)));
+    let hooks = Vec::from_iter(objects.extract_if(.., |object| is_idle_hook(object)));
     let scaled = scale_to_minimum(objects);
+    let classes = storage::match_named_volumes(objects);
     let mut notes = objects::supply(objects);
+    notes.extend(classes);
     let has_nodes = objects
         .iter()
         .any(|object| object["kind"] == "Node" && group_of(object).is_empty());
@@ -52,7 +54,7 @@ pub fn assume(file: &mut Value) {
     notes.extend(
         hooks
             .into_iter()
-            .map(|hook| note(Subject::TestHook(hook), Vec::new())),
+            .map(|hook| note(Subject::Hook(hook), Vec::new())),
     );
     add_notes(file, notes);
 }
@@ -62,7 +64,8 @@ pub(in crate::scenario) fn place_in_namespaces(file: &mut Value) {
     let objects = objects_mut(file);
     let (scopes, mut placed) = (Scopes::new(objects.iter()), Vec::new());
     for object in objects {
-        if object["metadata"].is_object() && namespace_of(object).is_empty() && scopes.is_namespaced(object) {
+        if object["metadata"].is_object() && namespace_of(object).is_empty() && scopes.needs_namespace(object)
+        {
             object["metadata"]["namespace"] = scopes.own_namespace.as_str().into();
             placed.push(kind_and_name(object));
         }
@@ -76,10 +79,16 @@ pub(in crate::scenario) fn place_in_namespaces(file: &mut Value) {
     }
 }
 
-/// Upstream: `events` in Helm's `manifest_sorter.go`. Helm 2 also had `test-failure`.
-fn is_test_hook(manifest: &Value) -> bool {
-    let mut events = text(&manifest["metadata"]["annotations"]["helm.sh/hook"]).split(',');
-    events.all(|event| ["test", "test-success", "test-failure"].contains(&&*event.trim().to_lowercase()))
+/// Whether it is a hook that no installation creates. Upstream: `events` in Helm's `manifest_sorter.go`. Helm 2 also had
+/// `test-failure`.
+fn is_idle_hook(manifest: &Value) -> bool {
+    hook_events(manifest).split(',').all(|event| {
+        let event = event.trim().to_lowercase();
+        matches!(
+            event.split_once('-').unwrap_or((&event, "")),
+            ("test", "" | "success" | "failure") | ("pre" | "post", "upgrade" | "rollback" | "delete")
+        )
+    })
 }
 
 /// Raises the replicas of each workload to the minimum of its autoscaler, which ignores a workload that has none.
@@ -129,10 +138,10 @@ pub fn set_assumption(file: &mut Value, index: usize, enabled: bool) -> Option<(
         .nth(index)
         .filter(|assumption| assumption.enabled != enabled)?;
     assumption.enabled = enabled;
-    let is_listed = enabled != matches!(assumption.subject, Subject::TestHook(_));
+    let is_listed = enabled != matches!(assumption.subject, Subject::Hook(_));
     let objects = objects_mut(file);
     match &mut assumption.subject {
-        Subject::Object(manifest) | Subject::TestHook(manifest) => {
+        Subject::Object(manifest) | Subject::Hook(manifest) => {
             let name = object_name(manifest);
             objects.retain(|object| object_name(object) != name);
             objects.extend(is_listed.then(|| manifest.clone()));
@@ -152,6 +161,12 @@ pub fn set_assumption(file: &mut Value, index: usize, enabled: bool) -> Option<(
             {
                 object["spec"]["replicas"] = if enabled { *assumed } else { written.unwrap_or(1) }.into();
             }
+        }
+        Subject::ClaimClass { claim, class } => {
+            let object = objects.iter_mut().find(|object| object_name(object) == *claim)?;
+            let spec = object["spec"].as_object_mut()?;
+            spec.remove("storageClassName");
+            spec.extend(enabled.then(|| ("storageClassName".into(), json!(class))));
         }
         Subject::TargetNamespace {
             name,
@@ -208,8 +223,10 @@ fn move_objects(
                 moved.insert(object_name(manifest));
                 move_object(manifest, &moved);
             }
-            Subject::TestHook(manifest) => move_object(manifest, &moved),
-            Subject::Replicas { workload, .. } => names.push(workload),
+            Subject::Hook(manifest) => move_object(manifest, &moved),
+            Subject::Replicas { workload: name, .. } | Subject::ClaimClass { claim: name, .. } => {
+                names.push(name)
+            }
             _ => {}
         }
         for name in names.into_iter().filter(|name| moved.contains(*name)) {

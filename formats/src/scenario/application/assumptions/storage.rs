@@ -1,6 +1,8 @@
 //! Finds the classes and volumes without which an application's claims would stay Pending.
 
 use super::demand::pod_count;
+use super::note;
+use crate::imported::{ImportNote, Subject, object_name};
 use crate::manifest::diff::items;
 use crate::scenario::application::entry::pod_template;
 use crate::scenario::application::namespaces::{name_of, namespace_of, text};
@@ -62,16 +64,53 @@ pub(super) fn claims(objects: &[Value]) -> Vec<Claim<'_>> {
     claims
 }
 
+/// A claim without a class would get the default one, and could then not bind the volume that it names. Such manifests
+/// are written for a cluster whose default is the class of that volume, or that has no default.
+pub(super) fn match_named_volumes(objects: &mut [Value]) -> Vec<ImportNote> {
+    let volumes = objects
+        .iter()
+        .filter(|object| object["kind"] == "PersistentVolume");
+    let classes = BTreeMap::from_iter(volumes.map(|volume| {
+        (
+            name_of(volume).to_owned(),
+            text(&volume["spec"]["storageClassName"]).to_owned(),
+        )
+    }));
+    let default_class = default_class(objects).to_owned();
+    let notes = objects.iter_mut().filter_map(|claim| {
+        (claim["kind"] == "PersistentVolumeClaim" && claim["spec"]["storageClassName"].is_null())
+            .then_some(())?;
+        let class = classes
+            .get(claim["spec"]["volumeName"].as_str()?)
+            .filter(|class| **class != default_class)?;
+        claim["spec"]["storageClassName"] = class.as_str().into();
+        Some(note(
+            Subject::ClaimClass {
+                claim: object_name(claim),
+                class: class.clone(),
+            },
+            Vec::new(),
+        ))
+    });
+    notes.collect()
+}
+
+fn default_class(objects: &[Value]) -> &str {
+    let is_default = |class: &&Value| {
+        class["kind"] == "StorageClass"
+            && class["metadata"]["annotations"]["storageclass.kubernetes.io/is-default-class"] == "true"
+    };
+    objects
+        .iter()
+        .find(is_default)
+        .map_or(Authorship::STORAGE_CLASS, name_of)
+}
+
 /// The StorageClasses and PersistentVolumes that the claims need, each with an object that needs it.
 pub(super) fn missing_storage<'m>(objects: &[Value], claims: &[Claim<'m>]) -> Vec<(Value, &'m Value)> {
     let of_kind = |kind: &'static str| objects.iter().filter(move |object| object["kind"] == kind);
     let classes = BTreeMap::from_iter(of_kind("StorageClass").map(|class| (name_of(class), class)));
-    let is_default = |class: &&Value| {
-        class["metadata"]["annotations"]["storageclass.kubernetes.io/is-default-class"] == "true"
-    };
-    let default_class = of_kind("StorageClass")
-        .find(is_default)
-        .map_or(Authorship::STORAGE_CLASS, name_of);
+    let default_class = default_class(objects);
     let mut volume_counts = BTreeMap::<_, usize>::new();
     for volume in of_kind("PersistentVolume") {
         *volume_counts
