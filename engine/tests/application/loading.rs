@@ -159,6 +159,15 @@ fn invalid_object_is_skipped_with_its_place() {
 }
 
 #[test]
+fn fault_in_json_has_the_line_of_its_field() {
+    let text = b"{\"apiVersion\": \"v1\", \"kind\": \"ConfigMap\",\n \"metadata\": {\"name\": 7}}";
+    assert_says(
+        &try_open(&[("a.json", text)]).unwrap_err(),
+        &["a.json, line 2", "metadata.name"],
+    );
+}
+
+#[test]
 fn unknown_field_is_noted_with_its_place() {
     let file = open(&case("300-cluster-role-with-a-namespace").replace("replicas", "replica"));
     assert_says(

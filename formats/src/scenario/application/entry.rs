@@ -5,8 +5,10 @@ use crate::dump::{Accumulator, read_listed_file};
 use crate::error::{Expected, Found, Problem};
 use crate::imported::{Defect, FileLine, ImportNote, MAX_REPLICAS, object_name};
 use crate::input::{Context, Source};
+use crate::limits::Limits;
 use crate::manifest::review::{FaultKind, field_faults, has_removed_version};
 use crate::manifest::{check_new_spec, kinds};
+use crate::scenario::tree::{locate, read_tree};
 use kubeloupe_core::apiserver::NameForm;
 use kubeloupe_core::versions::DEFAULT_MINOR;
 use serde_json::{Value, json};
@@ -112,6 +114,16 @@ pub(super) fn ready_node(node: &Value) -> Option<Value> {
 }
 
 impl Entry {
+    /// Finds the line of the faulty field, if the file consists of this object alone.
+    pub(super) fn locate_fault(&mut self, bytes: &[u8]) {
+        let source = Source { name: "", bytes };
+        if let Some(fault) = &mut self.fault
+            && read_tree(source, Limits::default()).is_ok_and(|root| root["kind"] == self.manifest["kind"])
+        {
+            fault.line = fault.line.max(locate(source, &fault.field).line);
+        }
+    }
+
     /// The note for an object that is simulated despite its fault.
     pub(super) fn fault_note(&self) -> Option<ImportNote> {
         let (fault, manifest) = (self.fault.as_ref()?, &self.manifest);

@@ -18,6 +18,8 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 const SLICE_BYTES: usize = 1 << 16;
+/// A JSON file of at most this size is kept, so that the line of a faulty field can be found in it.
+const MAX_LOCATED_JSON_BYTES: usize = 1 << 18;
 
 /// What becomes of objects that were exported from a cluster.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -37,6 +39,7 @@ pub struct ManifestReader<'a> {
     limits: Limits,
     policy: DumpPolicy,
     found: Collection,
+    json_files: BTreeMap<String, Cow<'a, [u8]>>,
 }
 
 /// The objects of some manifests, without the values of Secrets.
@@ -58,11 +61,16 @@ impl<'a> ManifestReader<'a> {
             limits,
             policy,
             found,
+            json_files: BTreeMap::new(),
         }
     }
 
     pub fn add(&mut self, name: &str, bytes: impl Into<Cow<'a, [u8]>>, skip_if_invalid: bool) {
-        self.feed.add(name.into(), bytes.into(), skip_if_invalid);
+        let bytes = bytes.into();
+        if bytes.len() <= MAX_LOCATED_JSON_BYTES && bytes.trim_ascii_start().starts_with(b"{") {
+            self.json_files.insert(name.into(), bytes.clone());
+        }
+        self.feed.add(name.into(), bytes, skip_if_invalid);
     }
 
     pub fn add_streamed(&mut self, name: &str, size: u64, skip_if_invalid: bool) {
@@ -171,7 +179,10 @@ impl<'a> ManifestReader<'a> {
         }
 
         let mut entries = Vec::new();
-        for entry in found.entries {
+        for mut entry in found.entries {
+            if let Some(bytes) = self.json_files.remove(&entry.place.file) {
+                entry.locate_fault(&bytes);
+            }
             let fault = entry
                 .fault
                 .as_ref()
