@@ -2,6 +2,7 @@
 
 mod document;
 mod input;
+mod invisible;
 mod privacy;
 mod progress;
 mod scenario;
@@ -14,6 +15,7 @@ pub use document::{
     WrittenWorkload, ZONES, keep_released_names, scenario_text, yaml, zone_name,
 };
 pub use input::{DetectedScenario, FILE_TYPES, Input, Inputs, classify, is_course_list, is_scenario};
+pub use invisible::{is_invisible, visible_text};
 pub use kubeloupe_engine::Lens;
 pub use privacy::is_private;
 pub use progress::Busy;

@@ -1,14 +1,16 @@
 //! Makes an authored cluster of manifests that someone wrote.
 
 use super::{EditableStart, Start};
+use crate::state::visible_text;
 use kubeloupe_formats::scenario::application::{Application, assume, set_assumption};
-use serde_json::json;
+use serde_json::{Value, json};
 
 impl Start {
     /// With `should_assume`, the cluster also has zones, and whatever else the manifests refer to and lack.
     pub fn of_application(application: Application, title: &str, minor: u32, should_assume: bool) -> Self {
         let mut file = json!({ "kubeloupe": "v1", "title": title, "kubernetes": format!("1.{minor}"), "authored": true });
         let notes = application.add_to(&mut file);
+        spell_out_names(&mut file);
         if should_assume {
             assume(&mut file);
         }
@@ -27,6 +29,24 @@ impl Start {
             DEFAULT_MINOR,
             should_assume,
         ))
+    }
+}
+
+/// Makes invisible characters visible in names, and in the references and notes that repeat them, as for a dump.
+fn spell_out_names(value: &mut Value) {
+    match value {
+        Value::Array(items) => items.iter_mut().for_each(spell_out_names),
+        Value::Object(fields) => {
+            for (key, field) in fields {
+                let is_name = key.ends_with("Name")
+                    || ["name", "namespace", "kind", "object", "file"].contains(&&**key);
+                match field {
+                    Value::String(text) if is_name => *text = visible_text(text),
+                    _ => spell_out_names(field),
+                }
+            }
+        }
+        _ => {}
     }
 }
 

@@ -1,8 +1,8 @@
 //! Makes invisible characters in names visible.
 
+use crate::state::{is_invisible, visible_text};
 use kubeloupe_core::job::WorkBudget;
 use kubeloupe_core::object::Names;
-use std::fmt::Write;
 
 /// Replaces control, bidirectional and zero-width characters with their code points. No cluster accepts such names,
 /// but a dump can contain anything. Returns `None` if there are none.
@@ -37,29 +37,6 @@ pub async fn visible_names(names: &Names, work_budget: &mut WorkBudget) -> Optio
     }
     plain.copy_manifests(names);
     Some(plain)
-}
-
-pub fn visible_text(text: &str) -> String {
-    let mut plain = String::with_capacity(text.len());
-    for character in text.chars() {
-        if is_invisible(character) {
-            // Writing into a string cannot fail.
-            let _ = write!(plain, "⟨U+{:04X}⟩", u32::from(character));
-        } else {
-            plain.push(character);
-        }
-    }
-    plain
-}
-
-fn is_invisible(character: char) -> bool {
-    match character {
-        '\n' | '\t' => false,
-        '\u{00AD}' | '\u{061C}' | '\u{180E}' | '\u{FEFF}' => true,
-        '\u{200B}'..='\u{200F}' | '\u{2028}'..='\u{202E}' | '\u{2060}'..='\u{206F}' => true,
-        '\u{E0000}'..='\u{E007F}' => true,
-        _ => character.is_control(),
-    }
 }
 
 #[cfg(test)]
