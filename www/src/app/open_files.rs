@@ -2,8 +2,6 @@
 
 use super::workbench::Workbench;
 use crate::browser::{Dropped, FileSelection};
-use crate::state::Busy;
-use crate::store::Activity;
 use std::future::ready;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::FileList;
@@ -25,12 +23,13 @@ pub fn open_text(stores: &Workbench, name: &str, text: &str) {
 
 fn open(stores: &Workbench, selection: impl Future<Output = FileSelection> + 'static) {
     let stores = stores.clone();
-    stores
-        .shell
-        .set_progress(Activity::Gathering, Some(Busy::Reading(0, 0)));
     spawn_local(async move {
-        let gathered = selection.await.gather().await;
-        stores.shell.set_progress(Activity::Gathering, None);
-        stores.open_gathered(gathered);
+        if let Some(gathered) = stores
+            .shell
+            .gather(async { selection.await.gather().await })
+            .await
+        {
+            stores.open_gathered(gathered);
+        }
     });
 }

@@ -83,8 +83,12 @@ pub fn Screens(props: &Props) -> Html {
 fn BusyNotice() -> Html {
     let (lang, stores, shell) = (use_lang(), use_workbench(), use_shell());
     let busy = use_busy().filter(|_| !shell.covered);
+    let on_cancel = move |_| {
+        stores.shell.cancel_gathering();
+        stores.cancel();
+    };
     html! {
-        <Progress label={busy.map(|busy| busy.label(lang))} fraction={busy.and_then(|busy| busy.share())} on_cancel={move |_| stores.cancel()} />
+        <Progress label={busy.map(|busy| busy.label(lang))} fraction={busy.and_then(|busy| busy.share())} {on_cancel} />
     }
 }
 

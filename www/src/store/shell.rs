@@ -68,6 +68,8 @@ pub struct ShellStore {
     pub on_event: RefCell<Callback<(&'static str, Value)>>,
     /// Whether captions and findings were computed with the Chinese messages.
     pub has_chinese_results: Cell<bool>,
+    /// How often the user has cancelled [`Activity::Gathering`].
+    cancellations: Cell<u32>,
 }
 
 impl ShellStore {
@@ -98,7 +100,23 @@ impl ShellStore {
             state: Observable::new(state),
             progress: Observable::default(),
             on_event: RefCell::default(),
+            cancellations: Cell::default(),
         }
+    }
+
+    /// Shows progress while `work` runs. Returns `None` if the user has cancelled it.
+    pub async fn gather<T>(&self, work: impl Future<Output = T>) -> Option<T> {
+        let cancellations = self.cancellations.get();
+        self.set_progress(Activity::Gathering, Some(Busy::Reading(0, 0)));
+        let result = work.await;
+        (self.cancellations.get() == cancellations).then_some(())?;
+        self.set_progress(Activity::Gathering, None);
+        Some(result)
+    }
+
+    pub fn cancel_gathering(&self) {
+        self.cancellations.set(self.cancellations.get() + 1);
+        self.set_progress(Activity::Gathering, None);
     }
 
     pub fn state(&self) -> Rc<ShellState> {

@@ -8,7 +8,7 @@ use crate::state::{
     Busy, DetectedScenario, ExampleScenario, Inputs, Lens, LensSource, LensState, Preset, SavedState,
     ScenarioSource, Setup, Start, is_scenario,
 };
-use crate::store::{Activity, Origin, ShellState};
+use crate::store::{Origin, ShellState};
 use crate::ui::Job;
 use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_engine::document::{Document, Editor};
@@ -307,12 +307,10 @@ impl Workbench {
     /// Loads the YAML parser and then continues, or reports that the parser is unavailable.
     pub(super) fn after_yaml(&self, resume: OnOpen) {
         let stores = self.clone();
-        stores
-            .shell
-            .set_progress(Activity::Gathering, Some(Busy::Reading(0, 0)));
         wasm_bindgen_futures::spawn_local(async move {
-            let is_loaded = crate::browser::load_yaml().await;
-            stores.shell.set_progress(Activity::Gathering, None);
+            let Some(is_loaded) = stores.shell.gather(crate::browser::load_yaml()).await else {
+                return;
+            };
             if is_loaded {
                 resume(&stores);
             } else {
