@@ -47,7 +47,8 @@ test("pasted text is read like a file", async (t) => {
   const page = await openDeletion(browser, t);
   await openPasted(page, `$ kubectl get deploy -o json\n${list()}`);
   await isOpen(page, "pasted");
-  assert.equal(await page.locator(".input-notes").count(), 0);
+  // The skipped prompt does not make the input incomplete. The UID makes it a dump.
+  await shows(page, ".input-notes:not(.incomplete) summary", "read as a dump");
   await hashOpenCluster(page);
 });
 

@@ -64,14 +64,14 @@ test("a file is shown in the current lens, or the reason is given", async (t) =>
   const metadata = { name: "a", namespace: "b", uid: "c" };
   const text = JSON.stringify({ apiVersion: "v1", kind: "ConfigMap", metadata });
   for (const [lens, reason] of [
-    ["expectations", "has no ReplicaSet"],
-    ["nodes", "has no Nodes"],
+    ["expectations", "This cluster has no ReplicaSet"],
+    ["nodes", "This dump has no Nodes"],
   ]) {
     await page.locator(`.lenses [href="#/${lens}"]`).click();
     await page.locator(`.${lens}-lens:visible`).waitFor();
     await dropFiles(page, { [`${lens}.json`]: text });
     await isOpen(page, `${lens}.json`);
-    await shows(page, ".empty-lens:visible", `This cluster ${reason}`);
+    await shows(page, ".empty-lens:visible", reason);
   }
 });
 

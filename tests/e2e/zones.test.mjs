@@ -116,7 +116,8 @@ test("assumptions and skipped objects are shown, and outlast Start over and a re
   await button(lens, "Start over").click();
   await page.reload();
   await lens.getByText("Assumptions in use: 0 of 1").waitFor();
-  await lens.locator("summary", { hasText: "shop.yaml, line 12: Secrte login was skipped" }).waitFor();
+  await lens.locator("summary", { hasText: "cart starts with 0 of 1 Pods ready" }).click();
+  await lens.locator("li", { hasText: "shop.yaml, line 12: Secrte login was skipped" }).waitFor();
 });
 
 test("a dump without Nodes says why it is a dump, and how to include them", async (t) => {
