@@ -31,6 +31,11 @@ export async function visit(url, use) {
       problems.push(`requested ${route.request().url()}`);
       return route.abort();
     });
+    // mdBook's print page opens the print dialog, which headless Chromium never closes. Figures that had loaded by then
+    // would stay on the frame that they show on paper.
+    await page.addInitScript(() =>
+      addEventListener("beforeprint", () => setTimeout(() => dispatchEvent(new Event("afterprint")))),
+    );
     await page.goto(url, { waitUntil: "networkidle" });
     await use(page);
   } catch (error) {
