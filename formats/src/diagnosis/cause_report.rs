@@ -40,6 +40,7 @@ pub struct CauseReport {
 fn lesson_for(cause_id: &str) -> Option<&'static str> {
     Some(match cause_id {
         "finalizer" | "finalizing" | "webhook" | "admission-policy" => "finalizers",
+        "dependents-recreated" => "cascade",
         "namespace-finalizer" | "namespace-content" | "namespace-error" | "claim-in-use" | "volume-bound" => {
             "namespaces"
         }

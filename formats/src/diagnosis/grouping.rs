@@ -1,6 +1,7 @@
 //! Assigns every finding to its root causes, and corrects the finding's outcome where the causes contradict it.
 
 use super::advice::eviction::find_unevicted_pods;
+use super::advice::recreation::{Recreation, find_recreations, recreation_cause};
 use super::advice::rollouts::{UncheckedRollouts, find_stalled_rollouts};
 use super::advice::{Context, finalizers, references};
 use super::cause::{Message, RootCause};
@@ -106,6 +107,16 @@ pub(super) async fn group_findings(
     }
     let blocking_causes = roots::find_causes(cx, &waits, &unevicted_by_node);
     correct_outcomes(cx, findings, &blocking_causes);
+    // The simulation deletes the new dependents, and nothing in it creates others.
+    let recreations = find_recreations(cx);
+    for finding in findings
+        .iter_mut()
+        .filter(|finding| finding.problem == Problem::Terminating)
+    {
+        if recreations.contains_key(&finding.object.meta.uid) && finding.outcome != Outcome::CannotVerify {
+            (finding.outcome, finding.at) = (Outcome::Stuck, None);
+        }
+    }
     add_namespace_conditions(cx, findings);
     sort_by_key(findings, |finding| finding.outcome);
 
@@ -139,7 +150,7 @@ pub(super) async fn group_findings(
         .flat_map(|cause| &cause.finding_indexes)
         .copied()
         .collect();
-    causes.extend(remaining_causes(cx, findings, &assigned_indexes));
+    causes.extend(remaining_causes(cx, findings, &assigned_indexes, &recreations));
     sort_by_key(&mut causes, |cause| {
         (
             urgency_rank(cause),
@@ -326,12 +337,19 @@ enum Group {
     Reference(&'static str, Outcome, Name),
     /// Whether a command can fetch the missing input.
     Unverified(bool),
+    /// The UID of the owner whose dependents are created again.
+    Recreated(Name),
     Unexplained,
     InProgress,
 }
 
 /// The causes that are not in the wait graph. `assigned_indexes` identifies the findings that already have a cause.
-fn remaining_causes(cx: &Context<'_>, findings: &[Finding], assigned_indexes: &Set<usize>) -> Vec<RootCause> {
+fn remaining_causes(
+    cx: &Context<'_>,
+    findings: &[Finding],
+    assigned_indexes: &Set<usize>,
+    recreations: &Map<Name, Recreation<'_>>,
+) -> Vec<RootCause> {
     let reference_group = |finding: &Finding| {
         let owner_kind = match &finding.problem {
             Problem::Terminating | Problem::Follows(_) => return None,
@@ -359,11 +377,21 @@ fn remaining_causes(cx: &Context<'_>, findings: &[Finding], assigned_indexes: &S
             .why
             .iter()
             .flat_map(|explanation| explanation.of.iter().chain(&explanation.refs));
+        let waiting_objects = finding.chain.iter().map(|link| &link.of);
+        let related_uids = related_objects
+            .clone()
+            .chain(waiting_objects)
+            .map(|identity| identity.uid);
+        let recreating_owner = [finding.object.meta.uid]
+            .into_iter()
+            .chain(related_uids)
+            .find(|uid| recreations.contains_key(uid));
         let related_group = related_objects.find_map(|identity| invalid_reference_groups.get(&identity.uid));
         let group = match finding.outcome {
             Outcome::CannotVerify => {
                 Group::Unverified(missing_input_command(cx.input.cluster, finding).is_some())
             }
+            _ if let Some(uid) = recreating_owner => Group::Recreated(uid),
             Outcome::Stuck => Group::Unexplained,
             _ => related_group.cloned().unwrap_or(Group::InProgress),
         };
@@ -381,6 +409,7 @@ fn remaining_causes(cx: &Context<'_>, findings: &[Finding], assigned_indexes: &S
                 references::invalid_references_cause(cx, &grouped_findings)
             }
             Group::Unverified(_) => references::unverified_findings_cause(cx, &grouped_findings),
+            Group::Recreated(uid) => recreation_cause(cx, &recreations[&uid]),
             Group::Unexplained => finalizers::unexplained_deletion_cause(cx, &objects),
             Group::InProgress => finalizers::in_progress_cause(cx, &objects),
         };

@@ -294,3 +294,33 @@ fn advice_is_to_delete_a_job_that_blocks_its_namespace_because_it_cannot_retry_a
         );
     }
 }
+
+#[test]
+fn dependents_that_are_newer_than_a_foreground_deletion_are_its_cause() {
+    let diagnose_with = |deleted_s: i64, created_s: i64| {
+        let top = object(
+            "example.com/v1 Project ci/shop",
+            [deleted_ago(deleted_s, &["foregroundDeletion"])],
+        );
+        let owner = object(
+            "example.com/v1 Pipeline ci/build",
+            [deleted_ago(deleted_s, &["foregroundDeletion"]), owned_by(&top)],
+        );
+        let created = json!({"metadata": {"creationTimestamp": timestamp_ago(created_s)}});
+        let stage = object("example.com/v1 Stage ci/test", [created, owned_by(&owner)]);
+        diagnose([top, owner, stage])
+    };
+    let report = diagnose_with(601, 1);
+    assert_eq!(cause_ids(&report), ["dependents-recreated"]);
+    assert_contains(&report.causes[0].what, "creating dependents of Pipeline ci/build");
+    assert_contains(
+        &report.causes[0].evidence.join(" "),
+        "Stage ci/test blocks the deletion, and was created 10m after it began.",
+    );
+    assert_contains(&report.causes[0].steps[1].what, "Stop the controller");
+    assert_eq!(cause_ids(&diagnose_with(60, 1)), ["dependents-recreated"]);
+    // A dependent from before the deletion, one from a lagging cache, and one that the collector should have deleted.
+    for (deleted_s, created_s) in [(60, 100), (20, 15), (3600, 3000)] {
+        assert!(!cause_ids(&diagnose_with(deleted_s, created_s)).contains(&"dependents-recreated"));
+    }
+}

@@ -9,6 +9,7 @@ pub(super) mod namespaces;
 pub(super) mod nodes;
 pub(super) mod operators;
 pub(super) mod policies;
+pub(super) mod recreation;
 pub(super) mod references;
 pub(super) mod rollouts;
 pub(super) mod storage;
