@@ -2,6 +2,7 @@
 
 mod execution;
 mod expansion;
+mod punctuation;
 mod rehearsal;
 mod syntax;
 mod words;

@@ -3,6 +3,7 @@
 //! `brush-parser` finds the words and operators of a line. Here-documents are collected here, because its tokenizer
 //! misplaces a `${…}` or `$(…)` that follows `<<EOF` on the same line.
 
+use super::punctuation::with_plain_punctuation;
 use super::words::{Word, options};
 use crate::kubectl::args::{Args, Verb};
 use crate::kubectl::programs;
@@ -290,14 +291,9 @@ impl<'a> Parser<'a> {
 
     /// Takes further lines until the quotes are closed and the last line does not end with a backslash.
     fn tokenize(&mut self, line: &str) -> Result<(String, Vec<Token>), Refusal> {
-        let mut source = line.to_owned();
+        let mut typed = line.to_owned();
         loop {
-            // Phone keyboards and blogs have typographic quotes, dashes and spaces.
-            source = source
-                .replace(['‘', '’'], "'")
-                .replace(['“', '”'], "\"")
-                .replace('—', "--")
-                .replace('\u{a0}', " ");
+            let source = with_plain_punctuation(&typed);
             let openings: usize = ["$(", "${", "$["]
                 .iter()
                 .map(|text| source.matches(text).count())
@@ -323,7 +319,7 @@ impl<'a> Parser<'a> {
             let is_joined = source.ends_with('\\');
             loop {
                 let line = self.continuation()?;
-                source.extend(["\n", line]);
+                typed.extend(["\n", line]);
                 if is_joined || line.contains(['\'', '"', '‘', '’', '“', '”', '`', ')', '}', ']']) {
                     break;
                 }
