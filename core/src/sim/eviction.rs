@@ -92,6 +92,9 @@ impl World {
                 drains.id = self.cluster.reconciler_id(DRAIN);
                 drains.stop(key, self.now);
                 drains.all.push(Drain::new(key, options));
+                drains
+                    .was_cordoned
+                    .push(self.api.get(&key).is_some_and(|node| drain::is_cordoned(node)));
                 self.take_drain_step(key, effects);
             }
             ExtendedAction::UseMemory(bytes) => {
@@ -129,7 +132,7 @@ impl World {
         );
         let node = drain.node;
         let answer = if key == node {
-            drain.advance(&mut cx, skip_wait_s);
+            drain.advance(&mut cx, skip_wait_s, controllers.drains.was_cordoned[index]);
             None
         } else {
             drain.evict(&mut cx, key)

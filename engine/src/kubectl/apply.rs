@@ -241,6 +241,12 @@ fn apply(client: &mut Client<'_>, object: &Object, applied: &Value) -> Result<&'
         let resource = qualified_name(client.cluster(), kind.resource, kind.group);
         Error::Kubectl(format!("error: error when applying patch to {resource}: {cause}"))
     })?;
+    if object.meta.is_deleting() {
+        let name = applied["metadata"]["name"].as_str().unwrap_or_default();
+        client.warn(format!(
+            "Warning: Detected changes to resource {name} which is currently being deleted."
+        ));
+    }
     Ok(if client.patch(object, "merge", patch)? {
         "configured"
     } else {

@@ -4,6 +4,7 @@ use super::args::{Args, parse_bool};
 use super::client::{Client, type_name};
 use super::select::select;
 use super::{Result, clock, usage_error, wait};
+use kubeloupe_core::controllers::kinds::POD;
 use kubeloupe_core::object::Name;
 use serde_json::{Value, json};
 
@@ -49,6 +50,14 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
             "" => format!("{kind} {name:?} {operation}"),
             namespace => format!("{kind} {name:?} {operation} from {namespace} namespace"),
         });
+        let is_held = object
+            .meta
+            .finalizers
+            .iter()
+            .any(|&name| client.text(name) != "batch.kubernetes.io/job-tracking");
+        if is_held && client.group_kind(object.kind) == POD && !client.context.world.is_whole(object) {
+            client.add_note(tr!(client.context.lang, kubectl_held_pod_keeps_status));
+        }
         remaining.extend(client.updated_world.api().get(&object.key()).map(|_| object));
     }
     let is_dry_run = args.string_flag("dry-run").is_some_and(|value| value != "none");

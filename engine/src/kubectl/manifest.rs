@@ -28,7 +28,11 @@ pub(super) fn manifest(client: &Client<'_>, object: &Object) -> Value {
     match client.group_kind(object.kind) {
         JOB if world.is_whole(object) => job_status::complete(client, object, &mut manifest),
         POD if world.is_whole(object) => {
-            manifest["status"]["podIP"] = endpoints::pod_address(client, object).into()
+            manifest["status"]["podIP"] = endpoints::pod_address(client, object).into();
+            manifest["status"]["qosClass"] = pod_status::qos_class(&manifest["spec"]).into();
+            if world.config().is_snapshot() {
+                add_default_tolerations(&mut manifest["spec"]);
+            }
         }
         CLAIM if !world.config().is_long_form() => storage::complete_claim(client, &mut manifest),
         SERVICE if is_whole => endpoints::complete_service(client, object, &mut manifest["spec"]),
@@ -124,6 +128,23 @@ fn complete_pod(client: &Client<'_>, object: &Object, pod: &PodFacts, manifest: 
     {
         merge_fields(&mut manifest["spec"], &spec);
     }
+}
+
+/// The simulated API server adds these only while the node controllers run, which in a dump is from their first work.
+fn add_default_tolerations(spec: &mut Value) {
+    let mut tolerations = array_items(&spec["tolerations"]).to_vec();
+    for key in ["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"] {
+        let matches = |value: &Value, text: &str| value.is_null() || value == text;
+        if !tolerations
+            .iter()
+            .any(|own| matches(&own["key"], key) && matches(&own["effect"], "NoExecute"))
+        {
+            tolerations.push(
+                json!({ "key": key, "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300 }),
+            );
+        }
+    }
+    spec["tolerations"] = tolerations.into();
 }
 
 /// The status of an APIService, which is available unless the discovery of its group version fails.

@@ -7,6 +7,7 @@ use super::client::Client;
 use super::columns::{Cell, age_since};
 use super::manifest::{array_items, is_whole};
 use super::template;
+use kubeloupe_core::controllers::milli_value;
 use kubeloupe_core::object::{ConditionStatus, Name, Object, PodFacts, PodPhase};
 use serde_json::Value;
 
@@ -62,6 +63,34 @@ pub(super) fn cells(
         ("STATUS", Some(reason.to_owned())),
         ("RESTARTS", (total.is_some() || has_statuses).then_some(restarts)),
     ]
+}
+
+/// Upstream: `ComputePodQOS`. `None` if the pod is only drawn.
+pub(super) fn qos_class(spec: &Value) -> Option<&'static str> {
+    spec["containers"][0]["image"].as_str()?;
+    let containers = ["containers", "initContainers"]
+        .iter()
+        .flat_map(|list| array_items(&spec[list]));
+    let holders = if spec["resources"].is_object() {
+        vec![spec]
+    } else {
+        containers.collect()
+    };
+    let amounts = holders.iter().flat_map(|holder| {
+        let amount =
+            |list: &str, resource: &str| milli_value(&holder["resources"][list][resource]).unwrap_or(0);
+        ["cpu", "memory"].map(|resource| (amount("requests", resource), amount("limits", resource)))
+    });
+    Some(if amounts.clone().all(|pair| pair == (0, 0)) {
+        "BestEffort"
+    } else if amounts
+        .clone()
+        .all(|(request, limit)| limit > 0 && request == limit)
+    {
+        "Guaranteed"
+    } else {
+        "Burstable"
+    })
 }
 
 /// Whether a pod counts as ready. A running pod whose input says nothing about its readiness does.

@@ -56,10 +56,17 @@ pub(super) fn status(client: &Client<'_>, object: &Object) -> Option<Value> {
         }
         _ => return None,
     };
-    Some(json!({
+    let mut status = json!({
         "replicas": counts.current, "readyReplicas": counts.ready, "availableReplicas": counts.available,
         "updatedReplicas": updated,
-    }))
+    });
+    if let Facts::RevisedSet(facts) = &object.facts
+        && facts.status.update_revision != Name::EMPTY
+    {
+        status["currentRevision"] = client.text(facts.status.current_revision).into();
+        status["updateRevision"] = client.text(facts.status.update_revision).into();
+    }
+    Some(status)
 }
 
 fn of_pod_owner(client: &Client<'_>, owner: &Object) -> Counts {
@@ -70,7 +77,16 @@ fn of_pod_owner(client: &Client<'_>, owner: &Object) -> Counts {
     // The StatefulSet and DaemonSet controllers also count terminating pods.
     let counts_all = matches!(client.group_kind(owner.kind), STATEFUL_SET | DAEMON_SET);
     let mut counts = Counts::default();
-    for pod in pods.into_iter().filter(|pod| counts_all || is_active(pod)) {
+    // The DaemonSet controller forgets such a pod once it has ended.
+    let is_forgotten = |pod: &Object| {
+        client.group_kind(owner.kind) == DAEMON_SET
+            && pod.meta.is_deleting()
+            && matches!(&pod.facts, Facts::Pod(facts) if facts.phase.is_finished())
+    };
+    for pod in pods
+        .into_iter()
+        .filter(|pod| (counts_all || is_active(pod)) && !is_forgotten(pod))
+    {
         counts.current += 1;
         counts.ready +=
             i64::from(matches!(&pod.facts, Facts::Pod(facts) if counts_as_ready(client, pod, facts)));

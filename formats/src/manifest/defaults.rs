@@ -1,11 +1,17 @@
 //! The values that the API server gives to omitted fields (upstream: `SetDefaults_*`), as recorded in
 //! `tests/scripts/faults/defaults.txt`. Those of a pod template are the ones that its hash depends on.
 
+use super::diff::items;
+use super::stored::stored_json;
 use crate::wire::to_hashable_value;
+use kubeloupe_core::controllers::kinds::STATEFUL_SET;
 use kubeloupe_core::hash::{Form, IntegerFormat, Template, go_json, prepare};
 use kubeloupe_core::object::Object;
 use kubeloupe_core::sim::World;
+use kubeloupe_core::workloads::controller_of;
 use serde_json::{Value, json};
+
+const TYPE_DEPENDENT_FIELDS: [&str; 2] = ["allocateLoadBalancerNodePorts", "externalTrafficPolicy"];
 
 /// Completes a manifest of the object, if that is whole and of a built-in kind.
 pub(super) fn apply(world: &World, object: &Object, manifest: &mut Value) {
@@ -20,6 +26,8 @@ pub(super) fn apply(world: &World, object: &Object, manifest: &mut Value) {
         "Secret" => json!({ "type": "Opaque" }),
         "StorageClass" => json!({ "reclaimPolicy": "Delete", "volumeBindingMode": "Immediate" }),
         "Pod" => {
+            let own = json!({ "spec": pod_defaults(world, object, manifest) });
+            fill(manifest, &own, false);
             let mut pod =
                 stored_template(&json!({ "spec": manifest["spec"] }), cluster.minor).unwrap_or_default();
             fill(
@@ -38,6 +46,13 @@ pub(super) fn apply(world: &World, object: &Object, manifest: &mut Value) {
         _ => return,
     };
     fill(manifest, &defaults, false);
+    // The API server drops the fields of a Service's former type (upstream: `dropTypeDependentFields`).
+    if manifest["kind"] == "Service"
+        && let Some(spec) = manifest["spec"].as_object_mut()
+    {
+        let is_stale = |key: &str| TYPE_DEPENDENT_FIELDS.contains(&key) && defaults["spec"][key].is_null();
+        spec.retain(|key, _| !is_stale(key));
+    }
     for pointer in ["/spec/template", "/spec/jobTemplate/spec/template"] {
         if let Some(template) = manifest.pointer_mut(pointer)
             && let Some(stored) = stored_template(template, cluster.minor)
@@ -83,6 +98,15 @@ fn spec_defaults(kind: &str, manifest: &Value, minor: u32) -> Value {
                 let addressed = json!({ "internalTrafficPolicy": "Cluster", "ipFamilies": ["IPv4"], "ipFamilyPolicy": "SingleStack" });
                 fill(&mut defaults, &addressed, false);
             }
+            if spec["type"] == "LoadBalancer" {
+                defaults["allocateLoadBalancerNodePorts"] = true.into();
+            }
+            if spec["type"] == "LoadBalancer"
+                || spec["type"] == "NodePort"
+                || spec["externalIPs"][0].is_string()
+            {
+                defaults["externalTrafficPolicy"] = "Cluster".into();
+            }
             defaults
         }
         "StatefulSet" => {
@@ -96,6 +120,61 @@ fn spec_defaults(kind: &str, manifest: &Value, minor: u32) -> Value {
         }
         _ => Value::Null,
     }
+}
+
+/// What a Pod has beyond the defaults of a template: a request for each limit, the values of its PriorityClass, and the
+/// identity that a StatefulSet gives it (upstream: `initIdentity` and `updateStorage`).
+fn pod_defaults(world: &World, object: &Object, pod: &Value) -> Value {
+    let (cluster, spec, mut defaults) = (world.cluster(), &pod["spec"], json!({}));
+    let objects_of = |kind| {
+        cluster
+            .kind_named(kind)
+            .into_iter()
+            .flat_map(|kind| world.api().of_kind(kind))
+    };
+    for list in ["containers", "initContainers"]
+        .into_iter()
+        .filter(|list| spec[list].is_array())
+    {
+        let requests = |container: &Value| match &container["resources"]["limits"] {
+            limits @ Value::Object(_) => json!({ "resources": { "requests": limits } }),
+            _ => json!({}),
+        };
+        defaults[list] = items(&spec[list]).iter().map(requests).collect();
+    }
+
+    let class_name = spec["priorityClassName"].as_str();
+    let class = objects_of(("scheduling.k8s.io", "PriorityClass")).find_map(|class| {
+        let manifest = stored_json(world, class);
+        let is_named = class_name.map(|name| name == cluster.names.text(class.meta.name));
+        is_named
+            .unwrap_or(manifest["globalDefault"] == true)
+            .then_some(manifest)
+    });
+    if let Some(class) = class.or(class_name.is_none().then(|| json!({ "value": 0 }))) {
+        defaults["priority"] = class["value"].clone();
+        defaults["preemptionPolicy"] = class["preemptionPolicy"]
+            .as_str()
+            .unwrap_or("PreemptLowerPriority")
+            .into();
+    }
+
+    if let Some(name) = pod["metadata"]["labels"]["statefulset.kubernetes.io/pod-name"].as_str() {
+        let owner = controller_of(object).map(|owner| owner.uid);
+        let set = objects_of(STATEFUL_SET).find(|set| Some(set.meta.uid) == owner);
+        let service = set.map(|set| stored_json(world, set)["spec"]["serviceName"].take());
+        (defaults["hostname"], defaults["subdomain"]) =
+            (name.into(), service.filter(|name| name != "").into());
+        let volume_name = |volume: &Value| {
+            let claim = volume["persistentVolumeClaim"]["claimName"].as_str();
+            json!({ "name": claim.and_then(|claim| claim.strip_suffix(name)?.strip_suffix('-')) })
+        };
+        defaults["volumes"] = spec["volumes"]
+            .as_array()
+            .map(|volumes| Value::from_iter(volumes.iter().map(volume_name)))
+            .into();
+    }
+    defaults
 }
 
 fn job_defaults(job: &Value, minor: u32) -> Value {

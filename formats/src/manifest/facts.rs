@@ -75,8 +75,9 @@ impl Edit<'_> {
                 };
                 let mut spec = facts.spec.clone();
                 take_changed!(spec, old.spec, new.spec; selector template_labels data hash_state history_limit on_delete);
-                // The reconciler reads the replicas from the fields, so scaling alone adds no step of the history.
-                if spec != facts.spec {
+                // The reconciler reads the replicas from the fields, so scaling adds a step of the history only during a
+                // rollout, whose end depends on their number.
+                if spec != facts.spec || facts.status.current_revision != facts.status.update_revision {
                     spec.replicas = new.spec.replicas;
                     Arc::make_mut(facts).spec = spec;
                 }

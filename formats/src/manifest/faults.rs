@@ -51,7 +51,8 @@ pub fn field_faults(manifest: &Value, minor: u32) -> Vec<FieldFault> {
                 None => break,
             }
         }
-        if let Err((key, cause)) = super::strategy::check(part.name, part.value, is_later(minor)) {
+        let strategy = super::strategy::check(part.name, part.value, is_later(minor));
+        if let Err((key, cause)) = strategy.and_then(|()| super::placement::check(part.name, part.value)) {
             let path = format!("{}{key}", part.path);
             faults.push(FieldFault {
                 kind: FaultKind::Unsupported,

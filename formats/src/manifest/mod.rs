@@ -19,6 +19,7 @@ pub mod kinds;
 pub(crate) mod node;
 mod notes;
 mod patch;
+mod placement;
 #[doc(hidden)]
 pub mod review;
 mod schema;

@@ -6,6 +6,7 @@ kubectl_truncated = Only the first { $limit } of { $count } objects are shown. N
 kubectl_too_many_objects = One command can change at most { $limit } objects, and this one selects { $count }. Narrow the selection with -l or names.
 kubectl_only_simulated_fields = Only the fields that the simulation keeps are shown.
 kubectl_description_incomplete = This description omits some fields. To see them all, use get -o yaml.
+kubectl_held_pod_keeps_status = In a real cluster, a deleted Pod that a finalizer holds ends, and is no longer ready. In this simulation, it can keep its last status.
 kubectl_delete_does_not_wait = The deletion has started. Real kubectl would now wait for it to finish.
 kubectl_patch_invalid_json = The patch must be JSON in single quotes: { $detail }.
 kubectl_patch_wrong_value_type = { $field } has a value of the wrong type, so the patch was not applied.

@@ -6,6 +6,7 @@ kubectl_truncated = 共 { $count } 个对象，仅显示前 { $limit } 个。请
 kubectl_too_many_objects = 一条命令最多更改 { $limit } 个对象，而此命令选中了 { $count } 个。请用 -l 或名称缩小范围。
 kubectl_only_simulated_fields = 仅显示模拟所保留的字段。
 kubectl_description_incomplete = 此描述省略了部分字段。要查看全部字段，请使用 get -o yaml。
+kubectl_held_pod_keeps_status = 在真实集群中，被 finalizer 保留的已删除 Pod 会结束运行，不再处于就绪状态。在本模拟中，它可能保持最后的状态。
 kubectl_delete_does_not_wait = 删除已开始。真实的 kubectl 会在此等待删除完成。
 kubectl_patch_invalid_json = 补丁必须是用单引号括起的 JSON：{ $detail }。
 kubectl_patch_wrong_value_type = { $field } 的值类型有误，因此未应用此补丁。

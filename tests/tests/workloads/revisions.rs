@@ -144,13 +144,18 @@ fn null_timestamp_creates_a_new_revision_only_with_bytewise_comparison() {
 
 #[test]
 fn old_revisions_are_truncated_to_the_history_limit() {
-    for kind in ["StatefulSet", "DaemonSet"] {
+    // No Pod runs here, so only a StatefulSet without replicas finishes its rollouts and releases its first revision.
+    for (kind, spec) in [
+        ("StatefulSet", "spec: { replicas: 0, rev"),
+        ("DaemonSet", "spec: { rev"),
+    ] {
+        let workload = |image| workload_yaml(kind, image, 1).replace("spec: { rev", spec);
         let (state, result) = run(&scenario_yaml(
             kind,
             &[
-                ("0s", "create", workload_yaml(kind, "db:1", 1)),
-                ("10s", "update", workload_yaml(kind, "db:2", 1)),
-                ("20s", "update", workload_yaml(kind, "db:3", 1)),
+                ("0s", "create", workload("db:1")),
+                ("10s", "update", workload("db:2")),
+                ("20s", "update", workload("db:3")),
             ],
         ));
         assert_eq!(

@@ -2,7 +2,7 @@
 //! whole pods. Pods that just run and become ready are started by `agents::pod_start` alone.
 
 use super::program::{Behaviour, MISSING_IMAGE_ANNOTATION, marks_as_missing};
-use super::{placement, pods, startup};
+use super::{job, placement, pods, startup};
 use crate::controllers::reconcile::{ReconcileContext, Reconciler, json_array, json_str, kinds::*};
 use crate::model::{Actor, Rule, Verb};
 use crate::object::{
@@ -38,7 +38,10 @@ pub(crate) const CONTAINERS: Reconciler = Reconciler {
             _ => Vec::new(),
         };
         affected.retain(|pod| {
-            pods::phase(pod) == PodPhase::Pending || has_report(cx, pod) || has_node_returned(cx, object, pod)
+            pods::phase(pod) == PodPhase::Pending
+                || pod.meta.is_deleting()
+                || has_report(cx, pod)
+                || has_node_returned(cx, object, pod)
         });
         affected.into_iter().map(Object::key).collect()
     },
@@ -279,12 +282,14 @@ impl PodProgram {
 }
 
 fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
-    let pod = cx.get_active(key)?;
+    let pod = cx.get(key)?;
     let Facts::Pod(facts) = &pod.facts else {
         return None;
     };
     if facts.node == Name::EMPTY || facts.phase.is_finished() {
         return None;
+    } else if pod.meta.is_deleting() {
+        return report_stop(cx, pod, facts);
     }
     let Some(program) = PodProgram::of(cx, pod) else {
         // The kubelet replaces a status that differs from its own (upstream: `needsReconcile` in `pkg/kubelet/status`).
@@ -297,8 +302,7 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
         cx.request(Rule("CTL-49"), key, Verb::UpdateStatus(Box::new(updated)), None);
         return Some(());
     };
-    let node_status = pods::node_of(cx, pod).and_then(|node| placement::ready_status(cx, node));
-    if node_status.is_some_and(|status| status != ConditionStatus::True)
+    if is_node_unready(cx, pod)
         || facts.phase == PodPhase::Pending && startup::startup_blocker(cx, pod).is_some()
     {
         return None;
@@ -351,6 +355,48 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
         };
         cx.request(Rule("CTL-49"), key, Verb::UpdateStatus(Box::new(updated)), None);
     }
+    Some(())
+}
+
+fn is_node_unready(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool {
+    let node_status = pods::node_of(cx, pod).and_then(|node| placement::ready_status(cx, node));
+    node_status.is_some_and(|status| status != ConditionStatus::True)
+}
+
+/// Reports the end of a deleted pod that a finalizer holds after its grace period (upstream: `SyncTerminatingPod`). A
+/// server is assumed to exit with code 0, and any other program to end by SIGTERM. A pod that only its Job holds is about
+/// to be removed, so it gets no report.
+fn report_stop(cx: &mut ReconcileContext<'_>, pod: &Object, facts: &PodFacts) -> Option<()> {
+    let is_held = pod
+        .meta
+        .finalizers
+        .iter()
+        .any(|&name| cx.text(name) != job::TRACKING_FINALIZER);
+    if !is_held || !pod.meta.grace_period_is_zero() || is_node_unready(cx, pod) {
+        return None;
+    }
+    let spec = &cx.manifest(pod)["spec"];
+    let (phase, exit_code, reason) = match json_str(&spec["restartPolicy"]) {
+        "" | "Always" if cx.own_or_controller_key(pod, JOB).is_none() => {
+            (PodPhase::Succeeded, 0, "Completed")
+        }
+        _ => (PodPhase::Failed, 143, "Error"),
+    };
+    let state = json!({ "terminated": { "exitCode": exit_code, "reason": reason } });
+    let statuses = json_array(&spec["containers"]).iter().map(
+        |container| json!({ "name": container["name"], "ready": false, "restartCount": 0, "state": state }),
+    );
+    cx.update_fields(None, pod, &json!({ "status": { "containerStatuses": Value::from_iter(statuses), "initContainerStatuses": [] } }));
+    let updated = Object {
+        facts: Facts::Pod(reported_facts(cx, facts, (phase, false), &Value::Null)),
+        ..pod.clone()
+    };
+    cx.request(
+        Rule("CTL-49"),
+        pod.key(),
+        Verb::UpdateStatus(Box::new(updated)),
+        None,
+    );
     Some(())
 }
 

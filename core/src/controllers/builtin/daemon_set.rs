@@ -66,7 +66,7 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
         pods::create(cx, daemon_set, &template, "");
     };
 
-    let pods_per_node = pods_by_node(cx, daemon_set, &template["spec"])?;
+    let (pods_per_node, lingering_pods) = pods_by_node(cx, daemon_set, &template["spec"])?;
     let strategy = &fields["spec"]["updateStrategy"];
     let is_rolling = hash.is_some() && strategy["type"] != "OnDelete";
     let max_surge =
@@ -84,7 +84,33 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
         .values()
         .filter(|pods| !matches!(pods[..], [pod] if pods::is_healthy(pod)))
         .count();
-    let mut remaining_disruptions = max_disruptions.saturating_sub(unavailable_count);
+    // A rollout also deletes the old pods that cannot be replaced. With a surge, it waits until enough others are ready.
+    let lingering_unavailable_count = lingering_pods
+        .iter()
+        .filter(|pod| max_surge == 0 && !pods::is_healthy(pod))
+        .count();
+    let mut remaining_disruptions =
+        max_disruptions.saturating_sub(unavailable_count + lingering_unavailable_count);
+    let available_count = pods_per_node
+        .values()
+        .filter(|pods| pods.iter().any(|pod| pods::is_healthy(pod)))
+        .count()
+        + lingering_pods.iter().filter(|pod| pods::is_healthy(pod)).count();
+    let mut surplus = available_count.saturating_sub(pods_per_node.len());
+    for pod in lingering_pods {
+        let allowance = if max_surge > 0 {
+            &mut surplus
+        } else {
+            &mut remaining_disruptions
+        };
+        if is_rolling
+            && cx.label(pod, pods::REVISION_LABEL) != hash.as_deref()
+            && (*allowance > 0 || !pods::is_healthy(pod))
+        {
+            *allowance -= usize::from(pods::is_healthy(pod));
+            cx.delete(Rule("CTL-5"), pod);
+        }
+    }
     for (&node, node_pods) in pods_per_node.iter() {
         let is_old = |pod: &&Object| is_rolling && cx.label(pod, pods::REVISION_LABEL) != hash.as_deref();
         let (old_pods, new_pods): (Vec<&Object>, Vec<&Object>) = node_pods.iter().copied().partition(is_old);
@@ -112,13 +138,15 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     Some(())
 }
 
-/// The nodes that should run a pod, each with the DaemonSet's pods on that node. Also deletes finished pods, and pods
-/// that may no longer run on their node.
+type PodsByNode<'a> = Map<Name, Vec<&'a Object>>;
+
+/// The nodes that should run a pod, each with the DaemonSet's pods on that node, and the pods that only remain on a node
+/// with a NoSchedule taint. Also deletes finished pods, and pods that may no longer run on their node.
 fn pods_by_node<'a>(
     cx: &mut ReconcileContext<'a>,
     daemon_set: &Object,
     spec: &Value,
-) -> Option<Map<Name, Vec<&'a Object>>> {
+) -> Option<(PodsByNode<'a>, Vec<&'a Object>)> {
     // In a forecast, and if a pod's node is unknown, a node of the snapshot is a candidate only if it had a pod.
     let snapshot_pod_nodes = cx
         .objects_indexed_under_including_deleted(daemon_set.key())
@@ -137,6 +165,10 @@ fn pods_by_node<'a>(
     let mut pods_per_node: Map<Name, Vec<&Object>> = candidates.map(|node| (node, Vec::new())).collect();
     for pod in pods::claim_pods(cx, daemon_set, |_, _| true)? {
         if pods::phase(pod).is_finished() {
+            // Upstream's `getNodesToDaemonPods` skips such a pod, so it is replaced even if a finalizer holds it.
+            if pod.meta.is_deleting() {
+                continue;
+            }
             cx.delete(Rule("CTL-5"), pod);
         }
         pods_per_node
@@ -145,6 +177,7 @@ fn pods_by_node<'a>(
             .push(pod);
     }
     let node_key = cx.key(NODE, Name::EMPTY, Name::EMPTY)?;
+    let mut lingering_pods = Vec::new();
     pods_per_node.retain(|&name, node_pods| {
         let key = ObjectKey { name, ..node_key };
         let Some(node) = cx.get(key) else {
@@ -156,12 +189,14 @@ fn pods_by_node<'a>(
         if placement::pod_fits_node(cx, spec, node, &[Name::NO_SCHEDULE, Name::NO_EXECUTE]) {
             return true;
         }
-        if knows_nodes && !placement::pod_fits_node(cx, spec, node, &[Name::NO_EXECUTE]) {
+        if knows_nodes && placement::pod_fits_node(cx, spec, node, &[Name::NO_EXECUTE]) {
+            lingering_pods.extend(node_pods.iter().copied());
+        } else if knows_nodes {
             node_pods.iter().for_each(|pod| cx.delete(Rule("CTL-4"), pod));
         }
         false
     });
-    Some(pods_per_node)
+    Some((pods_per_node, lingering_pods))
 }
 
 /// `status.desiredNumberScheduled`. A NoSchedule taint on a node that has a pod causes no sync, so that node counts

@@ -1,7 +1,7 @@
 //! The Job controller (upstream: `syncJob`, `isPodFailed`, `canRemoveFinalizer` and `handleSingleOrphanPod` in `job`).
 
 use super::job_policy::{self, INDEX_FAILURES_ANNOTATION, INDEX_LABEL};
-use super::{job_progress, pods};
+use super::{job_progress, placement, pods};
 use crate::controllers::reconcile::{ReconcileContext, Reconciler, json_array, json_str, kinds::*};
 use crate::model::Rule;
 use crate::object::{Duration, Object, ObjectKey, Time, merge_fields};
@@ -46,7 +46,7 @@ pub(super) const JOBS: Reconciler = Reconciler {
         let tracked_pod_key = cx.has_finalizer(object, TRACKING_FINALIZER).then(|| object.key());
         tracked_pod_key
             .into_iter()
-            .chain(cx.own_or_controller_key(object, JOB))
+            .chain(pods::workload_keys(cx, object, JOB))
             .collect()
     },
     related_keys: |cx, object| {
@@ -55,7 +55,7 @@ pub(super) const JOBS: Reconciler = Reconciler {
         if is_job_done {
             cx.objects_indexed_under(object.key()).map(Object::key).collect()
         } else {
-            Vec::new()
+            pods::potential_adopters(cx, object, JOB)
         }
     },
     sync: |cx, key| {
@@ -142,15 +142,53 @@ fn sync_pod(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     Some(())
 }
 
+fn pod_template(cx: &ReconcileContext<'_>, job: &Object, spec: &Value) -> Value {
+    let mut template = spec["template"].clone();
+    let finalizers = [
+        json_array(&template["metadata"]["finalizers"]),
+        &[TRACKING_FINALIZER.into()],
+    ]
+    .concat();
+    merge_fields(
+        &mut template,
+        &json!({ "metadata": { "finalizers": finalizers } }),
+    );
+    if let Some(labels) = job_progress::pod_labels(cx, job) {
+        merge_fields(&mut template, &json!({ "metadata": { "labels": labels } }));
+    }
+    template
+}
+
+/// Upstream: `getPodsForJob`. Without a selector, the Job has the one that the API server generates.
+fn claim_pods(cx: &mut ReconcileContext<'_>, job: &Object, template: &Value) -> Option<()> {
+    let generated = json!({ pods::JOB_UID_LABEL: cx.text(job.meta.uid) });
+    let selector = placement::spec_selector(cx, job)
+        .or_else(|| placement::label_selector(cx, &Value::Null, &generated))?;
+    let finalizers = [cx.intern(TRACKING_FINALIZER)].into_iter().collect();
+    pods::claim_selected_pods(cx, job, &selector, template, finalizers, |_, _| true).map(drop)
+}
+
 fn sync_job(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     let (job, fields) = pods::workload_to_sync(cx, key)
         .filter(|(_, fields)| !is_finished(fields) && !is_managed_externally(fields))?;
     let (spec, status) = (&fields["spec"], &fields["status"]);
-    let owned_pods = cx
-        .objects_indexed_under(key)
-        .filter(|pod| cx.is_kind(pod.kind, POD) && pods::is_controlled_by(pod, job));
+    let owned_pods = Vec::from_iter(
+        cx.objects_indexed_under(key)
+            .filter(|pod| cx.is_kind(pod.kind, POD) && pods::is_controlled_by(pod, job)),
+    );
+    let mut template = pod_template(cx, job, spec);
+    // A pod that was drawn or written into a scenario lacks the labels that the API server generates, and stays owned.
+    let lacks_labels = |pod: &&Object| {
+        cx.cluster.names.is_drawn(pod.meta.uid)
+            || spec["selector"].is_null() && cx.label(pod, "job-name").is_none()
+    };
+    if !owned_pods.iter().any(lacks_labels) {
+        claim_pods(cx, job, &template);
+        // An adoption or a release causes another sync, which counts the pods.
+        cx.plan.writes.is_empty().then_some(())?;
+    }
     let (ended_pods, active_pods): (Vec<&Object>, Vec<&Object>) =
-        owned_pods.partition(|pod| has_ended(pod, &fields));
+        owned_pods.into_iter().partition(|pod| has_ended(pod, &fields));
     let mut tracked_pods = ended_pods;
     tracked_pods.retain(|pod| cx.has_finalizer(pod, TRACKING_FINALIZER));
     if !tracked_pods.iter().all(|pod| awaits_index_replacement(cx, pod)) {
@@ -193,19 +231,6 @@ fn sync_job(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     }
     if active_pods.len() >= desired_count {
         return None;
-    }
-    let mut template = spec["template"].clone();
-    let finalizers = [
-        json_array(&template["metadata"]["finalizers"]),
-        &[TRACKING_FINALIZER.into()],
-    ]
-    .concat();
-    merge_fields(
-        &mut template,
-        &json!({ "metadata": { "finalizers": finalizers } }),
-    );
-    if let Some(labels) = job_progress::pod_labels(cx, job) {
-        merge_fields(&mut template, &json!({ "metadata": { "labels": labels } }));
     }
     let missing_count = (desired_count - active_pods.len()).min(pods::BURST_REPLICAS);
     if !job_policy::has_backoff_limit_per_index(spec) {

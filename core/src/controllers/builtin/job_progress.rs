@@ -80,6 +80,6 @@ pub(super) fn advance(cx: &mut ReconcileContext<'_>, job: &Object, active_pods: 
 pub(super) fn pod_labels(cx: &ReconcileContext<'_>, job: &Object) -> Option<Value> {
     let (name, uid) = (cx.text(job.meta.name), cx.text(job.meta.uid));
     (cx.is_whole(job) && cx.manifest(job)["spec"]["manualSelector"] != true).then(|| {
-        json!({ "batch.kubernetes.io/controller-uid": uid, "batch.kubernetes.io/job-name": name, "controller-uid": uid, "job-name": name })
+        json!({ pods::JOB_UID_LABEL: uid, "batch.kubernetes.io/job-name": name, "controller-uid": uid, "job-name": name })
     })
 }

@@ -4,7 +4,9 @@ use super::placement;
 use crate::controllers::reconcile::kinds::*;
 use crate::controllers::reconcile::{ReconcileContext, json_str};
 use crate::model::{Cluster, OwnerDirective, OwnerPatch, Patch, PatchForm, Rule};
-use crate::object::{ConditionStatus, Facts, List, Name, Object, ObjectKey, PodDetail, PodFacts, PodPhase};
+use crate::object::{
+    ConditionStatus, Facts, LabelSelector, List, Name, Object, ObjectKey, PodDetail, PodFacts, PodPhase,
+};
 use crate::workloads::{Claim, Claimer, controller_of, controller_reference, release_patch};
 use alloc::format;
 use alloc::sync::Arc;
@@ -16,6 +18,9 @@ pub(super) const BURST_REPLICAS: usize = 500;
 
 /// The label that names the revision of a StatefulSet's or DaemonSet's pod.
 pub(super) const REVISION_LABEL: &str = crate::hash::CONTROLLER_REVISION_HASH_LABEL;
+
+/// The label in the selector that the API server generates for a Job.
+pub(super) const JOB_UID_LABEL: &str = "batch.kubernetes.io/controller-uid";
 
 /// The fields read from every kind that has a pod template. See [`fields_read`](crate::controllers::fields_read) for
 /// the path syntax.
@@ -175,8 +180,9 @@ pub(super) fn potential_adopters(
     }
     let owners = cx.list(kind, Some(object.meta.namespace));
     owners
-        .filter(|owner| {
-            placement::spec_selector(cx, owner).is_some_and(|selector| selector.matches(&object.meta.labels))
+        .filter(|owner| match placement::spec_selector(cx, owner) {
+            Some(selector) => selector.matches(&object.meta.labels),
+            None => cx.label(object, JOB_UID_LABEL) == Some(cx.text(owner.meta.uid)),
         })
         .map(Object::key)
         .collect()
@@ -210,21 +216,36 @@ pub(super) fn claim_pods<'a>(
     owner: &Object,
     is_eligible: impl Fn(&ReconcileContext<'_>, &Object) -> bool,
 ) -> Option<Vec<&'a Object>> {
-    let selector = placement::spec_selector(cx, owner)?;
+    let (selector, fields) = (placement::spec_selector(cx, owner)?, cx.fields(owner));
+    claim_selected_pods(
+        cx,
+        owner,
+        &selector,
+        &fields["spec"]["template"],
+        List::EMPTY,
+        is_eligible,
+    )
+}
+
+/// Like [`claim_pods`], for a workload that completes its selector or template. An adopted pod gains `finalizers`, and a
+/// released one loses them.
+pub(super) fn claim_selected_pods<'a>(
+    cx: &mut ReconcileContext<'a>,
+    owner: &Object,
+    selector: &LabelSelector,
+    template: &Value,
+    finalizers: List<Name>,
+    is_eligible: impl Fn(&ReconcileContext<'_>, &Object) -> bool,
+) -> Option<Vec<&'a Object>> {
     // Do nothing if the selector does not match the template's labels, because the workload would create and release
     // pods forever. A real API server rejects such a workload.
-    let fields = cx.fields(owner);
-    if !selector.matches(
-        &cx.new_object(owner.key(), &fields["spec"]["template"])
-            .meta
-            .labels,
-    ) {
+    if !selector.matches(&cx.new_object(owner.key(), template).meta.labels) {
         return None;
     }
     let reference = controller_reference(cx.cluster, owner);
     let claimer = Claimer {
         controller: &Arc::new(owner.clone()),
-        selector: Some(&selector),
+        selector: Some(selector),
         reference,
         finalizers: List::EMPTY,
         // Do not fetch the controller from the API server before adopting a pod.
@@ -246,7 +267,7 @@ pub(super) fn claim_pods<'a>(
             Claim::Release => cx.patch(
                 Rule("CTL-3"),
                 pod,
-                release_patch(pod.meta.uid, &[owner.meta.uid], List::EMPTY),
+                release_patch(pod.meta.uid, &[owner.meta.uid], finalizers.clone()),
             ),
             Claim::Adopt => {
                 let owner_references = Some(OwnerPatch::Merge([OwnerDirective::Set(reference)].into()));
@@ -256,6 +277,7 @@ pub(super) fn claim_pods<'a>(
                     Patch {
                         form: PatchForm::Strategic,
                         owner_references,
+                        finalizers: Some(finalizers.clone()).filter(|list| !list.is_empty()),
                         ..Patch::default()
                     },
                 );

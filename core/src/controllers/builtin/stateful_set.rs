@@ -138,6 +138,17 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     let start = pods::count_or(&spec["ordinals"]["start"], 0);
     let desired_ordinals = start..start + pods::count_or(&spec["replicas"], 1);
     let partition = start + pods::count_or(&spec["updateStrategy"]["rollingUpdate"]["partition"], 0);
+    // If the strategy has only a type, the API server adds no partition. Upstream's `newVersionedStatefulSetPod` then
+    // uses `status.currentReplicas` in its place.
+    let strategy = &spec["updateStrategy"];
+    let first_updated = if strategy["type"] == "RollingUpdate" && strategy["rollingUpdate"].is_null() {
+        let is_current = |pod: &&&Object| {
+            !pod.meta.is_deleting() && cx.label(pod, pods::REVISION_LABEL) == Some(&current_revision)
+        };
+        start + pods_by_ordinal.values().filter(is_current).count()
+    } else {
+        partition
+    };
     let is_ordered = spec["podManagementPolicy"] != "Parallel";
     let delete_surplus = |cx: &mut ReconcileContext<'_>| {
         let surplus = pods_by_ordinal
@@ -187,7 +198,7 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
                     set,
                     spec,
                     ordinal,
-                    if ordinal < partition {
+                    if ordinal < first_updated {
                         &current_revision
                     } else {
                         &update_revision

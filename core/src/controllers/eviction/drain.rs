@@ -133,6 +133,10 @@ pub enum Hold {
     Terminating,
 }
 
+pub(crate) fn is_cordoned(node: &Object) -> bool {
+    matches!(&node.facts, Facts::Node(facts) if facts.unschedulable)
+}
+
 /// From when `--skip-wait-for-delete-timeout` applies to a pod. Upstream's `shouldSkipPod` compares whole seconds.
 fn skip_time(pod: &Object, skip_wait_s: u32) -> Option<Time> {
     let deadline = pod.meta.deletion_timestamp.filter(|_| skip_wait_s > 0)?;
@@ -263,9 +267,9 @@ impl Drain {
     }
 
     /// Starts the drain, or ends it.
-    pub(crate) fn advance(&mut self, cx: &mut ReconcileContext<'_>, skip_wait_s: u32) {
+    pub(crate) fn advance(&mut self, cx: &mut ReconcileContext<'_>, skip_wait_s: u32, has_cordoned: bool) {
         if self.started_at.is_none() {
-            return self.start(cx, skip_wait_s);
+            return self.start(cx, skip_wait_s, has_cordoned);
         }
         let end = if self.has_work() {
             DrainEnd::TimedOut
@@ -277,10 +281,10 @@ impl Drain {
         self.end = Some((end, cx.now));
     }
 
-    fn start(&mut self, cx: &mut ReconcileContext<'_>, skip_wait_s: u32) {
+    fn start(&mut self, cx: &mut ReconcileContext<'_>, skip_wait_s: u32, has_cordoned: bool) {
         self.started_at = Some(cx.now);
         let Some(node) = cx.get(self.node) else { return };
-        if !matches!(&node.facts, Facts::Node(facts) if facts.unschedulable) {
+        if !has_cordoned && !is_cordoned(node) {
             cx.patch(
                 Rule("CTL-44"),
                 node,
@@ -355,6 +359,9 @@ impl Drain {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Drains {
     pub(crate) all: Vec<Drain>,
+    /// For each drain, whether its node was already cordoned when it was requested. kubectl cordons all nodes of a command
+    /// at once, so a drain that waits does not undo a later `uncordon`.
+    pub(crate) was_cordoned: Vec<bool>,
     /// Identifies the steps of drains in an [`Action`].
     pub(crate) id: Name,
     /// The value of `--skip-wait-for-delete-timeout`. Zero means that kubectl waits for every pod.

@@ -249,7 +249,10 @@ impl HistoryController {
         Some(SyncInput {
             parent,
             revisions,
-            all_pods_ready: pods.iter().all(|pod| convert::is_ready(cluster, pod)),
+            all_pods_ready: i32::try_from(pods.len()) == Ok(facts.spec.replicas)
+                && pods
+                    .iter()
+                    .all(|pod| convert::is_ready(cluster, pod) && !pod.meta.is_deleting()),
             pods: pods
                 .iter()
                 .map(|pod| convert::to_labelled_pod(cluster, pod))

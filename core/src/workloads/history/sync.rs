@@ -19,6 +19,7 @@ pub(super) struct SyncInput {
     pub(super) parent: Parent,
     pub(super) revisions: Vec<Revision>,
     pub(super) pods: Vec<LabelledPod>,
+    /// Whether the set has exactly its replicas, and all of them are ready (upstream: `completeRollingUpdate`).
     pub(super) all_pods_ready: bool,
     pub(super) uses_on_delete_strategy: bool,
     /// `currentRevision`, `updateRevision` and `collisionCount`.
