@@ -5,6 +5,7 @@ import type { ControlPlane } from "./control-plane.ts";
 import { MISSING_IMAGE } from "./manifests.ts";
 import type { KubeObject } from "./objects.ts";
 
+const LEASES = "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases";
 const HEARTBEAT_MS = 10_000;
 const SHUTDOWN_MS = 2_000;
 /** The time between a pod's last status and its removal, in which its volumes are unmounted. */
@@ -57,6 +58,7 @@ export async function kubelets(api: ApiClient, plane: ControlPlane): Promise<() 
   const allNodes = await api.watch("/api/v1/nodes");
   const nodes = () => allNodes().filter((node) => !plane.stoppedNodes.has(node.metadata.name));
   const pods = await api.watch("/api/v1/pods");
+  const leases = await api.watch(LEASES);
   const configuration = [await api.watch("/api/v1/configmaps"), await api.watch("/api/v1/secrets")];
   const scripted = new Map<string, { startMs: number; podIP: string; reported?: string }>();
   const shutdownDeadlines = new Map<string, number>();
@@ -74,7 +76,14 @@ export async function kubelets(api: ApiClient, plane: ControlPlane): Promise<() 
     lastHeartbeat = Date.now();
     const spec = { renewTime: microTime() };
     for (const name of names) {
-      await api.write("PATCH", `/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/${name}`, { spec });
+      await api.write("PATCH", `${LEASES}/${name}`, { spec });
+    }
+    // A Node that a script has created has no Lease. Any other gets one together with the Node.
+    for (const { metadata } of plane.runsScripts ? nodes() : []) {
+      const isOld = Date.now() - Date.parse(metadata.creationTimestamp ?? "") > HEARTBEAT_MS;
+      if (isOld && !leases().some((lease) => lease.metadata.name === metadata.name)) {
+        await api.write("POST", LEASES, { metadata: { name: metadata.name }, spec });
+      }
     }
   }
 

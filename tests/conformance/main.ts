@@ -7,6 +7,7 @@ import { launch } from "../e2e/helpers/browser.mjs";
 import { appChecks } from "./app.ts";
 import { findBinaries } from "./binaries.ts";
 import { withCluster, withControlPlane } from "./cluster.ts";
+import { checkCommands } from "./commands.ts";
 import { compare } from "./compare.ts";
 import { checkDiagnosis } from "./diagnosis.ts";
 import { recordDrains } from "./drain-record.ts";
@@ -33,14 +34,15 @@ const KUBECTL_CLUSTERS = {
   inspection: recordKubectlInspection,
   repairs: recordKubectlRepairs,
 };
-const SUITES = ["deletions", "drains", "diagnosis", "nodes", "plugin", "app", "lessons", "puzzles"];
+const SUITES = ["commands", "deletions", "drains", "diagnosis", "nodes", "plugin", "app", "lessons", "puzzles"];
 const DEFAULT_DRAINS = 14;
 const MAX_DRAINS = 99;
-const USAGE = `cargo xtask conformance [deletions] [drains] [diagnosis] [nodes] [plugin] [app] [lessons] [puzzles] [option…]
+const MAX_RANGE = 1000;
+const USAGE = `cargo xtask conformance [commands] [deletions] [drains] [diagnosis] [nodes] [plugin] [app] [lessons] [puzzles] [option…]
 
 Runs all suites unless some are named.
 
-  --seeds A,B,…      one cluster for each seed (default: 1,2,3)
+  --seeds A,B,…      one cluster for each seed; A-B is a range of numbers (default: 1,2,3)
   --deletions N      deletions in each cluster (default and maximum: ${ROUND.length})
   --drains N         drains in each cluster (default: ${DEFAULT_DRAINS}, maximum: ${MAX_DRAINS})
   --recordings DIR   where dumps and outcomes are saved (default: target/conformance/recordings)
@@ -51,6 +53,15 @@ Runs all suites unless some are named.
   --built DIR        use web/npm/dist and dist/app of this checkout instead of building them
 
 The Kubernetes binaries are taken from KUBE_BIN, or from the PATH. The puzzles suite also needs Go.`;
+
+function parseSeeds(text: string): string[] {
+  if (/^\w+$/.test(text)) return [text];
+  const [first = 0, last = -1] = /^(\d{1,9})-(\d{1,9})$/.exec(text)?.slice(1).map(Number) ?? [];
+  if (last < first || last - first >= MAX_RANGE) {
+    throw new Error(`--seeds takes a list such as 1,2,3, or a range such as 10-19 of at most ${MAX_RANGE} seeds.`);
+  }
+  return Array.from({ length: last - first + 1 }, (_, index) => String(first + index));
+}
 
 function parseOptions() {
   const { values, positionals } = parseArgs({
@@ -68,12 +79,11 @@ function parseOptions() {
       help: { type: "boolean", short: "h" },
     },
   });
-  const available = values["compare-only"] ? ["deletions", "drains", "nodes"] : SUITES;
+  const available = values["compare-only"] ? ["commands", "deletions", "drains", "nodes"] : SUITES;
   const unknown = positionals.find((name) => !available.includes(name));
   if (unknown) throw new Error(`Cannot run the suite "${unknown}". Choose from: ${available.join(", ")}.`);
   const cluster = values["record-kubectl"] ?? "all";
   if (cluster !== "all" && !(cluster in KUBECTL_CLUSTERS)) throw new Error(`Unknown cluster "${cluster}". See --help.`);
-  if (!/^\w+(,\w+)*$/.test(values.seeds)) throw new Error("--seeds takes a comma-separated list, such as 1,2,3.");
   const deletions = Number(values.deletions);
   if (!Number.isInteger(deletions) || deletions < 1 || deletions > ROUND.length) {
     throw new Error(`--deletions takes a number from 1 to ${ROUND.length}. For more deletions, add seeds.`);
@@ -83,7 +93,7 @@ function parseOptions() {
     throw new Error(`--drains takes a number from 1 to ${MAX_DRAINS}. For more drains, add seeds.`);
   }
   const suites = positionals.length > 0 ? positionals : values["compare-only"] ? ["deletions"] : SUITES;
-  return { ...values, deletions, drains, suites, seeds: [...new Set(values.seeds.split(","))] };
+  return { ...values, deletions, drains, suites, seeds: [...new Set(values.seeds.split(",").flatMap(parseSeeds))] };
 }
 
 function locateProduct(built: string | undefined, suites: string[]) {
@@ -130,9 +140,15 @@ async function main(): Promise<boolean> {
   // Report a missing browser or Go before the long steps.
   if (suites.includes("app")) await (await launch()).close();
   if (suites.includes("puzzles")) await findGo();
+  const results: boolean[] = [];
+  if (suites.includes("commands")) {
+    const folder = resolve(options.recordings, "commands");
+    results.push(await checkCommands({ binaries, root: inProject("."), scratch: scratch("commands"), folder, seeds }));
+    // This suite needs no build of the package.
+    if (suites.length === 1) return results.every(Boolean);
+  }
   const { npmPackage, app } = locateProduct(options.built, suites);
   const recordings = (seed: string) => resolve(options.recordings, `seed-${seed}`);
-  const results: boolean[] = [];
 
   if (suites.includes("deletions")) {
     if (binaries) {

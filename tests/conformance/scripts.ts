@@ -1,10 +1,10 @@
 // Runs the scripts in tests/scripts with real kubectl, each in an empty cluster, and rewrites their output.
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import { gzipSync } from "node:zlib";
 import { parseAllDocuments } from "yaml";
 import type { Binaries } from "./binaries.ts";
-import { registerNodes, withControlPlane } from "./cluster.ts";
+import { QUIET_SECONDS as RESYNC_SECONDS, registerNodes, withControlPlane } from "./cluster.ts";
 import type { ControlPlane } from "./control-plane.ts";
 import { DRIVER, manifest } from "./manifests.ts";
 
@@ -25,7 +25,7 @@ async function takeDump(plane: ControlPlane, folder: string): Promise<Buffer> {
 }
 
 async function recordScript(plane: ControlPlane, folder: string, file: string): Promise<void> {
-  const read = (name: string) => readFileSync(join(folder, name), "utf8");
+  const read = (name: string) => readFileSync(resolve(folder, name), "utf8");
   const objects = async () => {
     const lines = (await plane.shell(read("final-objects.sh"), "admin")).trim().split("\n");
     return lines.map((line) => line.trim().replaceAll(/ +/g, " ")).filter((line) => !/^\w+ kube-/.test(line));
@@ -45,8 +45,19 @@ async function recordScript(plane: ControlPlane, folder: string, file: string): 
   let transcript = `# Recorded with Kubernetes ${await plane.version()}.\n\n`;
   for (const [, command = ""] of read(file).matchAll(COMMAND)) {
     if (command === "dump") {
-      writeFileSync(join(folder, file.replace(/txt$/, "json.gz")), await takeDump(plane, folder));
+      writeFileSync(resolve(folder, file.replace(/txt$/, "json.gz")), await takeDump(plane, folder));
       transcript += "$ dump\n";
+      continue;
+    }
+    if (command === "state") {
+      let state = await plane.shell(read("state.sh"), "admin");
+      // After a conflict, the binder leaves a new claim for its next resync.
+      const pendingClaims = state.match(/^PersistentVolumeClaim \S+ +Pending/gm) ?? [];
+      if (pendingClaims.some((claim) => !transcript.includes(claim.replaceAll(/ +/g, " ")))) {
+        await plane.settle(RESYNC_SECONDS);
+        state = await plane.shell(read("state.sh"), "admin");
+      }
+      transcript += `$ state\n${state.replaceAll(/ \w+=0?(?=\s)/g, "").replaceAll(/ +(?= )| +$/gm, "")}`;
       continue;
     }
     const output = await plane.shell(`{ ${command}\n} 2>&1 || echo "[exit $?]"`, "admin");
@@ -54,7 +65,7 @@ async function recordScript(plane: ControlPlane, folder: string, file: string): 
     if (!/^(kubectl get|sleep)/.test(command)) await plane.settle(QUIET_SECONDS);
   }
   const added = (await objects()).filter((line) => !before.includes(line)).map((line) => `#   ${line}\n`);
-  writeFileSync(join(folder, file), `${transcript}\n# Final objects:\n${added.sort().join("")}`);
+  writeFileSync(resolve(folder, file), `${transcript}\n# Final objects:\n${added.sort().join("")}`);
   console.log(`Recorded ${file}`);
 }
 
@@ -68,6 +79,11 @@ export async function recordScripts(
   const all = readdirSync(folder, { recursive: true, encoding: "utf8" });
   const files = all.filter((file) => file.endsWith(".txt") && pattern.test(file));
   if (files.length === 0) throw new Error(`No script in ${folder} matches ${pattern}.`);
+  await recordFiles(binaries, scratch, folder, files);
+}
+
+/** Records each file in a cluster of its own. A relative path starts at `folder`, which is tests/scripts. */
+export async function recordFiles(binaries: Binaries, scratch: string, folder: string, files: string[]): Promise<void> {
   const queue = files.values();
   // Starting a control plane takes a whole core, which would disturb the timing of the running scripts.
   let started: Promise<void> = Promise.resolve();

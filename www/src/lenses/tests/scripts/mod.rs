@@ -1,6 +1,7 @@
 //! Replays the scripts in `tests/scripts`, which were recorded on a real control plane, in each kind of cluster. Each
 //! result must be equal to the recording, or refused, or have a note.
 
+mod random;
 mod recording;
 mod shell;
 
@@ -177,4 +178,23 @@ fn pasted_manifests_are_equal_or_noted() {
             script.name
         );
     }
+}
+
+/// A recording cannot show this, because it runs one command at a time. kubectl's `RunDrain` follows `RunCordonOrUncordon`.
+#[test]
+fn a_waiting_drain_does_not_cordon_its_node_again() {
+    let mut shell = Shell::start(&drawing(""));
+    shell.replay("kubectl create deployment web --image=web --replicas=3");
+    shell.replay("kubectl create pdb web --selector=app=web --min-available=3");
+    for command in [
+        "kubectl drain node-1 node-2 node-3",
+        "kubectl uncordon node-2 node-3",
+        "kubectl delete pdb web",
+        "sleep 200",
+    ] {
+        shell.replay(command);
+    }
+    let nodes =
+        shell.replay("kubectl get nodes -o jsonpath='{.items[?(@.spec.unschedulable==true)].metadata.name}'");
+    assert_eq!(nodes.output.trim(), "node-1");
 }

@@ -83,7 +83,11 @@ pub struct Script {
 }
 
 pub fn scripts(folder: &str) -> Vec<Script> {
-    let paths = fs::read_dir(format!("{SCRIPTS}/{folder}"))
+    scripts_in(SCRIPTS, folder)
+}
+
+pub fn scripts_in(root: &str, folder: &str) -> Vec<Script> {
+    let paths = fs::read_dir(format!("{root}/{folder}"))
         .unwrap()
         .map(|entry| entry.unwrap().path());
     let mut paths = Vec::from_iter(paths.filter(|path| path.extension().is_some_and(|end| end == "txt")));

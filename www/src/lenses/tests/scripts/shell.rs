@@ -94,6 +94,9 @@ impl Shell {
             Some(rest) => run(shell.context(), &format!("get{rest}"))
                 .output
                 .contains("Terminating"),
+            None if command.starts_with("kubectl drain") => {
+                shell.world.drains().iter().any(|drain| drain.end.is_none())
+            }
             None => {
                 outcome.actions.is_empty() && run(shell.context(), command).notes.iter().any(is_about_clock)
             }
