@@ -1,5 +1,6 @@
-// One short journey through each part of the product. `cargo xtask test` runs them on the quick build, whose site has no
-// manual and no public address. Of the built-in lessons, they need only the home page's figures and `controller`.
+// One short journey through each part of the product. `cargo xtask test journeys` runs them on the quick build, whose
+// site has no manual and no public address. Of the built-in lessons, they need only the home page's figures and
+// `controller`.
 import assert from "node:assert/strict";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,7 +1,7 @@
 //! Native and WebAssembly builds reach the same final state. States are compared by digest, a hash of the whole state.
 //!
-//! This test checks the native digests against `tests/digests/expected.txt`, and a test of the npm package checks its
-//! digests against the same file.
+//! This test checks the native digests against `tests/digests/expected.txt`, and `tests/wasm` and a test of the npm
+//! package check their digests against the same file.
 
 use crate::support::{data_path, read_data};
 use expect_test::expect_file;
@@ -30,6 +30,10 @@ const RUNS: &[(&str, &str, u64)] = &[
     ("digests/shop.scenario.yaml", "fair", 1),
     ("digests/shop.scenario.yaml", "random", 7),
     ("digests/shop.scenario.yaml", "random", u64::MAX),
+    ("wasm/scenarios/queues.yaml", "fair", 1),
+    ("wasm/scenarios/finalizers.yaml", "fair", 1),
+    ("wasm/scenarios/expectations.yaml", "fair", 1),
+    ("wasm/scenarios/zones.yaml", "fair", 1),
 ];
 
 #[test]

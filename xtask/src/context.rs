@@ -5,6 +5,13 @@ use crate::{background::BackgroundProcess, modules::Profile, workspace::Workspac
 /// The environment variable that makes a sampled test cover every case.
 pub(crate) const EXHAUSTIVE_VARIABLE: &str = "KUBELOUPE_EXHAUSTIVE";
 
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum NativeTests {
+    Integration,
+    Unit,
+    All,
+}
+
 /// The settings and the state that all stages of one command share.
 pub(crate) struct Context<'a> {
     pub(crate) workspace: &'a Workspace,
@@ -12,12 +19,12 @@ pub(crate) struct Context<'a> {
     pub(crate) test_names: Vec<&'a str>,
     /// Runs only these files of Node's test runner. If empty, runs all files.
     pub(crate) test_files: Vec<PathBuf>,
-    /// The build that the `node` and `e2e` stages test.
+    /// The build that the `types`, `journeys`, `node` and `e2e` stages test.
     pub(crate) profile: Profile,
-    /// Whether the `cargo` stage is selected, in which case the `clippy` stage shares its build.
-    pub(crate) runs_native_tests: bool,
+    /// The native tests that a selected stage runs. The `clippy` stage shares their build.
+    pub(crate) native_tests: Option<NativeTests>,
     /// The native tests, while they run beside other stages.
-    pub(crate) background_tests: RefCell<Option<BackgroundProcess>>,
+    pub(crate) background_tests: RefCell<Vec<BackgroundProcess>>,
     /// Whether tests and checks cover every case instead of a sample.
     pub(crate) is_exhaustive: bool,
 }

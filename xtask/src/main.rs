@@ -62,9 +62,9 @@ cargo xtask <command>
 
   serve [--port N] [--open] [--watch]   build the app and serve it at http://127.0.0.1:8080
   cli [argument…]                       run the CLI from the same build as serve, which is not optimised
-  test [--keep-going] [filter…]         run the lints, the Rust tests and the journeys, on the quick build;
+  test [--keep-going] [filter…]         check the formatting, and test the simulation natively and in Chromium;
                                         a filter is a stage, a *.test.mjs file, or part of a test's name
-  ci [--keep-going] [filter…]           run what .ci/run adds to test: all Node and browser tests, on the optimised build
+  ci [--keep-going] [filter…]           run what .ci/run adds: the lints and all other tests, on the optimised build
   release [--keep-going] [filter…]      run every stage, and make the sampled tests exhaustive
   dist [--brotli]                       what is published, in dist: the site, the npm tarball, the app in one file, checksums
   package [--quick]                     only the npm package, in web/npm/dist; --quick does not optimise it

@@ -52,7 +52,7 @@ const WASM_FEATURES: [&str; 8] = [
 
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(crate) enum Profile {
-    /// Compiles quickly. `cargo xtask serve` and `cargo xtask test` share this build.
+    /// Compiles quickly. `cargo xtask serve` uses this build, and so does a stage that is named after `cargo xtask test`.
     Quick,
     /// Like `Quick`, with incremental compilation for repeated builds.
     Watch,
@@ -180,7 +180,7 @@ fn compile(workspace: &Workspace, profile: Profile, names: &[&str]) -> TaskResul
     }
     if profile != Profile::Optimised {
         // These packages have no examples. The flag makes cargo resolve features as it does for `cargo test`, so that
-        // the tests in WebAssembly reuse this build.
+        // the tests in WebAssembly reuse its dependencies.
         build.arg("--examples");
     }
     process::run(&mut build)?;

@@ -67,14 +67,10 @@ impl Suite {
     pub(crate) fn run(self, context: &Context, counts: &mut TestCounts) -> TaskResult {
         let workspace = context.workspace;
         let profile = match self {
-            Self::Journeys => Profile::Quick,
-            Self::Package | Self::Site => context.profile,
+            Self::Journeys | Self::Package | Self::Site => context.profile,
             Self::Published | Self::Challenges => Profile::Optimised,
         };
-        let site = match profile {
-            Profile::Optimised => dist::build_for_tests(workspace).map(|_| workspace.path(dist::SITE))?,
-            Profile::Quick | Profile::Watch => self.build_quick(workspace)?,
-        };
+        let site = self.build(workspace, profile)?;
         let mut tests = self.files(workspace)?;
         if tests.iter().any(|file| context.test_files.contains(file)) {
             tests.retain(|file| context.test_files.contains(file));
@@ -111,8 +107,11 @@ impl Suite {
         process::run_with_line_callback(&mut runner, |line| counts.record_line(line))
     }
 
-    /// Builds the package and a site without optimisation, unless no source has changed. Returns the site's folder.
-    fn build_quick(self, workspace: &Workspace) -> TaskResult<PathBuf> {
+    /// Builds the package and a site, unless no source has changed. Returns the site's folder.
+    fn build(self, workspace: &Workspace, profile: Profile) -> TaskResult<PathBuf> {
+        if profile == Profile::Optimised {
+            return dist::build_for_tests(workspace).map(|_| workspace.path(dist::SITE));
+        }
         let url = Some(dist::TESTED_SITE_URL);
         let (name, edition) = match self {
             Self::Journeys => ("journeys", Edition::Sample(JOURNEY_CONTENT)),
@@ -137,8 +136,9 @@ impl Suite {
 }
 
 /// Type-checks all TypeScript. The package is checked when it is built, and the other projects import its output.
-pub(crate) fn check_types(workspace: &Workspace) -> TaskResult {
-    Suite::Journeys.build_quick(workspace)?;
+pub(crate) fn check_types(context: &Context) -> TaskResult {
+    let workspace = context.workspace;
+    Suite::Journeys.build(workspace, context.profile)?;
     let projects = [
         api::SUITE_FOLDER,
         conformance::SUITE_FOLDER,

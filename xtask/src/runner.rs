@@ -76,7 +76,7 @@ pub(crate) fn run(workspace: &Workspace, tier: Tier, args: &[&str]) -> TaskResul
         workspace,
         test_names,
         test_files,
-        runs_native_tests: stages.contains(&Stage::Native),
+        native_tests: stages.iter().find_map(|stage| stage.native_tests()),
         background_tests: RefCell::default(),
         profile: if tier == Tier::Test && !stages.contains(&Stage::Dist) {
             Profile::Quick
@@ -100,15 +100,20 @@ pub(crate) fn run(workspace: &Workspace, tier: Tier, args: &[&str]) -> TaskResul
         outcome?;
         for &stage in &stages {
             let has_passed = results.iter().all(|result: &StageResult| result.outcome.is_ok());
-            // The `clippy` stage has built the native tests, and the stages of the quick build often leave a core idle.
-            if stage == Stage::Wasm
+            // Once the native tests are built, they use the cores that later builds leave idle.
+            let is_built = results
+                .iter()
+                .any(|result| matches!(result.stage, Stage::Compile | Stage::Lint));
+            if matches!(stage, Stage::Mechanisms | Stage::Wasm | Stage::Dist)
                 && has_passed
-                && context.runs_native_tests
-                && stages.contains(&Stage::Lint)
+                && is_built
+                && context.background_tests.borrow().is_empty()
+                && !results.iter().any(|result| result.stage.is_native())
+                && let Some(tests) = context.native_tests
             {
-                native::start_tests(&context)?;
+                native::start_tests(&context, tests)?;
             }
-            let has_started = stage == Stage::Native && context.background_tests.borrow().is_some();
+            let has_started = stage.is_native() && !context.background_tests.borrow().is_empty();
             if keeps_going || has_passed || has_started {
                 results.push(run_stage(&context, stage));
             }
@@ -132,7 +137,7 @@ fn run_stage(context: &Context, stage: Stage) -> StageResult {
     let mut test_counts = TestCounts::default();
     let (outcome, times) = Times::of(|| {
         let outcome = stage.run(context, &mut test_counts);
-        if context.background_tests.borrow().is_none() {
+        if context.background_tests.borrow().is_empty() {
             cpu_time::reap_orphans();
         }
         outcome
@@ -158,11 +163,11 @@ fn summarise(stages: &[Stage], results: &[StageResult], set_up_times: Times, tot
         println!("{line}");
     }
     println!("\n==> summary");
-    println!("{:>10}          {}", "set-up", set_up_times.describe(7));
+    println!("{:>11}          {}", "set-up", set_up_times.describe(7));
     for &stage in stages {
         let name = stage.name();
         let Some(result) = results.iter().find(|result| result.stage == stage) else {
-            println!("{name:>10}  not run");
+            println!("{name:>11}  not run");
             continue;
         };
         let (passed, failed) = result.counts();
@@ -172,9 +177,9 @@ fn summarise(stages: &[Stage], results: &[StageResult], set_up_times: Times, tot
             Err(_) => "FAILED",
         };
         let times = result.times.describe(7);
-        println!("{name:>10}  {status:<7} {times}  {passed} passed, {failed} failed");
+        println!("{name:>11}  {status:<7} {times}  {passed} passed, {failed} failed");
     }
-    println!("{:>10}          {}\n", "total", total_times.describe(7));
+    println!("{:>11}          {}\n", "total", total_times.describe(7));
     println!("{}", totals(results));
 }
 

@@ -50,6 +50,10 @@ impl<'a> Selection<'a> {
             }
         };
         selection.stages = Stage::ALL.into_iter().filter(is_selected).collect();
+        if selection.stages.iter().filter(|stage| stage.is_native()).count() > 1 {
+            let is_kept = |stage: &Stage| *stage == Stage::Native || !stage.is_native() && is_selected(stage);
+            selection.stages = Stage::ALL.into_iter().filter(is_kept).collect();
+        }
         Ok(selection)
     }
 }
@@ -79,7 +83,16 @@ mod tests {
         let [test, ci, release] =
             [Tier::Test, Tier::Ci, Tier::Release].map(|tier| parse(tier, &[]).unwrap().stages);
         assert!(!test.is_empty() && test.iter().all(|stage| !ci.contains(stage)));
-        assert_eq!(release, Stage::ALL);
+        let parts_of_cargo = [Stage::Integration, Stage::Unit];
+        assert!(test.contains(&parts_of_cargo[0]) && ci.contains(&parts_of_cargo[1]));
+        assert_eq!(
+            release,
+            Vec::from_iter(
+                Stage::ALL
+                    .into_iter()
+                    .filter(|stage| !parts_of_cargo.contains(stage))
+            )
+        );
     }
 
     #[test]
@@ -95,7 +108,7 @@ mod tests {
     fn name_alone_selects_the_stages_that_have_tests() {
         let selection = parse(Tier::Test, &["orphan"]).unwrap();
         assert_eq!(selection.test_names, ["orphan"]);
-        assert_eq!(selection.stages, [Stage::Wasm, Stage::Journeys, Stage::Native]);
+        assert_eq!(selection.stages, [Stage::Mechanisms, Stage::Integration]);
     }
 
     #[test]

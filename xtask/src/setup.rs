@@ -3,20 +3,19 @@
 use std::time::Instant;
 
 use crate::{
-    TaskResult, bindgen, chromium, npm,
+    TaskResult, bindgen, npm,
     process::print_status,
     stage::{Stage, Tier},
     workspace::Workspace,
 };
 
 pub(crate) fn run(workspace: &Workspace) -> TaskResult {
-    npm::check_node_for_tests()?;
     let start = Instant::now();
     Stage::ALL
         .iter()
         .filter(|stage| stage.tier() == Tier::Test)
         .try_for_each(|stage| stage.install_tools(workspace))?;
-    chromium::find_or_install_fastest(workspace)?;
+    npm::install_bundler(&workspace.npm_package_dir())?;
     bindgen::install_cli(workspace)?;
     print_status("Ready", &format!("after {:.1} s", start.elapsed().as_secs_f64()));
     Ok(())

@@ -4,8 +4,10 @@ use std::process::Command;
 
 use crate::{
     TaskResult, api, chromium,
-    context::Context,
-    dependencies, dist, fuzz, native,
+    context::{Context, NativeTests},
+    dependencies, dist, fuzz,
+    modules::Profile,
+    native,
     node_tests::{self, Suite},
     npm,
     process::{self, cargo},
@@ -35,10 +37,13 @@ impl Tier {
 pub(crate) enum Stage {
     Format,
     Biome,
+    Compile,
     Lint,
+    Mechanisms,
     Wasm,
-    Types,
-    Journeys,
+    Integration,
+    Unit,
+    /// Both `Integration` and `Unit`.
     Native,
     Doc,
     NoStd,
@@ -47,6 +52,8 @@ pub(crate) enum Stage {
     Licences,
     Programs,
     Dist,
+    Types,
+    Journeys,
     Node,
     Browser,
     Published,
@@ -56,16 +63,15 @@ pub(crate) enum Stage {
 }
 
 impl Stage {
-    /// All stages, in the order in which they run. Those of the quick build come first, because the optimised build
-    /// replaces it in `web/npm/dist`.
-    pub(crate) const ALL: [Self; 20] = [
+    /// All stages, in the order in which they run. The native tests run beside the stages that precede theirs.
+    pub(crate) const ALL: [Self; 24] = [
         Self::Format,
         Self::Biome,
+        Self::Compile,
         Self::Lint,
+        Self::Mechanisms,
         Self::Wasm,
-        Self::Types,
-        Self::Journeys,
-        Self::Native,
+        Self::Integration,
         Self::Doc,
         Self::NoStd,
         Self::Fuzz,
@@ -73,6 +79,10 @@ impl Stage {
         Self::Licences,
         Self::Programs,
         Self::Dist,
+        Self::Unit,
+        Self::Native,
+        Self::Types,
+        Self::Journeys,
         Self::Node,
         Self::Browser,
         Self::Published,
@@ -84,15 +94,20 @@ impl Stage {
     /// The first tier that runs the stage by default. `.ci/run` also names a few stages of `Release`.
     pub(crate) fn tier(self) -> Tier {
         match self {
-            Self::Format
-            | Self::Biome
+            Self::Format | Self::Compile | Self::Mechanisms | Self::Integration => Tier::Test,
+            Self::Biome
             | Self::Lint
-            | Self::Native
             | Self::Wasm
+            | Self::Dist
+            | Self::Unit
             | Self::Types
-            | Self::Journeys => Tier::Test,
-            Self::Dist | Self::Node | Self::Browser | Self::Published | Self::Recipes => Tier::Ci,
-            Self::Doc
+            | Self::Journeys
+            | Self::Node
+            | Self::Browser
+            | Self::Published
+            | Self::Recipes => Tier::Ci,
+            Self::Native
+            | Self::Doc
             | Self::NoStd
             | Self::Fuzz
             | Self::Api
@@ -109,9 +124,13 @@ impl Stage {
             Self::Format => ("fmt", "Rust formatting"),
             Self::Biome => ("biome", "TypeScript and JavaScript lints and formatting"),
             Self::Lint => ("clippy", "Rust lints"),
-            Self::Native => ("cargo", "native Rust tests"),
-            Self::Wasm => ("wasm", "Rust tests in Chromium"),
-            Self::Types => ("types", "the quick build, and TypeScript's types"),
+            Self::Compile => ("compile", "the build of the native integration suites"),
+            Self::Integration => ("integration", "the native integration suites"),
+            Self::Unit => ("unit", "unit tests, doc tests and the checks of the whole course"),
+            Self::Native => ("cargo", "all native Rust tests"),
+            Self::Mechanisms => ("mechanisms", "the simulation in Chromium"),
+            Self::Wasm => ("wasm", "the bindings in Chromium"),
+            Self::Types => ("types", "TypeScript's types"),
             Self::Journeys => ("journeys", "journeys through the app, the element and the CLI"),
             Self::Doc => ("doc", "API documentation"),
             Self::NoStd => ("no_std", "the core without a standard library"),
@@ -147,13 +166,34 @@ impl Stage {
 
     /// Whether a part of a test's name can select some of the stage's tests.
     pub(crate) fn has_tests(self) -> bool {
-        matches!(self, Self::Native | Self::Wasm) || self.suite().is_some()
+        self.is_native() || matches!(self, Self::Mechanisms | Self::Wasm) || self.suite().is_some()
+    }
+
+    pub(crate) fn native_tests(self) -> Option<NativeTests> {
+        match self {
+            Self::Integration => Some(NativeTests::Integration),
+            Self::Unit => Some(NativeTests::Unit),
+            Self::Native => Some(NativeTests::All),
+            _ => None,
+        }
+    }
+
+    pub(crate) fn is_native(self) -> bool {
+        self.native_tests().is_some()
     }
 
     /// Finds or installs the tools that the stage shares with other stages.
     pub(crate) fn install_tools(self, workspace: &Workspace) -> TaskResult {
         match self {
-            Self::Format | Self::Lint | Self::Doc | Self::Native | Self::Licences | Self::Fuzz => Ok(()),
+            Self::Format
+            | Self::Compile
+            | Self::Lint
+            | Self::Integration
+            | Self::Unit
+            | Self::Native
+            | Self::Doc
+            | Self::Licences
+            | Self::Fuzz => Ok(()),
             Self::Biome => npm::install(&workspace.lint_package_dir()),
             Self::NoStd => tools::install_rust_targets(&[NO_STD_TARGET]),
             Self::Programs => tools::install_rust_targets(&[WASM_TARGET]),
@@ -162,7 +202,7 @@ impl Stage {
                 tools::install_rust_targets(&[WASM_TARGET])?;
                 npm::install_packages(workspace)
             }
-            Self::Wasm => {
+            Self::Mechanisms | Self::Wasm => {
                 tools::install_rust_targets(&[WASM_TARGET])?;
                 chromium::find_or_install()?;
                 chromium::find_or_install_driver().map(drop)
@@ -191,9 +231,17 @@ impl Stage {
                     .current_dir(workspace.root()),
             ),
             Self::Lint => native::lint(context),
-            Self::Native => native::test(context, counts),
-            Self::Wasm => wasm_tests::run(context, counts),
-            Self::Types => node_tests::check_types(workspace),
+            Self::Compile => native::compile_integration_suites(workspace),
+            Self::Integration => native::test(context, NativeTests::Integration, counts),
+            Self::Unit => native::test(context, NativeTests::Unit, counts),
+            Self::Native => native::test(context, NativeTests::All, counts),
+            Self::Mechanisms => wasm_tests::run(context, &["mechanisms"], counts),
+            // Cargo builds the whole app for the tests of its components.
+            Self::Wasm if context.profile == Profile::Quick || context.is_exhaustive => {
+                wasm_tests::run(context, &["browser", "ui"], counts)
+            }
+            Self::Wasm => wasm_tests::run(context, &["browser"], counts),
+            Self::Types => node_tests::check_types(context),
             Self::Journeys => Suite::Journeys.run(context, counts),
             Self::Doc => process::run(
                 cargo(

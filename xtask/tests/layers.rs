@@ -254,6 +254,7 @@ fn workspace_crates_have_no_module_cycles() {
     };
     let report: String = std::thread::scope(|scope| {
         let members = members.split('"').skip(1).step_by(2);
+        let members = members.filter(|member| root.join(member).join("src").is_dir());
         let threads = Vec::from_iter(members.map(|member| scope.spawn(move || check(member))));
         threads.into_iter().map(|thread| thread.join().unwrap()).collect()
     });
