@@ -1,10 +1,12 @@
 // The app opens the links, files, browser storage and routes of each release in the same state as that release.
-// Unless KUBELOUPE_EXHAUSTIVE is set, it opens a sample. Native tests replay all links and stored states of the lenses.
+// Unless KUBELOUPE_EXHAUSTIVE is set, it opens a sample of each kind, from the latest release that has one.
+// Native tests replay all links and stored states of the lenses.
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { APP_URL, openApp, WORKBENCH } from "../e2e/helpers/app.mjs";
 import { startBrowser } from "../e2e/helpers/browser.mjs";
 import { eventuallyEqual } from "../e2e/helpers/eventually.mjs";
+import { once } from "../e2e/helpers/sample.mjs";
 import { sourceShown } from "../e2e/helpers/shell.mjs";
 import {
   exportProgress,
@@ -31,6 +33,13 @@ const page = await openApp(await startBrowser(after), { after }, { viewport: VIE
 /** These cases come first in a sample. Only the last one, which has a chosen step, is fully checked by native tests. */
 const PREFERRED_CASES = ["moved box", "unsaved drawing", "saved drawing with actions", "branched"];
 
+/** The value of an exported scenario is its state. A state of the Deletion lens has no `screen`. */
+const screenOf = ([, value]) => (value.state ?? value).screen;
+
+/** The options of the test for one entry. A preferred case is a flow of its own. */
+const oncePerScreen = (kind, name, value) =>
+  once(`${kind} ${PREFERRED_CASES.includes(name) ? name : screenOf([name, value])}`);
+
 /** The entries of `cases` to open: all of them in an exhaustive run, and otherwise one for each screen. */
 function sample(cases) {
   const entries = Object.entries(cases);
@@ -38,8 +47,6 @@ function sample(cases) {
     return entries;
   }
   const preferred = PREFERRED_CASES.flatMap((wanted) => entries.filter(([name]) => name === wanted));
-  // The value of an exported scenario is its state. A state of the Deletion lens has no `screen`.
-  const screenOf = ([, value]) => (value.state ?? value).screen;
   return [...preferred, ...entries].filter(
     (entry, index, all) => all.findIndex((other) => screenOf(other) === screenOf(entry)) === index,
   );
@@ -89,7 +96,10 @@ const CORRECTED_DIGESTS = new Map([
   ["f6277db08fa9d0001af008098558ed8b", "66d8b0d55c62c34d605bea354182db96"],
 ]);
 
-for (const release of RELEASES) {
+/** By their recorded digest, the states in which a kubelet now reports the end of a Pod that a finalizer holds. */
+const CORRECTED_STATES = frozen("corrected-states.json", ".");
+
+for (const release of RELEASES.toReversed()) {
   const recorded = frozen("app.json", release);
   // The releases drew no zone in the example with a drain, so they recorded none. Its nodes have no zone label.
   for (const value of [recorded.links, recorded.scenarios, recorded.storage].flatMap((all) => Object.values(all))) {
@@ -97,6 +107,7 @@ for (const release of RELEASES) {
     if (state.zones?.length === 0) state.zones = ["(no zone) Normal"];
     const digest = CORRECTED_DIGESTS.get(state.position?.digest);
     if (digest !== undefined) state.position.digest = digest;
+    Object.assign(state, CORRECTED_STATES[state.position?.digest]);
   }
   const {
     links,
@@ -111,29 +122,33 @@ for (const release of RELEASES) {
   } = recorded;
 
   for (const [name, link] of sample(links)) {
-    test(`${release}: a link opens in the same state: ${name}`, async () => {
+    test(`${release}: a link opens in the same state: ${name}`, oncePerScreen("link", name, link), async () => {
       await visit(page, link);
       await eventuallyEqual(() => screenState(page, Object.keys(link.state)), link.state);
     });
   }
 
   for (const [file, state] of sample(scenarios)) {
-    test(`${release}: an exported scenario opens in the same state: ${file}`, async () => {
-      await visit(page, UNEXPORTED);
-      await eventuallyEqual(() => screenState(page), UNEXPORTED.state);
-      await assertScreen(`#/${state.screen ?? "deletion"}`, state.screen ?? "deletion");
-      await openFile(page, frozenPath(file, release));
-      // v0.1.0 created no pods for StatefulSets and DaemonSets, and ignored a patch of `replicas`. These scenarios
-      // now have more objects or steps.
-      const compared = /^v0\.1\.0\/scenarios\/scenario-(sets|rollout)\.yaml$/.test(`${release}/${file}`)
-        ? ({ objects: _, position, ...rest }) => ({ ...rest, step: position?.step })
-        : (whole) => whole;
-      await eventuallyEqual(async () => compared(await screenState(page)), compared(state));
-    });
+    test(
+      `${release}: an exported scenario opens in the same state: ${file}`,
+      oncePerScreen("scenario", file, state),
+      async () => {
+        await visit(page, UNEXPORTED);
+        await eventuallyEqual(() => screenState(page), UNEXPORTED.state);
+        await assertScreen(`#/${state.screen ?? "deletion"}`, state.screen ?? "deletion");
+        await openFile(page, frozenPath(file, release));
+        // v0.1.0 created no pods for StatefulSets and DaemonSets, and ignored a patch of `replicas`. These scenarios
+        // now have more objects or steps.
+        const compared = /^v0\.1\.0\/scenarios\/scenario-(sets|rollout)\.yaml$/.test(`${release}/${file}`)
+          ? ({ objects: _, position, ...rest }) => ({ ...rest, step: position?.step })
+          : (whole) => whole;
+        await eventuallyEqual(async () => compared(await screenState(page)), compared(state));
+      },
+    );
   }
 
   for (const [name, stored] of sample(storage)) {
-    test(`${release}: browser storage is restored: ${name}`, async () => {
+    test(`${release}: browser storage is restored: ${name}`, oncePerScreen("storage", name, stored), async () => {
       await visit(page, stored);
       // A built-in lesson can gain or lose pages, so their number is not recorded.
       const withoutPages = ({ pages: _, ...state }) => state;
@@ -151,7 +166,7 @@ for (const release of RELEASES) {
   }
 
   if (Object.keys(lessons).length > 0) {
-    test(`${release}: lessons keep their routes, and their files open`, async (t) => {
+    test(`${release}: lessons keep their routes, and their files open`, once("lessons"), async (t) => {
       await visit(page, { hash: "#/learn" });
       for (const [file, { route, state }] of sample(lessons)) {
         await t.test(file, async () => {
@@ -166,14 +181,14 @@ for (const release of RELEASES) {
   }
 
   if (drawings !== undefined) {
-    test(`${release}: each saved drawing opens with its objects, owners and finalizers`, async () => {
+    test(`${release}: each saved drawing opens with its objects, owners and finalizers`, once("drawings"), async () => {
       await visit(page, drawings);
       assert.deepEqual(await savedDrawings(page), drawings.state);
     });
   }
 
   if (savedCluster !== undefined) {
-    test(`${release}: a saved cluster opens in the same state`, async () => {
+    test(`${release}: a saved cluster opens in the same state`, once("cluster"), async () => {
       await visit(page, savedCluster);
       await openSavedCluster(page, savedCluster.title);
       await eventuallyEqual(() => screenState(page), savedCluster.state);
@@ -181,7 +196,7 @@ for (const release of RELEASES) {
   }
 
   if (puzzles !== undefined) {
-    test(`${release}: puzzles resume their stored moves, and their files open`, async (t) => {
+    test(`${release}: puzzles resume their stored moves, and their files open`, once("puzzles"), async (t) => {
       await visit(page, { hash: "#/learn", storage: recorded.puzzleStorage });
       for (const [file, { route, state, resumed }] of sample(puzzles)) {
         await t.test(file, async () => {
@@ -197,23 +212,27 @@ for (const release of RELEASES) {
 
   for (const [name, { file, storage, course, state }] of Object.entries(progress)) {
     for (const source of ["browser storage", "a file"]) {
-      test(`${release}: progress from ${source} is listed and exported: ${name}`, async () => {
-        await visit(page, { hash: "#/learn", storage: source === "a file" ? {} : storage });
-        if (course !== undefined) {
-          await openLessonFile(page, COURSE_FILES);
-          await eventuallyEqual(() => listedRoutes(page), course);
-        }
-        if (source === "a file") {
-          await importProgress(page, frozenPath(file, release));
-        }
-        await eventuallyEqual(() => screenState(page), state);
-        const [before, now] = [frozen(file, release), await exportProgress(page)];
-        assert.deepEqual(started(now), started(before));
-        // An import does not set the reader's name.
-        const { name: reader, ...records } = before;
-        assert.equal(now.name, source === "a file" ? undefined : reader);
-        assert.deepEqual(removed(shape(records), shape(now)), []);
-      });
+      test(
+        `${release}: progress from ${source} is listed and exported: ${name}`,
+        once(`${source} ${name}`),
+        async () => {
+          await visit(page, { hash: "#/learn", storage: source === "a file" ? {} : storage });
+          if (course !== undefined) {
+            await openLessonFile(page, COURSE_FILES);
+            await eventuallyEqual(() => listedRoutes(page), course);
+          }
+          if (source === "a file") {
+            await importProgress(page, frozenPath(file, release));
+          }
+          await eventuallyEqual(() => screenState(page), state);
+          const [before, now] = [frozen(file, release), await exportProgress(page)];
+          assert.deepEqual(started(now), started(before));
+          // An import does not set the reader's name.
+          const { name: reader, ...records } = before;
+          assert.equal(now.name, source === "a file" ? undefined : reader);
+          assert.deepEqual(removed(shape(records), shape(now)), []);
+        },
+      );
     }
   }
 }
@@ -266,13 +285,13 @@ test("5a8a844f: the node cluster that was open keeps its title", async () => {
   await sourceShown(page, "Outage drill");
 });
 
-for (const release of ["5a8a844f", "83ed94b2"]) {
+for (const release of ["83ed94b2", "5a8a844f"]) {
   const cases = Object.entries(frozen("pod-actions.json", release)).map(([name, one]) => [
     name,
     { ...one, screen: one.lens },
   ]);
   for (const [name, { hash, lens, position }] of sample(Object.fromEntries(cases))) {
-    test(`${release}: a link finds the Pods of its actions: ${name}`, async () => {
+    test(`${release}: a link finds the Pods of its actions: ${name}`, once(`Pods ${lens}`), async () => {
       await visit(page, { hash });
       await page.locator(`.${lens}-lens .dock[data-complete="true"][data-time="${position.time}"]`).waitFor();
       assert.equal(await page.locator(".skipped-action").count(), 0);

@@ -1,6 +1,7 @@
 // The npm package keeps the exports, CLI flags, exit codes, JSON keys, events and scenario results of each release.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { VARIATION } from "../e2e/helpers/sample.mjs";
 import { figureState, motionState } from "./helpers/app-state.mjs";
 import { mount } from "./helpers/element-page.mjs";
 import { FIGURE_VIEWS } from "./helpers/element-probes.mjs";
@@ -102,7 +103,9 @@ const results = {};
 for (const release of RELEASES) {
   for (const [name, recorded] of Object.entries(frozen("probes.json", release))) {
     const title = `${release}: ${name}`;
-    test(title, async (t) => {
+    // The lessons of the latest release take the same path.
+    const isVariation = /run of each lesson/.test(name) && release !== RELEASES.at(-1);
+    test(title, isVariation ? VARIATION : {}, async (t) => {
       results[name] ??= probes[name](t);
       const { exact, names = [] } = await results[name];
       if (recorded.exact !== undefined) {

@@ -7,6 +7,7 @@ import { startCluster } from "./helpers/cluster.mjs";
 import { exported, makeFigure } from "./helpers/editor.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
 import { importNotes, isOpen, openDeletion, openTab, previewDeletion, shows } from "./helpers/panel.mjs";
+import { VARIATION } from "./helpers/sample.mjs";
 import { chooseSource, objectCount, version } from "./helpers/shell.mjs";
 
 const browser = await startBrowser(after);
@@ -48,7 +49,7 @@ test("a cluster is read only on request, page by page, and as metadata only", as
   assert.doesNotMatch(await page.evaluate(() => JSON.stringify(localStorage)), /shop/);
 });
 
-test("by default the kinds that controllers inspect are read whole", async (t) => {
+test("by default the kinds that controllers inspect are read whole", VARIATION, async (t) => {
   const cluster = await startCluster(t, SHOP);
   const page = await openDeletion(browser, t, { url: cluster.url });
   await read(page, cluster.host);
@@ -58,7 +59,7 @@ test("by default the kinds that controllers inspect are read whole", async (t) =
   assert.deepEqual([...needed, "secrets", "configmaps"].filter(isWhole), needed);
 });
 
-test("legacy discovery, a path prefix, an expired page and forbidden resources are handled", async (t) => {
+test("legacy discovery, a path prefix, an expired page and forbidden resources are handled", VARIATION, async (t) => {
   const cluster = await startCluster(t, {
     ...SHOP,
     prefix: "/loupe/",
@@ -159,7 +160,7 @@ test("a user with access to one namespace reads only that one, with a note", asy
   assert.equal(await page.getByLabel("Namespace", { exact: true }).inputValue(), "shop");
 });
 
-test("reading one namespace does not report a Pod that a Node owns as garbage", async (t) => {
+test("reading one namespace does not report a Pod that a Node owns as garbage", VARIATION, async (t) => {
   const cluster = await startCluster(t, { dump: "../diagnosis/inputs/static-pod.json" });
   const page = await openDeletion(browser, t, { url: cluster.url });
   await page.getByLabel("Namespace", { exact: true }).fill("kube-system");

@@ -7,6 +7,7 @@ import { assertAccessible } from "./helpers/axe.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
 import { hasOutcome, isOpen, openDeletion, openDetails, openTab, seekEnd, shows } from "./helpers/panel.mjs";
+import { VARIATION } from "./helpers/sample.mjs";
 import { chooseSource } from "./helpers/shell.mjs";
 
 const browser = await startBrowser(after);
@@ -81,7 +82,7 @@ test("a fix shows its actor and the remaining blocker, also after a reload", asy
   assert.doesNotMatch(await page.locator(".dock:visible").innerHTML(), /kubectl patch/);
 });
 
-test("findings fit a phone, in Chinese and in the dark theme", async (t) => {
+test("findings fit a phone, in Chinese and in the dark theme", VARIATION, async (t) => {
   const page = await openStuckSample(t, {
     viewport: { width: 360, height: 740 },
     locale: "zh-CN",

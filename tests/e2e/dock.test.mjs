@@ -6,6 +6,7 @@ import { assertAccessible } from "./helpers/axe.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
 import { choose, DESKTOP } from "./helpers/deletion-stage.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
+import { once } from "./helpers/sample.mjs";
 import { dock, dockState, idle, next } from "./helpers/shell.mjs";
 
 const browser = await startBrowser(after);
@@ -29,7 +30,7 @@ async function open(t, lens, options) {
 }
 
 for (const lens of LENSES) {
-  test(`in ${lens}, the slider pauses playback, and a command leaves it paused`, async (t) => {
+  test(`in ${lens}, the slider pauses playback, and a command leaves it paused`, once("slider"), async (t) => {
     const page = await open(t, lens);
     await next(page);
     await playButton(page).click();
@@ -48,24 +49,28 @@ for (const lens of LENSES) {
     assert.equal(await playButton(page).textContent(), "Play");
   });
 
-  test(`in ${lens}, the picture has 180 px and the caption is whole in small windows`, async (t) => {
-    const page = await open(t, lens);
-    for (const [width, height] of [
-      [640, 360],
-      [667, 375],
-      [390, 740],
-    ]) {
-      await page.setViewportSize({ width, height });
-      for (let step = 0; step < 2; step++) {
-        await next(page);
-        const caption = await dock(page)
-          .locator(".dock-caption")
-          .evaluate((box) => box.scrollHeight - box.clientHeight);
-        assert.ok(caption <= 1 && (await stage(page).boundingBox()).height >= 180, `${width}x${height}`);
+  test(
+    `in ${lens}, the picture has 180 px and the caption is whole in small windows`,
+    once("small windows"),
+    async (t) => {
+      const page = await open(t, lens);
+      for (const [width, height] of [
+        [640, 360],
+        [667, 375],
+        [390, 740],
+      ]) {
+        await page.setViewportSize({ width, height });
+        for (let step = 0; step < 2; step++) {
+          await next(page);
+          const caption = await dock(page)
+            .locator(".dock-caption")
+            .evaluate((box) => box.scrollHeight - box.clientHeight);
+          assert.ok(caption <= 1 && (await stage(page).boundingBox()).height >= 180, `${width}x${height}`);
+        }
+        if (width === 640) await assertAccessible(page);
       }
-      if (width === 640) await assertAccessible(page);
-    }
-  });
+    },
+  );
 }
 
 test("Play starts the planned deletion and continues past its first step", async (t) => {
@@ -119,7 +124,7 @@ for (const [lens, caption, key, width, height] of [
   ["expectations", "A sync of web counts", "0:decision", 390, 740],
   ["expectations", "first differ", "1:api-server", 640, 360],
 ]) {
-  test(`at ${width}x${height}, the stage scrolls to "${caption}"`, async (t) => {
+  test(`at ${width}x${height}, the stage scrolls to "${caption}"`, once("scrolling"), async (t) => {
     const page = await open(t, lens, { viewport: { width, height } });
     while (!(await dock(page).locator(".dock-caption").textContent()).includes(caption)) await next(page);
     const isInView = async () => {

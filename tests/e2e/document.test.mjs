@@ -7,6 +7,7 @@ import { startBrowser } from "./helpers/browser.mjs";
 import { box, choose, DESKTOP, expectBox, finish, menuItem } from "./helpers/deletion-stage.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
 import { openTab } from "./helpers/panel.mjs";
+import { VARIATION } from "./helpers/sample.mjs";
 import { chooseSource, dock, idle, next, objectCount, openLastSaved, openPasted } from "./helpers/shell.mjs";
 
 const browser = await startBrowser(after);
@@ -174,13 +175,13 @@ test("Deletion: each menu action and its command agree, before and during playba
   assert.ok((await compareMenusWithKubectl(page, controls.slice(1, 2))).length >= 5);
 });
 
-test("Nodes: each menu action and its command agree", async (t) => {
+test("Nodes: each menu action and its command agree", VARIATION, async (t) => {
   const page = await openLens(t, "#/nodes");
   const node = lens(page).locator('[data-control="node:0"]');
   assert.deepEqual(await compareMenusWithKubectl(page, [node]), ["drain", "cordon"]);
 });
 
-test("Expectations: each menu action and its command agree", async (t) => {
+test("Expectations: each menu action and its command agree", VARIATION, async (t) => {
   const page = await openLens(t, "#/expectations");
   await end(page);
   const controls = ["0:api-server", "0:controller", "0:set:0", "0:pod:0"];
@@ -201,7 +202,7 @@ test("Deletion: Undo, a reload and a link restore the same state", async (t) => 
   ]);
 });
 
-test("Nodes: Undo, a reload and a link restore the same state", async (t) => {
+test("Nodes: Undo, a reload and a link restore the same state", VARIATION, async (t) => {
   const page = await openLens(t, "#/nodes");
   await assertRestored(t, page, [
     () => lens(page).locator('[data-control="fail:0"]').click(),
@@ -209,7 +210,7 @@ test("Nodes: Undo, a reload and a link restore the same state", async (t) => {
   ]);
 });
 
-test("Expectations: Undo, a reload and a link restore the same state", async (t) => {
+test("Expectations: Undo, a reload and a link restore the same state", VARIATION, async (t) => {
   const page = await openLens(t, "#/expectations");
   await assertRestored(t, page, [
     () => lens(page).locator('[data-control="0:more:0"]').click(),

@@ -7,6 +7,7 @@ import { startBrowser } from "./helpers/browser.mjs";
 import { box, choose, DESKTOP, dock, edges, expectBox, finish, menuItem } from "./helpers/deletion-stage.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
 import { openDeletion } from "./helpers/panel.mjs";
+import { VARIATION } from "./helpers/sample.mjs";
 import { chooseSource, idle } from "./helpers/shell.mjs";
 
 const browser = await startBrowser(after);
@@ -120,7 +121,7 @@ test("five objects take at most 12 pointer actions from the home page", async (t
   });
 });
 
-test("the same drawing by keyboard", async (t) => {
+test("the same drawing by keyboard", VARIATION, async (t) => {
   const page = await openApp(browser, t, { ...DESKTOP, hash: "" });
   /** Repeats the keys, in turn, until the element has the focus, and presses Enter. */
   const reach = async (locator, keys) => {
@@ -139,7 +140,7 @@ test("the same drawing by keyboard", async (t) => {
   await expectDrawing(page);
 });
 
-test("the same drawing by touch on a phone", async (t) => {
+test("the same drawing by touch on a phone", VARIATION, async (t) => {
   const page = await openApp(browser, t, {
     ...DESKTOP,
     hash: "",
@@ -283,7 +284,7 @@ test("Delete removes the selected arrow or box", async (t) => {
   });
 });
 
-test("a finger moves a box, connects two boxes and removes an arrow", async (t) => {
+test("a finger moves a box, connects two boxes and removes an arrow", VARIATION, async (t) => {
   const page = await openDeletion(browser, t, { viewport: { width: 390, height: 844 }, hasTouch: true });
   await expectBox(page, SHOP_WEB, /will be deleted/);
   const session = await page.context().newCDPSession(page);

@@ -23,7 +23,7 @@ import {
 import { eventuallyEqual } from "./helpers/eventually.mjs";
 import { atPage, player } from "./helpers/lesson.mjs";
 import { openDeletion, openFixture, previewDeletion } from "./helpers/panel.mjs";
-import { sample } from "./helpers/sample.mjs";
+import { once, sample, VARIATION } from "./helpers/sample.mjs";
 import { chooseMore, idle, openPasted } from "./helpers/shell.mjs";
 
 const browser = await startBrowser(after);
@@ -161,7 +161,7 @@ test("a figure of four steps with a prediction takes at most 30 pointer actions 
   });
 });
 
-test("the Broker figure", async (t) => {
+test("the Broker figure", VARIATION, async (t) => {
   const page = await openDeletion(browser, t, CONTEXT);
   page.on("dialog", (dialog) => dialog.accept());
   await openPasted(page, BROKER);
@@ -259,7 +259,7 @@ for (const [lens, answer] of [
   ["nodes", "21"],
   ["expectations", "3"],
 ]) {
-  test(`the ${lens} lens gives a figure, whose count comes from the run`, async (t) => {
+  test(`the ${lens} lens gives a figure, whose count comes from the run`, once("lens"), async (t) => {
     const page = await openApp(browser, t, { ...CONTEXT, hash: `#/${lens}` });
     await page.locator('[data-main]:not([hidden]) .dock[data-complete="true"]').waitFor();
     await makeFigure(page);

@@ -4,6 +4,7 @@ import { fileURLToPath } from "node:url";
 import { copied, openApp } from "./helpers/app.mjs";
 import { assertAccessible } from "./helpers/axe.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
+import { sample } from "./helpers/sample.mjs";
 import { chooseSource, download, idle, openFiles, sourceShown } from "./helpers/shell.mjs";
 
 const SCENARIO = fileURLToPath(new URL("../../engine/samples/lessons/foreground.yaml", import.meta.url));
@@ -26,7 +27,7 @@ test("Share gives the HTML and the frame file of every view", async (t) => {
   await openFiles(page, SCENARIO);
   await page.locator('.top[data-source*="Foreground"]').waitFor();
 
-  for (const lens of ["deletion", "nodes", "expectations", "hash"]) {
+  for (const lens of sample(["deletion", "nodes", "expectations", "hash"], ["deletion"])) {
     await page.locator(`.lenses [href="#/${lens}"]`).click();
     if (lens === "nodes") await click("Open an example");
     await page.locator(`.${lens}-lens .picture text`).first().waitFor();

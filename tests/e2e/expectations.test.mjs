@@ -6,6 +6,7 @@ import { assertAccessible } from "./helpers/axe.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
 import { closePanel, openTab } from "./helpers/panel.mjs";
+import { VARIATION } from "./helpers/sample.mjs";
 import { chooseMore, chooseSource, openFiles } from "./helpers/shell.mjs";
 
 const browser = await startBrowser(after);
@@ -195,7 +196,7 @@ test("controls and commands change both runs at the shown step", async (t) => {
   await hasPods(page, "1 1 1, 1 1 1");
 });
 
-test("on a phone the runs are stacked, and touch opens the menus", async (t) => {
+test("on a phone the runs are stacked, and touch opens the menus", VARIATION, async (t) => {
   const page = await open(t, { viewport: { width: 360, height: 740 }, colorScheme: "dark", hasTouch: true });
   const [first, second] = await Promise.all([0, 1].map((run) => part(page, `${run}:api-server`).boundingBox()));
   assert.ok(first.x === second.x && second.y > first.y && first.x + first.width <= 360);
@@ -208,7 +209,7 @@ test("on a phone the runs are stacked, and touch opens the menus", async (t) => 
   await assertAccessible(page);
 });
 
-test("a ReplicaSet of a dump can be scaled, exported and shared", async (t) => {
+test("a ReplicaSet of a dump can be scaled, exported and shared", VARIATION, async (t) => {
   const page = await open(t);
   await openFiles(page, new URL("../../www/samples/shop.json", import.meta.url).pathname);
   await page.locator('[data-scenario^="shop/"] .dock[data-complete="true"]').waitFor();
@@ -228,7 +229,7 @@ test("a ReplicaSet of a dump can be scaled, exported and shared", async (t) => {
   assert.ok(objects.some(({ kind }) => kind === "StatefulSet"));
 });
 
-test("a scenario file whose Deployment creates the ReplicaSet is played and shared", async (t) => {
+test("a scenario file whose Deployment creates the ReplicaSet is played and shared", VARIATION, async (t) => {
   const page = await open(t);
   const text = `kubeloupe: v1
 controllers: [deployment, replicaset, kubelet]

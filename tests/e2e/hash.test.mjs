@@ -6,6 +6,7 @@ import { startBrowser } from "./helpers/browser.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
 import { captionSays, nameIs, openHash, selectWorkload } from "./helpers/hash.mjs";
 import { shows } from "./helpers/panel.mjs";
+import { once } from "./helpers/sample.mjs";
 import { chooseSource, openFiles, sourceShown } from "./helpers/shell.mjs";
 
 const browser = await startBrowser(after);
@@ -193,7 +194,7 @@ for (const [name, options] of [
   ["light", {}],
   ["dark, on a phone, in Chinese", { viewport: { width: 360, height: 740 }, colorScheme: "dark", locale: "zh-CN" }],
 ]) {
-  test(`the picture and every tool are accessible and fit: ${name}`, async (t) => {
+  test(`the picture and every tool are accessible and fit: ${name}`, once("fit"), async (t) => {
     const page = await openHash(browser, t, options);
     for (let key = 0; key <= TOOL_TABS.length; key += 1) {
       await page.keyboard.press(String(key));

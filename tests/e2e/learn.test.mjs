@@ -8,7 +8,7 @@ import { CHAPTERS, go, MAIN_PATH, routeAfter } from "./helpers/course.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
 import { failSixthNode } from "./helpers/home.mjs";
 import { activate, atPage, feedback, LESSONS, leave, plain, player, playSteps, solve } from "./helpers/lesson.mjs";
-import { sample } from "./helpers/sample.mjs";
+import { sample, VARIATION } from "./helpers/sample.mjs";
 import { chooseMore, download, sourceShown } from "./helpers/shell.mjs";
 import { startSite } from "./helpers/site.mjs";
 import { ASSET_LIST } from "./helpers/site-files.mjs";
@@ -92,7 +92,7 @@ test("the home page and a lesson work without WebAssembly, and what needs it wai
   await player(page, "[data-solved]").waitFor();
 });
 
-test("without precomputed files, the app computes the home page, the list and a lesson", async (t) => {
+test("without precomputed files, the app computes the home page, the list and a lesson", VARIATION, async (t) => {
   // As on the development server, the page lists no lesson files.
   const withoutLessons = (_, tag, json) => {
     const assets = Object.entries(JSON.parse(json)).filter(([name]) => !name.startsWith("lessons/"));
@@ -161,9 +161,8 @@ test("the home page's main button starts the zone lesson", async (t) => {
 });
 
 test("lessons can be completed with the keyboard", async (t) => {
-  // One lesson of each view. Together they have every kind of step and move. lesson-files.test.mjs walks all lessons.
-  const oneOfEachView = ["finalizers", "evictions", "deletion-expectations", "hash-collisions"];
-  const lessons = sample(LESSONS, oneOfEachView);
+  // lesson-files.test.mjs walks all lessons without a browser.
+  const lessons = sample(LESSONS, ["finalizers"]);
   const page = await openApp(browser, t, { ...CONTEXT, hash: "#/learn" });
   await eventuallyEqual(() => page.locator(".chapter").count(), CHAPTERS.length);
   await activate(page, page.locator(".lessons a").first());

@@ -8,6 +8,7 @@ import { assertAccessible } from "./helpers/axe.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
 import { openTab } from "./helpers/panel.mjs";
+import { once } from "./helpers/sample.mjs";
 import { chooseSource, dock, download, idle, next } from "./helpers/shell.mjs";
 
 const browser = await startBrowser(after);
@@ -94,7 +95,7 @@ async function reloadStorage(page) {
 }
 
 for (const lens of ["deletion", "nodes", "expectations", "hash"]) {
-  test(`${lens}: a short link and a reload show the same moment`, async (t) => {
+  test(`${lens}: a short link and a reload show the same moment`, once("short link"), async (t) => {
     const page = await open(t, `#/${lens}`);
     if (lens === "hash") {
       await page.locator(".hash-workload select").selectOption({ label: "Deployment shop/web" });
@@ -125,7 +126,7 @@ for (const [lens, control] of [
   ["nodes", "fail:0"],
   ["expectations", "0:more:0"],
 ]) {
-  test(`${lens}: a link carries the open cluster without its pod templates`, async (t) => {
+  test(`${lens}: a link carries the open cluster without its pod templates`, once("templates"), async (t) => {
     const page = await open(t, `#/${lens}`);
     const dump = JSON.stringify(
       JSON.parse(SHOP, (key, value) => (key === "image" ? SECRET : key === "tolerationSeconds" ? 77 : value)),
@@ -153,7 +154,7 @@ for (const [lens, text] of [
   ["nodes", `${sample("lessons/outage.yaml")}# ${SECRET}\n`],
   ["expectations", ROLLOUT],
 ]) {
-  test(`${lens}: a scenario file is played, and is shared and stored only with consent`, async (t) => {
+  test(`${lens}: a scenario file is played, and is shared and stored only with consent`, once("consent"), async (t) => {
     const page = await open(t, `#/${lens}`);
     await drop(page, "mine.yaml", text);
     assert.ok(!(await reloadStorage(page)).includes(SECRET));

@@ -15,6 +15,7 @@ import {
   UNTIL_TAINTING_STOPS,
 } from "./helpers/nodes.mjs";
 import { closePanel, openTab } from "./helpers/panel.mjs";
+import { VARIATION } from "./helpers/sample.mjs";
 import { chooseSource, openFiles, openLastSaved, sourceShown } from "./helpers/shell.mjs";
 
 const browser = await startBrowser(after);
@@ -136,7 +137,7 @@ test("an opened dump or scenario replaces the sample", async (t) => {
   assert.ok(!loaded.some((name) => /yaml.*\.wasm/.test(name)), "JSON needs no YAML module");
 });
 
-test("zones stack on a phone, in Chinese and in the dark, and respond to touch", async (t) => {
+test("zones stack on a phone, in Chinese and in the dark, and respond to touch", VARIATION, async (t) => {
   const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, locale: "zh-CN", colorScheme: "dark" };
   const { page, lens } = await openNodes(browser, t, phone);
   await eventuallyEqual(() => texts(lens, "state:"), ["正常", "正常", "正常"]);
@@ -199,7 +200,7 @@ async function setCount(lens, zone, item, count) {
   await lens.locator(".rename").waitFor({ state: "detached" });
 }
 
-test("a built zone of 60 nodes slows down, and one of 4 stops", async (t) => {
+test("a built zone of 60 nodes slows down, and one of 4 stops", VARIATION, async (t) => {
   const { page, lens } = await openNodes(browser, t);
   await chooseSource(page, "New cluster");
   await outcomeIs(lens, "all nodes stay ready");

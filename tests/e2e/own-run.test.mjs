@@ -7,6 +7,7 @@ import { startBrowser } from "./helpers/browser.mjs";
 import { box, DESKTOP, finish } from "./helpers/deletion-stage.mjs";
 import { button, exported, makeFigure } from "./helpers/editor.mjs";
 import { shows } from "./helpers/panel.mjs";
+import { VARIATION } from "./helpers/sample.mjs";
 import { chooseSource, idle, next, openFiles, openPasted } from "./helpers/shell.mjs";
 
 const browser = await startBrowser(after);
@@ -56,7 +57,7 @@ test("a typed environment value needs the same consent for storage and for links
   assert.doesNotMatch(await page.evaluate(() => JSON.stringify({ ...localStorage })), /hunter2/);
 });
 
-test("a link from the hash lens has the cluster too", async (t) => {
+test("a link from the hash lens has the cluster too", VARIATION, async (t) => {
   const page = await newShop(t);
   await page.locator('a[href="#/hash"]').click();
   await shows(page, ".hash-answer", "default/shop");
@@ -117,7 +118,7 @@ test("each action becomes a step of a short figure", async (t) => {
   assert.ok(source.split("\n").length <= 22, source);
 });
 
-test("a figure keeps the fields that decide a rollout, and the container that was changed", async (t) => {
+test("a figure keeps the fields that decide a rollout, and the container that was changed", VARIATION, async (t) => {
   for (const [field, command, expected] of [
     ["strategy: { type: Recreate }", "rollout restart deploy/pay", /pay replicas=2 spec.strategy.type=Recreate/],
     ["minReadySeconds: 20", "rollout restart deploy/pay", /minReadySeconds: 20/],

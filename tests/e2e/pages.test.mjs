@@ -8,7 +8,7 @@ import { startBrowser } from "./helpers/browser.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
 import { plain, solve } from "./helpers/lesson.mjs";
 import { articleOf, INCIDENTS, LESSONS, pathOf, textsOf } from "./helpers/pages.mjs";
-import { sample } from "./helpers/sample.mjs";
+import { once, sample } from "./helpers/sample.mjs";
 import { openSearch, search } from "./helpers/search.mjs";
 import { chooseSource, sourceName } from "./helpers/shell.mjs";
 
@@ -35,43 +35,47 @@ test("without scripts, a page has its text and fits a phone, in both languages",
 });
 
 for (const [name, context] of Object.entries({ wide: WIDE, narrow: NARROW })) {
-  test(`the figures of a page become live without a layout shift or WebAssembly: ${name}`, async (t) => {
-    const requests = [];
-    let layoutShift;
-    const before = async (page) => {
-      page.on("request", (request) => requests.push(request.url()));
-      layoutShift = await observeLayoutShift(page);
-    };
-    const page = await openApp(browser, t, { ...context, hash: "learn/namespaces/", before });
-    await assertAccessible(page);
-    // These have variants, a switch and a plot.
-    for (const entry of sample(LESSONS, ["cascade", "evictions", "expectations"])) {
-      await page.goto(`${APP_URL}/${pathOf(entry)}`);
-      for (const figure of await page.locator("figure[data-wide]").all()) {
-        await figure.scrollIntoViewIfNeeded();
-        await figure.locator(".picture > g").first().waitFor({ state: "attached" });
-        const overflow = await figure.locator(".scene").evaluate((one) => one.scrollHeight - one.clientHeight);
-        assert.ok(overflow <= 2, `${entry.id}: a picture is ${overflow} px too tall`);
+  test(
+    `the figures of a page become live without a layout shift or WebAssembly: ${name}`,
+    once("live figures"),
+    async (t) => {
+      const requests = [];
+      let layoutShift;
+      const before = async (page) => {
+        page.on("request", (request) => requests.push(request.url()));
+        layoutShift = await observeLayoutShift(page);
+      };
+      const page = await openApp(browser, t, { ...context, hash: "learn/namespaces/", before });
+      await assertAccessible(page);
+      // These have variants, a switch and a plot.
+      for (const entry of sample(LESSONS, ["cascade", "evictions", "expectations"])) {
+        await page.goto(`${APP_URL}/${pathOf(entry)}`);
+        for (const figure of await page.locator("figure[data-wide]").all()) {
+          await figure.scrollIntoViewIfNeeded();
+          await figure.locator(".picture > g").first().waitFor({ state: "attached" });
+          const overflow = await figure.locator(".scene").evaluate((one) => one.scrollHeight - one.clientHeight);
+          assert.ok(overflow <= 2, `${entry.id}: a picture is ${overflow} px too tall`);
+        }
+        assert.ok((await layoutShift()) < 0.01, entry.id);
       }
-      assert.ok((await layoutShift()) < 0.01, entry.id);
-    }
-    await page.goto(`${APP_URL}/learn/zones/`);
-    const [clip, slider] = [
-      page.locator("article figure[data-wide]").first(),
-      page.locator('figure[data-wide][data-kind="slider"]'),
-    ];
-    await clip.scrollIntoViewIfNeeded();
-    await clip.getByRole("slider").press("End");
-    await clip.getByText("6 of 10 not ready").first().waitFor();
-    await slider.scrollIntoViewIfNeeded();
-    await slider.getByRole("slider").first().press("End");
-    await slider.getByText("10 of 10 not ready").first().waitFor();
-    await assertAccessible(page);
-    assert.deepEqual(
-      requests.filter((url) => url.endsWith(".wasm")),
-      [],
-    );
-  });
+      await page.goto(`${APP_URL}/learn/zones/`);
+      const [clip, slider] = [
+        page.locator("article figure[data-wide]").first(),
+        page.locator('figure[data-wide][data-kind="slider"]'),
+      ];
+      await clip.scrollIntoViewIfNeeded();
+      await clip.getByRole("slider").press("End");
+      await clip.getByText("6 of 10 not ready").first().waitFor();
+      await slider.scrollIntoViewIfNeeded();
+      await slider.getByRole("slider").first().press("End");
+      await slider.getByText("10 of 10 not ready").first().waitFor();
+      await assertAccessible(page);
+      assert.deepEqual(
+        requests.filter((url) => url.endsWith(".wasm")),
+        [],
+      );
+    },
+  );
 }
 
 test("an incident can be read while the simulator loads, and its page leads to its screen", async (t) => {

@@ -24,7 +24,7 @@ const main = (page, selector) => page.locator(`[data-main]:not([hidden]) ${selec
 const subjects = (page) =>
   main(page, "[data-subject]").evaluateAll((all) => all.map(({ dataset }) => dataset.subject).sort());
 
-for (const lens of sample(["deletion", "nodes", "expectations", "hash"], ["deletion", "nodes"])) {
+for (const lens of sample(["deletion", "nodes", "expectations", "hash"], ["deletion"])) {
   test(`in ${lens}, the panel never covers the picture, which has its share of the window`, async (t) => {
     const page = await openApp(browser, t, { ...DESKTOP, hash: `#/${lens}` });
     await idle(page);

@@ -6,6 +6,7 @@ import { assertAccessible } from "./helpers/axe.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
 import { box, choose, DESKTOP, finish, menuItem } from "./helpers/deletion-stage.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
+import { VARIATION } from "./helpers/sample.mjs";
 import { chooseSource, idle, objectCount, openLastSaved, openPasted } from "./helpers/shell.mjs";
 
 const browser = await startBrowser(after);
@@ -212,7 +213,7 @@ test("an action at an earlier step keeps the later ones, and offers to remove th
   await expectObjects(page, 3);
 });
 
-test("after seeded random actions, whatever is labelled Saved opens in a new tab", async (t) => {
+test("after seeded random actions, whatever is labelled Saved opens in a new tab", VARIATION, async (t) => {
   const page = await openApp(browser, t, { ...DESKTOP, hash: "#/" });
   await draw(page);
   await expectObjects(page, 1);

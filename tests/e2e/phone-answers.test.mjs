@@ -7,7 +7,7 @@ import { startBrowser } from "./helpers/browser.mjs";
 import { answer, go, optionLabels } from "./helpers/course.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
 import { LESSONS, plain, player } from "./helpers/lesson.mjs";
-import { sample } from "./helpers/sample.mjs";
+import { once, sample } from "./helpers/sample.mjs";
 
 const browser = await startBrowser(after);
 const PHONE = { locale: "en-US", reducedMotion: "reduce", hasTouch: true, hash: "#/learn" };
@@ -84,7 +84,7 @@ for (const [width, height] of [
   [390, 844],
   [375, 667],
 ]) {
-  test(`the subject of an answer is on screen with its feedback at ${width}x${height}`, async (t) => {
+  test(`the subject of an answer is on screen with its feedback at ${width}x${height}`, once("subject"), async (t) => {
     const page = await openApp(browser, t, { ...PHONE, viewport: { width, height } });
     const faults = [];
     for (const lesson of sample(LESSONS, ["controller", "collector", "zones"])) {

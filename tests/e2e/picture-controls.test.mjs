@@ -5,12 +5,13 @@ import { openApp } from "./helpers/app.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
 import { DESKTOP, finish } from "./helpers/deletion-stage.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
+import { sample } from "./helpers/sample.mjs";
 import { idle } from "./helpers/shell.mjs";
 
 const browser = await startBrowser(after);
 
 test("Tab reaches a control of the picture in every lens", async (t) => {
-  for (const lens of ["deletion", "nodes", "expectations", "hash"]) {
+  for (const lens of sample(["deletion", "nodes", "expectations", "hash"], ["deletion"])) {
     const page = await openApp(browser, t, { ...DESKTOP, hash: `#/${lens}` });
     await page.locator(`.${lens}-lens [data-control]`).first().waitFor();
     for (let count = 0; count < 30 && !(await page.locator("svg:focus-within").count()); count += 1) {

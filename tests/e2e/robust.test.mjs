@@ -106,7 +106,7 @@ test("after a crash in any lens, the open cluster can be saved and restored", as
   const page = await context.newPage();
   await page.goto(APP_URL + WORKBENCH);
   await openShop(page);
-  for (const lens of sample(["deletion", "nodes", "expectations", "hash"], ["deletion", "hash"])) {
+  for (const lens of sample(["deletion", "nodes", "expectations", "hash"], ["deletion"])) {
     await eventuallyEqual(async () => /\d+ deleted/.test(await outcome(page)), true);
     await page.locator(`.lenses [href="#/${lens}"]`).click();
     await page.locator(`.lenses [aria-current][href="#/${lens}"]`).waitFor();

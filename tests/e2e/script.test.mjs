@@ -7,7 +7,7 @@ import { assertAccessible } from "./helpers/axe.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
 import { dropFiles, isOpen, openDeletion, openTab, previewDeletion, shows } from "./helpers/panel.mjs";
-import { everyNth } from "./helpers/sample.mjs";
+import { everyNth, VARIATION } from "./helpers/sample.mjs";
 import { chooseSource, openScenario, setVersion } from "./helpers/shell.mjs";
 
 const browser = await startBrowser(after);
@@ -79,7 +79,7 @@ test("another deletion or version can be tried, and the scenario stays open", as
   await checksPass(page);
 });
 
-test("a failed expectation is shown with the actual outcome, on a phone and in Chinese", async (t) => {
+test("a failed expectation is shown with the actual outcome, on a phone and in Chinese", VARIATION, async (t) => {
   const options = { locale: "zh-CN", colorScheme: "dark", viewport: { width: 360, height: 780 } };
   const page = await play(t, ROLLOUT.replace("fate: deleted", "fate: orphaned"), options);
   await shows(page, ".toolbar .check-failed", "0/1");
@@ -100,7 +100,7 @@ test("a scenario needs the files that it references", async (t) => {
   await checksPass(page);
 });
 
-test("the example scenarios meet their expectations", async (t) => {
+test("the example scenarios meet their expectations", VARIATION, async (t) => {
   const page = await openDeletion(browser, t);
   await chooseSource(page, "More examples");
   await page.locator("[data-scenario]").first().waitFor();

@@ -12,3 +12,15 @@ export function sample(items, names, nameOf = (item) => item.id ?? item) {
   assert.deepEqual(chosen.map(nameOf).sort(), names.toSorted(), "the sample must be part of the list");
   return IS_EXHAUSTIVE ? items : chosen;
 }
+
+/** The options of a test that repeats another test's flow in another lens, window, theme or input. */
+export const VARIATION = { skip: !IS_EXHAUSTIVE && "`cargo xtask release` runs this variation" };
+
+const seenFlows = new Set();
+
+/** The options of a test in a loop. Only the first test of each flow is not a variation. */
+export function once(flow) {
+  const options = seenFlows.has(flow) ? VARIATION : {};
+  seenFlows.add(flow);
+  return options;
+}

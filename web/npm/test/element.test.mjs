@@ -5,6 +5,7 @@ import { after, test } from "node:test";
 import { frozen } from "../../../tests/compat/helpers/fixtures.mjs";
 import { assertAccessible } from "../../../tests/e2e/helpers/axe.mjs";
 import { startBrowser } from "../../../tests/e2e/helpers/browser.mjs";
+import { VARIATION } from "../../../tests/e2e/helpers/sample.mjs";
 import { chooseMore, sourceShown } from "../../../tests/e2e/helpers/shell.mjs";
 import { serveSite } from "./helpers/site.mjs";
 
@@ -348,7 +349,7 @@ test("after a crash, each element can save and restore its content", async (t) =
   await box("two").waitFor();
 });
 
-test("adding and removing 200 elements leaks no memory", async (t) => {
+test("adding and removing 200 elements leaks no memory", VARIATION, async (t) => {
   const files = { "/pair.yaml": PAIR.replaceAll(/^ {4}/gm, "") };
   const { page } = await open(t, '<div id="place"></div>', { files });
   await page.waitForFunction(() => customElements.get("kube-loupe"));

@@ -7,11 +7,15 @@ import { after, test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { startBrowser } from "../../../tests/e2e/helpers/browser.mjs";
 import { codeBlocks } from "../../../tests/e2e/helpers/markdown.mjs";
+import { IS_EXHAUSTIVE } from "../../../tests/e2e/helpers/sample.mjs";
 import { serveSite } from "./helpers/site.mjs";
 
 const root = fileURLToPath(new URL("../../../", import.meta.url));
 /** The package is not installed in the checkout. */
 const NPX = `npx() { shift; node ${JSON.stringify(join(root, "web/npm/dist/cli.js"))} "$@"; }\n`;
+
+/** `cargo xtask cli` would build the product a second time, so only a release tries it. */
+const CARGO = IS_EXHAUSTIVE ? "" : 'cargo() { test "$1 $2" = "xtask cli"; shift; npx "$@"; }\n';
 
 /** Runs a page's commands in one shell, checks the output that the page shows, and returns the working folder. */
 function follow(t, page) {
@@ -24,7 +28,10 @@ function follow(t, page) {
   const blocks = codeBlocks(page).filter(({ text }) => !text.startsWith("cargo xtask serve"));
   const commands = blocks.filter(({ language }) => language === "sh").map(({ text }) => text);
   assert.ok(commands.length > 1, page);
-  const { status, stdout, stderr } = spawnSync("sh", ["-euc", NPX + commands.join("")], { cwd, encoding: "utf8" });
+  const { status, stdout, stderr } = spawnSync("sh", ["-euc", NPX + CARGO + commands.join("")], {
+    cwd,
+    encoding: "utf8",
+  });
   assert.equal(status, 0, stderr);
   for (const { text } of blocks.filter(({ language }) => language === "text")) {
     assert.ok(stdout.includes(text.trim()), `${text}\nis not in\n${stdout}`);

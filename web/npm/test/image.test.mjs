@@ -6,7 +6,7 @@ import { fileURLToPath } from "node:url";
 import { buildSync } from "esbuild";
 import { figure } from "kubeloupe/figure";
 import { startBrowser } from "../../../tests/e2e/helpers/browser.mjs";
-import { everyNth } from "../../../tests/e2e/helpers/sample.mjs";
+import { everyNth, VARIATION } from "../../../tests/e2e/helpers/sample.mjs";
 
 const read = (path) => readFileSync(new URL(`../../../${path}`, import.meta.url), "utf8");
 const browser = await startBrowser(after);
@@ -63,7 +63,7 @@ for (const [lens, sample] of everyNth(
     expectations: "expectations/restart.json",
     hash: "hash/template-hash.yaml",
   }),
-  2,
+  4,
 )) {
   test(`${lens}: the animation rests on each frame's still, and with reduced motion it cuts to it`, async (t) => {
     const { svg, frames, captions } = figure(read(`engine/samples/${sample}`), { lens, animate: true });
@@ -111,17 +111,21 @@ test("an animation plays in an image, follows dark mode, and is its first frame 
   }
 });
 
-test("a lesson plays its questions with their answers, and each branch of a choice without a main option", async (t) => {
-  const { svg } = figure(read("content/lessons/202-finalizers.yaml"), { animate: true });
-  const texts = (await captionsOf(await open(t, svg))).map(({ text }) => text);
-  assert.match(texts[1], /\? \$ kubectl delete database .* Database shop\/orders Secret shop\/password$/);
-  assert.match(texts[2], /^Answer .* None of these The API server only sets deletionTimestamp/);
-  assert.match(texts[3], /Add a finalizer to save it Remove the finalizer$/);
-  assert.match(texts[4], /^→ Add a finalizer to save it \$ kubectl patch/);
-  assert.match(texts[5], /^→ Remove the finalizer/);
-  assert.match(texts.at(-1), /open the lesson/);
-  assert.match(figure(read("content/lessons/102-owners.yaml"), { animate: true }).svg, /The image shows one value/);
-});
+test(
+  "a lesson plays its questions with their answers, and each branch of a choice without a main option",
+  VARIATION,
+  async (t) => {
+    const { svg } = figure(read("content/lessons/202-finalizers.yaml"), { animate: true });
+    const texts = (await captionsOf(await open(t, svg))).map(({ text }) => text);
+    assert.match(texts[1], /\? \$ kubectl delete database .* Database shop\/orders Secret shop\/password$/);
+    assert.match(texts[2], /^Answer .* None of these The API server only sets deletionTimestamp/);
+    assert.match(texts[3], /Add a finalizer to save it Remove the finalizer$/);
+    assert.match(texts[4], /^→ Add a finalizer to save it \$ kubectl patch/);
+    assert.match(texts[5], /^→ Remove the finalizer/);
+    assert.match(texts.at(-1), /open the lesson/);
+    assert.match(figure(read("content/lessons/102-owners.yaml"), { animate: true }).svg, /The image shows one value/);
+  },
+);
 
 test("a still shows the options of a question or a choice, but no answer", () => {
   const choices = ["ConfigMap shop/owner", "Secret shop/dependent"];

@@ -4,6 +4,7 @@ import { cp, mkdir, readdir, readFile, rm, symlink, writeFile } from "node:fs/pr
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { startBrowser } from "../../../tests/e2e/helpers/browser.mjs";
+import { VARIATION } from "../../../tests/e2e/helpers/sample.mjs";
 import { figure } from "../dist/figure.js";
 import { open, shows } from "./helpers/page.mjs";
 import { node, packageFolder, published, tool } from "./helpers/project.mjs";
@@ -44,44 +45,57 @@ test("React, built by Vite", async (t) => {
   await shows(await works(t, `${site.url}/index.html`), "#counts", "7 objects go.");
 });
 
-test("with kubeloupe/define-slim, Vite emits no built-in frames, and their names give an error", async (t) => {
-  const folder = join(shipped.project, "slim");
-  await mkdir(join(folder, "public"), { recursive: true });
-  await writeFile(join(folder, "public/own.json"), figure("foreground").frames);
-  await writeFile(join(folder, "main.js"), 'import "kubeloupe/define-slim";');
-  await writeFile(
-    join(folder, "index.html"),
-    `<!doctype html><html lang="en"><script type="module" src="main.js"></script>
+test(
+  "with kubeloupe/define-slim, Vite emits no built-in frames, and their names give an error",
+  VARIATION,
+  async (t) => {
+    const folder = join(shipped.project, "slim");
+    await mkdir(join(folder, "public"), { recursive: true });
+    await writeFile(join(folder, "public/own.json"), figure("foreground").frames);
+    await writeFile(join(folder, "main.js"), 'import "kubeloupe/define-slim";');
+    await writeFile(
+      join(folder, "index.html"),
+      `<!doctype html><html lang="en"><script type="module" src="main.js"></script>
     <kube-loupe controls="figure" src="own.json"></kube-loupe></html>`,
-  );
-  await node([tool("vite/bin/vite.js"), "build", "--logLevel", "warn"], { cwd: folder });
-  const names = (await readdir(join(folder, "dist/assets"))).map((name) => name.replace(/-[\w-]{8}\.\w+$/, ""));
-  const simulator = ["player", "player_bg", "rules.json", "shop.json", "stuck.json", "yaml", "yaml_bg", "zh-Hans.ftl"];
-  assert.deepEqual(names.sort(), ["index", ...simulator]);
+    );
+    await node([tool("vite/bin/vite.js"), "build", "--logLevel", "warn"], { cwd: folder });
+    const names = (await readdir(join(folder, "dist/assets"))).map((name) => name.replace(/-[\w-]{8}\.\w+$/, ""));
+    const simulator = [
+      "player",
+      "player_bg",
+      "rules.json",
+      "shop.json",
+      "stuck.json",
+      "yaml",
+      "yaml_bg",
+      "zh-Hans.ftl",
+    ];
+    assert.deepEqual(names.sort(), ["index", ...simulator]);
 
-  const site = await serveSite(t, {}, { folders: { "/": join(folder, "dist/") } });
-  const page = await browser.newPage();
-  t.after(() => page.close());
-  await page.goto(`${site.url}/index.html`);
-  await page.getByRole("button", { name: "Next" }).click();
-  await page.locator('[data-frame="1"]').waitFor();
-  const show = (attributes) =>
-    page.evaluate((html) => document.body.setHTMLUnsafe(html), `<kube-loupe ${attributes}></kube-loupe>`);
-  for (const [attributes, name] of [
-    ['controls="figure" scenario="foreground"', "foreground"],
-    ['scenario="two-owners"', "two-owners"],
-    ['lesson="finalizers"', "finalizers"],
-    ['course="owners cascade"', "owners"],
-  ]) {
-    await show(attributes);
-    await page.getByRole("alert").getByText(`to show "${name}", import kubeloupe/define instead`).waitFor();
-  }
-  // The simulator has its own puzzles and samples.
-  await show('puzzle="late-finalizer"');
-  await page.locator("[part=puzzle]").waitFor();
-  await show('scenario="foreground"');
-  await page.locator(".loupe-frame .dock[data-step]").waitFor();
-});
+    const site = await serveSite(t, {}, { folders: { "/": join(folder, "dist/") } });
+    const page = await browser.newPage();
+    t.after(() => page.close());
+    await page.goto(`${site.url}/index.html`);
+    await page.getByRole("button", { name: "Next" }).click();
+    await page.locator('[data-frame="1"]').waitFor();
+    const show = (attributes) =>
+      page.evaluate((html) => document.body.setHTMLUnsafe(html), `<kube-loupe ${attributes}></kube-loupe>`);
+    for (const [attributes, name] of [
+      ['controls="figure" scenario="foreground"', "foreground"],
+      ['scenario="two-owners"', "two-owners"],
+      ['lesson="finalizers"', "finalizers"],
+      ['course="owners cascade"', "owners"],
+    ]) {
+      await show(attributes);
+      await page.getByRole("alert").getByText(`to show "${name}", import kubeloupe/define instead`).waitFor();
+    }
+    // The simulator has its own puzzles and samples.
+    await show('puzzle="late-finalizer"');
+    await page.locator("[part=puzzle]").waitFor();
+    await show('scenario="foreground"');
+    await page.locator(".loupe-frame .dock[data-step]").waitFor();
+  },
+);
 
 const ATTRIBUTES = `
 export const all = (

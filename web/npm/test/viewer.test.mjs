@@ -6,7 +6,7 @@ import { gzipSync } from "node:zlib";
 import { assertAccessible } from "../../../tests/e2e/helpers/axe.mjs";
 import { startBrowser } from "../../../tests/e2e/helpers/browser.mjs";
 import { eventuallyEqual } from "../../../tests/e2e/helpers/eventually.mjs";
-import { sample } from "../../../tests/e2e/helpers/sample.mjs";
+import { once, sample, VARIATION } from "../../../tests/e2e/helpers/sample.mjs";
 import { ARTICLE, observeLayoutShift } from "./helpers/figures.mjs";
 import { serveSite } from "./helpers/site.mjs";
 import { importSources } from "./helpers/sources.mjs";
@@ -92,7 +92,7 @@ for (const [width, colorScheme] of [
   [732, "light"],
   [320, "dark"],
 ]) {
-  test(`the article's figures fit their reserved space at ${width} px, without WebAssembly`, async (t) => {
+  test(`the article's figures fit their reserved space at ${width} px, without WebAssembly`, once("fit"), async (t) => {
     const { page, site, layoutShift, reserved } = await open(t, { width, colorScheme, policy: "default-src 'self'" });
     assert.equal(reserved.length, 5);
     for (const [index, element] of (await page.locator("kube-loupe").all()).entries()) {
@@ -187,46 +187,50 @@ test("a frame file's content is only data, and bad sources are reported with the
   await click(element, "Next");
 });
 
-test("in every view, precomputed frames equal a live run, and the player continues from the frame", async (t) => {
-  const files = Object.fromEntries(Object.entries(SAMPLES).map(([name, path]) => [`/${name}`, readSample(path)]));
-  const { page, element } = await open(t, { files, reducedMotion: "reduce", expected: /503/ });
-  let attempts = 0;
-  await page.route("**/player_bg.wasm", async (route) => {
-    await element.getByRole("progressbar").waitFor();
-    await (attempts++ === 0 ? route.fulfill({ status: 503 }) : route.continue());
-  });
-  await click(element, "Try it yourself");
-  await click(element, "Try again");
-  await element.locator(".deletion-lens .picture text").first().waitFor();
-  for (const scenario of Object.keys(SAMPLES)) {
-    const file = await frames(scenario);
-    const contents = async (attributes) => {
-      await replace(element, { controls: "figure", ...attributes });
-      return (await allFrames(element)).map(({ content }) => content);
-    };
-    const live = await contents({ src: scenario, lens: file.lens });
-    assert.equal(new Set(live).size, file.frames.length);
-    assert.deepEqual(await contents({ scenario }), live);
-
-    await element.evaluate((one) => one.seek(3));
+test(
+  "in every view, precomputed frames equal a live run, and the player continues from the frame",
+  VARIATION,
+  async (t) => {
+    const files = Object.fromEntries(Object.entries(SAMPLES).map(([name, path]) => [`/${name}`, readSample(path)]));
+    const { page, element } = await open(t, { files, reducedMotion: "reduce", expected: /503/ });
+    let attempts = 0;
+    await page.route("**/player_bg.wasm", async (route) => {
+      await element.getByRole("progressbar").waitFor();
+      await (attempts++ === 0 ? route.fulfill({ status: 503 }) : route.continue());
+    });
     await click(element, "Try it yourself");
-    await element.locator(`.${file.lens}-lens .picture text`).first().waitFor();
-    assert.equal(await element.locator(":is(.top, .toolbar) button:visible").count(), 0);
-    assert.equal(await element.locator(".prompt:visible").count(), file.lens === "hash" ? 0 : 1);
-    const { seconds, caption } = file.frames[3];
-    const time = Math.round(seconds * 1e9);
-    const moment = {
-      // The player does not count the steps of the controllers' startup, so the caption identifies the step.
-      deletion: `.dock[data-time="${time}"]:has-text("${caption}")`,
-      nodes: `.dock[data-time="${time}"]`,
-      expectations: `.dock[data-time="${time}"]:has-text("${caption}")`,
-      hash: '.hash-lens:has(.hash-workload option:checked:has-text("Deployment shop/web"))',
-    };
-    await element.locator(`${moment[file.lens]}:visible`).waitFor();
-    await click(element, "Back to the figure");
-    await element.locator('[data-frame="3"] .try:focus').waitFor();
-  }
-});
+    await click(element, "Try again");
+    await element.locator(".deletion-lens .picture text").first().waitFor();
+    for (const scenario of Object.keys(SAMPLES)) {
+      const file = await frames(scenario);
+      const contents = async (attributes) => {
+        await replace(element, { controls: "figure", ...attributes });
+        return (await allFrames(element)).map(({ content }) => content);
+      };
+      const live = await contents({ src: scenario, lens: file.lens });
+      assert.equal(new Set(live).size, file.frames.length);
+      assert.deepEqual(await contents({ scenario }), live);
+
+      await element.evaluate((one) => one.seek(3));
+      await click(element, "Try it yourself");
+      await element.locator(`.${file.lens}-lens .picture text`).first().waitFor();
+      assert.equal(await element.locator(":is(.top, .toolbar) button:visible").count(), 0);
+      assert.equal(await element.locator(".prompt:visible").count(), file.lens === "hash" ? 0 : 1);
+      const { seconds, caption } = file.frames[3];
+      const time = Math.round(seconds * 1e9);
+      const moment = {
+        // The player does not count the steps of the controllers' startup, so the caption identifies the step.
+        deletion: `.dock[data-time="${time}"]:has-text("${caption}")`,
+        nodes: `.dock[data-time="${time}"]`,
+        expectations: `.dock[data-time="${time}"]:has-text("${caption}")`,
+        hash: '.hash-lens:has(.hash-workload option:checked:has-text("Deployment shop/web"))',
+      };
+      await element.locator(`${moment[file.lens]}:visible`).waitFor();
+      await click(element, "Back to the figure");
+      await element.locator('[data-frame="3"] .try:focus').waitFor();
+    }
+  },
+);
 
 test("attributes, methods and events drive the player in every view", async (t) => {
   const files = {
