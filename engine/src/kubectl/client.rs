@@ -337,6 +337,7 @@ impl<'a> Client<'a> {
         }
         let remark_count = self.remarks.len();
         self.send("patch", object, fields)?;
+        self.note_left_budget(object);
         let (after, lang) = (self.updated_manifest(object), self.context.lang);
         // A Namespace that a scenario lists gets its usual label with the first write.
         let is_automatic = |path: &String| {
@@ -432,15 +433,44 @@ impl<'a> Client<'a> {
         Ok(())
     }
 
+    fn budgets(&self) -> &[Budget] {
+        self.budgets
+            .get_or_init(|| self.context.world.clone().budgets(None))
+    }
+
     /// The status of a PodDisruptionBudget.
     pub(super) fn budget_status(&self, budget: &Object) -> Option<BudgetStatus> {
-        let budgets = self
-            .budgets
-            .get_or_init(|| self.context.world.clone().budgets(None));
-        budgets
+        self.budgets()
             .iter()
             .map(|found| found.status)
             .find(|status| status.key == budget.key())
+    }
+
+    /// Notes that a Pod's new labels match no budget. The disruption controller finds a budget by those labels, so it
+    /// does not count the former one again (upstream: `updatePod` in `disruption`).
+    pub(super) fn note_left_budget(&mut self, pod: &Object) {
+        let note = tr!(self.context.lang, kubectl_budget_not_recounted);
+        let has_new_labels = self
+            .updated_world
+            .api()
+            .get(&pod.key())
+            .is_some_and(|new| new.meta.labels != pod.meta.labels);
+        if !has_new_labels
+            || !matches!(pod.facts, Facts::Pod(_))
+            || self.outcome.notes.iter().any(|given| given == note)
+        {
+            return;
+        }
+        let counts_pod = |budgets: &[Budget]| {
+            budgets
+                .iter()
+                .any(|budget| budget.healthy_pods.contains(&pod.key()))
+        };
+        if counts_pod(self.budgets())
+            && !counts_pod(&World::clone(&self.updated_world).budgets(Some(pod.meta.namespace)))
+        {
+            self.add_note(note);
+        }
     }
 
     pub(super) fn finish(&mut self) -> Outcome {

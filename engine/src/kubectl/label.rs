@@ -92,6 +92,7 @@ fn apply(client: &mut Client<'_>, object: &Object, changes: &[Change<'_>], overw
         client
             .send("patch", object, json!({ "metadata": { "labels": labels } }))
             .map_err(|error| as_client_error(error, changes))?;
+        client.note_left_budget(object);
         // Without `--overwrite`, kubectl prints "unlabeled" if the patch makes the object's JSON shorter.
         if json_size_delta < 0 && !overwrite {
             "unlabeled"

@@ -8,7 +8,7 @@ use super::client::Client;
 use super::pod_status::counts_as_ready;
 use super::revisions;
 use kubeloupe_core::controllers::kinds::{
-    DAEMON_SET, DEPLOYMENT, POD, REPLICA_SET, REPLICATION_CONTROLLER, STATEFUL_SET,
+    DAEMON_SET, DEPLOYMENT, REPLICA_SET, REPLICATION_CONTROLLER, STATEFUL_SET,
 };
 use kubeloupe_core::hash::HASH_LABEL;
 use kubeloupe_core::object::{Facts, Name, Object};
@@ -70,23 +70,14 @@ pub(super) fn status(client: &Client<'_>, object: &Object) -> Option<Value> {
 }
 
 fn of_pod_owner(client: &Client<'_>, owner: &Object) -> Counts {
-    let pods = client.controlled_by(owner, POD);
+    let pods = revisions::counted_pods(client, owner);
     if pods.is_empty() && !is_managed(client, owner) {
         return stored_counts(client, owner);
     }
     // The StatefulSet and DaemonSet controllers also count terminating pods.
     let counts_all = matches!(client.group_kind(owner.kind), STATEFUL_SET | DAEMON_SET);
     let mut counts = Counts::default();
-    // The DaemonSet controller forgets such a pod once it has ended.
-    let is_forgotten = |pod: &Object| {
-        client.group_kind(owner.kind) == DAEMON_SET
-            && pod.meta.is_deleting()
-            && matches!(&pod.facts, Facts::Pod(facts) if facts.phase.is_finished())
-    };
-    for pod in pods
-        .into_iter()
-        .filter(|pod| (counts_all || is_active(pod)) && !is_forgotten(pod))
-    {
+    for pod in pods.into_iter().filter(|pod| counts_all || is_active(pod)) {
         counts.current += 1;
         counts.ready +=
             i64::from(matches!(&pod.facts, Facts::Pod(facts) if counts_as_ready(client, pod, facts)));

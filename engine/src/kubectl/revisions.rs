@@ -3,9 +3,10 @@
 use super::client::Client;
 use super::manifest::{is_whole, manifest};
 use super::{Result, usage_error};
+use kubeloupe_core::Set;
 use kubeloupe_core::controllers::kinds::{DAEMON_SET, POD, REVISION};
 use kubeloupe_core::hash::CONTROLLER_REVISION_HASH_LABEL;
-use kubeloupe_core::object::{Facts, Object, RevisionFacts, RevisionOwnerFacts};
+use kubeloupe_core::object::{Facts, Name, Object, RevisionFacts, RevisionOwnerFacts};
 use kubeloupe_core::sorted::sort_by_key;
 use serde_json::Value;
 
@@ -65,13 +66,23 @@ pub(super) fn updated_count(client: &Client<'_>, set: &Object) -> Option<i64> {
             client.text(key) == CONTROLLER_REVISION_HASH_LABEL && name.ends_with(client.text(value))
         })
     };
-    Some(
-        client
-            .controlled_by(set, POD)
-            .into_iter()
-            .filter(is_updated)
-            .count() as i64,
-    )
+    Some(counted_pods(client, set).into_iter().filter(is_updated).count() as i64)
+}
+
+/// The Pods that a workload's status counts. A DaemonSet counts only the oldest Pod of each Node, and no deleted Pod that
+/// has ended (upstream: `updateDaemonSetStatus`).
+pub(super) fn counted_pods<'a>(client: &Client<'a>, workload: &Object) -> Vec<&'a Object> {
+    let mut pods = client.controlled_by(workload, POD);
+    if client.group_kind(workload.kind) == DAEMON_SET {
+        let mut nodes = Set::default();
+        sort_by_key(&mut pods, |pod| pod.meta.creation_timestamp);
+        pods.retain(|pod| match &pod.facts {
+            Facts::Pod(facts) if pod.meta.is_deleting() && facts.phase.is_finished() => false,
+            Facts::Pod(facts) => facts.node == Name::EMPTY || nodes.insert(facts.node),
+            _ => true,
+        });
+    }
+    pods
 }
 
 /// Restores the revision with this number, or the previous one for 0.

@@ -59,6 +59,14 @@ fn related_keys(cx: &mut ReconcileContext<'_>, object: &Object) -> Vec<ObjectKey
             .map(Object::key)
             .collect();
     }
+    // So is a set whose pod's name was taken.
+    if cx.is_kind(object.kind, POD) && cx.get(object.key()).is_none() && !cx.is_from_snapshot(object) {
+        let set_name = cx
+            .text(object.meta.name)
+            .rsplit_once('-')
+            .and_then(|(name, _)| cx.cluster.names.find(name));
+        return Vec::from_iter(set_name.and_then(|name| cx.key(STATEFUL_SET, object.meta.namespace, name)));
+    }
     if !cx.is_kind(object.kind, CLAIM) || cx.known_absent_since(object.key()).is_none() {
         return pods::potential_adopters(cx, object, STATEFUL_SET);
     }
@@ -186,6 +194,7 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     if deletes_surplus_first {
         delete_surplus(cx)?;
     }
+    let (mut lacks_pod, mut has_failed) = (false, false);
     for ordinal in desired_ordinals
         .clone()
         .take(pods_by_ordinal.len() + pods::BURST_REPLICAS)
@@ -193,17 +202,18 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
         let pod = pods_by_ordinal.get(&ordinal).copied();
         match pod {
             None => {
-                create_pod(
-                    cx,
-                    set,
-                    spec,
-                    ordinal,
-                    if ordinal < first_updated {
-                        &current_revision
-                    } else {
-                        &update_revision
-                    },
-                );
+                let revision = if ordinal < first_updated {
+                    &current_revision
+                } else {
+                    &update_revision
+                };
+                let key = cx.key_named(
+                    POD,
+                    set.meta.namespace,
+                    &format!("{}-{ordinal}", cx.text(set.meta.name)),
+                )?;
+                lacks_pod = true;
+                has_failed |= create_pod(cx, set, spec, ordinal, revision).is_none() || cx.get(key).is_some();
             }
             Some(pod) if pods::phase(pod).is_finished() => cx.delete(Rule("CTL-5"), pod),
             Some(pod) if pods::phase(pod) == PodPhase::Pending => {
@@ -212,9 +222,15 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
             Some(pod) if cx.is_from_snapshot(pod) => {}
             Some(pod) => update_claim_owners(cx, set, spec, ordinal, pod, false),
         }
-        if is_ordered && !pod.is_some_and(pods::is_healthy) {
+        // Upstream's `slowStartBatch` takes 1, 2, 4… ordinals at a time, and stops after a batch with a failure.
+        let ends_batch = (ordinal - start + 2).is_power_of_two();
+        if is_ordered && !pod.is_some_and(pods::is_healthy) || has_failed && ends_batch {
             return None;
         }
+    }
+    // A creation that fails ends the sync. One that succeeds causes another.
+    if lacks_pod {
+        return None;
     }
     if !deletes_surplus_first {
         delete_surplus(cx)?;

@@ -37,6 +37,8 @@ fn facts(output: &str) -> Vec<String> {
         }
     }
     facts.sort();
+    // A DaemonSet surges on a node that it takes from a Go map, so it is only compared whether a node has its Pod.
+    facts.dedup_by(|fact, previous| fact == previous && fact.starts_with("Pod agent-* node="));
     facts
 }
 
@@ -55,7 +57,14 @@ fn judge(mut shell: Shell, recordings: &[Script]) -> (&'static str, String) {
     let (mut notes, mut last_command) = (Vec::new(), "");
     for (index, entry) in recordings[0].commands.iter().enumerate() {
         let simulated = if entry.0 == "state" {
-            facts(&shell.replay(state_command.trim()).output)
+            let outcome = shell.replay(state_command.trim());
+            notes.extend(
+                outcome
+                    .notes
+                    .into_iter()
+                    .filter(|note| note.contains("real cluster") && !note.contains("can show more")),
+            );
+            facts(&outcome.output)
         } else {
             let outcome = shell.replay(&entry.0);
             if outcome.failed && outcome.output.is_empty() {
