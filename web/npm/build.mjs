@@ -16,7 +16,7 @@ const [cliFolder] = process.argv.slice(2);
 const outdir = cliFolder ?? join(folder, "dist");
 const manifest = JSON.parse(readFileSync(new URL("package.json", import.meta.url), "utf8"));
 
-/** Whether a built-in lesson or figure is compiled. `cargo xtask test` names a sample of them. */
+/** Whether a built-in lesson or figure is compiled. The quick journeys name a sample of them. */
 const isBuilt = (name) => !process.env.KUBELOUPE_SAMPLE || process.env.KUBELOUPE_SAMPLE.split(" ").includes(name);
 
 const sources = (targets) =>

@@ -1,9 +1,9 @@
-//! Installs the tools of `cargo xtask serve` and `cargo xtask test` ahead of time.
+//! Installs the tools of `cargo xtask serve`, `cargo xtask test`, the lints and the browser tests ahead of time.
 
 use std::time::Instant;
 
 use crate::{
-    TaskResult, bindgen, npm,
+    TaskResult, bindgen,
     process::print_status,
     stage::{Stage, Tier},
     workspace::Workspace,
@@ -13,9 +13,8 @@ pub(crate) fn run(workspace: &Workspace) -> TaskResult {
     let start = Instant::now();
     Stage::ALL
         .iter()
-        .filter(|stage| stage.tier() == Tier::Test)
+        .filter(|stage| stage.tier() == Tier::Test || matches!(stage, Stage::Biome | Stage::Journeys))
         .try_for_each(|stage| stage.install_tools(workspace))?;
-    npm::install_bundler(&workspace.npm_package_dir())?;
     bindgen::install_cli(workspace)?;
     print_status("Ready", &format!("after {:.1} s", start.elapsed().as_secs_f64()));
     Ok(())
