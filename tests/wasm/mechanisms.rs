@@ -92,9 +92,8 @@ fn expectations_prevent_surplus_pods_while_the_cache_lags() {
         [3, 0]
     );
     let ignoring = EXPECTATIONS.replace("actions:", "actions:\n  - fault: { ignoreExpectations: {} }");
-    // Each sync before the first Pod's event creates three more.
-    let created = count(&ignoring, "create");
-    assert!(created > 3 && created % 3 == 0, "{created}");
+    // The scaling, the controller's own status update and the patch each cause a sync, which creates three Pods.
+    assert_eq!(count(&ignoring, "create"), 9);
 }
 
 #[wasm_bindgen_test]
@@ -115,7 +114,8 @@ fn a_zone_is_tainted_at_the_rate_that_its_health_allows() {
     let unhealthy = ZONES.replace("count: 3", "count: 6");
     assert_eq!(taint_times(&unhealthy), [""; 0]);
     let large = format!("{unhealthy}flags: {{ large-cluster-size-threshold: 7 }}");
-    assert_eq!(taint_times(&large), ["50.1s", "150.1s", "250.1s"]);
+    // As an `f32`, the rate is slightly below 0.01, so each token just misses a pass, of which there is one every 100 ms.
+    assert_eq!(taint_times(&large), ["50.1s", "150.2s", "250.3s"]);
 }
 
 /// `tests/tests/digest.rs` checks the same file natively.
