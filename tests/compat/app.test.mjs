@@ -91,10 +91,7 @@ const UNEXPORTED = frozen("app.json", "ff55295").links.request;
  * 83ed94b2 gave a drawn Pod's Ready condition no time, which was wrong; see `tests/upgrade/differences.md`. A digest
  * covers that time. These are the recorded digests of the states that have such a Pod, each with its corrected value.
  */
-const CORRECTED_DIGESTS = new Map([
-  ["142ecdf3e83be1517486421a8650f4e1", "c7a2eeb385159010639a9bce972d9c03"],
-  ["f6277db08fa9d0001af008098558ed8b", "66d8b0d55c62c34d605bea354182db96"],
-]);
+const CORRECTED_DIGESTS = new Map([["142ecdf3e83be1517486421a8650f4e1", "c7a2eeb385159010639a9bce972d9c03"]]);
 
 /** By their recorded digest, the states in which a kubelet now reports the end of a Pod that a finalizer holds. */
 const CORRECTED_STATES = frozen("corrected-states.json", ".");

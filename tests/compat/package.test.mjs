@@ -68,6 +68,12 @@ const CORRECTED = {
   // A digest covers the names.
   "83ed94b2: run() of 83ed94b2/expectations-actions.json": (result) => withoutSuffixes(result, "digest"),
   "83ed94b2: run() of 83ed94b2/nodes-built.json": (result) => withoutSuffixes(result, "digest"),
+  // The kubelet now reports the end of a Pod that a finalizer holds, which takes steps and changes the digest.
+  "83ed94b2: run() of 83ed94b2/drawn-actions.json": ({ steps: _steps, digest: _digest, ...result }) => result,
+  "712eebc4: kubeloupe run of the short form in Markdown": ({ code, results: [{ steps: _, ...held }, ...others] }) => ({
+    code,
+    results: [held, ...others],
+  }),
   // The clock included the removal of undrawn Endpoints. The same probe of 5a8a844f has the exact time.
   "83ed94b2: element: short form in src": ({ seconds, ...position }) => ({ ...position, seconds: seconds.toFixed(1) }),
 

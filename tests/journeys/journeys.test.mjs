@@ -1,6 +1,6 @@
-// One short journey through each part of the product. `cargo xtask test journeys` runs them on the quick build, whose
-// site has no manual and no public address. Of the built-in lessons, they need only the home page's figures and
-// `controller`.
+// One short journey through each part of the product. CI runs them on the optimised build. `cargo xtask test journeys`
+// and a release run them on the quick build, whose site has no manual and no public address. Of the built-in lessons,
+// they need only the home page's figures and `controller`.
 import assert from "node:assert/strict";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -186,7 +186,7 @@ test("the editor writes a figure, and opens it again", async (t) => {
   assert.deepEqual([await cards(other).count(), await exported(other)], [count, text]);
 });
 
-test("the search leads to a lesson's page, which has live figures and no canonical link", async (t) => {
+test("the search leads to a lesson's page, which has live figures", async (t) => {
   const page = await openApp(browser, t, { ...CONTEXT, hash: "" });
   const question = plain(LESSON.question);
   await openSearch(page);
@@ -197,6 +197,15 @@ test("the search leads to a lesson's page, which has live figures and no canonic
   const figure = page.locator("figure[data-wide]").first();
   await figure.scrollIntoViewIfNeeded();
   await figure.locator(".picture text").first().waitFor({ state: "attached" });
+});
+
+const QUICK_SITE = {
+  skip: !process.env.KUBELOUPE_SITE_FOLDER?.endsWith("journeys") && "this site has a public address",
+};
+
+test("a site without a public address or a manual links to neither", QUICK_SITE, async (t) => {
+  const page = await openApp(browser, t, { ...CONTEXT, url: `${APP_URL}/learn/${LESSON.id}/`, hash: "" });
+  await page.getByRole("heading", { level: 1, name: plain(LESSON.question) }).waitFor();
   assert.equal(await page.locator('link[rel="canonical"], meta[property="og:url"]').count(), 0);
   assert.equal((await fetch(`${APP_URL}/sitemap.xml`)).status, 404);
   assert.equal(await page.getByRole("link", { name: "Manual" }).count(), 0);

@@ -67,6 +67,8 @@ impl Suite {
     pub(crate) fn run(self, context: &Context, counts: &mut TestCounts) -> TaskResult {
         let workspace = context.workspace;
         let profile = match self {
+            // A release also checks the build that `cargo xtask serve` uses.
+            Self::Journeys if context.is_exhaustive => Profile::Quick,
             Self::Journeys | Self::Package | Self::Site => context.profile,
             Self::Published | Self::Challenges => Profile::Optimised,
         };

@@ -64,6 +64,7 @@ pub(crate) enum Stage {
 
 impl Stage {
     /// All stages, in the order in which they run. The native tests run beside the stages that precede theirs.
+    /// The journeys come late, because their quick build replaces the optimised one in `web/npm/dist`.
     pub(crate) const ALL: [Self; 24] = [
         Self::Format,
         Self::Biome,
@@ -82,12 +83,12 @@ impl Stage {
         Self::Unit,
         Self::Native,
         Self::Types,
-        Self::Journeys,
         Self::Node,
         Self::Browser,
         Self::Published,
         Self::Recipes,
         Self::Challenges,
+        Self::Journeys,
         Self::Trunk,
     ];
 
