@@ -88,12 +88,9 @@ const started = ({ lessons }) =>
 const UNEXPORTED = frozen("app.json", "ff55295").links.request;
 
 /**
- * 83ed94b2 gave a drawn Pod's Ready condition no time, which was wrong; see `tests/upgrade/differences.md`. A digest
- * covers that time. These are the recorded digests of the states that have such a Pod, each with its corrected value.
+ * The corrected states, by their recorded digest; see `tests/upgrade/differences.md`. 83ed94b2 gave a drawn Pod's Ready
+ * condition no time, and its kubelet did not report the end of a Pod that a finalizer holds.
  */
-const CORRECTED_DIGESTS = new Map([["142ecdf3e83be1517486421a8650f4e1", "c7a2eeb385159010639a9bce972d9c03"]]);
-
-/** By their recorded digest, the states in which a kubelet now reports the end of a Pod that a finalizer holds. */
 const CORRECTED_STATES = frozen("corrected-states.json", ".");
 
 for (const release of RELEASES.toReversed()) {
@@ -102,8 +99,6 @@ for (const release of RELEASES.toReversed()) {
   for (const value of [recorded.links, recorded.scenarios, recorded.storage].flatMap((all) => Object.values(all))) {
     const state = value.state ?? value;
     if (state.zones?.length === 0) state.zones = ["(no zone) Normal"];
-    const digest = CORRECTED_DIGESTS.get(state.position?.digest);
-    if (digest !== undefined) state.position.digest = digest;
     Object.assign(state, CORRECTED_STATES[state.position?.digest]);
   }
   const {
