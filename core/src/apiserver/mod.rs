@@ -16,7 +16,8 @@ mod quota;
 mod references;
 mod server;
 mod store;
-pub(crate) mod tolerations;
+#[doc(hidden)]
+pub mod tolerations;
 mod update;
 mod validation;
 

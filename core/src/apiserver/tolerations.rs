@@ -8,7 +8,7 @@ const DEFAULT_SECONDS: i64 = 300;
 
 /// The DefaultTolerationSeconds admission plugin. Adds a five-minute toleration for each of the not-ready and
 /// unreachable NoExecute taints, unless the pod already has one (TE-9).
-pub(crate) fn add_default_tolerations(facts: &mut Facts) {
+pub fn add_default_tolerations(facts: &mut Facts) {
     let Facts::Pod(pod) = facts else { return };
     let existing = pod
         .detail

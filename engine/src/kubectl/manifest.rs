@@ -2,6 +2,7 @@
 
 use super::client::Client;
 use super::{Context, endpoints, job_status, pod_status, replicas, select, storage, template};
+use kubeloupe_core::apiserver::tolerations::add_default_tolerations;
 use kubeloupe_core::controllers::eviction::BUDGET;
 use kubeloupe_core::controllers::kinds::{API_SERVICE, CLAIM, JOB, POD, REPLICA_SET, SERVICE};
 use kubeloupe_core::hash::HASH_LABEL;
@@ -31,7 +32,10 @@ pub(super) fn manifest(client: &Client<'_>, object: &Object) -> Value {
             manifest["status"]["podIP"] = endpoints::pod_address(client, object).into();
             manifest["status"]["qosClass"] = pod_status::qos_class(&manifest["spec"]).into();
             if world.config().is_snapshot() {
-                add_default_tolerations(&mut manifest["spec"]);
+                // The simulated API server adds these only once the node controllers have started.
+                let mut pod = object.clone();
+                add_default_tolerations(&mut pod.facts);
+                manifest["spec"]["tolerations"] = current(world, epoch, &pod)["spec"]["tolerations"].take();
             }
         }
         CLAIM if !world.config().is_long_form() => storage::complete_claim(client, &mut manifest),
@@ -128,23 +132,6 @@ fn complete_pod(client: &Client<'_>, object: &Object, pod: &PodFacts, manifest: 
     {
         merge_fields(&mut manifest["spec"], &spec);
     }
-}
-
-/// The simulated API server adds these only while the node controllers run, which in a dump is from their first work.
-fn add_default_tolerations(spec: &mut Value) {
-    let mut tolerations = array_items(&spec["tolerations"]).to_vec();
-    for key in ["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"] {
-        let matches = |value: &Value, text: &str| value.is_null() || value == text;
-        if !tolerations
-            .iter()
-            .any(|own| matches(&own["key"], key) && matches(&own["effect"], "NoExecute"))
-        {
-            tolerations.push(
-                json!({ "key": key, "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300 }),
-            );
-        }
-    }
-    spec["tolerations"] = tolerations.into();
 }
 
 /// The status of an APIService, which is available unless the discovery of its group version fails.
