@@ -16,7 +16,7 @@ pub use crate::compat::{attach_fields, attach_patch_fields, detach_fields, recon
 pub use builtin::diagnosis_fields::CUSTOM_RESOURCE_FIELDS;
 pub use builtin::operators::{HELM_POLICY_ANNOTATION, RetentionReason, is_operator_finalizer};
 #[doc(hidden)]
-pub use builtin::pods::{have_same_template, is_healthy};
+pub use builtin::pods::{has_generation_of, have_same_template, is_healthy};
 #[doc(hidden)]
 pub use builtin::program;
 #[doc(hidden)]

@@ -147,7 +147,7 @@ impl World {
         }
     }
 
-    /// Gives a new pod or ReplicaSet the manifest of its controller, and forgets that of a removed object.
+    /// Gives a new pod, ReplicaSet or ControllerRevision the manifest of its controller, and forgets that of a removed object.
     pub(super) fn track_manifest(&mut self, event: &WatchEvent) -> Option<()> {
         let (object, uid) = (&event.object, event.object.meta.uid);
         if event.change == Change::Deleted && self.manifests.contains_key(&uid) {
@@ -177,8 +177,10 @@ impl World {
             manifest.json = manifest.is_whole.then(|| data.clone())?;
         }
         manifest.is_inherited = true;
-        (is_pod || self.cluster.is_kind(object.kind, REPLICA_SET))
-            .then(|| drop(Arc::make_mut(&mut self.manifests).insert(uid, manifest)))
+        (is_pod
+            || self.cluster.is_kind(object.kind, REPLICA_SET)
+            || matches!(object.facts, Facts::Revision(_)))
+        .then(|| drop(Arc::make_mut(&mut self.manifests).insert(uid, manifest)))
     }
 
     /// The ControllerRevision from which a StatefulSet has made this pod.

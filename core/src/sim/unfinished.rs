@@ -125,7 +125,14 @@ impl World {
     #[doc(hidden)]
     pub fn desired_daemon_count(&self, set: &Object) -> usize {
         self.clone()
-            .with_reconcile_context(|cx| daemon_set::eligible_node_count(cx, set))
+            .with_reconcile_context(|cx| daemon_set::eligible_nodes(cx, set).len())
+    }
+
+    /// Keeps those of a DaemonSet's pods that its status counts. Takes no step.
+    #[doc(hidden)]
+    pub fn retain_counted_daemons(&self, set: &Object, pods: &mut Vec<&Object>) {
+        self.clone()
+            .with_reconcile_context(|cx| daemon_set::retain_counted(cx, set, pods));
     }
 }
 

@@ -2,10 +2,12 @@
 
 use super::args::{Args, parse_bool};
 use super::client::{Client, type_name};
+use super::manifest::array_items;
 use super::select::select;
 use super::{Result, clock, usage_error, wait};
-use kubeloupe_core::controllers::kinds::POD;
-use kubeloupe_core::object::Name;
+use kubeloupe_core::controllers::kinds::{CLAIM, POD};
+use kubeloupe_core::object::{Facts, Name, Object};
+use kubeloupe_core::workloads::controller_of;
 use serde_json::{Value, json};
 
 const FORCE_WARNING: &str = "Warning: Immediate deletion does not wait for confirmation that the running resource has \
@@ -57,6 +59,13 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
             .any(|&name| client.text(name) != "batch.kubernetes.io/job-tracking");
         if is_held && client.group_kind(object.kind) == POD && !client.context.world.is_whole(object) {
             client.add_note(tr!(client.context.lang, kubectl_held_pod_keeps_status));
+        }
+        if client.group_kind(object.kind) == CLAIM && has_unscheduled_replica(client, object) {
+            client.add_note(&tr!(
+                client.context.lang,
+                kubectl_claim_returns_later,
+                claim = client.text(object.meta.name)
+            ));
         }
         remaining.extend(client.updated_world.api().get(&object.key()).map(|_| object));
     }
@@ -110,4 +119,19 @@ fn grace_period(args: &Args) -> Result<Option<i64>> {
         (true, _) => Ok(Some(0)),
         (false, _) => Ok(seconds.map(|seconds| seconds.max(1))),
     }
+}
+
+/// Whether the claim is used by a StatefulSet's Pod that has no Node, and therefore does not protect it.
+fn has_unscheduled_replica(client: &Client<'_>, claim: &Object) -> bool {
+    let world = client.context.world;
+    let pods = client.cluster().kind_named(POD).into_iter();
+    pods.flat_map(|kind| world.api().of_kind(kind)).any(|pod| {
+        pod.meta.namespace == claim.meta.namespace
+            && matches!(&pod.facts, Facts::Pod(facts) if facts.node == Name::EMPTY)
+            && controller_of(pod).is_some_and(|owner| client.text(owner.kind) == "StatefulSet")
+            && client.text(claim.meta.name).ends_with(client.text(pod.meta.name))
+            && array_items(&world.fields(pod)["spec"]["volumes"])
+                .iter()
+                .any(|volume| volume["persistentVolumeClaim"]["claimName"] == client.text(claim.meta.name))
+    })
 }

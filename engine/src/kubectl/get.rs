@@ -93,12 +93,15 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
         _ => print_tables(client, args, &columns, &selection),
     }
     client.note_endless_jobs(&selection.objects);
-    if selection
-        .objects
-        .iter()
-        .any(|object| object.meta.is_deleting() && client.group_kind(object.kind) == ("apps", "DaemonSet"))
-    {
-        client.add_note(tr!(lang, kubectl_daemon_counts_freeze));
+    for (kind, note) in [
+        ("DaemonSet", tr!(lang, kubectl_daemon_counts_freeze)),
+        ("StatefulSet", tr!(lang, kubectl_terminating_set_races)),
+    ] {
+        let mut objects = selection.objects.iter();
+        if objects.any(|object| object.meta.is_deleting() && client.group_kind(object.kind) == ("apps", kind))
+        {
+            client.add_note(note);
+        }
     }
     let (world, gaps) = (client.context.world, client.context.world.gaps());
     if let ([kind], Some(gaps)) = (&selection.kinds[..], gaps)

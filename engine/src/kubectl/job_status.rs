@@ -12,7 +12,9 @@ use serde_json::{Value, json};
 /// Turns the simulated controller's records into the fields of the API.
 pub(super) fn complete(client: &Client<'_>, job: &Object, manifest: &mut Value) {
     let (is_suspended, pods) = (
-        manifest["spec"]["suspend"] == true,
+        // The controller neither suspends nor resumes a terminating Job. Only a suspended one has no start time.
+        (manifest["spec"]["suspend"] == true || job.meta.is_deleting())
+            && manifest["status"]["startedAt"].is_null(),
         client.controlled_by(job, POD),
     );
     let status = &mut manifest["status"];

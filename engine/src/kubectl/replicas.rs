@@ -45,7 +45,7 @@ pub(super) fn status(client: &Client<'_>, object: &Object) -> Option<Value> {
                     || world.is_filtered(object) && is_managed(client, object) && has_nodes())
             {
                 let desired = client.context.world.desired_daemon_count(object) as i64;
-                // A Pod that stays on a Node where it could no longer be scheduled does not count.
+                // A Pod without a known Node cannot raise a count above the number of Nodes.
                 let [current, ready, updated] = [current, ready, updated].map(|count| count.min(desired));
                 status = json!({
                     "desiredNumberScheduled": desired, "currentNumberScheduled": current, "numberReady": ready,

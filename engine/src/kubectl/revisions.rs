@@ -3,10 +3,10 @@
 use super::client::Client;
 use super::manifest::{is_whole, manifest};
 use super::{Result, usage_error};
-use kubeloupe_core::Set;
+use kubeloupe_core::controllers::has_generation_of;
 use kubeloupe_core::controllers::kinds::{DAEMON_SET, POD, REVISION};
 use kubeloupe_core::hash::CONTROLLER_REVISION_HASH_LABEL;
-use kubeloupe_core::object::{Facts, Name, Object, RevisionFacts, RevisionOwnerFacts};
+use kubeloupe_core::object::{Facts, Object, RevisionFacts, RevisionOwnerFacts};
 use kubeloupe_core::sorted::sort_by_key;
 use serde_json::Value;
 
@@ -34,11 +34,15 @@ fn revisions<'a>(client: &Client<'a>, set: &Object) -> Vec<(&'a Object, &'a Revi
     found
 }
 
-/// The number of each revision, and the patch that restores its template.
+/// The number of each revision, and its metadata together with its template.
 pub(super) fn history(client: &Client<'_>, set: &Object) -> Vec<(i64, Value)> {
     let revisions = revisions(client, set).into_iter();
     revisions
-        .map(|(_, facts)| (facts.number, facts.data.parse().unwrap_or_default()))
+        .map(|(object, facts)| {
+            let mut revision = manifest(client, object);
+            revision["spec"] = facts.data.parse::<Value>().unwrap_or_default()["spec"].clone();
+            (facts.number, revision)
+        })
         .collect()
 }
 
@@ -64,23 +68,35 @@ pub(super) fn updated_count(client: &Client<'_>, set: &Object) -> Option<i64> {
         let mut labels = pod.meta.labels.iter();
         labels.any(|&(key, value)| {
             client.text(key) == CONTROLLER_REVISION_HASH_LABEL && name.ends_with(client.text(value))
-        })
+        }) || world.is_whole(set) && has_generation_of(client.cluster(), pod, set)
     };
-    Some(counted_pods(client, set).into_iter().filter(is_updated).count() as i64)
+    // A StatefulSet counts a terminating Pod as a replica, but not as an updated one (upstream: `computeReplicaStatus`).
+    let counts = |pod: &&Object| !pod.meta.is_deleting() || client.group_kind(set.kind) == DAEMON_SET;
+    Some(
+        counted_pods(client, set)
+            .into_iter()
+            .filter(counts)
+            .filter(is_updated)
+            .count() as i64,
+    )
 }
 
-/// The Pods that a workload's status counts. A DaemonSet counts only the oldest Pod of each Node, and no deleted Pod that
-/// has ended (upstream: `updateDaemonSetStatus`).
+/// The Pods that a workload's status counts.
 pub(super) fn counted_pods<'a>(client: &Client<'a>, workload: &Object) -> Vec<&'a Object> {
     let mut pods = client.controlled_by(workload, POD);
-    if client.group_kind(workload.kind) == DAEMON_SET {
-        let mut nodes = Set::default();
-        sort_by_key(&mut pods, |pod| pod.meta.creation_timestamp);
-        pods.retain(|pod| match &pod.facts {
-            Facts::Pod(facts) if pod.meta.is_deleting() && facts.phase.is_finished() => false,
-            Facts::Pod(facts) => facts.node == Name::EMPTY || nodes.insert(facts.node),
-            _ => true,
-        });
+    let selector = match &workload.facts {
+        Facts::ReplicaSet(facts) => facts.spec.selector.as_ref(),
+        Facts::RevisedSet(facts) => Some(&facts.spec.selector),
+        _ => None,
+    };
+    // A terminating workload does not release a Pod that it no longer selects.
+    if let Some(selector) = selector.filter(|_| workload.meta.is_deleting()) {
+        pods.retain(|pod| selector.matches(&pod.meta.labels));
+    }
+    if client.group_kind(workload.kind) == DAEMON_SET
+        && (are_simulated(client, workload) || client.context.world.is_filtered(workload))
+    {
+        client.context.world.retain_counted_daemons(workload, &mut pods);
     }
     pods
 }

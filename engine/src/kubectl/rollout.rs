@@ -8,7 +8,6 @@ use super::{Result, clock, describe, revisions, template, usage_error};
 use kubeloupe_core::controllers::kinds::{DEPLOYMENT, REPLICA_SET};
 use kubeloupe_core::object::{Facts, Object};
 use kubeloupe_core::sorted::sort_by_key;
-use kubeloupe_formats::manifest::review::Remark;
 use kubeloupe_formats::scenario::revision_to_restore;
 use serde_json::json;
 
@@ -109,14 +108,6 @@ pub(super) fn history(client: &mut Client<'_>, args: &Args, object: &Object) -> 
     ));
     if revisions::are_simulated(client, object) {
         revisions = revisions::history(client, object);
-        // A ControllerRevision does not get the annotations of its owner.
-        let set = manifest(client, object);
-        if set["metadata"]["annotations"][CHANGE_CAUSE].is_string() {
-            client.remarks.extend(Remark::of_uncovered(
-                &set,
-                &[format!("metadata.annotations.{CHANGE_CAUSE}")],
-            ));
-        }
     }
     sort_by_key(&mut revisions, |(revision, _)| *revision);
     if let Some(wanted @ 1..) = args.integer_flag("revision") {

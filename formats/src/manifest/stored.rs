@@ -46,9 +46,12 @@ pub(super) fn stored_json(world: &World, object: &Object) -> Value {
         Some(manifest) if manifest.is_inherited => {
             let inherited = parse(&manifest.json);
             let template = inherited.pointer("/spec/template").unwrap_or(&inherited);
-            fields = match is_replica_set {
-                true => json!({ "spec": { "template": template } }),
-                false => pod_from_template(template, fields),
+            fields = match object.facts {
+                Facts::ReplicaSet(_) => json!({ "spec": { "template": template } }),
+                Facts::Revision(_) => {
+                    json!({ "metadata": { "annotations": inherited["metadata"]["annotations"] } })
+                }
+                _ => pod_from_template(template, fields),
             };
         }
         Some(manifest) => {

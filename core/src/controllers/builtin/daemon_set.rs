@@ -2,10 +2,12 @@
 //! managed in `workloads::history`.
 
 use super::{placement, pods};
-use crate::Map;
 use crate::controllers::reconcile::{ReconcileContext, Reconciler, json_array, kinds::*};
 use crate::model::{Actor, Rule};
 use crate::object::{Facts, Name, Object, ObjectKey, merge_fields};
+use crate::sorted::sort_by_key;
+use crate::workloads::is_active;
+use crate::{Map, Set};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -51,7 +53,11 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     let hash = revision
         .and_then(|revision| cx.label(revision, pods::REVISION_LABEL))
         .map(String::from);
-    let template = daemon_pod_template(&fields["spec"]["template"], hash.as_deref());
+    let mut template = daemon_pod_template(&fields["spec"]["template"], hash.as_deref());
+    if cx.is_whole(daemon_set) && hash.is_some() {
+        template["metadata"]["labels"][pods::GENERATION_LABEL] =
+            format!("{}", daemon_set.meta.generation).into();
+    }
     let create_pod = |cx: &mut ReconcileContext<'_>, node: Name| {
         let mut template = template.clone();
         // Upstream: `ReplaceDaemonSetPodNodeNameNodeAffinity`.
@@ -80,17 +86,52 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
             1,
         )
     };
-    let unavailable_count = pods_per_node
-        .values()
-        .filter(|pods| !matches!(pods[..], [pod] if pods::is_healthy(pod)))
-        .count();
+    let is_old = |cx: &ReconcileContext<'_>, pod: &Object| {
+        is_rolling
+            && cx.label(pod, pods::REVISION_LABEL) != hash.as_deref()
+            && !(cx.is_whole(daemon_set) && pods::has_generation_of(cx.cluster, pod, daemon_set))
+    };
+    let (mut outdated, mut disrupted_count, mut lacks_pod) = (Vec::new(), 0, false);
+    for (&node, node_pods) in pods_per_node.iter() {
+        let mut active = Vec::from_iter(node_pods.iter().copied().filter(|pod| is_active(pod)));
+        sort_by_age(&mut active);
+        // A node keeps its oldest pod, or with a surge, the oldest of the old pods and the oldest of the new ones.
+        let (mut old, mut new) = (None, None);
+        for (index, pod) in active.into_iter().enumerate() {
+            let kept = if is_old(cx, pod) { &mut old } else { &mut new };
+            if node != Name::EMPTY && (kept.is_some() || index > 0 && max_surge == 0) {
+                cx.delete(Rule("CTL-4"), pod);
+            } else {
+                kept.get_or_insert(pod);
+            }
+        }
+        match (old, new) {
+            (None, None) if node_pods.is_empty() || max_surge > 0 && node != Name::EMPTY => {
+                create_pod(cx, node);
+                lacks_pod = true;
+            }
+            (Some(old), Some(new)) if pods::is_healthy(new) || !pods::is_healthy(old) => {
+                cx.delete(Rule("CTL-5"), old)
+            }
+            (Some(old), None) => outdated.push((node, old)),
+            _ => {}
+        }
+        disrupted_count += usize::from(match max_surge {
+            0 => !old.xor(new).is_some_and(pods::is_healthy),
+            _ => old.and(new).is_some_and(|new| !pods::is_healthy(new)),
+        });
+    }
+    // A creation that fails ends the sync. One that succeeds causes another.
+    if lacks_pod {
+        return None;
+    }
     // A rollout also deletes the old pods that cannot be replaced. With a surge, it waits until enough others are ready.
     let lingering_unavailable_count = lingering_pods
         .iter()
         .filter(|pod| max_surge == 0 && !pods::is_healthy(pod))
         .count();
     let mut remaining_disruptions =
-        max_disruptions.saturating_sub(unavailable_count + lingering_unavailable_count);
+        max_disruptions.saturating_sub(disrupted_count + lingering_unavailable_count);
     let available_count = pods_per_node
         .values()
         .filter(|pods| pods.iter().any(|pod| pods::is_healthy(pod)))
@@ -103,36 +144,19 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
         } else {
             &mut remaining_disruptions
         };
-        if is_rolling
-            && cx.label(pod, pods::REVISION_LABEL) != hash.as_deref()
-            && (*allowance > 0 || !pods::is_healthy(pod))
-        {
+        if is_old(cx, pod) && (*allowance > 0 || !pods::is_healthy(pod)) {
             *allowance -= usize::from(pods::is_healthy(pod));
             cx.delete(Rule("CTL-5"), pod);
         }
     }
-    for (&node, node_pods) in pods_per_node.iter() {
-        let is_old = |pod: &&Object| is_rolling && cx.label(pod, pods::REVISION_LABEL) != hash.as_deref();
-        let (old_pods, new_pods): (Vec<&Object>, Vec<&Object>) = node_pods.iter().copied().partition(is_old);
-        match (old_pods.first(), new_pods.first()) {
-            (None, None) => create_pod(cx, node),
-            (Some(old), Some(new)) if pods::is_healthy(new) => cx.delete(Rule("CTL-5"), old),
-            (Some(old), None) if remaining_disruptions > 0 || !pods::is_healthy(old) => {
-                remaining_disruptions -= usize::from(pods::is_healthy(old));
-                if max_surge > 0 {
-                    create_pod(cx, node)
-                } else {
-                    cx.delete(Rule("CTL-5"), old)
-                }
+    for (node, old) in outdated {
+        if remaining_disruptions > 0 || !pods::is_healthy(old) {
+            remaining_disruptions -= usize::from(pods::is_healthy(old));
+            if max_surge > 0 {
+                create_pod(cx, node)
+            } else {
+                cx.delete(Rule("CTL-5"), old)
             }
-            _ => {}
-        }
-        for duplicate in new_pods
-            .iter()
-            .filter(|pod| !pod.meta.is_deleting() && node != Name::EMPTY)
-            .skip(1)
-        {
-            cx.delete(Rule("CTL-4"), duplicate);
         }
     }
     Some(())
@@ -199,9 +223,9 @@ fn pods_by_node<'a>(
     Some((pods_per_node, lingering_pods))
 }
 
-/// `status.desiredNumberScheduled`. A NoSchedule taint on a node that has a pod causes no sync, so that node counts
+/// The nodes that the status counts. A NoSchedule taint on a node that has a pod causes no sync, so that node counts
 /// until the DaemonSet or one of its pods changes.
-pub(crate) fn eligible_node_count(cx: &mut ReconcileContext<'_>, daemon_set: &Object) -> usize {
+pub(crate) fn eligible_nodes(cx: &mut ReconcileContext<'_>, daemon_set: &Object) -> Set<Name> {
     let template = daemon_pod_template(&cx.fields(daemon_set)["spec"]["template"], None);
     let own_pods = Vec::from_iter(cx.pods_indexed_by_reconciler(DAEMON_SETS.name, daemon_set.key()));
     let last_sync = own_pods
@@ -215,7 +239,35 @@ pub(crate) fn eligible_node_count(cx: &mut ReconcileContext<'_>, daemon_set: &Ob
         let effects = [Name::NO_SCHEDULE, Name::NO_EXECUTE];
         placement::pod_fits_node(cx, &template["spec"], node, &effects[usize::from(is_unnoticed)..])
     });
-    nodes.count()
+    nodes.map(|node| node.meta.name).collect()
+}
+
+/// The pods that the status counts: the oldest of each node that should run one, but no deleted pod that has ended
+/// (upstream: `updateDaemonSetStatus`). If the nodes are not known, every node counts.
+pub(crate) fn retain_counted(
+    cx: &mut ReconcileContext<'_>,
+    daemon_set: &Object,
+    own_pods: &mut Vec<&Object>,
+) {
+    let (eligible, mut seen) = (eligible_nodes(cx, daemon_set), Set::default());
+    sort_by_age(own_pods);
+    own_pods.retain(|pod| {
+        let node = placement::target_node(cx, pod);
+        let is_known = cx
+            .key(NODE, Name::EMPTY, node)
+            .and_then(|key| cx.get(key))
+            .is_some();
+        !(pod.meta.is_deleting() && pods::phase(pod).is_finished())
+            && (!is_known || eligible.contains(&node))
+            && (node == Name::EMPTY || seen.insert(node))
+    });
+}
+
+/// Upstream: `podByCreationTimestampAndPhase`.
+fn sort_by_age(node_pods: &mut [&Object]) {
+    sort_by_key(node_pods, |pod| {
+        (pods::node_name(pod) == Name::EMPTY, pod.meta.creation_timestamp)
+    });
 }
 
 /// The template with the revision label and the tolerations that upstream's `AddOrUpdateDaemonPodTolerations` adds.

@@ -187,7 +187,7 @@ fn sync_job(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
         // An adoption or a release causes another sync, which counts the pods.
         cx.plan.writes.is_empty().then_some(())?;
     }
-    let (ended_pods, active_pods): (Vec<&Object>, Vec<&Object>) =
+    let (ended_pods, mut active_pods): (Vec<&Object>, Vec<&Object>) =
         owned_pods.into_iter().partition(|pod| has_ended(pod, &fields));
     let mut tracked_pods = ended_pods;
     tracked_pods.retain(|pod| cx.has_finalizer(pod, TRACKING_FINALIZER));
@@ -225,6 +225,7 @@ fn sync_job(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
             .saturating_sub(succeeded)
             .min(parallelism),
     };
+    pods::sort_by_progress(&mut active_pods);
     for pod in active_pods.iter().skip(desired_count) {
         cx.remove_finalizers(Rule("CTL-7"), pod, |finalizer| finalizer == TRACKING_FINALIZER);
         cx.delete(Rule("CTL-4"), pod);

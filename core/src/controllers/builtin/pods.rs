@@ -19,6 +19,9 @@ pub(super) const BURST_REPLICAS: usize = 500;
 /// The label that names the revision of a StatefulSet's or DaemonSet's pod.
 pub(super) const REVISION_LABEL: &str = crate::hash::CONTROLLER_REVISION_HASH_LABEL;
 
+/// The label with the generation of the DaemonSet that created a pod.
+pub(super) const GENERATION_LABEL: &str = "pod-template-generation";
+
 /// The label in the selector that the API server generates for a Job.
 pub(super) const JOB_UID_LABEL: &str = "batch.kubernetes.io/controller-uid";
 
@@ -139,6 +142,29 @@ pub fn is_healthy(pod: &Object) -> bool {
     facts.phase == PodPhase::Running
         && !pod.meta.is_deleting()
         && ready.is_none_or(|ready| ready.status == ConditionStatus::True)
+}
+
+/// Sorts the pods that have come furthest to the front, so that a scale-down deletes the others (upstream: `ActivePods`).
+pub(super) fn sort_by_progress(pods: &mut [&Object]) {
+    crate::sorted::sort_by_key(pods, |pod| {
+        let is_unbound = node_name(pod) == Name::EMPTY;
+        (
+            !is_healthy(pod),
+            is_unbound,
+            phase(pod) != PodPhase::Running,
+            pod.meta.creation_timestamp,
+        )
+    });
+}
+
+/// Whether a DaemonSet regards the pod as updated whatever its template is (upstream: `IsPodUpdated`). This happens to
+/// the orphans of a DaemonSet that is created again, because generations start at 1.
+#[doc(hidden)]
+pub fn has_generation_of(cluster: &Cluster, pod: &Object, daemon_set: &Object) -> bool {
+    pod.meta.labels.iter().any(|&(key, value)| {
+        cluster.names.text_equals(key, GENERATION_LABEL)
+            && cluster.names.text(value).parse() == Ok(daemon_set.meta.generation)
+    })
 }
 
 /// Whether two pods have controllers of the same kind and name, and the same revision.

@@ -4,9 +4,7 @@ use super::pods;
 use crate::controllers::reconcile::{ReconcileContext, Reconciler, kinds::*};
 use crate::model::{Actor, Rule};
 use crate::object::ObjectKey;
-use crate::sorted::sort_by_key;
 use crate::workloads::is_active;
-use core::cmp::Reverse;
 
 pub(super) const REPLICATION_CONTROLLERS: Reconciler = Reconciler {
     name: "replicationcontroller",
@@ -29,9 +27,7 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     for _ in (active_pods.len()..replicas).take(pods::BURST_REPLICAS) {
         pods::create(cx, owner, &fields["spec"]["template"], "");
     }
-    sort_by_key(&mut active_pods, |pod| {
-        (Reverse(pods::is_healthy(pod)), pod.meta.creation_timestamp)
-    });
+    pods::sort_by_progress(&mut active_pods);
     for pod in active_pods.iter().skip(replicas) {
         cx.delete(Rule("CTL-4"), pod);
     }

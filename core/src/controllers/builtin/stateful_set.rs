@@ -8,7 +8,7 @@ use crate::model::{Actor, OwnerPatch, Patch, Rule};
 use crate::object::{Facts, Name, Object, ObjectKey, PodPhase, merge_fields};
 use crate::sorted::SortedMap;
 use crate::versions::FixedSwitch;
-use crate::workloads::controller_reference;
+use crate::workloads::{controller_of, controller_reference};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::sync::Arc;
@@ -67,7 +67,10 @@ fn related_keys(cx: &mut ReconcileContext<'_>, object: &Object) -> Vec<ObjectKey
             .and_then(|(name, _)| cx.cluster.names.find(name));
         return Vec::from_iter(set_name.and_then(|name| cx.key(STATEFUL_SET, object.meta.namespace, name)));
     }
-    if !cx.is_kind(object.kind, CLAIM) || cx.known_absent_since(object.key()).is_none() {
+    if !cx.is_kind(object.kind, CLAIM)
+        || cx.known_absent_since(object.key()).is_none()
+        || is_condemned(cx, object)
+    {
         return pods::potential_adopters(cx, object, STATEFUL_SET);
     }
     let claim_name = cx.text(object.meta.name);
@@ -163,8 +166,16 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
             .iter()
             .rev()
             .filter(|(ordinal, _)| !desired_ordinals.contains(ordinal));
-        for (&ordinal, pod) in surplus {
-            update_claim_owners(cx, set, spec, ordinal, pod, true);
+        let surplus = Vec::from_iter(surplus);
+        for &(&ordinal, pod) in &surplus {
+            update_claim_owners(cx, set, spec, ordinal, Some(pod), true);
+        }
+        let unhealthy_count = surplus.iter().filter(|(_, pod)| !pods::is_healthy(pod)).count();
+        for (_, pod) in surplus {
+            // An ordered set deletes an unhealthy pod only if no lower ordinal is unhealthy too.
+            if is_ordered && !pods::is_healthy(pod) && unhealthy_count > 1 {
+                return None;
+            }
             cx.delete(Rule("CTL-4"), pod);
             if is_ordered {
                 return None;
@@ -201,6 +212,7 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     {
         let pod = pods_by_ordinal.get(&ordinal).copied();
         match pod {
+            None if has_stale_claim(cx, set, spec, ordinal) => {}
             None => {
                 let revision = if ordinal < first_updated {
                     &current_revision
@@ -213,14 +225,21 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
                     &format!("{}-{ordinal}", cx.text(set.meta.name)),
                 )?;
                 lacks_pod = true;
-                has_failed |= create_pod(cx, set, spec, ordinal, revision).is_none() || cx.get(key).is_some();
+                if create_pod(cx, set, spec, ordinal, revision).is_some() && cx.get(key).is_none() {
+                    update_claim_owners(cx, set, spec, ordinal, None, false);
+                } else {
+                    has_failed = true;
+                }
             }
             Some(pod) if pods::phase(pod).is_finished() => cx.delete(Rule("CTL-5"), pod),
-            Some(pod) if pods::phase(pod) == PodPhase::Pending => {
-                create_claims(cx, set, spec, ordinal);
+            Some(pod) => {
+                if pods::phase(pod) == PodPhase::Pending {
+                    has_failed |= create_claims(cx, set, spec, ordinal).is_none();
+                }
+                if !cx.is_from_snapshot(pod) && (!is_ordered || pods::is_healthy(pod)) {
+                    update_claim_owners(cx, set, spec, ordinal, Some(pod), false);
+                }
             }
-            Some(pod) if cx.is_from_snapshot(pod) => {}
-            Some(pod) => update_claim_owners(cx, set, spec, ordinal, pod, false),
         }
         // Upstream's `slowStartBatch` takes 1, 2, 4… ordinals at a time, and stops after a batch with a failure.
         let ends_batch = (ordinal - start + 2).is_power_of_two();
@@ -229,7 +248,7 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
         }
     }
     // A creation that fails ends the sync. One that succeeds causes another.
-    if lacks_pod {
+    if lacks_pod || has_failed {
         return None;
     }
     if !deletes_surplus_first {
@@ -298,6 +317,22 @@ fn claims<'v>(
         .iter()
         .filter_map(claim_for_template)
         .collect()
+}
+
+/// Whether a scale-down has handed the claim to its pod, so that both are deleted together.
+fn is_condemned(cx: &ReconcileContext<'_>, claim: &Object) -> bool {
+    controller_of(claim).is_some_and(|owner| {
+        cx.text(owner.kind) == POD.1 && cx.text(claim.meta.name).ends_with(cx.text(owner.name))
+    })
+}
+
+/// Whether a claim of a missing pod still belongs to that pod's predecessor (upstream: `PodClaimIsStale`). This is no
+/// error, so the pod is not created until something else causes a sync.
+fn has_stale_claim(cx: &mut ReconcileContext<'_>, set: &Object, spec: &Value, ordinal: usize) -> bool {
+    spec["persistentVolumeClaimRetentionPolicy"]["whenScaled"] == "Delete"
+        && claims(cx, set, spec, ordinal)
+            .iter()
+            .any(|(key, _)| cx.get(*key).is_some_and(|claim| is_condemned(cx, claim)))
 }
 
 /// Creates the missing claims of one ordinal, and returns the pod's volumes for all of its claims. Returns `None` if a
@@ -398,19 +433,21 @@ fn update_claim_owners(
     set: &Object,
     spec: &Value,
     ordinal: usize,
-    pod: &Object,
+    pod: Option<&Object>,
     condemned: bool,
 ) {
     let policy = &spec["persistentVolumeClaimRetentionPolicy"];
     let owner = if condemned && policy["whenScaled"] == "Delete" {
-        Some(pod)
+        pod
     } else {
         Some(set).filter(|_| policy["whenDeleted"] == "Delete")
     };
     for (key, _) in claims(cx, set, spec, ordinal) {
         let Some(claim) = cx.get_active(key) else { continue };
         let mut references = claim.meta.owner_references.to_vec();
-        references.retain(|reference| reference.uid != set.meta.uid && reference.uid != pod.meta.uid);
+        references.retain(|reference| {
+            reference.uid != set.meta.uid && pod.is_none_or(|pod| reference.uid != pod.meta.uid)
+        });
         if references
             .iter()
             .all(|reference| reference.controller != Some(true))

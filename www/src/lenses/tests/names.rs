@@ -60,7 +60,9 @@ fn pods(world: &World) -> BTreeMap<String, Value> {
             pod.meta
                 .labels
                 .iter()
-                .map(|&(key, value)| (text(key), text(value))),
+                .map(|&(key, value)| (text(key), text(value)))
+                // The recorded releases omitted this label of a DaemonSet's Pods.
+                .filter(|(key, _)| *key != "pod-template-generation"),
         );
         let finalizers = Value::from_iter(pod.meta.finalizers.iter().map(|&name| text(name)));
         (text(pod.meta.name).to_owned(), json!([labels, finalizers]))

@@ -20,6 +20,17 @@ const PERMITTED_TEXT: [(&str, &str); 5] = [
     (r"(?m)^.* kube-root-ca.crt.*$", ""),
 ];
 
+/// A part of a note, and a pattern for the facts that it excuses. No other note excuses a difference.
+const NOTED_FACTS: [(&str, &str); 4] = [
+    (
+        "a terminating StatefulSet",
+        "StatefulSet .* terminating|ControllerRevision db-",
+    ),
+    ("the claim can return at once", "PersistentVolume"),
+    ("has left its PodDisruptionBudget", "PodDisruptionBudget "),
+    ("the counts of a DaemonSet", "DaemonSet .* terminating"),
+];
+
 /// The sorted facts of a state. A Pod's node is a fact of its own, because equal Pods are interchangeable.
 fn facts(output: &str) -> Vec<String> {
     static PATTERNS: LazyLock<[(Regex, &str); PERMITTED_TEXT.len()]> =
@@ -55,31 +66,21 @@ fn recorded((command, output): &(String, String)) -> Vec<String> {
 fn judge(mut shell: Shell, recordings: &[Script]) -> (&'static str, String) {
     let state_command = fs::read_to_string(format!("{SCRIPTS}/state.sh")).unwrap();
     let (mut notes, mut last_command) = (Vec::new(), "");
+    let mut noted = None;
     for (index, entry) in recordings[0].commands.iter().enumerate() {
-        let simulated = if entry.0 == "state" {
-            let outcome = shell.replay(state_command.trim());
-            notes.extend(
-                outcome
-                    .notes
-                    .into_iter()
-                    .filter(|note| note.contains("real cluster") && !note.contains("can show more")),
-            );
+        let is_state = entry.0 == "state";
+        let outcome = shell.replay(if is_state { state_command.trim() } else { &entry.0 });
+        if outcome.failed && outcome.output.is_empty() {
+            return ("refused", outcome.notes.join(" "));
+        }
+        notes.extend(outcome.notes);
+        let mut simulated = if is_state {
             facts(&outcome.output)
         } else {
-            let outcome = shell.replay(&entry.0);
-            if outcome.failed && outcome.output.is_empty() {
-                return ("refused", outcome.notes.join(" "));
-            }
-            notes.extend(
-                outcome
-                    .notes
-                    .into_iter()
-                    .filter(|note| note.contains("real cluster")),
-            );
             last_command = entry.0.lines().next().unwrap();
             vec![format!("failed={}", outcome.failed)]
         };
-        let real = recorded(entry);
+        let mut real = recorded(entry);
         let Some(text) = difference(&real, &simulated) else {
             continue;
         };
@@ -89,16 +90,27 @@ fn judge(mut shell: Shell, recordings: &[Script]) -> (&'static str, String) {
             last_command.replace('|', "\\|"),
             text.replace("\n ", "")
         );
+        let mut excuses = String::new();
+        for (part, pattern) in NOTED_FACTS {
+            if let Some(note) = notes.iter().find(|note| note.contains(part)) {
+                excuses += &format!("{note} ");
+                let pattern = Regex::new(pattern).unwrap();
+                real.retain(|fact| !pattern.is_match(fact));
+                simulated.retain(|fact| !pattern.is_match(fact));
+            }
+        }
         let runs_differ = |other: &Script| {
             (0..=index).any(|at| recorded(&other.commands[at]) != recorded(&recordings[0].commands[at]))
         };
-        return match (recordings.iter().any(runs_differ), notes.is_empty()) {
-            (true, _) => ("undecided", place),
-            (false, false) => ("noted", format!("{} {place}", notes.join(" "))),
-            (false, true) => ("silently different", place),
-        };
+        if real == simulated {
+            noted.get_or_insert(("noted", excuses + &place));
+        } else if recordings.iter().any(runs_differ) {
+            return ("undecided", place);
+        } else {
+            return ("silently different", place);
+        }
     }
-    ("equal", String::new())
+    noted.unwrap_or(("equal", String::new()))
 }
 
 /// A table of the results in a folder. `SEED.txt` is the first recording of a sequence, and `SEED.N.txt` a later one.
@@ -129,9 +141,11 @@ fn results(folder: &str) -> String {
 
 #[test]
 fn no_stored_sequence_is_silently_different() {
-    let table = results(&format!("{SCRIPTS}/random"));
-    assert!(table.contains("silently different: 0."), "{table}");
-    expect_test::expect_file![format!("{SCRIPTS}/results/random.md")].assert_eq(&table);
+    for folder in ["random", "sequences"] {
+        let table = results(&format!("{SCRIPTS}/{folder}"));
+        assert!(table.contains("silently different: 0."), "{table}");
+        expect_test::expect_file![format!("{SCRIPTS}/results/{folder}.md")].assert_eq(&table);
+    }
 }
 
 #[test]
@@ -145,6 +159,18 @@ fn a_difference_is_undecided_only_if_real_runs_disagree() {
     assert_eq!(
         [class([1, 1]), class([1, 2])],
         ["silently different", "undecided"]
+    );
+}
+
+#[test]
+fn a_note_excuses_only_the_facts_that_it_is_about() {
+    let mut scripts = scripts_in(&format!("{SCRIPTS}/random"), "");
+    scripts.retain(|script| script.name == "1026");
+    assert_eq!(judge(Shell::start(&drawing("")), &scripts).0, "noted");
+    scripts[0].commands.last_mut().unwrap().1 += "\nPod stray Running";
+    assert_eq!(
+        judge(Shell::start(&drawing("")), &scripts).0,
+        "silently different"
     );
 }
 
