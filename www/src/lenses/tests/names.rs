@@ -60,9 +60,7 @@ fn pods(world: &World) -> BTreeMap<String, Value> {
             pod.meta
                 .labels
                 .iter()
-                .map(|&(key, value)| (text(key), text(value)))
-                // The recorded releases omitted this label of a DaemonSet's Pods.
-                .filter(|(key, _)| *key != "pod-template-generation"),
+                .map(|&(key, value)| (text(key), text(value))),
         );
         let finalizers = Value::from_iter(pod.meta.finalizers.iter().map(|&name| text(name)));
         (text(pod.meta.name).to_owned(), json!([labels, finalizers]))
@@ -89,9 +87,16 @@ fn assert_released_actions_find_their_pods(recordings: &str) {
                 .map(|pod| (pod["name"].as_str().unwrap().to_owned(), pod))
         };
         let remaining = recorded().filter(|(_, pod)| pod["existsAtEnd"] == true);
-        let remaining = BTreeMap::from_iter(
-            remaining.map(|(name, pod)| (name, json!([pod["labels"], pod["finalizers"]]))),
-        );
+        let remaining = BTreeMap::from_iter(remaining.map(|(pod_name, pod)| {
+            let mut labels = pod["labels"].clone();
+            // In an authored cluster, 83ed94b2 omitted this label of real Pods; see tests/upgrade/differences.md.
+            if name.starts_with("manifests with Nodes: the second Pod of a DaemonSet")
+                && case["hash"].as_str().unwrap().starts_with("#v4/")
+            {
+                labels["pod-template-generation"] = "1".into();
+            }
+            (pod_name, json!([labels, pod["finalizers"]]))
+        }));
         let assert_same_end = |editor, form: &str| {
             let world = ended(lens, editor).world();
             assert!(
