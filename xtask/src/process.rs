@@ -24,6 +24,11 @@ pub(crate) fn cargo(workspace: &Workspace, args: &[&str]) -> Command {
     ] {
         command.env_remove(name);
     }
+    // With huge pages in its allocator, rustc takes about 7% less time and 12% more memory.
+    if Path::new("/sys/kernel/mm/transparent_hugepage").exists() && std::env::var_os("MALLOC_CONF").is_none()
+    {
+        command.env("MALLOC_CONF", "thp:always,metadata_thp:always");
+    }
     command
 }
 
