@@ -6,13 +6,13 @@ import { assertAccessible } from "./helpers/axe.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
 import { expectBox } from "./helpers/deletion-stage.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
+import { openFixture } from "./helpers/fixture.mjs";
 import {
   dropFiles,
   hasOutcome,
   isOpen,
   openDeletion,
   openDetails,
-  openFixture,
   openObjects,
   openTab,
   previewDeletion,

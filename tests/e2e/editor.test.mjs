@@ -21,8 +21,9 @@ import {
   status,
 } from "./helpers/editor.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
+import { openFixture } from "./helpers/fixture.mjs";
 import { atPage, player } from "./helpers/lesson.mjs";
-import { openDeletion, openFixture, previewDeletion } from "./helpers/panel.mjs";
+import { openDeletion, previewDeletion } from "./helpers/panel.mjs";
 import { once, sample, VARIATION } from "./helpers/sample.mjs";
 import { chooseMore, idle, openPasted } from "./helpers/shell.mjs";
 

@@ -4,15 +4,8 @@ import { copied } from "./helpers/app.mjs";
 import { assertAccessible } from "./helpers/axe.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
-import {
-  isOpen,
-  openDeletion,
-  openDetails,
-  openFixture,
-  openObjects,
-  previewDeletion,
-  shows,
-} from "./helpers/panel.mjs";
+import { openFixture } from "./helpers/fixture.mjs";
+import { isOpen, openDeletion, openDetails, openObjects, previewDeletion, shows } from "./helpers/panel.mjs";
 import { chooseSource, setVersion, version } from "./helpers/shell.mjs";
 
 const browser = await startBrowser(after);

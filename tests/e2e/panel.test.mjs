@@ -5,12 +5,12 @@ import { APP_URL, openApp } from "./helpers/app.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
 import { choose, DESKTOP, expectBox } from "./helpers/deletion-stage.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
+import { openFixture } from "./helpers/fixture.mjs";
 import {
   closePanel,
   dropFiles,
   isOpen,
   openDeletion,
-  openFixture,
   openTab,
   previewDeletion,
   shows,

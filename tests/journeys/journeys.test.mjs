@@ -14,6 +14,7 @@ import { startBrowser } from "../e2e/helpers/browser.mjs";
 import { DESKTOP, expectBox, finish } from "../e2e/helpers/deletion-stage.mjs";
 import { button, caption, cards, exported, openInEditor } from "../e2e/helpers/editor.mjs";
 import { eventuallyEqual } from "../e2e/helpers/eventually.mjs";
+import { openFixture } from "../e2e/helpers/fixture.mjs";
 import { captionSays, control, nameIs, openHash, selectWorkload, VIEWPORT } from "../e2e/helpers/hash.mjs";
 import { failSixthNode } from "../e2e/helpers/home.mjs";
 import { feedback, LESSONS, leave, plain, playSteps, solve } from "../e2e/helpers/lesson.mjs";
@@ -25,15 +26,7 @@ import {
   texts,
   UNTIL_TAINTING_STOPS,
 } from "../e2e/helpers/nodes.mjs";
-import {
-  closePanel,
-  hasOutcome,
-  openDeletion,
-  openFixture,
-  openTab,
-  previewDeletion,
-  shows,
-} from "../e2e/helpers/panel.mjs";
+import { closePanel, hasOutcome, openDeletion, openTab, previewDeletion, shows } from "../e2e/helpers/panel.mjs";
 import { openSearch, search } from "../e2e/helpers/search.mjs";
 import { dock, dockState, objectCount, sourceShown } from "../e2e/helpers/shell.mjs";
 

@@ -1,9 +1,7 @@
 // The panel of the current lens, and the pages that it has in the Deletion lens.
-import { readFileSync } from "node:fs";
-import { basename } from "node:path";
 import { openApp } from "./app.mjs";
 import { eventuallyEqual } from "./eventually.mjs";
-import { chooseSource, idle, openFiles, sourceName } from "./shell.mjs";
+import { chooseSource, idle, sourceName } from "./shell.mjs";
 
 /** Opens the Deletion lens without motion, and waits for its default sample. */
 export async function openDeletion(browser, t, options) {
@@ -24,13 +22,6 @@ export const shows = (scope, selector, hasText) => scope.locator(selector, { has
 export async function isOpen(page, name) {
   await eventuallyEqual(async () => (await sourceName(page))?.trim(), name);
   await idle(page);
-}
-
-/** Opens a file of the `tests` folder. */
-export async function openFixture(page, path) {
-  const buffer = readFileSync(new URL(`../../${path}`, import.meta.url));
-  await openFiles(page, { name: basename(path), mimeType: "text/plain", buffer });
-  await isOpen(page, basename(path));
 }
 
 export const TABS = ["Steps", "Object", "Outcome", "Settings"];
