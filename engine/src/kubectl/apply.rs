@@ -6,7 +6,9 @@ use super::manifest::{array_items, manifest};
 use super::{Context, Error, Result, documents, get, review, select, usage_error};
 use kubeloupe_core::apiserver::PatchForm;
 use kubeloupe_core::object::{KindId, Object};
-use kubeloupe_formats::manifest::{check_new_spec, current, redact_secret, three_way_patch};
+use kubeloupe_formats::manifest::{
+    check_job_selector, check_new_spec, current, redact_secret, three_way_patch,
+};
 use kubeloupe_formats::reference::qualified_name;
 use serde_json::{Value, json};
 
@@ -160,7 +162,10 @@ pub(super) fn write(client: &mut Client<'_>, verb: &str, kind: KindId, manifest:
         // Actions are saved and shared.
         redact_secret(&mut manifest, "");
     } else if !client.cluster().kinds.get(kind).custom
-        && let Err(cause) = check_new_spec(&manifest)
+        && let Err(cause) = check_new_spec(&manifest).and_then(|()| match (verb, group, kind_name) {
+            ("create", "batch", "Job") => check_job_selector(&manifest),
+            _ => Ok(()),
+        })
     {
         return Err(Error::Kubectl(format!(
             "The {kind_name} {} is invalid: {cause}",

@@ -52,7 +52,7 @@ pub fn field_faults(manifest: &Value, minor: u32) -> Vec<FieldFault> {
             }
         }
         let strategy = super::strategy::check(part.name, part.value, is_later(minor));
-        if let Err((key, cause)) = strategy.and_then(|()| super::placement::check(part.name, part.value)) {
+        if let Err((key, cause)) = strategy.and_then(|()| super::placement::check(part)) {
             let path = format!("{}{key}", part.path);
             faults.push(FieldFault {
                 kind: FaultKind::Unsupported,

@@ -36,7 +36,7 @@ pub use notes::describe_field_note;
 pub use patch::apply_patch;
 pub use secret::{redact_secret, redact_secrets_in};
 #[doc(hidden)]
-pub use validation::check_new_spec;
+pub use validation::{check_job_selector, check_new_spec};
 pub use write::as_metadata_patch;
 pub(crate) use write::{attach, is_typed_patch, typed_patch};
 #[doc(hidden)]

@@ -9,11 +9,14 @@ use serde_json::{Map, Value};
 use std::sync::LazyLock;
 
 /// The fields that the API server validates differently from what its OpenAPI documents say.
-const CORRECTIONS: [(&str, &str, &str); 14] = [
+const CORRECTIONS: [(&str, &str, &str); 16] = [
     // `strategy` checks these three.
     ("DaemonSetUpdateStrategy", "type", "string"),
     ("DeploymentStrategy", "type", "string"),
     ("StatefulSetUpdateStrategy", "type", "string"),
+    // `placement` checks these two.
+    ("NodeSelector", "nodeSelectorTerms", "[]NodeSelectorTerm"),
+    ("NodeSelectorRequirement", "operator", "!string"),
     ("Container", "image", "!string"),
     ("Container", "restartPolicy", "=Always|Never|OnFailure"),
     ("HTTPHeader", "value", "string"),

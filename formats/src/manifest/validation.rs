@@ -4,8 +4,8 @@ use super::current::CONTAINER_LISTS;
 use super::diff::{Change, at, changes, items};
 use crate::text::label_key_errors;
 use crate::wire::selector_matches;
-use kubeloupe_core::object::Names;
-use serde_json::{Value, json};
+use kubeloupe_core::object::{Names, merge_fields};
+use serde_json::{Map, Value, json};
 
 /// The keys of `spec` whose values are counts.
 const COUNTS: &str = "backoffLimit completions failedJobsHistoryLimit maxUnavailable minAvailable minReadySeconds \
@@ -49,6 +49,54 @@ pub fn check_new_spec(manifest: &Value) -> Result<(), String> {
         manifest["spec"]["selector"]["matchLabels"].is_object() || !change.is_in("spec.template")
     });
     check_spec(&old, manifest, &changes)
+}
+
+/// Checks that a new Job agrees with the selector and labels that it gets (upstream: `validateGeneratedSelector`).
+///
+/// # Errors
+///
+/// Returns the API server's cause. It has a placeholder for the UID, because a refused Job gets none here.
+pub fn check_job_selector(job: &Value) -> Result<(), String> {
+    const UID_LABEL: &str = "batch.kubernetes.io/controller-uid";
+    let (spec, name) = (&job["spec"], &job["metadata"]["name"]);
+    if spec["manualSelector"] == true || !name.is_string() {
+        return Ok(());
+    }
+    let uid = &json!("00000000-0000-0000-0000-000000000000");
+    let generated = [
+        ("controller-uid", uid),
+        ("job-name", name),
+        (UID_LABEL, uid),
+        ("batch.kubernetes.io/job-name", name),
+    ];
+    let expected = Value::from_iter(generated.map(|(key, value)| (key, value.clone())));
+    let mut labels = expected.clone();
+    merge_fields(
+        &mut labels,
+        &json!(
+            spec["template"]["metadata"]["labels"]
+                .as_object()
+                .unwrap_or(&Map::new())
+        ),
+    );
+    labels.sort_all_objects();
+    if let Some((key, value)) = generated.iter().find(|(key, value)| labels[key] != **value) {
+        let value = value.as_str().unwrap_or_default();
+        return Err(format!(
+            "spec.template.metadata.labels[{key}]: Invalid value: {labels}: must be '{value}'"
+        ));
+    }
+    let mut selector = json!({ "matchLabels": { UID_LABEL: uid } });
+    if spec["selector"].is_object() {
+        merge_fields(&mut selector, &spec["selector"]);
+    }
+    selector.sort_all_objects();
+    match selects(&selector, &expected) {
+        true => Ok(()),
+        false => Err(format!(
+            "spec.selector: Invalid value: {selector}: `selector` not auto-generated"
+        )),
+    }
 }
 
 /// Checks the `spec` of a built-in kind.
