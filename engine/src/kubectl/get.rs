@@ -81,14 +81,19 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
                 client.add_note(tr!(lang, kubectl_secret_values));
             }
             let has_status = |object: &Value| object["status"].is_object();
+            // Printing comes first, because it rejects a template that takes too long.
+            print_document(client, format, &document)?;
+            let is_inexact = match format.strip_prefix("jsonpath=") {
+                Some(template) => Template::parse(template, lang)?.reads_inexact_field(&document),
+                None => true,
+            };
             if client.environment.venue == Venue::Workbench
-                && matches!(format, "yaml" | "json")
+                && is_inexact
                 && (has_status(&document) || has_status(&document["items"][0]))
                 && selection.objects.iter().all(|object| is_whole(client, object))
             {
                 client.add_note(tr!(lang, kubectl_fields_omitted));
             }
-            print_document(client, format, &document)?;
         }
         _ => print_tables(client, args, &columns, &selection),
     }

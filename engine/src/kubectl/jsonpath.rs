@@ -54,6 +54,11 @@ impl<'t> Template<'t> {
         }
     }
 
+    /// Whether the template reads a generation or a missing field, for which a real cluster can have another value.
+    pub(super) fn reads_inexact_field(&self, document: &Value) -> bool {
+        reads_inexact_field(&self.nodes, document)
+    }
+
     pub(super) fn execute(&self, document: &Value, lang: Lang) -> Result<String> {
         let mut output = String::new();
         match write_nodes(&self.nodes, document, &mut output) {
@@ -83,6 +88,19 @@ pub(super) fn find<'v>(document: &'v Value, path: &str) -> Vec<&'v Value> {
 /// A string without its quotes, and any other value as JSON.
 pub(super) fn plain_text(value: &Value) -> String {
     value.as_str().map_or_else(|| value.to_string(), str::to_owned)
+}
+
+fn reads_inexact_field(nodes: &[Node], current: &Value) -> bool {
+    let is_generation = |step: &Step| matches!(step, Step::Field(name) if name == "generation" || name == "observedGeneration");
+    nodes.iter().any(|node| match node {
+        Node::Text(_) => false,
+        Node::Path(steps) => {
+            steps.iter().any(is_generation) || select(steps, current).is_ok_and(|values| values.is_empty())
+        }
+        Node::Range(steps, body) => {
+            select(steps, current).is_ok_and(|items| items.iter().any(|item| reads_inexact_field(body, item)))
+        }
+    })
 }
 
 fn write_nodes(nodes: &[Node], current: &Value, output: &mut String) -> std::result::Result<(), Failure> {

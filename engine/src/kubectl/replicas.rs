@@ -65,6 +65,7 @@ pub(super) fn status(client: &Client<'_>, object: &Object) -> Option<Value> {
     {
         status["currentRevision"] = client.text(facts.status.current_revision).into();
         status["updateRevision"] = client.text(facts.status.update_revision).into();
+        status["observedGeneration"] = facts.status.observed_generation.into();
     }
     Some(status)
 }

@@ -13,6 +13,7 @@ const DEFAULT_TIMEOUT: Duration = Duration::from_secs(30);
 pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
     let (lang, condition) = (client.context.lang, args.string_flag("for").unwrap_or_default());
     let timeout = Some(clock::duration_flag(args, "timeout")?.unwrap_or(DEFAULT_TIMEOUT));
+    let mut path_template = None;
     let is_met: Box<dyn Fn(&Value) -> bool> = match condition.split_once('=') {
         None if condition == "delete" => Box::new(Value::is_null),
         Some(("condition", text)) => {
@@ -25,7 +26,8 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
         }
         Some(("jsonpath", text)) => {
             let (path, expected) = text.split_at(text.rfind('}').map_or(text.len(), |end| end + 1));
-            let (template, expected) = (Template::parse(path, lang)?, expected.strip_prefix('='));
+            let template = &*path_template.insert(Template::parse(path, lang)?);
+            let expected = expected.strip_prefix('=');
             Box::new(move |object| {
                 let found = template.execute(object, lang).unwrap_or_default();
                 expected.map_or(!found.is_empty(), |expected| found == expected)
@@ -39,6 +41,14 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
     }
     client.note_endless_jobs(&objects);
     let unmet = until(client, &objects, timeout, &is_met);
+    drop(is_met);
+    let is_inexact = |template: Template<'_>| {
+        let mut manifests = unmet.iter().map(|object| manifest(client, object));
+        manifests.any(|manifest| template.reads_inexact_field(&manifest))
+    };
+    if path_template.is_some_and(is_inexact) {
+        client.add_note(tr!(lang, kubectl_fields_omitted));
+    }
     for object in objects.iter().filter(|object| !unmet.contains(object)) {
         client.print(format!("{} condition met", client.qualified_name(object)));
     }

@@ -113,7 +113,9 @@ pub(super) async fn group_findings(
         .iter_mut()
         .filter(|finding| finding.problem == Problem::Terminating)
     {
-        if recreations.contains_key(&finding.object.meta.uid) && finding.outcome != Outcome::CannotVerify {
+        let blockers = finding.chain.iter().map(|link| link.of.uid);
+        let mut uids = blockers.chain([finding.object.meta.uid]);
+        if uids.any(|uid| recreations.contains_key(&uid)) && finding.outcome != Outcome::CannotVerify {
             (finding.outcome, finding.at) = (Outcome::Stuck, None);
         }
     }

@@ -318,6 +318,8 @@ fn dependents_that_are_newer_than_a_foreground_deletion_are_its_cause() {
         "Stage ci/test blocks the deletion, and was created 10m after it began.",
     );
     assert_contains(&report.causes[0].steps[1].what, "Stop the controller");
+    // The Project waits for the Pipeline, so it is stuck too.
+    assert_eq!(outcomes(&report)[..2], ["stuck", "stuck"]);
     assert_eq!(cause_ids(&diagnose_with(60, 1)), ["dependents-recreated"]);
     // A dependent from before the deletion, one from a lagging cache, and one that the collector should have deleted.
     for (deleted_s, created_s) in [(60, 100), (20, 15), (3600, 3000)] {

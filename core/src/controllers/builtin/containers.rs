@@ -141,8 +141,14 @@ impl PodProgram {
     /// Returns `None` for a pod that just runs and becomes ready.
     fn of(cx: &mut ReconcileContext<'_>, pod: &Object) -> Option<Self> {
         let (manifest, fields, has_report) = (cx.manifest(pod), cx.fields(pod), has_report(cx, pod));
+        // Only a Job's template can have these policies, so they also identify its orphans.
+        let has_job_template = cx.stored_manifest(pod).is_some_and(|stored| stored.is_inherited)
+            && matches!(
+                json_str(&manifest["spec"]["restartPolicy"]),
+                "Never" | "OnFailure"
+            );
         // A pod that is written as Running has no default run time.
-        let is_in_job = cx.own_or_controller_key(pod, JOB).is_some()
+        let is_in_job = (has_job_template || cx.own_or_controller_key(pod, JOB).is_some())
             && (has_report || pods::phase(pod) == PodPhase::Pending);
         let (mut containers, workloads) = (Vec::new(), marked_workloads(cx, pod));
         let behaviour = |container: &Value, is_init| {

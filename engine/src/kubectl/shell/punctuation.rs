@@ -12,7 +12,7 @@ enum Scope {
 /// quotes were replaced.
 pub(super) fn with_plain_punctuation(source: &str) -> String {
     let (mut text, mut scopes, mut is_escaped) = (String::new(), Vec::new(), false);
-    for typed in source.chars() {
+    for (index, typed) in source.char_indices() {
         let scope = scopes.last().copied().unwrap_or(Scope::Command);
         let plain = match (typed, scope) {
             (_, Scope::Quoted(_, false)) => typed,
@@ -21,6 +21,15 @@ pub(super) fn with_plain_punctuation(source: &str) -> String {
             ('\u{a0}', Scope::Command) => ' ',
             ('—', Scope::Command) => {
                 text.push('-');
+                '-'
+            }
+            // An en dash replaces both `--flag` and `-f` or `-it`.
+            ('–', Scope::Command) if text.ends_with(' ') => {
+                let name = source[index..]
+                    .chars()
+                    .skip(1)
+                    .take_while(char::is_ascii_alphabetic);
+                text.extend((name.count() > 2).then_some('-'));
                 '-'
             }
             _ => typed,
@@ -49,6 +58,7 @@ mod tests {
         for (typed, expected) in [
             ("get\u{a0}pods —all", "get pods --all"),
             ("-p ‘{“a”:“b — c”}’ —x", r#"-p '{"a":"b — c"}' --x"#),
+            ("run –it –n a –image=b –f –", "run -it -n a --image=b -f -"),
             ("echo “it’s”", r#"echo "it’s""#),
             (r#"echo "$(get —x ‘a’)""#, r#"echo "$(get --x 'a')""#),
         ] {
@@ -56,6 +66,7 @@ mod tests {
         }
         for kept in [
             r#"echo "a — ‘b’ \" “c”""#,
+            "echo 1–2 'a –b'",
             "echo '\\' 'a — “b”'",
             r#"echo "$(echo "a — b") —""#,
         ] {

@@ -155,6 +155,22 @@ fn what_tutorials_look_at_is_equal_or_noted() {
             "assumes that this one succeeds",
         ),
         (
+            "delete job a --cascade=orphan; sleep 30\nget pods -l job-name=a",
+            "Completed",
+        ),
+        (
+            "create deploy a --image=a\nget deploy a -o jsonpath={.metadata.generation}",
+            "higher generation",
+        ),
+        (
+            "get deploy -o jsonpath='{range .items[*]}{.status.other}{end}'",
+            "further fields",
+        ),
+        (
+            "wait deploy/a --for=jsonpath={.status.other}=1 --timeout=1s",
+            "further fields",
+        ),
+        (
             &apply("Pod", "nodeName: none, containers: [{name: a, image: a}]"),
             "There is no Node none.",
         ),
@@ -167,4 +183,8 @@ fn what_tutorials_look_at_is_equal_or_noted() {
         let text = outcome.output + &outcome.notes.concat();
         assert!(text.contains(expected), "{block}: {text}");
     }
+    let exact = sitting
+        .paste("get deploy a -n default -o jsonpath={.spec.replicas}")
+        .outcome;
+    assert_eq!((exact.output.trim(), exact.notes.len()), ("1", 0));
 }
