@@ -77,7 +77,7 @@ cargo xtask <command>
   limits [--dist FOLDER] [filter…]      try the CLI at and above each input limit
   audit                                 look for security advisories about the dependencies
   notes TAG                             print the release notes, if TAG names the current version
-  bless                                 update generated files and expected output
+  bless [TEST…]                         update generated files and expected output
   setup                                 find or install the tools that serve, the lints and the tests need
 
 Each command sets up what it needs by itself.";

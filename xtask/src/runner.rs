@@ -124,8 +124,9 @@ pub(crate) fn run(workspace: &Workspace, tier: Tier, args: &[&str]) -> TaskResul
     results.iter().try_for_each(|result| result.outcome.clone())?;
     if !context.test_names.is_empty() && results.iter().all(|result| result.test_counts.passed == 0) {
         return Err(format!(
-            "`{}` is neither a stage nor part of the name of a test in these stages; check its spelling",
-            context.test_names.join("` or `")
+            "`{}` is neither a stage nor part of the name of a test in these stages; check its spelling. The stages are: {}",
+            context.test_names.join("` or `"),
+            Stage::ALL.map(Stage::name).join(", ")
         ));
     }
     Ok(())
