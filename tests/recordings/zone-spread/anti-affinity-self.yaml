@@ -1,0 +1,22 @@
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: app, namespace: default}
+spec:
+  replicas: 3
+  serviceName: app
+  selector:
+    matchLabels: {app: app}
+  template:
+    metadata:
+      labels: {app: app}
+    spec:
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+          - topologyKey: topology.kubernetes.io/zone
+            labelSelector: {matchLabels: {app: app}}
+      containers:
+      - name: main
+        image: 'example/app:1'
+        resources:
+          requests: {cpu: 250m, memory: 128Mi}

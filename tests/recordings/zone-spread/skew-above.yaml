@@ -1,0 +1,23 @@
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: app, namespace: default}
+spec:
+  replicas: 2
+  serviceName: app
+  podManagementPolicy: Parallel
+  selector:
+    matchLabels: {app: app}
+  template:
+    metadata:
+      labels: {app: app}
+    spec:
+      topologySpreadConstraints:
+      - maxSkew: 3
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: DoNotSchedule
+        labelSelector: {matchLabels: {app: app}}
+      containers:
+      - name: main
+        image: 'example/app:1'
+        resources:
+          requests: {cpu: 250m, memory: 128Mi}
