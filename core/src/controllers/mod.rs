@@ -20,11 +20,13 @@ pub use builtin::pods::{has_generation_of, have_same_template, is_healthy};
 #[doc(hidden)]
 pub use builtin::program;
 #[doc(hidden)]
-pub use builtin::routes::is_reference_field;
+pub use builtin::routes::{ROUTE_KINDS, is_reference_field};
+#[doc(hidden)]
+pub use builtin::scheduling::ZoneSpread;
 #[doc(hidden)]
 pub use builtin::volumes::ephemeral_claim_name;
 pub use builtin::{annotations_read, fields_read, needs_body};
-pub(crate) use builtin::{containers, daemon_set, resource_claims, volume_matching};
+pub(crate) use builtin::{attachments, containers, daemon_set, resource_claims, volume_matching};
 pub(crate) use builtin::{is_finalizer_handled, operators, reconciler_named, stateful_set, volumes};
 pub(crate) use builtin::{job, placement, pods, references, resources, routes, scheduling, startup};
 #[doc(hidden)]

@@ -36,6 +36,7 @@ impl World {
     /// Like [`World::apply`], but appends the step's effects to `effects`.
     pub fn apply_with(&mut self, action: &Action, effects: &mut Effects) -> Result<(), Rejected> {
         let (first_effect_index, start_time) = (effects.as_slice().len(), self.now);
+        self.resume_before(action);
         match action.kind(&self.cluster.names) {
             ActionKind::Sync { controller, key } => match controller {
                 DRAIN => self.take_drain_step(key, effects),
@@ -263,6 +264,12 @@ impl World {
             return Ok(());
         }
         let (controllers, mut cx) = self.controllers_and_context(effects);
+        if let Agent::PodStart(pod) = agent
+            && !controllers.reconcilers.abandoned_disks.is_empty()
+        {
+            // A pod that waits for a detach is both suspended and has a timer.
+            controllers.agents.forget_suspended_start(pod);
+        }
         let startup_blocker = match agent {
             Agent::PodStart(pod) => controllers.reconcilers.startup_blocker(pod, &mut cx),
             _ => None,
@@ -327,6 +334,7 @@ impl World {
         );
         self.controllers.agents = agents;
         self.publish_events(&events);
+        self.retry_after_detach(agent);
         Ok(())
     }
 

@@ -3,6 +3,7 @@
 mod apply;
 #[doc(hidden)]
 pub mod client;
+mod detach;
 mod discovery;
 mod discovery_state;
 mod event_log;

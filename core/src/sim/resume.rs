@@ -1,8 +1,9 @@
 //! Lets the cluster of a snapshot continue.
 //!
 //! A snapshot stays as it was found for as long as a forecast covers its changes: deletions, cordons and changes of
-//! metadata. Any other change *resumes* it, and it then follows the same rules as an authored cluster. The controllers
-//! that would list many objects or send heartbeats start when they first have work, so a forecast does not pay for them.
+//! metadata. Any other change *resumes* it, and it then follows the same rules as an authored cluster. With
+//! [`Config::resumes_at_once`], every action does. The controllers that would list many objects or send heartbeats start
+//! when they first have work, so a forecast does not pay for them.
 
 use super::workloads::workload_informer;
 use super::{Effects, World};
@@ -10,7 +11,7 @@ use crate::apiserver::tolerations::add_default_tolerations;
 use crate::controllers::kinds::{CLAIM, DAEMON_SET, NODE, POD};
 use crate::controllers::scheduling::Cycle;
 use crate::controllers::{ReconcileContext, placement, pods, volume_matching};
-use crate::model::{Agent, Change, Request, Verb, WatchEvent};
+use crate::model::{Action, Agent, Change, Config, Fault, Request, Verb, WatchEvent};
 use crate::nodes::Nodes;
 use crate::object::{Facts, Name, NodeCondition, Object, ObjectKey, PodPhase, Time};
 use alloc::sync::Arc;
@@ -26,7 +27,35 @@ pub(super) struct Resumption {
     epoch_unix_s: i64,
 }
 
+impl Config {
+    /// Whether a snapshot resumes at its first action, so that an unrelated change cannot alter what later ones do.
+    #[doc(hidden)]
+    pub fn resumes_at_once(&self) -> bool {
+        self.overrides.resumes_at_once
+    }
+
+    /// Sets [`Config::resumes_at_once`].
+    #[doc(hidden)]
+    pub fn set_resumes_at_once(&mut self, resumes: bool) {
+        self.overrides.resumes_at_once = resumes;
+    }
+}
+
 impl World {
+    /// Sets [`Config::resumes_at_once`], for a world from which both forecasts and runs start.
+    #[doc(hidden)]
+    pub fn set_resumes_at_once(&mut self, resumes: bool) {
+        Arc::make_mut(&mut self.config).set_resumes_at_once(resumes);
+    }
+
+    /// Call this before each step.
+    pub(super) fn resume_before(&mut self, action: &Action) {
+        let is_input = matches!(action, Action::Client(_) | Action::Fault(_));
+        if self.config.resumes_at_once() && is_input && !matches!(action, Action::Fault(Fault::Sleep(_))) {
+            self.resume();
+        }
+    }
+
     /// Lets a snapshot be resumed. The readers are not in this crate, so the caller provides one.
     #[doc(hidden)]
     pub fn allow_resuming(&mut self, read_nodes: NodeReader, epoch_unix_s: i64) {

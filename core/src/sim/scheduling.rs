@@ -5,7 +5,7 @@ use super::{Effects, World};
 use crate::agents::{AWAITS_PODS, AWAITS_RELEASE, StartConstraints};
 use crate::controllers::kinds::NODE;
 use crate::controllers::scheduling::{
-    Cycle, Demand, FilterFailure, MissingRequirement, NodeRejection, volume_binding,
+    Cycle, Demand, FilterFailure, MissingRequirement, NodeRejection, ZoneSpread, volume_binding, zone_spread,
 };
 use crate::controllers::{
     ReconcileContext, containers, placement, pods, references, resources, startup, volumes,
@@ -152,6 +152,28 @@ impl World {
             .into_iter()
             .map(|nodes| nodes.into_iter().map(convert).collect())
             .collect()
+    }
+
+    /// For each workload, whether its pods must be in more than one zone. A workload is given as its active pods, and the
+    /// least number of pods that it can have. Takes no step.
+    #[doc(hidden)]
+    pub fn zone_spreads(&self, workloads: &[(Vec<ObjectKey>, usize)]) -> Vec<ZoneSpread> {
+        let mut world = self.clone();
+        world.resume();
+        world.with_reconcile_context(|cx| {
+            Vec::from_iter(workloads.iter().map(|(keys, count)| {
+                let pods = Vec::from_iter(keys.iter().filter_map(|&key| cx.get(key)));
+                zone_spread(cx, &pods, *count)
+            }))
+        })
+    }
+
+    /// Whether the pod would become ready by itself if its node were up. Takes no step.
+    #[doc(hidden)]
+    pub fn is_starting(&self, pod: &Object) -> bool {
+        self.clone().with_reconcile_context(|cx| {
+            startup::startup_blocker(cx, pod).is_none() && containers::becomes_ready(cx, pod)
+        })
     }
 
     /// Whether the scheduler or a kubelet has tried and failed to start the pod.

@@ -440,6 +440,7 @@ impl World {
             if self.can_block_pod_starts(event) {
                 self.fill_reconciler_cache();
             }
+            self.note_abandoned_disks(event);
             self.notify_controllers(event, false);
             if event.change == Change::Added && self.is_whole(&event.object) {
                 self.controllers.agents.forget_suspended_start(event.object.key());

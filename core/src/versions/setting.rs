@@ -17,6 +17,8 @@ pub struct Overrides {
     pub(crate) authored: bool,
     /// Whether a snapshot has had a change that no forecast covers (`Config::is_legacy`).
     pub(crate) resumed: bool,
+    /// Whether a snapshot resumes at its first action (`Config::resumes_at_once`).
+    pub(crate) resumes_at_once: bool,
     /// Whether the scenario's field `zones` provides Nodes (`Config::has_zones`).
     pub(crate) zones: bool,
     /// `Config::has_zonal_volumes`, if the scenario states it.

@@ -1,13 +1,14 @@
 //! The attach/detach controller (upstream: `reconcile` in `volume/attachdetach/reconciler`). It also does the work of a
 //! CSI driver's external-attacher. A driver is assumed to require attachment only if the cluster has or had a
-//! VolumeAttachment for that driver.
+//! VolumeAttachment for that driver. A zonal volume stands for a cloud disk, so it waits for its detach even without one.
 
+use super::scheduling::volume_binding;
 use super::startup;
 use super::{placement, pod_gc, pods, volumes};
 use crate::controllers::reconcile::{ReconcileContext, Reconciler, json_array, json_str, kinds::*};
 use crate::model::Rule;
 use crate::object::{ConditionStatus, Time};
-use crate::object::{Duration, Name, Object, ObjectKey};
+use crate::object::{Duration, Facts, Name, Object, ObjectKey};
 use alloc::format;
 use alloc::vec::Vec;
 use serde_json::{Value, json};
@@ -135,31 +136,103 @@ fn node_of(cx: &mut ReconcileContext<'_>, attachment: &Object) -> Option<ObjectK
 /// Whether the node's kubelet cannot report that it has unmounted a volume, and nobody has marked the node out of
 /// service.
 fn awaits_unmount(cx: &mut ReconcileContext<'_>, node: &Object) -> bool {
-    placement::ready_status(cx, node) == Some(ConditionStatus::Unknown)
-        && !placement::taints(node)
-            .iter()
-            .any(|taint| cx.text(taint.key) == pod_gc::OUT_OF_SERVICE_TAINT)
+    placement::ready_status(cx, node) == Some(ConditionStatus::Unknown) && !is_out_of_service(cx, node)
+}
+
+fn is_out_of_service(cx: &ReconcileContext<'_>, node: &Object) -> bool {
+    let mut taints = placement::taints(node).iter();
+    taints.any(|taint| cx.text(taint.key) == pod_gc::OUT_OF_SERVICE_TAINT)
+}
+
+/// A disk that no kubelet has unmounted, although its pod is gone.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct AbandonedDisk {
+    pub(crate) node: Name,
+    pub(crate) since: Time,
+}
+
+/// Why a zonal volume is still attached to another node.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum DetachWait {
+    /// The controller detaches it by force at this time.
+    Until(Time),
+    /// A pod on an unresponsive node still uses it.
+    InUse,
+}
+
+/// The claims of the pod whose volumes are zonal, and have no VolumeAttachment that could be simulated instead.
+pub(crate) fn assumed_disks<'a>(cx: &mut ReconcileContext<'a>, pod: &Object) -> Vec<&'a Object> {
+    if !cx.config.has_zonal_volumes() {
+        return Vec::new();
+    }
+    let mounts = volumes::mounts(cx, pod);
+    let disks = mounts.iter().filter_map(|mount| {
+        let claim = cx.get(mount.claim)?;
+        let volume = startup::volume_of(cx, claim)?;
+        let has_attachment = !cx
+            .indexed_by_reconciler(ATTACH_DETACH.name, volume.key())
+            .is_empty();
+        (!has_attachment && volume_binding::is_disk(cx, claim, Some(volume))).then_some(claim)
+    });
+    disks.collect()
+}
+
+/// The longest wait among the pod's [`assumed_disks`].
+pub(crate) fn detach_wait(cx: &mut ReconcileContext<'_>, pod: &Object) -> Option<DetachWait> {
+    let mut wait = None;
+    for claim in assumed_disks(cx, pod) {
+        for other in volume_binding::consumers(cx, claim) {
+            if pods::node_name(other) != pods::node_name(pod)
+                && !pods::has_stopped(other)
+                && pods::node_of(cx, other).is_none_or(|node| awaits_unmount(cx, node))
+            {
+                return Some(DetachWait::InUse);
+            }
+        }
+        let Some(&AbandonedDisk { node, since }) = cx.abandoned_disks.get(&claim.meta.uid) else {
+            continue;
+        };
+        let is_released = |node: &Object| {
+            let ready = match &node.facts {
+                Facts::Node(facts) => facts.condition(Name::READY),
+                _ => None,
+            };
+            is_out_of_service(cx, node)
+                || ready.is_some_and(|ready| {
+                    ready.status == ConditionStatus::True && ready.last_transition > Some(since)
+                })
+        };
+        let last_state = cx.key(NODE, Name::EMPTY, node).and_then(|key| cx.last_known(key));
+        if node != pods::node_name(pod)
+            && cx.now < since + UNMOUNT_TIMEOUT
+            && !last_state.is_some_and(is_released)
+        {
+            wait = wait.max(Some(DetachWait::Until(since + UNMOUNT_TIMEOUT)));
+        }
+    }
+    wait
 }
 
 /// Whether a volume of the pod allows one attachment, and has it on a node that is gone or unresponsive.
 pub(super) fn is_attached_to_dead_node(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool {
-    volumes::mounts(cx, pod).iter().any(|mount| {
-        let Some(volume) = cx
-            .get(mount.claim)
-            .and_then(|claim| startup::volume_of(cx, claim))
-        else {
-            return false;
-        };
-        !allows_multi_attach(&cx.fields(volume)["spec"])
-            && cx
-                .indexed_by_reconciler(ATTACH_DETACH.name, volume.key())
-                .iter()
-                .any(|attachment| {
-                    let node = node_of(cx, attachment).filter(|node| node.name != pods::node_name(pod));
-                    let node = node.and_then(|node| cx.last_known(node));
-                    node.is_some_and(|node| cx.get(node.key()).is_none() || awaits_unmount(cx, node))
-                })
-    })
+    detach_wait(cx, pod).is_some()
+        || volumes::mounts(cx, pod).iter().any(|mount| {
+            let Some(volume) = cx
+                .get(mount.claim)
+                .and_then(|claim| startup::volume_of(cx, claim))
+            else {
+                return false;
+            };
+            !allows_multi_attach(&cx.fields(volume)["spec"])
+                && cx
+                    .indexed_by_reconciler(ATTACH_DETACH.name, volume.key())
+                    .iter()
+                    .any(|attachment| {
+                        let node = node_of(cx, attachment).filter(|node| node.name != pods::node_name(pod));
+                        let node = node.and_then(|node| cx.last_known(node));
+                        node.is_some_and(|node| cx.get(node.key()).is_none() || awaits_unmount(cx, node))
+                    })
+        })
 }
 
 pub(crate) fn allows_multi_attach(volume_spec: &Value) -> bool {

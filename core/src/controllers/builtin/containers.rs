@@ -110,6 +110,16 @@ pub(crate) fn is_managed(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool {
     (cx.is_whole(pod) || cx.stored_manifest(pod).is_some()) && PodProgram::of(cx, pod).is_some()
 }
 
+/// Whether the containers of a pod that is not ready yet will all become ready.
+pub(crate) fn becomes_ready(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool {
+    let Some(program) = PodProgram::of(cx, pod) else {
+        return pods::phase(pod) == PodPhase::Pending;
+    };
+    let delays = program.containers.iter().map(|one| one.probe_delay);
+    let report = program.report(program.init_seconds() + delays.max().unwrap_or(0), 0);
+    program.readiness_gates[0].is_null() && report.are_containers_ready && report.changes.is_empty()
+}
+
 /// The manifests of a pod's controller and of the one above it, if they can mark an image as missing.
 fn marked_workloads(cx: &ReconcileContext<'_>, pod: &Object) -> Vec<Value> {
     let parent = [REPLICA_SET, JOB]

@@ -9,7 +9,7 @@ use serde_json::Value;
 pub(crate) const INGRESS: GroupKind = ("networking.k8s.io", "Ingress");
 const GATEWAY_GROUP: &str = "gateway.networking.k8s.io";
 /// The kinds that send requests to Services.
-pub(crate) const ROUTE_KINDS: [GroupKind; 7] = [
+pub const ROUTE_KINDS: [GroupKind; 7] = [
     INGRESS,
     (GATEWAY_GROUP, "HTTPRoute"),
     (GATEWAY_GROUP, "GRPCRoute"),

@@ -69,7 +69,10 @@ const SNAPSHOT: GroupKind = ("snapshot.storage.k8s.io", "VolumeSnapshot");
 const SNAPSHOT_CONTENT: GroupKind = (SNAPSHOT.0, "VolumeSnapshotContent");
 
 pub(super) const READS: &[(GroupKind, &[&str])] = &[
-    (AUTOSCALER, &["spec.scaleTargetRef"]),
+    (
+        AUTOSCALER,
+        &["spec.scaleTargetRef", "spec.minReplicas", "spec.maxReplicas"],
+    ),
     (NETWORK_POLICY, &["spec.podSelector"]),
     (
         ("batch", "CronJob"),

@@ -8,6 +8,7 @@ use super::kinds::{
 use super::node_cache::NodeInfos;
 use super::sync::Plan;
 use super::{ReconcileContext, Reconciler};
+use crate::controllers::builtin::attachments::AbandonedDisk;
 use crate::controllers::builtin::{RECONCILERS, containers, operators, startup};
 use crate::interface::{Context, Controller};
 use crate::job::WorkBudget;
@@ -43,6 +44,8 @@ pub(crate) struct Reconcilers {
     job_finish_times: Map<Name, Time>,
     /// See [`ReconcileContext::pod_start_times`].
     pub(crate) pod_start_times: Map<Name, Option<Time>>,
+    /// See [`ReconcileContext::abandoned_disks`].
+    pub(crate) abandoned_disks: Map<Name, AbandonedDisk>,
     /// See [`ReconcileContext::epoch_unix_s`].
     pub(crate) epoch_unix_s: Option<i64>,
     /// Whether the cache is maintained although no reconciler needs it.
@@ -177,6 +180,7 @@ impl Reconcilers {
             node_infos: &mut self.node_infos,
             job_finish_times: &mut self.job_finish_times,
             pod_start_times: &self.pod_start_times,
+            abandoned_disks: &self.abandoned_disks,
             epoch_unix_s: self.epoch_unix_s,
             plan: Plan::default(),
             config: cx.config,
@@ -421,9 +425,14 @@ impl Reconcilers {
     /// Requeues the workloads that had a new pod rejected by admission control.
     pub(crate) fn requeue_rejected_workloads(&mut self, cx: &mut Context<'_>) {
         for key in core::mem::take(&mut self.rejected_workloads).iter() {
-            if let Some(entry) = self.cache.entries.get(key).cloned() {
-                self.store(entry, true, cx);
-            }
+            self.sync_again(*key, cx);
+        }
+    }
+
+    /// Lets the reconcilers look at an object again, although it has not changed.
+    pub(crate) fn sync_again(&mut self, key: ObjectKey, cx: &mut Context<'_>) {
+        if let Some(entry) = self.cache.entries.get(&key).cloned() {
+            self.store(entry, true, cx);
         }
     }
 

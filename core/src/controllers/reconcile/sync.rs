@@ -4,6 +4,7 @@ use super::Reconciler;
 use super::cache::{Cache, Gaps, Task};
 use super::kinds::{GroupKind, NAMESPACE, POD};
 use super::node_cache::NodeInfos;
+use crate::controllers::builtin::attachments::AbandonedDisk;
 use crate::model::{Cluster, Config, Create, DeleteOptions, Patch, Request, Rule, Target, Verb};
 use crate::object::{Facts, KindId, List, Manifest, Name, Object, ObjectKey, ObjectMeta, Time};
 use crate::workloads::controller_of;
@@ -32,6 +33,8 @@ pub(crate) struct ReconcileContext<'a> {
     pub(crate) job_finish_times: &'a mut Map<Name, Time>,
     /// When the start delay of each scheduled pod ends, by its UID. A pod for which no node was found has `None`.
     pub(crate) pod_start_times: &'a Map<Name, Option<Time>>,
+    /// The zonal volumes that were left attached to a failed or deleted node, by the UIDs of their claims.
+    pub(crate) abandoned_disks: &'a Map<Name, AbandonedDisk>,
     /// The Unix time at [`Time::START`], if it is known.
     pub(crate) epoch_unix_s: Option<i64>,
     pub(crate) plan: Plan,

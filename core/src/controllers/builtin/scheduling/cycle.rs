@@ -27,27 +27,8 @@ impl<'a> Cycle<'a> {
     /// Runs the filters. `nodes` are all Nodes of the cluster.
     pub(crate) fn filter(cx: &mut ReconcileContext<'_>, pod: &'a Object, nodes: &[&Object]) -> Self {
         let nodes = Vec::from_iter(nodes.iter().map(|node| NodeInfo::of(cx, node)));
-        let (rules, fields) = (PodRules::of(cx, pod), cx.fields(pod));
-        let tolerations = match &pod.facts {
-            Facts::Pod(facts)
-                if let Some(detail) = &facts.detail
-                    && !detail.tolerations.is_empty() =>
-            {
-                detail.tolerations.clone()
-            }
-            _ => placement::tolerations(cx, &fields["spec"]),
-        };
-        let selects_nodes = fields["spec"]["nodeSelector"].is_object()
-            || fields["spec"]["affinity"]["nodeAffinity"].is_object();
-        let inclusions = Vec::from_iter(nodes.iter().map(|info| {
-            Inclusion {
-                matches_affinity: !selects_nodes
-                    || placement::pod_fits_node(cx, &fields["spec"], &info.node, &[]),
-                tolerates_taints: placement::taints(&info.node)
-                    .iter()
-                    .all(|taint| !blocks(taint) || is_tolerated(cx, &tolerations, taint)),
-            }
-        }));
+        let rules = PodRules::of(cx, pod);
+        let (inclusions, tolerations) = inclusions(cx, pod, &nodes);
         let (target, volumes) = (
             placement::target_node(cx, pod),
             volume_binding::PodVolumes::of(cx, pod),
@@ -149,6 +130,36 @@ impl<'a> Cycle<'a> {
                 .flat_map(|(info, _)| &info.pods)
                 .any(|(other, _)| resources::priority(cx, other) < priority)
     }
+}
+
+/// For each node, whether the pod selects it and tolerates its taints. Also returns the pod's tolerations.
+pub(super) fn inclusions(
+    cx: &mut ReconcileContext<'_>,
+    pod: &Object,
+    nodes: &[Arc<NodeInfo>],
+) -> (Vec<Inclusion>, List<Toleration>) {
+    let fields = cx.fields(pod);
+    let tolerations = match &pod.facts {
+        Facts::Pod(facts)
+            if let Some(detail) = &facts.detail
+                && !detail.tolerations.is_empty() =>
+        {
+            detail.tolerations.clone()
+        }
+        _ => placement::tolerations(cx, &fields["spec"]),
+    };
+    let selects_nodes =
+        fields["spec"]["nodeSelector"].is_object() || fields["spec"]["affinity"]["nodeAffinity"].is_object();
+    let inclusions = Vec::from_iter(nodes.iter().map(|info| {
+        Inclusion {
+            matches_affinity: !selects_nodes
+                || placement::pod_fits_node(cx, &fields["spec"], &info.node, &[]),
+            tolerates_taints: placement::taints(&info.node)
+                .iter()
+                .all(|taint| !blocks(taint) || is_tolerated(cx, &tolerations, taint)),
+        }
+    }));
+    (inclusions, tolerations)
 }
 
 /// Whether the effect is not `PreferNoSchedule`.

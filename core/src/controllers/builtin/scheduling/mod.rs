@@ -12,11 +12,14 @@ mod node_resources;
 mod pod_topology_spread;
 mod rejection;
 pub(crate) mod volume_binding;
+mod zone_spread;
 
 pub(crate) use cycle::Cycle;
 pub(crate) use demand::{Demand, Shortage, separating_keys, shortage};
 pub use missing::MissingRequirement;
 pub use rejection::{FilterFailure, NodeRejection};
+pub use zone_spread::ZoneSpread;
+pub(crate) use zone_spread::zone_spread;
 
 /// `MaxNodeScore`.
 const MAX_SCORE: i64 = 100;

@@ -164,7 +164,11 @@ impl Constraint {
 }
 
 /// The selectors that a pod must match to count for a constraint. If there is none, no pod counts.
-fn stated_selectors(cx: &mut ReconcileContext<'_>, spec: &Value, pod: &Object) -> Vec<LabelSelector> {
+pub(super) fn stated_selectors(
+    cx: &mut ReconcileContext<'_>,
+    spec: &Value,
+    pod: &Object,
+) -> Vec<LabelSelector> {
     let (selector, keys) = (&spec["labelSelector"], json_array(&spec["matchLabelKeys"]));
     let labels = pod
         .meta

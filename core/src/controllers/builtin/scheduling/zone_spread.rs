@@ -1,0 +1,190 @@
+//! Asks the scheduler's filters whether all pods of a workload may be in one zone.
+//!
+//! The filters see only the rules about zones, and nodes that are otherwise empty. The answer therefore depends neither
+//! on free room, nor on the number of nodes, nor on where other pods are.
+
+use super::cycle::inclusions;
+use super::inter_pod_affinity::InterPodAffinity;
+use super::node_info::{NodeInfo, PodRules};
+use super::pod_topology_spread::{PodTopologySpread, stated_selectors};
+use super::{FilterFailure, PREFERRED, REQUIRED};
+use crate::controllers::builtin::pods;
+use crate::controllers::reconcile::kinds::{NODE, POD};
+use crate::controllers::reconcile::{ReconcileContext, json_array, json_str};
+use crate::nodes::ZoneKey;
+use crate::object::{Name, Object};
+use crate::workloads::controller_of;
+use crate::{Map, Set};
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+use serde_json::{Value, json};
+
+/// Whether the pods of a workload must be in more than one zone, or else which of its rules comes closest.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum ZoneSpread {
+    Required,
+    NoRule,
+    /// Its rule about zones is only a preference.
+    Preferred,
+    /// Its rules are about something else, such as hosts.
+    OtherKey,
+    /// The `maxSkew` of its constraint is at least the number of pods.
+    Skew,
+    /// The selector of its constraint does not match its pods.
+    Unmatched,
+    /// That selector also matches the pods of others, which can balance the zones instead.
+    Shared,
+}
+
+/// `pods` are the active pods of a workload. The question is asked for `count` pods like them.
+pub(crate) fn zone_spread(cx: &mut ReconcileContext<'_>, pods: &[&Object], count: usize) -> ZoneSpread {
+    let nodes = Vec::from_iter(cx.list(NODE, None));
+    let mut controllers = Set::default();
+    // During a rollout, the rules of each template must hold.
+    let samples = pods
+        .iter()
+        .filter(|pod| controllers.insert(controller_of(pod).map(|owner| owner.uid)));
+    let spreads = Vec::from_iter(samples.map(|last| {
+        let (rules, shortcoming) = zone_rules(cx, last, pods, count, &nodes);
+        let others = pods.iter().filter(|pod| pod.meta.uid != last.meta.uid);
+        let placed = others.chain(pods.iter().cycle()).take(count.saturating_sub(1));
+        let placed = Vec::from_iter(placed.copied());
+        match rules.is_some_and(|rules| forbids_each_zone(cx, (last, rules), &placed, &nodes)) {
+            true => ZoneSpread::Required,
+            false => shortcoming,
+        }
+    }));
+    let weakest = spreads.iter().find(|spread| **spread != ZoneSpread::Required);
+    weakest.or(spreads.first()).copied().unwrap_or(ZoneSpread::NoRule)
+}
+
+/// Whether the key is the zone's label, or another one that is seen to be the same on all nodes of each zone.
+fn is_about_zones(cx: &ReconcileContext<'_>, rule: &Value, nodes: &[&Object]) -> bool {
+    let key = json_str(&rule["topologyKey"]);
+    if [Name::ZONE_LABEL, Name::BETA_ZONE_LABEL]
+        .iter()
+        .any(|&label| cx.text(label) == key)
+    {
+        return true;
+    }
+    let (mut values, mut count) = (Map::default(), 0);
+    for node in nodes {
+        let Some(value) = cx.label(node, key) else {
+            continue;
+        };
+        if *values.entry(ZoneKey::of(node)).or_insert(value) != value {
+            return false;
+        }
+        count += 1;
+    }
+    count > values.len() && Set::from_iter(values.values()).len() > 1
+}
+
+/// The pod's required rules about zones if it has any, and why they may not suffice.
+fn zone_rules(
+    cx: &mut ReconcileContext<'_>,
+    pod: &Object,
+    own_pods: &[&Object],
+    count: usize,
+    nodes: &[&Object],
+) -> (Option<PodRules>, ZoneSpread) {
+    let rules = PodRules::of(cx, pod);
+    let (constraints, repulsion) = (
+        json_array(&rules.spread_constraints),
+        &rules.affinity["podAntiAffinity"],
+    );
+    let (preferred, strict): (Vec<_>, Vec<_>) = constraints
+        .iter()
+        .partition(|constraint| constraint["whenUnsatisfiable"] == "ScheduleAnyway");
+    let preferred_terms = json_array(&repulsion[PREFERRED])
+        .iter()
+        .map(|entry| &entry["podAffinityTerm"]);
+    let mut preferences = preferred.into_iter().chain(preferred_terms).peekable();
+    let has_other_key = preferences.peek().is_some()
+        || (strict.iter().copied().chain(json_array(&repulsion[REQUIRED])))
+            .any(|rule| !is_about_zones(cx, rule, nodes));
+    let mut shortcoming = match preferences.any(|rule| is_about_zones(cx, rule, nodes)) {
+        true => ZoneSpread::Preferred,
+        false if has_other_key => ZoneSpread::OtherKey,
+        false => ZoneSpread::NoRule,
+    };
+
+    let (own_uids, mut kept) = (
+        Set::from_iter(own_pods.iter().map(|pod| pod.meta.uid)),
+        Vec::new(),
+    );
+    for constraint in strict {
+        if !is_about_zones(cx, constraint, nodes) {
+            continue;
+        }
+        let selectors = stated_selectors(cx, constraint, pod);
+        let matches = |other: &Object| {
+            !selectors.is_empty()
+                && selectors
+                    .iter()
+                    .all(|selector| selector.matches(&other.meta.labels))
+        };
+        let owner = controller_of(pod).map(|owner| owner.uid);
+        let is_foreign = |other: &Object| {
+            !own_uids.contains(&other.meta.uid)
+                && !other.meta.is_deleting()
+                && controller_of(other).map(|owner| owner.uid) != owner
+        };
+        if !matches(pod) {
+            shortcoming = ZoneSpread::Unmatched;
+        } else if (cx.list(POD, Some(pod.meta.namespace))).any(|other| is_foreign(other) && matches(other)) {
+            shortcoming = ZoneSpread::Shared;
+        } else if pods::count_or(&constraint["maxSkew"], 1) >= count {
+            shortcoming = ZoneSpread::Skew;
+        } else {
+            kept.push(constraint.clone());
+        }
+    }
+    let terms = json_array(&repulsion[REQUIRED]).iter();
+    let terms = Vec::from_iter(terms.filter(|term| is_about_zones(cx, term, nodes)));
+    let has_rules = !kept.is_empty() || !terms.is_empty();
+    let rules = PodRules {
+        affinity: json!({ "podAntiAffinity": { REQUIRED: terms } }),
+        spread_constraints: kept.into(),
+        ..rules
+    };
+    (has_rules.then_some(rules), shortcoming)
+}
+
+/// Whether every zone that the pod can use refuses it once the `placed` pods are there.
+fn forbids_each_zone(
+    cx: &mut ReconcileContext<'_>,
+    (pod, rules): (&Object, PodRules),
+    placed: &[&Object],
+    nodes: &[&Object],
+) -> bool {
+    let rules = Arc::new(rules);
+    let with_pods = |cx: &ReconcileContext<'_>, node: &Object, pods: &[&Object]| {
+        Arc::new(NodeInfo {
+            node: cx.shared(node),
+            allocatable: None,
+            requested: Default::default(),
+            non_zero_requested: Default::default(),
+            pods: pods.iter().map(|pod| (cx.shared(pod), rules.clone())).collect(),
+        })
+    };
+    let empty = Vec::from_iter(nodes.iter().map(|node| with_pods(cx, node, &[])));
+    let (inclusions, mut refusing_zones) = (inclusions(cx, pod, &empty).0, Set::default());
+    for (index, node) in nodes.iter().enumerate() {
+        let is_usable = inclusions[index].matches_affinity && inclusions[index].tolerates_taints;
+        if !is_usable || refusing_zones.contains(&ZoneKey::of(node)) {
+            continue;
+        }
+        let mut infos = empty.clone();
+        infos[index] = with_pods(cx, node, placed);
+        let spread = PodTopologySpread::new(cx, (pod, &rules), (&infos, &inclusions), true);
+        let affinity = InterPodAffinity::new(cx, pod, &rules, &infos);
+        match spread.filter(&infos[index]).or(affinity.filter(&infos[index])) {
+            None => return false,
+            Some(FilterFailure::SpreadLabel) => {}
+            Some(_) => _ = refusing_zones.insert(ZoneKey::of(node)),
+        }
+    }
+    !refusing_zones.is_empty()
+}
