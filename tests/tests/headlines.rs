@@ -431,6 +431,7 @@ fn run_names_the_pod_that_tolerates_a_dead_node() {
     let scenario = replaced(&scenario, "    say: The node is switched off.\n", "");
     expect![[r#"
         Deployment default/agent: Down until w1 returns. Its Pods tolerate the taint without a time limit.
+        Failed Nodes are assumed to stay in the cluster. A managed cluster often removes them, which ends some outages after about three minutes, but does not move a disk to another zone.
         These results count working Pods, and say nothing about traffic or quorum. The real scheduler breaks ties at random, so it may put a Pod in another zone.
         Pod default/agent-59c66bc8dc-nlvm4 stays on its node: it is never evicted from Node w1, because it tolerates the NoExecute taint node.kubernetes.io/unreachable without tolerationSeconds."#]].assert_eq(&unfinished(&scenario));
 }

@@ -1,7 +1,7 @@
 //! Makes text from the input safe for terminals, shells and Markdown.
 
 /// Sanitizes `text` and escapes its Markdown syntax.
-pub(super) fn escape_markdown(text: &str) -> String {
+pub fn escape_markdown(text: &str) -> String {
     let mut escaped = String::with_capacity(text.len());
     for c in sanitize(text).chars() {
         if matches!(
@@ -37,7 +37,7 @@ pub fn shell_word(text: &str) -> String {
 }
 
 /// Quotes `text` for a POSIX shell unless it has only safe characters.
-pub(crate) fn shell_quote(text: &str) -> String {
+pub fn shell_quote(text: &str) -> String {
     let is_safe = |c: char| c.is_ascii_alphanumeric() || "-_./:@%+=,".contains(c);
     if !text.is_empty() && !text.starts_with('-') && text.chars().all(is_safe) {
         return text.to_owned();

@@ -35,6 +35,8 @@ pub use drains::describe_drains;
 pub(crate) use drains::{DrainReport, drain_reports};
 pub use dump_command::dump_command;
 pub use escape::sanitize;
+#[doc(hidden)]
+pub use escape::{escape_markdown, shell_quote};
 pub use forecaster::{Forecaster, Preparation, built_in_cluster};
 pub(crate) use gitops::describe_caveat as describe_gitops;
 pub use impact_report::impact_json;

@@ -170,6 +170,22 @@ pub enum NodeFeature {
     Count,
 }
 
+impl Assumption {
+    /// Whether it supplies Nodes of a special kind, and puts them into several zones.
+    pub fn is_about_pool(&self) -> bool {
+        match &self.subject {
+            Subject::Nodes(NodeFeature::Label(label)) => label
+                .split_once('=')
+                .is_some_and(|(key, _)| !key.ends_with("/region")),
+            Subject::Nodes(NodeFeature::Resource(name)) => {
+                !["cpu", "memory", "ephemeral-storage"].contains(&name.as_str())
+            }
+            Subject::Nodes(NodeFeature::Host(_)) => true,
+            _ => false,
+        }
+    }
+}
+
 impl ImportNote {
     /// Whether objects are missing from the cluster.
     pub fn is_missing_input(&self) -> bool {

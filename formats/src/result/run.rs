@@ -110,9 +110,10 @@ impl<'s> ScenarioRun<'s> {
             action => matches!(action, Action::Fault(Fault::Nodes(_))),
         });
         let mut survival = concerns_node.then(Survival::default);
-        survival
-            .iter_mut()
-            .for_each(|survival| survival.sample(&world, 0, Time::START));
+        if let Some(survival) = &mut survival {
+            survival.note_skipped_input(&scenario.notes);
+            survival.sample(&world, 0, Time::START);
+        }
         ScenarioRun {
             survival,
             schedule: options.schedule.unwrap_or(scenario.schedule),

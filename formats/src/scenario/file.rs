@@ -386,6 +386,7 @@ impl ScenarioFile {
             ScenarioField::StepByRequest(enabled) => self.config.set_step_by_request(enabled == Some(true)),
             ScenarioField::Controllers(names) => self.controllers = Some(names),
             ScenarioField::Snapshot(snapshot) => self.is_snapshot = snapshot == Some(true),
+            ScenarioField::Resume(resume) => self.config.set_resumes_at_once(resume == Some(true)),
             ScenarioField::Settle(settle) => self.should_settle = settle,
             ScenarioField::Authored(authored) => self.is_authored = authored == Some(true),
             ScenarioField::GeneratedNames(names) => self.replaced_names.extend(names),

@@ -45,6 +45,8 @@ pub(super) enum ScenarioField {
     Controllers(#[serde(with = "Controllers")] Vec<Keyword>),
     /// Whether the objects are a dump of a running cluster.
     Snapshot(#[serde(with = "OptionalBool")] Option<bool>),
+    /// Whether a dump follows the rules of an authored cluster from its first action on.
+    Resume(#[serde(with = "OptionalBool")] Option<bool>),
     /// Whether the objects are applied to an empty cluster in which all controllers run, as in a figure or a drawing.
     Authored(#[serde(with = "OptionalBool")] Option<bool>),
     /// Whether the controllers create missing objects, such as a Deployment's pods, before the scenario starts.

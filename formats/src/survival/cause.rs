@@ -1,5 +1,6 @@
 //! Why a workload lacks a working Pod.
 
+use super::Wait;
 use super::census::{Members, SIMULATED_KINDS, node_of};
 use super::nodes::{NodeState, NodeStates, is_ready};
 use kubeloupe_core::nodes::{Limiter, ZoneState, names_if_comparison_operators_enabled, tolerated_for};
@@ -20,6 +21,8 @@ pub enum Cause {
     Replaced,
     /// Its Pods were replaced after a toleration of this length.
     ReplacedAfter(Duration),
+    /// Its Pods were replaced, and had to wait longest for something other than a toleration.
+    Waited(Wait, Duration),
     /// This Pod stayed Terminating until something else removed it.
     Removed(String),
     Returned,
@@ -60,7 +63,7 @@ impl Cause {
     }
 
     /// Whether no timer ends it.
-    pub(super) fn can_last(&self) -> bool {
+    pub fn can_last(&self) -> bool {
         *self > Cause::Noticing
     }
 

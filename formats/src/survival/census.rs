@@ -63,11 +63,16 @@ pub(super) fn workload_of<'w>(world: &'w World, pod: &Object) -> (WorkloadId, Op
     deployment.unwrap_or(direct)
 }
 
-/// `None` if the cluster has more than `max_pods` Pods.
-pub(super) fn take(world: &World, max_pods: usize) -> Option<Map<WorkloadId, Members<'_>>> {
+pub(super) fn pods(world: &World) -> impl Iterator<Item = &Object> {
+    let kind = world.cluster().kind_named(POD);
+    kind.into_iter()
+        .flat_map(|kind| world.api().of_kind(kind))
+        .map(|pod| &**pod)
+}
+
+pub(super) fn take(world: &World) -> Map<WorkloadId, Members<'_>> {
     let (mut census, mut ids) = (Map::<WorkloadId, Members<'_>>::default(), Map::default());
-    for (count, pod) in world.api().of_kind(world.cluster().kind_named(POD)?).enumerate() {
-        (count < max_pods).then_some(())?;
+    for pod in pods(world) {
         let uid = controller_of(pod).map_or(pod.meta.uid, |owner| owner.uid);
         let (id, owner) = *ids.entry(uid).or_insert_with(|| workload_of(world, pod));
         census
@@ -80,7 +85,7 @@ pub(super) fn take(world: &World, max_pods: usize) -> Option<Map<WorkloadId, Mem
             .pods
             .push(pod);
     }
-    Some(census)
+    census
 }
 
 impl<'w> Members<'w> {
@@ -101,6 +106,13 @@ impl<'w> Members<'w> {
             owner: owner.map(|owner| &**owner),
             pods: Vec::new(),
         }
+    }
+
+    /// It changes whenever the workload or one of its Pods is written.
+    pub(super) fn version(&self) -> (usize, u64) {
+        let objects = self.pods.iter().copied().chain(self.owner);
+        let versions = objects.map(|object| object.meta.resource_version);
+        (self.pods.len(), versions.fold(0, u64::wrapping_add))
     }
 
     pub(super) fn is_incomplete(&self, world: &World) -> bool {

@@ -5,24 +5,33 @@
 
 mod cause;
 mod census;
+mod counts;
 mod nodes;
 mod text;
+mod unknown;
 mod unstarted;
+mod wait;
 
 pub use cause::Cause;
+pub use counts::{format_rounded_wait, round_wait};
 pub use nodes::{Disruption, NodeState};
-pub use text::{Severity, Verdict, WorkloadReport, format_wait};
-pub use unstarted::describe_unstarted;
+pub use text::{Severity, Verdict, WorkloadReport, describe_kept_nodes, describe_too_large, format_wait};
+pub use unknown::{Unknown, UnknownReason};
+pub use unstarted::{Unstarted, describe_unstarted, find_unstarted};
+pub use wait::Wait;
 
+use crate::dump::Note;
+use crate::reference::ObjectRef;
 use census::{Members, WorkloadId};
-use kubeloupe_core::Map;
 use kubeloupe_core::nodes::NodeEffect;
-use kubeloupe_core::object::{Name, Object, Time};
-use kubeloupe_core::sim::{Action, Effect, World};
+use kubeloupe_core::object::{Facts, Name, Object, ObjectKey, Time};
+use kubeloupe_core::sim::{Action, Agent, Effect, World};
+use kubeloupe_core::workloads::is_active;
+use kubeloupe_core::{Map, Set};
 use nodes::NodeStates;
 
-/// The workloads of a larger cluster are not followed.
-const MAX_PODS: usize = 2_000;
+/// The workloads of a cluster that starts with more Pods are not followed.
+pub const MAX_PODS: usize = 2_000;
 
 #[derive(Clone, Debug, Default)]
 pub struct Survival {
@@ -34,8 +43,11 @@ pub struct Survival {
     indexes: Map<WorkloadId, usize>,
     nodes: NodeStates,
     is_current: bool,
-    /// Whether only the node controllers' own state has changed since the last sample.
-    are_objects_current: bool,
+    /// Whether something has happened since the last sample that can change any workload's state.
+    concerns_all: bool,
+    /// The Pods that the scheduler or a kubelet has tried to start since then.
+    retried_pods: Set<ObjectKey>,
+    unknowns: Vec<Unknown>,
     is_too_large: bool,
 }
 
@@ -53,6 +65,21 @@ pub struct Workload {
     lost_node: Option<Name>,
     /// Whether a zonal volume has kept a Pod Pending, and whether Pods on two nodes have used one.
     volume_use: [bool; 2],
+    /// Where all its Pods were when it first went down.
+    exposure: Option<Exposure>,
+    /// The wait in which the last of its Pods on failed nodes is.
+    wait: Option<Cause>,
+    /// The [`Members::version`] at the last sample, and whether that sample found the same state as the one before.
+    version: Option<(usize, u64)>,
+    is_settled: bool,
+}
+
+/// The failed zone or node that had all Pods of a workload.
+#[derive(Clone, Debug)]
+struct Exposure {
+    place: String,
+    is_zone: bool,
+    is_only_pod: bool,
 }
 
 #[derive(Clone, Debug)]
@@ -84,12 +111,13 @@ impl WorkloadState {
 }
 
 impl Survival {
+    /// Adds the workloads that were skipped while the input was read.
+    pub fn note_skipped_input(&mut self, notes: &[Note]) {
+        self.unknowns.extend(Unknown::of_notes(notes));
+    }
+
     /// Call this after each step.
     pub fn observe(&mut self, action: &Action, effects: &[Effect]) {
-        self.are_objects_current &= !matches!(action, Action::Client(_) | Action::Fault(_) | Action::Wake(_))
-            && !effects
-                .iter()
-                .any(|effect| matches!(effect, Effect::Written { .. }));
         let is_decision = |effect: &Effect| {
             matches!(
                 effect,
@@ -101,7 +129,14 @@ impl Survival {
                 }
             )
         };
-        self.is_current &= self.are_objects_current && !effects.iter().any(is_decision);
+        let is_write = |effect: &Effect| matches!(effect, Effect::Written { after, .. } if !matches!(after.facts, Facts::Lease(_)));
+        if let Action::Wake(Agent::PodStart(pod)) = action {
+            self.retried_pods.insert(*pod);
+        }
+        self.concerns_all |=
+            matches!(action, Action::Client(_) | Action::Fault(_)) || effects.iter().any(is_decision);
+        self.is_current &=
+            !self.concerns_all && !matches!(action, Action::Wake(_)) && !effects.iter().any(is_write);
     }
 
     /// Reads the state after `position` steps. Call this at the start, and at least for the last step of each time.
@@ -111,14 +146,17 @@ impl Survival {
         {
             return;
         }
-        let Some(mut census) = census::take(world, MAX_PODS) else {
-            *self = Survival {
-                is_too_large: true,
-                ..Survival::default()
-            };
+        // Replacements do not count, so the limit cannot be reached by a failure.
+        self.is_too_large = self.workloads.is_empty() && census::pods(world).nth(MAX_PODS).is_some();
+        if self.is_too_large {
             return;
-        };
-        self.nodes.update(world, (position, time), &mut self.disruptions);
+        }
+        let (mut census, was_undisturbed) = (census::take(world), self.disruptions.is_empty());
+        let have_nodes_changed = self.nodes.update(world, (position, time), &mut self.disruptions);
+        let concerns_all = std::mem::take(&mut self.concerns_all) || have_nodes_changed;
+        if was_undisturbed && !self.disruptions.is_empty() {
+            self.unknowns.extend(Unknown::of_world(world));
+        }
         for &id in census.keys() {
             if *self.indexes.entry(id).or_insert(self.workloads.len()) == self.workloads.len() {
                 let [kind, namespace, name] = id.map(|name| world.cluster().names.text(name).to_owned());
@@ -130,7 +168,7 @@ impl Survival {
                 });
             }
         }
-        let mut wait = None;
+        let retried_pods = std::mem::take(&mut self.retried_pods);
         for (&id, &index) in self.indexes.iter() {
             let (workload, members) = (
                 &mut self.workloads[index],
@@ -138,14 +176,14 @@ impl Survival {
                     .entry(id)
                     .or_insert_with(|| Members::without_pods(world, id)),
             );
-            let state = workload.next_state(
-                world,
-                time,
-                &self.nodes,
-                members,
-                self.are_objects_current,
-                &mut wait,
-            );
+            let is_unchanged = workload.version.replace(members.version()) == workload.version
+                && !concerns_all
+                && !members.pods.iter().any(|pod| retried_pods.contains(&pod.key()));
+            if is_unchanged && workload.is_settled {
+                continue;
+            }
+            let state = workload.next_state(world, time, &self.nodes, members, is_unchanged);
+            workload.is_settled = workload.samples.last().is_some_and(|last| last.state == state);
             if self.disruptions.is_empty() {
                 (workload.samples, workload.lost_node) = (Vec::new(), None);
             }
@@ -157,10 +195,10 @@ impl Survival {
                 });
             }
         }
+        let wait = longest_wait(self.workloads.iter().filter_map(|workload| workload.wait.clone()));
         if self.waits.last().map_or(&None, |last| &last.2) != &wait {
             self.waits.push((position, time, wait));
         }
-        self.are_objects_current = true;
     }
 
     /// The index of a Pod's workload, once that has been sampled.
@@ -170,33 +208,23 @@ impl Survival {
     }
 }
 
+/// Of these waits between a failure and an eviction, the one that ends last.
+fn longest_wait(waits: impl Iterator<Item = Cause>) -> Option<Cause> {
+    waits.max_by_key(|wait| (*wait == Cause::Noticing, wait.clone()))
+}
+
 impl Workload {
     /// The samples up to `position`.
     pub fn past(&self, position: usize) -> &[Sample] {
         &self.samples[..self.samples.partition_point(|sample| sample.position <= position)]
     }
 
-    /// What the replacements that complete the workload at `time` had to wait for last.
-    fn cause_of_replacement(&self, time: Time) -> Cause {
-        for sample in self
-            .samples
-            .iter()
-            .rev()
-            .take_while(|sample| sample.state.is_short())
-        {
-            match &sample.state.cause {
-                Cause::Terminating(pod) => return Cause::Removed(pod.clone()),
-                &Cause::Toleration(duration) if time - sample.time >= duration => {
-                    return Cause::ReplacedAfter(duration);
-                }
-                cause if cause.can_last() => break,
-                _ => {}
-            }
-        }
-        Cause::Replaced
+    /// Whether the reference names this workload.
+    pub fn is(&self, object: &ObjectRef) -> bool {
+        (&self.kind, &self.namespace, &self.name) == (&object.kind, &object.namespace, &object.name)
     }
 
-    /// Also raises `wait` to that of its Pods.
+    /// `is_unchanged` says that neither its objects nor the nodes have changed since the last sample.
     fn next_state(
         &mut self,
         world: &World,
@@ -204,7 +232,6 @@ impl Workload {
         nodes: &NodeStates,
         members: &Members<'_>,
         is_unchanged: bool,
-        wait: &mut Option<Cause>,
     ) -> WorkloadState {
         let previous = self.samples.last().map(|sample| &sample.state);
         let (working, others): (Vec<&Object>, Vec<&Object>) =
@@ -228,8 +255,34 @@ impl Workload {
             .iter()
             .find(is_lost)
             .map(|pod| pod.1)
-            .or(self.lost_node);
+            .or(self.lost_node)
+            .or_else(|| {
+                let is_lost = |pod: &&&Object| {
+                    pods.len() < wanted
+                        && nodes.state(census::node_of(pod)) == NodeState::Down
+                        && is_active(pod)
+                        && world.is_starting(pod)
+                };
+                others.iter().find(is_lost).map(|pod| census::node_of(pod))
+            });
+        if pods.is_empty() && previous.is_some_and(|state| !state.is_affected) {
+            self.exposure = self.lost_node.and_then(|node| {
+                let place = nodes.failed_place(world, node)?;
+                let mut places = self
+                    .working_pods
+                    .iter()
+                    .map(|pod| nodes.failed_place(world, pod.1));
+                places
+                    .all(|other| other.as_ref() == Some(&place))
+                    .then(|| Exposure {
+                        is_zone: place == nodes.zone(node),
+                        is_only_pod: wanted == 1,
+                        place,
+                    })
+            });
+        }
 
+        self.wait = None;
         let cause = if pods.len() < wanted && members.is_failed_job(world) {
             Cause::JobFailed
         } else if pods.len() < wanted
@@ -247,10 +300,7 @@ impl Workload {
                     .iter()
                     .map(|pod| (Cause::of_pod(world, nodes, members, &self.kind, pod), *pod)),
             );
-            let waits = causes.iter().map(|entry| entry.0.clone()).filter(Cause::is_wait);
-            *wait = waits
-                .chain(wait.take())
-                .max_by_key(|wait| (*wait == Cause::Noticing, wait.clone()));
+            self.wait = longest_wait(causes.iter().map(|entry| entry.0.clone()).filter(Cause::is_wait));
             match (
                 causes.into_iter().max_by(|one, other| one.0.cmp(&other.0)),
                 previous,
@@ -300,7 +350,7 @@ impl Workload {
                 {
                     Cause::Returned
                 }
-                _ => self.cause_of_replacement(time),
+                _ => wait::cause_of_replacement(&self.samples, time),
             }
         } else {
             nodes

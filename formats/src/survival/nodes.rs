@@ -51,13 +51,14 @@ pub(super) fn is_ready(node: &NodeFacts) -> bool {
 }
 
 impl NodeStates {
+    /// Returns whether a node has changed in more than its heartbeat.
     pub(super) fn update(
         &mut self,
         world: &World,
         (position, time): (usize, Time),
         disruptions: &mut Vec<Disruption>,
-    ) {
-        let names = &world.cluster().names;
+    ) -> bool {
+        let (names, mut has_changed) = (&world.cluster().names, false);
         let earlier = Vec::from_iter(
             self.0
                 .values_mut()
@@ -83,6 +84,11 @@ impl NodeStates {
                 () => NodeState::Healthy,
             };
             let (zone_key, known) = (ZoneKey::of(object), self.get(object.meta.name));
+            has_changed |= known.is_none_or(|known| {
+                known.zone_key != zone_key
+                    || known.facts.taints != facts.taints
+                    || is_ready(&known.facts) != is_ready(facts)
+            });
             let node = Node {
                 facts: facts.clone(),
                 zone: names.text(zone_key.zone).to_owned(),
@@ -98,6 +104,7 @@ impl NodeStates {
             .zip(self.0.values_mut())
             .zip(earlier)
         {
+            has_changed |= old != node.state;
             let state = match (old, node.state) {
                 (old, new) if old == new => continue,
                 // A node that has returned needs a moment to become ready.
@@ -134,6 +141,7 @@ impl NodeStates {
                 _ => is_zone.then(|| zone.to_owned()),
             };
         }
+        has_changed
     }
 
     pub(super) fn get(&self, node: Name) -> Option<&Node> {

@@ -1,6 +1,6 @@
 //! Judges each workload, and puts the result and its cause into words.
 
-use super::{Cause, Disruption, NodeState, Sample, Survival, Workload, WorkloadState};
+use super::{Cause, Disruption, NodeState, Sample, Survival, Unknown, Wait, Workload, WorkloadState};
 use crate::text::Lang;
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_core::sorted::sort_by_key;
@@ -9,6 +9,8 @@ use std::cmp::Reverse;
 
 /// A sentence names at most this many workloads.
 const MAX_NAMES: usize = 3;
+/// The notes name at most this many objects whose results are unknown.
+const MAX_UNKNOWNS: usize = 20;
 
 /// The worst comes first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -79,6 +81,16 @@ pub fn format_wait(lang: Lang, duration: Duration) -> String {
     )
 }
 
+/// States the assumption that nothing removes failed Nodes.
+pub fn describe_kept_nodes(lang: Lang) -> String {
+    tr!(lang, survival_kept_nodes).to_owned()
+}
+
+/// Says that the cluster has too many Pods, and how to ask about fewer.
+pub fn describe_too_large(lang: Lang) -> String {
+    tr!(lang, survival_too_large, max = super::MAX_PODS)
+}
+
 impl Severity {
     pub fn id(self) -> &'static str {
         [
@@ -102,6 +114,12 @@ impl Cause {
             Cause::NoneWanted => ("none-wanted", ""),
             Cause::Replaced => ("replaced", "drain"),
             Cause::ReplacedAfter(_) => ("replaced-after", "heartbeats#case-faster-failover"),
+            Cause::Waited(Wait::Noticing | Wait::Toleration, _) => {
+                ("replaced-after", "heartbeats#case-faster-failover")
+            }
+            Cause::Waited(Wait::Gate, _) => ("replaced-after", "zones"),
+            Cause::Waited(Wait::Detach, _) => ("replaced-after", "dead-node"),
+            Cause::Waited(Wait::Start, _) => ("replaced", "drain"),
             Cause::Removed(_) => ("removed", "dead-node#case-terminating"),
             Cause::Returned => ("returned", "recovery"),
             Cause::NotMovedBack(_) => ("not-moved-back", "zone-failure#case-not-moved-back"),
@@ -147,6 +165,7 @@ impl Cause {
 
     pub fn describe(&self, lang: Lang) -> String {
         let detail = match self {
+            &Cause::Waited(wait, length) => return describe_wait(wait, length, lang),
             Cause::OneZone(name)
             | Cause::NotMovedBack(name)
             | Cause::Pending(_, name)
@@ -162,6 +181,15 @@ impl Cause {
         };
         tr!(lang, survival_cause, cause = cause, detail = detail)
     }
+}
+
+fn describe_wait(wait: Wait, length: Duration, lang: Lang) -> String {
+    tr!(
+        lang,
+        survival_wait,
+        wait = wait.id(),
+        time = format_wait(lang, length)
+    )
 }
 
 impl Disruption {
@@ -186,8 +214,33 @@ impl Disruption {
 }
 
 impl Verdict<'_> {
+    /// For how long it has had no working Pod.
+    pub fn down_for(&self) -> Duration {
+        self.down_for
+    }
+
+    /// The cause. After an outage, it first names the place that had all the workload's Pods.
+    pub fn cause(&self, lang: Lang) -> String {
+        let is_one_outage = self.severity == Severity::Interrupted && self.outage_count <= 1;
+        let Some(exposure) = self.workload.exposure.as_ref().filter(|_| is_one_outage) else {
+            return self.state.cause.describe(lang);
+        };
+        let cause = match &self.state.cause {
+            &Cause::ReplacedAfter(length) => describe_wait(Wait::Toleration, length, lang),
+            cause => cause.describe(lang),
+        };
+        tr!(
+            lang,
+            survival_exposure,
+            is_only_pod = exposure.is_only_pod,
+            is_zone = exposure.is_zone,
+            place = &exposure.place,
+            cause = cause
+        )
+    }
+
     /// Selects the messages of the result.
-    fn form(&self) -> &'static str {
+    pub(super) fn form(&self) -> &'static str {
         let needs_node = matches!(
             self.state.cause,
             Cause::Terminating(_)
@@ -281,7 +334,7 @@ impl Verdict<'_> {
             survival_sentence,
             workload = self.subject(),
             result = self.result(lang),
-            cause = self.state.cause.describe(lang)
+            cause = self.cause(lang)
         )
     }
 
@@ -463,12 +516,53 @@ impl Survival {
 
     /// What the results assume, and what they leave out.
     pub fn notes(&self, lang: Lang) -> Vec<String> {
-        let mut notes = self.assumptions(usize::MAX, lang);
+        let (mut notes, verdicts) = (
+            self.assumptions(usize::MAX, lang),
+            self.verdicts(usize::MAX, Time::START),
+        );
+        let unknowns = self.unknowns(&verdicts);
+        notes.extend(
+            unknowns
+                .iter()
+                .take(MAX_UNKNOWNS)
+                .map(|unknown| unknown.sentence(lang)),
+        );
+        let count = unknowns.len().saturating_sub(MAX_UNKNOWNS);
+        notes.extend((count > 0).then(|| tr!(lang, survival_more_unknown, count = count)));
+        let needs_nodes = |verdict: &Verdict<'_>| {
+            verdict.is_lasting && verdict.state.failed_place.is_some() && verdict.state.cause != Cause::Daemon
+        };
+        notes.extend(
+            verdicts
+                .iter()
+                .any(needs_nodes)
+                .then(|| describe_kept_nodes(lang)),
+        );
         if self.is_too_large {
-            notes.push(tr!(lang, survival_too_large, max = super::MAX_PODS));
+            notes.push(describe_too_large(lang));
         } else if self.summary(Time::START, lang).is_some() {
             notes.push(tr!(lang, survival_scope).to_owned());
         }
         notes
+    }
+
+    /// What the input cannot decide, once a node has failed. A disk makes no difference to a workload that has lost no
+    /// Pod, or that stays down anyway.
+    pub(super) fn unknowns(&self, verdicts: &[Verdict<'_>]) -> Vec<&Unknown> {
+        let has_failure = self
+            .disruptions
+            .iter()
+            .any(|disruption| disruption.state == NodeState::Down);
+        let matters = |unknown: &&Unknown| {
+            let verdict = verdicts
+                .iter()
+                .find(|verdict| verdict.workload.is(&unknown.object));
+            verdict.is_none_or(|verdict| verdict.state.is_affected && verdict.severity != Severity::Down)
+        };
+        self.unknowns
+            .iter()
+            .filter(|_| has_failure)
+            .filter(matters)
+            .collect()
     }
 }

@@ -1,8 +1,8 @@
 //! Says which workloads lack ready Pods before anything has happened.
 
+use super::Cause;
 use super::census::{self, Members, node_of};
 use super::nodes::NodeStates;
-use super::{Cause, MAX_PODS};
 use crate::catalogue::Lang;
 use crate::reference::ObjectRef;
 use kubeloupe_core::controllers::is_healthy;
@@ -13,19 +13,28 @@ use kubeloupe_core::sim::World;
 /// Finding a cause copies the world.
 const MAX_DESCRIBED: usize = 20;
 
-/// One note for each Deployment, StatefulSet and DaemonSet that is incomplete in the first state of a cluster.
-pub fn describe_unstarted(world: &World, lang: Lang) -> Vec<String> {
-    let (cluster, Some(mut census)) = (world.cluster(), census::take(world, MAX_PODS)) else {
-        return Vec::new();
-    };
+/// A Deployment, StatefulSet or DaemonSet that lacks ready Pods.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Unstarted {
+    pub object: ObjectRef,
+    pub ready: usize,
+    pub wanted: usize,
+    /// [`Cause::NotCreated`], [`Cause::Starting`] for a Pod that has what it needs, or else why a Pod is Pending.
+    pub cause: Cause,
+}
+
+/// The workloads that are incomplete in this state of a cluster.
+pub fn find_unstarted(world: &World) -> impl Iterator<Item = Unstarted> {
+    let (cluster, mut census) = (world.cluster(), census::take(world));
     let kinds = [DEPLOYMENT, STATEFUL_SET, DAEMON_SET]
         .into_iter()
         .filter_map(|kind| cluster.kind_named(kind));
     // An idle workload has a note of its own.
     let workloads = kinds
         .flat_map(|kind| world.api().of_kind(kind))
-        .filter(|workload| workload.facts != Facts::None);
-    let notes = workloads.filter_map(|workload| {
+        .filter(|workload| workload.facts != Facts::None || world.is_filtered(workload));
+    workloads.filter_map(move |workload| {
         let id = [
             cluster.kinds.get(workload.kind).kind,
             workload.meta.namespace,
@@ -40,26 +49,39 @@ pub fn describe_unstarted(world: &World, lang: Lang) -> Vec<String> {
         );
         (ready < wanted).then_some(())?;
         let cause = match members.pods.iter().find(|pod| !is_healthy(pod)) {
-            None => tr!(lang, unstarted_not_created).to_owned(),
+            None => Cause::NotCreated,
             Some(pod)
                 if node_of(pod) != Name::EMPTY && world.missing_requirements(&[pod.key()]) == [None] =>
             {
-                tr!(lang, unstarted_containers).to_owned()
+                Cause::Starting
             }
-            Some(pod) => {
-                let cause = Cause::of_pending_pod(world, &NodeStates::default(), pod);
-                tr!(lang, unstarted_pending, cause = cause.describe(lang))
-            }
+            Some(pod) => Cause::of_pending_pod(world, &NodeStates::default(), pod),
         };
-        let object = ObjectRef::of(cluster, workload).to_string();
-        Some(tr!(
+        Some(Unstarted {
+            object: ObjectRef::of(cluster, workload),
+            ready,
+            wanted,
+            cause,
+        })
+    })
+}
+
+/// One note for each workload that is incomplete in the first state of a cluster.
+pub fn describe_unstarted(world: &World, lang: Lang) -> Vec<String> {
+    let notes = find_unstarted(world).take(MAX_DESCRIBED).map(|workload| {
+        let cause = match workload.cause {
+            Cause::NotCreated => tr!(lang, unstarted_not_created).to_owned(),
+            Cause::Starting => tr!(lang, unstarted_containers).to_owned(),
+            cause => tr!(lang, unstarted_pending, cause = cause.describe(lang)),
+        };
+        tr!(
             lang,
             unstarted_workload,
-            object = object,
-            ready = ready,
-            wanted = wanted,
+            object = workload.object.to_string(),
+            ready = workload.ready,
+            wanted = workload.wanted,
             cause = cause
-        ))
+        )
     });
-    notes.take(MAX_DESCRIBED).collect()
+    notes.collect()
 }

@@ -116,7 +116,61 @@ survival_volume_note = { $shared ->
     [yes] A real cloud disk stays attached to the node of its old Pod, which is not simulated, so { $names } may stay down for longer.
    *[no] For { $names }, a ReadWriteOnce volume is assumed to stay in the zone of its first Pod, as a cloud disk does.
     }
-survival_too_large = The cluster has more than { $max } Pods, so its workloads get no results of their own.
+survival_too_large = The cluster has more than { $max } Pods, so its workloads get no results of their own. To ask about fewer, open the manifests of one application, or dump one namespace: `kubectl get all,pvc,pv,nodes -n NAMESPACE -o json`.
 survival_scope = These results count working Pods, and say nothing about traffic or quorum. The real scheduler breaks ties at random, so it may put a Pod in another zone.
 survival_gate_race = In a real cluster, one failed node usually passes the gate before it closes. Which one is a race, and only its Pods are evicted.
 survival_only_luck = no Pod is lost, but only luck spares { $names }
+survival_wait = { $wait ->
+    [noticing] Noticing the failure took { $time }.
+    [gate] The wait at the gate took { $time }.
+    [toleration] The toleration took { $time }.
+    [detach] Detaching its disk took { $time }.
+   *[start] Starting a replacement took { $time }.
+    }
+survival_exposure = { $is_only_pod ->
+    [yes] Its only Pod was
+   *[no] All its Pods were
+    } { $is_zone ->
+    [yes] in
+   *[no] on
+    } { $place }. { $cause }
+survival_kept_nodes = Failed Nodes are assumed to stay in the cluster. A managed cluster often removes them, which ends some outages after about three minutes, but does not move a disk to another zone.
+survival_unknown = Cannot tell for { $object }. { $reason }
+survival_unknown_reason = { $reason ->
+    [operator] An operator may create Pods for { $count ->
+        [1] it.
+       *[other] them.
+        }
+    [operator-pods] An operator controls the Pods, and is not simulated.
+    [skipped] { $count ->
+        [1] It has a mistake, so it is not simulated.
+       *[other] They have mistakes, so they are not simulated.
+        }
+    [unreadable] A part of the input could not be read, and may have workloads.
+    [unrendered] Some of the files must be rendered first, and may add or change workloads.
+    [incomplete] The dump lacks the spec or some of the Pods.
+    [assumed-claim] The files lack the claim { $claim }, whose disk may be in one zone.
+    [missing-claim] The dump lacks the claim { $claim }, whose disk may be in one zone.
+    [missing-volume] The dump lacks the volume of the claim { $claim }, which may be in one zone.
+   *[no-zone] A Pod is on a Node that has no zone label.
+    }
+survival_more_unknown = Cannot tell for { $count } more.
+survival_about = { $unit ->
+    [seconds] about { $count } seconds
+   *[minutes] about { $count } minutes
+    }
+survival_workloads = { $count ->
+    [1] 1 workload
+   *[other] { $count } workloads
+    }
+survival_others = { $count }
+survival_count = { $result ->
+    [down] { $subject } down
+    [degraded] { $subject } short of Pods
+    [interrupted] { $subject } down for { $time }
+    [up-to] { $subject } down for up to { $time }
+    [stayed-up] { $subject } stayed up
+    [unready] { $subject } not ready before
+    [lucky] { $subject } spared only by luck
+   *[unknown] cannot tell for { $subject }
+    }

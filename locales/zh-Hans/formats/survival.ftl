@@ -111,7 +111,49 @@ survival_volume_note = { $shared ->
     [yes] 真实的云盘会继续挂接在旧 Pod 所在的节点上，这一点没有模拟，因此 { $names } 可能中断更久。
    *[no] 对于 { $names }，这里假定 ReadWriteOnce 卷像云盘一样，留在其第一个 Pod 所在的可用区。
     }
-survival_too_large = 集群的 Pod 超过 { $max } 个，因此不给出各工作负载的结果。
+survival_too_large = 集群的 Pod 超过 { $max } 个，因此不给出各工作负载的结果。要缩小范围，请打开单个应用的清单，或只转储一个命名空间：`kubectl get all,pvc,pv,nodes -n NAMESPACE -o json`。
 survival_scope = 这些结果只统计正常工作的 Pod，不涉及流量或法定人数。真实的调度器在得分相同时随机选择，因此可能把 Pod 放到别的可用区。
 survival_gate_race = 在真实集群中，通常会有一个故障节点在闸门关闭前通过。具体是哪一个取决于竞态，只有它上面的 Pod 会被驱逐。
 survival_only_luck = 没有损失 Pod，但 { $names } 只是侥幸未受影响
+survival_wait = { $wait ->
+    [noticing] 发现故障用了 { $time }。
+    [gate] 在闸门前等待了 { $time }。
+    [toleration] 容忍期用了 { $time }。
+    [detach] 分离它的磁盘用了 { $time }。
+   *[start] 启动替代的 Pod 用了 { $time }。
+    }
+survival_exposure = { $is_only_pod ->
+    [yes] 它唯一的 Pod 位于
+   *[no] 它的 Pod 全部位于
+    } { $place }。{ $cause }
+survival_kept_nodes = 这里假定故障的 Node 会留在集群中。托管集群通常会移除它们，一些中断因此会在约三分钟后结束，但磁盘不会转移到其他可用区。
+survival_unknown = 无法判断 { $object } 的结果。{ $reason }
+survival_unknown_reason = { $reason ->
+    [operator] Operator 可能会为其创建 Pod。
+    [operator-pods] 这些 Pod 由 Operator 控制，而 Operator 没有被模拟。
+    [skipped] 其清单有错误，因此没有被模拟。
+    [unreadable] 部分输入无法读取，其中可能有工作负载。
+    [unrendered] 部分文件需要先渲染，它们可能会添加或修改工作负载。
+    [incomplete] 转储中缺少 spec 或部分 Pod。
+    [assumed-claim] 文件中缺少申领 { $claim }，它的磁盘可能只属于一个可用区。
+    [missing-claim] 转储中缺少申领 { $claim }，它的磁盘可能只属于一个可用区。
+    [missing-volume] 转储中缺少申领 { $claim } 的卷，它可能只属于一个可用区。
+   *[no-zone] 有 Pod 位于没有可用区标签的 Node 上。
+    }
+survival_more_unknown = 另有 { $count } 个无法判断。
+survival_about = { $unit ->
+    [seconds] 约 { $count } 秒
+   *[minutes] 约 { $count } 分钟
+    }
+survival_workloads = { $count } 个工作负载
+survival_others = { $count } 个
+survival_count = { $result ->
+    [down] { $subject }中断
+    [degraded] { $subject }缺少 Pod
+    [interrupted] { $subject }中断{ $time }
+    [up-to] { $subject }最多中断{ $time }
+    [stayed-up] { $subject }未中断
+    [unready] { $subject }此前就未就绪
+    [lucky] { $subject }只是侥幸未受影响
+   *[unknown] { $subject }无法判断
+    }

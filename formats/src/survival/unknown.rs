@@ -1,0 +1,275 @@
+//! Finds what the input cannot decide about the failure of nodes.
+
+use super::census::{self, Members, SIMULATED_KINDS};
+use crate::dump::Note;
+use crate::imported::{Defect, ImportNote};
+use crate::reference::ObjectRef;
+use crate::text::Lang;
+use kubeloupe_core::Set;
+use kubeloupe_core::controllers::kinds::{CLAIM, CRD, DAEMON_SET, DEPLOYMENT, POD, STATEFUL_SET, VOLUME};
+use kubeloupe_core::controllers::{ADD_ON_KINDS, ROUTE_KINDS, built_in_effect};
+use kubeloupe_core::object::{Facts, Name, Object, ObjectKey};
+use kubeloupe_core::sim::World;
+use kubeloupe_core::workloads::{controller_of, is_active};
+
+/// Custom kinds that only configure other objects, beside the routes and the harmless kinds of add-ons. Each group has
+/// its kinds, separated by spaces. An empty list stands for all of them.
+const CONFIGURATION_KINDS: [(&str, &str); 18] = [
+    ("autoscaling.k8s.io", ""),
+    ("bitnami.com", "SealedSecret"),
+    ("cilium.io", "CiliumNetworkPolicy CiliumClusterwideNetworkPolicy"),
+    ("cloud.google.com", "BackendConfig"),
+    ("elbv2.k8s.aws", ""),
+    (
+        "gateway.networking.k8s.io",
+        "GatewayClass ReferenceGrant BackendTLSPolicy",
+    ),
+    ("karpenter.k8s.aws", ""),
+    ("karpenter.sh", ""),
+    (
+        "keda.sh",
+        "ScaledObject TriggerAuthentication ClusterTriggerAuthentication",
+    ),
+    (
+        "metallb.io",
+        "IPAddressPool L2Advertisement BGPAdvertisement BGPPeer",
+    ),
+    ("monitoring.googleapis.com", "PodMonitoring ClusterPodMonitoring"),
+    ("networking.gke.io", "ManagedCertificate FrontendConfig"),
+    ("networking.istio.io", ""),
+    ("secrets-store.csi.x-k8s.io", ""),
+    ("security.istio.io", ""),
+    ("snapshot.storage.k8s.io", ""),
+    ("traefik.containo.us", ""),
+    ("traefik.io", ""),
+];
+
+/// An object whose result cannot be told from the input.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Unknown {
+    /// It is empty if the input does not even name the object.
+    pub object: ObjectRef,
+    /// The API group of a custom resource.
+    pub group: String,
+    pub reason: UnknownReason,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum UnknownReason {
+    /// An operator may create Pods for it.
+    Operator,
+    /// An operator controls its Pods.
+    OperatorPods,
+    /// It has a mistake, and is not simulated.
+    Skipped,
+    /// A part of the input could not be read.
+    Unreadable,
+    /// The files must be rendered by another tool.
+    Unrendered,
+    /// The dump lacks its spec or some of its Pods.
+    Incomplete,
+    /// These hold the name of a claim.
+    AssumedClaim(String),
+    MissingClaim(String),
+    MissingVolume(String),
+    /// One of its Pods is on a Node without a zone.
+    NoZone,
+}
+
+impl UnknownReason {
+    pub fn id(&self) -> &'static str {
+        match self {
+            Self::Operator => "operator",
+            Self::OperatorPods => "operator-pods",
+            Self::Skipped => "skipped",
+            Self::Unreadable => "unreadable",
+            Self::Unrendered => "unrendered",
+            Self::Incomplete => "incomplete",
+            Self::AssumedClaim(_) => "assumed-claim",
+            Self::MissingClaim(_) => "missing-claim",
+            Self::MissingVolume(_) => "missing-volume",
+            Self::NoZone => "no-zone",
+        }
+    }
+
+    /// `count` is the number of objects that the sentence is about.
+    pub fn describe(&self, count: usize, lang: Lang) -> String {
+        let claim = match self {
+            Self::AssumedClaim(name) | Self::MissingClaim(name) | Self::MissingVolume(name) => name,
+            _ => "",
+        };
+        tr!(
+            lang,
+            survival_unknown_reason,
+            reason = self.id(),
+            claim = claim,
+            count = count
+        )
+    }
+}
+
+impl Unknown {
+    fn new(object: ObjectRef, reason: UnknownReason) -> Self {
+        Unknown {
+            object,
+            group: String::new(),
+            reason,
+        }
+    }
+
+    /// The workloads that were skipped while the input was read, and the parts of it that may have had some.
+    pub fn of_notes(notes: &[Note]) -> Vec<Self> {
+        let unknowns = notes.iter().filter_map(|note| match note.imported() {
+            Some(ImportNote::Skipped { object, cause, .. }) => {
+                let kind = match &cause {
+                    Defect::UnknownKind(Some(meant)) => meant.rsplit(' ').next(),
+                    _ => object.split(' ').next(),
+                }?;
+                let has_pods = SIMULATED_KINDS.iter().chain([&POD]).any(|known| known.1 == kind);
+                (has_pods || built_in_effect(kind).is_none()).then(|| match ObjectRef::parse(&object) {
+                    Some(object) => Unknown::new(object, UnknownReason::Skipped),
+                    None => Unknown::new(ObjectRef::default(), UnknownReason::Unreadable),
+                })
+            }
+            Some(ImportNote::Unrendered { .. }) => {
+                Some(Unknown::new(ObjectRef::default(), UnknownReason::Unrendered))
+            }
+            _ => (note.is_missing_input())
+                .then(|| Unknown::new(ObjectRef::default(), UnknownReason::Unreadable)),
+        });
+        unknowns.fold(Vec::new(), |mut distinct, unknown| {
+            distinct.extend((!distinct.contains(&unknown)).then_some(unknown));
+            distinct
+        })
+    }
+
+    /// The objects of a cluster whose Pods or disks it does not show.
+    pub fn of_world(world: &World) -> Vec<Self> {
+        let (cluster, census) = (world.cluster(), census::take(world));
+        let mut unknowns = Vec::new();
+        for (id, members) in census.iter() {
+            let [kind, namespace, name] = id.map(|name| cluster.names.text(name).to_owned());
+            let mut pods = members.pods.iter().filter(|pod| is_active(pod));
+            let object = ObjectRef {
+                kind,
+                namespace,
+                name,
+                uid: None,
+            };
+            unknowns.extend(
+                pods.find_map(|pod| unknown_storage(world, pod))
+                    .map(|reason| Unknown::new(object, reason)),
+            );
+        }
+        let owners = owners_of_workloads(world);
+        for object in world.api().objects() {
+            let kind = cluster.kinds.get(object.kind);
+            let (id, group) = (
+                [kind.kind, object.meta.namespace, object.meta.name],
+                cluster.names.text(kind.group),
+            );
+            let is_workload = [DEPLOYMENT, STATEFUL_SET, DAEMON_SET]
+                .iter()
+                .any(|&known| cluster.is_kind(object.kind, known));
+            let reason = if object.meta.is_deleting() || census.contains_key(&id) {
+                continue;
+            } else if is_workload
+                && world
+                    .gaps()
+                    .is_some_and(|gaps| gaps.assumed.contains(&object.meta.uid))
+            {
+                // It only stands for an owner whose ReplicaSets are followed by themselves.
+                continue;
+            } else if is_workload && Members::without_pods(world, id).is_incomplete(world) {
+                if world.fields(object)["spec"]["replicas"] == 0 {
+                    continue;
+                }
+                UnknownReason::Incomplete
+            } else if is_workload && object.facts == Facts::None && !world.is_filtered(object) {
+                UnknownReason::Skipped
+            } else if kind.custom
+                // The Pods that an operator has created for the objects of a dump are in that dump.
+                && !world.is_filtered(object)
+                && !owners.contains(&object.meta.uid)
+                && !cluster.is_kind(object.kind, CRD)
+                && !is_configuration(group, cluster.names.text(kind.kind))
+            {
+                UnknownReason::Operator
+            } else {
+                continue;
+            };
+            unknowns.push(Unknown {
+                object: ObjectRef::of(cluster, object),
+                group: if kind.custom { group } else { "" }.to_owned(),
+                reason,
+            });
+        }
+        unknowns
+    }
+
+    /// Names it, and says why its result is unknown.
+    pub fn sentence(&self, lang: Lang) -> String {
+        let reason = self.reason.describe(1, lang);
+        match self.object.name.is_empty() {
+            true => reason,
+            false => tr!(
+                lang,
+                survival_unknown,
+                object = self.object.to_string(),
+                reason = reason
+            ),
+        }
+    }
+}
+
+fn is_configuration(group: &str, kind: &str) -> bool {
+    let add_ons = ADD_ON_KINDS.iter().map(|entry| (entry.group, entry.kinds));
+    let mut entries = add_ons.chain(ROUTE_KINDS).chain(CONFIGURATION_KINDS);
+    entries.any(|entry| {
+        entry.0 == group && (entry.1.is_empty() || entry.1.split(' ').any(|listed| listed == kind))
+    })
+}
+
+/// The UIDs of the objects that control a Pod or a workload.
+fn owners_of_workloads(world: &World) -> Set<Name> {
+    let kinds = SIMULATED_KINDS.into_iter().chain([POD]);
+    let kinds = kinds.filter_map(|kind| world.cluster().kind_named(kind));
+    let objects = kinds.flat_map(|kind| world.api().of_kind(kind));
+    objects
+        .filter_map(|object| Some(controller_of(object)?.uid))
+        .collect()
+}
+
+/// Why the input does not tell where one of the Pod's disks is.
+fn unknown_storage(world: &World, pod: &Object) -> Option<UnknownReason> {
+    let (cluster, fields) = (world.cluster(), world.fields(pod));
+    let find = |kind, namespace, name: &str| {
+        let (kind, name) = (cluster.kind_named(kind)?, cluster.names.find(name)?);
+        world.api().get(&ObjectKey {
+            kind,
+            namespace,
+            name,
+        })
+    };
+    let volumes = fields["spec"]["volumes"].as_array()?.iter();
+    let mut claims = volumes.filter_map(|volume| volume["persistentVolumeClaim"]["claimName"].as_str());
+    claims.find_map(|name| {
+        let Some(claim) = find(CLAIM, pod.meta.namespace, name) else {
+            return (world.is_filtered(pod) && census::node_of(pod) != Name::EMPTY)
+                .then(|| UnknownReason::MissingClaim(name.into()));
+        };
+        let kind = cluster.kinds.get(claim.kind).kind;
+        if cluster.names.assumed_objects.contains(&(kind, claim.meta.name)) {
+            return Some(UnknownReason::AssumedClaim(name.into()));
+        }
+        let fields = world.fields(claim);
+        let volume = fields["spec"]["volumeName"]
+            .as_str()
+            .filter(|_| world.is_filtered(pod))?;
+        find(VOLUME, Name::EMPTY, volume)
+            .is_none()
+            .then(|| UnknownReason::MissingVolume(name.into()))
+    })
+}
