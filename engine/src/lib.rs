@@ -64,6 +64,8 @@ pub mod view;
 pub mod workloads;
 #[doc(hidden)]
 pub mod yaml;
+#[doc(hidden)]
+pub mod zone_table;
 
 /// The ids and variables of this crate's messages in `locales`.
 mod messages {

@@ -45,3 +45,4 @@ mod typed_trees;
 mod upgrade;
 mod wrong_figures;
 mod zone_recordings;
+mod zone_table;

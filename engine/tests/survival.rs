@@ -107,7 +107,11 @@ fn volume_follows_its_pod_if_volumes_are_not_zonal() {
         "nodes: {{zonalVolumes: false}}, actions: [{ZONE_FAILS}]"
     ));
     assert_results(&json, &[["files", "interrupted", "replaced-after"]]);
-    assert!(!json["workloadNotes"].to_string().contains("assumed to stay"));
+    assert!(
+        !json["workloadNotes"]
+            .to_string()
+            .contains("assumed to stay in the zone")
+    );
 }
 
 #[test]
@@ -120,10 +124,60 @@ fn three_failed_nodes_of_four_close_the_gate() {
 }
 
 #[test]
-fn replacement_on_another_node_warns_of_the_attached_disk() {
-    let json = run("actions: [{fault: {nodeOutage: {node: zone-a-01}}}]");
+fn replacement_on_another_node_waits_for_the_attached_disk() {
+    let fails = "{fault: {nodeOutage: {node: zone-a-01}}}";
+    let json = run(&format!("actions: [{fails}]"));
+    assert_results(&json, &[["files", "down", "attached"]]);
+    assert!(
+        json["workloadNotes"]
+            .to_string()
+            .contains("Failed Nodes are assumed to stay")
+    );
+
+    // The Pod is removed about a minute after its Node, and the forced detach takes six more.
+    let json = run(&format!(
+        "actions: [{fails}, {{at: 2m, delete: {{kind: Node, name: zone-a-01}}}}]"
+    ));
+    let files = entry(&json, "files");
+    let down_for = parse_duration(files["downFor"].as_str().unwrap()).unwrap();
+    assert!((520..=545).contains(&(down_for.0 / 1_000_000_000)), "{files}");
+    assert!(
+        files["message"].as_str().unwrap().contains("Detaching its disk"),
+        "{files}"
+    );
+
+    let json = run(&format!("nodes: {{zonalVolumes: false}}, actions: [{fails}]"));
     assert_results(&json, &[["files", "interrupted", "replaced-after"]]);
     assert!(json["workloadNotes"].to_string().contains("files may stay down"));
+}
+
+#[test]
+fn header_counts_luck_and_unknowns_and_equal_results_share_a_lane() {
+    let mut objects =
+        Vec::from_iter((0..36).map(|index| workload("Deployment", &format!("app-{index}"), 1, "")));
+    objects.push(yaml(
+        "{apiVersion: example.com/v1, kind: Broker, metadata: {name: queue}}",
+    ));
+    let scenario = cluster(&objects, &format!("actions: [{ZONE_FAILS}]"));
+    assert!(
+        finish(&scenario)
+            .report()
+            .to_json()
+            .contains("Cannot tell for Broker queue.")
+    );
+    let history = report(&scenario.into()).history;
+    assert_eq!(
+        history.workload_counts(En).unwrap(),
+        "12 workloads down for about 6 minutes, 24 spared only by luck, cannot tell for 1"
+    );
+    let viewport = Viewport {
+        width: 960.0,
+        height: None,
+        interactive: true,
+    };
+    let drawing = ZonePicture::new(&history, viewport, En).draw(history.end());
+    let lanes = texts(&drawing, "").matches("Was down for").count();
+    assert!((1..=4).contains(&lanes), "{lanes}");
 }
 
 #[test]

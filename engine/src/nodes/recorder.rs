@@ -170,6 +170,12 @@ impl NodeRecorder {
         }
     }
 
+    /// Lets the results name the workloads that were skipped while the input was read.
+    #[doc(hidden)]
+    pub fn note_skipped_input(&mut self, notes: &[kubeloupe_formats::dump::Note]) {
+        self.history.survival.note_skipped_input(notes);
+    }
+
     /// Takes a sample of the latest step, whose state is `world`.
     pub(crate) fn sample(&mut self, world: &World) {
         let Some(controllers) = world.nodes() else {

@@ -316,7 +316,10 @@ fn add_workload_steps(history: &NodeHistory, steps: &mut Vec<NodeStep>) {
                     [one] => one.title(lang),
                     _ => tr!(lang, workloads_recover, names = Survival::names(group, 3, lang)),
                 }),
-                causes: Lang::ALL.map(|lang| group[0].state.cause.describe(lang)),
+                causes: Lang::ALL.map(|lang| match group {
+                    [one] => one.cause(lang),
+                    _ => group[0].state.cause.describe(lang),
+                }),
                 parts: Vec::new(),
             });
         }

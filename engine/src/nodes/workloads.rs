@@ -4,6 +4,7 @@ use super::NodeHistory;
 use super::history::Moment;
 use crate::events::KeyEvent;
 use kubeloupe_core::sorted::sort_by_key;
+use kubeloupe_formats::reference::ObjectRef;
 use kubeloupe_formats::survival::{Severity, Survival, Verdict};
 use kubeloupe_formats::text::Lang;
 
@@ -28,19 +29,16 @@ impl NodeHistory {
     /// The worst comes first. The list is empty unless something happens to a node.
     #[doc(hidden)]
     pub fn workload_results(&self, lang: Lang) -> Vec<WorkloadResult> {
-        let result = |verdict: Verdict<'_>| {
-            let pods = (0..self.pods.len()).filter(|&pod| self.pods[pod].workload == Some(verdict.index));
-            WorkloadResult {
-                kind: verdict.workload.kind.clone(),
-                namespace: verdict.workload.namespace.clone(),
-                name: verdict.workload.name.clone(),
-                control: format!("workload:{}", verdict.index),
-                pod_controls: pods.map(|pod| format!("pod:{pod}")).collect(),
-                is_affected: verdict.state.is_affected,
-                result: verdict.result(lang),
-                cause: verdict.state.cause.describe(lang),
-                article: verdict.state.cause.article(),
-            }
+        let result = |verdict: Verdict<'_>| WorkloadResult {
+            kind: verdict.workload.kind.clone(),
+            namespace: verdict.workload.namespace.clone(),
+            name: verdict.workload.name.clone(),
+            control: format!("workload:{}", verdict.index),
+            pod_controls: self.controls_of(verdict.index),
+            is_affected: verdict.state.is_affected,
+            result: verdict.result(lang),
+            cause: verdict.cause(lang),
+            article: verdict.state.cause.article(),
         };
         self.survival
             .verdicts(usize::MAX, self.end())
@@ -53,6 +51,28 @@ impl NodeHistory {
     #[doc(hidden)]
     pub fn workload_summary(&self, lang: Lang) -> Option<String> {
         self.survival.summary(self.end(), lang)
+    }
+
+    /// How many workloads have each result, such as "1 workload is down, 2 recovered".
+    #[doc(hidden)]
+    pub fn workload_counts(&self, lang: Lang) -> Option<String> {
+        self.survival.counts(self.end(), lang)
+    }
+
+    /// The controls of a workload's Pods in the picture.
+    #[doc(hidden)]
+    pub fn pod_controls(&self, workload: &ObjectRef) -> Vec<String> {
+        let index = self
+            .survival
+            .workloads
+            .iter()
+            .position(|other| other.is(workload));
+        index.map(|index| self.controls_of(index)).unwrap_or_default()
+    }
+
+    fn controls_of(&self, workload: usize) -> Vec<String> {
+        let pods = (0..self.pods.len()).filter(|&pod| self.pods[pod].workload == Some(workload));
+        pods.map(|pod| format!("pod:{pod}")).collect()
     }
 
     /// What the results assume.
@@ -128,7 +148,7 @@ impl NodeHistory {
                             lang,
                             node_caption_pair,
                             first = tr!(lang, node_step_sentence, title = verdict.title(lang)),
-                            second = verdict.state.cause.describe(lang)
+                            second = verdict.cause(lang)
                         )
                     },
                 );

@@ -26,6 +26,16 @@ fn view_types_are_up_to_date() {
 }
 
 #[test]
+fn zone_types_are_up_to_date() {
+    let mut module = module::Module::default();
+    module.visit::<crate::zone_table::ZoneReport>();
+    let text = module
+        .render(&[])
+        .replace("import type {  } from \"./types.js\";\n", "");
+    expect_test::expect_file!["../../../web/npm/src/zone-types.ts"].assert_eq(&text);
+}
+
+#[test]
 fn figure_types_are_up_to_date() {
     let mut module = module::Module::default();
     module.visit::<crate::figure::Drawing>();

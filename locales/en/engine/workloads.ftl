@@ -24,3 +24,4 @@ workloads_more = { $group ->
 workloads_count = { $working } of { $wanted }
 workloads_start = These nodes run the Pods of the workloads.
 workloads_changing = Changes repeatedly
+workloads_shared_lane = { $name } and { $count } more

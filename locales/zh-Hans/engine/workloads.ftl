@@ -22,3 +22,4 @@ workloads_more = { $group ->
 workloads_count = { $working }/{ $wanted }
 workloads_start = 各工作负载的 Pod 运行在这些节点上。
 workloads_changing = 反复变化
+workloads_shared_lane = { $name } 及另外 { $count } 个

@@ -43,6 +43,9 @@ impl InitialState {
         if self.config.is_snapshot() {
             scenario["snapshot"] = true.into();
         }
+        if self.config.resumes_at_once() {
+            scenario["resume"] = true.into();
+        }
         if let Some(controllers) = self.config.selected() {
             // Not "*": a release with more controllers must replay the same steps.
             scenario["controllers"] = controllers.names().collect();
@@ -119,6 +122,7 @@ impl InitialState {
             self.is_drawn(object) || manifest::has_unread_fields(&trial, self.epoch, object)
         }));
         manifest::keep(&mut self.cluster, whole, documents.into());
+        self.config.set_resumes_at_once(scenario["resume"] == true);
         for (finalizer, operator) in scenario["finalizers"].as_object().into_iter().flatten() {
             let finalizer = self.intern(finalizer);
             let delay = read_duration(&operator["after"]).filter(|delay| delay.0 >= 0);

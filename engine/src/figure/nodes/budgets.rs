@@ -18,6 +18,7 @@ const GATE_WIDTH: f64 = 12.0;
 /// If each Pod would get less width than this, bars take the place of the Pods.
 const MIN_POD_PITCH: f64 = 8.0;
 
+#[derive(Default)]
 pub(super) struct BudgetRows {
     pub area: Rect,
     /// Each budget of the run, with the most places that its row needs.

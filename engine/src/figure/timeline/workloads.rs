@@ -8,7 +8,9 @@ use crate::picture::symbols::{
 };
 use crate::picture::{Drawing, Ink, Pen, Point, Rect, fit, text_width, wrap};
 use kubeloupe_core::object::{Duration, Time};
-use kubeloupe_formats::survival::{Cause, Severity, Survival, Verdict, WorkloadState, format_wait};
+use kubeloupe_formats::survival::{
+    Cause, Severity, Survival, Verdict, WorkloadState, format_wait, round_wait,
+};
 use kubeloupe_formats::text::Lang;
 use kubeloupe_formats::title::ActionTitle;
 use std::sync::Arc;
@@ -30,6 +32,8 @@ pub(in crate::figure) struct WorkloadLanes {
     pub area: Rect,
     /// The indexes of the workloads that have lanes.
     lanes: Vec<usize>,
+    /// For each workload that has an equal result, the index of the one whose lane it shares, and its own.
+    shared: Vec<[usize; 2]>,
     /// The time of the first disruption, and the ends of the axis.
     start: Time,
     range: [Time; 2],
@@ -56,14 +60,12 @@ impl WorkloadLanes {
         else {
             return Self::default();
         };
-        let shown = verdicts
-            .iter()
-            .filter(|verdict| verdict.severity < Severity::Lucky)
-            .take(if is_interactive {
-                MAX_SCROLLED_LANES
-            } else {
-                MAX_LANES
-            });
+        let (distinct, mut shared) = share_lanes(&verdicts);
+        let shown = distinct.into_iter().take(if is_interactive {
+            MAX_SCROLLED_LANES
+        } else {
+            MAX_LANES
+        });
         let last_change = shown
             .clone()
             .filter_map(|verdict| Some(verdict.workload.samples.last()?.time))
@@ -73,7 +75,9 @@ impl WorkloadLanes {
         let span = (last_change - start)
             .max(Duration::from_secs(if is_endless { 300 } else { 2 }))
             .0;
+        shared.retain(|[lane, _]| shown.clone().any(|verdict| verdict.index == *lane));
         let mut lanes = WorkloadLanes {
+            shared,
             area,
             lanes: shown.map(|verdict| verdict.index).collect(),
             start,
@@ -103,6 +107,14 @@ impl WorkloadLanes {
             .then(|| Rect::new(self.area.right() - width, self.area.y, width, MARKS_HEIGHT - 2.0))
     }
 
+    /// The name of a lane, which counts the other workloads that share it.
+    fn name_of(&self, lane: usize, name: &str, lang: Lang) -> String {
+        match self.shared.iter().filter(|pair| pair[0] == lane).count() {
+            0 => name.to_owned(),
+            count => tr!(lang, workloads_shared_lane, name = name, count = count),
+        }
+    }
+
     fn is_stacked(&self) -> bool {
         self.area.width < 2.0 * RESULT_WIDTH
     }
@@ -130,7 +142,9 @@ impl WorkloadLanes {
         ];
         let lists = groups.into_iter().filter_map(|(group, severities, ink)| {
             let is_listed = |verdict: &Verdict<'_>| {
-                severities.contains(&verdict.severity) && !self.lanes.contains(&verdict.index)
+                severities.contains(&verdict.severity)
+                    && !self.lanes.contains(&verdict.index)
+                    && self.shared.iter().all(|pair| pair[1] != verdict.index)
             };
             let listed = Vec::from_iter(verdicts.iter().copied().filter(is_listed));
             (!listed.is_empty()).then(|| {
@@ -171,10 +185,12 @@ impl WorkloadLanes {
         if area.height == 0.0 {
             return;
         }
-        let names = self
-            .lanes
-            .iter()
-            .map(|&index| text_width(&survival.workloads[index].name, FONT_SIZE * BOLD_WIDTH_FACTOR));
+        let names = self.lanes.iter().map(|&index| {
+            text_width(
+                &self.name_of(index, &survival.workloads[index].name, lang),
+                FONT_SIZE * BOLD_WIDTH_FACTOR,
+            )
+        });
         let (left, right) = match self.is_stacked() {
             true => (4.0, 4.0),
             false => (
@@ -471,7 +487,7 @@ impl WorkloadLanes {
             right -= 22.0;
         }
         let (result, cause) = match verdict.severity < Severity::Lucky {
-            true => (verdict.result(lang), verdict.state.cause.describe(lang)),
+            true => (verdict.result(lang), verdict.cause(lang)),
             false => Default::default(),
         };
         let ink = if verdict.severity == Severity::Interrupted {
@@ -489,7 +505,7 @@ impl WorkloadLanes {
             true => (right - text_width(&result, bold) - 12.0).max(60.0),
             false => canvas.track.x - area.x - 10.0,
         };
-        let name = fit(&workload.name, bold, name_room);
+        let name = fit(&self.name_of(index, &workload.name, lang), bold, name_room);
         group.text(centred_line(&name, 4.0, 10.0, size, Ink::Text).bold());
         let (result_x, cause_x, cause_y) = if canvas.is_narrow {
             (text_width(&name, bold) + 12.0, 4.0, 47.0)
@@ -524,6 +540,44 @@ impl WorkloadLanes {
             ));
         }
     }
+}
+
+/// The affected workloads that get lanes, and [`WorkloadLanes::shared`]. Lanes are shared only if there are many. The
+/// worst of the equal results stands for all.
+fn share_lanes<'v, 's>(verdicts: &'v [Verdict<'s>]) -> (Vec<&'v Verdict<'s>>, Vec<[usize; 2]>) {
+    let affected = verdicts
+        .iter()
+        .filter(|verdict| verdict.severity < Severity::Lucky);
+    let result = |verdict: &Verdict<'s>| {
+        let state = verdict.state;
+        let counts = state.is_short().then_some((state.working, state.wanted));
+        let outage = (verdict.severity == Severity::Interrupted).then(|| round_wait(verdict.down_for()));
+        // The name in such a cause says what is missing, and so tells results apart.
+        let missing = matches!(state.cause, Cause::Pending(..)).then_some(&state.cause);
+        (
+            verdict.severity,
+            &verdict.workload.kind,
+            state.cause.id(),
+            missing,
+            counts,
+            outage,
+        )
+    };
+    let (are_many, mut distinct, mut shared) = (
+        affected.clone().count() > MAX_LANES,
+        Vec::<&Verdict<'_>>::new(),
+        Vec::new(),
+    );
+    for verdict in affected {
+        match distinct
+            .iter()
+            .find(|first| are_many && result(first) == result(verdict))
+        {
+            Some(first) => shared.push([first.index, verdict.index]),
+            None => distinct.push(verdict),
+        }
+    }
+    (distinct, shared)
 }
 
 fn colours_of(state: &WorkloadState) -> Colours {

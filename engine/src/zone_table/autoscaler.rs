@@ -1,0 +1,84 @@
+//! Finds the autoscalers, which decide how few Pods a workload can have.
+
+use kubeloupe_core::sim::World;
+use kubeloupe_core::workloads::controller_of;
+use kubeloupe_formats::dump::Epoch;
+use kubeloupe_formats::manifest;
+use kubeloupe_formats::reference::ObjectRef;
+
+/// The group and kind of each autoscaler, its resource for kubectl, the fields of its bounds, and its default minimum.
+const KINDS: [((&str, &str), &str, [&str; 2], usize); 2] = [
+    (
+        ("keda.sh", "ScaledObject"),
+        "scaledobject.keda.sh",
+        ["minReplicaCount", "maxReplicaCount"],
+        0,
+    ),
+    (
+        ("autoscaling", "HorizontalPodAutoscaler"),
+        "hpa",
+        ["minReplicas", "maxReplicas"],
+        1,
+    ),
+];
+
+#[derive(Clone, Debug)]
+pub(super) struct Autoscaler {
+    pub(super) object: ObjectRef,
+    pub(super) resource: &'static str,
+    pub(super) min_field: &'static str,
+    pub(super) min: usize,
+    pub(super) max: Option<usize>,
+    /// Whether an operator would undo a change to it.
+    pub(super) is_controlled: bool,
+    target: ObjectRef,
+}
+
+impl Autoscaler {
+    pub(super) fn all(world: &World, epoch: Epoch) -> Vec<Self> {
+        let (cluster, mut found) = (world.cluster(), Vec::new());
+        for (kind, resource, [min_field, max_field], default_min) in KINDS {
+            let objects = cluster
+                .kind_named(kind)
+                .into_iter()
+                .flat_map(|kind| world.api().of_kind(kind));
+            // A dump lacks the bounds of a custom resource, but has the HorizontalPodAutoscaler that it controls.
+            for object in
+                objects.filter(|object| !cluster.kinds.get(object.kind).custom || !world.is_filtered(object))
+            {
+                let (spec, reference) = (
+                    manifest::current(world, epoch, object)["spec"].take(),
+                    ObjectRef::of(cluster, object),
+                );
+                let bound = |field: &str| usize::try_from(spec[field].as_u64()?).ok();
+                found.push(Autoscaler {
+                    target: ObjectRef {
+                        kind: spec["scaleTargetRef"]["kind"]
+                            .as_str()
+                            .unwrap_or("Deployment")
+                            .to_owned(),
+                        name: spec["scaleTargetRef"]["name"]
+                            .as_str()
+                            .unwrap_or_default()
+                            .to_owned(),
+                        ..reference.clone()
+                    },
+                    object: reference,
+                    resource,
+                    min_field,
+                    min: bound(min_field).unwrap_or(default_min),
+                    max: bound(max_field),
+                    is_controlled: controller_of(object).is_some(),
+                });
+            }
+        }
+        found
+    }
+
+    /// Without its CRD, a custom resource may have got no namespace.
+    pub(super) fn scales(&self, workload: &ObjectRef) -> bool {
+        let target = &self.target;
+        (&target.kind, &target.name) == (&workload.kind, &workload.name)
+            && (target.namespace.is_empty() || target.namespace == workload.namespace)
+    }
+}

@@ -1,0 +1,123 @@
+//! The simulations behind the table.
+
+use crate::document::{Performance, UserAction};
+use crate::{Run, Session};
+use kubeloupe_core::controllers::kinds::NODE;
+use kubeloupe_core::job::WorkBudget;
+use kubeloupe_core::nodes::{NodeFault, ZoneKey};
+use kubeloupe_core::object::{Duration, Name, Time};
+use kubeloupe_core::sim::{Action, Effects, Fault, Schedule, World};
+use kubeloupe_core::sorted::sort_by_key;
+use kubeloupe_formats::scenario::{Scenario, Until};
+use kubeloupe_formats::survival::Survival;
+use serde_json::Value;
+use std::collections::BTreeMap;
+
+/// No run continues for longer, because a cluster need not come to rest.
+const MAX_DURATION: Duration = Duration::from_secs(2 * 3600);
+/// After this long, a failure is followed only while a timer can still bring a Pod back.
+const USUAL_DURATION: Duration = Duration::from_secs(15 * 60);
+/// What one step costs, in the units of a [`WorkBudget`].
+const STEP_COST: usize = 512;
+
+/// Whether an action injects a fault or concerns a Node. The table is about the cluster before the first of these.
+pub fn is_disruption(action: &UserAction) -> bool {
+    let concerns_node = |target: &Value| target["kind"] == "Node" || target["node"].is_string();
+    action.requests().iter().any(|request| {
+        let mut verbs = request.as_object().into_iter().flatten();
+        verbs.any(|(verb, target)| verb == "fault" || verb != "create" && concerns_node(target))
+    })
+}
+
+/// The Nodes of each zone, ordered by their names.
+pub(super) fn zones(world: &World) -> BTreeMap<String, Vec<Name>> {
+    let (cluster, mut zones) = (world.cluster(), BTreeMap::<String, Vec<Name>>::new());
+    let nodes = cluster.kind_named(NODE).into_iter();
+    let mut nodes = Vec::from_iter(nodes.flat_map(|kind| world.api().of_kind(kind)));
+    sort_by_key(&mut nodes, |node| cluster.names.text(node.meta.name));
+    for node in nodes {
+        let zone = cluster.names.text(ZoneKey::of(node).zone);
+        zones.entry(zone.to_owned()).or_default().push(node.meta.name);
+    }
+    zones.remove("");
+    zones
+}
+
+/// The cluster as it starts, or once the user's actions have had their effects.
+pub(super) async fn at_rest(
+    mut scenario: Scenario,
+    actions: &[UserAction],
+    budget: &mut WorkBudget,
+) -> World {
+    scenario.until = Until::Quiescent;
+    if scenario.config.is_snapshot() {
+        scenario.config.enable_node_controllers();
+    }
+    let run = Run::without_history(scenario.world(scenario.seed), ()).with_scenario(scenario.into());
+    let mut performance = Performance::new(Session::new(run), None);
+    // A run that has not started accepts any actions.
+    _ = performance.follow(actions);
+    let run = &mut performance.runs_mut()[0];
+    let limit = actions.last().map(|last| last.time() + MAX_DURATION);
+    while limit.is_some_and(|limit| run.world().now() < limit) && run.advance(1) == Ok(false) {
+        budget.record_work(STEP_COST).await;
+    }
+    let time = whole_second(run.world().now());
+    while run.advance_to(time, 1) == Ok(false) {
+        budget.record_work(STEP_COST).await;
+    }
+    run.world_at(time)
+}
+
+fn whole_second(time: Time) -> Time {
+    (time + Duration(Duration::from_secs(1).0 - 1)).truncate_to_seconds()
+}
+
+/// Takes steps until the cluster is at rest.
+pub(super) async fn settle(world: &mut World, budget: &mut WorkBudget) {
+    let limit = world.now() + USUAL_DURATION;
+    while world.now() < limit
+        && let Some(action) = world.next(Schedule::Fair)
+        && world.apply_silently(&action).is_ok()
+    {
+        budget.record_work(STEP_COST).await;
+    }
+}
+
+/// Fails some nodes, and follows the workloads to the end. `survival` has sampled `world`. Returns the last time.
+pub(super) async fn fail(
+    (mut world, survival): (World, &mut Survival),
+    nodes: &[Name],
+    schedule: Schedule,
+    budget: &mut WorkBudget,
+) -> Time {
+    let (start, mut position) = (world.now(), 0);
+    let mut faults = nodes
+        .iter()
+        .map(|&node| Action::Fault(Fault::Nodes(NodeFault::Node { node, down: true })));
+    while let Some(action) = faults.next().or_else(|| world.next(schedule)) {
+        if action == Action::Advance {
+            survival.sample(&world, position, world.now());
+            let mut states = survival
+                .workloads
+                .iter()
+                .filter_map(|workload| workload.samples.last());
+            let elapsed = world.now() - start;
+            if elapsed > MAX_DURATION
+                || elapsed > USUAL_DURATION
+                    && !states.any(|last| last.state.is_short() && !last.state.cause.can_last())
+            {
+                break;
+            }
+        }
+        let mut effects = Effects::default();
+        if world.apply_with(&action, &mut effects).is_err() {
+            break;
+        }
+        survival.observe(&action, effects.as_slice());
+        position += 1;
+        budget.record_work(STEP_COST).await;
+    }
+    survival.sample(&world, position, world.now());
+    world.now()
+}

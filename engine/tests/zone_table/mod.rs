@@ -1,0 +1,67 @@
+//! The table of zones.
+
+mod dumps;
+mod patches;
+mod rows;
+
+use kubeloupe_core::job::{WorkBudget, run_to_completion};
+use kubeloupe_engine::zone_table::{InputFile, InputOptions, TableError, ZoneTable, read_input};
+use kubeloupe_formats::Source;
+use kubeloupe_formats::text::Lang::En;
+use serde_json::Value;
+
+fn table_of_text(text: &str) -> Result<ZoneTable, TableError> {
+    let source = Source {
+        name: "input.yaml",
+        bytes: text.as_bytes(),
+    };
+    let scenario = read_input(&[InputFile::Named(source)], &InputOptions::default())?;
+    run_to_completion(ZoneTable::compute(
+        scenario,
+        &[],
+        &|_| (),
+        &mut WorkBudget::default(),
+    ))
+}
+
+fn table(objects: &[Value]) -> ZoneTable {
+    table_of_text(&Vec::from_iter(objects.iter().map(Value::to_string)).join("\n---\n")).unwrap()
+}
+
+/// The JSON of `kubeloupe zones`.
+fn report(table: &ZoneTable, with_patches: bool) -> Value {
+    let rows = (0..table.rows.len()).filter(|_| with_patches);
+    let offers =
+        Vec::from_iter(rows.map(|index| run_to_completion(table.offer(index, &mut WorkBudget::default()))));
+    serde_json::to_value(table.report(&offers, En)).unwrap()
+}
+
+#[track_caller]
+fn entry<'j>(report: &'j Value, name: &str) -> &'j Value {
+    let mut all = report["workloads"].as_array().unwrap().iter();
+    let found = all.find(|one| one["ref"].as_str().unwrap().rsplit(['/', ' ']).next() == Some(name));
+    found.unwrap_or_else(|| panic!("no {name} in {report:#}"))
+}
+
+/// The fields of a Pod's spec with one spread constraint. `fields` must name its key and `whenUnsatisfiable`.
+fn spread(app: &str, fields: &str) -> String {
+    format!(
+        "topologySpreadConstraints: [{{maxSkew: 1, labelSelector: {{matchLabels: {{app: {app}}}}}, {fields}}}]"
+    )
+}
+
+const STRICT: &str = "topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule";
+const HONORED: &str =
+    "topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule, nodeTaintsPolicy: Honor";
+const CLAIM: &str = "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}";
+
+fn mounts(claim: &str) -> String {
+    format!("volumes: [{{name: data, persistentVolumeClaim: {{claimName: {claim}}}}}]")
+}
+
+fn autoscaler(name: &str, min: u32, max: u32) -> Value {
+    let target = format!("scaleTargetRef: {{apiVersion: apps/v1, kind: Deployment, name: {name}}}");
+    crate::scheduler::yaml(&format!(
+        "{{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {{name: {name}}}, spec: {{minReplicas: {min}, maxReplicas: {max}, {target}}}}}"
+    ))
+}

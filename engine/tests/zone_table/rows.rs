@@ -1,0 +1,197 @@
+//! The result and the cause of each row.
+
+use super::*;
+use crate::scheduler::{ZONE, workload, yaml};
+use serde_json::json;
+
+#[track_caller]
+fn assert_rows(report: &Value, expected: &[[&str; 3]]) {
+    let rows = report["workloads"].as_array().unwrap().iter().map(|one| {
+        let [reference, result, cause] = ["ref", "result", "cause"].map(|key| one[key].as_str().unwrap());
+        [reference.rsplit(['/', ' ']).next().unwrap(), result, cause]
+    });
+    assert_eq!(Vec::from_iter(rows), expected, "{report:#}");
+}
+
+#[test]
+fn each_workload_gets_its_worst_zone_and_the_worst_comes_first() {
+    let table = table(&[
+        workload("DaemonSet", "agent", 0, ""),
+        workload("Deployment", "web", 3, &spread("web", HONORED)),
+        workload("Deployment", "front", 2, ""),
+        workload("Deployment", "api", 3, &spread("api", STRICT)),
+        workload("Deployment", "cart", 1, ""),
+        workload("Deployment", "mail", 1, ""),
+        workload("Deployment", "search", 1, ""),
+        workload("Deployment", "files", 1, &mounts("data")),
+        workload("Deployment", "held", 1, "schedulingGates: [{name: hold}]"),
+        yaml(CLAIM),
+        yaml("{apiVersion: example.com/v1, kind: Broker, metadata: {name: queue}, spec: {replicas: 3}}"),
+        yaml("{apiVersion: monitoring.coreos.com/v1, kind: PrometheusRule, metadata: {name: alerts}}"),
+    ]);
+    let report = report(&table, false);
+    assert_rows(
+        &report,
+        &[
+            ["files", "down", "only-pod"],
+            ["cart", "interrupted", "only-pod"],
+            ["mail", "interrupted", "only-pod"],
+            ["search", "interrupted", "only-pod"],
+            ["held", "unready", "never-started"],
+            ["api", "degraded", "required"],
+            ["queue", "unknown", "operator"],
+            ["front", "stayed-up", "no-rule"],
+            ["web", "stayed-up", "required"],
+            ["agent", "degraded", "daemon"],
+        ],
+    );
+    assert_eq!(
+        report["summary"],
+        "4 of 9 workloads can go down when a zone fails. 1 never started. 1 cannot be judged from the input. 1 stays up only in this placement. 1 stays up with fewer Pods."
+    );
+    let singles = &table.groups(En)[1];
+    assert_eq!(
+        (singles.rows.len(), singles.result.as_str()),
+        (3, "Down for about 6 minutes")
+    );
+    let is_unsafe = |name| {
+        entry(&report, name)["conditions"]
+            .as_array()
+            .unwrap()
+            .contains(&"unsafe".into())
+    };
+    assert_eq!(
+        ["held", "queue", "front", "api", "web", "agent"].map(is_unsafe),
+        [true, true, true, false, false, false]
+    );
+}
+
+#[test]
+fn only_a_rule_about_zones_makes_a_row_green() {
+    let host =
+        "topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule, nodeTaintsPolicy: Honor";
+    for (spec, cause) in [
+        (spread("web", HONORED), "A rule keeps"),
+        (
+            spread(
+                "web",
+                &format!("topologyKey: {ZONE}, whenUnsatisfiable: ScheduleAnyway"),
+            ),
+            "only a preference",
+        ),
+        (spread("web", host), "do not concern zones"),
+        (
+            spread("web", HONORED).replace("maxSkew: 1", "maxSkew: 3"),
+            "Its maxSkew allows",
+        ),
+        (spread("other", HONORED), "does not match its Pods"),
+        (
+            spread("web", HONORED).replace(
+                "{matchLabels: {app: web}}",
+                "{matchExpressions: [{key: app, operator: Exists}]}",
+            ),
+            "also counts other workloads",
+        ),
+    ] {
+        let report = report(
+            &table(&[
+                workload("Deployment", "web", 3, &spec),
+                workload("Deployment", "side", 3, ""),
+            ]),
+            false,
+        );
+        let web = entry(&report, "web");
+        assert!(web["message"].as_str().unwrap().contains(cause), "{web}");
+        assert_eq!(web["spreadRequired"], cause == "A rule keeps", "{spec}");
+    }
+}
+
+#[test]
+fn required_spread_agrees_with_the_real_scheduler() {
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/recordings/zone-spread");
+    let read = |name: &str| std::fs::read_to_string(format!("{folder}/{name}")).unwrap();
+    let recording: Value = read("recording.json").parse().unwrap();
+    let workloads = recording["workloads"].as_object().unwrap();
+    let differences = workloads.iter().filter_map(|(name, real)| {
+        let report = report(&table_of_text(&read(&format!("{name}.yaml"))).unwrap(), false);
+        let app = entry(&report, "app");
+        (app["spreadRequired"] != real["required"]).then(|| json!([name, real["required"], app["cause"]]))
+    });
+    assert_eq!(workloads.len(), 24);
+    // A constraint that also counts other workloads is never taken for a guarantee, although `minDomains` can make it one.
+    assert_eq!(
+        Vec::from_iter(differences),
+        [json!(["min-domains", true, "selector-shared"])]
+    );
+}
+
+#[test]
+fn assumptions_create_no_safety() {
+    let pooled = format!("nodeSelector: {{pool: fast}}, {}", spread("pooled", HONORED));
+    let shared = format!("{}, {}", mounts("absent"), spread("shared", HONORED));
+    let table = table(&[
+        workload("Deployment", "shared", 3, &shared),
+        workload("Deployment", "single", 1, &mounts("missing")),
+        workload("Deployment", "pooled", 3, &pooled),
+    ]);
+    let report = report(&table, false);
+    assert_eq!(entry(&report, "shared")["result"], "unknown");
+    assert!(
+        entry(&report, "single")["conditions"]
+            .as_array()
+            .unwrap()
+            .contains(&"interruption".into())
+    );
+    assert!(
+        entry(&report, "pooled")["message"]
+            .as_str()
+            .unwrap()
+            .contains("exist in several zones")
+    );
+    assert!(
+        table
+            .rows
+            .iter()
+            .all(|row| row.tone() != kubeloupe_engine::zone_table::Tone::Good)
+    );
+}
+
+#[test]
+fn autoscaler_that_allows_one_pod_is_no_guarantee() {
+    let report = report(
+        &table(&[
+            workload("Deployment", "web", 3, &spread("web", HONORED)),
+            autoscaler("web", 1, 5),
+        ]),
+        false,
+    );
+    assert_rows(&report, &[["web", "stayed-up", "autoscaler"]]);
+    assert_eq!(entry(&report, "web")["spreadRequired"], false);
+}
+
+#[test]
+fn input_without_a_workload_or_past_the_limit_has_no_table() {
+    assert_eq!(table_of_text(CLAIM).err(), Some(TableError::NoWorkloads));
+    assert!(table_of_text("").is_err());
+    let large = table_of_text(&workload("Deployment", "web", 2001, "").to_string());
+    assert!(large.err().unwrap().describe(En).contains("2,000"));
+}
+
+#[test]
+fn reports_keep_names_as_text_and_have_no_private_values() {
+    let env = "containers: [{env: [{name: TOKEN, value: hunter2}], args: [hunter2]}]";
+    let table = table(&[
+        workload("Deployment", "web", 1, env),
+        yaml("{apiVersion: v1, kind: Secret, metadata: {name: key}, stringData: {key: hunter2}}"),
+        yaml(
+            "{apiVersion: example.com/v1, kind: Broker, metadata: {name: 'a|[b](c)<i>'}, spec: {password: hunter2}}",
+        ),
+    ]);
+    let (report, markdown) = (report(&table, true), table.markdown(&[], En));
+    assert!(entry(&report, "web")["patch"].is_object());
+    assert!(!format!("{report}{markdown}").contains("hunter2"));
+    assert!(
+        !markdown.contains("[b](c)") && !markdown.contains("a|") && !markdown.contains("<i>"),
+        "{markdown}"
+    );
+}

@@ -1,0 +1,216 @@
+### The table of zones.
+
+zones_own_nodes = The input has its own Nodes, so its zones cannot be chosen. Leave out the option for the zones.
+zones_no_zones = No Node has the label topology.kubernetes.io/zone, so there is no zone to fail. If the input is a dump, make it with its Nodes: `kubectl get all,nodes,pvc,pv -A -o json`.
+zones_no_workloads = The input has no workload with Pods. Give the manifests of a Deployment or a StatefulSet, or a dump with its Pods. For a scenario file, use `kubeloupe run`.
+zones_share = { $share ->
+    [only] The only workload
+    [both] Both workloads
+    [all] All { $total } workloads
+   *[some] { $count } of { $total } workloads
+    }
+zones_headline = { $result ->
+    [down] { $subject } can go down when a zone fails
+    [never-started] { $subject } never started
+    [unknown] { $subject } may go down when a zone fails, but the input cannot tell
+    [none] There are only Jobs and DaemonSets
+    [unprotected] { $subject } { $count ->
+        [1] stays
+       *[other] stay
+        } up only in this placement
+    [degraded] { $subject } { $count ->
+        [1] stays
+       *[other] stay
+        } up with fewer Pods when a zone fails
+    [pool] { $subject } { $count ->
+        [1] stays up only if its
+       *[other] stay up only if their
+        } Nodes span zones
+   *[safe] { $subject } { $count ->
+        [1] stays
+       *[other] stay
+        } up when a zone fails
+    }
+zones_count = { $result ->
+    [never-started] { $count } never started.
+    [unknown] { $count } cannot be judged from the input.
+    [unprotected] { $count ->
+        [1] 1 stays up only in this placement.
+       *[other] { $count } stay up only in this placement.
+        }
+    [degraded] { $count ->
+        [1] 1 stays up with fewer Pods.
+       *[other] { $count } stay up with fewer Pods.
+        }
+   *[pool] { $count ->
+        [1] 1 relies on assumed Nodes.
+       *[other] { $count } rely on assumed Nodes.
+        }
+    }
+zones_column_workload = Workload
+zones_column_result = Worst result
+zones_column_cause = Cause
+zones_column_remedy = What to do
+zones_unnamed = Skipped input
+zones_subject = { $form ->
+    [custom] { $kind } ({ $group })
+    [kind] { $kind }
+    [single] { $max ->
+        [1] { $kind }, 1 Pod
+       *[other] { $kind }, { $max } Pods
+        }
+    [equal] { $max ->
+        [1] { $kind }s, 1 Pod each
+       *[other] { $kind }s, { $max } Pods each
+        }
+   *[range] { $kind }s, { $min } to { $max } Pods each
+    }
+zones_result = { $form ->
+    [down-until] Down until the zone returns
+    [down] { $count ->
+        [1] Stays down
+       *[other] Stay down
+        }
+    [interrupted] Down for { $time }
+    [never-started] Never started
+    [degraded] { $count ->
+        [1] Stays at { $working } of { $wanted }
+       *[other] Stay at { $working } of { $wanted }
+        }
+    [degraded-here] { $count ->
+        [1] Stays at { $working } of { $wanted } in this placement
+       *[other] Stay at { $working } of { $wanted } in this placement
+        }
+    [unknown] Cannot tell
+    [unprotected] { $count ->
+        [1] Stays up in this placement
+       *[other] Stay up in this placement
+        }
+    [daemon] Missing in the failed zone
+    [job] Can be delayed
+    [job-fails] Can fail
+   *[safe] { $count ->
+        [1] Stays up
+       *[other] Stay up
+        }
+    }
+zones_risk = { $count ->
+    [1] { $risk ->
+        [only-pod] Its only Pod is in one zone.
+        [only-disk] Its only Pod and its disk are in one zone.
+        [all-disks] All its Pods and their disks are in one zone.
+        [one-zone] All its Pods are in one zone.
+        [loses-all] It can lose all its Pods.
+        [never-started] It has no ready Pod.
+        [required] A rule keeps its Pods in more than one zone.
+        [autoscaler] Its autoscaler can reduce it to one Pod.
+        [preferred] Its spread over zones is only a preference.
+        [other-key] Its rules about placement do not concern zones.
+        [max-skew] Its maxSkew allows all its Pods in one zone.
+        [selector-unmatched] The selector of its spread constraint does not match its Pods.
+        [selector-shared] Its spread constraint also counts other workloads.
+        [job] It is affected only if a zone fails while it runs.
+        [daemon] Its Pods stay with their nodes.
+       *[no-rule] No rule keeps its Pods in different zones.
+        }
+   *[other] { $risk ->
+        [only-pod] Each has only one Pod.
+        [only-disk] Each has its only Pod and its disk in one zone.
+        [all-disks] Each has all its Pods and their disks in one zone.
+        [one-zone] Each has all its Pods in one zone.
+        [loses-all] Each can lose all its Pods.
+        [never-started] They have no ready Pods.
+        [required] Rules keep their Pods in more than one zone.
+        [autoscaler] Autoscalers can reduce each to one Pod.
+        [preferred] Their spread over zones is only a preference.
+        [other-key] Their rules about placement do not concern zones.
+        [max-skew] Their maxSkew allows all their Pods in one zone.
+        [selector-unmatched] The selectors of their spread constraints do not match their Pods.
+        [selector-shared] Their spread constraints also count other workloads.
+        [job] They are affected only if a zone fails while they run.
+        [daemon] Their Pods stay with their nodes.
+       *[no-rule] No rule keeps their Pods in different zones.
+        }
+    }
+zones_obstacle = { $obstacle ->
+    [toleration] A replacement waits for a toleration of { $time }.
+    [gate] Evictions are throttled for { $time }.
+    [start] A replacement takes { $time } to start.
+    [noticing] A replacement comes once the failure is noticed.
+    [terminating] A Pod that stays Terminating on a failed node is not replaced.
+    [spread] The spread constraint still counts the failed zone.
+   *[one-zone] The cluster has no other zone.
+    }
+zones_not_created = The Pods were not created, perhaps because they are refused.
+zones_partly_started = Only { $ready } of { $wanted } Pods started. { $cause }
+zones_pool = { $count ->
+    [1] This assumes that the Nodes that it needs exist in several zones.
+   *[other] This assumes that the Nodes that they need exist in several zones.
+    }
+zones_remedy = { $remedy ->
+    [replica] { $count ->
+        [1] If it can run twice, add a replica in another zone.
+       *[other] If they can run twice, add replicas in another zone.
+        }
+    [recreate] If two copies can run at once, use rolling updates and add a replica.
+    [replicate] If the program supports replication, run it in several zones.
+    [disk] Replicate the data to another zone, or use storage that spans zones.
+    [shared-data] Add a replica only if two copies can work with the data.
+    [max-skew] Lower maxSkew to 1.
+    [selector] Let each constraint select only the Pods of its own workload.
+    [spread] Require a spread over zones.
+    [autoscaler] Raise the autoscaler's minimum to 2, and require a spread over zones.
+    [honor] Set its nodeTaintsPolicy to Honor.
+    [restart] Start a rollout, so that the Pods are placed again.
+    [remaining] Check that the remaining Pods are enough.
+    [room] Keep room for the lost Pods in the other zones.
+    [relax] Let the Pods run on Nodes in other zones.
+    [toleration] Shorten the toleration of unreachable nodes.
+    [controller] Use a Deployment, which replaces a lost Pod.
+    [zones] Add Nodes in other zones.
+    [start] Make the Pods start, and then check again.
+    [operator] Check that it asks for Pods in several zones, or open a dump that has them.
+    [operator-pods] See the operator's documentation about failover.
+    [skipped] Correct the mistake that the notes name.
+    [unrendered] Open the rendered manifests instead.
+    [assumed-claim] Open the claim together with these files.
+    [missing-claim] Add pvc and pv to the kinds in the dump.
+    [no-zone] Include the Node, with the label topology.kubernetes.io/zone.
+   *[incomplete] Add ReplicaSets and Pods to the kinds in the dump.
+    }
+zones_own_placement = The Pods are in one of the placements that the scheduler could choose among { $count ->
+    [1] the Nodes of 1 zone.
+   *[other] { $count } zones.
+    }
+zones_real_placement = The Pods are in their real placement, which a rollout or an eviction can change. A dump has no probes, so add the time that a Pod needs to become ready.
+zones_zonal_disks = A ReadWriteOnce volume is assumed to stay in the zone of its first Pod, as a cloud disk does.
+zones_scope = The results count working Pods. They say nothing about traffic, quorum or the spare room in the real cluster.
+zones_idle = { $more ->
+    [0] These have no Pods now, and are left out: { $names }.
+   *[other] These have no Pods now, and are left out: { $names } and { $more } more.
+    }
+zones_no_patch = { $reason ->
+    [stateful-set] No patch is offered for a StatefulSet. A further replica helps only if the program replicates its data, and existing disks cannot change zones.
+    [claim] No patch is offered, because it has a claim. Two Pods could damage the same data, and a disk in one zone keeps them there.
+    [host-path] No patch is offered, because it has a host path. A Pod on another node would see other files.
+    [recreate] No patch is offered, because the Recreate strategy suggests that it must not run twice. A changed template would also stop all its Pods.
+    [operator] No patch is offered, because an operator would undo it. Change the operator's own resource instead.
+    [max-replicas] No patch is offered, because its autoscaler allows only one Pod.
+    [old-version] No patch is offered, because nodeTaintsPolicy and matchLabelKeys need Kubernetes 1.27 or later.
+    [no-improvement] No patch is offered, because a further replica or a spread constraint does not improve the simulated result.
+   *[other-kind] Patches are offered only for Deployments.
+    }
+zones_patch_condition = { $adds_replica ->
+    [yes] If { $name } can run twice, change this:
+   *[no] To protect { $name }, change this:
+    }
+zones_patch_cost = { $changes_template ->
+    [yes] The change starts a rollout. A strict spread can leave Pods Pending when a zone is full.
+   *[no] A further Pod needs room in another zone.
+    }
+zones_patch_result = Simulated result: { $result }.
+zones_patch_report = { $result } { $cost } { $condition }
+zones_message = { $result }. { $cause }
+zones_row = { $names }: { $result }
+zones_assumptions = Assumptions
+zones_notes = Notes

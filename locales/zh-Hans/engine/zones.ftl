@@ -1,0 +1,143 @@
+zones_own_nodes = 输入中已有 Node，因此不能另行选择可用区。请去掉可用区选项。
+zones_no_zones = 没有 Node 带有标签 topology.kubernetes.io/zone，因此没有可以模拟故障的可用区。如果输入是转储，请连同 Node 一起生成：`kubectl get all,nodes,pvc,pv -A -o json`。
+zones_no_workloads = 输入中没有带 Pod 的工作负载。请提供 Deployment 或 StatefulSet 的清单，或包含 Pod 的转储。场景文件请使用 `kubeloupe run`。
+zones_share = { $share ->
+    [only] 唯一的工作负载
+    [both] 两个工作负载都
+    [all] 全部 { $total } 个工作负载
+   *[some] { $total } 个工作负载中有 { $count } 个
+    }
+zones_headline = { $result ->
+    [down] 可用区故障时，{ $subject }可能中断
+    [never-started] { $subject }从未启动
+    [unknown] 可用区故障时，{ $subject }的结果无法根据输入判断
+    [none] 只有 Job 和 DaemonSet
+    [unprotected] { $subject }仅在当前分布下不会中断
+    [degraded] 可用区故障时，{ $subject }不会中断，但 Pod 会减少
+    [pool] { $subject }仅在其 Node 跨可用区时不会中断
+   *[safe] 可用区故障时，{ $subject }不会中断
+    }
+zones_count = { $result ->
+    [never-started] { $count } 个从未启动。
+    [unknown] { $count } 个无法判断。
+    [unprotected] { $count } 个仅在当前分布下不会中断。
+    [degraded] { $count } 个不会中断，但 Pod 会减少。
+   *[pool] { $count } 个依赖假定的 Node。
+    }
+zones_column_workload = 工作负载
+zones_column_result = 最坏结果
+zones_column_cause = 原因
+zones_column_remedy = 怎么办
+zones_unnamed = 被跳过的输入
+zones_subject = { $form ->
+    [custom] { $kind }（{ $group }）
+    [kind] { $kind }
+    [single] { $kind }，{ $max } 个 Pod
+    [equal] { $kind }，各 { $max } 个 Pod
+   *[range] { $kind }，各 { $min } 至 { $max } 个 Pod
+    }
+zones_result = { $form ->
+    [down-until] 中断，直到可用区恢复
+    [down] 持续中断
+    [interrupted] 中断{ $time }
+    [never-started] 从未启动
+    [degraded] 停留在 { $working }/{ $wanted }
+    [degraded-here] 在当前分布下停留在 { $working }/{ $wanted }
+    [unknown] 无法判断
+    [unprotected] 在当前分布下不会中断
+    [daemon] 在故障的可用区中缺失
+    [job] 可能延迟
+    [job-fails] 可能失败
+   *[safe] 不会中断
+    }
+zones_risk = { $risk ->
+    [only-pod] 唯一的 Pod 位于一个可用区。
+    [only-disk] 唯一的 Pod 和它的磁盘位于同一个可用区。
+    [all-disks] 所有 Pod 和它们的磁盘都位于同一个可用区。
+    [one-zone] 所有 Pod 都位于同一个可用区。
+    [loses-all] 可能失去所有 Pod。
+    [never-started] 没有就绪的 Pod。
+    [required] 有规则要求 Pod 位于多个可用区。
+    [autoscaler] 自动扩缩器可能把它缩减到一个 Pod。
+    [preferred] 跨可用区分布只是一种偏好。
+    [other-key] 其调度规则与可用区无关。
+    [max-skew] 其 maxSkew 允许所有 Pod 位于同一个可用区。
+    [selector-unmatched] 分布约束的选择算符与自己的 Pod 不匹配。
+    [selector-shared] 分布约束把其他工作负载也计算在内。
+    [job] 只有在运行期间发生可用区故障才会受到影响。
+    [daemon] Pod 始终留在各自的节点上。
+   *[no-rule] 没有规则要求 Pod 位于不同的可用区。
+    }
+zones_obstacle = { $obstacle ->
+    [toleration] 替代的 Pod 要等待 { $time }的容忍期。
+    [gate] 驱逐会被限速{ $time }。
+    [start] 替代的 Pod 需要{ $time }才能启动。
+    [noticing] 故障被发现后才会有替代的 Pod。
+    [terminating] 在故障节点上一直处于 Terminating 的 Pod 不会被替换。
+    [spread] 分布约束仍把故障的可用区计算在内。
+   *[one-zone] 集群没有其他可用区。
+    }
+zones_not_created = Pod 没有被创建，可能是被拒绝了。
+zones_partly_started = { $wanted } 个 Pod 中只有 { $ready } 个启动。{ $cause }
+zones_pool = 这里假定所需的 Node 存在于多个可用区。
+zones_remedy = { $remedy ->
+    [replica] 如果可以同时运行两份，请在另一个可用区增加副本。
+    [recreate] 如果可以同时运行两份，请改用滚动更新并增加副本。
+    [replicate] 如果程序支持复制，请在多个可用区运行它。
+    [disk] 请把数据复制到另一个可用区，或使用跨可用区的存储。
+    [shared-data] 只有当两份程序都能使用这些数据时，才增加副本。
+    [max-skew] 请把 maxSkew 降为 1。
+    [selector] 请让每条约束只选择其所属工作负载的 Pod。
+    [spread] 请要求 Pod 跨可用区分布。
+    [autoscaler] 请把自动扩缩器的下限提高到 2，并要求 Pod 跨可用区分布。
+    [honor] 请把它的 nodeTaintsPolicy 设为 Honor。
+    [restart] 请触发一次上线，让 Pod 重新调度。
+    [remaining] 请确认剩余的 Pod 足够使用。
+    [room] 请在其他可用区为失去的 Pod 留出余量。
+    [relax] 请允许 Pod 在其他可用区的 Node 上运行。
+    [toleration] 请缩短对不可达节点的容忍时间。
+    [controller] 请改用 Deployment，它会替换失去的 Pod。
+    [zones] 请在其他可用区添加 Node。
+    [start] 请先让 Pod 启动，然后重新检查。
+    [operator] 请确认它要求在多个可用区运行 Pod，或打开包含这些 Pod 的转储。
+    [operator-pods] 请查阅该 Operator 关于故障转移的文档。
+    [skipped] 请改正说明中指出的错误。
+    [unrendered] 请改为打开渲染后的清单。
+    [assumed-claim] 请把该申领与这些文件一起打开。
+    [missing-claim] 请在转储的类型中加上 pvc 和 pv。
+    [no-zone] 请包含该 Node，并为它加上标签 topology.kubernetes.io/zone。
+   *[incomplete] 请在转储的类型中加上 ReplicaSet 和 Pod。
+    }
+zones_own_placement = Pod 的位置是调度器在 { $count } 个可用区中可能选择的分布之一。
+zones_real_placement = Pod 的位置是真实的分布，上线或驱逐都可能改变它。转储中没有探针，因此请加上 Pod 就绪所需的时间。
+zones_zonal_disks = 这里假定 ReadWriteOnce 卷像云盘一样，留在其第一个 Pod 所在的可用区。
+zones_scope = 这些结果只统计正常工作的 Pod，不涉及流量、法定人数或真实集群的余量。
+zones_idle = { $more ->
+    [0] 以下对象目前没有 Pod，因此未列出：{ $names }。
+   *[other] 以下对象目前没有 Pod，因此未列出：{ $names } 及另外 { $more } 个。
+    }
+zones_no_patch = { $reason ->
+    [stateful-set] 不为 StatefulSet 提供补丁。只有程序会复制数据时，增加副本才有用，而且已有的磁盘不能更换可用区。
+    [claim] 它使用了申领，因此不提供补丁。两个 Pod 可能损坏同一份数据，而只属于一个可用区的磁盘会把它们留在那里。
+    [host-path] 它使用了主机路径，因此不提供补丁。其他节点上的 Pod 会看到不同的文件。
+    [recreate] Recreate 策略表明它可能不能同时运行两份，因此不提供补丁。修改模板还会停止它的所有 Pod。
+    [operator] Operator 会撤销补丁，因此不提供补丁。请改为修改该 Operator 自己的资源。
+    [max-replicas] 它的自动扩缩器只允许一个 Pod，因此不提供补丁。
+    [old-version] nodeTaintsPolicy 和 matchLabelKeys 需要 Kubernetes 1.27 或更高版本，因此不提供补丁。
+    [no-improvement] 增加副本或分布约束都不能改善模拟的结果，因此不提供补丁。
+   *[other-kind] 只为 Deployment 提供补丁。
+    }
+zones_patch_condition = { $adds_replica ->
+    [yes] 如果 { $name } 可以同时运行两份，请这样修改：
+   *[no] 要保护 { $name }，请这样修改：
+    }
+zones_patch_cost = { $changes_template ->
+    [yes] 这项修改会触发上线。某个可用区已满时，严格的分布约束可能让 Pod 一直 Pending。
+   *[no] 新增的 Pod 需要另一个可用区有余量。
+    }
+zones_patch_result = 应用补丁后的模拟结果：{ $result }。
+zones_patch_report = { $result }{ $cost }{ $condition }
+zones_message = { $result }。{ $cause }
+zones_row = { $names }：{ $result }
+zones_assumptions = 假定
+zones_notes = 说明
