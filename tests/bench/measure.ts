@@ -20,6 +20,7 @@ export interface Setup {
 export interface Usage {
   /** User and system time of all threads. */
   cpuSeconds: number;
+  elapsedSeconds: number;
   peakMegabytes: number;
   /** The longest time for which the event loop was blocked; 0 unless `watchTasks` is set. */
   longestTaskMs: number;

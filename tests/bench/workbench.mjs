@@ -1,4 +1,4 @@
-// Measures a change of lens, and the 50th kubectl command, in a cluster of 200 objects, and a zone failure.
+// Measures a change of lens, and the 50th kubectl command, in a cluster of 200 objects, the table of zones and a zone failure.
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { serveSite } from "../../web/npm/test/helpers/site.mjs";
@@ -66,17 +66,36 @@ async function measure(page, lens) {
   console.log(`${lens}: the 50th command takes ${last.toFixed(0)} ms, and a change of lens ${changes.join(", ")}`);
 }
 
-/** Fails a zone under 60 Pods. The response is the first frame after the click, and the outcome the first that names a workload. */
+/** Shows the Nodes lens, and measures the time until the table is there, and the longest task until then. */
+async function measureTable(page) {
+  await page.evaluate(() => {
+    const frame = () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+    const click = new Promise((resolve) => addEventListener("click", resolve, { capture: true, once: true }));
+    window.elapsed = click.then(async ({ timeStamp }) => {
+      const tasks = [0];
+      new PerformanceObserver((list) => tasks.push(...list.getEntries().map(({ duration }) => duration))).observe({
+        type: "longtask",
+      });
+      while (!document.querySelector(".zone-table tbody tr")) await frame();
+      return [performance.now() - timeStamp, Math.max(...tasks)];
+    });
+  });
+  await page.locator('.lenses a[href="#/nodes"]').click();
+  const [elapsed, longest] = (await page.evaluate(() => window.elapsed)).map(Math.round);
+  console.log(`the table of zones takes ${elapsed} ms, and its longest task ${longest || "less than 50"} ms`);
+}
+
+/** Fails a zone under 60 Pods. The response is the first frame after the click, and the outcome the first that counts the workloads. */
 async function measureFailure(page) {
   await idle(page);
   await openPasted(page, readFileSync(new URL("application.json", import.meta.url), "utf8"));
   await eventuallyEqual(() => objectCount(page), 66);
-  await page.locator('.lenses a[href="#/nodes"]').click();
+  await measureTable(page);
   await page.waitForTimeout(2000);
   await page.evaluate((shown) => {
     const frame = () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
     const hasOutcome = () =>
-      document.querySelector(`${shown} .outcome [data-complete="true"]`)?.textContent.includes("api");
+      document.querySelector(`${shown} .outcome [data-complete="true"]`)?.textContent.includes("workload");
     const click = new Promise((resolve) => addEventListener("click", resolve, { capture: true, once: true }));
     window.elapsed = click.then(async ({ timeStamp }) => {
       await frame();

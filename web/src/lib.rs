@@ -16,6 +16,7 @@ mod sources;
 mod value;
 mod versions;
 mod yaml;
+mod zones;
 
 /// The ids and variables of this crate's messages in `locales`.
 mod messages {
@@ -38,6 +39,7 @@ pub use simulation::SimulationHandle;
 pub use sources::{Sources, is_dump_file, max_file_bytes, max_files};
 pub use versions::{VersionTable, switch_table, version_changes};
 pub use yaml::use_yaml;
+pub use zones::ZonesHandle;
 
 use wasm_bindgen::prelude::wasm_bindgen;
 

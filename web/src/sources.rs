@@ -1,6 +1,7 @@
 //! The input files that JavaScript passes to the module.
 
 use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_engine::zone_table::InputFile;
 use kubeloupe_formats::Source;
 use kubeloupe_formats::dump::{DumpReader, Epoch, FileSkipReason, Options};
 use kubeloupe_formats::limits::{Limit, Limits};
@@ -115,6 +116,22 @@ impl Sources {
             bytes: &file.bytes,
         });
         sources.collect()
+    }
+
+    pub(crate) fn as_input_files(&self) -> Vec<InputFile<'_>> {
+        let files = self
+            .files
+            .iter()
+            .zip(self.as_sources())
+            .map(|(file, source)| match file.from_folder {
+                true => InputFile::Found(source),
+                false => InputFile::Named(source),
+            });
+        let skipped = self
+            .skipped
+            .iter()
+            .map(|(name, reason)| InputFile::Skipped(name, *reason));
+        files.chain(skipped).collect()
     }
 
     pub(crate) fn into_dump_reader(self, cluster: Cluster, epoch: Option<Epoch>) -> DumpReader<'static> {

@@ -105,3 +105,12 @@ explore_similar = Similar states: { $count }.
 cli_page_without_blocks = { $name } has no fenced `kubeloupe` block.
 cli_page_add_block = Start a block with ```kubeloupe, or name a scenario file instead.
 cli_drain_option = --{ $option } applies only to a drain. Add --drain NODE, or remove it.
+cli_missing_manifests = zones needs manifests or a dump.
+cli_pipe_manifests = Name files or a folder, or use - for standard input, as in: helm template . | kubeloupe zones -
+cli_use_zones = Give a number, or names with optional numbers of Nodes, as in eu-west-1a=6,eu-west-1b=2.
+cli_fail_on_workloads = { $more ->
+    [0] the condition --fail-on { $condition } is met by { $names }. To ignore a workload, pass its name to --accept.
+   *[other] the condition --fail-on { $condition } is met by { $names } and { $more } more. To ignore a workload, pass its name to --accept.
+    }
+cli_accept_unused = --accept { $value } matches no workload.
+progress_simulating = simulating: { $percent }%

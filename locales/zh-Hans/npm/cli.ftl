@@ -105,3 +105,12 @@ explore_similar = 类似的状态：{ $count }。
 cli_page_without_blocks = { $name } 中没有 `kubeloupe` 围栏代码块。
 cli_page_add_block = 请以 ```kubeloupe 开始一个代码块，或改为指定场景文件。
 cli_drain_option = --{ $option } 只适用于腾空。请加上 --drain NODE，或去掉该参数。
+cli_missing_manifests = zones 需要清单或转储。
+cli_pipe_manifests = 请指定文件或文件夹，或用 - 表示标准输入，例如：helm template . | kubeloupe zones -
+cli_use_zones = 请给出一个数量，或给出名称及可选的 Node 数，例如 eu-west-1a=6,eu-west-1b=2。
+cli_fail_on_workloads = { $more ->
+    [0] { $names } 满足条件 --fail-on { $condition }。要忽略某个工作负载，请把它的名称传给 --accept。
+   *[other] { $names } 及另外 { $more } 个满足条件 --fail-on { $condition }。要忽略某个工作负载，请把它的名称传给 --accept。
+    }
+cli_accept_unused = --accept { $value } 没有匹配任何工作负载。
+progress_simulating = 正在模拟：{ $percent }%

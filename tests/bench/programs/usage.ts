@@ -18,6 +18,7 @@ process.on("exit", () => {
   const { userCPUTime, systemCPUTime, maxRSS } = process.resourceUsage();
   const usage: Usage = {
     cpuSeconds: (userCPUTime + systemCPUTime) / 1e6,
+    elapsedSeconds: process.uptime(),
     peakMegabytes: (maxRSS * 1024) / 1e6,
     longestTaskMs,
   };

@@ -1,6 +1,7 @@
 import { type Api, api } from "./api.js";
 import { engine, host, parser } from "./engines.js";
 import type { ModuleSource } from "./loader.js";
+import { type Zones, zonesIn } from "./zones.js";
 
 export * from "./public.js";
 
@@ -39,3 +40,6 @@ export const simulate: Api["simulate"] = own.simulate;
 
 /** Lists the files that a scenario refers to. Pass their contents in the `files` option. */
 export const filesNeeded: Api["filesNeeded"] = own.filesNeeded;
+
+/** Fails each zone in turn under manifests or a dump, and gives each workload its worst result. */
+export const zones: Zones = zonesIn(host);

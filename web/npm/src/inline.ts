@@ -5,6 +5,7 @@ import yamlBase64 from "../dist/wasm/yaml_bg.wasm";
 import { type Api, api } from "./api.js";
 import { Once, hostOf } from "./host.js";
 import type { ModuleSource } from "./loader.js";
+import { type Zones, zonesIn } from "./zones.js";
 
 export * from "./public.js";
 
@@ -46,3 +47,6 @@ export const simulate: Api["simulate"] = own.simulate;
 
 /** Lists the files that a scenario refers to. Pass their contents in the `files` option. */
 export const filesNeeded: Api["filesNeeded"] = own.filesNeeded;
+
+/** Fails each zone in turn under manifests or a dump, and gives each workload its worst result. */
+export const zones: Zones = zonesIn(host);

@@ -17,3 +17,4 @@ export type { Language, Order, Version } from "./question.js";
 export { type RunEnd, type RunOptions, Simulation, type SimulationOptions } from "./simulation.js";
 export type { LongCall, Progress } from "./slices.js";
 export type * from "./types.js";
+export type { ZoneOptions, Zones } from "./zones.js";

@@ -17,6 +17,8 @@ export interface Scenario {
   readonly schedule?: "fair" | "random" | undefined;
   readonly controllers?: readonly Controller[] | undefined;
   readonly snapshot?: boolean | undefined;
+  /** Lets a dump follow the rules of an authored cluster from its first action on. */
+  readonly resume?: boolean | undefined;
   readonly authored?: boolean | undefined;
   readonly settle?: boolean | undefined;
   readonly generatedNames?: Readonly<Record<string, string>> | undefined;

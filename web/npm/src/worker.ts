@@ -12,6 +12,7 @@ import type { Language, Order, Version } from "./question.js";
 import type { Simulation as LocalSimulation, RunEnd, RunOptions, SimulationOptions } from "./simulation.js";
 import type { LongCall } from "./slices.js";
 import type * as types from "./types.js";
+import type { ZoneOptions } from "./zones.js";
 
 export type { HashOptions, LoadOptions, ScenarioFiles, ScenarioOptions } from "./api.js";
 export type { Deletion, DiagnosisScope, DrainQuestion, ForecastQuestion, ManifestQuestion, TextForm } from "./dump.js";
@@ -31,6 +32,7 @@ export type { Language, Order, Version } from "./question.js";
 export type { RunEnd, RunOptions, SimulationOptions } from "./simulation.js";
 export type { LongCall, Progress } from "./slices.js";
 export type * from "./types.js";
+export type { ZoneOptions, Zones } from "./zones.js";
 
 /** A worker as both platforms have it. */
 interface Thread {
@@ -116,6 +118,13 @@ export async function simulate(scenario: ScenarioInput, options: Version & Order
 /** Lists the files that a scenario refers to. Pass their contents in the `files` option. */
 export function filesNeeded(scenario: ScenarioInput): Promise<readonly string[]> {
   return call(undefined, "filesNeeded", [scenario]);
+}
+
+/** Fails each zone in turn under manifests or a dump, and gives each workload its worst result. */
+export function zones(input: DumpInput, options: ZoneOptions & TextForm): Promise<string>;
+export function zones(input: DumpInput, options?: ZoneOptions): Promise<types.ZoneReport>;
+export function zones(input: DumpInput, options: ZoneOptions = {}): Promise<types.ZoneReport | string> {
+  return call(undefined, "zones", [input, options]);
 }
 
 /** A handle to an object in the worker. */

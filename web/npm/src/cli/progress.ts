@@ -37,6 +37,9 @@ function describe({ phase, fraction, bytes = 0, objects = 0, steps = 0, time }: 
     case "preparing":
       return tr("progress_preparing", { objects, steps });
     case "running":
+      if (fraction !== undefined) {
+        return tr("progress_simulating", { percent: Math.floor(fraction * 100) });
+      }
       return time === undefined ? tr("progress_running", { steps }) : tr("progress_running_at", { steps, time });
   }
 }

@@ -1,0 +1,118 @@
+import { host } from "../engines.js";
+import type { ZoneReport } from "../types.js";
+import { withZoneTable, type ZoneOptions } from "../zones.js";
+import { invalidChoice } from "./arguments.js";
+import type { Command } from "./command.js";
+import { Failure } from "./failure.js";
+import { lang, tr } from "./language.js";
+import { OUTPUT_OPTIONS, outputFormat, printReport } from "./output.js";
+import { followed } from "./progress.js";
+import { findFiles, readFile, type Source } from "./sources.js";
+import { VERSION_OPTIONS, versionWords } from "./version.js";
+
+/** The values of `--fail-on`. */
+const CONDITIONS = ["outage", "interruption", "degraded", "not-simulated", "unsafe"];
+
+const DEFAULT_ZONE_SIZE = 4;
+
+/** A message names at most this many workloads. */
+const MAX_NAMED = 20;
+
+export const zones: Command = {
+  name: "zones",
+  synopsis: "FILE… [--patches] [--fail-on CONDITION] [options]",
+  summary: tr("zones_summary"),
+  details: tr("zones_details"),
+  options: {
+    zones: { value: "N|NAME[=NODES],…", help: tr("option_zones") },
+    "no-assume": { help: tr("option_no_assume") },
+    patches: { help: tr("option_patches") },
+    "fail-on": { value: "CONDITION,…", help: tr("option_fail_on") },
+    accept: { value: "KIND/NAMESPACE/NAME,…", help: tr("option_accept_workload") },
+    ...VERSION_OPTIONS,
+    ...OUTPUT_OPTIONS,
+  },
+  async run(given, terminal) {
+    const paths = given.positionals();
+    if (paths.length === 0) {
+      throw new Failure(tr("cli_missing_manifests"), tr("cli_pipe_manifests"));
+    }
+    const conditions = given.items("fail-on");
+    const unknown = conditions.find((condition) => !CONDITIONS.includes(condition));
+    if (unknown !== undefined) {
+      throw invalidChoice("--fail-on", unknown, CONDITIONS);
+    }
+    const format = outputFormat(given);
+    const { kubernetes, switches, gates } = versionWords(given);
+    const options = {
+      kubernetes,
+      switches,
+      featureGates: gates,
+      lang,
+      zones: given.has("zones") ? parseZones(given.items("zones")) : undefined,
+      assume: !given.has("no-assume"),
+      patches: given.has("patches"),
+    };
+    const files = await findFiles(paths);
+    const sources: Source[] = [];
+    for (const source of files.sources) sources.push(await readFile(source));
+    const [printed, json] = await followed(terminal, (call) =>
+      withZoneTable(
+        host,
+        { ...files, sources },
+        { ...options, ...call },
+        (handle) => [handle.report(format), handle.report("json")] as const,
+      ),
+    );
+
+    const { workloads }: ZoneReport = JSON.parse(json);
+    const accepted = given.items("accept");
+    const unused = accepted.filter((pattern) => !workloads.some(({ ref }) => matches(pattern, ref)));
+    const open = workloads.filter(({ ref }) => !accepted.some((pattern) => matches(pattern, ref)));
+    const failures = conditions.flatMap((condition) => {
+      const names = open
+        .filter((workload) => workload.conditions.some((met) => met === condition))
+        .map(({ ref }) => pathOf(ref));
+      const named = { names: names.slice(0, MAX_NAMED).join(", "), more: Math.max(names.length - MAX_NAMED, 0) };
+      return names.length === 0 ? [] : [tr("cli_fail_on_workloads", { condition, ...named })];
+    });
+    const remarks = [...unused.map((value) => tr("cli_accept_unused", { value })), ...failures];
+    printReport(
+      terminal,
+      format,
+      printed.trimEnd(),
+      remarks.map((remark) => `kubeloupe: ${remark}`),
+    );
+    return failures.length > 0 ? 1 : 0;
+  },
+};
+
+function parseZones(items: readonly string[]): ZoneOptions["zones"] {
+  const [first = ""] = items;
+  if (items.length === 1 && /^\d+$/.test(first)) {
+    return Number(first);
+  }
+  return Object.fromEntries(
+    items.map((item) => {
+      const [, name, size] = /^([^=]+)(?:=(\d+))?$/.exec(item) ?? [];
+      if (name === undefined) {
+        throw new Failure(tr("cli_invalid_value", { option: "--zones", value: item }), tr("cli_use_zones"));
+      }
+      return [name, Number(size ?? DEFAULT_ZONE_SIZE)];
+    }),
+  );
+}
+
+/** A reference as `--accept` takes it. Input that could not be read has the same name as in a forecast. */
+function pathOf(reference: string): string {
+  return reference === "" ? "incomplete-input" : reference.replace(/^\S+ /, (kind) => `${kind.trim().toLowerCase()}/`);
+}
+
+/** A pattern can leave out the namespace, or both it and the kind. A final `*` matches any text. */
+function matches(pattern: string, reference: string): boolean {
+  const parts = pathOf(reference).toLowerCase().split("/");
+  const wanted = pathOf(pattern || " ").toLowerCase();
+  return [parts, [parts[0], parts.at(-1)], [parts.at(-1)]]
+    .map((form) => form.join("/"))
+    .some((form) => (wanted.endsWith("*") ? form.startsWith(wanted.slice(0, -1)) : form === wanted));
+}

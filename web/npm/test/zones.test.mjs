@@ -1,0 +1,48 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { zones } from "kubeloupe";
+import { kubeloupe } from "./helpers/cli.mjs";
+
+const input = `
+apiVersion: apps/v1
+kind: Deployment
+metadata: { name: cart, namespace: shop }
+spec:
+  selector: { matchLabels: { app: cart } }
+  template:
+    metadata: { labels: { app: cart } }
+    spec: { containers: [{ name: cart, image: "cart:1", envFrom: [{ secretRef: { name: login } }] }] }
+`;
+const run = (...flags) => kubeloupe(["zones", "-", ...flags], { input });
+
+test("the command and the function give the same table", async () => {
+  const { code, stdout } = await run("--json", "--patches", "--zones", "east=2,west");
+  const report = JSON.parse(stdout);
+  const [{ ref, result, spreadRequired, patch }] = report.workloads;
+  assert.deepEqual([code, report.zones], [0, ["east", "west"]]);
+  assert.deepEqual(
+    [ref, result, spreadRequired, patch.result],
+    ["Deployment shop/cart", "interrupted", false, "stayed-up"],
+  );
+  assert.deepEqual(await zones(input, { patches: true, zones: { east: 2, west: 4 } }), report);
+});
+
+test("--fail-on sets the exit code, unless the workload is accepted", async () => {
+  for (const [flags, expected] of [
+    ["outage", 0],
+    ["interruption", 1],
+    ["unsafe --no-assume", 1],
+    ["unsafe --accept deployment/shop/cart", 0],
+    ["unsafe --accept other", 1],
+    ["unsave", 2],
+  ]) {
+    assert.equal((await run("--fail-on", ...flags.split(" "))).code, expected, flags);
+  }
+});
+
+test("input without a workload is an error", async () => {
+  for (const text of ["", "{ apiVersion: v1, kind: ConfigMap, metadata: { name: a } }"]) {
+    const { code, stdout } = await kubeloupe(["zones", "-"], { input: text });
+    assert.deepEqual([code, stdout], [2, ""]);
+  }
+});
