@@ -83,6 +83,17 @@ cases:
       en: It does not while the old Pod stays Terminating on its failed node, because the replacement needs the same name. Once that Pod is removed, a volume that belongs to the failed zone still keeps the new one Pending.
       zh: 只要旧 Pod 还在故障节点上处于 Terminating，就不会，因为替代的 Pod 需要同一个名称。旧 Pod 被移除之后，如果卷属于故障的可用区，新 Pod 仍会一直 Pending。
     page: dead-node
+  - id: managed
+    question:
+      en: Why did the outage end sooner in my managed cluster?
+      zh: 为什么在我的托管集群里，中断结束得更早？
+    asked:
+      en: [the cloud provider deleted the NotReady nodes, node auto-repair during a zone outage]
+      zh: [云服务商删除了 NotReady 的节点, 可用区故障时自动修复节点]
+    answer:
+      en: Managed clusters often delete the Node of a machine that is gone. Its Pods are removed about a minute later, and an empty zone no longer counts for a spread. That can end an outage after three minutes, but moves no disk to another zone. Delete a Node yourself only if its machine is off, or a StatefulSet's Pod can run twice.
+      zh: 托管集群通常会删除机器已不存在的 Node。它的 Pod 约一分钟后被移除，没有 Node 的可用区也不再计入分布。这可能让中断在三分钟后结束，但不会把磁盘转移到其他可用区。只有在机器已关机时才可以自行删除 Node，否则 StatefulSet 的 Pod 可能同时运行两份。
+    page: dead-node
 fixes:
   - id: read-reasons
     title:

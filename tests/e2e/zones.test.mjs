@@ -64,13 +64,31 @@ test("one button gives a file zones, whose size and volumes can be changed", asy
   assert.equal(await objectCount(page), 1);
 });
 
+test("manifests open with the table, whose rows are watched and patched by keyboard", async (t) => {
+  const page = await openDeletion(browser, t);
+  await openPasted(page, CART);
+  await eventuallyEqual(() => objectCount(page), 3);
+  const lens = await show(page, "nodes");
+  const row = lens.getByRole("row", { name: /^cart/ });
+  await row.getByText("Down for about 6 minutes").waitFor();
+  await row.getByRole("button", { name: /^Watch/ }).press("Enter");
+  await outcomeIs(lens, "1 workload down");
+  await page.keyboard.press("Enter");
+  await row.getByRole("button", { name: "cart", exact: true }).press("Enter");
+  await button(lens, "Try it here").press("Enter");
+  await row.getByText("Stays up", { exact: true }).waitFor();
+  await assertAccessible(page);
+  await button(lens, "Take it back").press("Enter");
+  await row.getByText("Down for about 6 minutes").waitFor();
+});
+
 test("a manifest's workload is repaired from its lane, and meets the same failure", async (t) => {
   const page = await openDeletion(browser, t);
   await openPasted(page, CART);
   await eventuallyEqual(() => objectCount(page), 3);
   const lens = await show(page, "nodes");
   await lens.locator('[data-control="fail:0"]').click();
-  await outcomeIs(lens, "cart");
+  await outcomeIs(lens, "1 workload down");
   const result = (await openTab(page, "Outcome")).locator(".workload-results li");
   await result.getByText(/^Was down for/).waitFor();
   assert.match(await result.getByRole("link").getAttribute("href"), /learn\/\w/);
@@ -134,7 +152,7 @@ test("Nodes offers to start over after the sample's deletion, and a figure keeps
   const lens = await show(page, "nodes");
   await lens.getByText("Press Next to start over and fail zone-a").waitFor();
   await button(lens, "Next").click();
-  await outcomeIs(lens, "web recovers");
+  await outcomeIs(lens, "1 workload stayed up");
   await makeFigure(page);
   await page.locator(".picture text:visible", { hasText: "zone-c" }).first().waitFor();
 });

@@ -17,3 +17,5 @@ link_broken = This link is incomplete or damaged. Ask the sender for the full li
 link_newer = This link requires a newer kubeloupe (link format { $version }). Reload the page or open the link in a newer version.
 share_figure = Figure
 share_make_figure = Make a figure
+share_copy_link_without_private = Copy link without private values
+share_omitted = Without these values, Pods can get other names, and containers that their commands would end keep running.

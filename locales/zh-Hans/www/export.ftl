@@ -17,3 +17,5 @@ link_broken = 此链接不完整或已损坏。请向发送者索取完整链接
 link_newer = 此链接需要更新版本的 kubeloupe（链接格式 { $version }）。请刷新页面，或在更新的版本中打开。
 share_figure = 插图
 share_make_figure = 制作插图
+share_copy_link_without_private = 复制不含私密值的链接
+share_omitted = 去掉这些值之后，Pod 的名称可能不同，原本会因命令而退出的容器也会继续运行。

@@ -17,10 +17,18 @@ pub fn ShareSheet() -> Html {
     let (copied, revision) = (use_state_eq(|| false), use_state_eq(|| 0_u32));
     let generation = use_cluster().generation;
     let saved = use_memo((lens, generation, *revision), |_| stores.saved_state(lens).ok());
+    let can_omit = use_memo((lens, generation, *revision), |_| {
+        let private = Option::as_ref(&saved).filter(|saved| saved.is_private());
+        private
+            .cloned()
+            .and_then(SavedState::without_private_values)
+            .is_some()
+    });
     let saved = (*saved).as_ref();
     let is_private = saved.is_some_and(SavedState::is_private);
     let allows_private = use_observed(&stores.drawing.state).allows_private;
     let disabled = is_private && !allows_private;
+    let omits = disabled && *can_omit;
     // Files can be pasted or finish loading while the sheet is open. Show the warning before sharing them.
     let became_private = {
         let stores = stores.clone();
@@ -47,7 +55,7 @@ pub fn ShareSheet() -> Html {
         let stores = stores.clone();
         move |_| {
             if !became_private.emit(()) {
-                copy_link(stores.clone(), copied.clone());
+                copy_link(stores.clone(), omits, copied.clone());
             }
         }
     };
@@ -64,9 +72,11 @@ pub fn ShareSheet() -> Html {
             if is_private || allows_private {
                 <label class="check"><input type="checkbox" checked={allows_private} onchange={on_consent} />{tr!(lang, share_allow_private)}</label>
             }
-            <p><button type="button" class="primary" {disabled} onclick={on_link}><span aria-live="polite">{if *copied { tr!(lang, app_copied) } else { tr!(lang, share_copy_link) }}</span></button></p>
+            <p><button type="button" class="primary" disabled={disabled && !omits} onclick={on_link}><span aria-live="polite">{if *copied { tr!(lang, app_copied) } else if omits { tr!(lang, share_copy_link_without_private) } else { tr!(lang, share_copy_link) }}</span></button></p>
             if !is_private {
                 <p class="note">{tr!(lang, share_private)}</p>
+            } else if omits {
+                <p class="note">{tr!(lang, share_omitted)}</p>
             }
             <hr />
             <dl class="share-formats">
@@ -88,8 +98,8 @@ pub fn ShareSheet() -> Html {
     }
 }
 
-fn copy_link(stores: Workbench, copied: UseStateSetter<bool>) {
-    let (lang, link) = (stores.shell.language(), stores.link());
+fn copy_link(stores: Workbench, omits_private_values: bool, copied: UseStateSetter<bool>) {
+    let (lang, link) = (stores.shell.language(), stores.link(omits_private_values));
     spawn_local(async move {
         let problem = match link {
             Ok(link) if copy(&link).await => return copied.set(true),

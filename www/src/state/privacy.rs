@@ -19,6 +19,12 @@ const PRIVATE_FIELDS: [&str; 9] = [
     "volumeAttributes",
 ];
 
+/// The fields whose keys are labels, and so can have any name.
+const PUBLIC_FIELDS: [&str; 4] = ["labels", "selector", "matchLabels", "nodeSelector"];
+
+/// The field of a custom autoscaler that names its workload.
+const SCALE_TARGET: &str = "scaleTargetRef";
+
 /// The annotations that the app and kubectl write.
 const OWN_ANNOTATIONS: [&str; 3] = [
     "kubectl.kubernetes.io/restartedAt",
@@ -53,34 +59,89 @@ pub(super) fn has_private_values(value: &Value) -> bool {
     search(value, false)
 }
 
+/// Removes the private values from manifests or requests. The keys of a ConfigMap stay, because Pods refer to them.
+pub(super) fn remove_private_values(value: &mut Value) {
+    remove(value, false);
+}
+
+fn remove(value: &mut Value, is_custom: bool) {
+    if let Value::Array(items) = value {
+        return items.iter_mut().for_each(|item| remove(item, is_custom));
+    }
+    let is_custom = is_custom || is_custom_resource(value);
+    if is_private_operation(value, is_custom) {
+        return value.get_mut("value").into_iter().for_each(clear_text);
+    }
+    for (name, value) in value.as_object_mut().into_iter().flatten() {
+        match (name.as_str(), value) {
+            (name, _) if PUBLIC_FIELDS.contains(&name) => {}
+            ("env", Value::Array(variables)) => {
+                let values = variables
+                    .iter_mut()
+                    .filter_map(|variable| variable.get_mut("value"));
+                values.for_each(clear_text);
+            }
+            ("annotations", Value::Object(annotations)) => {
+                annotations.retain(|key, value| !is_private_annotation(key, value))
+            }
+            // The keys of a custom resource can be the user's text too. An autoscaler needs its target and its bounds.
+            ("spec" | "status", Value::Object(fields)) if is_custom => {
+                fields.retain(|key, value| key == SCALE_TARGET || !has_text(value))
+            }
+            ("args" | "command" | "httpHeaders", Value::Array(items)) => items.clear(),
+            (name, value) if is_private_field(name, is_custom) => clear_text(value),
+            (_, value) => remove(value, is_custom),
+        }
+    }
+}
+
+fn clear_text(value: &mut Value) {
+    match value {
+        Value::String(text) => text.clear(),
+        Value::Array(items) => items.iter_mut().for_each(clear_text),
+        Value::Object(fields) => fields.values_mut().for_each(clear_text),
+        _ => {}
+    }
+}
+
+fn is_custom_resource(value: &Value) -> bool {
+    let group = value["apiVersion"]
+        .as_str()
+        .and_then(|version| version.split_once('/'));
+    group.is_some_and(|(group, _)| group.contains('.') && !group.ends_with(".k8s.io"))
+}
+
+fn is_private_field(name: &str, is_custom: bool) -> bool {
+    PRIVATE_FIELDS.contains(&name) || is_custom && matches!(name, "spec" | "status")
+}
+
+/// An operation of a JSON patch names its field in a path.
+fn is_private_operation(value: &Value, is_custom: bool) -> bool {
+    let path = value["path"].as_str().filter(|_| value["op"].is_string());
+    let mut names = path.into_iter().flat_map(|path| path.split('/'));
+    names.any(|name| is_private_field(name, is_custom) || matches!(name, "env" | "annotations"))
+}
+
 fn search(value: &Value, is_custom: bool) -> bool {
     let Value::Object(fields) = value else {
         return value
             .as_array()
             .is_some_and(|items| items.iter().any(|item| search(item, is_custom)));
     };
-    let group = value["apiVersion"]
-        .as_str()
-        .and_then(|version| version.split_once('/'));
-    let is_custom =
-        is_custom || group.is_some_and(|(group, _)| group.contains('.') && !group.ends_with(".k8s.io"));
-    let is_private_field =
-        |name: &str| PRIVATE_FIELDS.contains(&name) || is_custom && matches!(name, "spec" | "status");
-    // An operation of a JSON patch names its field in a path.
-    if let Some(path) = value["path"].as_str().filter(|_| value["op"].is_string())
-        && path
-            .split('/')
-            .any(|name| is_private_field(name) || matches!(name, "env" | "annotations"))
-    {
+    let is_custom = is_custom || is_custom_resource(value);
+    if is_private_operation(value, is_custom) {
         return has_text(&value["value"]);
     }
     fields.iter().any(|(name, value)| match (name.as_str(), value) {
-        ("labels" | "selector" | "matchLabels" | "nodeSelector", _) => false,
+        (name, _) if PUBLIC_FIELDS.contains(&name) => false,
+        ("spec" | "status", Value::Object(fields)) if is_custom => fields
+            .iter()
+            .any(|(key, value)| key != SCALE_TARGET && has_text(value)),
         ("env", Value::Array(variables)) => variables.iter().any(|variable| has_text(&variable["value"])),
         ("annotations", Value::Object(annotations)) => annotations
             .iter()
             .any(|(key, value)| is_private_annotation(key, value)),
-        _ if is_private_field(name) => has_text(value),
+        _ if is_private_field(name, is_custom) => has_text(value),
         _ => search(value, is_custom),
     })
 }
@@ -150,6 +211,12 @@ mod tests {
                 [is_private; 2],
                 "{value}"
             );
+            for original in [value, request] {
+                let mut cleared = original.clone();
+                remove_private_values(&mut cleared);
+                assert!(!has_private_values(&cleared), "{cleared}");
+                assert_eq!(cleared != original, is_private, "{cleared}");
+            }
         }
     }
 }

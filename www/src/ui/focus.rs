@@ -11,7 +11,7 @@ pub(super) fn focused(element: &Element) -> Option<Element> {
 }
 
 /// Focusing fails only for an element that has left the page.
-pub(super) fn focus(element: &Element) {
+pub fn focus(element: &Element) {
     if let Some(element) = element.dyn_ref::<HtmlElement>() {
         let _ = element.focus();
     } else if let Some(element) = element.dyn_ref::<SvgElement>() {

@@ -14,8 +14,12 @@ use crate::store::{OpenDocument, Origin};
 
 impl Workbench {
     /// The URL that opens the shown lens at the shown step.
-    pub fn link(&self) -> Result<String, LinkError> {
-        Ok(page_url() + &self.saved_state(self.shell.state().lens)?.to_link()?)
+    pub fn link(&self, omits_private_values: bool) -> Result<String, LinkError> {
+        let mut saved = self.saved_state(self.shell.state().lens)?;
+        if omits_private_values {
+            saved = saved.without_private_values().ok_or(LinkError::Unsupported)?;
+        }
+        Ok(page_url() + &saved.to_link()?)
     }
 
     /// What a lens shows: the open document, or the templates of the Hash lens.

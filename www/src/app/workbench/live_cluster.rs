@@ -51,7 +51,7 @@ impl Workbench {
                     loader.shell.language(),
                 ))?;
                 let state = job.run(read.into_state(&mut WorkBudget::default())).await?;
-                Some(new_editor(Setup::new(Start::Observed(state.into()))))
+                Some(new_editor(Setup::opened(Start::Observed(state.into()), true)))
             },
         );
     }

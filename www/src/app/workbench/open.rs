@@ -45,13 +45,13 @@ impl Workbench {
             stores.forecast.plan(Vec::from_iter(target));
         };
         // The `step` of an element counts the steps of a cluster without Nodes.
-        let (minor, has_zones) = (self.loader.default_minor(), self.host().is_page());
+        let (minor, is_page) = (self.loader.default_minor(), self.host().is_page());
         self.open(
             Origin::Sample(sample),
             Needs::Nothing,
             Box::new(plan),
             async move |loader, job| {
-                let start = match Start::of_sample(sample, minor, has_zones) {
+                let start = match Start::of_sample(sample, minor, is_page) {
                     Some(start) => start,
                     None => Start::Observed(
                         loader
@@ -60,7 +60,11 @@ impl Workbench {
                             .into(),
                     ),
                 };
-                Some(new_editor(Setup::new(start)))
+                Some(new_editor(if is_page {
+                    Setup::opened(start, false)
+                } else {
+                    Setup::new(start)
+                }))
             },
         );
     }
@@ -219,7 +223,11 @@ impl Workbench {
                     Box::new(Workbench::show_opened_cluster),
                     async move |loader, job| {
                         let start = loader.read_files(job, &inputs, should_assume).await?;
-                        Some(new_editor(Setup::new(start)))
+                        Some(new_editor(if should_assume {
+                            Setup::opened(start, true)
+                        } else {
+                            Setup::new(start)
+                        }))
                     },
                 );
             }

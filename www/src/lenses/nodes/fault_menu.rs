@@ -57,6 +57,8 @@ pub fn FaultMenu(props: &Props) -> Html {
     let name = text::target(lang, &history.roster, target);
     let members = state.nodes_of(target).unwrap_or_default();
     let nodes = || members.iter().map(|&node| history.node_at(node, time));
+    let existing = || nodes().filter(|node| !node.has(NodeStateFlags::ABSENT));
+    let has_failed = existing().next().is_some() && existing().all(|node| node.has(NodeStateFlags::SILENT));
     let item = |kind: FaultKind, label: String| {
         let disabled = kind == FaultKind::Recovers && !nodes().any(NodeStateFlags::is_faulty);
         html! { <MenuItem {label} {disabled} on_select={state.callback(move |state, ()| state.inject(kind, target))} /> }
@@ -70,6 +72,10 @@ pub fn FaultMenu(props: &Props) -> Html {
                 {fail_some_item(lang, props, zone, nodes().len() as u32)}
             }
             {item(FaultKind::Recovers, tr!(lang, nodes_menu_recover).into())}
+            if let (FaultTarget::Zone(zone), true) = (target, has_failed) {
+                <MenuItem label={tr!(lang, table_delete_nodes)} detail={html! { {tr!(lang, table_delete_nodes_warning)} }}
+                    on_select={state.callback(move |state, ()| state.delete_nodes(zone))} />
+            }
             if let FaultTarget::Node(node) = target {
                 <hr />
                 {drain_items(lang, props, history, node)}

@@ -1,4 +1,5 @@
 use super::picture::Picture;
+use super::row_details::row_details;
 use super::settings::SettingsForm;
 use super::state::{NodesState, ScriptedAction, load, scenario_file, simulate};
 use super::toolbar::Toolbar;
@@ -7,8 +8,9 @@ use crate::components::ActionNotes;
 use crate::hooks::use_main_tag;
 use crate::lenses::{LensProps, describe_other_kinds};
 use crate::state::Lens;
-use crate::store::{OpenDocument, use_open_document, use_panel, use_store, use_stores};
+use crate::store::{OpenDocument, Store, use_open_document, use_panel, use_store, use_stores};
 use crate::ui::{PanelState, PanelTab, SidePanel, use_job, use_lang};
+use kubeloupe_core::job::WorkBudget;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -51,7 +53,9 @@ fn Zones(&Props { hidden, ref open }: &Props) -> Html {
     let content = match panel.shown_tab() {
         None => Html::default(),
         Some(PanelTab::Steps) => panel::steps(lang, &props),
-        Some(PanelTab::Object) => panel::object(lang, state, *selected),
+        Some(PanelTab::Object) => {
+            row_details(lang, &props).unwrap_or_else(|| panel::object(lang, state, *selected))
+        }
         Some(PanelTab::Outcome) => panel::outcome(
             lang,
             &props,
@@ -68,12 +72,14 @@ fn Zones(&Props { hidden, ref open }: &Props) -> Html {
     let other_kinds = state
         .partial()
         .and_then(|_| describe_other_kinds(state.document(), &OBSERVED_KINDS, lang));
+    let table_problem = state.table_problem(lang);
     html! {
         <@{main} data-main="" class="workspace nodes-lens" {hidden} lang={lang.tag()} data-until={state.until().0.to_string()} data-faults={faults.to_string()}>
             <h2 class="unseen">{Lens::Nodes.label(lang)}</h2>
             <Toolbar {hidden} nodes={props.clone()}  />
             <div class="notices">
                 <ActionNotes problem={other_kinds.filter(|_| state.error.is_none())} skipped={state.skipped.clone()} />
+                <p class="framing-note" role="status" hidden={table_problem.is_none()}>{table_problem}</p>
             </div>
             <Picture nodes={props.clone()} {on_forecast} on_select={move |node| select.set(node)} on_tab={on_panel.reform(PanelState::open)}>
                 <SidePanel state={panel} on_change={&on_panel}>{content}</SidePanel>
@@ -125,5 +131,26 @@ fn use_nodes_state(hidden: bool, open: &OpenDocument) -> StateProps {
             .await
         },
     );
+    use_table_jobs(&state);
     StateProps { state }
+}
+
+/// Computes the table of zones, and then the change for its selected row.
+#[hook]
+fn use_table_jobs(state: &Store<NodesState>) {
+    let store = state.clone();
+    use_job(state.table_request(), async move |request, mut job| {
+        let request = request.filter(|request| !store.has_table_for(request))?;
+        let progress = |done| store.update(|state| state.table.progress = done);
+        let result = job.run(request.compute(&progress)).await?;
+        store.update(|state| state.set_table(request, result));
+        Some(())
+    });
+    let store = state.clone();
+    use_job(state.offer_request(), async move |request, mut job| {
+        let (table, index) = request.filter(|_| store.offer().is_none())?;
+        let offer = job.run(table.offer(index, &mut WorkBudget::default())).await?;
+        store.update(|state| state.set_offer((table, index), offer));
+        Some(())
+    });
 }

@@ -53,7 +53,12 @@ pub fn steps(lang: Lang, StateProps { state }: &StateProps) -> Html {
         );
     }
     if report.is_complete && steps.is_empty() {
-        return html! { <p class="hint">{tr!(lang, nodes_steps_empty)}</p> };
+        let hint = if state.shows_table() {
+            tr!(lang, table_hint)
+        } else {
+            tr!(lang, nodes_steps_empty)
+        };
+        return html! { <p class="hint">{hint}</p> };
     }
     if report.is_complete {
         steps.push(row(

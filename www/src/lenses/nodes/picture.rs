@@ -4,6 +4,7 @@ use super::count_form::{Count, CountForm};
 use super::fault_menu::FaultMenu;
 use super::prompt::NodesPrompt;
 use super::state::{FaultKind, FaultTarget, NodesState, Report};
+use super::table::ZoneTableView;
 use super::text;
 use super::workload_menu::{Manifest, ManifestEditor, WorkloadMenu};
 use crate::components::Command;
@@ -44,6 +45,8 @@ struct Shown {
     viewport: Viewport,
     lang: Lang,
     has_limiter: bool,
+    /// Whether it is only an overview above the table of zones.
+    has_table: bool,
 }
 
 /// The stage with the menus of its nodes, zones and workloads, and the dock.
@@ -61,12 +64,14 @@ pub fn Picture(props: &Props) -> Html {
     let hidden_parts = framing
         .filter(|framing| framing.hides_rate_limiter)
         .map(|_| tr!(lang, framing_rate_limiter).to_owned());
+    let has_table = state.shows_table();
     let shown = report.zip(*viewport).map(|(report, viewport)| Shown {
         report,
         time,
         viewport,
         lang,
         has_limiter,
+        has_table,
     });
     // The picture stays while an edited cluster is loaded.
     let shown = shown.or_else(|| {
@@ -78,10 +83,11 @@ pub fn Picture(props: &Props) -> Html {
                 )
         })
     });
-    let clip = use_memo(shown, |shown| {
+    let drawn = use_memo(shown, |shown| {
         let previous = previous.replace(shown.clone());
-        Some(Rc::new(clip(state, shown.as_ref()?, previous)))
+        Some(clip(state, shown.as_ref()?, previous))
     });
+    let (clip, height) = Option::clone(&drawn).unzip();
 
     // A menu belongs to the cluster in which it was opened.
     let menu = use_state_eq(|| None::<(u32, String, Rect)>);
@@ -122,6 +128,7 @@ pub fn Picture(props: &Props) -> Html {
                     .map(|lane| lane.0),
             );
             count.set(None);
+            store.update(|state| state.table.selected = None);
             on_select.emit(match menu_subject(&store, &control, lang).0 {
                 Some(ZoneControl::Node(node)) => Some(node),
                 _ => None,
@@ -176,8 +183,16 @@ pub fn Picture(props: &Props) -> Html {
         .and_then(|workload| state.lanes(lang).find(|lane| lane.0 == *workload))
     {
         Some((_, lane)) => Vec::from_iter([lane.control].into_iter().chain(lane.pod_controls)),
+        None if let Some(((_, row), report)) = state.selected_row().zip(report.as_ref()) => {
+            report.history.pod_controls(&row.object)
+        }
         None => Vec::from_iter(open.clone().map(|menu| menu.1)),
     };
+    let (store, on_tab) = (state.clone(), props.on_tab.clone());
+    let on_select_row = Callback::from(move |workload| {
+        store.update(|state| state.table.selected = Some(workload));
+        on_tab.emit(PanelTab::Object);
+    });
     let is_playing = use_playing(Lens::Nodes);
     let on_move = state.callback(move |state, to| {
         // Playing the user's actions does not go on to add one.
@@ -191,8 +206,9 @@ pub fn Picture(props: &Props) -> Html {
     html! {
         <>
         <FramingNote text={hidden_parts.unwrap_or_default()} />
+        <div class={classes!("picture-and-table", has_table.then_some("has-table"))} ~style={height.filter(|_| has_table).map(|height| format!("--picture-height:{height}px")).unwrap_or_default()}>
         <Stage
-            clip={(*clip).clone()}
+            clip={clip.clone()}
             label={tr!(lang, nodes_picture)}
             position={state.position_of(time)}
             {time}
@@ -218,12 +234,14 @@ pub fn Picture(props: &Props) -> Html {
                 <CountForm {count} {anchor} on_close={on_count.reform(|()| None)} />
             }
         </Stage>
+        if has_table { <ZoneTableView nodes={props.nodes.clone()} on_select={on_select_row} /> }
+        </div>
             if let Some(manifest) = &*manifest {
                 <ManifestEditor key={manifest.0.to_string()} nodes={props.nodes.clone()} manifest={manifest.clone()} on_close={on_edit.reform(|()| None)} />
             }
         {props.children.clone()}
         <Dock
-            lens={Lens::Nodes} timeline={Some(timeline)} {on_move} clip={(*clip).clone()} {playhead} {marks}
+            lens={Lens::Nodes} timeline={Some(timeline)} {on_move} clip={clip.clone()} {playhead} {marks}
             caption={html! { {caption} }} describe_wait={move |time| Some(report.as_ref()?.wait_caption(time, lang))}
         >
             if state.loaded.as_ref().is_some_and(|loaded| loaded.is_small()) {
@@ -283,18 +301,14 @@ fn menu_subject(state: &NodesState, control: &str, lang: Lang) -> (Option<ZoneCo
     (pod.as_ref().and_then(|pod| pod.node).map(ZoneControl::Node), pod)
 }
 
-/// A step forward is animated. Any other change blends to the new drawing.
-fn clip(state: &NodesState, shown: &Shown, previous: Option<Shown>) -> Clip {
-    let (picture, time) = (
-        ZonePicture::with_limiter(
-            &shown.report.history,
-            shown.viewport,
-            shown.lang,
-            shown.has_limiter,
-        ),
-        shown.time,
-    );
-    match previous.filter(|previous| previous.viewport == shown.viewport) {
+/// A step forward is animated. Any other change blends to the new drawing. Also returns the picture's height.
+fn clip(state: &NodesState, shown: &Shown, previous: Option<Shown>) -> (Rc<Clip>, f64) {
+    let (history, time) = (&shown.report.history, shown.time);
+    let picture = match shown.has_table {
+        true => ZonePicture::overview(history, shown.viewport, shown.lang),
+        false => ZonePicture::with_limiter(history, shown.viewport, shown.lang, shown.has_limiter),
+    };
+    let clip = match previous.filter(|previous| previous.viewport == shown.viewport) {
         None => Clip::from_drawing(picture.draw(time)),
         Some(previous) if previous.time < time && state.stepped_from == Some(previous.time) => {
             picture.animate(previous.time, time, &|time| state.position_of(time))
@@ -309,5 +323,6 @@ fn clip(state: &NodesState, shown: &Shown, previous: Option<Shown>) -> Clip {
             );
             clip
         }
-    }
+    };
+    (Rc::new(clip), picture.height())
 }

@@ -92,6 +92,9 @@ pub fn scripted(lang: Lang, loaded: &LoadedScenario, action: ScriptedAction) -> 
 
 /// The caption of the shown time.
 pub fn caption(lang: Lang, state: &NodesState, report: &NodeReport) -> String {
+    if let Some((row, zone)) = state.suggested_row().and_then(|row| Some((row, row.zone()?))) {
+        return tr!(lang, table_suggestion, zone = zone, name = &row.object.name);
+    }
     if let Some((loaded, suggestion)) = state.loaded.as_ref().zip(state.suggestion()) {
         let (time, roster) = (state.cursor(), &loaded.roster);
         let first = match report.steps_at(time).is_empty() {
@@ -153,7 +156,7 @@ pub fn end_caption(lang: Lang, state: &NodesState, report: &NodeReport) -> Strin
 
 /// What became of the workloads, or else of the zones.
 pub fn headline(lang: Lang, history: &NodeHistory) -> String {
-    history.workload_summary(lang).map_or_else(
+    history.workload_counts(lang).map_or_else(
         || outcome(lang, history),
         |summary| tr!(lang, nodes_outcome_workloads, summary = summary),
     )

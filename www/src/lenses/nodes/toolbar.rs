@@ -1,5 +1,6 @@
 use super::build::BuildMenus;
 use super::state::{NodesState, SIDES};
+use super::table::TableToggle;
 use super::{StateProps, text};
 use crate::components::UndoButtons;
 use crate::lenses::deletion::SaveStatus;
@@ -20,13 +21,14 @@ pub fn Toolbar(props: &Props) -> Html {
     let options = state.options();
     html! {
         <div class="toolbar">
+            <TableToggle ..props.nodes.clone() />
             <BuildMenus ..props.nodes.clone() />
             if options.compares {
                 <Segments label={tr!(lang, nodes_side_label)} choices={side_labels(lang, state)} chosen={options.side} on_choose={state.callback(NodesState::show_side)} />
             }
             <UndoButtons hidden={props.hidden} />
             <SaveStatus />
-            <p class="outcome spoiler">{for (0..=usize::from(options.compares)).map(|side| outcome(lang, state, side))}</p>
+            <p class="outcome spoiler" hidden={state.shows_table()}>{for (0..=usize::from(options.compares)).map(|side| outcome(lang, state, side))}</p>
         </div>
     }
 }

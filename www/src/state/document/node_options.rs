@@ -23,6 +23,9 @@ pub struct NodeOptions {
     pub compares: bool,
     /// The index of the run that is shown.
     pub side: usize,
+    /// Whether the table of zones is shown until something happens to a node.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub table: bool,
 }
 
 /// Settings that differ from those of the scenario.

@@ -134,6 +134,14 @@ impl Setup {
         }
     }
 
+    /// A new document. `has_table` is set for the user's own files, which open with the table of zones.
+    pub fn opened(start: Start, has_table: bool) -> Self {
+        let mut setup = Setup::new(start);
+        setup.settings.resumes = matches!(*setup.start, Start::Observed(_));
+        setup.settings.nodes.table = has_table;
+        setup
+    }
+
     /// A preset that sets the circuit breaker is compared with the opposite setting.
     pub fn of_preset(preset: Preset) -> Self {
         let (mut setup, json) = (Setup::new(Start::File(preset.file())), preset.json());
@@ -196,6 +204,7 @@ impl Setup {
             state = state.in_minor(minor);
             (state.cluster.minor, state.inferred_version) = (minor, None);
         }
+        let resumes = self.settings.resumes || state.config.resumes_at_once();
         if let Some(controllers) = self.settings.controller_set() {
             state.config = Config {
                 silent_nodes: state.config.silent_nodes,
@@ -205,6 +214,7 @@ impl Setup {
                 ..Config::for_snapshot(controllers)
             };
         }
+        state.config.set_resumes_at_once(resumes);
         self.title.as_ref().inspect(|title| state.title.clone_from(title));
         Some(state)
     }

@@ -104,7 +104,8 @@ pub(super) fn is_scenario_text(name: &str, text: &str) -> bool {
 
 /// Whether a scenario only deletes some of its objects at time 0, all with one policy.
 fn is_planned_deletion(scenario: &Value) -> bool {
-    const FIELDS: [&str; 11] = [
+    const FIELDS: [&str; 12] = [
+        "resume",
         "imported",
         "zones",
         "authored",

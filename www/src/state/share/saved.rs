@@ -2,10 +2,11 @@
 
 use super::{LensSource, LensState, SharedCluster, SharedPosition, SharedRun, snapshot_controllers};
 use crate::cluster::Sample;
-use crate::state::privacy::has_private_values;
+use crate::state::privacy::{has_private_values, remove_private_values};
 use crate::state::{ExampleScenario, Lens, Preset, ScenarioSource};
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::versions::SUPPORTED_MINORS;
+use kubeloupe_engine::document::Operation;
 use kubeloupe_formats::dump::Epoch;
 use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};
@@ -46,6 +47,38 @@ impl SavedState {
     /// Whether it has private values.
     pub fn is_private(&self) -> bool {
         self.has_private_cluster || self.lenses.iter().any(|(_, state)| state.source.is_private())
+    }
+
+    /// The same without private values. `None` if it has a scenario file or pod templates, which are kept as text.
+    pub fn without_private_values(mut self) -> Option<Self> {
+        self.has_private_cluster = false;
+        let cluster = self
+            .cluster
+            .as_mut()
+            .filter(|cluster| cluster.scenario_file.is_none())?;
+        for field in ["objects", "imported"] {
+            cluster
+                .scenario
+                .get_mut(field)
+                .into_iter()
+                .for_each(remove_private_values);
+        }
+        if let Some(SharedRun {
+            settings, actions, ..
+        }) = &mut cluster.run
+        {
+            settings
+                .files
+                .values_mut()
+                .flatten()
+                .for_each(remove_private_values);
+            for action in actions {
+                if let Operation::Requests(requests) = &mut action.operation {
+                    requests.iter_mut().for_each(remove_private_values);
+                }
+            }
+        }
+        (!self.is_private()).then_some(self)
     }
 
     /// Serializes it. Returns `None` if a scenario refers to a binary file.

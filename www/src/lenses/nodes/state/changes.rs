@@ -7,6 +7,7 @@ use crate::state::{Changes, NodeOptions, NodeSettings, Plan, Settings, Setup, St
 use crate::store::OpenDocument;
 use kubeloupe_engine::document::{ChangeName, Editor, Operation, RunMoment, UserAction};
 use kubeloupe_engine::kubectl::Reply;
+use kubeloupe_engine::nodes::NodeStateFlags;
 use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};
 use std::ops::Range;
@@ -19,6 +20,9 @@ impl NodesState {
             self.generation += 1;
             (self.loaded, self.error, self.skipped, self.results) = Default::default();
             self.shown_run.take();
+        }
+        if self.open.cluster.generation != open.cluster.generation {
+            self.table = Default::default();
         }
         self.open = open;
         let moment = self.store.moment();
@@ -131,6 +135,27 @@ impl NodesState {
         if !requests.is_empty() {
             self.act(Operation::Requests(requests), Vec::new());
         }
+    }
+
+    /// Deletes the Nodes of a zone at the shown time.
+    pub fn delete_nodes(&mut self, zone: usize) {
+        let Some(report) = self.report(self.options().side) else {
+            return;
+        };
+        let nodes = self
+            .nodes_of(FaultTarget::Zone(zone))
+            .unwrap_or_default()
+            .into_iter();
+        let nodes = nodes.filter(|&node| {
+            !report
+                .history
+                .node_at(node, self.cursor())
+                .has(NodeStateFlags::ABSENT)
+        });
+        let names = nodes.map(|node| &report.history.roster.nodes[node].name);
+        let requests =
+            names.map(|name| json!({ "delete": { "apiVersion": "v1", "kind": "Node", "name": name } }));
+        self.add_requests(requests.collect());
     }
 
     /// Starts a drain at the shown time, or stops the one that is running.

@@ -11,6 +11,7 @@ mod scripted;
 mod simulate;
 mod store;
 mod suggestion;
+mod table;
 #[cfg(test)]
 pub mod tests;
 mod timeline;
@@ -23,3 +24,4 @@ pub use loaded::LoadedScenario;
 pub use scripted::ScriptedAction;
 pub use simulate::{Checkpoint, Report, RunRequest, ShownRun, simulate};
 pub use store::{NodesState, SIDES};
+pub use table::{Table, TableState};

@@ -149,7 +149,8 @@ impl RunRequest {
             scenario.seed,
             self.loaded.objects.clone(),
         );
-        let recorder = NodeRecorder::new(self.loaded.roster.clone(), &scenario.config);
+        let mut recorder = NodeRecorder::new(self.loaded.roster.clone(), &scenario.config);
+        recorder.note_skipped_input(&scenario.notes);
         (
             Run::without_history(world, recorder).with_scenario(scenario.into()),
             objects,

@@ -1,6 +1,6 @@
 //! The state of the lens, and what derives from it.
 
-use super::{FaultTarget, LoadedScenario, Report, RunRequest, ScriptedAction, ShownRun};
+use super::{FaultTarget, LoadedScenario, Report, RunRequest, ScriptedAction, ShownRun, TableState};
 use crate::cluster::Source;
 use crate::lenses::automatic_actions;
 use crate::state::{ClusterDocument, MAX_SECONDS, NodeOptions, NodeSettings, Plan, Start};
@@ -38,6 +38,7 @@ pub struct NodesState {
     pub stepped_from: Option<Time>,
     /// The run up to the latest command.
     pub shown_run: Rc<RefCell<Option<ShownRun>>>,
+    pub table: TableState,
     pub(super) cursor: Time,
     /// The document's moment when this lens last showed or changed it.
     pub(super) moment: RunMoment,
@@ -63,6 +64,7 @@ impl NodesState {
             jumps: 0,
             stepped_from: None,
             shown_run: Rc::default(),
+            table: TableState::default(),
             cursor: store.moment().time,
             moment: store.moment(),
             requested_time: store.moment().time,

@@ -7,7 +7,7 @@ use kubeloupe_engine::document::UserAction;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Suggestion {
-    /// The first zone with a Pod.
+    /// The worst zone of the table's suggested row, or else the first zone with a Pod.
     pub zone: usize,
     /// Whether the user's only action is taken back first, because it has left no Pod to lose.
     pub starts_over: bool,
@@ -19,6 +19,12 @@ impl NodesState {
     pub fn suggestion(&self) -> Option<Suggestion> {
         let (document, report) = (self.document(), self.current_report(self.options().side)?);
         let (history, time) = (&report.history, self.cursor());
+        if let Some(zone) = self.suggested_row().and_then(|row| self.worst_zone(row)) {
+            return Some(Suggestion {
+                zone,
+                starts_over: false,
+            });
+        }
         let mut requests = document.actions.iter().flat_map(UserAction::requests);
         let is_idle = matches!(*document.scenario.start, Start::Authored(..) | Start::Built(_))
             && requests.all(|request| {
@@ -59,6 +65,9 @@ impl NodesState {
         if starts_over {
             self.change(|editor| editor.start_over());
             self.seek(Time::START);
+        }
+        if let Some(time) = self.current_table().map(|table| table.time()) {
+            self.go_to(time.max(self.cursor()));
         }
         self.inject(FaultKind::Down, FaultTarget::Zone(zone));
     }

@@ -52,6 +52,8 @@ pub struct Workspace {
     /// The world in which the scenario starts: the caches are filled, but the controllers have not acted.
     scenario_world: Option<World>,
     startup_steps: u64,
+    /// Whether a run resumes the dump at its first action. A forecast does not.
+    resumes_at_once: bool,
     /// The step limit of a run.
     max_steps: u64,
 }
@@ -139,12 +141,14 @@ impl Workspace {
 
     fn in_world(
         mut source: Rc<Source>,
-        world: World,
+        mut world: World,
         mut unloaded: Vec<Arc<Object>>,
         assumed_owners: Set<Name>,
     ) -> Self {
         unloaded.reverse();
         Rc::make_mut(&mut source).config = world.config().clone().into();
+        let resumes_at_once = world.config().resumes_at_once();
+        world.set_resumes_at_once(false);
         let start = forecast::without_deletion(world.clone(), assumed_owners.clone());
         Workspace {
             source,
@@ -161,6 +165,7 @@ impl Workspace {
             previewed: None,
             scenario_world: None,
             startup_steps: 0,
+            resumes_at_once,
             max_steps: u64::MAX,
         }
     }

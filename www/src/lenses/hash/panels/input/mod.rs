@@ -191,20 +191,6 @@ fn part_at(event: &MouseEvent) -> Option<usize> {
     element.get_attribute("data-part")?.parse().ok()
 }
 
-/// Scrolls `container` just enough to show a part. Unlike `scrollIntoView`, this leaves its ancestors in place.
 fn reveal(container: &NodeRef, part: Option<usize>) {
-    let (Some(container), Some(part)) = (container.cast::<Element>(), part) else {
-        return;
-    };
-    let Ok(Some(element)) = container.query_selector(&format!("[data-part=\"{part}\"]")) else {
-        return;
-    };
-    let (outer, inner) = (
-        container.get_bounding_client_rect(),
-        element.get_bounding_client_rect(),
-    );
-    let distance = (inner.bottom() - outer.bottom())
-        .max(0.0)
-        .min(inner.top() - outer.top());
-    container.set_scroll_top(container.scroll_top() + distance as i32);
+    part.and_then(|part| crate::ui::reveal(container, &format!("[data-part=\"{part}\"]")));
 }

@@ -4,6 +4,7 @@ mod dumps;
 mod editing;
 mod releases;
 mod runs;
+mod table;
 mod workloads;
 mod zones;
 
@@ -95,6 +96,17 @@ impl NodesState {
         run_to_completion(simulate(&requests, &state.shown_run.clone(), &mut (), |change| {
             change(&mut state)
         }));
+        if let Some(request) = state
+            .table_request()
+            .filter(|request| !state.has_table_for(request))
+        {
+            let result = run_to_completion(request.compute(&|_| ()));
+            state.set_table(request, result);
+        }
+        if let Some((table, index)) = state.offer_request() {
+            let offer = run_to_completion(table.offer(index, &mut Default::default()));
+            state.set_offer((table, index), offer);
+        }
         state
     }
 

@@ -76,11 +76,11 @@ fn an_invalid_manifest_is_explained_and_changes_nothing() {
 }
 
 #[test]
-fn the_headline_names_workloads_except_in_examples() {
+fn the_headline_counts_workloads_except_in_examples() {
     let headline =
         |state: &NodesState| crate::lenses::nodes::text::headline(Lang::En, &state.shown().history);
     let failed = manifests(WEB).then(add(0, FaultKind::Down, FaultTarget::Zone(0)));
-    assert_eq!(headline(&failed), "Outcome: web recovers");
+    assert_eq!(headline(&failed), "Outcome: 1 workload stayed up");
     assert_eq!(
         headline(&preset("two-outages")),
         "Outcome: 21 Pods evicted from zone-b and zone-c"

@@ -1,0 +1,249 @@
+//! When the lens shows the table of zones, and what the user does with it.
+
+use super::{FaultKind, FaultTarget, LoadedScenario, NodesState};
+use crate::lenses::automatic_actions;
+use crate::state::{NodeSettings, Start};
+use kubeloupe_core::job::WorkBudget;
+use kubeloupe_core::object::Time;
+use kubeloupe_engine::document::UserAction;
+use kubeloupe_engine::zone_table::{NoPatch, Patch, Row, TableError, ZoneTable, is_disruption};
+use kubeloupe_formats::reference::ObjectRef;
+use kubeloupe_formats::scenario::Scenario;
+use kubeloupe_formats::text::Lang;
+use std::rc::Rc;
+
+#[derive(Clone, Default)]
+pub struct TableState {
+    /// The latest table. It stays visible while a newer one is computed.
+    result: Option<(TableRequest, Result<Table, TableError>)>,
+    /// The completed part of that work, from 0 to 1.
+    pub progress: f64,
+    pub selected: Option<ObjectRef>,
+    /// The change for one row of one table.
+    offer: Option<((Table, usize), Result<Rc<Patch>, NoPatch>)>,
+    /// The change that the user has tried last, and its workload.
+    tried: Option<(ObjectRef, Rc<Patch>)>,
+}
+
+/// A table that is compared by identity.
+#[derive(Clone)]
+pub struct Table(Rc<ZoneTable>);
+
+impl PartialEq for Table {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+impl std::ops::Deref for Table {
+    type Target = ZoneTable;
+
+    fn deref(&self) -> &ZoneTable {
+        &self.0
+    }
+}
+
+/// Everything that determines a table.
+#[derive(Clone, PartialEq)]
+pub struct TableRequest {
+    loaded: Rc<LoadedScenario>,
+    settings: NodeSettings,
+    actions: Vec<UserAction>,
+}
+
+impl TableRequest {
+    pub async fn compute(&self, progress: &dyn Fn(f64)) -> Result<Table, TableError> {
+        let mut scenario = Scenario {
+            objects: self.loaded.objects.clone(),
+            ..self.loaded.scenario.clone()
+        };
+        self.settings.write_to(&mut scenario.config);
+        let table = ZoneTable::compute(scenario, &self.actions, progress, &mut WorkBudget::default()).await?;
+        Ok(Table(table.into()))
+    }
+}
+
+impl NodesState {
+    /// Whether the user can ask for the table. The built-in examples are about gates, and play their own failures.
+    pub fn offers_table(&self) -> bool {
+        let start = &*self.document().scenario.start;
+        let fits = |loaded: &Rc<LoadedScenario>| {
+            loaded.scenario.actions.is_empty()
+                && !loaded.scenario.config.is_long_form()
+                && loaded.roster.zones.len() > 1
+        };
+        !matches!(start, Start::Built(_))
+            && start.preset().is_none()
+            && self.partial().is_none()
+            && self.error.is_none()
+            && (self.options().table || self.loaded.as_ref().is_some_and(fits))
+    }
+
+    fn first_disruption(&self) -> Option<usize> {
+        self.document().actions.iter().position(is_disruption)
+    }
+
+    /// `None` unless the table is wanted now. A failure or a drain replaces it with the picture of what happens.
+    pub fn table_request(&self) -> Option<TableRequest> {
+        Some(TableRequest {
+            loaded: self.loaded.clone().filter(|_| self.awaits_table())?,
+            settings: self.settings(),
+            actions: automatic_actions(self.document()),
+        })
+    }
+
+    fn awaits_table(&self) -> bool {
+        self.options().table && self.offers_table() && self.first_disruption().is_none()
+    }
+
+    pub fn has_table_for(&self, request: &TableRequest) -> bool {
+        self.table
+            .result
+            .as_ref()
+            .is_some_and(|result| result.0 == *request)
+    }
+
+    pub fn set_table(&mut self, request: TableRequest, result: Result<Table, TableError>) {
+        // The picture shows the placement that the table is about.
+        let time = result.as_ref().ok().map(|table| table.time());
+        self.table.result = Some((request, result));
+        if let Some(time) = time.filter(|_| self.tried_patch().is_some()) {
+            self.go_to(time);
+        }
+    }
+
+    /// Whether the table, or its progress, stands below the picture.
+    pub fn shows_table(&self) -> bool {
+        self.awaits_table() && !matches!(self.table.result, Some((_, Err(_))))
+    }
+
+    /// Why there is no table, although one is wanted.
+    pub fn table_problem(&self, lang: Lang) -> Option<String> {
+        match &self.table.result {
+            _ if self.options().table && self.partial().is_some() && self.error.is_none() => {
+                Some(tr!(lang, table_too_large).to_owned())
+            }
+            Some((_, Err(error))) if self.awaits_table() => Some(error.describe(lang)),
+            _ => None,
+        }
+    }
+
+    /// The table to draw, which can be that of an earlier state.
+    pub fn shown_table(&self) -> Option<&Table> {
+        self.table
+            .result
+            .as_ref()
+            .filter(|_| self.awaits_table())?
+            .1
+            .as_ref()
+            .ok()
+    }
+
+    pub fn current_table(&self) -> Option<&Table> {
+        self.shown_table().filter(|_| {
+            self.table_request()
+                .is_some_and(|request| self.has_table_for(&request))
+        })
+    }
+
+    /// Shows the table, and takes back the failures for that. Otherwise shows only the picture.
+    pub fn set_shows_table(&mut self, is_shown: bool) {
+        let first = self.first_disruption().filter(|_| is_shown);
+        self.change(|editor| {
+            first.inspect(|&first| editor.remove_actions(first..));
+            editor.edit_all_versions(|setup| setup.settings.nodes.table = is_shown);
+        });
+        if first.is_some() {
+            let last_action = self.document().actions.last().map(UserAction::time);
+            self.jump_to(
+                self.current_table()
+                    .map(|table| table.time())
+                    .or(last_action)
+                    .unwrap_or_default(),
+            );
+        }
+    }
+
+    /// The selected row of the table that is drawn, with its index.
+    pub fn selected_row(&self) -> Option<(usize, &Row)> {
+        let (table, selected) = (self.shown_table()?, self.table.selected.as_ref()?);
+        table
+            .rows
+            .iter()
+            .enumerate()
+            .find(|row| row.1.object == *selected)
+    }
+
+    /// The index of a row's worst zone in the roster.
+    pub fn worst_zone(&self, row: &Row) -> Option<usize> {
+        let zones = self.loaded.as_ref()?.initial_zones();
+        Some(
+            zones
+                .iter()
+                .find(|zone| Some(zone.name.as_str()) == row.zone())?
+                .index,
+        )
+    }
+
+    /// The row whose zone Next fails: the selected one, or else the first that has a zone.
+    pub fn suggested_row(&self) -> Option<&Row> {
+        let rows = self.selected_row().map(|row| row.1).into_iter();
+        rows.chain(&self.current_table()?.rows)
+            .find(|row| row.zone().is_some())
+    }
+
+    /// Fails the worst zone of the row with this index, as it failed for the table.
+    pub fn watch(&mut self, index: usize) {
+        let Some(table) = self.current_table().cloned() else {
+            return;
+        };
+        if let Some(zone) = self.worst_zone(&table.rows[index]) {
+            self.go_to(table.time());
+            self.inject(FaultKind::Down, FaultTarget::Zone(zone));
+        }
+    }
+
+    pub(super) fn go_to(&mut self, time: Time) {
+        self.requested_time = self.requested_time.max(time);
+        self.seek(time);
+    }
+
+    /// The table and the row whose change is to be simulated.
+    pub fn offer_request(&self) -> Option<(Table, usize)> {
+        Some((self.current_table()?.clone(), self.selected_row()?.0))
+    }
+
+    pub fn set_offer(&mut self, request: (Table, usize), offer: Result<Patch, NoPatch>) {
+        self.table.offer = Some((request, offer.map(Rc::new)));
+    }
+
+    /// The change for the selected row, once it has been simulated.
+    pub fn offer(&self) -> Option<&Result<Rc<Patch>, NoPatch>> {
+        let (request, offer) = self.table.offer.as_ref()?;
+        (Some(request) == self.offer_request().as_ref()).then_some(offer)
+    }
+
+    /// Applies the offered change, as one action that can be undone.
+    pub fn try_patch(&mut self) {
+        if let (Some(Ok(patch)), Some((table, index))) = (self.offer().cloned(), self.offer_request()) {
+            self.go_to(table.time());
+            self.add_requests(patch.requests.clone());
+            self.table.tried = Some((table.rows[index].object.clone(), patch));
+        }
+    }
+
+    /// The change to the selected workload, if it is the user's last action.
+    pub fn tried_patch(&self) -> Option<&Rc<Patch>> {
+        let (workload, patch) = self.table.tried.as_ref()?;
+        let is_last = self
+            .document()
+            .actions
+            .last()
+            .is_some_and(|last| last.requests() == patch.requests);
+        (is_last && self.table.selected.as_ref() == Some(workload)).then_some(patch)
+    }
+
+    pub fn undo_patch(&mut self) {
+        self.change(|editor| editor.undo());
+    }
+}

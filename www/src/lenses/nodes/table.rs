@@ -1,0 +1,193 @@
+//! The table of zones, below the picture.
+
+use super::StateProps;
+use super::state::Table;
+use crate::components::CopyButton;
+use crate::state::Lens;
+use crate::store::use_stores;
+use crate::ui::{focus, reveal, use_lang};
+use kubeloupe_engine::zone_table::{Group, Tone, ZoneTable};
+use kubeloupe_formats::reference::ObjectRef;
+use web_sys::Element;
+use yew::prelude::*;
+
+/// A row names this many workloads, until the user asks for all.
+const MAX_NAMES: usize = 12;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub nodes: StateProps,
+    pub on_select: Callback<ObjectRef>,
+}
+
+#[component]
+pub fn ZoneTableView(props: &Props) -> Html {
+    let (lang, StateProps { state }) = (use_lang(), &props.nodes);
+    let texts = use_memo((state.shown_table().cloned(), lang), |(table, lang)| {
+        let table = table.as_ref()?;
+        Some((
+            table.headline(*lang),
+            table.groups(*lang),
+            table.assumptions(*lang),
+        ))
+    });
+    // A change moves the selected row, and the panel of a narrow window can cover it.
+    let section = use_node_ref();
+    let scrolled = section.clone();
+    use_effect_with(
+        (state.shown_table().cloned(), state.table.selected.clone()),
+        move |_| {
+            reveal(&scrolled, "tr.selected");
+        },
+    );
+    let is_busy = state.current_table().is_none();
+    let progress = html! {
+        <div class="table-progress" role="status" hidden={!is_busy}>
+            <progress value={state.table.progress.to_string()} aria-label={tr!(lang, table_computing)}></progress>
+            <span>{tr!(lang, table_computing)}</span>
+        </div>
+    };
+    let Some((table, ((headline, others), groups, assumptions))) =
+        state.shown_table().zip(Option::as_ref(&texts))
+    else {
+        return html! { <section class="zone-table" aria-busy="true">{progress}</section> };
+    };
+    let (copied, [workload, result, cause, _]) = (table.clone(), ZoneTable::column_titles(lang));
+    html! {
+        <section ref={section} class="zone-table" aria-busy={is_busy.to_string()} aria-label={tr!(lang, table_label)}>
+            {progress}
+            <header>
+                <div aria-live="polite">
+                    <h2>{headline}</h2>
+                    if !others.is_empty() { <p>{others}</p> }
+                </div>
+                <CopyButton label={tr!(lang, table_copy)} text={move |()| copied.markdown(&[], lang)} />
+            </header>
+            // The roles stay when a narrow window lays the cells out as blocks.
+            <table role="table" aria-label={headline.clone()}>
+                <thead role="rowgroup" class="unseen">
+                    <tr role="row">
+                        for title in [workload, result, cause, tr!(lang, table_watch)] {
+                            <th role="columnheader" scope="col">{title}</th>
+                        }
+                    </tr>
+                </thead>
+                <tbody role="rowgroup">
+                    for group in groups {
+                        <GroupRow nodes={props.nodes.clone()} table={table.clone()} group={group.clone()} on_select={&props.on_select} />
+                    }
+                </tbody>
+            </table>
+            <details>
+                <summary>{tr!(lang, table_assumed)}</summary>
+                <ul>for sentence in assumptions { <li>{sentence}</li> }</ul>
+            </details>
+        </section>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct RowProps {
+    nodes: StateProps,
+    table: Table,
+    group: Group,
+    on_select: Callback<ObjectRef>,
+}
+
+#[component]
+fn GroupRow(
+    RowProps {
+        nodes,
+        table,
+        group,
+        on_select,
+    }: &RowProps,
+) -> Html {
+    let (lang, state, timeline) = (use_lang(), &nodes.state, use_stores().lenses.timeline.clone());
+    let is_expanded = use_state_eq(|| false);
+    let selected = state.selected_row().map(|row| row.0);
+    let own = group.rows.iter().find(|row| Some(row.0) == selected);
+    let (index, name) = own.unwrap_or(&group.rows[0]).clone();
+    let select = |index: usize| {
+        let workload = table.rows[index].object.clone();
+        on_select.reform(move |event: MouseEvent| {
+            event.stop_propagation();
+            workload.clone()
+        })
+    };
+    let store = state.clone();
+    let on_watch = move |event: MouseEvent| {
+        event.stop_propagation();
+        // This button is about to disappear, so the focus goes to the way back.
+        let workspace = event
+            .target_dyn_into::<Element>()
+            .and_then(|button| button.closest(".workspace").ok()?);
+        workspace
+            .and_then(|workspace| workspace.query_selector(".table-toggle").ok()?)
+            .inspect(focus);
+        store.update(|state| state.watch(index));
+        timeline.set_playing(Lens::Nodes, true);
+    };
+    let shown_count = if *is_expanded || group.rows.len() <= MAX_NAMES + 1 {
+        group.rows.len()
+    } else {
+        MAX_NAMES
+    };
+    let (more, expand) = (group.rows.len() - shown_count, is_expanded.setter());
+    html! {
+        <tr role="row" class={classes!(own.is_some().then_some("selected"))} onclick={select(index)}>
+            <th role="rowheader" scope="row">
+                for (place, (index, name)) in group.rows.iter().take(shown_count).enumerate() {
+                    <span class="name">
+                        <button type="button" aria-pressed={(Some(*index) == selected).to_string()} onclick={select(*index)}>{name}</button>
+                        if place + 1 < group.rows.len() { {lang.comma().trim_end()} }
+                    </span>{" "}
+                }
+                if more > 0 { <button type="button" class="link" onclick={move |_| expand.set(true)}>{tr!(lang, app_more, count = more)}</button> }
+                <small>{&group.subject}</small>
+            </th>
+            <td role="cell" class="result">{result_line(group.tone, &group.result)}</td>
+            <td role="cell" class="zone-cause">{&group.cause}{" "}if !group.remedy.is_empty() { <span class="zone-remedy">{&group.remedy}</span> }</td>
+            <td role="cell" class="watch">
+                if let Some(zone) = table.rows[index].zone() {
+                    <button type="button" class="ghost" disabled={state.current_table().is_none()} onclick={on_watch}
+                        aria-label={tr!(lang, table_watch_label, name = name, zone = zone)}>{tr!(lang, table_watch)}</button>
+                }
+            </td>
+        </tr>
+    }
+}
+
+/// A result, after the symbol that a Pod in such a state has in the picture.
+pub fn result_line(tone: Tone, text: &str) -> Html {
+    let (class, path) = match tone {
+        Tone::Bad => ("bad", "M-4.5-4.5l9 9m0-9l-9 9"),
+        Tone::Waiting => ("waiting", "M-5 0H5"),
+        Tone::Warning => ("warning", "M0-6V1.5M0 5.8V6"),
+        Tone::Good => ("good", "M-5.5.5l3.7 3.7L5.5-4"),
+        _ => ("neutral", "M-5.5 0h.1M0 0h.1M5.4 0h.1"),
+    };
+    html! {
+        <span class="zone-result" data-tone={class}>
+            <svg viewBox="-14 -14 28 28" aria-hidden="true"><circle r="12.8" /><path d={path} /></svg>
+            <b>{text}</b>
+        </span>
+    }
+}
+
+/// The toolbar's button that shows the table, leads back to it, or hides it.
+#[component]
+pub fn TableToggle(StateProps { state }: &StateProps) -> Html {
+    let (lang, is_shown) = (use_lang(), state.shows_table());
+    let is_way_back = state.options().table && !is_shown;
+    let label = match (is_shown, is_way_back) {
+        (true, _) => tr!(lang, table_hide),
+        (_, true) => tr!(lang, table_back),
+        _ => tr!(lang, table_show),
+    };
+    html! {
+        <button type="button" class={classes!("ghost", "table-toggle", is_way_back.then_some("way-back"))}
+            hidden={!state.offers_table() || state.table_problem(lang).is_some()}
+            onclick={state.callback(move |state, _| state.set_shows_table(!is_shown))}>{label}</button>
+    }
+}
