@@ -6,8 +6,10 @@ use kubeloupe_formats::dump::Epoch;
 use kubeloupe_formats::manifest;
 use kubeloupe_formats::reference::ObjectRef;
 
-/// The group and kind of each autoscaler, its resource for kubectl, the fields of its bounds, and its default minimum.
-const KINDS: [((&str, &str), &str, [&str; 2], usize); 2] = [
+/// The group and kind of an autoscaler, its resource for kubectl, the fields of its bounds, and its default minimum.
+type AutoscalerKind<'a> = ((&'a str, &'a str), &'a str, [&'a str; 2], usize);
+
+const KINDS: [AutoscalerKind<'static>; 2] = [
     (
         ("keda.sh", "ScaledObject"),
         "scaledobject.keda.sh",

@@ -12,6 +12,8 @@ use kubeloupe_formats::scenario::Scenario;
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 
+type Offer = Result<Rc<Patch>, NoPatch>;
+
 #[derive(Clone, Default)]
 pub struct TableState {
     /// The latest table. It stays visible while a newer one is computed.
@@ -20,7 +22,7 @@ pub struct TableState {
     pub progress: f64,
     pub selected: Option<ObjectRef>,
     /// The change for one row of one table.
-    offer: Option<((Table, usize), Result<Rc<Patch>, NoPatch>)>,
+    offer: Option<((Table, usize), Offer)>,
     /// The change that the user has tried last, and its workload.
     tried: Option<(ObjectRef, Rc<Patch>)>,
 }
@@ -218,7 +220,7 @@ impl NodesState {
     }
 
     /// The change for the selected row, once it has been simulated.
-    pub fn offer(&self) -> Option<&Result<Rc<Patch>, NoPatch>> {
+    pub fn offer(&self) -> Option<&Offer> {
         let (request, offer) = self.table.offer.as_ref()?;
         (Some(request) == self.offer_request().as_ref()).then_some(offer)
     }
