@@ -5,7 +5,8 @@ use super::{Effects, World};
 use crate::agents::{AWAITS_PODS, AWAITS_RELEASE, StartConstraints};
 use crate::controllers::kinds::NODE;
 use crate::controllers::scheduling::{
-    Cycle, Demand, FilterFailure, MissingRequirement, NodeRejection, ZoneSpread, volume_binding, zone_spread,
+    Cycle, Demand, FilterFailure, MissingRequirement, NodeRejection, ZoneSpread, has_volume_in_one_zone,
+    volume_binding, zone_spread,
 };
 use crate::controllers::{
     ReconcileContext, containers, placement, pods, references, resources, startup, volumes,
@@ -13,6 +14,7 @@ use crate::controllers::{
 use crate::model::Agent;
 use crate::object::{Facts, Name, Object, ObjectKey, Time};
 use alloc::vec::Vec;
+use serde_json::Value;
 
 impl World {
     /// Finds a node if the agent starts a pod that has none. The error is the key under which the pod must wait.
@@ -154,18 +156,30 @@ impl World {
             .collect()
     }
 
-    /// For each workload, whether its pods must be in more than one zone. A workload is given as its active pods, and the
-    /// least number of pods that it can have. Takes no step.
+    /// For each workload, whether its pods must be in more than one zone. A workload is given as its active pods, the
+    /// least number of pods that it can have, and the `maxSurge` of its rolling update or null. Takes no step.
     #[doc(hidden)]
-    pub fn zone_spreads(&self, workloads: &[(Vec<ObjectKey>, usize)]) -> Vec<ZoneSpread> {
+    pub fn zone_spreads(&self, workloads: &[(Vec<ObjectKey>, usize, Value)]) -> Vec<ZoneSpread> {
         let mut world = self.clone();
         world.resume();
         world.with_reconcile_context(|cx| {
-            Vec::from_iter(workloads.iter().map(|(keys, count)| {
+            Vec::from_iter(workloads.iter().map(|(keys, count, max_surge)| {
                 let pods = Vec::from_iter(keys.iter().filter_map(|&key| cx.get(key)));
-                zone_spread(cx, &pods, *count)
+                zone_spread(cx, &pods, *count, max_surge)
             }))
         })
+    }
+
+    /// Whether one of the pod's volumes can be reached from only one zone. Takes no step.
+    #[doc(hidden)]
+    pub fn has_volume_in_one_zone(&self, pod: &Object) -> bool {
+        self.cluster
+            .names
+            .text(self.fields_json(pod))
+            .contains("claimName")
+            && self
+                .clone()
+                .with_reconcile_context(|cx| has_volume_in_one_zone(cx, pod))
     }
 
     /// Whether the pod would become ready by itself if its node were up. Takes no step.

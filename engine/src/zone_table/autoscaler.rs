@@ -24,6 +24,9 @@ const KINDS: [AutoscalerKind<'static>; 2] = [
     ),
 ];
 
+/// This annotation holds a ScaledObject's workload at a number of replicas.
+const PAUSED_REPLICAS: &str = "autoscaling.keda.sh/paused-replicas";
+
 #[derive(Clone, Debug)]
 pub(super) struct Autoscaler {
     pub(super) object: ObjectRef,
@@ -48,11 +51,12 @@ impl Autoscaler {
             for object in
                 objects.filter(|object| !cluster.kinds.get(object.kind).custom || !world.is_filtered(object))
             {
-                let (spec, reference) = (
-                    manifest::current(world, epoch, object)["spec"].take(),
-                    ObjectRef::of(cluster, object),
-                );
-                let bound = |field: &str| usize::try_from(spec[field].as_u64()?).ok();
+                let manifest = manifest::current(world, epoch, object);
+                let (spec, reference) = (&manifest["spec"], ObjectRef::of(cluster, object));
+                let paused = manifest["metadata"]["annotations"][PAUSED_REPLICAS]
+                    .as_str()
+                    .and_then(|text| text.parse().ok());
+                let bound = |field: &str| paused.or_else(|| usize::try_from(spec[field].as_u64()?).ok());
                 found.push(Autoscaler {
                     target: ObjectRef {
                         kind: spec["scaleTargetRef"]["kind"]

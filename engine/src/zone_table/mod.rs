@@ -36,6 +36,8 @@ pub struct ZoneTable {
     pub rows: Vec<Row>,
     /// The names of the zones, in order.
     pub zones: Vec<String>,
+    /// Whether the user's actions have changed the input.
+    is_changed: bool,
     /// The cluster before any zone fails.
     world: World,
     /// Its settings and notes, without objects.
@@ -77,6 +79,7 @@ impl ZoneTable {
         Ok(ZoneTable {
             rows,
             zones,
+            is_changed: !actions.is_empty(),
             world,
             scenario,
         })

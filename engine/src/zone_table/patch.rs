@@ -15,6 +15,7 @@ use kubeloupe_formats::forecast::shell_quote;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::reference::ObjectRef;
 use kubeloupe_formats::scenario::read_action;
+use kubeloupe_formats::survival::UnknownReason;
 use kubeloupe_formats::{Source, manifest};
 use serde_json::{Value, json};
 
@@ -83,6 +84,7 @@ impl NoPatch {
         let autoscaler = row.autoscaler.as_ref().filter(|autoscaler| autoscaler.min < 2);
         let obstacles = [
             (Self::Claim, has("persistentVolumeClaim") || has("ephemeral")),
+            (Self::Claim, row.unknown == Some(UnknownReason::InlineDisk)),
             (Self::HostPath, has("hostPath")),
             (Self::Recreate, facts.spec.strategy.kind == StrategyKind::Recreate),
             (
@@ -98,6 +100,19 @@ impl NoPatch {
         obstacles
             .into_iter()
             .find_map(|(obstacle, applies)| applies.then_some(obstacle))
+    }
+}
+
+/// The `maxSurge` of a Deployment's rolling update, or else null.
+pub(super) fn max_surge(world: &World, epoch: Epoch, reference: &ObjectRef) -> Value {
+    let strategy = deployment(world, reference)
+        .map(|object| manifest::current(world, epoch, object)["spec"]["strategy"].take());
+    match strategy.filter(|strategy| strategy["type"] != "Recreate") {
+        Some(strategy) => strategy["rollingUpdate"]
+            .get("maxSurge")
+            .cloned()
+            .unwrap_or("25%".into()),
+        None => Value::Null,
     }
 }
 
@@ -150,7 +165,9 @@ impl ZoneTable {
             .cloned()
             .unwrap_or_default();
         let count = row.min_pods().max(2);
-        let spread = self.world.zone_spreads(&[(row.pods.clone(), count)])[0];
+        let spread = self
+            .world
+            .zone_spreads(&[(row.pods.clone(), count, row.max_surge.clone())])[0];
         let is_strict = |constraint: &Value| constraint["whenUnsatisfiable"] != "ScheduleAnyway";
         let is_zonal = |constraint: &Value| ZONE_KEYS.iter().any(|key| constraint["topologyKey"] == *key);
 

@@ -129,9 +129,7 @@ impl Condition {
             Self::Degraded => row.loses_all_pods() || row.outcome == Outcome::Degraded,
             Self::NotSimulated => row.outcome == Outcome::Unknown,
             // A spread StatefulSet always lacks the Pods of the failed zone, and cannot do better.
-            Self::Unsafe => {
-                !(matches!(row.outcome, Outcome::Safe | Outcome::Degraded) && row.is_spread_required())
-            }
+            Self::Unsafe => !(matches!(row.outcome, Outcome::Safe | Outcome::Degraded) && row.is_protected()),
         }
     }
 }

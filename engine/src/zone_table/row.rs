@@ -1,7 +1,7 @@
 //! Gives each workload its worst result.
 
 use super::autoscaler::Autoscaler;
-use super::patch::NoPatch;
+use super::patch::{self, NoPatch};
 use super::{TableError, runs};
 use kubeloupe_core::controllers::ZoneSpread;
 use kubeloupe_core::controllers::kinds::{NODE, POD};
@@ -18,6 +18,7 @@ use kubeloupe_formats::scenario::Scenario;
 use kubeloupe_formats::survival::{
     Cause, Severity, Survival, Unknown, UnknownReason, find_unstarted, round_wait,
 };
+use serde_json::Value;
 use std::cmp::Reverse;
 
 /// The worst comes first.
@@ -59,6 +60,10 @@ pub struct Row {
     pub(super) no_patch: Option<NoPatch>,
     /// Whether it has a disk that is assumed to belong to one zone.
     pub(super) has_zonal_disk: bool,
+    /// Whether it has a volume that only one zone can reach.
+    pub(super) is_tied_to_zone: bool,
+    /// That of its rolling update, or null.
+    pub(super) max_surge: Value,
     /// Whether it needs special Nodes, which are only assumed to exist in several zones.
     pub(super) relies_on_pool: bool,
     /// Its active Pods.
@@ -108,6 +113,8 @@ impl Row {
             autoscaler: None,
             no_patch: Some(NoPatch::OtherKind),
             has_zonal_disk: false,
+            is_tied_to_zone: false,
+            max_surge: Value::Null,
             relies_on_pool: false,
             pods: Vec::new(),
         }
@@ -118,9 +125,11 @@ impl Row {
         Some(&self.worst.as_ref()?.zone)
     }
 
-    /// Whether it is a Job, or runs on each node as a DaemonSet or a static Pod does. Such a row is not counted.
+    /// Whether it is a Job, or runs on each node as a DaemonSet or a static Pod does. Such a row is not counted,
+    /// unless it is a DaemonSet that runs in only one zone.
     pub fn is_auxiliary(&self) -> bool {
-        ["Job", "DaemonSet", "Node"].contains(&self.object.kind.as_str())
+        let kind = self.object.kind.as_str();
+        matches!(kind, "Job" | "Node") || kind == "DaemonSet" && !self.loses_all_pods()
     }
 
     /// Whether the failure of a zone takes all its Pods, even if what follows is unknown.
@@ -130,8 +139,13 @@ impl Row {
             .is_some_and(|worst| worst.outcome() <= Outcome::Interrupted)
     }
 
-    pub(super) fn is_spread_required(&self) -> bool {
+    /// Whether its spread is required, even during a rollout.
+    pub(super) fn is_protected(&self) -> bool {
         self.spread == ZoneSpread::Required
+    }
+
+    pub(super) fn is_spread_required(&self) -> bool {
+        self.spread == ZoneSpread::Rollout || self.spread == ZoneSpread::Required
     }
 
     /// The least number of Pods that it can be scaled to.
@@ -143,7 +157,7 @@ impl Row {
 
     /// A better result has a greater rank.
     pub(super) fn rank(&self) -> (Outcome, bool) {
-        (self.outcome, self.is_spread_required())
+        (self.outcome, self.is_protected())
     }
 
     fn decide(&mut self) {
@@ -163,7 +177,7 @@ impl Row {
             (Some(UnknownReason::AssumedClaim(_)), Some(Outcome::Interrupted)) => Outcome::Interrupted,
             (_, None) if self.ready == 0 && self.wanted > 0 => Outcome::NeverStarted,
             (Some(_), _) | (None, None) => Outcome::Unknown,
-            (None, Some(Outcome::Safe)) if !self.is_spread_required() => Outcome::Unprotected,
+            (None, Some(Outcome::Safe)) if !self.is_protected() => Outcome::Unprotected,
             (None, Some(outcome)) => outcome,
         };
     }
@@ -276,6 +290,7 @@ fn initial_rows(world: &World, before: &Survival) -> Result<Vec<Row>, TableError
         let row = &mut rows[before.workload_of(world, pod).ok_or(TableError::TooLarge)?];
         if row.pods.is_empty() {
             row.has_zonal_disk = world.zonal_volume_use(pod)[0];
+            row.is_tied_to_zone = world.has_volume_in_one_zone(pod);
         }
         row.pods.push(pod.key());
         if lacks_zone(world, pod) {
@@ -317,9 +332,13 @@ fn add_rules(rows: &mut [Row], world: &World, scenario: &Scenario) {
             .iter()
             .find(|autoscaler| autoscaler.scales(&row.object))
             .cloned();
+        row.max_surge = patch::max_surge(world, scenario.epoch, &row.object);
         row.relies_on_pool = pool_users.contains(&row.object.to_string());
     }
-    let workloads = Vec::from_iter(rows.iter().map(|row| (row.pods.clone(), row.min_pods())));
+    let workloads = Vec::from_iter(
+        rows.iter()
+            .map(|row| (row.pods.clone(), row.min_pods(), row.max_surge.clone())),
+    );
     for (row, spread) in rows.iter_mut().zip(world.zone_spreads(&workloads)) {
         row.spread = spread;
     }

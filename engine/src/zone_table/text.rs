@@ -79,14 +79,14 @@ impl Row {
         let worst = self.worst.as_ref();
         let form = match (self.outcome, self.object.kind.as_str()) {
             (Outcome::NeverStarted, _) => "never-started",
-            (_, "DaemonSet" | "Node") if worst.is_some() => "daemon",
+            (_, "DaemonSet" | "Node") if worst.is_some() && self.is_auxiliary() => "daemon",
             (Outcome::Unknown, _) => "unknown",
             (_, "Job") if worst.is_some_and(|worst| worst.cause == Cause::JobFailed) => "job-fails",
             (_, "Job") => "job",
             (Outcome::Down, _) if self.needs_its_zone() => "down-until",
             (Outcome::Down, _) => "down",
             (Outcome::Interrupted, _) => "interrupted",
-            (Outcome::Degraded, _) if self.is_spread_required() => "degraded",
+            (Outcome::Degraded, _) if self.is_protected() => "degraded",
             (Outcome::Degraded, _) => "degraded-here",
             (Outcome::Unprotected, _) => "unprotected",
             (Outcome::Safe, _) => "safe",
@@ -112,7 +112,7 @@ impl Row {
             (Outcome::Unknown, None) => "no-zone",
             (Outcome::Down | Outcome::Interrupted, _) if self.wanted == 1 => "only-pod",
             (Outcome::Down | Outcome::Interrupted, _) => "one-zone",
-            _ if self.is_spread_required() => "required",
+            _ if self.is_protected() => "required",
             _ if self.min_pods() < 2 => "autoscaler",
             _ => self.spread_flaw().unwrap_or("no-rule"),
         }
@@ -126,6 +126,9 @@ impl Row {
             ZoneSpread::Skew => "max-skew",
             ZoneSpread::Unmatched => "selector-unmatched",
             ZoneSpread::Shared => "selector-shared",
+            ZoneSpread::Rollout => "rollout",
+            ZoneSpread::Affinity => "affinity",
+            ZoneSpread::Scheduler => "scheduler",
             _ => return None,
         })
     }
@@ -148,7 +151,7 @@ impl Row {
                 self.loses_all_pods().then(|| risk("loses-all")),
                 unknown.or_else(|| Some(UnknownReason::NoZone.describe(count, lang))),
             ],
-            (Outcome::Down, _) if self.has_zonal_disk => {
+            (Outcome::Down, _) if self.is_tied_to_zone => {
                 vec![Some(risk(if self.wanted == 1 {
                     "only-disk"
                 } else {
@@ -191,25 +194,33 @@ impl Row {
             (Outcome::Unknown, Some(UnknownReason::MissingVolume(_))) => "missing-claim",
             (Outcome::Unknown, Some(UnknownReason::Unreadable)) => "skipped",
             (Outcome::Unknown, _) => self.risk(),
+            _ if goes_down && self.is_tied_to_zone => "disk",
             _ if self.unstarted.is_some() => "start",
             _ => match reason {
                 "no-controller" => "controller",
                 "room" | "port" => "room",
-                "spread-failed" | "spread-domains" => "honor",
-                "selector" | "missing-label" | "pinned" | "affinity" | "taints" => "relax",
+                "spread-failed" => "honor",
+                "spread-domains" => "min-domains",
+                "not-created" => "quota",
+                "selector" | "daemon" | "missing-label" | "pinned" | "affinity" | "taints" => "relax",
                 "never-evicted" | "toleration" => "toleration",
                 "all-zones-down" => "zones",
-                _ if goes_down && (self.has_zonal_disk || reason == "volume") => "disk",
+                "volume" if goes_down => "disk",
                 _ if goes_down && self.wanted == 1 => match self.no_patch {
                     Some(NoPatch::StatefulSet) => "replicate",
                     Some(NoPatch::HostPath | NoPatch::Claim) => "shared-data",
                     Some(NoPatch::Recreate) => "recreate",
+                    _ if self.autoscaler.is_some() => "autoscaler",
                     _ => "replica",
                 },
                 _ if self.min_pods() < 2 => "autoscaler",
-                _ if self.spread == ZoneSpread::Skew => "max-skew",
+                _ if let Some(flaw @ ("max-skew" | "rollout" | "affinity" | "scheduler")) =
+                    self.spread_flaw() =>
+                {
+                    flaw
+                }
                 _ if matches!(self.spread, ZoneSpread::Unmatched | ZoneSpread::Shared) => "selector",
-                _ if !self.is_spread_required() => "spread",
+                _ if !self.is_protected() => "spread",
                 _ if goes_down => "restart",
                 _ => "remaining",
             },
@@ -247,6 +258,7 @@ fn describe_obstacle(cause: &Cause, lang: Lang) -> Option<String> {
         Cause::Waited(Wait::Noticing, _) | Cause::Replaced => ("noticing", String::new()),
         Cause::Terminating(_) => ("terminating", String::new()),
         Cause::Pending("spread-failed", _) => ("spread", String::new()),
+        Cause::NotCreated => ("refused", String::new()),
         Cause::AllZonesDown => ("one-zone", String::new()),
         cause if cause.can_last() || cause.is_wait() => return Some(cause.describe(lang)),
         _ => return None,
@@ -326,7 +338,7 @@ impl ZoneTable {
             Outcome::Down | Outcome::Interrupted => "down",
             Outcome::NeverStarted => "never-started",
             Outcome::Unknown => "unknown",
-            _ if !row.is_spread_required() => "unprotected",
+            _ if !row.is_protected() => "unprotected",
             Outcome::Degraded => "degraded",
             _ if row.relies_on_pool => "pool",
             _ => "safe",
@@ -352,6 +364,7 @@ impl ZoneTable {
         };
         let subject = tr!(lang, zones_share, share = share, count = count, total = total);
         let others = counts.map(|(result, count)| tr!(lang, zones_count, result = result, count = count));
+        let others = others.chain(self.is_changed.then(|| tr!(lang, zones_changed).to_owned()));
         (
             tr!(
                 lang,

@@ -195,3 +195,99 @@ fn reports_keep_names_as_text_and_have_no_private_values() {
         "{markdown}"
     );
 }
+
+#[test]
+fn spread_that_a_rollout_can_undo_is_not_green() {
+    let with_keys = format!("{HONORED}, matchLabelKeys: [pod-template-hash]");
+    for (fields, max_surge, cause) in [
+        (HONORED, "25%", "required"),
+        (HONORED, "100%", "rollout"),
+        (&with_keys, "100%", "required"),
+    ] {
+        let mut web = workload("Deployment", "web", 2, &spread("web", fields));
+        web["spec"]["strategy"]["rollingUpdate"]["maxSurge"] = max_surge.into();
+        let report = report(&table(&[web]), true);
+        assert_rows(&report, &[["web", "stayed-up", cause]]);
+        let web = entry(&report, "web");
+        assert_eq!(web["spreadRequired"], true);
+        assert_eq!(
+            [web["patch"].is_object(), web["conditions"] == json!(["unsafe"])],
+            [cause == "rollout"; 2],
+            "{web}"
+        );
+    }
+}
+
+#[test]
+fn what_defeats_a_required_spread_is_named_and_fails_a_pipeline() {
+    let spread = spread("web", HONORED);
+    let web = |more: &str| workload("Deployment", "web", 2, &format!("{spread}, {more}"));
+    let paused = "{apiVersion: keda.sh/v1alpha1, kind: ScaledObject, spec: {minReplicaCount: 2, scaleTargetRef: {name: web}},
+        metadata: {name: web, annotations: {autoscaling.keda.sh/paused-replicas: '1'}}}";
+    let pinned = workload(
+        "DaemonSet",
+        "web",
+        0,
+        &format!("nodeSelector: {{{ZONE}: zone-a}}"),
+    );
+    for (objects, result, cause) in [
+        (
+            vec![web(
+                "volumes: [{name: data, awsElasticBlockStore: {volumeID: a}}]",
+            )],
+            "unknown",
+            "inline-disk",
+        ),
+        (vec![web("schedulerName: other")], "stayed-up", "scheduler"),
+        (vec![web("hostname: a"), yaml(paused)], "stayed-up", "autoscaler"),
+        (vec![pinned], "down", "one-zone"),
+    ] {
+        let report = report(&table(&objects), true);
+        assert_rows(&report, &[["web", result, cause]]);
+        let web = entry(&report, "web");
+        assert!(
+            web["conditions"].as_array().unwrap().contains(&"unsafe".into()) && web["patch"].is_null(),
+            "{web}"
+        );
+    }
+}
+
+#[test]
+fn remedy_names_the_obstacle() {
+    let near_db = format!(
+        "affinity: {{podAffinity: {{requiredDuringSchedulingIgnoredDuringExecution: [{{topologyKey: {ZONE}, labelSelector: {{matchLabels: {{app: db}}}}}}]}}}}"
+    );
+    let web = |replicas, spec: &str| workload("Deployment", "web", replicas, spec);
+    let quota =
+        yaml("{apiVersion: v1, kind: ResourceQuota, metadata: {name: pods}, spec: {hard: {pods: '1'}}}");
+    let volume = yaml(&format!(
+        "{{apiVersion: v1, kind: PersistentVolume, metadata: {{name: disk, labels: {{{ZONE}: zone-a}}}},
+          spec: {{capacity: {{storage: 1Gi}}, accessModes: [ReadWriteOnce], storageClassName: standard, csi: {{driver: a, volumeHandle: a}}}}}}"
+    ));
+    for (objects, remedy) in [
+        (
+            vec![web(3, &spread("web", &format!("{HONORED}, minDomains: 3")))],
+            "Lower minDomains",
+        ),
+        (
+            vec![web(2, &near_db), workload("Deployment", "db", 1, "")],
+            "the affinity",
+        ),
+        (vec![web(1, ""), quota], "quota"),
+        (vec![web(1, ""), autoscaler("web", 1, 3)], "autoscaler"),
+        (
+            vec![
+                workload("StatefulSet", "web", 1, &mounts("data")),
+                yaml(CLAIM),
+                volume,
+            ],
+            "Replicate the data",
+        ),
+    ] {
+        let report = report(&table(&objects), false);
+        assert!(
+            entry(&report, "web")["remedy"].as_str().unwrap().contains(remedy),
+            "{report:#}"
+        );
+    }
+}

@@ -44,6 +44,10 @@ const CONFIGURATION_KINDS: [(&str, &str); 18] = [
     ("traefik.io", ""),
 ];
 
+/// The sources of a Pod's volume that attach a disk.
+const DISK_SOURCES: &str = "awsElasticBlockStore azureDisk cinder fc flexVolume flocker gcePersistentDisk iscsi \
+    photonPersistentDisk portworxVolume rbd scaleIO storageos vsphereVolume";
+
 /// An object whose result cannot be told from the input.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
@@ -74,6 +78,8 @@ pub enum UnknownReason {
     AssumedClaim(String),
     MissingClaim(String),
     MissingVolume(String),
+    /// Its Pods name a disk directly, without a claim.
+    InlineDisk,
     /// One of its Pods is on a Node without a zone.
     NoZone,
 }
@@ -90,6 +96,7 @@ impl UnknownReason {
             Self::AssumedClaim(_) => "assumed-claim",
             Self::MissingClaim(_) => "missing-claim",
             Self::MissingVolume(_) => "missing-volume",
+            Self::InlineDisk => "inline-disk",
             Self::NoZone => "no-zone",
         }
     }
@@ -196,7 +203,12 @@ impl Unknown {
                 && !cluster.is_kind(object.kind, CRD)
                 && !is_configuration(group, cluster.names.text(kind.kind))
             {
-                UnknownReason::Operator
+                // A removed API, such as `extensions/v1beta1`, is read as a custom one.
+                if group.contains('.') {
+                    UnknownReason::Operator
+                } else {
+                    UnknownReason::Skipped
+                }
             } else {
                 continue;
             };
@@ -254,6 +266,11 @@ fn unknown_storage(world: &World, pod: &Object) -> Option<UnknownReason> {
         })
     };
     let volumes = fields["spec"]["volumes"].as_array()?.iter();
+    let is_disk =
+        |volume: &serde_json::Value| DISK_SOURCES.split(' ').any(|source| volume.get(source).is_some());
+    if volumes.clone().any(is_disk) {
+        return Some(UnknownReason::InlineDisk);
+    }
     let mut claims = volumes.filter_map(|volume| volume["persistentVolumeClaim"]["claimName"].as_str());
     claims.find_map(|name| {
         let Some(claim) = find(CLAIM, pod.meta.namespace, name) else {

@@ -47,6 +47,7 @@ zones_count = { $result ->
        *[other] { $count } rely on assumed Nodes.
         }
     }
+zones_changed = This includes your changes in the simulation.
 zones_column_workload = Workload
 zones_column_result = Worst result
 zones_column_cause = Cause
@@ -109,6 +110,9 @@ zones_risk = { $count ->
         [max-skew] Its maxSkew allows all its Pods in one zone.
         [selector-unmatched] The selector of its spread constraint does not match its Pods.
         [selector-shared] Its spread constraint also counts other workloads.
+        [rollout] A rollout can put all its Pods in one zone, because the constraint also counts the old ones.
+        [affinity] A required affinity ties its Pods to other Pods.
+        [scheduler] It has its own scheduler, which may ignore the rule.
         [job] It is affected only if a zone fails while it runs.
         [daemon] Its Pods stay with their nodes.
        *[no-rule] No rule keeps its Pods in different zones.
@@ -127,21 +131,25 @@ zones_risk = { $count ->
         [max-skew] Their maxSkew allows all their Pods in one zone.
         [selector-unmatched] The selectors of their spread constraints do not match their Pods.
         [selector-shared] Their spread constraints also count other workloads.
+        [rollout] A rollout can put all their Pods in one zone, because the constraints also count the old ones.
+        [affinity] Required affinities tie their Pods to other Pods.
+        [scheduler] They have their own schedulers, which may ignore the rules.
         [job] They are affected only if a zone fails while they run.
         [daemon] Their Pods stay with their nodes.
        *[no-rule] No rule keeps their Pods in different zones.
         }
     }
 zones_obstacle = { $obstacle ->
-    [toleration] A replacement waits for a toleration of { $time }.
+    [toleration] Kubernetes tolerates a failed node for { $time }.
     [gate] Evictions are throttled for { $time }.
     [start] A replacement takes { $time } to start.
     [noticing] A replacement comes once the failure is noticed.
     [terminating] A Pod that stays Terminating on a failed node is not replaced.
+    [refused] A replacement is refused, perhaps by a ResourceQuota that still counts the lost Pod.
     [spread] The spread constraint still counts the failed zone.
    *[one-zone] The cluster has no other zone.
     }
-zones_not_created = The Pods were not created, perhaps because they are refused.
+zones_not_created = The Pods were not created, perhaps because they are refused or the rollout is paused.
 zones_partly_started = Only { $ready } of { $wanted } Pods started. { $cause }
 zones_pool = { $count ->
     [1] This assumes that the Nodes that it needs exist in several zones.
@@ -159,7 +167,13 @@ zones_remedy = { $remedy ->
     [max-skew] Lower maxSkew to 1.
     [selector] Let each constraint select only the Pods of its own workload.
     [spread] Require a spread over zones.
-    [autoscaler] Raise the autoscaler's minimum to 2, and require a spread over zones.
+    [autoscaler] If it can run twice, raise the autoscaler's minimum to 2, and require a spread over zones.
+    [rollout] Add pod-template-hash to the matchLabelKeys of the constraint.
+    [affinity] Make the affinity a preference, and require a spread over zones.
+    [scheduler] Check that the scheduler enforces the spread.
+    [min-domains] Lower minDomains to the number of zones that remain.
+    [quota] Leave room for a replacement in the namespace's quota.
+    [inline-disk] Check that the disk spans zones, and that several nodes can attach it.
     [honor] Set its nodeTaintsPolicy to Honor.
     [restart] Start a rollout, so that the Pods are placed again.
     [remaining] Check that the remaining Pods are enough.
@@ -191,7 +205,7 @@ zones_idle = { $more ->
     }
 zones_no_patch = { $reason ->
     [stateful-set] No patch is offered for a StatefulSet. A further replica helps only if the program replicates its data, and existing disks cannot change zones.
-    [claim] No patch is offered, because it has a claim. Two Pods could damage the same data, and a disk in one zone keeps them there.
+    [claim] No patch is offered, because it has a claim or a disk. Two Pods could damage the same data, and a disk in one zone keeps them there.
     [host-path] No patch is offered, because it has a host path. A Pod on another node would see other files.
     [recreate] No patch is offered, because the Recreate strategy suggests that it must not run twice. A changed template would also stop all its Pods.
     [operator] No patch is offered, because an operator would undo it. Change the operator's own resource instead.

@@ -152,6 +152,7 @@ survival_unknown_reason = { $reason ->
     [assumed-claim] The files lack the claim { $claim }, whose disk may be in one zone.
     [missing-claim] The dump lacks the claim { $claim }, whose disk may be in one zone.
     [missing-volume] The dump lacks the volume of the claim { $claim }, which may be in one zone.
+    [inline-disk] The Pods name a disk without a claim, and it may be in one zone.
    *[no-zone] A Pod is on a Node that has no zone label.
     }
 survival_more_unknown = Cannot tell for { $count } more.

@@ -217,7 +217,8 @@ zones_details =
       not-simulated  the input cannot tell its result
       unsafe         it can go down, its result is unknown, it never started, or its spread is not required
 
-    Jobs and DaemonSets count only if they never start. Exit code 2 includes input without a workload.
+    Jobs and DaemonSets count only if they never start, or a DaemonSet runs in only one zone.
+    Exit code 2 includes input without a workload.
 
 option_zones = for manifests without Nodes, the number of zones, or their names and sizes (default: 3)
 option_no_assume = give the cluster only its zones and what the manifests contain

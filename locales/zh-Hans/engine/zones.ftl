@@ -24,6 +24,7 @@ zones_count = { $result ->
     [degraded] { $count } 个不会中断，但 Pod 会减少。
    *[pool] { $count } 个依赖假定的 Node。
     }
+zones_changed = 结果包含你在模拟中所做的修改。
 zones_column_workload = 工作负载
 zones_column_result = 最坏结果
 zones_column_cause = 原因
@@ -64,20 +65,24 @@ zones_risk = { $risk ->
     [max-skew] 其 maxSkew 允许所有 Pod 位于同一个可用区。
     [selector-unmatched] 分布约束的选择算符与自己的 Pod 不匹配。
     [selector-shared] 分布约束把其他工作负载也计算在内。
+    [rollout] 约束也会计入旧 Pod，所以上线可能把所有 Pod 放进同一个可用区。
+    [affinity] 必需的亲和性把它的 Pod 与其他 Pod 绑在一起。
+    [scheduler] 它使用自己的调度器，后者可能忽略这条规则。
     [job] 只有在运行期间发生可用区故障才会受到影响。
     [daemon] Pod 始终留在各自的节点上。
    *[no-rule] 没有规则要求 Pod 位于不同的可用区。
     }
 zones_obstacle = { $obstacle ->
-    [toleration] 替代的 Pod 要等待 { $time }的容忍期。
+    [toleration] Kubernetes 会容忍故障节点 { $time }。
     [gate] 驱逐会被限速{ $time }。
     [start] 替代的 Pod 需要{ $time }才能启动。
     [noticing] 故障被发现后才会有替代的 Pod。
     [terminating] 在故障节点上一直处于 Terminating 的 Pod 不会被替换。
+    [refused] 替代的 Pod 被拒绝，可能是因为 ResourceQuota 仍把失去的 Pod 计算在内。
     [spread] 分布约束仍把故障的可用区计算在内。
    *[one-zone] 集群没有其他可用区。
     }
-zones_not_created = Pod 没有被创建，可能是被拒绝了。
+zones_not_created = Pod 没有被创建，可能是被拒绝了，或者上线已暂停。
 zones_partly_started = { $wanted } 个 Pod 中只有 { $ready } 个启动。{ $cause }
 zones_pool = 这里假定所需的 Node 存在于多个可用区。
 zones_remedy = { $remedy ->
@@ -89,7 +94,13 @@ zones_remedy = { $remedy ->
     [max-skew] 请把 maxSkew 降为 1。
     [selector] 请让每条约束只选择其所属工作负载的 Pod。
     [spread] 请要求 Pod 跨可用区分布。
-    [autoscaler] 请把自动扩缩器的下限提高到 2，并要求 Pod 跨可用区分布。
+    [autoscaler] 如果可以同时运行两份，请把自动扩缩器的下限提高到 2，并要求 Pod 跨可用区分布。
+    [rollout] 请在约束的 matchLabelKeys 中加入 pod-template-hash。
+    [affinity] 请把亲和性改为偏好，并要求 Pod 跨可用区分布。
+    [scheduler] 请确认该调度器会执行分布规则。
+    [min-domains] 请把 minDomains 降到剩余的可用区数。
+    [quota] 请在命名空间的配额中为替代的 Pod 留出余量。
+    [inline-disk] 请确认磁盘跨可用区，并且可以挂接到多个节点。
     [honor] 请把它的 nodeTaintsPolicy 设为 Honor。
     [restart] 请触发一次上线，让 Pod 重新调度。
     [remaining] 请确认剩余的 Pod 足够使用。
@@ -118,7 +129,7 @@ zones_idle = { $more ->
     }
 zones_no_patch = { $reason ->
     [stateful-set] 不为 StatefulSet 提供补丁。只有程序会复制数据时，增加副本才有用，而且已有的磁盘不能更换可用区。
-    [claim] 它使用了申领，因此不提供补丁。两个 Pod 可能损坏同一份数据，而只属于一个可用区的磁盘会把它们留在那里。
+    [claim] 它使用了申领或磁盘，因此不提供补丁。两个 Pod 可能损坏同一份数据，而只属于一个可用区的磁盘会把它们留在那里。
     [host-path] 它使用了主机路径，因此不提供补丁。其他节点上的 Pod 会看到不同的文件。
     [recreate] Recreate 策略表明它可能不能同时运行两份，因此不提供补丁。修改模板还会停止它的所有 Pod。
     [operator] Operator 会撤销补丁，因此不提供补丁。请改为修改该 Operator 自己的资源。

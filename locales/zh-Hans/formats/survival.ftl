@@ -138,6 +138,7 @@ survival_unknown_reason = { $reason ->
     [assumed-claim] 文件中缺少申领 { $claim }，它的磁盘可能只属于一个可用区。
     [missing-claim] 转储中缺少申领 { $claim }，它的磁盘可能只属于一个可用区。
     [missing-volume] 转储中缺少申领 { $claim } 的卷，它可能只属于一个可用区。
+    [inline-disk] Pod 未通过申领而直接使用了磁盘，它可能只属于一个可用区。
    *[no-zone] 有 Pod 位于没有可用区标签的 Node 上。
     }
 survival_more_unknown = 另有 { $count } 个无法判断。

@@ -213,7 +213,7 @@ zones_details =
       not-simulated  无法根据输入判断它的结果
       unsafe         它可能中断、结果未知、从未启动，或没有规则要求它跨可用区分布
 
-    Job 和 DaemonSet 只有在从未启动时才计入。输入中没有工作负载时，退出码为 2。
+    Job 和 DaemonSet 只有在从未启动，或 DaemonSet 只在一个可用区运行时才计入。输入中没有工作负载时，退出码为 2。
 
 option_zones = 清单中没有 Node 时，可用区的数量，或它们的名称和大小（默认：3）
 option_no_assume = 集群中只有可用区和清单包含的内容

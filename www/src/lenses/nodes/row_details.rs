@@ -3,9 +3,11 @@
 use super::StateProps;
 use super::table::result_line;
 use crate::components::{ArticleLink, CopyButton};
+use crate::ui::focus;
 use kubeloupe_engine::zone_table::Patch;
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
+use web_sys::Element;
 use yew::prelude::*;
 
 /// `None` unless a row is selected.
@@ -36,7 +38,7 @@ pub fn row_details(lang: Lang, StateProps { state }: &StateProps) -> Option<Html
             <h2>{table.name(index, lang)}{" "}<small>{&row.object.kind}</small></h2>
             {result_line(row.tone(), &row.result(1, lang))}
             <p>{row.cause(1, lang)}</p>
-            <div class="row-change">{change}</div>
+            <div class="row-change" tabindex="-1">{change}</div>
             <p><ArticleLink lesson={Some(row.article())} /></p>
         </div>
     })
@@ -51,6 +53,15 @@ fn patch_details(
     is_tried: bool,
 ) -> Html {
     let copied = patch.clone();
+    // The button disappears while the change is simulated again.
+    let onclick = onclick.reform(move |event: MouseEvent| {
+        let button = event.target_dyn_into::<Element>().filter(|_| is_tried);
+        button
+            .and_then(|button| button.closest(".row-change").ok()?)
+            .as_ref()
+            .map(focus);
+        event
+    });
     let line = |line: &String| {
         let class = match line.as_bytes().first() {
             Some(b'+') => "added",

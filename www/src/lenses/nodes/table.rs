@@ -13,6 +13,8 @@ use yew::prelude::*;
 
 /// A row names this many workloads, until the user asks for all.
 const MAX_NAMES: usize = 12;
+/// Names with more characters than this get the whole width of the table.
+const MAX_COLUMN_LENGTH: usize = 40;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -133,14 +135,15 @@ fn GroupRow(
     } else {
         MAX_NAMES
     };
+    let has_long_names = group.rows.iter().map(|row| row.1.len() + 2).sum::<usize>() > MAX_COLUMN_LENGTH;
     let (more, expand) = (group.rows.len() - shown_count, is_expanded.setter());
     html! {
-        <tr role="row" class={classes!(own.is_some().then_some("selected"))} onclick={select(index)}>
+        <tr role="row" class={classes!(own.is_some().then_some("selected"), has_long_names.then_some("long-names"))} onclick={select(index)}>
             <th role="rowheader" scope="row">
                 for (place, (index, name)) in group.rows.iter().take(shown_count).enumerate() {
                     <span class="name">
-                        <button type="button" aria-pressed={(Some(*index) == selected).to_string()} onclick={select(*index)}>{name}</button>
-                        if place + 1 < group.rows.len() { {lang.comma().trim_end()} }
+                        <button type="button" aria-pressed={(Some(*index) == selected).to_string()} onclick={select(*index)}
+                            data-separator={(place + 1 < group.rows.len()).then(|| lang.comma().trim_end())}>{name}</button>
                     </span>{" "}
                 }
                 if more > 0 { <button type="button" class="link" onclick={move |_| expand.set(true)}>{tr!(lang, app_more, count = more)}</button> }

@@ -19,7 +19,7 @@ pub(crate) use demand::{Demand, Shortage, separating_keys, shortage};
 pub use missing::MissingRequirement;
 pub use rejection::{FilterFailure, NodeRejection};
 pub use zone_spread::ZoneSpread;
-pub(crate) use zone_spread::zone_spread;
+pub(crate) use zone_spread::{has_volume_in_one_zone, zone_spread};
 
 /// `MaxNodeScore`.
 const MAX_SCORE: i64 = 100;

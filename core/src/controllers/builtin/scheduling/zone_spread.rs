@@ -7,10 +7,12 @@ use super::cycle::inclusions;
 use super::inter_pod_affinity::InterPodAffinity;
 use super::node_info::{NodeInfo, PodRules};
 use super::pod_topology_spread::{PodTopologySpread, stated_selectors};
+use super::volume_binding::PodVolumes;
 use super::{FilterFailure, PREFERRED, REQUIRED};
 use crate::controllers::builtin::pods;
 use crate::controllers::reconcile::kinds::{NODE, POD};
 use crate::controllers::reconcile::{ReconcileContext, json_array, json_str};
+use crate::hash::HASH_LABEL;
 use crate::nodes::ZoneKey;
 use crate::object::{Name, Object};
 use crate::workloads::controller_of;
@@ -35,10 +37,23 @@ pub enum ZoneSpread {
     Unmatched,
     /// That selector also matches the pods of others, which can balance the zones instead.
     Shared,
+    /// The filters forbid one zone now. But they also count the old pods of a rollout, which can balance the zones.
+    Rollout,
+    /// A required affinity ties its pods to others.
+    Affinity,
+    /// Another scheduler places its pods, and need not obey these filters.
+    Scheduler,
 }
 
-/// `pods` are the active pods of a workload. The question is asked for `count` pods like them.
-pub(crate) fn zone_spread(cx: &mut ReconcileContext<'_>, pods: &[&Object], count: usize) -> ZoneSpread {
+/// `pods` are the active pods of a workload. The question is asked for `count` pods like them. `max_surge` is that
+/// of its rolling update, or null.
+pub(crate) fn zone_spread(
+    cx: &mut ReconcileContext<'_>,
+    pods: &[&Object],
+    count: usize,
+    max_surge: &Value,
+) -> ZoneSpread {
+    let surge = pods::scaled_int_or_percent(max_surge, count, 0).min(count);
     let nodes = Vec::from_iter(cx.list(NODE, None));
     let mut controllers = Set::default();
     // During a rollout, the rules of each template must hold.
@@ -50,13 +65,46 @@ pub(crate) fn zone_spread(cx: &mut ReconcileContext<'_>, pods: &[&Object], count
         let others = pods.iter().filter(|pod| pod.meta.uid != last.meta.uid);
         let placed = others.chain(pods.iter().cycle()).take(count.saturating_sub(1));
         let placed = Vec::from_iter(placed.copied());
-        match rules.is_some_and(|rules| forbids_each_zone(cx, (last, rules), &placed, &nodes)) {
-            true => ZoneSpread::Required,
-            false => shortcoming,
+        let Some((rules, zone_count)) = rules.and_then(|rules| {
+            let rules = Arc::new(rules);
+            Some((
+                rules.clone(),
+                count_refusing_zones(cx, (last, rules), &placed, &nodes)?,
+            ))
+        }) else {
+            return shortcoming;
+        };
+        // When the last new pod is placed, `surge` old ones can still be in the other zones.
+        let is_balanced = |constraint: &Value| {
+            !json_array(&constraint["matchLabelKeys"]).contains(&HASH_LABEL.into())
+                && (zone_count - 1) * (count - pods::count_or(&constraint["maxSkew"], 1)) <= surge
+        };
+        let has_repulsion = !json_array(&rules.affinity["podAntiAffinity"][REQUIRED]).is_empty();
+        if !matches!(
+            json_str(&cx.fields(last)["spec"]["schedulerName"]),
+            "" | "default-scheduler"
+        ) {
+            ZoneSpread::Scheduler
+        } else if surge > 0 && !has_repulsion && json_array(&rules.spread_constraints).iter().all(is_balanced)
+        {
+            ZoneSpread::Rollout
+        } else {
+            ZoneSpread::Required
         }
     }));
     let weakest = spreads.iter().find(|spread| **spread != ZoneSpread::Required);
     weakest.or(spreads.first()).copied().unwrap_or(ZoneSpread::NoRule)
+}
+
+/// Whether the nodes that can reach all the pod's volumes are in one zone, and others exist.
+pub(crate) fn has_volume_in_one_zone(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool {
+    let (volumes, nodes) = (PodVolumes::of(cx, pod), Vec::from_iter(cx.list(NODE, None)));
+    let usable = Vec::from_iter(
+        nodes
+            .iter()
+            .filter(|node| volumes.filter(cx, pod, node).is_empty()),
+    );
+    usable.len() < nodes.len() && Set::from_iter(usable.iter().map(|node| ZoneKey::of(node))).len() == 1
 }
 
 /// Whether the key is the zone's label, or another one that is seen to be the same on all nodes of each zone.
@@ -141,6 +189,9 @@ fn zone_rules(
             kept.push(constraint.clone());
         }
     }
+    if !json_array(&rules.affinity["podAffinity"][REQUIRED]).is_empty() {
+        shortcoming = ZoneSpread::Affinity;
+    }
     let terms = json_array(&repulsion[REQUIRED]).iter();
     let terms = Vec::from_iter(terms.filter(|term| is_about_zones(cx, term, nodes)));
     let has_rules = !kept.is_empty() || !terms.is_empty();
@@ -152,14 +203,13 @@ fn zone_rules(
     (has_rules.then_some(rules), shortcoming)
 }
 
-/// Whether every zone that the pod can use refuses it once the `placed` pods are there.
-fn forbids_each_zone(
+/// The number of zones that the pod can use, if each of them refuses it once the `placed` pods are there.
+fn count_refusing_zones(
     cx: &mut ReconcileContext<'_>,
-    (pod, rules): (&Object, PodRules),
+    (pod, rules): (&Object, Arc<PodRules>),
     placed: &[&Object],
     nodes: &[&Object],
-) -> bool {
-    let rules = Arc::new(rules);
+) -> Option<usize> {
     let with_pods = |cx: &ReconcileContext<'_>, node: &Object, pods: &[&Object]| {
         Arc::new(NodeInfo {
             node: cx.shared(node),
@@ -181,10 +231,10 @@ fn forbids_each_zone(
         let spread = PodTopologySpread::new(cx, (pod, &rules), (&infos, &inclusions), true);
         let affinity = InterPodAffinity::new(cx, pod, &rules, &infos);
         match spread.filter(&infos[index]).or(affinity.filter(&infos[index])) {
-            None => return false,
+            None => return None,
             Some(FilterFailure::SpreadLabel) => {}
             Some(_) => _ = refusing_zones.insert(ZoneKey::of(node)),
         }
     }
-    !refusing_zones.is_empty()
+    Some(refusing_zones.len()).filter(|&count| count > 0)
 }

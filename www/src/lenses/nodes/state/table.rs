@@ -23,8 +23,8 @@ pub struct TableState {
     pub selected: Option<ObjectRef>,
     /// The change for one row of one table.
     offer: Option<((Table, usize), Offer)>,
-    /// The change that the user has tried last, and its workload.
-    tried: Option<(ObjectRef, Rc<Patch>)>,
+    /// The changes that the user has tried, with their workloads.
+    tried: Vec<(ObjectRef, Rc<Patch>)>,
 }
 
 /// A table that is compared by identity.
@@ -230,22 +230,31 @@ impl NodesState {
         if let (Some(Ok(patch)), Some((table, index))) = (self.offer().cloned(), self.offer_request()) {
             self.go_to(table.time());
             self.add_requests(patch.requests.clone());
-            self.table.tried = Some((table.rows[index].object.clone(), patch));
+            self.table.tried.push((table.rows[index].object.clone(), patch));
         }
     }
 
-    /// The change to the selected workload, if it is the user's last action.
+    /// The change that the user has tried on the selected workload, with the index of its action.
+    fn tried_action(&self) -> Option<(usize, &Rc<Patch>)> {
+        let (actions, selected) = (&self.document().actions, self.table.selected.as_ref()?);
+        let mut patches = self.table.tried.iter().rev().filter(|tried| tried.0 == *selected);
+        patches.find_map(|(_, patch)| {
+            Some((
+                actions
+                    .iter()
+                    .rposition(|action| action.requests() == patch.requests)?,
+                patch,
+            ))
+        })
+    }
+
     pub fn tried_patch(&self) -> Option<&Rc<Patch>> {
-        let (workload, patch) = self.table.tried.as_ref()?;
-        let is_last = self
-            .document()
-            .actions
-            .last()
-            .is_some_and(|last| last.requests() == patch.requests);
-        (is_last && self.table.selected.as_ref() == Some(workload)).then_some(patch)
+        Some(self.tried_action()?.1)
     }
 
     pub fn undo_patch(&mut self) {
-        self.change(|editor| editor.undo());
+        if let Some((index, _)) = self.tried_action() {
+            self.change(|editor| editor.remove_actions(index..=index));
+        }
     }
 }

@@ -42,7 +42,15 @@ fn tried_patch_changes_the_table_and_can_be_undone() {
         .then(|state| state.table.selected = Some(web))
         .then(NodesState::try_patch);
     assert_eq!(outcome(&tried), Some(Outcome::Safe));
+    let tried = tried.then(|state| state.add_requests(vec![json!({ "create": { "apiVersion": "v1", "kind": "ConfigMap", "metadata": { "name": "later", "namespace": "default" } } })]));
     assert!(tried.tried_patch().is_some());
+    assert!(
+        tried
+            .current_table()
+            .unwrap()
+            .markdown(&[], Lang::En)
+            .contains("your changes")
+    );
     assert_eq!(
         outcome(&tried.then(NodesState::undo_patch)),
         Some(Outcome::Interrupted)
