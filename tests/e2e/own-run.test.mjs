@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { fileURLToPath } from "node:url";
+import { inflateRawSync } from "node:zlib";
 import { copied, openApp } from "./helpers/app.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
 import { box, DESKTOP, finish } from "./helpers/deletion-stage.mjs";
@@ -49,7 +50,9 @@ test("a typed environment value needs the same consent for storage and for links
   });
   assert.ok(warns && stored.includes("shop") && !stored.includes("hunter2"));
   await button(page, "Private values…").click();
-  assert.ok(await button(page, "Copy link").isDisabled());
+  await button(page, "Copy link without private values").click();
+  const link = inflateRawSync(Buffer.from(new URL(await copied(page, /#v4/)).hash.slice(4), "base64url")).toString();
+  assert.ok(link.includes("PASSWORD") && !link.includes("hunter2"));
   await page.getByLabel("Include private values").check();
   await page.reload();
   await shows(page, ".edit-status:visible", "In this tab only");
