@@ -27,13 +27,13 @@ function functionBodies(bytes: Uint8Array): Uint8Array[] {
   return Array.from({ length: readLeb128() }, readSized);
 }
 
-/** The hashes of a quarter of the byte sequences. Every function samples the same quarter. */
-function sampleSequences(body: Uint8Array): Set<number> {
+/** The hashes of a function's byte sequences. */
+function hashSequences(body: Uint8Array): Set<number> {
   const hashes = new Set<number>();
   for (let end = SEQUENCE_BYTES; end <= body.length; end++) {
     let hash = 0;
     for (let at = end - SEQUENCE_BYTES; at < end; at++) hash = Math.imul(hash, 0x01000193) ^ (body[at] ?? 0);
-    if (Math.imul(hash, 0x9e3779b1) >>> 30 === 0) hashes.add(hash);
+    hashes.add(hash);
   }
   return hashes;
 }
@@ -57,7 +57,7 @@ function orderBySimilarity(bodies: Uint8Array[]): number[] {
   const sequences = new Map<number, Sequence>();
   const functions = bodies.map((body, index) => {
     const code: Code = { index, size: body.length, sequences: [], shared: 0, isPlaced: false };
-    for (const hash of sampleSequences(body)) {
+    for (const hash of hashSequences(body)) {
       const sequence = sequences.get(hash) ?? { sharers: [], countInWindow: 0 };
       sequences.set(hash, sequence);
       sequence.sharers.push(code);
@@ -79,7 +79,7 @@ function orderBySimilarity(bodies: Uint8Array[]): number[] {
     }
   };
   // The constant keeps a tiny function from winning with one sequence.
-  const similarity = (code: Code): number => code.shared / (code.sequences.length + 8);
+  const similarity = (code: Code): number => code.shared / (code.sequences.length + 32);
   const order: number[] = [];
   const window: Code[] = [];
   let windowBytes = 0;
