@@ -15,6 +15,8 @@ use yew::prelude::*;
 const MAX_NAMES: usize = 12;
 /// Names with more characters than this get the whole width of the table.
 const MAX_COLUMN_LENGTH: usize = 40;
+/// The line of assumptions can cover this many pixels of the rows.
+const FOOTER_HEIGHT: f64 = 32.0;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -39,7 +41,7 @@ pub fn ZoneTableView(props: &Props) -> Html {
     use_effect_with(
         (state.shown_table().cloned(), state.table.selected.clone()),
         move |_| {
-            reveal(&scrolled, "tr.selected");
+            reveal(&scrolled, "tr.selected", FOOTER_HEIGHT);
         },
     );
     let is_busy = state.current_table().is_none();

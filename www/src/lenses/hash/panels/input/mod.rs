@@ -192,5 +192,5 @@ fn part_at(event: &MouseEvent) -> Option<usize> {
 }
 
 fn reveal(container: &NodeRef, part: Option<usize>) {
-    part.and_then(|part| crate::ui::reveal(container, &format!("[data-part=\"{part}\"]")));
+    part.and_then(|part| crate::ui::reveal(container, &format!("[data-part=\"{part}\"]"), 0.0));
 }
