@@ -66,6 +66,8 @@ pub struct Row {
     pub(super) max_surge: Value,
     /// Whether it needs special Nodes, which are only assumed to exist in several zones.
     pub(super) relies_on_pool: bool,
+    /// A Node label that its rules need, and that is only assumed to exist. The key can be misspelt or obsolete.
+    pub(super) assumed_label: Option<String>,
     /// Its active Pods.
     pub(super) pods: Vec<ObjectKey>,
 }
@@ -116,6 +118,7 @@ impl Row {
             is_tied_to_zone: false,
             max_surge: Value::Null,
             relies_on_pool: false,
+            assumed_label: None,
             pods: Vec::new(),
         }
     }
@@ -146,6 +149,10 @@ impl Row {
 
     pub(super) fn is_spread_required(&self) -> bool {
         self.spread == ZoneSpread::Rollout || self.spread == ZoneSpread::Required
+    }
+
+    pub(super) fn relies_on_assumed_nodes(&self) -> bool {
+        self.relies_on_pool || self.assumed_label.is_some()
     }
 
     /// The least number of Pods that it can be scaled to.
@@ -313,27 +320,27 @@ fn lacks_zone(world: &World, pod: &Object) -> bool {
     facts.node != Name::EMPTY && node.is_none_or(|node| ZoneKey::of(node).zone == Name::EMPTY)
 }
 
-/// Adds what holds in any placement: the autoscalers, the rules about zones, and the assumed pools.
+/// Adds what holds in any placement: the autoscalers, the rules about zones, and the assumed Nodes.
 fn add_rules(rows: &mut [Row], world: &World, scenario: &Scenario) {
     let autoscalers = Autoscaler::all(world, scenario.epoch);
-    let pool_users = scenario
-        .notes
-        .iter()
-        .filter_map(Note::imported)
-        .flat_map(|note| match note {
-            ImportNote::Assumed(assumption) if assumption.enabled && assumption.is_about_pool() => {
-                assumption.needed_by
-            }
-            _ => Vec::new(),
-        });
-    let pool_users = Vec::from_iter(pool_users);
+    let notes = scenario.notes.iter().filter_map(Note::imported);
+    let assumptions = Vec::from_iter(notes.filter_map(|note| match note {
+        ImportNote::Assumed(assumption) if assumption.enabled => Some(assumption),
+        _ => None,
+    }));
     for row in rows.iter_mut() {
         row.autoscaler = autoscalers
             .iter()
             .find(|autoscaler| autoscaler.scales(&row.object))
             .cloned();
         row.max_surge = patch::max_surge(world, scenario.epoch, &row.object);
-        row.relies_on_pool = pool_users.contains(&row.object.to_string());
+        let name = row.object.to_string();
+        for assumption in assumptions.iter().filter(|one| one.needed_by.contains(&name)) {
+            row.relies_on_pool |= assumption.is_about_pool();
+            if let Some(key) = assumption.node_label() {
+                row.assumed_label = Some(key.into());
+            }
+        }
     }
     let workloads = Vec::from_iter(
         rows.iter()

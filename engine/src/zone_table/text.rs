@@ -56,9 +56,20 @@ impl Row {
             Outcome::Down => Tone::Bad,
             Outcome::Interrupted => Tone::Waiting,
             Outcome::Unknown => Tone::Neutral,
-            Outcome::Safe if !self.relies_on_pool => Tone::Good,
+            Outcome::Safe if !self.relies_on_assumed_nodes() => Tone::Good,
             Outcome::Degraded | Outcome::Unprotected | Outcome::Safe => Tone::Warning,
         }
+    }
+
+    /// Says what the result assumes about the Nodes.
+    fn assumed_nodes(&self, count: usize, lang: Lang) -> Option<String> {
+        let pool = self.relies_on_pool.then(|| tr!(lang, zones_pool, count = count));
+        let label = self
+            .assumed_label
+            .as_ref()
+            .map(|key| tr!(lang, zones_label, key = key));
+        self.relies_on_assumed_nodes()
+            .then(|| join(pool.into_iter().chain(label), lang))
     }
 
     /// Whether only the return of its nodes can help.
@@ -142,8 +153,9 @@ impl Row {
             cause => cause.describe(lang),
         });
         let risk = |risk: &str| tr!(lang, zones_risk, risk = risk, count = count);
-        let pool = (self.relies_on_pool && self.outcome != Outcome::Down)
-            .then(|| tr!(lang, zones_pool, count = count));
+        let assumed = self
+            .assumed_nodes(count, lang)
+            .filter(|_| self.outcome != Outcome::Down);
         let sentences = match (self.outcome, &self.worst) {
             (Outcome::NeverStarted, _) => vec![unstarted.or(Some(risk("never-started")))],
             _ if self.is_auxiliary() && self.worst.is_some() => vec![Some(risk(self.risk()))],
@@ -158,7 +170,7 @@ impl Row {
                     "all-disks"
                 }))]
             }
-            (Outcome::Unprotected | Outcome::Safe, _) => vec![Some(risk(self.risk())), pool],
+            (Outcome::Unprotected | Outcome::Safe, _) => vec![Some(risk(self.risk())), assumed],
             (outcome, Some(worst)) => vec![
                 (self.risk() != "required").then(|| risk(self.risk())),
                 self.spread_flaw().filter(|_| self.risk() == "one-zone").map(risk),
@@ -173,7 +185,7 @@ impl Row {
                     None => describe_obstacle(&worst.cause, lang),
                 },
                 unknown.filter(|_| outcome != Outcome::Down),
-                pool,
+                assumed,
             ],
         };
         join(sentences.into_iter().flatten(), lang)
@@ -340,7 +352,7 @@ impl ZoneTable {
             Outcome::Unknown => "unknown",
             _ if !row.is_protected() => "unprotected",
             Outcome::Degraded => "degraded",
-            _ if row.relies_on_pool => "pool",
+            _ if row.relies_on_assumed_nodes() => "pool",
             _ => "safe",
         };
         let counts = [
@@ -441,13 +453,10 @@ impl Patch {
     /// What the simulation of the change has shown.
     pub fn result(&self, lang: Lang) -> String {
         let after = &self.after;
-        let pool = after
-            .relies_on_pool
-            .then(|| tr!(lang, zones_pool, count = 1_usize));
         join(
             [tr!(lang, zones_patch_result, result = after.result(1, lang))]
                 .into_iter()
-                .chain(pool),
+                .chain(after.assumed_nodes(1, lang)),
             lang,
         )
     }

@@ -184,6 +184,14 @@ impl Assumption {
             _ => false,
         }
     }
+
+    /// The key of a label that it gives to all Nodes, with a value for each zone or each Node.
+    pub fn node_label(&self) -> Option<&str> {
+        match &self.subject {
+            Subject::Nodes(NodeFeature::Label(key)) if !key.contains('=') => Some(key),
+            _ => None,
+        }
+    }
 }
 
 impl ImportNote {

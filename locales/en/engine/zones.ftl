@@ -25,7 +25,7 @@ zones_headline = { $result ->
     [pool] { $subject } { $count ->
         [1] stays up only if its
        *[other] stay up only if their
-        } Nodes span zones
+        } Nodes are as assumed
    *[safe] { $subject } { $count ->
         [1] stays
        *[other] stay
@@ -155,6 +155,7 @@ zones_pool = { $count ->
     [1] This assumes that the Nodes that it needs exist in several zones.
    *[other] This assumes that the Nodes that they need exist in several zones.
     }
+zones_label = This assumes that the Nodes have the label { $key }.
 zones_remedy = { $remedy ->
     [replica] { $count ->
         [1] If it can run twice, add a replica in another zone.

@@ -14,7 +14,7 @@ zones_headline = { $result ->
     [none] 只有 Job 和 DaemonSet
     [unprotected] { $subject }仅在当前分布下不会中断
     [degraded] 可用区故障时，{ $subject }不会中断，但 Pod 会减少
-    [pool] { $subject }仅在其 Node 跨可用区时不会中断
+    [pool] { $subject }仅在其 Node 符合假定时不会中断
    *[safe] 可用区故障时，{ $subject }不会中断
     }
 zones_count = { $result ->
@@ -85,6 +85,7 @@ zones_obstacle = { $obstacle ->
 zones_not_created = Pod 没有被创建，可能是被拒绝了，或者上线已暂停。
 zones_partly_started = { $wanted } 个 Pod 中只有 { $ready } 个启动。{ $cause }
 zones_pool = 这里假定所需的 Node 存在于多个可用区。
+zones_label = 这里假定 Node 带有标签 { $key }。
 zones_remedy = { $remedy ->
     [replica] 如果可以同时运行两份，请在另一个可用区增加副本。
     [recreate] 如果可以同时运行两份，请改用滚动更新并增加副本。
