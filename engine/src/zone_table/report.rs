@@ -128,6 +128,7 @@ impl Condition {
             Self::Interruption => row.loses_all_pods(),
             Self::Degraded => row.loses_all_pods() || row.outcome == Outcome::Degraded,
             Self::NotSimulated => row.outcome == Outcome::Unknown,
+            Self::Unsafe if row.relies_on_assumed_nodes() => true,
             // A spread StatefulSet always lacks the Pods of the failed zone, and cannot do better.
             Self::Unsafe => !(matches!(row.outcome, Outcome::Safe | Outcome::Degraded) && row.is_protected()),
         }

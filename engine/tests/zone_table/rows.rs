@@ -148,6 +148,7 @@ fn assumptions_create_no_safety() {
             .unwrap()
             .contains("exist in several zones")
     );
+    assert_eq!(entry(&report, "pooled")["conditions"], json!(["unsafe"]));
     assert!(
         table
             .rows
@@ -158,16 +159,21 @@ fn assumptions_create_no_safety() {
 
 #[test]
 fn row_and_patch_name_a_node_label_that_is_only_assumed() {
-    for (key, has_patch) in [
-        ("topology.kubernets.io/zone", false),
-        ("failure-domain.beta.kubernetes.io/zone", false),
-        ("topology.kubernetes.io/zones", true),
+    for (key, has_patch, conditions) in [
+        ("topology.kubernets.io/zone", false, json!(["unsafe"])),
+        ("failure-domain.beta.kubernetes.io/zone", false, json!(["unsafe"])),
+        (
+            "topology.kubernetes.io/zones",
+            true,
+            json!(["interruption", "degraded", "unsafe"]),
+        ),
     ] {
         let spread = spread("web", HONORED).replace(ZONE, key);
         let table = table(&[workload("Deployment", "web", 3, &spread)]);
         assert_ne!(table.rows[0].tone(), kubeloupe_engine::zone_table::Tone::Good);
         let sentence = format!("the Nodes have the label {key}.");
         assert!(table.groups(En)[0].cause.contains(&sentence), "{key}");
+        assert_eq!(entry(&report(&table, false), "web")["conditions"], conditions);
         let offer = run_to_completion(table.offer(0, &mut WorkBudget::default()));
         assert_eq!(
             offer.is_ok_and(|patch| patch.result(En).contains(&sentence)),

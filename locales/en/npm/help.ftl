@@ -215,7 +215,8 @@ zones_details =
       interruption   it is down for any time
       degraded       it is down for any time, or stays short of Pods
       not-simulated  the input cannot tell its result
-      unsafe         it can go down, its result is unknown, it never started, or its spread is not required
+      unsafe         it can go down, its result is unknown, it never started, its spread is not required,
+                     or it relies on an assumed node pool or Node label
 
     Jobs and DaemonSets count only if they never start, or a DaemonSet runs in only one zone.
     Exit code 2 includes input without a workload.

@@ -211,7 +211,7 @@ zones_details =
       interruption   它发生过任意时长的中断
       degraded       它发生过任意时长的中断，或一直缺少 Pod
       not-simulated  无法根据输入判断它的结果
-      unsafe         它可能中断、结果未知、从未启动，或没有规则要求它跨可用区分布
+      unsafe         它可能中断、结果未知、从未启动、没有规则要求它跨可用区分布，或依赖假定的节点池或 Node 标签
 
     Job 和 DaemonSet 只有在从未启动，或 DaemonSet 只在一个可用区运行时才计入。输入中没有工作负载时，退出码为 2。
 
