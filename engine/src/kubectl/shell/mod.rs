@@ -81,6 +81,12 @@ impl Shell {
         self.contexts.namespace()
     }
 
+    /// Makes the next input start at the world that it is given. The workbench calls this when the user moves back in
+    /// time, undoes a change or starts over.
+    pub fn forget_clock(&mut self) {
+        self.pause = None;
+    }
+
     pub fn run(&mut self, context: Context<'_>, environment: Environment<'_>, input: Input<'_>) -> Reply {
         let lang = context.lang;
         match (input, self.question.take()) {
