@@ -14,6 +14,16 @@ pub struct Editor<S> {
     pub moment: RunMoment,
     /// The index of the first action that the latest change has made run again.
     repeated_from: Option<usize>,
+    /// What the user has done since [`Editor::resume`].
+    input: Option<Input>,
+}
+
+#[derive(Clone, Copy, Debug)]
+enum Input {
+    /// The moment after its first change.
+    Change(RunMoment),
+    /// It has only let time pass, or only read the cluster.
+    Wait,
 }
 
 impl<S: Clone> Editor<S> {
@@ -24,6 +34,7 @@ impl<S: Clone> Editor<S> {
             history: UndoHistory::default(),
             moment: RunMoment::START,
             repeated_from: None,
+            input: None,
         };
         let first_undoable = actions.len().saturating_sub(MAX_STEPS);
         for (index, action) in actions.into_iter().enumerate() {
@@ -32,7 +43,7 @@ impl<S: Clone> Editor<S> {
                 false => editor.act_at(action.moment(), action.operation),
             }
         }
-        (editor.moment, editor.repeated_from) = (RunMoment::START, None);
+        (editor.moment, editor.repeated_from, editor.input) = (RunMoment::START, None, None);
         editor
     }
 
@@ -52,6 +63,7 @@ impl<S: Clone> Editor<S> {
     /// Like [`Editor::act`], at any moment.
     pub fn act_at(&mut self, moment: RunMoment, operation: Operation) {
         let is_schedule = matches!(operation, Operation::Schedule(_));
+        let is_change = matches!(operation, Operation::Requests(_) | Operation::Wait);
         let name = if is_schedule {
             ChangeName::Schedule
         } else {
@@ -66,6 +78,56 @@ impl<S: Clone> Editor<S> {
                 ..moment
             };
         }
+        if is_change {
+            self.note_change(self.moment);
+        }
+    }
+
+    /// Makes playback start after the action with this index, which the latest change has rewritten.
+    pub(crate) fn replay_action(&mut self, index: usize) {
+        self.note_change(RunMoment {
+            after_steps: 0,
+            action_count: Some(index + 1),
+            ..self.document.actions[index].moment()
+        });
+    }
+
+    fn note_change(&mut self, moment: RunMoment) {
+        if !matches!(self.input, Some(Input::Change(_))) {
+            self.input = Some(Input::Change(moment));
+        }
+    }
+
+    /// The rule of playback for every lens. Call it after each change, before which `shown` was the moment. It chooses
+    /// the moment to show, and returns whether playback continues from there.
+    ///
+    /// An action plays from its first change if the run `is_playing` or `may_start` to. An input that changes nothing does
+    /// not interrupt playback. Any other jump, such as Undo, pauses it.
+    #[doc(hidden)]
+    pub fn resume(&mut self, shown: RunMoment, is_playing: bool, may_start: bool) -> bool {
+        self.moment = match self.input.take() {
+            Some(Input::Change(first)) if is_playing || may_start => first,
+            Some(Input::Wait) if is_playing => shown,
+            _ => return is_playing && self.moment == shown,
+        };
+        true
+    }
+
+    /// Lets the latest action replace the one before it, if both are requests at one time. They are undone together.
+    #[doc(hidden)]
+    pub fn join_latest_actions(&mut self) {
+        let (count, actions) = (self.repeated_from.unwrap_or(0), &mut self.document.actions);
+        if let [.., earlier, latest] = &mut actions[..count]
+            && earlier.time() == latest.time()
+            && !earlier.requests().is_empty()
+            && !latest.requests().is_empty()
+        {
+            earlier.operation = latest.operation.clone();
+            actions.remove(count - 1);
+            self.history.forget_last();
+            (self.moment.action_count, self.repeated_from) = (Some(count - 1), Some(count - 1));
+            self.input = Some(Input::Change(self.moment));
+        }
     }
 
     /// Takes several actions as one change, each with a delay after `start`. Then shows the moment at the delay `end`.
@@ -79,6 +141,7 @@ impl<S: Clone> Editor<S> {
             self.edit(ChangeName::Action, 0, |_| ());
         }
         let (mut moment, mut has_waited) = (start, false);
+        self.input.get_or_insert(Input::Wait);
         for (delay, operation) in operations {
             if start.time + delay > moment.time {
                 moment = RunMoment::after(start.time + delay);
@@ -93,6 +156,9 @@ impl<S: Clone> Editor<S> {
                 },
                 action_count,
             );
+            if !has_waited {
+                self.note_change(moment);
+            }
         }
         self.moment = if has_waited || start.time + end > moment.time {
             RunMoment::after(start.time + end)
@@ -139,9 +205,13 @@ impl<S: Clone> Editor<S> {
     pub fn skip_with_last_change(&mut self, indexes: impl IntoIterator<Item = usize>) {
         for index in indexes {
             self.document.act(RunMoment::START, Operation::Skip(index));
-            let earlier_count = self.moment.action_count.as_mut().filter(|count| **count > 0);
-            earlier_count
-                .into_iter()
+            let first_change = match &mut self.input {
+                Some(Input::Change(moment)) => Some(moment),
+                _ => None,
+            };
+            let moments = first_change.into_iter().chain([&mut self.moment]);
+            moments
+                .filter_map(|moment| moment.action_count.as_mut().filter(|count| **count > 0))
                 .chain(&mut self.repeated_from)
                 .for_each(|count| *count += 1);
         }

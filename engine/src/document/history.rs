@@ -50,6 +50,11 @@ impl<D: Clone, P: Clone> UndoHistory<D, P> {
         }
     }
 
+    /// Makes the last change a part of the one before it.
+    pub(super) fn forget_last(&mut self) {
+        self.done.pop();
+    }
+
     /// Exchanges the current document and position for those before the last change.
     pub fn undo(&mut self, current: D, position: P) -> Option<(D, P)> {
         exchange(&mut self.done, &mut self.undone, current, position)

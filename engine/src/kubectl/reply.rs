@@ -149,6 +149,7 @@ impl Reply {
                 *self = Reply::note("", tr!(lang, kubectl_image_change_gone), true);
                 return;
             };
+            editor.replay_action(index);
             return editor.edit(ChangeName::Action, 0, |document| {
                 if let Operation::Requests(requests) = &mut document.actions[index].operation {
                     change.mark_after(requests);

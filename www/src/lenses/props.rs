@@ -29,7 +29,7 @@ pub(super) fn use_timeline(lens: Lens, timeline: Option<Timeline>, on_move: Call
     );
     controller.register(lens, timeline.unwrap_or_default(), on_move);
     if !shell.shows(lens) {
-        controller.set_playing(lens, false);
+        controller.pause(lens);
     }
     use_effect_with(timeline.filter(|_| shell.lens == lens), move |timeline| {
         timeline.inspect(|&timeline| controller.report(timeline));

@@ -1,11 +1,11 @@
 //! The open document with its undo history. Every lens changes it here, and then shows the result.
 
-use super::Observable;
+use super::{Observable, TimelineController};
 use crate::state::{ClusterDocument, Settings, Setup, Start};
 use kubeloupe_engine::document::{ChangeName, Document, Editor, RunMoment};
 use kubeloupe_engine::kubectl::{Context, Environment, Input, Reply, Shell};
 use kubeloupe_formats::input::decode_text;
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 #[derive(Clone, Debug)]
@@ -23,6 +23,12 @@ pub struct DocumentStore {
     editor: RefCell<Editor<Setup>>,
     /// The shell that the prompts of all lenses share.
     shell: RefCell<Shell>,
+    /// `None` in native tests, which have no playback.
+    timeline: Option<Rc<TimelineController>>,
+    /// The control that has made the latest change, unless another moment has been shown since.
+    last_control: RefCell<Option<String>>,
+    /// Whether that control is being clicked again.
+    is_repeated: Cell<bool>,
     /// Runs after each change that the user makes.
     pub on_change: RefCell<Box<dyn Fn()>>,
 }
@@ -48,12 +54,22 @@ impl Default for DocumentStore {
             state: Observable::new(DocumentState::of(&editor)),
             editor: editor.into(),
             shell: RefCell::default(),
+            timeline: None,
+            last_control: RefCell::default(),
+            is_repeated: Cell::new(false),
             on_change: RefCell::new(Box::new(|| ())),
         }
     }
 }
 
 impl DocumentStore {
+    pub(super) fn new(timeline: &Rc<TimelineController>) -> Self {
+        DocumentStore {
+            timeline: Some(timeline.clone()),
+            ..Self::default()
+        }
+    }
+
     pub fn get(&self) -> Rc<ClusterDocument> {
         self.state.get().document.clone()
     }
@@ -69,13 +85,46 @@ impl DocumentStore {
 
     /// Records where the user has moved in the lens that is shown.
     pub fn set_moment(&self, moment: RunMoment) {
-        self.editor.borrow_mut().moment = moment;
+        let shown = std::mem::replace(&mut self.editor.borrow_mut().moment, moment);
+        if shown != moment {
+            self.last_control.take();
+        }
+        if moment.time < shown.time || moment == RunMoment::START {
+            self.shell.borrow_mut().forget_clock();
+        }
     }
 
+    /// Changes the document, and then plays or pauses as [`Editor::resume`] decides.
     pub fn change<T>(&self, change: impl FnOnce(&mut Editor<Setup>) -> T) -> T {
-        let result = self.change_silently(change);
+        let (shown, timeline) = (self.moment(), self.timeline.as_ref());
+        let (is_playing, may_start) = timeline.map(|timeline| timeline.readiness()).unwrap_or_default();
+        self.last_control.take();
+        let (result, plays, has_gone_back) = self.change_silently(|editor| {
+            let count = editor.document().actions.len();
+            let result = change(editor);
+            let has_gone_back = editor.document().actions.len() < count || editor.moment.time < shown.time;
+            if self.is_repeated.take() && editor.document().actions.len() > count {
+                editor.join_latest_actions();
+            }
+            (result, editor.resume(shown, is_playing, may_start), has_gone_back)
+        });
+        if has_gone_back {
+            self.shell.borrow_mut().forget_clock();
+        }
         self.on_change.borrow()();
+        timeline.inspect(|timeline| timeline.set_playing(plays));
         result
+    }
+
+    /// Calls `act` for a click on a control whose action supersedes its previous one, as that of `+` does. Such clicks
+    /// become one action, unless playback has moved between them.
+    pub fn click(&self, control: &str, act: impl FnOnce()) {
+        let (before, last) = (self.get(), self.last_control.take());
+        self.is_repeated.set(last.as_deref() == Some(control));
+        act();
+        self.is_repeated.set(false);
+        let has_acted = before.actions != self.get().actions;
+        self.last_control.replace(has_acted.then(|| control.to_owned()));
     }
 
     /// Like [`DocumentStore::change`], but the caller loads and stores the result.
@@ -87,10 +136,16 @@ impl DocumentStore {
     }
 
     /// Makes another document the open one. The prompt keeps only the files that the user has opened.
-    pub fn replace(&self, editor: Editor<Setup>) {
+    pub fn replace(&self, mut editor: Editor<Setup>) {
+        // The actions with which a document opens do not play.
+        editor.resume(editor.moment, false, false);
         let mut files = self.shell.take().files;
         files.set_manifests(&editor.document().scenario.settings.files);
         self.shell.borrow_mut().files = files;
+        self.last_control.take();
+        self.timeline
+            .as_ref()
+            .inspect(|timeline| timeline.set_playing(false));
         self.change_silently(|current| *current = editor);
     }
 

@@ -39,10 +39,11 @@ pub struct Stores {
 impl Stores {
     pub fn new(host: &Host) -> Self {
         let shell = Rc::new(ShellStore::new(host));
+        let lenses = Rc::new(LensStore::new(&shell));
         Stores {
-            lenses: Rc::new(LensStore::new(&shell)),
             cluster: Rc::new(ClusterStore::new(shell.preferred_minor())),
-            document: Rc::default(),
+            document: Rc::new(DocumentStore::new(&lenses.timeline)),
+            lenses,
             shell,
         }
     }

@@ -2,7 +2,7 @@
 
 use super::{Observable, ShellStore};
 use crate::state::Lens;
-use crate::ui::{Move, StepCommand, Timeline};
+use crate::ui::{Move, StepCommand, Timeline, prefers_reduced_motion};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use yew::Callback;
@@ -16,6 +16,8 @@ pub struct TimelineController {
     timelines: RefCell<[(Timeline, Callback<Move>); Lens::ALL.len()]>,
     /// The position to show once the timeline of the shown lens is complete.
     pending_position: Cell<Option<usize>>,
+    /// See [`TimelineController::step`].
+    is_stepping: Cell<bool>,
 }
 
 impl TimelineController {
@@ -26,6 +28,7 @@ impl TimelineController {
             shell: shell.clone(),
             timelines: RefCell::default(),
             pending_position: Cell::new(None),
+            is_stepping: Cell::new(false),
         }
     }
 
@@ -48,21 +51,39 @@ impl TimelineController {
         let lens = self.shell.state().lens;
         let (timeline, on_move) = self.timelines.borrow()[lens as usize].clone();
         let (playing, next) = command.interpret(timeline, self.is_playing(lens));
-        self.set_playing(lens, playing);
+        self.set_playing(playing);
         // A relative move can follow before the lens has rendered.
         if let Some(Move::To(position)) = next {
             self.timelines.borrow_mut()[lens as usize].0.position = position.min(timeline.length);
         }
-        next.inspect(|&next| on_move.emit(next));
+        next.inspect(|&next| self.step(|| on_move.emit(next)));
+    }
+
+    /// Makes a move. An action that it takes, as Next does with a suggestion, does not start playback.
+    pub fn step(&self, make_move: impl FnOnce()) {
+        let was_stepping = self.is_stepping.replace(true);
+        make_move();
+        self.is_stepping.set(was_stepping);
+    }
+
+    /// Whether the shown lens plays, and whether an action may make it start.
+    pub(super) fn readiness(&self) -> (bool, bool) {
+        let may_start = !self.is_stepping.get() && !prefers_reduced_motion();
+        (self.is_playing(self.shell.state().lens), may_start)
     }
 
     pub fn is_playing(&self, lens: Lens) -> bool {
         *self.playing.get() == Some(lens)
     }
 
-    pub fn set_playing(&self, lens: Lens, playing: bool) {
-        if playing != self.is_playing(lens) {
-            self.playing.set(playing.then_some(lens));
+    /// Starts or stops playback in the lens that is shown.
+    pub(super) fn set_playing(&self, playing: bool) {
+        self.playing.set(playing.then_some(self.shell.state().lens));
+    }
+
+    pub fn pause(&self, lens: Lens) {
+        if self.is_playing(lens) {
+            self.playing.set(None);
         }
     }
 

@@ -74,7 +74,8 @@ pub fn DeletionDock(props: &Props) -> Html {
     let timeline = frame.map(|frame| Timeline {
         position: frame.position,
         length: frame.length,
-        complete: frame.complete,
+        // The frame is that of the previous run until an action has been simulated.
+        complete: frame.complete && !stores.playback.is_simulating(),
         time: frame.time,
     });
     html! {

@@ -15,7 +15,7 @@ use crate::lenses::deletion::state::{
     DeletionStores, use_deletion, use_drawing, use_forecast, use_playback, use_positions, use_selection,
 };
 use crate::store::{use_cluster, use_panel, use_shell, use_store};
-use crate::ui::{Activation, PanelState, PanelTab, Stage, use_playhead};
+use crate::ui::{Activation, PanelState, PanelTab, Stage, StepCommand, use_playhead};
 use kubeloupe_core::object::Time;
 use kubeloupe_engine::figure::{Framing, Viewport};
 use kubeloupe_engine::picture::Point;
@@ -102,7 +102,7 @@ pub fn DeletionLens(&LensProps { hidden }: &LensProps) -> Html {
             redraw.force_update();
         } else if let Some((id, change)) = scale_of(source, &control) {
             editor.close();
-            editor.stores.scale(id, change);
+            (editor.stores.document).click(&control, || _ = editor.stores.scale(id, change));
         } else if let Some(id) = object_of(source, &control) {
             requests.update(|request| request.0 = Page::Details);
             editor.activate(id, anchor);
@@ -128,11 +128,15 @@ pub fn DeletionLens(&LensProps { hidden }: &LensProps) -> Html {
     });
     let on_dismiss = editor.callback(|editor, ()| editor.dismiss());
     let on_show = editor.callback(|editor, id: ObjectId| editor.scroll_to(id));
-    let shared = presenter.clone();
+    let (shared, redraw) = (presenter.clone(), update.clone());
     let show_summary = editor.callback(move |editor, ()| {
-        shared.borrow_mut().clear_focus();
+        shared.borrow_mut().show_summary();
         editor.dismiss();
-        editor.stores.plan_deletion(Vec::new());
+        editor.stores.playback.command(StepCommand::Play(false));
+        if editor.stores.document.get().actions.is_empty() {
+            editor.stores.plan_deletion(Vec::new());
+        }
+        redraw.force_update();
     });
     let is_page = stores.host().is_page();
     use_browser_history(picture.has_summary && is_page && !hidden, show_summary.clone());

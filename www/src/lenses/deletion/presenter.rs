@@ -94,6 +94,8 @@ pub struct Presenter {
     was_narrowed: bool,
     /// Whether the user has asked for the queues of a collector that has no work.
     shows_idle_queues: bool,
+    /// Whether the user has returned to the summary, which then hides the run.
+    shows_summary: bool,
     /// What the planned deletion affects, unless the whole cluster is shown.
     effects: Vec<(Name, Option<Name>)>,
     /// The marks of the drawn objects, and the number of destroyed volumes.
@@ -135,9 +137,9 @@ impl Presenter {
         self.shows_idle_queues = true;
     }
 
-    /// Forgets the objects that were added to the picture.
-    pub fn clear_focus(&mut self) {
-        self.focus = Focus::default();
+    /// Forgets the objects that were added to the picture, and shows the summary until the user selects or steps.
+    pub fn show_summary(&mut self) {
+        (self.focus, self.shows_summary) = (Focus::default(), true);
     }
 
     /// The positions after a box has moved by `offset`. The next update draws the box, even if it had to stay.
@@ -356,7 +358,9 @@ impl Presenter {
 
     fn update_content(&mut self, stores: &DeletionStores, inputs: &Inputs, new_objects: bool) {
         let (catalog, whole_cluster) = (&inputs.source.catalog, self.focus.whole_cluster);
-        let has_subject = inputs.frame.is_some() || !self.root_uids.is_empty();
+        let position = inputs.frame.as_ref().map_or(0, |frame| frame.position);
+        self.shows_summary &= inputs.selected.is_none() && !whole_cluster && position == self.position;
+        let has_subject = !self.shows_summary && (inputs.frame.is_some() || !self.root_uids.is_empty());
         let rank = |uid| catalog.by_uid(uid).map_or(usize::MAX, |id| id.0 as usize);
         let scope = Scope {
             roots: &self.root_uids,

@@ -190,11 +190,14 @@ fn Runs(
         let (store, show, on_command) = (state.clone(), show.clone(), on_command.clone());
         move |activation: Activation| {
             let action = immediate_action(&store.comparison.borrow(), &activation.control);
+            let control = activation.control.clone();
             show.emit(action.is_none().then_some(activation));
             match action {
-                Some(action) => {
-                    store.update(|state| action.into_iter().for_each(|action| state.perform(action)))
-                }
+                Some(action) => store.update(|state| {
+                    action
+                        .into_iter()
+                        .for_each(|action| state.click(&control, action))
+                }),
                 None => on_command.emit(StepCommand::Play(false)),
             }
         }

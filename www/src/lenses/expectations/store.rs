@@ -120,12 +120,15 @@ impl ExpectationsState {
         self.change(|comparison, editor| comparison.act(&action, editor));
     }
 
+    /// Performs the action of a button in the picture. Repeated clicks become one action.
+    pub fn click(&mut self, control: &str, action: MenuAction) {
+        let document = self.stores.document.clone();
+        document.click(control, || self.perform(action));
+    }
+
     /// Performs an input of the prompt at the shown step.
     pub fn apply_reply(&mut self, reply: &mut Reply, lang: Lang) {
         self.change(|comparison, editor| comparison.apply_reply(reply, editor, lang));
-        if reply.plays {
-            self.stores.lenses.timeline.set_playing(Lens::Expectations, true);
-        }
     }
 
     fn change(&mut self, act: impl FnOnce(&mut Comparison, &mut Editor<Setup>) -> Result<(), HistoryError>) {
@@ -189,7 +192,6 @@ impl ExpectationsState {
         };
         self.or_report(result);
         self.revision += 1;
-        self.stores.lenses.timeline.set_playing(Lens::Expectations, false);
     }
 
     fn or_report<T>(&self, result: Result<T, HistoryError>) -> Option<T> {

@@ -94,7 +94,7 @@ fn use_nodes_state(hidden: bool, open: &OpenDocument) -> StateProps {
     let (lang, stores) = (use_lang(), use_stores());
     let state = use_store(|| NodesState::new(stores.document.clone(), open.clone()));
     let controller = stores.lenses.timeline.clone();
-    use_effect_with(state.jumps, move |_| controller.set_playing(Lens::Nodes, false));
+    use_effect_with(state.jumps, move |_| controller.pause(Lens::Nodes));
     let store = state.clone();
     use_effect_with((open.clone(), hidden), move |(open, hidden)| {
         if !hidden {

@@ -1,7 +1,6 @@
 use super::StateProps;
 use super::state::{RunRequest, ShownRun};
 use crate::components::Prompt;
-use crate::state::Lens;
 use crate::store::use_stores;
 
 use crate::ui::use_lang;
@@ -66,9 +65,6 @@ pub fn NodesPrompt(props: &Props) -> Html {
             }
             if reply.has_effect() {
                 store.update(|state| state.apply_reply(&mut reply, lang));
-            }
-            if reply.plays {
-                stores.lenses.timeline.set_playing(Lens::Nodes, true);
             }
             Some(reply)
         }

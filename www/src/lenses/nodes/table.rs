@@ -3,8 +3,6 @@
 use super::StateProps;
 use super::state::Table;
 use crate::components::CopyButton;
-use crate::state::Lens;
-use crate::store::use_stores;
 use crate::ui::{focus, reveal, use_lang};
 use kubeloupe_engine::zone_table::{Group, Tone, ZoneTable};
 use kubeloupe_formats::reference::ObjectRef;
@@ -107,7 +105,7 @@ fn GroupRow(
         on_select,
     }: &RowProps,
 ) -> Html {
-    let (lang, state, timeline) = (use_lang(), &nodes.state, use_stores().lenses.timeline.clone());
+    let (lang, state) = (use_lang(), &nodes.state);
     let is_expanded = use_state_eq(|| false);
     let selected = state.selected_row().map(|row| row.0);
     let own = group.rows.iter().find(|row| Some(row.0) == selected);
@@ -130,7 +128,6 @@ fn GroupRow(
             .and_then(|workspace| workspace.query_selector(".table-toggle").ok()?)
             .inspect(focus);
         store.update(|state| state.watch(index));
-        timeline.set_playing(Lens::Nodes, true);
     };
     let shown_count = if *is_expanded || group.rows.len() <= MAX_NAMES + 1 {
         group.rows.len()

@@ -74,7 +74,7 @@ pub fn ObjectMenu(props: &Props) -> Html {
         editor.callback(move |editor, ()| {
             editor.stores.playback.start_over();
             editor.stores.set_cascade(cascade);
-            editor.stores.playback.start_and_play();
+            editor.stores.playback.play_preview();
         })
     };
     // Once a target's deletion has started, a second DELETE is rarely wanted, but another policy is.

@@ -7,7 +7,7 @@ use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::object::Duration;
 use kubeloupe_engine::document::{ChangeName, Operation};
 use kubeloupe_engine::figure::desired_replicas;
-use kubeloupe_engine::kubectl::{self, Completion, Environment, Reply};
+use kubeloupe_engine::kubectl::{self, Completion, Context, Environment, Input, Reply, Shell};
 use kubeloupe_formats::diagnosis::shell_word;
 
 impl DeletionStores {
@@ -33,8 +33,17 @@ impl DeletionStores {
         });
     }
 
+    /// Whether the run has actions that only Start over may remove. A previewed deletion is not one, even if it was played.
+    pub fn keeps_run(&self) -> bool {
+        !self.document.get().actions.is_empty() && !self.playback.plays_only_preview()
+    }
+
     /// Plans a deletion that the user has chosen. It starts with kubectl's default policy, whatever the previous one had.
+    /// If that would end the user's run, the object is only shown.
     pub fn preview_deletion(&self, target: ObjectId) {
+        if self.keeps_run() {
+            return self.workspace.select(Some(target));
+        }
         self.plan_deletion(vec![target]);
         self.set_cascade(Cascade::Background);
     }
@@ -109,6 +118,16 @@ impl DeletionStores {
 
     /// Runs an input of the prompt at the shown step.
     pub fn run_kubectl(&self, namespace: &str, input: &str) -> Option<Reply> {
+        self.run_command(namespace, |context, environment| {
+            self.document.run_input(context, environment, input)
+        })
+    }
+
+    fn run_command(
+        &self,
+        namespace: &str,
+        run_in_shell: impl FnOnce(Context<'_>, Environment<'_>) -> Reply,
+    ) -> Option<Reply> {
         let (lang, keeps_run) = (
             self.shell.language(),
             !self.is_at_start() || self.playback.has_own_actions(),
@@ -116,11 +135,7 @@ impl DeletionStores {
         let mut reply = self.workspace.write(|workspace| {
             workspace.return_to_position();
             let run = workspace.run().filter(|_| keeps_run).map(|run| &**run);
-            self.document.run_input(
-                workspace.kubectl(namespace, lang),
-                Environment::of_workbench(run),
-                input,
-            )
+            run_in_shell(workspace.kubectl(namespace, lang), Environment::of_workbench(run))
         })?;
         if reply.has_effect() {
             // Only a single command can be the deletion that a forecast covers.
@@ -131,9 +146,8 @@ impl DeletionStores {
                 _ => Operation::Wait,
             };
             self.prepare_for(&first);
-            self.playback.perform_with(&first, reply.plays, |editor, moment| {
-                reply.apply(editor, moment, lang)
-            });
+            self.playback
+                .perform_with(&first, |editor, moment| reply.apply(editor, moment, lang));
         }
         Some(reply)
     }
@@ -152,7 +166,10 @@ impl DeletionStores {
             shell_word(catalog.name_of(id)),
             shell_word(catalog.namespace_of(id))
         );
-        self.run_kubectl(catalog.namespace_of(id), &command)
+        // A click does not wait for the prompt's clock.
+        self.run_command(catalog.namespace_of(id), |context, environment| {
+            Shell::default().run(context, environment, Input::Typed(&command))
+        })
     }
 
     pub fn complete_kubectl(&self, namespace: &str, line: &str) -> Vec<Completion> {

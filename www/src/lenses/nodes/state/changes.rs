@@ -27,7 +27,6 @@ impl NodesState {
         self.open = open;
         let moment = self.store.moment();
         if std::mem::replace(&mut self.moment, moment) != moment {
-            self.jumps += u32::from(moment.time != self.cursor);
             self.requested_time = moment.time;
             (self.cursor, self.stepped_from, self.awaits_step) = (moment.time, None, false);
         }
@@ -235,11 +234,9 @@ impl NodesState {
         });
     }
 
-    /// Performs an input of the prompt at the shown time. The time that it takes does not pause playback.
+    /// Performs an input of the prompt at the shown time.
     pub fn apply_reply(&mut self, reply: &mut Reply, lang: Lang) {
-        let jumps = self.jumps;
         self.act_with(|editor, moment| reply.apply(editor, moment, lang));
-        self.jumps = jumps;
     }
 
     /// Adds actions after the steps that are shown, and leaves time for their effects.

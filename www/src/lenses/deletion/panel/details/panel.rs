@@ -114,7 +114,10 @@ fn actions(subject: &Subject<'_>, props: &Props, forecast: &ForecastState, live:
         let label = tr!(lang, findings_related, count = indexes.len());
         Some(button(&label, props.on_cause.reform(move |_| cause)))
     });
-    let can_plan = subject.is_editing && !catalog.is_absent(id) && !catalog.is_created(id);
+    let can_plan = subject.is_editing
+        && !subject.stores.keeps_run()
+        && !catalog.is_absent(id)
+        && !catalog.is_created(id);
     html! {
         <p class="actions">
             if can_plan && forecast.targets.contains(&id) {

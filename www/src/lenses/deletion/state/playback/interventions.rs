@@ -11,27 +11,22 @@ use kubeloupe_engine::document::{ChangeName, Editor, Operation, RunMoment};
 use std::rc::Rc;
 
 impl PlaybackStore {
-    /// Takes an action, and selects its target. A run that it starts plays, and a paused one stays paused.
+    /// Takes an action, and selects its target.
     pub fn perform(self: &Rc<Self>, operation: Operation) {
-        self.perform_with(&operation, false, |editor, moment| {
+        self.perform_with(&operation, |editor, moment| {
             editor.act_at(moment, operation.clone())
         });
     }
 
-    /// Like [`Self::perform`], for a `change` that starts with the action `first`. With `plays`, a paused run plays too.
+    /// Like [`Self::perform`], for a `change` that starts with the action `first`.
     pub fn perform_with(
         self: &Rc<Self>,
         first: &Operation,
-        plays: bool,
         change: impl FnOnce(&mut Editor<Setup>, RunMoment),
     ) {
-        let starts_run = self.state().is_editing() && !self.is_simulating();
         self.act_with(first, change);
         let target = self.workspace.read(Workspace::last_written).flatten();
         self.workspace.select(target.or(self.workspace.selected()));
-        if starts_run || plays {
-            self.autoplay();
-        }
     }
 
     /// Shows a position. If there is no run yet, the previewed deletion is performed.
@@ -44,11 +39,11 @@ impl PlaybackStore {
             .read(|workspace| workspace.deletions(&forecast.targets, forecast.cascade))
             && !requests.is_empty()
         {
-            self.act(Operation::Requests(requests));
+            self.timeline.step(|| self.act(Operation::Requests(requests)));
             self.plays_preview.set(true);
             self.destination.set((Some(position), stepped_from));
         } else if self.has_timed_containers() {
-            self.act(Operation::Wait);
+            self.timeline.step(|| self.act(Operation::Wait));
             self.destination.set((Some(position), stepped_from));
         }
     }
@@ -58,6 +53,10 @@ impl PlaybackStore {
     pub fn has_own_actions(&self) -> bool {
         let is_authored = self.run(|run| run.world().config().is_authored()) == Some(true);
         self.state().has_acted || is_authored && !self.plays_preview.get()
+    }
+
+    pub fn plays_only_preview(&self) -> bool {
+        self.plays_preview.get() && self.document.get().actions.len() == 1
     }
 
     /// Whether a run is worth starting without an action, because a container can exit by itself.
@@ -72,9 +71,14 @@ impl PlaybackStore {
         self.workspace.with_initial_world(has_any).unwrap_or(false)
     }
 
-    pub fn start_and_play(self: &Rc<Self>) {
-        self.start(1, Some(0));
-        self.autoplay();
+    /// Performs the previewed deletion, as a click on it would.
+    pub fn play_preview(self: &Rc<Self>) {
+        let forecast = self.forecast.state();
+        let deletions = |workspace: &Workspace| workspace.deletions(&forecast.targets, forecast.cascade);
+        if let Some(requests) = self.workspace.read(deletions) {
+            self.act(Operation::Requests(requests));
+            self.plays_preview.set(true);
+        }
     }
 
     /// Chooses the steps after the shown one with another schedule.
@@ -84,7 +88,7 @@ impl PlaybackStore {
             .workspace
             .write(|workspace| workspace.moment_for(&operation))
             .filter(|_| self.position() > 0);
-        self.set_playing(false);
+        self.pause();
         self.document.change(|editor| {
             editor.edit(ChangeName::Schedule, 0, |document| {
                 let later = document
@@ -110,7 +114,7 @@ impl PlaybackStore {
             .write(|workspace| workspace.choice(action))
             .flatten()
         {
-            self.set_playing(false);
+            self.pause();
             self.act(operation);
         }
     }
@@ -133,7 +137,6 @@ impl PlaybackStore {
             Some(Ok(operation)) => {
                 self.perform(operation);
                 self.workspace.select(focus.or(self.workspace.selected()));
-                self.autoplay();
             }
             Some(Err(rejection)) => self.report(rejection),
             None => {}

@@ -53,8 +53,6 @@ pub struct PlaybackStore {
     timeline: Rc<TimelineController>,
     /// The moves that arrived during the simulation.
     deferred: RefCell<Vec<Move>>,
-    /// Whether playback starts when the simulation ends.
-    autoplays: Cell<bool>,
     document: Rc<DocumentStore>,
     /// The document's moment when this lens last showed or changed it.
     moment: Cell<RunMoment>,
@@ -84,7 +82,6 @@ impl PlaybackStore {
             forecast: forecast.clone(),
             simulation: JobSlot::default(),
             deferred: RefCell::default(),
-            autoplays: Cell::new(false),
             document: shared.document.clone(),
             moment: Cell::default(),
             destination: Cell::default(),
@@ -133,7 +130,6 @@ impl PlaybackStore {
             _ => {}
         }
         match (self.run(|run| run.position()), to) {
-            (None, Move::Next) if self.timeline.is_playing(Lens::Deletion) => self.start_and_play(),
             (None, Move::Next) => self.start(1, Some(0)),
             (None, Move::End) => self.start(usize::MAX, None),
             (None, Move::Back | Move::To(_)) => {}
@@ -214,8 +210,7 @@ impl PlaybackStore {
         self.deferred.take();
         self.forecast.clear_revision();
         self.plays_preview.set(false);
-        self.autoplays.set(false);
-        self.set_playing(false);
+        self.pause();
         self.state.update(|state| {
             (state.frame, state.request_count, state.has_acted, state.skipped) = Default::default()
         });
@@ -232,7 +227,7 @@ impl PlaybackStore {
 
     fn step_to(&self, target: fn(&DeletionSession) -> usize) {
         if let Some((before, target)) = self.run(|run| (run.position(), target(run))) {
-            self.set_playing(false);
+            self.pause();
             self.show(target, Some(before));
         }
     }
@@ -267,8 +262,8 @@ impl PlaybackStore {
         }
     }
 
-    fn set_playing(&self, playing: bool) {
-        self.timeline.set_playing(Lens::Deletion, playing);
+    fn pause(&self) {
+        self.timeline.pause(Lens::Deletion);
     }
 
     fn run<T>(&self, change: impl FnOnce(&mut DeletionSession) -> T) -> Option<T> {
@@ -276,7 +271,7 @@ impl PlaybackStore {
     }
 
     fn report(&self, error: impl Into<Rejection>) {
-        self.set_playing(false);
+        self.pause();
         self.shell
             .report(error.into().reason.message(self.shell.language()));
     }

@@ -92,11 +92,6 @@ impl PlaybackStore {
         });
     }
 
-    pub(super) fn autoplay(&self) {
-        self.autoplays
-            .set(self.is_simulating() && self.state().schedule != Schedule::Manual);
-    }
-
     /// Stops the simulation. The steps so far can still be played.
     pub fn cancel(self: &Rc<Self>) {
         self.deferred.take();
@@ -107,7 +102,6 @@ impl PlaybackStore {
     fn simulate(self: &Rc<Self>) {
         self.deferred.take();
         self.destination.take();
-        self.autoplays.set(false);
         let store = self.clone();
         self.simulation.start(async move |mut job| {
             loop {
@@ -132,19 +126,15 @@ impl PlaybackStore {
         match self.destination.take() {
             (Some(position), stepped_from) => self.show(position, stepped_from),
             (None, stepped_from) => {
-                if stepped_from.is_none() {
-                    self.set_playing(false);
-                }
                 let position = self.run(|run| run.position_of(self.moment.get())).flatten();
                 self.display(position.unwrap_or(self.position()), stepped_from);
             }
         }
         self.forecast.revise();
-        let deferred = self.deferred.take();
-        if self.autoplays.take() && deferred.is_empty() {
-            self.set_playing(true);
+        if self.state().schedule == Schedule::Manual {
+            self.pause();
         }
-        deferred.into_iter().for_each(|to| self.go(to));
+        self.deferred.take().into_iter().for_each(|to| self.go(to));
     }
 
     pub(super) fn stop_simulating(&self) {
