@@ -19,17 +19,19 @@ pub struct Example {
 macro_rules! examples {
     ($root:literal) => {
         examples! {
-            $root,
-            Deletion "lessons" ".yaml": "foreground" "finalizer" "recreated" "namespace" "rollout" "outage"
+            Deletion $root "lessons" ".yaml": "foreground" "finalizer";
+            // It has no earlier form.
+            Deletion "../samples" "lessons" ".yaml": "queue";
+            Deletion $root "lessons" ".yaml": "recreated" "namespace" "rollout" "outage"
                 "workers" "absent-cache" "new-kind" "merge-patch" "virtual-identity" "ignored" "revision-collision";
-            Nodes "nodes" ".json": "two-outages" "one-node" "half-zone" "half-large-zone" "one-zone" "all-zones"
+            Nodes $root "nodes" ".json": "two-outages" "one-node" "half-zone" "half-large-zone" "one-zone" "all-zones"
                 "three-zones" "stale-breaker" "stale-no-breaker" "drain" "blocked-drain" "memory-pressure";
-            Expectations "expectations" ".json": "behind" "lost-add" "expiry" "quota" "scale-down" "lost-deletion"
+            Expectations $root "expectations" ".json": "behind" "lost-add" "expiry" "quota" "scale-down" "lost-deletion"
                 "same-name" "two-sets" "label-away" "adoption" "restart" "burst";
-            Hash "hash" ".yaml": "template-hash" "collision";
+            Hash $root "hash" ".yaml": "template-hash" "collision";
         }
     };
-    ($root:literal, $($lens:ident $folder:literal $extension:literal: $($name:literal)*;)*) => {
+    ($($lens:ident $root:literal $folder:literal $extension:literal: $($name:literal)*;)*) => {
         &[$($(Example {
             name: $name,
             lens: Lens::$lens,

@@ -94,6 +94,8 @@ pub(crate) struct Appearance {
     pub links: Vec<Link>,
     pub outages: Vec<Outage>,
     pub scripted_requests: Vec<ScriptedRequest>,
+    /// Whether the nodes view omits the budgets of a run that has no drain.
+    pub omits_idle_budgets: bool,
     /// Whether a later step can create the first object.
     pub may_be_empty: bool,
     /// The fields that the patches of a figure's steps set.

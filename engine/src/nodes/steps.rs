@@ -288,11 +288,12 @@ fn add_workload_steps(history: &NodeHistory, steps: &mut Vec<NodeStep>) {
             .iter()
             .map(|change| change.1)
             .partition(|verdict| verdict.state.is_short() && !verdict.is_lasting);
-        match steps
+        let mut causes = steps
             .iter_mut()
-            .find(|step| is_near(step) && matches!(step.kind, Kind::Down | Kind::Drained | Kind::Evicted))
-        {
-            Some(step) if !losses.is_empty() => {
+            .filter(|step| is_near(step) && matches!(step.kind, Kind::Down | Kind::Drained | Kind::Evicted));
+        match causes.next() {
+            // None of several failures at one time causes the loss alone.
+            Some(step) if !losses.is_empty() && !causes.any(|other| other.kind == Kind::Down) => {
                 step.causes = Lang::ALL.map(|lang| {
                     join_sentences(step.cause(lang).to_owned(), &describe_losses(&losses, lang), lang)
                 });

@@ -133,12 +133,10 @@ impl NodeHistory {
         }
         self.add_pod_points(&mut points);
         self.add_budget_points(&mut points);
-        // An action whose object is missing is listed as skipped.
-        for action in self
-            .actions
-            .iter()
-            .filter(|action| action.time <= self.end() && action.refusal != Some(404))
-        {
+        // An action whose object is missing is listed as skipped, and one that changes nothing is not listed.
+        for action in self.actions.iter().filter(|action| {
+            action.time <= self.end() && action.refusal != Some(404) && action.verb() != "same"
+        }) {
             add_action_point(action, &mut points);
         }
         points.retain(|point| point.action.is_some() || point.kind != Kind::Fault);

@@ -70,6 +70,21 @@ impl NodeHistory {
         index.map(|index| self.controls_of(index)).unwrap_or_default()
     }
 
+    /// The workload of the Pod with this control.
+    #[doc(hidden)]
+    pub fn workload_of(&self, control: &str) -> Option<ObjectRef> {
+        let pod = self
+            .pods
+            .get(control.strip_prefix("pod:")?.parse::<usize>().ok()?)?;
+        let workload = self.survival.workloads.get(pod.workload?)?;
+        Some(ObjectRef {
+            kind: workload.kind.clone(),
+            namespace: workload.namespace.clone(),
+            name: workload.name.clone(),
+            uid: None,
+        })
+    }
+
     fn controls_of(&self, workload: usize) -> Vec<String> {
         let pods = (0..self.pods.len()).filter(|&pod| self.pods[pod].workload == Some(workload));
         pods.map(|pod| format!("pod:{pod}")).collect()

@@ -285,6 +285,11 @@ event_end_created =
         [one] 1 object was created.
        *[other] { $count } objects were created.
     }
+event_end_drain = { $waits ->
+    [yes] The drain of { $node } is still waiting.
+   *[no] The drain of { $node } has failed, and the node stays cordoned.
+}
+event_end_drain_budget = PodDisruptionBudget { $budget } refuses the eviction of Pod { $pod }.
 event_end_failing = Pod { $name } stays in { $status }, and never becomes ready.
 event_end_terminating =
     { $stuck ->

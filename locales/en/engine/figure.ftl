@@ -17,6 +17,7 @@ figure_bound_to = bound to
 figure_asks_for = asks for
 figure_defines = defines
 figure_affects = affects
+figure_protects = protects
 figure_needs = needs
 figure_time = Time: { $time }
 figure_queue = { $count ->

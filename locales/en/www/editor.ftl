@@ -8,6 +8,7 @@ menu_remove_owner = Remove owner { $object }
 menu_add_finalizer = Add a finalizer
 menu_remove_finalizer = Remove finalizer { $name }
 menu_recreate = Create again with the same name
+menu_add_budget = Add a disruption budget
 menu_rename = Rename
 menu_details = Details and YAML
 menu_erase = Remove from the start

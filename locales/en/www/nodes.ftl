@@ -149,6 +149,10 @@ nodes_add_pod = Add a Pod
 nodes_remove_pod = Remove a Pod
 nodes_remove_node = Remove the node
 nodes_remove_zone = Remove the zone
+nodes_workload_budget = { $exists ->
+    [yes] Disruption budget…
+   *[no] Add a disruption budget…
+}
 nodes_remove_budget = Remove the budget
 nodes_zone_size = Number of nodes
 nodes_budget = Budget { $app }: { $count } unavailable

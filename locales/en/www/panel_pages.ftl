@@ -79,6 +79,12 @@ details_history_hint = Play a deletion to see the steps that affect this object.
 scenario_expected_outcome = Expected: { $outcome }
 scenario_actual_outcome = Actual: { $outcome }
 
+collector_backlog = { $count ->
+    [one] In this run, attemptToDelete holds at most 1 item, which takes { $time }.
+   *[other] In this run, attemptToDelete fills to { $count } items, and drains in { $time }.
+}
+collector_no_limit = No limit
+collector_flags_about = The workers share one limit: the collector may send twice --kube-api-qps requests per second, after a first burst. Each dependent takes two requests.
 advanced_collector = Collector metrics
 
 summary_title = Cluster summary

@@ -12,6 +12,7 @@ scenario_failed = ✗ failed
 example_title = { $slug ->
     [foreground] Foreground deletion waits for blocking dependents
     [finalizer] A finalizer blocks deletion until it is removed
+    [queue] Thirty Pods fill attemptToDelete
     [recreated] A re-created owner has a different UID
     [namespace] A namespace is deleted only when it is empty
     [rollout] A Deployment is rolled out, scaled down and deleted
@@ -27,6 +28,7 @@ example_title = { $slug ->
 example_about = { $slug ->
     [foreground] The Deployment waits for its ReplicaSet, which waits for its Pod. The ConfigMap is deleted immediately and does not block its owner.
     [finalizer] The ConfigMap stays in Terminating until its finalizer is removed after one minute. The Secret it owns is then garbage collected.
+    [queue] Two workers drain a queue of 30 Pods, and each of their requests takes 100 ms. Change the flags in Settings to make them faster or slower.
     [recreated] Owner references match by UID. The orphaned Secret is kept, but a restored Secret that references the old UID is garbage collected.
     [namespace] Everything in the namespace is deleted except a Secret with a finalizer. The namespace controller retries until that Secret is deleted.
     [rollout] The controllers create a ReplicaSet and three Pods. Scaling down deletes two Pods, and deleting the Deployment removes the rest.

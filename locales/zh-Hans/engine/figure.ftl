@@ -17,6 +17,7 @@ figure_bound_to = 绑定到
 figure_asks_for = 请求
 figure_defines = 定义
 figure_affects = 影响
+figure_protects = 保护
 figure_needs = 需要
 figure_time = 时间：{ $time }
 figure_queue = { $count ->

@@ -8,6 +8,7 @@ menu_remove_owner = 移除属主 { $object }
 menu_add_finalizer = 添加 finalizer
 menu_remove_finalizer = 移除 finalizer { $name }
 menu_recreate = 以相同名称重新创建
+menu_add_budget = 添加中断预算
 menu_rename = 重命名
 menu_details = 详情和 YAML
 menu_erase = 从初始状态中移除

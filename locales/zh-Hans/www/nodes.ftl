@@ -119,6 +119,10 @@ nodes_add_pod = 添加一个 Pod
 nodes_remove_pod = 移除一个 Pod
 nodes_remove_node = 移除该节点
 nodes_remove_zone = 移除该可用区
+nodes_workload_budget = { $exists ->
+    [yes] 中断预算…
+   *[no] 添加中断预算…
+}
 nodes_remove_budget = 移除该预算
 nodes_zone_size = 节点数量
 nodes_budget = 预算 { $app }：{ $count } 个不可用

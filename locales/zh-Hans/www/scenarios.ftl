@@ -9,6 +9,7 @@ scenario_failed = ✗ 未通过
 example_title = { $slug ->
     [foreground] 前台删除会等待阻塞它的依赖对象
     [finalizer] Finalizer 在被移除前会阻塞删除
+    [queue] 三十个 Pod 填满 attemptToDelete
     [recreated] 重新创建的属主具有不同的 UID
     [namespace] 命名空间清空后才会被删除
     [rollout] Deployment 的上线、缩容和删除
@@ -24,6 +25,7 @@ example_title = { $slug ->
 example_about = { $slug ->
     [foreground] Deployment 等待 ReplicaSet，ReplicaSet 等待 Pod。ConfigMap 会被立即删除，且不阻塞其属主。
     [finalizer] ConfigMap 保持 Terminating 状态，直到一分钟后其 finalizer 被移除。随后它拥有的 Secret 被垃圾收集。
+    [queue] 两个工作线程处理队列中的 30 个 Pod，每个请求耗时 100 毫秒。在“设置”中修改参数，可以让它们变快或变慢。
     [recreated] 属主引用按 UID 匹配。被孤立的 Secret 会保留，而恢复后仍引用旧 UID 的 Secret 会被垃圾收集。
     [namespace] 除带有 finalizer 的 Secret 外，命名空间中的对象都被删除。命名空间控制器会不断重试，直到该 Secret 被删除。
     [rollout] 控制器创建一个 ReplicaSet 和三个 Pod。缩容会删除两个 Pod，删除 Deployment 会清除其余对象。

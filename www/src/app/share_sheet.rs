@@ -7,6 +7,7 @@ use crate::state::{Lens, LinkError, SavedState};
 use crate::store::use_observed;
 use crate::store::{use_cluster, use_shell};
 use crate::ui::use_lang;
+use kubeloupe_formats::text::Lang;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -29,6 +30,12 @@ pub fn ShareSheet() -> Html {
     let allows_private = use_observed(&stores.drawing.state).allows_private;
     let disabled = is_private && !allows_private;
     let omits = disabled && *can_omit;
+    let obstacle = use_memo((lens, generation, *revision, omits), |_| {
+        stores
+            .link(omits)
+            .err()
+            .filter(|error| !matches!(error, LinkError::Loading))
+    });
     // Files can be pasted or finish loading while the sheet is open. Show the warning before sharing them.
     let became_private = {
         let stores = stores.clone();
@@ -65,18 +72,20 @@ pub fn ShareSheet() -> Html {
     };
     html! {
         <SheetFrame title={tr!(lang, share_title)} class="share right">
-            <p>{tr!(lang, share_link_lead)}</p>
+            <p>{Option::as_ref(&obstacle).map_or(tr!(lang, share_link_lead), |error| describe(lang, error))}</p>
             if is_private {
                 <p class="share-warning">{tr!(lang, private_rule)}</p>
             }
             if is_private || allows_private {
                 <label class="check"><input type="checkbox" checked={allows_private} onchange={on_consent} />{tr!(lang, share_allow_private)}</label>
             }
-            <p><button type="button" class="primary" disabled={disabled && !omits} onclick={on_link}><span aria-live="polite">{if *copied { tr!(lang, app_copied) } else if omits { tr!(lang, share_copy_link_without_private) } else { tr!(lang, share_copy_link) }}</span></button></p>
-            if !is_private {
-                <p class="note">{tr!(lang, share_private)}</p>
-            } else if omits {
-                <p class="note">{tr!(lang, share_omitted)}</p>
+            if obstacle.is_none() {
+                <p><button type="button" class="primary" disabled={disabled && !omits} onclick={on_link}><span aria-live="polite">{if *copied { tr!(lang, app_copied) } else if omits { tr!(lang, share_copy_link_without_private) } else { tr!(lang, share_copy_link) }}</span></button></p>
+                if !is_private {
+                    <p class="note">{tr!(lang, share_private)}</p>
+                } else if omits {
+                    <p class="note">{tr!(lang, share_omitted)}</p>
+                }
             }
             <hr />
             <dl class="share-formats">
@@ -104,12 +113,18 @@ fn copy_link(stores: Workbench, omits_private_values: bool, copied: UseStateSett
         let problem = match link {
             Ok(link) if copy(&link).await => return copied.set(true),
             Ok(_) => tr!(lang, app_copy_failed),
-            Err(LinkError::Loading) => tr!(lang, link_loading),
-            Err(LinkError::TooLong) => tr!(lang, link_too_long),
-            Err(LinkError::Unsupported) => tr!(lang, link_unsupported_step),
-            Err(LinkError::LiveCluster) => tr!(lang, link_live_cluster),
-            Err(LinkError::Broken | LinkError::Newer(_)) => tr!(lang, link_broken),
+            Err(error) => describe(lang, &error),
         };
         stores.shell.report(problem);
     });
+}
+
+fn describe(lang: Lang, error: &LinkError) -> &'static str {
+    match error {
+        LinkError::Loading => tr!(lang, link_loading),
+        LinkError::TooLong => tr!(lang, link_too_long),
+        LinkError::Unsupported => tr!(lang, link_unsupported_step),
+        LinkError::LiveCluster => tr!(lang, link_live_cluster),
+        LinkError::Broken | LinkError::Newer(_) => tr!(lang, link_broken),
+    }
 }

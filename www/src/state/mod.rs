@@ -10,9 +10,10 @@ mod share;
 mod shell;
 
 pub use document::{
-    Changes, ClusterDocument, EditableStart, ExpectationsOptions, Flag, MAX_NODES, MAX_PODS_PER_NODE,
-    MAX_SECONDS, NodeOptions, NodeSettings, NodeSize, Plan, PlannedNode, Settings, Setup, Start,
-    WrittenWorkload, ZONES, keep_released_names, scenario_text, yaml, zone_name,
+    Changes, ClusterDocument, CollectorFlag, EditableStart, ExpectationsOptions, Flag, MAX_NODES,
+    MAX_PODS_PER_NODE, MAX_SECONDS, NodeOptions, NodeSettings, NodeSize, Plan, PlannedNode, Settings, Setup,
+    Start, WrittenWorkload, ZONES, is_budget_of, keep_released_names, new_budget, scenario_text, yaml,
+    zone_name,
 };
 pub use input::{DetectedScenario, FILE_TYPES, Input, Inputs, classify, is_course_list, is_scenario};
 pub use invisible::{is_invisible, visible_text};

@@ -2,6 +2,7 @@
 
 pub mod chart;
 mod drawer;
+mod flag_slider;
 mod focus;
 mod icon;
 mod job;
@@ -18,6 +19,7 @@ mod terms;
 mod timeline;
 
 pub use drawer::Drawer;
+pub use flag_slider::FlagSlider;
 pub use focus::{focus, use_borrowed_focus};
 pub use icon::{Icon, Shape};
 pub use job::{Job, JobSlot, TimeSlicer, paint, use_job};

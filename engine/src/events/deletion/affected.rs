@@ -1,6 +1,7 @@
 //! The objects that a run changes. They are recorded so that the ownership graph can reserve space for them without
 //! replaying the run.
 
+use super::drains::refused_pods;
 use super::extract::finalizers;
 use super::status::workload_status;
 use crate::recorder::RecordedStep;
@@ -25,6 +26,8 @@ pub(crate) struct ObjectRecord {
     pub storage_names: Vec<String>,
     /// A status such as `ImagePullBackOff`.
     pub status: Option<&'static str>,
+    /// The UID of the PodDisruptionBudget that refuses to let this Pod be evicted.
+    pub budget: Option<Name>,
 }
 
 impl ObjectRecord {
@@ -47,6 +50,7 @@ impl ObjectRecord {
             object: object.clone(),
             storage_names,
             status: workload_status(world, object),
+            budget: None,
         }
     }
 
@@ -207,6 +211,7 @@ impl AffectedObjects {
             (step.position, action.time, action.uid, is_grouped)
         }));
         let first = self.count_up_to(self.actions_at(step.position).0);
+        self.record_refused_evictions(step, first);
         for effect in step.effects {
             let Effect::Written {
                 change,
@@ -263,6 +268,26 @@ impl AffectedObjects {
                 .latest(first, uid)
                 .is_some_and(|earlier| record.adds_relations_to(earlier))
             {
+                self.add(step, first, record);
+            }
+        }
+    }
+
+    fn record_refused_evictions(&mut self, step: &RecordedStep<'_>, first: usize) {
+        let is_refusal = |effect: &Effect| matches!(effect, Effect::Call(call) if call.response.code == 429);
+        if !step.effects.iter().any(is_refusal) {
+            return;
+        }
+        let world = step.world;
+        for (pod, budget) in world.drains().iter().flat_map(|drain| refused_pods(world, drain)) {
+            let mut known = self.records[first..].iter().map(|record| &record.1);
+            if !known.any(|record| record.object.meta.uid == pod.meta.uid && record.budget.is_some()) {
+                self.add(step, first, ObjectRecord::new(world, budget, 0));
+                self.add(step, first, ObjectRecord::new(world, pod, 0));
+                let record = ObjectRecord {
+                    budget: Some(budget.meta.uid),
+                    ..ObjectRecord::new(world, pod, step.position)
+                };
                 self.add(step, first, record);
             }
         }

@@ -1,6 +1,7 @@
 //! The `end` event, which summarizes a run or explains why a deletion is stuck.
 
 use super::caption::PVC_PROTECTION_FINALIZER;
+use super::drains::describe_unfinished_drain;
 use super::event::{EPHEMERAL, Event, EventKind, full_name, identity_of, short_name};
 use super::extract::finalizers;
 use super::status::workload_status;
@@ -66,7 +67,9 @@ pub(super) fn end_event(
             |lang| {
                 let failure =
                     failing.map(|(name, status)| tr!(lang, event_end_failing, name = name, status = status));
-                join_sentences(summary_caption(counts, lang), &failure.unwrap_or_default(), lang)
+                let summary =
+                    describe_unfinished_drain(world, lang).unwrap_or_else(|| summary_caption(counts, lang));
+                join_sentences(summary, &failure.unwrap_or_default(), lang)
             },
         );
     };

@@ -327,12 +327,15 @@ impl KeySteps {
                 .extend(repeat_key(&important_event).map(|key| (key, step.position)));
         }
         if let Some(action) = step.title {
-            self.add_action(
-                step,
-                action,
-                &events,
-                best_rank_and_index.map(|best| events[best.1]),
-            );
+            // A figure needs a frame even for a request that changes nothing.
+            if action.verb() != "same" || !self.ignores_earlier_work {
+                self.add_action(
+                    step,
+                    action,
+                    &events,
+                    best_rank_and_index.map(|best| events[best.1]),
+                );
+            }
         } else if let Some((_, index)) = best_rank_and_index {
             let (position, time, event) = (step.position, step.world.now(), events[index]);
             // A worker has nothing to do for dependents that are already deleted, as they are in a Namespace.

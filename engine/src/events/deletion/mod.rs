@@ -6,6 +6,7 @@ mod affected;
 mod attempts;
 mod caption;
 mod disabled_controller;
+mod drains;
 mod end_event;
 mod ephemeral;
 mod event;

@@ -6,7 +6,7 @@ use super::select::select;
 use super::{DeletionPicture, Overlays, Playback, Scope, TooManyObjects};
 use crate::events::{Episode, ObjectRecord};
 use crate::figure::Viewport;
-use kubeloupe_core::object::Name;
+use kubeloupe_core::object::{Name, OwnerReference};
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::text::Lang;
 
@@ -49,6 +49,19 @@ pub(super) fn omit_empty_nodes(world: &World, episode: &Episode, records: &mut V
         );
         records.retain(|record| !is_optional(record) || has_pods(record) || !shown.contains(&zone(record)));
     }
+}
+
+/// The objects that the subjects own at some step of an episode. A subject that the episode creates has none at its start,
+/// but can adopt some.
+fn dependents_of_subjects(playback: &dyn Playback, episode: &Episode) -> Vec<Name> {
+    let steps = playback.step().key_steps;
+    let records = steps.and_then(|steps| steps.affected_objects.records(Some(episode)));
+    let is_subject = |owner: &OwnerReference| episode.subjects.contains(&owner.uid);
+    let metadata = records.into_iter().flatten().map(|record| &record.object.meta);
+    metadata
+        .filter(|meta| meta.owner_references.iter().any(is_subject))
+        .map(|meta| meta.uid)
+        .collect()
 }
 
 impl DeletionPicture {
@@ -126,10 +139,17 @@ impl DeletionPicture {
             && (count > MAX_WHOLE_PICTURE || overflow == size || self.scrolls(viewport));
         if is_narrowed {
             if selections.len() == 1 {
+                let adopted = dependents_of_subjects(playback, &episode);
                 // No object has an empty UID, and no roots would stand for the whole cluster.
                 selections.push(select_with(
                     playback,
-                    &[&episode.subjects, kept.unwrap_or_default(), &[Name::EMPTY]].concat(),
+                    &[
+                        &episode.subjects[..],
+                        &adopted,
+                        kept.unwrap_or_default(),
+                        &[Name::EMPTY],
+                    ]
+                    .concat(),
                     false,
                 ));
             }

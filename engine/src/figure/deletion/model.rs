@@ -114,6 +114,8 @@ pub(super) enum Relation {
     Manages,
     /// From a Service to a Pod.
     Selects,
+    /// From a PodDisruptionBudget to a Pod whose eviction it has refused.
+    Protects,
     BoundTo,
     /// From a CustomResourceDefinition to a custom resource.
     Defines,
@@ -368,6 +370,9 @@ impl Model {
         let Some(entity) = self.entity_index(meta.uid) else {
             return;
         };
+        if let Some(budget) = record.budget.and_then(|uid| self.entity_index(uid)) {
+            self.add_edge(budget, Relation::Protects, entity, record.position);
+        }
         let mut add_edges_to = |relation, kind, namespace: Name, name: &str| {
             for other in 0..self.entities.len() {
                 let Entity { key, object_ref, .. } = &self.entities[other];

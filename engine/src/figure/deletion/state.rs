@@ -64,7 +64,7 @@ pub(super) struct ObjectState {
     /// Selects the colours of the object's box.
     pub tone: Tone,
     pub pod: Option<PodSymbol>,
-    /// `Terminating`, `NotReady` or `Unavailable`.
+    /// `Terminating`, `NotReady`, `Cordoned` or `Unavailable`.
     pub status: Option<&'static str>,
     /// Whether the garbage collector has a virtual node for it.
     pub is_virtual: bool,
@@ -259,6 +259,8 @@ impl ObjectState {
                 .find(|condition| names.text(condition.kind) == "Ready");
             if ready.is_some_and(|ready| ready.status != ConditionStatus::True) {
                 (self.tone, self.status) = (Tone::Stuck, Some("NotReady"));
+            } else if node.unschedulable {
+                (self.tone, self.status) = (Tone::Stuck, Some("Cordoned"));
             }
             for taint in &node.taints {
                 if names.text(taint.effect) == "NoExecute" {

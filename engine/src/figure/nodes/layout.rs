@@ -256,7 +256,14 @@ impl Layout {
         let has_zones =
             has_limiter || is_interactive || roster.zones.len() > 1 || !history.is_about_single_pods();
         let has_button_below = is_interactive && has_limiter && zone_width < 360.0;
-        let mut budgets = BudgetRows::new(history, margin, inner_width, is_enlarged);
+        let has_drain = history
+            .evictions
+            .iter()
+            .any(|(_, sample)| !sample.drains.is_empty());
+        let mut budgets = match appearance.omits_idle_budgets && !has_drain {
+            true => BudgetRows::default(),
+            false => BudgetRows::new(history, margin, inner_width, is_enlarged),
+        };
         let [mut unscheduled, mut panel] = [
             pods::unscheduled_height(history),
             panel::height(history, inner_width),

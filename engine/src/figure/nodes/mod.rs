@@ -80,7 +80,11 @@ impl<'a> ZonePicture<'a> {
 
     /// Without `has_limiter`, the picture omits the threshold, taint queue and rate limiter.
     pub fn with_limiter(history: &'a NodeHistory, viewport: Viewport, lang: Lang, has_limiter: bool) -> Self {
-        Self::with_appearance(history, viewport, lang, has_limiter, &Appearance::default())
+        let appearance = Appearance {
+            omits_idle_budgets: true,
+            ..Appearance::default()
+        };
+        Self::with_appearance(history, viewport, lang, has_limiter, &appearance)
     }
 
     /// Only the zones with their nodes and Pods, for a cluster in which nothing has failed yet.

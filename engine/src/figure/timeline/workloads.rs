@@ -283,13 +283,18 @@ impl WorkloadLanes {
                 String::new(),
                 |_| String::new(),
             );
-            let action = actions.iter().rfind(|action| {
+            // Actions at one time share a mark.
+            let actions = actions.iter().filter(|action| {
                 action.time == disruption.time
                     && action.first_position <= disruption.position
                     && ["fail", "recover", "cordon", "uncordon", "drain"].contains(&action.verb())
             });
+            let titles = Vec::from_iter(actions.map(|action| action.title(lang)));
             mark.reword(
-                |_| action.map_or_else(|| disruption.title(lang), |action| action.title(lang)),
+                |_| match titles.is_empty() {
+                    true => disruption.title(lang),
+                    false => titles.join(" · "),
+                },
                 |_| String::new(),
             );
             mark

@@ -8,10 +8,30 @@ use crate::snapshot::obstacles::deletion_age;
 use kubeloupe_core::analyse::diagnosis::{Edit, Outcome};
 use kubeloupe_core::controllers::GroupKind;
 use kubeloupe_core::controllers::kinds::NODE;
-use kubeloupe_core::object::{Name, Object};
+use kubeloupe_core::object::{Facts, Name, Object};
+use serde_json::{Value, json};
 use std::sync::Arc;
 
 pub(in crate::diagnosis) const LEASE: GroupKind = ("coordination.k8s.io", "Lease");
+
+/// A Node's `Ready` condition. The fields of its input lack what the simulated controllers have written since.
+fn ready_condition(cx: &Context<'_>, node: Name) -> Value {
+    let Some(node) = cx.input.get_by_name(NODE, "", cx.input.text(node)) else {
+        return Value::Null;
+    };
+    let written = cx.input.ready_condition(node);
+    let current = match &node.facts {
+        Facts::Node(facts) => facts
+            .conditions
+            .iter()
+            .find(|one| cx.input.text(one.kind) == "Ready"),
+        _ => None,
+    };
+    match current.map(|condition| condition.status.text()) {
+        Some(status) if written["status"] != status => json!({ "status": status }),
+        _ => written,
+    }
+}
 
 /// Explains the pods that remain on a failed node. `pods` are terminating and wait for its kubelet. `unevicted_pods`
 /// are not terminating.
@@ -22,11 +42,7 @@ pub(in crate::diagnosis) fn failed_node_cause(
     unevicted_pods: &[UnevictedPod],
 ) -> RootCause {
     let node_name = cx.input.text(node);
-    let ready_condition = cx
-        .input
-        .get_by_name(NODE, "", node_name)
-        .map(|node| cx.input.ready_condition(node))
-        .unwrap_or_default();
+    let ready_condition = ready_condition(cx, node);
     let lease = cx.input.get_by_name(LEASE, "kube-node-lease", node_name);
     let lease_age = lease.and_then(|lease| {
         cx.options

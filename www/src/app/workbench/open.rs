@@ -9,7 +9,7 @@ use crate::state::{
     ScenarioSource, Setup, Start, is_scenario,
 };
 use crate::store::{Origin, ShellState};
-use crate::ui::Job;
+use crate::ui::{Job, PanelState, PanelTab};
 use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_engine::document::{Document, Editor};
 use kubeloupe_formats::scenario::Scenario;
@@ -71,6 +71,9 @@ impl Workbench {
 
     pub fn open_example(&self, example: ExampleScenario) {
         self.shell.enter_workbench();
+        if example.slug == "queue" && self.shell.state().panel.is_open {
+            self.shell.set_panel(PanelState::open(PanelTab::Settings));
+        }
         self.open_scenario(example.scenario_file(self.shell.language()), None);
     }
 

@@ -79,6 +79,18 @@ pub fn DeletionLens(&LensProps { hidden }: &LensProps) -> Html {
             presenter.borrow_mut().update(&stores, &inputs)
         });
     let picture = picture.unwrap_or_default();
+    // The last caption says how many of the original findings are resolved.
+    let had_findings = forecast
+        .original_findings
+        .iter()
+        .any(|findings| !findings.list().is_empty());
+    let shows_findings = matches!(panel.shown_tab(), Some(PanelTab::Outcome | PanelTab::Object))
+        || picture.content == Content::Summary
+        || had_findings && frame.as_ref().is_some_and(|frame| frame.is_end());
+    use_effect_with(
+        (shows_findings && !hidden, stores.clone()),
+        |(is_shown, stores)| stores.forecast.set_shows_findings(*is_shown),
+    );
     let editor = use_editor(root.clone(), cluster.generation, selected, picture.clip.is_some());
     use_deletion_keys(hidden, editor.clone(), on_open.clone());
     use_effect_with((stores.clone(), root.clone()), {

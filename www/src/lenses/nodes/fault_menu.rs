@@ -1,6 +1,7 @@
 use super::build::use_builder;
 use super::count_form::Count;
 use super::state::{FaultKind, FaultTarget};
+use super::workload_menu::count_items;
 use super::{StateProps, text};
 
 use crate::ui::{Menu, MenuItem, command_line, use_lang};
@@ -30,6 +31,21 @@ pub struct Props {
 pub fn FaultMenu(props: &Props) -> Html {
     let (lang, StateProps { state }) = (use_lang(), &props.nodes);
     let builder = use_builder(state);
+    // A workload has a lane only after a failure, so its Pods offer its settings too.
+    let workload = use_memo(props.pod.as_ref().map(|pod| pod.control.clone()), |control| {
+        let history = &state.report(state.options().side)?.history;
+        let workload = history.workload_of(control.as_ref()?)?;
+        Some((state.written_workload(&workload)?, workload))
+    });
+    let workload_items = Option::as_ref(&workload).map(|(written, workload)| {
+        html! {
+            <>
+                <p class="menu-heading">{format!("{} {}", workload.kind, workload.name)}</p>
+                {count_items(lang, &props.nodes, workload, written, &props.on_count)}
+                <hr />
+            </>
+        }
+    });
     let Some(report) = state.report(state.options().side) else {
         return Html::default();
     };
@@ -37,7 +53,7 @@ pub fn FaultMenu(props: &Props) -> Html {
     let pod = props
         .pod
         .as_ref()
-        .map(|pod| html! { <p class="menu-pod"><b>{"Pod "}{&pod.name}</b>{" "}{&pod.fate}</p> });
+        .map(|pod| html! { <><p class="menu-pod"><b>{"Pod "}{&pod.name}</b>{" "}{&pod.fate}</p>{workload_items}</> });
     let Some(control) = props.control else {
         return html! {
             if let Some(PodFate { name, .. }) = &props.pod {
@@ -60,8 +76,7 @@ pub fn FaultMenu(props: &Props) -> Html {
     let existing = || nodes().filter(|node| !node.has(NodeStateFlags::ABSENT));
     let has_failed = existing().next().is_some() && existing().all(|node| node.has(NodeStateFlags::SILENT));
     let item = |kind: FaultKind, label: String| {
-        let disabled = kind == FaultKind::Recovers && !nodes().any(NodeStateFlags::is_faulty);
-        html! { <MenuItem {label} {disabled} on_select={state.callback(move |state, ()| state.inject(kind, target))} /> }
+        html! { <MenuItem {label} on_select={state.callback(move |state, ()| state.inject(kind, target))} /> }
     };
     html! {
         <Menu label={name.clone()} anchor={props.anchor} on_close={&props.on_close}>
@@ -71,7 +86,9 @@ pub fn FaultMenu(props: &Props) -> Html {
             if let FaultTarget::Zone(zone) = target {
                 {fail_some_item(lang, props, zone, nodes().len() as u32)}
             }
-            {item(FaultKind::Recovers, tr!(lang, nodes_menu_recover).into())}
+            if nodes().any(NodeStateFlags::is_faulty) {
+                {item(FaultKind::Recovers, tr!(lang, nodes_menu_recover).into())}
+            }
             if let (FaultTarget::Zone(zone), true) = (target, has_failed) {
                 <MenuItem label={tr!(lang, table_delete_nodes)} detail={html! { {tr!(lang, table_delete_nodes_warning)} }}
                     on_select={state.callback(move |state, ()| state.delete_nodes(zone))} />

@@ -3,13 +3,12 @@ use super::fault_form::FaultForm;
 use super::state::SIDES;
 use super::{StateProps, text};
 use crate::state::{Flag, NodeSettings};
-use crate::ui::{Icon, Select, Shape, use_lang};
+use crate::ui::{FlagSlider, Icon, Select, Shape, use_lang};
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_engine::document::ChangeName;
 use kubeloupe_engine::text::{format_duration, format_time};
 use kubeloupe_formats::text::Lang;
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// The durations that are offered, in seconds.
@@ -34,7 +33,7 @@ pub fn SettingsForm(props: &StateProps) -> Html {
         .into_iter()
         .find(|seconds| Time::from_secs(*seconds) == state.until());
     html! {
-        <div class="nodes-settings">
+        <div class="flag-settings">
             <h3>{tr!(lang, nodes_faults)}</h3>
             {action_list(lang, props)}
             <FaultForm ..props.clone() />
@@ -159,17 +158,8 @@ fn slider(lang: Lang, flag: Flag, StateProps { state }: &StateProps) -> Html {
         true => format_duration(lang, Duration::from_millis((value * 1e3) as i64)),
         false => value.to_string(),
     };
-    let oninput = state.callback(move |state, event: InputEvent| {
-        let stop = event
-            .target_unchecked_into::<HtmlInputElement>()
-            .value_as_number();
-        state.set_settings(flag.name(), flag.set(settings, stops[stop as usize]))
-    });
-    html! {
-        <label class={classes!("flag", (value != flag.get(&state.base_settings())).then_some("changed"))}>
-            <code>{"--"}{flag.name()}</code>
-            <b>{&label}</b>
-            <input type="range" max={(stops.len() - 1).to_string()} ~value={flag.nearest_stop(&settings).to_string()} aria-label={format!("--{}", flag.name())} aria-valuetext={label.clone()} {oninput} />
-        </label>
-    }
+    let on_stop = state
+        .callback(move |state, stop: usize| state.set_settings(flag.name(), flag.set(settings, stops[stop])));
+    let is_changed = value != flag.get(&state.base_settings());
+    html! { <FlagSlider name={flag.name()} {label} stop={flag.nearest_stop(&settings)} stop_count={stops.len()} {is_changed} {on_stop} /> }
 }

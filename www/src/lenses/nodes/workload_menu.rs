@@ -4,9 +4,12 @@ use super::StateProps;
 use super::count_form::Count;
 use crate::browser::load_yaml;
 use crate::components::ArticleLink;
+use crate::state::{WrittenWorkload, new_budget};
 use crate::ui::{Drawer, Menu, MenuItem, use_lang};
+use kubeloupe_engine::document::ChangeName;
 use kubeloupe_engine::picture::Rect;
 use kubeloupe_formats::reference::ObjectRef;
+use kubeloupe_formats::text::Lang;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
@@ -35,15 +38,9 @@ pub fn WorkloadMenu(props: &Props) -> Html {
     let Some((workload, lane)) = state.lanes(lang).find(|lane| lane.0 == props.workload) else {
         return Html::default();
     };
-    let (title, scaled) = (format!("{} {}", lane.kind, lane.name), workload.clone());
-    let replicas = Option::as_ref(&written)
-        .and_then(|written| written.replicas)
-        .map(|value| Count {
-            label: tr!(lang, nodes_replicas).to_owned(),
-            value,
-            range: 1..=MAX_REPLICAS,
-            on_submit: state.callback(move |state, count| state.set_replicas(&scaled, count)),
-        });
+    let title = format!("{} {}", lane.kind, lane.name);
+    let counts = Option::as_ref(&written)
+        .map(|written| count_items(lang, &props.nodes, &workload, written, &props.on_count));
     let manifest = Option::as_ref(&written).map(|written| (workload, written.yaml.clone()));
     // The menu covers the lane's result, which it repeats, and leaves its bars in view.
     let anchor = Rect::new(
@@ -55,7 +52,7 @@ pub fn WorkloadMenu(props: &Props) -> Html {
     html! {
         <Menu label={title.clone()} {anchor} on_close={&props.on_close}>
             <p class="menu-pod"><b>{tr!(lang, nodes_labelled, label = title, value = lane.result)}</b>{" "}{&lane.cause}</p>
-            if let Some(count) = replicas { {count.menu_item(count.value.to_string(), &props.on_count)} }
+            {counts}
             if let Some(manifest) = manifest {
                 <MenuItem label={tr!(lang, nodes_edit_manifest)} on_select={props.on_edit.reform(move |()| manifest.clone())} />
             } else {
@@ -63,6 +60,48 @@ pub fn WorkloadMenu(props: &Props) -> Html {
             }
             <ArticleLink lesson={lane.article} in_menu=true />
         </Menu>
+    }
+}
+
+/// The items that ask for a workload's replicas, and for the `maxUnavailable` of its budget.
+pub fn count_items(
+    lang: Lang,
+    StateProps { state }: &StateProps,
+    workload: &ObjectRef,
+    written: &WrittenWorkload,
+    on_count: &Callback<Count>,
+) -> Html {
+    let scaled = workload.clone();
+    let replicas = written.replicas.map(|value| Count {
+        label: tr!(lang, nodes_replicas).to_owned(),
+        value,
+        range: 1..=MAX_REPLICAS,
+        on_submit: state.callback(move |state, count| state.set_replicas(&scaled, count)),
+    });
+    let (manifest, spec) = (
+        written.manifest.clone(),
+        written.budget.clone().unwrap_or_default(),
+    );
+    let name = ChangeName::Edit(format!("PodDisruptionBudget {}", workload.name));
+    let budget = new_budget(&manifest, 1).map(|_| Count {
+        label: "maxUnavailable".to_owned(),
+        value: spec["maxUnavailable"].as_u64().map_or(1, |count| count as u32),
+        range: 0..=MAX_REPLICAS,
+        on_submit: state.callback(move |state, count| {
+            state.edit_start(name.clone(), |start| start.set_budget(&manifest, count))
+        }),
+    });
+    let limit = ["maxUnavailable", "minAvailable"]
+        .into_iter()
+        .find_map(|field| Some(format!("{field}: {}", spec.get(field)?).replace('"', "")));
+    let label = tr!(lang, nodes_workload_budget, exists = written.budget.is_some());
+    html! {
+        <>
+            if let Some(count) = replicas { {count.menu_item(count.value.to_string(), on_count)} }
+            if let Some(count) = budget {
+                <MenuItem {label} note={limit.unwrap_or_default()} on_select={on_count.reform(move |()| count.clone())} />
+            }
+        </>
     }
 }
 

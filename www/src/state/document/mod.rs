@@ -1,5 +1,7 @@
 //! The open document, which every lens shows: how its cluster starts, its settings, and the user's actions.
 
+mod budgets;
+mod collector_flags;
 mod editable;
 mod export;
 mod fields;
@@ -14,6 +16,8 @@ mod workloads;
 pub mod yaml;
 mod zones;
 
+pub use budgets::{is_budget_of, new_budget};
+pub use collector_flags::{CollectorFlag, CollectorFlags};
 pub use editable::EditableStart;
 pub use export::scenario_text;
 pub use node_options::{Changes, MAX_SECONDS, NodeOptions};

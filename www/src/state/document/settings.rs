@@ -1,6 +1,6 @@
 //! What the user has changed about how a cluster is simulated.
 
-use super::{Changes, NodeOptions, NodeSettings};
+use super::{Changes, CollectorFlag, CollectorFlags, NodeOptions, NodeSettings};
 use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::sim::Schedule;
 use kubeloupe_core::versions::Switch;
@@ -32,6 +32,8 @@ pub struct Settings {
     /// The manifests that the user has written or pasted at the prompt, by file name.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub files: BTreeMap<String, Vec<Value>>,
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub collector: CollectorFlags,
     pub nodes: NodeOptions,
     pub expectations: ExpectationsOptions,
 }
@@ -64,7 +66,7 @@ impl Settings {
         self.schedule = Operation::schedule_name(schedule).map(str::to_owned);
     }
 
-    /// The settings that [`Settings::configure`] applies to the controllers.
+    /// The settings that [`Settings::configure`] applies to the controllers, besides the collector's flags.
     pub fn controller_flags(&self) -> (&Changes, [Option<bool>; 2]) {
         let ExpectationsOptions {
             consistency,
@@ -79,6 +81,7 @@ impl Settings {
         let (mut scenario, (changes, [consistency, step_by_request])) =
             (scenario.clone(), self.controller_flags());
         let config = &mut scenario.config;
+        CollectorFlag::apply(&self.collector, config);
         if *changes != Changes::default() {
             changes.apply(NodeSettings::from_config(config)).write_to(config);
         }
@@ -123,6 +126,9 @@ impl Settings {
             // Parsing the text keeps integers whole, and 0.1 short.
             file["flags"][flag.name()] = value.to_string().parse().unwrap_or_default();
         }
+        for (flag, value) in CollectorFlag::valid(&self.collector) {
+            file["flags"][flag.name()] = value.into();
+        }
         let consistency = consistency.map(|is_on| is_on && Switch::RsConsistencyStore.is_on_in(minor));
         let switches = [
             ("switches", "node_lease_circuit_breaker", changes.breaker),
@@ -146,6 +152,10 @@ impl Settings {
     /// The name of a field with an invalid value.
     pub fn invalid_field(&self) -> Option<&'static str> {
         let is_invalid = self.controllers.is_some() && self.controller_set().is_none();
-        is_invalid.then_some("controllers").or(self.nodes.invalid_field())
+        let has_invalid_flag = CollectorFlag::valid(&self.collector).count() < self.collector.len();
+        is_invalid
+            .then_some("controllers")
+            .or(has_invalid_flag.then_some("collector"))
+            .or(self.nodes.invalid_field())
     }
 }

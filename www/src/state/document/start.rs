@@ -1,7 +1,7 @@
 //! How the cluster of a document starts.
 
 use super::fields::remove_fields;
-use super::{Plan, Settings};
+use super::{CollectorFlag, Plan, Settings};
 use crate::cluster::Sample;
 use crate::state::scenario::{ExampleScenario, Preset, ScenarioSource};
 use kubeloupe_core::analyse::Cascade;
@@ -74,10 +74,11 @@ impl Start {
         }
     }
 
+    /// A new cluster. Like that of most tutorials, it has three nodes.
     pub fn blank(title: String, minor: u32) -> Self {
         Start::authored(
             &InitialState::blank(title, minor),
-            json!({ "zones": DEFAULT_ZONE_COUNT }),
+            json!({ "zones": { "zone-a": 1, "zone-b": 1, "zone-c": 1 } }),
         )
     }
 
@@ -215,6 +216,7 @@ impl Setup {
             };
         }
         state.config.set_resumes_at_once(resumes);
+        CollectorFlag::apply(&self.settings.collector, &mut state.config);
         self.title.as_ref().inspect(|title| state.title.clone_from(title));
         Some(state)
     }

@@ -22,6 +22,9 @@ pub struct WrittenWorkload {
     pub yaml: String,
     /// `None` if its kind has none.
     pub replicas: Option<u32>,
+    pub manifest: Value,
+    /// The `spec` of the PodDisruptionBudget that selects its Pods.
+    pub budget: Option<Value>,
 }
 
 impl EditableStart {
@@ -81,6 +84,8 @@ impl EditableStart {
         Some(WrittenWorkload {
             yaml: text,
             replicas: replicas.filter(|_| SCALABLE_KINDS.contains(&&*workload.kind)),
+            budget: self.budget_mut(&manifest).map(|budget| budget["spec"].clone()),
+            manifest,
         })
     }
 
@@ -116,6 +121,10 @@ impl EditableStart {
     }
 
     fn manifest_mut(&mut self, workload: &ObjectRef) -> Option<&mut Value> {
+        self.last_manifest_mut(|manifest| is_manifest_of(manifest, workload))
+    }
+
+    pub(super) fn last_manifest_mut(&mut self, is_wanted: impl Fn(&Value) -> bool) -> Option<&mut Value> {
         let requests = self
             .actions
             .iter_mut()
@@ -125,10 +134,8 @@ impl EditableStart {
             });
         let created = requests.filter_map(|request| request.get_mut("create"));
         let listed = self.file["objects"].as_array_mut()?.iter_mut();
-        // A workload that was created again is the one that the run ends with.
-        listed
-            .chain(created)
-            .rfind(|manifest| is_manifest_of(manifest, workload))
+        // An object that was created again is the one that the run ends with.
+        listed.chain(created).rfind(|manifest| is_wanted(manifest))
     }
 
     /// Removes the listed ReplicaSets and Pods of a workload, so that its controller creates them from the new template.

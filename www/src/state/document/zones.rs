@@ -31,8 +31,13 @@ impl EditableStart {
         self.reschedule_pods(|_| true);
     }
 
+    /// The zone gets as many nodes as the last one has.
     pub fn add_zone(&mut self, name: &str) {
-        self.edit_provided(|zones| zones.push(Zone::new(name)));
+        self.edit_provided(|zones| {
+            let mut zone = Zone::new(name);
+            zone.nodes = zones.last().map_or(zone.nodes, |last| last.nodes);
+            zones.push(zone);
+        });
         self.complete_assumed_nodes(name);
     }
 

@@ -61,6 +61,10 @@ impl Scene<'_> {
                 _ if object.is_virtual => Some(state_badge(tr!(lang, figure_virtual), Ink::Virtual)),
                 Presence::Absent => Some(state_badge(tr!(lang, figure_absent), Ink::Virtual)),
                 Presence::Deleted => Some(state_badge(tr!(lang, figure_deleted), Ink::Virtual)),
+                _ if object.status == Some("Cordoned") => Some(state_badge(
+                    tr!(lang, eviction_node_cordoned),
+                    object.tone.colours().1,
+                )),
                 _ => Some(state_badge(object.status?, object.tone.colours().1)),
             };
         };

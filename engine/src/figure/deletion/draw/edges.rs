@@ -237,6 +237,7 @@ impl Scene<'_> {
             Relation::Uses => tr!(self.lang, figure_uses),
             Relation::Manages => tr!(self.lang, figure_manages),
             Relation::Selects => tr!(self.lang, figure_selects),
+            Relation::Protects => tr!(self.lang, figure_protects),
             Relation::BoundTo => tr!(self.lang, figure_bound_to),
             Relation::Defines => tr!(self.lang, figure_defines),
             Relation::Affects => tr!(self.lang, figure_affects),

@@ -80,6 +80,12 @@ pub fn ObjectMenu(props: &Props) -> Html {
     // Once a target's deletion has started, a second DELETE is rarely wanted, but another policy is.
     let replays =
         !editing && forecast.targets.contains(&id) && metadata.as_ref().is_none_or(|meta| meta.terminating);
+    let budget = MenuAction::AddBudget(id);
+    let offers_budget = !is_new
+        && stores
+            .workspace
+            .with_world(|world| budget.to_scenario_action(source, world).is_ok())
+            == Some(true);
     let kind = dependent_kind(source.catalog.kind_of(id));
     let claims = if editing && !is_new {
         unused_claims(source, id)
@@ -121,6 +127,9 @@ pub fn ObjectMenu(props: &Props) -> Html {
                     }
                     for name in claims {
                         {change(tr!(lang, menu_use_claim, name = name), Change::UseClaim(name.clone()))}
+                    }
+                    if offers_budget {
+                        {item(tr!(lang, menu_add_budget).to_owned(), "maxUnavailable: 1".into(), budget)}
                     }
                     // A snapshot runs no controller that would evict.
                     if source.catalog.kind_of(id) == "Node" {

@@ -1,6 +1,7 @@
 //! What the menus offer for an object, and the edit or scenario action that it becomes.
 
 use crate::cluster::{ObjectId, Source};
+use crate::state::{is_budget_of, new_budget};
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::object::{Object, ObjectKey, OwnerReference};
 use kubeloupe_core::sim::World;
@@ -21,6 +22,8 @@ pub enum MenuAction {
     Change(ObjectId, Change),
     /// Adds or removes a taint that evicts a Node's Pods.
     Taint(ObjectId, bool),
+    /// Creates a PodDisruptionBudget that lets one Pod of a workload be unavailable.
+    AddBudget(ObjectId),
     /// Creates a deleted object again, as applying its manifest would.
     Recreate(ObjectId),
     /// Adds a copy with another name to the drawing.
@@ -33,7 +36,10 @@ impl MenuAction {
     /// Whether the Kubernetes API can do it. Other actions can only edit the initial state.
     pub fn is_request(&self) -> bool {
         match self {
-            MenuAction::Delete(..) | MenuAction::Taint(..) | MenuAction::Recreate(_) => true,
+            MenuAction::Delete(..)
+            | MenuAction::Taint(..)
+            | MenuAction::AddBudget(_)
+            | MenuAction::Recreate(_) => true,
             MenuAction::Create(draft) => matches!(draft.kind, KindDraft::Known(_)),
             MenuAction::Change(_, change) => change.is_request(),
             MenuAction::Duplicate(_) | MenuAction::Erase(_) => false,
@@ -44,7 +50,10 @@ impl MenuAction {
     /// to watch: a deletion, the end of one, or a controller's reaction to a label.
     pub fn is_drawing(&self, source: &Source) -> bool {
         match self {
-            MenuAction::Delete(..) | MenuAction::Taint(..) | MenuAction::Recreate(_) => false,
+            MenuAction::Delete(..)
+            | MenuAction::Taint(..)
+            | MenuAction::AddBudget(_)
+            | MenuAction::Recreate(_) => false,
             MenuAction::Change(id, change) if let Ok(object) = original(source, *id) => {
                 let is_watched = matches!(change, Change::Labels(_))
                     && matches!(source.catalog.kind_of(*id), "Pod" | "ReplicaSet")
@@ -68,9 +77,10 @@ impl MenuAction {
             MenuAction::Change(id, change) => Edit::Change(key(id)?, change.clone()),
             MenuAction::Duplicate(id) => Edit::Duplicate(key(id)?),
             MenuAction::Erase(id) => Edit::Remove(key(id)?),
-            MenuAction::Delete(..) | MenuAction::Taint(..) | MenuAction::Recreate(_) => {
-                Err(RejectionReason::Gone)?
-            }
+            MenuAction::Delete(..)
+            | MenuAction::Taint(..)
+            | MenuAction::AddBudget(_)
+            | MenuAction::Recreate(_) => Err(RejectionReason::Gone)?,
         })
     }
 
@@ -99,6 +109,20 @@ impl MenuAction {
                 Ok(json!({ "create": manifest_of_copy(cluster, source.epoch, original(source, id)?) }))
             }
             MenuAction::Change(id, change) => change.to_request(cluster, stored(*id)?, &uid_of),
+            &MenuAction::AddBudget(id) => {
+                let manifest = |object: &Object| current(world, source.epoch, object);
+                let (workload, kind) = (stored(id)?, cluster.kind_named(("policy", "PodDisruptionBudget")));
+                let is_free = world.is_whole(workload)
+                    && !workload.meta.is_deleting()
+                    && controller_of(workload).is_none();
+                let (workload, mut budgets) = (
+                    manifest(workload),
+                    kind.into_iter().flat_map(|kind| world.api().of_kind(kind)),
+                );
+                let budget = new_budget(&workload, 1)
+                    .filter(|_| is_free && !budgets.any(|budget| is_budget_of(&manifest(budget), &workload)));
+                Ok(json!({ "create": budget.ok_or(RejectionReason::NotARequest)? }))
+            }
             &MenuAction::Taint(id, adds) => {
                 let node = stored(id)?;
                 let mut taints =

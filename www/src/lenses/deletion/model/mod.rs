@@ -31,4 +31,4 @@ pub use menu_action::{MenuAction, TAINT_KEY, owner_of};
 pub use session::DeletionSession;
 #[cfg(test)]
 pub use tests::{Opened, opened_full_dump, opened_sample, read_state};
-pub use workspace::{RevisedForecast, Workspace};
+pub use workspace::{RevisedForecast, RevisionRun, Workspace};

@@ -3,8 +3,8 @@
 use super::waits::WaitLog;
 use crate::cluster::{Catalog, ObjectLog, Source};
 use kubeloupe_core::apiserver::Change;
-use kubeloupe_core::object::{Facts, Name, Time};
-use kubeloupe_core::sim::{Action, BranchId, DueReason, Effect, World};
+use kubeloupe_core::object::{Duration, Facts, Name, Time};
+use kubeloupe_core::sim::{Action, BranchId, DueReason, Effect, QueueName, World};
 use kubeloupe_engine::events::KeySteps;
 use kubeloupe_engine::{RecordedStep, Recorder};
 use std::borrow::Cow;
@@ -29,6 +29,19 @@ pub(super) struct BranchRecord {
     pub(super) log: ObjectLog,
     pub(super) key_steps: KeySteps,
     pub(super) waits: WaitLog,
+    /// The position, the time and the new number whenever the items that wait in `attemptToDelete` or are being
+    /// processed change in number.
+    backlog: Vec<(usize, Time, usize)>,
+}
+
+impl BranchRecord {
+    /// The greatest number of items in `attemptToDelete`, and the time from then until the workers have done them all.
+    pub(super) fn peak_backlog(&self) -> Option<(usize, Duration)> {
+        let peak = self.backlog.iter().map(|entry| entry.2).max()?;
+        let mut later = self.backlog.iter().skip_while(|entry| entry.2 < peak);
+        let start = later.next()?.1;
+        Some((peak, later.find(|entry| entry.2 == 0)?.1 - start))
+    }
 }
 
 impl DeletionRecorder {
@@ -93,6 +106,11 @@ impl Recorder for DeletionRecorder {
             .record(catalog, step.position, time, &relative(self.origin, step.effects));
         branch.key_steps.record(step);
         branch.waits.record(step, time, self.due_timer, &branch.key_steps);
+        let queue = step.world.gc().queue(QueueName::AttemptToDelete);
+        let count = queue.map_or(0, |queue| queue.len() + queue.processing().len());
+        if count != branch.backlog.last().map_or(0, |entry| entry.2) {
+            branch.backlog.push((step.position, time, count));
+        }
     }
 
     fn truncate(&mut self, branch: BranchId, length: usize) {
@@ -100,6 +118,7 @@ impl Recorder for DeletionRecorder {
         let branch = &mut self.branches[branch.0];
         branch.log = branch.log.up_to(length);
         branch.waits.truncate(length);
+        branch.backlog.retain(|entry| entry.0 <= length);
     }
 
     fn branched(&mut self, parent: BranchId, length: usize) {
@@ -112,6 +131,7 @@ impl Recorder for DeletionRecorder {
             log: parent.log.up_to(length),
             key_steps,
             waits,
+            backlog: Vec::from_iter(parent.backlog.iter().copied().filter(|entry| entry.0 <= length)),
         });
     }
 

@@ -177,6 +177,11 @@ impl DeletionSession {
         &self.recorder.branches[self.branch().0].key_steps
     }
 
+    /// The greatest number of items in `attemptToDelete`, and how long the workers need to do them.
+    pub fn peak_backlog(&self) -> Option<(usize, kubeloupe_core::object::Duration)> {
+        self.recorder.branches[self.branch().0].peak_backlog()
+    }
+
     /// What the current branch waits for between its key steps.
     pub(super) fn waits(&self) -> Waits {
         let end = self

@@ -50,7 +50,8 @@ pub fn Outcome(Props { on_open }: &Props) -> Html {
 }
 
 pub fn finding_count(forecast: &ForecastState) -> usize {
-    forecast.findings().map_or(0, |findings| findings.list().len())
+    let findings = forecast.findings().or(forecast.original_findings.as_ref());
+    findings.map_or(0, |findings| findings.list().len())
 }
 
 /// The totals of [`requested_outcomes`] as of the shown step.

@@ -81,7 +81,7 @@ impl DeletionStores {
         let original = original
             .map(|indexed| self.with_skipped_input(indexed.findings.markdown(lang)))
             .unwrap_or_default();
-        let Some(revised) = &forecast.revised else {
+        let Some((revised, remaining)) = forecast.revised.as_ref().zip(forecast.findings()) else {
             return original;
         };
         let document = self.document.get();
@@ -91,7 +91,7 @@ impl DeletionStores {
             "{original}\n---\n\n# {}\n\n```json\n{}\n```\n\n{}",
             revised.summary(lang),
             actions.join("\n"),
-            revised.findings.findings.markdown(lang)
+            remaining.findings.markdown(lang)
         )
     }
 }

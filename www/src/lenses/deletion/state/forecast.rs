@@ -3,13 +3,14 @@
 use super::BATCH_STEPS;
 use super::workspace::WorkspaceStore;
 use crate::cluster::{ObjectId, Outcomes};
-use crate::lenses::deletion::model::{IndexedFindings, RevisedForecast, Workspace};
+use crate::lenses::deletion::model::{IndexedFindings, RevisedForecast, RevisionRun, Workspace};
 use crate::state::{Busy, OpenScenario, ScenarioSource};
 use crate::store::Observable;
 use crate::store::{Activity, ShellStore};
 use crate::ui::{Job, JobSlot};
 use kubeloupe_core::analyse::{Cascade, ImpactRun};
 use kubeloupe_core::job::WorkBudget;
+use std::cell::Cell;
 use std::rc::Rc;
 
 /// The forecast for each policy, in the order of [`Cascade::ALL`]. `None` until it has been computed.
@@ -68,10 +69,10 @@ impl ForecastState {
         revised.or(self.planned())
     }
 
-    /// The findings that remain after the user's actions.
+    /// The findings that remain after the user's actions, once they have been computed.
     pub fn findings(&self) -> Option<&Rc<IndexedFindings>> {
         let revised = self.revised.as_ref().map(|revised| &revised.findings);
-        revised.or(self.original_findings.as_ref())
+        revised.unwrap_or(&self.original_findings).as_ref()
     }
 }
 
@@ -82,6 +83,9 @@ pub struct ForecastStore {
     forecasting: JobSlot,
     revising: JobSlot,
     diagnosing: JobSlot,
+    shows_findings: Cell<bool>,
+    /// The revision whose diagnosis waits until findings are shown.
+    undiagnosed: Cell<Option<RevisionRun>>,
 }
 
 impl ForecastStore {
@@ -93,6 +97,8 @@ impl ForecastStore {
             forecasting: JobSlot::default(),
             revising: JobSlot::default(),
             diagnosing: JobSlot::default(),
+            shows_findings: Cell::new(false),
+            undiagnosed: Cell::new(None),
         }
     }
 
@@ -105,6 +111,7 @@ impl ForecastStore {
         self.stop_forecasting();
         self.revising.cancel();
         self.diagnosing.cancel();
+        self.undiagnosed.take();
         let findings = self.workspace.read(|workspace| workspace.findings().cloned());
         self.state.update(|state| {
             *state = ForecastState::new(state.cascade);
@@ -264,19 +271,34 @@ impl ForecastStore {
         });
     }
 
-    /// Recomputes the outcomes and findings for the current run, if the user has acted in it.
+    /// Recomputes the outcomes for the current run, if the user has acted in it.
     pub fn revise(self: &Rc<Self>) {
-        let Some(mut run) = self.workspace.read(Workspace::start_revision).flatten() else {
-            return self.clear_revision();
-        };
+        match self.workspace.read(Workspace::start_revision).flatten() {
+            Some(run) => self.continue_revision(run),
+            None => self.clear_revision(),
+        }
+    }
+
+    /// Says whether anything on screen needs the findings. A run is diagnosed only then.
+    pub fn set_shows_findings(self: &Rc<Self>, is_shown: bool) {
+        self.shows_findings.set(is_shown);
+        if is_shown && let Some(run) = self.undiagnosed.take() {
+            self.continue_revision(run);
+        }
+    }
+
+    fn continue_revision(self: &Rc<Self>, mut run: RevisionRun) {
         let store = self.clone();
+        self.undiagnosed.take();
         self.revising.start(async move |mut job| {
             loop {
+                let diagnoses = store.shows_findings.get();
                 if let Some(revised) = store
                     .workspace
-                    .read(|workspace| run.advance(workspace, BATCH_STEPS))?
+                    .read(|workspace| run.advance(workspace, BATCH_STEPS, diagnoses))?
                 {
                     store.state.update(|state| state.revised = Some(Rc::new(revised)));
+                    store.undiagnosed.set((!diagnoses).then_some(run));
                     return Some(());
                 }
                 job.checkpoint().await?;
@@ -286,6 +308,7 @@ impl ForecastStore {
 
     pub fn clear_revision(&self) {
         self.revising.cancel();
+        self.undiagnosed.take();
         if self.state().revised.is_some() {
             self.state.update(|state| state.revised = None);
         }

@@ -299,8 +299,9 @@ impl Loader {
         self.workspace.set_positions(setup.positions.clone());
         let needs_workspace = self.shell.state().lens == Lens::Deletion;
         let suffices = |other: &Setup, has_workspace: bool| {
-            let has_same_flags = cluster.scenario.is_none()
-                || other.settings.controller_flags() == setup.settings.controller_flags();
+            let has_same_flags = other.settings.collector == setup.settings.collector
+                && (cluster.scenario.is_none()
+                    || other.settings.controller_flags() == setup.settings.controller_flags());
             other.starts_like(&setup) && (!needs_workspace || has_workspace && has_same_flags)
         };
         if suffices(loaded, self.workspace.is_loaded()) {

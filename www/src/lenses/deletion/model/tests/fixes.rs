@@ -73,11 +73,11 @@ fn consecutive_fixes_are_recomputed_and_exported() {
     ] {
         let after = fix(&mut workspace, &indexed.findings, title);
         assert_eq!(
-            (after.resolved, after.findings.list().len()),
+            (after.resolved, after.findings.as_ref().unwrap().list().len()),
             (resolved, 27 - resolved),
             "{title}"
         );
-        indexed = after.findings;
+        indexed = after.findings.unwrap();
     }
     assert_exports_repeat(&mut workspace);
 }
@@ -90,7 +90,10 @@ fn finalizing_a_namespace_is_exported() {
     let mut workspace = open(Inputs::one("dump", &namespace[..]));
     let indexed = workspace.findings().unwrap().clone();
     let after = fix(&mut workspace, &indexed.findings, "example.com/token");
-    assert_eq!((after.resolved, after.findings.list().len()), (1, 0));
+    assert_eq!(
+        (after.resolved, after.findings.as_ref().unwrap().list().len()),
+        (1, 0)
+    );
     assert_exports_repeat(&mut workspace);
 }
 

@@ -100,7 +100,7 @@ fn forecast_all(workspace: &Opened, targets: &[ObjectId], cascade: Cascade) -> O
 /// The outcomes and findings at the end of the run, if the user has acted in it.
 fn revise(workspace: &Opened) -> Option<RevisedForecast> {
     let mut run = workspace.start_revision()?;
-    std::iter::repeat_with(|| run.advance(workspace, 64))
+    std::iter::repeat_with(|| run.advance(workspace, 64, true))
         .flatten()
         .next()
 }

@@ -8,7 +8,7 @@ mod playback;
 mod requests;
 mod revision;
 
-pub use revision::RevisedForecast;
+pub use revision::{RevisedForecast, RevisionRun};
 
 use super::{DeletionSession, IndexedFindings};
 use crate::cluster::{Forest, Source};

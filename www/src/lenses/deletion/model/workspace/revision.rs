@@ -7,7 +7,7 @@ use crate::lenses::deletion::model::{Frame, IndexedFindings};
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::diagnosis::Finding;
 use kubeloupe_core::analyse::{ForecastRun, Impact, ObjectOutcome};
-use kubeloupe_core::object::Name;
+use kubeloupe_core::object::{Facts, Name};
 use kubeloupe_core::sim::Action;
 use kubeloupe_formats::diagnosis::DiagnosisRun;
 use kubeloupe_formats::text::Lang;
@@ -18,8 +18,8 @@ use std::rc::Rc;
 pub struct RevisedForecast {
     /// The outcome for every object.
     pub outcomes: Rc<Outcomes>,
-    /// The findings that remain.
-    pub findings: Rc<IndexedFindings>,
+    /// The findings that remain. `None` until they are needed.
+    pub findings: Option<Rc<IndexedFindings>>,
     /// How many of the original findings are gone.
     pub resolved: usize,
 }
@@ -50,7 +50,7 @@ impl RevisedForecast {
             lang,
             findings_after_changes,
             resolved = self.resolved,
-            count = self.findings.list().len()
+            count = self.findings.as_ref().map_or(0, |findings| findings.list().len())
         )
     }
 
@@ -63,7 +63,7 @@ impl RevisedForecast {
     }
 }
 
-/// Computes a [`RevisedForecast`] in slices: replays the run, then diagnoses its last state.
+/// Computes a [`RevisedForecast`] in slices: replays the run, then diagnoses its last state if that is asked for.
 pub struct RevisionRun {
     replay: ForecastRun,
     actions: std::vec::IntoIter<Action>,
@@ -91,20 +91,24 @@ impl Workspace {
 }
 
 impl RevisionRun {
-    /// Takes up to `steps` steps, and returns the result when there is one.
-    pub fn advance(&mut self, workspace: &Workspace, steps: u32) -> Option<RevisedForecast> {
+    /// Takes up to `steps` steps, and returns the result when there is one. After a result without findings, it can
+    /// continue with `diagnoses`.
+    pub fn advance(&mut self, workspace: &Workspace, steps: u32, diagnoses: bool) -> Option<RevisedForecast> {
         for action in self.actions.by_ref().take(steps as usize) {
             self.replay.apply(&action);
         }
         if self.actions.len() > 0 || !self.replay.advance(steps.into()) {
             return None;
         }
-        let diagnosis = self.diagnosis.get_or_insert_with(|| {
-            let end = ForecastRun::from_now(self.replay.world().clone(), workspace.assumed_owners.clone());
-            DiagnosisRun::from_earlier_findings(end, &self.original.findings)
-        });
         let catalog = &workspace.source().catalog;
-        let indexed = IndexedFindings::new(catalog, diagnosis.advance(steps.into())?);
+        let findings = match diagnoses {
+            true => Some(Rc::new(IndexedFindings::new(
+                catalog,
+                self.diagnosis(workspace).advance(steps.into())?,
+            ))),
+            false => None,
+        };
+        let indexed = findings.as_ref().unwrap_or(&self.original);
         // A pending deletion that has started since is still the same finding.
         let remaining: Set<_> = indexed
             .list()
@@ -151,7 +155,23 @@ impl RevisionRun {
         Some(RevisedForecast {
             resolved: self.original.list().iter().filter(is_resolved).count(),
             outcomes: Rc::new(outcomes),
-            findings: Rc::new(indexed),
+            findings,
+        })
+    }
+
+    fn diagnosis(&mut self, workspace: &Workspace) -> &mut DiagnosisRun {
+        self.diagnosis.get_or_insert_with(|| {
+            let (start, end) = (workspace.initial_world(), self.replay.world());
+            let nodes = end
+                .api()
+                .objects()
+                .filter(|object| matches!(object.facts, Facts::Node(_)));
+            let failed = nodes
+                .map(|node| node.meta.name)
+                .filter(|&node| end.is_kubelet_down(node) && !start.is_kubelet_down(node));
+            let run = ForecastRun::from_now(end.clone(), workspace.assumed_owners.clone());
+            DiagnosisRun::from_earlier_findings(run, &self.original.findings)
+                .without_pods_on(failed.collect())
         })
     }
 }

@@ -1,0 +1,9 @@
+kubeloupe: v1
+authored: true
+title: Thirty Pods fill attemptToDelete
+flags: { concurrent-gc-syncs: 2 }
+latency: { api: 100ms }
+tree: |
+  Deployment/web replicas=30
+actions:
+- { at: 1s, delete: { kind: Deployment, name: web, propagationPolicy: Background } }
