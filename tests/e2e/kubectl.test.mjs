@@ -154,6 +154,35 @@ test("a tutorial is pasted block by block", async (t) => {
   await printed('configmap "notes" deleted');
 });
 
+test("a watch goes on until it is stopped, in a log that can be enlarged", async (t) => {
+  const page = await openApp(browser, t, DESKTOP);
+  await idle(page);
+  const input = page.getByRole("textbox", { name: "Simulated kubectl command" });
+  const log = page.getByRole("log");
+  const button = (name) => page.getByRole("button", { name });
+  const run = async (command) => {
+    await input.fill(command);
+    await input.press("Enter");
+    await log.getByText(`$ ${command}`).waitFor();
+    await idle(page);
+  };
+  await run("kubectl get pods -w");
+  await run("kubectl run extra --image=extra");
+  await log.locator(".prompt-watch", { hasText: /kubectl get pods -w.*extra +1\/1 +Running/s }).waitFor();
+
+  const { height } = await log.boundingBox();
+  await button("Enlarge the output").click();
+  assert.ok((await log.boundingBox()).height > 2.5 * height);
+  await assertAccessible(page);
+  await button("Shrink the output").click();
+  assert.equal((await log.boundingBox()).height, height);
+
+  await button("Stop watching").waitFor();
+  await input.press("Control+c");
+  await log.getByText("The watch was stopped.").waitFor();
+  await button("Stop watching").waitFor({ state: "hidden" });
+});
+
 test("an incident is inspected and repaired at the prompt", async (t) => {
   const permissions = ["clipboard-read", "clipboard-write"];
   const page = await openApp(browser, t, { ...DESKTOP, permissions, hash: "#/learn/incidents/certificate" });

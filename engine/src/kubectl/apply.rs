@@ -3,8 +3,10 @@
 use super::args::{Args, Verb, unsupported_error};
 use super::client::{Client, MAX_REPLICAS, type_name};
 use super::manifest::{array_items, manifest};
+use super::rollout::CHANGE_CAUSE;
 use super::{Context, Error, Result, documents, get, review, select, usage_error};
 use kubeloupe_core::apiserver::PatchForm;
+use kubeloupe_core::controllers::kinds::DEPLOYMENT;
 use kubeloupe_core::object::{KindId, Object};
 use kubeloupe_formats::manifest::{
     check_job_selector, check_new_spec, current, redact_secret, three_way_patch,
@@ -101,13 +103,15 @@ fn submit(client: &mut Client<'_>, args: &Args, source: &str, mut manifest: Valu
             other => other,
         }
     };
-    if args.verb == Verb::Apply {
-        if let (Value::Null, Value::String(prefix)) = (
-            &manifest["metadata"]["name"],
-            &manifest["metadata"]["generateName"],
-        ) {
-            return usage_error(&format!("from {prefix}: cannot use generate name with apply"));
-        }
+    client.record_cause(&mut manifest);
+    if let (Verb::Apply, Value::Null, Value::String(prefix)) = (
+        args.verb,
+        &manifest["metadata"]["name"],
+        &manifest["metadata"]["generateName"],
+    ) {
+        return usage_error(&format!("from {prefix}: cannot use generate name with apply"));
+    }
+    if args.verb == Verb::Apply || args.is_enabled("save-config") {
         let annotations = &mut manifest["metadata"]["annotations"];
         *annotations = Value::Object(annotations.as_object().cloned().unwrap_or_default());
         annotations
@@ -122,7 +126,7 @@ fn submit(client: &mut Client<'_>, args: &Args, source: &str, mut manifest: Valu
             "replaced"
         }
         _ => {
-            write(client, "create", kind, &manifest).map_err(in_source("creating"))?;
+            create(client, kind, &manifest).map_err(in_source("creating"))?;
             if manifest["metadata"]["name"].is_null() && args.string_flag("dry-run") != Some("client") {
                 manifest["metadata"]["name"] = client
                     .updated_world
@@ -135,6 +139,20 @@ fn submit(client: &mut Client<'_>, args: &Args, source: &str, mut manifest: Valu
         }
     };
     report(client, args, kind, &manifest, operation)
+}
+
+/// A new Deployment gets the annotation of `--record` in a patch, because its controller reads it only from a change.
+fn create(client: &mut Client<'_>, kind: KindId, manifest: &Value) -> Result {
+    let mut manifest = manifest.clone();
+    let is_patched = client.change_cause.is_some() && client.group_kind(kind) == DEPLOYMENT;
+    if is_patched && let Value::Object(annotations) = &mut manifest["metadata"]["annotations"] {
+        annotations.remove(CHANGE_CAUSE);
+    }
+    write(client, "create", kind, &manifest)?;
+    match stored(client, kind, &manifest).filter(|_| is_patched) {
+        Some(object) => client.patch(&object, "merge", json!({})).map(drop),
+        None => Ok(()),
+    }
 }
 
 /// Sends a whole manifest with the scenario action `verb`.

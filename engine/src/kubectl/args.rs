@@ -16,7 +16,7 @@ const UNSIMULATED: [(&str, &str); 7] = [
     ("cluster-info version completion plugin", "get nodes"),
 ];
 
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Verb {
     Get,
     Describe,
@@ -163,7 +163,7 @@ impl Verb {
     }
 }
 
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum FlagType {
     Bool,
     Integer,
@@ -172,6 +172,7 @@ pub(super) enum FlagType {
     Optional(&'static str),
 }
 
+#[derive(Debug)]
 pub(super) struct Flag {
     pub(super) long: &'static str,
     pub(super) short: Option<char>,
@@ -269,6 +270,14 @@ const FLAGS: &[Flag] = &[
     ),
     flag("current-replicas", None, FlagType::Integer, &[Scale]),
     flag("revision", None, FlagType::Integer, &[History]),
+    flag("save-config", None, FlagType::Bool, &[Create, Replace]),
+    // The arguments of `patch` and `run` can be private values, which must not reach an annotation.
+    flag(
+        "record",
+        None,
+        FlagType::Bool,
+        &[Apply, Create, Replace, Edit, Scale, SetImage, SetResources],
+    ),
     flag("raw", None, FlagType::Text, &[Replace]),
     flag("namespace", Some('n'), FlagType::Text, &Verb::ALL),
     flag(
@@ -334,6 +343,7 @@ const FLAGS: &[Flag] = &[
     flag("verb", None, FlagType::Text, &[Create]),
 ];
 
+#[derive(Clone, Debug)]
 pub(super) struct Args {
     pub(super) verb: Verb,
     /// The positional arguments after the verb.
@@ -417,6 +427,17 @@ impl Args {
             command,
             flags,
         })
+    }
+
+    /// The command as `--record` stores it (upstream: `parseCommandArguments`).
+    pub(super) fn change_cause(&self) -> String {
+        let words = self.positionals.iter().map(|word| format!(" {word}"));
+        let flags = (self.flags.iter()).map(|(flag, value)| format!(" --{}={value}", flag.long));
+        format!(
+            "kubectl {}{}",
+            self.verb.name(),
+            String::from_iter(words.chain(flags))
+        )
     }
 
     pub(super) fn flag_names(&self) -> impl Iterator<Item = &str> {

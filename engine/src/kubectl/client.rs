@@ -2,12 +2,14 @@
 
 use super::config::Contexts;
 use super::images::ImageChange;
-use super::{Context, Environment, Error, Files, Outcome, Result, get, pending, review};
+use super::rollout::CHANGE_CAUSE;
+use super::watch::Watch;
+use super::{Context, Environment, Error, Files, Outcome, Result, Venue, get, pending, review};
 use kubeloupe_core::Map;
 use kubeloupe_core::apiserver::{Cluster, PatchForm, Reason, Request, Status, Verb};
 use kubeloupe_core::controllers::eviction::{Budget, BudgetStatus};
 use kubeloupe_core::controllers::kinds::{JOB, POD};
-use kubeloupe_core::object::{Duration, Facts, KindId, Name, Object};
+use kubeloupe_core::object::{Duration, Facts, KindId, Name, Object, merge_fields};
 use kubeloupe_core::sim::{Effect, World};
 use kubeloupe_core::workloads::{controller_of, is_active};
 use kubeloupe_formats::forecast::sanitize;
@@ -23,6 +25,7 @@ use kubeloupe_formats::{Source, wire};
 use serde_json::{Value, json};
 use std::borrow::Cow;
 use std::cell::OnceCell;
+use std::collections::BTreeSet;
 
 /// The most pods that a command can ask of a workload.
 pub(super) const MAX_REPLICAS: i64 = 1_000;
@@ -52,6 +55,12 @@ pub(super) struct Client<'a> {
     pub(super) is_refused: bool,
     pub(super) contexts: Contexts,
     pub(super) image_changes: Vec<ImageChange>,
+    /// The watch that the command leaves running.
+    pub(super) watch: Option<Watch>,
+    /// The routine notes that the prompt has already shown.
+    pub(super) shown_notes: BTreeSet<&'static str>,
+    /// What `--record` adds to each object that the command writes.
+    pub(super) change_cause: Option<String>,
     /// The targets of the accepted requests.
     written: Vec<Object>,
     /// The name of the object in the latest response.
@@ -90,6 +99,9 @@ impl<'a> Client<'a> {
             is_refused: false,
             contexts: Contexts::default(),
             image_changes: Vec::new(),
+            watch: None,
+            shown_notes: BTreeSet::new(),
+            change_cause: None,
             written: Vec::new(),
             last_written_name: Name::EMPTY,
             waited: Duration::ZERO,
@@ -248,6 +260,21 @@ impl<'a> Client<'a> {
         }
     }
 
+    /// Adds a note that is true of many commands. The workbench shows it only once.
+    pub(super) fn add_routine_note(&mut self, note: &'static str) {
+        if self.environment.venue != Venue::Workbench || self.shown_notes.insert(note) {
+            self.add_note(note);
+        }
+    }
+
+    /// Gives a manifest or a merge patch the annotation of `--record`, if the command has that flag.
+    pub(super) fn record_cause(&self, body: &mut Value) {
+        if let Some(cause) = &self.change_cause {
+            let annotations = json!({ CHANGE_CAUSE: cause });
+            merge_fields(body, &json!({ "metadata": { "annotations": annotations } }));
+        }
+    }
+
     /// Says that the Jobs of a dump never end, if one of them is among these objects and has not.
     pub(super) fn note_endless_jobs(&mut self, objects: &[&Object]) {
         let world = self.context.world;
@@ -315,6 +342,7 @@ impl<'a> Client<'a> {
         mut patch_type: &str,
         mut body: Value,
     ) -> Result<bool> {
+        self.record_cause(&mut body);
         // Actions are saved and shared.
         let has_secrets = self.group_kind(object.kind) == ("", "Secret") && redact_secret(&mut body, "");
         let before = self.updated_manifest(object);

@@ -4,7 +4,7 @@ use super::args::Args;
 use super::client::Client;
 use super::{Context, Environment, Result, usage_error};
 use kubeloupe_core::object::{Duration, Time};
-use kubeloupe_core::sim::{Action, Schedule, World};
+use kubeloupe_core::sim::{Action, Fault, Schedule, World};
 use kubeloupe_formats::scenario::{NextStep, Scenario, ScenarioProgress, Until, next_step, parse_duration};
 
 const MAX_STEPS: u64 = 20_000;
@@ -64,6 +64,13 @@ pub(super) struct Stepper<'a> {
     progress: ScenarioProgress,
 }
 
+/// Numbers of a scenario's actions.
+#[derive(Default)]
+pub(super) struct ActionCount {
+    pub(super) done: usize,
+    pub(super) total: usize,
+}
+
 impl<'a> Stepper<'a> {
     pub(super) fn new(
         Environment {
@@ -86,6 +93,35 @@ impl<'a> Stepper<'a> {
 
     pub(super) fn done_actions(&self) -> usize {
         self.progress.acted
+    }
+
+    /// Whether an action at or before this time has not been performed.
+    pub(super) fn has_due_action(&self, time: Time) -> bool {
+        let next = self
+            .scenario
+            .and_then(|scenario| scenario.actions.get(self.progress.acted));
+        next.is_some_and(|action| action.at <= time)
+    }
+
+    /// Counts the actions at or after a time, except waits. `None` if a world without the scenario takes other steps.
+    pub(super) fn count_actions_from(&self, time: Time) -> Option<ActionCount> {
+        let Some(scenario) = self.scenario else {
+            return Some(ActionCount::default());
+        };
+        let count = |end: usize| {
+            let actions = scenario
+                .actions
+                .iter()
+                .take(end)
+                .filter(|action| action.at >= time);
+            actions
+                .filter(|action| !matches!(action.action, Action::Fault(Fault::Sleep(_))))
+                .count()
+        };
+        matches!(scenario.schedule, Schedule::Fair | Schedule::Manual).then(|| ActionCount {
+            done: count(self.progress.acted),
+            total: count(usize::MAX),
+        })
     }
 
     pub(super) fn next(&mut self, world: &World, deadline: Time) -> Option<Action> {

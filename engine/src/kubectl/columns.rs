@@ -121,12 +121,7 @@ pub(super) fn cells(client: &Client<'_>, object: &Object, wide: bool) -> Vec<Cel
             ("READY", scalar_text(&status["readyReplicas"])),
             age,
         ],
-        NODE => vec![
-            ("STATUS", node_status(&manifest)),
-            ("ROLES", Some(roles(&manifest["metadata"]["labels"]))),
-            age,
-            ("VERSION", scalar_text(&status["nodeInfo"]["kubeletVersion"])),
-        ],
+        NODE => node_cells(client, object, &manifest, age, wide),
         CLAIM | VOLUME => storage::cells(client.context.world.is_whole(object), &manifest, phase, age),
         kubeloupe_core::controllers::eviction::BUDGET => {
             let limit = |field| scalar_text(&spec[field]).or(Some("N/A".into()));
@@ -269,6 +264,40 @@ pub(super) fn comma_list(items: impl IntoIterator<Item = String>) -> String {
         .into_iter()
         .reduce(|list, item| list + "," + &item)
         .unwrap_or_else(|| "<none>".into())
+}
+
+/// Upstream: `printNode`. A simulated kubelet has the cluster's version, and reports nothing about its machine.
+fn node_cells(
+    client: &Client<'_>,
+    node: &Object,
+    manifest: &Value,
+    age: Cell<'static>,
+    wide: bool,
+) -> Vec<Cell<'static>> {
+    let (status, is_simulated) = (&manifest["status"], client.context.world.is_whole(node));
+    let or_default =
+        |value: &Value, default: &str| scalar_text(value).or(is_simulated.then(|| default.into()));
+    let info = |field: &str| or_default(&status["nodeInfo"][field], "<unknown>").filter(|_| wide);
+    let address = |address_type: &str| {
+        let mut addresses = array_items(&status["addresses"]).iter();
+        let found = addresses.find(|address| address["type"] == address_type);
+        or_default(found.map_or(&Value::Null, |found| &found["address"]), "<none>").filter(|_| wide)
+    };
+    let version = format!("v1.{}.0", client.cluster().minor);
+    vec![
+        ("STATUS", node_status(manifest)),
+        ("ROLES", Some(roles(&manifest["metadata"]["labels"]))),
+        age,
+        (
+            "VERSION",
+            or_default(&status["nodeInfo"]["kubeletVersion"], &version),
+        ),
+        ("INTERNAL-IP", address("InternalIP")),
+        ("EXTERNAL-IP", address("ExternalIP")),
+        ("OS-IMAGE", info("osImage")),
+        ("KERNEL-VERSION", info("kernelVersion")),
+        ("CONTAINER-RUNTIME", info("containerRuntimeVersion")),
+    ]
 }
 
 fn node_status(node: &Value) -> Option<String> {

@@ -4,8 +4,8 @@ use super::args::{Args, unsupported_error};
 use super::client::Client;
 use super::jsonpath::plain_text;
 use super::select::{namespace, resolve_kind};
-use super::table::{Row, format_table, watch};
-use super::{Error, Result, events, usage_error};
+use super::table::{Row, format_table};
+use super::{Error, Result, events, usage_error, watch};
 
 pub(super) const TYPES: [&str; 2] = ["Normal", "Warning"];
 
@@ -13,23 +13,10 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
     if let Some(word) = args.positionals.first() {
         return Err(unsupported_error(&format!("events {word}"), client.context.lang));
     }
-    let object = args
-        .string_flag("for")
-        .map(|target| object_cell(client, target))
-        .transpose()?;
-    let types = args.string_flag("types").unwrap_or("Normal,Warning").split(',');
-    if !types
-        .clone()
-        .all(|word| TYPES.iter().any(|known| known.eq_ignore_ascii_case(word)))
-    {
-        return usage_error("valid --types are Normal or Warning");
-    }
-    let rows_of =
-        |client: &mut Client<'_>| rows(client, args, object.as_deref(), &Vec::from_iter(types.clone()));
+    let rows = rows(client, args)?;
     if args.is_enabled("watch") {
-        return watch(client, args, rows_of);
+        return watch::run(client, args, "Event");
     }
-    let rows = rows_of(client);
     client.print(match namespace(client.context, args) {
         _ if !rows.is_empty() => format_table(&rows, !args.is_enabled("no-headers")),
         Some(namespace) => format!("No events found in {namespace} namespace."),
@@ -38,7 +25,18 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
     Ok(())
 }
 
-fn rows(client: &mut Client<'_>, args: &Args, object: Option<&str>, types: &[&str]) -> Vec<Row<'static>> {
+pub(super) fn rows(client: &mut Client<'_>, args: &Args) -> Result<Vec<Row<'static>>> {
+    let object = args
+        .string_flag("for")
+        .map(|target| object_cell(client, target))
+        .transpose()?;
+    let types = Vec::from_iter(args.string_flag("types").unwrap_or("Normal,Warning").split(','));
+    if !types
+        .iter()
+        .all(|word| TYPES.iter().any(|known| known.eq_ignore_ascii_case(word)))
+    {
+        return usage_error("valid --types are Normal or Warning");
+    }
     let (namespace, mut rows) = (namespace(client.context, args), Vec::new());
     for event in events::chronological(client, namespace) {
         let (event_type, involved) = (plain_text(&event["type"]), &event["involvedObject"]);
@@ -47,7 +45,7 @@ fn rows(client: &mut Client<'_>, args: &Args, object: Option<&str>, types: &[&st
             plain_text(&involved["kind"]),
             plain_text(&involved["name"])
         );
-        if object.is_none_or(|object| object == involved)
+        if object.as_ref().is_none_or(|object| *object == involved)
             && types.iter().any(|word| word.eq_ignore_ascii_case(&event_type))
         {
             rows.push(vec![
@@ -65,7 +63,7 @@ fn rows(client: &mut Client<'_>, args: &Args, object: Option<&str>, types: &[&st
             ]);
         }
     }
-    rows
+    Ok(rows)
 }
 
 /// The object that `--for` names, as the table shows it. It does not have to exist.

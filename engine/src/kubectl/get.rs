@@ -7,13 +7,13 @@ use super::documents::to_yaml;
 use super::jsonpath::{Template, find, plain_text};
 use super::manifest::{is_whole, manifest};
 use super::select::{Selection, label_value, namespace, select};
-use super::table::{Row, format_table, watch};
-use super::{Error, Result, Venue, events, storage, usage_error};
+use super::table::{Row, format_table};
+use super::{Error, Result, Venue, events, storage, usage_error, watch};
 use kubeloupe_core::object::{Name, Object};
 use kubeloupe_core::sorted::{sort_by, sort_by_key};
 use serde_json::{Value, json};
 
-const MAX_LISTED_OBJECTS: usize = 500;
+pub(super) const MAX_LISTED_OBJECTS: usize = 500;
 pub(super) const FORMATS: [&str; 6] = ["wide", "name", "yaml", "json", "jsonpath=", "custom-columns="];
 
 pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
@@ -49,13 +49,10 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
         Some(format) if args.is_enabled("watch") && !is_table => {
             return Err(unsupported_error(&format!("-w -o {format}"), lang));
         }
-        _ if args.is_enabled("watch") => watch(client, args, |later| {
-            let selection = select(later, args, &args.positionals).ok();
-            let tables = selection
-                .filter(|found| found.objects.len() <= MAX_LISTED_OBJECTS)
-                .map(|found| tables(later, args, &columns, &found));
-            tables.unwrap_or_default().concat()
-        })?,
+        _ if args.is_enabled("watch") => {
+            let kind = selection.kinds.first().map(|kind| client.group_kind(*kind).1);
+            watch::run(client, args, kind.unwrap_or_default())?;
+        }
         _ if selection.objects.is_empty()
             && selection.events.is_empty()
             && args.is_enabled("ignore-not-found") => {}
@@ -92,7 +89,11 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
                 && (has_status(&document) || has_status(&document["items"][0]))
                 && selection.objects.iter().all(|object| is_whole(client, object))
             {
-                client.add_note(tr!(lang, kubectl_fields_omitted));
+                // The note explains what a template has printed, so it is repeated for each.
+                match format.starts_with("jsonpath=") {
+                    true => client.add_note(tr!(lang, kubectl_fields_omitted)),
+                    false => client.add_routine_note(tr!(lang, kubectl_fields_omitted)),
+                }
             }
         }
         _ => print_tables(client, args, &columns, &selection),
@@ -145,7 +146,7 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
         && client.environment.venue == Venue::Workbench
         && kinds.any(has_only_age)
     {
-        client.add_note(tr!(lang, kubectl_only_name_and_age));
+        client.add_routine_note(tr!(lang, kubectl_only_name_and_age));
     }
     if selection.named_count == 0
         && selection
@@ -248,7 +249,7 @@ See 'kubectl get -h' for help and examples";
 /// The document that `-o json`, `yaml` and `jsonpath` use: the object if exactly one was named, and otherwise a `List`.
 fn output_document(client: &mut Client<'_>, selection: &Selection<'_>) -> Value {
     if !selection.objects.iter().all(|object| is_whole(client, object)) {
-        client.add_note(tr!(client.context.lang, kubectl_only_simulated_fields));
+        client.add_routine_note(tr!(client.context.lang, kubectl_only_simulated_fields));
     }
     let mut items: Vec<Value> = selection
         .objects
@@ -262,7 +263,7 @@ fn output_document(client: &mut Client<'_>, selection: &Selection<'_>) -> Value 
 }
 
 /// The columns that flags ask for, each with its heading.
-struct ExtraColumns<'a> {
+pub(super) struct ExtraColumns<'a> {
     /// The keys of `-L`.
     labels: Vec<(String, &'a str)>,
     /// The paths of `-o custom-columns`, which replace all other columns.
@@ -270,7 +271,7 @@ struct ExtraColumns<'a> {
 }
 
 impl<'a> ExtraColumns<'a> {
-    fn parse(args: &'a Args) -> Result<Self> {
+    pub(super) fn parse(args: &'a Args) -> Result<Self> {
         let heading = |key: &str| key.rsplit('/').next().unwrap_or(key).to_uppercase();
         let parse_column = |column: &'a str| match column.split_once(':') {
             Some((heading, path)) => Ok((
@@ -344,72 +345,77 @@ fn tables<'h>(
     client: &Client<'_>,
     args: &Args,
     columns: &'h ExtraColumns<'_>,
-    Selection {
-        objects,
-        events,
-        kinds,
-        ..
-    }: &Selection<'_>,
+    selection: &Selection<'_>,
 ) -> Vec<Vec<Row<'h>>> {
-    let namespace = namespace(client.context, args);
+    let row = |object: &&Object| object_row(client, args, columns, object, selection.kinds.len() > 1);
+    let groups = selection.objects.chunk_by(|left, right| left.kind == right.kind);
+    let mut tables = Vec::from_iter(groups.map(|group| Vec::from_iter(group.iter().map(row))));
+    tables.push(event_rows(client, args, columns, &selection.events));
     if !columns.custom.is_empty() {
-        let documents = objects
-            .iter()
-            .map(|object| manifest(client, object))
-            .chain(events.iter().cloned());
-        let rows = Vec::from_iter(documents.map(|document| columns.custom_row(&document)));
-        return Vec::from_iter((!rows.is_empty()).then_some(rows));
+        tables = vec![tables.concat()];
     }
-    let wide = args.string_flag("output").is_some();
-    let build_row = |object: &&Object| {
-        let mut row = Vec::new();
-        if namespace.is_none() {
-            let object_namespace =
-                Some(object.meta.namespace).filter(|object_namespace| *object_namespace != Name::EMPTY);
-            row.push((
-                "NAMESPACE",
-                object_namespace.map(|object_namespace| client.text(object_namespace).to_owned()),
-            ));
-        }
-        let name = if kinds.len() > 1 || args.is_enabled("show-kind") {
-            client.qualified_name(object)
-        } else {
-            client.text(object.meta.name).into()
-        };
-        row.push(("NAME", Some(name + storage::default_mark(client, object))));
-        row.extend(cells(client, object, wide));
-        for (heading, key) in &columns.labels {
-            row.push((
-                heading,
-                Some(
-                    label_value(client.cluster(), object, key)
-                        .unwrap_or_default()
-                        .to_owned(),
-                ),
-            ));
-        }
-        if args.is_enabled("show-labels") {
-            let labels = object.meta.labels.iter();
-            row.push((
-                "LABELS",
-                Some(comma_list(labels.map(|(key, value)| {
-                    format!("{}={}", client.text(*key), client.text(*value))
-                }))),
-            ));
-        }
-        row
+    tables.retain(|rows| !rows.is_empty());
+    tables
+}
+
+pub(super) fn object_row<'h>(
+    client: &Client<'_>,
+    args: &Args,
+    columns: &'h ExtraColumns<'_>,
+    object: &Object,
+    has_other_kinds: bool,
+) -> Row<'h> {
+    if !columns.custom.is_empty() {
+        return columns.custom_row(&manifest(client, object));
+    }
+    let mut row = Vec::new();
+    if namespace(client.context, args).is_none() {
+        let namespace = Some(object.meta.namespace).filter(|namespace| *namespace != Name::EMPTY);
+        row.push((
+            "NAMESPACE",
+            namespace.map(|namespace| client.text(namespace).to_owned()),
+        ));
+    }
+    let name = if has_other_kinds || args.is_enabled("show-kind") {
+        client.qualified_name(object)
+    } else {
+        client.text(object.meta.name).into()
     };
-    let groups = objects.chunk_by(|left, right| left.kind == right.kind);
-    let mut tables = Vec::from_iter(groups.map(|group| Vec::from_iter(group.iter().map(build_row))));
-    let event_rows = Vec::from_iter(events.iter().map(|event| {
-        let event_namespace = event["metadata"]["namespace"]
+    row.push(("NAME", Some(name + storage::default_mark(client, object))));
+    row.extend(cells(client, object, args.string_flag("output").is_some()));
+    for (heading, key) in &columns.labels {
+        let value = label_value(client.cluster(), object, key).unwrap_or_default();
+        row.push((heading, Some(value.to_owned())));
+    }
+    if args.is_enabled("show-labels") {
+        let labels = object.meta.labels.iter();
+        row.push((
+            "LABELS",
+            Some(comma_list(labels.map(|(key, value)| {
+                format!("{}={}", client.text(*key), client.text(*value))
+            }))),
+        ));
+    }
+    row
+}
+
+pub(super) fn event_rows<'h>(
+    client: &Client<'_>,
+    args: &Args,
+    columns: &'h ExtraColumns<'_>,
+    events: &[Value],
+) -> Vec<Row<'h>> {
+    let row = |event: &Value| {
+        if !columns.custom.is_empty() {
+            return columns.custom_row(event);
+        }
+        let namespace = event["metadata"]["namespace"]
             .as_str()
-            .filter(|_| namespace.is_none());
-        let mut row = vec![("NAMESPACE", event_namespace.map(str::to_owned))];
-        row.extend(events::cells(client, event, wide));
+            .filter(|_| namespace(client.context, args).is_none());
+        let mut row = vec![("NAMESPACE", namespace.map(str::to_owned))];
+        row.extend(events::cells(client, event, args.string_flag("output").is_some()));
         row.push(("LABELS", args.is_enabled("show-labels").then(|| comma_list([]))));
         row
-    }));
-    tables.extend((!events.is_empty()).then_some(event_rows));
-    tables
+    };
+    events.iter().map(row).collect()
 }

@@ -18,8 +18,6 @@ pub(super) struct ImageChange {
     target: Value,
     /// The images that the object had already marked as missing.
     marked: String,
-    /// Whether the request has created the object.
-    is_creation: bool,
 }
 
 fn images(manifest: &Value) -> Vec<&str> {
@@ -38,10 +36,10 @@ fn images(manifest: &Value) -> Vec<&str> {
         .collect()
 }
 
-/// Records the images that the last request has given to an object. A new object counts only in a pasted block.
+/// Records the images that the last request has given to an existing object.
 pub(super) fn record_changes(client: &mut Client<'_>, before: &Value, after: &Value) {
     let is_built_in = matches!(after["apiVersion"].as_str(), Some("v1" | "apps/v1" | "batch/v1"));
-    if before.is_null() && !(client.environment.blocks && after["metadata"]["name"].is_string())
+    if before.is_null()
         || !is_built_in
         || client.environment.venue != Venue::Workbench
         || client.context.world.config().is_legacy()
@@ -64,14 +62,12 @@ pub(super) fn record_changes(client: &mut Client<'_>, before: &Value, after: &Va
                     "namespace": metadata["namespace"], "name": metadata["name"],
                 }),
                 marked: marked.to_owned(),
-                is_creation: before.is_null(),
             });
         }
     }
 }
 
-/// Adds a button for each change of a command to its log entry, and one for a new object if that has the command's only
-/// image. Only the first of `all` changes gets an explanation.
+/// Adds a button for each change of a command to its log entry. Only the first of `all` changes gets an explanation.
 pub(super) fn offer(
     mut changes: Vec<ImageChange>,
     outcome: &Outcome,
@@ -79,10 +75,9 @@ pub(super) fn offer(
     entry: &mut LogEntry,
     lang: Lang,
 ) {
-    let is_single = changes.len() == 1;
-    changes.retain(|change| outcome.actions.contains(&change.request) && (is_single || !change.is_creation));
+    changes.retain(|change| outcome.actions.contains(&change.request));
     for change in changes {
-        if !change.is_creation && all.iter().all(|earlier| earlier.is_creation) {
+        if all.is_empty() {
             entry.notes.push(tr!(lang, kubectl_image_assumed).into());
         }
         entry.offers.push(Offer {

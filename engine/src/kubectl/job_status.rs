@@ -90,9 +90,10 @@ pub(super) fn job_cells(
         "Terminating" => job.meta.is_deleting(),
         // Only a whole Job gets this condition.
         "Complete"
-            if spec["completions"]
-                .as_i64()
-                .is_some_and(|count| count <= succeeded) =>
+            if !client.context.world.is_whole(job)
+                && spec["completions"]
+                    .as_i64()
+                    .is_some_and(|count| count <= succeeded) =>
         {
             true
         }

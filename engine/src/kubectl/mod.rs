@@ -55,6 +55,7 @@ mod taint;
 mod template;
 mod text_filters;
 mod wait;
+mod watch;
 
 pub use crate::compat::renamed::kubectl::*;
 
@@ -225,6 +226,10 @@ pub(crate) fn field_text(
 
 fn run_kubectl(client: &mut Client<'_>, words: &[String]) -> Result {
     let args = Args::from_words(words, client.context.lang)?;
+    client.change_cause = args.is_enabled("record").then(|| args.change_cause());
+    if args.string_flag("record").is_some() {
+        client.warn("Flag --record has been deprecated, --record will be removed in the future");
+    }
     let suffix = match args.string_flag("dry-run") {
         None | Some("none") => None,
         Some("client") => Some(" (dry run)"),

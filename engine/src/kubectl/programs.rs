@@ -43,18 +43,20 @@ pub(super) fn exists(name: &str) -> bool {
 }
 
 /// Runs commands that each read the output of the previous one. The last output goes to `file` if there is one, and
-/// otherwise is returned if it `is_captured`.
+/// otherwise is returned if it `is_captured`. With `appends`, the file keeps its text.
 pub(super) fn run_pipeline(
     client: &mut Client<'_>,
     stages: &[Vec<String>],
     file: Option<&str>,
+    appends: bool,
     is_captured: bool,
 ) -> String {
     let lang = client.context.lang;
     let is_output = |path: &String| file.map(Files::key) == Some(Files::key(path));
-    if stages
-        .iter()
-        .any(|words| matches!(&words[..], [name, path] if name == "cat" && is_output(path)))
+    if !appends
+        && stages
+            .iter()
+            .any(|words| matches!(&words[..], [name, path] if name == "cat" && is_output(path)))
     {
         client.add_note(tr!(lang, shell_file_read_and_written));
     }
@@ -75,7 +77,8 @@ pub(super) fn run_pipeline(
     let Some(name) = file.filter(|_| !client.is_refused) else {
         return output;
     };
-    let result = files::write(client, name, &output);
+    let kept = appends.then(|| files::find(client, name)).flatten();
+    let result = files::write(client, name, &(kept.unwrap_or_default() + &output));
     client.record_result(result);
     String::new()
 }

@@ -26,6 +26,8 @@ pub struct Reply {
     pub waited: Duration,
     /// Whether the workbench plays the steps that follow.
     pub plays: bool,
+    /// Whether a watch is still running, which [`Input::Interrupt`](super::Input::Interrupt) ends.
+    pub is_watching: bool,
     /// Whether the clock must reach `waited` even if nothing happens until then.
     pub(super) ends_with_wait: bool,
     pub(super) broken_image: Option<ImageChange>,
@@ -44,6 +46,9 @@ pub struct LogEntry {
     pub notes: Vec<String>,
     pub failed: bool,
     pub(super) offers: Vec<Offer>,
+    /// The command of the running watch that has printed the text. Such an entry has no command of its own.
+    #[serde(skip)]
+    pub watch: Option<String>,
 }
 
 /// A button below the result of a command.
@@ -72,7 +77,7 @@ impl LogEntry {
             text: outcome.output.clone(),
             notes: outcome.notes.clone(),
             failed: outcome.failed,
-            offers: Vec::new(),
+            ..LogEntry::default()
         }
     }
 
@@ -122,7 +127,7 @@ impl Reply {
 
     pub(super) fn add_note(&mut self, note: &str) {
         self.outcome.notes.push(note.to_owned());
-        if let Some(entry) = self.entries.last_mut() {
+        if let Some(entry) = self.entries.iter_mut().rfind(|entry| entry.watch.is_none()) {
             entry.notes.push(note.to_owned());
         }
     }

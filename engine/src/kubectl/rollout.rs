@@ -11,7 +11,7 @@ use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_formats::scenario::revision_to_restore;
 use serde_json::json;
 
-const CHANGE_CAUSE: &str = "kubernetes.io/change-cause";
+pub(super) const CHANGE_CAUSE: &str = "kubernetes.io/change-cause";
 
 /// Runs `subcommand` for each selected object.
 pub(super) fn run(

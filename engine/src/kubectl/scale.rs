@@ -55,7 +55,10 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
         }
         match object.facts {
             Facts::Deployment(_) | Facts::ReplicaSet(_) => {
-                client.send("scale", object, json!({ "replicas": replicas }))?
+                client.send("scale", object, json!({ "replicas": replicas }))?;
+                if client.change_cause.is_some() {
+                    client.patch(object, "merge", json!({}))?;
+                }
             }
             _ => drop(client.patch(object, "merge", json!({ "spec": { "replicas": replicas } }))?),
         }

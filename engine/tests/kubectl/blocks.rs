@@ -65,7 +65,7 @@ fn other_syntax_refuses_the_whole_block_with_its_line() {
     for (line, cause) in [
         ("get cm || true", "\"||\""),
         ("get cm 2>&1", "\"2>&\""),
-        ("get cm >> a", "\">>\""),
+        ("get cm >| a", "\">|\""),
         ("apply -f - < a", "\"<\""),
         ("cat <<< a", "\"<<<\""),
         ("get cm &", "background"),
@@ -229,5 +229,27 @@ fn tables_count_the_keys_of_config_maps_and_secrets() {
                 .starts_with(row),
             "{output}"
         );
+    }
+}
+
+#[test]
+fn prompts_and_code_fences_are_not_part_of_a_block() {
+    for block in [
+        "% echo a\na\n% echo b",
+        "me@box:~$ echo a\na\nme@box:~/app$ echo b",
+        "[me@box app]$ echo a\n[root@box ~]# echo b",
+        "# Two commands\nme@box app % echo a\nme@box app % echo b",
+        "```sh\necho a\n```\n\n```\necho b\n```",
+        "```console\n$ echo a\n$ cat <<EOF\nb\n```",
+        // This prompt is inside a container.
+        "$ echo a\nroot@web:/# echo c\n$ echo b",
+    ] {
+        assert_eq!(Shell::new().run(block).output, "a\nb", "{block}");
+    }
+    for (block, output) in [
+        ("echo me@box:~$ a", "me@box:~$ a"),
+        ("cat <<'EOF'\n% a\n```\nEOF", "% a\n```"),
+    ] {
+        assert_eq!(Shell::new().run(block).output, output);
     }
 }

@@ -60,7 +60,7 @@ kubectl_image_offer = Make { $image } fail
 kubectl_image_fails = The image { $image } cannot be pulled, from the moment at which you set it. The output above is outdated. Your later changes are kept, even those that waited for the rollout.
 kubectl_image_change_gone = That change of the image is no longer part of the run. Set the image again.
 shell_refused = Nothing was run, because of line { $line }. { $cause }
-shell_unsupported_syntax = The shell syntax "{ $text }" is not supported here. You can use quotes, variables, $(…), pipes, ;, &&, > FILE and here-documents. To keep it as text, put it in single quotes, or write <<'EOF'.
+shell_unsupported_syntax = The shell syntax "{ $text }" is not supported here. You can use quotes, variables, $(…), pipes, ;, &&, > FILE, >> FILE and here-documents. To keep it as text, put it in single quotes, or write <<'EOF'.
 shell_background = A command cannot run in the background here. Remove the &. To delete without waiting, add --wait=false.
 shell_loop = Loops are not supported here. Write one line for each object, select several with -l, or use kubectl wait.
 shell_placeholder = Replace the placeholder { $text } with a value from your cluster.
@@ -76,6 +76,13 @@ shell_rest_not_run = The remaining commands, from line { $line } on, were not ru
 shell_unset_variable = The variable { $name } is not set, so the command was not run. Set it with { $name }=VALUE. To keep it as text, put it in single quotes, or write <<'EOF'.
 shell_substitution_failed = The command was not run, because its $(…) gave no value. To keep $(…) as text, put it in single quotes, or write <<'EOF'.
 shell_time_passed = This took { $time } of simulated time.
+shell_watch_continues = The watch keeps running, as in a second terminal, and prints what your next commands change. Press Ctrl+C to stop it.
+shell_watch_full = The watch was stopped, because it printed too many rows. Narrow it with -l or a name.
+shell_watches_stopped =
+    { $count ->
+        [one] The watch was stopped.
+       *[other] All { $count } watches were stopped.
+    }
 shell_paste_url = The prompt downloads nothing. Paste the content of { $name } here, and it is remembered under that address.
 shell_paste_file = There is no file { $name } yet. Paste its content here. You can change it later with vi { $name }.
 shell_figure_file = A figure downloads nothing. Save the file in the figure's folder, name it without a variable, and build the figure with the CLI or a site generator. Otherwise, use -f - with a here-document.

@@ -60,7 +60,7 @@ kubectl_image_offer = 让 { $image } 拉取失败
 kubectl_image_fails = 从你设置镜像 { $image } 的那一刻起，它就无法拉取。上面的输出已过时。你之后所做的更改都会保留，包括那些等待滚动更新完成的更改。
 kubectl_image_change_gone = 那次镜像更改已不在本次运行中。请重新设置镜像。
 shell_refused = 由于第 { $line } 行的问题，没有运行任何命令。{ $cause }
-shell_unsupported_syntax = 这里不支持 shell 语法“{ $text }”。可以使用引号、变量、$(…)、管道、;、&&、> FILE 和 here-document。若要把它当作文本，请加上单引号，或写成 <<'EOF'。
+shell_unsupported_syntax = 这里不支持 shell 语法“{ $text }”。可以使用引号、变量、$(…)、管道、;、&&、> FILE、>> FILE 和 here-document。若要把它当作文本，请加上单引号，或写成 <<'EOF'。
 shell_background = 这里的命令不能在后台运行。请去掉 &。若要删除而不等待，请加上 --wait=false。
 shell_loop = 这里不支持循环。请为每个对象各写一行，用 -l 选择多个对象，或使用 kubectl wait。
 shell_placeholder = 请把占位符 { $text } 替换为集群中的实际值。
@@ -76,6 +76,9 @@ shell_rest_not_run = 从第 { $line } 行起的其余命令没有运行。
 shell_unset_variable = 变量 { $name } 未设置，因此没有运行该命令。请用 { $name }=VALUE 设置它。若要把它当作文本，请加上单引号，或写成 <<'EOF'。
 shell_substitution_failed = 命令中的 $(…) 没有得到值，因此没有运行该命令。若要把 $(…) 当作文本，请加上单引号，或写成 <<'EOF'。
 shell_time_passed = 这用了 { $time } 的模拟时间。
+shell_watch_continues = 监视会像在第二个终端中一样继续运行，并输出后续命令带来的变化。按 Ctrl+C 可停止监视。
+shell_watch_full = 监视输出的行数过多，已被停止。请用 -l 或名称缩小范围。
+shell_watches_stopped = 已停止 { $count } 个监视。
 shell_paste_url = 命令行不会下载任何内容。请在此粘贴 { $name } 的内容，它会以该地址保存。
 shell_paste_file = 还没有文件 { $name }。请在此粘贴它的内容。之后可以用 vi { $name } 修改。
 shell_figure_file = 图示不会下载任何内容。请把文件保存在图示所在的文件夹中，不用变量直接写出文件名，并用 CLI 或站点生成器构建图示。也可以使用 -f - 和 here-document。

@@ -2,7 +2,7 @@
 
 use crate::store::use_stores;
 use js_sys::{Array, Function, Promise, Reflect};
-use kubeloupe_engine::kubectl::{Completion, Reply};
+use kubeloupe_engine::kubectl::{Completion, LogEntry, Reply};
 use serde_json::{Value, json};
 use std::cell::RefCell;
 use wasm_bindgen::prelude::*;
@@ -100,7 +100,19 @@ pub fn Prompt(props: &Props) -> Html {
 }
 
 fn run(props: &Props, line: String) -> Value {
-    let describe = |reply: Reply| json!({ "entries": reply.entries, "editor": reply.editor, "hasChanged": !reply.requests.is_empty() });
+    let describe_entry = |entry: &LogEntry| {
+        let mut fields = json!(entry);
+        fields["watch"] = json!(entry.watch);
+        fields
+    };
+    let describe = |reply: Reply| {
+        json!({
+            "entries": Vec::from_iter(reply.entries.iter().map(describe_entry)),
+            "editor": reply.editor,
+            "hasChanged": !reply.requests.is_empty(),
+            "isWatching": reply.is_watching,
+        })
+    };
     props.run.emit(line).map(describe).into()
 }
 

@@ -18,7 +18,7 @@ use serde_json::Value;
 const MAX_DESCRIBED_OBJECTS: usize = 50;
 
 pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
-    if args.positionals.is_empty() {
+    if args.positionals.is_empty() && args.string_flag("filename").is_none() {
         return usage_error(
             "You must specify the type of resource to describe. Use \"kubectl api-resources\" for a complete list of supported resources.",
         );
@@ -39,7 +39,7 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
     let descriptions = Vec::from_iter(objects.iter().map(|object| describe(client, object, &events)));
     client.print(descriptions.join(if is_prefix_match { "\n\n" } else { "\n\n\n" }));
     let lang = client.context.lang;
-    client.add_note(match objects.iter().all(|object| is_whole(client, object)) {
+    client.add_routine_note(match objects.iter().all(|object| is_whole(client, object)) {
         true => tr!(lang, kubectl_description_incomplete),
         false => tr!(lang, kubectl_only_simulated_fields),
     });

@@ -6,7 +6,7 @@ use super::{Question, Shell, rest_note};
 use crate::kubectl::client::Client;
 use crate::kubectl::{Context, Editor, Environment, LogEntry, Pace, Reply, Venue, images, programs};
 use crate::text::format_duration;
-use kubeloupe_core::object::Duration;
+use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_formats::manifest::review::Remark;
 use std::mem::take;
 
@@ -23,17 +23,20 @@ pub(super) struct Execution<'s, 'a> {
     pub(super) context: Context<'a>,
     environment: Environment<'a>,
     /// Whether the input was pasted, or has several commands.
-    is_pasted: bool,
-    rehearsal: Rehearsal<'a>,
+    pub(super) is_pasted: bool,
+    pub(super) rehearsal: Rehearsal<'a>,
+    /// The time at which the input starts.
+    pub(super) start: Time,
     /// The time that passes before the next command.
-    pause: Option<Pause>,
+    pub(super) pause: Option<Pause>,
     /// The output of the current statement.
-    entry: LogEntry,
+    pub(super) entry: LogEntry,
     /// The text that the last command has read, and the line of its error.
     last_input: (Option<String>, Option<u32>),
-
     /// Whether a command has waited since the last change.
-    has_waited: bool,
+    pub(super) has_waited: bool,
+    /// Whether a watch has been started since the last change.
+    pub(super) has_followed_watch: bool,
     command_count: usize,
     remarks: Vec<Remark>,
 }
@@ -51,11 +54,12 @@ impl<'s, 'a> Execution<'s, 'a> {
             environment,
             is_pasted,
             rehearsal: Rehearsal::new(context, environment),
+            start: context.world.now(),
             pause: None,
             entry: LogEntry::default(),
             last_input: (None, None),
-
             has_waited: false,
+            has_followed_watch: false,
             command_count: 0,
             remarks: Vec::new(),
         }
@@ -65,8 +69,8 @@ impl<'s, 'a> Execution<'s, 'a> {
     pub(super) fn run(mut self, statements: &[Statement], mut answer: Option<(Option<&str>, &str)>) -> Reply {
         let (mut entries, mut editor) = (Vec::<LogEntry>::new(), None);
         let (lang, venue) = (self.context.lang, self.environment.venue);
-        if self.is_pasted {
-            self.finish_previous_block(&statements[0]);
+        if venue == Venue::Workbench {
+            self.resume_clock(&statements[0]);
         }
         for (index, statement) in statements.iter().enumerate() {
             if index > 0 && statement.separator == Separator::And && self.shell.has_failed {
@@ -76,8 +80,12 @@ impl<'s, 'a> Execution<'s, 'a> {
             self.environment.blocks = self.environment.pace == Pace::UntilQuiet
                 && self.is_pasted
                 && (venue == Venue::Workbench || !is_last);
-            let result = (self.pass_pause(statement, statement.separator))
-                .and_then(|()| self.run_or_ask(statement, answer.take(), statements.len() == 1));
+            let paused = self.pass_pause(statement, statement.separator);
+            if statement.separator == Separator::Line {
+                entries.extend(self.watch_entries());
+            }
+            let result =
+                paused.and_then(|()| self.run_or_ask(statement, answer.take(), statements.len() == 1));
             let mut entry = LogEntry {
                 command: statement.source.clone(),
                 ..take(&mut self.entry)
@@ -112,68 +120,54 @@ impl<'s, 'a> Execution<'s, 'a> {
                 break;
             }
         }
-        self.finish(Reply {
-            editor,
-            ..Reply::of_entries(entries)
-        })
-    }
-
-    fn finish(self, mut reply: Reply) -> Reply {
-        let (lang, is_workbench) = (self.context.lang, self.environment.venue == Venue::Workbench);
-        reply.waited = match self.pause {
-            // The workbench plays the effects of the last change.
-            Some(pause) if is_workbench && pause.has_changed => {
-                self.shell.pause = self.pause.filter(|_| self.is_pasted);
-                self.rehearsal.elapsed()
-            }
-            Some(pause) => pause.end - self.context.world.now(),
-            None => self.rehearsal.elapsed(),
+        let end = match venue {
+            Venue::Workbench => self.stop_clock(&mut entries, editor.is_some()),
+            _ => self.pause.map_or(self.rehearsal.world().now(), |pause| pause.end),
         };
-        if is_workbench && reply.waited >= SECOND && reply.editor.is_none() {
-            let time = format_duration(lang, Duration(reply.waited.0 - reply.waited.0 % SECOND.0));
-            reply.add_note(&tr!(lang, shell_time_passed, time = time));
+        let mut reply = Reply {
+            editor,
+            waited: end - self.context.world.now(),
+            ends_with_wait: self.has_waited,
+            ..Reply::of_entries(entries)
+        };
+        if venue == Venue::Workbench {
+            self.report_time(&mut reply, end, &statements[0]);
         }
         // A library user gets the exit code of the last command, whereas a lesson must have no failure at all.
-        reply.outcome.failed &= self.shell.has_failed || self.environment.venue != Venue::Library;
+        reply.outcome.failed &= self.shell.has_failed || venue != Venue::Library;
         let requests = self.rehearsal.requests;
         reply.outcome.actions = requests
             .iter()
             .flat_map(|(_, requests)| requests.clone())
             .collect();
         Reply {
-            plays: self.is_pasted && !requests.is_empty() && self.shell.pause.is_some(),
-            ends_with_wait: self.has_waited,
             requests,
             remarks: self.remarks,
             ..reply
         }
     }
 
-    /// Lets the controllers finish what the previous pasted block has caused, unless they already have.
-    fn finish_previous_block(&mut self, first: &Statement) {
-        let unchanged = self.rehearsal.clone();
-        self.pause = self
-            .shell
-            .pause
-            .take()
-            .filter(|pause| pause.includes(self.context.world.now()));
-        if self.pass_pause(first, Separator::Line).is_err() || self.rehearsal.last_write.is_none() {
-            self.rehearsal = unchanged;
-        }
-    }
-
     /// Lets the time pass that precedes a statement. Before `sleep`, that is only the time until the last command returns.
-    fn pass_pause(&mut self, next: &Statement, separator: Separator) -> Result<(), Interruption> {
-        let (Some(pause), rehearsal) = (self.pause.take(), &mut self.rehearsal) else {
-            return Ok(());
-        };
-        let result = match (self.environment.pace, separator) {
-            (Pace::Stopped, _) => rehearsal.send(),
-            _ if !pause.has_changed || next.starts_with("sleep") => rehearsal.advance_to(pause.end),
-            (Pace::UntilQuiet, Separator::Line) => rehearsal
+    /// In the workbench, the same holds for a command that waits, and the controllers get their time after it.
+    pub(super) fn pass_pause(&mut self, next: &Statement, separator: Separator) -> Result<(), Interruption> {
+        let is_workbench = self.environment.venue == Venue::Workbench;
+        let (pause, rehearsal) = (self.pause.take(), &mut self.rehearsal);
+        let waits = is_workbench && next.waits();
+        let result = match (pause, self.environment.pace, separator) {
+            (None, ..) => Some(()),
+            (_, Pace::Stopped, _) => rehearsal.send(),
+            (Some(pause), ..) if waits || !pause.has_changed || next.starts_with("sleep") => {
+                self.pause = Some(pause).filter(|_| waits && pause.has_changed);
+                rehearsal.advance_to(pause.end)
+            }
+            (Some(pause), Pace::UntilQuiet, Separator::Line) => rehearsal
                 .advance_to(pause.end)
                 .and_then(|()| rehearsal.advance_until_quiet()),
-            _ => rehearsal.advance_to(pause.end + SECOND),
+            (Some(pause), ..) => rehearsal.advance_to(pause.end + SECOND),
+        };
+        let result = match is_workbench && !waits && !next.starts_with("sleep") {
+            true => result.and_then(|()| rehearsal.leave_first_instant()),
+            false => result,
         };
         result.ok_or_else(|| Interruption::Stop(tr!(self.context.lang, shell_too_many_steps).into()))
     }
@@ -269,30 +263,44 @@ impl<'s, 'a> Execution<'s, 'a> {
             .transpose()?;
         self.pass_pause(statement, Separator::Semicolon)?;
 
-        let moves_clock = match self.environment.venue {
-            Venue::Library => false,
-            Venue::Workbench => self.is_pasted || statement.starts_with("sleep"),
-            Venue::Challenge | Venue::Figure => true,
-        };
+        let venue = self.environment.venue;
+        let only_waits = venue == Venue::Workbench && stages.len() == 1 && statement.waits();
+        let past = only_waits.then(|| self.look_back()).flatten();
+        let rehearsal = past.as_ref().unwrap_or(&self.rehearsal);
         let (shown, namespace) = (
-            self.rehearsal.world().with_system_namespaces(),
+            rehearsal.world().with_system_namespaces(),
             self.shell.namespace().map(str::to_owned),
         );
         let mut client = Client::new(Context {
-            world: shown.as_ref().unwrap_or(self.rehearsal.world()),
+            world: shown.as_ref().unwrap_or(rehearsal.world()),
             namespace: namespace.as_deref().unwrap_or(self.context.namespace),
             ..self.context
         });
         client.environment = Environment {
-            done_actions: Some(self.rehearsal.stepper.done_actions()),
+            scenario: self.environment.scenario.filter(|_| past.is_none()),
+            done_actions: Some(rehearsal.stepper.done_actions()),
             ..self.environment
         };
         (client.stdin, client.files) = (input.clone(), self.shell.files.clone());
         client.contexts = self.shell.contexts.clone();
-        let output = programs::run_pipeline(&mut client, &stages, file.as_deref(), captured.is_some());
-        if client.waited > Duration::ZERO && !moves_clock {
-            client.waited = Duration::ZERO;
-            client.add_note(tr!(lang, kubectl_clock_not_advanced));
+        client.shown_notes = self.shell.shown_notes.clone();
+        let (file, is_captured) = (file.as_deref(), captured.is_some());
+        let output = programs::run_pipeline(&mut client, &stages, file, statement.appends, is_captured);
+        match venue {
+            Venue::Library if client.waited > Duration::ZERO => {
+                client.waited = Duration::ZERO;
+                client.add_note(tr!(lang, kubectl_clock_not_advanced));
+            }
+            Venue::Workbench if client.watch.is_some() => {
+                client.add_routine_note(tr!(lang, shell_watch_continues));
+            }
+            Venue::Workbench
+                if client.waited >= SECOND && !statement.starts_with("sleep") && !statement.is_watch() =>
+            {
+                let time = format_duration(lang, Duration(client.waited.0 - client.waited.0 % SECOND.0));
+                client.add_note(&tr!(lang, shell_time_passed, time = time));
+            }
+            _ => {}
         }
         let outcome = client.finish();
         self.shell.has_failed = client.has_failed();
@@ -307,6 +315,7 @@ impl<'s, 'a> Execution<'s, 'a> {
         self.remarks.append(&mut client.remarks);
         self.shell.files = take(&mut client.files);
         self.shell.contexts = take(&mut client.contexts);
+        self.shell.shown_notes = take(&mut client.shown_notes);
         images::offer(
             take(&mut client.image_changes),
             &outcome,
@@ -315,25 +324,27 @@ impl<'s, 'a> Execution<'s, 'a> {
             lang,
         );
 
-        let (start, waited, has_changed) = (
-            client.context.world.now(),
-            client.waited,
-            !outcome.actions.is_empty(),
-        );
-        if has_changed || waited > Duration::ZERO {
-            (self.pause, self.has_waited) = (
-                Some(Pause {
-                    start,
-                    end: start + waited,
-                    has_changed,
-                }),
-                !has_changed,
-            );
+        let (start, has_changed) = (client.context.world.now(), !outcome.actions.is_empty());
+        let (mut end, watch) = (start + client.waited, client.watch.take());
+        if let Some(mut watch) = watch {
+            watch.command = stages.last().map(|words| words.join(" ")).unwrap_or_default();
+            end = self.start_watch(watch, past);
+        }
+        if has_changed || end > start || !self.shell.has_failed {
+            self.shell.clock.last_change = None;
+        }
+        if has_changed || end > start {
+            let is_busy = self.pause.is_some_and(|pause| pause.has_changed);
+            self.pause = Some(Pause {
+                start,
+                end,
+                has_changed: has_changed || is_busy,
+            });
+            self.has_waited = !has_changed;
         }
         if has_changed {
-            self.rehearsal
-                .requests
-                .push((self.rehearsal.elapsed(), outcome.actions));
+            self.rehearsal.add_requests(outcome.actions);
+            self.has_followed_watch = false;
         }
         Ok(())
     }

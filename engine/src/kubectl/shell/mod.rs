@@ -2,9 +2,11 @@
 
 mod execution;
 mod expansion;
+mod prompts;
 mod punctuation;
 mod rehearsal;
 mod syntax;
+mod timing;
 mod words;
 
 pub(super) use syntax::{MAX_LINE_BYTES, MAX_TEXT_BYTES};
@@ -13,12 +15,13 @@ use super::args::Args;
 use super::config::Contexts;
 use super::files::Files;
 use super::images::ImageChange;
+use super::watch::Watch;
 use super::{Context, Environment, LogEntry, Reply};
 use execution::Execution;
 use kubeloupe_formats::text::Lang;
-use rehearsal::Pause;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use syntax::{Mode, Statement};
+use timing::Clock;
 use words::{Content, Word};
 
 /// What a prompt remembers between its inputs.
@@ -31,8 +34,11 @@ pub struct Shell {
     has_failed: bool,
     variables: BTreeMap<String, String>,
     question: Option<Question>,
-    /// The time that the controllers get before the next pasted block.
-    pause: Option<Pause>,
+    clock: Clock,
+    /// The watches that go on printing during later inputs, as in other terminals.
+    watches: Vec<Watch>,
+    /// The routine notes that have been shown.
+    shown_notes: BTreeSet<&'static str>,
     image_changes: Vec<ImageChange>,
 }
 
@@ -60,6 +66,8 @@ pub enum Input<'a> {
     Cancelled,
     /// The button with this id was pressed.
     Offer(usize),
+    /// Ends the running watches, like Ctrl+C.
+    Interrupt,
 }
 
 impl<'a> Input<'a> {
@@ -69,6 +77,7 @@ impl<'a> Input<'a> {
             Some(("\0pasted", text)) => Input::Pasted(text),
             Some(("\0saved", text)) => Input::Saved(text),
             Some(("\0cancelled", _)) => Input::Cancelled,
+            Some(("\0interrupt", _)) => Input::Interrupt,
             Some(("\0offer", id)) if let Ok(id) = id.parse() => Input::Offer(id),
             _ => Input::Typed(text),
         }
@@ -81,13 +90,15 @@ impl Shell {
         self.contexts.namespace()
     }
 
-    /// Makes the next input start at the world that it is given. The workbench calls this when the user moves back in
-    /// time, undoes a change or starts over.
-    pub fn forget_clock(&mut self) {
-        self.pause = None;
+    pub fn run(&mut self, context: Context<'_>, environment: Environment<'_>, input: Input<'_>) -> Reply {
+        let reply = self.answer(context, environment, input);
+        Reply {
+            is_watching: !self.watches.is_empty(),
+            ..reply
+        }
     }
 
-    pub fn run(&mut self, context: Context<'_>, environment: Environment<'_>, input: Input<'_>) -> Reply {
+    fn answer(&mut self, context: Context<'_>, environment: Environment<'_>, input: Input<'_>) -> Reply {
         let lang = context.lang;
         match (input, self.question.take()) {
             (Input::Typed(text) | Input::Pasted(text), _) => match syntax::parse(text, Mode::Block) {
@@ -126,7 +137,15 @@ impl Shell {
                 entry.notes.extend(rest_note(&statements[1..], lang));
                 Reply::of_entries(vec![entry])
             }
-            (Input::Offer(id), _) if let Some(change) = self.image_changes.get(id) => change.reply(context),
+            (Input::Offer(id), _) if let Some(change) = self.image_changes.get(id) => {
+                // The run changes from that image on.
+                self.clock.last_change = None;
+                change.reply(context)
+            }
+            (Input::Interrupt, _) if !self.watches.is_empty() => {
+                let count = std::mem::take(&mut self.watches).len();
+                Reply::note("", &tr!(lang, shell_watches_stopped, count = count), false)
+            }
             _ => Reply::default(),
         }
     }

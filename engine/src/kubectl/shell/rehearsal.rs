@@ -1,6 +1,7 @@
 //! A copy of the world that receives the requests of a block, and in which time passes between its commands.
 
 use crate::kubectl::clock::Stepper;
+use crate::kubectl::watch::Watch;
 use crate::kubectl::{Context, Environment};
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_core::sim::{Action, Agent, Effect, Fault, World};
@@ -8,7 +9,7 @@ use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::scenario::read_action;
 use serde_json::Value;
-use std::rc::Rc;
+use std::sync::Arc;
 
 pub(super) const SECOND: Duration = Duration::from_secs(1);
 /// The controllers have finished if they write nothing for this long, and no Pod is stopping.
@@ -16,6 +17,9 @@ const QUIET_TIME: Duration = Duration::from_secs(4);
 /// The volume binder can leave a claim for its next resync.
 const BINDING_TIME: Duration = Duration::from_secs(15);
 const MAX_PAUSE: Duration = Duration::from_secs(120);
+/// A watch returns to the prompt once it has printed nothing for this long. A Pod can take half of that to stop.
+const WATCH_IDLE_TIME: Duration = Duration::from_secs(60);
+const MAX_WATCH_TIME: Duration = Duration::from_secs(180);
 /// The most steps between all commands of a block.
 const MAX_STEPS: u32 = 100_000;
 
@@ -40,7 +44,7 @@ pub(super) struct Rehearsal<'a> {
     context: Context<'a>,
     pub(super) stepper: Stepper<'a>,
     /// `None` until it differs from the context's world.
-    world: Option<Rc<World>>,
+    world: Option<Arc<World>>,
     /// The requests of each command, with the time since the start.
     pub(super) requests: Vec<(Duration, Vec<Value>)>,
     /// The number of `requests` that `world` has received.
@@ -48,6 +52,10 @@ pub(super) struct Rehearsal<'a> {
     step_count: u32,
     /// The time of the controllers' last write, other than a heartbeat.
     pub(super) last_write: Option<Time>,
+    /// Whether all steps at the current time have been taken.
+    pub(super) is_settled: bool,
+    /// They observe each change of the world.
+    pub(super) watches: Vec<Watch>,
 }
 
 impl<'a> Rehearsal<'a> {
@@ -60,6 +68,73 @@ impl<'a> Rehearsal<'a> {
             sent_count: 0,
             step_count: 0,
             last_write: None,
+            is_settled: false,
+            watches: Vec::new(),
+        }
+    }
+
+    /// Starts at an earlier world. It takes no actions of a scenario, whose names that world may lack.
+    pub(super) fn of_earlier(context: Context<'a>, world: Arc<World>) -> Self {
+        Rehearsal {
+            world: Some(world),
+            ..Rehearsal::new(context, Environment::default())
+        }
+    }
+
+    /// The world after all requests.
+    pub(super) fn snapshot(&self) -> Option<Arc<World>> {
+        let mut copy = self.clone();
+        copy.watches.clear();
+        copy.send()?;
+        copy.world
+    }
+
+    pub(super) fn add_requests(&mut self, requests: Vec<Value>) {
+        self.requests.push((self.elapsed(), requests));
+        self.is_settled = false;
+    }
+
+    pub(super) fn observe(&mut self) {
+        let world = self.world.as_deref().unwrap_or(self.context.world);
+        for watch in &mut self.watches {
+            watch.observe(Context {
+                world,
+                ..self.context
+            });
+        }
+    }
+
+    /// Moves to where an earlier input ended, unless the world is already past that.
+    pub(super) fn catch_up(&mut self, time: Time, is_settled: bool) {
+        let now = self.world().now();
+        if now < time || now == time && (is_settled || self.stepper.has_due_action(time)) {
+            // The next command reports it if the simulation cannot continue.
+            _ = self.advance_to(time);
+            self.last_write = None;
+        }
+    }
+
+    /// Lets a second pass if steps have been taken without any time passing. A request without a delay would be placed
+    /// before those steps.
+    pub(super) fn leave_first_instant(&mut self) -> Option<()> {
+        match self.step_count > 0 && self.elapsed() == Duration::ZERO {
+            true => self.advance_to(self.world().now() + SECOND),
+            false => Some(()),
+        }
+    }
+
+    /// Advances to the last row that the watches print before they are idle.
+    pub(super) fn follow_watches(&mut self) {
+        let row_count = |rehearsal: &Self| rehearsal.watches.iter().map(Watch::row_count).sum::<usize>();
+        let (start, mut ahead) = (self.world().now(), self.clone());
+        while ahead.world().now() < (self.world().now() + WATCH_IDLE_TIME).min(start + MAX_WATCH_TIME)
+            && ahead
+                .advance_to(ahead.world().now().truncate_to_seconds() + SECOND)
+                .is_some()
+        {
+            if row_count(&ahead) > row_count(self) {
+                *self = ahead.clone();
+            }
         }
     }
 
@@ -68,7 +143,7 @@ impl<'a> Rehearsal<'a> {
     }
 
     fn world_mut(&mut self) -> &mut World {
-        Rc::make_mut(
+        Arc::make_mut(
             self.world
                 .get_or_insert_with(|| self.context.world.clone().into()),
         )
@@ -91,6 +166,7 @@ impl<'a> Rehearsal<'a> {
             };
             let action = read_action(source, world, epoch, Limits::default()).ok()?;
             world.apply_silently(&action).ok()?;
+            self.observe();
         }
         self.sent_count = self.requests.len();
         Some(())
@@ -99,7 +175,7 @@ impl<'a> Rehearsal<'a> {
     /// Takes all steps up to a time.
     pub(super) fn advance_to(&mut self, time: Time) -> Option<()> {
         self.send()?;
-        let time = time.max(self.world().now());
+        let (time, first_step) = (time.max(self.world().now()), self.step_count);
         loop {
             let world = self.world.as_deref().unwrap_or(self.context.world);
             // As in a run in which an action is ahead, idle nodes keep sending heartbeats.
@@ -128,6 +204,7 @@ impl<'a> Rehearsal<'a> {
                 .any(|effect| matches!(effect, Effect::Written { after, .. } if !is_heartbeat(after.kind)))
             {
                 self.last_write = Some(self.world().now());
+                self.observe();
             }
         }
         if self.world().now() < time {
@@ -135,6 +212,11 @@ impl<'a> Rehearsal<'a> {
                 .apply_silently(&Action::Fault(Fault::Sleep(time)))
                 .ok()?;
         }
+        // A controller can record an Event without writing anything.
+        if self.step_count > first_step {
+            self.observe();
+        }
+        self.is_settled = true;
         Some(())
     }
 

@@ -3,6 +3,7 @@
 //! `brush-parser` finds the words and operators of a line. Here-documents are collected here, because its tokenizer
 //! misplaces a `${…}` or `$(…)` that follows `<<EOF` on the same line.
 
+use super::prompts::{self, Prompts};
 use super::punctuation::with_plain_punctuation;
 use super::words::{Word, options};
 use crate::kubectl::args::{Args, Verb};
@@ -50,6 +51,8 @@ pub(super) struct Statement {
     pub(super) input: Option<Word>,
     /// The file that the last command writes.
     pub(super) output: Option<Word>,
+    /// Whether it writes with `>>`.
+    pub(super) appends: bool,
 }
 
 /// What precedes a statement.
@@ -125,10 +128,26 @@ impl Statement {
         (is_alone && words.iter().all(|word| word.assigned_name().is_some())).then_some(words)
     }
 
+    fn first_args(&self) -> Option<Args> {
+        Args::from_words(&self.literal_stages().next()?, Lang::En).ok()
+    }
+
+    /// Whether it starts with `get --watch` or `events --watch`.
+    pub(super) fn is_watch(&self) -> bool {
+        self.first_args()
+            .is_some_and(|args| args.verb != Verb::Status && args.is_enabled("watch"))
+    }
+
+    /// Whether it starts with a command that waits for the controllers.
+    pub(super) fn waits(&self) -> bool {
+        self.first_args()
+            .is_some_and(|args| matches!(args.verb, Verb::Status | Verb::Wait) || args.is_enabled("watch"))
+    }
+
     fn waits_for_text(&self) -> bool {
         let words = self.literal_stages().next().unwrap_or_default();
         let reads = |args: Args| args.verb == Verb::Edit || args.string_flag("filename") == Some("-");
-        self.input.is_none() && (words == ["cat"] || Args::from_words(&words, Lang::En).is_ok_and(reads))
+        self.input.is_none() && (words == ["cat"] || self.first_args().is_some_and(reads))
     }
 }
 
@@ -139,16 +158,19 @@ pub(super) fn parse(text: &str, mode: Mode) -> Result<Block, SyntaxError> {
             refusal: Refusal::LongText,
         });
     }
-    let lines = Vec::from_iter(
+    let mut lines = Vec::from_iter(
         text.split('\n')
             .map(|line| line.strip_suffix('\r').unwrap_or(line)),
     );
-    // A here-document can have lines that look like prompts.
-    let first = lines
-        .iter()
-        .find(|line| after_prompt(line).is_some() || line.contains("<<"));
+    let prompts = match mode {
+        Mode::Substitution => Prompts::None,
+        _ => {
+            prompts::remove_closing_fence(&mut lines);
+            Prompts::of(&lines)
+        }
+    };
     let mut parser = Parser {
-        has_prompts: mode != Mode::Substitution && first.is_some_and(|line| after_prompt(line).is_some()),
+        prompts,
         lines,
         mode,
         next: 0,
@@ -164,12 +186,6 @@ pub(super) fn parse(text: &str, mode: Mode) -> Result<Block, SyntaxError> {
             refusal,
         }),
     }
-}
-
-fn after_prompt(line: &str) -> Option<&str> {
-    line.trim_start()
-        .strip_prefix('$')?
-        .strip_prefix([' ', '\t', '\u{a0}'])
 }
 
 /// The first word of a line, if the line starts like `NAME`, `kind:`, `pod/web` or `pod "web" deleted`.
@@ -199,7 +215,7 @@ fn is_blank(line: &str) -> bool {
 struct Parser<'a> {
     lines: Vec<&'a str>,
     mode: Mode,
-    has_prompts: bool,
+    prompts: Prompts,
     /// The index of the first line that has not been read.
     next: usize,
     /// The number of the line for an error.
@@ -211,13 +227,17 @@ struct Parser<'a> {
 }
 
 impl<'a> Parser<'a> {
+    fn has_prompts(&self) -> bool {
+        self.prompts != Prompts::None
+    }
+
     fn read_lines(&mut self) -> Result<(), Refusal> {
         while let Some(&line) = self.lines.get(self.next) {
             self.next += 1;
-            match after_prompt(line) {
-                Some(command) if self.has_prompts => self.read_list(command)?,
-                _ if is_blank(line) => {}
-                _ if self.has_prompts => self.block.skipped_lines += 1,
+            match self.prompts.command(line) {
+                Some(command) => self.read_list(command)?,
+                _ if is_blank(line) || prompts::is_fence(line) => {}
+                _ if self.has_prompts() => self.block.skipped_lines += 1,
                 _ if let Some(word) = output_word(line)
                     .filter(|_| self.mode != Mode::Substitution && !self.block.statements.is_empty()) =>
                 {
@@ -267,8 +287,8 @@ impl<'a> Parser<'a> {
     /// As in a terminal, a command that waits for a text gets the rest of the input, unless that has further commands.
     fn read_following_text(&mut self) -> Result<(), Refusal> {
         let rest = &self.lines[self.next..];
-        if let [statement] = &mut self.block.statements[..]
-            && !(self.has_prompts || rest.is_empty())
+        if !(self.has_prompts() || rest.is_empty())
+            && let [statement] = &mut self.block.statements[..]
             && statement.waits_for_text()
             && !rest.iter().find(|line| !is_blank(line)).is_some_and(is_command)
         {
@@ -285,7 +305,7 @@ impl<'a> Parser<'a> {
         self.next += 1;
         Ok(line
             .strip_prefix("> ")
-            .filter(|rest| self.has_prompts || rest.trim_start().starts_with('-'))
+            .filter(|rest| self.has_prompts() || rest.trim_start().starts_with('-'))
             .unwrap_or(line))
     }
 
@@ -364,7 +384,8 @@ impl<'a> Parser<'a> {
                         Separator::And
                     };
                 }
-                (_, ">", [Token::Word(name, _), rest @ ..]) if self.statement.output.is_none() => {
+                (_, ">" | ">>", [Token::Word(name, _), rest @ ..]) if self.statement.output.is_none() => {
+                    self.statement.appends = text == ">>";
                     (self.statement.output, tokens) = (Some(parse(name)?), rest);
                 }
                 (_, "<", [Token::Word(word, _), rest @ ..]) if word.starts_with(DOCUMENT_MARK) => {
@@ -429,7 +450,7 @@ impl<'a> Parser<'a> {
             return Err(Refusal::Syntax("<<".into()));
         }
         let (end, rest) = (unquote_str(marker), &self.lines[self.next..]);
-        let has_prompts = self.has_prompts && rest.first().is_some_and(|line| line.starts_with('>'));
+        let has_prompts = self.has_prompts() && rest.first().is_some_and(|line| line.starts_with('>'));
         let lines = Vec::from_iter(rest.iter().map(|line| {
             let prompted = line.strip_prefix("> ").or(line.strip_prefix('>'));
             let line = prompted.filter(|_| has_prompts).unwrap_or(line);

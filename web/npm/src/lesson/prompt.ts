@@ -11,8 +11,10 @@ const FADE_PIXELS = 8;
 const HAS_MESSAGES = /\b(describe|events?|jsonpath)\b/;
 
 /** Marks an input that was not typed. `Input::decode` in the engine reads it. */
-const encode = (kind: "pasted" | "saved" | "cancelled" | "offer", text: string | number = ""): string =>
-  `\0${kind}:${text}`;
+export const encode = (
+  kind: "pasted" | "saved" | "cancelled" | "offer" | "interrupt",
+  text: string | number = "",
+): string => `\0${kind}:${text}`;
 
 export interface Completion {
   word: string;
@@ -38,7 +40,7 @@ export class Prompt {
   readonly #run: (input: string) => void;
   /** Whether the line began with pasted text. */
   #isPasted = false;
-  /** The first line of the last input that failed, or else its last line. */
+  /** The first line of the last input that failed, or else its last command. */
   #mainEntry: HTMLElement | undefined;
   readonly #history: string[] = [];
   /** How many commands back the input is. 0 is the line that the user typed. */
@@ -111,16 +113,17 @@ export class Prompt {
     if (editor && asking) this.#editor.open(asking, editor);
     const finished = asking && !(asking.failed && hasChanged) ? entries.slice(0, -1) : entries;
     if (finished.length === 0) return;
-    const elements = finished.map((entry) => this.#createEntry(entry, hasChanged && !entry.text.includes("   ")));
+    const elements = finished.map((entry) => this.createEntry(entry, hasChanged && !entry.text.includes("   ")));
     this.#entries.append(...elements);
-    this.#mainEntry = elements.at(finished.findIndex(({ failed }) => failed));
+    const failure = finished.findIndex(({ failed }) => failed);
+    this.#mainEntry = elements.at(failure < 0 ? finished.map(({ command }) => !!command).lastIndexOf(true) : failure);
     if (!this.input.value) this.#completions.replaceChildren();
     while (this.#entries.childElementCount > MAX_ENTRIES) this.#entries.firstChild?.remove();
     this.element.toggleAttribute("data-changed", hasChanged);
     this.scroll();
   }
 
-  #createEntry({ command, text, notes, failed, offers }: LogEntry, isMessage: boolean): HTMLElement {
+  protected createEntry({ command, text, notes, failed, offers }: LogEntry, isMessage: boolean): HTMLElement {
     const commands = command ? command.split("\n").map((line) => create("code", {}, `$ ${line}`)) : [];
     const wraps = isMessage || HAS_MESSAGES.test(command);
     const output = create("pre", { class: failed ? "failed wraps" : wraps ? "wraps" : "" }, text.trimEnd());

@@ -1,7 +1,8 @@
 import * as messages from "../../dist/locales/messages.js";
 import { create } from "../dom.js";
-import { Prompt } from "../lesson/prompt.js";
+import { encode, Prompt } from "../lesson/prompt.js";
 import { Wording } from "../lesson/strings.js";
+import type { LogEntry } from "../lesson/types.js";
 import { button, icon } from "./controls.js";
 
 /** Takes a command line and returns JSON. */
@@ -15,7 +16,11 @@ export class DockPrompt extends Prompt {
   readonly #badge = create("span", { class: "prompt-badge" });
   readonly #equivalent = create("div", { class: "prompt-entry" });
   readonly #close = button({ class: "square prompt-close" }, () => this.close(), icon("cross"));
+  readonly #resize = button({ class: "square prompt-resize" }, () => this.#toggleSize());
+  /** Ends the running watches. It is hidden if there are none. */
+  readonly #stop: HTMLButtonElement;
   readonly #placeholder = this.input.placeholder;
+  #lang = "en";
 
   /** `prepare` loads the YAML parser. Inputs wait for it, and keep their order. */
   constructor(element: HTMLElement, run: Handler, complete: Handler, prepare: () => Promise<boolean>) {
@@ -23,7 +28,9 @@ export class DockPrompt extends Prompt {
     let queue = Promise.resolve();
     const runAndPrint = (input: string) => {
       const reply = element.isConnected && JSON.parse(run(input));
-      if (reply) this.print(reply.entries, reply.editor, reply.hasChanged);
+      if (!reply) return;
+      this.#stop.hidden = !reply.isWatching;
+      this.print(reply.entries, reply.editor, reply.hasChanged);
     };
     const enqueue = (input: string) => {
       if (isPrepared) return runAndPrint(input);
@@ -33,14 +40,25 @@ export class DockPrompt extends Prompt {
       });
     };
     super(element, enqueue, (line) => JSON.parse(complete(line)));
-    this.input.after(this.#badge);
+    this.#stop = button({ class: "prompt-stop", hidden: "", "aria-keyshortcuts": "Control+C" }, () => {
+      this.input.focus({ preventScroll: true });
+      enqueue(encode("interrupt"));
+    });
+    this.input.addEventListener("keydown", ({ key, ctrlKey }) => {
+      const isCopying = this.input.selectionStart !== this.input.selectionEnd;
+      if (key === "c" && ctrlKey && !isCopying && !this.#stop.hidden) this.#stop.click();
+    });
+    this.input.after(this.#stop, this.#badge);
     this.log.append(this.#equivalent);
-    this.log.before(this.#close);
+    this.log.before(this.#resize, this.#close);
   }
 
   /** `equivalents` are the commands for what the user did by other means. */
   update(lang: string, namespace: string, equivalents: string[]): void {
     this.label(new Wording(lang), namespace);
+    this.#lang = lang;
+    this.#labelResize();
+    this.#stop.textContent = messages.player_prompt_stop_watch(lang);
     this.suggestions = equivalents;
     this.#badge.textContent = messages.player_prompt_simulated(lang);
     this.#close.ariaLabel = messages.player_prompt_close(lang);
@@ -52,6 +70,31 @@ export class DockPrompt extends Prompt {
       create("code", {}, equivalents.join("\n")),
     );
     this.scroll();
+  }
+
+  /** `watch` is the command of the running watch that has printed the entry. */
+  protected override createEntry(entry: LogEntry & { watch?: string | null }, isMessage: boolean): HTMLElement {
+    const element = super.createEntry(entry, isMessage && !entry.watch);
+    if (entry.watch) {
+      element.classList.add("prompt-watch");
+      element.prepend(
+        create("p", { class: "prompt-note" }, messages.player_prompt_watch(this.#lang, { command: entry.watch })),
+      );
+    }
+    return element;
+  }
+
+  #toggleSize(): void {
+    this.element.toggleAttribute("data-large");
+    this.#labelResize();
+    this.scroll();
+  }
+
+  #labelResize(): void {
+    const isLarge = this.element.hasAttribute("data-large");
+    this.#resize.title = (isLarge ? messages.player_prompt_shrink : messages.player_prompt_enlarge)(this.#lang);
+    this.#resize.ariaLabel = this.#resize.title;
+    this.#resize.replaceChildren(icon(isLarge ? "shrink" : "enlarge"));
   }
 
   /** Leaves the prompt, so that the workbench's shortcuts apply again. */

@@ -1,5 +1,7 @@
 //! Blocks that are pasted at the workbench's prompt.
 
+mod clock;
+
 use super::*;
 
 struct Sitting(View, DocumentStore);
@@ -146,10 +148,10 @@ fn what_tutorials_look_at_is_equal_or_noted() {
     );
     for (block, expected) in [
         (&*format!("{claim}; {volume}\nget pvc"), "Bound"),
+        ("get pods -o yaml", "further fields"),
         ("get pv -o yaml", "storage: 1Gi"),
         ("describe pvc | grep -c last-applied", "0"),
         ("get pods -o wide", "NOMINATED NODE   READINESS GATES"),
-        ("get pods -o yaml", "further fields"),
         (
             "create job a --image=python -- python3 a.py",
             "assumes that this one succeeds",
@@ -187,4 +189,60 @@ fn what_tutorials_look_at_is_equal_or_noted() {
         .paste("get deploy a -n default -o jsonpath={.spec.replicas}")
         .outcome;
     assert_eq!((exact.output.trim(), exact.notes.len()), ("1", 0));
+}
+#[test]
+fn the_habits_of_older_tutorials_work() {
+    let mut sitting = Sitting::new(Lens::Deletion);
+    sitting.paste(
+        "kubectl create deployment web --image=web:1 --dry-run=client -o yaml > web.yaml
+        echo --- >> web.yaml
+        kubectl create service clusterip web --tcp=80 --dry-run=client -o yaml >> web.yaml
+        kubectl create -f web.yaml --save-config --record",
+    );
+    assert_eq!(sitting.output("describe -f web.yaml | grep -c ^Name:"), "2");
+    let updated = sitting.output("kubectl set image deploy web web=web:2 --record");
+    assert!(
+        updated.starts_with("Flag --record has been deprecated"),
+        "{updated}"
+    );
+    let history = sitting.output("rollout history deploy/web");
+    for row in [
+        "1         kubectl create --filename=web.yaml --save-config=true --record=true",
+        "2         kubectl set image deploy web web=web:2 --record=true",
+    ] {
+        assert!(history.contains(row), "{history}");
+    }
+    sitting.paste("scale deploy web --replicas=2 --record");
+    assert!(
+        sitting
+            .output("rollout history deploy/web")
+            .contains("kubectl scale")
+    );
+    assert!(!sitting.output("apply -f web.yaml").contains("Warning"));
+    // The annotation would make these values public.
+    for command in ["create secret generic a --from-literal=a=b", "patch cm a -p {}"] {
+        let outcome = sitting.paste(&format!("{command} --record")).outcome;
+        assert!(outcome.failed && outcome.actions.is_empty(), "{command}");
+    }
+    let blank = Editor::new(Document::new(Setup::new(Start::blank(String::new(), 34))));
+    let nodes =
+        Sitting(View::new(Lens::Deletion, blank), DocumentStore::default()).output("get nodes -o wide");
+    assert!(
+        nodes.contains("VERSION   INTERNAL-IP") && nodes.contains("v1.34.0   <none>"),
+        "{nodes}"
+    );
+}
+
+#[test]
+fn a_waiting_drain_cordons_its_nodes_only_at_the_start() {
+    let mut sitting = Sitting::new(Lens::Deletion);
+    sitting.paste(
+        "create deploy web --image=web --replicas=6\ncreate pdb web --selector=app=web --min-available=6",
+    );
+    let notes = sitting.paste("drain node-1 node-2 node-3").outcome.notes.concat();
+    assert!(notes.contains("keeps waiting"), "{notes}");
+    let cordoned = sitting.output(
+        "uncordon node-2 node-3\ndelete pdb web\nsleep 200\nget nodes --field-selector spec.unschedulable=true -o name",
+    );
+    assert_eq!(cordoned, "node/node-1");
 }
