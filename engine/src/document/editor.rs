@@ -266,3 +266,58 @@ impl<S: Clone> Editor<S> {
             .is_some()
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use kubeloupe_core::object::Time;
+    use serde_json::json;
+
+    fn scale(replicas: u32) -> Operation {
+        Operation::Requests(vec![json!({ "scale": { "replicas": replicas } })])
+    }
+
+    /// The second that is shown after a change at 1 s, and whether playback runs.
+    fn after(
+        is_playing: bool,
+        may_start: bool,
+        change: impl FnOnce(&mut Editor<()>, RunMoment),
+    ) -> (i64, bool) {
+        let (mut editor, shown) = (
+            Editor::new(Document::new(())),
+            RunMoment::after(Time::from_secs(1)),
+        );
+        editor.moment = shown;
+        change(&mut editor, shown);
+        let plays = editor.resume(shown, is_playing, may_start);
+        (editor.moment.time.0 / Time::from_secs(1).0, plays)
+    }
+
+    #[test]
+    fn a_block_plays_from_its_first_change_unless_playback_may_not_start() {
+        let block = |editor: &mut Editor<()>, start| {
+            let actions = [2, 5].map(|delay| (Duration::from_secs(delay), scale(1)));
+            editor.act_in_order(start, actions.into(), Duration::from_secs(9))
+        };
+        assert_eq!(after(false, true, block), (3, true));
+        assert_eq!(after(true, false, block), (3, true));
+        assert_eq!(after(false, false, block), (10, false));
+    }
+
+    #[test]
+    fn waiting_moves_only_a_paused_run() {
+        let time = Duration::from_secs(9);
+        let sleep =
+            |editor: &mut Editor<()>, start| editor.act_in_order(start, vec![(time, Operation::Wait)], time);
+        assert_eq!(after(true, true, sleep), (1, true));
+        assert_eq!(after(false, true, sleep), (10, false));
+    }
+
+    #[test]
+    fn a_jump_pauses_but_a_setting_does_not() {
+        assert_eq!(after(true, true, |editor, _| editor.start_over()), (0, false));
+        let setting = |editor: &mut Editor<()>, _| editor.edit(ChangeName::Setting(""), 0, |_| ());
+        assert_eq!(after(true, true, setting), (1, true));
+        assert_eq!(after(false, true, setting), (1, false));
+    }
+}

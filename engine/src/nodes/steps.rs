@@ -13,7 +13,9 @@ use kubeloupe_core::object::Time;
 use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_formats::survival::Survival;
 use kubeloupe_formats::text::Lang;
+use kubeloupe_formats::title::ActionTitle;
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 /// A folded step lists at most this many of its last parts.
 const MAX_PARTS: usize = 100;
@@ -288,12 +290,17 @@ fn add_workload_steps(history: &NodeHistory, steps: &mut Vec<NodeStep>) {
             .iter()
             .map(|change| change.1)
             .partition(|verdict| verdict.state.is_short() && !verdict.is_lasting);
-        let mut causes = steps
+        // None of several actions at one time is known to cause the loss alone.
+        let is_disruption = |action: &&Arc<ActionTitle>| {
+            ["fail", "drain"].contains(&action.verb())
+                && (action.time - time).0.abs() <= 2 * KEY_STEP_WINDOW.0
+        };
+        let has_one_cause = history.actions.iter().filter(is_disruption).count() < 2;
+        match steps
             .iter_mut()
-            .filter(|step| is_near(step) && matches!(step.kind, Kind::Down | Kind::Drained | Kind::Evicted));
-        match causes.next() {
-            // None of several failures at one time causes the loss alone.
-            Some(step) if !losses.is_empty() && !causes.any(|other| other.kind == Kind::Down) => {
+            .find(|step| is_near(step) && matches!(step.kind, Kind::Down | Kind::Drained | Kind::Evicted))
+        {
+            Some(step) if !losses.is_empty() && has_one_cause => {
                 step.causes = Lang::ALL.map(|lang| {
                     join_sentences(step.cause(lang).to_owned(), &describe_losses(&losses, lang), lang)
                 });

@@ -293,3 +293,69 @@ fn a_failed_zone_is_drawn_without_its_empty_nodes() {
         assert_eq!(failed.count(), expected, "{subjects:?}");
     }
 }
+
+/// The picture and the closing caption after some commands, which are a minute apart.
+fn after_commands(tree: &str, commands: &[&str]) -> (Drawing, String) {
+    let mut sitting = Sitting::of_tree(tree);
+    for (minute, command) in (0..).zip(commands) {
+        let mut performance = sitting.perform(());
+        let run = &mut performance.runs_mut()[0];
+        run.seek(run.length()).unwrap();
+        let requests = Operation::Requests(super::sitting::requests_of(run.world(), command));
+        sitting
+            .actions
+            .push(UserAction::after(Time::from_secs(minute * 60), requests));
+    }
+    let mut performance = sitting.perform(KeySteps::default());
+    let (mut player, mut picture) = (Player(&mut performance.runs_mut()[0]), DeletionPicture::default());
+    let (viewport, end) = (Faults::default().viewport(), player.0.length());
+    picture
+        .select(&sitting.scenario.world(0), Scope::default())
+        .unwrap();
+    player.go_to(end);
+    picture
+        .follow(&mut player, Scope::default(), Some(&[]), viewport)
+        .unwrap();
+    assert!(picture.is_narrowed());
+    let closing = player.0.recorder.end_event(player.0.world(), end);
+    (
+        picture.draw(player.step(), &Overlays::default(), viewport, Lang::En),
+        closing.caption(Lang::En).to_owned(),
+    )
+}
+
+const LARGE_TREE: &str = "Deployment/web replicas=2\nDeployment/other replicas=32";
+
+#[test]
+fn a_narrowed_picture_keeps_the_pods_that_a_new_owner_adopts() {
+    let create = "create deployment shop --image=shop:1 --replicas=2";
+    let (drawing, _) = after_commands(
+        LARGE_TREE,
+        &[create, "delete deployment shop --cascade=orphan", create],
+    );
+    let subjects = drawing.groups.iter().filter_map(|group| group.subject.as_deref());
+    assert_eq!(
+        subjects
+            .filter(|subject| subject.starts_with("Pod default/shop-"))
+            .count(),
+        2
+    );
+}
+
+#[test]
+fn a_blocked_drain_shows_its_cordon_and_its_budget_and_is_not_finished() {
+    let budget = "create pdb all --selector=app=web --max-unavailable=0";
+    for (flag, sentence) in [("", "is still waiting"), ("--timeout=20s", "has failed")] {
+        let drain = format!("drain zone-a-01 zone-a-02 zone-b-01 zone-b-02 --pod-selector=app=web {flag}");
+        let (drawing, closing) = after_commands(LARGE_TREE, &[budget, &drain]);
+        let drawing = format!("{drawing:?}");
+        assert!(
+            drawing.contains("Cordoned") && drawing.contains("protects"),
+            "{flag}"
+        );
+        assert!(
+            closing.contains(sentence) && closing.contains("PodDisruptionBudget all refuses"),
+            "{closing}"
+        );
+    }
+}

@@ -122,11 +122,15 @@ fn random_requests(world: &World, random: &mut Random) -> Option<Vec<Value>> {
         let object = objects.get(random.below(objects.len().max(1)))?;
         command = command.replace(&format!("<{kind}>"), cluster.names.text(object.meta.name));
     }
+    Some(requests_of(world, &command)).filter(|requests| !requests.is_empty())
+}
+
+pub(super) fn requests_of(world: &World, command: &str) -> Vec<Value> {
     let context = Context {
         world,
         epoch: Default::default(),
         namespace: "default",
         lang: Lang::En,
     };
-    Some(kubectl::run(context, &command).actions).filter(|requests| !requests.is_empty())
+    kubectl::run(context, command).actions
 }

@@ -16,7 +16,7 @@ use kubeloupe_core::Set;
 use kubeloupe_core::analyse::ForecastRun;
 use kubeloupe_core::analyse::diagnosis::{Coverage, Edit, Finding, trial};
 use kubeloupe_core::job::{Job, RestartableJob, SLICE_STEPS, WorkBudget};
-use kubeloupe_core::object::{Duration, Facts, Name, Time};
+use kubeloupe_core::object::{Duration, Name, Time};
 
 /// What is known about the input of a diagnosis.
 #[derive(Clone, Debug)]
@@ -32,8 +32,8 @@ pub struct DiagnosisOptions {
     pub time_is_known: bool,
     /// Limits the findings to this namespace and what its objects wait for.
     pub namespace: Option<String>,
-    /// See [`DiagnosisRun::without_pods_on`].
-    ignored_nodes: Vec<Name>,
+    /// See [`DiagnosisRun::without_objects`].
+    ignored_uids: Set<Name>,
 }
 
 impl DiagnosisOptions {
@@ -44,7 +44,7 @@ impl DiagnosisOptions {
             epoch,
             time_is_known: coverage == Coverage::Cluster,
             namespace: None,
-            ignored_nodes: Vec::new(),
+            ignored_uids: Set::default(),
         }
     }
 
@@ -96,11 +96,11 @@ impl DiagnosisRun {
         }
     }
 
-    /// Omits the findings about the Pods on these Nodes, which the user has failed on purpose.
+    /// Omits the findings about the objects with these UIDs.
     #[doc(hidden)]
     #[must_use]
-    pub fn without_pods_on(mut self, nodes: Vec<Name>) -> Self {
-        self.options.ignored_nodes = nodes;
+    pub fn without_objects(mut self, uids: Set<Name>) -> Self {
+        self.options.ignored_uids = uids;
         self
     }
 
@@ -221,7 +221,9 @@ pub(super) async fn analyse(
     };
     work_budget.record_work(object_count).await;
     let mut diagnosis = run.diagnosis_in_slices(options.coverage, work_budget).await;
-    diagnosis.findings.retain(|finding| !matches!(&finding.object.facts, Facts::Pod(pod) if options.ignored_nodes.contains(&pod.node)));
+    diagnosis
+        .findings
+        .retain(|finding| !options.ignored_uids.contains(&finding.object.meta.uid));
     work_budget.record_work(object_count).await;
     let cx = Context {
         blocked_drains: super::advice::drains::find_blocked_drains(&view, run.world()),

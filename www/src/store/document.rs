@@ -192,3 +192,39 @@ impl DocumentStore {
         });
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use kubeloupe_core::object::Time;
+    use kubeloupe_engine::document::Operation;
+    use serde_json::json;
+
+    #[test]
+    fn repeated_clicks_on_one_control_are_one_action_until_playback_moves() {
+        let store = DocumentStore::default();
+        let click = |control, replicas: u32| {
+            let scale = Operation::Requests(vec![json!({ "scale": replicas })]);
+            store.click(control, || store.change(|editor| editor.act(scale)));
+        };
+        let replicas = || {
+            Vec::from_iter(
+                store
+                    .get()
+                    .actions
+                    .iter()
+                    .map(|action| action.requests()[0]["scale"].clone()),
+            )
+        };
+        (4..=6).for_each(|replicas| click("more", replicas));
+        assert_eq!(replicas(), [6]);
+        click("fewer", 5);
+        store.set_moment(RunMoment::after(Time::START));
+        click("fewer", 4);
+        assert_eq!(replicas(), [6, 5, 4]);
+        for expected in [2, 1, 0] {
+            store.change(|editor| editor.undo());
+            assert_eq!(replicas().len(), expected);
+        }
+    }
+}

@@ -200,3 +200,36 @@ fn link_keeps_a_change_of_the_schedule() {
     assert_ne!(digest(&workspace), fair);
     assert_eq!(digest(&open_link(&shared)), digest(&workspace));
 }
+
+fn failed_web() -> Opened {
+    let start = Start::of_sample(Sample::BASIC, 37, true).unwrap();
+    let mut opened = Opened::new(start);
+    let outage = serde_json::json!({ "fault": { "zoneOutage": { "zone": "zone-a" } } });
+    opened.act(Operation::Requests(vec![outage]));
+    play_to_end(&mut opened);
+    opened
+}
+
+#[test]
+fn a_failure_that_the_user_has_caused_is_diagnosed_only_as_the_cause_of_another_problem() {
+    let mut opened = failed_web();
+    assert!(revise(&opened).unwrap().findings.unwrap().list().is_empty());
+
+    let web = target_of(&opened, Sample::BASIC);
+    perform(&mut opened, &MenuAction::Delete(web, Cascade::Foreground)).unwrap();
+    play_to_end(&mut opened);
+    let text = revise(&opened).unwrap().findings.unwrap().findings.text(Lang::En);
+    assert!(
+        text.contains("Unknown") && !text.contains("was not read"),
+        "{text}"
+    );
+}
+
+#[test]
+fn a_workload_gets_one_budget_from_its_menu() {
+    let mut opened = failed_web();
+    let add = MenuAction::AddBudget(target_of(&opened, Sample::BASIC));
+    perform(&mut opened, &add).unwrap();
+    assert_eq!(opened.world().clone().budgets(None)[0].status.desired_healthy, 1);
+    assert!(perform(&mut opened, &add).is_err());
+}

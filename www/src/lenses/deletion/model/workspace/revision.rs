@@ -162,16 +162,18 @@ impl RevisionRun {
     fn diagnosis(&mut self, workspace: &Workspace) -> &mut DiagnosisRun {
         self.diagnosis.get_or_insert_with(|| {
             let (start, end) = (workspace.initial_world(), self.replay.world());
-            let nodes = end
+            // The user knows why the Pods of a Node that they have failed are stuck.
+            let is_failed = |node| end.is_kubelet_down(node) && !start.is_kubelet_down(node);
+            let pods = end
                 .api()
                 .objects()
-                .filter(|object| matches!(object.facts, Facts::Node(_)));
-            let failed = nodes
-                .map(|node| node.meta.name)
-                .filter(|&node| end.is_kubelet_down(node) && !start.is_kubelet_down(node));
+                .filter(|object| matches!(&object.facts, Facts::Pod(pod) if is_failed(pod.node)));
+            let mut expected: Set<_> = pods.map(|pod| pod.meta.uid).collect();
+            for finding in self.original.list() {
+                expected.remove(&finding.object.meta.uid);
+            }
             let run = ForecastRun::from_now(end.clone(), workspace.assumed_owners.clone());
-            DiagnosisRun::from_earlier_findings(run, &self.original.findings)
-                .without_pods_on(failed.collect())
+            DiagnosisRun::from_earlier_findings(run, &self.original.findings).without_objects(expected)
         })
     }
 }

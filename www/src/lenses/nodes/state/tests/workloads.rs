@@ -2,6 +2,7 @@
 
 use super::zones::{WEB, manifests, sample};
 use super::*;
+use kubeloupe_engine::document::ChangeName;
 use kubeloupe_formats::reference::ObjectRef;
 
 fn deployment(namespace: &str, name: &str) -> ObjectRef {
@@ -85,4 +86,44 @@ fn the_headline_counts_workloads_except_in_examples() {
         headline(&preset("two-outages")),
         "Outcome: 21 Pods evicted from zone-b and zone-c"
     );
+}
+
+#[test]
+fn a_workload_gets_one_budget_which_its_menu_then_changes() {
+    for (state, web) in failed_clusters() {
+        let set = |state: &NodesState, count| {
+            let manifest = state.written_workload(&web).unwrap().manifest;
+            state.then(|state| {
+                state.edit_start(ChangeName::Action, |start| start.set_budget(&manifest, count))
+            })
+        };
+        let changed = set(&set(&state, 1), 0);
+        assert_eq!(
+            changed.written_workload(&web).unwrap().budget.unwrap()["maxUnavailable"],
+            0
+        );
+        assert_eq!(
+            scenario_file(&changed).matches("\"PodDisruptionBudget\"").count(),
+            1
+        );
+    }
+}
+
+#[test]
+fn no_single_one_of_simultaneous_failures_is_blamed() {
+    let fail =
+        |state: NodesState, zone| state.then(|state| state.inject(FaultKind::Down, FaultTarget::Zone(zone)));
+    let failed = (0..3).fold(sample(true), fail);
+    let steps = Vec::from_iter(
+        failed
+            .shown()
+            .steps()
+            .iter()
+            .map(|step| (step.title(Lang::En), step.cause(Lang::En))),
+    );
+    assert!(
+        steps.iter().all(|step| !step.1.contains("leaves no working Pod")),
+        "{steps:?}"
+    );
+    assert!(steps.iter().any(|step| step.0 == "web is down"), "{steps:?}");
 }
