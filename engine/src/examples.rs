@@ -19,19 +19,17 @@ pub struct Example {
 macro_rules! examples {
     ($root:literal) => {
         examples! {
-            Deletion $root "lessons" ".yaml": "foreground" "finalizer";
-            // It has no earlier form.
-            Deletion "../samples" "lessons" ".yaml": "queue";
-            Deletion $root "lessons" ".yaml": "recreated" "namespace" "rollout" "outage"
+            $root,
+            Deletion "lessons" ".yaml": "foreground" "finalizer" "recreated" "namespace" "rollout" "outage"
                 "workers" "absent-cache" "new-kind" "merge-patch" "virtual-identity" "ignored" "revision-collision";
-            Nodes $root "nodes" ".json": "two-outages" "one-node" "half-zone" "half-large-zone" "one-zone" "all-zones"
+            Nodes "nodes" ".json": "two-outages" "one-node" "half-zone" "half-large-zone" "one-zone" "all-zones"
                 "three-zones" "stale-breaker" "stale-no-breaker" "drain" "blocked-drain" "memory-pressure";
-            Expectations $root "expectations" ".json": "behind" "lost-add" "expiry" "quota" "scale-down" "lost-deletion"
+            Expectations "expectations" ".json": "behind" "lost-add" "expiry" "quota" "scale-down" "lost-deletion"
                 "same-name" "two-sets" "label-away" "adoption" "restart" "burst";
-            Hash $root "hash" ".yaml": "template-hash" "collision";
+            Hash "hash" ".yaml": "template-hash" "collision";
         }
     };
-    ($($lens:ident $root:literal $folder:literal $extension:literal: $($name:literal)*;)*) => {
+    ($root:literal, $($lens:ident $folder:literal $extension:literal: $($name:literal)*;)*) => {
         &[$($(Example {
             name: $name,
             lens: Lens::$lens,

@@ -20,18 +20,20 @@ function deployment(index) {
   return { apiVersion: "apps/v1", kind: "Deployment", metadata: { name: labels.app }, spec };
 }
 
-/** Runs in the page. Gives the time from the next key or click to the first frame with a whole run in `lens`. */
+/** Runs in the page. Gives the times from the next key or click to the first frame of `lens`, and to its outcome. */
 function watch([shown, lens]) {
-  const hasRun = () =>
-    document.querySelector(`${shown}.${lens}-lens .dock, ${shown} .${lens}-lens .dock`)?.dataset.complete === "true";
+  const find = (part) => document.querySelector(`${shown}.${lens}-lens ${part}, ${shown} .${lens}-lens ${part}`);
+  const hasRun = () => (lens === "hash" ? find(".picture [data-key]") : find('.dock[data-complete="true"]'));
   const frame = () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
   window.elapsed = new Promise((resolve) => {
     const stop = new AbortController();
     const measure = async ({ timeStamp }) => {
       stop.abort();
       do await frame();
-      while (!hasRun() || document.querySelector('.busy[data-busy="true"]'));
-      resolve(performance.now() - timeStamp);
+      while (!find(""));
+      const response = performance.now() - timeStamp;
+      while (!hasRun() || document.querySelector('.busy[data-busy="true"]')) await frame();
+      resolve(`${response.toFixed(0)} / ${(performance.now() - timeStamp).toFixed(0)} ms`);
     };
     for (const type of ["keydown", "click"]) addEventListener(type, measure, { capture: true, signal: stop.signal });
   });
@@ -59,11 +61,13 @@ async function measure(page, lens) {
     last = await timed(page, lens, () => prompt.press("Enter"));
   }
   const changes = [];
-  for (const next of [...LENSES.filter((other) => other !== lens), lens]) {
+  for (const next of [...LENSES.filter((other) => other !== lens), "hash", lens]) {
     await page.waitForTimeout(2000);
-    changes.push(`${(await timed(page, next, () => link(next).click())).toFixed(0)} ms to ${next}`);
+    changes.push(`${await timed(page, next, () => link(next).click())} to ${next}`);
   }
-  console.log(`${lens}: the 50th command takes ${last.toFixed(0)} ms, and a change of lens ${changes.join(", ")}`);
+  console.log(
+    `${lens}: the 50th command has its response / outcome after ${last}, and a change of lens ${changes.join(", ")}`,
+  );
 }
 
 /** Shows the Nodes lens, and measures the time until the table is there, and the longest task until then. */

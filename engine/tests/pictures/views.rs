@@ -24,7 +24,7 @@ pub(super) fn check_nodes(sitting: &Sitting, faults: &mut Faults) {
     let expected = Vec::from_iter(
         run.titles()
             .actions()
-            .filter(|action| action.refusal != Some(404))
+            .filter(|action| action.refusal != Some(404) && action.verb() != "same")
             .map(|action| action.title(Lang::En)),
     );
     faults.place = format!("Nodes, {expected:?}");

@@ -71,7 +71,7 @@ impl Workbench {
 
     pub fn open_example(&self, example: ExampleScenario) {
         self.shell.enter_workbench();
-        if example.slug == "queue" && self.shell.state().panel.is_open {
+        if example.slug == ExampleScenario::QUEUE && self.shell.state().panel.is_open {
             self.shell.set_panel(PanelState::open(PanelTab::Settings));
         }
         self.open_scenario(example.scenario_file(self.shell.language()), None);

@@ -13,10 +13,15 @@ pub struct ExampleScenario {
 }
 
 impl ExampleScenario {
+    /// The example for the collector's flags. It has more objects than a figure can show, so it is no [`Example`].
+    pub const QUEUE: &str = "queue";
+
     /// In order of difficulty.
     pub fn all() -> impl Iterator<Item = Self> {
-        Example::for_lens(Lens::Deletion).map(|example| ExampleScenario {
-            slug: example.name,
+        let mut slugs = Vec::from_iter(Example::for_lens(Lens::Deletion).map(|example| example.name));
+        slugs.insert(2, Self::QUEUE);
+        slugs.into_iter().map(|slug| ExampleScenario {
+            slug,
             is_authored: true,
         })
     }
@@ -59,10 +64,11 @@ impl ExampleScenario {
     /// The scenario, with its title in this language.
     pub fn scenario_file(self, language: Lang) -> ScenarioSource {
         let title = self.title(language);
-        let text = Example::find(self.slug).map_or("", |example| match self.is_authored {
-            true => example.authored().text,
-            false => example.text,
-        });
+        let text =
+            Example::find(self.slug).map_or(include_str!("queue.yaml"), |example| match self.is_authored {
+                true => example.authored().text,
+                false => example.text,
+            });
         ScenarioSource::new(&title, &text.replacen(&self.title(Lang::En), &title, 1))
     }
 }

@@ -35,7 +35,7 @@ pub(super) struct BranchRecord {
 }
 
 impl BranchRecord {
-    /// The greatest number of items in `attemptToDelete`, and the time from then until the workers have done them all.
+    /// The greatest number of items in `attemptToDelete`, and the time from then until it is empty.
     pub(super) fn peak_backlog(&self) -> Option<(usize, Duration)> {
         let peak = self.backlog.iter().map(|entry| entry.2).max()?;
         let mut later = self.backlog.iter().skip_while(|entry| entry.2 < peak);

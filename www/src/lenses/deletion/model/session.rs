@@ -177,7 +177,7 @@ impl DeletionSession {
         &self.recorder.branches[self.branch().0].key_steps
     }
 
-    /// The greatest number of items in `attemptToDelete`, and how long the workers need to do them.
+    /// The greatest number of items in `attemptToDelete`, and how long it then takes to drain.
     pub fn peak_backlog(&self) -> Option<(usize, kubeloupe_core::object::Duration)> {
         self.recorder.branches[self.branch().0].peak_backlog()
     }

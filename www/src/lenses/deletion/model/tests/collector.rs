@@ -25,11 +25,12 @@ fn the_flags_set_the_pace_of_the_queue_in_the_run_its_link_and_its_export() {
         .unwrap()
         .scenario_file(Lang::En);
     // Each of the 30 Pods takes two requests of 100 ms. At 4 per second, the 32 that follow the burst take 8 s.
+    // Fifty workers take all Pods at once.
     for (flags, tenths) in [
         (&[][..], 30),
         (&[("concurrent-gc-syncs", 1)], 60),
         (&[("concurrent-gc-syncs", 20), ("kube-api-qps", 2)], 80),
-        (&[("concurrent-gc-syncs", 50), ("kube-api-burst", 100)], 1),
+        (&[("concurrent-gc-syncs", 50), ("kube-api-burst", 100)], 0),
     ] {
         let mut opened = with_flags(Start::File(example.clone()), flags);
         assert_eq!(backlog(&mut opened), (30, tenths), "{flags:?}");

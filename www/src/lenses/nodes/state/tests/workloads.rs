@@ -50,7 +50,8 @@ fn an_edited_manifest_moves_the_pods_before_the_failure() {
             "nodeSelector: { topology.kubernetes.io/zone: zone-b }\n      containers:",
         );
         let edited = state.then(|state| state.set_manifest(&web, &text, Lang::En).unwrap());
-        assert_eq!(edited.totals(), [4, 4, state.totals()[2] - 1], "{text}");
+        let [failed, _, evicted] = state.totals();
+        assert_eq!(edited.totals(), [failed, failed, evicted - 1], "{text}");
     }
 }
 

@@ -74,8 +74,8 @@ fn resize(zone: &str, count: u32) -> impl FnOnce(&mut NodesState) {
 #[test]
 fn only_a_cluster_without_nodes_gets_three_zones() {
     let blank = opened_setup(Setup::new(Start::blank("new".to_owned(), MINOR)));
-    for state in [blank, sample(true), manifests(WEB)] {
-        assert_eq!(node_counts(&state), [4, 4, 4]);
+    for (state, count) in [(blank, 1), (sample(true), 4), (manifests(WEB), 4)] {
+        assert_eq!(node_counts(&state), [count; 3]);
         assert!(caption(Lang::En, &state, state.shown()).starts_with("Each node has 4 CPUs and 16Gi"));
         assert!(!state.can_add_default_zones());
     }

@@ -7,3 +7,6 @@ tree: |
   Deployment/web replicas=30
 actions:
 - { at: 1s, delete: { kind: Deployment, name: web, propagationPolicy: Background } }
+expect:
+  objects:
+  - { ref: Deployment default/web, fate: deleted }
