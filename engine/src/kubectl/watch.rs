@@ -17,6 +17,8 @@ const DEFAULT_WATCH_TIME: Duration = Duration::from_secs(60);
 const MAX_ROWS: usize = 500;
 /// The columns that change with time alone.
 const TIME_COLUMNS: [&str; 5] = ["AGE", "DURATION", "FIRST SEEN", "LAST SCHEDULE", "LAST SEEN"];
+/// The kinds of the system Namespaces and their objects.
+const SYSTEM_KINDS: [&str; 3] = ["ConfigMap", "Namespace", "ServiceAccount"];
 
 type OwnedRow = Vec<(String, Option<String>)>;
 
@@ -50,6 +52,15 @@ struct ListedObject {
     created_at: Option<Time>,
 }
 
+/// Which rows an observation computes again.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Refresh {
+    /// Those of the objects that have been written.
+    Written,
+    /// Also those that can change without a write, such as the counts of a workload, which come from its Pods.
+    Derived,
+}
+
 /// Runs a watch for a fixed time. In the workbench, leaves it to the shell instead, which keeps it running.
 pub(super) fn run(client: &mut Client<'_>, args: &Args, kind: &str) -> Result {
     let mut watch = Watch {
@@ -64,7 +75,7 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args, kind: &str) -> Result {
     };
     let timeout = clock::duration_flag(args, "request-timeout")?;
     if client.environment.venue == Venue::Workbench && timeout.is_none() && !client.is_captured {
-        watch.list(client);
+        watch.list(client, Refresh::Derived);
         client.watch = Some(watch);
         return Ok(());
     }
@@ -72,7 +83,7 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args, kind: &str) -> Result {
         .or(client.environment.watch_time)
         .unwrap_or(DEFAULT_WATCH_TIME);
     let is_full = clock::wait(client, time, |later| {
-        watch.list(later);
+        watch.list(later, Refresh::Derived);
         watch.is_full()
     });
     if !is_full {
@@ -92,7 +103,7 @@ impl Watch {
     /// Starts again with the rows of another world.
     pub(super) fn restart(&mut self, context: Context<'_>) {
         (self.listed, self.rows) = Default::default();
-        self.observe(context);
+        self.observe(context, Refresh::Derived);
     }
 
     pub(super) fn row_count(&self) -> usize {
@@ -104,12 +115,14 @@ impl Watch {
     }
 
     /// Collects the rows that have changed since the last call.
-    pub(super) fn observe(&mut self, context: Context<'_>) {
+    pub(super) fn observe(&mut self, context: Context<'_>, refresh: Refresh) {
         if self.is_full() {
             return;
         }
-        // This copies the world, and adds no Pods.
-        let shown = (self.kind != "Pod").then(|| context.world.with_system_namespaces());
+        // Adding the system Namespaces copies the world.
+        let shown = SYSTEM_KINDS
+            .contains(&self.kind.as_str())
+            .then(|| context.world.with_system_namespaces());
         let (shown, namespace) = (shown.flatten(), self.namespace.clone());
         let mut client = Client::new(Context {
             world: shown.as_ref().unwrap_or(context.world),
@@ -117,7 +130,7 @@ impl Watch {
             ..context
         });
         client.files = self.files.clone();
-        self.list(&mut client);
+        self.list(&mut client, refresh);
     }
 
     pub(super) fn take_output(&mut self) -> String {
@@ -131,12 +144,12 @@ impl Watch {
         Vec::from_iter(tables.map(|rows| format_table(rows, show_headers))).join("\n")
     }
 
-    fn list(&mut self, client: &mut Client<'_>) {
-        let (current, mut previous) = (self.current_rows(client), take(&mut self.listed));
+    fn list(&mut self, client: &mut Client<'_>, refresh: Refresh) {
+        let (current, mut previous) = (self.current_rows(client, refresh), take(&mut self.listed));
         let mut changed = Vec::new();
         for (key, row) in current {
             let old = previous.remove(&key);
-            if old.is_none_or(|old| !timeless_cells(&old.cells).eq(timeless_cells(&row.cells))) {
+            if old.is_none_or(|old| !old.looks_like(&row)) {
                 changed.push(row.cells.clone());
             }
             self.listed.insert(key, row);
@@ -149,7 +162,7 @@ impl Watch {
         }
     }
 
-    fn current_rows(&self, client: &mut Client<'_>) -> Vec<(String, Arc<ListedRow>)> {
+    fn current_rows(&self, client: &mut Client<'_>, refresh: Refresh) -> Vec<(String, Arc<ListedRow>)> {
         let (args, mut rows) = (&self.args, Vec::new());
         let mut add_events = |events: Vec<Row<'_>>| {
             rows.extend(events.into_iter().map(|row| {
@@ -174,9 +187,8 @@ impl Watch {
             let key = [meta.namespace, meta.name]
                 .map(|name| client.text(name))
                 .join("/");
-            // The counts of a workload are computed from its Pods, so they can change without its version.
             let is_current = |old: &&Arc<ListedRow>| {
-                matches!(object.facts, Facts::Pod(_))
+                (refresh == Refresh::Written || matches!(object.facts, Facts::Pod(_)))
                     && !self.is_outdated
                     && (old.object.as_ref()).is_some_and(|old| old.resource_version == meta.resource_version)
             };
@@ -198,6 +210,10 @@ impl Watch {
 }
 
 impl ListedRow {
+    fn looks_like(&self, other: &ListedRow) -> bool {
+        std::ptr::eq(self, other) || timeless_cells(&self.cells).eq(timeless_cells(&other.cells))
+    }
+
     /// As in a real watch, a removed object appears once more.
     fn at_removal(&self, now: Time) -> Option<OwnedRow> {
         let (created_at, mut cells) = (self.object.as_ref()?.created_at, self.cells.clone());

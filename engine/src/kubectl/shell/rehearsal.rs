@@ -1,7 +1,7 @@
 //! A copy of the world that receives the requests of a block, and in which time passes between its commands.
 
 use crate::kubectl::clock::Stepper;
-use crate::kubectl::watch::Watch;
+use crate::kubectl::watch::{Refresh, Watch};
 use crate::kubectl::{Context, Environment};
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_core::sim::{Action, Agent, Effect, Fault, World};
@@ -95,12 +95,17 @@ impl<'a> Rehearsal<'a> {
     }
 
     pub(super) fn observe(&mut self) {
-        let world = self.world.as_deref().unwrap_or(self.context.world);
-        for watch in &mut self.watches {
-            watch.observe(Context {
-                world,
-                ..self.context
-            });
+        self.observe_kinds(Refresh::Derived, |_| true);
+    }
+
+    /// Updates the watches of some kinds.
+    fn observe_kinds(&mut self, refresh: Refresh, is_affected: impl Fn(&str) -> bool) {
+        let context = Context {
+            world: self.world.as_deref().unwrap_or(self.context.world),
+            ..self.context
+        };
+        for watch in self.watches.iter_mut().filter(|watch| is_affected(&watch.kind)) {
+            watch.observe(context, refresh);
         }
     }
 
@@ -166,7 +171,7 @@ impl<'a> Rehearsal<'a> {
             };
             let action = read_action(source, world, epoch, Limits::default()).ok()?;
             world.apply_silently(&action).ok()?;
-            self.observe();
+            self.observe_kinds(Refresh::Written, |_| true);
         }
         self.sent_count = self.requests.len();
         Some(())
@@ -176,6 +181,7 @@ impl<'a> Rehearsal<'a> {
     pub(super) fn advance_to(&mut self, time: Time) -> Option<()> {
         self.send()?;
         let (time, first_step) = (time.max(self.world().now()), self.step_count);
+        let mut has_written = false;
         loop {
             let world = self.world.as_deref().unwrap_or(self.context.world);
             // As in a run in which an action is ahead, idle nodes keep sending heartbeats.
@@ -194,17 +200,21 @@ impl<'a> Rehearsal<'a> {
                 return None;
             }
             let effects = self.world_mut().apply(&action).ok()?.effects;
-            let is_heartbeat = |kind| {
-                self.world()
-                    .cluster()
-                    .is_kind(kind, ("coordination.k8s.io", "Lease"))
-            };
-            if effects
-                .iter()
-                .any(|effect| matches!(effect, Effect::Written { after, .. } if !is_heartbeat(after.kind)))
-            {
-                self.last_write = Some(self.world().now());
-                self.observe();
+            let cluster = self.world().cluster();
+            let written_kinds = Vec::from_iter(effects.iter().filter_map(|effect| match effect {
+                // A Lease is a heartbeat.
+                Effect::Written { after, .. }
+                    if !cluster.is_kind(after.kind, ("coordination.k8s.io", "Lease")) =>
+                {
+                    Some(cluster.names.text(cluster.kinds.get(after.kind).kind).to_owned())
+                }
+                _ => None,
+            }));
+            if !written_kinds.is_empty() {
+                (self.last_write, has_written) = (Some(self.world().now()), true);
+                self.observe_kinds(Refresh::Written, |kind| {
+                    written_kinds.iter().any(|written| written == kind)
+                });
             }
         }
         if self.world().now() < time {
@@ -213,9 +223,10 @@ impl<'a> Rehearsal<'a> {
                 .ok()?;
         }
         // A controller can record an Event without writing anything.
-        if self.step_count > first_step {
-            self.observe();
-        }
+        let has_stepped = self.step_count > first_step;
+        self.observe_kinds(Refresh::Derived, |kind| {
+            has_written || has_stepped && kind == "Event"
+        });
         self.is_settled = true;
         Some(())
     }
