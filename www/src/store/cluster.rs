@@ -100,11 +100,7 @@ impl ClusterStore {
         matches!(*self.origin.borrow(), Origin::Files(_))
     }
 
-    /// Whether [`ClusterStore::read_again`] returns the input, with its pod templates.
-    pub fn has_templates(&self) -> bool {
-        matches!(*self.origin.borrow(), Origin::Sample(_) | Origin::Files(_))
-    }
-
+    /// The input with its pod templates, unless it is [`Origin::Unavailable`].
     pub async fn read_again(&self) -> Option<Inputs> {
         let origin = self.origin.borrow().clone();
         match origin {

@@ -30,9 +30,13 @@ impl Workbench {
             ..SavedState::default()
         };
         if lens == Lens::Hash {
-            let state = self.lenses.hash_state().ok_or(LinkError::Loading)?;
-            let is_of_cluster = state.options["cluster"] == true
-                && matches!(*self.document.get().scenario.start, Start::Authored(..));
+            let mut state = self.lenses.hash_state().ok_or(LinkError::Loading)?;
+            let is_of_cluster = state.source == LensSource::Cluster
+                || state.options["cluster"] == true
+                    && matches!(*self.document.get().scenario.start, Start::Authored(..));
+            if let (false, Some(options)) = (is_of_cluster, state.options.as_object_mut()) {
+                options.remove("cluster");
+            }
             saved.lenses.push((lens, state));
             if !is_of_cluster {
                 return Ok(saved);

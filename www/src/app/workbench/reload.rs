@@ -124,13 +124,12 @@ impl Workbench {
         for lens in [Lens::Deletion, Lens::Hash] {
             let omission = match self.saved_state(lens) {
                 // The Hash lens reads the cluster's templates again when it is shown.
-                Ok(saved)
-                    if lens != self.shell.state().lens
-                        && saved.cluster.is_some()
-                        && saved
-                            .lenses
-                            .iter()
-                            .any(|(_, state)| state.options["edited"].is_null()) =>
+                Ok(_)
+                    if lens == Lens::Hash
+                        && lens != self.shell.state().lens
+                        && self.lenses.hash_state().is_some_and(|state| {
+                            state.options["cluster"] == true && state.options["edited"].is_null()
+                        }) =>
                 {
                     continue;
                 }

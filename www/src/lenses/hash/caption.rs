@@ -2,10 +2,11 @@
 
 use super::results::Results;
 use super::state::{
-    Busy, Comparison, HashState, HashedTemplate, LabelMatches, Panel, Search, Verdict, version,
-    version_ranges,
+    Busy, Comparison, HashState, HashedTemplate, LabelMatches, Panel, Relation, Search, Suggestion, Verdict,
+    version, version_ranges,
 };
-use crate::store::Store;
+use crate::store::{Store, use_stores};
+use crate::ui::use_lang;
 use kubeloupe_formats::catalogue::Piece;
 use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
@@ -13,24 +14,49 @@ use yew::prelude::*;
 /// The main sentence, and further sentences in smaller text.
 type Caption = (Html, Vec<String>);
 
-pub fn caption(state: &Store<HashState>, results: Option<&Results>, lang: Lang) -> Html {
-    let caption = results.and_then(|results| panel_caption(state, results, lang));
-    let is_busy = caption.is_none() || matches!(state.busy, Some(Busy::Reading(..)));
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub state: Store<HashState>,
+    pub results: Option<Results>,
+}
+
+#[component]
+pub fn Answer(Props { state, results }: &Props) -> Html {
+    let (lang, document) = (use_lang(), use_stores().document);
+    let caption = results
+        .as_ref()
+        .and_then(|results| panel_caption(state, results, lang));
+    let is_busy = caption.is_none()
+        || matches!(state.busy, Some(Busy::Reading(..)))
+        || state.is_from_cluster && state.load.is_some();
     let (sentence, mut notes) = caption.unwrap_or_else(|| (tr!(lang, hash_computing).into(), Vec::new()));
-    let suggestion = state.suggested_text().filter(|_| !is_busy);
-    notes.extend(
-        suggestion
-            .as_ref()
-            .map(|_| tr!(lang, hash_suggestion, image = state.collision_image())),
+    let (suggestion, image) = (
+        use_memo(state.clone(), |state| state.suggestion()),
+        state.collision_image(),
     );
+    let next = Option::clone(&suggestion).map(|suggestion| match suggestion {
+        Suggestion::SetImage(requests) => {
+            notes.push(tr!(lang, hash_suggestion, image = image));
+            let cluster = state.cluster.clone();
+            Callback::from(move |_| {
+                if let Some(cluster) = &cluster {
+                    document.change(|editor| cluster.act(editor, requests.clone()));
+                }
+            })
+        }
+        Suggestion::Try(text) => {
+            notes.push(tr!(lang, hash_suggestion_trial, image = image));
+            state.callback(move |state, _| state.enter_text(&text, lang))
+        }
+    });
     html! {
         <div class="hash-answer" aria-busy={is_busy.to_string()}>
             <div aria-live="polite">
                 <p>{sentence}</p>
                 <p class="note">{notes.join(if lang == Lang::En { " " } else { "" })}</p>
             </div>
-            if let Some(text) = suggestion {
-                <button type="button" class="primary" onclick={state.callback(move |state, _| state.enter_text(&text, lang))}>{tr!(lang, dock_next)}</button>
+            if let Some(onclick) = next {
+                <button type="button" class="primary" {onclick}>{tr!(lang, dock_next)}</button>
             }
         </div>
     }
@@ -93,7 +119,16 @@ fn name_caption(
     lang: Lang,
 ) -> Caption {
     let (title, minor, kind) = (workload.title(), version(result.minor), workload.named_kind());
+    let relation = Relation::of(state, result);
     let sentence = match &result.name {
+        Some(name) if matches!(relation, Some(Relation::Trial | Relation::OtherName(_))) => tr_parts!(
+            lang,
+            hash_would_name,
+            [name = name],
+            version = minor,
+            kind = kind,
+            workload = title
+        ),
         Some(name) => tr_parts!(
             lang,
             hash_names,
@@ -110,7 +145,7 @@ fn name_caption(
             workload = title
         ),
     };
-    let mut notes = Vec::new();
+    let mut notes = Vec::from_iter(relation.map(|relation| relation.describe(lang)));
     notes.extend(
         state
             .collision_count()

@@ -1,12 +1,16 @@
 //! The lens's background work. Each job restarts when the state that it depends on changes.
 
 use super::state::{
-    Busy, CollisionFinder, HashState, LabelMatches, LoadRequest, Search, VersionTable, match_label,
+    Busy, CollisionFinder, HashState, LabelMatches, LoadRequest, Search, SimulatedCluster, VersionTable,
+    match_label,
 };
 use crate::browser::load_yaml;
-use crate::store::{Store, use_stores};
+use crate::lenses::deletion::state::use_deletion;
+use crate::state::LensSource;
+use crate::store::{OpenDocument, Store, Stores, use_busy, use_cluster, use_stores};
 use crate::ui::{use_job, use_lang};
 use kubeloupe_formats::template::describe_hash_error;
+use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -19,16 +23,41 @@ const SLICE_TRIES: u32 = 4_096;
 #[hook]
 pub fn use_jobs(state: &Store<HashState>) {
     let (lang, stores) = (use_lang(), use_stores());
-    let report = Callback::from(move |problem: String| stores.shell.report(problem));
+    let shell = stores.shell.clone();
+    let report = Callback::from(move |problem: String| shell.report(problem));
 
     let (store, fail) = (state.clone(), report.clone());
-    use_job(state.load.clone(), async move |load, mut job| {
-        let load = load?;
+    // A link asks for its templates before its cluster is open.
+    let is_opening = use_is_opening();
+    let load = state
+        .load
+        .clone()
+        .filter(|load| !load.is_from_cluster || !is_opening);
+    use_job(load, async move |request, mut job| {
+        let request = request?;
         // The editor uses YAML whatever the format of the files.
         if !load_yaml().await {
             fail.emit(tr!(lang, open_yaml_unavailable).to_owned());
             return None;
         }
+        let open = open_document(&stores).filter(|_| request.is_from_cluster);
+        let mut cluster = open.as_ref().and_then(SimulatedCluster::new);
+        while cluster.as_mut().is_some_and(|cluster| !cluster.advance()) {
+            job.checkpoint().await?;
+        }
+        let load = match request.source {
+            Some(LensSource::Cluster) => {
+                let load = cluster_request(&stores, open, cluster.as_ref(), lang);
+                match job.run(load).await? {
+                    Ok(mut load) => {
+                        (load.is_from_cluster, load.options) = (true, request.options.clone());
+                        Rc::new(load)
+                    }
+                    Err(cause) => return Some(store.update(|state| state.show_absence(&cause))),
+                }
+            }
+            _ => request.clone(),
+        };
         let downloaded = load.download(lang).await;
         let (mut reader, mut chunks) = load.start(lang);
         let result = loop {
@@ -53,18 +82,21 @@ pub fn use_jobs(state: &Store<HashState>) {
             }
         };
         store.update(|state| match result {
-            _ if !state.is_loading(&load) => {}
+            _ if !state.is_loading(&request) => {}
             Ok(read) => {
-                state.open(read.workloads, read.notes);
+                state.set_load(Some(load));
+                match cluster {
+                    Some(cluster) => state.open_cluster(cluster.into(), read.workloads, read.notes),
+                    None => state.open(read.workloads, read.notes),
+                }
                 read.skip_reason
                     .inspect(|cause| fail.emit(tr!(lang, hash_skipped, cause = cause)));
             }
+            Err(cause) if request.is_from_cluster => state.show_absence(&cause),
             Err(cause) => {
                 fail.emit(tr!(lang, hash_open_failed, cause = cause));
                 state.set_load(
-                    state
-                        .workloads
-                        .is_empty()
+                    (state.workloads.is_empty() && !state.is_from_cluster)
                         .then(|| Rc::new(LoadRequest::samples())),
                 );
             }
@@ -127,4 +159,39 @@ pub fn use_jobs(state: &Store<HashState>) {
             }
         },
     );
+}
+
+/// Whether a cluster is being opened, or loaded again after a change.
+#[hook]
+pub fn use_is_opening() -> bool {
+    let _renders_on_change = (use_busy(), use_cluster());
+    use_deletion().loader.is_running()
+}
+
+fn open_document(stores: &Stores) -> Option<OpenDocument> {
+    let (cluster, document) = (stores.cluster.state(), stores.document.get());
+    cluster
+        .is_loaded_from(&document.scenario)
+        .then_some(OpenDocument { cluster, document })
+}
+
+/// A dump keeps no templates, so they are read again from its files.
+async fn cluster_request(
+    stores: &Stores,
+    open: Option<OpenDocument>,
+    simulated: Option<&SimulatedCluster>,
+    lang: Lang,
+) -> Result<LoadRequest, String> {
+    let open = open.ok_or(tr!(lang, hash_no_workloads))?;
+    if open.cluster.scenario.is_some() {
+        return LoadRequest::of_cluster(&open, simulated, None, lang);
+    }
+    let mut load = LoadRequest::of_cluster(&open, simulated, stores.cluster.read_again().await, lang)?;
+    // A link to a sample needs no templates, because they can be read again.
+    let sample = stores
+        .cluster
+        .sample()
+        .filter(|_| !stores.cluster.is_edited(&open.document.scenario));
+    load.source = sample.map(|_| LensSource::Cluster);
+    Ok(load)
 }

@@ -1,21 +1,21 @@
-use super::caption::caption;
-use super::jobs::use_jobs;
+use super::caption::Answer;
+use super::jobs::{use_is_opening, use_jobs};
 use super::panels::HashPanel;
 use super::picture::Picture;
 use super::results::use_results;
-use super::state::{Busy, CompareWith, HashOptions, HashState, LoadRequest, Panel};
+use super::state::{Busy, CompareWith, Following, HashOptions, HashState, LoadRequest, Panel, SAMPLES};
 use super::toolbar::Toolbar;
-use crate::components::{InputNotes, use_source_name};
+use crate::components::{EmptyLens, InputNotes, use_source_name};
 use crate::hooks::{use_lens_keys, use_main_tag};
 use crate::lenses::{LensProps, use_timeline};
-use crate::state::{Inputs, Lens, LensSource, LensState, Start, without_defaults};
-use crate::store::{Store, Stores, use_cluster, use_hash_request, use_open_document, use_store, use_stores};
+use crate::state::{Inputs, Lens, LensSource, LensState, without_defaults};
+use crate::store::{
+    OpenDocument, Store, use_cluster, use_hash_request, use_open_document, use_store, use_stores,
+};
 use crate::ui::{Move, Progress, Timeline, use_lang};
 use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
 use kubeloupe_core::object::Time;
-use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
-use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 /// Shows how a pod template becomes a name, beside a panel with its manifest.
@@ -29,7 +29,7 @@ pub fn HashLens(&LensProps { hidden }: &LensProps) -> Html {
     });
     use_opened_files(hidden, &state);
     use_links(&state, cluster_minor);
-    use_cluster_workloads(hidden, &state);
+    use_open_cluster(hidden, &state);
     use_jobs(&state);
     use_panels_as_steps(&state);
     use_source_name(Lens::Hash, state.source_name(lang));
@@ -38,7 +38,9 @@ pub fn HashLens(&LensProps { hidden }: &LensProps) -> Html {
         hidden,
         Callback::from(move |event: KeyboardEvent| press(&store, &event.key()).is_some()),
     );
-    let results = use_results(&state);
+    let (results, lenses) = (use_results(&state), use_stores().lenses);
+    let show_samples =
+        move |_| lenses.request_hash(LensState::at_start(LensSource::Preset(SAMPLES.to_owned())));
 
     let progress = state.busy.map(|busy| match busy {
         Busy::Reading(done, total) => (
@@ -57,11 +59,20 @@ pub fn HashLens(&LensProps { hidden }: &LensProps) -> Html {
             data-collision-count={state.count_override.map(|count| count.to_string())}
             data-compared-with={state.compare_with.map(CompareWith::key)}
         >
-            <Toolbar state={state.clone()} />
+            <Toolbar state={state.clone()} {hidden} />
             <InputNotes notes={state.notes.clone()} />
-            <Picture results={results.clone()} collision_count={state.collision_count()} on_open={state.callback(|state, panel| state.panel = panel)} />
-            <HashPanel state={state.clone()} results={results.clone()} />
-            {caption(&state, results.as_ref(), lang)}
+            if state.workloads.is_empty() && state.load.is_none() {
+                <div class="stage-area">
+                    <EmptyLens
+                        lens={Lens::Hash} text={state.absence.as_deref().unwrap_or(tr!(lang, hash_none_read)).to_owned()}
+                        remedy={html! { <button type="button" class="primary" onclick={show_samples}>{tr!(lang, hash_show_samples)}</button> }}
+                    />
+                </div>
+            } else {
+                <Picture results={results.clone()} collision_count={state.collision_count()} on_open={state.callback(|state, panel| state.panel = panel)} />
+                <HashPanel state={state.clone()} results={results.clone()} />
+                <Answer state={state.clone()} {results} />
+            }
             if let Some((label, fraction)) = progress {
                 <Progress label={Some(label)} {fraction} on_cancel={state.callback(|state, _| state.cancel())} />
             }
@@ -88,11 +99,7 @@ fn use_opened_files(hidden: bool, state: &Store<HashState>) {
 #[hook]
 fn use_links(state: &Store<HashState>, cluster_minor: u32) {
     let (lang, saved, exported, store) = (use_lang(), state.clone(), state.clone(), state.clone());
-    let (stores, lenses, shell) = (
-        use_stores(),
-        use_stores().lenses.clone(),
-        use_stores().shell.clone(),
-    );
+    let (lenses, shell) = (use_stores().lenses.clone(), use_stores().shell.clone());
     let open = move |LensState {
                          source,
                          position,
@@ -109,12 +116,8 @@ fn use_links(state: &Store<HashState>, cluster_minor: u32) {
             return Err(tr!(lang, share_invalid_option, name = name));
         }
         if link.source == LensSource::Cluster {
-            spawn_local(async move {
-                match cluster_request(&stores, lang).await {
-                    Ok(load) => store.update(|state| state.set_load(Some(Rc::new(load)))),
-                    Err(problem) => stores.shell.report(problem),
-                }
-            });
+            let options = Some(link.options).filter(|options| options.cluster);
+            store.update(|state| state.read_cluster(false, options));
             return Ok(());
         }
         let mut load = LoadRequest::from_source(link.source, lang)?;
@@ -144,62 +147,43 @@ fn use_links(state: &Store<HashState>, cluster_minor: u32) {
     });
 }
 
-/// Shows the workloads of a cluster that the user has written, unless the lens has other templates of theirs.
+/// Keeps the lens on the open document, as [`Following`] describes.
 #[hook]
-fn use_cluster_workloads(hidden: bool, state: &Store<HashState>) {
-    let (stores, store, is_requested) = (use_stores(), state.clone(), use_hash_request().is_some());
-    let (shows_authored, was_hidden) = (use_mut_ref(|| false), use_mut_ref(|| false));
-    *was_hidden.borrow_mut() |= hidden;
-    let inputs = use_open_document(hidden).map(|open| {
-        (
-            open.cluster.scenario.as_ref().map(std::sync::Arc::as_ptr),
-            open.document.actions.clone(),
-        )
-    });
-    use_effect_with(inputs, move |inputs| {
-        let document = stores.document.get();
-        let is_own = matches!(*document.scenario.start, Start::Authored(..))
-            && (stores.cluster.sample().is_none() || !document.actions.is_empty());
-        // A link keeps its templates and options until the user has been to another lens.
-        let is_unused = match is_requested {
-            true => store.is_from_cluster && *was_hidden.borrow(),
-            false => store.is_from_cluster || store.has_only_samples(),
-        };
-        if inputs.is_none() || !is_unused || store.workloads.iter().any(|workload| workload.is_edited) {
-            return;
-        }
-        let load = is_own.then(|| authored_request(&stores)).flatten();
-        // The workloads of the previous cluster give way to the samples.
-        let is_stale = shows_authored.replace(load.is_some()) && store.load.is_none();
-        if let Some(load) = load.or_else(|| is_stale.then(LoadRequest::samples)) {
-            store.update(|state| state.set_load(Some(Rc::new(load))));
+fn use_open_cluster(hidden: bool, state: &Store<HashState>) {
+    let (stores, store, following) = (use_stores(), state.clone(), use_mut_ref(Following::default));
+    let (request, requested) = (use_hash_request(), following.clone());
+    use_effect_with(request.clone(), move |request| {
+        if request.is_some() {
+            requested.replace(Following::after_request());
         }
     });
-}
-
-fn authored_request(stores: &Stores) -> Option<LoadRequest> {
-    let (cluster, document) = (stores.cluster.state(), stores.document.get());
-    LoadRequest::of_authored(
-        cluster.scenario.as_ref()?,
-        &document,
-        &cluster.source.as_ref()?.name,
-    )
-}
-
-/// An observed cluster keeps no templates, so they are read again from its files.
-async fn cluster_request(stores: &Stores, lang: Lang) -> Result<LoadRequest, String> {
-    let (cluster, setup) = (&stores.cluster, stores.document.get().scenario.clone());
-    if let Some(load) = authored_request(stores) {
-        return Ok(load);
-    } else if let Some(file) = setup.file() {
-        return LoadRequest::from_source(LensSource::Scenario(file), lang);
-    }
-    let inputs = cluster.read_again().await.filter(|_| cluster.has_templates());
-    let mut load = LoadRequest::files(inputs.ok_or(tr!(lang, hash_no_cluster_templates))?);
-    (load.cluster, load.is_from_cluster) = (cluster.source(), true);
-    let sample = cluster.sample().filter(|_| !cluster.is_edited(&setup));
-    load.source = sample.map(|sample| LensSource::Preset(sample.slug.to_owned()));
-    Ok(load)
+    let (open, is_opening) = (use_open_document(false), use_is_opening());
+    use_effect_with(
+        (open.filter(|_| !is_opening), request, hidden),
+        move |(open, ..)| {
+            let Some(OpenDocument { document, .. }) = open else {
+                return;
+            };
+            if hidden {
+                return following.borrow_mut().note(document);
+            }
+            // Whoever starts in this lens has not seen the first sample, and an element has no other lenses to offer.
+            let has_seen_cluster = stores.host().is_page()
+                && stores
+                    .shell
+                    .state()
+                    .visited
+                    .iter()
+                    .filter(|&&visited| visited)
+                    .count()
+                    > 1;
+            let starts_with_samples = !has_seen_cluster
+                && stores.cluster.sample().is_some()
+                && document.actions.is_empty()
+                && !stores.cluster.is_edited(&document.scenario);
+            store.update(|state| following.borrow_mut().show(document, state, starts_with_samples));
+        },
+    );
 }
 
 /// This lens has no timeline, so `<kube-loupe>` steps through its panels.

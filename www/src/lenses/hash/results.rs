@@ -28,7 +28,7 @@ pub fn use_results(state: &HashState) -> Option<Results> {
                 .map(Rc::new)
         },
     );
-    if computed.is_some() {
+    if computed.is_some() || state.workloads.is_empty() {
         last_hashed.replace((*computed).clone());
     }
     let hashed: Option<Rc<HashedTemplate>> = last_hashed.borrow().clone();

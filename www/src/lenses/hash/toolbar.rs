@@ -1,13 +1,20 @@
-use super::StateProps;
-use super::state::{CompareWith, Workload};
+use super::state::{CompareWith, HashState, Workload};
+use crate::components::UndoButtons;
 use crate::lenses::deletion::SaveStatus;
+use crate::store::Store;
 use crate::ui::{Select, use_lang};
 use kubeloupe_core::Set;
 use std::rc::Rc;
 use yew::prelude::*;
 
+#[derive(Properties, PartialEq)]
+pub(super) struct Props {
+    pub state: Store<HashState>,
+    pub hidden: bool,
+}
+
 #[component]
-pub(super) fn Toolbar(StateProps { state }: &StateProps) -> Html {
+pub(super) fn Toolbar(Props { state, hidden }: &Props) -> Html {
     let lang = use_lang();
     let store = state.clone();
     let on_change = move |key: String| {
@@ -22,23 +29,30 @@ pub(super) fn Toolbar(StateProps { state }: &StateProps) -> Html {
             state.workloads.clone(),
         )
     });
-    let outcome = state.versions.as_ref().map(|table| {
-        let hashes: Set<&str> = table.ranges.iter().map(|range| &*range.newest().hash).collect();
-        tr!(
-            lang,
-            hash_distinct,
-            count = hashes.len(),
-            newest = kubeloupe_core::hash::schema::NEWEST_MINOR
-        )
-    });
+    let outcome = state
+        .versions
+        .as_ref()
+        .filter(|_| !state.workloads.is_empty())
+        .map(|table| {
+            let hashes: Set<&str> = table.ranges.iter().map(|range| &*range.newest().hash).collect();
+            tr!(
+                lang,
+                hash_distinct,
+                count = hashes.len(),
+                newest = kubeloupe_core::hash::schema::NEWEST_MINOR
+            )
+        });
     html! {
         <div class="toolbar">
-            <label class="hash-workload">
+            <label class="hash-workload" hidden={state.workloads.is_empty()}>
                 <span class="unseen">{tr!(lang, hash_workload)}</span>
                 <Select value={CompareWith::Workload(state.selected).key()} {on_change}>
                     <WorkloadOptions workloads={&state.workloads} />
                 </Select>
             </label>
+            if state.is_from_cluster {
+                <UndoButtons hidden={*hidden} />
+            }
             <SaveStatus has_private_templates={is_private.0} />
             <p class="outcome" aria-busy={state.current_versions().is_none().to_string()}>{outcome.unwrap_or_default()}</p>
         </div>

@@ -1,28 +1,26 @@
-use super::HashOptions;
-use super::cluster_workloads::{ClusterWorkloads, WORKLOAD_KINDS};
+use super::cluster_workloads::ClusterWorkloads;
 use super::reader::WorkloadReader;
+use super::{HashOptions, SimulatedCluster};
 use crate::browser::{BlobChunks, load_sample};
 use crate::cluster::{Sample, Source};
-use crate::lenses::automatic_actions;
-use crate::state::{ClusterDocument, Input, Inputs, LensSource, is_scenario};
-use kubeloupe_core::object::{Duration, Time};
-use kubeloupe_engine::document::{Performance, UserAction};
-use kubeloupe_engine::{Run, Session};
-use kubeloupe_formats::manifest;
-use kubeloupe_formats::scenario::Scenario;
+use crate::state::{Input, Inputs, LensSource, is_scenario};
+use crate::store::OpenDocument;
 use kubeloupe_formats::text::Lang;
+use serde_json::Value;
 use std::cell::RefCell;
 use std::rc::Rc;
 
 /// The slug of the lens's own preset.
 pub const SAMPLES: &str = "templates";
+/// The name of the input with the workloads that the user has created in a dump.
+pub(super) const CREATED: &str = "kubectl";
 
 /// A request to read templates. It is compared by address.
 #[derive(Default)]
 pub struct LoadRequest {
     /// Taken when reading starts.
     inputs: RefCell<Inputs>,
-    /// What a link can refer to instead of the templates.
+    /// What a link can refer to instead of the templates. [`LensSource::Cluster`] asks for [`LoadRequest::of_cluster`].
     pub source: Option<LensSource>,
     /// The open cluster, if the files are its own. Its edits then apply.
     pub cluster: Option<Rc<Source>>,
@@ -47,60 +45,32 @@ impl LoadRequest {
         }
     }
 
-    /// Reads the workloads of an authored cluster after the user's last action. Returns `None` if it has none.
-    pub fn of_authored(scenario: &Scenario, document: &ClusterDocument, name: &str) -> Option<Self> {
-        scenario.cluster.names.authorship.as_ref()?;
-        let (scenario, actions) = (
-            document.scenario.settings.configure_automatic(scenario),
-            automatic_actions(document),
-        );
-        let (epoch, end) = (
-            scenario.epoch,
-            actions.last().map_or(Time::START, UserAction::time) + Duration::from_secs(1),
-        );
-        let run = Run::without_history(scenario.world(scenario.seed), ()).with_scenario(scenario.into());
-        let mut performance = Performance::new(Session::new(run), None);
-        performance.follow(&actions).ok()?;
-        performance.runs_mut()[0].advance_to(end, u32::MAX).ok()?;
-
-        let world = performance.primary().world();
-        let objects = WORKLOAD_KINDS.iter().flat_map(|&kind| {
-            let cluster = world.cluster();
-            world.api().objects().filter(move |object| {
-                cluster.names.text(cluster.kinds.get(object.kind).kind) == kind
-                    && !cluster.is_bookkeeping(object)
-            })
-        });
-        let manifests = objects.map(|object| {
-            let mut manifest = manifest::without_defaults(world, epoch, object);
-            // The template has no defaults yet. With these fields, the reader would assume that it has.
-            if let Some(metadata) = manifest["metadata"].as_object_mut() {
-                metadata.retain(|key, _| key != "uid" && key != "resourceVersion");
+    /// Reads the templates of the open cluster. `files` are those of a dump, if they can be read again. The error says
+    /// why there are none.
+    pub fn of_cluster(
+        OpenDocument { cluster, document }: &OpenDocument,
+        simulated: Option<&SimulatedCluster>,
+        files: Option<Inputs>,
+        lang: Lang,
+    ) -> Result<Self, String> {
+        if let (None, Some(file)) = (simulated, document.scenario.file()) {
+            return LoadRequest::from_source(LensSource::Scenario(file), lang);
+        }
+        let manifests = simulated.map(SimulatedCluster::manifests).unwrap_or_default();
+        let name = cluster.source.as_ref().map_or("", |source| &source.name);
+        let whole = (!manifests.is_empty()).then(|| Value::from(manifests).to_string().into_bytes());
+        match (files, whole) {
+            (Some(mut inputs), whole) => {
+                inputs.files.extend(whole.map(|bytes| Input::new(CREATED, bytes)));
+                Ok(LoadRequest {
+                    cluster: cluster.source.clone(),
+                    ..LoadRequest::files(inputs)
+                })
             }
-            manifest
-        });
-
-        let mut manifests =
-            Vec::from_iter(manifests.filter(|manifest| manifest["spec"]["template"].is_object()));
-        // The lens opens the first one, which should be the last that the user acted on.
-        let mut targets = actions
-            .iter()
-            .flat_map(UserAction::requests)
-            .rev()
-            .filter_map(|request| request.as_object())
-            .flat_map(|request| request.values());
-        let subject = targets.find_map(|target| {
-            let name = target.get("name").unwrap_or(&target["metadata"]["name"]);
-            manifests.iter().position(|manifest| {
-                manifest["kind"] == target["kind"] && manifest["metadata"]["name"] == *name
-            })
-        });
-        subject.inspect(|&index| manifests[..=index].rotate_right(1));
-        let inputs = Inputs::one(name, serde_json::to_vec(&manifests).ok()?);
-        (!manifests.is_empty()).then(|| LoadRequest {
-            is_from_cluster: true,
-            ..LoadRequest::files(inputs)
-        })
+            (None, Some(bytes)) => Ok(LoadRequest::files(Inputs::one(name, bytes))),
+            (None, None) if cluster.scenario.is_some() => Err(tr!(lang, hash_no_workloads).to_owned()),
+            (None, None) => Err(tr!(lang, hash_no_cluster_templates).to_owned()),
+        }
     }
 
     /// Reads the default preset.
@@ -146,7 +116,10 @@ impl LoadRequest {
 
     /// Loads the sample that is to be read, if there is one. The error is a message for the user.
     pub async fn download(&self, lang: Lang) -> Result<(), String> {
-        let inputs = load_sample(self.inputs.take(), lang).await?;
+        let mut inputs = self.inputs.take();
+        let created = inputs.files.pop_if(|file| file.name == CREATED);
+        let mut inputs = load_sample(inputs, lang).await?;
+        inputs.files.extend(created);
         self.inputs.replace(inputs);
         Ok(())
     }

@@ -1,4 +1,5 @@
 use super::cluster_workloads::ClusterWorkloads;
+use super::load::CREATED;
 use super::workload::{MAX_EDITED_BYTES, Workload, limits};
 use crate::state::Inputs;
 use kubeloupe_core::hash::form_of;
@@ -160,7 +161,7 @@ impl WorkloadReader {
         if let (true, Ok(template)) = (self.is_scenario, &object.template) {
             object.form = form_of(template);
         }
-        if let Some(cluster) = &mut self.cluster {
+        if let Some(cluster) = self.cluster.as_mut().filter(|_| object.source != CREATED) {
             let Some((current, is_unchanged)) = cluster.resolve(object) else {
                 return;
             };

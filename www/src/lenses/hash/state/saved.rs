@@ -119,10 +119,14 @@ impl HashState {
             stored: (self.forms_changed || source.is_none())
                 .then(|| indexes(|workload| workload.object.form != Form::Manifest)),
             edited,
-            cluster: self.is_from_cluster && source.is_none(),
+            cluster: self.is_from_cluster && matches!(source, None | Some(LensSource::Cluster)),
         };
         let source = source.unwrap_or_else(|| {
-            let objects: Value = self.workloads.iter().map(|workload| object(workload)).collect();
+            let objects: Value = self
+                .workloads
+                .iter()
+                .map(|workload| manifest_json(workload))
+                .collect();
             LensSource::Scenario(ScenarioSource {
                 name: self
                     .workload()
@@ -147,7 +151,7 @@ impl HashState {
     pub fn scenario(&self, minor: u32) -> String {
         let (mut objects, mut actions, mut seen) = (Vec::new(), Vec::new(), kubeloupe_core::Set::default());
         for workload in self.workloads.iter() {
-            let mut object = object(workload);
+            let mut object = manifest_json(workload);
             if workload.object.kind.is_empty() {
                 let name = format!("template-{}", objects.len());
                 object = json!({ "apiVersion": "v1", "kind": "PodTemplate", "metadata": { "name": name }, "template": object });
@@ -178,7 +182,7 @@ impl HashState {
     }
 }
 
-fn object(workload: &Workload) -> Value {
+pub(super) fn manifest_json(workload: &Workload) -> Value {
     let text = go_json(
         &manifest(&workload.object, &workload.template),
         IntegerFormat::Exact,

@@ -1,10 +1,14 @@
 use super::load::SAMPLES;
-use super::{Collision, CompareWith, LabelMatches, LoadRequest, Panel, Search, VersionTable, Workload};
+use super::{
+    Collision, CompareWith, HashOptions, LabelMatches, LoadRequest, Panel, Search, SimulatedCluster,
+    VersionTable, Workload,
+};
 use crate::state::LensSource;
 use kubeloupe_core::hash::Form;
 use kubeloupe_core::hash::schema::OLDEST_MINOR;
 use kubeloupe_formats::dump::Note;
 use kubeloupe_formats::text::Lang;
+use serde_json::Value;
 use std::rc::Rc;
 
 /// The state of the hash lens.
@@ -16,6 +20,10 @@ pub struct HashState {
     pub source: Option<LensSource>,
     /// Whether the workloads are those of the open cluster.
     pub is_from_cluster: bool,
+    /// That cluster, if it can be simulated.
+    pub cluster: Option<Rc<SimulatedCluster>>,
+    /// Why the open cluster has no templates to show.
+    pub absence: Option<Rc<str>>,
     pub workloads: Rc<Vec<Rc<Workload>>>,
     /// The reader's notes about the files.
     pub notes: Rc<[Note]>,
@@ -51,6 +59,15 @@ pub struct HashState {
     pub edit_error: Option<Rc<str>>,
 }
 
+/// What Next does to give the selected workload another image.
+#[derive(Clone, PartialEq, Debug)]
+pub enum Suggestion {
+    /// Adds these requests to the open document.
+    SetImage(Vec<Value>),
+    /// Enters this manifest as a trial edit, because the workload is not simulated.
+    Try(String),
+}
+
 /// The progress of long work: the amount done, and the total.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Busy {
@@ -68,6 +85,8 @@ impl Default for HashState {
             source: load.source.clone(),
             load: Some(Rc::new(load)),
             is_from_cluster: false,
+            cluster: None,
+            absence: None,
             workloads: Rc::default(),
             notes: Rc::default(),
             forms_changed: false,
@@ -150,12 +169,29 @@ impl HashState {
         format!("{}:next", &image[..tag.unwrap_or(image.len())])
     }
 
-    /// The manifest with another image, which Next enters as long as the user has edited nothing.
-    pub fn suggested_text(&self) -> Option<String> {
-        let is_untouched = self.panel == Panel::Overview
-            && self.edit_error.is_none()
-            && self.workloads.iter().all(|workload| !workload.is_edited);
-        let text = self.workload().filter(|_| is_untouched)?.text.as_deref()?;
+    pub fn has_edits(&self) -> bool {
+        self.workloads.iter().any(|workload| workload.is_edited)
+    }
+
+    /// There is none once the user has edited a template or opened a tool, or if the workload has that image.
+    pub fn suggestion(&self) -> Option<Suggestion> {
+        let is_untouched = self.panel == Panel::Overview && self.edit_error.is_none() && !self.has_edits();
+        let (workload, image) = (self.workload()?, self.collision_image());
+        if !is_untouched || self.load.is_some() || self.first_image()? == image {
+            return None;
+        }
+        let requests = self
+            .cluster
+            .as_ref()
+            .and_then(|cluster| cluster.set_image(workload, &image));
+        requests
+            .map(Suggestion::SetImage)
+            .or_else(|| self.suggested_text().map(Suggestion::Try))
+    }
+
+    /// The selected manifest with another image.
+    fn suggested_text(&self) -> Option<String> {
+        let text = self.workload()?.text.as_deref()?;
         let containers = text.find(" containers:")?;
         let (before, rest) = text.split_at(containers + text[containers..].find("image:")? + "image:".len());
         let edited = rest.replacen(self.first_image()?, &self.collision_image(), 1);
@@ -172,8 +208,66 @@ impl HashState {
     }
 
     fn first_image(&self) -> Option<&str> {
-        let containers = self.workload()?.template.value().at(&["spec", "containers"])?;
-        containers.elements().first()?.get("image")?.as_text()
+        self.workload()?.first_container("image")
+    }
+
+    /// Starts to read the open cluster. Until then, only the workloads of the same cluster stay.
+    pub fn read_cluster(&mut self, is_same_cluster: bool, options: Option<HashOptions>) {
+        if !is_same_cluster || !self.is_from_cluster {
+            self.open(Vec::new(), Vec::new());
+        }
+        let mut load = LoadRequest::default();
+        (load.source, load.is_from_cluster, load.options) = (Some(LensSource::Cluster), true, options);
+        (self.source, self.is_from_cluster) = (load.source.clone(), true);
+        self.set_load(Some(load.into()));
+    }
+
+    /// Like [`HashState::open`], for the workloads of the open cluster. Unless a link says otherwise, it selects the one
+    /// that the user has last acted on, and compares a patched Deployment with its previous ReplicaSet.
+    pub fn open_cluster(
+        &mut self,
+        cluster: Rc<SimulatedCluster>,
+        workloads: Vec<Rc<Workload>>,
+        notes: Vec<Note>,
+    ) {
+        let is_linked = self.load.as_ref().is_some_and(|load| load.options.is_some());
+        let shown = self.workload().map(|workload| workload.title());
+        let workloads = Vec::from_iter(
+            workloads
+                .into_iter()
+                .filter_map(|workload| cluster.update(workload)),
+        );
+        let selected = cluster
+            .subject(&workloads)
+            .or_else(|| {
+                workloads
+                    .iter()
+                    .position(|workload| Some(workload.title()) == shown)
+            })
+            .or_else(|| workloads.iter().position(|workload| cluster.runs_pods(workload)));
+        self.open(workloads, notes);
+        if let (false, Some(selected)) = (is_linked, selected) {
+            let owner = &self.workloads[selected];
+            let previous = cluster
+                .replica_sets(owner)
+                .get(1)
+                .copied()
+                .filter(|_| cluster.is_patched(owner));
+            let previous = self.workloads.iter().position(|workload| {
+                let object = &workload.object;
+                object.kind == "ReplicaSet"
+                    && object.namespace == owner.object.namespace
+                    && Some(&*object.name) == previous
+            });
+            (self.selected, self.compare_with) = (selected, previous.map(CompareWith::Workload));
+        }
+        self.cluster = Some(cluster);
+    }
+
+    /// Says why the open cluster has no templates, instead of showing any others.
+    pub fn show_absence(&mut self, cause: &str) {
+        self.open(Vec::new(), Vec::new());
+        (self.source, self.absence) = (Some(LensSource::Cluster), Some(cause.into()));
     }
 
     /// Starts or stops reading files.
@@ -353,9 +447,12 @@ mod tests {
     fn suggestion_changes_the_image_once() {
         for index in 0..samples().workloads.len() {
             let state = samples().after(|state| state.select(index));
-            let edited = state.after(|state| state.enter_text(&state.suggested_text().unwrap(), Lang::En));
+            let Some(Suggestion::Try(text)) = state.suggestion() else {
+                panic!("a sample gets a trial edit");
+            };
+            let edited = state.after(|state| state.enter_text(&text, Lang::En));
             assert_eq!(edited.first_image(), Some(&*state.collision_image()));
-            assert_eq!(edited.suggested_text(), None);
+            assert_eq!(edited.suggestion(), None);
         }
     }
 

@@ -83,6 +83,12 @@ impl Workload {
         self.object.kind == "StatefulSet"
     }
 
+    /// A text field of the template's first container.
+    pub(super) fn first_container(&self, field: &str) -> Option<&str> {
+        let containers = self.template.value().at(&["spec", "containers"])?;
+        containers.elements().first()?.get(field)?.as_text()
+    }
+
     /// The kind of object that the hash names.
     pub fn named_kind(&self) -> &'static str {
         if self.object.kind == "Deployment" {
