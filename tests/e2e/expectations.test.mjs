@@ -196,12 +196,27 @@ test("controls and commands change both runs at the shown step", async (t) => {
   await hasPods(page, "1 1 1, 1 1 1");
 });
 
+test("a button shows the difference while another lens's action has steps left", async (t) => {
+  const page = await openApp(browser, t, { ...DESKTOP, hash: "#/deletion" });
+  await page.getByRole("link", { name: "Template hash" }).click();
+  await page.locator(".hash-answer").getByRole("button", { name: "Next" }).click();
+  await page.getByRole("link", { name: "Expectations" }).click();
+  await dock(page).getByText("You set the image to web:next").waitFor();
+  await button(page, "Show the difference").click();
+  await shows(page, "1:stored-count", "8 Pods 3 too many");
+  await shows(page, "0:stored-count", "5 Pods");
+  await part(page, "0:run").getByText("stale cache check of Kubernetes").waitFor();
+});
+
 test("on a phone the runs are stacked, and touch opens the menus", VARIATION, async (t) => {
   const page = await open(t, { viewport: { width: 360, height: 740 }, colorScheme: "dark", hasTouch: true });
   const [first, second] = await Promise.all([0, 1].map((run) => part(page, `${run}:api-server`).boundingBox()));
   assert.ok(first.x === second.x && second.y > first.y && first.x + first.width <= 360);
   await nextUntil(page, dock(page).getByText("first differ"));
   await eventuallyEqual(async () => (await part(page, "1:api-server").boundingBox()).y < 370, true);
+  const counts = lens(page).locator(".ex-counts dd");
+  await eventuallyEqual(() => texts(counts), ["3 Pods", "6 Pods 3 too many"]);
+  assert.ok((await counts.last().boundingBox()).y < 370);
   await control(page, "0:watch").tap();
   await item(page, "Relist Pods").tap();
   await chooseMore(page, "中文");
@@ -216,7 +231,7 @@ test("a ReplicaSet of a dump can be scaled, exported and shared", VARIATION, asy
   const count = Number((await pods(page)).split(" ")[0]);
   await act(page, "0:watch", "5 s");
   await control(page, "0:more:0").click();
-  await lens(page).locator(".outcome", { hasText: "1 Pod created with expectations" }).waitFor();
+  await lens(page).locator(".outcome", { hasText: "1 Pod created with" }).waitFor();
   await jump(page, "End");
   await eventuallyEqual(async () => (await pods(page)).startsWith(`${count + 1} `), true);
   await assertRestored(t, page);

@@ -161,6 +161,28 @@ test("templates are pasted, dropped or read from the open cluster, and invalid i
   await nameIs(page, "nginx-69b9cdbbdd");
 });
 
+test("the lens follows the document, and another cluster replaces a trial edit", async (t) => {
+  const page = await openHash(browser, t);
+  const show = (name) => page.getByRole("link", { name }).click();
+  await show("Deletion");
+  await show("Template hash");
+  await captionSays(page, "named web-1");
+  await button(page, "Next").click();
+  await captionSays(page, "replaces web-1");
+  const name = await page.locator(".hash-answer b").textContent();
+  const editor = page.locator("#hash-text");
+  await editor.fill((await editor.inputValue()).replace("web:next", "web:trial"));
+  await captionSays(page, "only a trial");
+
+  await show("Deletion");
+  await page.locator(".deletion-lens .dock .primary").click();
+  await page.locator(`.deletion-lens [data-subject="ReplicaSet shop/${name}"]`).first().waitFor();
+  await chooseSource(page, "New cluster");
+  await show("Template hash");
+  await shows(page, ".hash-lens .empty-lens", "No object in the open cluster has a pod template");
+  await assertAccessible(page);
+});
+
 test("Compare defaults to the previous revision", async (t) => {
   const page = await openHash(browser, t);
   const dump = await readFile(new URL("../cases/84-why-a-new-replicaset-from-a-dump.yaml", import.meta.url), "utf8");

@@ -24,7 +24,6 @@ const configMap = (name) => JSON.stringify({ apiVersion: "v1", kind: "ConfigMap"
 async function hashOpenCluster(page) {
   await page.locator('.top a[href="#/hash"]').click();
   await page.locator(".hash-lens:visible").waitFor();
-  await chooseSource(page, "The open cluster");
   await shows(page, ".hash-answer", "Deployment a/api");
 }
 

@@ -9,7 +9,7 @@ import { startBrowser } from "./helpers/browser.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
 import { openTab } from "./helpers/panel.mjs";
 import { once } from "./helpers/sample.mjs";
-import { chooseSource, dock, download, idle, next } from "./helpers/shell.mjs";
+import { dock, download, idle, next } from "./helpers/shell.mjs";
 
 const browser = await startBrowser(after);
 const SECRET = "hunter2";
@@ -145,8 +145,7 @@ for (const [lens, control] of [
     // The remaining parts of the templates would give wrong hashes.
     await page.locator('a[href="#/hash"]').click();
     await page.locator(".hash-lens:visible").waitFor();
-    await chooseSource(page, "The open cluster");
-    await page.locator(".problem", { hasText: "were not kept" }).waitFor();
+    await page.locator(".hash-lens .empty-lens", { hasText: "were not kept" }).waitFor();
   });
 }
 

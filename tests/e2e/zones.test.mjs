@@ -32,8 +32,8 @@ test("Next performs the suggestion of each lens in the first sample", async (t) 
   const page = await openDeletion(browser, t);
   for (const [name, suggestion, result] of [
     ["nodes", "Press Next to fail zone-a", '[data-control="recover:0"]'],
-    ["expectations", "Press Next to scale web to 5", '.toolbar button[aria-label^="Undo"]'],
-    ["hash", "Press Next to change the image", "#hash-editor-status button"],
+    ["expectations", "scale web to 5 replicas", '[data-key="1:stored-count"][aria-label$="3 too many"]'],
+    ["hash", "Press Next to set the image", '.hash-answer:has-text("replaces web-1")'],
   ]) {
     const lens = await show(page, name);
     await lens.getByText(suggestion).waitFor();

@@ -2,6 +2,7 @@
 //! cycle of its mistakes after each of the user's actions, and one step for all further cycles.
 
 use super::recording::Recording;
+use super::scene::Safeguards;
 use super::timeline_position;
 use crate::events::EventOutline;
 use crate::session::Session;
@@ -24,6 +25,8 @@ pub struct ComparisonStep {
     is_first_difference: bool,
     /// The number of syncs that it stands for.
     sync_count: usize,
+    /// See [`omitted_safeguards`].
+    omitted: &'static str,
 }
 
 impl ComparisonStep {
@@ -37,6 +40,7 @@ impl ComparisonStep {
             lang,
             expectations_comparison_title,
             step = step,
+            omitted = self.omitted,
             count = self.sync_count
         );
         match self.is_first_difference {
@@ -54,6 +58,26 @@ impl ComparisonStep {
             .caption_of(self.event, self.run_position, lang)
             .unwrap_or_default()
     }
+}
+
+/// What the second run lacks: `expectations`, or `both` those and the stale cache check of the first run. With that
+/// check, a controller creates no extra Pods even without expectations. Every text about the second run says which.
+#[doc(hidden)]
+pub fn omitted_safeguards(session: &Session<Recording>) -> &'static str {
+    let [first, last] = [0, session.runs().len() - 1].map(|run| Safeguards::of(session.runs()[run].world()));
+    first.omitted_in(last)
+}
+
+/// Whether the runs have created different numbers of Pods.
+#[doc(hidden)]
+pub fn have_different_totals(session: &Session<Recording>) -> bool {
+    let counts = Vec::from_iter(
+        session
+            .runs()
+            .iter()
+            .map(|run| run.recorder.timeline.count("created")),
+    );
+    counts.first() != counts.last()
 }
 
 /// Empty if the session has one run, or if both runs create and delete the same numbers of Pods at the same times.
@@ -82,6 +106,7 @@ pub fn comparison_steps(session: &Session<Recording>) -> Vec<ComparisonStep> {
             event: event.name,
             is_first_difference: false,
             sync_count,
+            omitted: omitted_safeguards(session),
         })
     };
 

@@ -12,7 +12,9 @@ mod scene;
 pub use crate::compat::renamed::workloads::*;
 pub(crate) use playback::select_waypoints;
 
-pub use comparison::{ComparisonStep, comparison_steps, runaway_position};
+pub use comparison::{
+    ComparisonStep, comparison_steps, have_different_totals, omitted_safeguards, runaway_position,
+};
 pub use playback::{caption, conclusion, key_positions, outcome, timeline_position, wait_caption, waypoints};
 pub use recording::{Batch, Recording, RequestKind, Sample, SyncRecord, queue_key};
 pub use run_view::{PodState, PodView, ReplicaSetView, RunView};

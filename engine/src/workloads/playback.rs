@@ -1,10 +1,10 @@
 //! The steps at which playback stops, the captions and the outcome in the expectations view. A session has one run, and
 //! optionally a second run of the same scenario without expectations.
 
-use super::comparison_steps;
 use super::recording::{Recording, RequestKind};
 use super::runaway_position;
 use super::scene::Scene;
+use super::{comparison_steps, have_different_totals, omitted_safeguards};
 use crate::events::{describe_refusal, join_sentences};
 use crate::session::Session;
 use crate::text::format_countdown;
@@ -47,6 +47,7 @@ pub fn timeline_position(session: &Session<Recording>, index: usize, run_positio
 /// Describes the step that led to `position`, at which the first run shows `scene`. Also returns the index of the run
 /// that the text is about.
 pub fn caption(session: &Session<Recording>, position: usize, scene: &Scene, lang: Lang) -> (usize, String) {
+    let omitted = omitted_safeguards(session);
     let event_caption = |index: usize, important_only: bool| {
         let run_position = session.run_position(index, position);
         let timeline = &session.runs().get(index)?.recorder.timeline;
@@ -71,7 +72,12 @@ pub fn caption(session: &Session<Recording>, position: usize, scene: &Scene, lan
             0 => (0, text),
             _ => (
                 index,
-                tr!(lang, expectations_event_in_comparison_run, event = text),
+                tr!(
+                    lang,
+                    expectations_event_in_comparison_run,
+                    omitted = omitted,
+                    event = text
+                ),
             ),
         })
     };
@@ -84,6 +90,7 @@ pub fn caption(session: &Session<Recording>, position: usize, scene: &Scene, lan
             tr!(
                 lang,
                 expectations_event_in_comparison_run,
+                omitted = omitted,
                 event = step.cause(session, lang)
             ),
         );
@@ -104,7 +111,13 @@ pub fn caption(session: &Session<Recording>, position: usize, scene: &Scene, lan
 pub fn wait_caption(scenes: &[Scene], time: Time, lang: Lang) -> String {
     let other_status = || {
         let text = status_text(scenes.get(1)?, time, lang)?;
-        Some(tr!(lang, expectations_event_in_comparison_run, event = text))
+        let omitted = scenes[0].safeguards.omitted_in(scenes[1].safeguards);
+        Some(tr!(
+            lang,
+            expectations_event_in_comparison_run,
+            omitted = omitted,
+            event = text
+        ))
     };
     let status = status_text(&scenes[0], time, lang).or_else(other_status);
     status.unwrap_or_else(|| tr!(lang, expectations_status_idle).into())
@@ -118,12 +131,14 @@ pub fn outcome(session: &Session<Recording>, lang: Lang) -> String {
         return tr!(
             lang,
             expectations_outcome_runaway,
+            omitted = omitted_safeguards(session),
             count = created_count(recording)
         );
     } else if let Some(other_run) = session.runs().get(1) {
         return tr!(
             lang,
             expectations_outcome_compared,
+            omitted = omitted_safeguards(session),
             count = created_count(recording),
             count_without_expectations = created_count(&other_run.recorder)
         );
@@ -160,22 +175,45 @@ pub fn conclusion(session: &Session<Recording>, lang: Lang) -> String {
         .map(|name| tr!(lang, expectations_conclusion_terminating, name = name));
     let totals = tr!(lang, expectations_conclusion, count = count, removed = removed);
     let first = join_sentences(state.unwrap_or_default(), &totals, lang);
+    let omitted = omitted_safeguards(session);
+    let minor = session.primary().world().cluster().minor;
+    let without = tr!(
+        lang,
+        expectations_conclusion_without,
+        omitted = omitted,
+        minor = minor
+    );
     let text = match counts.next() {
         None => first,
         Some([count, _]) if runaway_position(session).is_some() => tr!(
             lang,
             expectations_conclusion_runaway,
+            without = without,
             first = first,
             count = count
         ),
-        Some(other) if other == [count, removed] => tr!(lang, expectations_conclusion_same, first = first),
+        Some(other) if other == [count, removed] => tr!(
+            lang,
+            expectations_conclusion_same,
+            without = without,
+            first = first
+        ),
         Some([count, removed]) => tr!(
             lang,
             expectations_conclusion_compared,
+            without = without,
             first = first,
             count = count,
             removed = removed
         ),
+    };
+    let has_requeued = recording
+        .timeline
+        .outline()
+        .any(|event| event.detail == "staleCache");
+    let text = match omitted == "both" && has_requeued && have_different_totals(session) {
+        true => join_sentences(text, tr!(lang, expectations_conclusion_check), lang),
+        false => text,
     };
     match recording.first_uncounted_pod {
         Some(_) => join_sentences(text, tr!(lang, expectations_conclusion_uncounted), lang),

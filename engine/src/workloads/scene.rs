@@ -1,14 +1,17 @@
 //! A *scene*: everything that the expectations picture shows of one run at one moment.
 
+use super::focus;
 use super::recording::{Batch, Recording, RequestKind, SyncRecord, stored_pods};
 use super::run_view::{PodState, ReplicaSetView, RunView, event_type};
+use crate::events::stored_owner;
 use crate::picture::symbols::PodSymbol;
 use crate::run::Run;
 use kubeloupe_core::Map;
 use kubeloupe_core::controllers::kinds::POD;
 use kubeloupe_core::informer::{EventLoss, Informer};
-use kubeloupe_core::object::{Duration, Name, Object, Time};
+use kubeloupe_core::object::{Duration, Facts, Name, Object, Time};
 use kubeloupe_core::sim::{InformerId, Watcher, World};
+use kubeloupe_core::versions::Switch;
 use kubeloupe_core::workloads::{ControlleeExpectations, ExpectationsCheck, controller_of};
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -48,6 +51,26 @@ pub struct Scene {
     pub(crate) work_queue: Option<Vec<String>>,
     /// In such a picture, the name of the Pod that its kubelet has just reported as ready.
     pub(crate) started_pod: Option<String>,
+    /// Figures leave the fields below empty, because a change of them would add keyframes.
+    pub(crate) safeguards: Safeguards,
+    /// The Deployment of each of `replica_sets`, if it has one.
+    pub(crate) deployments: Vec<Option<SceneDeployment>>,
+}
+
+/// What protects a controller from a stale cache, apart from its expectations.
+#[derive(Clone, Copy, PartialEq, Debug, Default)]
+pub(crate) struct Safeguards {
+    pub minor: u32,
+    /// Whether a sync is requeued while the cache is behind the controller's own writes (RS-30).
+    pub checks_staleness: bool,
+}
+
+#[derive(Clone, PartialEq, Debug)]
+pub(crate) struct SceneDeployment {
+    name: String,
+    replicas: i64,
+    /// Whether its controller has handled its latest spec.
+    is_observed: bool,
 }
 
 #[derive(Clone, PartialEq, Debug)]
@@ -128,7 +151,42 @@ pub(crate) struct Requests {
 impl Scene {
     /// `time` is the time on the timeline that compared runs share. An idle run's own clock can be behind it.
     pub fn new(run: &Run<Recording>, time: Time) -> Self {
-        Scene::from_world(run.world(), &run.recorder, run.position(), time)
+        let world = run.world();
+        let mut scene = Scene::from_world(world, &run.recorder, run.position(), time);
+        let deployment = |view: &ReplicaSetView| {
+            let replica_set = focus::find(world, &format!("{}/{}", scene.namespace, view.name))?;
+            let owner = stored_owner(world, controller_of(replica_set)?, replica_set.meta.namespace)?;
+            let Facts::Deployment(facts) = &owner.facts else {
+                return None;
+            };
+            Some(SceneDeployment {
+                name: world.cluster().names.text(owner.meta.name).to_owned(),
+                replicas: facts.spec.replicas.into(),
+                is_observed: facts.status.observed_generation >= owner.meta.generation,
+            })
+        };
+        scene.deployments = scene.replica_sets.iter().map(deployment).collect();
+        scene.safeguards = Safeguards::of(world);
+        scene
+    }
+
+    /// The name and the replicas of the Deployment that scales one of [`Scene::replica_sets`].
+    #[doc(hidden)]
+    pub fn deployment(&self, index: usize) -> Option<(&str, i64)> {
+        let deployment = self.deployments.get(index)?.as_ref()?;
+        Some((&deployment.name, deployment.replicas))
+    }
+
+    /// The replicas that the Deployment controller has yet to pass on to one of [`Scene::replica_sets`]. During a
+    /// rollout, it is not known which one gets them.
+    pub(crate) fn requested_replicas(&self, index: usize) -> Option<i64> {
+        let deployment = self.deployments.get(index)?.as_ref()?;
+        let mut active =
+            (0..self.replica_sets.len()).filter(|&set| self.replica_sets[set].counts.desired > 0);
+        let is_only_one = active.next().unwrap_or(0) == index && active.next().is_none();
+        Some(deployment.replicas).filter(|&replicas| {
+            is_only_one && !deployment.is_observed && replicas != self.replica_sets[index].counts.desired
+        })
     }
 
     pub(crate) fn from_world(world: &World, recording: &Recording, position: usize, time: Time) -> Self {
@@ -191,6 +249,23 @@ impl Scene {
         self.events
             .iter()
             .filter_map(|event| Some((event, event.arrives_at?)))
+    }
+}
+
+impl Safeguards {
+    pub(crate) fn of(world: &World) -> Self {
+        Safeguards {
+            minor: world.cluster().minor,
+            checks_staleness: world.cluster().has(Switch::RsConsistencyStore),
+        }
+    }
+
+    /// Selects the messages about a run without expectations that has the safeguards `other`.
+    pub(crate) fn omitted_in(self, other: Self) -> &'static str {
+        match self.checks_staleness && !other.checks_staleness {
+            true => "both",
+            false => "expectations",
+        }
     }
 }
 

@@ -53,7 +53,10 @@ expectations_event_batch_failed = In a batch of { $size }, the API server reject
 
 ## Status and outcome
 
-expectations_event_in_comparison_run = Without expectations: { $event }
+expectations_event_in_comparison_run = { $omitted ->
+    [both] With neither safeguard: { $event }
+   *[expectations] Without expectations: { $event }
+    }
 expectations_status_absent = The ReplicaSet does not exist at this step.
 expectations_status_waiting = { $count ->
     [one] The controller will not scale until it observes { $count } more Pod change. The next watch event arrives in { $delay }.
@@ -87,29 +90,47 @@ expectations_outcome = { $count ->
    *[other] Outcome: { $count } Pods created, { $deleted } deleted, { $rejected } rejected
     }
 expectations_outcome_compared = { $count ->
-    [one] Outcome: { $count } Pod created with expectations, { $count_without_expectations } without
-   *[other] Outcome: { $count } Pods created with expectations, { $count_without_expectations } without
+    [one] Outcome: { $count } Pod created
+   *[other] Outcome: { $count } Pods created
+    } { $omitted ->
+    [both] with both safeguards, { $count_without_expectations } with neither
+   *[expectations] with expectations, { $count_without_expectations } without
     }
 expectations_outcome_runaway = { $count ->
-    [one] Outcome: { $count } Pod created with expectations. Without them, creations and deletions repeat.
-   *[other] Outcome: { $count } Pods created with expectations. Without them, creations and deletions repeat.
+    [one] Outcome: { $count } Pod created
+   *[other] Outcome: { $count } Pods created
+    } { $omitted ->
+    [both] with both safeguards. With neither, creations and deletions repeat.
+   *[expectations] with expectations. Without them, creations and deletions repeat.
     }
 expectations_conclusion = { $count ->
     [one] In total, the API server created { $count } Pod and removed { $removed }.
    *[other] In total, the API server created { $count } Pods and removed { $removed }.
     }
-expectations_conclusion_compared = { $first } Without expectations, it created { $count } and removed { $removed }.
-expectations_conclusion_runaway = { $first } Without expectations, the controller creates too many Pods and then deletes too many. That cycle repeats, so the run was stopped after { $count } new Pods.
-expectations_conclusion_same = { $first } Without expectations, these numbers are the same.
+expectations_conclusion_without = { $omitted ->
+    [both] Without expectations and the stale cache check of Kubernetes 1.{ $minor }
+   *[expectations] Without expectations
+    }
+expectations_conclusion_check = To see expectations work alone, turn that check off in Settings.
+expectations_conclusion_compared = { $first } { $without }, it created { $count } and removed { $removed }.
+expectations_conclusion_runaway = { $first } { $without }, the controller creates too many Pods and then deletes too many. That cycle repeats, so the run was stopped after { $count } new Pods.
+expectations_conclusion_same = { $first } { $without }, these numbers are the same.
 expectations_conclusion_uncounted = The Pods of StatefulSets, DaemonSets and Jobs are not counted.
 expectations_conclusion_terminating = ReplicaSet { $name } is Terminating, so its Pods are not replaced.
 
 ## Picture
 
 expectations_figure_with_expectations = With expectations
-expectations_figure_real_kubernetes = Real Kubernetes
+expectations_figure_version = { $check ->
+    [on] and the stale cache check of Kubernetes 1.{ $minor }
+    [off] Kubernetes 1.{ $minor }, stale cache check off
+   *[equal] Kubernetes 1.{ $minor }
+    }
 expectations_figure_without_expectations = Without expectations
-expectations_figure_hypothetical = Hypothetical
+expectations_figure_hypothetical = { $omitted ->
+    [both] and without that check (hypothetical)
+   *[expectations] Hypothetical
+    }
 expectations_figure_replica_set_summary = ReplicaSet { $name }: { $desired } desired, { $stored } in the API server, { $cached } in the cache
 expectations_figure_replicas = replicas: { $count }
 expectations_figure_scale = Scale { $name } to { $count }
@@ -202,10 +223,22 @@ expectations_verdict = { $verdict ->
     }
 expectations_event_adoption_refused = The cache still has ReplicaSet { $name }, but a live read before the adoption finds that it is gone. The Pod is not adopted.
 expectations_comparison_title = { $step ->
-    [expectsCreations] Without expectations, a sync creates Pods
-    [expectsDeletions] Without expectations, a sync deletes Pods
-    [repeats] Without expectations, { $count } more syncs try to create or delete Pods
-   *[differs] Only the controller with expectations acts now
+    [expectsCreations] { $omitted ->
+        [both] With neither safeguard, a sync creates Pods
+       *[expectations] Without expectations, a sync creates Pods
+        }
+    [expectsDeletions] { $omitted ->
+        [both] With neither safeguard, a sync deletes Pods
+       *[expectations] Without expectations, a sync deletes Pods
+        }
+    [repeats] { $omitted ->
+        [both] With neither safeguard, { $count } more syncs try to create or delete Pods
+       *[expectations] Without expectations, { $count } more syncs try to create or delete Pods
+        }
+   *[differs] { $omitted ->
+        [both] Only the controller with both safeguards acts now
+       *[expectations] Only the controller with expectations acts now
+        }
     }
 expectations_comparison_first = The runs first differ. { $title }
 expectations_comparison_repeats = Each sync acts on its cache, without waiting to see the results of the earlier ones.

@@ -77,13 +77,13 @@ expectations_no_delay = No delay
 ## Settings
 
 expectations_compare = Compare without expectations
-expectations_compare_help = Also run the scenario with a controller that ignores expectations
+expectations_compare_help = Also run the scenario with a controller that ignores expectations and has no stale cache check
 expectations_all_steps = All steps
 expectations_all_steps_help = Back and Next stop at every step, not only at key steps
 expectations_by_request = Step by API request
 expectations_by_request_help = Each step is one API request instead of a whole sync
 expectations_consistency = Stale cache check (1.36+)
-expectations_consistency_help = Since 1.36, a sync is requeued while the cache is behind the controller's own writes. The examples turn this off to show expectations alone.
+expectations_consistency_help = Since 1.36, a second safeguard requeues a sync while the cache is behind the controller's own writes. If you turn it off, as the examples do, the runs differ only in expectations.
 expectations_choose_set = Choose a ReplicaSet
 expectations_cancel = Cancel: { $action }
 expectations_upcoming = Upcoming actions
@@ -93,7 +93,10 @@ expectations_upcoming = Upcoming actions
 expectations_desired = desired
 expectations_stored = in API server
 expectations_cached = in cache
-expectations_chart_without = without expectations
+expectations_chart_without = { $omitted ->
+    [both] with neither safeguard
+   *[expectations] without expectations
+    }
 expectations_counters = Expectations
 expectations_chart_pods = Pods
 expectations_sync_time = Time
@@ -143,5 +146,22 @@ expectations_step_title = { $event ->
    *[released] Pods are released
     }
 expectations_step_caption = { $title }. { $cause }
-expectations_suggestion = Press Next to scale { $name } to { $count } replicas, and see how the controller counts the Pods that it has not seen yet.
+expectations_suggestion = { $control ->
+    [next] Press Next to delay watch events by { $delay } and scale { $name } to { $count } replicas. The controller must then count Pods that it has not seen yet.
+   *[button] Delay watch events by { $delay } and scale { $name } to { $count } replicas.
+    }
+expectations_show_difference = Show the difference
+expectations_counts_with = { $omitted ->
+    [both] With both safeguards
+   *[expectations] With expectations
+    }
+expectations_counts_without = { $omitted ->
+    [both] With neither
+   *[expectations] Without expectations
+    }
+expectations_counts_pods = { $count ->
+    [one] { $count } Pod
+   *[other] { $count } Pods
+    }
+expectations_counts_surplus = { $count } too many
 expectations_outcome_stopped = { $outcome }. That run was stopped after { $count } steps.

@@ -50,7 +50,10 @@ expectations_event_batch_failed = 本批 { $size } 个请求中有 { $count } �
 
 ## Status and outcome
 
-expectations_event_in_comparison_run = 停用预期时：{ $event }
+expectations_event_in_comparison_run = { $omitted ->
+    [both] 两项保护都停用时：{ $event }
+   *[expectations] 停用预期时：{ $event }
+    }
 expectations_status_absent = 在这一步，该 ReplicaSet 不存在。
 expectations_status_waiting = 控制器还需观察到 { $count } 次 Pod 变更才会扩缩容。下一个监视事件将在 { $delay }后到达。
 expectations_status_no_pending_event = 控制器还在等待 { $count } 次 Pod 变更，但没有待送达的监视事件。预期将在 { $delay }后过期。
@@ -62,21 +65,39 @@ expectations_status_steady = API 服务器和缓存中的 Pod 数都与期望值
 expectations_status_idle = 时间流逝。API 服务器和缓存中的活动 Pod 数都与期望一致。
 expectations_status_expecting = 再观察到 { $count } 次 Pod 变更之前，控制器不会再次扩缩容。
 expectations_outcome = 结果：创建 { $count } 个 Pod，删除 { $deleted } 个，{ $rejected } 个被拒绝
-expectations_outcome_compared = 结果：启用预期时创建 { $count } 个 Pod，停用时 { $count_without_expectations } 个
-expectations_outcome_runaway = 结果：启用预期时创建 { $count } 个 Pod。停用时，创建和删除不断重复。
+expectations_outcome_compared = { $omitted ->
+    [both] 结果：两项保护都启用时创建 { $count } 个 Pod，都停用时 { $count_without_expectations } 个
+   *[expectations] 结果：启用预期时创建 { $count } 个 Pod，停用时 { $count_without_expectations } 个
+    }
+expectations_outcome_runaway = { $omitted ->
+    [both] 结果：两项保护都启用时创建 { $count } 个 Pod。都停用时，创建和删除不断重复。
+   *[expectations] 结果：启用预期时创建 { $count } 个 Pod。停用时，创建和删除不断重复。
+    }
 expectations_conclusion = API 服务器共创建了 { $count } 个 Pod，移除了 { $removed } 个。
-expectations_conclusion_compared = { $first }停用预期时，它创建了 { $count } 个，移除了 { $removed } 个。
-expectations_conclusion_runaway = { $first }停用预期时，控制器先创建过多的 Pod，再删除过多的 Pod。这个循环不断重复，因此运行在新建 { $count } 个 Pod 后被停止。
-expectations_conclusion_same = { $first }停用预期时，这些数字相同。
+expectations_conclusion_without = { $omitted ->
+    [both] 停用预期和 Kubernetes 1.{ $minor } 的缓存过时检查时
+   *[expectations] 停用预期时
+    }
+expectations_conclusion_check = 要单独观察预期的作用，请在“设置”中关闭该检查。
+expectations_conclusion_compared = { $first }{ $without }，它创建了 { $count } 个，移除了 { $removed } 个。
+expectations_conclusion_runaway = { $first }{ $without }，控制器先创建过多的 Pod，再删除过多的 Pod。这个循环不断重复，因此运行在新建 { $count } 个 Pod 后被停止。
+expectations_conclusion_same = { $first }{ $without }，这些数字相同。
 expectations_conclusion_uncounted = StatefulSet、DaemonSet 和 Job 的 Pod 不计在内。
 expectations_conclusion_terminating = ReplicaSet { $name } 处于 Terminating 状态，因此它的 Pod 不会被替换。
 
 ## Picture
 
 expectations_figure_with_expectations = 启用预期
-expectations_figure_real_kubernetes = 真实的 Kubernetes
+expectations_figure_version = { $check ->
+    [on] 以及 Kubernetes 1.{ $minor } 的缓存过时检查
+    [off] Kubernetes 1.{ $minor }，缓存过时检查已关闭
+   *[equal] Kubernetes 1.{ $minor }
+    }
 expectations_figure_without_expectations = 停用预期
-expectations_figure_hypothetical = 假设
+expectations_figure_hypothetical = { $omitted ->
+    [both] 也停用该检查（假设）
+   *[expectations] 假设
+    }
 expectations_figure_replica_set_summary = ReplicaSet { $name }：期望 { $desired } 个，API 服务器中 { $stored } 个，缓存中 { $cached } 个
 expectations_figure_replicas = 副本数：{ $count }
 expectations_figure_scale = 将 { $name } 扩缩到 { $count }
@@ -160,10 +181,22 @@ expectations_verdict = { $verdict ->
     }
 expectations_event_adoption_refused = 缓存中仍有 ReplicaSet { $name }，但收养前的实时读取发现它已不存在。该 Pod 不会被收养。
 expectations_comparison_title = { $step ->
-    [expectsCreations] 没有期望机制时，一次同步创建了 Pod
-    [expectsDeletions] 没有期望机制时，一次同步删除了 Pod
-    [repeats] 没有期望机制时，又有 { $count } 次同步尝试创建或删除 Pod
-   *[differs] 此刻只有使用期望机制的控制器采取行动
+    [expectsCreations] { $omitted ->
+        [both] 两项保护都停用时，一次同步创建了 Pod
+       *[expectations] 停用预期时，一次同步创建了 Pod
+        }
+    [expectsDeletions] { $omitted ->
+        [both] 两项保护都停用时，一次同步删除了 Pod
+       *[expectations] 停用预期时，一次同步删除了 Pod
+        }
+    [repeats] { $omitted ->
+        [both] 两项保护都停用时，又有 { $count } 次同步尝试创建或删除 Pod
+       *[expectations] 停用预期时，又有 { $count } 次同步尝试创建或删除 Pod
+        }
+   *[differs] { $omitted ->
+        [both] 此刻只有启用两项保护的控制器采取行动
+       *[expectations] 此刻只有启用预期的控制器采取行动
+        }
     }
 expectations_comparison_first = 两次运行首次出现差异。{ $title }
 expectations_comparison_repeats = 每次同步都依据缓存行动，而不等待看到先前同步的结果。

@@ -77,13 +77,13 @@ expectations_no_delay = 无延迟
 ## Settings
 
 expectations_compare = 与停用预期对比
-expectations_compare_help = 同时用忽略预期的控制器运行此场景
+expectations_compare_help = 同时用忽略预期且没有缓存过时检查的控制器运行此场景
 expectations_all_steps = 所有步骤
 expectations_all_steps_help = 前进和后退时在每一步停下，而不只是关键步骤
 expectations_by_request = 按 API 请求步进
 expectations_by_request_help = 每一步执行一个 API 请求，而不是整次同步
 expectations_consistency = 缓存过时检查（1.36+）
-expectations_consistency_help = 从 1.36 起，缓存落后于控制器自身的写入时，同步会重新入队。示例中关闭了此检查，以便单独观察预期的作用。
+expectations_consistency_help = 从 1.36 起，还有第二项保护：缓存落后于控制器自身的写入时，同步会重新入队。像示例那样关闭它之后，两次运行就只在预期上有区别。
 expectations_choose_set = 选择 ReplicaSet
 expectations_cancel = 取消：{ $action }
 expectations_upcoming = 即将执行的操作
@@ -93,7 +93,10 @@ expectations_upcoming = 即将执行的操作
 expectations_desired = 期望副本
 expectations_stored = API 服务器中
 expectations_cached = 缓存中
-expectations_chart_without = 停用预期
+expectations_chart_without = { $omitted ->
+    [both] 两项保护都停用时
+   *[expectations] 停用预期时
+    }
 expectations_counters = 预期
 expectations_chart_pods = Pod
 expectations_sync_time = 时间
@@ -131,5 +134,19 @@ expectations_step_title = { $event ->
    *[released] Pod 被释放
     }
 expectations_step_caption = { $title }。{ $cause }
-expectations_suggestion = 按“下一步”将 { $name } 扩容到 { $count } 个副本，看看控制器如何统计它尚未看到的 Pod。
+expectations_suggestion = { $control ->
+    [next] 按“下一步”将 watch 事件延迟 { $delay }，并将 { $name } 扩容到 { $count } 个副本。控制器随后必须统计它尚未看到的 Pod。
+   *[button] 将 watch 事件延迟 { $delay }，并将 { $name } 扩容到 { $count } 个副本。
+    }
+expectations_show_difference = 演示差异
+expectations_counts_with = { $omitted ->
+    [both] 两项保护都启用
+   *[expectations] 启用预期
+    }
+expectations_counts_without = { $omitted ->
+    [both] 两项保护都停用
+   *[expectations] 停用预期
+    }
+expectations_counts_pods = { $count } 个 Pod
+expectations_counts_surplus = 多出 { $count } 个
 expectations_outcome_stopped = { $outcome }。后者在 { $count } 步后被停止。

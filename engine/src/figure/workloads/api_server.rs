@@ -114,6 +114,11 @@ fn draw_replica_set(canvas: &mut Canvas<'_>, index: usize, replica_set: &Replica
         replica_set.counts,
     );
     let replicas = tr!(lang, expectations_figure_replicas, count = counts.desired);
+    let requested = canvas.scene.requested_replicas(index);
+    let (scaled_name, scaled_replicas) = canvas
+        .scene
+        .deployment(index)
+        .unwrap_or((&replica_set.name, counts.desired));
     let scale_control_width = 2.0 * BUTTON_SIZE + 48.0;
     let name_width = match (layout.is_wide, interactive) {
         (false, _) => width - 14.0,
@@ -170,19 +175,24 @@ fn draw_replica_set(canvas: &mut Canvas<'_>, index: usize, replica_set: &Replica
         true => (width - 8.0 - scale_control_width / 2.0, height / 2.0),
         false => (width / 2.0, height - 4.0 - BUTTON_SIZE / 2.0),
     };
+    let shown_replicas = requested.unwrap_or(counts.desired);
     group.text(
         centred_line(
-            &counts.desired.to_string(),
+            &shown_replicas.to_string(),
             centre_x,
             control_y,
-            if counts.desired < 100 { 18.0 } else { 16.0 },
-            Ink::Text,
+            if shown_replicas < 100 { 18.0 } else { 16.0 },
+            if requested.is_some() {
+                Ink::Accent
+            } else {
+                Ink::Text
+            },
         )
         .bold()
         .centred(),
     );
     for (delta, symbol, name) in [(-1, "−", "fewer"), (1, "+", "more")] {
-        let (name, new_replicas) = (format!("{name}:{index}"), counts.desired + delta);
+        let (name, new_replicas) = (format!("{name}:{index}"), scaled_replicas + delta);
         let left = x + centre_x + delta as f64 * (scale_control_width - BUTTON_SIZE) / 2.0;
         let group = canvas.add_control(&name, Some(&name), left, y + control_y);
         group.describe(
@@ -190,7 +200,7 @@ fn draw_replica_set(canvas: &mut Canvas<'_>, index: usize, replica_set: &Replica
             tr!(
                 lang,
                 expectations_figure_scale,
-                name = replica_set.name,
+                name = scaled_name,
                 count = new_replicas.max(0)
             ),
         );

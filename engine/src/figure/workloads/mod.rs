@@ -4,6 +4,7 @@
 mod api_server;
 mod canvas;
 mod controller;
+mod headings;
 mod layout;
 mod motion;
 mod pods;
@@ -19,6 +20,7 @@ use crate::picture::{Drawing, Ink, Pen, Rect};
 use crate::text::format_time;
 use crate::workloads::Scene;
 use canvas::Canvas;
+use headings::Headings;
 use kubeloupe_formats::text::Lang;
 use layout::Layout;
 
@@ -43,7 +45,8 @@ pub struct ExpectationsPicture {
 
 impl ExpectationsPicture {
     /// Whether compared runs are drawn one below the other, at equal heights.
-    fn is_stacked(viewport: Viewport) -> bool {
+    #[doc(hidden)]
+    pub fn is_stacked(viewport: Viewport) -> bool {
         viewport.width < MIN_SIDE_BY_SIDE_WIDTH
     }
 
@@ -56,13 +59,6 @@ impl ExpectationsPicture {
             true => 20.0,
             false => 0.0,
         };
-        let heading_height = if is_comparison {
-            26.0
-        } else if interactive {
-            4.0
-        } else {
-            20.0
-        };
         let footer_height = if interactive { 10.0 } else { 0.0 };
         let columns = if Self::is_stacked(viewport) {
             1
@@ -70,6 +66,12 @@ impl ExpectationsPicture {
             scenes.len().max(1)
         };
         let width = ((viewport.width - 2.0 * margin + GAP) / columns as f64 - GAP).floor();
+        let headings = is_comparison.then(|| Headings::new(scenes, width, lang));
+        let heading_height = match &headings {
+            Some(headings) => headings.height(),
+            None if interactive => 4.0,
+            None => 20.0,
+        };
         let height = viewport.height.unwrap_or(0.0) - heading_height - footer_height;
         let replica_set_count = scenes
             .iter()
@@ -94,8 +96,8 @@ impl ExpectationsPicture {
                 interactive,
                 lang,
             };
-            if is_comparison {
-                draw_run_title(canvas, y + 13.0);
+            if let Some(headings) = &headings {
+                headings.draw(canvas, y);
             } else if !interactive {
                 let time = format_time(lang, scene.time);
                 let group = canvas.drawing.group("clock", x + width - 4.0, 9.0);
@@ -116,21 +118,4 @@ impl ExpectationsPicture {
         }
         drawing
     }
-}
-
-fn draw_run_title(canvas: &mut Canvas<'_>, y: f64) {
-    let (area, lang) = (canvas.layout.api_server, canvas.lang);
-    let (title, note) = match canvas.run_index {
-        0 => (
-            tr!(lang, expectations_figure_with_expectations),
-            tr!(lang, expectations_figure_real_kubernetes),
-        ),
-        _ => (
-            tr!(lang, expectations_figure_without_expectations),
-            tr!(lang, expectations_figure_hypothetical),
-        ),
-    };
-    let group = canvas.group("run", area.x, y).describe("", title);
-    group.text(centred_line(title, 2.0, 0.0, 16.0, Ink::Text).bold());
-    group.text(centred_line(note, area.width - 2.0, 1.0, 13.0, Ink::Kind).right());
 }

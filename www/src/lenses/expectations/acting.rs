@@ -8,6 +8,8 @@ pub fn acting_groups(comparison: &Comparison, run: usize) -> Vec<String> {
     let position = session.run_position(run, session.position());
     let event = session.runs()[run].recorder.timeline.main_event(position);
     let parts: &[&str] = match event.unwrap_or_default() {
+        // The second run's mistakes show among its Pods, below the heading that says which run it is.
+        _ if run > 0 => &["api-server"],
         ("expectsCreations" | "expectsDeletions" | "syncWaits" | "expired", _) => &["sync", "expectations"],
         ("observed" | "fulfilled", _)
         | (_, "heedExpectations" | "ignoreExpectations" | "restartControllers") => &["expectations", "cache"],

@@ -4,6 +4,7 @@ use super::state::Comparison;
 use crate::ui::chart::{ChartData, Plot, Series, Unit};
 use kubeloupe_core::object::Time;
 use kubeloupe_engine::text::format_time;
+use kubeloupe_engine::workloads::omitted_safeguards;
 use kubeloupe_engine::workloads::{Sample, counter_labels, timeline_position};
 use kubeloupe_formats::text::Lang;
 
@@ -57,7 +58,11 @@ pub fn chart_data(comparison: &Comparison, axis: &TimeAxis, lang: Lang) -> Chart
     ];
     if !comparison.options().single {
         pods.push(series(
-            tr!(lang, expectations_chart_without),
+            &tr!(
+                lang,
+                expectations_chart_without,
+                omitted = omitted_safeguards(&comparison.session)
+            ),
             "deleted",
             1,
             |sample| sample.stored,

@@ -1,10 +1,11 @@
 use super::acting::acting_groups;
 use super::charts::{TimeAxis, chart_data};
+use super::counts::Counts;
 use super::menus::{control_menu, immediate_action};
 use super::prompt::use_prompt;
 use super::replica_sets::object_tab;
 use super::settings::settings;
-use super::state::{ComparedScenario, Comparison, MAX_STEPS, MenuAction, Motion, creates_workload};
+use super::state::{ComparedScenario, Comparison, MAX_STEPS, Motion, creates_workload};
 use super::steps::{operation_rows, step_rows};
 use super::store::{ExpectationsState, use_expectations};
 use super::sync_log::sync_log;
@@ -24,7 +25,7 @@ use kubeloupe_engine::figure::{ExpectationsPicture, Viewport};
 use kubeloupe_engine::picture::{Clip, Transition};
 use kubeloupe_engine::text::format_clock;
 use kubeloupe_engine::workloads::{
-    caption, comparison_steps, conclusion, key_positions, outcome, wait_caption,
+    caption, comparison_steps, conclusion, key_positions, omitted_safeguards, outcome, wait_caption,
 };
 use kubeloupe_formats::manifest::describe_field_note;
 use kubeloupe_formats::text::Lang;
@@ -111,6 +112,7 @@ fn Runs(
         use_state_eq(|| None::<Activation>),
     );
     let stores = use_stores();
+    let is_page = stores.host().is_page();
     let on_command = Callback::from(move |command| stores.lenses.timeline.command(command));
 
     let prompt = use_prompt(&state);
@@ -159,19 +161,16 @@ fn Runs(
         _ => comparison.options().replica_set.clone(),
     };
     let clip = use_clip(&comparison.motion, *viewport, lang);
-    let suggestion = state.suggestion();
-    let (run, caption) = match &suggestion {
-        Some(MenuAction::Scale(name, count) | MenuAction::ScaleDeployment(name, count)) => (
-            0,
-            tr!(
-                lang,
-                expectations_suggestion,
-                name = name,
-                count = count.unsigned_abs()
-            ),
-        ),
-        _ => caption_text(&comparison, lang),
+    let (suggestion, next_suggests) = (comparison.suggestion.as_ref(), state.next_suggests());
+    let (run, caption) = match suggestion.filter(|_| next_suggests) {
+        Some(suggestion) => (0, suggestion.describe("next", lang)),
+        None => caption_text(&comparison, lang),
     };
+    let offer = suggestion.filter(|_| is_page && !next_suggests).map(|suggestion| {
+        let onclick = state.callback(|state, _| state.follow_suggestion());
+        html! { <button type="button" class="ghost ex-offer" title={suggestion.describe("button", lang)} {onclick}>{tr!(lang, expectations_show_difference)}</button> }
+    });
+    let is_stacked = session.runs().len() > 1 && viewport.is_some_and(ExpectationsPicture::is_stacked);
     let acting = acting_groups(&comparison, run);
     let steps = (state.revision, length, complete);
     let marks = use_memo(steps, |_| Vec::from_iter(key_positions(session)));
@@ -231,11 +230,15 @@ fn Runs(
             <div class="toolbar">
                 <UndoButtons {hidden} />
                 <SaveStatus />
-                <p class="outcome spoiler">{complete.then(|| outcome_text(&comparison, lang))}</p>
+                <p class="outcome spoiler">{(complete && !(comparison.is_new && next_suggests)).then(|| outcome_text(&comparison, lang))}</p>
+                {offer}
             </div>
             <div class="notices">
                 <ActionNotes {problem} {skipped} />
             </div>
+            if is_stacked {
+                <Counts motion={comparison.motion.clone()} clip={clip.clone()} playhead={playhead.clone()} omitted={omitted_safeguards(session)} />
+            }
             <Stage
                 clip={clip.clone()} label={tr!(lang, expectations_picture)} {position} {time} {acting} {selected} playhead={playhead.clone()}
                 on_resize={move |size| setter.set(Some(size))} {on_activate} on_dismiss={&close}
@@ -244,7 +247,7 @@ fn Runs(
             </Stage>
             <SidePanel state={panel} on_change={on_panel}>{content}</SidePanel>
             <Dock
-                lens={Lens::Expectations} timeline={Some(Timeline { position, length, complete, time })} on_move={state.callback(ExpectationsState::go)} can_start={suggestion.is_some()}
+                lens={Lens::Expectations} timeline={Some(Timeline { position, length, complete, time })} on_move={state.callback(ExpectationsState::go)} can_start={next_suggests}
                 {clip} {playhead} marks={(*marks).clone()} describe_wait={move |time| Some(wait_caption(motion.scenes_at(time), time, lang))}
                 caption={html! { <p><Terms {lang} text={caption} /></p> }}
             >

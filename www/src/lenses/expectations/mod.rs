@@ -2,6 +2,7 @@
 
 mod acting;
 mod charts;
+mod counts;
 mod lens;
 mod menus;
 mod prompt;

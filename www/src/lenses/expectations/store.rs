@@ -140,18 +140,27 @@ impl ExpectationsState {
         self.revision += 1;
     }
 
-    /// See [`Comparison::suggestion`]. The methods of an element only move through its run.
-    pub fn suggestion(&self) -> Option<MenuAction> {
-        self.comparison
-            .borrow()
-            .suggestion()
-            .filter(|_| self.stores.host().is_page())
+    /// See [`Comparison::next_suggests`]. The methods of an element only move through its run.
+    pub fn next_suggests(&self) -> bool {
+        self.comparison.borrow().next_suggests() && self.stores.host().is_page()
+    }
+
+    /// Performs the suggested action, and takes the step that shows its result.
+    pub fn follow_suggestion(&mut self) {
+        let lang = self.stores.shell.language();
+        self.change(|comparison, editor| {
+            comparison.act_on_suggestion(editor, lang);
+            Ok(())
+        });
+        self.navigate(Comparison::show_surplus);
     }
 
     pub fn go(&mut self, to: Move) {
-        let is_forward = to == Move::Next || self.stores.lenses.timeline.is_playing(Lens::Expectations);
-        if let Some(action) = self.suggestion().filter(|_| is_forward) {
-            return self.perform(action);
+        // Play has nothing else to play in a cluster that is at rest.
+        let plays =
+            self.comparison.borrow().is_new && self.stores.lenses.timeline.is_playing(Lens::Expectations);
+        if self.next_suggests() && (to == Move::Next || plays) {
+            return self.follow_suggestion();
         }
         self.navigate(|comparison| {
             let (position, keys) = (comparison.session.position(), || {

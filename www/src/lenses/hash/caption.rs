@@ -22,7 +22,7 @@ pub struct Props {
 
 #[component]
 pub fn Answer(Props { state, results }: &Props) -> Html {
-    let (lang, document) = (use_lang(), use_stores().document);
+    let (lang, stores) = (use_lang(), use_stores());
     let caption = results
         .as_ref()
         .and_then(|results| panel_caption(state, results, lang));
@@ -40,7 +40,12 @@ pub fn Answer(Props { state, results }: &Props) -> Html {
             let cluster = state.cluster.clone();
             Callback::from(move |_| {
                 if let Some(cluster) = &cluster {
-                    document.change(|editor| cluster.act(editor, requests.clone()));
+                    let act = || {
+                        stores
+                            .document
+                            .change(|editor| cluster.act(editor, requests.clone()))
+                    };
+                    stores.lenses.timeline.step(act);
                 }
             })
         }

@@ -1,12 +1,11 @@
 //! A scenario and the user's actions, played with and without expectations.
 
-use super::{ComparedScenario, MAX_REPLICAS, MenuAction, Motion, Target};
+use super::{ComparedScenario, MAX_REPLICAS, MenuAction, Motion, Suggestion, Target};
 use crate::state::{ExpectationsOptions, Setup, Start};
-use kubeloupe_core::controllers::kinds::{DEPLOYMENT, REPLICA_SET};
-use kubeloupe_core::object::{Duration, ObjectKey};
+use kubeloupe_core::object::Duration;
 use kubeloupe_core::sim::{Action, Fault, HistoryError, World};
 use kubeloupe_core::versions::Switch;
-use kubeloupe_core::workloads::{EXPECTATIONS_TIMEOUT, controller_of};
+use kubeloupe_core::workloads::EXPECTATIONS_TIMEOUT;
 use kubeloupe_engine::document::{ActionSource, Editor, Operation, Performance, RunMoment, UserAction};
 use kubeloupe_engine::kubectl::{Context, Environment, Reply, default_namespace};
 use kubeloupe_engine::workloads::runaway_position;
@@ -23,9 +22,6 @@ const BATCH_STEPS: u32 = 4;
 /// How long a scenario with a fixed end continues after a user action.
 const FOLLOW_UP: Duration = Duration::from_secs(40);
 
-/// Slow start creates this many Pods in two batches.
-const SUGGESTED_REPLICAS: i32 = 3;
-
 pub struct Comparison {
     pub source: Rc<ComparedScenario>,
     pub session: Performance<Recording>,
@@ -34,6 +30,11 @@ pub struct Comparison {
     pub moment: RunMoment,
     /// Whether the user has neither moved nor acted in a cluster that starts at rest.
     pub is_new: bool,
+    /// Whether the user has acted in this lens since the runs were started.
+    pub(super) has_acted: bool,
+    /// It is looked for once the runs are complete.
+    pub suggestion: Option<Suggestion>,
+    is_searched: bool,
     /// The kubectl command for the user's last action, if the prompt can run it.
     pub last_command: Option<String>,
     pub(super) target: Option<Target>,
@@ -80,6 +81,9 @@ impl Comparison {
             motion: Motion::jump(&session).into(),
             moment,
             is_new,
+            has_acted: false,
+            suggestion: None,
+            is_searched: false,
             last_command: None,
             target: Some(if is_new { Target::Settled } else { Target::Moment }),
             animated: false,
@@ -96,6 +100,9 @@ impl Comparison {
             self.session.runs_mut()[1].max_steps = position as u64 + u64::from(BATCH_STEPS);
         }
         self.show_target()?;
+        if self.is_complete() && !std::mem::replace(&mut self.is_searched, true) {
+            self.suggestion = self.find_suggestion()?;
+        }
         Ok(self.is_complete())
     }
 
@@ -184,6 +191,7 @@ impl Comparison {
             .for_each(|run| run.max_steps = max_steps);
         self.session.follow(actions)?;
         (self.moment, self.target, self.animated, self.is_new) = (moment, Some(Target::Moment), true, false);
+        (self.has_acted, self.suggestion, self.is_searched) = (true, None, false);
         if is_later {
             self.world()?;
             self.motion = Motion::jump(&self.session).into();
@@ -243,53 +251,18 @@ impl Comparison {
 
     /// The action that gives a ReplicaSet this many replicas. Its Deployment would undo a change of the ReplicaSet.
     pub fn scale(&self, set: &str, change: impl FnOnce(i32) -> i32) -> Option<MenuAction> {
-        let (world, namespace) = (self.session.primary().world(), self.namespace());
-        let names = &world.cluster().names;
-        let find = |kind, name| {
-            let key = ObjectKey {
-                kind: world.cluster().kind_named(kind)?,
-                namespace: names.find(&namespace)?,
-                name,
-            };
-            world.api().get(&key)
+        let scene = &self.scenes()[0];
+        let index = scene.replica_sets.iter().position(|shown| shown.name == set)?;
+        let deployment = scene.deployment(index);
+        let (name, replicas) = deployment.unwrap_or((set, scene.replica_sets[index].counts.desired));
+        let action = match deployment {
+            Some(_) => MenuAction::ScaleDeployment,
+            None => MenuAction::Scale,
         };
-        let stored = find(REPLICA_SET, names.find(set)?);
-        let owner = stored.and_then(|set| find(DEPLOYMENT, controller_of(set)?.name));
-        let shown = self.scenes()[0]
-            .replica_sets
-            .iter()
-            .find(|shown| shown.name == set)?;
-        let target = owner.map_or(set, |owner| names.text(owner.meta.name));
-        // The Deployment controller has yet to pass on the latest request.
-        let last = self
-            .session
-            .actions()
-            .last()
-            .filter(|action| owner.is_some() && action.time() == self.time());
-        let requested = last
-            .and_then(|action| action.requests().first())
-            .map(|entry| &entry["scale"]);
-        let requested = requested
-            .filter(|scale| scale["name"] == target)
-            .and_then(|scale| scale["replicas"].as_i64());
-        let count = change(requested.unwrap_or(shown.counts.desired).try_into().ok()?);
-        let action = if owner.is_some() {
-            MenuAction::ScaleDeployment
-        } else {
-            MenuAction::Scale
-        };
+        let count = change(replicas.try_into().ok()?);
         (0..=MAX_REPLICAS)
             .contains(&count)
-            .then(|| action(target.to_owned(), count))
-    }
-
-    /// The action that Next performs in a cluster that is at rest and untouched: it adds replicas.
-    pub fn suggestion(&self) -> Option<MenuAction> {
-        let set = self.scenes()[0]
-            .replica_sets
-            .first()
-            .filter(|_| self.is_new && self.is_complete())?;
-        self.scale(&set.name, |count| count + SUGGESTED_REPLICAS)
+            .then(|| action(name.to_owned(), count))
     }
 
     pub fn options(&self) -> &ExpectationsOptions {
@@ -344,6 +317,7 @@ impl Comparison {
     }
 }
 
+/// The stale cache check goes too, because it would prevent the same mistakes. The picture and the captions say so.
 fn without_expectations(mut scenario: Scenario) -> Scenario {
     scenario.config.expectations = false;
     scenario.config.overrides.set(Switch::RsConsistencyStore, false);

@@ -5,6 +5,7 @@ mod earlier_links;
 mod menu_action;
 mod navigation;
 mod source;
+mod suggestion;
 #[cfg(test)]
 pub mod tests;
 
@@ -14,3 +15,4 @@ use menu_action::MAX_REPLICAS;
 pub use menu_action::{MenuAction, WatchedKind};
 pub use navigation::{Motion, Target};
 pub use source::{ComparedScenario, creates_workload, replica_sets};
+use suggestion::Suggestion;

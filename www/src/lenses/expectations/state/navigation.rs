@@ -5,7 +5,7 @@ use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{HistoryError, World};
 use kubeloupe_engine::Session;
 use kubeloupe_engine::document::RunMoment;
-use kubeloupe_engine::workloads::{Recording, Scene, waypoints};
+use kubeloupe_engine::workloads::{Recording, Scene, comparison_steps, waypoints};
 
 /// A position to show once it has been simulated.
 #[derive(Clone, Copy, Debug)]
@@ -13,6 +13,8 @@ pub enum Target {
     Position(usize),
     /// The position of [`Comparison::moment`].
     Moment,
+    /// The next step at which the run without expectations has too many Pods.
+    Surplus,
     /// The end.
     Settled,
 }
@@ -42,6 +44,18 @@ impl Motion {
             .chain(waypoints)
             .rfind(|scenes| scenes[0].time <= time);
         passed.unwrap_or(&self.end().1)
+    }
+
+    /// The scenes of the last waypoint that the stage has reached at a position.
+    pub fn scenes_up_to(&self, position: f64) -> &[Scene] {
+        let reached = self
+            .waypoints
+            .iter()
+            .rfind(|waypoint| waypoint.0 as f64 <= position);
+        reached
+            .map(|waypoint| &waypoint.1)
+            .or(self.start.as_ref())
+            .unwrap_or(&self.end().1)
     }
 
     pub fn end(&self) -> &(usize, Vec<Scene>) {
@@ -88,6 +102,11 @@ impl Comparison {
             return Ok(());
         };
         self.target = None;
+        // The way to a surplus starts at the action, which can be far from the shown step.
+        if let (Target::Surplus, Some(action)) = (target, self.find(Target::Moment)) {
+            self.session.seek(action)?;
+            self.motion = Motion::jump(&self.session).into();
+        }
         let from = self.motion.end().0;
         let start = (self.animated && from < to).then(|| self.scenes().to_vec());
         let positions = if start.is_some() {
@@ -101,7 +120,7 @@ impl Comparison {
             waypoints.push(waypoint(&self.session));
         }
         self.motion = Motion { start, waypoints }.into();
-        if let Target::Position(_) = target {
+        if let Target::Position(_) | Target::Surplus = target {
             self.moment = self.session.moment();
         }
         Ok(())
@@ -113,7 +132,13 @@ impl Comparison {
         match target {
             Target::Position(position) => (position <= session.length()).then_some(position),
             Target::Moment => session.position_of(self.moment),
-            Target::Settled => None,
+            // The steps of a sync are known only once it has ended.
+            Target::Surplus if session.is_complete() => {
+                let start = session.position_of(self.moment)?;
+                let mut positions = comparison_steps(session).into_iter().map(|step| step.position);
+                positions.find(|&position| position > start && self.sample(1, position).surplus() > 0)
+            }
+            Target::Surplus | Target::Settled => None,
         }
     }
 }

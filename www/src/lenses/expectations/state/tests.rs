@@ -1,3 +1,5 @@
+mod suggestion;
+
 use super::*;
 use crate::lenses::deletion::model::Opened;
 use crate::lenses::nodes::loaded;
@@ -446,18 +448,6 @@ fn replica_set_of_a_deployment_is_scaled_through_it() {
     );
     assert_export_matches(&mut lens);
     assert_eq!(stored(&lens)[0], 4);
-}
-
-#[test]
-fn suggestion_scales_the_sample_once_and_both_runs_end() {
-    let start = Start::of_sample(crate::cluster::Sample::BASIC, 37, true).unwrap();
-    let mut lens = Compared::new(Editor::new(Document::new(Setup::new(start))));
-    let action = lens.suggestion().unwrap();
-    act(&mut lens, action);
-    assert_eq!(lens.suggestion(), None);
-    assert_export_matches(&mut lens);
-    assert_eq!(stored(&lens)[0], 5);
-    assert!(lens.session.length() < 4_000, "{}", lens.session.length());
 }
 
 #[test]

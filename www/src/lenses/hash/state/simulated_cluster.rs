@@ -14,7 +14,7 @@ use kubeloupe_engine::kubectl::{self, Context};
 use kubeloupe_engine::{Run, Session};
 use kubeloupe_formats::diagnosis::shell_word;
 use kubeloupe_formats::dump::Epoch;
-use kubeloupe_formats::manifest::{apply_patch, without_defaults};
+use kubeloupe_formats::manifest::{apply_patch, current, without_defaults};
 use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};
 use std::rc::Rc;
@@ -86,8 +86,12 @@ impl SimulatedCluster {
             })
         });
         let manifests = objects.map(|object| {
-            let mut manifest = without_defaults(world, self.epoch, object);
-            // The template has no defaults yet. With these fields, the reader would assume that it has.
+            // A patch stores the defaults, so the ReplicaSet that it replaces needs them for a comparison.
+            let mut manifest = match controller_of(object) {
+                Some(_) => current(world, self.epoch, object),
+                None => without_defaults(world, self.epoch, object),
+            };
+            // With these fields, the reader would assume that every template has its defaults.
             if let Some(metadata) = manifest["metadata"].as_object_mut() {
                 metadata.retain(|key, _| key != "uid" && key != "resourceVersion");
             }

@@ -106,6 +106,11 @@ fn next_rolls_the_first_sample_out_to_the_name_that_is_shown() {
         panic!("the new template is not compared");
     };
     assert_eq!(lens.state.workloads[other].title(), "ReplicaSet shop/web-1");
+    let text = |index: usize| saved::manifest_json(&lens.state.workloads[index])["spec"].to_string();
+    assert_eq!(
+        text(other).replace(&image, lens.image()),
+        text(lens.state.selected)
+    );
     assert_eq!(lens.state.suggestion(), None);
 
     lens.editor.undo();

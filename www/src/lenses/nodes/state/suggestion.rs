@@ -14,8 +14,8 @@ pub struct Suggestion {
 }
 
 impl NodesState {
-    /// There is none if the run has a step left, or if the user has done more than delete and scale workloads, as the
-    /// other lenses suggest.
+    /// There is none if the run has a step left, or if the user has done more than the other lenses suggest:
+    /// to delete, scale or update workloads, and to delay a watch.
     pub fn suggestion(&self) -> Option<Suggestion> {
         let (document, report) = (self.document(), self.current_report(self.options().side)?);
         let (history, time) = (&report.history, self.cursor());
@@ -29,6 +29,8 @@ impl NodesState {
         let is_idle = matches!(*document.scenario.start, Start::Authored(..) | Start::Built(_))
             && requests.all(|request| {
                 request["scale"].is_object()
+                    || request["patch"]["spec"]["template"].is_object()
+                    || request["fault"]["lagEvents"].is_object()
                     || !matches!(request["delete"]["kind"].as_str(), None | Some("Pod" | "Node"))
             })
             && time < self.until()
