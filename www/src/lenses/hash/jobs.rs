@@ -53,7 +53,10 @@ pub fn use_jobs(state: &Store<HashState>) {
                         (load.is_from_cluster, load.options) = (true, request.options.clone());
                         Rc::new(load)
                     }
-                    Err(cause) => return Some(store.update(|state| state.show_absence(&cause))),
+                    Err(cause) => {
+                        store.update(|state| state.show_absence(&cause));
+                        return None;
+                    }
                 }
             }
             _ => request.clone(),
