@@ -100,10 +100,9 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args, kind: &str) -> Result {
 }
 
 impl Watch {
-    /// Starts again with the rows of another world.
-    pub(super) fn restart(&mut self, context: Context<'_>) {
+    /// Makes the next observation print the whole table, and nothing from before.
+    pub(super) fn restart(&mut self) {
         (self.listed, self.rows) = Default::default();
-        self.observe(context, Refresh::Derived);
     }
 
     pub(super) fn row_count(&self) -> usize {

@@ -76,7 +76,8 @@ shell_rest_not_run = The remaining commands, from line { $line } on, were not ru
 shell_unset_variable = The variable { $name } is not set, so the command was not run. Set it with { $name }=VALUE. To keep it as text, put it in single quotes, or write <<'EOF'.
 shell_substitution_failed = The command was not run, because its $(…) gave no value. To keep $(…) as text, put it in single quotes, or write <<'EOF'.
 shell_time_passed = This took { $time } of simulated time.
-shell_watch_continues = The watch keeps running, as in a second terminal, and prints what your next commands change. Press Ctrl+C to stop it.
+shell_watch_continues = The watch keeps running, as in a second terminal, and prints what your next commands change. To end it, press Ctrl+C or choose "Stop watching".
+shell_watch_replaced = This watch replaces the earlier one, which has already printed the last change above.
 shell_watch_full = The watch was stopped, because it printed too many rows. Narrow it with -l or a name.
 shell_watches_stopped =
     { $count ->

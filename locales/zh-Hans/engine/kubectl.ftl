@@ -76,7 +76,8 @@ shell_rest_not_run = 从第 { $line } 行起的其余命令没有运行。
 shell_unset_variable = 变量 { $name } 未设置，因此没有运行该命令。请用 { $name }=VALUE 设置它。若要把它当作文本，请加上单引号，或写成 <<'EOF'。
 shell_substitution_failed = 命令中的 $(…) 没有得到值，因此没有运行该命令。若要把 $(…) 当作文本，请加上单引号，或写成 <<'EOF'。
 shell_time_passed = 这用了 { $time } 的模拟时间。
-shell_watch_continues = 监视会像在第二个终端中一样继续运行，并输出后续命令带来的变化。按 Ctrl+C 可停止监视。
+shell_watch_continues = 监视会像在第二个终端中一样继续运行，并输出后续命令带来的变化。若要结束它，请按 Ctrl+C 或选择“停止监视”。
+shell_watch_replaced = 此监视取代了之前的监视，之前的监视已在上方输出了最近一次变更。
 shell_watch_full = 监视输出的行数过多，已被停止。请用 -l 或名称缩小范围。
 shell_watches_stopped = 已停止 { $count } 个监视。
 shell_paste_url = 命令行不会下载任何内容。请在此粘贴 { $name } 的内容，它会以该地址保存。

@@ -140,6 +140,7 @@ impl Shell {
             (Input::Offer(id), _) if let Some(change) = self.image_changes.get(id) => {
                 // The run changes from that image on.
                 self.clock.last_change = None;
+                self.watches.iter_mut().for_each(Watch::restart);
                 change.reply(context)
             }
             (Input::Interrupt, _) if !self.watches.is_empty() => {

@@ -6,7 +6,7 @@ use super::execution::Execution;
 use super::rehearsal::{Pause, Rehearsal};
 use super::syntax::{Separator, Statement};
 use crate::kubectl::client::sanitize_lines;
-use crate::kubectl::watch::Watch;
+use crate::kubectl::watch::{Refresh, Watch};
 use crate::kubectl::{Context, LogEntry, Reply};
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_core::sim::World;
@@ -94,10 +94,18 @@ impl<'a> Execution<'_, 'a> {
             .take_if(|_| change.is_some_and(|change| change.watched_kinds.contains(&watch.kind)))
             .is_some()
         {
-            watch.restart(Context {
-                world: self.rehearsal.world(),
-                ..self.context
-            });
+            let world = self.rehearsal.world();
+            watch.restart();
+            watch.observe(
+                Context {
+                    world,
+                    ..self.context
+                },
+                Refresh::Derived,
+            );
+            self.entry
+                .notes
+                .push(tr!(self.context.lang, shell_watch_replaced).into());
         }
         let is_past = past.is_some();
         let mut alone = past.unwrap_or_else(|| self.rehearsal.clone());

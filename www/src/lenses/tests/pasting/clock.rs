@@ -200,7 +200,19 @@ fn a_watch_does_not_repeat_what_the_one_that_it_replaces_has_printed() {
     let mut sitting = Sitting::new(Lens::Deletion);
     sitting.paste(&format!("{CREATE}\n{WATCH}"));
     assert_eq!(count_status(&watched(&sitting.paste(UPDATE)), "Terminating"), 4);
-    assert_eq!(column(&sitting.output(WATCH), 2), ["Running"; 2]);
+    let outcome = sitting.paste(WATCH).outcome;
+    assert_eq!(column(&outcome.output, 2), ["Running"; 2]);
+    assert!(outcome.notes[0].contains("already printed"));
+}
+
+#[test]
+fn an_image_that_is_made_to_fail_stalls_what_waits_for_it() {
+    let mut sitting = Sitting::new(Lens::Deletion);
+    sitting.paste(&format!("{CREATE}\n{WATCH}\n{UPDATE}"));
+    sitting.enter("\0offer:0");
+    let status = sitting.paste("kubectl rollout status deploy/web");
+    assert!(watched(&status).contains("ImagePullBackOff"), "{status:?}");
+    assert!(status.outcome.output.contains("progress deadline"), "{status:?}");
 }
 
 #[test]
