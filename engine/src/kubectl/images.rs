@@ -92,7 +92,6 @@ impl ImageChange {
     pub(super) fn reply(&self, context: Context<'_>) -> Reply {
         Reply {
             broken_image: Some(self.clone()),
-            plays: true,
             ..Reply::note(
                 "",
                 &tr!(context.lang, kubectl_image_fails, image = &self.image),

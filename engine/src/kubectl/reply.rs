@@ -24,8 +24,6 @@ pub struct Reply {
     pub requests: Vec<(Duration, Vec<Value>)>,
     /// The simulated time that the input has taken.
     pub waited: Duration,
-    /// Whether the workbench plays the steps that follow.
-    pub plays: bool,
     /// Whether a watch is still running, which [`Input::Interrupt`](super::Input::Interrupt) ends.
     pub is_watching: bool,
     /// Whether the clock must reach `waited` even if nothing happens until then.

@@ -1,6 +1,7 @@
 //! What a container's command does. Nothing is executed, so only plain commands are understood.
 
 use crate::controllers::reconcile::{json_array, json_str};
+use alloc::string::String;
 use alloc::vec::Vec;
 use serde_json::Value;
 
@@ -71,7 +72,8 @@ impl Program {
 
     /// Accepts commands that are joined by `;`, `&&` or line breaks, and of which only the last one fails.
     fn of_script(script: &str) -> Self {
-        let (script, mut total, mut has_unknown) = (script.replace("&&", ";"), 0_u32, false);
+        let (script, mut total, mut has_unknown) =
+            (without_quoted_operators(script).replace("&&", ";"), 0_u32, false);
         if script.trim_start().starts_with("while true;")
             && !script.contains("break")
             && !script.contains("exit")
@@ -109,6 +111,21 @@ impl Program {
             },
         }
     }
+}
+
+/// Omits the characters that would be operators if they were not quoted. A substitution also works within double quotes.
+fn without_quoted_operators(script: &str) -> String {
+    let mut quote = None;
+    let is_kept = |&character: &char| {
+        match (quote, character) {
+            (None, '"' | '\'') => quote = Some(character),
+            (Some(open), _) if open == character => quote = None,
+            (Some('"'), '(' | '`') | (None, _) => {}
+            (Some(_), _) => return !"|&#({`<;\n\"'".contains(character),
+        }
+        true
+    };
+    script.chars().filter(is_kept).collect()
 }
 
 fn command_words(container: &Value) -> impl Iterator<Item = &str> {
@@ -221,7 +238,10 @@ mod tests {
             ("echo 'a b'; sleep 1m\nsleep 2", exit(62, 0)),
             ("sleep 5 && false", exit(5, 1)),
             ("./work; exit 2", exit(0, 2)),
-            ("echo 'a; exit 3'", Program::Conditional),
+            ("echo 'a; exit 3'", exit(0, 0)),
+            ("echo '<p>a & b</p>' > index.html; echo \"it's\"", exit(0, 0)),
+            ("echo \"$(sleep 100)\"", Program::Conditional),
+            ("echo 'a; sleep 5", Program::Conditional),
             ("false && sleep 5", Program::Conditional),
             ("set -e; false; echo done", Program::Conditional),
             ("echo ready | sleep infinity", Program::Conditional),

@@ -219,6 +219,5 @@ impl<'a> Execution<'_, 'a> {
             Duration::ZERO
         };
         reply.ends_with_wait &= moves;
-        reply.plays = self.is_pasted && has_changed && self.shell.clock.pause.is_some();
     }
 }
