@@ -4,7 +4,7 @@ use std::cell::{Cell, RefCell};
 use std::pin::pin;
 use std::rc::Rc;
 use std::task::{Context, Poll, Waker};
-use wasm_bindgen::JsValue;
+use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::MessageChannel;
 use yew::prelude::*;
@@ -18,9 +18,13 @@ pub struct TimeSlicer {
 }
 
 impl TimeSlicer {
-    /// Starts the first slice.
+    /// Starts the first slice. It includes the time since the event that is being handled, so that the response to a click
+    /// does not wait for a whole slice of each job that it starts.
     pub fn new() -> Self {
-        TimeSlicer { since: now_ms() }
+        let event = web_sys::window().and_then(|window| window.event().dyn_into::<UiEvent>().ok());
+        TimeSlicer {
+            since: event.map_or_else(now_ms, |event| event.time_stamp()),
+        }
     }
 
     /// Yields to the browser if the slice is over. Returns whether it did.

@@ -17,8 +17,8 @@ use crate::state::{Lens, Start};
 use crate::store::{OpenDocument, use_open_document, use_panel, use_stores};
 use crate::ui::chart::Charts;
 use crate::ui::{
-    Activation, PanelTab, SidePanel, Stage, StepCommand, StepList, StepTarget, Terms, Timeline, use_lang,
-    use_playhead,
+    Activation, PanelTab, SidePanel, Stage, StepCommand, StepList, StepTarget, Terms, Timeline, paint,
+    use_job, use_lang, use_playhead,
 };
 use kubeloupe_core::sim::client::FieldNote;
 use kubeloupe_engine::figure::{ExpectationsPicture, Viewport};
@@ -37,7 +37,15 @@ const OBSERVED_KINDS: [&str; 2] = ["ReplicaSet", "Pod"];
 
 #[component]
 pub fn ExpectationsLens(&LensProps { hidden }: &LensProps) -> Html {
-    let (lang, open) = (use_lang(), use_open_document(hidden));
+    // Starting the two runs cannot be split, so the first visit shows the change of lens before it.
+    let is_painted = use_state_eq(|| false);
+    let set_painted = is_painted.setter();
+    use_job((), async move |(), _| {
+        paint().await;
+        set_painted.set(true);
+        Some(())
+    });
+    let (lang, open) = (use_lang(), use_open_document(hidden || !*is_painted));
     let inputs = open.as_ref().map(|OpenDocument { document, .. }| {
         let setup = &document.scenario;
         (
