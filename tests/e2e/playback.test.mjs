@@ -72,7 +72,7 @@ test("the collector's example opens on its flags, which change the queue's pace"
   await idle(page);
   await openScenario(page, "queue");
   const pace = async () => (await page.locator(".backlog").textContent()).split(", and ")[1];
-  await eventuallyEqual(pace, "drains in 3 s.");
+  await eventuallyEqual(pace, "the workers need 3 s for them.");
   await page.getByRole("slider", { name: "--concurrent-gc-syncs" }).press("Home");
-  await eventuallyEqual(pace, "drains in 6 s.");
+  await eventuallyEqual(pace, "the workers need 6 s for them.");
 });

@@ -60,6 +60,16 @@ impl<S: Clone> Editor<S> {
         self.act_at(self.moment, operation);
     }
 
+    /// The moment for an action in a view that shows `step`. That step is earlier than [`Editor::moment`] if nothing has
+    /// happened in the view since.
+    #[doc(hidden)]
+    pub fn moment_from(&self, step: RunMoment) -> RunMoment {
+        match self.moment.time > step.time {
+            true => RunMoment::after(self.moment.time),
+            false => step,
+        }
+    }
+
     /// Like [`Editor::act`], at any moment.
     pub fn act_at(&mut self, moment: RunMoment, operation: Operation) {
         let is_schedule = matches!(operation, Operation::Schedule(_));

@@ -81,7 +81,7 @@ scenario_actual_outcome = Actual: { $outcome }
 
 collector_backlog = { $count ->
     [one] In this run, attemptToDelete holds at most 1 item, which takes { $time }.
-   *[other] In this run, attemptToDelete fills to { $count } items, and drains in { $time }.
+   *[other] In this run, attemptToDelete fills to { $count } items, and the workers need { $time } for them.
 }
 collector_no_limit = No limit
 collector_flags_about = The workers share one limit: the collector may send twice --kube-api-qps requests per second, after a first burst. Each dependent takes two requests.

@@ -70,7 +70,7 @@ details_history_hint = 播放删除过程即可查看影响此对象的步骤。
 scenario_expected_outcome = 预期：{ $outcome }
 scenario_actual_outcome = 实际：{ $outcome }
 
-collector_backlog = 在这次运行中，attemptToDelete 最多积压 { $count } 项，并在 { $time } 内处理完。
+collector_backlog = 在这次运行中，attemptToDelete 最多积压 { $count } 项，工作线程处理它们需要 { $time }。
 collector_no_limit = 不限
 collector_flags_about = 所有工作线程共用一个限额：在最初的突发请求之后，收集器每秒最多发送 --kube-api-qps 两倍数量的请求。每个附属对象需要两个请求。
 advanced_collector = 收集器指标

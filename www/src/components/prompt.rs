@@ -1,6 +1,6 @@
 //! The simulated kubectl. Its script is shared with lessons: see `web/npm/src/lesson/prompt.ts`.
 
-use crate::store::use_stores;
+use crate::store::{use_shell, use_stores};
 use js_sys::{Array, Function, Promise, Reflect};
 use kubeloupe_engine::kubectl::{Completion, LogEntry, Reply};
 use serde_json::{Value, json};
@@ -15,6 +15,8 @@ extern "C" {
     type PromptScript;
     #[wasm_bindgen(method)]
     fn update(this: &PromptScript, lang: &str, namespace: &str, equivalents: Vec<String>);
+    #[wasm_bindgen(method, js_name = catchUp)]
+    fn catch_up(this: &PromptScript, replies: &str);
 }
 
 thread_local! {
@@ -51,8 +53,23 @@ pub fn Prompt(props: &Props) -> Html {
     let (document, render) = (use_stores().document, use_force_update());
     let (chosen, run_in_lens) = (document.prompt_namespace(), props.run.clone());
     let namespace = chosen.clone().map_or(props.namespace.clone(), AttrValue::from);
+    // The number of replies in the shared log that this prompt has printed. A change of lens renders it again.
+    let (printed, _shell) = (use_mut_ref(|| 0), use_shell());
+    let (store, count, slot) = (document.clone(), printed.clone(), script.clone());
+    let catch_up = move || {
+        let log = store.log.borrow();
+        if let Some(script) = &*slot.borrow()
+            && let Some(missed @ [_, ..]) = log.get(count.replace(log.len())..)
+        {
+            script.catch_up(&json!(missed).to_string());
+        }
+    };
     let run_and_store = move |input| {
         let reply = run_in_lens.emit(input);
+        if let Some(reply) = &reply {
+            document.log.borrow_mut().push(describe(reply));
+            printed.replace(document.log.borrow().len());
+        }
         document.store_files();
         if document.prompt_namespace() != chosen {
             render.force_update();
@@ -96,24 +113,26 @@ pub fn Prompt(props: &Props) -> Html {
             script.update(lang.tag(), namespace, equivalents.clone());
         }
     });
+    use_effect(catch_up);
     html! { <div ref={host} class="prompt"></div> }
 }
 
 fn run(props: &Props, line: String) -> Value {
+    props.run.emit(line).as_ref().map(describe).into()
+}
+
+fn describe(reply: &Reply) -> Value {
     let describe_entry = |entry: &LogEntry| {
         let mut fields = json!(entry);
         fields["watch"] = json!(entry.watch);
         fields
     };
-    let describe = |reply: Reply| {
-        json!({
-            "entries": Vec::from_iter(reply.entries.iter().map(describe_entry)),
-            "editor": reply.editor,
-            "hasChanged": !reply.requests.is_empty(),
-            "isWatching": reply.is_watching,
-        })
-    };
-    props.run.emit(line).map(describe).into()
+    json!({
+        "entries": Vec::from_iter(reply.entries.iter().map(describe_entry)),
+        "editor": reply.editor,
+        "hasChanged": !reply.requests.is_empty(),
+        "isWatching": reply.is_watching,
+    })
 }
 
 fn complete(props: &Props, line: String) -> Value {

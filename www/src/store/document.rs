@@ -5,6 +5,7 @@ use crate::state::{ClusterDocument, Settings, Setup, Start};
 use kubeloupe_engine::document::{ChangeName, Document, Editor, RunMoment};
 use kubeloupe_engine::kubectl::{Context, Environment, Input, Reply, Shell};
 use kubeloupe_formats::input::decode_text;
+use serde_json::Value;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
@@ -23,6 +24,8 @@ pub struct DocumentStore {
     editor: RefCell<Editor<Setup>>,
     /// The shell that the prompts of all lenses share.
     shell: RefCell<Shell>,
+    /// What that shell has answered, for the prompts that were hidden at the time.
+    pub log: RefCell<Vec<Value>>,
     /// `None` in native tests, which have no playback.
     timeline: Option<Rc<TimelineController>>,
     /// The control that has made the latest change, unless another moment has been shown since.
@@ -54,6 +57,7 @@ impl Default for DocumentStore {
             state: Observable::new(DocumentState::of(&editor)),
             editor: editor.into(),
             shell: RefCell::default(),
+            log: RefCell::default(),
             timeline: None,
             last_control: RefCell::default(),
             is_repeated: Cell::new(false),
@@ -142,6 +146,7 @@ impl DocumentStore {
         let mut files = self.shell.take().files;
         files.set_manifests(&editor.document().scenario.settings.files);
         self.shell.borrow_mut().files = files;
+        self.log.take();
         self.last_control.take();
         self.timeline
             .as_ref()
@@ -163,9 +168,9 @@ impl DocumentStore {
 
     /// Runs an input of the prompt. The caller applies the reply, and then calls [`DocumentStore::store_files`].
     pub fn run_input(&self, context: Context<'_>, environment: Environment<'_>, input: &str) -> Reply {
-        self.shell
-            .borrow_mut()
-            .run(context, environment, Input::decode(input))
+        let mut shell = self.shell.borrow_mut();
+        shell.advance_clock(self.moment().time);
+        shell.run(context, environment, Input::decode(input))
     }
 
     /// Makes the prompt's manifests part of the document. This is not a change that can be undone.

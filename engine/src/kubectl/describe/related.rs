@@ -64,6 +64,16 @@ pub(super) fn add(client: &Client<'_>, object: &Object, events: &[Value], docume
             document["pods"] = pods(client, None, &|_, facts| {
                 facts.node == object.meta.name && !facts.phase.is_finished()
             });
+            // A simulated kubelet posts only `Ready`. A real one also posts the other conditions, which then expire with it.
+            if let Some(conditions) = document
+                .pointer_mut("/status/conditions")
+                .and_then(Value::as_array_mut)
+                && conditions
+                    .iter()
+                    .any(|condition| condition["reason"] == "NodeStatusUnknown")
+            {
+                conditions.retain(|condition| condition["reason"] != "NodeStatusNeverUpdated");
+            }
             document["podCount"] = array_items(&document["pods"]).len().into();
             let lease_kind = client.cluster().kind_named(("coordination.k8s.io", "Lease"));
             let lease =

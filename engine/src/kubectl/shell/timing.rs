@@ -41,6 +41,13 @@ pub(super) struct LastChange {
 }
 
 impl Shell {
+    /// Makes the next input start no earlier than `time`. A lens can have no step at the time that the workbench shows.
+    pub fn advance_clock(&mut self, time: Time) {
+        if self.clock.time.unwrap_or(Time::START) < time {
+            (self.clock.time, self.clock.is_settled) = (Some(time), false);
+        }
+    }
+
     /// Makes the next input start at the world that it is given. The workbench calls this when the user moves back in
     /// time, undoes a change or starts over.
     pub fn forget_clock(&mut self) {

@@ -53,6 +53,14 @@ export class DockPrompt extends Prompt {
     this.log.before(this.#resize, this.#close);
   }
 
+  /** Prints the replies to what was entered in other lenses. A line that has opened the text box is printed with its answer. */
+  catchUp(replies: string): void {
+    for (const { entries, editor, hasChanged, isWatching } of JSON.parse(replies)) {
+      this.#stop.hidden = !isWatching;
+      this.print(editor ? entries.slice(0, -1) : entries, null, hasChanged);
+    }
+  }
+
   /** `equivalents` are the commands for what the user did by other means. */
   update(lang: string, namespace: string, equivalents: string[]): void {
     this.label(new Wording(lang), namespace);

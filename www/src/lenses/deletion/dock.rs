@@ -12,7 +12,7 @@ use crate::state::{ExampleScenario, Lens};
 use crate::store::use_cluster;
 use crate::text::policy_name;
 use crate::ui::{Playhead, Terms, Timeline, use_lang};
-use kubeloupe_core::object::Time;
+use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_core::sim::World;
 use kubeloupe_engine::picture::Clip;
 use kubeloupe_formats::text::Lang;
@@ -71,12 +71,20 @@ pub fn DeletionDock(props: &Props) -> Html {
         }
     };
     let destination = playback.frame.clone();
+    // Another lens can have shown a time at which this one has no step.
+    let idle_time = stores
+        .workspace
+        .with_world(|world| stores.document.moment().time - world.now());
+    let idle_time = idle_time
+        .filter(|_| !stores.playback.is_simulating())
+        .unwrap_or(Duration::ZERO)
+        .max(Duration::ZERO);
     let timeline = frame.map(|frame| Timeline {
         position: frame.position,
         length: frame.length,
         // The frame is that of the previous run until an action has been simulated.
         complete: frame.complete && !stores.playback.is_simulating(),
-        time: frame.time,
+        time: frame.time + idle_time,
     });
     html! {
         <Dock

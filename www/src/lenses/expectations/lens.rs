@@ -255,7 +255,7 @@ fn Runs(
             </Stage>
             <SidePanel state={panel} on_change={on_panel}>{content}</SidePanel>
             <Dock
-                lens={Lens::Expectations} timeline={Some(Timeline { position, length, complete, time })} on_move={state.callback(ExpectationsState::go)} can_start={next_suggests}
+                lens={Lens::Expectations} timeline={Some(Timeline { position, length, complete, time: time.max(comparison.moment.time) })} on_move={state.callback(ExpectationsState::go)} can_start={next_suggests}
                 {clip} {playhead} marks={(*marks).clone()} describe_wait={move |time| Some(wait_caption(motion.scenes_at(time), time, lang))}
                 caption={html! { <p><Terms {lang} text={caption} /></p> }}
             >

@@ -2,7 +2,7 @@
 
 use super::store::ExpectationsState;
 use crate::components::Prompt;
-use crate::store::{Store, use_stores};
+use crate::store::{Store, use_cluster, use_stores};
 use crate::ui::use_lang;
 use kubeloupe_engine::kubectl::{self, Context, Environment};
 use yew::prelude::*;
@@ -10,7 +10,7 @@ use yew::prelude::*;
 #[hook]
 pub fn use_prompt(state: &Store<ExpectationsState>) -> Html {
     let (lang, comparison, store) = (use_lang(), state.comparison.clone(), state.clone());
-    let document = use_stores().document;
+    let (document, generation) = (use_stores().document, use_cluster().generation);
     let complete = Callback::from(move |line: String| {
         let complete = |context: Context<'_>, _: Environment<'_>| kubectl::complete(context, &line);
         let completions = (!line.is_empty()).then(|| comparison.borrow_mut().with_context(lang, complete));
@@ -28,5 +28,5 @@ pub fn use_prompt(state: &Store<ExpectationsState>) -> Html {
     });
     let comparison = state.comparison.borrow();
     let equivalents = Vec::from_iter(comparison.last_command.clone());
-    html! { <Prompt namespace={comparison.namespace()} {equivalents} {run} {complete} /> }
+    html! { <Prompt key={generation} namespace={comparison.namespace()} {equivalents} {run} {complete} /> }
 }

@@ -241,7 +241,7 @@ pub fn Picture(props: &Props) -> Html {
             }
         {props.children.clone()}
         <Dock
-            lens={Lens::Nodes} timeline={Some(timeline)} {on_move} clip={clip.clone()} {playhead} {marks}
+            lens={Lens::Nodes} timeline={Some(timeline)} {on_move} clip={clip.clone()} {playhead} {marks} can_start={state.suggestion().is_some()}
             caption={html! { {caption} }} describe_wait={move |time| Some(report.as_ref()?.wait_caption(time, lang))}
         >
             if state.loaded.as_ref().is_some_and(|loaded| loaded.is_small()) {

@@ -27,7 +27,10 @@ pub struct Props {
 #[component]
 pub fn ClusterSummary(props: &Props) -> Html {
     let (lang, stores, cluster, forecast) = (use_lang(), use_deletion(), use_cluster(), use_forecast());
-    let facts = use_memo(cluster.source.clone(), |source| {
+    let original = stores
+        .workspace
+        .read(|workspace| workspace.original_source().clone());
+    let facts = use_memo(original, |source| {
         source
             .as_ref()
             .map(|source| (Census::of(&source.catalog), suggest(source)))

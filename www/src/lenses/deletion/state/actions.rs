@@ -168,7 +168,9 @@ impl DeletionStores {
         );
         // A click does not wait for the prompt's clock.
         self.run_command(catalog.namespace_of(id), |context, environment| {
-            Shell::default().run(context, environment, Input::Typed(&command))
+            let mut shell = Shell::default();
+            shell.advance_clock(self.document.moment().time);
+            shell.run(context, environment, Input::Typed(&command))
         })
     }
 

@@ -161,7 +161,7 @@ impl Comparison {
 
     /// Adds an action at the shown step to the document. Call [`Comparison::follow`] afterwards.
     pub fn act(&mut self, action: &MenuAction, editor: &mut Editor<Setup>) -> Result<(), HistoryError> {
-        let moment = self.moment_of_action()?;
+        let moment = editor.moment_from(self.moment_of_action()?);
         self.last_command = self.command_for(action, "");
         match *action {
             MenuAction::Cancel(index) => {

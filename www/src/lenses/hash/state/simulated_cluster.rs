@@ -208,6 +208,8 @@ impl SimulatedCluster {
     pub fn act<S: Clone>(&self, editor: &mut Editor<S>, requests: Vec<Value>) {
         let moment = RunMoment::after(self.end.max(editor.moment.time));
         editor.act_at(moment, Operation::Requests(requests));
+        // This lens shows the new ReplicaSet, so a later action must not come before its creation.
+        editor.moment = RunMoment::after(moment.time + Duration::from_secs(1));
     }
 
     fn world(&self) -> &World {

@@ -174,6 +174,11 @@ impl Workspace {
         &self.source
     }
 
+    /// The source without the objects that the run creates.
+    pub fn original_source(&self) -> &Rc<Source> {
+        self.original_source.as_ref().unwrap_or(&self.source)
+    }
+
     /// The world before any deletion or playback.
     pub fn initial_world(&self) -> &World {
         self.start.world()

@@ -13,7 +13,13 @@ use std::rc::Rc;
 impl PlaybackStore {
     /// Takes an action, and selects its target.
     pub fn perform(self: &Rc<Self>, operation: Operation) {
+        let is_running = self.position() > 0;
         self.perform_with(&operation, |editor, moment| {
+            let moment = if is_running {
+                editor.moment_from(moment)
+            } else {
+                moment
+            };
             editor.act_at(moment, operation.clone())
         });
     }
