@@ -34,6 +34,18 @@ test("a command plays in each lens, unless motion is reduced", async (t) => {
   await type(page, "kubectl scale deploy web -n shop --replicas=1");
   await dock(page).getByText("You scale web from 5 to 1").waitFor();
   assert.equal(await button(page, "Pause").count(), 0);
+  assert.equal(await dock(page).locator(".prompt-entry code", { hasText: "$ kubectl scale" }).count(), 4);
+});
+
+test("the caption of Expectations follows the picture on a phone, as the counts do", async (t) => {
+  const page = await openApp(browser, t, { ...MOVING, viewport: { width: 390, height: 800 }, hash: "#/expectations" });
+  await dock(page, '[data-complete="true"]').waitFor();
+  const caption = () => dock(page).locator(".dock-caption").textContent();
+  for (let count = 0; count < 3; count++) {
+    const before = await caption();
+    await button(page, "Next").click();
+    await eventuallyEqual(async () => (await caption()) !== before, true);
+  }
 });
 
 test("Next performs a suggestion without playing, and clicks on + become one action", async (t) => {
@@ -45,10 +57,9 @@ test("Next performs a suggestion without playing, and clicks on + become one act
 
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.getByRole("button", { name: "Start over" }).click();
-  for (const replicas of [3, 4, 5]) {
-    await page.getByRole("button", { name: `Scale web to ${replicas}` }).click();
-    await steps(page).getByText(`You scale web from 2 to ${replicas}`).waitFor();
-  }
+  // The first click moves the button away from the pointer.
+  await page.getByRole("button", { name: "Scale web to 3" }).click({ clickCount: 3, delay: 60 });
+  await steps(page).getByText("You scale web from 2 to 5").waitFor();
 });
 
 test("the summary of a large cluster keeps the run", async (t) => {

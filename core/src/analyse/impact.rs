@@ -210,6 +210,18 @@ pub struct ImpactRun {
     forecast_job: RestartableJob<Forecast>,
 }
 
+impl ForecastRun {
+    /// Adds what stops working in this finished run of a snapshot to its `impact`, with the caveats.
+    #[doc(hidden)]
+    pub fn assess(&mut self, impact: &mut Impact) {
+        if self.world().config().is_snapshot() {
+            let timeline = self.readiness_changes().to_vec();
+            assess_impact(self.world_mut(), impact, &[], &timeline);
+            impact.cluster = self.initial_cluster();
+        }
+    }
+}
+
 impl ImpactRun {
     /// Wraps a run that deletes at least one object.
     pub fn new(run: ForecastRun) -> Self {

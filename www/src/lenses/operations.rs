@@ -76,7 +76,18 @@ pub fn operations<R: Recorder>(
                 position: position as u64,
                 request_count: is_within_step.then_some(request_count),
             };
-            rows.extend(row(effect, target, run.world().cluster(), lang));
+            let mut row = row(effect, target, run.world().cluster(), lang);
+            // The simulation updates the whole object, whereas kubectl patches its subresource.
+            if let Some(row) = &mut row
+                && let Some(object) = row.text.strip_prefix("PUT ")
+                && run
+                    .titles()
+                    .at(position)
+                    .is_some_and(|action| action.verb() == "scale")
+            {
+                row.text = format!("PATCH {object}/scale");
+            }
+            rows.extend(row);
         }
     }
     rows.split_off(rows.len().saturating_sub(MAX_ROWS))

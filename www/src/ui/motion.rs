@@ -22,12 +22,13 @@ pub fn use_motion(playhead: &Playhead, clip: &Option<Rc<Clip>>) -> Motion {
     );
     let shared = latest.clone();
     use_effect_with(playhead.clone(), move |playhead| {
-        playhead
-            .0
-            .replace(Callback::from(move |progress: Option<Progress>| {
-                shared.borrow_mut().1 = progress.map_or(Motion::Ended, Motion::Playing);
-                update.force_update();
-            }));
+        let listener = Callback::from(move |progress: Option<Progress>| {
+            shared.borrow_mut().1 = progress.map_or(Motion::Ended, Motion::Playing);
+            update.force_update();
+        });
+        let listeners = playhead.0.clone();
+        listeners.borrow_mut().push(listener.clone());
+        move || listeners.borrow_mut().retain(|other| *other != listener)
     });
     let (known, motion) = &mut *latest.borrow_mut();
     if known.as_ref().map(Rc::as_ptr) != clip.as_ref().map(Rc::as_ptr) {

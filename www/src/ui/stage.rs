@@ -85,9 +85,9 @@ pub struct Activation {
     pub anchor: Rect,
 }
 
-/// Carries the progress of motion from a [`Stage`] to the dock, without rendering their parent.
+/// Carries the progress of motion from a [`Stage`] to the dock and other listeners, without rendering their parent.
 #[derive(Clone, Default)]
-pub struct Playhead(pub(super) Rc<RefCell<Callback<Option<Progress>>>>);
+pub struct Playhead(pub(super) Rc<RefCell<Vec<Callback<Option<Progress>>>>>);
 
 impl PartialEq for Playhead {
     fn eq(&self, other: &Self) -> bool {
@@ -217,8 +217,8 @@ fn dispatch(props: &Props, event: StageEvent, interactive: bool) {
         StageEvent::Connect { from, to } => props.on_connect.emit((from, to)),
         StageEvent::Move { control, x, y } => props.on_move.emit((control, Point::new(x, y))),
         StageEvent::Progress { progress } => {
-            let listener = props.playhead.0.borrow().clone();
-            listener.emit(progress);
+            let listeners = props.playhead.0.borrow().clone();
+            listeners.iter().for_each(|listener| listener.emit(progress));
         }
         StageEvent::Dismiss => props.on_dismiss.emit(()),
     }

@@ -12,6 +12,13 @@ const PROGRESS_MS = 50;
 /** How far Shift with an arrow key moves a control. */
 const KEY_STEP = 24;
 
+/** The buttons that change a number, which users press several times in a row. */
+const STEPPER =
+  '[data-control^="more:"], [data-control^="fewer:"], [data-control*=":more:"], [data-control*=":fewer:"]';
+/** A click within this time and distance of one on such a button repeats it. */
+const REPEAT_MS = 1000;
+const REPEAT_PIXELS = 6;
+
 /** Mirrors `StageEvent` in `www/src/ui/stage.rs`. */
 type StageEvent =
   | { type: "resize"; width: number; height: number }
@@ -39,6 +46,8 @@ export class Stage extends ControlPicture {
   /** Present while the picture overflows. The view is in the coordinates of the drawing. */
   #sticky: { panel: StickyPanel; top: number; height: number } | undefined;
   #closed = false;
+  /** The last click, if it was on a stepper, and that stepper. The picture can have moved it away from the pointer. */
+  #stepped: { click: MouseEvent; button: Element } | undefined;
 
   /** `listener` receives each event as JSON, in a microtask of its own. */
   constructor(host: HTMLElement, listener: (json: string) => void) {
@@ -62,6 +71,8 @@ export class Stage extends ControlPicture {
       move: (control, offset) => this.#emit({ type: "move", control, ...offset }),
       connect: (from, to) => this.#emit({ type: "connect", from, to }),
     });
+    host.addEventListener("click", (click) => this.#findStepper(click), { capture: true });
+    host.addEventListener("dblclick", (event) => this.#stepped && event.stopPropagation());
     host.addEventListener("scroll", () => this.#updateSticky(), { passive: true });
     const release = () => {
       this.#followed = [];
@@ -96,12 +107,14 @@ export class Stage extends ControlPicture {
   }
 
   protected override activate(target: Element): boolean {
-    const isControl = super.activate((this.#handle.contains(target) && this.#handleSource) || target);
+    const source = (this.#handle.contains(target) && this.#handleSource) || target;
+    const isControl = super.activate(this.#stepped?.button ?? source);
     if (!isControl) this.#emit({ type: "dismiss" });
     return isControl;
   }
 
   protected override handleKey(event: KeyboardEvent): boolean {
+    this.#stepped = undefined;
     const [target, direction] = [event.target as Element, DIRECTIONS[event.key]];
     if (!direction || !event.shiftKey || !target.hasAttribute("data-movable")) return super.handleKey(event);
     const [x, y] = [direction[0] * KEY_STEP, direction[1] * KEY_STEP];
@@ -119,6 +132,16 @@ export class Stage extends ControlPicture {
 
   protected override arranged(sprites: Sprite[]): Sprite[] {
     return this.#sticky ? withPanelInView(sprites, this.#sticky.panel, this.#sticky.top, this.#sticky.height) : sprites;
+  }
+
+  #findStepper(click: MouseEvent): void {
+    const last = this.#stepped;
+    const repeats =
+      last?.button.isConnected &&
+      click.timeStamp - last.click.timeStamp < REPEAT_MS &&
+      Math.hypot(click.clientX - last.click.clientX, click.clientY - last.click.clientY) < REPEAT_PIXELS;
+    const button = repeats ? last.button : (click.target as Element).closest(STEPPER);
+    this.#stepped = button ? { click, button } : undefined;
   }
 
   #updateSticky(): void {

@@ -148,9 +148,13 @@ impl ExpectationsState {
     /// Performs the suggested action, and takes the step that shows its result.
     pub fn follow_suggestion(&mut self) {
         let lang = self.stores.shell.language();
-        self.change(|comparison, editor| {
-            comparison.act_on_suggestion(editor, lang);
-            Ok(())
+        let timeline = self.stores.lenses.timeline.clone();
+        timeline.pause(Lens::Expectations);
+        timeline.step(|| {
+            self.change(|comparison, editor| {
+                comparison.act_on_suggestion(editor, lang);
+                Ok(())
+            })
         });
         self.navigate(Comparison::show_surplus);
     }

@@ -246,3 +246,17 @@ fn a_waiting_drain_cordons_its_nodes_only_at_the_start() {
     );
     assert_eq!(cordoned, "node/node-1");
 }
+
+#[test]
+fn a_command_runs_no_earlier_than_the_time_that_another_lens_has_shown() {
+    for lens in LENSES {
+        let mut sitting = Sitting::new(lens);
+        sitting.enter("kubectl create configmap settings");
+        let later = kubeloupe_core::object::Time::from_secs(600);
+        sitting
+            .1
+            .set_moment(kubeloupe_engine::document::RunMoment::after(later));
+        let output = sitting.enter("kubectl get configmap settings").outcome.output;
+        assert!(output.ends_with("10m"), "{lens:?}: {output}");
+    }
+}

@@ -233,3 +233,17 @@ fn a_workload_gets_one_budget_from_its_menu() {
     assert_eq!(opened.world().clone().budgets(None)[0].status.desired_healthy, 1);
     assert!(perform(&mut opened, &add).is_err());
 }
+
+#[test]
+fn an_unrelated_action_keeps_the_outage_of_a_deletion() {
+    let (mut opened, web) = delete_web(Cascade::Background);
+    let expected = forecast(&opened, web, Cascade::Background).impact.outages.len();
+    play_to_end(&mut opened);
+    let scale = serde_json::json!({ "scale": { "kind": "Deployment", "namespace": "shop", "name": "api", "replicas": 4 } });
+    opened.act(Operation::Requests(vec![scale]));
+    play_to_end(&mut opened);
+    assert_eq!(
+        (revise(&opened).unwrap().outcomes.impact.outages.len(), expected),
+        (1, 1)
+    );
+}

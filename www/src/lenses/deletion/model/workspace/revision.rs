@@ -131,6 +131,7 @@ impl RevisionRun {
             .as_ref()
             .filter(|_| !self.replay.world().config().is_authored());
         let mut impact = Impact::new(self.replay.initial_cluster(), self.replay.finish(baseline));
+        self.replay.assess(&mut impact);
         impact
             .cluster
             .discovery_failure
