@@ -201,7 +201,7 @@ test("a button shows the difference while another lens's action has steps left",
   await page.getByRole("link", { name: "Template hash" }).click();
   await page.locator(".hash-answer").getByRole("button", { name: "Next" }).click();
   await page.getByRole("link", { name: "Expectations" }).click();
-  await dock(page).getByText("You set the image to web:next").waitFor();
+  await lens(page).locator(".panel-body").getByText("You set the image to web:next").waitFor();
   await button(page, "Show the difference").click();
   await shows(page, "1:stored-count", "8 Pods 3 too many");
   await shows(page, "0:stored-count", "5 Pods");

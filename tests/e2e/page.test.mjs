@@ -50,7 +50,7 @@ test("the top bar, its menus and its sheets", async (t) => {
     for (const name of ["Expectations", "Template hash"]) {
       await page.getByRole("link", { name }).click();
       await page.locator(".lenses [aria-current]", { hasText: name }).waitFor();
-      await eventuallyEqual(async () => (await sourceName(page)) === "stuck-cluster", name === "Expectations");
+      await eventuallyEqual(() => sourceName(page), "stuck-cluster");
     }
     await page.getByRole("link", { name: "Deletion" }).click();
     await sourceShown(page, "stuck-cluster");

@@ -252,7 +252,7 @@ fn a_command_runs_no_earlier_than_the_time_that_another_lens_has_shown() {
     for lens in LENSES {
         let mut sitting = Sitting::new(lens);
         sitting.enter("kubectl create configmap settings");
-        let later = kubeloupe_core::object::Time::from_secs(600);
+        let later = sitting.0.world().now() + kubeloupe_core::object::Duration::from_secs(600);
         sitting
             .1
             .set_moment(kubeloupe_engine::document::RunMoment::after(later));
