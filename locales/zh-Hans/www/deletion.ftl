@@ -35,6 +35,7 @@ forecast_if_finalized = Operator 移除 finalizer 之后
 
 findings_title = 诊断结果
 findings_count = { $count } 项诊断结果
+findings_omit_failed_nodes = 被你置为故障的节点上的 Pod 不在诊断之列。“节点”视图会显示它们的结局。
 findings_after_changes = 模拟更改后的诊断结果：已解决 { $resolved } 项，仍有 { $count } 项。
 findings_after_data_loss = 被销毁的卷：{ $count }。
 findings_related = { $count } 项相关诊断结果

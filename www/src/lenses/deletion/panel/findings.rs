@@ -73,6 +73,10 @@ pub fn Findings(props: &Props) -> Html {
             </div>
         }
     };
+    let omission = forecast
+        .revised
+        .as_ref()
+        .and_then(|revised| revised.omission(lang));
     let report = {
         let stores = stores.clone();
         Callback::from(move |()| stores.findings_text())
@@ -82,7 +86,10 @@ pub fn Findings(props: &Props) -> Html {
             if let Some(revised) = &forecast.revised {
                 <p class="callout changed" role="status">{revised.summary(lang)}</p>
             }
-            <p>{findings.findings.summary(lang).join(" ")}</p>
+            if omission.is_none() || !findings.list().is_empty() {
+                <p>{findings.findings.summary(lang).join(" ")}</p>
+            }
+            if let Some(omission) = omission { <p>{omission}</p> }
             {limited_list(lang, "causes", findings.findings.causes(lang).len(), MAX_ROWS, &row)}
             <p class="actions"><CopyButton label={tr!(lang, findings_copy_report)} text={report} /></p>
         </>

@@ -63,6 +63,10 @@ pub fn ClusterSummary(props: &Props) -> Html {
             </li>
         }
     };
+    let omission = forecast
+        .revised
+        .as_ref()
+        .and_then(|revised| revised.omission(lang));
     let findings = match forecast.findings() {
         None => html! { <p class="hint">{tr!(lang, progress_computing)}</p> },
         Some(findings) => {
@@ -73,7 +77,10 @@ pub fn ClusterSummary(props: &Props) -> Html {
             };
             html! {
                 <>
-                    <p>{findings.findings.summary(lang).into_iter().next()}</p>
+                    if omission.is_none() || !causes.is_empty() {
+                        <p>{findings.findings.summary(lang).into_iter().next()}</p>
+                    }
+                    if let Some(omission) = omission { <p>{omission}</p> }
                     {limited_list(lang, "summary-causes", findings.findings.causes(lang).len(), NAMED_CAUSES, &cause)}
                     if !causes.is_empty() {
                         <p class="actions">{button(tr!(lang, summary_open_findings), open(Page::Findings))}</p>

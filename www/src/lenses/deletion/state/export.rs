@@ -92,6 +92,10 @@ impl DeletionStores {
             revised.summary(lang),
             actions.join("\n"),
             remaining.findings.markdown(lang)
+                + &revised
+                    .omission(lang)
+                    .map(|text| format!("\n{text}\n"))
+                    .unwrap_or_default()
         )
     }
 }

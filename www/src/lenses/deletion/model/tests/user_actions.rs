@@ -213,7 +213,8 @@ fn failed_web() -> Opened {
 #[test]
 fn a_failure_that_the_user_has_caused_is_diagnosed_only_as_the_cause_of_another_problem() {
     let mut opened = failed_web();
-    assert!(revise(&opened).unwrap().findings.unwrap().list().is_empty());
+    let revised = revise(&opened).unwrap();
+    assert!(revised.omission(Lang::En).is_some() && revised.findings.unwrap().list().is_empty());
 
     let web = target_of(&opened, Sample::BASIC);
     perform(&mut opened, &MenuAction::Delete(web, Cascade::Foreground)).unwrap();

@@ -22,6 +22,8 @@ pub struct RevisedForecast {
     pub findings: Option<Rc<IndexedFindings>>,
     /// How many of the original findings are gone.
     pub resolved: usize,
+    /// Whether the findings omit Pods on Nodes that the user has failed.
+    omits_pods: bool,
 }
 
 impl RevisedForecast {
@@ -32,6 +34,11 @@ impl RevisedForecast {
             Some(data_loss) => format!("{findings} {data_loss}"),
             None => findings,
         }
+    }
+
+    /// Says what the findings leave out, if anything.
+    pub fn omission(&self, lang: Lang) -> Option<&'static str> {
+        self.omits_pods.then(|| tr!(lang, findings_omit_failed_nodes))
     }
 
     /// What the summary adds to the caption of the last frame. It mentions findings only if the changes resolved
@@ -71,6 +78,7 @@ pub struct RevisionRun {
     /// See [`IndexedFindings::objects_to_free`].
     to_free: Set<Name>,
     diagnosis: Option<DiagnosisRun>,
+    omits_pods: bool,
 }
 
 impl Workspace {
@@ -86,6 +94,7 @@ impl Workspace {
             original: self.findings()?.clone(),
             to_free: self.findings()?.objects_to_free(run).into_iter().collect(),
             diagnosis: None,
+            omits_pods: false,
         })
     }
 }
@@ -155,6 +164,7 @@ impl RevisionRun {
             .count();
         Some(RevisedForecast {
             resolved: self.original.list().iter().filter(is_resolved).count(),
+            omits_pods: self.omits_pods,
             outcomes: Rc::new(outcomes),
             findings,
         })
@@ -173,6 +183,7 @@ impl RevisionRun {
             for finding in self.original.list() {
                 expected.remove(&finding.object.meta.uid);
             }
+            self.omits_pods = !expected.is_empty();
             let run = ForecastRun::from_now(end.clone(), workspace.assumed_owners.clone());
             DiagnosisRun::from_earlier_findings(run, &self.original.findings).without_objects(expected)
         })
