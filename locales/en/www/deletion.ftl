@@ -47,7 +47,7 @@ findings_count = { $count ->
     [one] { $count } finding
    *[other] { $count } findings
 }
-findings_omit_failed_nodes = The Pods on the nodes that you have failed are not diagnosed. The Nodes lens shows what becomes of them.
+findings_omit_failed_nodes = The Pods on the nodes that you have failed are not diagnosed. The Nodes lens shows what happens to them.
 findings_after_changes = { $count ->
     [one] Findings after the simulated changes: { $resolved } resolved, { $count } remains.
    *[other] Findings after the simulated changes: { $resolved } resolved, { $count } remain.

@@ -167,7 +167,7 @@ fn use_open_cluster(hidden: bool, state: &Store<HashState>) {
             if hidden {
                 return following.borrow_mut().note(document);
             }
-            // Whoever starts in this lens has not seen the first sample, and an element has no other lenses to offer.
+            // A user who starts in this lens has not seen the first sample, and an element has no other lenses to offer.
             let has_seen_cluster = stores.host().is_page()
                 && stores
                     .shell
