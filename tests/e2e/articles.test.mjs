@@ -190,5 +190,5 @@ test("the case that quotes a pasted message comes before one that only shares it
 test("the index has the puzzles, and no page for contributors", () => {
   const paths = entriesIn("en").map(({ path }) => path.split(/#(?!\/)/)[0]);
   assert.ok(paths.includes("#/learn/puzzles/duplicate-children") && paths.includes("manual/figures.html"));
-  assert.ok(!paths.includes("manual/testing.html"));
+  assert.ok(!paths.includes("manual/testing.html") && !paths.includes("manual/contributing.html"));
 });

@@ -82,10 +82,18 @@ for (const [name, screen] of Object.entries(SCREENS)) {
   });
 }
 
-test("the address of a page that has moved leads to its section", async (t) => {
-  const { page } = await open(t, "manual/embedding.html#make-a-course");
-  await page.waitForURL(/manual\/embed\.html#make-a-course$/);
-  await page.getByRole("heading", { name: "Make a course" }).waitFor();
+test("the address of a page or a section that has moved leads to its content", async (t) => {
+  const { page, site } = await open(t, "manual/");
+  for (const [from, to, name] of [
+    ["embedding.html#make-a-course", "embed.html#make-a-course", "Make a course"],
+    ["controllers.html#limits", "simulated.html#limits-of-a-forecast", "Limits of a forecast"],
+    ["deviations.html", "simulated.html#deviations", "Deviations"],
+    ["inputs.html#size-limits", "limits.html", "Limits"],
+  ]) {
+    await page.goto(`${site.url}${BASE}manual/${from}`, { waitUntil: "commit" });
+    await page.waitForURL(`${site.url}${BASE}manual/${to}`);
+    await page.getByRole("heading", { name, exact: true }).waitFor();
+  }
 });
 
 test("the app shows its version, and links to the manual and the notices; the manual links back", async (t) => {

@@ -200,7 +200,7 @@ kubeloupe explain         # lists all rules
 {rows}
 Rules describe Kubernetes {version}, and source paths are relative to its repository. A rule that spans several
 functions names the main one. See also [version differences](../versions.md) and
-[where the simulator differs](../deviations.md).
+[where the simulator differs](../simulated.md#deviations).
 
 For a citation with a step number, such as NL-7.3, look up the part before the dot. Ids that start with V, TV or HV
 name test vectors, not rules.

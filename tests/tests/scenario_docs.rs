@@ -7,9 +7,9 @@ use std::fs;
 #[test]
 fn scenario_docs_mention_every_keyword() {
     let path = data_path("../docs/scenario.md");
-    // Search controllers.md too, because scenario.md refers to it for the controller names.
+    // Search simulated.md too, because scenario.md refers to it for the controller names.
     let page =
-        fs::read_to_string(path).expect("the page is readable") + include_str!("../../docs/controllers.md");
+        fs::read_to_string(path).expect("the page is readable") + include_str!("../../docs/simulated.md");
     let missing: Vec<&str> = keywords()
         .filter(|keyword| {
             let notations = [

@@ -22,8 +22,9 @@ use crate::{
 };
 
 /// The sources of the tested build that `cargo xtask serve` does not use.
-const OTHER_SOURCES: [&str; 8] = [
+const OTHER_SOURCES: [&str; 9] = [
     "CHANGELOG.md",
+    "CONTRIBUTING.md",
     "docs",
     "web/npm/README.md",
     "web/npm/build.mjs",

@@ -322,6 +322,7 @@ pub(super) struct AnswerSpec {
 pub(super) struct SliderSpec {
     /// What the slider controls.
     pub(super) label: Text,
+    /// The values that the reader can select.
     #[cfg_attr(
         test,
         schemars(with = "Vec<Either<Either<Either<f64, bool>, String>, SliderValueSpec>>")
@@ -405,6 +406,7 @@ pub(super) struct ThresholdSpec {
 pub(super) struct OptionSpec {
     /// For a move, the name that solutions refer to.
     pub(super) name: Option<String>,
+    /// What the reader sees.
     pub(super) label: Text,
     /// What the reader clicks to see this option. In a move, `*` is a wildcard, and `$name` is the clicked name.
     // YAML 1.1 reads the key `on` as `true`.

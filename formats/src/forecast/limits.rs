@@ -263,7 +263,7 @@ mod tests {
     fn documented_limits_are_up_to_date() {
         const HEADER: &str =
             "| Limit | Kinds and fields | What the forecast says | Upstream |\n|---|---|---|---|\n";
-        let page = include_str!("../../../docs/controllers.md");
+        let page = include_str!("../../../docs/simulated.md");
         let (before, rest) = page.split_once(HEADER).expect("the table of limits");
         let after = rest
             .split_inclusive('\n')
@@ -282,6 +282,6 @@ mod tests {
             &after.collect::<String>(),
         ]
         .concat();
-        expect_test::expect_file!["../../../docs/controllers.md"].assert_eq(&page);
+        expect_test::expect_file!["../../../docs/simulated.md"].assert_eq(&page);
     }
 }

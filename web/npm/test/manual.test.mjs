@@ -19,6 +19,19 @@ const list = (folder, suffix) =>
 const links = (file) => [...read(file).matchAll(/\]\(([^)\s]+)\)/g)].map(([, link]) => link);
 const pages = list("docs", ".md");
 
+/** The ids in a Markdown file, or the pointers to the definitions of a JSON schema. */
+function anchors(file) {
+  const text = read(file);
+  if (file.endsWith(".json")) return Object.keys(JSON.parse(text).definitions).map((name) => `/definitions/${name}`);
+  const idOf = (title) =>
+    title
+      .toLowerCase()
+      .replaceAll(" ", "-")
+      .replace(/[^\w-]/g, "");
+  const headings = [...text.replace(/^```.*?^```/gms, "").matchAll(/^#+ (.*)/gm)].map(([, title]) => idOf(title));
+  return [...headings, ...[...text.matchAll(/ id="([^"]+)"/g)].map(([, id]) => id)];
+}
+
 function assertGenerated(file, expected) {
   if (process.env.UPDATE_EXPECT) writeFileSync(path(file), expected);
   assert.ok(
@@ -105,15 +118,6 @@ test("the manual lists every page", () => {
 });
 
 test("links in the manual and the READMEs lead to existing files and headings", () => {
-  const anchors = (file) =>
-    [...read(file).matchAll(/^#+ (.*)/gm)]
-      .map(([, title]) =>
-        title
-          .toLowerCase()
-          .replaceAll(" ", "-")
-          .replace(/[^\w-]/g, ""),
-      )
-      .concat([...read(file).matchAll(/ id="([^"]+)"/g)].map(([, id]) => id));
   const others = ["", "web/npm/", "web/npm/examples/", "tests/compat/", "tests/conformance/", "tests/kubectl/"];
   const files = [...pages, "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md", ...others.map((one) => `${one}README.md`)];
   const broken = files.flatMap((file) =>
@@ -128,4 +132,27 @@ test("links in the manual and the READMEs lead to existing files and headings", 
   assert.deepEqual(broken, []);
   const leavesTarball = (link) => !link.startsWith("#") && !/^(LICENSE-|THIRD-PARTY)/.test(link);
   assert.deepEqual(links("web/npm/README.md").filter(leavesTarball), []);
+});
+
+test("every released address of the manual exists, or redirects to one that does", () => {
+  const redirects = JSON.parse(read("docs/redirects.json"));
+  const outside = { "changelog.html": "CHANGELOG.md", "cli.html": "web/npm/README.md" };
+  const exists = (address) => {
+    const [page, anchor] = address.split("#");
+    const file = outside[page] ?? `docs/${page.replace("index.html", "README.html").replace(/html$/, "md")}`;
+    return existsSync(path(file)) && (!anchor || anchors(file).includes(anchor));
+  };
+  // A redirect of a whole page keeps the fragment.
+  const destination = (address) => {
+    const [page, anchor] = address.split("#");
+    return redirects[address] ?? (page in redirects ? `${redirects[page].split("#")[0]}#${anchor}` : address);
+  };
+  const released = read("tests/compat/manual-addresses.txt")
+    .trimEnd()
+    .split("\n")
+    .map((line) => line.split(" "))
+    .flatMap(([page, ...ids]) => [page, ...ids.map((id) => `${page}#${id}`)]);
+  const lost = released.filter((address) => !exists(destination(address)));
+  assert.deepEqual(lost, [], "add these addresses to docs/redirects.json");
+  assert.deepEqual(Object.keys(redirects).filter(exists), [], "these redirects hide a page or a section");
 });

@@ -7,6 +7,7 @@ import type { Code, Nodes } from "mdast";
 import { remark } from "remark";
 import type { FigureOptions } from "../src/figure.js";
 import { snippet } from "../src/snippet.js";
+import { definitionTable } from "./manual-fields.js";
 
 const { dirname, join, relative } = posix;
 const PACKAGE = "web/npm/dist";
@@ -28,6 +29,7 @@ function write(file: string, text: string): void {
 /** The path of each page in the book, by its path in the repository. */
 const pages = new Map([
   ["CHANGELOG.md", "changelog.md"],
+  ["CONTRIBUTING.md", "contributing.md"],
   ["web/npm/README.md", "cli.md"],
 ]);
 for (const file of readdirSync("docs", { recursive: true, encoding: "utf8" })) {
@@ -100,6 +102,8 @@ function convert(source: string, page: string): string {
     const target = join(dirname(source), path);
     const fail = (cause: string) => new Error(`${source}:${node.position?.start.line}: ${target} ${cause}`);
     if (target === SYMBOLS) return undefined;
+    // A link to a schema's definition is a paragraph of its own, and becomes the table of its fields.
+    if (fragment?.startsWith("/definitions/")) return definitionTable(target, fragment);
     if (node.type === "image") {
       const attributes = figures.get(target);
       if (attributes === undefined) throw fail("is not a figure; add it to docs/figures/figures.json");
@@ -133,8 +137,9 @@ function convert(source: string, page: string): string {
 for (const [source, page] of pages) write(`src/${page}`, convert(source, page));
 for (const file of ELEMENT_FILES) cpSync(join(PACKAGE, file), join(book, "src/kubeloupe", file), { recursive: true });
 for (const file of ["book.toml", "theme"]) cpSync(join("docs", file), join(book, file), { recursive: true });
-// Earlier releases published this address. The redirect keeps its fragment.
-appendFileSync(join(book, "book.toml"), '\n[output.html.redirect]\n"/embedding.html" = "embed.html"\n');
+// The addresses that earlier releases published. A page's redirect keeps a fragment that has none of its own.
+const redirects = Object.entries(JSON.parse(read("docs/redirects.json"))).map(([from, to]) => `"/${from}" = "${to}"\n`);
+appendFileSync(join(book, "book.toml"), `\n[output.html.redirect]\n${redirects.join("")}`);
 cpSync(SYMBOLS, join(book, "src/figures/symbols.svg"));
 cpSync("www/icon.svg", join(book, "theme/favicon.svg"));
 cpSync("engine/style/tokens.css", join(book, "theme/tokens.css"));

@@ -78,9 +78,10 @@ export const galleryEntries = (lang: string): SearchEntry[] =>
     };
   });
 
+/** Whether a page of the manual is the last entry of its contents, or is below that entry. */
 export function isForContributors(file: string): boolean {
-  const contributing = readFileSync("docs/SUMMARY.md", "utf8").split(/^# Contribut.*/m)[1] ?? "";
-  return contributing.includes(`(${file.replace(/html$/, "md")})`);
+  const contributing = readFileSync("docs/SUMMARY.md", "utf8").split("[For contributors]")[1] ?? "";
+  return file === "contributing.html" || contributing.includes(`(${file.replace(/html$/, "md")})`);
 }
 
 /** One entry for each section of a page of the manual. */

@@ -2,8 +2,8 @@
 //!
 //! Each limit has a check, which finds the objects that make the limit relevant to a given deletion. A check requires
 //! evidence in the snapshot, so that an ordinary deletion reports nothing. The last limits cover every object whose
-//! kind or finalizer is not known to be modelled or harmless. `docs/controllers.md` lists the limits, and
-//! their messages are in `locales/*/formats/limits.ftl`.
+//! kind or finalizer is not known to be modelled or harmless. `docs/simulated.md` lists the limits, and their
+//! messages are in `locales/*/formats/limits.ftl`.
 
 pub(crate) mod add_ons;
 mod admission;
