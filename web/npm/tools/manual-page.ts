@@ -1,4 +1,4 @@
-// Runs in each page of the manual: makes mdBook's controls accessible.
+// Runs in each page of the manual: makes mdBook's controls and tables accessible.
 
 const select = (selector: string) => document.querySelectorAll<HTMLElement>(selector);
 
@@ -12,6 +12,13 @@ setAttributes("#mdbook-menu-bar", { role: "navigation", "aria-label": "Manual" }
 setAttributes(".nav-wide-wrapper", { "aria-label": "Previous and next page" });
 // These can scroll, so the keyboard must reach them.
 setAttributes("pre > code, .table-wrapper", { tabindex: "0" });
+
+// Markdown has no cell that spans a table, so a row with only a bold first cell stands for the heading of a group.
+for (const title of select("td:first-child:has(+ td:empty + td:empty) > strong:only-child")) {
+  const heading = Object.assign(document.createElement("th"), { colSpan: 3, scope: "rowgroup" });
+  title.closest("tr")?.replaceChildren(heading);
+  heading.append(title);
+}
 
 // The sidebar's toggle is a label, which the keyboard cannot reach.
 for (const label of select("#mdbook-sidebar-toggle")) {
