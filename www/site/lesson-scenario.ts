@@ -15,7 +15,7 @@ export function openInWorkbench(workbench: Workbench, lesson: Lesson, request: T
         const [name, scenario] = [lesson.title(language()), scenarioOf(module, request)];
         // The workbench shows the scenario's own title, which is in English.
         const text = lesson.own ? scenario : JSON.stringify({ ...JSON.parse(scenario), title: name });
-        const file = { ...source, name, text };
+        const file = { ...source, name, text, builtIn: !lesson.own && lesson.number !== undefined };
         workbench.lesson = { lesson, name };
         player.openScenario(JSON.stringify({ ...file, lesson: source.text }), lens);
       })

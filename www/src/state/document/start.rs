@@ -120,7 +120,9 @@ impl Start {
 impl ScenarioSource {
     /// Whether it is built in, and so holds none of the user's data.
     pub fn is_example(&self) -> bool {
-        ExampleScenario::of_scenario_file(self).is_some() || Preset::of_file(self).is_some()
+        self.is_built_in
+            || ExampleScenario::of_scenario_file(self).is_some()
+            || Preset::of_file(self).is_some()
     }
 }
 

@@ -69,6 +69,7 @@ impl Inputs {
             reconcilers: true,
             random_taint_order: true,
             framing: None,
+            is_built_in: false,
         }))
     }
 }

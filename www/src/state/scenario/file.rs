@@ -29,6 +29,8 @@ pub struct ScenarioSource {
     pub random_taint_order: bool,
     /// What the pictures omit, if the scenario comes from a lesson. Links and saved files do not have it.
     pub framing: Option<Rc<Framing>>,
+    /// Whether it is the scenario of a built-in lesson, which holds none of the user's data.
+    pub is_built_in: bool,
 }
 
 impl ScenarioSource {
@@ -42,6 +44,7 @@ impl ScenarioSource {
             reconcilers: true,
             random_taint_order: true,
             framing: None,
+            is_built_in: false,
         }
     }
 
@@ -118,9 +121,11 @@ impl ScenarioSource {
         for (name, bytes) in self.files.iter() {
             files.insert(name.clone(), std::str::from_utf8(bytes).ok()?.into());
         }
-        Some(
-            json!({ "name": &*self.name, "text": &*self.text, "files": files, "minor": self.minor, "reconcilers": self.reconcilers, "randomTaintOrder": self.random_taint_order }),
-        )
+        let mut written = json!({ "name": &*self.name, "text": &*self.text, "files": files, "minor": self.minor, "reconcilers": self.reconcilers, "randomTaintOrder": self.random_taint_order });
+        if self.is_built_in {
+            written["builtIn"] = true.into();
+        }
+        Some(written)
     }
 
     pub fn of_json(value: &Value) -> Option<Self> {
@@ -133,6 +138,7 @@ impl ScenarioSource {
             reconcilers: value["reconcilers"] == true,
             random_taint_order: value["randomTaintOrder"] == true,
             framing: None,
+            is_built_in: value["builtIn"] == true,
             minor: value["minor"]
                 .as_u64()
                 .and_then(|minor| minor.try_into().ok())
@@ -195,6 +201,16 @@ pub fn path_in_folder<'p>(given: &'p str, folder: &str) -> Option<&'p str> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn only_a_built_in_lesson_is_public_also_after_a_reload() {
+        for is_built_in in [true, false] {
+            let source = json!({ "name": "a", "text": "{}", "files": {}, "builtIn": is_built_in });
+            let opened = ScenarioSource::of_figure(&source).unwrap();
+            let reloaded = ScenarioSource::of_json(&opened.to_json().unwrap()).unwrap();
+            assert_eq!([opened.is_example(), reloaded.is_example()], [is_built_in; 2]);
+        }
+    }
 
     #[test]
     fn older_link_keeps_the_taint_order_of_its_random_schedule() {

@@ -138,6 +138,7 @@ impl HashState {
                 reconcilers: true,
                 random_taint_order: true,
                 framing: None,
+                is_built_in: false,
             })
         });
         LensState {
@@ -314,6 +315,7 @@ mod tests {
             reconcilers: true,
             random_taint_order: true,
             framing: None,
+            is_built_in: false,
         };
         let result = run_scenario(&script.read(En).unwrap(), RunOptions::default());
         assert!(
