@@ -318,6 +318,7 @@ impl Script {
         });
         Ok(compiled::Scene {
             text: language.rich_text(&scene.caption()),
+            heading: scene.heading.as_ref().map(|heading| language.rich_text(heading)),
             step: scene.step,
             seconds: event.time.0 as f64 / 1e9,
             position: event.position,

@@ -160,6 +160,9 @@ pub(super) struct Term {
 pub(super) struct Scene {
     /// The caption, the question or the challenge's task.
     pub text: RichText,
+    /// The point that the step makes. It can give away the answer to the scene's question.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub heading: Option<RichText>,
     /// The index among the top-level steps. Absent in a side branch.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub step: Option<usize>,

@@ -132,9 +132,8 @@ pub(super) struct VariantSpec {
     expecting = "a mapping with `say`, `ask` or `kubectl`"
 )]
 pub(super) struct StepSpec {
-    /// Starts a section on the page of a built-in lesson.
-    #[serde(rename = "heading")]
-    _heading: Option<Text>,
+    /// States the step's point above its caption. A question shows it only after the answer.
+    pub(super) heading: Option<Text>,
     /// Moves the picture to the next matching event, or to a time since the start.
     pub(super) at: Option<EventOrTime>,
     /// Moves to the nth later match of `at`, instead of to the first.

@@ -172,6 +172,8 @@ export interface RichText {
 export interface Scene {
   /** The caption, the question or the challenge's task. */
   readonly text: RichText,
+  /** The point that the step makes. It can give away the answer to the scene's question. */
+  readonly heading?: RichText,
   /** The index among the top-level steps. Absent in a side branch. */
   readonly step?: number,
   /** The virtual time. */

@@ -80,7 +80,7 @@ test("a figure's slider loads its values on demand, and needs no engine", async 
   assert.deepEqual(await bars(), ["1: 1", "2: 2", "3: 0", "4: 4"]);
   assert.equal(await player.locator(".threshold").textContent(), "Threshold");
   assert.equal(await player.locator(".goals li").getAttribute("data-met"), "true");
-  assert.equal(await player.locator(".goals").textContent(), "Find a value at which…The evictions stop Found at 3");
+  assert.equal(await player.locator(".goals").textContent(), "Find a value at which…The evictions stop");
   assert.doesNotMatch(site.requests.join(), /wasm|player/);
 });
 

@@ -18,6 +18,7 @@ const MAX_SHOWN_COMMAND: usize = 120;
 pub(in crate::lesson) struct Scene {
     /// The caption or the question.
     pub text: Text,
+    pub heading: Option<Text>,
     /// The index in the main line, or `None` in a side branch.
     pub step: Option<usize>,
     /// The displayed moment of each variant (one of the runs shown side by side).
@@ -68,6 +69,7 @@ impl Scene {
     pub(super) fn new(field: String, text: Text, step: Option<usize>, cursors: Vec<Cursor>) -> Self {
         Scene {
             text,
+            heading: None,
             step,
             cursors,
             variant: None,

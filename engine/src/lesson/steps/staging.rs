@@ -40,7 +40,7 @@ pub(super) fn check_names(scenes: &[Scene]) -> Result<(), LessonError> {
 }
 
 impl Scene {
-    /// Sets what the scene hides and dims, and removes what it reveals from `hidden_parts`.
+    /// Sets the scene's heading and what it hides and dims, and removes what it reveals from `hidden_parts`.
     pub(super) fn stage(
         &mut self,
         spec: &StepSpec,
@@ -53,6 +53,7 @@ impl Scene {
                     .push((format!("{}.{key}[{index}]", self.field), entry.clone()));
             }
         }
+        self.heading.clone_from(&spec.heading);
         hidden_parts.retain(|part| !spec.revealed_parts.contains(part));
         self.staging = Staging {
             hidden: hidden_parts.clone(),

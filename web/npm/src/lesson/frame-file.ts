@@ -113,6 +113,7 @@ const goals = optional(list(goal, 0, 12));
 const scene = object({
   ...moment,
   text,
+  heading: optional(text),
   step: optional(index),
   variant: optional(between(0, MAX_VARIANTS - 1)),
   goals,

@@ -4,19 +4,16 @@ import type { Wording } from "./strings.js";
 import { richText } from "./text.js";
 import type { GoalState } from "./types.js";
 
-/** `note` follows the goal's text. */
-type Goal = GoalState & { note?: HTMLElement | undefined };
-
 /** A list of goals. Each changes its mark when the picture reaches the moment at which its state changed. */
 export class Goals {
   readonly #heading = create("p", { class: "note" });
   readonly #list = create("ul", {});
   readonly element = create("div", { class: "goals", hidden: "" }, this.#heading, this.#list);
-  #rows: { goal: Goal; before?: Goal; element: HTMLElement; mark: HTMLElement; note: HTMLElement }[] = [];
+  #rows: { goal: GoalState; before?: GoalState; element: HTMLElement; mark: HTMLElement }[] = [];
   #wording: Wording | undefined;
 
   /** Sets the states at the end of the motion that follows. */
-  show(goals: readonly Goal[], wording: Wording, heading?: HTMLElement): void {
+  show(goals: readonly GoalState[], wording: Wording, heading?: HTMLElement): void {
     const known = wording === this.#wording ? this.#rows : [];
     this.#wording = wording;
     this.element.hidden = goals.length === 0;
@@ -24,14 +21,10 @@ export class Goals {
     this.#rows = goals.map((goal, index) => {
       const row = known[index];
       if (row && plain(row.goal.text) === plain(goal.text)) return { ...row, goal, before: row.goal };
-      const [mark, note] = [create("i", { role: "img", ...wording.label("goalUnmet") }), create("b", {})];
+      const mark = create("i", { role: "img", ...wording.label("goalUnmet") });
       const attributes = { "data-met": "false", "aria-live": "polite", "aria-atomic": "true" };
-      return { goal, mark, note, element: create("li", attributes, mark, richText(goal.text), note) };
+      return { goal, mark, element: create("li", attributes, mark, richText(goal.text)) };
     });
-    for (const { goal, note } of this.#rows) {
-      if (note.textContent.trim() !== (goal.note?.textContent ?? ""))
-        note.replaceChildren(...(goal.note ? [" ", goal.note] : []));
-    }
     // Inserting a row again would restart its animation.
     const rows = this.#rows.map(({ element }) => element);
     const { children } = this.#list;

@@ -15,6 +15,7 @@ const COLUMN_GAP = 16;
 const LABEL_HEIGHT = 48;
 /** A picture that would have to be smaller than this scrolls instead. */
 const MIN_SCALE = 0.7;
+const MAX_UNBOUNDED_SCALE = 1.1;
 /** In a space that is narrower than `PHONE_WIDTH`, a picture scrolls before its text becomes smaller than this. */
 const MIN_TEXT_SIZE = 12;
 const PHONE_WIDTH = 600;
@@ -108,7 +109,9 @@ export class Pictures {
     ];
     if (this.#fills) {
       const across = (this.element.clientWidth - 16 - (columns - 1) * COLUMN_GAP) / columns / width;
-      const down = (this.element.clientHeight - 8 - (clips.length > 1 ? LABEL_HEIGHT : 0)) / height;
+      const room = this.element.clientHeight - 8 - (clips.length > 1 ? LABEL_HEIGHT : 0);
+      // Where the whole page scrolls, the picture decides the height of its space.
+      const down = getComputedStyle(this.element).overflowY === "visible" ? MAX_UNBOUNDED_SCALE : room / height;
       const minScale = this.element.clientWidth < PHONE_WIDTH ? MIN_TEXT_SIZE / smallestText(clips) : MIN_SCALE;
       const scale = Math.min(across, Math.max(down, minScale));
       this.element.style.setProperty("--scaled-width", `${Math.ceil(width * scale)}px`);

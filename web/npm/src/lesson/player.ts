@@ -44,6 +44,8 @@ export interface LessonPlayerOptions {
   debrief?(id: string): ChallengeOptions["debrief"];
   /** The main button on the last page. */
   onward?: { label: Node | string; href?: string; onSelect?(): void } | undefined;
+  /** A further link on the last page of a lesson. */
+  aside?: { label: string; href: string } | undefined;
   onTry?(request: TryRequest): void;
   /** Receives `step`, `answer`, `help` and `complete`. */
   emit(type: string, detail: object): void;
@@ -350,7 +352,10 @@ export class LessonPlayer {
     const again = offersReturn ? button("again", wording.span("chooseAgain"), () => this.#go(back)) : undefined;
     view.details.replaceChildren(...[this.#question?.element, challenge?.element, again].flatMap((one) => one ?? []));
     view.tools.replaceChildren(...(challenge?.tools ?? []));
-    view.below.replaceChildren(this.#scenes.createSlider() ?? challenge?.prompt?.element ?? "");
+    const [control, isPage] = [this.#scenes.createSlider(), this.#options.layout === "page"];
+    view.control.replaceChildren((isPage && control) || "");
+    view.below.replaceChildren((!isPage && control) || (challenge?.prompt?.element ?? ""));
+    this.element.scrollTop = 0;
     const kind = challenge ? "challenge" : question ? "question" : slider ? "slider" : options ? "choice" : "caption";
     setAttributes(this.element, {
       "data-page": page,
@@ -368,6 +373,8 @@ export class LessonPlayer {
   #showResponse(): void {
     const { scene, response } = this.#route;
     this.#view.status.replaceChildren(this.#question?.update(this.#route, !this.#isRevealing) ?? "");
+    // The heading of a question can give its answer away.
+    this.#view.showPoint(this.#route.isAsking || this.#isRevealing ? undefined : scene.heading);
     const options = this.#question?.element;
     const hadFocus = options?.matches(":focus-within");
     this.element.toggleAttribute("data-checked", response.checked);
@@ -389,7 +396,10 @@ export class LessonPlayer {
     this.element.toggleAttribute("data-solved", isSolved);
     this.#view.navigation.update(this.#mainAction(), page, pages, this.#route.previous !== undefined);
     // The workbench would show an incident's cause.
-    this.#view.showEnd(isAtEnd && !this.#route.isSingleStep && (isSolved || !script.challenge?.incident));
+    this.#view.showEnd(
+      isAtEnd && !this.#route.isSingleStep && (isSolved || !script.challenge?.incident),
+      this.#options.aside,
+    );
     if (this.#isComplete || this.#route.isSingleStep || !(script.challenge ? isSolved : isAtEnd)) return;
     this.#isComplete = true;
     this.#emit("complete", {

@@ -99,7 +99,6 @@ export class SceneView {
     const { slider } = route.scene;
     const onChange = (name: string, isFinal: boolean) => {
       route.trial.current = name;
-      this.#slider?.element.toggleAttribute("data-changed", true);
       this.#visibility.disconnect();
       void this.#showValue(isFinal);
     };
@@ -209,20 +208,16 @@ export class SceneView {
     }
   }
 
-  /** A slider's goal is met once any tried value meets it, and then names the first such value. */
+  /** A slider's goal is met once any tried value meets it. */
   #showTriedGoals(): void {
     const { route, view, wording } = this.#options;
     const tried = [...route.trial.tried].flatMap(
       (one) => route.scene.slider?.values.find(({ name }) => name === one) ?? [],
     );
-    const goals = route.scene.goals?.map(({ text }, goal) => {
-      const found = tried.find(({ metGoals }) => metGoals.includes(goal));
-      return {
-        text,
-        met: !!found,
-        note: found && wording.span("found", { value: plain(wording.translate(found.label)) }),
-      };
-    });
+    const goals = route.scene.goals?.map(({ text }, goal) => ({
+      text,
+      met: tried.some(({ metGoals }) => metGoals.includes(goal)),
+    }));
     view.goals.show(goals ?? [], wording, wording.span("findValue"));
     view.goals.reach(Infinity);
   }

@@ -12,7 +12,6 @@ const DEFAULTS = {
   scrubber: messages.player_scrubber,
   before: messages.player_before,
   findValue: messages.player_find_value,
-  found: messages.player_found,
   explore: messages.player_explore,
   untried: messages.player_untried,
   try: messages.player_try,
@@ -108,6 +107,7 @@ const GENERATED = [
   "copied",
   "linkAbout",
   // Released files can have these keys, although the player does not show their texts.
+  "found",
   "skip",
   "running",
   "after",

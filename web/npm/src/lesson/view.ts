@@ -33,14 +33,17 @@ export class View {
   readonly actions: Actions;
   readonly navigation: Navigation;
   readonly goals = new Goals();
-  /** Holds a slider, or the prompt of a challenge. */
+  /** Holds the prompt of a challenge, or a slider outside a page. */
   readonly below = create("div", { class: "below" });
+  /** Holds the slider on a page, where it follows its instruction. */
+  readonly control = create("div", { class: "control" });
   /** Holds the answers of a question, or the verdict and hint of a challenge. */
   readonly details = create("div", { class: "details" });
   /** Holds the buttons of a challenge, which stay in place while the text scrolls. */
   readonly tools = create("div", { class: "tools" });
   readonly status = create("div", { role: "status" });
   readonly #kind = create("p", { class: "kind" });
+  readonly #point = create("p", { class: "point" });
   readonly #caption = create("p", { class: "caption", part: "caption" });
   readonly #command = create("pre", { class: "command" });
   readonly #chosen = create("p", { class: "note chosen" });
@@ -48,6 +51,7 @@ export class View {
   readonly #text: HTMLElement;
   readonly #scrubber: Scrubber;
   readonly #try: HTMLElement;
+  readonly #aside = create("a", { class: "loupe-button try", hidden: "" });
   readonly #options: ViewOptions;
   /** Whether the steps advance by themselves. */
   isAdvancing = false;
@@ -83,18 +87,20 @@ export class View {
       { class: "announced", "aria-live": "polite", "aria-atomic": "true" },
       this.#chosen,
       this.#kind,
+      this.#point,
       this.#caption,
     );
     const current = create(
       "div",
       { class: "words" },
       announced,
+      this.control,
       this.#command,
       this.goals.element,
       this.actions.element,
       this.details,
       this.status,
-      heading ? this.#try : "",
+      heading ? create("div", { class: "ways-on" }, this.#aside, this.#try) : "",
     );
     this.#text = create(
       "div",
@@ -120,6 +126,11 @@ export class View {
     this.#text.scrollTop = 0;
   }
 
+  /** A figure shows only its captions. */
+  showPoint(text: RichText | undefined): void {
+    this.#point.replaceChildren(text && this.#options.heading ? richText(text) : "");
+  }
+
   showCommand(command = ""): void {
     this.#command.replaceChildren(command && unbrokenWords(command));
   }
@@ -137,13 +148,19 @@ export class View {
   showPlayback(state: ScrubberState): void {
     const { action } = state;
     // In a figure, the button continues with the next step instead of repeating this one.
-    const advances = !this.#options.heading && !this.below.querySelector(".slider") && action !== "pause";
+    const advances =
+      !this.#options.heading &&
+      !this.below.querySelector(".slider") &&
+      !this.control.firstElementChild &&
+      action !== "pause";
     this.#scrubber.update({ ...state, action: this.isAdvancing ? "pause" : advances ? "play" : action });
   }
 
-  /** A lesson offers the workbench only at its end. */
-  showEnd(isAtEnd: boolean): void {
+  /** A lesson offers the workbench and the `aside` link only at its end. */
+  showEnd(isAtEnd: boolean, aside: { label: string; href: string } | undefined): void {
     const { heading, onTry } = this.#options;
+    this.#aside.hidden = !aside || !isAtEnd;
+    if (aside) Object.assign(this.#aside, { textContent: aside.label, href: aside.href });
     this.#try.hidden = !onTry || (heading && !isAtEnd);
   }
 
@@ -155,13 +172,19 @@ export class View {
     );
     const copy = (name: string, text: string | undefined) =>
       text ? create("p", { "data-copy": name, "data-text": text }) : "";
-    const spacer = ({ text, goals = [], options, question, slider }: Scene, index: number) =>
+    const spacer = ({ text, heading: point, goals = [], options, question, slider }: Scene, index: number) =>
       question || index === script.challenge?.scene
         ? []
         : create(
             "div",
             { class: "spacer" },
-            create("div", {}, copy("kind", (options || slider) && heading ? "." : ""), copy("caption", plain(text))),
+            create(
+              "div",
+              {},
+              copy("kind", (options || slider) && heading ? "." : ""),
+              copy("point", heading ? plain(point) : ""),
+              copy("caption", plain(text)),
+            ),
             commands.get(index)
               ? create("pre", { "data-copy": "command" }, unbrokenWords(commands.get(index) ?? ""))
               : "",
