@@ -1,8 +1,15 @@
 # The chapters of the built-in course. The first digit of a file's name in `lessons` or `incidents` is its chapter.
 # The puzzles are the last chapter. `symptom` is what a chapter's incidents have in common, and `deeper` lists its
 # optional lessons. `docs/course.md` repeats the titles and objectives.
+#
+# `pictures` chooses what a lesson's card shows: a `step`, cropped to the groups whose key or subject starts with an entry
+# of `show`. The default is the top of the picture with which the lesson's article opens.
 - title: { en: Controllers, zh: 控制器 }
   symptom: { en: Something vanished., zh: 有对象不见了。 }
+  pictures:
+    controller: { step: 4, show: ["0:title:controller", "0:cache", "0:work-queue"] }
+    owners: { step: 1, show: [Deployment, ReplicaSet] }
+    adoption: { step: 5, show: [Pod, label] }
   objectives:
     - en: Follow a change from the API server through a controller's cache and work queue.
       zh: 跟踪一次变更如何从 API 服务器进入控制器的缓存和工作队列。
@@ -21,6 +28,12 @@
 - title: { en: Deletion, zh: 删除 }
   symptom: { en: It will not go away., zh: 它就是删不掉。 }
   deeper: [cycles, invalid-references, discovery, jobs, cleanup, claims]
+  pictures:
+    cascade: { step: 4, show: [Deployment, ReplicaSet] }
+    finalizers: { step: 3, show: [Database] }
+    references: { step: 4, show: [App, ConfigMap] }
+    namespaces: { step: 5, show: [Namespace, Secret] }
+    pod-termination: { step: 4, show: [Pod] }
   objectives:
     - en: Choose between background, foreground and orphan deletion.
       zh: 在后台删除、前台删除和孤立删除之间做出选择。
@@ -41,6 +54,15 @@
 - title: { en: Nodes, zh: 节点 }
   symptom: { en: The Pods are not moving., zh: Pod 没有迁移。 }
   deeper: [recovery, circuit-breaker, evictions]
+  pictures:
+    heartbeats: { step: 4, show: [Node, Pod shop/web] }
+    zones: { step: 5, show: [Node zone-a-06, "limiter:0"] }
+    dead-node: { step: 4, show: [Node, "timeline:lane:2"] }
+    drain: { step: 3, show: [budget, panel] }
+  # A newcomer who enters the course at one of these lessons goes on to another that needs no earlier chapter.
+  shortcuts: { zones: zone-failure }
+  # The main button on the last screen of these lessons is "Open your manifests".
+  endsAtManifests: [zone-failure]
   objectives:
     - en: Work out the time from a node's last heartbeat to the eviction of its Pods.
       zh: 算出从节点最后一次心跳到其 Pod 被驱逐所需的时间。
@@ -65,6 +87,10 @@
 - title: { en: Workloads, zh: 工作负载 }
   symptom: { en: "Why did it restart?", zh: 它为什么重启了？ }
   deeper: [deletion-expectations, hash-collisions]
+  pictures:
+    expectations: { step: 7, show: ["0:title:controller", "0:expectations"] }
+    template-hash: { step: 4, show: [sum, name] }
+    rollout: { step: 4, show: [frame, rollout] }
   objectives:
     - en: Explain how a ReplicaSet keeps the right number of Pods although its cache lags.
       zh: 解释 ReplicaSet 如何在缓存滞后时仍保持正确的 Pod 数量。

@@ -1,10 +1,19 @@
 // The chapters of the built-in course, the review of missed predictions, and links to steps.
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { copied, openApp } from "./helpers/app.mjs";
+import { APP_URL, copied, openApp } from "./helpers/app.mjs";
 import { assertAccessible } from "./helpers/axe.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
-import { answer, CHAPTERS, ENTRIES, go, MAIN_PATH, optionLabels, storeProgress } from "./helpers/course.mjs";
+import {
+  answer,
+  CHAPTERS,
+  ENTRIES,
+  go,
+  MAIN_PATH,
+  optionLabels,
+  routeAfter,
+  storeProgress,
+} from "./helpers/course.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
 import { atPage, plain, player, solve } from "./helpers/lesson.mjs";
 import { chooseMore } from "./helpers/shell.mjs";
@@ -19,6 +28,7 @@ const texts = (page, selector) => () => page.locator(selector).allInnerTexts();
 const route = (page) => () => new URL(page.url()).hash;
 const english = (lines) => lines.map(plain);
 const questionsOf = (entries) => entries.map(({ question }) => plain(question));
+const onward = (page) => page.locator("a.next").getAttribute("href");
 const titles = (entries) => entries.map(({ title }) => plain(title));
 
 test("the course has chapters, each with its lessons, recap and incidents", async (t) => {
@@ -35,8 +45,10 @@ test("the course has chapters, each with its lessons, recap and incidents", asyn
     );
     for (const [index, { lessons, optional, incidents, symptom }] of CHAPTERS.entries()) {
       const card = page.locator(".chapter").nth(index);
-      assert.deepEqual(await texts(card, "li")(), incidents.length > 0 ? questionsOf(lessons) : titles(lessons));
-      assert.deepEqual(await texts(card, ".deeper li")(), questionsOf(optional));
+      const numbered = titles(lessons).map((title, place) => `${index + 1}.${place + 1} ${title}`);
+      assert.deepEqual(await texts(card, "li b")(), numbered);
+      assert.deepEqual(await texts(card, "li span")(), incidents.length > 0 ? questionsOf(lessons) : []);
+      assert.deepEqual(await texts(card, ".deeper span")(), questionsOf(optional));
       if (incidents.length > 0) assert.equal(await card.locator(".finale span").innerText(), `“${plain(symptom)}”`);
     }
     assert.equal(await link(page, "Start: 1.1").getAttribute("href"), FIRST.lessons[0].route);
@@ -55,11 +67,11 @@ test("the course has chapters, each with its lessons, recap and incidents", asyn
     });
     await go(page, last.route);
     await atPage(page, last.steps.length);
-    await player(page).getByText(`Lesson 2.${SECOND.lessons.length} · `).waitFor();
+    await page.locator(".subject-bar").getByText(`Lesson 2.${SECOND.lessons.length} · `).waitFor();
     await link(page, "Learn").click();
     assert.equal(await link(page, `Continue: 2.${SECOND.lessons.length}`).getAttribute("href"), last.route);
-    assert.deepEqual(await texts(page, ".completed")(), questionsOf(FIRST.lessons.slice(0, 1)));
-    assert.deepEqual(await texts(page, ".current .suggested")(), questionsOf([last]));
+    assert.deepEqual(await texts(page, ".completed span")(), questionsOf(FIRST.lessons.slice(0, 1)));
+    assert.deepEqual(await texts(page, ".suggested span")(), questionsOf([last]));
     await page.getByText(`1 of ${FIRST.incidents.length} solved without help`).waitFor();
     await page.getByText(`3 of ${MAIN_PATH.length} completed`).waitFor();
     await page.emulateMedia({ colorScheme: "dark" });
@@ -67,14 +79,16 @@ test("the course has chapters, each with its lessons, recap and incidents", asyn
   });
 
   await t.test(
-    "a chapter's page has its objectives, its recap and its incidents or puzzles, in both languages",
+    "a chapter's page has its objectives, its lessons, a folded recap and its incidents, in both languages",
     async () => {
-      for (const { route, title, objectives, recap, main, incidents } of CHAPTERS) {
+      for (const { route, title, objectives, recap, lessons, incidents } of CHAPTERS) {
         await go(page, route);
         await eventuallyEqual(texts(page, "h1"), [plain(title)]);
         assert.deepEqual(await texts(page, ".objectives li")(), english(objectives));
+        assert.ok(await page.locator(".recap li").first().isHidden());
+        await page.locator(".recap summary").click();
         assert.deepEqual(await texts(page, ".recap li")(), english(recap));
-        assert.deepEqual(await texts(page, ".entries b")(), titles(incidents.length > 0 ? incidents : main));
+        assert.deepEqual(await texts(page, ".entries b")(), titles([...lessons, ...incidents]));
       }
       await go(page, `${FIRST.route}/incidents`);
       await page.locator(".incidents h2:focus").waitFor();
@@ -90,6 +104,7 @@ test("the course has chapters, each with its lessons, recap and incidents", asyn
 
   await t.test("the recap leads to the incidents, and the last one to the next chapter", async () => {
     await go(page, `${SECOND.route}/recap`);
+    await page.locator(".recap details[open]").waitFor();
     await link(page, "Try an incident").click();
     await eventuallyEqual(route(page), SECOND.incidents[0].route);
     await player(page).getByText("Incident 2A · ").waitFor();
@@ -136,7 +151,7 @@ test("a missed prediction returns until it is answered correctly", async (t) => 
     await go(page, `${SECOND.route}/recap`);
     await page.getByText(`2.1 · ${questions[0]}`).waitFor();
     await assertAccessible(page);
-    await link(page, "Review 2 misses").click();
+    await link(page, "Review 2 questions").click();
     await asks(0);
     const reordered = await optionLabels(page);
     assert.deepEqual([...reordered].sort(), [...options[0]].sort());
@@ -146,12 +161,12 @@ test("a missed prediction returns until it is answered correctly", async (t) => 
     await page.getByRole("button", { name: "Next question" }).click();
     await asks(1);
     await answer(page, ...(right[1].length > 0 ? [] : [options[1][0]]));
-    assert.equal(await page.locator("a.next").getAttribute("href"), SECOND.incidents[0].route);
+    assert.equal(await onward(page), SECOND.incidents[0].route);
   });
 
   await t.test("under Review, in another language, without changing the first answers or the step", async () => {
     await link(page, "Learn").click();
-    await link(page, "Review 1 miss").click();
+    await link(page, "Review 1 question").click();
     await asks(1);
     await chooseMore(page, "中文");
     await player(page).getByText("复习 1 / 1").waitFor();
@@ -163,7 +178,7 @@ test("a missed prediction returns until it is answered correctly", async (t) => 
     assert.deepEqual(await stored(), { ...before, answers: answers.map((one) => ({ ...one, missed: false })) });
   });
 
-  await t.test("after its lesson was edited, while stale and damaged records are dropped", async () => {
+  await t.test("after its lesson was edited, while a removed question is skipped and keeps its answer", async () => {
     const reworded = { ...answers[0], question: "An earlier wording" };
     const moved = { ...answers[1], step: 0, key: "" };
     const removed = { ...answers[0], question: "A removed question", key: "" };
@@ -177,6 +192,7 @@ test("a missed prediction returns until it is answered correctly", async (t) => 
     await link(page, "All lessons").waitFor();
     await page.reload();
     await page.getByText("There is nothing to review.").waitFor();
+    assert.deepEqual((await stored()).answers[0], { ...removed, missed: false });
     await assertAccessible(page);
   });
 });
@@ -187,7 +203,8 @@ test("a link names a step, and then the stored progress takes over", async (t) =
   const page = await openApp(browser, t, { ...CONTEXT, permissions, hash: `${lesson.route}?step=3` });
   await atPage(page, 2);
   await chooseMore(page, "Copy a link to this step");
-  assert.equal(new URL(await copied(page, /step=/)).hash, `${lesson.route}?step=3`);
+  const copy = await copied(page, /step=/);
+  assert.equal(copy, `${APP_URL}/learn/${lesson.id}/?step=3`);
   await page.getByRole("status").getByText("Copied.").waitFor();
   await assertAccessible(page);
   await page.keyboard.press("Home");
@@ -196,4 +213,52 @@ test("a link names a step, and then the stored progress takes over", async (t) =
   await atPage(page, 0);
   await go(page, `${lesson.route}?step=999`);
   await atPage(page, lesson.steps.length);
+  await page.goto(copy);
+  await atPage(page, 2);
+});
+
+test("a newcomer goes from the home page's lesson to the zone failure, their manifests and lesson 1.1", async (t) => {
+  const [entrance, shortcut] = ["zones", "zone-failure"].map((name) => ENTRIES.find(({ id }) => id === name));
+  const page = await openApp(browser, t, CONTEXT);
+  const finish = async ({ route, steps, challenge }) => {
+    await go(page, `${route}?step=999`);
+    await atPage(page, steps.length);
+    await solve(page, challenge, challenge.right[0]);
+    await player(page, "[data-solved]").waitFor();
+  };
+  await finish(entrance);
+  assert.equal(await onward(page), shortcut.route);
+
+  await go(page, `${shortcut.route}?step=999`);
+  assert.equal(await link(page, "Chapter recap").getAttribute("href"), `${CHAPTERS[2].route}/recap`);
+  const chooser = page.waitForEvent("filechooser");
+  await page.locator("button.next", { hasText: "Open your manifests" }).click();
+  const pod = JSON.stringify({ apiVersion: "v1", kind: "Pod", metadata: { name: "p", namespace: "a" } });
+  await (await chooser).setFiles({ name: "shop.yaml", mimeType: "text/plain", buffer: Buffer.from(pod) });
+  await eventuallyEqual(route(page), "#/nodes");
+
+  await link(page, "Learn").click();
+  assert.equal(await link(page, "Start: 1.1").getAttribute("href"), FIRST.lessons[0].route);
+
+  await t.test("but a reader who follows the course goes on in order", async () => {
+    await storeProgress(page, { [FIRST.lessons[0].id]: DONE });
+    await finish(entrance);
+    assert.equal(await onward(page), routeAfter(entrance.id));
+  });
+});
+
+test("a step shows its heading, and a question does so only after the answer", async (t) => {
+  const page = await openApp(browser, t, CONTEXT);
+  for (const isQuestion of [false, true]) {
+    const fits = ({ heading, ask }) => heading && !!ask === isQuestion;
+    const { route, steps } = ENTRIES.find(({ steps }) => steps?.some(fits));
+    const index = steps.findIndex(fits);
+    await go(page, `${route}?step=${index + 1}`);
+    if (isQuestion) {
+      await page.locator(".options").waitFor();
+      assert.equal(await page.locator(".point").textContent(), "");
+      await answer(page);
+    }
+    await eventuallyEqual(async () => plain(await page.locator(".point").textContent()), plain(steps[index].heading));
+  }
 });

@@ -348,8 +348,6 @@ test("a lesson's menu opens a copy, in which one language changes", async (t) =>
   await chooseMore(page, "Edit a copy");
   await caption(page).fill("Mine.");
   const expected = parse(readFileSync(new URL("../../content/lessons/102-owners.yaml", import.meta.url), "utf8"));
-  // Only the lesson's article has these.
-  for (const step of expected.lesson.steps) delete step.heading;
   expected.lesson.steps[0].say.en = "Mine.";
   assert.deepEqual(parse(await exported(page)), expected);
 

@@ -130,7 +130,6 @@ test("the home page has three tasks, and shares its settings with the workbench"
   };
   for (const [go, text, hash] of [
     [() => page.getByRole("link", { name: "Learn" }).click(), `0 of ${MAIN_PATH.length} completed`, "#/learn"],
-    [() => page.getByRole("link", { name: "Fail a zone" }).click(), "", "#/nodes"],
     [openManifests, "shop.yaml", "#/nodes"],
     [openFile, "pod.json", "#/deletion"],
     [() => send(page, "drop", POD), "mine.yaml", "#/deletion"],

@@ -5,6 +5,7 @@ import { observeLayoutShift } from "../../web/npm/test/helpers/figures.mjs";
 import { APP_URL, copied, openApp } from "./helpers/app.mjs";
 import { assertAccessible } from "./helpers/axe.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
+import { CHAPTERS } from "./helpers/course.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
 import { plain, solve } from "./helpers/lesson.mjs";
 import { articleOf, INCIDENTS, LESSONS, pathOf, textsOf } from "./helpers/pages.mjs";
@@ -191,16 +192,17 @@ test("the four views of a subject share a header, and keep the language", async 
   const names = () => page.locator(".gallery section h2 code").allInnerTexts();
   await eventuallyEqual(names, articleOf(lesson).gallery);
   await assertAccessible(page);
-  await open("工作台");
+  await open("动手实验");
   assert.equal(await sourceName(page), plain(lesson.title.zh));
+  assert.equal(await page.locator(".edit-status").count(), 0);
   await assertAccessible(page);
   await page.reload();
-  await page.locator(".subject-tabs [aria-current]", { hasText: "工作台" }).waitFor();
-  assert.equal(await page.title(), `${plain(lesson.question.zh)} · 工作台 · kubeloupe`);
+  await page.locator(".subject-tabs [aria-current]", { hasText: "动手实验" }).waitFor();
+  assert.equal(await page.title(), `${plain(lesson.question.zh)} · 动手实验 · kubeloupe`);
   assert.equal(await page.getByRole("alert").filter({ hasText: /./ }).count(), 0);
   await page.goBack();
   await page.locator(".subject-tabs [aria-current]", { hasText: "嵌入" }).waitFor();
-  await open("工作台");
+  await open("动手实验");
   await chooseSource(page, "stuck");
   await page.locator(".subject-tabs").waitFor({ state: "hidden" });
   await page.waitForURL(/#\/deletion$/);
@@ -209,7 +211,10 @@ test("the four views of a subject share a header, and keep the language", async 
 test("the list of lessons is the app's, has their pictures, and keeps its position", async (t) => {
   const page = await openApp(browser, t, { ...WIDE, reducedMotion: "reduce", hash: "learn/" });
   await page.waitForURL(`${APP_URL}/#/learn`);
-  await eventuallyEqual(() => page.locator(".chapter li img").count(), LESSONS.length);
+  await eventuallyEqual(
+    () => page.locator(".chapter li img").count(),
+    CHAPTERS.slice(0, -1).flatMap(({ main }) => main).length,
+  );
   const [link, position] = [
     page.locator('a[href="#/learn/rollout"]'),
     () => page.locator(".course").evaluate((one) => one.scrollTop),

@@ -77,7 +77,11 @@ fn read_chapters() -> Result<Vec<Value>> {
                 .map(|line| text(line, field))
                 .collect::<Result<_>>()?;
         }
-        entry["deeper"] = chapter.get("deeper").cloned().unwrap_or(json!([]));
+        for field in ["deeper", "shortcuts", "endsAtManifests"] {
+            if let Some(ids) = chapter.get(field) {
+                entry[field] = ids.clone();
+            }
+        }
         match chapter.get("capstone") {
             Some(id) => entry["capstone"] = id.clone(),
             None => entry["symptom"] = text(&chapter["symptom"], "symptom")?,

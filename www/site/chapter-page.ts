@@ -1,14 +1,13 @@
 import * as messages from "../../web/npm/dist/locales/messages.js";
 import { create } from "../../web/npm/src/dom.js";
 import { continueLink } from "./course-page.js";
-import { lessonPicture } from "./lesson-picture.js";
 import { type Chapter, type Course, isPuzzle } from "./library.js";
-import { actions, duration, entryList } from "./list-parts.js";
+import { actions, duration, entryList, teachingPlan } from "./list-parts.js";
 import { language } from "./preferences.js";
 import type { Screen } from "./screen.js";
-import { afterRecap, missesIn, reviewLink, suggestion } from "./sequence.js";
+import { afterRecap, mainPath, missesIn, reviewLink, suggestion } from "./sequence.js";
 
-/** A chapter's objectives, recap, missed predictions and incidents. The course's page lists its lessons. */
+/** A chapter's objectives, lessons, recap, missed predictions and incidents. */
 export class ChapterPage implements Screen {
   readonly name = "lessons";
   readonly element = create("main", { class: "lesson-list chapter-page" });
@@ -17,6 +16,8 @@ export class ChapterPage implements Screen {
   /** The class of the section that the route names, until the page has scrolled to it. */
   #section: string | undefined;
   #heading: HTMLElement | null = null;
+  /** The recap gives the lessons' answers away, so it is folded unless the route names it. */
+  readonly #recap = create("details", {});
 
   constructor(chapter: Chapter, course: Course, section?: string) {
     this.#chapter = chapter;
@@ -29,19 +30,27 @@ export class ChapterPage implements Screen {
     const { number, lessons, incidents } = chapter;
     const all = [...lessons, ...incidents];
     const [next, hasPuzzles] = [suggestion(all), lessons.some(isPuzzle)];
-    const puzzles = () => [create("p", {}, messages.site_puzzles_about(lang)), entryList(course, lessons, next)];
+    const [main, optional] = [mainPath(lessons), lessons.filter(({ isOptional }) => isOptional)];
+    const list = hasPuzzles
+      ? section("puzzles", messages.site_puzzles(lang), create("p", {}, messages.site_puzzles_about(lang)))
+      : section("lessons", messages.site_lessons(lang));
+    list.append(entryList(course, main, next));
+    if (optional.length > 0)
+      list.append(create("h3", {}, messages.site_deeper(lang)), entryList(course, optional, next));
+    if (this.#section === "recap") this.#recap.open = true;
+    this.#recap.replaceChildren(create("summary", {}, messages.site_show_recap(lang)), bullets(chapter.recap(lang)));
     const titles = create(
       "div",
       {},
       create("p", {}, messages.site_chapter(lang, { number, time: duration(all) })),
       create("h1", { tabindex: "-1" }, chapter.title(lang)),
-      actions(continueLink(course, all)),
+      teachingPlan(chapter),
     );
     this.element.replaceChildren(
-      create("header", {}, titles, lessonPicture(lessons.find((lesson) => !isPuzzle(lesson)))),
+      create("header", {}, titles, actions(continueLink(course, all))),
       section("objectives", messages.site_objectives(lang), bullets(chapter.objectives(lang))),
-      ...(hasPuzzles ? [section("puzzles", messages.site_puzzles(lang), ...puzzles())] : []),
-      section("recap", messages.site_recap(lang), bullets(chapter.recap(lang)), ...this.#review()),
+      list,
+      section("recap", messages.site_recap(lang), this.#recap, ...this.#review()),
     );
     if (incidents.length > 0) {
       const about = create("p", {}, messages.site_incidents_about(lang, { symptom: chapter.symptom(lang) }));

@@ -20,7 +20,7 @@ const HOME_STAGES = { narrow: { width: 330 }, wide: { width: 684 } };
 export const stagesOf = (id: string): Record<Layout, object> => (isHomeFigure(id) ? HOME_STAGES : LESSON_STAGES);
 
 export const fileName = (id: string, lang: Language, layout: Layout): string => `lessons/${id}.${lang}.${layout}.json`;
-/** The key picture of a built-in lesson, which the build draws. */
+/** The picture on a built-in lesson's card, which the build draws. */
 export const pictureName = (id: string, lang: string): string => `learn/${id}.${lang}.svg`;
 /** The name of the file that also has the values of a lesson's sliders. */
 export const valuesFileName = (name: string): string => name.replace(/json$/, "values.json");

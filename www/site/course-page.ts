@@ -4,7 +4,16 @@ import { isIncidentName } from "../../web/npm/src/lesson/course-file.js";
 import { button } from "../../web/npm/src/shell/controls.js";
 import { lessonPicture } from "./lesson-picture.js";
 import { builtInCourse, type Chapter, type Course, type Entry, isPuzzle } from "./library.js";
-import { actions, duration, exportControls, isUnaided, ownFiles, progressSummary, stateClass } from "./list-parts.js";
+import {
+  actions,
+  duration,
+  exportControls,
+  isUnaided,
+  ownFiles,
+  progressSummary,
+  stateClass,
+  teachingPlan,
+} from "./list-parts.js";
 import { withProgress } from "./notices.js";
 import { language } from "./preferences.js";
 import { below, CLASS } from "./routes.js";
@@ -64,7 +73,10 @@ export class CoursePage implements Screen {
 
 function overviewOf(course: Course): HTMLElement[] {
   const [lang, next] = [language(), suggestion(course.lessons)];
-  const titles = [create("h1", {}, course.title(lang)), create("p", {}, messages.site_list_about(lang))];
+  const titles = [
+    create("h1", {}, course.title(lang)),
+    create("p", {}, messages.site_list_about(lang), " ", teachingPlan()),
+  ];
   return [
     create(
       "header",
@@ -82,7 +94,7 @@ export function continueLink(course: Course, entries: Entry[]): Link | undefined
   const [lang, next] = [language(), suggestion(entries)];
   if (next === undefined) return undefined;
   const place = isIncidentName(next.id) ? nameOf(next, course) : (next.number ?? "");
-  const label = entries.some(isStarted) ? messages.site_continue_at : messages.site_start_at;
+  const label = isStarted(next) || next !== entries[0] ? messages.site_continue_at : messages.site_start_at;
   return { label: label(lang, { place }), href: next.route };
 }
 
@@ -90,12 +102,18 @@ function card(chapter: Chapter, next: Entry | undefined): HTMLElement {
   const [lang, { number, route, lessons, incidents }] = [language(), chapter];
   const all = [...lessons, ...incidents];
   const item = (entry: Entry) => {
-    const mark = isCompleted(entry) ? { role: "img", "aria-label": messages.player_completed(lang) } : undefined;
-    const label = isPuzzle(entry) ? entry.title(lang) : entry.question(lang);
+    const isBrief = isPuzzle(entry) || entry.isOptional;
     return create(
       "li",
       { class: stateClass(entry, next) },
-      create("a", { href: entry.route }, isPuzzle(entry) ? "" : lessonPicture(entry), create("i", mark ?? {}), label),
+      create(
+        "a",
+        { href: entry.route },
+        isBrief ? "" : lessonPicture(entry),
+        create("b", {}, create("small", {}, entry.number ?? ""), " ", entry.title(lang)),
+        isPuzzle(entry) ? "" : create("span", {}, entry.question(lang)),
+        isCompleted(entry) ? create("i", { role: "img", "aria-label": messages.player_completed(lang) }) : "",
+      ),
     );
   };
   const optional = lessons.filter(({ isOptional }) => isOptional).map(item);
@@ -103,7 +121,7 @@ function card(chapter: Chapter, next: Entry | undefined): HTMLElement {
   const title = `${number} ${chapter.title(lang)}`;
   return create(
     "section",
-    { class: next && all.includes(next) ? "chapter current" : "chapter" },
+    { class: "chapter" },
     create("a", { href: route }, create("h2", {}, title), create("small", {}, duration(all))),
     create("ol", { class: lessons.some(isPuzzle) ? "puzzles" : "lessons" }, ...mainPath(lessons).map(item)),
     ...(optional.length > 0 ? deeper : []),

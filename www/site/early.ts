@@ -6,10 +6,12 @@ import { language, preferredLanguage, restoreTheme, storeLanguage } from "./pref
 import { currentRoute, isHome } from "./routes.js";
 
 // The list of lessons and an incident have one screen, in the app. Their pages are for readers who cannot run it.
-const route = document.querySelector<HTMLMetaElement>('meta[name="app-route"]')?.content;
-if (route && isBrowserSupported()) {
+// A link to a step of a lesson leads through its article, which has the lesson's preview.
+const route = document.querySelector<HTMLMetaElement>('meta[name="app-route"]');
+const step = /[?&]step=([1-9]\d*)(&|$)/.exec(location.search)?.[1];
+if (route && (step || !route.hasAttribute("data-needs-step")) && isBrowserSupported()) {
   storeLanguage();
-  location.replace(new URL(`./${route}`, document.baseURI));
+  location.replace(new URL(`./${route.content}${step ? `?step=${step}` : ""}`, document.baseURI));
 }
 restoreTheme();
 document.documentElement.toggleAttribute("data-pending", !isHome(currentRoute()) || preferredLanguage() !== language());

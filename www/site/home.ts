@@ -22,19 +22,9 @@ export class Home implements Screen {
   #version = "";
 
   constructor(workbench: Workbench) {
-    const picker = create("input", { type: "file", multiple: "" }) as HTMLInputElement;
-    picker.addEventListener("change", () => {
-      const files = [...(picker.files ?? [])];
-      picker.value = "";
-      if (files.length === 0) return;
-      workbench.request((player) => {
-        player.receive([], files);
-        player.setLens("nodes");
-      });
-    });
     this.element.addEventListener("click", ({ target }) => {
       const task = (target as Element).closest<HTMLElement>("[data-task]")?.dataset.task;
-      if (task === "files") picker.click();
+      if (task === "files") workbench.chooseManifests();
       else if (task) workbench.request((player) => (task === "draw" ? player.resumeDrawing() : player.showOpenSheet()));
     });
   }
@@ -46,7 +36,7 @@ export class Home implements Screen {
     this.#version = version;
     this.#visibility?.disconnect();
     for (const player of this.#players.splice(0)) player.close();
-    this.element.innerHTML = homeMarkup(lang, siteParts.hasPages).markup;
+    this.element.innerHTML = homeMarkup(lang, siteParts).markup;
     const show = async (id: string, box: Element) => {
       const file = await withProgress(box, (onProgress) => loadBuiltIn(id, lang, layout, onProgress));
       if (!this.element.contains(box)) return;

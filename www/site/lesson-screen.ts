@@ -7,6 +7,7 @@ import { changesOf, loadProgress, saveProgress } from "../../web/npm/src/lesson/
 import type { Strings } from "../../web/npm/src/lesson/strings.js";
 import type { FrameFile } from "../../web/npm/src/lesson/types.js";
 import { menuItem } from "../../web/npm/src/shell/controls.js";
+import { siteParts } from "./bar-search.js";
 import { openInWorkbench } from "./lesson-scenario.js";
 import { builtInCourse, type Course, type Lesson } from "./library.js";
 import { loadEditor } from "./load-editor.js";
@@ -18,6 +19,7 @@ import { withPage } from "./routes.js";
 import { layout, type Screen, warningList } from "./screen.js";
 import { type Link, labels, nameOf } from "./sequence.js";
 import { copyLink, isThirdLanguage, shareControls } from "./share.js";
+import { pagePath } from "./site-map.js";
 import type { Subject } from "./subject-bar.js";
 import type { Workbench } from "./workbench.js";
 
@@ -65,7 +67,7 @@ export class LessonScreen implements Screen {
     [this.#file, this.#debrief] = [file, debrief];
     const options = { strings: this.#strings, isTranslated: isThirdLanguage(file.lesson?.lang ?? lang) };
     if (own) this.#share.replaceChildren(...shareControls(this.#link, options));
-    if (this.#player !== undefined) return this.#player.setFile(file, lang, labels(this.#lesson, this.#course));
+    if (this.#player !== undefined) return this.#player.setFile(file, lang, this.#labels);
     this.#player = this.#createPlayer(file);
     if (own) this.#player.header.append(this.#share);
     this.element.replaceChildren(...warningList(messages.site_warnings(lang), own?.warnings ?? []), this.#place.host);
@@ -82,7 +84,9 @@ export class LessonScreen implements Screen {
     if (player === undefined) return [];
     const edit = menuItem(messages.site_edit_lesson(language()), () => this.#edit().catch(report));
     if (link === null) return [edit];
-    const copy = () => copyLink(withPage(link, player.position.page), this.#strings).then(announce);
+    // A chat takes its preview from the lesson's own page, which then opens the step.
+    const target = this.#course?.chapters && siteParts.hasPages ? pagePath(this.#lesson.id, language()) : link;
+    const copy = () => copyLink(withPage(target, player.position.page), this.#strings).then(announce);
     return [menuItem(messages.site_copy_step(language()), copy), edit];
   }
 
@@ -114,6 +118,13 @@ export class LessonScreen implements Screen {
     return link ?? (own ? own.link : route);
   }
 
+  get #labels() {
+    const usual = labels(this.#lesson, this.#course);
+    if (!this.#course?.chapters || !this.#lesson.endsAtManifests) return usual;
+    const onward = { label: messages.home_manifests(language()), onSelect: () => this.#workbench.chooseManifests() };
+    return { ...usual, onward, aside: usual.onward };
+  }
+
   get #strings(): Strings {
     return { ...this.#course?.strings, ...this.#file?.lesson?.strings };
   }
@@ -135,7 +146,7 @@ export class LessonScreen implements Screen {
       lang: language(),
       start: { page: this.#startPage ?? loadProgress(id).page },
       debrief: () => this.#debrief,
-      ...labels(this.#lesson, this.#course),
+      ...this.#labels,
       engine: (onProgress) => prepareFor([textToParse(file)], language(), onProgress),
       loadValues: async () => this.#lesson.loadValues?.(language(), layout()),
       onTry: (request) => openInWorkbench(this.#workbench, this.#lesson, request),

@@ -20,7 +20,6 @@ declare module "kubeloupe-home" {
     seen: string[];
   }
   export const incidents: Card[];
-  /** One of each chapter. */
   export const lessons: Card[];
   export const figureSource: string;
 }

@@ -39,6 +39,10 @@ interface Listing {
   number?: string;
   /** Whether a built-in lesson is outside the main path. */
   isOptional?: boolean;
+  /** The id of the built-in lesson with which a newcomer goes on. */
+  shortcut?: string | undefined;
+  /** Whether a built-in lesson ends with the button that opens the reader's manifests. */
+  endsAtManifests?: boolean;
   /** The name of the file that the user opened. */
   file?: string | undefined;
   route: string;
@@ -90,6 +94,8 @@ type Listed = BuiltInList[number] & {
   symptom?: Translations;
   capstone?: string;
   deeper?: string[];
+  shortcuts?: Record<string, string>;
+  endsAtManifests?: string[];
 };
 
 /** With the engine in the offline cache, a download that takes longer is not worth waiting for. */
@@ -116,6 +122,8 @@ function toChapter({ id, chapter, title, objectives = [], recap = [], ...listed 
       .map((file, index) => ({
         ...toEntry(file, `${chapter}${areIncidents ? String.fromCharCode(65 + index) : `.${index + 1}`}`),
         isOptional: isOptional(file),
+        shortcut: listed.shortcuts?.[file.id],
+        endsAtManifests: listed.endsAtManifests?.includes(file.id) ?? false,
       }));
   const lessons = entries(false);
   return {

@@ -6,9 +6,11 @@ import { loadProgress } from "../../web/npm/src/lesson/progress.js";
 import { progressButtons } from "../../web/npm/src/lesson/progress-buttons.js";
 import type { Identity } from "../../web/npm/src/lesson/progress-file.js";
 import { Wording } from "../../web/npm/src/lesson/strings.js";
-import { type Course, type Entry, isPuzzle } from "./library.js";
+import { siteParts } from "./bar-search.js";
+import { type Chapter, type Course, type Entry, isPuzzle } from "./library.js";
 import { language } from "./preferences.js";
 import { isCompleted, isStarted, type Link, mainPath } from "./sequence.js";
+import { MANUAL } from "./site-map.js";
 
 const MINUTES = { lesson: 5, puzzle: 10 };
 
@@ -28,6 +30,14 @@ export function actions(...links: (Link | undefined)[]): HTMLElement {
   const toButton = (link: Link) =>
     create("a", { href: link.href, class: link === shown.at(-1) ? "primary" : "ghost" }, link.label);
   return create("div", { class: "list-actions" }, ...shown.map(toButton));
+}
+
+/** The link to the manual's plan for the course, or for one of its chapters. */
+export function teachingPlan(chapter?: Chapter): HTMLElement | "" {
+  if (!siteParts.hasManual) return "";
+  const section = chapter ? `#${chapter.number}-${chapter.title("en").toLowerCase().replaceAll(" ", "-")}` : "";
+  const href = `${MANUAL}course.html${section}`;
+  return create("a", { class: "teaching-plan", href }, messages.site_teaching_plan(language()));
 }
 
 export function progressSummary({ lessons, strings }: Pick<Course, "lessons" | "strings">): HTMLElement {

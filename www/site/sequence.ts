@@ -29,6 +29,11 @@ export function isStarted({ id }: Entry): boolean {
   return page > 0 || moves !== undefined || completed || puzzle !== undefined || answers !== undefined;
 }
 
+/** Whether the reader has neither completed the first of the entries, nor gone on from it to the second. */
+function isNewTo([first, second]: Entry[]): boolean {
+  return !!first && !isCompleted(first) && !(second && isStarted(first) && isStarted(second));
+}
+
 /** "Lesson 2.3", or "Lesson 3" in a course without chapters. */
 export function nameOf(entry: Entry, course: Course): string {
   const number = (course.chapters && entry.number) ?? course.lessons.indexOf(entry) + 1;
@@ -51,6 +56,8 @@ export function labels(entry: Entry, course: Course | undefined) {
 function afterEntry(entry: Entry, course: Course): Link {
   const [lang, next] = [language(), course.lessons[course.lessons.indexOf(entry) + 1]];
   const chapter = course.chapters?.find(({ lessons, incidents }) => [...lessons, ...incidents].includes(entry));
+  const shortcut = chapter && shortcutAfter(entry, course.lessons);
+  if (shortcut) return { label: messages.player_next_lesson(lang), href: shortcut.route };
   if (chapter && [mainPath(chapter.lessons).at(-1), chapter.lessons.at(-1)].includes(entry))
     return { label: messages.site_to_recap(lang), href: below(chapter.route, "recap") };
   if (entry === chapter?.incidents.at(-1)) return afterChapter(chapter, course);
@@ -60,6 +67,13 @@ function afterEntry(entry: Entry, course: Course): Link {
     label: new Wording(lang, course.strings).text(isPuzzle(next) ? "nextPuzzle" : "nextLesson"),
     href: next.route,
   };
+}
+
+/** A newcomer who has entered the course at this lesson goes on to one that needs no earlier chapter. */
+function shortcutAfter(entry: Entry, entries: Entry[]): Entry | undefined {
+  const [previous, shortcut] = [entries[entries.indexOf(entry) - 1], entries.find(({ id }) => id === entry.shortcut)];
+  if (!shortcut || !isNewTo(entries) || (previous && isStarted(previous))) return undefined;
+  return isCompleted(shortcut) ? entries[0] : shortcut;
 }
 
 export function afterRecap(chapter: Chapter, course: Course): Link {
@@ -76,8 +90,12 @@ function afterChapter({ number }: Chapter, course: Course): Link {
 /** Remembers a built-in entry as the place from which the course continues. */
 export const markVisited = ({ id }: Entry): void => writeStored(LAST_KEY, id);
 
-/** The first unfinished entry of the main path from the one that the reader last opened, or else from the start. */
+/**
+ * The first unfinished entry of the main path from the one that the reader last opened, or else from the start. A
+ * newcomer gets the first entry, wherever a link has led them.
+ */
 export function suggestion(entries: Entry[]): Entry | undefined {
+  if (isNewTo(entries)) return entries[0];
   const last = entries.findIndex(({ id }) => id === readStored(LAST_KEY));
   return [...entries.slice(Math.max(0, last)), ...entries].find(
     (entry) => !isCompleted(entry) && (!entry.isOptional || entry === entries[last]),

@@ -30,18 +30,20 @@ export function shareControls(fragment: string | null, options: ShareOptions): H
   return [button({ class: "loupe-button" }, copy, label), note];
 }
 
-/** Returns the confirmation, or reports a failure. */
-export async function copyLink(fragment: string, strings: Strings | undefined): Promise<string | undefined> {
+/** `link` is a fragment, or a path in the site. Returns the confirmation, or reports a failure. */
+export async function copyLink(link: string, strings: Strings | undefined): Promise<string | undefined> {
   const lang = language();
   const wording = new Wording(lang, strings);
   try {
     // A page that is loaded from a file has no origin to build the link from.
-    await navigator.clipboard.writeText(location.href.replace(/#.*|$/, () => fragment));
+    await navigator.clipboard.writeText(
+      link.startsWith("#") ? location.href.replace(/#.*|$/, () => link) : new URL(link, document.baseURI).href,
+    );
   } catch {
     return void report(messages.app_copy_failed(lang));
   }
   const sentences = [wording.replacement("copied") ?? messages.site_copied(lang)];
   if (location.protocol === "file:") sentences.push(messages.site_link_local(lang));
-  else if (containsFiles(fragment)) sentences.push(wording.replacement("linkAbout") ?? messages.site_link_about(lang));
+  else if (containsFiles(link)) sentences.push(wording.replacement("linkAbout") ?? messages.site_link_about(lang));
   return sentences.join(" ");
 }

@@ -35,7 +35,8 @@ export class SubjectBar {
     this.element.hidden = subject === undefined;
     if (subject === undefined) return;
     const [lang, { lesson, view }] = [language(), subject];
-    const { markup } = html`<p>${lesson.question(lang)}</p>${subjectTabs(lesson.id, lang, view, siteParts.hasPages)}`;
+    const { markup } =
+      html`<p>${messages.player_lesson(lang, { number: lesson.number ?? "" })} · ${lesson.title(lang)}</p>${subjectTabs(lesson.id, lang, view, siteParts.hasPages)}`;
     this.element.ariaLabel = messages.subject_tabs(lang);
     // Writing the same links again would take the focus from one of them.
     if (markup !== this.#markup) this.element.innerHTML = markup;

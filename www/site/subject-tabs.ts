@@ -11,7 +11,7 @@ export const viewLabel = (view: SubjectView, lang: string): string =>
     read: messages.subject_read,
     steps: messages.subject_steps,
     embed: messages.subject_embed,
-    workbench: messages.site_workbench,
+    workbench: messages.subject_experiment,
   })[view](lang);
 
 /** `id` is a built-in lesson's. A site without pages has no article to read. */

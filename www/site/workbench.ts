@@ -27,11 +27,21 @@ export class Workbench {
   #starting: Promise<void> | undefined;
   readonly #requests: Request[] = [];
   #notice: HTMLElement | undefined;
+  readonly #manifests = create("input", { type: "file", multiple: "" });
 
   /** `onEvent` receives the events that are not for the shell. */
   constructor(shell: AppShell, onEvent: (type: string, detail: unknown) => void) {
     this.#shell = shell;
     this.#onEvent = onEvent;
+    this.#manifests.addEventListener("change", () => {
+      const files = [...(this.#manifests.files ?? [])];
+      this.#manifests.value = "";
+      if (files.length === 0) return;
+      this.request((player) => {
+        player.receive([], files);
+        player.setLens("nodes");
+      });
+    });
   }
 
   /** The lens that the address names, as a route or a link. The workbench must have started. */
@@ -80,6 +90,11 @@ export class Workbench {
       document.body.append(this.#notice);
       void withProgress(this.#notice, (onProgress) => this.start(onProgress), cancel);
     }
+  }
+
+  /** Asks the user for manifests, and opens them in Nodes. */
+  chooseManifests(): void {
+    this.#manifests.click();
   }
 
   #runRequests(player: Player): void {

@@ -10,7 +10,7 @@ const content = new URL("../../../content/", import.meta.url);
 const HOME_EXAMPLE = "../docs/figures/sessions.yaml";
 const HOME_CARDS = {
   incidents: ["incidents/staging", "incidents/import", "incidents/mail"],
-  lessons: ["controller", "finalizers", "drain", "rollout"],
+  lessons: ["finalizers", "drain", "rollout"],
 };
 
 const text = (path) => readFileSync(new URL(path, content), "utf8");
@@ -29,7 +29,6 @@ const course = () => [...list("lessons"), ...list("incidents", "incidents/")];
 function playedPart(path) {
   const file = read(path);
   delete file.lesson?.page;
-  for (const step of file.lesson?.steps ?? []) delete step.heading;
   return JSON.stringify(file);
 }
 

@@ -16,7 +16,8 @@ import type { SearchEntry } from "../search-index.js";
 import { languagePath, MANUAL, pagePath } from "../site-map.js";
 import { article } from "./article.js";
 import { articleFile } from "./article-file.js";
-import { INCIDENTS, LESSONS, plainText, type Source } from "./content.js";
+import { cardPicture } from "./card-picture.js";
+import { CHAPTERS, INCIDENTS, LESSONS, plainText, type Source } from "./content.js";
 import { bar, head, LANGUAGES, type Metadata, onlyHosted } from "./document.js";
 import { keyPicture, type LessonFile } from "./figures.js";
 import { incident } from "./incident.js";
@@ -32,7 +33,7 @@ import {
   puzzleEntries,
 } from "./search-entries.js";
 
-type Page = Metadata & { content: Html; isLive?: boolean };
+type Page = Metadata & { content: Html };
 
 const [lessons = "", folder = ""] = process.argv.slice(2);
 const output = new Output(folder, process.env.KUBELOUPE_SITE_URL);
@@ -60,17 +61,20 @@ function sourcePage(source: Source, lang: string): Page {
   const [{ id }, file] = [source, compiled(source, lang)];
   const isIncident = INCIDENTS.includes(source);
   if (lang === "en") {
-    const [extension, image] = preview(keyPicture(file, "light"));
+    const [extension, image] = preview(keyPicture(file));
     previews.set(id, output.writeAsset(`preview.${extension}`, image));
   }
-  if (!isIncident) output.write(pictureName(id, lang), keyPicture(file).svg);
+  if (!isIncident) {
+    const part = CHAPTERS[source.chapter - 1]?.pictures?.[id] ?? { step: articleFile(source).figure };
+    output.write(pictureName(id, lang), cardPicture(file, part));
+  }
   const content = (isIncident ? incident : article)(output, source, file);
   const description = isIncident ? plain(file.lesson.scenes[0]?.text) : plainText(articleFile(source).answer, lang);
   entries
     .get(lang)
     ?.push(...(isIncident ? [incidentEntry(source, lang, description)] : articleEntries(source, lang, content.markup)));
   const [path, title, image = ""] = [pagePath(id, "en"), plainText(source.question, lang), previews.get(id)];
-  const route = isIncident ? `${LEARN}/${id}` : undefined;
+  const route = `${LEARN}/${id}`;
   return { lang, path, title, description, image, content, route, isTranslated: true, isLive: !isIncident };
 }
 
@@ -151,7 +155,7 @@ for (const lang of [...LANGUAGES].reverse()) {
   const title = `kubeloupe: ${messages.site_tagline(lang)}`;
   const description = `${messages.home_claim(lang)} ${messages.home_surprise(lang)} ${messages.home_product(lang)}`;
   const page = { lang, path: "", title, description, image, isTranslated: true };
-  const home = html`<div class="app prerendered">${bar(output, page, "./")}<main class="home">${homeMarkup(lang, true)}</main></div>`;
+  const home = html`<div class="app prerendered">${bar(output, page, "./")}<main class="home">${homeMarkup(lang, { hasPages: true, hasManual: output.hasManual })}</main></div>`;
   const markup = fromApp(page, title, html``).replace("<noscript>", () => `${onlyHosted(home)}<noscript>`);
   output.writePage(languagePath(lang), markup);
 }

@@ -1,6 +1,7 @@
 // Reads the fields of `content` that only pages have. All other text comes from the compiled lessons.
 import { readdirSync, readFileSync } from "node:fs";
 import { parse } from "yaml";
+import type { CardPicture } from "./card-picture.js";
 
 export type Translations = Record<"en" | "zh", string>;
 
@@ -33,7 +34,12 @@ const sources = (folder: string, prefix: string): Source[] =>
     chapter: Number(name[0]),
   }));
 
-export const CHAPTERS: { title: Translations; symptom?: Translations; deeper?: string[] }[] = read("course.yaml");
+export const CHAPTERS: {
+  title: Translations;
+  symptom?: Translations;
+  deeper?: string[];
+  pictures?: Record<string, CardPicture>;
+}[] = read("course.yaml");
 export const LESSONS = sources("lessons", "");
 export const INCIDENTS = sources("incidents", "incidents/");
 

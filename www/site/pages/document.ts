@@ -20,6 +20,8 @@ export interface Metadata {
   isTranslated: boolean;
   /** The app's screen that takes the page's place for a reader with scripts. */
   route?: string | undefined;
+  /** An article keeps its place, unless its address names a step. */
+  isLive?: boolean;
 }
 
 /** `xtask/single.mjs` removes what is between these comments. */
@@ -43,7 +45,7 @@ export function head(output: Output, page: Metadata, root: string, files: Record
     ${isTranslated && alternates.map(([tag, one = ""]) => html`<link rel="alternate" hreflang="${tag}" href="${url(languagePath(one) + path)}">`)}
     <link rel="search" href="${root}${files.search}" data-en="${file("en")}" data-zh="${file("zh-Hans")}">
     ${output.hasManual && html`<link rel="help" href="${root}${MANUAL}">`}
-    ${page.route && html`<meta name="app-route" content="${page.route}">`}
+    ${page.route && html`<meta name="app-route" content="${page.route}"${page.isLive && html` data-needs-step`}>`}
     <script src="${root}${files.early}"></script>`;
 }
 

@@ -23,7 +23,7 @@ export interface Still {
 }
 
 /** The picture of a step without its caption. Unless it is for a preview, it leaves room for all of the file's pictures. */
-export function still(file: FrameFile, width: Width, step: number, previewTheme?: "light" | "auto"): Still {
+export function still(file: FrameFile, width: Width, step: number, previewTheme?: "light"): Still {
   const [source, image] = [new Slides(file, width), new SvgFile(previewTheme ?? "auto")];
   const steps = previewTheme ? [step] : source.script.scenes.flatMap(({ step }) => step ?? []);
   const slides = steps.map((step) => source.ofStep(step));
@@ -41,8 +41,7 @@ export function still(file: FrameFile, width: Width, step: number, previewTheme?
 }
 
 /** The picture of a lesson's recap, or of an incident's task. */
-export const keyPicture = (file: FrameFile, theme: "light" | "auto" = "auto"): Still =>
-  still(file, "wide", file.frames.length - 1, theme);
+export const keyPicture = (file: FrameFile): Still => still(file, "wide", file.frames.length - 1, "light");
 
 export function picture(output: Output, name: string, [narrow, wide]: Still[], alt: string): Html {
   const attributes = ({ svg, width, height }: Still, source: string) =>
