@@ -147,6 +147,7 @@ pub(crate) fn check_types(context: &Context) -> TaskResult {
         conformance::SUITE_FOLDER,
         limits::SUITE_FOLDER,
         npm::TOOLS_FOLDER,
+        "tests/screenshots",
         "www/site",
     ];
     process::in_parallel(&projects, |project| suite::type_check(workspace, project))

@@ -151,6 +151,7 @@ fn mime_type(path: &Path) -> &'static str {
         "json" | "map" => "application/json",
         "svg" => "image/svg+xml",
         "png" => "image/png",
+        "webp" => "image/webp",
         "yaml" | "yml" => "application/yaml",
         "txt" | "ts" | "dot" => "text/plain; charset=utf-8",
         _ => "application/octet-stream",

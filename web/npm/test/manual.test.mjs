@@ -54,20 +54,22 @@ test("the manual's images are stills of their scenarios, whose claims hold", asy
   for (const scenario of list("docs/figures", ".yaml")) await node([program, "run", path(scenario)]);
 });
 
-test("the README's animation is that of the built-in foreground figure, and at most 100 kB", () => {
-  const { svg } = figure(read("engine/samples/lessons/foreground.yaml"), { animate: true });
-  assertGenerated("docs/foreground.svg", svg);
-  assert.ok(Buffer.byteLength(svg) <= 100_000, `${Buffer.byteLength(svg)} bytes`);
+test("the README's animations are those of the manual's figures, and at most 100 kB each", () => {
+  for (const name of ["queues", "gate", "sessions"]) {
+    const { svg } = figure(read(`docs/figures/${name}.yaml`), { animate: true });
+    assertGenerated(`docs/${name}.svg`, svg);
+    assert.ok(Buffer.byteLength(svg) <= 100_000, `${name} has ${Buffer.byteLength(svg)} bytes`);
+  }
+  assert.ok(read("README.md").includes(read("docs/figures/sessions.yaml")));
 });
 
-test("the README's zone failure is the gallery's", () => {
-  assertGenerated("docs/zone-failure.svg", figure(read("content/gallery/26-zone-failure.yaml"), { animate: true }).svg);
-});
-
-test("the README shows its block with that block's animation", () => {
-  const text = read("docs/figures/sessions.yaml");
-  assert.ok(read("README.md").includes(text));
-  assertGenerated("docs/sessions.svg", figure(text, { animate: true }).svg);
+test("each screenshot is used, has its four variants, and is at most 80 kB", () => {
+  const used = new Set(pages.flatMap(links).filter((link) => link.endsWith(".webp")));
+  const variants = [...used].flatMap((link) =>
+    ["", "-dark", "-narrow", "-narrow-dark"].map((suffix) => `docs/${link.replace(".webp", suffix)}.webp`),
+  );
+  assert.deepEqual(list("docs/screenshots", "").sort(), variants.sort());
+  for (const file of variants) assert.ok(readFileSync(path(file)).length <= 80_000, file);
 });
 
 test("the manual's counts are those of the files", () => {

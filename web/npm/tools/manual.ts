@@ -15,8 +15,9 @@ const { figure }: typeof import("../src/figure.js") = await import(pathToFileURL
 
 /** The files of the package that the element loads for a figure and for its "Try it yourself". */
 const ELEMENT_FILES = "define.js player.js yaml.js style.css texts wasm/player_bg.wasm wasm/yaml_bg.wasm".split(" ");
-/** The only image that is not the still of a figure. */
+/** The only drawing that is not the still of a figure. */
 const SYMBOLS = "docs/figures/symbols.svg";
+const SCREENSHOTS = "docs/screenshots";
 
 const book = process.argv[2] ?? "";
 const read = (file: string) => readFileSync(file, "utf8");
@@ -54,6 +55,17 @@ const htmlAttributes = (attributes: Record<string, string>) =>
   Object.entries(attributes)
     .map(([name, value]) => `${name}="${value.replace(/[&"]/g, (character) => `&#${character.charCodeAt(0)};`)}"`)
     .join(" ");
+
+/** Shows the variant of a screenshot that suits the window. The style sheet hides the one of the other theme. */
+function screenshot(path: string, alt: string): string {
+  const picture = (theme: string, suffix: string) => {
+    const variant = (width: string) => path.replace(".webp", `${width}${suffix}.webp`);
+    const narrow = htmlAttributes({ media: "(max-width: 600px)", srcset: variant("-narrow") });
+    const wide = htmlAttributes({ src: variant(""), alt, loading: "lazy" });
+    return `<picture class="for-${theme}"><source ${narrow}><img ${wide}></picture>`;
+  };
+  return `<div class="screenshot">${picture("light", "")}${picture("dark", "-dark")}</div>`;
+}
 
 /** The figure of a `kubeloupe` block, a tutorial's file, or an example of the guide to lessons. */
 function exampleOf({ lang, value }: Code, source: string): string | undefined {
@@ -104,6 +116,7 @@ function convert(source: string, page: string): string {
     if (target === SYMBOLS) return undefined;
     // A link to a schema's definition is a paragraph of its own, and becomes the table of its fields.
     if (fragment?.startsWith("/definitions/")) return definitionTable(target, fragment);
+    if (node.type === "image" && dirname(target) === SCREENSHOTS) return screenshot(path, node.alt ?? "");
     if (node.type === "image") {
       const attributes = figures.get(target);
       if (attributes === undefined) throw fail("is not a figure; add it to docs/figures/figures.json");
@@ -141,6 +154,7 @@ for (const file of ["book.toml", "theme"]) cpSync(join("docs", file), join(book,
 const redirects = Object.entries(JSON.parse(read("docs/redirects.json"))).map(([from, to]) => `"/${from}" = "${to}"\n`);
 appendFileSync(join(book, "book.toml"), `\n[output.html.redirect]\n${redirects.join("")}`);
 cpSync(SYMBOLS, join(book, "src/figures/symbols.svg"));
+cpSync(SCREENSHOTS, join(book, "src/screenshots"), { recursive: true });
 cpSync("www/icon.svg", join(book, "theme/favicon.svg"));
 cpSync("engine/style/tokens.css", join(book, "theme/tokens.css"));
 write("theme/fonts/fonts.css", "/* This file replaces mdBook's web fonts. The manual uses those of the system. */\n");
