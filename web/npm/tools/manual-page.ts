@@ -15,7 +15,7 @@ setAttributes("pre > code, .table-wrapper", { tabindex: "0" });
 
 // Markdown has no cell that spans a table, so a row with only a bold first cell stands for the heading of a group.
 for (const title of select("td:first-child:has(+ td:empty + td:empty) > strong:only-child")) {
-  const heading = Object.assign(document.createElement("th"), { colSpan: 3, scope: "rowgroup" });
+  const heading = Object.assign(document.createElement("th"), { colSpan: 3 });
   title.closest("tr")?.replaceChildren(heading);
   heading.append(title);
 }
