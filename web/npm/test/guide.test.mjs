@@ -1,4 +1,4 @@
-// Runs the README's examples and the manual's opening tasks. tests/e2e/first-task.test.mjs follows the one for the app.
+// Runs the README's examples and the guide's commands. tests/e2e/guide.test.mjs follows the guide in the app.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from "node:fs";
@@ -11,8 +11,12 @@ import { IS_EXHAUSTIVE } from "../../../tests/e2e/helpers/sample.mjs";
 import { serveSite } from "./helpers/site.mjs";
 
 const root = fileURLToPath(new URL("../../../", import.meta.url));
-/** The package is not installed in the checkout. */
-const NPX = `npx() { shift; node ${JSON.stringify(join(root, "web/npm/dist/cli.js"))} "$@"; }\n`;
+const program = join(root, "web/npm/dist/cli.js");
+/** The package is not installed in the checkout. pack.test.mjs tests its tarball. */
+const PACKAGE = `kubeloupe() { node ${JSON.stringify(program)} "$@"; }
+npx() { shift; kubeloupe "$@"; }
+npm() { :; }
+`;
 
 /** `cargo xtask cli` would build the product a second time, so only a release tries it. */
 const CARGO = IS_EXHAUSTIVE ? "" : 'cargo() { test "$1 $2" = "xtask cli"; shift; npx "$@"; }\n';
@@ -28,7 +32,7 @@ function follow(t, page) {
   const blocks = codeBlocks(page).filter(({ text }) => !text.startsWith("cargo xtask serve"));
   const commands = blocks.filter(({ language }) => language === "sh").map(({ text }) => text);
   assert.ok(commands.length > 1, page);
-  const { status, stdout, stderr } = spawnSync("sh", ["-euc", NPX + CARGO + commands.join("")], {
+  const { status, stdout, stderr } = spawnSync("sh", ["-euc", PACKAGE + CARGO + commands.join("")], {
     cwd,
     encoding: "utf8",
   });
@@ -43,16 +47,45 @@ test("the README's examples work", (t) => {
   assert.match(follow(t, "README.md").stdout, /<kube-loupe src="figure.json"/);
 });
 
-test("the manual's task for operators finds the data loss and the stuck namespace", (t) => {
-  assert.match(follow(t, "docs/operate.md").stdout, /exit code 1\n$/);
+test("the guide's task for operators finds the data loss, and a deletion without it", (t) => {
+  assert.match(follow(t, "docs/operate.md").stdout, /Verdict: Harmful.*exit code 1\n.*Verdict: No harm found/s);
 });
 
-test("the manual's task for teachers makes a lesson that passes its checks", (t) => {
+test("the guide's check of a chart fails until it has a second replica and the spread", () => {
+  const blocks = codeBlocks("docs/chart.md");
+  const texts = (language) => blocks.filter((block) => block.language === language).map(({ text }) => text);
+  const [, command] = texts("sh")[1].trim().split("| kubeloupe ");
+  // Helm is not needed: this is what matters of its starter chart's Deployment.
+  const spread = texts("yaml")[0].replace(/{{.*}}/, "app: shop");
+  const deployment = (replicas, fields) => `apiVersion: apps/v1
+kind: Deployment
+metadata: { name: release-name-shop }
+spec:
+  replicas: ${replicas}
+  selector: { matchLabels: { app: shop } }
+  template:
+    metadata: { labels: { app: shop } }
+    spec:
+${fields}
+      containers: [{ name: shop, image: nginx }]
+`;
+  const codes = [deployment(1, ""), deployment(2, ""), deployment(2, spread)].map((input, index) => {
+    const { status, stdout } = spawnSync(process.execPath, [program, ...command.split(" ")], {
+      input,
+      encoding: "utf8",
+    });
+    assert.ok(stdout.includes(texts("text")[index]), stdout);
+    return status;
+  });
+  assert.deepEqual(codes, [1, 1, 0]);
+});
+
+test("the guide's task for teachers makes a lesson that passes its checks", (t) => {
   assert.match(follow(t, "docs/teach.md").stdout, /removed Pod default\/report-a/);
 });
 
-test("the manual's task for authors makes a page whose figure steps", async (t) => {
-  const folder = join(follow(t, "docs/embed.md").cwd, "my-site/");
+test("the guide's task for authors makes a page whose figure steps", async (t) => {
+  const folder = join(follow(t, "docs/first-embed.md").cwd, "my-site/");
   const site = await serveSite(t, {}, { folders: { "/site/": folder }, policy: false });
   const page = await (await startBrowser(after)).newPage();
   await page.goto(`${site.url}/site/`);
