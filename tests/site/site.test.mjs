@@ -92,7 +92,7 @@ test("the address of a page or a section that has moved leads to its content", a
   ]) {
     await page.goto(`${site.url}${BASE}manual/${from}`, { waitUntil: "commit" });
     await page.waitForURL(`${site.url}${BASE}manual/${to}`);
-    await page.getByRole("heading", { name, exact: true }).waitFor();
+    await page.getByRole("main").getByRole("heading", { name }).waitFor();
   }
 });
 
