@@ -185,7 +185,8 @@ test("lessons can be completed with the keyboard", async (t) => {
         await page.goBack();
         await player(page, "[data-solved]").waitFor();
       }
-      await activate(page, page.locator("a.next"));
+      const endsAtManifests = CHAPTERS.some((chapter) => chapter.endsAtManifests?.includes(id));
+      await activate(page, page.locator(endsAtManifests ? "a.aside" : "a.next"));
       await eventuallyEqual(() => route(page), routeAfter(id));
     });
   }

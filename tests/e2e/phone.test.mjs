@@ -43,16 +43,16 @@ test("each step has legible picture text, and all its options beside the picture
 test("a slider or a challenge scrolls as a whole, and opens with its task in view", async (t) => {
   const page = await openApp(browser, t, { ...PHONE, hash: "#/learn" });
   const findFaults = (element) => {
-    const [scene, task, controls] = [".scene", ".caption", ".controls"].map((part) => element.querySelector(part));
+    const [scene, task, foot] = [".scene", ".caption", ".foot"].map((part) => element.querySelector(part));
     const box = (part) => part.getBoundingClientRect();
     const faults = {
       picture: box(scene.querySelector(".picture")).bottom > box(scene).bottom + 1,
-      task: box(task).top < box(element).top || box(task).bottom > box(controls).top,
-      next: box(controls).bottom > innerHeight + 1,
+      task: box(task).top < box(element).top || box(task).bottom > box(foot).top,
+      next: box(foot).bottom > innerHeight + 1,
       width: element.scrollWidth > element.clientWidth,
     };
     element.scrollTop = element.scrollHeight;
-    faults.text = [...element.querySelectorAll(".words > *")].some((part) => box(part).bottom > box(controls).top + 1);
+    faults.text = [...element.querySelectorAll(".words > *")].some((part) => box(part).bottom > box(foot).top + 1);
     return Object.keys(faults).filter((name) => faults[name]);
   };
   for (const { id, steps } of sample(LESSONS, ["dead-node", "rollout", "zone-failure"])) {

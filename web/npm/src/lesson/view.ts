@@ -51,7 +51,7 @@ export class View {
   readonly #text: HTMLElement;
   readonly #scrubber: Scrubber;
   readonly #try: HTMLElement;
-  readonly #aside = create("a", { class: "loupe-button try", hidden: "" });
+  readonly #aside = create("a", { class: "loupe-button aside", hidden: "" });
   readonly #options: ViewOptions;
   /** Whether the steps advance by themselves. */
   isAdvancing = false;
