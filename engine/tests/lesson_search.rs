@@ -43,7 +43,7 @@ fn loose_lesson(start: &str, end: &str) -> String {
     LOOSE_LESSON.replace("START", start).replace("END", end)
 }
 
-fn outlook(exercise: &mut Exercise) -> Value {
+pub(crate) fn outlook(exercise: &mut Exercise) -> Value {
     std::iter::repeat_with(|| exercise.search())
         .flatten()
         .next()
@@ -80,17 +80,25 @@ fn exploring_finds_a_right_solution_that_is_longer_than_the_bound() {
 
 #[test]
 fn a_dead_end_without_a_failed_goal_is_reported_until_it_is_undone() {
-    let mut exercise = start_exercise(REFERENCES);
-    let turn = play(
-        &mut exercise,
-        &[
-            "kubectl delete app green --cascade=orphan",
-            "kubectl delete app blue --cascade=orphan",
-        ],
-    );
+    let moves = "kubectl: false
+    moves:
+      - { name: delete, label: Delete, kubectl: kubectl delete configmap a -n shop }
+      - { name: orphan, label: Orphan, kubectl: kubectl delete configmap a -n shop --cascade=orphan }
+    right: [[delete]]";
+    let lesson = loose_lesson("", "").replace("right: [[kubectl delete configmap a -n shop]]", moves);
+    let mut exercise = start_exercise(&lesson);
+    let turn = play(&mut exercise, &["orphan"]);
     assert!(turn["outlook"].is_null() && array_items(&turn["goals"]).all(|goal| goal["failed"] != true));
-    assert_eq!(outlook(&mut exercise)["lost"], true);
+    let dead_end = outlook(&mut exercise);
+    assert!(dead_end["lost"] == true && plain_text(&dead_end["message"]).starts_with("No sequence"));
     exercise.undo();
+    assert_eq!(outlook(&mut exercise), json!({ "lost": false }));
+}
+
+#[test]
+fn a_hint_starts_from_the_readers_state() {
+    let mut exercise = start_exercise(REFERENCES);
+    exercise.play("kubectl delete app green --cascade=orphan");
     let solution = Vec::from_iter(array_items(&outlook(&mut exercise)["solution"]).map(plain_text));
     assert_eq!(solution, ["kubectl delete app blue"]);
 }

@@ -3,7 +3,7 @@
 use super::action::{ACTION_DELAY, parse_duration_field};
 use super::compiled::{GoalState, RichText};
 use super::cursor::Cursor;
-use super::goal::{Progress, Verdict};
+use super::goal::{Goal, Progress, Verdict};
 use super::harm::Harm;
 use super::harm_monitor::find_harm;
 use super::scenario_draft::ScenarioDraft;
@@ -488,11 +488,16 @@ impl Attempt {
         goals.chain(self.harm.iter().map(|(harm, _)| harm.guard()))
     }
 
-    /// The index of the first goal that can no longer be met.
-    pub(super) fn lost_goal(&self) -> Option<usize> {
-        let mut goals = self.goal_progress.iter();
-        let index = goals.position(|progress| progress.verdict == Verdict::Failed);
-        index.filter(|_| !self.challenge.can_change_past())
+    /// The first goal that this run can no longer meet.
+    pub(super) fn failed_goal(&self) -> Option<&Goal> {
+        let mut goals = self.challenge.goals.iter().zip(&self.goal_progress);
+        let (goal, _) = goals.find(|(_, progress)| progress.verdict == Verdict::Failed)?;
+        Some(goal)
+    }
+
+    /// The first goal that no later move can meet.
+    pub(super) fn lost_goal(&self) -> Option<&Goal> {
+        self.failed_goal().filter(|_| !self.challenge.can_change_past())
     }
 
     pub(super) fn now(&self) -> Time {

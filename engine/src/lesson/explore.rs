@@ -143,9 +143,7 @@ fn find_routes(
     let (mut routes, mut found) = (Vec::new(), Some((0, start.clone())));
     loop {
         routes.extend(found.map(|(index, attempt)| {
-            let lost_goal = attempt
-                .lost_goal()
-                .map(|index| attempt.goals()[index].text.clone());
+            let lost_goal = attempt.lost_goal().map(|goal| goal.text.clone());
             let lost_goal = lost_goal.or_else(|| attempt.unmet_goals().last().filter(|_| attempt.is_lost()));
             Route {
                 inputs: search.path(index),

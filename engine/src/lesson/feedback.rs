@@ -2,6 +2,7 @@
 
 use super::changes::Changes;
 use super::compiled::{Message, RichText};
+use super::goal::Goal;
 use super::text::ReaderLanguage;
 use super::{Attempt, Text};
 use crate::text::format_duration;
@@ -25,9 +26,7 @@ pub(super) fn feedback(
         None => language.replaceable_text(text, Some(key), None),
     };
     let mut wrong_solutions = wrong_solutions.iter();
-    let lost_goal_reason = attempt
-        .lost_goal()
-        .and_then(|index| challenge.goals[index].explanation.as_ref());
+    let lost_goal_reason = attempt.lost_goal().and_then(|goal| goal.explanation.as_ref());
     let (tone, text) = if attempt.is_solved() {
         let mut endings = challenge.endings.iter();
         let ending = endings.find(|ending| ending.is_met(attempt.story(), attempt.cursor.moment));
@@ -38,6 +37,12 @@ pub(super) fn feedback(
         )
     } else if let Some((_, why)) = wrong_solutions.find(|(wrong, _)| matches_wrong_solution(attempt, wrong)) {
         ("wrong", language.rich_text(why))
+    } else if let Some(goal) = unmet_goals(attempt)
+        .next()
+        .filter(|_| !challenge.settings.is_empty())
+    {
+        // Each choice of settings is a whole attempt, which has run to its end.
+        ("wrong", explain_unmet_goal(goal, attempt, language)?)
     } else if let Some((harm, _)) = attempt.harm.as_ref().filter(|_| lost_goal_reason.is_none()) {
         let tone = if harm.is_final() { "wrong" } else { "neutral" };
         (
@@ -58,6 +63,9 @@ pub(super) fn feedback(
         ("neutral", authored_or(None, "goalsMetForNow", text))
     } else if let Some(hint) = last_goal_hint(attempt) {
         ("neutral", language.rich_text(hint))
+    } else if let Some(why) = attempt.failed_goal().and_then(|goal| goal.explanation.as_ref()) {
+        // This run has failed, but a later move can still change its past.
+        ("neutral", language.rich_text(why))
     } else {
         ("neutral", describe_input(attempt, previous, language)?)
     };
@@ -71,13 +79,30 @@ fn matches_wrong_solution(attempt: &Attempt, wrong_attempt: &Attempt) -> bool {
         && attempt.cursor.draft.without_times() == wrong_attempt.cursor.draft.without_times()
 }
 
+fn unmet_goals(attempt: &Attempt) -> impl Iterator<Item = &Goal> {
+    let goals = attempt.challenge.goals.iter().zip(attempt.goals());
+    goals.filter(|(_, status)| !status.met).map(|(goal, _)| goal)
+}
+
+/// The goal's `why`, or else its hint, or else a sentence that names it.
+fn explain_unmet_goal(goal: &Goal, attempt: &Attempt, language: &ReaderLanguage) -> Option<RichText> {
+    if let Some(text) = goal.explanation.as_ref().or(goal.hint.as_ref()) {
+        return Some(language.rich_text(text));
+    }
+    let lang = language.generated_text_lang;
+    let text = tr!(
+        lang,
+        lesson_feedback_goal_unmet,
+        goal = language.plain_text(&goal.text)
+    );
+    let is_readable = language.is_built_in_language(&attempt.challenge.task);
+    is_readable.then(|| language.rich_text(&Text::generated(lang, &text)))
+}
+
 /// The hint of the only unmet goal, if waiting does not meet that goal.
 fn last_goal_hint(attempt: &Attempt) -> Option<&Text> {
-    let (story, goals) = (
-        attempt.story(),
-        attempt.challenge.goals.iter().zip(attempt.goals()),
-    );
-    let [(goal, _)] = Vec::from_iter(goals.filter(|(_, status)| !status.met))[..] else {
+    let story = attempt.story();
+    let [goal] = Vec::from_iter(unmet_goals(attempt))[..] else {
         return None;
     };
     goal.hint

@@ -40,7 +40,7 @@ pub struct GoalStatus {
 #[derive(Clone)]
 pub(super) struct Goal {
     pub text: Text,
-    /// The explanation that is shown once the goal can no longer be met.
+    /// The explanation that is shown once the goal can no longer be met, or if the chosen settings do not meet it.
     pub explanation: Option<Text>,
     /// Shown when only this goal is unmet, and waiting does not meet it.
     pub hint: Option<Text>,

@@ -12,9 +12,9 @@ const MAX_OFFERED_RUNS: usize = 600;
 pub(super) enum Prospect {
     /// These inputs solve the challenge.
     Solvable(Vec<String>),
-    /// Every sequence of offered moves was tried, and none solves the challenge.
+    /// Everything that the reader can do was tried, and nothing solves the challenge.
     DeadEnd,
-    /// The search reached a bound.
+    /// The search reached a bound, or the reader can type a command that the search does not try.
     Unknown,
 }
 
@@ -53,7 +53,9 @@ impl ProspectSearch {
                 *self = Self::with_scope(start, Scope::Offered, MAX_OFFERED_RUNS);
                 None
             }
-            Scope::Offered if self.search.dead_ends()[0] => Some(Prospect::DeadEnd),
+            Scope::Offered if !start.challenge.has_kubectl && self.search.dead_ends()[0] => {
+                Some(Prospect::DeadEnd)
+            }
             Scope::Offered => Some(Prospect::Unknown),
         }
     }

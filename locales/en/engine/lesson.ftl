@@ -60,6 +60,7 @@ lesson_no_such_move = This challenge has no such move.
 lesson_solution_wait = Wait { $time }
 lesson_feedback_solved = Every goal is met.
 lesson_feedback_goal_failed = A goal can no longer be met. Undo, and try something else.
+lesson_feedback_goal_unmet = These settings do not meet the goal “{ $goal }”.
 lesson_feedback_goals_met_for_now = The goals are met for now, but that does not last.
 lesson_feedback_unchanged = No object has changed.
 lesson_feedback_in_progress = A timer is running. If you do nothing, the next change comes in { $time }.

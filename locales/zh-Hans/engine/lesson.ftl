@@ -60,6 +60,7 @@ lesson_no_such_move = 本挑战中没有这个操作。
 lesson_solution_wait = 等待 { $time }
 lesson_feedback_solved = 所有目标均已达成。
 lesson_feedback_goal_failed = 有一个目标已无法达成。请撤销后换一种做法。
+lesson_feedback_goal_unmet = 这些设置没有达成目标“{ $goal }”。
 lesson_feedback_goals_met_for_now = 目标暂时都已达成，但不会一直保持。
 lesson_feedback_unchanged = 没有对象发生变化。
 lesson_feedback_in_progress = 有计时器正在运行。如果不做任何操作，下一个变化将在 { $time } 后发生。

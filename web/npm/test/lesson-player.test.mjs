@@ -132,12 +132,15 @@ test("a dead end makes Undo the main button, and a hint starts from the reader's
   await player.locator(".caption").waitFor();
   await player.locator(".next").press("End");
   const input = player.locator(".prompt input");
-  for (const app of ["green", "blue"]) {
-    await input.fill(`kubectl delete app ${app} --cascade=orphan`);
+  for (const [command, name] of [
+    ["kubectl delete app green --cascade=orphan", "green"],
+    ["kubectl delete secret token", "token"],
+  ]) {
+    await input.fill(command);
     await input.press("Enter");
-    await player.locator(".prompt-log", { hasText: `"${app}" deleted` }).waitFor();
+    await player.locator(".prompt-log", { hasText: `"${name}" deleted` }).waitFor();
   }
-  await player.getByText("No sequence of the offered moves solves the challenge").waitFor();
+  await player.getByText("The Secret is gone.").waitFor();
   await assertAccessible(page);
   await player.locator(".next.undo").press("Enter");
   await press(player, "Hint");
