@@ -2,8 +2,8 @@
 //! address, so each is derived from its object's UID.
 
 use super::client::Client;
-use super::columns::{Cell, comma_list, pairs_text};
-use super::jsonpath::{find, plain_text};
+use super::columns::{Cell, comma_list, pairs_text, scalar_text};
+use super::jsonpath::find;
 use super::manifest::{array_items, is_whole, manifest};
 use super::{pod_status, select, template};
 use kubeloupe_core::controllers::kinds::{POD, SERVICE};
@@ -31,6 +31,8 @@ fn set_default(field: &mut Value, value: impl Into<Value>) {
 
 /// Adds what the API server gives a new Service.
 pub(super) fn complete_service(client: &Client<'_>, service: &Object, spec: &mut Value) {
+    // A drawn Service can lack a spec, and then has no defaults yet.
+    set_default(&mut spec["type"], "ClusterIP");
     if spec["type"] != "ExternalName" {
         set_default(&mut spec["clusterIP"], address(client, "10.96", service));
         spec["clusterIPs"] = json!([spec["clusterIP"]]);
@@ -124,7 +126,7 @@ fn target_ports(spec: &Value, pod: &Value) -> Vec<Value> {
 }
 
 fn texts(value: &Value, path: &str) -> Vec<String> {
-    find(value, path).into_iter().map(plain_text).collect()
+    find(value, path).into_iter().filter_map(scalar_text).collect()
 }
 
 fn shortened(items: Vec<String>, if_empty: &str) -> Option<String> {
@@ -137,7 +139,7 @@ fn shortened(items: Vec<String>, if_empty: &str) -> Option<String> {
 
 pub(super) fn service_cells(spec: &Value, age: Cell<'static>, wide: bool) -> Vec<Cell<'static>> {
     let external = match spec["type"].as_str() {
-        Some("ExternalName") => plain_text(&spec["externalName"]),
+        Some("ExternalName") => comma_list(scalar_text(&spec["externalName"])),
         Some("LoadBalancer") if spec["externalIPs"].is_null() => "<pending>".into(),
         _ => comma_list(texts(spec, ".externalIPs[*]")),
     };
@@ -145,13 +147,13 @@ pub(super) fn service_cells(spec: &Value, age: Cell<'static>, wide: bool) -> Vec
         let node_port = port["nodePort"].as_i64().map(|number| format!(":{number}"));
         format!(
             "{}{}/{}",
-            port["port"],
+            port["port"].as_i64().unwrap_or(0),
             node_port.unwrap_or_default(),
-            plain_text(&port["protocol"])
+            port["protocol"].as_str().unwrap_or("TCP")
         )
     });
     vec![
-        ("TYPE", Some(plain_text(&spec["type"]))),
+        ("TYPE", scalar_text(&spec["type"])),
         ("CLUSTER-IP", Some(comma_list(texts(spec, ".clusterIP")))),
         ("EXTERNAL-IP", Some(external)),
         ("PORT(S)", Some(comma_list(ports))),
@@ -189,7 +191,7 @@ pub(super) fn endpoints_cells(endpoints: &Value, age: Cell<'static>) -> Vec<Cell
 
 pub(super) fn slice_cells(slice: &Value, age: Cell<'static>) -> Vec<Cell<'static>> {
     vec![
-        ("ADDRESSTYPE", Some(plain_text(&slice["addressType"]))),
+        ("ADDRESSTYPE", scalar_text(&slice["addressType"])),
         ("PORTS", shortened(texts(slice, ".ports[*].port"), "<unset>")),
         (
             "ENDPOINTS",

@@ -2,7 +2,7 @@
 
 use super::args::{Args, unsupported_error};
 use super::client::Client;
-use super::jsonpath::plain_text;
+use super::columns::scalar_text;
 use super::select::{namespace, resolve_kind};
 use super::table::{Row, format_table};
 use super::{Error, Result, events, usage_error, watch};
@@ -38,13 +38,10 @@ pub(super) fn rows(client: &mut Client<'_>, args: &Args) -> Result<Vec<Row<'stat
         return usage_error("valid --types are Normal or Warning");
     }
     let (namespace, mut rows) = (namespace(client.context, args), Vec::new());
+    let text_of = |field: &serde_json::Value| scalar_text(field).unwrap_or_default();
     for event in events::chronological(client, namespace) {
-        let (event_type, involved) = (plain_text(&event["type"]), &event["involvedObject"]);
-        let involved = format!(
-            "{}/{}",
-            plain_text(&involved["kind"]),
-            plain_text(&involved["name"])
-        );
+        let (event_type, involved) = (text_of(&event["type"]), &event["involvedObject"]);
+        let involved = format!("{}/{}", text_of(&involved["kind"]), text_of(&involved["name"]));
         if object.as_ref().is_none_or(|object| *object == involved)
             && types.iter().any(|word| word.eq_ignore_ascii_case(&event_type))
         {
@@ -53,13 +50,13 @@ pub(super) fn rows(client: &mut Client<'_>, args: &Args) -> Result<Vec<Row<'stat
                     "NAMESPACE",
                     namespace
                         .is_none()
-                        .then(|| plain_text(&event["metadata"]["namespace"])),
+                        .then(|| text_of(&event["metadata"]["namespace"])),
                 ),
                 ("LAST SEEN", Some(events::interval(client, &event))),
                 ("TYPE", Some(event_type)),
-                ("REASON", Some(plain_text(&event["reason"]))),
+                ("REASON", Some(text_of(&event["reason"]))),
                 ("OBJECT", Some(involved)),
-                ("MESSAGE", Some(plain_text(&event["message"]))),
+                ("MESSAGE", Some(text_of(&event["message"]))),
             ]);
         }
     }

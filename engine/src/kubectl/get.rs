@@ -320,6 +320,7 @@ fn go_text(value: &Value) -> String {
                 .map(|(key, value)| format!("{key}:{}", go_text(value)));
             format!("map[{}]", Vec::from_iter(entries).join(" "))
         }
+        Value::Null => "<nil>".into(),
         _ => plain_text(value),
     }
 }

@@ -4,6 +4,7 @@
 //! `built_in_lessons_agree_with_the_simulation` runs them.
 
 use super::{Shell, read};
+use crate::challenge_fairness::built_in_challenges;
 use crate::common::{sample, source};
 use crate::lesson_challenges::{play, start_exercise};
 use crate::lesson_scenes::{array_items, read_script};
@@ -291,4 +292,31 @@ fn challenges_accept_changes_of_the_fields_that_they_are_about() {
             "{command}: {output}"
         );
     }
+}
+
+#[test]
+fn no_table_prints_null() {
+    let kinds = "all,cm,secrets,pvc,pv,ns,nodes,pdb,ep,endpointslices,sa,events";
+    for (name, text, challenge) in built_in_challenges() {
+        if challenge["kubectl"] != false && challenge["settings"].is_null() {
+            let turn = play(
+                &mut start_exercise(&text),
+                &[&format!("kubectl get {kinds} -A -o wide")],
+            );
+            let output = turn["output"]["text"].as_str().unwrap();
+            assert!(
+                output.contains("NAME") && !output.contains("null"),
+                "{name}:\n{output}"
+            );
+        }
+    }
+    let turn = play(
+        &mut start_exercise(&lesson_text("owners")),
+        &["kubectl get services"],
+    );
+    assert!(
+        turn["output"]["text"].as_str().unwrap().contains("ClusterIP"),
+        "{}",
+        turn["output"]
+    );
 }
