@@ -32,7 +32,11 @@ impl Framing {
         for entry in entries.filter_map(Value::as_str) {
             match entry {
                 Appearance::RATE_LIMITER => framing.hides_rate_limiter = true,
-                Appearance::EXPECTATIONS | Appearance::WORKLOADS | Appearance::LEASES => {}
+                Appearance::EXPECTATIONS
+                | Appearance::FINALIZERS
+                | Appearance::TAINTS
+                | Appearance::WORKLOADS
+                | Appearance::LEASES => {}
                 _ => framing.hidden_objects.push(entry.to_owned()),
             }
         }

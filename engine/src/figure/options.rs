@@ -157,6 +157,10 @@ impl Appearance {
     pub(crate) const WORKLOADS: &str = "workloads";
     /// The entry for the bars that show the age of each node's Lease.
     pub(crate) const LEASES: &str = "leases";
+    /// The entry for the rows of finalizers in the deletion view's boxes.
+    pub(crate) const FINALIZERS: &str = "finalizers";
+    /// The entry for the deletion view's taints, and the countdowns to the evictions that they cause.
+    pub(crate) const TAINTS: &str = "taints";
     /// The entry for the legend of the deletion or nodes view.
     pub(crate) const LEGEND: &str = "legend";
 

@@ -34,7 +34,8 @@ pub(super) struct LessonSpec {
     #[cfg_attr(test, schemars(with = "BTreeMap<String, Text>"))]
     pub(super) strings: Map<String, Value>,
     /// Objects that the deletion view omits: a kind, or `Kind namespace/name` with `*` as a wildcard. In the
-    /// other views, `rateLimiter`, `leases`, `expectations`, or a zone, which becomes one line. `legend` omits the legend.
+    /// other views, `rateLimiter`, `leases`, `expectations`, or a zone, which becomes one line. `legend` omits the legend,
+    /// and `finalizers` and `taints` omit those rows of the deletion view's boxes.
     #[serde(rename = "hide", default)]
     pub(super) hidden_patterns: Vec<String>,
     /// Further fields for the deletion view to draw.
@@ -577,7 +578,7 @@ pub(super) struct GoalSpec {
     pub(super) after: Option<Pattern>,
     /// Does not count the events that match this pattern.
     pub(super) except: Option<Pattern>,
-    /// In a challenge, shown once the goal can no longer be met.
+    /// In a challenge, shown once the goal can no longer be met, or if the chosen settings do not meet it.
     #[serde(rename = "why")]
     pub(super) explanation: Option<Text>,
     /// In a challenge, shown when only this goal is unmet and waiting does not meet it.

@@ -200,6 +200,7 @@ impl KnownNames {
             let is_part = matches!(
                 (script.view, entry.as_str()),
                 (Lens::Nodes | Lens::Deletion, Appearance::LEGEND)
+                    | (Lens::Deletion, Appearance::FINALIZERS | Appearance::TAINTS)
                     | (
                         Lens::Nodes,
                         Appearance::RATE_LIMITER | Appearance::WORKLOADS | Appearance::LEASES

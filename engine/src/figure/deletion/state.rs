@@ -49,6 +49,9 @@ pub(super) enum Row {
     State,
 }
 
+/// The start of the note about a Node's taint.
+pub(super) const TAINT_PREFIX: &str = "taint: ";
+
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(super) struct Countdown {
     /// A key that selects the text in the Fluent message `deletion_countdown`.
@@ -276,7 +279,7 @@ impl ObjectState {
             for taint in &node.taints {
                 if names.text(taint.effect) == "NoExecute" {
                     let key = names.text(taint.key).trim_start_matches("node.kubernetes.io/");
-                    self.rows.push(Row::Note(format!("taint: {key}")));
+                    self.rows.push(Row::Note(format!("{TAINT_PREFIX}{key}")));
                 }
             }
         } else if is_unavailable_api(world, object) {

@@ -8,7 +8,7 @@ use super::details::{Annotator, Detail};
 use super::draw::Scene;
 use super::layout::CollectorParts;
 use super::model::{Model, Relation, row_width_em};
-use super::state::{Row, State};
+use super::state::{Row, State, TAINT_PREFIX};
 use super::{Overlays, Scope, SharedLayout, Step, memory, motion, select, symptoms};
 use crate::events::KeyEvent;
 use crate::figure::cast::Cast;
@@ -123,6 +123,11 @@ pub(in crate::figure) fn new_painter(
         if shows_selectors {
             state.read_selections(&model, step.world);
         }
+        for object in &mut state.objects {
+            object
+                .rows
+                .retain(|row| !is_row_hidden(row, finished_run.appearance));
+        }
         state.hide_predecessors(&model);
         if states.last().is_none_or(|last| !state.is_idle_since(last)) {
             states.push(state);
@@ -163,6 +168,13 @@ pub(in crate::figure) fn new_painter(
         model,
         states,
     })
+}
+
+fn is_row_hidden(row: &Row, appearance: &Appearance) -> bool {
+    let is_about_taint = matches!(row, Row::Note(text) if text.starts_with(TAINT_PREFIX))
+        || matches!(row, Row::Countdown(countdown) if countdown.purpose == "eviction");
+    matches!(row, Row::Finalizer(_)) && appearance.hides_part(Appearance::FINALIZERS)
+        || is_about_taint && appearance.hides_part(Appearance::TAINTS)
 }
 
 /// The other views can have more objects, which their incidents draw as tiles.
