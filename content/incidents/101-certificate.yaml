@@ -101,6 +101,6 @@ lesson:
           zh: 同样的备份只会带来同样的结果。请在 Secret 消失之前查看它。
       - do: ['kubectl patch secret tls -p ''{"metadata":{"finalizers":["example.com/keep"]}}''', wait]
         why:
-          en: A finalizer only delays a deletion. The Secret is now Terminating, which cannot be undone.
-          zh: Finalizer 只能推迟删除。Secret 现在处于 Terminating 状态，而且无法撤销。
+          en: That only delays the deletion. The Secret is now Terminating, which cannot be undone.
+          zh: 这样做只能推迟删除。Secret 现在处于 Terminating 状态，而且无法撤销。
       - [kubectl delete deployment web, wait]

@@ -57,7 +57,9 @@ lesson:
       actions:
         - { at: 1m, scale: { kind: ReplicaSet, namespace: shop, name: web, replicas: 2 } }
         - { at: 4m, scale: { kind: ReplicaSet, namespace: shop, name: web, replicas: 1 } }
-    allow: { change: [Pod shop/import-2, ReplicaSet shop/web], minReady: { ReplicaSet shop/web: 1 } }
+    allow:
+      change: [Pod shop/import-2, Pod shop/export (metadata.labels metadata.annotations), ReplicaSet shop/web]
+      minReady: { ReplicaSet shop/web: 1 }
     goals:
       - say: { en: The automation has run at minute 4, zh: 自动任务已在第 4 分钟运行 }
         happens: request ReplicaSet shop/web
@@ -75,8 +77,8 @@ lesson:
       en: "`kubectl events` shows what happened at minute 1. Then compare the Pods with `kubectl get pods --show-labels`."
       zh: "`kubectl events` 会显示第 1 分钟发生了什么。然后用 `kubectl get pods --show-labels` 比较这些 Pod。"
     why:
-      en: The import Pods had the label `app=web`, so the ReplicaSet adopted them. When it was scaled down, it deleted one as surplus, and recorded an Event. If you copy a Pod's manifest, remove the labels that its controller selects.
-      zh: 导入用的 Pod 带有标签 `app=web`，因此被 ReplicaSet 收养了。缩容时，它把其中一个当作多余的 Pod 删除，并记录了一条事件。复制 Pod 的清单时，应去掉其控制器所选择的标签。
+      en: The import Pods had the label `app=web`, so the ReplicaSet adopted them. When the automation scaled the ReplicaSet down, it had one Pod too many, and deleted `import-1`. If you copy a Pod's manifest, remove the labels that its controller selects.
+      zh: 导入用的 Pod 带有标签 `app=web`，因此被 ReplicaSet 收养了。自动任务缩容之后，ReplicaSet 多出一个 Pod，于是删除了 `import-1`。复制 Pod 的清单时，应去掉其控制器所选择的标签。
     right:
       - [kubectl events, kubectl describe pod import-2, kubectl label pod import-2 app-, wait 2m]
       - [kubectl label pod import-2 app=import --overwrite, wait 2m]
@@ -90,6 +92,10 @@ lesson:
         why:
           en: The automation scaled the ReplicaSet down again, and `import-2` still counted as one of its Pods.
           zh: 自动任务再次缩容了 ReplicaSet，而 `import-2` 仍然算作它的 Pod。
+      - do: [kubectl annotate pod import-2 controller.kubernetes.io/pod-deletion-cost=1000, wait 2m]
+        why:
+          en: The ReplicaSet spared `import-2`, but still counted it as one of its Pods, so it deleted the shop's last Pod instead.
+          zh: ReplicaSet 放过了 `import-2`，但仍然把它算作自己的 Pod，于是转而删除了商店的最后一个 Pod。
       - do: [kubectl delete replicaset web]
         why:
           en: The ReplicaSet owned `import-2`, so the garbage collector deletes it together with the shop's Pod.

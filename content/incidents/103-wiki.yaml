@@ -61,7 +61,7 @@ lesson:
       zh: 上个月维护之后，维基无法解密它的页面了。Secret `page-key` 消失了，可是没有人删除过它，我们只好从一个空的维基重新开始。今天维基又需要一个新的 Pod。请替换它的 Pod，这次不能丢失任何东西。
     wait: 10s
     allow:
-      change: [ConfigMap docs/state, Secret docs/page-key, ReplicaSet docs/wiki]
+      change: [ConfigMap docs/state, Secret docs/page-key, ReplicaSet docs/wiki, Pod docs/wiki-* (metadata.labels)]
       delete: [Pod docs/wiki-*]
       owners: [ReplicaSet docs/wiki, ConfigMap docs/*]
       minReady: { ReplicaSet docs/wiki: 0 }

@@ -64,8 +64,8 @@ lesson:
       en: The namespace controller reports in the Namespace's conditions. Read them with `kubectl describe namespace staging`, and follow what they name.
       zh: 命名空间控制器会把情况写在 Namespace 的状况里。用 `kubectl describe namespace staging` 查看，再顺着其中提到的对象往下查。
     why:
-      en: "`collector` serves the metrics API, and had been scaled to 0. While discovery fails for any API, the controller cannot tell that a namespace is empty, as the condition `NamespaceDeletionDiscoveryFailure` reported. Alert on APIServices that are not Available."
-      zh: "`collector` 负责提供指标 API，却被缩容到了 0。只要有任何一个 API 的发现失败，控制器就无法确认命名空间已经清空，状况 `NamespaceDeletionDiscoveryFailure` 报告的正是这一点。应为不可用的 APIService 设置告警。"
+      en: To confirm that a namespace is empty, its controller asks every API which kinds it has. That is called *discovery*, and it failed for the metrics API, whose server `collector` had been scaled to 0. Such an API is registered by an *APIService*, so alert on APIServices that are not Available.
+      zh: 为了确认命名空间已经清空，命名空间控制器要询问每个 API 有哪些类别，这称为 *API 发现*。指标 API 的发现失败了，因为它的服务端 `collector` 被缩容到了 0。这类 API 通过 *APIService* 注册，所以应为不可用的 APIService 设置告警。
     right:
       - - kubectl describe namespace staging
         - kubectl get apiservices
@@ -75,6 +75,6 @@ lesson:
       - [wait 3m]
       - do: [kubectl delete apiservice v1beta1.metrics.k8s.io]
         why:
-          en: Discovery works again, but the cluster has lost its metrics API, which `kubectl top` and the autoscalers need. Delete an APIService only if its server is gone for good.
-          zh: API 发现恢复了，但集群失去了指标 API，而 `kubectl top` 和自动扩缩器都需要它。只有在服务端永久下线时，才应删除 APIService。
+          en: The namespace controller no longer waits for the metrics API, but the cluster has lost that API, which `kubectl top` and the autoscalers need. Delete an APIService only if its server is gone for good.
+          zh: 命名空间控制器不再等待指标 API，但集群也失去了这个 API，而 `kubectl top` 和自动扩缩器都需要它。只有在服务端永久下线时，才应删除 APIService。
       - [kubectl delete namespace staging --force --grace-period=0, wait]

@@ -50,13 +50,17 @@ lesson:
     incident: true
     debrief: invalid-references
     task:
-      en: The upgrade pipeline deleted the Database `orders`, and has waited for it ever since. As soon as it is gone, the pipeline starts the new version on the same claim. Get it to finish. Two servers must never write to that claim.
-      zh: 升级流水线删除了 Database `orders`，之后就一直在等它消失。它一消失，流水线就会在同一个 PVC 上启动新版本。请让删除完成。绝不能有两个服务器同时写入这个 PVC。
+      en: The upgrade pipeline deleted the Database `orders`, and has waited for it ever since. As soon as the Database is gone, the pipeline starts the new version on the same claim. Get the deletion to finish, and keep the claim. Two servers must never write to that claim.
+      zh: 升级流水线删除了 Database `orders`，之后就一直在等它消失。它一消失，流水线就会在同一个 PVC 上启动新版本。请让删除完成，并保留这个 PVC。绝不能有两个服务器同时写入这个 PVC。
     wait: 15s
     startAt: 2m
     set:
       actions: [{ at: 1s, delete: { kind: Database, namespace: shop, name: orders, propagationPolicy: Foreground } }]
-    allow: { change: [PersistentVolumeClaim shop/orders-data, Pod shop/orders-0], delete: [Pod shop/orders-0] }
+    allow:
+      change: [PersistentVolumeClaim shop/orders-data, Pod shop/orders-0]
+      delete: [Pod shop/orders-0, Database shop/orders]
+      # A goal requires that the server stops first, which is all that this finalizer ensures.
+      finalizers: [foregroundDeletion]
     goals:
       - say: { en: "`orders` is gone", zh: "`orders` 已消失" }
         expect: [{ ref: Database shop/orders, fate: deleted }]
@@ -75,8 +79,8 @@ lesson:
       en: Read the finalizers in `kubectl describe database orders`. Then compare the metadata of the objects in `kubectl get pods,pvc -o yaml`.
       zh: 先看 `kubectl describe database orders` 中的 Finalizer，再用 `kubectl get pods,pvc -o yaml` 比较各个对象的元数据。
     why:
-      en: The foreground deletion waited for the Pod and the claim. Each had a second owner, a Schedule, whose API is no longer served. The garbage collector could not look it up, so it deleted neither. Remove a tool's owner references before you uninstall it.
-      zh: 前台删除在等待 Pod 和 PVC。它们各自还有第二个属主 Schedule，而它的 API 已不再提供。垃圾收集器查不到这个属主，所以两个都没有删除。卸载一个工具之前，应先移除它留下的属主引用。
+      en: The foreground deletion waited for the Pod and the claim. Each had a second owner, a Schedule, whose kind was uninstalled with its backup tool. The garbage collector could not check whether that owner exists, so it deleted neither object. Remove a tool's owner references before you uninstall the tool.
+      zh: 前台删除在等待 Pod 和 PVC。它们各自还有第二个属主 Schedule，而这个类别已随备份工具一起被卸载。垃圾收集器无法确认这个属主是否存在，所以两个对象都没有删除。卸载一个工具之前，应先移除它留下的属主引用。
     right:
       - - kubectl describe database orders
         - kubectl get pods,pvc -o yaml

@@ -29,6 +29,12 @@ objects:
       nodeName: node-1
       terminationGracePeriodSeconds: 0
       volumes: [{ name: data, persistentVolumeClaim: { claimName: data } }]
+  - apiVersion: v1
+    kind: Secret
+    metadata:
+      name: tls
+      namespace: shop
+      ownerReferences: [{ apiVersion: apps/v1, kind: Deployment, name: web, uid: a1f3 }]
   - &service
     apiVersion: v1
     kind: Service
@@ -44,66 +50,71 @@ lesson:
   question:
     en: Why are objects left behind after I delete a resource?
     zh: 为什么删除资源后，相关对象还残留着？
-  show: [uids]
-  # The ReplicaSet and the Pod of the restored Deployment.
-  hide: ["* shop/web-5669f7dd7f*"]
+  # The pattern matches the ReplicaSet and the Pod of the restored Deployment.
+  hide: [finalizers, "* shop/web-5669f7dd7f*"]
   steps:
     - heading: { en: A dependent refers to its owner, zh: 依赖对象引用它的属主 }
       say:
-        en: This is a small web app. Each arrow that points up is an **owner reference**, from a *dependent* to its *owner*. The Pod also uses a *claim* for storage.
-        zh: 这是一个小型 Web 应用。每个向上的箭头都是一个**属主引用**，从*依赖对象*指向它的*属主*。Pod 还使用一个 *PVC* 来存储数据。
-      assert: [{ has: [{ ref: "* *", count: 2, without: { metadata: { ownerReferences: [] } } }] }]
+        en: "When you delete one object, others can disappear with it. This is a small web app, whose *Deployment* created a ReplicaSet. Each arrow that points up is an **owner reference**: the lower object, the *dependent*, names the upper object as its *owner*."
+        zh: 删除一个对象时，其他对象可能随之消失。这是一个小型 Web 应用，它的 *Deployment* 创建了一个 ReplicaSet。每个向上的箭头都是一个**属主引用**：下方的对象（*依赖对象*）把上方的对象指定为自己的*属主*。
+      assert: [{ has: [{ ref: "* *", count: 3, without: { metadata: { ownerReferences: [] } } }] }]
     - ask:
-        en: You delete the Deployment. Which other objects disappear?
-        zh: 你删除 Deployment。还有哪些对象会消失？
+        en: The Service sends traffic to the Pod, and the Pod stores its data in the *claim* `data`. You delete the Deployment. Which of these objects disappear too?
+        zh: Service 把流量发给 Pod，Pod 把数据存放在 *PVC* `data` 中。你删除 Deployment。下列哪些对象也会消失？
       options:
         - label: { en: Delete the Deployment, zh: 删除 Deployment }
           kubectl: kubectl delete deployment web
       all: removed
       choices:
         - value: ReplicaSet shop/web-1
+          label: { en: The ReplicaSet, zh: ReplicaSet }
           why:
-            en: Its owner is gone.
-            zh: 它的属主已经消失。
+            en: The ReplicaSet's owner is the Deployment, which is gone.
+            zh: ReplicaSet 的属主是 Deployment，而它已经消失。
         - value: Pod shop/web-1-a
+          label: { en: The Pod, zh: Pod }
           why:
             en: The Pod loses its owner when the ReplicaSet is deleted.
             zh: ReplicaSet 被删除后，Pod 也就失去了属主。
         - value: Service shop/web
+          label: { en: The Service, zh: Service }
           why:
-            en: The Service shares a name with the Deployment, but it has no owner.
-            zh: Service 虽然与 Deployment 同名，但它没有属主。
+            en: The Service has the same name as the Deployment, but has no owner reference.
+            zh: Service 虽然与 Deployment 同名，但它没有属主引用。
         - value: PersistentVolumeClaim shop/data
+          label: { en: The claim, zh: PVC }
           why:
             en: The Pod uses the claim, but does not own it.
             zh: Pod 只是使用这个 PVC，并不是它的属主。
       why:
-        en: Deletion follows only owner references, one level at a time.
-        zh: 删除只沿着属主引用逐层进行。
+        en: A deletion spreads only along owner references, one level at a time. An object without an owner reference is left behind.
+        zh: 删除只沿着属主引用逐层传播。没有属主引用的对象会被留下。
     - heading: { en: The garbage collector deletes the dependents, zh: 垃圾收集器删除依赖对象 }
       at: removed Pod shop/web-1-a
       say:
-        en: Your request removed only the Deployment. A controller, the **garbage collector**, deletes each object whose owner is gone. It took the ReplicaSet first, and then the Pod.
-        zh: 你的请求只删除了 Deployment。一个叫作**垃圾收集器**的控制器会删除每个属主已消失的对象：先是 ReplicaSet，然后是 Pod。
+        en: "Your request removed only the Deployment. That left the references to it *dangling*: their owner was gone. A controller, the **garbage collector**, then deleted the ReplicaSet and the Secret, and finally the Pod. The Service and the claim have no owner, so they stay."
+        zh: 你的请求只删除了 Deployment。指向它的引用因此*悬空*了：它们的属主已经不存在。一个叫作**垃圾收集器**的控制器随后删除了 ReplicaSet 和 Secret，最后删除了 Pod。Service 和 PVC 没有属主，所以留了下来。
       assert:
         - { happens: removed ReplicaSet shop/web-1, after: removed Deployment shop/web }
+        - { happens: removed Secret shop/tls, after: removed Deployment shop/web }
         - { happens: removed Pod shop/web-1-a, after: removed ReplicaSet shop/web-1 }
     - heading: { en: A backup includes owner references, zh: 备份中包含属主引用 }
       at: 1s
-      focus: [Deployment shop/web]
+      focus: [Deployment shop/web, Secret shop/tls]
+      pin: &uids { Secret shop/tls: "metadata.ownerReferences[0].uid", Deployment shop/web: metadata.uid }
       say:
-        en: "Suppose that the deletion was a mistake, and that you restore a backup in a new cluster. Note the old Deployment's identifier, its `uid`, which is `a1f3`."
-        zh: "假设这次删除是个失误，你在一个新集群中恢复备份。请留意旧 Deployment 的标识符 `uid: a1f3`。"
+        en: Suppose that the deletion was a mistake, and that you have a backup. Every object has a unique identifier, its **UID**. The Secret's owner reference held the Deployment's name and its UID, `a1f3`. Restore both objects in a new cluster.
+        zh: 假设这次删除是个失误，而你有一份备份。每个对象都有一个唯一标识符，即 **UID**。Secret 的属主引用中写着 Deployment 的名称和它的 UID `a1f3`。请在一个新集群中恢复这两个对象。
       options:
-        - label: { en: Restore it, zh: 恢复它 }
+        - label: { en: Restore them, zh: 恢复它们 }
           set:
             actions: null
             objects: &restored [{ apiVersion: apps/v1, kind: Deployment, metadata: { name: web, namespace: shop, uid: f58b }, spec: *spec }]
     - at: created Secret shop/tls
-      pin: &uids { Secret shop/tls: "metadata.ownerReferences[0].uid", Deployment shop/web: metadata.uid }
+      pin: *uids
       ask:
-        en: You deleted the Deployment `web`, and restored it from a backup. (Its new ReplicaSet and Pod are not drawn.) You also restore a Secret that it owned, with its owner reference. What happens to the Secret?
-        zh: 你删除了 Deployment `web`，又从备份中恢复了它。（图中省略了它新建的 ReplicaSet 和 Pod。）你再恢复一个原本属于它的 Secret，连同其属主引用。这个 Secret 会怎样？
+        en: You have restored the Deployment `web` from a backup. (Its new ReplicaSet and Pod are not drawn.) Now you restore the Secret, with its old owner reference to `web`. What happens to the Secret?
+        zh: 你从备份中恢复了 Deployment `web`。（图中省略了它新建的 ReplicaSet 和 Pod。）现在你恢复 Secret，它带着原来那个指向 `web` 的属主引用。这个 Secret 会怎样？
       after: 2s
       actions:
         - create:
@@ -120,27 +131,27 @@ lesson:
         - value: 6m
           label: { en: It is deleted after a few minutes, zh: 几分钟后被删除 }
           why:
-            en: The collector does not run on a timer. It reacts to the Secret's watch event.
-            zh: 垃圾收集器不是定时运行的，它一收到 Secret 的监视事件就会处理。
+            en: The garbage collector does not run on a timer. A watch tells it about the new Secret at once.
+            zh: 垃圾收集器不是定时运行的。监视会立即把新的 Secret 告诉它。
         - value: never
           label: { en: "It stays, because `web` exists", zh: "保留，因为 `web` 存在" }
           why:
             en: A Deployment with that name exists, but it is a new object.
             zh: 同名的 Deployment 确实存在，但它是一个新对象。
       why:
-        en: Every new object gets a unique identifier, its *UID*. The reference has the UID of the old Deployment, `a1f3`.
-        zh: 每个新建的对象都会得到一个唯一标识符，即 *UID*。这个引用中写的是旧 Deployment 的 UID `a1f3`。
+        en: A restored object is a new object, so the Deployment got a new UID, `f58b`. The Secret still refers to the old Deployment, `a1f3`.
+        zh: 恢复出来的对象是一个新对象，所以 Deployment 得到了新的 UID `f58b`。Secret 引用的仍然是旧的 Deployment `a1f3`。
     - heading: { en: A restored owner is a different object, zh: 恢复的属主是另一个对象 }
       at: removed Secret shop/tls
       pin: *uids
       say:
-        en: The Secret's reference has the old UID. That owner does not exist, so the reference is *dangling*. The API server accepts it without a check, and the collector deletes the Secret within a second.
-        zh: Secret 的引用中写的是旧的 UID。那个属主并不存在，所以引用是*悬空*的。API 服务器不加检查就接受了它，而垃圾收集器不到一秒就删除了 Secret。
+        en: The Secret's reference has the old UID. No such owner exists in this cluster, so the reference is dangling. The API server stores the Secret without a warning, and the garbage collector deletes the Secret within a second.
+        zh: Secret 的引用中写的是旧的 UID。这个集群中没有这样的属主，所以引用是悬空的。API 服务器保存 Secret 时不会发出警告，而垃圾收集器不到一秒就把它删除了。
       assert: [{ happens: created Secret shop/tls, at: 2s..3s }, { happens: removed Secret shop/tls, at: 2s..3s }]
     - pin: { Secret shop/tls: ["metadata.ownerReferences[0].name", "metadata.ownerReferences[0].uid"], Deployment shop/web: metadata.uid }
       say:
-        en: The restored `web` has the UID `f58b`. Edit the Secret's `metadata.ownerReferences`, and restore it again.
-        zh: 恢复出来的 `web` 的 UID 是 `f58b`。请修改 Secret 的 `metadata.ownerReferences`，再恢复一次。
+        en: The restored Deployment has the name `web` and the UID `f58b`. Choose what the Secret's owner reference says, and restore the Secret again.
+        zh: 恢复出来的 Deployment 名为 `web`，UID 是 `f58b`。请选择 Secret 的属主引用中写什么，再恢复一次 Secret。
       goals:
         - say: { en: The Secret stays and has an owner, zh: Secret 得以保留，并且有属主 }
           has: [{ ref: Secret shop/tls, without: { metadata: { ownerReferences: [] } } }]
@@ -159,7 +170,7 @@ lesson:
                     name: tls
                     namespace: shop
                     ownerReferences: [{ apiVersion: apps/v1, kind: Deployment, name: web, uid: a1f3 }]
-            say: { en: The name alone is not enough., zh: 光是名称相符还不够。 }
+            say: { en: "The name matches, but the UID does not, so the Secret is deleted.", zh: 名称相符，但 UID 不符，所以 Secret 被删除了。 }
             assert: [{ happens: removed Secret shop/tls }]
           - value: misnamed
             label: "`app`, `f58b`"
@@ -172,7 +183,7 @@ lesson:
                     namespace: shop
                     ownerReferences: [{ apiVersion: apps/v1, kind: Deployment, name: app, uid: f58b }]
             say:
-              en: The UID alone is not enough. The collector looks the owner up by name, and then compares the UID.
+              en: The UID alone is not enough. The garbage collector looks the owner up by name, and then compares the UID.
               zh: 光是 UID 相符也不够。垃圾收集器先按名称查找属主，再比较 UID。
             assert: [{ happens: removed Secret shop/tls }]
           - value: new
@@ -186,25 +197,25 @@ lesson:
                     namespace: shop
                     ownerReferences: [{ apiVersion: apps/v1, kind: Deployment, name: web, uid: f58b }]
             say:
-              en: Both match, so the Secret stays for as long as this Deployment does.
-              zh: 两者都相符，所以只要这个 Deployment 还在，Secret 就会保留。
+              en: The name and the UID both match, so the Secret stays for as long as this Deployment exists.
+              zh: 名称和 UID 都相符，所以只要这个 Deployment 还在，Secret 就会保留。
             assert: [{ has: [{ ref: Secret shop/tls }] }]
           - value: none
             label: { en: No reference, zh: 没有引用 }
             actions: [{ create: { apiVersion: v1, kind: Secret, metadata: { name: tls, namespace: shop } } }]
             say:
-              en: The collector never deletes an object that has no owner reference.
+              en: The garbage collector never deletes an object that has no owner reference.
               zh: 没有属主引用的对象，垃圾收集器永远不会删除。
             assert: [{ has: [{ ref: Secret shop/tls }] }]
     - at: end
       pictureOf: 1
       say:
-        en: "**Recap.** Owner references decide what else is deleted. The dependent stores them, and the UID in each one says exactly which object it means."
-        zh: "**小结。** 还要删除什么，由属主引用决定。引用保存在依赖对象中，其中的 UID 确切地指明了是哪一个对象。"
+        en: "**Recap.** When an owner is gone, the garbage collector deletes its dependents. An object without an owner reference is left behind. A reference names its owner by UID, so a new object with the same name is not that owner."
+        zh: "**小结。** 属主消失后，垃圾收集器会删除它的依赖对象。没有属主引用的对象会被留下。引用通过 UID 指定属主，所以同名的新对象并不是原来的属主。"
   challenge:
     task:
-      en: Retire this restored app. Change the owner references so that deleting the Deployment removes the Service and keeps the claim. Then delete it.
-      zh: 请下线这个恢复出来的应用。先修改属主引用，使删除 Deployment 时 Service 随之消失，而 PVC 得以保留，然后删除它。
+      en: You are retiring this app, but still need its data. Change the owner references so that the Service disappears with the Deployment, and the claim stays. Then delete the Deployment, and nothing else.
+      zh: 你要下线这个应用，但还需要它的数据。请修改属主引用，使 Service 随 Deployment 一起消失，而 PVC 得以保留。然后删除 Deployment，不要删除其他对象。
     wait: 10s
     set:
       objects:
@@ -225,7 +236,7 @@ lesson:
         on: Service shop/web
         kubectl: kubectl patch service web -p '{"metadata":{"ownerReferences":[{"apiVersion":"apps/v1","kind":"Deployment","name":"web","uid":"a1f3"}]}}'
     allow:
-      change: [Service shop/web, PersistentVolumeClaim shop/data]
+      change: [Service shop/web, PersistentVolumeClaim shop/data, Deployment shop/web (spec.replicas)]
       delete: [Deployment shop/web]
       lose: [Service shop/web, ReplicaSet shop/web-*]
       owners: [Deployment shop/web]
@@ -238,14 +249,14 @@ lesson:
       - say: { en: The claim is kept, zh: PVC 得以保留 }
         keeps: [PersistentVolumeClaim shop/data]
         why:
-          en: The claim is gone. It survives the Deployment only if it no longer has that owner.
-          zh: PVC 已经消失。只有不再以这个 Deployment 为属主，它才能在 Deployment 删除后保留下来。
+          en: The claim is being deleted. To survive the Deployment, the claim must first lose its owner reference to the Deployment.
+          zh: PVC 正在被删除。要在 Deployment 删除后保留下来，PVC 必须先去掉指向它的属主引用。
     hint:
-      en: Select an object to see what you can do with it. One object needs an owner, and another must lose one.
-      zh: 选择一个对象，查看可以对它做什么。一个对象需要添加属主，另一个则需要移除属主。
+      en: Select an object to see what you can do with it. The Service needs an owner, and the claim must lose its owner.
+      zh: 选择一个对象，查看可以对它做什么。Service 需要添加属主，PVC 则需要移除属主。
     why:
-      en: A UID exists only after its object is created. That is why controllers set owner references, and manifests rarely do.
-      zh: UID 要等对象创建之后才有。所以属主引用通常由控制器设置，很少写在清单里。
+      en: The Service followed its new owner, and the claim had no owner to follow. Controllers usually set owner references for you, because a UID exists only after the owner is created.
+      zh: Service 随它的新属主一起消失，而 PVC 已经没有属主。属主引用通常由控制器替你设置，因为 UID 要等属主创建之后才有。
     right:
       - - &own kubectl patch service web -n shop --type=merge -p '{"metadata":{"ownerReferences":[{"apiVersion":"apps/v1","kind":"Deployment","name":"web","uid":"f58b"}]}}'
         - &disown kubectl patch persistentvolumeclaim data -n shop --type=merge -p '{"metadata":{"ownerReferences":[]}}'
@@ -253,7 +264,7 @@ lesson:
     wrong:
       - do: [copy, *disown, kubectl delete deployment web]
         why:
-          en: The backup has the old UID, `a1f3`, so the reference was dangling at once.
-          zh: 备份里是旧的 UID `a1f3`，所以这个引用立刻就悬空了。
+          en: The backup has the old UID, `a1f3`, so the reference was dangling at once. The Service was deleted while the app still needed it.
+          zh: 备份里是旧的 UID `a1f3`，所以这个引用立刻就悬空了。应用还需要 Service，它却已经被删除了。
       - [*own, kubectl delete deployment web]
       - [*disown, kubectl delete deployment web, kubectl delete service web]

@@ -45,6 +45,7 @@ lesson:
   question:
     en: How do I delete a Deployment but keep its Pods, or wait for them?
     zh: 删除 Deployment 时，如何保留 Pod 或等它们退出？
+  hide: [legend]
   variants:
     - name: background
       label: { en: Background, zh: "后台 `background`" }
@@ -59,13 +60,13 @@ lesson:
   steps:
     - heading: { en: Every deletion has a propagation policy, zh: 每次删除都有级联策略 }
       say:
-        en: Here are three copies of one app, whose Pod takes 30 seconds to stop. You will delete each Deployment with a different *propagation policy*, which kubectl calls `--cascade`.
-        zh: 这是同一个应用的三份副本，其中的 Pod 需要 30 秒才能停止。你将用不同的*级联策略*删除各个 Deployment，kubectl 中对应的选项是 `--cascade`。
+        en: When you delete a Deployment, you may want to wait for its Pods, or to keep them. You choose with a *propagation policy*, which kubectl calls `--cascade`. Here are three copies of one app, one for each policy. The app's Pod takes 30 seconds to stop.
+        zh: 删除 Deployment 时，你可能想等它的 Pod 退出，也可能想保留它们。这由*级联策略*决定，kubectl 中对应的选项是 `--cascade`。这里是同一个应用的三份副本，每种策略一份。应用的 Pod 需要 30 秒才能停止。
       assert: [{ in: background, happens: removed Pod shop/web-1-a, at: 30s..31s }]
     - in: background
       ask:
-        en: You delete the Deployment in the background, which is kubectl's default. Which object disappears first?
-        zh: 你以后台方式删除 Deployment，这是 kubectl 的默认策略。哪个对象最先消失？
+        en: You delete the Deployment with the *background* policy, which is kubectl's default. Which object disappears first?
+        zh: 你用*后台*策略删除 Deployment，这是 kubectl 的默认策略。哪个对象最先消失？
       assert: [{ happens: removed Deployment shop/web, at: 0s }]
       options:
         # Each variant's own action is the deletion.
@@ -83,13 +84,13 @@ lesson:
             en: The Pod is the last to be deleted, and it then needs time to stop.
             zh: Pod 是最后被删除的，之后还需要时间停止。
       why:
-        en: The Deployment is gone at once, while its Pod still runs. The collector cleans up afterwards.
-        zh: Deployment 立即消失，而它的 Pod 还在运行。垃圾收集器事后再清理。
+        en: The Deployment is gone at once, while its Pod still runs. The garbage collector deletes the ReplicaSet and the Pod afterwards.
+        zh: Deployment 立即消失，而它的 Pod 还在运行。垃圾收集器随后才删除 ReplicaSet 和 Pod。
     - at: finalizerAdded Deployment shop/web
       in: foreground
       ask:
-        en: You delete the Deployment in the foreground. That adds a *finalizer*, a marker that keeps an object until some work is done. Which object disappears first?
-        zh: 你以前台方式删除 Deployment。这会添加一个 *Finalizer*，这个标记把对象保留到某项工作完成为止。哪个对象最先消失？
+        en: You delete the Deployment with the *foreground* policy. The Deployment gets a lock, called a *finalizer*, which keeps an object until some work is done. Which object disappears first?
+        zh: 你用*前台*策略删除 Deployment。Deployment 会得到一把锁，称为 *Finalizer*，它把对象保留到某项工作完成为止。哪个对象最先消失？
       assert: [{ never: removed }, { in: orphan, never: removed }]
       next: removed
       choices:
@@ -103,14 +104,14 @@ lesson:
             zh: ReplicaSet 也是属主，所以它要等待 Pod。
         - Pod shop/web-1-a
       why:
-        en: The requests travel down from the owner, and the objects disappear from the bottom up.
-        zh: 删除请求从属主向下传递，对象则自下而上地消失。
+        en: The garbage collector deletes the ReplicaSet, and then the Pod. Each owner waits for its dependent, so the objects disappear from the bottom up.
+        zh: 垃圾收集器先删除 ReplicaSet，再删除 Pod。每个属主都要等待自己的依赖对象，所以对象自下而上地消失。
     - heading: { en: Foreground deletion waits for the dependents, zh: 前台删除会等待依赖对象 }
       at: removed Pod shop/web-1-a
       in: foreground
       say:
-        en: "In the foreground, the Pod goes first, but no sooner than in the background. Each owner waited for the thick arrow below it, a reference with `blockOwnerDeletion: true`."
-        zh: "前台删除时 Pod 最先消失，但并不比后台删除时更快。属主们各自等待着下方的粗箭头，也就是带有 `blockOwnerDeletion: true` 的引用。"
+        en: "With the foreground policy, the Pod disappears first, although it stops no sooner than with the background policy. The owners waited because their dependents *block* them: each of these owner references has `blockOwnerDeletion: true`, which is drawn as a thick arrow."
+        zh: "采用前台策略时，Pod 最先消失，不过它并不比采用后台策略时停得更快。属主之所以等待，是因为依赖对象*阻塞*了它们：这些属主引用都带有 `blockOwnerDeletion: true`，图中画成粗箭头。"
       assert:
         - { in: background, happens: removed Pod shop/web-1-a, at: 30060ms }
         - { in: foreground, happens: removed Pod shop/web-1-a, at: 30060ms }
@@ -118,18 +119,17 @@ lesson:
     - at: end
       in: foreground
       say:
-        en: Nothing blocks the ReplicaSet now, so the collector removes its finalizer. The Deployment goes last, so a script that waits for it must allow for the Pod's grace period.
-        zh: ReplicaSet 不再被阻塞，垃圾收集器移除了它的 Finalizer。Deployment 最后消失，所以等待它的脚本必须把 Pod 的宽限期考虑在内。
+        en: Once the Pod is gone, the garbage collector removes the ReplicaSet's finalizer, and then the Deployment's finalizer. The Deployment disappears last, so a script that waits for the Deployment also waits for the Pod to stop.
+        zh: Pod 消失后，垃圾收集器先移除 ReplicaSet 的 Finalizer，再移除 Deployment 的 Finalizer。Deployment 最后消失，所以等待 Deployment 的脚本也就等到了 Pod 停止。
       assert:
         - { happens: finalizerRemoved ReplicaSet shop/web-1, after: removed Pod shop/web-1-a }
         - { happens: removed Deployment shop/web, after: removed ReplicaSet shop/web-1 }
     - heading: { en: Orphan deletion keeps the dependents, zh: 孤立删除会保留依赖对象 }
       at: 31s
       in: orphan
-      focus: [ReplicaSet shop/web-1, Pod shop/web-1-a]
       say:
-        en: With `orphan`, the collector only removed the ReplicaSet's reference, and then let the Deployment go. That cuts one level, so the Pod still runs, and still belongs to the ReplicaSet.
-        zh: 使用 `orphan` 时，垃圾收集器只移除了 ReplicaSet 的引用，然后就让 Deployment 消失。这只切断一层，所以 Pod 仍在运行，也仍然属于 ReplicaSet。
+        en: With the *orphan* policy, the garbage collector only removed the ReplicaSet's owner reference, and then let the Deployment go. The Pod's owner reference is unchanged, so the Pod still runs, and still belongs to the ReplicaSet.
+        zh: 采用*孤立*策略时，垃圾收集器只移除了 ReplicaSet 的属主引用，然后就让 Deployment 消失。Pod 的属主引用没有变，所以 Pod 仍在运行，也仍然属于 ReplicaSet。
       assert:
         - { happens: finalizerRemoved Deployment shop/web, after: referenceRemoved ReplicaSet shop/web-1 }
         - { has: [{ ref: Pod shop/web-1-a, with: { metadata: { ownerReferences: [{ name: web-1 }] } } }] }
@@ -143,10 +143,14 @@ lesson:
         - { in: orphan, keeps: [ReplicaSet shop/web-1, Pod shop/web-1-a] }
   challenge:
     task:
-      en: You want to debug this Pod with no controller managing it. Remove the Deployment *and* the ReplicaSet, but keep the Pod.
-      zh: 你想在没有控制器干预的情况下调试这个 Pod。请把 Deployment 和 ReplicaSet *都*删除，但保留 Pod。
+      en: You want to debug this Pod while no controller manages it. Delete the Deployment *and* the ReplicaSet, but keep the Pod. Nothing may be created to replace them.
+      zh: 你想在没有控制器干预的情况下调试这个 Pod。请把 Deployment 和 ReplicaSet *都*删除，但保留 Pod。不能有新对象被创建出来替代它们。
     wait: 30s
-    allow: { change: ["* shop/web*"], delete: [Deployment shop/web, ReplicaSet shop/web-*] }
+    allow:
+      change: ["* shop/web*"]
+      delete: [Deployment shop/web, ReplicaSet shop/web-*]
+      # A goal keeps the Pod running, whatever its labels are.
+      minReady: { Deployment shop/web: 0 }
     goals:
       - say: { en: The Deployment and the ReplicaSet are gone, zh: Deployment 和 ReplicaSet 都已消失 }
         expect:
@@ -155,19 +159,19 @@ lesson:
       - say: { en: The Pod keeps running, zh: Pod 继续运行 }
         keeps: [Pod shop/web-1-a]
         why:
-          en: The Pod is being deleted. To keep running, it has to be released from its ReplicaSet first.
-          zh: Pod 正在被删除。要让它继续运行，必须先让它脱离 ReplicaSet。
+          en: The Pod is being deleted. To keep running, the Pod must lose its owner reference before the ReplicaSet is gone.
+          zh: Pod 正在被删除。要继续运行，Pod 必须在 ReplicaSet 消失之前去掉属主引用。
       - say: { en: No replacement is created, zh: 没有创建任何替代对象 }
         never: created * shop/web-*
         why:
-          en: An owner that still exists replaces the dependent that it has lost.
-          zh: 只要属主还在，它就会为失去的依赖对象创建替代品。
+          en: A Deployment or ReplicaSet lost its dependent while it still existed, so it created a replacement.
+          zh: Deployment 或 ReplicaSet 还存在时就失去了依赖对象，于是它创建了一个替代对象。
     hint:
-      en: "`--cascade=orphan` cuts one level. What does a Deployment do when its ReplicaSet disappears?"
-      zh: "`--cascade=orphan` 只断开一层关系。想一想：ReplicaSet 消失后，Deployment 会做什么？"
+      en: "`--cascade=orphan` frees only an object's direct dependents. The order matters too: what does a Deployment do when its ReplicaSet disappears?"
+      zh: "`--cascade=orphan` 只放开对象的直接依赖对象。顺序也很重要：ReplicaSet 消失后，Deployment 会做什么？"
     why:
-      en: The Pod survived because its ReplicaSet orphaned it. The Deployment had to go too, or it would have created a new ReplicaSet.
-      zh: Pod 得以保留，是因为它的 ReplicaSet 将它孤立了。Deployment 也必须删除，否则它会创建新的 ReplicaSet。
+      en: The Pod survived because it lost its owner reference. The Deployment had to go too, or it would have created a new ReplicaSet.
+      zh: Pod 得以保留，是因为它去掉了属主引用。Deployment 也必须删除，否则它会创建新的 ReplicaSet。
     right:
       - [kubectl delete deployment web --cascade=orphan, kubectl delete replicaset web-1 --cascade=orphan]
     wrong:
@@ -175,8 +179,8 @@ lesson:
         - kubectl delete deployment web
       - do: [kubectl delete deployment web --cascade=orphan, kubectl delete replicaset web-1]
         why:
-          en: Orphaning the ReplicaSet did not change the Pod. It still belonged to the ReplicaSet.
-          zh: 孤立 ReplicaSet 并不会改变 Pod，它仍然属于 ReplicaSet。
+          en: Orphaning the ReplicaSet did not change the Pod. The Pod still belonged to the ReplicaSet, and is deleted with it.
+          zh: 孤立 ReplicaSet 并不会改变 Pod。Pod 仍然属于 ReplicaSet，所以随它一起被删除。
       - do: [kubectl delete replicaset web-1 --cascade=orphan]
         why:
           en: The Deployment still wanted a ReplicaSet, so it created one.

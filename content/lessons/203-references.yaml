@@ -37,8 +37,8 @@ lesson:
   steps:
     - heading: { en: An object can have several owners, zh: 一个对象可以有多个属主 }
       say:
-        en: Two custom resources of kind App own the ConfigMap together. The Secret belongs to `green` alone. `blue` has a finalizer that no controller will remove.
-        zh: 两个 App（一种自定义资源）共同拥有这个 ConfigMap，Secret 则只属于 `green`。`blue` 带有一个 Finalizer，但没有控制器会移除它。
+        en: An object can outlive its owner, because it can have more than one owner. The Apps `blue` and `green` both own the ConfigMap, but only `green` owns the Secret. `blue` has a finalizer that no operator will remove.
+        zh: 对象可能比它的属主存在得更久，因为它可以有不止一个属主。App `blue` 和 `green` 共同拥有这个 ConfigMap，而 Secret 只属于 `green`。`blue` 带有一个 Finalizer，但没有 Operator 会移除它。
       assert:
         - { has: [{ ref: ConfigMap *, with: { metadata: { ownerReferences: [{ name: blue }, { name: green }] } } }] }
     - ask:
@@ -52,8 +52,8 @@ lesson:
       choices:
         - value: ConfigMap shop/shared
           why:
-            en: Terminating is not the same as gone. The controller that cleans up `blue` might still need the ConfigMap.
-            zh: Terminating 不等于消失。负责清理 `blue` 的控制器可能还需要这个 ConfigMap。
+            en: "`blue` is Terminating, but it still exists. The operator that cleans up after `blue` might still need the ConfigMap."
+            zh: "`blue` 处于 Terminating 状态，但它仍然存在。负责清理 `blue` 的 Operator 可能还需要这个 ConfigMap。"
         - value: Secret shop/token
           why:
             en: The Secret's only owner was `green`.
@@ -65,18 +65,18 @@ lesson:
       at: classified ConfigMap shop/shared (dangling)
       focus: [App, ConfigMap]
       say:
-        en: The garbage collector classifies each reference. It is **solid** if the owner exists, and **dangling** if it does not.
-        zh: 垃圾收集器会给每个引用分类：属主存在就是**有效**（solid），不存在就是**悬空**（dangling）。
+        en: To decide about the ConfigMap, the garbage collector classifies each reference. The reference to `blue` is **solid**, because that owner exists. The reference to `green` is **dangling**, because that owner is gone.
+        zh: 为了决定 ConfigMap 的去留，垃圾收集器会给每个引用分类。指向 `blue` 的引用是**有效**的（solid），因为这个属主存在。指向 `green` 的引用是**悬空**的（dangling），因为这个属主已经消失。
     - at: referenceRemoved ConfigMap shop/shared
       focus: [App, ConfigMap]
       say:
-        en: One reference is solid, so the collector keeps the ConfigMap, and only removes the dangling reference.
-        zh: 有一个引用是有效的，所以垃圾收集器保留 ConfigMap，只移除悬空的引用。
+        en: One solid reference is enough, so the garbage collector keeps the ConfigMap. It removes only the dangling reference to `green`.
+        zh: 有一个有效的引用就够了，所以垃圾收集器保留 ConfigMap，只移除指向 `green` 的悬空引用。
       assert: [{ happens: classified ConfigMap shop/shared (solid), after: terminating App shop/blue }]
     - at: end
       ask:
-        en: "`blue` is Terminating, but a second request can still change the policy. You delete it again, in the foreground. Which objects disappear?"
-        zh: "`blue` 处于 Terminating 状态，但第二次请求仍然可以改变删除策略。你以前台方式再删除它一次。哪些对象会消失？"
+        en: "`blue` is Terminating, but a second request can still change its propagation policy. You delete `blue` again, with the foreground policy. Which objects disappear?"
+        zh: "`blue` 处于 Terminating 状态，但第二次请求仍然可以改变它的级联策略。你用前台策略再删除一次 `blue`。哪些对象会消失？"
       options:
         - label: { en: Delete it in the foreground, zh: 前台删除 }
           after: 1s
@@ -85,23 +85,23 @@ lesson:
       choices:
         - value: ConfigMap shop/shared
           why:
-            en: Its only owner now wants its dependents gone first, so nothing keeps the ConfigMap.
-            zh: 它唯一的属主现在要求依赖对象先消失，所以没有什么能留住 ConfigMap 了。
+            en: The ConfigMap's only owner now waits for its dependents to go, so nothing keeps the ConfigMap.
+            zh: ConfigMap 唯一的属主现在正等着依赖对象先消失，所以没有什么能留住 ConfigMap 了。
         - value: App shop/blue
           why:
-            en: "`example.com/hold` still keeps the App."
-            zh: "`example.com/hold` 仍然留着这个 App。"
+            en: The finalizer `example.com/hold` still keeps the App.
+            zh: Finalizer `example.com/hold` 仍然留着这个 App。
       why:
-        en: "A reference to an owner in foreground deletion is **waiting**, the third class. It does not keep the dependent."
-        zh: 指向正在前台删除的属主的引用属于第三类：**等待中**（waiting）。它留不住依赖对象。
+        en: There is a third class of reference. If the owner is being deleted in the foreground, the reference is **waiting**, and does not keep the dependent.
+        zh: 引用还有第三类。如果属主正在被前台删除，引用就处于**等待中**（waiting），它留不住依赖对象。
     - heading: { en: A waiting reference keeps nothing, zh: 等待中的引用留不住对象 }
       at: finalizerRemoved App shop/blue (foregroundDeletion)
       say:
-        en: The ConfigMap's last reference was **waiting**, so it is gone, and no dependent blocks `blue`. The collector removes `foregroundDeletion`, and leaves the other finalizer alone.
-        zh: ConfigMap 的最后一个引用处于**等待中**，所以它消失了，不再有依赖对象阻塞 `blue`。垃圾收集器移除 `foregroundDeletion`，但不会动另一个 Finalizer。
+        en: The ConfigMap had only a **waiting** reference left, so the garbage collector deleted the ConfigMap. That ends the foreground deletion, but `blue` stays Terminating, because it still has its own finalizer.
+        zh: ConfigMap 只剩下一个**等待中**的引用，所以垃圾收集器删除了 ConfigMap。前台删除到此结束，但 `blue` 仍处于 Terminating 状态，因为它还有自己的 Finalizer。
     - say:
-        en: Start again with both owners, and delete only `green`. Does the policy matter to the ConfigMap?
-        zh: 重新开始，两个属主都在，这次只删除 `green`。删除策略对 ConfigMap 有影响吗？
+        en: Start again with both Apps, and delete only `green`. Try each policy, and watch the ConfigMap and the Secret.
+        zh: 重新开始，两个 App 都在，这次只删除 `green`。请逐一尝试各种策略，留意 ConfigMap 和 Secret。
       goals:
         - say: { en: The Secret survives too, zh: Secret 也保留下来 }
           keeps: [Secret shop/token]
@@ -113,31 +113,31 @@ lesson:
           - value: background
             label: { en: Background, zh: 后台 }
             say:
-              en: The ConfigMap's reference to `green` was dangling, and the collector removed it.
-              zh: ConfigMap 对 `green` 的引用悬空了，垃圾收集器把它移除了。
+              en: Both references to `green` were dangling. The Secret is deleted, but `blue` keeps the ConfigMap.
+              zh: 指向 `green` 的两个引用都悬空了。Secret 被删除，而 `blue` 留住了 ConfigMap。
             assert: [{ happens: classified ConfigMap shop/shared (dangling) }, { keeps: [ConfigMap shop/shared] }]
           - value: foreground
             label: { en: Foreground, zh: 前台 }
             say:
-              en: That reference was waiting, but `blue` keeps the ConfigMap. The collector removed the reference, so that `green` could go.
-              zh: 这个引用处于等待中，但 `blue` 留住了 ConfigMap。垃圾收集器移除了这个引用，好让 `green` 消失。
+              en: Both references to `green` were waiting. The Secret is deleted, but `blue` keeps the ConfigMap, which only loses its reference to `green`.
+              zh: 指向 `green` 的两个引用都处于等待中。Secret 被删除，而 `blue` 留住了 ConfigMap，它只是失去了指向 `green` 的引用。
             assert:
               - { happens: classified ConfigMap shop/shared (waiting) }
               - { happens: removed App shop/green, after: referenceRemoved ConfigMap shop/shared }
           - value: orphan
             label: { en: Orphan, zh: 孤立 }
             say:
-              en: Both references to `green` were removed first. The Secret has none left, so it is not garbage.
-              zh: 指向 `green` 的两个引用先被移除了。Secret 不再有任何引用，所以不是垃圾。
+              en: Both references to `green` were removed first. The Secret has no reference left, so the garbage collector leaves the Secret alone.
+              zh: 指向 `green` 的两个引用先被移除了。Secret 不再有任何引用，所以垃圾收集器不会动它。
             assert: [{ happens: referenceRemoved, times: 2, before: removed App shop/green }]
     - pictureOf: 3
       say:
-        en: "**Recap.** An object is garbage when it has owner references and none is solid. If one is solid, the collector only removes the dangling and waiting ones."
-        zh: "**小结。** 对象有属主引用、却没有一个有效时，它就是垃圾。只要有一个有效，垃圾收集器就只移除悬空和等待中的引用。"
+        en: "**Recap.** The garbage collector deletes an object that has owner references, if none of them is solid. If one reference is solid, the object stays, and loses only its dangling and waiting references."
+        zh: "**小结。** 对象有属主引用、却没有一个有效时，垃圾收集器就会删除它。只要有一个引用有效，对象就会保留，只是失去悬空和等待中的引用。"
   challenge:
     task:
-      en: Neither App has a finalizer now. Make the collector delete the shared ConfigMap but keep the Secret. You may touch only the Apps.
-      zh: 现在两个 App 都没有 Finalizer。请让垃圾收集器删除共享的 ConfigMap，同时保留 Secret。你只能操作 App。
+      en: Neither App has a finalizer now. Make the garbage collector delete the shared ConfigMap, but keep the Secret. The only thing that you may do is delete the Apps.
+      zh: 现在两个 App 都没有 Finalizer。请让垃圾收集器删除共享的 ConfigMap，同时保留 Secret。你唯一能做的是删除 App。
     wait: 10s
     set:
       objects:
@@ -169,20 +169,24 @@ lesson:
       - say: { en: The Secret still exists, zh: Secret 仍然存在 }
         keeps: [Secret shop/token]
         why:
-          en: The Secret is gone. It survives `green` only if its reference is removed first.
-          zh: Secret 已经消失。只有先移除它的引用，它才能在 `green` 删除后保留下来。
+          en: The Secret is gone. To survive `green`, the Secret must first lose its owner reference.
+          zh: Secret 已经消失。要在 `green` 删除后保留下来，Secret 必须先去掉属主引用。
     hint:
-      en: An object with no references is never garbage. An orphan deletion removes references, and the order of your two deletions matters.
-      zh: 没有引用的对象永远不是垃圾。孤立删除会移除引用，而且两次删除的顺序很重要。
+      en: The garbage collector never deletes an object that has no owner references, and the orphan policy removes references. The order of your two deletions matters.
+      zh: 垃圾收集器从不删除没有属主引用的对象，而孤立策略会移除引用。两次删除的顺序很重要。
     why:
-      en: Orphaning the dependents of `green` left the Secret with no reference and the ConfigMap with one. Deleting `blue` then left the ConfigMap without a solid one.
-      zh: 孤立删除 `green` 后，Secret 不再有引用，ConfigMap 还剩一个。再删除 `blue`，ConfigMap 就没有有效引用了。
+      en: Deleting `green` with the orphan policy removed the Secret's only reference. The ConfigMap still referred to `blue`, so deleting `blue` left the ConfigMap without a solid reference.
+      zh: 用孤立策略删除 `green`，移除了 Secret 唯一的引用。ConfigMap 仍然引用着 `blue`，所以删除 `blue` 之后，ConfigMap 就没有有效的引用了。
     right:
       - [kubectl delete app green --cascade=orphan, kubectl delete app blue]
     wrong:
       - do: [kubectl delete app blue, kubectl delete app green --cascade=orphan]
         why:
-          en: The collector had already removed the reference to `blue`. Orphaning then removed the last one, so the ConfigMap is nobody's garbage.
-          zh: 垃圾收集器已经移除了对 `blue` 的引用，孤立删除又移除了最后一个，于是 ConfigMap 不再是任何对象的垃圾。
+          en: The garbage collector had already removed the ConfigMap's reference to `blue`. The orphan policy then removed the last reference, so nothing will delete the ConfigMap. Undo, and change the order.
+          zh: 垃圾收集器已经移除了 ConfigMap 对 `blue` 的引用，孤立策略又移除了最后一个引用，于是再也没有谁会删除 ConfigMap。请撤销，换一个顺序。
+      - do: [kubectl delete app green --cascade=orphan, kubectl delete app blue --cascade=orphan]
+        why:
+          en: The orphan policy removed both of the ConfigMap's references, so nothing will delete the ConfigMap. Undo, and choose another policy for `blue`.
+          zh: 孤立策略移除了 ConfigMap 的两个引用，于是再也没有谁会删除 ConfigMap。请撤销，为 `blue` 换一种策略。
       - [kubectl delete app blue green]
       - [kubectl delete configmap shared]

@@ -55,8 +55,8 @@ lesson:
     - heading: { en: An owner in another namespace counts as absent, zh: 其他命名空间中的属主被当作不存在 }
       at: removed Secret blog/copy
       say:
-        en: There is no App `web` in `blog`, so the reference was dangling. The Secret is gone, and only a warning Event, `OwnerRefInvalidNamespace`, says why.
-        zh: "`blog` 中没有 App `web`，所以这个引用是悬空的。Secret 消失了，只有一个警告事件 `OwnerRefInvalidNamespace` 说明了原因。"
+        en: There is no App `web` in `blog`, so the reference was dangling. The Secret is gone, and only a warning Event in `kubectl events`, `OwnerRefInvalidNamespace`, says why.
+        zh: "`blog` 中没有 App `web`，所以引用是悬空的。Secret 消失了，只有 `kubectl events` 中的一条警告事件 `OwnerRefInvalidNamespace` 说明了原因。"
       assert: [{ happens: classified Secret blog/copy (dangling) }]
     - ask:
         en: An operator creates a ClusterRole with an owner reference to the App `web` in `shop`. A ClusterRole is *cluster-scoped*, so it is in no namespace. What happens to it?

@@ -43,12 +43,12 @@ lesson:
   steps:
     - heading: { en: A namespace has its own finalizer, zh: 命名空间有自己的 Finalizer }
       say:
-        en: This Pod keeps its data on a *volume* outside the namespace, whose *reclaim policy* is `Delete`. The finalizer `kubernetes` keeps a namespace until it is empty. The Secret's finalizer belongs to an operator that was uninstalled.
-        zh: 这个 Pod 的数据保存在命名空间之外的一个*卷*上，其*回收策略*是 `Delete`。Finalizer `kubernetes` 会保留命名空间，直到它被清空。Secret 的 Finalizer 属于一个已被卸载的 Operator。
+        en: Deleting a namespace can get stuck, and can destroy data outside the namespace. This Pod uses a claim, whose data is on a *volume*. The finalizer `kubernetes` keeps the namespace until the namespace is empty. The other locks are finalizers too.
+        zh: 删除命名空间可能卡住，还可能销毁命名空间之外的数据。这个 Pod 使用一个 PVC，其数据存放在一个*卷*上。Finalizer `kubernetes` 会保留命名空间，直到它被清空。图中其他的锁也都是 Finalizer。
     - reveal: [controller]
       ask:
-        en: You delete the namespace, and the *namespace controller* starts to empty it. What does it delete in its first pass?
-        zh: 你删除这个命名空间，*命名空间控制器*随即开始清空它。第一轮处理会删除哪些对象？
+        en: You delete the namespace. The *namespace controller* empties it in several passes. Which objects does the controller delete in its first pass?
+        zh: 你删除这个命名空间。*命名空间控制器*会分几轮把它清空。控制器在第一轮会删除哪些对象？
       options:
         - label: { en: Delete the namespace, zh: 删除命名空间 }
           kubectl: kubectl delete namespace team --wait=false
@@ -65,56 +65,55 @@ lesson:
             zh: 等 Pod 消失后，控制器才会回来处理 PVC。
         - value: Secret team/token
           why:
-            en: The Secret's turn comes once the Pod is gone. Its finalizer has nothing to do with that.
-            zh: 等 Pod 消失后才轮到 Secret，这与它的 Finalizer 无关。
+            en: The controller comes back to the Secret once the Pod is gone. The Secret's finalizer is not the reason.
+            zh: 等 Pod 消失后，控制器才会回来处理 Secret，这与 Secret 的 Finalizer 无关。
       why:
-        en: Since Kubernetes 1.33, it deletes nothing else while a Pod remains. A Pod must not keep running without objects such as its NetworkPolicies.
-        zh: 从 Kubernetes 1.33 起，只要还有 Pod，它就不删除其他对象。不能让 Pod 在失去 NetworkPolicy 等对象之后还继续运行。
+        en: Since Kubernetes 1.33, the controller deletes nothing else while a Pod remains. Otherwise, a running Pod could lose objects that protect it, such as its network rules.
+        zh: 从 Kubernetes 1.33 起，只要还有 Pod，控制器就不删除其他对象。否则，运行中的 Pod 可能失去保护它的对象，例如它的网络规则。
     - heading: { en: Pods are deleted first, zh: Pod 最先被删除 }
       at: terminating Pod team/db
       say:
-        en: The grey text near the namespace's lock is from its `status.conditions`. While a Pod remains, **these conditions are misleading**. They say `ContentHasNoFinalizers`, although two objects have one.
-        zh: 命名空间的锁附近的灰色文字来自它的 `status.conditions`。只要还有 Pod，**这些状况就会误导人**：它们显示 `ContentHasNoFinalizers`，可是有两个对象带有 Finalizer。
+        en: The controller reports its progress in the *conditions* of the namespace, which are the grey text at the top. While a Pod remains, **these conditions are misleading**. They say `ContentHasNoFinalizers`, although the claim and the Secret both have a finalizer.
+        zh: 控制器把进展写在命名空间的*状况*中，也就是顶部的灰色文字。只要还有 Pod，**这些状况就会误导人**：它们显示 `ContentHasNoFinalizers`，可是 PVC 和 Secret 都带有 Finalizer。
       assert: [{ has: [{ ref: "* team/*", count: 2, without: { metadata: { finalizers: [] } } }] }]
     - at: removed Pod team/db
       ask:
-        en: The namespace is Terminating and its Pod is gone, so its controller deletes the rest. The operator for the Secret's finalizer was uninstalled. Which objects disappear?
-        zh: 命名空间处于 Terminating 状态，其中的 Pod 已经消失，控制器接下来会删除其余对象。负责 Secret 的 Finalizer 的 Operator 已被卸载。哪些对象会消失？
+        en: The Pod is gone, so the namespace controller deletes the rest. The operator for the Secret's finalizer was uninstalled. The volume's *reclaim policy* is `Delete`. Which objects disappear?
+        zh: Pod 已经消失，命名空间控制器接下来会删除其余对象。负责 Secret 的 Finalizer 的 Operator 已被卸载。卷的*回收策略*是 `Delete`。哪些对象会消失？
       all: removed
       choices:
         - value: PersistentVolumeClaim team/data
           label: { en: The claim, zh: PVC }
           why:
-            en: "`pvc-protection` holds a claim only while a Pod uses it."
-            zh: "`pvc-protection` 只在有 Pod 使用 PVC 时才留住它。"
+            en: The finalizer `pvc-protection` keeps a claim only while a Pod uses the claim.
+            zh: Finalizer `pvc-protection` 只在有 Pod 使用 PVC 时才留住它。
         - value: PersistentVolume disk
           label: { en: The volume, zh: 卷 }
           why:
-            en: The volume is outside the namespace, but it is set to follow its claim.
-            zh: 卷虽然在命名空间之外，却被设置为跟随它的 PVC。
+            en: The volume is outside the namespace, but the policy `Delete` deletes a volume once its claim is gone.
+            zh: 卷虽然在命名空间之外，但按照 `Delete` 策略，PVC 一消失，卷就会被删除。
         - value: Secret team/token
           label: { en: The Secret, zh: Secret }
           why:
-            en: No controller is left to remove `example.com/vault`.
-            zh: 已经没有控制器会移除 `example.com/vault` 了。
+            en: No operator is left to remove the finalizer `example.com/vault`.
+            zh: 已经没有 Operator 会移除 Finalizer `example.com/vault` 了。
         - value: Namespace team
           label: { en: The namespace, zh: 命名空间 }
           why:
             en: A namespace stays until it is empty, and the Secret is still in it.
             zh: 命名空间要清空之后才会消失，而 Secret 还在里面。
       why:
-        en: The Secret blocks only the namespace. The claim goes without it, and this volume's *reclaim policy*, `Delete`, makes it go with its claim.
-        zh: Secret 阻塞的只是命名空间。PVC 照样会被删除，而这个卷的*回收策略*是 `Delete`，所以它随 PVC 一起消失。
+        en: The Secret blocks only the namespace, so the claim is deleted anyway. The reclaim policy says what then happens to the volume, and `Delete` destroys the volume.
+        zh: Secret 阻塞的只是命名空间，所以 PVC 照样会被删除。回收策略决定卷接下来的去留，而 `Delete` 会销毁这个卷。
     - heading: { en: A stuck namespace still loses its data, zh: 卡住的命名空间照样会丢失数据 }
       at: end
       say:
-        en: The volume went with its claim. **The data is lost**, and the namespace is still Terminating. Its conditions now name the Secret's finalizer, for which it waits.
-        zh: 卷随 PVC 一起消失了。**数据丢失了**，而命名空间仍处于 Terminating 状态。它的状况现在指出了所等待的 Finalizer。
+        en: "The volume was deleted with its claim. **The data is lost**, although the namespace is still Terminating. The namespace's conditions now name what it waits for: the Secret's finalizer, `example.com/vault`."
+        zh: 卷随 PVC 一起被删除了。**数据丢失了**，而命名空间仍处于 Terminating 状态。命名空间的状况现在指出了它在等什么：Secret 的 Finalizer `example.com/vault`。
       assert: [{ happens: removed PersistentVolume disk }, { has: [{ ref: Namespace team }] }]
-    - focus: [Secret team/token]
-      say:
-        en: The operator for that finalizer will not come back. How do you free the namespace?
-        zh: 负责这个 Finalizer 的 Operator 不会再回来了。你要怎样让命名空间完成删除？
+    - say:
+        en: The operator for the Secret's finalizer will not come back, so you have to remove a finalizer yourself. Which finalizer do you remove?
+        zh: 负责 Secret 的 Finalizer 的 Operator 不会再回来了，所以你得自己移除一个 Finalizer。你要移除哪一个？
       options:
         - label: { en: Remove the Secret's finalizer, zh: 移除 Secret 的 Finalizer }
           on: Secret team/token
@@ -125,13 +124,13 @@ lesson:
           steps:
             - at: removed Namespace team
               say:
-                en: The namespace is gone, but **the Secret is still stored**. It will turn up in the next namespace that has this name.
-                zh: 命名空间消失了，但 **Secret 仍然保存着**。下一个同名的命名空间里会再次出现它。
+                en: The namespace is gone, but **the Secret is still stored**. If someone creates a namespace with this name again, the Secret will turn up in it.
+                zh: 命名空间消失了，但 **Secret 仍然保存着**。如果有人再创建同名的命名空间，这个 Secret 就会出现在其中。
               assert: [{ never: removed Secret team/token, at: ">= 0s" }]
     - at: removed Namespace team
       say:
-        en: Without its finalizer, the Secret goes. The controller's next pass finds the namespace empty, and it removes its own finalizer.
-        zh: 没有了 Finalizer，Secret 随即消失。控制器在下一轮处理中发现命名空间已经清空，于是移除了自己的 Finalizer。
+        en: Without its finalizer, the Secret disappears. In its next pass, the controller finds the namespace empty and removes the finalizer `kubernetes`, so the namespace disappears too.
+        zh: 没有了 Finalizer，Secret 随即消失。控制器在下一轮发现命名空间已经清空，便移除 Finalizer `kubernetes`，于是命名空间也消失了。
     - heading: { en: The reclaim policy decides what happens to the data, zh: 回收策略决定数据的去留 }
       say:
         en: Start again, and set the volume's reclaim policy before you delete the namespace.
@@ -157,12 +156,12 @@ lesson:
             assert: [{ happens: removed PersistentVolumeClaim team/data }, { keeps: [PersistentVolume disk] }]
     - pictureOf: 5
       say:
-        en: "**Recap.** Once its Pods are gone, a stuck namespace does not protect its data, so check your volumes first. Its conditions name what it waits for. If they name nothing, look for Pods."
-        zh: "**小结。** Pod 消失之后，命名空间卡住并不能保护数据，所以要先检查卷。它的状况会指出在等待什么；如果什么也没指出，就去找 Pod。"
+        en: "**Recap.** A stuck namespace does not protect its data, so check your volumes first. The namespace's conditions name the finalizers that it waits for. If the conditions name no finalizer, look for a Pod that has not gone yet."
+        zh: "**小结。** 命名空间卡住并不能保护其中的数据，所以要先检查卷。命名空间的状况会指出它在等待哪些 Finalizer。如果状况没有指出任何 Finalizer，就去找还没有消失的 Pod。"
   challenge:
     task:
-      en: This namespace is stuck, and its conditions name no finalizer. Free it without losing the volume.
-      zh: 这个命名空间卡住了，而它的状况没有指出任何 Finalizer。请让它完成删除，同时不丢失卷。
+      en: This namespace is stuck, although its conditions name no finalizer. The operator for `example.com/vault` is gone for good. Let the deletion finish, without losing the data on the volume.
+      zh: 这个命名空间卡住了，而它的状况没有指出任何 Finalizer。负责 `example.com/vault` 的 Operator 不会再回来。请让删除完成，同时不丢失卷上的数据。
     wait: 30s
     startAt: 40s
     set:
@@ -182,18 +181,18 @@ lesson:
           - { ref: Namespace team, fate: deleted }
           - { ref: Pod team/db, fate: deleted }
           - { ref: PersistentVolumeClaim team/data, fate: deleted }
-      - say: { en: Its data is not erased, zh: 其中的数据没有被清除 }
+      - say: { en: The volume's data is not erased, zh: 卷上的数据没有被清除 }
         never: volume PersistentVolume disk
         except: volume (released)
         why:
           en: Every reclaim policy but `Retain` destroys the data once the claim is gone.
           zh: 除了 `Retain`，其他回收策略都会在 PVC 消失后销毁数据。
     hint:
-      en: The Pod blocks everything else, including the loss of the data. Change the volume before you free the Pod, and then wait for the controller's next pass.
-      zh: Pod 挡住了其余的一切，包括数据丢失。先修改卷，再放行 Pod，然后等待控制器的下一轮处理。
+      en: While the Pod exists, the controller deletes nothing else, so the data is still safe. Change the volume before you free the Pod, and then wait for the controller's next pass.
+      zh: 只要 Pod 还在，控制器就不删除其他对象，所以数据暂时是安全的。先修改卷，再放行 Pod，然后等待控制器的下一轮处理。
     why:
-      en: With `Retain`, the volume is Released and keeps its data. After you remove the UID from its `claimRef`, a new claim with the same namespace and name can bind to it.
-      zh: 使用 `Retain` 时，卷进入 Released 状态并保留数据。移除其 `claimRef` 中的 UID 之后，命名空间和名称都相同的新 PVC 就可以绑定它。
+      en: With `Retain`, the volume outlives its claim and keeps its data. The volume still names the old claim in `spec.claimRef`. Remove the UID there, and a new claim with the same namespace and name can use the volume.
+      zh: 使用 `Retain` 时，卷在 PVC 消失后依然存在，数据也得以保留。卷的 `spec.claimRef` 中仍然写着旧的 PVC。移除其中的 UID 之后，命名空间和名称都相同的新 PVC 就可以使用这个卷。
     right:
       - - retain
         - &free kubectl patch pod db -n team --type=merge -p '{"metadata":{"finalizers":[]}}'

@@ -160,7 +160,7 @@ lesson:
         label: { en: "Set `blockOwnerDeletion: true`", zh: "设置 `blockOwnerDeletion: true`" }
         on: Pod *
         kubectl: kubectl patch pod $name --type=json -p '[{"op":"add","path":"/metadata/ownerReferences/0/blockOwnerDeletion","value":true}]'
-    allow: { change: [Pod shop/*], delete: [Job shop/report], lose: [Pod shop/*], owners: [Job shop/report] }
+    allow: { change: [Pod shop/*, Job shop/report (spec.suspend)], delete: [Job shop/report], lose: [Pod shop/*], owners: [Job shop/report] }
     goals:
       - say: { en: The Job and both Pods are gone, zh: Job 和两个 Pod 都已消失 }
         expect:

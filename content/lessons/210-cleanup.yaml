@@ -45,15 +45,15 @@ lesson:
   steps:
     - heading: { en: What happens to a finished Job, zh: 已结束的 Job 会怎样 }
       ask:
-        en: The Job `import` has finished, and has no owner. Its Pod has stopped, and only holds the logs. When does the garbage collector delete the Job?
-        zh: Job `import` 已经结束，并且没有属主。它的 Pod 已经停止，只用来保存日志。垃圾收集器何时删除这个 Job？
+        en: A *Job* runs Pods until their work is done. The Job `import` has finished, and has no owner. Its Pod has stopped, and only holds the logs. When does the garbage collector delete the Job?
+        zh: "*Job* 会运行 Pod，直到它们的工作完成。Job `import` 已经结束，也没有属主。它的 Pod 已经停止，只是保存着日志。垃圾收集器何时删除这个 Job？"
       time: removed Job shop/import
       choices:
         - value: 1h
           label: { en: After an hour, zh: 一小时后 }
           why:
-            en: Events expire after an hour. Jobs have no default lifetime.
-            zh: 一小时后过期的是事件（Event）。Job 没有默认的存活时间。
+            en: A Job has no default lifetime.
+            zh: Job 没有默认的存活时间。
         - value: 24h
           label: { en: After a day, zh: 一天后 }
           why:

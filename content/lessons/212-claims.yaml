@@ -94,7 +94,7 @@ lesson:
         - label: &retainLabel { en: "Set the reclaim policy to `Retain`", zh: "把回收策略设为 `Retain`" }
           on: PersistentVolume disk
           kubectl: &retain kubectl patch pv disk -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
-    - heading: { en: The reclaim policy decides whether the data survives, zh: 回收策略决定数据能否保住 }
+    - heading: { en: What happens when the Pod is gone, zh: Pod 消失之后会发生什么 }
       at: end
       ask:
         en: The claim is Terminating, and its volume now has the policy `Retain`. You delete the Pod. Which objects disappear with it?
@@ -136,8 +136,8 @@ lesson:
     - at: end
       pin: { PersistentVolume disk: spec.claimRef.uid, PersistentVolumeClaim: status.phase }
       say:
-        en: The new claim stays Pending. It has the same name, but another UID, so the volume does not accept it. If its StorageClass could create volumes, it would get a new, empty one.
-        zh: 新的 PVC 一直处于 Pending。它的名称相同，UID 却不同，所以卷不接受它。如果它的 StorageClass 能够创建卷，它会得到一个新的空卷。
+        en: The new claim stays Pending. It has the same name, but another UID, so the volume does not accept it. In a cluster that creates volumes on demand, the claim would get a new, empty volume.
+        zh: 新的 PVC 一直处于 Pending 状态。它的名称相同，UID 却不同，所以卷不接受它。如果集群能按需创建卷，这个 PVC 会得到一个新的空卷。
       assert: [{ has: [{ ref: PersistentVolumeClaim *, with: { status: { phase: Pending } } }] }]
       options:
         - label: &freeLabel { en: "Remove the UID from `claimRef`", zh: "移除 `claimRef` 中的 UID" }
@@ -174,7 +174,7 @@ lesson:
       - { name: free, label: *freeLabel, on: PersistentVolume disk, kubectl: *free }
       - { name: create, label: *createLabel, on: PersistentVolume disk, command: kubectl create -f claim.yaml, actions: *create }
     allow:
-      change: [PersistentVolume disk (spec)]
+      change: [PersistentVolume disk (spec metadata.labels metadata.annotations)]
       delete: [Pod shop/db]
       lose: [PersistentVolumeClaim shop/data, PersistentVolume disk]
     goals:
@@ -210,4 +210,7 @@ lesson:
           en: The volume is Released, and its `claimRef` still holds the UID of the old claim.
           zh: 卷处于 Released 状态，它的 `claimRef` 里仍然是旧 PVC 的 UID。
       - [retain, *strip, free, create]
-      - [retain, free, *stop, create]
+      - do: [retain, free, *stop, create]
+        why:
+          en: You removed the UID too early. While the old claim exists, a real cluster writes its UID back into `claimRef`.
+          zh: UID 移除得太早了。只要旧的 PVC 还在，真实集群就会把它的 UID 重新写回 `claimRef`。

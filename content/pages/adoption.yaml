@@ -125,13 +125,13 @@ fixes:
       zh: 如果 Service 只选择旧的标签，旧 Pod 消失后它就没有任何端点了。
 steps:
   2:
-    en: If you change the label of `web-a` to `app=debug`, the ReplicaSet has no Pod with `app=web`, so it creates one.
-    zh: 如果把 `web-a` 的标签改为 `app=debug`，ReplicaSet 就没有带 `app=web` 的 Pod 了，于是它会再创建一个。
+    en: The word *controller* on the arrow says that the ReplicaSet manages the Pod `web-a`. If you change the label of that Pod to `app=debug`, the ReplicaSet has no Pod with `app=web`, so it creates a Pod.
+    zh: 箭头上的*控制器*一词表示 Pod `web-a` 由这个 ReplicaSet 管理。如果把这个 Pod 的标签改为 `app=debug`，ReplicaSet 就没有带 `app=web` 的 Pod 了，于是它会再创建一个。
   4:
     en: The reverse also happens. When `web-a` gets its old label back, it matches the selector and has no controller, so the ReplicaSet takes it and has one Pod too many.
     zh: 反过来也一样。`web-a` 恢复原来的标签后，它与选择算符匹配，又没有控制器，于是 ReplicaSet 收下它，Pod 就多出了一个。
   5:
-    en: The ReplicaSet **adopted** `web-a`, and deleted the much newer Pod. Between Pods of about the same age, the choice is random. Any stray Pod with a matching label can push out a real one in this way.
+    en: The ReplicaSet **adopted** `web-a`, and deleted the much newer Pod. Between Pods of about the same age, the choice is random. Any stray Pod with a matching label can push out one of your real Pods in this way.
     zh: ReplicaSet **收养**了 `web-a`，并删除了明显较新的那个 Pod。如果 Pod 年龄相近，选择就是随机的。任何标签碰巧匹配的 Pod，都可能这样挤掉正常的 Pod。
   6:
     en: "A second ReplicaSet with the same selector, `copy`, cannot adopt `web-a`. An object can have many owners, but only one with `controller: true`."

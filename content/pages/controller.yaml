@@ -163,13 +163,13 @@ steps:
     en: A new Pod takes the place of `web-c` within seconds, because `web` still asks for 3.
     zh: 几秒之内，一个新的 Pod 就取代了 `web-c`，因为 `web` 仍然要求 3 个。
   3:
-    en: A **controller** is a program that makes the actual state match the desired state. The API server sends it each change as an *event*, over a **watch**. The figure repeats the deletion, and its watch is slowed down.
-    zh: "**控制器**是让实际状态符合期望状态的程序。API 服务器通过**监视**，把每一次变化作为*事件*发给它。图中重放了这次删除，其中的监视被放慢了。"
+    en: A **controller** is a program that makes the actual state match the desired state. It keeps its own copy of the Pods in a *cache*. The API server reports each change to the controller as an *event*, over a connection called a **watch**. The figure repeats the deletion, with a slowed watch.
+    zh: "**控制器**是让实际状态符合期望状态的程序。它在*缓存*中保存着自己的一份 Pod 副本。API 服务器通过一条称为**监视**的连接，把每一次变化作为*事件*报告给控制器。图中重放了这次删除，其中的监视被放慢了。"
   4:
-    en: The controller's **informer** receives the event, and updates its *cache*, a local copy of the objects. Then it adds the name of the Pod's ReplicaSet to the **work queue**. The queue does not say what happened, so the controller cannot know that you deleted the Pod on purpose.
-    zh: 控制器的 **Informer** 接收这个事件，并更新*缓存*，即对象的本地副本。然后它把 Pod 所属 ReplicaSet 的名称加入**工作队列**。队列并不记录发生了什么，所以控制器无从知道你是有意删除的。
+    en: The controller's *informer* receives the event, and updates the cache. Then the informer adds the name of the Pod's ReplicaSet to a to-do list, the **work queue**. The queue does not record what happened, so the controller cannot know that you deleted the Pod on purpose.
+    zh: 控制器的 *Informer* 接收这个事件，并更新缓存。然后它把 Pod 所属 ReplicaSet 的名称加入一份待办清单，即**工作队列**。队列并不记录发生了什么，所以控制器无从知道你是有意删除的。
   5:
-    en: A *worker* takes the name from the queue, and counts the Pods in the cache. A Terminating Pod no longer counts, so the worker creates a replacement at once. This pass of comparing and acting is a **sync**.
+    en: A *worker* takes the name from the queue, and counts the Pods in the cache. A Terminating Pod no longer counts, so the worker creates a replacement at once. One round of comparing and acting is called a **sync**.
     zh: "*工作线程*从队列中取出名称，并统计缓存中的 Pod。Terminating 状态的 Pod 不再计入，所以工作线程立即创建替代的 Pod。这样一轮比较和行动称为一次**同步**。"
   7:
     en: The kubelet's report causes another sync, which finds no Pod missing and creates none. The controller undoes every change to the number of Pods in this way, so only a change to the desired state lasts.

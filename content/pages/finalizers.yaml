@@ -160,14 +160,14 @@ fixes:
       zh: 清理工作不会再执行，因此可能漏掉备份，或者遗留外部资源。如果这是最后一个 Finalizer，对象会立即消失。如果该对象是 PVC、PVC 的属主或拖住 PVC 的 Pod，PVC 就可能随之被删除，所以请先[保护还需要的卷](claims#fix-retain)。
 steps:
   1:
-    en: A *finalizer* is a name in an object's `metadata.finalizers` that stands for unfinished cleanup. This Database is a *custom resource*, of a kind that an *operator* added. An operator is a controller that you install yourself. Before the Database goes, one controller must take a backup, and another must remove a DNS record, so each has added a finalizer.
-    zh: "*Finalizer* 是对象的 `metadata.finalizers` 中的一个名称，代表一项尚未完成的清理工作。这个 Database 是*自定义资源*，它的类别由 *Operator* 添加。Operator 是你自己安装的控制器。在 Database 消失之前，一个控制器要做备份，另一个要删除 DNS 记录，所以它们各自添加了一个 Finalizer。"
+    en: Some objects need cleanup before they disappear. This Database needs a last backup, and its DNS record must be removed. Each task belongs to an *operator*, a controller that you install yourself. To get time for its task, each operator has added a *finalizer*, which is a name in the Database's `metadata.finalizers`.
+    zh: 有些对象在消失之前需要清理。这个 Database 需要做最后一次备份，它的 DNS 记录也必须删除。每项任务由一个 *Operator*（你自行安装的控制器）负责。为了留出完成任务的时间，每个 Operator 都添加了一个 *Finalizer*，也就是 Database 的 `metadata.finalizers` 中的一个名称。
   2:
-    en: When you delete the Database, the API server only sets its `deletionTimestamp`, which makes it Terminating, although kubectl prints "deleted". Both controllers see the timestamp and start their cleanup, in no fixed order.
-    zh: 删除 Database 时，虽然 kubectl 显示“deleted”，API 服务器其实只是设置了 `deletionTimestamp`，使它进入 Terminating 状态。两个控制器看到这个时间戳后各自开始清理，没有固定的先后顺序。
+    en: When you delete the Database, the API server only sets its `deletionTimestamp`, which makes it Terminating, although kubectl prints "deleted". Both operators see the timestamp and start their cleanup, in no fixed order.
+    zh: 删除 Database 时，虽然 kubectl 显示“deleted”，API 服务器其实只是设置了 `deletionTimestamp`，使它进入 Terminating 状态。两个 Operator 看到这个时间戳后各自开始清理，没有固定的先后顺序。
   3:
-    en: The DNS controller finishes first, and says so by removing its own finalizer. The Database stays while the backup runs, but its deletion cannot be cancelled. The API server refuses new finalizers on a Terminating object, and nobody can clear `deletionTimestamp`.
-    zh: DNS 控制器先完成工作，并通过移除自己的 Finalizer 来表明这一点。备份期间 Database 仍然存在，但删除已经无法取消。API 服务器拒绝给 Terminating 的对象添加新的 Finalizer，`deletionTimestamp` 也无法清除。
+    en: The DNS operator finishes first, and says so by removing its own finalizer. The Database stays while the backup runs, but its deletion cannot be cancelled. The API server refuses new finalizers on a Terminating object, and nobody can clear `deletionTimestamp`.
+    zh: DNS Operator 先完成工作，并通过移除自己的 Finalizer 来表明这一点。备份期间 Database 仍然存在，但删除已经无法取消。API 服务器拒绝给 Terminating 的对象添加新的 Finalizer，`deletionTimestamp` 也无法清除。
   4:
     en: Forcing the deletion changes nothing. The flags `--force --grace-period=0` shorten a Pod's grace period, but they do not remove a controller's finalizer.
     zh: 强制删除不会改变什么。`--force --grace-period=0` 缩短的是 Pod 的宽限期，不会移除控制器的 Finalizer。

@@ -157,8 +157,8 @@ fixes:
       zh: 剩余的对象（包括 Secret）仍会保存着。以后谁创建了同名的命名空间，谁就会继承它们。这份清单还会清空命名空间自己的 `metadata.finalizers`，它们的清理工作也会被跳过。
 steps:
   1:
-    en: Every namespace has the finalizer `kubernetes`, which keeps it until it is empty. This one holds a Pod, the Pod's claim and a Secret. The claim's data is on a *volume*, outside the namespace. The Secret's finalizer belongs to an operator that was uninstalled.
-    zh: 每个命名空间都带有 Finalizer `kubernetes`，它会把命名空间保留到清空为止。这个命名空间中有一个 Pod、它的 PVC 和一个 Secret。PVC 的数据存放在命名空间之外的一个*卷*上。Secret 的 Finalizer 属于一个已被卸载的 Operator。
+    en: Deleting a namespace can get stuck, and can destroy data outside the namespace. This namespace holds a Pod, the Pod's claim and a Secret. The claim's data is on a *volume*, which is in no namespace. The finalizer `kubernetes` keeps every namespace until it is empty. The Secret's finalizer belongs to an operator that was uninstalled.
+    zh: 删除命名空间可能卡住，还可能销毁命名空间之外的数据。这个命名空间中有一个 Pod、它的 PVC 和一个 Secret。PVC 的数据存放在一个不属于任何命名空间的*卷*上。Finalizer `kubernetes` 会把每个命名空间保留到清空为止。Secret 的 Finalizer 属于一个已被卸载的 Operator。
   2:
     en: When you delete the namespace, the *namespace controller* starts to empty it.
     zh: 删除命名空间之后，*命名空间控制器*开始清空它。
@@ -166,7 +166,7 @@ steps:
     en: Since Kubernetes 1.33, the controller deletes nothing else while a Pod remains, so that no Pod runs without objects such as its NetworkPolicies. During this wait, the namespace's `status.conditions` do not report what remains. Here they say `ContentHasNoFinalizers`, although two objects have one.
     zh: 从 Kubernetes 1.33 起，只要还有 Pod，控制器就不删除其他对象，以免 Pod 在失去 NetworkPolicy 等对象之后继续运行。在等待期间，命名空间的 `status.conditions`（状况）不会报告剩余的内容。这里显示的是 `ContentHasNoFinalizers`，尽管有两个对象带着 Finalizer。
   5:
-    en: Once the Pod is gone, the controller deletes everything else. The Secret's finalizer holds the Secret and the namespace, but not the claim. This volume's *reclaim policy*, `Delete`, makes it go with its claim. **The data is lost**, and the namespace is still Terminating. Its conditions now name the finalizer that it waits for.
+    en: Once the Pod is gone, the controller deletes everything else. The Secret's finalizer holds the Secret and the namespace, but not the claim. This volume's *reclaim policy*, `Delete`, destroys the volume once its claim is gone. **The data is lost**, and the namespace is still Terminating. Its conditions now name the finalizer that it waits for.
     zh: Pod 消失后，控制器会删除其余所有对象。Secret 的 Finalizer 留住了 Secret 和命名空间，却留不住 PVC。这个卷的*回收策略*是 `Delete`，所以它随 PVC 一起消失。**数据丢失了**，而命名空间仍处于 Terminating 状态。它的状况现在指出了所等待的 Finalizer。
   6:
     en: The operator will not come back, so the remedy is to remove the Secret's finalizer. Removing the namespace's own finalizer instead would leave the Secret stored.

@@ -142,14 +142,14 @@ fixes:
       zh: 没有属主的对象也可能仍在使用，有些 Operator 还会有意保留凭据。除非先[设置 `Retain`](claims#fix-retain)，否则删除 PVC 可能连数据一起删除。
 steps:
   2:
-    en: Deleting the Deployment also removes its ReplicaSet and the Pod, because deletion follows owner references. The Service only shares a name with the Deployment, and the Pod only uses the claim, so both stay.
-    zh: 删除 Deployment 时，它的 ReplicaSet 和 Pod 也会消失，因为删除沿着属主引用传播。Service 只是与 Deployment 同名，PVC 也只是被 Pod 使用，所以两者都会留下。
+    en: Deleting the Deployment also removes its Secret, its ReplicaSet and the Pod, because a deletion spreads along owner references. The Service only has the same name as the Deployment, and the Pod only uses the claim, so the Service and the claim stay.
+    zh: 删除 Deployment 时，它的 Secret、ReplicaSet 和 Pod 也会消失，因为删除沿着属主引用传播。Service 只是与 Deployment 同名，PVC 也只是被 Pod 使用，所以两者都会留下。
   4:
-    en: Suppose that the deletion was a mistake, and that you restore the Deployment from a backup in a new cluster.
-    zh: 假设这次删除是个失误，你在一个新集群中从备份恢复了 Deployment。
+    en: Every object has a unique identifier, its **UID**, and an owner reference holds the owner's name and UID. Suppose that the deletion was a mistake, and that you restore the Deployment and its Secret from a backup in a new cluster.
+    zh: 每个对象都有一个唯一标识符，即 **UID**，属主引用中写着属主的名称和 UID。假设这次删除是个失误，你在一个新集群中从备份恢复 Deployment 和它的 Secret。
   5:
-    en: The restored Deployment has the same name, but a new UID. (Its new ReplicaSet and Pod are not drawn.) The backup also has a Secret, whose owner reference still has the old UID, `a1f3`.
-    zh: 恢复出来的 Deployment 名称相同，UID 却是新的。（图中省略了它新建的 ReplicaSet 和 Pod。）备份中还有一个 Secret，它的属主引用里仍是旧的 UID `a1f3`。
+    en: The restored Deployment has the same name, but a new UID. (Its new ReplicaSet and Pod are not drawn.) The restored Secret's owner reference still has the old UID, `a1f3`.
+    zh: 恢复出来的 Deployment 名称相同，UID 却是新的。（图中省略了它新建的 ReplicaSet 和 Pod。）恢复出来的 Secret 的属主引用里仍是旧的 UID `a1f3`。
   7:
     en: A reference must match both the name and the UID of its owner. The restored `web` has the UID `f58b`, so the Secret stays only with that UID or with no reference.
     zh: 引用必须与属主的名称和 UID 都相符。恢复出来的 `web` 的 UID 是 `f58b`，所以恢复的 Secret 只有写上这个 UID 或者不带引用，才能保留下来。

@@ -108,11 +108,14 @@ fixes:
       zh: 在失联的节点上，容器可能继续运行。StatefulSet 随后会启动第二个副本，这可能损坏数据。如果 Pod 的 PVC 或命名空间处于 Terminating，数据可能随 Pod 一起消失，所以请先[保护卷](claims#fix-retain)。
 steps:
   1:
-    en: Each of these Pods has a *grace period* of 30 seconds, which is its time to shut down. `report` also has a finalizer, whose operator was uninstalled. `db` runs on `node-2`, which loses its network.
-    zh: 这些 Pod 各有 30 秒的*宽限期*，也就是留给它们关闭的时间。`report` 还带有一个 Finalizer，负责它的 Operator 已被卸载。`db` 运行在 `node-2` 上，这个节点的网络随后中断。
+    en: A deleted Pod can stay Terminating for seconds, or forever. Each of these Pods gets 30 seconds to shut down, which is its *grace period*. `report` also has a finalizer, whose operator was uninstalled. `db` runs on `node-2`, which loses its network.
+    zh: 被删除的 Pod 可能只在 Terminating 状态停留几秒，也可能永远停留。这些 Pod 各有 30 秒用来关闭，这就是*宽限期*。`report` 还带有一个 Finalizer，负责它的 Operator 已被卸载。`db` 运行在 `node-2` 上，这个节点的网络随后中断。
   2:
     en: A Pod is removed once its kubelet has confirmed that it stopped, and it has no finalizer left. After a minute, all three Pods are deleted, and become Terminating.
     zh: 只有 kubelet 确认 Pod 已经停止，并且它不再有 Finalizer，Pod 才会被移除。一分钟后，三个 Pod 都被删除，进入 Terminating 状态。
+  5:
+    en: To tell these waits apart, read the Pod's `deletionGracePeriodSeconds`. The kubelet sets this field to 0 when the containers have stopped, as it has done for `report`. kubectl lists such a Pod as `Completed` or `Error`. For `db`, the value is still 30, so the kubelet has not confirmed anything.
+    zh: 要区分这两种等待，可以查看 Pod 的 `deletionGracePeriodSeconds`。容器停止后，kubelet 会把这个字段设为 0，`report` 就是这样。kubectl 会把这样的 Pod 显示为 `Completed` 或 `Error`。`db` 的值仍是 30，说明 kubelet 还没有做出任何确认。
   6:
     en: A forced deletion sets the grace period to 0, and so takes the place of the kubelet's confirmation. It has no effect on finalizers.
     zh: 强制删除把宽限期设为 0，从而取代了 kubelet 的确认。它对 Finalizer 没有任何作用。

@@ -16,7 +16,7 @@ const MAX_PAGES: usize = 13;
 /// caption must contain.
 #[rustfmt::skip]
 const EXPECTED_IN_PICTURES: &[(&str, &str, &str)] = &[
-    ("owners", "a small web app", "ReplicaSet shop/web-1, uid: b27c, owner: a1f3"),
+    ("owners", "a small web app", "Deployment shop/web owns Secret shop/tls"),
     ("adoption", "no longer matches", "Pod shop/web-a, app=debug"),
     ("references", "classifies each reference", "App shop/green owns ConfigMap shop/shared, blockOwnerDeletion, dangling"),
     ("collector", "missed two deletions", "graph: app/blue stale"),
@@ -26,11 +26,11 @@ const EXPECTED_IN_PICTURES: &[(&str, &str, &str)] = &[
     ("collector", "returns 404", "graph: app/red virtual"),
     ("collector", "missed two deletions", "The App watch is broken"),
     ("controller", "takes the name", "Work queue: web"),
-    ("controller", "starts the container", "The kubelet reports"),
+    ("controller", "starts your application", "The kubelet reports"),
     ("namespaces", "conditions are misleading", "ContentHasNoFinalizers"),
     ("namespaces", "conditions now name", "SomeFinalizersRemain, example.com/vault"),
     ("discovery", "keeps its finalizer", "APIService v1beta1.metrics.k8s.io, Unavailable"),
-    ("adoption", "marks it as the owner", "owns Pod shop/web-a, blockOwnerDeletion, controller"),
+    ("adoption", "on the arrow says", "owns Pod shop/web-a, blockOwnerDeletion, controller"),
     ("jobs", "has handled it", "Request from API client: DELETE Job shop/report"),
     ("dead-node", "without heartbeats", "node-1: Runs db-0"),
     ("dead-node", "has no volume", "deleted, uid: 5eed…0006, still running"),

@@ -108,6 +108,7 @@ fn lessons_draw_what_their_captions_name() {
         (
             "102-owners",
             &[
+                ("you have a backup", "uid: a1f3"),
                 ("has the old UID", "owner: a1f3"),
                 ("Your request removed", "DELETE"),
             ],

@@ -43,6 +43,7 @@ fn the_first_lesson_shows_the_effect_before_the_machinery() {
         "Watch events",
         "Work queue",
         "Worker",
+        "Requests",
     ];
     let shown = |scene| {
         let texts = texts(&file, last_keyframe(&file, scene), "");
@@ -50,11 +51,32 @@ fn the_first_lesson_shows_the_effect_before_the_machinery() {
     };
     assert_eq!([shown(0), shown(1)], [["API server"]; 2]);
     assert_shows(&file, 1, &["3 Pods", "+1 terminating"]);
-    assert_eq!(shown(2), parts);
+    assert_eq!([shown(2), shown(3), shown(4)], [&parts[..3], &parts[..4], &parts]);
     assert!(
         !texts(&file, last_keyframe(&file, 4), "").contains("Nothing to do"),
         "a Pod is missing"
     );
+}
+
+#[test]
+fn lessons_hide_the_finalizers_and_taints_that_they_have_not_taught() {
+    let cases: [(_, _, _, &[_]); 2] = [
+        ("102-owners", 0, "data", &["pvc-protection"]),
+        (
+            "211-pod-termination",
+            1,
+            "example.com/logs",
+            &["taint", "eviction"],
+        ),
+    ];
+    for (name, scene, shown, hidden) in cases {
+        let file = compile_file(&format!("content/lessons/{name}"));
+        let texts = texts(&file, last_keyframe(&file, scene), "");
+        assert!(
+            texts.contains(shown) && !hidden.iter().any(|text| texts.contains(text)),
+            "{texts}"
+        );
+    }
 }
 
 #[test]

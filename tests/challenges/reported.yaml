@@ -50,6 +50,243 @@ commands:
 - in: lessons/deletion-expectations
   type: kubectl patch pod web-b -p '{"metadata":{"annotations":{"controller.kubernetes.io/pod-deletion-cost":"-1"}}}'
 routes:
+- in: lessons/controller
+  verdict: right
+  why: Chooses which Pod goes, and then scales down.
+  do:
+  - kubectl annotate pod web-a controller.kubernetes.io/pod-deletion-cost=-1
+  - kubectl scale rs web --replicas=2
+- in: lessons/controller
+  verdict: right
+  why: Releases a Pod, scales down, and deletes the released Pod.
+  do:
+  - kubectl label pod web-c app-
+  - kubectl scale rs web --replicas=2
+  - kubectl delete pod web-c
+- in: lessons/owners
+  verdict: right
+  why: Deletes in the foreground.
+  do:
+  - kubectl patch svc web --type=merge -p '{"metadata":{"ownerReferences":[{"apiVersion":"apps/v1","kind":"Deployment","name":"web","uid":"f58b"}]}}'
+  - kubectl patch pvc data --type=merge -p '{"metadata":{"ownerReferences":null}}'
+  - kubectl delete deploy web --cascade=foreground
+  - wait 1m
+- in: lessons/owners
+  verdict: right
+  why: Scales the app down before deleting it.
+  do:
+  - kubectl patch svc web --type=merge -p '{"metadata":{"ownerReferences":[{"apiVersion":"apps/v1","kind":"Deployment","name":"web","uid":"f58b"}]}}'
+  - kubectl patch pvc data --type=merge -p '{"metadata":{"ownerReferences":null}}'
+  - kubectl scale deploy web --replicas=0
+  - kubectl delete deploy web
+  - wait 1m
+- in: lessons/owners
+  verdict: wrong
+  why: Deletes the Service by hand, which the task rules out.
+  do:
+  - kubectl delete deploy web --cascade=orphan
+  - kubectl delete svc web
+  - wait
+- in: lessons/adoption
+  verdict: right
+  why: Removes the label that only the old ReplicaSet needed.
+  do:
+  - kubectl label pod test app-
+  - kubectl delete rs web --cascade=orphan
+  - create
+  - kubectl label pod web-a track-
+  - wait
+- in: lessons/adoption
+  verdict: wrong
+  why: Creates the new ReplicaSet while the old one still controls the Pod.
+  do:
+  - kubectl label pod test app=test --overwrite
+  - create
+  - kubectl delete rs web --cascade=orphan
+  - wait
+- in: lessons/cascade
+  verdict: right
+  why: A paused Deployment does not replace its ReplicaSet.
+  do:
+  - kubectl rollout pause deploy web
+  - kubectl delete rs web-1 --cascade=orphan
+  - kubectl delete deploy web
+  - wait
+- in: lessons/cascade
+  verdict: right
+  why: Labels the freed Pod for debugging.
+  do:
+  - kubectl delete deploy,rs --all --cascade=orphan
+  - kubectl label pod web-1-a app=debug --overwrite
+  - wait
+- in: lessons/cascade
+  verdict: wrong
+  why: Releases the Pod by its label, so the ReplicaSet replaces it.
+  do:
+  - kubectl label pod web-1-a app=debug --overwrite
+  - kubectl delete deploy web
+  - wait 1m
+- in: lessons/finalizers
+  verdict: right
+  why: Orphans the Secret, and deletes it after the backup.
+  do:
+  - kubectl delete database orders --cascade=orphan --wait=false
+  - wait 20s
+  - kubectl patch database orders --type=merge -p '{"metadata":{"finalizers":null}}'
+  - kubectl delete secret password
+- in: lessons/finalizers
+  verdict: right
+  why: Detaches the Secret to protect the backup, and deletes it afterwards.
+  do:
+  - kubectl patch secret password --type=merge -p '{"metadata":{"ownerReferences":null}}'
+  - kubectl patch database orders --type=merge -p '{"metadata":{"finalizers":["example.com/backup"]}}'
+  - kubectl delete database orders
+  - wait 30s
+  - kubectl delete secret password
+- in: lessons/references
+  verdict: right
+  why: Deletes the second App in the foreground.
+  do:
+  - kubectl delete app green --cascade=orphan
+  - kubectl delete app blue --cascade=foreground
+  - wait
+- in: lessons/references
+  verdict: wrong
+  why: Edits the Secret, which the task rules out.
+  do:
+  - kubectl patch secret token --type=merge -p '{"metadata":{"ownerReferences":null}}'
+  - kubectl delete app --all
+  - wait
+- in: lessons/cycles
+  verdict: right
+  why: Removes the wrong reference with a JSON patch.
+  do:
+  - kubectl patch cm hen --type=json -p '[{"op":"remove","path":"/metadata/ownerReferences"}]'
+  - wait
+- in: lessons/invalid-references
+  verdict: right
+  why: Repeats the deletion in the background, and then removes the reference.
+  do:
+  - kubectl delete app web
+  - kubectl patch clusterrole reader --type=merge -p '{"metadata":{"ownerReferences":null}}'
+  - wait
+- in: lessons/namespaces
+  verdict: right
+  why: Tries force first, and then removes the finalizer.
+  do:
+  - kubectl patch pv disk --type=merge -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
+  - kubectl delete pod db --force --grace-period=0 --wait=false
+  - kubectl patch pod db --type=merge -p '{"metadata":{"finalizers":null}}'
+  - wait 1m
+- in: lessons/discovery
+  verdict: right
+  why: Deletes the Backup by hand once its API is back.
+  do:
+  - kubectl delete apiservice v1beta1.metrics.k8s.io
+  - restore
+  - kubectl delete backup nightly -n team
+  - wait 2m
+- in: lessons/jobs
+  verdict: right
+  why: Suspends the Job before deleting it.
+  do:
+  - kubectl patch job report --type=merge -p '{"spec":{"suspend":true}}'
+  - block Pod shop/upload
+  - kubectl delete job report --cascade=foreground
+  - wait 2m
+- in: lessons/cleanup
+  verdict: right
+  why: Takes the older Job out of the CronJob's history.
+  do:
+  - kubectl patch job tue --type=merge -p '{"metadata":{"ownerReferences":null}}'
+  - expire
+  - wait 2m
+- in: lessons/pod-termination
+  verdict: right
+  why: Cordons the node during the repair.
+  do:
+  - kubectl cordon node-2
+  - reconnect
+  - wait 1m
+  - kubectl patch pod db --type=merge -p '{"metadata":{"finalizers":null}}'
+  - kubectl uncordon node-2
+- in: lessons/pod-termination
+  verdict: wrong
+  why: Declares a node out of service that still runs its containers.
+  do:
+  - kubectl taint node node-2 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
+  - kubectl patch pod db --type=merge -p '{"metadata":{"finalizers":null}}'
+  - wait 2m
+- in: lessons/claims
+  verdict: right
+  why: Labels the volume before changing it.
+  do:
+  - kubectl label pv disk keep=true
+  - retain
+  - kubectl delete pod db
+  - free
+  - create
+- in: incidents/certificate
+  verdict: right
+  why: Points the reference at the rebuilt Deployment.
+  do:
+  - kubectl patch secret tls --type=merge -p '{"metadata":{"ownerReferences":[{"apiVersion":"apps/v1","kind":"Deployment","name":"web","uid":"7c41"}]}}'
+  - wait 3m
+- in: incidents/import
+  verdict: right
+  why: Also labels the Pod that was never at risk.
+  do:
+  - kubectl label pod import-2 app-
+  - kubectl label pod export keep=true
+  - wait 3m
+- in: incidents/wiki
+  verdict: right
+  why: Releases the old Pod, so that the new one starts first.
+  do:
+  - kubectl patch cm state --type=merge -p '{"metadata":{"ownerReferences":null}}'
+  - kubectl label pod wiki-x7k2p app-
+  - wait
+  - kubectl delete pod wiki-x7k2p
+  - wait
+- in: incidents/wiki
+  verdict: right
+  why: Replaces the Pod by scaling down and up.
+  do:
+  - kubectl patch cm state --type=merge -p '{"metadata":{"ownerReferences":null}}'
+  - kubectl scale rs wiki --replicas=0
+  - wait
+  - kubectl scale rs wiki --replicas=1
+  - wait
+- in: incidents/staging
+  verdict: right
+  why: Repeats the deletion, and then repairs the API.
+  do:
+  - kubectl delete ns staging --wait=false
+  - kubectl scale rs collector -n monitoring --replicas=1
+  - wait 2m
+- in: incidents/archive
+  verdict: right
+  why: Repeats the deletion, and then protects the volume.
+  do:
+  - kubectl delete pvc small --wait=false
+  - kubectl patch pv disk-1 --type=merge -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
+  - kubectl delete pod toolbox
+  - wait
+- in: incidents/orders
+  verdict: right
+  why: Stops the server, orphans the claim, and removes its stale reference.
+  do:
+  - kubectl delete pod orders-0
+  - kubectl delete database orders --cascade=orphan
+  - kubectl patch pvc orders-data --type=merge -p '{"metadata":{"ownerReferences":null}}'
+  - wait 1m
+- in: incidents/orders
+  verdict: right
+  why: Removes only the references that cannot be resolved.
+  do:
+  - kubectl patch pvc orders-data --type=merge -p '{"metadata":{"ownerReferences":null}}'
+  - kubectl patch pod orders-0 --type=merge -p '{"metadata":{"ownerReferences":[{"apiVersion":"example.com/v1","kind":"Database","name":"orders","uid":"a1f3","controller":true,"blockOwnerDeletion":true}]}}'
+  - wait 3m
 - in: incidents/orders
   verdict: wrong
   why: 'Delete, see Terminating, force: the Database goes while the server may still write'
