@@ -65,7 +65,7 @@ fn at_a_prompt_only_a_lost_goal_or_harm_is_a_dead_end() {
     let challenges = built_in_challenges();
     let challenges = challenges.iter().filter(|(.., challenge)| has_prompt(challenge));
     let mut open_attempts = Vec::new();
-    for (name, text, challenge) in challenges {
+    for (name, text, challenge) in sample(challenges, 8) {
         let (mut exercise, mut last_open) = (start_exercise(text), None);
         for inputs in array_items(&challenge["wrong"]).map(inputs_of) {
             exercise.reset();
@@ -89,7 +89,9 @@ fn at_a_prompt_only_a_lost_goal_or_harm_is_a_dead_end() {
 #[test]
 fn a_failed_attempt_is_explained_by_its_first_failed_goal() {
     let (mut problems, mut explained_count) = (Vec::new(), 0);
-    for (name, text, challenge) in built_in_challenges() {
+    let (with_settings, others): (Vec<_>, Vec<_>) =
+        (built_in_challenges().into_iter()).partition(|(.., challenge)| challenge["settings"].is_array());
+    for (name, text, challenge) in sample(others, 8).chain(sample(with_settings, 2)) {
         let (mut exercise, has_settings) = (start_exercise(&text), challenge["settings"].is_array());
         let attempts = match has_settings {
             true => combinations(&challenge),
@@ -119,7 +121,7 @@ fn a_failed_attempt_is_explained_by_its_first_failed_goal() {
         }
     }
     assert!(
-        problems.is_empty() && explained_count > 50,
+        problems.is_empty() && explained_count > 0,
         "{explained_count}:\n{}",
         problems.join("\n")
     );

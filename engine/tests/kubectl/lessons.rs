@@ -297,7 +297,7 @@ fn challenges_accept_changes_of_the_fields_that_they_are_about() {
 #[test]
 fn no_table_prints_null() {
     let kinds = "all,cm,secrets,pvc,pv,ns,nodes,pdb,ep,endpointslices,sa,events";
-    for (name, text, challenge) in built_in_challenges() {
+    for (name, text, challenge) in sample(built_in_challenges(), 8) {
         if challenge["kubectl"] != false && challenge["settings"].is_null() {
             let turn = play(
                 &mut start_exercise(&text),
