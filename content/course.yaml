@@ -32,6 +32,7 @@
     cascade: { step: 4, show: [Deployment, ReplicaSet] }
     finalizers: { step: 3, show: [Database] }
     references: { step: 4, show: [App, ConfigMap] }
+    collector: { step: 6, show: [attemptToDelete, worker] }
     namespaces: { step: 5, show: [Namespace, Secret] }
     pod-termination: { step: 4, show: [Pod] }
   objectives:
@@ -59,6 +60,7 @@
     zones: { step: 5, show: [Node zone-a-06, "limiter:0"] }
     dead-node: { step: 4, show: [Node, "timeline:lane:2"] }
     drain: { step: 3, show: [budget, panel] }
+    zone-failure: { step: 4, show: [zone-] }
   # A newcomer who enters the course at one of these lessons goes on to another that needs no earlier chapter.
   shortcuts: { zones: zone-failure }
   # The main button on the last screen of these lessons is "Open your manifests".

@@ -6,7 +6,8 @@ import type { LessonFile } from "./figures.js";
 /** `.lesson-picture` shows this height, without the margins of an `SvgFile`. */
 const SIZE = { width: 346, height: 200 };
 const PADDING = 10;
-const MIN_PANEL = 40;
+/** A box or a line of which less would remain is left out. */
+const MIN_REMAINDER = 36;
 
 export interface CardPicture {
   /** The step's number. A question shows its result. */
@@ -15,10 +16,16 @@ export interface CardPicture {
   show?: string[];
 }
 
-/** The top and bottom of a shape in the picture. Lines have none, because they may leave the card. */
+/** The top and bottom of a shape in the picture. */
 function edges({ y }: Group, shape: Shape): number[] {
   if (shape.type === "rect") return [y + shape.y, y + shape.y + shape.height];
-  return shape.type === "text" ? [y + shape.y - 0.8 * shape.size, y + shape.y + 0.2 * shape.size] : [];
+  if (shape.type === "text") return [y + shape.y - 0.8 * shape.size, y + shape.y + 0.2 * shape.size];
+  const heights =
+    shape.d
+      .match(/-?[\d.]+/g)
+      ?.filter((_, index) => index % 2 === 1)
+      .map(Number) ?? [];
+  return [y + Math.min(...heights), y + Math.max(...heights)];
 }
 
 const edgesOf = (group: Group) => group.shapes.flatMap((shape) => edges(group, shape));
@@ -43,14 +50,14 @@ export function cardPicture({ lesson, narrow, title, lang }: LessonFile, { step,
   return image.finish(view, { ...SIZE, title, lang, source: "" });
 }
 
-/** Shortens the panels that cross an edge, and leaves out any other box or text that does. */
+/** Shortens the boxes that cross an edge, and leaves out any text that does. */
 function cropped(group: Group, top: number, bottom: number): Group {
   const shapes = group.shapes.flatMap((shape): Shape[] => {
     const [start = top, end = bottom] = edges(group, shape);
     if (start >= top - 1 && end <= bottom + 1) return [shape];
     const [from, to] = [Math.max(start, top - PADDING + 1), Math.min(end, bottom + PADDING - 1)];
-    return shape.type === "rect" && to - from > MIN_PANEL ? [{ ...shape, y: from - group.y, height: to - from }] : [];
+    if (shape.type === "text" || to - from < MIN_REMAINDER) return [];
+    return [shape.type === "rect" ? { ...shape, y: from - group.y, height: to - from } : shape];
   });
-  const isGone = edgesOf(group).length > 0 && !shapes.some((shape) => edges(group, shape).length > 0);
-  return isGone ? { ...group, shapes: [], dials: [] } : { ...group, shapes };
+  return { ...group, shapes, dials: group.dials?.filter(({ y }) => group.y + y > top && group.y + y < bottom) ?? [] };
 }
