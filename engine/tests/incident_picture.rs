@@ -1,5 +1,6 @@
 //! The picture of an incident shows symptoms in every view, and causes only once the incident is solved.
 
+use crate::challenge_routes::start_built_in;
 use crate::lesson_challenges::{play, start_exercise};
 use crate::lesson_scenes::array_items;
 use serde_json::Value;
@@ -106,6 +107,28 @@ fn nodes_view_conceals_taints_leases_and_the_zone_state() {
         &["NotReady", "Ready", "Pod "],
         &["NoExecute", "Lease", "Normal", "evicted", "queue", "heartbeat"],
     );
+}
+
+/// The number of shapes other than text beside the nodes' names. Only a heartbeat is drawn there.
+fn heartbeat_count(turn: &Value) -> usize {
+    let clip = &turn["clip"];
+    let indexes = &array_items(&clip["keyframes"]).next_back().unwrap()["groups"];
+    let groups = array_items(indexes).map(|index| &clip["groups"][index.as_u64().unwrap() as usize]);
+    let labels = groups.filter(|group| group["key"].as_str().unwrap().starts_with("label:"));
+    let shapes = labels.flat_map(|group| array_items(&group["shapes"]));
+    shapes.filter(|shape| shape["text"].is_null()).count()
+}
+
+#[test]
+fn a_node_has_no_heartbeat_symbol_until_the_incident_is_solved() {
+    for id in ["checkout", "mail", "kernel", "reports"] {
+        let mut exercise = start_built_in(&format!("incidents/{id}"));
+        let turn = serde_json::from_str(&exercise.view(None)).unwrap();
+        assert_eq!(heartbeat_count(&turn), 0, "{id}");
+    }
+    let solution = ["kubectl rollout undo deployment checkout", "wait"];
+    let solved = play(&mut start_built_in("incidents/checkout"), &solution);
+    assert!(heartbeat_count(&solved) > 0);
 }
 
 #[test]

@@ -66,6 +66,17 @@ impl<'a> Annotator<'a> {
                 .retain(|&(_, node)| world.is_kubelet_down(node) || !node_exists(node));
         }
         for (index, (entity, object_state)) in model.entities.iter().zip(&mut state.objects).enumerate() {
+            // A UID tells objects with the same name apart, which is needed only once the second one exists.
+            let has_namesake = model.entities.iter().any(|other| {
+                other.uid != entity.uid
+                    && other.object_ref == entity.object_ref
+                    && other.first_position <= step.position
+            });
+            if !has_namesake && !self.details.contains(&Detail::Uids) {
+                object_state
+                    .rows
+                    .retain(|row| !matches!(row, Row::Note(note) if note.starts_with("uid: ")));
+            }
             let mut edges = model.edges.iter();
             if self.details.contains(&Detail::Uids)
                 && edges.any(|edge| edge.from == index && edge.relation == Relation::Owns)

@@ -187,9 +187,11 @@ fn draw(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Drawing, node: usi
         return group.text(Line { at: centre, ..line }.centred());
     }
     group.text(title);
-    // A node that is Ready has only its heartbeat, unless there is room for the word too.
-    let has_heartbeat = layout.detail == Detail::Labelled
-        || flags.is_ready() && state == flags.status_mark().label(scene.lang);
+    // A node that is Ready has only its heartbeat, unless there is room for the word too. An unsolved incident
+    // conceals whether a node is silent, so it has only the word.
+    let has_heartbeat = !scene.history.conceals_causes
+        && (layout.detail == Detail::Labelled
+            || flags.is_ready() && state == flags.status_mark().label(scene.lang));
     if layout.detail != Detail::Small && layout.has_state_beside_name && has_heartbeat {
         let word_width = if layout.detail == Detail::Labelled {
             text_width(state, layout.font_size) + 6.0
