@@ -75,7 +75,10 @@ lesson:
           - ref: Pod shop/checkout-*
             with: { metadata: { deletionTimestamp: null }, status: { conditions: [{ type: Ready, status: "True" }] } }
             count: 3
-      - say: { en: It will recover from the next failure within minutes, zh: 下一次故障时它能在几分钟内自行恢复 }
+        why:
+          en: "`checkout` must have exactly three ready Pods, not counting Terminating Pods."
+          zh: "`checkout` 必须正好有三个就绪的 Pod，不算 Terminating 的 Pod。"
+      - say: { en: "`checkout` will recover from the next failure within minutes", zh: "下一次故障时 `checkout` 能在几分钟内自行恢复" }
         has:
           - { ref: Pod shop/checkout-*, count: 0, with: { metadata: &live { deletionTimestamp: null }, spec: { tolerations: [{ key: null, effect: null, tolerationSeconds: null }] } } }
           - { ref: Pod shop/checkout-*, count: 0, with: { metadata: *live, spec: { tolerations: [{ key: null, effect: NoExecute, tolerationSeconds: null }] } } }
@@ -83,6 +86,9 @@ lesson:
           - { ref: Pod shop/checkout-*, count: 0, with: { metadata: *live, spec: { tolerations: [{ key: "*/unreachable", effect: NoExecute, tolerationSeconds: null }] } } }
           - { ref: Pod shop/checkout-*, count: 0, with: { metadata: *live, spec: { tolerations: [{ key: null, tolerationSeconds: ">= 901" }] } } }
           - { ref: Pod shop/checkout-*, count: 0, with: { metadata: *live, spec: { tolerations: [{ key: "*/unreachable", tolerationSeconds: ">= 901" }] } } }
+        why:
+          en: At least one `checkout` Pod would stay on a failed node for more than 15 minutes.
+          zh: 至少有一个 `checkout` Pod 会在故障节点上停留超过 15 分钟。
         hint:
           en: Some Pods still come from the same template as the one that did not move. `kubectl rollout history` shows whether that has changed.
           zh: 有些 Pod 仍与那个没有迁移的 Pod 来自同一个模板。`kubectl rollout history` 可以显示模板是否改动过。

@@ -51,15 +51,21 @@ lesson:
         - { at: 2m, fault: { nodeOutage: { node: node-3, cause: power } } }
     allow:
       change: [Node node-0 (metadata spec), Node node-1 (metadata spec), Node node-2 (metadata spec), Node node-3 (metadata spec)]
-      delete: [Node node-0, Node node-1, Node node-2]
+      delete: [Node node-0, Node node-1, Node node-2, Node node-3, Pod shop/mail-*]
     goals:
       - say: { en: "`mail` has six Pods, all on working nodes", zh: "`mail` 有六个 Pod，都在正常的节点上" }
         has:
           - { ref: Pod shop/mail-*, with: { metadata: { deletionTimestamp: null }, status: { conditions: [{ type: Ready, status: "True" }] } }, count: 6 }
           - { ref: Pod shop/mail-*, with: { metadata: { deletionTimestamp: null }, spec: { nodeName: node-3 } }, count: 0 }
+        why:
+          en: "`mail` must have exactly six ready Pods, and any Pod on `node-3` must be Terminating or gone."
+          zh: "`mail` 必须正好有六个就绪的 Pod，而 `node-3` 上的 Pod 必须处于 Terminating 或已经消失。"
       - say: { en: The cluster handles the failure by itself, zh: 集群自行处理这次故障 }
         happens: zoneState * (Normal)
         after: zoneState * (PartialDisruption)
+        why:
+          en: Whatever stopped the cluster from moving the Pods is still there.
+          zh: 阻止集群迁移 Pod 的原因仍然存在。
         hint:
           en: You moved these Pods yourself, but whatever stopped the cluster is still there. Look at all the nodes.
           zh: 这些 Pod 是你亲手迁走的，但阻止集群行动的原因仍然存在。请查看所有节点。

@@ -80,8 +80,14 @@ lesson:
           - { ref: Node node-1, with: { spec: { unschedulable: true } } }
           - { ref: Pod *, with: { spec: { nodeName: node-1 } }, count: 0 }
           - { ref: Pod shop/web-*, with: { metadata: { deletionTimestamp: null } }, count: ">= 3" }
+        why:
+          en: "`node-1` must be cordoned and have no Pods, while `web` still has at least three."
+          zh: "`node-1` 必须被封锁且没有任何 Pod，同时 `web` 仍要有至少三个 Pod。"
       - say: { en: "`payments` has its node to itself", zh: "`payments` 独占它的节点" }
         has: [{ ref: Pod *, with: { spec: { nodeName: node-3 } }, count: 1 }]
+        why:
+          en: "`payments` must be the only Pod on `node-3`."
+          zh: "`payments` 必须是 `node-3` 上唯一的 Pod。"
     hint:
       en: Start with `kubectl get pdb` and `kubectl get pods -o wide`. Then use `kubectl describe nodes` to see where a new Pod could run.
       zh: 先运行 `kubectl get pdb` 和 `kubectl get pods -o wide`，再用 `kubectl describe nodes` 看看新的 Pod 可以在哪里运行。

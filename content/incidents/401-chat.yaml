@@ -79,11 +79,14 @@ lesson:
         why:
           en: Another old Pod is being deleted, and its customers lose their conversations.
           zh: 又有一个旧 Pod 正在被删除，它的客户会丢失会话。
-      - say: { en: "`chat` settles at three Pods, which it manages", zh: "`chat` 稳定在三个由它管理的 Pod" }
+      - say: { en: "`chat` manages three Pods, all of one version", zh: "`chat` 管理着三个同一版本的 Pod" }
         has:
           - { ref: Pod *, with: { metadata: { deletionTimestamp: null } }, count: 3 }
           - { ref: Pod *, with: { metadata: { deletionTimestamp: null, ownerReferences: [{ uid: b27c, controller: true }] }, status: { phase: Running } }, count: 3 }
           - { ref: ReplicaSet shop/chat-748585786c, with: { metadata: { deletionTimestamp: null, ownerReferences: [{ uid: a1f3, controller: true }] } } }
+        why:
+          en: "`chat` must end with exactly three running Pods, all of the same version as the two old Pods."
+          zh: "`chat` 最终必须正好有三个运行中的 Pod，并且都与两个旧 Pod 属于同一个版本。"
     hint:
       en: Read `kubectl events`, and compare the ReplicaSets with `kubectl get rs --show-labels`. `kubectl rollout history` numbers them.
       zh: 先看 `kubectl events`，再用 `kubectl get rs --show-labels` 比较各个 ReplicaSet。`kubectl rollout history` 会列出它们的修订版本号。
@@ -95,6 +98,11 @@ lesson:
       - ['kubectl patch deployment chat -p ''{"spec":{"template":{"metadata":{"labels":{"team":null,"cost-center":null}}}}}''', wait 2m]
     wrong:
       - [wait 3m]
+      - do: [kubectl rollout pause deployment chat]
+        why:
+          en: The pause keeps the old Pods safe for now, but leaves Pods of several versions. The rollout continues as soon as you run `kubectl rollout resume`, so it is safest to correct the template first.
+          zh: 暂停让旧 Pod 暂时安全了，但现在仍有多个版本的 Pod。一运行 `kubectl rollout resume`，滚动更新就会继续，所以最稳妥的做法是先改正模板。
+      - [kubectl rollout pause deployment chat, kubectl rollout resume deployment chat, wait 3m]
       - do: [kubectl rollout undo deployment chat, wait 2m]
         why:
           en: That went back only one revision, whose template also differs from that of the old Pods. The rollout continued.

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
 kubeloupe: v1
 authored: true
-until: 10m
+until: 30m
 objects:
   - { apiVersion: v1, kind: Node, metadata: { name: node-1 }, status: &up { conditions: [{ type: Ready, status: "True" }] } }
   - { apiVersion: v1, kind: Node, metadata: { name: node-2 }, status: *up }
@@ -81,12 +81,18 @@ lesson:
           en: A `report` Pod is being deleted, and its replacement starts the six hours again.
           zh: 有一个 `report` Pod 正在被删除，替代它的 Pod 要把六个小时的工作从头再做一遍。
       - say: { en: Nothing threatens them any more, zh: 它们不再受到威胁 }
-        has: [{ ref: Node *, with: { spec: { taints: [{ effect: NoExecute }] } }, count: 0 }]
+        happens: evictionCancelled Pod shop/report-5tq8w
+        why:
+          en: Whatever removed the old `cache` Pod also applies to a `report` Pod, and you have not stopped it.
+          zh: 移除旧 `cache` Pod 的原因同样作用于一个 `report` Pod，而你还没有阻止它。
       - say: { en: "`node-1` takes no new Pods", zh: "`node-1` 不接收新的 Pod" }
         has: [{ ref: Node node-1, with: { spec: { taints: [{ effect: NoSchedule }] } } }]
+        why:
+          en: "`node-1` must be closed to all new Pods, including new `report` Pods."
+          zh: "`node-1` 必须拒绝所有新的 Pod，包括新的 `report` Pod。"
         hint:
-          en: The reports are safe, but new Pods can now be scheduled on `node-1`.
-          zh: 报表安全了，但现在新的 Pod 可以调度到 `node-1` 上了。
+          en: The reports are safe, but the scheduler can still put new Pods on `node-1`.
+          zh: 报表安全了，但调度器仍然可以把新的 Pod 放到 `node-1` 上。
     hint:
       en: "`kubectl events` shows who removed the old `cache` Pod. Then describe the node that it ran on, and the Pod that is still there."
       zh: "`kubectl events` 会显示是谁移除了旧的 `cache` Pod。然后用 `describe` 查看它原来所在的节点，以及仍在那里的 Pod。"

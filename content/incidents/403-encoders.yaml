@@ -71,6 +71,9 @@ lesson:
     goals:
       - say: { en: Only two Pods run, zh: 只有两个 Pod 在运行 }
         has: [{ ref: Pod *, count: 2 }]
+        why:
+          en: There are licences for two Pods, so exactly two must exist.
+          zh: 许可证只够两个 Pod 使用，所以必须正好有两个 Pod。
       - say: { en: The original Pods keep running, zh: 原来的 Pod 继续运行 }
         keeps: [Pod video/encoder-8fd4f55cf-769nl, Pod video/encoder-8fd4f55cf-p7wr2]
         why:
@@ -80,6 +83,9 @@ lesson:
         has:
           - { ref: ReplicaSet video/encoder-8fd4f55cf, with: { metadata: { labels: *app, ownerReferences: [{ uid: a1f3, controller: true }] } } }
           - { ref: Pod *, with: { metadata: { ownerReferences: [{ uid: b27c, controller: true }] } }, count: 2 }
+        why:
+          en: The two original Pods must belong to their ReplicaSet, and that ReplicaSet to the Deployment `encoder`.
+          zh: 原来的两个 Pod 必须属于它们的 ReplicaSet，而这个 ReplicaSet 必须属于 Deployment `encoder`。
     hint:
       en: Compare the two ReplicaSets with `kubectl get rs -o yaml`, and then with the Deployment's `spec` and `status`.
       zh: 用 `kubectl get rs -o yaml` 比较两个 ReplicaSet，再把它们与 Deployment 的 `spec` 和 `status` 对照。
@@ -93,6 +99,10 @@ lesson:
         - wait
     wrong:
       - [wait 1m]
+      - do: [kubectl rollout pause deployment encoder, kubectl label rs encoder-8fd4f55cf app=encoder --overwrite]
+        why:
+          en: A paused Deployment does not choose between its ReplicaSets, but it still scales them. It had too many Pods, so it deleted one, and that was an original Pod.
+          zh: 暂停的 Deployment 不会在各个 ReplicaSet 之间做选择，但仍会对它们扩缩容。它的 Pod 太多了，于是删除了一个，而那正是原来的 Pod。
       - [kubectl delete rs encoder-8fd4f55cf, wait]
       - do: [kubectl delete rs -l app=encoder, wait]
         why:

@@ -1,13 +1,12 @@
 # yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
 kubeloupe: v1
 title: From a missed heartbeat to an eviction
-kubernetes: "1.37"
 tree: |
-  Zone/zone-a
-    Node/node-1
-    Node/node-2
+  Node/node-1
+  Node/node-2
   Namespace/shop
-    Pod/web node=node-1 tolerates=node.kubernetes.io/unreachable:300s
+    ReplicaSet/web
+      Pod/web node=node-1 tolerates=node.kubernetes.io/unreachable:300s
     Pod/api node=node-1 tolerates=node.kubernetes.io/unreachable:60s
     Pod/agent node=node-1 tolerates=node.kubernetes.io/unreachable
     Pod/db node=node-2 tolerates=node.kubernetes.io/unreachable:300s
@@ -25,12 +24,12 @@ lesson:
     - heading: { en: The controller judges a node by its heartbeats, zh: 控制器根据心跳判断节点状况 }
       at: 10s
       say:
-        en: The *node controller* checks the health of the nodes in each group, or *zone*, from their **heartbeats** alone. Every 10 seconds, each kubelet renews a small object called a Lease. The bar shows the time since then.
-        zh: "*节点控制器*只通过**心跳**来检查每组节点（即每个*可用区*）的健康状况：每个 kubelet 每 10 秒续约一个叫作 Lease 的小对象。进度条显示距上次续约的时间。"
+        en: Before Kubernetes can replace the Pods of a failed node, it has to notice the failure. Every 10 seconds, each node's kubelet sends a **heartbeat**, by renewing a small object called a Lease. The *node controller* checks the time since the last heartbeat, which the bars show.
+        zh: Kubernetes 必须先发现节点故障，才能替换它上面的 Pod。每个节点的 kubelet 每 10 秒发送一次**心跳**，也就是续约一个叫作 Lease 的小对象。*节点控制器*会检查距上次心跳的时间，也就是进度条显示的时间。
       assert: [{ has: [{ ref: Lease *, count: 2 }] }]
     - ask:
-        en: "`node-1` loses power. Until then, its health, the *Ready condition* in its status, was True. What does it become?"
-        zh: "`node-1` 断电了。在此之前，它的健康状况，即状态中的 *Ready 状况*，是 True。之后会变成什么？"
+        en: A healthy node has the *Ready condition* True in its status. Now `node-1` loses power. What happens to the node's Ready condition?
+        zh: 健康节点的状态中，*Ready 状况*是 True。现在 `node-1` 断电了。这个节点的 Ready 状况会怎样？
       options:
         - label: { en: Cut the power of `node-1`, zh: 切断 `node-1` 的电源 }
           actions: [{ fault: { nodeOutage: { node: node-1 } } }]
@@ -42,44 +41,46 @@ lesson:
         - value: "True"
           label: { en: It stays True, zh: 保持为 True }
           why:
-            en: The kubelet cannot report its own failure, so the controller sets the status in its place.
-            zh: kubelet 无法上报自己的故障，因此由控制器代为设置状态。
+            en: The kubelet cannot report its own failure, so the node controller changes the condition.
+            zh: kubelet 无法上报自己的故障，因此由节点控制器来修改状况。
         - value: "False"
+          label: { en: It becomes False, zh: 变为 False }
           why:
-            en: False is what a running kubelet reports about a problem. This one reports nothing.
-            zh: False 是仍在运行的 kubelet 发现问题时上报的，而这个 kubelet 什么也不会上报。
-        - Unknown
+            en: A running kubelet reports False when it finds a problem. Without power, it reports nothing.
+            zh: 仍在运行的 kubelet 发现问题时才会上报 False。断电之后，它什么也不会上报。
+        - value: Unknown
+          label: { en: It becomes Unknown, zh: 变为 Unknown }
       why:
-        en: The controller cannot tell a dead node from an unreachable one. After 50 seconds without a heartbeat (40 before Kubernetes 1.32), it sets Unknown, which kubectl prints as NotReady.
+        en: The controller cannot tell whether a silent node is dead or only unreachable. After 50 seconds (40 before Kubernetes 1.32), it sets Unknown, which kubectl prints as NotReady.
         zh: 控制器分不清节点是宕机还是失联。50 秒（Kubernetes 1.32 之前为 40 秒）没有心跳后，它把状况设为 Unknown，kubectl 把它显示为 NotReady。
     - heading: { en: A taint starts the countdown, zh: 污点启动倒计时 }
       at: tainted Node node-1
       pin: { Pod shop/api: "spec.tolerations[0].tolerationSeconds" }
       say:
-        en: The silent node gets a NoExecute **taint**, a mark that tells its Pods to leave. Each Pod's **toleration** says how long it may stay. After that time, the Pod is **evicted**, which here means deleted.
-        zh: 失联的节点得到一个 NoExecute **污点**，这种标记要求它的 Pod 离开。每个 Pod 的**容忍度**规定它还能停留多久。时间一到，Pod 就被**驱逐**，在这里也就是被删除。
+        en: The controller now gives the node a NoExecute **taint**, a mark that tells its Pods to leave. The node may come back soon, so a Pod can ask to stay for a while, with a **toleration**. When the toleration runs out, the Pod is **evicted**, which here means deleted.
+        zh: 控制器现在给节点添加一个 NoExecute **污点**，这种标记要求节点上的 Pod 离开。节点也许很快就会恢复，所以 Pod 可以用**容忍度**要求再停留一段时间。容忍时间一到，Pod 就被**驱逐**，在这里也就是被删除。
     - timeline: { lanes: [Node node-1, Pod shop/api, Pod shop/web, Pod shop/agent], alone: true, until: 12m }
       ask:
-        en: "`node-1` is tainted. `api` has a toleration of 60 seconds, `agent` one without a time, and `web` the API server's default. Which is evicted first?"
-        zh: "`node-1` 被添加了污点。`api` 的容忍度是 60 秒，`agent` 的容忍度没有写时间，而 `web` 用的是 API 服务器添加的默认容忍度。哪个 Pod 最先被驱逐？"
+        en: "`node-1` is tainted, and has three Pods. `api` tolerates the taint for 60 seconds, `agent` sets no time limit, and `web` uses the default. Which Pod is evicted first?"
+        zh: "`node-1` 被添加了污点，它上面有三个 Pod。`api` 可以容忍污点 60 秒，`agent` 没有设置时限，`web` 使用默认值。哪个 Pod 最先被驱逐？"
       assert: [{ has: [{ ref: Pod shop/api, with: { spec: { tolerations: [{ tolerationSeconds: 60 }] } } }] }]
       next: evicted
       choices:
         - value: Pod shop/web
           why:
-            en: The API server gives a Pod without this toleration a default one, of 300 seconds.
-            zh: 对于没有这个容忍度的 Pod，API 服务器会添加一个 300 秒的默认容忍度。
+            en: The default toleration, which the API server adds to a Pod, lasts 300 seconds.
+            zh: API 服务器给 Pod 添加的默认容忍度是 300 秒。
         - Pod shop/api
         - value: Pod shop/agent
           why:
-            en: A toleration without `tolerationSeconds` never expires, which is how DaemonSet Pods stay.
-            zh: 没有 `tolerationSeconds` 的容忍度永不过期，DaemonSet 的 Pod 正是这样留下的。
+            en: A toleration without a time limit never runs out. DaemonSet Pods stay on their nodes in this way.
+            zh: 没有时限的容忍度永不到期。DaemonSet 的 Pod 正是这样留在节点上的。
       why:
-        en: Each toleration counts down from the taint. `api` had 60 seconds, `web` got the default of 300, and `agent` has no limit.
-        zh: 每个容忍度都从添加污点时开始倒计时：`api` 有 60 秒，`web` 得到默认的 300 秒，`agent` 则没有时限。
+        en: Every toleration starts counting when the node is tainted, and `api` has the shortest time.
+        zh: 每个容忍度都从节点被添加污点时开始计时，而 `api` 的时间最短。
     - ask:
-        en: "`api` was evicted from a node without power, and has a grace period of 30 seconds. If the power stays off, when is it removed?"
-        zh: "`api` 从一个断电的节点上被驱逐，宽限期是 30 秒。如果一直断电，它何时被移除？"
+        en: "`api` has been evicted, so it is Terminating, with a grace period of 30 seconds to shut down. If its node stays without power, when is the Pod removed?"
+        zh: "`api` 已被驱逐，因此处于 Terminating，有 30 秒的宽限期来退出。如果它的节点一直断电，这个 Pod 何时被移除？"
       at: evicted Pod shop/api
       assert: [{ happens: evicted Pod shop/api, at: 120s..121s }]
       time: removed Pod shop/api
@@ -87,26 +88,28 @@ lesson:
         - value: 150s
           label: { en: After the grace period, zh: 宽限期结束后 }
           why:
-            en: The kubelet enforces the grace period. The API server removes nothing when it ends.
-            zh: 宽限期由 kubelet 执行。它结束时，API 服务器不会移除任何东西。
+            en: The kubelet enforces the grace period. The API server does not remove a Pod when that period ends.
+            zh: 宽限期由 kubelet 执行。宽限期结束时，API 服务器不会移除 Pod。
         - value: 360s
           label: { en: When `web` is evicted, zh: "`web` 被驱逐时" }
           why:
-            en: Each Pod is evicted separately, and an eviction only marks it as Terminating.
+            en: Each Pod is evicted separately, and an eviction only marks the Pod as Terminating.
             zh: 每个 Pod 都是单独驱逐的，而驱逐只是把它标记为 Terminating。
         - value: never
           label: { en: Never, zh: 永远不会 }
       why:
-        en: The kubelet must confirm that the containers have stopped, and it is down.
-        zh: 必须由 kubelet 确认容器已经停止，而它已宕机。
-    - heading: { en: An eviction does not finish on a dead node, zh: 故障节点上的驱逐无法完成 }
+        en: The kubelet must confirm that the containers have stopped, and it cannot do that without power.
+        zh: 必须由 kubelet 确认容器已经停止，而断电之后它做不到。
+    - heading: { en: The replacement comes after almost 6 minutes, zh: 将近 6 分钟后才有替代的 Pod }
       at: 10m
+      timeline: { lanes: [Node node-1, Pod shop/api, Pod shop/web, Pod shop/web-*, Pod shop/agent], alone: true, until: 12m }
       say:
-        en: With the default toleration, `web` was evicted almost **6 minutes** after the failure. It and `api` are still Terminating, because someone has to confirm that they no longer run.
-        zh: 使用默认容忍度的 `web` 在故障发生将近 **6 分钟**后才被驱逐。它和 `api` 至今仍处于 Terminating，因为必须有人确认它们已不再运行。
+        en: "`web` was evicted almost **6 minutes** after the failure, and only then did its ReplicaSet start a replacement on `node-2`. `api` has no such owner, so nothing replaces it. Both evicted Pods are still Terminating. What do you do about them?"
+        zh: "`web` 在故障发生将近 **6 分钟**后才被驱逐，它的 ReplicaSet 直到那时才在 `node-2` 上启动替代的 Pod。`api` 没有这样的属主，所以不会被替换。两个被驱逐的 Pod 至今仍处于 Terminating。你会怎么处理它们？"
       assert:
         - { happens: nodeDown Node node-1, at: 10s..11s }
         - { happens: evicted Pod shop/web, at: 360s..361s }
+        - { has: [{ ref: Pod shop/web-*, count: 1, with: { spec: { nodeName: node-2 } } }] }
         - { never: evicted Pod shop/agent }
         - { never: removed }
       options:
@@ -117,8 +120,8 @@ lesson:
           steps:
             - at: untainted
               say:
-                en: The kubelet is back and finishes both deletions. It also posts its status, which makes the node Ready; a renewed Lease alone would not. `agent` was never evicted, and is Ready again too.
-                zh: kubelet 恢复后完成了两次删除。它还上报了自己的状态，使节点重新变为 Ready；仅靠续约 Lease 做不到这一点。`agent` 从未被驱逐，也重新就绪了。
+                en: The kubelet is back. It confirms that the two evicted Pods have stopped, so they are removed. It also reports the status of the node, which becomes Ready. `agent` was never evicted, and is Ready again too.
+                zh: kubelet 恢复了。它确认两个被驱逐的 Pod 已经停止，于是它们被移除。它还上报了节点的状态，节点随之变为 Ready。`agent` 从未被驱逐，也重新就绪了。
               assert: [{ has: [{ ref: Pod shop/agent, with: { status: { conditions: [{ type: Ready, status: "True" }] } } }] }]
         - label: { en: Delete the Node, zh: 删除 Node }
           on: Node node-1
@@ -127,17 +130,17 @@ lesson:
           steps:
             - at: 12m
               say:
-                en: A controller called PodGC removes the Pods of a missing Node. Do this only if the machine is really off.
-                zh: 一个叫作 PodGC 的控制器会移除已不存在的 Node 上的 Pod。只有确认机器已关机才能这样做。
+                en: Once the Node is gone, a controller called PodGC removes its Pods. Delete a Node only if you know that its machine is off.
+                zh: Node 消失后，一个叫作 PodGC 的控制器会移除它的 Pod。只有确知机器已经关机，才能删除 Node。
     - timeline: { lanes: [Node node-1, Pod shop/web], until: 10m }
       say:
-        en: "**Recap.** A silent node is tainted after about 50 seconds, and only then do tolerations count down. Heartbeats that return in time remove the taint and cancel the evictions. Evicted Pods stay Terminating until someone confirms that they have stopped."
-        zh: "**小结。** 没有心跳的节点在大约 50 秒后被添加污点，容忍时间从这时才开始计算。如果心跳及时恢复，污点会被移除，驱逐也随之取消。在有人确认被驱逐的 Pod 已经停止之前，它们会一直处于 Terminating。"
+        en: "**Recap.** A silent node is tainted after about 50 seconds, and by default its Pods tolerate the taint for 300 more. Only then are they evicted and replaced. If the heartbeats return in time, the Pods stay where they are."
+        zh: "**小结。** 没有心跳的节点在大约 50 秒后被添加污点，它的 Pod 默认还会再容忍 300 秒，之后才会被驱逐和替换。如果心跳及时恢复，Pod 就会留在原处。"
       assert: [{ happens: tainted Node node-1, at: 60s..61s }]
   challenge:
     task:
-      en: Run a failure drill with the power switches. `api` must be evicted and removed, and no other Pod may be evicted.
-      zh: 用电源开关做一次故障演练：`api` 必须被驱逐并移除，其他 Pod 都不能被驱逐。
+      en: Run a failure drill, by switching the nodes' power off and on. `api` must be evicted and removed, and no other Pod may be evicted.
+      zh: 通过切断和恢复节点的电源来做一次故障演练。`api` 必须被驱逐并移除，其他 Pod 都不能被驱逐。
     set: { until: 20m }
     wait: 30s
     kubectl: false
@@ -154,33 +157,42 @@ lesson:
           zh: 恢复供电
         on: Node *
         actions: [{ fault: { nodeRecovers: { node: $name } } }]
-    allow: { lose: [Pod shop/api] }
+    allow: { lose: [Pod shop/api], minReady: { ReplicaSet shop/web: 0 } }
     goals:
       - say:
           en: "`api` is evicted"
           zh: "`api` 被驱逐"
         happens: evicted Pod shop/api
+        why:
+          en: "`api` is evicted only after its node has been tainted for 60 seconds."
+          zh: 只有节点带着污点满 60 秒，`api` 才会被驱逐。
       - say:
           en: "`api` is removed"
           zh: "`api` 被移除"
         happens: removed Pod shop/api
+        why:
+          en: "`api` is removed only after it has been evicted, and its kubelet has confirmed that it stopped."
+          zh: "`api` 要先被驱逐，再由 kubelet 确认它已经停止，才会被移除。"
       - say:
           en: "`web` is not evicted"
           zh: "`web` 没有被驱逐"
         never: evicted Pod shop/web
         why:
-          en: The toleration of `web` ran out 300 seconds after the taint. The power has to return before that.
-          zh: "`web` 的容忍度在添加污点 300 秒后到期。必须在此之前恢复供电。"
+          en: "`web` was evicted, because its node was tainted for 300 seconds. The power has to return before that."
+          zh: 节点带着污点满了 300 秒，所以 `web` 被驱逐了。必须在此之前恢复供电。
       - say:
           en: Both nodes are ready again
           zh: 两个节点都重新就绪
         has: [{ ref: Node *, with: { status: { conditions: [{ type: Ready, status: "True" }] } }, count: 2 }]
+        why:
+          en: The drill ends only when both nodes have power and are Ready.
+          zh: 两个节点都通电并且就绪，演练才算结束。
     hint:
-      en: An eviction comes about 50 seconds plus the Pod's toleration after the failure. Only a running kubelet finishes it.
-      zh: 驱逐发生在故障之后约 50 秒再加上 Pod 的容忍时间。只有运行中的 kubelet 才能完成它。
+      en: The node is tainted about 50 seconds after the failure, and the Pod's toleration starts then. Only a running kubelet can finish an eviction.
+      zh: 故障之后约 50 秒，节点被添加污点，Pod 的容忍时间从那时开始计算。只有运行中的 kubelet 才能完成驱逐。
     why:
-      en: The outage was longer than the detection plus 60 seconds, and shorter than the detection plus 300. A toleration decides how long an outage a Pod sits out.
-      zh: 故障时长超过了检测时间加 60 秒，又不到检测时间加 300 秒。容忍度决定了 Pod 能撑过多久的故障。
+      en: The node was tainted for more than 60 seconds, but less than 300, so only `api` was evicted. A Pod's toleration decides how long an outage it survives.
+      zh: 节点带着污点的时间超过了 60 秒，但不到 300 秒，所以只有 `api` 被驱逐。Pod 的容忍度决定了它能撑过多久的故障。
     right:
       - [cut Node node-1, wait, wait, wait, wait, restore Node node-1, wait]
     wrong:

@@ -2,7 +2,6 @@
 kubeloupe: v1
 authored: true
 title: Zones and the eviction rate limiter
-kubernetes: "1.37"
 generate: { zones: 2, nodesPerZone: 10, podsPerNode: 1 }
 # The usual outcome of the race that the lesson describes.
 nodes: { taintDuringPass: true }
@@ -17,26 +16,28 @@ lesson:
   view: nodes
   hide: [zone-b, legend, leases]
   steps:
-    - heading: { en: Failed nodes are tainted one at a time, zh: 故障节点逐个被添加污点 }
+    - heading: { en: The nodes of a zone can fail together, zh: 同一可用区的节点可能同时故障 }
       at: 1s
       say:
-        en: Each tile is a **node**, a machine of your cluster. Each circle is a **Pod**, a running copy of an application. These nodes share a **zone**, such as one data centre, so they can fail together.
-        zh: 每个方块是一个**节点**，即集群中的一台机器。每个圆圈是一个 **Pod**，即应用正在运行的一个副本。这些节点同属一个**可用区**（例如一个数据中心），所以可能同时故障。
+        en: What does Kubernetes do when many machines fail at once? Each tile here is a machine, or **node**, and the circle in it is a **Pod**, a running copy of an application. These ten nodes share a **zone**, such as one data centre, so they can fail together.
+        zh: 许多机器同时故障时，Kubernetes 会怎么做？这里的每个方块是一台机器，即**节点**；其中的圆圈是一个 **Pod**，即应用正在运行的一个副本。这十个节点同属一个**可用区**（例如一个数据中心），所以可能同时故障。
+      assert: [{ has: [{ ref: Node zone-a-*, count: 10 }] }]
       options:
         - label: { en: Fail five nodes, zh: 让五个节点故障 }
           after: 24s
           actions: [{ fault: { zoneOutage: { zone: zone-a, count: 5 } } }]
-    - at: queued
+    - heading: { en: Failed nodes are tainted one at a time, zh: 故障节点逐个被添加污点 }
+      at: queued
       reveal: [rateLimiter]
       nth: 5
       say:
-        en: A *controller* of Kubernetes notices the silent nodes, and queues them at a gate. A node that passes turns red, and gets a **taint** named NoExecute. A taint is a mark that tells the node's Pods to leave.
-        zh: Kubernetes 的一个*控制器*发现了失联的节点，让它们在闸门前排队。通过闸门的节点变成红色，并得到名为 NoExecute 的**污点**。污点是一种标记，要求节点上的 Pod 离开。
+        en: Kubernetes' *node controller* notices that the nodes have gone silent, and queues them at a gate. A node that passes the gate turns red, and gets a **taint** named NoExecute. This taint is a mark that tells the node's Pods to leave.
+        zh: Kubernetes 的*节点控制器*发现这些节点失联了，让它们在闸门前排队。通过闸门的节点变成红色，并得到名为 NoExecute 的**污点**。这个污点是一种标记，要求节点上的 Pod 离开。
     - reveal: [threshold]
       at: 7m
       say:
-        en: The gate lets one node through every 10 seconds. Five minutes after its taint, a node's Pods are **evicted**, or deleted, so that they can be replaced elsewhere. The bar counts the failed nodes.
-        zh: 闸门每 10 秒放行一个节点。得到污点五分钟后，节点上的 Pod 会被**驱逐**，也就是删除，以便在别处得到替换。进度条统计故障的节点。
+        en: "The gate is a **rate limiter**: it gets one **token** every 10 seconds, and each node needs a token to pass. Five minutes after a node is tainted, its Pods are **evicted**, or deleted, so that they can be replaced elsewhere. The bar at the top counts the failed nodes."
+        zh: 闸门是一个**限速器**：它每 10 秒得到一个**令牌**，每个节点都需要一个令牌才能通过。节点被添加污点五分钟后，它的 Pod 会被**驱逐**，也就是删除，以便在别处得到替换。顶部的进度条统计故障的节点。
       assert:
         - { happens: tainted, times: 5 }
         - { happens: tainted, at: 70s..71s }
@@ -44,34 +45,34 @@ lesson:
         - { happens: evicted, times: 5, at: 370s..411s }
         - { never: zoneState }
     - ask:
-        en: Five failed nodes of `zone-a` were tainted in turn. Suppose that six of its ten nodes fail instead. What does the controller do with the rate at which it taints them?
-        zh: "`zone-a` 的五个故障节点依次被添加了污点。假设它的十个节点中有六个发生故障，控制器会如何调整添加污点的速率？"
+        en: When five nodes of `zone-a` failed, the controller tainted them one after another. Suppose that six of the ten nodes fail instead. Does the controller speed up, carry on, or stop?
+        zh: "`zone-a` 的五个节点故障时，控制器依次给它们添加了污点。假设十个节点中有六个发生故障，控制器会加快、照常继续，还是停下？"
       options:
         - label: { en: Replay with six, zh: 以六个节点重放 }
           set: { actions: [{ at: 25s, fault: { zoneOutage: { zone: zone-a, count: 6 } } }] }
       detail: zoneState zone-a
       choices:
         - value: FullDisruption
-          label: { en: It raises the rate, zh: 提高速率 }
+          label: { en: It speeds up, zh: 加快 }
           why:
             en: The more nodes fall silent, the less the controller trusts that they are really dead.
             zh: 失联的节点越多，控制器就越不相信它们真的宕机了。
         - value: Normal
-          label: { en: It keeps the rate, zh: 保持不变 }
+          label: { en: It carries on, zh: 照常继续 }
           why:
-            en: That held for half of the zone. The sixth node crosses the tick on the zone's bar.
-            zh: 一半节点故障时的确如此，但第六个节点让进度条越过了刻度。
+            en: It carried on when half of the zone failed. The sixth node takes the bar past its mark at 55%.
+            zh: 一半节点故障时它的确照常继续，但第六个节点让进度条越过了 55% 的刻度。
         - value: PartialDisruption
-          label: { en: It lowers the rate, zh: 降低速率 }
+          label: { en: It stops, zh: 停下 }
       why:
-        en: With at least 3 nodes and 55% of a zone not ready, it is in a **partial disruption**, and the gate closes. A zone of over 50 nodes would only slow down.
-        zh: 可用区中至少 3 个且至少 55% 的节点未就绪时，就是**部分中断**，闸门随之关闭。节点超过 50 个的可用区则只会放慢速度。
+        en: At least 3 nodes and 55% of the zone are not ready. This is a **partial disruption**, and the gate closes. In a zone of over 50 nodes, it would only slow down.
+        zh: 至少 3 个节点、且至少 55% 的节点未就绪。这就是**部分中断**，闸门随之关闭。在超过 50 个节点的可用区中，它只会放慢速度。
       assert: [{ happens: tainted, times: 5 }, { has: [{ ref: Node zone-a-*, count: 10 }] }]
-    - heading: { en: Partial and full disruptions, zh: 部分中断与完全中断 }
+    - heading: { en: Too many failures close the gate, zh: 故障太多时闸门会关闭 }
       at: 140s
       say:
-        en: With six nodes silent, the zone is past the threshold of 55%. **A network fault is now likelier than six dead machines**, and their Pods may still be working. So the controller closes the gate, and the nodes in the queue keep their Pods.
-        zh: 六个节点失去心跳，可用区越过了 55% 的阈值。**这时网络故障比六台机器同时宕机更有可能**，它们的 Pod 也许仍在工作。于是控制器关闭闸门，队列中的节点得以保留各自的 Pod。
+        en: Why stop? **A network fault is likelier than six machines dying at once**, so the Pods on these nodes may still be working. The controller does not want to evict working Pods. The gate stays closed, and the nodes in the queue keep their Pods.
+        zh: 为什么要停下？**网络故障比六台机器同时宕机更有可能**，所以这些节点上的 Pod 也许仍在工作，而控制器不想驱逐仍在工作的 Pod。闸门保持关闭，队列中的节点得以保留各自的 Pod。
       assert:
         - { happens: nodeNotReady, times: 6 }
         - { happens: tainted, times: "<= 2" }
@@ -86,9 +87,10 @@ lesson:
                 zh: 控制器是相隔几秒陆续发现这些节点的，第一个节点赶在闸门关闭之前通过了。这是一场竞态，所以真实集群通常会给大约一个节点添加污点。
               assert: [{ happens: tainted, times: 1 }]
         - label: { en: Continue, zh: 继续 }
-    - ask:
-        en: A partial disruption has stopped the taints in `zone-a`. Its other nodes fail too, while `zone-b` stays healthy. Is `a-10` ever tainted?
-        zh: 部分中断使 `zone-a` 停止了添加污点。它的其余节点也发生故障，而 `zone-b` 依然健康。`a-10` 最终会被添加污点吗？
+    - heading: { en: When the whole zone fails, zh: 整个可用区都故障时 }
+      ask:
+        en: A partial disruption has closed the gate of `zone-a`. Now the remaining nodes of `zone-a` fail too, while `zone-b` stays healthy. Is the node `a-10` ever tainted?
+        zh: 部分中断使 `zone-a` 的闸门关闭了。现在 `zone-a` 的其余节点也发生故障，而 `zone-b` 依然健康。节点 `a-10` 最终会被添加污点吗？
       assert: [{ happens: nodeNotReady, times: 6 }]
       options:
         - label: { en: Fail the rest of `zone-a`, zh: 让 `zone-a` 的其余节点故障 }
@@ -96,22 +98,22 @@ lesson:
       count: tainted Node zone-a-10
       choices:
         - value: 0
-          label: { en: "No, the rate stays 0", zh: 不会，速率仍为 0 }
+          label: { en: "No, the gate stays closed", zh: 不会，闸门保持关闭 }
           why:
-            en: The controller holds back when it doubts what it sees. `zone-b` still answers, which shows that its own connection works.
+            en: The controller stops when it doubts what it sees. But `zone-b` still answers, so the controller's own connection works.
             zh: 控制器只在怀疑自己的判断时才会暂停。`zone-b` 仍有响应，说明它自己的连接没有问题。
         - value: 1
-          label: { en: "Yes", zh: 会 }
+          label: { en: "Yes, the gate opens again", zh: 会，闸门重新打开 }
       why:
-        en: "No node of the zone is ready: a **full disruption**. The zone is probably really down, so the normal rate returns."
-        zh: 可用区中没有就绪的节点：这是**完全中断**。它很可能真的宕机了，因此恢复正常速率。
+        en: A zone with no ready node is in a **full disruption**. It is probably really down, so the gate opens at the normal rate.
+        zh: 没有任何就绪节点的可用区处于**完全中断**。它很可能真的宕机了，因此闸门以正常速率放行。
     - heading: { en: The share of failed nodes sets the rate, zh: 故障节点的比例决定速率 }
       say:
-        en: Drag to choose how many nodes fail at once. Each value that you try adds a bar.
-        zh: 拖动滑块，选择有多少节点同时故障。每试一个值，就会多出一根柱子。
+        en: Drag the slider to choose how many nodes fail at once. The chart shows how many Pods are evicted for each number that you try.
+        zh: 拖动滑块，选择有多少节点同时故障。图表会显示你试过的每个数量下有多少 Pod 被驱逐。
       goals:
         - { say: { en: The evictions stop, zh: 驱逐停止 }, happens: zoneState zone-a (PartialDisruption) }
-        - { say: { en: They start again, zh: 驱逐重新开始 }, happens: zoneState zone-a (FullDisruption) }
+        - { say: { en: The evictions start again, zh: 驱逐重新开始 }, happens: zoneState zone-a (FullDisruption) }
       slider:
         label: { en: Failed nodes in `zone-a`, zh: "`zone-a` 中故障的节点数" }
         values:
@@ -122,15 +124,15 @@ lesson:
           - 5
           - value: 6
             say:
-              en: The nodes are noticed a few seconds apart, so about one is tainted before the zone crosses the threshold. Then tainting stops.
-              zh: 这些节点是相隔几秒陆续被发现的，所以在可用区越过阈值之前，大约有一个节点被添加污点。随后添加污点就停止了。
+              en: The controller notices the nodes a few seconds apart, so about one node is tainted before the gate closes.
+              zh: 控制器是相隔几秒陆续发现这些节点的，所以在闸门关闭之前，大约有一个节点被添加污点。
             assert: [{ happens: tainted }, { happens: tainted, times: "<= 2" }, { happens: zoneState zone-a (PartialDisruption) }]
           - 7
           - 8
           - 9
           - value: 10
             say:
-              en: A full disruption, so the queue empties at the normal rate.
+              en: This is a full disruption, so the queue empties at the normal rate.
               zh: 这是完全中断，因此队列以正常速率清空。
             assert: [{ happens: evicted, times: 10 }]
         default: 2
@@ -142,13 +144,13 @@ lesson:
     - at: 10m
       pictureOf: 5
       say:
-        en: "**Recap.** In each zone, the controller taints one node every 10 seconds. In a partial disruption of a small zone, it stops after about one node. In a full disruption, it continues at the normal rate."
-        zh: "**小结。** 在每个可用区中，控制器每 10 秒给一个节点添加污点。小型可用区部分中断时，它在处理大约一个节点后就会停下；完全中断时，它会以正常速率继续。"
+        en: "**Recap.** In each zone, the controller taints one failed node every 10 seconds. If most nodes of a small zone fail, it stops after about one node, and the other nodes keep their Pods. If the whole zone fails, it continues at the normal rate."
+        zh: "**小结。** 在每个可用区中，控制器每 10 秒给一个故障节点添加污点。如果小型可用区的大部分节点故障，它处理大约一个节点后就会停下，其他节点的 Pod 得以保留。如果整个可用区都故障，它会以正常速率继续。"
       assert: [{ happens: tainted, times: 10 }]
   challenge:
     task:
-      en: A fire has destroyed three nodes of `zone-b`, but two of them are never tainted, so their Pods stay. Get the cluster to give up on those nodes, without harming a working one.
-      zh: 一场火灾烧毁了 `zone-b` 的三个节点，但其中两个始终没有被添加污点，它们的 Pod 也就一直留着。请让集群放弃这些节点，同时不要伤及正常的节点。
+      en: A fire has destroyed three nodes of `zone-b`. Two of them wait at the closed gate, so their Pods are never evicted. Get the cluster to give up on the destroyed nodes, without harming a working node.
+      zh: 一场火灾烧毁了 `zone-b` 的三个节点。其中两个在关闭的闸门前等待，它们的 Pod 也就永远不会被驱逐。请让集群放弃被烧毁的节点，同时不要伤及正常的节点。
     set:
       generate: { nodesPerZone: 5 }
       actions: [{ fault: { zoneOutage: { zone: zone-b, count: 3 } } }]
@@ -181,20 +183,23 @@ lesson:
             with: { status: { conditions: [{ type: Ready, status: Unknown }] } }
             without: { spec: { taints: [{ effect: NoExecute }] } }
             count: 0
+        why:
+          en: A node that is not ready still has no taint. It gets one only by passing the gate.
+          zh: 仍有未就绪的节点没有污点。它只有通过闸门才会得到污点。
       - say:
           en: Every working node keeps its power
           zh: 正常的节点都没有断电
         never: nodeDown
         at: "> 1s"
         why:
-          en: A full disruption would restart the queue, but only by taking down Pods that still work.
-          zh: 完全中断确实能让队列恢复，但代价是让仍在工作的 Pod 停机。
+          en: You cut the power of a node. A full disruption would open the gate, but only by taking down Pods that still work.
+          zh: 你切断了一个节点的电源。完全中断确实能打开闸门，但代价是让仍在工作的 Pod 停机。
     hint:
       en: A partial disruption needs at least 3 nodes that are not ready. The controller counts Node objects, which are the cluster's records of the machines.
       zh: 部分中断需要至少 3 个未就绪的节点。控制器统计的是 Node 对象，也就是集群对各台机器的记录。
     why:
-      en: With fewer than 3 Nodes not ready, the zone is Normal again, and its queue empties. Deleting one destroyed Node is enough for that.
-      zh: 未就绪的 Node 少于 3 个后，可用区恢复为 Normal，队列随之清空。为此只需删除一个被烧毁的 Node。
+      en: With fewer than 3 Nodes not ready, the zone is Normal again, and its gate opens. Deleting one destroyed Node is enough.
+      zh: 未就绪的 Node 少于 3 个后，可用区恢复为 Normal，闸门随之打开。为此只需删除一个被烧毁的 Node。
     endings:
       - has: [{ ref: Node zone-b-*, count: 2 }]
         say:
@@ -206,8 +211,8 @@ lesson:
     wrong:
       - do: [wait 3m]
         why:
-          en: A partial disruption has no timeout. The rate stays 0 for as long as the count does not change.
-          zh: 部分中断没有超时。只要数量不变，速率就一直是 0。
+          en: A partial disruption has no timeout. The gate stays closed until the number of failed nodes changes.
+          zh: 部分中断没有超时。只要故障节点的数量不变，闸门就一直关着。
       - do: [cut Node zone-b-04, cut Node zone-b-05, wait 2m]
         why:
           en: The zone is now fully disrupted, so its queue empties, but you took down two working nodes.

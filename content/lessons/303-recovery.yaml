@@ -12,6 +12,7 @@ lesson:
     en: All my nodes are NotReady. Will their Pods be evicted?
     zh: 所有节点都 NotReady 了，Pod 会被驱逐吗？
   view: nodes
+  hide: [legend, leases]
   steps:
     - heading: { en: "In a total outage, no heartbeat arrives", zh: 全面中断时收不到任何心跳 }
       at: 110s
@@ -32,13 +33,13 @@ lesson:
         - value: 5
           label: { en: They are removed, zh: 被移除 }
       why:
-        en: If every node looks dead, the likeliest cause is the controller's own connection. It removes its taints, which cancels the timers.
-        zh: 如果所有节点看起来都宕机了，最可能的原因是控制器自身的连接故障。它会移除自己添加的污点，计时随之取消。
+        en: If every node looks dead, the likeliest cause is the controller's own connection. The controller removes the taints, which cancels the evictions.
+        zh: 如果所有节点看起来都宕机了，最可能的原因是控制器自身的连接故障。控制器会移除污点，驱逐随之取消。
     - heading: { en: Nothing is evicted while every zone is down, zh: 所有可用区都中断时不会驱逐 }
       at: 419s
       say:
-        en: While no zone has a ready node, the controller removes its taints, and every rate is 0. After almost 7 minutes, all ten nodes wait in the queues, and no Pod has been evicted.
-        zh: 只要没有任何可用区还有就绪的节点，控制器就会移除它的污点，所有速率都是 0。将近 7 分钟后，十个节点全部在队列中等待，没有一个 Pod 被驱逐。
+        en: Each zone's gate is a **rate limiter**, which normally gets a **token** every 10 seconds. A node needs a token to pass the gate and be tainted. While no zone has a ready node, the gates are closed. After almost 7 minutes, all ten nodes still wait, and no Pod has been evicted.
+        zh: 每个可用区的闸门都是一个**限速器**，通常每 10 秒得到一个**令牌**。节点需要一个令牌才能通过闸门并被添加污点。只要没有任何可用区还有就绪的节点，闸门就都关着。将近 7 分钟后，十个节点仍在等待，没有一个 Pod 被驱逐。
       assert:
         - { happens: nodeNotReady, times: 10 }
         - { has: [{ ref: Node *, with: { spec: { taints: [{ effect: NoExecute }] } }, count: 0 }] }
@@ -55,8 +56,8 @@ lesson:
         - value: 7m
           label: { en: At once, zh: 立即 }
           why:
-            en: A stopped limiter earns no tokens, so there is none to take.
-            zh: 停止的限速器不会产生令牌，因此没有令牌可用。
+            en: A closed gate collects no tokens, so there is no token to take.
+            zh: 关闭的闸门不会积攒令牌，因此没有令牌可用。
         - value: 7m10s
           label: { en: After 10 seconds, zh: 10 秒后 }
         - value: 7m50s
@@ -65,30 +66,29 @@ lesson:
             en: These nodes are already Unknown and queued. They wait only for a token.
             zh: 这些节点已经是 Unknown，并且已在队列中，它们只是在等令牌。
       why:
-        en: After a stop, the limiter starts **empty**. Even the first node waits for a new token.
-        zh: 停止之后，限速器从**空**的状态开始。即使是第一个节点，也要等待新的令牌。
-    - heading: { en: The queue restarts without a burst, zh: 队列恢复时没有突发 }
+        en: The rate limiter starts again **without a token**, so even the first node has to wait 10 seconds.
+        zh: 限速器重新开始时**没有令牌**，所以即使是第一个节点，也要等待 10 秒。
+    - heading: { en: The queue still empties one node at a time, zh: 队列仍然逐个放行节点 }
       at: 471s
-      focus: [rateLimiter]
       say:
-        en: When `zone-a` reconnects, there is no burst. The limiter never holds more than one token, so the nodes of `zone-b` are tainted 10 seconds apart, however long they have waited.
-        zh: "`zone-a` 恢复连接时没有出现突发。限速器最多只持有一个令牌，所以无论等了多久，`zone-b` 的节点都是每隔 10 秒才有一个被添加污点。"
+        en: The waiting nodes do not all pass at once. The rate limiter never holds more than one token, so the nodes of `zone-b` are tainted 10 seconds apart, however long they have waited. Their countdowns differ by those 10 seconds.
+        zh: 等待中的节点不会一下子全部通过。限速器最多只持有一个令牌，所以无论等了多久，`zone-b` 的节点都是每隔 10 秒才有一个被添加污点。它们的倒计时也正好相差这 10 秒。
       assert:
         - { happens: tainted Node zone-b-02, at: 440s..441s }
         - { happens: tainted Node zone-b-05, at: 470s..471s }
         - { has: [{ ref: Pod default/zone-a-*, with: { status: { conditions: [{ type: Ready, status: "True" }] } }, count: 5 }] }
-    - timeline: [Node zone-b-01, Pod default/zone-b-01-*]
+    - timeline: { lanes: [Node zone-b-01, Pod default/zone-b-01-*], alone: true }
       say:
-        en: The timers start again too. The Pod on `b-01` had used part of its toleration before, but now gets its full 300 seconds. A node that returns a little late keeps its Pods.
-        zh: 计时也会重新开始。`b-01` 上的 Pod 之前已经用掉了一部分容忍时间，现在却重新得到完整的 300 秒。稍晚恢复的节点因此能保住它的 Pod。
+        en: The countdowns start again too. The Pod on `zone-b-01` used part of its toleration during the first taint, but now gets its full 300 seconds. So a node that returns a little late keeps its Pods.
+        zh: 倒计时也会重新开始。`zone-b-01` 上的 Pod 在第一次污点期间已经用掉了一部分容忍时间，现在却重新得到完整的 300 秒。稍晚恢复的节点因此能保住它的 Pod。
       assert:
         - { happens: untainted Node zone-b-01, at: 160s..161s }
         - { happens: tainted Node zone-b-01, at: 430s..431s }
         - { happens: evicted Pod default/zone-b-01-pod-1, at: 730s..731s }
     - heading: { en: A flag sets the pace, zh: 速率由一个参数决定 }
       say:
-        en: The flag `--node-eviction-rate` sets the tokens per second. Drag it to see the cluster 22 seconds after `zone-a` reconnects.
-        zh: 参数 `--node-eviction-rate` 决定每秒产生的令牌数。拖动滑块，查看 `zone-a` 恢复连接 22 秒后的集群。
+        en: The controller's flag `--node-eviction-rate` sets how many tokens the rate limiter gets per second. Drag the slider to see the cluster 22 seconds after `zone-a` reconnects.
+        zh: 控制器的参数 `--node-eviction-rate` 决定限速器每秒得到多少令牌。拖动滑块，查看 `zone-a` 恢复连接 22 秒后的集群。
       assert: [{ happens: nodeUp, times: 5, at: 120s..121s }]
       goals:
         - say: { en: No node is tainted yet, zh: 还没有节点被添加污点 }
@@ -118,8 +118,8 @@ lesson:
         plot: { label: { en: Tainted nodes in `zone-b`, zh: "`zone-b` 中带污点的节点数" }, count: tainted Node zone-b-* }
     - pictureOf: 4
       say:
-        en: "**Recap.** A total outage normally evicts nothing, and leaves no burst behind. The limiter restarts empty and admits one node at a time, and each Pod gets its full toleration again."
-        zh: "**小结。** 全面中断通常不会驱逐任何 Pod，事后也不会出现突发。限速器从空的状态重新开始，每次只放行一个节点，每个 Pod 也重新获得完整的容忍时间。"
+        en: "**Recap.** While all nodes are NotReady, Kubernetes normally evicts nothing. Afterwards, the rate limiter starts without a token and lets one node through at a time, and each Pod gets its full toleration again."
+        zh: "**小结。** 所有节点都 NotReady 时，Kubernetes 通常不会驱逐任何 Pod。事后，限速器从没有令牌的状态开始，每次只放行一个节点，每个 Pod 也重新获得完整的容忍时间。"
   challenge:
     task:
       en: After a total outage, `zone-b` reconnects a minute later than `zone-a`. At minute 5, two nodes of `zone-a` burn out. Choose settings that suit both cases.
@@ -156,18 +156,18 @@ lesson:
         why:
           en: Detection takes about 50 seconds, and the toleration starts only then.
           zh: 发现故障需要大约 50 秒，容忍时间从那之后才开始计算。
-      - say: { en: The other's is evicted within 150 seconds, zh: 另一个的 Pod 在 150 秒内被驱逐 }
+      - say: { en: The other burnt node's Pod is evicted within 150 seconds, zh: 另一个烧毁节点的 Pod 在 150 秒内被驱逐 }
         happens: evicted Pod default/zone-a-*
         times: 2
         at: "< 450s"
         why:
-          en: The second node also has to wait for a token before its Pod's toleration starts.
-          zh: 第二个节点还得先等到令牌，它的 Pod 的容忍时间才开始计算。
+          en: The second node has to be detected, and then wait for a token. Its Pod's toleration starts only after that.
+          zh: 第二个节点要先被发现，再等到令牌，它的 Pod 的容忍时间才开始计算。
     hint:
-      en: An ordinary failure finds a token waiting. After a total outage, the limiter is empty.
-      zh: 普通故障发生时，已经有一个令牌在等着。而全面中断之后，限速器是空的。
+      en: Before an ordinary failure, the rate limiter already holds a token. After a total outage, it has none.
+      zh: 普通故障发生之前，限速器里已经有一个令牌。而全面中断之后，它一个也没有。
     why:
-      en: The first burnt node found a token waiting, so the low rate did not delay it. After the outage, the empty limiter gave `zone-b` 50 more seconds.
-      zh: 第一个烧毁的节点拿到了现成的令牌，因此较低的速率没有拖慢它。而在中断之后，空的限速器为 `zone-b` 多争取了 50 秒。
+      en: The first burnt node found a token waiting, so the low rate did not delay it. After the total outage, the wait for the first token gave `zone-b` 50 more seconds.
+      zh: 第一个烧毁的节点拿到了现成的令牌，因此较低的速率没有拖慢它。而在全面中断之后，等待第一个令牌为 `zone-b` 多争取了 50 秒。
     right: [[short, slow]]
     wrong: [[short, fast], [short, slowest], [medium, fast]]

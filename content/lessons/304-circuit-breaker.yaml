@@ -177,8 +177,8 @@ lesson:
         happens: nodeDown Node node-2
         at: "< 90s"
         why:
-          en: The first 90 seconds are over, and `node-2` is still running.
-          zh: 前 90 秒已经过去，而 `node-2` 仍在运行。
+          en: "`node-2` did not lose power in the first 90 seconds."
+          zh: "`node-2` 没有在前 90 秒内断电。"
       - say:
           en: No node is Unknown before 3 minutes
           zh: 第 3 分钟之前没有节点变为 Unknown
@@ -191,6 +191,9 @@ lesson:
           en: "`node-2` is tainted in the end"
           zh: "`node-2` 最终被添加污点"
         happens: tainted Node node-2
+        why:
+          en: "`node-2` is tainted only if it has failed, the health checks are running, and another node is Ready."
+          zh: 只有 `node-2` 已经故障、健康检查正在进行，并且还有别的节点就绪时，它才会被添加污点。
         hint:
           en: The controller taints `node-2` only when its checks have resumed, and only if another node is Ready.
           zh: 只有恢复检查之后，并且还有别的节点处于就绪状态，控制器才会给 `node-2` 添加污点。

@@ -31,22 +31,23 @@ lesson:
   steps:
     - heading: { en: A database must not run twice, zh: 数据库不能同时运行两份 }
       say:
-        en: A StatefulSet gives each of its Pods a fixed name. `db-0` is a database, and two copies of it could corrupt its data.
-        zh: StatefulSet 给每个 Pod 一个固定的名称。`db-0` 是一个数据库，同时运行两个副本可能会损坏它的数据。
+        en: "`db-0` is a database. If two copies of it ran at once, they could corrupt its data. The database belongs to a StatefulSet, which gives each of its Pods a fixed name. See what happens when its node becomes unreachable."
+        zh: "`db-0` 是一个数据库。如果同时运行两个副本，数据就可能损坏。这个数据库属于一个 StatefulSet，它给每个 Pod 一个固定的名称。看看节点失联时会发生什么。"
       assert: [{ has: [{ ref: Pod shop/db-0, count: 1, with: { spec: { nodeName: node-1 } } }] }]
       options:
         - label: { en: Disconnect `node-1`, zh: 断开 `node-1` 的网络 }
           on: Node node-1
           after: 1s
           actions: [{ fault: { nodeOutage: { node: node-1, cause: network } } }]
-    - at: evictionScheduled Pod shop/db-0
+    - heading: { en: Kubernetes loses contact with the node, zh: Kubernetes 与节点失去联系 }
+      at: evictionScheduled Pod shop/db-0
       timeline:
         lanes: &lanes [Node node-1, Pod shop/db-0, { containers: Node * }]
         alone: true
         until: 10m
       say:
-        en: "`node-1` loses its network. After 50 seconds without heartbeats, it is NotReady and tainted. `db-0` tolerates that for 300 seconds."
-        zh: "`node-1` 的网络中断了。50 秒没有心跳之后，它变为 NotReady 并被添加污点。`db-0` 可以容忍 300 秒。"
+        en: The upper two lanes show what Kubernetes knows, and the lower two show what really runs on each machine. After 50 seconds without heartbeats, `node-1` is NotReady and gets a taint. `db-0` tolerates the taint for 300 seconds.
+        zh: 上面两条泳道是 Kubernetes 所知道的情况，下面两条是每台机器上实际运行的东西。50 秒没有心跳之后，`node-1` 变为 NotReady 并被添加污点。`db-0` 可以容忍这个污点 300 秒。
       assert:
         - { happens: nodeNotReady Node node-1 (Unknown), at: 50s..51s }
         - { happens: terminating Pod shop/db-0, at: 350s..351s }
@@ -57,42 +58,42 @@ lesson:
       time: created Pod shop/db-0
       choices:
         - value: 350s
-          label: { en: When the old one is evicted, zh: 旧的被驱逐时 }
+          label: { en: When the old Pod is evicted, zh: 旧 Pod 被驱逐时 }
           why:
-            en: A ReplicaSet would create a Pod then, under another name. A StatefulSet needs this name, and it is still taken.
-            zh: ReplicaSet 会在那时用另一个名称创建 Pod。但 StatefulSet 需要的正是这个名称，而它还被占用着。
+            en: A ReplicaSet would create a Pod with another name. A StatefulSet needs the name `db-0`, which is still taken.
+            zh: ReplicaSet 会用另一个名称创建 Pod。但 StatefulSet 需要的正是 `db-0` 这个名称，而它还被占用着。
         - value: 385s
-          label: { en: After its grace period, zh: 它的宽限期结束后 }
+          label: { en: After the old Pod's grace period, zh: 旧 Pod 的宽限期结束后 }
           why:
-            en: The kubelet enforces the grace period, and it cannot be reached. The API server removes nothing by itself.
-            zh: 宽限期由 kubelet 执行，而它已经失联。API 服务器不会自行移除对象。
+            en: Only the kubelet can confirm that the Pod has stopped, and the kubelet is unreachable.
+            zh: 只有 kubelet 能确认 Pod 已经停止，而 kubelet 已经失联。
         - value: never
-          label: { en: Not while the node is away, zh: 只要节点不恢复就不会 }
+          label: { en: Not while the node is unreachable, zh: 只要节点不恢复就不会 }
       why:
-        en: The old Pod stays Terminating, and keeps its name. Kubernetes cannot know that it has stopped, and prefers no copy to two.
-        zh: 旧的 Pod 一直处于 Terminating，占着它的名称。Kubernetes 无法得知它是否已经停止，所以宁可一个也没有，也不要同时有两个。
+        en: The old Pod stays Terminating, and keeps its name. Kubernetes would rather run no database than risk running two.
+        zh: 旧 Pod 一直处于 Terminating，占着它的名称。Kubernetes 宁可一个数据库也不运行，也不愿冒同时运行两个的风险。
     - heading: { en: An unreachable node can still run the container, zh: 失联的节点可能仍在运行容器 }
       at: 7m
       say:
-        en: "`db-0` was evicted, and its grace period is over. The container still runs, because its kubelet has not heard of the deletion. Kubernetes cannot see or stop it. What do you do?"
-        zh: "`db-0` 已被驱逐，宽限期也已过去。容器却还在运行，因为它的 kubelet 根本不知道 Pod 被删除了。Kubernetes 既看不到它，也停不掉它。你会怎么做？"
+        en: "`db-0` was evicted, and its grace period is over. But the database still runs on `node-1`, because the kubelet there has not heard of the deletion. Kubernetes can neither see nor stop the container. What do you do?"
+        zh: "`db-0` 已被驱逐，宽限期也已过去。但数据库还在 `node-1` 上运行，因为那里的 kubelet 根本不知道 Pod 被删除了。Kubernetes 既看不到这个容器，也停不掉它。你会怎么做？"
       options:
-        - label: { en: Force its deletion, zh: 强制删除 }
+        - label: { en: Force-delete the Pod, zh: 强制删除 Pod }
           on: Pod shop/db-0
           kubectl: kubectl delete pod db-0 --force --grace-period=0
           steps:
             - at: 9m
               timeline: &close { lanes: *lanes, alone: true, from: 5m30s, until: 9m }
               say:
-                en: The object is removed at once, and a new `db-0` starts on `node-2`. Nothing has stopped the old container, so **two databases now run**.
-                zh: 对象立即被移除，新的 `db-0` 在 `node-2` 上启动。旧的容器并没有被停止，于是**现在有两个数据库在运行**。
+                en: The Pod object is removed at once, and a new `db-0` starts on `node-2`. Nothing has stopped the old container, so **two databases now run**.
+                zh: Pod 对象立即被移除，新的 `db-0` 在 `node-2` 上启动。旧的容器并没有被停止，于是**现在有两个数据库在运行**。
               assert:
                 - { has: [{ ref: Pod shop/db-0, count: 1, with: { spec: { nodeName: node-2 } } }] }
                 - { never: poweredOff }
             - timeline: []
               say:
-                en: It was this fast only because `db-0` has no volume. A disk that is attached to `node-1` is detached by force after about 6 minutes, and the new Pod waits for that with a Multi-Attach error.
-                zh: 之所以这么快，只是因为 `db-0` 没有卷。挂接在 `node-1` 上的磁盘要过大约 6 分钟才会被强制解除挂接，在此之前，新的 Pod 会带着 Multi-Attach 错误一直等待。
+                en: The new Pod started this quickly only because `db-0` has no volume. If a disk were attached to `node-1`, the new Pod would wait with a Multi-Attach error, until Kubernetes detached the disk by force after about 6 minutes.
+                zh: 新 Pod 之所以启动得这么快，只是因为 `db-0` 没有卷。如果有磁盘挂接在 `node-1` 上，新 Pod 会带着 Multi-Attach 错误等待，直到大约 6 分钟后 Kubernetes 强制解除挂接。
               assert:
                 - { happens: secondCopy, at: 420s..425s }
                 - { has: [{ ref: Pod *, count: 1, with: { spec: { volumes: [] } } }] }
@@ -119,8 +120,8 @@ lesson:
       at: poweredOff Node node-1
       timeline: *close
       say:
-        en: With the machine powered off, the container has stopped. To Kubernetes, the node looks the same as before, so `db-0` stays Terminating. You have to report that the machine is off.
-        zh: 机器断电后，容器停止了。但在 Kubernetes 看来，节点和之前没有区别，所以 `db-0` 仍处于 Terminating 状态。你必须告诉它机器已经关机。
+        en: Now that the machine is powered off, the container has stopped. But to Kubernetes, the node looks the same as before, so `db-0` stays Terminating. You have to tell Kubernetes that the machine is off.
+        zh: 机器断电后，容器停止了。但在 Kubernetes 看来，节点和之前没有区别，所以 `db-0` 仍处于 Terminating 状态。你必须告诉 Kubernetes 机器已经关机。
     - ask:
         en: "`db-0` is Terminating on `node-1`. You add the `out-of-service` taint, which is your promise that the machine is shut down. Which objects are removed?"
         zh: "`node-1` 上的 `db-0` 处于 Terminating 状态。你添加 `out-of-service` 污点，以此保证这台机器已经关机。哪些对象会被移除？"
@@ -132,27 +133,28 @@ lesson:
       choices:
         - value: Pod shop/db-0
           why:
-            en: The Pod was waiting only for the kubelet's confirmation, which your promise replaces.
+            en: The Pod was waiting only for the kubelet's confirmation, and your promise takes its place.
             zh: Pod 等的只是 kubelet 的确认，而你的保证取代了它。
         - value: Node node-1
           why:
-            en: A taint does not delete a Node. It stays, so that the machine can return after its repair.
+            en: A taint does not delete a Node. The Node stays, so that the machine can return after its repair.
             zh: 污点不会删除 Node。Node 会保留下来，机器修好之后还可以回来。
       why:
-        en: A controller called PodGC force-deletes the Terminating Pods of a node that is not ready and has this taint. Their volumes are detached at once, and the Node stays.
-        zh: 对于未就绪且带有这个污点的节点，名为 PodGC 的控制器会强制删除其上 Terminating 的 Pod。它们的卷会立即解除挂接，Node 则保留。
+        en: The Pod garbage collector, PodGC, force-deletes the Terminating Pods of a NotReady node that has this taint. Kubernetes also detaches their volumes at once.
+        zh: 如果 NotReady 的节点带有这个污点，Pod 垃圾收集器 PodGC 就会强制删除其上 Terminating 的 Pod。Kubernetes 还会立即解除这些 Pod 的卷挂接。
     - heading: { en: The replacement starts once the name is free, zh: 名称空出后，替代的 Pod 才会启动 }
       at: 9m
       say:
-        en: The `out-of-service` taint has freed the name, so a new `db-0` starts on `node-2`. It is the only copy that runs. The taint also keeps new Pods away from `node-1`.
-        zh: "`out-of-service` 污点让名称空了出来，新的 `db-0` 在 `node-2` 上启动，它是唯一在运行的副本。这个污点还会阻止新的 Pod 调度到 `node-1`。"
+        en: With the old Pod removed, the name is free, so the StatefulSet starts a new `db-0` on `node-2`. The old container stopped before the new container started, so the new `db-0` is the only copy that runs.
+        zh: 旧 Pod 被移除后，名称空了出来，于是 StatefulSet 在 `node-2` 上启动新的 `db-0`。旧容器在新容器启动之前就已停止，所以新的 `db-0` 是唯一在运行的副本。
       assert:
         - { has: [{ ref: Pod shop/db-0, count: 1, with: { spec: { nodeName: node-2 } } }] }
         - { never: secondCopy, at: ">= 0s" }
-    - timeline: { lanes: *lanes, alone: true, until: 3m }
+    - heading: { en: Kubernetes cannot check your promise, zh: Kubernetes 无法核实你的保证 }
+      timeline: { lanes: *lanes, alone: true, until: 3m }
       say:
-        en: Here, you add the taint without checking the machine. Switch what really happened to it.
-        zh: 这一次，你没有检查机器就添加了污点。切换一下它实际遇到的情况。
+        en: This time, you add the taint without checking the machine. Did it lose power, or only its network? Try both.
+        zh: 这一次，你没有检查机器就添加了污点。它是断电了，还是只是断网？两种情况都试一试。
       goals: [{ say: { en: Only one database runs, zh: 只有一个数据库在运行 }, never: secondCopy }]
       slider:
         label: { en: "`node-1` has lost", zh: "`node-1` 失去了" }
@@ -166,8 +168,8 @@ lesson:
           - value: network
             label: { en: Its network, zh: 网络 }
             say:
-              en: Kubernetes does exactly the same, because it cannot check your promise. The old container still runs.
-              zh: Kubernetes 的做法完全相同，因为它无法核实你的保证。旧的容器还在运行。
+              en: Your promise was false. The old container still runs, and Kubernetes starts a second database beside it.
+              zh: 你的保证不属实。旧的容器还在运行，而 Kubernetes 又启动了第二个数据库。
             assert: [{ happens: secondCopy Pod shop/db-0 }]
         set: { until: 3m }
         default: network
@@ -184,12 +186,12 @@ lesson:
                   - { key: node.kubernetes.io/unreachable, effect: NoExecute }
                   - { key: node.kubernetes.io/out-of-service, value: nodeshutdown, effect: NoExecute }
     - say:
-        en: "**Recap.** Forced deletion, deleting the Node and this taint all free the name, but none of them stops a container. **Power the machine off first**, then add the taint, and remove it after the repair."
-        zh: "**小结。** 强制删除、删除 Node 和这个污点都能空出名称，但都不会停止容器。**先关闭机器的电源**，再添加污点，等节点修好之后把污点移除。"
+        en: "**Recap.** You can free the name by force-deleting the Pod, by deleting the Node, or with the `out-of-service` taint. None of these stops a container, so **power the machine off first**. If you add the taint, remove it after the repair."
+        zh: "**小结。** 强制删除 Pod、删除 Node 或添加 `out-of-service` 污点，都能空出名称。但它们都不会停止容器，所以要**先关闭机器的电源**。如果添加了污点，请在节点修好之后把它移除。"
   challenge:
     task:
-      en: Two nodes are unreachable. `node-1` is powered off for repair. `node-2` has only lost its network. Bring both Pods back by minute 4, without risking a second copy.
-      zh: 两个节点都失联了。`node-1` 已断电送修，`node-2` 只是网络中断。请在第 4 分钟之前让两个 Pod 都恢复，并且不能冒出现两个副本的风险。
+      en: Two nodes are unreachable. `node-1` is powered off for repair, but `node-2` has only lost its network. Get both database Pods working by minute 4, without risking a second copy of either.
+      zh: 两个节点都失联了。`node-1` 已断电送修，而 `node-2` 只是网络中断。请在第 4 分钟之前让两个数据库 Pod 都恢复工作，并且不能冒任何一个出现第二个副本的风险。
     wait: 1m
     startAt: 90s
     set:
@@ -214,20 +216,20 @@ lesson:
         label: { en: Repair its network, zh: 修复它的网络 }
         on: Node node-2
         actions: [{ fault: { nodeRecovers: { node: node-2 } } }]
-    allow: { change: [Node node-1, Node node-2], delete: [Pod shop/db-0] }
+    allow: { change: [Node node-1, Node node-2], delete: [Pod shop/db-0, Node node-1] }
     goals:
       - say: { en: "`db-0` is replaced by minute 4", zh: "`db-0` 在第 4 分钟之前被替换" }
         happens: created Pod shop/db-0
         at: "< 4m"
         why:
-          en: Minute 4 has passed. Left alone, a Pod on a dead node keeps its name, so nothing replaces it.
-          zh: 第 4 分钟已经过去。如果不加干预，故障节点上的 Pod 会一直占用它的名称，因此不会被替换。
+          en: No new `db-0` was created before minute 4. The StatefulSet creates one only after the old Pod has been removed.
+          zh: 第 4 分钟之前没有创建新的 `db-0`。只有旧 Pod 被移除之后，StatefulSet 才会创建它。
       - say: { en: "`node-2` is Ready by minute 4", zh: "`node-2` 在第 4 分钟之前恢复就绪" }
         happens: nodeReady Node node-2
         at: "< 4m"
         why:
-          en: Minute 4 has passed without a heartbeat from `node-2`.
-          zh: 第 4 分钟已经过去，仍然没有收到 `node-2` 的心跳。
+          en: "`node-2` was not Ready before minute 4. It needs its network to send heartbeats."
+          zh: "`node-2` 没有在第 4 分钟之前恢复就绪。它需要网络才能发送心跳。"
       - say: { en: "`db-1` is never replaced", zh: "`db-1` 始终没有被替换" }
         keeps: [Pod shop/db-1]
         why:
@@ -241,16 +243,25 @@ lesson:
               metadata: { deletionTimestamp: null, labels: { app: db }, ownerReferences: [{ name: db, controller: true }] }
               status: *ready
             count: 2
+        why:
+          en: The StatefulSet `db` must own two ready Pods, and neither may be Terminating.
+          zh: StatefulSet `db` 必须拥有两个就绪的 Pod，而且都不能处于 Terminating。
     hint:
-      en: To Kubernetes, the two nodes look the same, but you know that only one of them is off. Make a promise only about that one.
-      zh: 在 Kubernetes 看来两个节点是一样的，但你知道其中只有一个关机了。只对那一个做出保证。
+      en: To Kubernetes, the two nodes look the same, but you know that only `node-1` is off. Make a promise only about `node-1`.
+      zh: 在 Kubernetes 看来两个节点是一样的，但你知道只有 `node-1` 关机了。只对 `node-1` 做出保证。
     why:
-      en: You freed only the Pod that you knew had stopped. The other one kept running, and needed only its network.
-      zh: 你只放行了确知已经停止的那个 Pod。另一个一直在运行，需要的只是恢复网络。
+      en: You had only `db-0` replaced, because you knew that it had stopped. `db-1` kept running, and needed only its network.
+      zh: 你只让 `db-0` 被替换，因为你确知它已经停止。`db-1` 一直在运行，需要的只是恢复网络。
+    endings:
+      - happens: removed Node node-1
+        say:
+          en: Deleting the Node was safe, because you knew that the machine was off. PodGC removed `db-0` about a minute later. The `out-of-service` taint is quicker, and keeps the Node for the machine's return.
+          zh: 删除 Node 是安全的，因为你确知机器已经关机。大约一分钟后，PodGC 移除了 `db-0`。`out-of-service` 污点更快，而且会保留 Node，等待机器修好回来。
     right:
       - [taint Node node-1, reconnect, wait]
       - [kubectl taint node node-1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute, reconnect, wait]
       - [kubectl delete pod db-0 --force --grace-period=0, reconnect, wait]
+      - [kubectl delete node node-1, reconnect, wait, wait]
     wrong:
       - do: [taint Node node-1, taint Node node-2, wait]
         why:
@@ -260,6 +271,6 @@ lesson:
         why:
           en: An ordinary deletion waits for the kubelet of `node-1`, which is off.
           zh: 普通的删除要等待 `node-1` 的 kubelet，而它已经关机了。
-      - [kubectl delete node node-1, reconnect, wait, wait]
+      - [kubectl delete node node-1 node-2, wait, wait]
       - [kubectl delete node node-3, taint Node node-1, reconnect, wait]
       - [taint Node node-3, taint Node node-1, reconnect, wait]

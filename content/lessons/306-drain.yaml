@@ -59,13 +59,12 @@ lesson:
   view: nodes
   steps:
     - heading: { en: A drain cordons the node and evicts its Pods, zh: 腾空会封锁节点并驱逐它的 Pod }
-      focus: [Node node-1]
       say:
-        en: "`node-1` needs a new kernel, so its Pods must leave. `kubectl drain` will **cordon** it, so that it gets no new Pods, and then ask the API server to evict its Pods."
-        zh: "`node-1` 需要升级内核，所以它的 Pod 必须离开。`kubectl drain` 会先**封锁**它，使它不再接收新的 Pod，然后请求 API 服务器驱逐它上面的 Pod。"
+        en: "`node-1` needs a new kernel, so its Pods must leave, and your users should not notice. `kubectl drain` first **cordons** the node, so that it gets no new Pods. Then it asks the API server to evict each of the node's Pods."
+        zh: "`node-1` 需要升级内核，所以它的 Pod 必须离开，而且不能让用户察觉。`kubectl drain` 会先**封锁**节点，使它不再接收新的 Pod，然后请求 API 服务器逐个驱逐节点上的 Pod。"
     - ask:
-        en: "`mail-a` is the only replica of `mail`. You drain `node-1`. When is `mail-a` evicted?"
-        zh: "`mail-a` 是 `mail` 唯一的副本。你腾空 `node-1`，`mail-a` 何时被驱逐？"
+        en: "`mail-a` is the only Pod of the ReplicaSet `mail`. You drain `node-1`. When is `mail-a` evicted?"
+        zh: "`mail-a` 是 ReplicaSet `mail` 唯一的 Pod。你腾空 `node-1`，`mail-a` 何时被驱逐？"
       options:
         - label: { en: Drain `node-1`, zh: 腾空 `node-1` }
           after: 1s
@@ -91,15 +90,15 @@ lesson:
       at: evictionRefused Pod shop/web-a
       reveal: [budgets, evictions]
       say:
-        en: "`web` has a **PodDisruptionBudget**: with `minAvailable: 2`, two of its Pods must stay ready. Only two are, so the budget's gate is closed, and the API server refuses to evict `web-a`."
-        zh: "`web` 有一个 **PodDisruptionBudget**（干扰预算）：`minAvailable: 2` 要求始终有两个 Pod 就绪。现在恰好只有两个，所以预算的闸门关着，API 服务器拒绝驱逐 `web-a`。"
+        en: "The `web` Pods are protected by a **PodDisruptionBudget**. Its `minAvailable: 2` says that two of them must stay ready. Only two are ready now, so the budget has no Pod to spare, and the API server refuses to evict `web-a`."
+        zh: "`web` 的 Pod 受 **PodDisruptionBudget**（干扰预算）保护。它的 `minAvailable: 2` 要求始终有两个 Pod 就绪。现在恰好只有两个就绪，预算没有富余的 Pod，所以 API 服务器拒绝驱逐 `web-a`。"
       assert:
         - { has: [{ ref: Pod shop/web-*, with: { status: { conditions: [{ type: Ready, status: "True" }] } }, count: 2 }] }
         - { never: evicted Pod shop/web-a }
     - at: 24s
       say:
-        en: kubectl keeps retrying, and by default never gives up. The cause is `web-c`, which hangs on another node. What do you do?
-        zh: kubectl 不断重试，默认永不放弃。原因在于另一个节点上卡住的 `web-c`。你会怎么做？
+        en: "kubectl keeps retrying, and by default it never gives up. The real cause is on another node: `web-c` hangs, and never becomes ready. What do you do?"
+        zh: kubectl 不断重试，默认永不放弃。真正的原因在另一个节点上：`web-c` 卡住了，始终无法就绪。你会怎么做？
       assert: [{ never: drainEnded, at: ">= 0s" }]
       options:
         - label: { en: Delete `web-a`, zh: 删除 `web-a` }
@@ -109,16 +108,16 @@ lesson:
           steps:
             - at: budgetViolated
               say:
-                en: A deletion consults no budget, and neither does `--disable-eviction`. The drain will end, but **one Pod now serves all traffic**.
-                zh: 删除操作不检查预算，`--disable-eviction` 也一样。腾空会结束，但**现在只有一个 Pod 承担全部流量**。
+                en: Deleting a Pod bypasses its budget, and so does a drain with `--disable-eviction`. The drain will end, but **one Pod now serves all traffic**.
+                zh: 删除 Pod 会绕过它的预算，带 `--disable-eviction` 的腾空也一样。腾空会结束，但**现在只有一个 Pod 承担全部流量**。
               assert: [{ happens: drainEnded (drained), at: ">= 24s" }]
         - label: { en: Replace `web-c`, zh: 替换 `web-c` }
           on: Pod shop/web-c
           kubectl: kubectl delete pod web-c
     - at: 27s
       ask:
-        en: A budget blocks a running drain. You deleted the unready `web-c`, and a new Pod is starting. When is `web-a` evicted?
-        zh: 预算挡住了正在进行的腾空。你删除了未就绪的 `web-c`，新的 Pod 正在启动。`web-a` 何时被驱逐？
+        en: The budget is still blocking the drain. You have deleted `web-c`, which was not ready, and its replacement is starting. When is `web-a` evicted?
+        zh: 预算仍然挡着腾空。你删除了未就绪的 `web-c`，替代它的 Pod 正在启动。`web-a` 何时被驱逐？
       time: evicted Pod shop/web-a
       choices:
         - value: 36s
@@ -134,16 +133,17 @@ lesson:
             en: kubectl is still running, and repeats its request.
             zh: kubectl 仍在运行，并会重复它的请求。
       why:
-        en: The gate opens when the new Pod is ready, and the next retry passes. Nothing queues an eviction.
-        zh: 新的 Pod 就绪时闸门打开，下一次重试便得以通过。驱逐请求不会排队。
+        en: Once the new Pod is ready, the budget has a Pod to spare, and kubectl's next retry succeeds.
+        zh: 新的 Pod 就绪后，预算就有了富余的 Pod，kubectl 的下一次重试便会成功。
     - heading: { en: Evictions wait for ready replacements, zh: 驱逐要等替代的 Pod 就绪 }
       at: evicted Pod shop/web-a
+      assert: [{ has: [{ ref: PodDisruptionBudget shop/web-budget, with: { spec: { minAvailable: 2 } } }] }, { never: budgetViolated }]
       say:
-        en: Once a ready Pod has replaced `web-c`, `web-a` is evicted. The gate closes behind it until its own replacement is ready, which is how a budget paces a drain.
-        zh: 就绪的 Pod 替换了 `web-c` 之后，`web-a` 被驱逐。闸门在它身后关闭，直到它自己的替代者就绪。预算就是这样控制腾空节奏的。
+        en: With `web-a` evicted, only two `web` Pods are ready again. The budget now allows no further eviction until the replacement for `web-a` is ready. In this way, a budget sets the pace of a drain.
+        zh: "`web-a` 被驱逐后，又只剩两个 `web` Pod 就绪。在 `web-a` 的替代者就绪之前，预算不再允许任何驱逐。预算就是这样控制腾空节奏的。"
     - say:
-        en: Here, all three `web` Pods are healthy, and start on `node-1`. Drag to change the budget, and watch the drain.
-        zh: 这里三个 `web` Pod 都是健康的，而且起初都在 `node-1` 上。拖动滑块修改预算，观察腾空的过程。
+        en: This time, all three `web` Pods are healthy, and all run on `node-1`. Drag the slider to change the budget, and watch the drain.
+        zh: 这一次，三个 `web` Pod 都是健康的，而且都在 `node-1` 上。拖动滑块修改预算，观察腾空的过程。
       assert: [{ has: [{ ref: ReplicaSet shop/web, with: { spec: { replicas: 3 } } }] }]
       goals:
         - { say: { en: One Pod is evicted at a time, zh: 每次只驱逐一个 Pod }, happens: drainEnded (drained), at: "> 30s" }
@@ -153,8 +153,8 @@ lesson:
         values:
           - value: 0
             say:
-              en: All Pods go at once. The drain is fast, but `web` is down until a replacement is ready.
-              zh: 所有 Pod 同时离开。腾空很快，但在替代的 Pod 就绪之前，`web` 无法提供服务。
+              en: All three Pods are evicted at once. The drain is fast, but `web` is down until a replacement is ready.
+              zh: 三个 Pod 同时被驱逐。腾空很快，但在替代的 Pod 就绪之前，`web` 无法提供服务。
             assert: [{ happens: evicted, times: 3, before: podReady }]
           - value: 1
             say:
@@ -168,8 +168,8 @@ lesson:
             assert: [{ happens: evicted, times: 1, before: podReady }]
           - value: 3
             say:
-              en: The budget needs every replica, so its gate never opens.
-              zh: 预算需要全部副本，所以闸门永远不会打开。
+              en: The budget needs every replica, so it never allows an eviction.
+              zh: 预算需要全部副本，所以永远不会允许驱逐。
             assert: [{ never: evicted }]
         set:
           until: 1m
@@ -185,16 +185,45 @@ lesson:
         kubectl: kubectl drain node-1
         at: drainEnded
         plot: { label: { en: End of the drain, zh: 腾空结束的时刻 }, time: drainEnded }
+    - heading: { en: A drain can refuse to start, zh: 腾空可能拒绝开始 }
+      say:
+        en: Here, `node-1` also runs `debug`, a Pod that belongs to no controller. Nothing would replace this Pod, so kubectl wants your consent before it evicts anything. Try the drain with and without `--force`.
+        zh: 这里 `node-1` 上还运行着 `debug`，一个不属于任何控制器的 Pod。没有谁会替换它，所以 kubectl 要先得到你的同意，才会开始驱逐。分别试试带和不带 `--force` 的腾空。
+      goals: [{ say: { en: The node is drained, zh: 节点被腾空 }, happens: drainEnded (drained) }]
+      slider:
+        label: "`kubectl drain`"
+        values:
+          - value: false
+            label: { en: Without flags, zh: 不带参数 }
+            say:
+              en: kubectl cordons the node, but evicts nothing. It also refuses if a Pod belongs to a DaemonSet or has an `emptyDir` volume, and its error names the flag that you need.
+              zh: kubectl 封锁了节点，但没有驱逐任何 Pod。如果有 Pod 属于 DaemonSet 或带有 `emptyDir` 卷，它同样会拒绝，错误信息会指出你需要的参数。
+            assert: [{ never: evicted }]
+          - value: true
+            label: "`--force`"
+            say:
+              en: Both Pods are evicted. `web-a` is replaced, but `debug` is gone for good.
+              zh: 两个 Pod 都被驱逐了。`web-a` 得到了替换，而 `debug` 永远消失了。
+            assert: [{ happens: evicted, times: 2 }]
+        set:
+          until: 20s
+          objects:
+            - *node1
+            - *node2
+            - { apiVersion: apps/v1, kind: ReplicaSet, metadata: *web, spec: { replicas: 1, selector: *selector, template: *template } }
+            - *webA
+            - { apiVersion: v1, kind: Pod, metadata: { name: debug, namespace: shop }, spec: *onNode1, status: *ready }
+        actions: [{ at: 1s, drain: { node: node-1, force: $value } }]
     - at: drainEnded
       pictureOf: 4
       say:
-        en: "**Recap.** A drain evicts Pods only as fast as their budgets allow. When one hangs, run `kubectl get pdb -A`, and look for 0 allowed disruptions."
-        zh: "**小结。** 腾空驱逐 Pod 的速度不会超过预算的允许。腾空卡住时，请运行 `kubectl get pdb -A`，查找允许的干扰数为 0 的预算。"
+        en: "**Recap.** A drain evicts Pods only as fast as their budgets allow. When a drain hangs, run `kubectl get pdb -A`, and look for a budget with 0 allowed disruptions. When it refuses to start, its error names the Pods that need your consent."
+        zh: "**小结。** 腾空驱逐 Pod 的速度不会超过预算的允许。腾空卡住时，请运行 `kubectl get pdb -A`，查找允许的干扰数为 0 的预算。腾空拒绝开始时，错误信息会指出哪些 Pod 需要你的同意。"
       assert: [{ happens: drainEnded (drained) }, { never: budgetViolated, at: ">= 0s" }]
   challenge:
     task:
-      en: Now the ReplicaSet `web` has one healthy replica, and its budget needs one. Drain `node-1` without a moment of downtime.
-      zh: 现在 ReplicaSet `web` 只有一个健康的副本，而它的预算需要一个。请腾空 `node-1`，并且不能有片刻中断。
+      en: The ReplicaSet `web` now has only one Pod, and its budget needs one ready Pod. Drain `node-1` without a moment of downtime, and keep the budget.
+      zh: 现在 ReplicaSet `web` 只有一个 Pod，而它的预算需要一个就绪的 Pod。请腾空 `node-1`，不能有片刻中断，并且要保留预算。
     wait: 20s
     set:
       until: 5m
@@ -209,18 +238,23 @@ lesson:
       - { name: bypass, label: { en: Drain it without evictions, zh: 不经驱逐直接腾空 }, on: Node node-1, kubectl: kubectl drain node-1 --disable-eviction }
       - { name: scale, label: { en: Add a replica, zh: 增加一个副本 }, on: Pod shop/web-a, kubectl: kubectl scale replicaset web --replicas=2 }
       - { name: unprotect, label: { en: Delete its budget, zh: 删除它的预算 }, on: Pod shop/web-a, kubectl: kubectl delete pdb web-budget }
-    allow: { change: [Node node-1, ReplicaSet shop/web], delete: [Pod shop/web-*] }
+    allow:
+      change: [Node node-1, ReplicaSet shop/web, PodDisruptionBudget shop/web-budget (spec.minAvailable spec.maxUnavailable)]
+      delete: [Pod shop/web-*]
     goals:
       - say: { en: "`node-1` is empty and cordoned", zh: "`node-1` 已清空并被封锁" }
         has:
           - { ref: Node node-1, with: { spec: { unschedulable: true } } }
           - { ref: Pod *, with: { spec: { nodeName: node-1 } }, count: 0 }
           - { ref: Pod *, with: { metadata: { labels: *labels, deletionTimestamp: null }, status: { phase: Running } } }
+        why:
+          en: "`node-1` must be cordoned and have no Pods, while a `web` Pod runs on another node."
+          zh: "`node-1` 必须被封锁且没有任何 Pod，同时要有一个 `web` Pod 在别的节点上运行。"
     hint:
-      en: A budget never starts a Pod. Its gate opens only if something else supplies a ready Pod to spare.
-      zh: 预算从不启动 Pod。只有别处提供了富余的就绪 Pod，闸门才会打开。
+      en: A budget never starts a Pod. It allows an eviction only when `web` has more ready Pods than the budget needs.
+      zh: 预算从不启动 Pod。只有 `web` 就绪的 Pod 多于预算的要求时，它才允许驱逐。
     why:
-      en: A budget that needs every replica blocks every drain. A second replica gives it one to spare.
+      en: A budget that needs every replica blocks every drain. With a second replica, the budget has a Pod to spare.
       zh: 需要全部副本的预算会阻塞每一次腾空。第二个副本让它有了富余。
     right:
       - [drain, scale, wait]

@@ -67,8 +67,8 @@ lesson:
     - heading: { en: A node can run out of memory, zh: 节点的内存可能耗尽 }
       at: 500ms
       say:
-        en: A container's memory **request** is what its node reserves for it, and its **limit** is the most that it may use. A *disruption budget* asks that every `web` Pod stay up. See how much that helps.
-        zh: 容器的内存**请求量**是节点为它预留的量，**上限**是它最多可以使用的量。一个*干扰预算*要求每个 `web` Pod 都保持运行。看看它能起多大作用。
+        en: A container can vanish in four ways, and each leaves a different trace. Two of them involve memory. A container's **request** is the memory that its node reserves for it, and its **limit** is the most that it may use. The *disruption budget* here asks that every `web` Pod stay up.
+        zh: 容器可能以四种方式消失，每一种留下的痕迹都不同，其中两种与内存有关。容器的**请求量**是节点为它预留的内存，**上限**是它最多可以使用的内存。这里的*干扰预算*要求每个 `web` Pod 都保持运行。
       assert:
         - { has: [{ ref: Pod shop/db, with: { spec: { containers: [{ resources: { requests: { memory: 700Mi } } }] } } }] }
         - { has: [{ ref: Pod shop/web-*, count: 3, with: { spec: { containers: [{ resources: { requests: { memory: 100Mi }, limits: { memory: 420Mi } } }] } } }] }
@@ -90,17 +90,20 @@ lesson:
             zh: "`db` 用得最多，但它没有超过自己的请求量。"
         - Pod shop/web-a
       why:
-        en: The kubelet ignores budgets, and starts with the Pods that exceed their requests. Among them, it takes the lowest priority, and then the largest excess.
+        en: The kubelet ignores budgets, and starts with the Pods that exceed their requests. Among those Pods, it evicts the lowest priority first, and then the largest excess.
         zh: kubelet 不考虑预算，先处理超过请求量的 Pod，其中优先级最低的在前，然后是超出最多的。
-    - at: 20s
+    - heading: { en: An evicted Pod remains as Failed, zh: 被驱逐的 Pod 以 Failed 状态保留 }
+      at: 20s
+      pin: { Pod shop/web-a: status.phase }
       say:
-        en: Under **memory pressure**, the kubelet evicts `web-a`, which exceeds its request. The trace is the Pod itself, which remains as Failed, with the reason `Evicted`, beside its replacement.
-        zh: 在**内存压力**下，kubelet 驱逐了超过请求量的 `web-a`。痕迹是 Pod 本身：它以 Failed 状态、`Evicted` 原因保留下来，与替代它的 Pod 并存。
+        en: The first way is **memory pressure**. The kubelet has evicted `web-a`, and a replacement runs on `node-2`. The evicted Pod stays for you to inspect, with the phase `Failed`, and kubectl lists it as Evicted.
+        zh: 第一种方式是**内存压力**。kubelet 驱逐了 `web-a`，替代它的 Pod 在 `node-2` 上运行。被驱逐的 Pod 会保留下来供你查看，其阶段是 `Failed`，kubectl 把它显示为 Evicted。
       assert:
         - { happens: evicted Pod shop/web-a (memory) }
         - { happens: budgetViolated }
         - { has: [{ ref: Pod shop/web-a, with: { status: { phase: Failed, reason: Evicted } } }] }
-    - focus: [Node node-2]
+    - heading: { en: A container can exceed its limit, zh: 容器可能超过自己的上限 }
+      focus: [Node node-2]
       ask:
         en: "`web-b` grows to 600Mi, past its memory limit. Its node has memory to spare. What happens to the Pod?"
         zh: "`web-b` 用到了 600Mi，超过了内存上限，而它的节点还有富余的内存。这个 Pod 会怎样？"
@@ -123,36 +126,41 @@ lesson:
         zh: 内核杀死容器，kubelet 随后在同一个 Pod 中重新启动它。
     - heading: { en: An OOM kill restarts only the container, zh: OOM 只会让容器重启 }
       at: 30s
+      pin: { Pod shop/web-b: "status.containerStatuses[0].lastState.terminated.reason" }
       say:
-        en: Past its limit, `web-b` gets **a container restart**, which is no eviction. The trace is a restart count, and `OOMKilled` as the last state. A third way is to drain `node-2`.
-        zh: 超过上限的 `web-b` 发生了**容器重启**，这并不是驱逐。痕迹是重启次数，以及上一次状态中的 `OOMKilled`。第三种方式是腾空 `node-2`。
-      assert: [{ keeps: [Pod shop/web-b] }, { never: evicted Pod shop/web-b }]
+        en: The second way is **an out-of-memory (OOM) kill**, which is not an eviction. `web-b` stays on its node with 1 restart, and its container's last state has the reason `OOMKilled`. For the third way, drain `node-2`.
+        zh: 第二种方式是**因内存不足（OOM）被杀死**，这并不是驱逐。`web-b` 留在原来的节点上，重启了 1 次，其容器上一次状态的原因是 `OOMKilled`。要看第三种方式，请腾空 `node-2`。
+      assert: [{ keeps: [Pod shop/web-b] }, { happens: containerRestarted Pod shop/web-b, times: 1 }, { never: evicted Pod shop/web-b }]
       options:
         - label: { en: Drain `node-2`, zh: 腾空 `node-2` }
           kubectl: kubectl drain node-2
           steps:
             - at: evictionRefused Pod shop/web-b
               say:
-                en: The budget needs every `web` Pod, so the API server refuses. Only a drain, or another client of the Eviction API, can be stopped like this.
-                zh: 预算需要全部 `web` Pod，所以 API 服务器拒绝了请求。只有腾空，或者 Eviction API 的其他客户端，才能被这样拦住。
+                en: The budget needs every `web` Pod, so the API server refuses the eviction. The drain waits until the budget has a Pod to spare.
+                zh: 预算需要全部 `web` Pod，所以 API 服务器拒绝了驱逐。腾空会一直等到预算有富余的 Pod。
               assert: [{ never: evicted Pod shop/web-b, at: ">= 0s" }]
         - label: { en: "Relax the budget, then drain", zh: 先放宽预算再腾空 }
           kubectl:
             - kubectl patch pdb web-budget --type=merge -p '{"spec":{"minAvailable":2}}'
             - kubectl drain node-2
     - heading: { en: A drain uses the Eviction API, zh: 腾空使用 Eviction API }
-      at: evicted Pod shop/web-b
+      at: 33s
+      timeline: { lanes: [Node node-2, Pod shop/web-b], alone: true, from: 27s, until: 40s }
+      pin: { Pod shop/web-b: &disruption 'status.conditions[?(@.type=="DisruptionTarget")].reason' }
       say:
-        en: If the budget allows it, **a drain** deletes the Pod, so its trace is brief. The Pod's `DisruptionTarget` condition says `EvictionByEvictionAPI`. Afterwards, only the cordoned node remains.
-        zh: 如果预算允许，**腾空**会删除 Pod，所以痕迹很短暂：Pod 的 `DisruptionTarget` 状况写着 `EvictionByEvictionAPI`。之后就只剩下被封锁的节点。
+        en: If the budget allows it, **a drain** deletes the Pod, which leaves little to inspect. While `web-b` is Terminating, its `DisruptionTarget` condition has the reason `EvictionByEvictionAPI`. Afterwards, the only trace is the cordoned node.
+        zh: 如果预算允许，**腾空**会删除 Pod，因此留不下多少可查的东西。`web-b` 处于 Terminating 期间，它的 `DisruptionTarget` 状况的原因是 `EvictionByEvictionAPI`。之后唯一的痕迹就是被封锁的节点。
       assert: [{ has: [{ ref: Pod shop/web-b, with: { status: { conditions: [{ type: DisruptionTarget, reason: EvictionByEvictionAPI }] } } }] }]
-    - after: 40s
+    - heading: { en: A node can fail, zh: 节点可能故障 }
+      after: 40s
       actions: [{ fault: { nodeOutage: { node: node-3 } } }]
       at: nodeNotReady Node node-3
+      timeline: []
       focus: [Node node-3, budgets]
       ask:
-        en: "`node-3` fails, and `web-c` tolerates that for 30 seconds. By then, its disruption budget has no Pod to spare. Is `web-c` evicted?"
-        zh: "`node-3` 发生故障，`web-c` 可以容忍 30 秒。到那时，它的干扰预算已经没有富余的 Pod。`web-c` 会被驱逐吗？"
+        en: "`node-3` has failed, and `web-c` tolerates the node's taint for 30 seconds. The disruption budget has no Pod to spare. Is `web-c` evicted?"
+        zh: "`node-3` 发生了故障，`web-c` 可以容忍节点的污点 30 秒。干扰预算已经没有富余的 Pod。`web-c` 会被驱逐吗？"
       assert: [{ has: [{ ref: Pod shop/web-c, with: { spec: { tolerations: [{ tolerationSeconds: 30 }] } } }] }]
       count: evicted Pod shop/web-c
       choices:
@@ -167,19 +175,21 @@ lesson:
         zh: 预算只能拦住使用 Eviction API 的客户端，例如腾空。调度器为腾出空间而*抢占* Pod 时也会考虑预算，但可以不遵守它。
     - heading: { en: A taint evicts regardless of budgets, zh: 污点驱逐不考虑预算 }
       at: 3m
-      focus: [Node node-3]
+      pin: { Pod shop/web-c: *disruption }
+      timeline: { lanes: [Node node-3, Pod shop/web-c], alone: true, from: 1m, until: 3m }
       say:
-        en: "**A NoExecute taint**, as on the failed `node-3`, leaves the condition `DisruptionTarget` too, but with the reason `DeletionByTaintManager`. On a dead node, the Pod stays Terminating."
-        zh: "**NoExecute 污点**（例如故障的 `node-3` 上的）同样会留下 `DisruptionTarget` 状况，但原因是 `DeletionByTaintManager`。在故障节点上，Pod 会一直处于 Terminating 状态。"
+        en: The fourth way is **a NoExecute taint**. `web-c` has the `DisruptionTarget` condition too, but with the reason `DeletionByTaintManager`. The Pod stays Terminating for as long as its node is down.
+        zh: 第四种方式是 **NoExecute 污点**。`web-c` 同样带有 `DisruptionTarget` 状况，但原因是 `DeletionByTaintManager`。只要节点没有恢复，这个 Pod 就一直处于 Terminating。
       assert:
         - { has: [{ ref: Pod shop/web-c, with: { status: { conditions: [{ type: DisruptionTarget, reason: DeletionByTaintManager }] } } }] }
         - { never: removed Pod shop/web-c, at: ">= 0s" }
-    - say:
+    - heading: { en: "Evicted or killed?", zh: 被驱逐还是被杀死？ }
+      say:
         en: Back on `node-1`, `db` uses 680Mi of the node's 1024Mi. Drag to change how much `web-a` uses.
         zh: 回到 `node-1`：节点共有 1024Mi，`db` 用了 680Mi。拖动滑块，改变 `web-a` 的用量。
       assert: [{ happens: memoryUsed Pod shop/db }]
       goals:
-        - { say: { en: It is evicted, zh: 它被驱逐 }, happens: evicted Pod shop/web-a }
+        - { say: { en: "`web-a` is evicted", zh: "`web-a` 被驱逐" }, happens: evicted Pod shop/web-a }
         - { say: { en: Its container restarts, zh: 它的容器重启 }, happens: containerRestarted Pod shop/web-a }
       slider:
         label: { en: Memory used by `web-a`, zh: "`web-a` 的内存用量" }
@@ -204,10 +214,14 @@ lesson:
         set: { until: 20s }
         after: 1s
         actions: [*dbGrows, { useMemory: { namespace: shop, pod: web-a, quantity: $value } }]
-    - pictureOf: 3
+    - timeline: { lanes: [Pod shop/web-a, Pod shop/web-b, Pod shop/web-c], alone: true, until: 3m }
+      pin:
+        Pod shop/web-a: status.reason
+        Pod shop/web-b: ["status.containerStatuses[0].lastState.terminated.reason", *disruption]
+        Pod shop/web-c: *disruption
       say:
-        en: "**Recap.** A restart count points to the container, an Evicted Pod to the kubelet, a cordoned node to a drain, and a NoExecute taint to the control plane. A budget stops only the drain."
-        zh: "**小结。** 重启次数指向容器，Evicted 状态的 Pod 指向 kubelet，被封锁的节点指向腾空，NoExecute 污点指向控制平面。预算只能拦住腾空。"
+        en: "**Recap.** `OOMKilled` means that the kernel killed a container, and `Evicted` means that the node ran short of a resource. A `DisruptionTarget` condition names a drain or a taint as the cause. A budget stops only the drain."
+        zh: "**小结。** `OOMKilled` 表示内核杀死了容器，`Evicted` 表示节点的某种资源不足。`DisruptionTarget` 状况会指明原因是腾空还是污点。预算只能拦住腾空。"
   challenge:
     task:
       en: Every night, `report` and `web-a` both exceed their requests, and `node-1` runs out of memory. Change `web-a` so that it keeps running.

@@ -33,8 +33,8 @@ lesson:
     - heading: { en: The controller counts Pods in its cache, zh: 控制器在缓存中统计 Pod }
       at: 1s
       say:
-        en: In each **sync**, the ReplicaSet controller counts the Pods in its cache, and creates the missing ones. Here, the cache is 5 seconds behind. First see what would happen without its safeguard, the **expectations**.
-        zh: 每次**同步**时，ReplicaSet 控制器统计缓存中的 Pod，并创建缺少的部分。这里的缓存落后 5 秒。先看看没有**预期**这一保护机制时会发生什么。
+        en: A controller's cache always lags a little, and here it lags by 5 seconds. In each **sync**, the ReplicaSet controller counts the Pods in its cache, and creates the missing Pods. To show what could go wrong, this cluster runs Kubernetes 1.35 with its safeguard switched off.
+        zh: 控制器的缓存总会有些滞后，这里滞后 5 秒。每次**同步**时，ReplicaSet 控制器统计缓存中的 Pod，并创建缺少的 Pod。为了展示可能出现的问题，这个集群运行的是 Kubernetes 1.35，并且关掉了它的保护机制。
       assert: [{ has: [{ ref: Pod *, count: 0 }] }]
       options:
         - label: { en: Scale `web` to 3, zh: 把 `web` 扩容到 3 }
@@ -44,28 +44,28 @@ lesson:
             - scale: &three { kind: ReplicaSet, namespace: shop, name: web, replicas: 3 }
     - at: batch (2)
       ask:
-        en: The controller has created the 3 Pods of `web`, but its cache is still empty when another sync starts. **Without** expectations, how many more Pods are created?
-        zh: 控制器已经创建了 `web` 的 3 个 Pod，但下一次同步开始时，它的缓存还是空的。**停用**预期时，还会再创建几个 Pod？
+        en: The controller has created the 3 `web` Pods, but its cache is still empty when the next sync starts. **Without** a safeguard, how many more Pods does the controller create?
+        zh: 控制器已经创建了 3 个 `web` Pod，但下一次同步开始时，它的缓存还是空的。**没有**保护机制时，控制器还会再创建几个 Pod？
       assert: [{ happens: created, times: 3 }]
       options: [{ label: { en: Let it sync, zh: 让它同步 } }]
       count: created
       choices:
         - value: 0
           why:
-            en: The controller never counts in the API server, and this one has no record of its own requests.
-            zh: 控制器从不在 API 服务器中计数，而这个控制器也不记得自己发出的请求。
+            en: The controller counts only the Pods in its cache, and it has no record of its own requests.
+            zh: 控制器只统计缓存中的 Pod，而且不记得自己发出的请求。
         - value: 1
           why:
-            en: A sync does not stop after one Pod. It creates the whole difference.
-            zh: 一次同步不会只创建一个 Pod，而是补足全部差额。
+            en: A sync does not stop after one Pod. It creates all the Pods that seem to be missing.
+            zh: 一次同步不会只创建一个 Pod，而是把看起来缺少的 Pod 全部补上。
         - 3
       why:
         en: The sync counts 0 Pods in the cache and wants 3, so it creates them all again.
         zh: 同步时缓存中有 0 个 Pod，而需要的是 3 个，所以它又全部创建了一遍。
     - at: 3s
       say:
-        en: You asked for 3 Pods and got **6**, because their watch events are still on the way to the cache. The real controller does not make this mistake.
-        zh: 你要的是 3 个 Pod，却得到了 **6** 个，因为它们的监视事件还没有到达缓存。真实的控制器不会犯这个错误。
+        en: You asked for 3 Pods and got **6**, because the watch events for the first Pods had not reached the cache. The real controller avoids this mistake with a safeguard called **expectations**.
+        zh: 你要的是 3 个 Pod，却得到了 **6** 个，因为最初那些 Pod 的监视事件还没有到达缓存。真实的控制器用一种叫作**预期**的保护机制来避免这个错误。
       assert: [{ happens: created, times: 6 }]
       options:
         - label: { en: Replay with expectations, zh: 启用预期并重放 }
@@ -75,19 +75,20 @@ lesson:
       at: 5s
       reveal: [counters]
       say:
-        en: The real controller notes that it **expects** 3 creations. Its cache is just as empty at the next sync, but the expectations are not satisfied, so it waits.
-        zh: 真实的控制器会记下它**预期**有 3 次创建。下一次同步时缓存同样是空的，但预期尚未满足，所以它会等待。
+        en: Before it creates the Pods, the real controller notes that it **expects** 3 creations. At the next sync, the cache is just as empty. But the controller has not seen the 3 Pods that it expects, so it waits.
+        zh: 创建 Pod 之前，真实的控制器会先记下它**预期**有 3 次创建。下一次同步时，缓存同样是空的。但控制器还没有看到预期的 3 个 Pod，所以它会等待。
       assert: [{ happens: expectsCreations (3) }, { happens: created, times: 3 }, { never: observed }]
     - at: 9s
       say:
-        en: Each Pod that reaches the cache lowers the counter. At 0, the controller trusts its cache again, and finds that nothing is missing.
-        zh: 每有一个 Pod 到达缓存，计数就减一。减到 0 后，控制器重新相信缓存，并发现一个 Pod 也不少。
+        en: Each Pod that reaches the cache lowers the number of expected creations. When that number reaches 0, the controller trusts its cache again, and finds that no Pod is missing.
+        zh: 每有一个 Pod 到达缓存，预期的创建数就减一。减到 0 后，控制器重新相信缓存，并发现一个 Pod 也不少。
       assert: [{ happens: observed, times: 3 }, { happens: fulfilled }, { happens: created, times: 3 }]
-    - at: 20s
+    - heading: { en: The API server can reject new Pods, zh: API 服务器可能拒绝新的 Pod }
+      at: 20s
       reveal: [slowStart]
       ask:
-        en: A quota limits the namespace to 8 Pods, and the controller does not know. You scale `web` from 3 to 100. How many requests does the API server reject in the first sync?
-        zh: 一个配额把命名空间限制为 8 个 Pod，而控制器并不知道。你把 `web` 从 3 扩容到 100。第一次同步中，API 服务器会拒绝多少个请求？
+        en: A quota now limits the namespace to 8 Pods, but the controller does not know that. You scale `web` from 3 to 100. How many requests does the API server reject in the first sync?
+        zh: 现在有一个配额把命名空间限制为 8 个 Pod，但控制器并不知道。你把 `web` 从 3 扩容到 100。第一次同步中，API 服务器会拒绝多少个请求？
       assert:
         - { happens: fault (quota) }
         - { has: [{ ref: Pod *, count: 3 }] }
@@ -99,7 +100,7 @@ lesson:
         - value: 0
           label: { en: None, zh: 一个也没有 }
           why:
-            en: The controller does not read quotas. It learns of one only from a rejection.
+            en: The controller does not read quotas. It learns of a quota only when a request is rejected.
             zh: 控制器不读取配额，只有被拒绝后才知道它的存在。
         - value: 2
           label: { en: A few, zh: 少数几个 }
@@ -109,21 +110,21 @@ lesson:
             en: The controller does not send all of its requests at once.
             zh: 控制器不会一次发出全部请求。
       why:
-        en: With **slow start**, it sends batches of 1, 2, 4 and so on, and stops after the first batch with a failure.
-        zh: 通过**慢启动**，它按 1、2、4……个一批发送请求，某一批出现失败后就停止。
+        en: The controller sends batches of 1, 2, 4 and so on, and stops after the first batch with a failure. This is called **slow start**.
+        zh: 控制器按 1、2、4……个一批发送请求，某一批出现失败后就停止。这叫作**慢启动**。
     - heading: { en: Slow start limits failed requests, zh: 慢启动限制了失败的请求数 }
       at: batchFailed
       say:
-        en: "On the way to 100 Pods, the growing batches hit the quota: 2 requests failed, and 90 were never sent. The controller subtracts all 92 from its expectations, because no watch event will come for them."
-        zh: 扩容到 100 个 Pod 的途中，逐批增多的请求撞上了配额：2 个请求失败，另外 90 个根本没有发出。控制器把这 92 个全部从预期中减去，因为它们不会有监视事件。
+        en: The third batch hit the quota, so 2 requests were rejected, and 90 were never sent. No watch event will come for those 92 Pods, so the controller stops expecting them. It still expects the 5 Pods that it did create.
+        zh: 第三批请求撞上了配额：2 个请求被拒绝，另外 90 个根本没有发出。这 92 个 Pod 不会有监视事件，所以控制器不再预期它们。它仍然预期已经创建的那 5 个 Pod。
       assert:
         - { happens: batchFailed (2) }
         - { has: [{ ref: Pod *, count: 8 }] }
         - { happens: expectsCreations (92), at: ">= 0s" }
     - heading: { en: Expectations have a time limit, zh: 预期是有时限的 }
       say:
-        en: Expectations are on. You scale `web` to 3, and a change to its labels starts another sync at 5 min 30 s. Drag to slow the watch down.
-        zh: 预期已启用。你把 `web` 扩容到 3，之后在 5 分 30 秒时，它的标签变化又触发了一次同步。拖动滑块，让监视变慢。
+        en: What if the watch events are very late? You scale `web` to 3, and a change to its labels starts another sync at 5 min 30 s. Drag the slider to delay the events.
+        zh: 如果监视事件来得非常晚呢？你把 `web` 扩容到 3，之后在 5 分 30 秒时，它的标签变化又触发了一次同步。拖动滑块，推迟这些事件。
       assert: [{ happens: scaled (3) }]
       goals: [{ say: { en: Duplicate Pods are created anyway, zh: 仍然创建出重复的 Pod }, happens: created, times: ">= 4" }]
       slider:
@@ -134,8 +135,8 @@ lesson:
           - 4m
           - value: 6m
             say: &expired
-              en: Expectations expire after 5 minutes, so that a lost event cannot block the controller forever. This sync trusted an empty cache.
-              zh: 预期会在 5 分钟后过期，以免丢失的事件永远阻塞控制器。这次同步相信了空的缓存。
+              en: Expectations expire after 5 minutes, so that a lost event cannot block the controller forever. This sync trusted an empty cache, which can happen up to Kubernetes 1.35.
+              zh: 预期会在 5 分钟后过期，以免丢失的事件永远阻塞控制器。这次同步相信了空的缓存，在 Kubernetes 1.35 及更早版本中会发生这种情况。
             assert: &duplicates [{ happens: expired }, { happens: created, times: ">= 6" }]
           - { value: 8m, say: *expired, assert: *duplicates }
         set: { until: 335s }
@@ -150,14 +151,14 @@ lesson:
     - at: batchFailed (1)
       pictureOf: 4
       say:
-        en: "**Recap.** Expectations make the controller wait for its own Pods, for up to 5 minutes. Slow start keeps failures cheap, so each retry against a full quota costs one rejected request."
-        zh: "**小结。** 预期让控制器等待自己创建的 Pod，最多等 5 分钟。慢启动降低了失败的代价，所以配额用尽时每次重试只有一个请求被拒绝。"
+        en: "**Recap.** If a ReplicaSet creates no Pods, either its requests are rejected, as by a quota, or it is waiting to see the Pods that it expects. Since Kubernetes 1.36, the controller also skips syncs until its cache has its own writes, which prevents the duplicates that you saw here."
+        zh: "**小结。** 如果 ReplicaSet 不创建 Pod，要么是请求被拒绝了（例如因为配额），要么是它还在等着看到预期的 Pod。从 Kubernetes 1.36 起，控制器还会跳过同步，直到缓存中有了它自己的写入，从而避免你在这里看到的重复 Pod。"
       assert:
         - { happens: batchFailed (1) }
         - { never: batch (2), at: ">= 0s", after: batchFailed }
   challenge:
     task:
-      en: The watch event of one new Pod was lost, so scaling `web` to 5 does nothing. Normally that Pod's next update repairs this, but these Pods never change. Get to 5 Pods without creating a sixth.
+      en: The watch event for one new Pod was lost, so scaling `web` to 5 has had no effect. Normally, the next update of that Pod would repair this, but these Pods never change. Get `web` to 5 Pods without creating a sixth.
       zh: 一个新 Pod 的监视事件丢失了，因此把 `web` 扩容到 5 后毫无反应。通常该 Pod 的下一次更新就能修复，但这里的 Pod 从不变化。请达到 5 个 Pod，且不能创建第 6 个。
     set:
       actions:
@@ -195,10 +196,16 @@ lesson:
           - ref: Pod *
             with: { metadata: { deletionTimestamp: null, ownerReferences: [{ name: web }] } }
             count: 5
+        why:
+          en: "`web` must want 5 Pods, and own 5 that are not Terminating. The controller creates none while it still expects a Pod."
+          zh: "`web` 必须需要 5 个 Pod，并拥有 5 个不处于 Terminating 的 Pod。只要控制器还在预期某个 Pod，它就不会创建新的。"
       - say:
           en: The cache has every Pod
           zh: 缓存中有每一个 Pod
         has: [{ ref: Pod *, cached: false, count: 0 }]
+        why:
+          en: The controller's cache lacks a Pod, or has an old copy of one, so the controller cannot count correctly.
+          zh: 控制器的缓存缺少某个 Pod，或者只有它的旧副本，所以控制器无法正确计数。
       - say:
           en: No sixth Pod is created
           zh: 没有创建第 6 个 Pod
@@ -208,8 +215,8 @@ lesson:
           en: A sixth Pod was created. A sync makes up for every Pod that its cache lacks, whether that Pod was deleted or only its event was lost.
           zh: 第六个 Pod 被创建了。缓存中每缺少一个 Pod，同步就补上一个，不管那个 Pod 是被删除了，还是只是事件丢失了。
     hint:
-      en: Both the counter and the cache are wrong. Find the Pod that the cache lacks. An update of that Pod would repair both, but its deletion would not count as a creation.
-      zh: 计数器和缓存都不对。请找出缓存中缺少的 Pod。更新这个 Pod 可以同时修复两者，而删除它不会被算作一次创建。
+      en: The controller still expects one Pod, which its cache lacks. Find that Pod in the picture. Any update of the Pod sends a new watch event.
+      zh: 控制器仍在预期一个 Pod，而缓存中没有它。请在图中找到这个 Pod。对它的任何更新都会发出新的监视事件。
     why:
       en: The missing Pod has reached the cache, so the controller counts correctly again. An update of that Pod is enough. A restart also works, because it lists all Pods again.
       zh: 缺少的 Pod 已进入缓存，控制器的计数恢复正确。更新那个 Pod 就够了。重启也可以，因为它会重新列出所有 Pod。

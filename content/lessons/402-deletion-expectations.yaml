@@ -181,8 +181,8 @@ lesson:
     - in: real
       pictureOf: 5
       say:
-        en: "**Recap.** The controller chooses from its cache, so it can delete the wrong Pod. Expectations keep it from deleting too many, but they cover only its own requests."
-        zh: "**小结。** 控制器根据缓存做选择，所以可能删错 Pod。预期能防止它多删，但只涵盖它自己发出的请求。"
+        en: "**Recap.** The controller deletes Pending Pods first, and then Pods that are not ready. Among the rest, you can choose with the `pod-deletion-cost` annotation. The controller ranks the Pods in its cache, so it can pick the wrong Pod, but expectations keep it from deleting too many."
+        zh: "**小结。** 控制器先删除 Pending 的 Pod，其次是未就绪的 Pod。在其余的 Pod 中，你可以用 `pod-deletion-cost` 注解来指定。控制器是给缓存中的 Pod 排序的，所以可能选错，但预期能防止它多删。"
       assert: [{ happens: terminating, times: 1 }]
   challenge:
     task:
@@ -210,6 +210,9 @@ lesson:
         has:
           - { ref: ReplicaSet shop/web, with: { metadata: &live { deletionTimestamp: null }, spec: { replicas: 2 } } }
           - { ref: Pod shop/web-b, with: { metadata: *live }, count: 0 }
+        why:
+          en: "`web` must want 2 Pods, and `web-b` must be Terminating or gone."
+          zh: "`web` 必须需要 2 个 Pod，且 `web-b` 必须处于 Terminating 或已经消失。"
       - say: { en: "`web-a` and `web-c` stay", zh: "`web-a` 和 `web-c` 保留" }
         keeps: [Pod shop/web-a, Pod shop/web-c]
         why:

@@ -38,8 +38,8 @@ lesson:
     - heading: { en: Different templates can have the same hash, zh: 不同的模板可能有相同的哈希值 }
       at: 20s
       say:
-        en: "`web` has gone from `web:v1` to `web:v2`. The sum has only 32 bits, so different templates can have the same hash. That is a **collision**."
-        zh: "`web` 已经从 `web:v1` 更新到了 `web:v2`。校验和只有 32 位，所以不同的模板可能得到相同的哈希值，这就是**冲突**。"
+        en: "`web` has gone from `web:v1` to `web:v2`, and Kubernetes 1.37 has computed a hash for each template. The hash comes from a sum of only 32 bits, so different templates can have the same hash. That is a **collision**."
+        zh: "`web` 已经从 `web:v1` 更新到了 `web:v2`，Kubernetes 1.37 为每个模板算出了一个哈希值。哈希值来自只有 32 位的校验和，所以不同的模板可能得到相同的哈希值，这就是**冲突**。"
       assert: [{ happens: hashed (4235143802) }, { has: [{ ref: ReplicaSet *, count: 2 }] }]
     - reveal: [collisionCount]
       ask:
@@ -174,6 +174,9 @@ lesson:
           - ref: ReplicaSet *
             with: { spec: { replicas: 2, template: { spec: { containers: [{ image: "web:v1" }] } } } }
             without: { metadata: { name: web-5669f7dd7f } }
+        why:
+          en: A ReplicaSet with a new name must run the `web:v1` template. That template gets its old name again unless `collisionCount` has changed.
+          zh: 必须由一个新名称的 ReplicaSet 运行 `web:v1` 模板。除非 `collisionCount` 变了，否则这个模板还会得到原来的名称。
     hint:
       en: Something besides the template must enter the hash. The controller must also find no ReplicaSet with an equal template.
       zh: 除了模板，还得有别的东西参与哈希。此外，不能让控制器找到模板相等的 ReplicaSet。

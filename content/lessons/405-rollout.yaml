@@ -35,12 +35,14 @@ lesson:
     - at: 1s
       heading: { en: A rolling update has two limits, zh: 滚动更新有两个限制 }
       say:
-        en: A Deployment replaces its Pods within two limits. `maxSurge` is how many extra Pods it may have, and `maxUnavailable` is how many may be missing. Both default to 25%, which is one of these four Pods.
-        zh: Deployment 在两个限制之内替换 Pod。`maxSurge` 是最多可以多出几个 Pod，`maxUnavailable` 是最多可以缺少几个。两者默认都是 25%，即这四个 Pod 中的一个。
+        en: You want to release a new version without downtime, so a Deployment replaces its Pods a few at a time. This Deployment has four replicas. It may add one extra Pod, a limit called `maxSurge`. It may also be one working Pod short, a limit called `maxUnavailable`. Both limits default to 25% of the replicas.
+        zh: 你希望发布新版本时服务不中断，所以 Deployment 每次只替换少数几个 Pod。这个 Deployment 有四个副本。它可以多出一个 Pod，这个限制叫作 `maxSurge`；也可以少一个正常工作的 Pod，这个限制叫作 `maxUnavailable`。两个限制默认都是副本数的 25%。
       assert: [{ has: [{ ref: Deployment shop/web, with: { status: { availableReplicas: 4 } } }] }]
-    - say:
-        en: Each new Pod that becomes ready lets an old one go, so a rollout proceeds in rounds. Change `maxSurge`, and watch them.
-        zh: 每有一个新 Pod 就绪，就可以删除一个旧 Pod，所以上线是一轮一轮进行的。改变 `maxSurge`，观察这些轮次。
+    - heading: { en: A healthy rollout proceeds in rounds, zh: 正常的上线是一轮一轮进行的 }
+      timeline: { lanes: &pods [{ pods: Deployment shop/web }], alone: true, until: 45s }
+      say:
+        en: Each bar is a Pod. When a new Pod becomes ready, the controller can delete another old Pod. Change `maxSurge`, and count the rounds.
+        zh: 每根横条是一个 Pod。每有一个新 Pod 就绪，控制器就可以再删除一个旧 Pod。改变 `maxSurge`，数一数需要几轮。
       goals:
         - say: { en: All the new Pods start together, zh: 所有新 Pod 同时启动 }
           happens: created Pod *
@@ -61,18 +63,18 @@ lesson:
         values:
           - value: 0
             say:
-              en: Without a surge, an old Pod must make room for each new one. That takes four rounds.
-              zh: 没有额外名额时，每个新 Pod 都要等一个旧 Pod 腾出位置，一共需要四轮。
+              en: No extra Pod is allowed, so an old Pod must make room for each new Pod. The rollout takes four rounds.
+              zh: 不允许有额外的 Pod，所以每个新 Pod 都要等一个旧 Pod 腾出位置。上线一共需要四轮。
             assert: [{ happens: end, at: 40s..43s }]
           - value: 1
             say:
-              en: "Two new Pods start at a time: one as the surge, and one in place of an old Pod. That takes two rounds."
-              zh: 每次启动两个新 Pod：一个占用额外名额，另一个顶替旧 Pod。一共需要两轮。
+              en: Two new Pods start at a time. One is the extra Pod, and the other replaces an old Pod. The rollout takes two rounds.
+              zh: 每次启动两个新 Pod：一个是额外的 Pod，另一个顶替旧 Pod。上线一共需要两轮。
             assert: [{ happens: end, at: 20s..23s }]
           - value: 2
             say:
-              en: Three new Pods start together, but the last one still needs a second round.
-              zh: 三个新 Pod 同时启动，但最后一个仍然需要第二轮。
+              en: Three new Pods start together, but the fourth Pod still needs a second round.
+              zh: 三个新 Pod 同时启动，但第四个 Pod 仍然需要第二轮。
             assert: [{ happens: created Pod *, times: 3, at: < 5s }, { happens: end, at: 20s..23s }]
           - value: 3
             say:
@@ -84,44 +86,45 @@ lesson:
           time: end
     - heading: { en: A new Pod that never becomes ready, zh: 始终无法就绪的新 Pod }
       ask:
-        en: "This Deployment has 4 replicas, `maxSurge: 1` and `maxUnavailable: 1`. You release `web:v2`, whose Pods need a missing ConfigMap and never become ready. How many new Pods are created?"
-        zh: "这个 Deployment 有 4 个副本，并设置了 `maxSurge: 1` 和 `maxUnavailable: 1`。你发布 `web:v2`，但它的 Pod 需要一个不存在的 ConfigMap，始终无法就绪。会创建多少个新 Pod？"
+        en: "This Deployment has 4 replicas, `maxSurge: 1` and `maxUnavailable: 1`. You release `web:v2`, but it is broken, and its Pods never become ready. How many new Pods does the controller create?"
+        zh: "这个 Deployment 有 4 个副本，并设置了 `maxSurge: 1` 和 `maxUnavailable: 1`。你发布了 `web:v2`，但这个版本有问题，它的 Pod 始终无法就绪。控制器会创建多少个新 Pod？"
       assert: [{ has: [{ ref: Pod *, count: 4 }] }]
       count: created Pod *
       before: removed Pod *
       choices:
         - value: 1
           why:
-            en: That is only the surge. The controller may also delete an old Pod at once, which makes room for another new one.
-            zh: 这只算了额外名额。控制器还可以立即删除一个旧 Pod，从而为另一个新 Pod 腾出位置。
+            en: "`maxSurge` allows one extra Pod, but the controller may also delete an old Pod at once."
+            zh: "`maxSurge` 允许多出一个 Pod，但控制器还可以立即删除一个旧 Pod。"
         - 2
         - value: 4
           why:
-            en: More new Pods would need more old ones to go, and those must stay until a new one is available.
-            zh: 要创建更多新 Pod，就得删除更多旧 Pod，而在有新 Pod 可用之前，它们必须保留。
+            en: To create more Pods, the controller would have to delete more old Pods, and three must keep working.
+            zh: 要创建更多 Pod，控制器就得删除更多旧 Pod，而必须有三个 Pod 继续工作。
       why:
-        en: One new Pod is the surge. The other replaces the old Pod that `maxUnavailable` lets the controller delete without waiting.
-        zh: 一个新 Pod 占用额外名额。另一个顶替了旧 Pod，因为 `maxUnavailable` 允许控制器不经等待就删除它。
-    - at: 20s
+        en: The first new Pod is the extra Pod. The second replaces the old Pod that `maxUnavailable` lets the controller delete.
+        zh: 第一个新 Pod 是额外的 Pod。第二个顶替了 `maxUnavailable` 允许控制器删除的那个旧 Pod。
+    - heading: { en: The rollout stops at both limits, zh: 上线同时停在两个限制上 }
+      at: 20s
       say:
-        en: The Pods of a broken release never become ready, so its rollout stops after two of them. A sixth Pod would exceed `maxSurge`, and deleting another old one would violate `maxUnavailable`. So the controller waits, and three old Pods keep serving.
-        zh: 有问题的版本，其 Pod 始终无法就绪，所以上线在创建两个之后就停住了。第六个 Pod 会超出 `maxSurge`，再删除一个旧 Pod 又会违反 `maxUnavailable`。于是控制器等待，三个旧 Pod 继续提供服务。
+        en: The rollout is now stuck. A sixth Pod would exceed `maxSurge`, and deleting another old Pod would violate `maxUnavailable`. So the controller waits for a new Pod to become ready, while three old Pods keep serving your users.
+        zh: 上线现在卡住了。第六个 Pod 会超出 `maxSurge`，再删除一个旧 Pod 又会违反 `maxUnavailable`。于是控制器等待新 Pod 就绪，而三个旧 Pod 继续为用户提供服务。
       assert:
         - &stalled
           has:
             - { ref: Deployment shop/web, with: { status: { replicas: 5, updatedReplicas: 2, availableReplicas: 3 } } }
-    - focus: [ReplicaSet shop/web-67c97c59b, Pod shop/web-67c97c59b-*]
+    - heading: { en: The new Pods report the cause, zh: 新 Pod 会报告原因 }
+      timeline: { lanes: *pods, alone: true, until: 20s }
       assert:
         - has: [{ ref: Pod *, count: 2, with: { status: { containerStatuses: [{ state: { waiting: { reason: CreateContainerConfigError } } }] } } }]
       say:
-        en: Look for the cause in the new Pods. Here, `kubectl get pods` reports `CreateContainerConfigError`, because a ConfigMap is missing. A wrong image name or a failing readiness probe stops a rollout in the same way.
-        zh: 要到新 Pod 中查找原因。这里 `kubectl get pods` 报告 `CreateContainerConfigError`，因为缺少一个 ConfigMap。镜像名称写错或就绪探针失败，同样会让上线停下。
+        en: Look for the cause in the new Pods, with `kubectl get pods`. These two report `CreateContainerConfigError`, because `web:v2` needs a ConfigMap that nobody has created. A wrong image name or a failing readiness probe stops a rollout in the same way.
+        zh: 用 `kubectl get pods` 到新 Pod 中查找原因。这两个 Pod 报告 `CreateContainerConfigError`，因为 `web:v2` 需要一个还没有人创建的 ConfigMap。镜像名称写错或就绪探针失败，同样会让上线停下。
     - heading: { en: The progress deadline, zh: 进度期限 }
-      pin: &progress
-        Deployment shop/web: ['status.conditions[?(@.type=="Progressing")].status', 'status.conditions[?(@.type=="Progressing")].reason']
+      timeline: { lanes: *pods, alone: true, until: 15m }
       ask:
-        en: This rollout is stuck, because the two `web:v2` Pods never become ready. `progressDeadlineSeconds` has its default of 10 minutes. What does the controller do with the Pods when that deadline passes?
-        zh: 这次上线卡住了，因为两个 `web:v2` Pod 始终无法就绪。`progressDeadlineSeconds` 取默认值，即 10 分钟。超过这个期限后，控制器会如何处理这些 Pod？
+        en: The two `web:v2` Pods never become ready, and you leave the rollout alone. A Deployment has a time limit, `progressDeadlineSeconds`, which is 10 minutes by default. What does the controller do with the Pods when this deadline passes?
+        zh: 两个 `web:v2` Pod 始终无法就绪，而你没有干预。Deployment 有一个时限 `progressDeadlineSeconds`，默认是 10 分钟。超过这个期限后，控制器会如何处理这些 Pod？
       assert: [*stalled]
       count: created Pod *
       choices:
@@ -130,35 +133,61 @@ lesson:
         - value: 1
           label: { en: It rolls back to `web:v1`, zh: 回滚到 `web:v1` }
           why:
-            en: A Deployment never rolls back by itself. That takes a person, or a tool that reads its status.
-            zh: Deployment 从不自行回滚。这需要由人或者读取其状态的工具来完成。
+            en: A Deployment never rolls back by itself. A person or a deployment tool has to start the rollback.
+            zh: Deployment 从不自行回滚。回滚必须由人或部署工具来发起。
         - value: 2
           label: { en: It recreates the new Pods, zh: 重新创建新的 Pod }
           why:
-            en: The new ReplicaSet has all the Pods that it should have. It does not replace a Pod for being unready.
-            zh: 新的 ReplicaSet 已经拥有应有数量的 Pod。它不会因为 Pod 未就绪而替换它。
+            en: A ReplicaSet replaces only Pods that are gone or have ended. It keeps a Pod that is not ready.
+            zh: ReplicaSet 只替换已经消失或结束的 Pod，未就绪的 Pod 会被保留。
       why:
-        en: The deadline changes only a condition in the Deployment's status.
-        zh: 这个期限只会改变 Deployment 状态中的一个状况。
-    - at: 11m
-      pin: *progress
+        en: The deadline passes, and the same five Pods remain. The controller only reports the problem.
+        zh: 期限过去了，还是原来的五个 Pod。控制器只是报告问题。
+    - heading: { en: The deadline only reports the problem, zh: 期限只会报告问题 }
+      at: 11m
+      timeline: []
+      pin:
+        Deployment shop/web: ['status.conditions[?(@.type=="Progressing")].status', 'status.conditions[?(@.type=="Progressing")].reason']
       say:
-        en: After 10 minutes without progress, the `Progressing` condition becomes `False`, with the reason `ProgressDeadlineExceeded`. **Nothing is rolled back**, and the rollout would still continue if the new Pods became ready.
-        zh: 连续 10 分钟没有进展后，`Progressing` 状况变为 `False`，原因是 `ProgressDeadlineExceeded`。**不会发生任何回滚**；如果新 Pod 之后就绪了，上线仍会继续。
+        en: The report is in the Deployment's status, as `ProgressDeadlineExceeded`. **Nothing is rolled back.** Let your pipeline run `kubectl rollout status`, which now fails. `kubectl apply` does not notice the problem, because it succeeds as soon as your change is stored.
+        zh: 报告写在 Deployment 的状态中，即 `ProgressDeadlineExceeded`。**不会发生任何回滚。** 请让流水线运行 `kubectl rollout status`，它此时会失败。`kubectl apply` 发现不了这个问题，因为只要变更被保存，它就算成功。
       assert:
         - *stalled
         - has:
             - ref: Deployment shop/web
               with: { status: { conditions: [{ type: Progressing, status: "False", reason: ProgressDeadlineExceeded }] } }
-    - pin: *progress
-      focus: [Deployment shop/web]
+    - heading: { en: Getting the rollout moving again, zh: 让上线继续进行 }
+      timeline: { lanes: *pods, alone: true, from: 10m50s, until: 12m }
       say:
-        en: "`kubectl rollout status` waits for the rollout, and then fails with `exceeded its progress deadline` and exit code `1`. A pipeline needs this check, because `kubectl apply` succeeds as soon as the change is stored."
-        zh: "`kubectl rollout status` 会等待上线完成，此时则会报告 `exceeded its progress deadline`，并以退出码 `1` 结束。流水线需要这项检查，因为只要变更被保存，`kubectl apply` 就算成功。"
+        en: The deadline has passed, and the rollout is still stuck. Try each of these repairs.
+        zh: 期限已过，上线仍然卡着。请逐一尝试这几种修复办法。
+      goals:
+        - say: { en: The rollout finishes, zh: 上线完成 }
+          has: &finished [{ ref: Deployment shop/web, with: { status: { replicas: 4, updatedReplicas: 4, availableReplicas: 4 } } }]
+      slider:
+        label: { en: Repair, zh: 修复办法 }
+        set: { actions: [{ at: 2s, patch: *release }] }
+        after: 11m
+        at: 12m
+        values:
+          - value: delete
+            label: { en: Delete the new Pods, zh: 删除新 Pod }
+            kubectl: kubectl delete pods -l pod-template-hash=67c97c59b
+            say:
+              en: The replacements come from the same template, so they fail in the same way.
+              zh: 替代的 Pod 来自同一个模板，所以会以同样的方式失败。
+            assert: [{ happens: created Pod *, times: 4 }, *stalled]
+          - value: create
+            label: { en: Create the ConfigMap, zh: 创建 ConfigMap }
+            kubectl: kubectl create configmap settings
+            say:
+              en: The new Pods start, and the rollout continues by itself, even after the deadline.
+              zh: 新 Pod 启动了。即使期限已过，上线也会自行继续。
+            assert: [{ has: *finished }]
     - heading: { en: Rolling back, zh: 回滚 }
       ask:
-        en: This rollout is stuck with three ready `web:v1` Pods and two unready `web:v2` Pods. The Deployment has 4 replicas. You run `kubectl rollout undo`. How many Pods are created?
-        zh: 这次上线卡住了：三个 `web:v1` Pod 已就绪，两个 `web:v2` Pod 未就绪。Deployment 有 4 个副本。你运行 `kubectl rollout undo`。会创建多少个 Pod？
+        en: Suppose that you cannot repair `web:v2` today. The Deployment wants 4 replicas, and has three ready `web:v1` Pods and two broken `web:v2` Pods. You run `kubectl rollout undo`. How many Pods are created?
+        zh: 假设你今天修不好 `web:v2`。Deployment 需要 4 个副本，现在有三个就绪的 `web:v1` Pod 和两个有问题的 `web:v2` Pod。你运行 `kubectl rollout undo`。会创建多少个 Pod？
       assert: [*stalled]
       options:
         - label: { en: Undo the rollout, zh: 撤销这次上线 }
@@ -172,25 +201,25 @@ lesson:
         - 1
         - value: 4
           why:
-            en: The old ReplicaSet still matches the restored template, so its Pods keep running.
-            zh: 旧的 ReplicaSet 与恢复后的模板仍然一致，所以它的 Pod 会继续运行。
+            en: The three `web:v1` Pods already have the right version, so they keep running.
+            zh: 三个 `web:v1` Pod 的版本本来就是对的，所以会继续运行。
       why:
-        en: The old ReplicaSet becomes the current one again, and lacks only one Pod.
-        zh: 旧的 ReplicaSet 重新成为当前版本，它只缺一个 Pod。
+        en: The controller returns to the `web:v1` ReplicaSet, which lacks only one Pod.
+        zh: 控制器重新使用 `web:v1` 的 ReplicaSet，而它只缺一个 Pod。
     - at: 11m20s
       say:
-        en: "`kubectl rollout undo` copies the previous Pod template into the Deployment, which starts an ordinary rollout. The broken Pods are deleted at once, because they were not available. Fix your manifest too, or the next `kubectl apply` brings them back."
-        zh: "`kubectl rollout undo` 把上一个 Pod 模板复制回 Deployment，从而开始一次普通的上线。有问题的 Pod 本来就不可用，所以会被立即删除。别忘了同时修正清单，否则下一次 `kubectl apply` 又会把它们带回来。"
+        en: Four `web:v1` Pods are serving again. `kubectl rollout undo` copied the previous Pod template into the Deployment, and the controller deleted the broken Pods. Fix your manifest too, or the next `kubectl apply` releases `web:v2` again.
+        zh: 又有四个 `web:v1` Pod 在提供服务了。`kubectl rollout undo` 把上一个 Pod 模板复制回 Deployment，控制器随即删除了有问题的 Pod。别忘了同时修正清单，否则下一次 `kubectl apply` 又会发布 `web:v2`。
       assert:
-        - has: [{ ref: Deployment shop/web, with: { status: { replicas: 4, updatedReplicas: 4, availableReplicas: 4 } } }]
+        - has: *finished
     - pictureOf: 4
       say:
-        en: "**Recap.** A rolling update waits when it has reached both `maxSurge` and `maxUnavailable`, so look at why the new Pods are not ready. The progress deadline only reports the problem. You fix the cause, or roll back."
+        en: "**Recap.** A rolling update waits when it has reached both `maxSurge` and `maxUnavailable`, so find out why the new Pods are not ready. The progress deadline only reports the problem. You have to fix the cause, or roll back."
         zh: "**小结。** 滚动更新同时达到 `maxSurge` 和 `maxUnavailable` 时就会等待，所以要查的是新 Pod 为什么没有就绪。进度期限只报告问题，修复原因或回滚要由你来做。"
   challenge:
     task:
-      en: The rollout of `web:v2` is stuck, and its ConfigMap will not be ready today. At minute 3, a pipeline will release it again. Get back to four available `web:v1` Pods, and make sure that this release cannot take any away.
-      zh: "`web:v2` 的上线卡住了，而它需要的 ConfigMap 今天还准备不好。第 3 分钟时，流水线会再次发布它。请恢复到四个可用的 `web:v1` Pod，并确保这次发布不会减少它们。"
+      en: The rollout of `web:v2` is stuck, and its ConfigMap will not be ready today. At minute 3, a pipeline will release `web:v2` again. Get back to four available `web:v1` Pods, and make sure that the next release cannot delete any of them.
+      zh: "`web:v2` 的上线卡住了，而它需要的 ConfigMap 今天还准备不好。第 3 分钟时，流水线会再次发布 `web:v2`。请恢复到四个可用的 `web:v1` Pod，并确保下一次发布不会删除其中任何一个。"
     startAt: 30s
     wait: 1m
     set:
@@ -212,7 +241,7 @@ lesson:
         label: { en: "Set `progressDeadlineSeconds: 30`", zh: "设置 `progressDeadlineSeconds: 30`" }
         on: Deployment shop/web
         kubectl: kubectl patch deployment web -p '{"spec":{"progressDeadlineSeconds":30}}'
-    allow: { change: [Deployment shop/web] }
+    allow: { change: [Deployment shop/web], delete: [ReplicaSet shop/web-67c97c59b, Pod shop/web-67c97c59b-*] }
     goals:
       - say: { en: Four `web:v1` Pods are available from minute 3 on, zh: 从第 3 分钟起有四个 `web:v1` Pod 可用 }
         has:
@@ -220,25 +249,34 @@ lesson:
           - { ref: Deployment shop/web, with: { spec: { replicas: 4 } } }
         by: 3m
         why:
-          en: The Deployment must have four replicas, all available on `web:v1`, when the release arrives. A stuck rollout does not restore an old Pod by itself, and `kubectl rollout status` waits for it unless you add `--watch=false`.
-          zh: 下一次发布到来时，Deployment 必须有四个副本，且都是可用的 `web:v1`。卡住的上线不会自行补回旧 Pod；除非加上 `--watch=false`，否则 `kubectl rollout status` 会一直等待。
-      - say: { en: The next release starts a Pod, zh: 下一次发布启动了 Pod }
-        happens: created Pod shop/web-67c97c59b-*
+          en: From minute 3 on, the Deployment must want four replicas, and its first ReplicaSet must run all four. A stuck rollout does not restore the missing Pod by itself. Note that `kubectl rollout status` uses up time, unless you add `--watch=false`.
+          zh: 从第 3 分钟起，Deployment 必须需要四个副本，并且都由它的第一个 ReplicaSet 运行。卡住的上线不会自行补回缺少的 Pod。注意，除非加上 `--watch=false`，否则 `kubectl rollout status` 会耗掉时间。
+      - say: { en: The pipeline has released `web:v2` again, zh: 流水线再次发布了 `web:v2` }
+        happens: request Deployment shop/web
         at: ">= 3m"
+        why:
+          en: The pipeline updates the Deployment `web` at minute 3.
+          zh: 流水线会在第 3 分钟更新 Deployment `web`。
       - say: { en: That release deletes no `web:v1` Pod, zh: 那次发布没有删除任何 `web:v1` Pod }
         never: terminating Pod shop/web-76dfd547-*
         at: ">= 3m"
         why:
-          en: A `web:v1` Pod is deleted although no new Pod is available.
-          zh: 还没有新 Pod 可用，就有一个 `web:v1` Pod 被删除了。
+          en: A `web:v1` Pod was deleted after the release arrived. A rollout obeys only the Deployment's own limits, and ignores disruption budgets.
+          zh: 发布到来之后，有一个 `web:v1` Pod 被删除了。上线只遵守 Deployment 自己的限制，不考虑干扰预算。
     hint:
-      en: You need two changes. One restores the missing Pod, and the other makes the controller wait for a new Pod before it deletes an old one.
-      zh: 你需要做两项修改：一项补回缺少的 Pod，另一项让控制器先等新 Pod 可用，再删除旧 Pod。
+      en: You need two changes. First restore the missing Pod. Then make the controller wait for a new Pod before it deletes an old Pod.
+      zh: 你需要做两项修改。先补回缺少的 Pod，再让控制器等新 Pod 可用之后才删除旧 Pod。
     why:
-      en: "The undo restored the fourth Pod. With `maxUnavailable: 0`, the next broken release stops at its surge, and every old Pod keeps serving."
-      zh: "撤销补回了第四个 Pod。设置 `maxUnavailable: 0` 之后，下一次有问题的发布用完额外名额就会停下，所有旧 Pod 都继续提供服务。"
+      en: "The undo restored the fourth Pod. With `maxUnavailable: 0`, a broken release gets only its extra Pod, and every old Pod keeps serving."
+      zh: "撤销补回了第四个 Pod。设置 `maxUnavailable: 0` 之后，有问题的发布只能得到额外的 Pod，所有旧 Pod 都继续提供服务。"
+    endings:
+      - has: [{ ref: Deployment shop/web, with: { spec: { paused: true } } }]
+        say:
+          en: "A paused Deployment stores the release, but does not roll it out, so all four Pods keep serving. The pause holds back good releases too, until you run `kubectl rollout resume`. For lasting protection, set `maxUnavailable: 0`."
+          zh: "暂停的 Deployment 会保存这次发布，但不会上线，所以四个 Pod 都继续提供服务。在你运行 `kubectl rollout resume` 之前，正常的发布也会被挡住。要获得长期的保护，请设置 `maxUnavailable: 0`。"
     right:
       - [undo, unavailable, wait 3m]
+      - [undo, kubectl rollout pause deployment web, wait 3m]
     wrong:
       - do: [undo, wait 3m]
         why:
@@ -254,6 +292,10 @@ lesson:
           zh: 更短的期限只是更早报告问题，不会回滚任何东西。
       - do: [undo, surge, wait 3m]
         why:
-          en: Without a surge, the controller must delete an old Pod before it can create a new one.
-          zh: 没有额外名额时，控制器必须先删除一个旧 Pod，才能创建新 Pod。
+          en: With no extra Pod allowed, the controller must delete an old Pod before it can create a new Pod.
+          zh: 不允许有额外的 Pod 时，控制器必须先删除一个旧 Pod，才能创建新 Pod。
+      - do: [kubectl set image deployment/web web=web:v1]
+        why:
+          en: The image is back, but the template still needs the missing ConfigMap. Restore the whole template.
+          zh: 镜像改回来了，但模板仍然需要那个不存在的 ConfigMap。请恢复整个模板。
       - [undo, kubectl scale deployment web --replicas=5, wait 3m]

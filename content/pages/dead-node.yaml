@@ -162,8 +162,11 @@ fixes:
       en: Deleting a Node does not stop its machine. If the machine still runs, a StatefulSet's Pod can run twice and corrupt its data. A deleted Node cannot get the taint, so a volume that is still attached can wait 6 minutes.
       zh: 删除 Node 不会关闭机器。如果机器仍在运行，StatefulSet 的 Pod 可能同时运行两份，从而损坏数据。已删除的 Node 无法再添加污点，所以仍然挂接着的卷可能要等待 6 分钟。
 steps:
+  1:
+    en: "`db-0` is a database, and two copies of it could corrupt its data. It belongs to a StatefulSet, which gives each of its Pods a fixed name. In this example, `node-1` loses its network."
+    zh: "`db-0` 是一个数据库，同时运行两个副本可能会损坏它的数据。它属于一个 StatefulSet，后者给每个 Pod 一个固定的名称。在这个例子中，`node-1` 的网络中断了。"
   3:
-    en: When that time is over, `db-0` is evicted, but it stays Terminating and keeps its name. A ReplicaSet would now create a Pod under another name. A StatefulSet needs this name, and prefers no copy to two.
+    en: When the toleration expires, `db-0` is evicted, but it stays Terminating and keeps its name. A ReplicaSet would now create a Pod under another name. A StatefulSet needs this name, and would rather run no database than risk running two.
     zh: 容忍时间到期后，`db-0` 被驱逐，但它一直处于 Terminating，占着自己的名称。ReplicaSet 这时会用另一个名称创建 Pod；StatefulSet 需要的却正是这个名称，它宁可一个副本也没有，也不要同时有两个。
   4:
     en: The grace period is over, but the container still runs, because its kubelet has not heard of the deletion. Forcing the deletion or deleting the Node would free the name without stopping the container, so **two databases would run**.

@@ -221,12 +221,15 @@ steps:
     en: kubectl retries every 5 seconds, and by default never gives up. The cause is `web-c`, which hangs on another node. Deleting that unready Pod makes the ReplicaSet start a new one.
     zh: kubectl 每 5 秒重试一次，默认永不放弃。原因在于另一个节点上卡住的 `web-c`。删除这个未就绪的 Pod，ReplicaSet 就会启动一个新的。
   6:
-    en: Once a ready Pod has replaced `web-c`, the next retry evicts `web-a`. The gate closes behind it until its own replacement is ready, which is how a budget paces a drain.
-    zh: 就绪的 Pod 替换了 `web-c` 之后，下一次重试就驱逐了 `web-a`。闸门在它身后关闭，直到它自己的替代者就绪。预算就是这样控制腾空节奏的。
+    en: Once a ready Pod has replaced `web-c`, the next retry evicts `web-a`. The budget then allows no further eviction until the replacement for `web-a` is ready. In this way, a budget sets the pace of a drain.
+    zh: 就绪的 Pod 替换了 `web-c` 之后，下一次重试就驱逐了 `web-a`。在 `web-a` 的替代者就绪之前，预算不再允许任何驱逐。预算就是这样控制腾空节奏的。
   7:
     en: With three healthy `web` Pods that all start on `node-1`, `minAvailable` decides how many leave at once. A budget that needs all three blocks the drain forever.
     zh: 当三个健康的 `web` Pod 起初都在 `node-1` 上时，`minAvailable` 决定一次能离开几个。需要全部三个副本的预算会永远挡住腾空。
-  8: null
+  8:
+    en: If the node runs a Pod that belongs to no controller, such as `debug`, nothing would replace that Pod. Without `--force`, kubectl cordons the node, but evicts nothing. It also refuses if a Pod belongs to a DaemonSet or has an `emptyDir` volume.
+    zh: 如果节点上有不属于任何控制器的 Pod（例如 `debug`），就没有谁会替换它。不带 `--force` 时，kubectl 会封锁节点，但不驱逐任何 Pod。如果有 Pod 属于 DaemonSet 或带有 `emptyDir` 卷，它同样会拒绝。
+  9: null
 sections:
   - id: other-limits
     heading:

@@ -151,7 +151,7 @@ steps:
     en: "`db` grows to 680Mi and `web-a` to 400Mi, which together is more than `node-1` has. The kubelet starts with the Pods that exceed their requests. Among them, it takes the lowest priority, and then the largest excess. `db` uses the most, but stays within its request."
     zh: "`db` 用到了 680Mi，`web-a` 用到了 400Mi，两者之和超过了 `node-1` 的内存。kubelet 先处理超过请求量的 Pod，其中优先级最低的在前，然后是超出最多的。`db` 用得最多，但没有超过自己的请求量。"
   5:
-    en: "`web-b` grows to 600Mi, past its limit, on a node with memory to spare. The kernel kills the container, and the kubelet **restarts it in the same Pod**. The trace is a restart count, and `OOMKilled` as the last state. A drain is a third way to lose a container. Here, the budget needs every `web` Pod, so it has to be relaxed before `node-2` can be drained."
+    en: "`web-b` grows to 600Mi, past its limit, on a node with memory to spare. The kernel kills the container, and the kubelet **restarts it in the same Pod**. The Pod shows a restart count, and the container's last state has the reason `OOMKilled`. A drain is a third way to lose a container. Here, the budget needs every `web` Pod, so it has to be relaxed before `node-2` can be drained."
     zh: "`web-b` 用到了 600Mi，超过了上限，而它的节点还有富余的内存。内核杀死容器，kubelet **在同一个 Pod 中重启它**。痕迹是重启次数，以及上一次状态中的 `OOMKilled`。腾空是容器消失的第三种方式。这里的预算需要全部 `web` Pod，所以要先放宽它，才能腾空 `node-2`。"
   8:
     en: When `node-3` fails, its **NoExecute taint** evicts `web-c`, although the budget has no Pod to spare, because that controller sends a plain deletion. The `DisruptionTarget` condition has the reason `DeletionByTaintManager`. On a dead node, the Pod stays Terminating.

@@ -145,11 +145,11 @@ fixes:
       zh: 这会触发上线。需要 root 或被移除的权能的镜像将无法运行。如果策略是 `Recreate`，上线时会先停止所有 Pod，再启动新的。
 steps:
   1:
-    en: In each **sync**, the ReplicaSet controller counts the Pods in its cache, and creates the missing ones. Here, the cache is 5 seconds behind. The first figure shows a hypothetical controller without a safeguard against that.
-    zh: 每次**同步**时，ReplicaSet 控制器统计缓存中的 Pod，并创建缺少的部分。这里的缓存落后 5 秒。第一幅图展示的是一个假设的控制器，它对此没有任何保护。
+    en: In each **sync**, the ReplicaSet controller counts the Pods in its cache, and creates the missing ones. Here, the cache is 5 seconds behind. The first figure shows a hypothetical controller without a safeguard against that. All the figures run Kubernetes 1.35.
+    zh: 每次**同步**时，ReplicaSet 控制器统计缓存中的 Pod，并创建缺少的部分。这里的缓存落后 5 秒。第一幅图展示的是一个假设的控制器，它对此没有任何保护。所有图中运行的都是 Kubernetes 1.35。
   3:
-    en: It creates 3 Pods. Another sync starts before their watch events arrive, trusts the empty cache, and creates 3 more.
-    zh: 它创建了 3 个 Pod。它们的监视事件到达之前，又一次同步开始了，它相信了空的缓存，又创建了 3 个。
+    en: It creates 3 Pods. Another sync starts before their watch events arrive, trusts the empty cache, and creates 3 more. The real controller avoids this with a safeguard called **expectations**.
+    zh: 它创建了 3 个 Pod。它们的监视事件到达之前，又一次同步开始了，它相信了空的缓存，又创建了 3 个。真实的控制器用一种叫作**预期**的保护机制来避免这个错误。
   6:
     en: "The controller does not read quotas, and learns of one only from a rejection. It therefore uses **slow start**: it sends batches of 1, 2, 4 and so on, and stops after the first batch with a failure. Here a quota allows 8 Pods, and `web` is scaled from 3 to 100."
     zh: 控制器不读取配额，只有被拒绝后才知道它的存在。因此它采用**慢启动**：按 1、2、4……个一批发送请求，某一批出现失败后就停止。这里的配额允许 8 个 Pod，而 `web` 从 3 扩容到 100。

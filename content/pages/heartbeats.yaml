@@ -147,8 +147,8 @@ steps:
     en: Each toleration counts down from the taint. `api` has 60 seconds, so it is evicted first. `web` has the default of 300 seconds, and `agent` has no limit. Heartbeats that return in time remove the taint and cancel the evictions.
     zh: 每个容忍度都从添加污点时开始倒计时。`api` 只有 60 秒，因此最先被驱逐；`web` 是默认的 300 秒；`agent` 则没有时限。如果心跳及时恢复，污点会被移除，驱逐也随之取消。
   6:
-    en: "`web` is evicted almost **6 minutes** after the failure. It and `api` then stay Terminating beyond their grace periods, because the kubelet must confirm that their containers have stopped. They are removed when the kubelet returns, or when you delete the Node of a machine that is off."
-    zh: "`web` 在故障发生将近 **6 分钟**后被驱逐。之后即使宽限期已过，它和 `api` 仍处于 Terminating，因为必须由 kubelet 确认容器已经停止。等 kubelet 恢复，或者你在机器关机后删除 Node，它们才会被移除。"
+    en: "`web` is evicted almost **6 minutes** after the failure, and only then does its ReplicaSet start a replacement on `node-2`. `api` has no such owner, so nothing replaces it. Both evicted Pods stay Terminating beyond their grace periods, because the kubelet must confirm that their containers have stopped. They are removed when the kubelet returns, or when you delete the Node of a machine that is off."
+    zh: "`web` 在故障发生将近 **6 分钟**后被驱逐，它的 ReplicaSet 直到那时才在 `node-2` 上启动替代的 Pod。`api` 没有这样的属主，所以不会被替换。即使宽限期已过，两个被驱逐的 Pod 仍处于 Terminating，因为必须由 kubelet 确认容器已经停止。等 kubelet 恢复，或者你在机器关机后删除 Node，它们才会被移除。"
   7: null
 related: [dead-node, zones, evictions, drain]
 gallery: [node-failure, taint-eviction]

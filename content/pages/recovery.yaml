@@ -112,8 +112,8 @@ steps:
     en: While no zone has a ready node, the controller removes its taints, and every rate is 0. After almost 7 minutes, all ten nodes wait in the queues, and no Pod has been evicted. There is a race, however, in which a node that is tainted just as the last nodes fail keeps its taint.
     zh: 只要没有任何可用区还有就绪的节点，控制器就会移除它的污点，所有速率都是 0。将近 7 分钟后，十个节点全部在队列中等待，没有一个 Pod 被驱逐。不过这里存在竞争：恰好在最后几个节点故障时被添加污点的节点，可能会保留它的污点。
   4:
-    en: When `zone-a` reconnects, there is no burst. The zone's rate limiter restarts empty and never holds more than one token, so the nodes of `zone-b` are tainted 10 seconds apart, however long they have waited.
-    zh: "`zone-a` 恢复连接时不会出现突发。可用区的限速器从空的状态重新开始，而且最多只持有一个令牌，所以无论等了多久，`zone-b` 的节点都是每隔 10 秒才有一个被添加污点。"
+    en: When `zone-a` reconnects, there is no burst. A node needs a **token** from its zone's **rate limiter** to be tainted. The rate limiter restarts empty and never holds more than one token, so the nodes of `zone-b` are tainted 10 seconds apart, however long they have waited.
+    zh: "`zone-a` 恢复连接时不会出现突发。节点需要从所在可用区的**限速器**拿到**令牌**才会被添加污点。限速器从空的状态重新开始，而且最多只持有一个令牌，所以无论等了多久，`zone-b` 的节点都是每隔 10 秒才有一个被添加污点。"
   6:
     en: The controller manager's flag `--node-eviction-rate` sets the tokens per second, and is 0.1 by default. The figure shows the cluster 22 seconds after `zone-a` reconnects.
     zh: 控制器管理器的参数 `--node-eviction-rate` 决定每秒产生的令牌数，默认是 0.1。图中是 `zone-a` 恢复连接 22 秒后的集群。

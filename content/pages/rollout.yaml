@@ -181,14 +181,20 @@ steps:
     en: A new Pod counts as available once it is ready, which lets the controller delete another old one. A healthy rollout therefore proceeds in rounds, and a larger `maxSurge` can reduce their number.
     zh: 新 Pod 就绪后才算可用，这时控制器才能再删除一个旧 Pod。因此，正常的上线是一轮一轮进行的，增大 `maxSurge` 可以减少轮数。
   3:
-    en: "Suppose that the Pods of `web:v2` need a missing ConfigMap. The controller creates two of them: one as the surge, and one in place of the old Pod that `maxUnavailable` lets it delete without waiting."
-    zh: 假设 `web:v2` 的 Pod 需要一个不存在的 ConfigMap。控制器会创建两个这样的 Pod：一个占用额外名额，另一个顶替 `maxUnavailable` 允许它不经等待就删除的旧 Pod。
+    en: Suppose that `web:v2` is broken, and its Pods never become ready. The controller creates two new Pods. The first is the extra Pod, and the second replaces the old Pod that `maxUnavailable` lets the controller delete without waiting.
+    zh: 假设 `web:v2` 有问题，它的 Pod 始终无法就绪。控制器会创建两个新 Pod：第一个是额外的 Pod，第二个顶替 `maxUnavailable` 允许控制器不经等待就删除的旧 Pod。
   4:
-    en: These Pods never become ready, so the rollout stops. A sixth Pod would exceed `maxSurge`, and deleting another old one would violate `maxUnavailable`. The controller waits, and three old Pods keep serving.
-    zh: 这些 Pod 始终无法就绪，于是上线停住了。第六个 Pod 会超出 `maxSurge`，再删除一个旧 Pod 又会违反 `maxUnavailable`。控制器只能等待，三个旧 Pod 继续提供服务。
+    en: The rollout then stops. A sixth Pod would exceed `maxSurge`, and deleting another old Pod would violate `maxUnavailable`. The controller waits, and three old Pods keep serving.
+    zh: 随后上线就停住了。第六个 Pod 会超出 `maxSurge`，再删除一个旧 Pod 又会违反 `maxUnavailable`。控制器只能等待，三个旧 Pod 继续提供服务。
   6:
     en: "`progressDeadlineSeconds` is how long a rollout may go without progress before the controller reports it. The default is 10 minutes."
     zh: "`progressDeadlineSeconds` 是上线可以多久没有进展，超过之后控制器就会报告。默认值是 10 分钟。"
+  7:
+    en: After the deadline, the Deployment's `Progressing` condition is `False`, with the reason `ProgressDeadlineExceeded`. **Nothing is rolled back.** `kubectl rollout status` then fails with `exceeded its progress deadline` and exit code `1`. A pipeline needs this check, because `kubectl apply` succeeds as soon as the change is stored.
+    zh: 超过期限后，Deployment 的 `Progressing` 状况变为 `False`，原因是 `ProgressDeadlineExceeded`。**不会发生任何回滚。** `kubectl rollout status` 此时会报告 `exceeded its progress deadline`，并以退出码 `1` 结束。流水线需要这项检查，因为只要变更被保存，`kubectl apply` 就算成功。
+  8:
+    en: Deleting the new Pods does not help, because their replacements come from the same template. Once you create the missing ConfigMap, the new Pods start, and the rollout continues by itself, even after the deadline.
+    zh: 删除新 Pod 没有用，因为替代的 Pod 来自同一个模板。创建缺少的 ConfigMap 之后，新 Pod 就会启动；即使期限已过，上线也会自行继续。
   9:
     en: In a rollback, the old ReplicaSet becomes the current one again. Its three Pods keep running, so it lacks only one.
     zh: 回滚时，旧的 ReplicaSet 重新成为当前版本。它的三个 Pod 继续运行，所以只缺一个。

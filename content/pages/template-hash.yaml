@@ -167,7 +167,10 @@ steps:
   8:
     en: A single different character in the tag gives another hash, and so does a change to the template's labels or annotations. The same tag gives the same template, whatever the registry now stores under it.
     zh: 镜像标签中只要有一个字符不同，就会得到另一个哈希值，修改模板的标签或注解也是如此。而只要镜像标签相同，模板就相同，无论镜像仓库中这个标签现在指向什么。
-  9: null
+  9:
+    en: The template has only a ConfigMap's name, so editing the ConfigMap does not change the template, and the old Pods keep running. `kubectl rollout restart` adds an annotation to the template, which starts a rollout.
+    zh: 模板中只有 ConfigMap 的名称，所以修改 ConfigMap 不会改变模板，旧 Pod 会继续运行。`kubectl rollout restart` 会给模板添加一个注解，从而触发上线。
+  10: null
 related: [rollout, hash-collisions, cleanup, cascade]
 gallery: [rolling-update]
 incident: chat

@@ -109,6 +109,9 @@ steps:
   2:
     en: Nodes that fail become Unknown, and join their zone's queue. To get its NoExecute taint, a node needs a **token** from the zone's **rate limiter**, which is drawn as a gate. Until then, its Pods get no traffic, but are not evicted.
     zh: 发生故障的节点变为 Unknown，进入所在可用区的队列。节点必须从可用区的**限速器**（图中的闸门）拿到**令牌**，才会被添加 NoExecute 污点。在此之前，它的 Pod 不再接收流量，但不会被驱逐。
+  3:
+    en: The rate limiter gets one token every 10 seconds. Five minutes after a node is tainted, its Pods are **evicted**, or deleted, so that they can be replaced elsewhere. The bar at the top counts the failed nodes.
+    zh: 限速器每 10 秒得到一个令牌。节点被添加污点五分钟后，它的 Pod 会被**驱逐**，也就是删除，以便在别处得到替换。顶部的进度条统计故障的节点。
   5:
     en: If six nodes fail instead, at least 3 nodes and 55% of the zone are not ready, which is a **partial disruption**. A network fault is now likelier than six dead machines, so the rate drops to 0, and the queued nodes keep their Pods. A zone of over 50 nodes slows to one node every 100 seconds instead. Timers that already run continue.
     zh: 如果故障的是六个节点，就有至少 3 个且至少 55% 的节点未就绪，这称为**部分中断**。这时网络故障比六台机器同时宕机更有可能，于是速率降为 0，队列中的节点得以保留各自的 Pod。超过 50 个节点的可用区则放慢到每 100 秒一个节点。已经开始的计时不受影响。

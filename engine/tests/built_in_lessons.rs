@@ -137,6 +137,43 @@ fn built_in_incidents_agree_with_the_simulation() {
 }
 
 #[test]
+fn a_lesson_or_incident_that_sets_a_version_names_it() {
+    let mut unnamed = Vec::new();
+    for folder in ["lessons", "incidents"] {
+        for entry in fs::read_dir(format!("{}/../content/{folder}", env!("CARGO_MANIFEST_DIR"))).unwrap() {
+            let path = entry.unwrap().path();
+            let text = fs::read_to_string(&path).unwrap();
+            let tree = read_tree(source(&text), Limits::default()).unwrap();
+            let challenge = &tree["lesson"]["challenge"];
+            let captions =
+                array_items(&tree["lesson"]["steps"]).flat_map(|step| [&step["say"], &step["ask"]]);
+            let texts = Vec::from_iter(captions.chain([&challenge["task"]]));
+            let versions = [&tree["kubernetes"], &challenge["set"]["kubernetes"]];
+            for version in versions.into_iter().filter_map(Value::as_str) {
+                let name = format!("Kubernetes {version}");
+                let is_named = |lang| {
+                    let mut translations = texts.iter().filter_map(|text| text[lang].as_str());
+                    translations.any(|text| text.contains(&name))
+                };
+                if !["en", "zh"].into_iter().all(is_named) {
+                    unnamed.push(format!("{}: {name}", path.display()));
+                }
+            }
+        }
+    }
+    assert!(unnamed.is_empty(), "{unnamed:#?}");
+}
+
+#[test]
+fn a_uid_is_drawn_only_once_a_second_object_has_the_name() {
+    let script = read_script(include_str!("../../content/lessons/305-dead-node.yaml"));
+    let layouts = serde_json::from_value(json!({ "narrow": { "width": 366, "height": 440 } })).unwrap();
+    let file = serde_json::from_str(&script.compile("en", layouts).unwrap()).unwrap();
+    assert!(!picture_labels(&file, "is a database").contains("uid:"));
+    assert!(picture_labels(&file, "has no volume").contains("uid:"));
+}
+
+#[test]
 fn the_claim_of_the_home_page_agrees_with_the_simulation() {
     let failures = |text: &str| {
         let checks = read_script(text).review(En).unwrap().checks;

@@ -119,6 +119,7 @@ fn lessons_draw_what_their_captions_name() {
             &[
                 ("a mark that tells", "tolerationSeconds: 60"),
                 ("6 minutes", "Tolerates the taint for 300 s"),
+                ("start a replacement", "Ready on node-2"),
             ],
         ),
         ("302-zones", &[("likelier than", "6 of 10")]),
@@ -133,6 +134,11 @@ fn lessons_draw_what_their_captions_name() {
             "307-evictions",
             &[
                 ("reserves for it", "700Mi"),
+                ("to inspect, with the phase", "phase: Failed"),
+                ("names a drain or a taint", "reason: Evicted"),
+                ("While web-b is Terminating", "EvictionByEvictionAPI"),
+                ("The fourth way", "DeletionByTaintManager"),
+                ("OOMKilled", "reason: OOMKilled"),
                 ("OOMKilled", "1 restart"),
                 ("OOMKilled", "was killed at its limit"),
                 ("OOMKilled", "limit 420Mi"),
@@ -142,7 +148,7 @@ fn lessons_draw_what_their_captions_name() {
             "405-rollout",
             &[
                 ("A sixth Pod", "at most 5"),
-                ("Look for the cause", "web:v2"),
+                ("Look for the cause", "CreateContainerConfigError"),
                 ("Nothing is rolled back", "ProgressDeadlineExceeded"),
             ],
         ),

@@ -359,6 +359,93 @@ routes:
   - kubectl patch deployment checkout --type=json -p '[{"op":"remove","path":"/spec/template/spec/tolerations"}]'
   - wait
   - wait
+- in: lessons/dead-node
+  verdict: right
+  why: Deletes the Node of the machine that is known to be off.
+  do:
+  - reconnect
+  - kubectl delete node node-1
+  - wait 2m
+- in: lessons/dead-node
+  verdict: wrong
+  why: Also deletes the Node that has only lost its network, so db-1 runs twice.
+  do:
+  - kubectl delete node node-1 node-2
+  - wait 2m
+- in: lessons/rollout
+  verdict: right
+  why: A paused Deployment does not roll the next release out.
+  do:
+  - kubectl rollout undo deploy/web
+  - kubectl rollout pause deploy/web
+  - wait 3m
+- in: lessons/rollout
+  verdict: right
+  why: Also deletes the ReplicaSet of the broken release.
+  do:
+  - kubectl rollout undo deploy/web
+  - kubectl delete rs web-67c97c59b
+  - unavailable
+  - wait 3m
+- in: lessons/rollout
+  verdict: wrong
+  why: A rollout ignores disruption budgets.
+  do:
+  - kubectl rollout undo deploy/web
+  - kubectl create pdb web --selector=app=web --min-available=4
+  - wait 3m
+- in: lessons/drain
+  verdict: right
+  why: Adds a replica, and changes the budget to one that suits any number of replicas.
+  do:
+  - kubectl scale rs web --replicas=2
+  - wait
+  - kubectl patch pdb web-budget --type=merge -p '{"spec":{"minAvailable":null,"maxUnavailable":1}}'
+  - kubectl drain node-1
+  - wait
+- in: lessons/drain
+  verdict: wrong
+  why: Only relaxes the budget, so the only replica is evicted.
+  do:
+  - kubectl patch pdb web-budget --type=merge -p '{"spec":{"minAvailable":0}}'
+  - kubectl drain node-1
+  - wait
+- in: incidents/mail
+  verdict: right
+  why: Deletes the Nodes of all the machines that are off, including the one that is away for repair.
+  do:
+  - kubectl delete node node-0 node-1 node-2 node-3
+  - wait 6m
+- in: incidents/mail
+  verdict: right
+  why: Removes the cause, and deletes the stranded Pods instead of waiting for their tolerations.
+  do:
+  - kubectl delete node -l hardware=scrapped
+  - kubectl delete pod --field-selector spec.nodeName=node-3 --force
+  - wait
+- in: incidents/chat
+  verdict: right
+  why: Pauses the rollout, then resumes it and returns to the first revision before the new Pod is ready.
+  do:
+  - kubectl rollout pause deploy chat
+  - kubectl rollout resume deploy chat
+  - kubectl rollout undo deploy chat --to-revision=1
+  - wait 2m
+- in: incidents/reports
+  verdict: right
+  why: Lets the report Pod tolerate the taint for good, and cordons the node.
+  do:
+  - kubectl patch pod report-5tq8w --type=json -p '[{"op":"remove","path":"/spec/tolerations/0/tolerationSeconds"}]'
+  - kubectl cordon node-1
+  - wait 6m
+- in: incidents/reports
+  verdict: wrong
+  why: Adds the taint again, which only restarts the countdown.
+  do:
+  - kubectl taint node node-1 retiring-
+  - kubectl taint node node-1 retiring:NoExecute
+  - kubectl cordon node-1
+  - wait 6m
 - in: incidents/chat
   verdict: right
   why: Pause, take the labels off, resume
