@@ -92,12 +92,11 @@ lesson:
       why:
         en: The kubelet ignores budgets, and starts with the Pods that exceed their requests. Among those Pods, it evicts the lowest priority first, and then the largest excess.
         zh: kubelet 不考虑预算，先处理超过请求量的 Pod，其中优先级最低的在前，然后是超出最多的。
-    - heading: { en: An evicted Pod remains as Failed, zh: 被驱逐的 Pod 以 Failed 状态保留 }
+    - heading: { en: The kubelet leaves an evicted Pod behind, zh: kubelet 会留下被驱逐的 Pod }
       at: 20s
-      pin: { Pod shop/web-a: status.phase }
       say:
-        en: The first way is **memory pressure**. The kubelet has evicted `web-a`, and a replacement runs on `node-2`. The evicted Pod stays for you to inspect, with the phase `Failed`, and kubectl lists it as Evicted.
-        zh: 第一种方式是**内存压力**。kubelet 驱逐了 `web-a`，替代它的 Pod 在 `node-2` 上运行。被驱逐的 Pod 会保留下来供你查看，其阶段是 `Failed`，kubectl 把它显示为 Evicted。
+        en: The first way is **memory pressure**. The kubelet has evicted `web-a`, and a replacement runs on `node-2`. The evicted Pod is not deleted. It stays for you to inspect, and kubectl lists it as `Evicted`.
+        zh: 第一种方式是**内存压力**。kubelet 驱逐了 `web-a`，替代它的 Pod 在 `node-2` 上运行。被驱逐的 Pod 不会被删除，而是保留下来供你查看，kubectl 把它显示为 `Evicted`。
       assert:
         - { happens: evicted Pod shop/web-a (memory) }
         - { happens: budgetViolated }
@@ -145,7 +144,7 @@ lesson:
             - kubectl patch pdb web-budget --type=merge -p '{"spec":{"minAvailable":2}}'
             - kubectl drain node-2
     - heading: { en: A drain uses the Eviction API, zh: 腾空使用 Eviction API }
-      at: 33s
+      at: 40s
       timeline: { lanes: [Node node-2, Pod shop/web-b], alone: true, from: 27s, until: 40s }
       pin: { Pod shop/web-b: &disruption 'status.conditions[?(@.type=="DisruptionTarget")].reason' }
       say:
@@ -153,7 +152,7 @@ lesson:
         zh: 如果预算允许，**腾空**会删除 Pod，因此留不下多少可查的东西。`web-b` 处于 Terminating 期间，它的 `DisruptionTarget` 状况的原因是 `EvictionByEvictionAPI`。之后唯一的痕迹就是被封锁的节点。
       assert: [{ has: [{ ref: Pod shop/web-b, with: { status: { conditions: [{ type: DisruptionTarget, reason: EvictionByEvictionAPI }] } } }] }]
     - heading: { en: A node can fail, zh: 节点可能故障 }
-      after: 40s
+      after: 30s
       actions: [{ fault: { nodeOutage: { node: node-3 } } }]
       at: nodeNotReady Node node-3
       timeline: []
@@ -176,7 +175,7 @@ lesson:
     - heading: { en: A taint evicts regardless of budgets, zh: 污点驱逐不考虑预算 }
       at: 3m
       pin: { Pod shop/web-c: *disruption }
-      timeline: { lanes: [Node node-3, Pod shop/web-c], alone: true, from: 1m, until: 3m }
+      timeline: { lanes: [Node node-3, Pod shop/web-c], alone: true, from: 1m, until: 4m }
       say:
         en: The fourth way is **a NoExecute taint**. `web-c` has the `DisruptionTarget` condition too, but with the reason `DeletionByTaintManager`. The Pod stays Terminating for as long as its node is down.
         zh: 第四种方式是 **NoExecute 污点**。`web-c` 同样带有 `DisruptionTarget` 状况，但原因是 `DeletionByTaintManager`。只要节点没有恢复，这个 Pod 就一直处于 Terminating。
@@ -214,7 +213,7 @@ lesson:
         set: { until: 20s }
         after: 1s
         actions: [*dbGrows, { useMemory: { namespace: shop, pod: web-a, quantity: $value } }]
-    - timeline: { lanes: [Pod shop/web-a, Pod shop/web-b, Pod shop/web-c], alone: true, until: 3m }
+    - timeline: { lanes: [Pod shop/web-a, Pod shop/web-b, Pod shop/web-c], alone: true, until: 4m }
       pin:
         Pod shop/web-a: status.reason
         Pod shop/web-b: ["status.containerStatuses[0].lastState.terminated.reason", *disruption]

@@ -114,14 +114,14 @@ lesson:
           has:
             - { ref: Deployment shop/web, with: { status: { replicas: 5, updatedReplicas: 2, availableReplicas: 3 } } }
     - heading: { en: The new Pods report the cause, zh: 新 Pod 会报告原因 }
-      timeline: { lanes: *pods, alone: true, until: 20s }
+      timeline: { lanes: *pods, alone: true, from: 10s, until: 20s }
       assert:
         - has: [{ ref: Pod *, count: 2, with: { status: { containerStatuses: [{ state: { waiting: { reason: CreateContainerConfigError } } }] } } }]
       say:
         en: Look for the cause in the new Pods, with `kubectl get pods`. These two report `CreateContainerConfigError`, because `web:v2` needs a ConfigMap that nobody has created. A wrong image name or a failing readiness probe stops a rollout in the same way.
         zh: 用 `kubectl get pods` 到新 Pod 中查找原因。这两个 Pod 报告 `CreateContainerConfigError`，因为 `web:v2` 需要一个还没有人创建的 ConfigMap。镜像名称写错或就绪探针失败，同样会让上线停下。
     - heading: { en: The progress deadline, zh: 进度期限 }
-      timeline: { lanes: *pods, alone: true, until: 15m }
+      timeline: { lanes: *pods, alone: true, until: 14m }
       ask:
         en: The two `web:v2` Pods never become ready, and you leave the rollout alone. A Deployment has a time limit, `progressDeadlineSeconds`, which is 10 minutes by default. What does the controller do with the Pods when this deadline passes?
         zh: 两个 `web:v2` Pod 始终无法就绪，而你没有干预。Deployment 有一个时限 `progressDeadlineSeconds`，默认是 10 分钟。超过这个期限后，控制器会如何处理这些 Pod？

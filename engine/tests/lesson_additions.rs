@@ -134,7 +134,7 @@ fn lessons_draw_what_their_captions_name() {
             "307-evictions",
             &[
                 ("reserves for it", "700Mi"),
-                ("to inspect, with the phase", "phase: Failed"),
+                ("stays for you to inspect", "Evicted"),
                 ("names a drain or a taint", "reason: Evicted"),
                 ("While web-b is Terminating", "EvictionByEvictionAPI"),
                 ("The fourth way", "DeletionByTaintManager"),

@@ -53,7 +53,7 @@ const SUBJECTS = {
   "deletion-expectations": ["Pod shop/web-c", "Pod shop/web-b", "0:expectations"],
   "template-hash": ["ReplicaSet", "ReplicaSet"],
   "hash-collisions": ["collision", "ReplicaSet"],
-  rollout: ["Pod shop/web-67c97c59b", "Deployment, Pod", "Pod shop/web-76dfd547"],
+  rollout: ["Pod shop/web-67c97c59b", "Deployment shop/web", "Pod shop/web-76dfd547"],
 };
 
 /** Runs in the page. Returns what the reader cannot see without scrolling. */
