@@ -144,7 +144,7 @@ lesson:
             - kubectl patch pdb web-budget --type=merge -p '{"spec":{"minAvailable":2}}'
             - kubectl drain node-2
     - heading: { en: A drain uses the Eviction API, zh: 腾空使用 Eviction API }
-      at: 40s
+      at: 34s
       timeline: { lanes: [Node node-2, Pod shop/web-b], alone: true, from: 27s, until: 40s }
       pin: { Pod shop/web-b: &disruption 'status.conditions[?(@.type=="DisruptionTarget")].reason' }
       say:
@@ -152,7 +152,7 @@ lesson:
         zh: 如果预算允许，**腾空**会删除 Pod，因此留不下多少可查的东西。`web-b` 处于 Terminating 期间，它的 `DisruptionTarget` 状况的原因是 `EvictionByEvictionAPI`。之后唯一的痕迹就是被封锁的节点。
       assert: [{ has: [{ ref: Pod shop/web-b, with: { status: { conditions: [{ type: DisruptionTarget, reason: EvictionByEvictionAPI }] } } }] }]
     - heading: { en: A node can fail, zh: 节点可能故障 }
-      after: 30s
+      after: 36s
       actions: [{ fault: { nodeOutage: { node: node-3 } } }]
       at: nodeNotReady Node node-3
       timeline: []
