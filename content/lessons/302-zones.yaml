@@ -16,7 +16,7 @@ lesson:
   view: nodes
   hide: [zone-b, legend, leases]
   steps:
-    - heading: { en: The nodes of a zone can fail together, zh: 同一可用区的节点可能同时故障 }
+    - heading: { en: When several nodes fail at once, zh: 多个节点同时故障时 }
       at: 1s
       say:
         en: What does Kubernetes do when many machines fail at once? Each tile here is a machine, or **node**, and the circle in it is a **Pod**, a running copy of an application. These ten nodes share a **zone**, such as one data centre, so they can fail together.
@@ -26,8 +26,7 @@ lesson:
         - label: { en: Fail five nodes, zh: 让五个节点故障 }
           after: 24s
           actions: [{ fault: { zoneOutage: { zone: zone-a, count: 5 } } }]
-    - heading: { en: Failed nodes are tainted one at a time, zh: 故障节点逐个被添加污点 }
-      at: queued
+    - at: queued
       reveal: [rateLimiter]
       nth: 5
       say:

@@ -150,12 +150,18 @@ steps:
   2:
     en: "`db` grows to 680Mi and `web-a` to 400Mi, which together is more than `node-1` has. The kubelet starts with the Pods that exceed their requests. Among them, it takes the lowest priority, and then the largest excess. `db` uses the most, but stays within its request."
     zh: "`db` 用到了 680Mi，`web-a` 用到了 400Mi，两者之和超过了 `node-1` 的内存。kubelet 先处理超过请求量的 Pod，其中优先级最低的在前，然后是超出最多的。`db` 用得最多，但没有超过自己的请求量。"
+  4:
+    en: "`web-b` grows to 600Mi, past its limit, on a node with memory to spare. The kubelet evicts Pods only when the node runs short. A limit is enforced by the kernel instead."
+    zh: "`web-b` 用到了 600Mi，超过了上限，而它的节点还有富余的内存。kubelet 只在节点内存不足时才驱逐 Pod，上限则由内核执行。"
   5:
-    en: "`web-b` grows to 600Mi, past its limit, on a node with memory to spare. The kernel kills the container, and the kubelet **restarts it in the same Pod**. The Pod shows a restart count, and the container's last state has the reason `OOMKilled`. A drain is a third way to lose a container. Here, the budget needs every `web` Pod, so it has to be relaxed before `node-2` can be drained."
-    zh: "`web-b` 用到了 600Mi，超过了上限，而它的节点还有富余的内存。内核杀死容器，kubelet **在同一个 Pod 中重启它**。痕迹是重启次数，以及上一次状态中的 `OOMKilled`。腾空是容器消失的第三种方式。这里的预算需要全部 `web` Pod，所以要先放宽它，才能腾空 `node-2`。"
+    en: The kernel kills the container, and the kubelet **restarts it in the same Pod**. The Pod shows a restart count, and the container's last state has the reason `OOMKilled`. A drain is a third way to lose a container. Here, the budget needs every `web` Pod, so it has to be relaxed before `node-2` can be drained.
+    zh: 内核杀死容器，kubelet **在同一个 Pod 中重启它**。Pod 会显示重启次数，容器上一次状态的原因是 `OOMKilled`。腾空是容器消失的第三种方式。这里的预算需要全部 `web` Pod，所以要先放宽它，才能腾空 `node-2`。
+  7:
+    en: When `node-3` fails, it gets a **NoExecute taint**, which `web-c` tolerates for 30 seconds. The budget has no Pod to spare.
+    zh: "`node-3` 故障后会得到一个 **NoExecute 污点**，`web-c` 可以容忍它 30 秒。此时预算没有富余的 Pod。"
   8:
-    en: When `node-3` fails, its **NoExecute taint** evicts `web-c`, although the budget has no Pod to spare, because that controller sends a plain deletion. The `DisruptionTarget` condition has the reason `DeletionByTaintManager`. On a dead node, the Pod stays Terminating.
-    zh: "`node-3` 故障后，即使预算没有富余的 Pod，它的 **NoExecute 污点**也会驱逐 `web-c`，因为负责的控制器发送的是普通的删除请求。`DisruptionTarget` 状况的原因是 `DeletionByTaintManager`。在故障节点上，Pod 会一直处于 Terminating。"
+    en: "`web-c` is evicted anyway, because the controller that evicts for taints sends a plain deletion. The Pod's `DisruptionTarget` condition has the reason `DeletionByTaintManager`. On a dead node, the Pod stays Terminating."
+    zh: "`web-c` 仍然会被驱逐，因为因污点而驱逐的控制器发送的是普通的删除请求。Pod 的 `DisruptionTarget` 状况的原因是 `DeletionByTaintManager`。在故障节点上，Pod 会一直处于 Terminating。"
   9:
     en: On `node-1`, where `db` uses 680Mi of 1024Mi, the memory that `web-a` uses decides whether it keeps running, is evicted, or has its container restarted.
     zh: 在 `node-1` 上，`db` 用掉了 1024Mi 中的 680Mi。`web-a` 的用量决定了它是继续运行、被驱逐，还是容器被重启。
