@@ -108,6 +108,7 @@ lesson:
       say:
         en: "**Recap.** A watch keeps the controller's cache up to date, and fills the work queue. A worker compares the actual state with the desired state, and corrects the difference. This lesson runs Kubernetes 1.35. Later versions also postpone a sync while the cache is behind."
         zh: "**小结。** 监视使控制器的缓存保持最新，并填充工作队列。工作线程比较实际状态与期望状态，并纠正两者的差异。本课运行的是 Kubernetes 1.35；在更新的版本中，缓存落后时同步还会被推迟。"
+      assert: [{ happens: created, times: 1 }]
   challenge:
     task:
       en: Traffic has dropped, and 2 Pods are enough. Make the ReplicaSet `web` run only 2 Pods, so that the third does not come back.

@@ -41,7 +41,7 @@ lesson:
     en: Why do finished Jobs and Pods pile up, or vanish with their logs?
     zh: 已结束的 Job 和 Pod 为什么越积越多，或者连同日志一起消失？
   show: [status]
-  hide: [Pod shop/web-*, legend]
+  hide: [Pod shop/web-*, legend, finalizers]
   steps:
     - heading: { en: What happens to a finished Job, zh: 已结束的 Job 会怎样 }
       ask:
