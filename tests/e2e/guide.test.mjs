@@ -134,10 +134,8 @@ test("only the change of the template makes a ReplicaSet, and Compare names its 
 });
 
 test("the tutorial's blocks print what the page shows", async (t) => {
-  const { page, blocks, entries, choose, paste } = await follow(t, "tutorial.md");
-  await choose("Workbench");
-  await page.getByRole("button", { name: "web-app" }).click();
-  await choose("New cluster");
+  const { blocks, entries, choose, paste } = await follow(t, "tutorial.md");
+  await choose("Workbench", "web-app", "New cluster");
   for (const block of blocks) {
     if (block.language === "sh") await paste(block);
     else await entries.filter({ hasText: block.text.trim() }).waitFor();

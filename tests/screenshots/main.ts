@@ -10,7 +10,7 @@ import { chooseSource, idle, next, openFiles } from "../e2e/helpers/shell.mjs";
 /** npm runs this program in `tests/e2e`. */
 const DOCS = "../../docs";
 
-const WIDE = { width: 960, height: 600 };
+const WIDE = { width: 1024, height: 640 };
 const NARROW = { width: 390, height: 810 };
 
 /** The variants of each screenshot, by the suffix of their file names. */

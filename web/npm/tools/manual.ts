@@ -64,7 +64,9 @@ function screenshot(path: string, alt: string): string {
     const wide = htmlAttributes({ src: variant(""), alt, loading: "lazy" });
     return `<picture class="for-${theme}"><source ${narrow}><img ${wide}></picture>`;
   };
-  return `<div class="screenshot">${picture("light", "")}${picture("dark", "-dark")}</div>`;
+  // Without the caption, readers would take the picture's buttons for those of a live figure.
+  const caption = "<figcaption>A screenshot of the app</figcaption>";
+  return `<figure class="screenshot">${picture("light", "")}${picture("dark", "-dark")}${caption}</figure>`;
 }
 
 /** The figure of a `kubeloupe` block, a tutorial's file, or an example of the guide to lessons. */
