@@ -2,8 +2,9 @@
 kubeloupe: v1
 title: From a missed heartbeat to an eviction
 tree: |
-  Node/node-1
-  Node/node-2
+  Zone/zone-a
+    Node/node-1
+    Node/node-2
   Namespace/shop
     ReplicaSet/web
       Pod/web node=node-1 tolerates=node.kubernetes.io/unreachable:300s

@@ -36,7 +36,6 @@ lesson:
       assert: [{ has: [{ ref: Pod shop/db-0, count: 1, with: { spec: { nodeName: node-1 } } }] }]
       options:
         - label: { en: Disconnect `node-1`, zh: 断开 `node-1` 的网络 }
-          on: Node node-1
           after: 1s
           actions: [{ fault: { nodeOutage: { node: node-1, cause: network } } }]
     - heading: { en: Kubernetes loses contact with the node, zh: Kubernetes 与节点失去联系 }
@@ -140,8 +139,8 @@ lesson:
             en: A taint does not delete a Node. The Node stays, so that the machine can return after its repair.
             zh: 污点不会删除 Node。Node 会保留下来，机器修好之后还可以回来。
       why:
-        en: The Pod garbage collector, PodGC, force-deletes the Terminating Pods of a NotReady node that has this taint. Kubernetes also detaches their volumes at once.
-        zh: 如果 NotReady 的节点带有这个污点，Pod 垃圾收集器 PodGC 就会强制删除其上 Terminating 的 Pod。Kubernetes 还会立即解除这些 Pod 的卷挂接。
+        en: A controller called PodGC force-deletes the Terminating Pods of a NotReady node that has this taint. Kubernetes also detaches their volumes at once.
+        zh: 如果 NotReady 的节点带有这个污点，名为 PodGC 的控制器就会强制删除其上 Terminating 的 Pod。Kubernetes 还会立即解除这些 Pod 的卷挂接。
     - heading: { en: The replacement starts once the name is free, zh: 名称空出后，替代的 Pod 才会启动 }
       at: 9m
       say:
