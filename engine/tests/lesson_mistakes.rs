@@ -220,3 +220,14 @@ fn a_challenge_in_a_third_language_has_no_sentence_that_cannot_be_replaced() {
         "Acción: Borrar"
     );
 }
+
+#[test]
+fn a_patch_with_an_unknown_field_is_not_said_to_work_in_a_real_cluster() {
+    let text = crate::lesson_scenes::warnings(
+        "tree: Deployment/web\nsteps:\n  - kubectl: kubectl patch deployment web -p '{\"spec\":{\"replica\":2}}'\n",
+    );
+    assert!(
+        text.contains("would refuse") && !text.contains("A real cluster does"),
+        "{text}"
+    );
+}

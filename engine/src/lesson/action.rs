@@ -11,6 +11,7 @@ use crate::kubectl::{Context, Environment, Input, ManifestFile, Outcome, Reply, 
 use kubeloupe_core::object::{Duration, Suffix, Time};
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::error::Issue;
+use kubeloupe_formats::manifest::review::Remark;
 use kubeloupe_formats::scenario::parse_duration;
 use kubeloupe_formats::scenario::pod_names::CreatedPod;
 use kubeloupe_formats::text::Lang;
@@ -151,9 +152,16 @@ impl UserAction {
                 requests,
                 ..
             } = self.run_block(draft, context, environment, line);
+            let is_refusal = |remark: &Remark| matches!(remark.issue, Issue::InvalidFields(_));
+            // A real cluster does not act on a field that it refuses.
+            let is_refused = |path: &str| {
+                remarks
+                    .iter()
+                    .any(|other| is_refusal(other) && other.path == path)
+            };
             // A released figure must still build, so the long form gets its note from `Script::notes`.
             for remark in remarks.iter().filter(|remark| {
-                !scenario.config.is_legacy() || matches!(remark.issue, Issue::InvalidFields(_))
+                is_refusal(remark) || !scenario.config.is_legacy() && !is_refused(&remark.path)
             }) {
                 draft
                     .command_warnings
