@@ -32,7 +32,7 @@
     cascade: { step: 4, show: [Deployment, ReplicaSet] }
     finalizers: { step: 3, show: [Database] }
     references: { step: 4, show: [App, ConfigMap] }
-    collector: { step: 6, show: [attemptToDelete, worker] }
+    collector: { step: 5, show: [attemptToDelete, worker] }
     namespaces: { step: 5, show: [Namespace, Secret] }
     pod-termination: { step: 4, show: [Pod] }
   objectives:

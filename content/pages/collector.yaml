@@ -1,11 +1,14 @@
 answer:
-  en: The garbage collector never scans for garbage. It learns about owners and dependents from a watch on each kind, so it misses objects of a kind that it cannot watch. A new CRD or a failing conversion webhook can cause this.
-  zh: 垃圾收集器从不扫描垃圾。它通过监视每种资源来了解属主和依赖对象，所以无法监视的资源类型就会被漏掉。新安装的 CRD 或者出故障的转换 Webhook 都可能造成这种情况。
-figure: 3
+  en: The garbage collector never scans for garbage. It watches every kind, and keeps a graph of owner references. When an owner is deleted, its dependents join the queue `attemptToDelete`, where a worker checks each with the API server before deleting it.
+  zh: 垃圾收集器从不扫描垃圾。它监视每种资源，并维护一张属主引用图。属主被删除后，它的依赖对象进入队列 `attemptToDelete`，工作线程先向 API 服务器逐个核实，然后才删除。
+asked:
+  en: [Why is the garbage collector not deleting my objects?]
+  zh: [为什么垃圾收集器不删除我的对象？]
+figure: 5
 check:
   say:
-    en: "First make sure that the object has owners, and that all are gone:"
-    zh: 先确认对象有属主，而且属主都已消失：
+    en: "If an object is not collected, first make sure that it has owners, and that all are gone:"
+    zh: 如果对象没有被回收，请先确认它有属主，而且属主都已消失：
   command: kubectl get KIND NAME -n NAMESPACE -o jsonpath='{.metadata.ownerReferences}'
 cases:
   - id: stopped
@@ -61,7 +64,7 @@ cases:
     answer:
       en: envtest starts only etcd and the API server, and the collector runs in kube-controller-manager. Check the owner references in your test, or run it against a whole cluster.
       zh: envtest 只启动 etcd 和 API 服务器，而垃圾收集器运行在 kube-controller-manager 中。请在测试中检查属主引用，或者在完整的集群上运行测试。
-    step: 1
+    step: 2
   - id: unused
     question:
       en: Does Kubernetes garbage collect unused ConfigMaps and Secrets?
@@ -125,24 +128,32 @@ fixes:
       zh: 删除无法撤销，而且这并不能修复垃圾收集器。
 steps:
   1:
-    en: The garbage collector is a controller that watches every kind. It keeps this graph of owner references in its own memory, apart from the objects in the API server. In this example, the App `blue` is deleted.
-    zh: 垃圾收集器是一个监视所有资源类型的控制器。它在自己的内存中维护这张属主引用图，与 API 服务器中的对象是分开的。在这个例子中，App `blue` 被删除了。
+    en: This Deployment owns a ReplicaSet, which owns three Pods. When you delete the Deployment, the API server removes only that one object.
+    zh: 这个 Deployment 拥有一个 ReplicaSet，而 ReplicaSet 拥有三个 Pod。删除 Deployment 时，API 服务器只移除这一个对象。
   2:
-    en: The watch event waits in the queue `graphChanges`. The *graph builder* takes it, records `blue` in `absentOwnerCache`, and puts the direct dependents of `blue` into the work queue `attemptToDelete`.
-    zh: 监视事件在队列 `graphChanges` 中等待。*图构建器*取出它，把 `blue` 记入 `absentOwnerCache`，并把 `blue` 的直接依赖对象放入工作队列 `attemptToDelete`。
-  4:
-    en: The loop runs again for `token`, whose owner was `page`. `green` stays, although it names `page` in its `spec`. The collector reads **only metadata**, which is why it works for any kind.
-    zh: "`token` 的属主是 `page`，所以循环会为它再运行一次。`green` 虽然在 `spec` 中引用了 `page`，却会保留。垃圾收集器**只读取元数据**，因此适用于任何资源类型。"
-  5:
-    en: An orphan deletion goes through another queue, `attemptToOrphan`. A worker removes the reference of `theme` before the finalizer of `green`, so `theme` never refers to a missing owner.
-    zh: 孤立删除经过另一个队列 `attemptToOrphan`。工作线程先移除 `theme` 的引用，再移除 `green` 的 Finalizer，所以 `theme` 不会引用一个不存在的属主。
-  6:
-    en: A new ConfigMap, `stray`, names an owner `red` that the collector has never seen. Each kind has its own watch, so the event for `red` might only be late. The builder adds a *virtual* node as a placeholder, and queues it.
-    zh: 新建的 ConfigMap `stray` 的属主是垃圾收集器从未见过的 `red`。每种资源各有各的监视，`red` 的事件也许只是晚到了。图构建器添加一个*虚拟*节点作为占位符，并把它加入队列。
-  8:
-    en: "Each level of a cascade waits for its own watch event. The figure shows the collector a few seconds after the deletion of `blue`: the later the events arrive, the less it has deleted."
-    zh: 级联删除的每一层都要等自己的监视事件。图中是删除 `blue` 几秒之后的垃圾收集器：事件到得越晚，它删除的对象就越少。
-  9: null
+    en: The **garbage collector** deletes the rest. It keeps its own **graph** of owners in memory, and learns about each change from a watch event, which waits in `graphChanges`. It reads only metadata, so it works for any kind, but never follows a name in `spec`.
+    zh: 其余的对象由**垃圾收集器**删除。它在内存中维护着自己的属主**图**，并通过监视事件得知每次变化，这些事件在 `graphChanges` 中等待。它只读取元数据，因此适用于任何资源类型，但从不理会 `spec` 中的名称。
+  3:
+    en: The *graph builder* applies the event to the graph, and puts the Deployment's direct dependents into the queue `attemptToDelete`. Here, that is only the ReplicaSet.
+    zh: "*图构建器*把事件应用到图上，并把 Deployment 的直接依赖对象放入队列 `attemptToDelete`。在这里，只有 ReplicaSet。"
+  7:
+    en: "Workers share the queue, so more workers drain it sooner. The flag `--concurrent-gc-syncs` sets their number, which is 20 by default. They also share one limit on requests, so beyond some point, more workers do not help."
+    zh: "多个工作线程共用这个队列，所以线程越多，清空得越快。它们的数量由参数 `--concurrent-gc-syncs` 设置，默认是 20。它们还共用同一个请求速率限制，所以超过一定数量后，再增加也没有帮助。"
+  8: null
+  9:
+    en: With `--cascade=orphan`, a finalizer holds the Deployment, which goes through another queue, `attemptToOrphan`. A worker removes the ReplicaSet's owner reference before it removes the finalizer, so the ReplicaSet never points at a missing owner.
+    zh: 使用 `--cascade=orphan` 时，Finalizer 会留住 Deployment，它经过另一个队列 `attemptToOrphan`。工作线程先移除 ReplicaSet 的属主引用，再移除 Finalizer，所以 ReplicaSet 不会指向一个不存在的属主。
+  10: null
+sections:
+  - id: virtual-nodes
+    heading: { en: An unknown owner gets a virtual node, zh: 未知的属主用虚拟节点表示 }
+    say:
+      - en: Each kind has its own watch, so the collector can hear about an object before it hears about the object's owner. It cannot tell whether that owner is missing or only late. So the graph builder adds a placeholder, called a *virtual node*, and puts the placeholder into `attemptToDelete`.
+        zh: 每种资源各有各的监视，所以垃圾收集器可能先得知一个对象，后得知它的属主。它无法判断这个属主是不存在，还是只是晚到。于是图构建器添加一个称为*虚拟节点*的占位符，并把它放入 `attemptToDelete`。
+      - en: A worker then asks the API server for the owner. If the answer is 404, the worker sends the graph builder an event, because only the builder may change the graph. The usual loop then deletes the dependent. The figure "An unknown owner is looked up" in the gallery shows each step.
+        zh: 随后，工作线程向 API 服务器查询这个属主。如果结果是 404，工作线程就给图构建器发送一个事件，因为只有图构建器才能修改图。接着，同样的循环会删除依赖对象。图库中的“查询未知的属主”一图展示了每一步。
+      - en: A restarted collector builds a new graph, in which every missing owner is virtual. So it also collects the dependents of deletions that it had missed.
+        zh: 重启后的垃圾收集器会构建一张新图，其中每个缺失的属主都是虚拟节点。因此，之前错过的删除所留下的依赖对象也会被回收。
 related: [owners, invalid-references, references, discovery]
-gallery: [background-deletion, names-and-uids]
+gallery: [virtual-node, background-deletion, names-and-uids]
 incident: wiki

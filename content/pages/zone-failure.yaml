@@ -1,7 +1,7 @@
 answer:
   en: A workload keeps the Pods that it has in other zones. By default, a Deployment replaces the rest after about 6 minutes, if another node can take them. A strict spread constraint, a zonal volume or a lack of room can prevent that.
   zh: 工作负载在其他可用区的 Pod 会保留下来。默认情况下，只要有其他节点能够接收，Deployment 会在约 6 分钟后替换其余的 Pod。严格的分布约束、可用区级的卷或资源不足，都可能阻止替换。
-figure: 5
+figure: 6
 check:
   say:
     en: "See on which nodes your Pods run, or whether they are Pending:"
@@ -177,16 +177,19 @@ fixes:
       en: Find out why the rule exists, because the Pods can then run where it forbade them to. The change starts a rollout, which stops every Pod first if the strategy is `Recreate`.
       zh: 请先弄清这条规则的用途，因为之后 Pod 可能运行在它原本禁止的位置。这项修改会触发上线；如果策略是 `Recreate`，所有 Pod 会先被停止。
 steps:
+  1:
+    en: This shop runs in three **zones**, such as three data centres. The Deployments `web` and `api` have a Pod in each zone, but `cart` has only one Pod.
+    zh: 这个商店运行在三个**可用区**中，比如三个数据中心。Deployment `web` 和 `api` 在每个可用区各有一个 Pod，`cart` 却只有一个 Pod。
   2:
-    en: "When `zone-a` fails, `web` and `api` each lose a Pod at once, but Kubernetes needs about 50 seconds to notice. `cart` is only lucky: if its own zone had failed, it would be down."
-    zh: "`zone-a` 故障时，`web` 和 `api` 立刻各失去一个 Pod，而 Kubernetes 大约要 50 秒才会发现。`cart` 只是运气好：如果故障的是它所在的可用区，它就中断了。"
-  5:
-    en: "`web` recovers in another zone. `api` has a topology spread constraint with `maxSkew: 1` and `DoNotSchedule`, so its Pod counts in the zones may differ by at most 1. **The failed zone still counts**, with 0 Pods, and another Pod in a healthy zone would make 2. So the replacement stays Pending, although there is room."
-    zh: "`web` 在另一个可用区恢复了。`api` 有一条 `maxSkew: 1` 且为 `DoNotSchedule` 的拓扑分布约束，所以它在各可用区的 Pod 数最多相差 1。**故障的可用区仍被计入**，Pod 数为 0，而健康的可用区再多一个 Pod 就是 2 个。所以尽管还有余量，替代的 Pod 仍一直 Pending。"
-  9:
-    en: If only three of the zone's four nodes fail, Kubernetes suspects the network, and closes the gate. The lost Pod of `web` is then neither evicted nor replaced, and there is no timeout. Usually one node passes before the gate closes. That is a race, which the node of `api` won here.
-    zh: 如果可用区的四个节点中只有三个故障，Kubernetes 会怀疑是网络问题，并关闭闸门。`web` 失去的 Pod 于是既不被驱逐，也不被替换，而且没有超时。通常会有一个节点赶在闸门关闭前通过。这是一场竞态，这次通过的是 `api` 所在的节点。
-  10: null
+    en: "When `zone-a` fails, **`cart` is down**, because its only Pod was there. `web` and `api` stay up, with two of their three Pods. Each bar counts a Deployment's working Pods as time passes."
+    zh: "`zone-a` 故障时，**`cart` 中断了**，因为它唯一的 Pod 就在那里。`web` 和 `api` 还在服务，三个 Pod 中各有两个正常。每个横条显示一个 Deployment 随时间变化的正常 Pod 数。"
+  6:
+    en: "`cart` and `web` recover in other zones. `api` has a topology spread constraint with `maxSkew: 1` and `DoNotSchedule`, so its Pod counts in the zones may differ by at most 1. A Terminating Pod does not count, but **the failed zone still does**, with 0 Pods. Another Pod in a healthy zone would make the difference 2, so the replacement stays Pending, although there is room."
+    zh: "`cart` 和 `web` 在其他可用区恢复了。`api` 有一条 `maxSkew: 1` 且为 `DoNotSchedule` 的拓扑分布约束，所以它在各可用区的 Pod 数最多相差 1。处于 Terminating 的 Pod 不计入，但**故障的可用区仍被计入**，Pod 数为 0。健康的可用区再多一个 Pod，差值就是 2，所以尽管还有余量，替代的 Pod 仍一直 Pending。"
+  8:
+    en: When `zone-a` returns, the Pending `api` Pod starts there. But **a running Pod never moves**, so `web` now has two of its three Pods in one zone, and the next failure could take both.
+    zh: "`zone-a` 恢复后，处于 Pending 的 `api` Pod 在那里启动。但**运行中的 Pod 从不迁移**，所以 `web` 的三个 Pod 现在有两个在同一个可用区，下一次故障可能把它们一起带走。"
+  9: null
 related: [zones, heartbeats, dead-node]
 gallery: [zone-failure]
 incident: mail

@@ -49,7 +49,7 @@ fn the_two_queues_have_the_largest_text_in_their_lesson() {
         .compile("en", serde_json::from_value(layouts).unwrap());
     let file: Value = serde_json::from_str(&file.unwrap()).unwrap();
     for sheet in [&file["wide"], &file["narrow"]] {
-        let frame = array_items(&sheet["scenes"][0][0]).next_back().unwrap();
+        let frame = array_items(&sheet["scenes"][8][0]).next_back().unwrap();
         let shapes = array_items(&frame["groups"])
             .flat_map(|index| array_items(&sheet["groups"][index.as_u64().unwrap() as usize]["shapes"]));
         let mut texts =
@@ -57,4 +57,43 @@ fn the_two_queues_have_the_largest_text_in_their_lesson() {
         texts.sort_by(|one, other| other.0.total_cmp(&one.0));
         assert_eq!([texts[0].1, texts[1].1], ["attemptToDelete", "attemptToOrphan"]);
     }
+}
+
+/// The labels in the last picture of a lesson's scene.
+fn labels(lesson: &str, scene: usize) -> String {
+    let layouts = serde_json::from_value(json!({ "wide": { "width": 900, "height": 560 } })).unwrap();
+    let file = read_script(lesson).compile("en", layouts).unwrap();
+    let sheet = &serde_json::from_str::<Value>(&file).unwrap()["wide"];
+    let frame = array_items(&sheet["scenes"][scene][0]).next_back().unwrap();
+    let groups =
+        array_items(&frame["groups"]).map(|index| &sheet["groups"][index.as_u64().unwrap() as usize]);
+    Vec::from_iter(groups.filter_map(|group| group["label"].as_str())).join("\n")
+}
+
+#[test]
+fn a_worker_that_waits_for_a_response_is_busy() {
+    let lesson = LATE_EVENT.replace("{ watch: 10s }", "{ api: 3s }\nflags: { concurrent-gc-syncs: 2 }");
+    assert!(
+        labels(&lesson, 0).contains("Worker: idle\nWorker: idle"),
+        "{}",
+        labels(&lesson, 0)
+    );
+    assert!(
+        labels(&lesson, 1).contains("Worker: busy\nWorker: idle"),
+        "{}",
+        labels(&lesson, 1)
+    );
+}
+
+#[test]
+fn a_broken_watch_and_a_virtual_node_are_drawn() {
+    let broken_watch =
+        include_str!("broken_watch.yaml").replace("  challenge:", "  steps: [{ say: a }]\n  challenge:");
+    let picture = labels(&broken_watch, 1);
+    assert!(
+        picture.contains("The App watch is broken") && picture.contains("graph: app/blue stale"),
+        "{picture}"
+    );
+    let picture = labels(include_str!("../../content/gallery/27-virtual-node.yaml"), 1);
+    assert!(picture.contains("graph: cm/lost virtual"), "{picture}");
 }

@@ -131,10 +131,9 @@ fn the_collector_lesson_stops_at_each_queued_item() {
         .flat_map(|scene| array_items(&scene[0]));
     let stops = Vec::from_iter(keyframes.filter(|keyframe| keyframe["event"].is_string()));
     for (queue, item) in [
-        ("attemptToDelete", "cm/page"),
-        ("attemptToDelete", "secret/token"),
-        ("attemptToDelete", "app/red"),
-        ("attemptToOrphan", "app/green"),
+        ("attemptToDelete", "rs/web-1"),
+        ("attemptToDelete", "pod/web-a, pod/web-b, pod/web-c"),
+        ("attemptToOrphan", "deploy/web"),
     ] {
         let holds_item = |stop: &&Value| {
             let queue = groups(&file, stop).find(|group| group["key"] == queue);

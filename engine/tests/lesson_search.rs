@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 
 const FINALIZERS: &str = include_str!("../../content/lessons/202-finalizers.yaml");
 const REFERENCES: &str = include_str!("../../content/lessons/203-references.yaml");
-const COLLECTOR: &str = include_str!("../../content/lessons/204-collector.yaml");
+const BROKEN_WATCH: &str = include_str!("broken_watch.yaml");
 const INVALID_REFERENCES: &str = include_str!("../../content/lessons/206-invalid-references.yaml");
 const HEARTBEATS: &str = include_str!("../../content/lessons/301-heartbeats.yaml");
 
@@ -122,12 +122,12 @@ fn feedback_describes_the_readers_run() {
         format!(r#"kubectl patch cm {name} --type=merge -p '{{"metadata":{{"ownerReferences":{owners}}}}}'"#)
     };
     let absent_owner = r#"[{"apiVersion":"v1","kind":"ConfigMap","name":"none","uid":"none"}]"#;
-    let patched = message(COLLECTOR, &[&patch("page", absent_owner)]);
+    let patched = message(BROKEN_WATCH, &[&patch("page", absent_owner)]);
     assert!(
         patched.starts_with("wrong") && patched.contains("invalid or unsuitable owner"),
         "{patched}"
     );
-    assert!(message(COLLECTOR, &[&patch("theme", "[]"), "restart", "wait"]).contains("rebuilt"));
+    assert!(message(BROKEN_WATCH, &[&patch("theme", "[]"), "restart", "wait"]).contains("rebuilt"));
 
     let unblock = r#"kubectl patch clusterrole reader --type=json -p '[{"op":"replace","path":"/metadata/ownerReferences/0/blockOwnerDeletion","value":false}]'"#;
     assert!(message(INVALID_REFERENCES, &[unblock]).contains("still names App web as an owner"));
@@ -135,7 +135,10 @@ fn feedback_describes_the_readers_run() {
 
 #[test]
 fn the_file_of_a_move_can_be_created_at_the_prompt() {
-    let turn = play(&mut start_exercise(COLLECTOR), &["kubectl create -f blue.yaml"]);
+    let turn = play(
+        &mut start_exercise(BROKEN_WATCH),
+        &["kubectl create -f blue.yaml"],
+    );
     assert_eq!(turn["output"]["text"], "app.example.com/blue created");
 }
 

@@ -5,6 +5,7 @@ mod application;
 mod authored;
 mod built_in_content;
 mod built_in_lessons;
+mod central_lessons;
 mod challenge_fairness;
 mod challenge_harm;
 mod challenge_prompt;

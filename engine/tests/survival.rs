@@ -315,7 +315,7 @@ fn picture_and_steps_name_the_workloads_without_telling_the_future() {
             "db-0 stays Terminating",
             "Noticing",
             "Toleration 5 min",
-            "one other zone: mail",
+            "mail was lucky",
         ] {
             assert!(drawn(En, end, "timeline").contains(text), "{width}: {text}");
         }

@@ -216,6 +216,14 @@ impl World {
         self.next_due_with_reason().map(|(due, _)| due)
     }
 
+    /// The workers that have handled an item, each with the time at which its last response arrives. A worker takes no
+    /// other item before then.
+    pub fn busy_workers(&self) -> impl Iterator<Item = (WorkerId, Time)> {
+        self.busy_until
+            .iter()
+            .map(|(worker, free_time)| (*worker, *free_time))
+    }
+
     fn next_free_worker(&self) -> Option<Time> {
         let has_queued_work = |worker: &WorkerId| self.can_take(worker.queue);
         self.busy_until

@@ -45,6 +45,11 @@ pub(super) trait Painter {
         None
     }
 
+    /// A painter that gives the room of the `hidden` parts to the others, if it has a layout for that.
+    fn without_parts(&self, _hidden: &[String]) -> Option<Rc<dyn Painter>> {
+        None
+    }
+
     /// The layout, if the view can share it with other runs.
     fn shared_layout(&self) -> Option<&SharedLayout> {
         None

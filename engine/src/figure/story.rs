@@ -235,6 +235,14 @@ impl Story {
         self.name_keyframes(&mut clip.keyframes_mut()[first..], from.min(to), to, lang);
     }
 
+    /// This story in a layout without the `hidden` parts, if its view has one.
+    pub(crate) fn without_parts(&self, hidden: &[String]) -> Option<Story> {
+        Some(Story {
+            painter: self.painter.without_parts(hidden)?,
+            ..self.clone()
+        })
+    }
+
     /// Gives each event after `from` and up to `to` to the keyframe that completes it. Of several events in one
     /// keyframe, the last important one is kept.
     pub(super) fn name_keyframes(&self, keyframes: &mut [Keyframe], from: usize, to: usize, lang: Lang) {

@@ -37,6 +37,8 @@ pub struct Challenge {
     pub right: Vec<Vec<String>>,
     /// Wrong solutions. Each must leave at least one goal unmet.
     pub wrong: Vec<Vec<String>>,
+    /// The text in which the settings are shown, with `$1` for the first.
+    pub(super) manifest: Option<String>,
     pub(super) goals: Vec<Goal>,
     /// If set, harm fails a solution, with these exceptions, and `kubectl delete` waits.
     pub(super) allowed: Option<Allowed>,
@@ -134,6 +136,7 @@ impl Challenge {
             settings: spec.settings.into_iter().map(Setting::from).collect(),
             right: spec.correct_solutions,
             wrong: Vec::new(),
+            manifest: spec.manifest,
             goals: Vec::new(),
             allowed: spec.allowed,
             endings: Vec::new(),
@@ -299,6 +302,22 @@ impl Challenge {
             )?;
         }
         check_unique(&field, self.option_names())?;
+        if let Some(manifest) = &self.manifest {
+            let places = manifest.split('$').skip(1).filter_map(|rest| {
+                rest.split(|character: char| !character.is_ascii_digit())
+                    .next()?
+                    .parse::<usize>()
+                    .ok()
+            });
+            let (places, count) = (Vec::from_iter(places), self.settings.len());
+            if count == 0 {
+                return Err(requires_error(format!("{CHALLENGE_FIELD}.manifest"), "settings"));
+            } else if places.len() != count || !(1..=count).all(|number| places.contains(&number)) {
+                return Err(LessonError::new(format!("{CHALLENGE_FIELD}.manifest"), |lang| {
+                    tr!(lang, lesson_manifest_places, count = count)
+                }));
+            }
+        }
         for name in self.option_names() {
             self.draft(&self.options_for_solution(std::slice::from_ref(name)))?
                 .to_scenario()?;

@@ -254,6 +254,7 @@ impl Script {
                 wait: challenge.wait.map(|wait| wait.0 as f64 / 1e9),
                 incident: challenge.is_incident,
                 debrief: challenge.debrief.clone(),
+                manifest: challenge.manifest.clone(),
             }
         });
         let mut strings = std::collections::BTreeMap::new();

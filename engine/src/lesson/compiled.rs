@@ -335,6 +335,9 @@ pub(super) struct ChallengeIntro {
     /// The id of the built-in lesson that explains the solution.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub debrief: Option<String>,
+    /// The text in which the settings are shown, with `$1` for the first.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub manifest: Option<String>,
 }
 
 /// The state of a challenge after the reader's input.

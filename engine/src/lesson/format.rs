@@ -471,6 +471,8 @@ pub(super) struct ChallengeSpec {
     /// Settings that the reader chooses instead of typing kubectl commands.
     #[serde(default)]
     pub(super) settings: Vec<SettingSpec>,
+    /// A manifest that is shown with the settings' controls in it. `$1` marks the place of the first setting.
+    pub(super) manifest: Option<String>,
     /// A hint, which is shown when the reader asks for it.
     pub(super) hint: Text,
     /// Shown when the challenge is solved.

@@ -116,7 +116,9 @@ deletion_memory_node = In the collector's graph: { $name } { $note }
 deletion_watch_broken = The { $kind } watch is broken
 deletion_graph_builder = graph builder
 deletion_worker = Worker
+deletion_workers = Workers
 deletion_idle = idle
+deletion_busy = busy
 deletion_worker_label =
     { $count ->
         [0] The worker is idle

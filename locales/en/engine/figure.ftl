@@ -20,6 +20,7 @@ figure_affects = affects
 figure_protects = protects
 figure_needs = needs
 figure_time = Time: { $time }
+lesson_manifest_places = The manifest needs one place for each setting. Write each mark from `$1` to `${ $count }` exactly once.
 figure_queue = { $count ->
     [0] { $queue } is empty
    *[other] { $queue }: { $items }

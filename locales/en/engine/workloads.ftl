@@ -18,7 +18,10 @@ workloads_lose_pods = { $down ->
 workloads_end = In the end, { $summary }.
 workloads_more = { $group ->
     [affected] Also affected: { $names }.
-    [lucky] Spared by luck, with all Pods in one other zone: { $names }.
+    [lucky] { $count ->
+        [one] { $names } was lucky: all its Pods are in another zone.
+       *[other] { $names } were lucky: each has all its Pods in another zone.
+        }
    *[other] Not affected: { $names }.
     }
 workloads_count = { $working } of { $wanted }

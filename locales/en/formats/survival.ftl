@@ -40,7 +40,7 @@ survival_cause = { $cause ->
     [one-zone] All its Pods are in { $detail }, which did not fail.
     [none-wanted] It was deleted or scaled to 0, or has finished.
     [replaced] The Pods that it lost were replaced.
-    [replaced-after] Replacements came after a toleration of { $detail }.
+    [replaced-after] Kubernetes waited { $detail } before it replaced the Pods.
     [removed] A replacement came only after { $detail } was removed.
     [returned] It was complete only after its nodes returned.
     [not-moved-back] Its replacements do not move back to { $detail }.

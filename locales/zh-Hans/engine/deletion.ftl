@@ -109,7 +109,9 @@ deletion_memory_node = 垃圾收集器的图中：{ $name } { $note }
 deletion_watch_broken = 对 { $kind } 的监视已中断
 deletion_graph_builder = 图构建器
 deletion_worker = 工作线程
+deletion_workers = 工作线程
 deletion_idle = 空闲
+deletion_busy = 忙碌
 deletion_worker_label =
     { $count ->
         [0] 工作线程空闲

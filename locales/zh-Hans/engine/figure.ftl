@@ -20,6 +20,7 @@ figure_affects = 影响
 figure_protects = 保护
 figure_needs = 需要
 figure_time = 时间：{ $time }
+lesson_manifest_places = 清单需要为每项设置留出一个位置。请把从 `$1` 到 `${ $count }` 的每个标记各写一次。
 figure_queue = { $count ->
     [0] { $queue } 为空
    *[other] { $queue }：{ $items }

@@ -16,7 +16,10 @@ workloads_lose_pods = { $down ->
 workloads_end = 最终，{ $summary }。
 workloads_more = { $group ->
     [affected] 同样受到影响：{ $names }。
-    [lucky] 因 Pod 全部位于另一个可用区而侥幸未受影响：{ $names }。
+    [lucky] { $count ->
+        [1] { $names } 只是运气好：它的 Pod 全都在另一个可用区。
+       *[other] { $names } 只是运气好：它们各自的 Pod 全都在另一个可用区。
+        }
    *[other] 未受影响：{ $names }。
     }
 workloads_count = { $working }/{ $wanted }

@@ -38,7 +38,7 @@ survival_cause = { $cause ->
     [one-zone] 它的 Pod 全部位于没有发生故障的 { $detail }。
     [none-wanted] 它已被删除、缩容到 0，或已经结束。
     [replaced] 它损失的 Pod 已被替换。
-    [replaced-after] 替代的 Pod 在 { $detail }的容忍期之后才出现。
+    [replaced-after] Kubernetes 等待了 { $detail }才替换这些 Pod。
     [removed] 直到 { $detail } 被移除后，替代的 Pod 才出现。
     [returned] 直到节点恢复后，它才恢复完整。
     [not-moved-back] 替代的 Pod 不会迁回 { $detail }。

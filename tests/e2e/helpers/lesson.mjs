@@ -129,7 +129,7 @@ const goBackTo = (page, scene) =>
   });
 
 /** Plays one of a challenge's solutions: commands, waits, and the author's moves. */
-export async function solve(page, { moves = [], settings, wait }, solution) {
+export async function solve(page, { moves = [], settings, manifest, wait }, solution) {
   await player(page).locator(".challenge .loading").waitFor({ state: "detached" });
   for (const line of solution) {
     const [, name, argument] = /^(\S+) ?(.*)$/s.exec(line);
@@ -151,6 +151,11 @@ export async function solve(page, { moves = [], settings, wait }, solution) {
         item.matches(":focus") ? undefined : "ArrowDown",
       );
       await page.keyboard.press("Enter");
+    } else if (manifest) {
+      const { label, options } = settings.find(({ options }) => options.some((option) => option.name === name));
+      const menu = player(page).getByRole("combobox", { name: plain(label) });
+      await tabTo(page, menu);
+      await menu.selectOption({ index: options.findIndex((option) => option.name === name) });
     } else {
       const setting = settings?.flatMap(({ options }) => options).find((option) => option.name === name);
       await activate(page, labelled(page, ".choices button", (move ?? setting).label));

@@ -2,14 +2,18 @@
 
 use super::model::Model;
 use super::state::{Presence, Row, State};
-use kubeloupe_core::object::Name;
-use kubeloupe_core::sim::World;
+use kubeloupe_core::object::{Name, Time};
+use kubeloupe_core::sim::{QueueName, World};
 
 #[derive(Clone, PartialEq, Debug, Default)]
 pub(super) struct Memory {
     pub nodes: Vec<MemoryNode>,
     /// An entity whose kind the collector can no longer watch.
     pub unwatched_entity: Option<usize>,
+    /// The number of workers of each queue.
+    pub worker_count: usize,
+    /// For each busy worker of `attemptToDelete`, the time at which its last response arrives.
+    pub busy_until: Vec<Time>,
 }
 
 #[derive(Clone, PartialEq, Debug)]
@@ -25,6 +29,10 @@ pub(super) struct MemoryNode {
 /// Fills in [`State::memory`], and removes what it shows from the objects' boxes.
 pub(super) fn read(model: &Model, world: &World, state: &mut State) {
     let graph = world.gc().graph();
+    let busy_workers = world.busy_workers();
+    let busy_workers = busy_workers.filter(|(worker, _)| worker.queue == QueueName::AttemptToDelete);
+    state.memory.busy_until = busy_workers.map(|(_, free_time)| free_time).collect();
+    state.memory.worker_count = world.config().concurrent_gc_syncs as usize;
     for (index, (entity, object)) in model.entities.iter().zip(&mut state.objects).enumerate() {
         object.is_virtual = false;
         if object.rows.contains(&Row::Warning("watch")) {

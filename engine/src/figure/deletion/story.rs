@@ -405,6 +405,31 @@ impl Painter for StoryPainter {
         }))
     }
 
+    fn without_parts(&self, hidden: &[String]) -> Option<Rc<dyn Painter>> {
+        let hides = |part: &str| hidden.iter().any(|entry| entry == part);
+        let mut parts = Some(self.parts).filter(|parts| parts.is_loop)?;
+        if hides("controller") {
+            parts = CollectorParts::default();
+        } else if ["attemptToDelete", "attemptToOrphan", "worker"]
+            .into_iter()
+            .all(hides)
+        {
+            parts.lanes = [true, false, false, false];
+        } else {
+            return None;
+        }
+        let mut states = self.states.clone();
+        states
+            .iter_mut()
+            .for_each(|state| parts.clear_hidden_parts(state));
+        Some(Rc::new(StoryPainter {
+            parts,
+            layout: SharedLayout::new(&self.model),
+            model: self.model.clone(),
+            states,
+        }))
+    }
+
     fn shared_layout(&self) -> Option<&SharedLayout> {
         Some(&self.layout)
     }

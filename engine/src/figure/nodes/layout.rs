@@ -5,7 +5,7 @@ use super::legend::Legend;
 use super::scene::{node_states_in_run, omits_heartbeats};
 use super::tile_layout::{Detail, TileLayout, names_workloads};
 use super::{Appearance, Viewport, header, limiter, panel, pods};
-use crate::figure::timeline::WorkloadLanes;
+use crate::figure::timeline::{LaneRole, WorkloadLanes};
 use crate::nodes::NodeHistory;
 use crate::picture::{Point, Rect, Size};
 use kubeloupe_formats::text::Lang;
@@ -204,6 +204,26 @@ impl Layout {
             (true, true) => (12.0, 8.0, 290.0),
             (false, _) => (1.0, 8.0, if viewport.height.is_some() { 260.0 } else { 200.0 }),
         };
+        let role = match is_interactive {
+            true => LaneRole::Interactive,
+            false if appearance.hides_part(Appearance::RATE_LIMITER) => LaneRole::Leading,
+            false => LaneRole::Supporting,
+        };
+        let mut lanes = match appearance.hides_part(Appearance::WORKLOADS) {
+            true => WorkloadLanes::default(),
+            false => WorkloadLanes::new(
+                &history.survival,
+                history.end(),
+                Rect::new(margin, 0.0, width - 2.0 * margin, 0.0),
+                role,
+                lang,
+            ),
+        };
+        // Small zones stay side by side, so that a phone shows them together with the lanes.
+        let has_small_zones =
+            names_workloads(history) && roster.zones.iter().all(|zone| zone.nodes.len() <= 2);
+        let lanes_lead = lanes.is_leading() && has_small_zones;
+        let min_width = if lanes_lead { 90.0 } else { min_width };
         let mut is_strip = Vec::from_iter(
             roster
                 .zones
@@ -274,16 +294,7 @@ impl Layout {
         if is_beside_clock {
             unscheduled = Rect::new(margin, 0.0, inner_width - 100.0, top - 2.0);
         }
-        let mut lanes = match appearance.hides_part(Appearance::WORKLOADS) {
-            true => WorkloadLanes::default(),
-            false => WorkloadLanes::new(
-                &history.survival,
-                history.end(),
-                Rect::new(margin, top, inner_width, 0.0),
-                is_interactive,
-                lang,
-            ),
-        };
+        lanes.area.y = top;
         let mut has_gate = Vec::from_iter(
             history
                 .zones
@@ -321,6 +332,7 @@ impl Layout {
             height - top - build_legend((true, true)).height - strips_height - lower_height - bottom
         });
         let zone_max_height = ((available_height + gap) / rows as f64 - gap).floor();
+        let zone_max_height = zone_max_height.min(if lanes_lead { 190.0 } else { f64::INFINITY });
 
         let arrange = |density: Density| {
             let (padding, header_height) = match density {

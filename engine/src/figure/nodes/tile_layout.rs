@@ -491,6 +491,9 @@ fn fit_node_names(
     if history.is_about_single_pods() {
         // The captions name the nodes, and the state can stand below the Pods.
         choices[1..4].rotate_right(1);
+    } else if names_workloads(history) && roster.zones.len() > 1 {
+        // The zone's name stands above its nodes, so they need not repeat all of it.
+        choices[0].1 = 1;
     }
     for (has_state, form_index) in choices {
         let max_width = width - if has_state { state_width } else { 0.0 };

@@ -76,7 +76,13 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
         Some(ZoneState::FullDisruption) => tr!(lang, nodes_state_full_short),
         _ => label,
     };
-    draw_heading(scene, drawing, zone, [label, short_label], colours);
+    // A zone's state explains only its gate.
+    let labels = if layout.lanes.is_leading() {
+        [""; 2]
+    } else {
+        [label, short_label]
+    };
+    draw_heading(scene, drawing, zone, labels, colours);
     if layout.has_gate[zone] {
         draw_unhealthy_fraction(scene, drawing, zone, colours);
     }
@@ -180,7 +186,10 @@ fn draw_heading(
     } else {
         button_width
     };
-    let room = |state| width - beside_width - chevron_width - scene.pill(state, colours).width() - 6.0;
+    let room = |state| match state {
+        "" if !layout.is_interactive => width,
+        _ => width - beside_width - chevron_width - scene.pill(state, colours).width() - 6.0,
+    };
     let state = if text_width(name, size * BOLD_WIDTH_FACTOR) <= room(long) {
         long
     } else {

@@ -5,7 +5,7 @@ use crate::events::KeyEvent;
 use crate::picture::symbols::{centred_line, draw_circle};
 use crate::picture::{Drawing, Ink, Pen, Point, Rect, fit_phrase, text_width};
 use crate::text::format_time;
-use kubeloupe_core::object::Time;
+use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_core::sorted::sort_by_key;
 
 /// The parts of one line of text that labels have taken.
@@ -64,6 +64,50 @@ impl Canvas {
                 None,
             );
             group.text(centred_line(&text, left - x, 15.0, self.font_size, Ink::Heading));
+        }
+    }
+
+    /// Draws an axis below the lanes, with evenly spaced times since `start`.
+    pub(super) fn draw_time_since(&self, drawing: &mut Drawing, start: Time) {
+        let track = self.track;
+        let group = drawing.group("timeline:axis", track.x, track.bottom());
+        group.rect(
+            Rect::new(0.0, 0.0, track.width, 1.0),
+            0.0,
+            Some(Ink::Border),
+            None,
+        );
+        let is_far_enough = |step: &Duration| self.x(start + *step) - self.x(start) >= 5.0 * self.font_size;
+        let mut steps = [1, 5, 15, 30, 60, 120, 300, 600, 1_800, 3_600, 21_600, 86_400]
+            .map(Duration::from_secs)
+            .into_iter();
+        let Some(step) = steps.find(is_far_enough) else {
+            return;
+        };
+        let mut row = LabelRow::default();
+        for elapsed in (0..)
+            .map(|count| step.0 * count)
+            .take_while(|&elapsed| self.shows(start + Duration(elapsed)))
+        {
+            let (x, text) = (
+                self.x(start + Duration(elapsed)),
+                format!("+{}", format_time(self.lang, Time(elapsed))),
+            );
+            group.rect(
+                Rect::new(x - track.x - 0.5, 0.0, 1.0, 5.0),
+                0.0,
+                Some(Ink::Border),
+                None,
+            );
+            if let Some(left) = row.place(self, &text, x, &[0.5]) {
+                group.text(centred_line(
+                    &text,
+                    left - track.x,
+                    15.0,
+                    self.font_size,
+                    Ink::Heading,
+                ));
+            }
         }
     }
 

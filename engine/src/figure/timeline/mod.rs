@@ -5,6 +5,7 @@ mod description;
 mod draw;
 mod lanes;
 mod state;
+mod waits;
 mod workloads;
 
 use super::addition::Addition;
@@ -19,7 +20,7 @@ use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 
 pub(crate) use lanes::{Lane, LaneKind, LaneSource, MAX_LANES};
-pub(super) use workloads::WorkloadLanes;
+pub(super) use workloads::{LaneRole, WorkloadLanes};
 
 /// The real time in which the whole axis plays, in milliseconds.
 const AXIS_MILLIS: f64 = 3_600.0;

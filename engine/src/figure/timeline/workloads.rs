@@ -2,15 +2,10 @@
 
 use super::draw::Canvas;
 use super::lanes::MAX_LANES;
-use crate::events::KeyEvent;
-use crate::picture::symbols::{
-    BAD, BOLD_WIDTH_FACTOR, Colours, GOOD, NEUTRAL, PAUSED, WARNING, centred_line, draw_circle,
-};
+use crate::picture::symbols::{BAD, BOLD_WIDTH_FACTOR, Colours, GOOD, WARNING, centred_line, draw_circle};
 use crate::picture::{Drawing, Ink, Pen, Point, Rect, fit, text_width, wrap};
 use kubeloupe_core::object::{Duration, Time};
-use kubeloupe_formats::survival::{
-    Cause, Severity, Survival, Verdict, WorkloadState, format_wait, round_wait,
-};
+use kubeloupe_formats::survival::{Cause, Severity, Survival, Verdict, WorkloadState, round_wait};
 use kubeloupe_formats::text::Lang;
 use kubeloupe_formats::title::ActionTitle;
 use std::sync::Arc;
@@ -18,7 +13,7 @@ use std::sync::Arc;
 /// The app can scroll, so it has more lanes than a figure.
 const MAX_SCROLLED_LANES: usize = 40;
 const FONT_SIZE: f64 = 13.0;
-const SMALL_FONT_SIZE: f64 = 12.0;
+pub(super) const SMALL_FONT_SIZE: f64 = 12.0;
 const LINE_HEIGHT: f64 = 17.0;
 /// The room above the lanes for the marks.
 const MARKS_HEIGHT: f64 = 27.0;
@@ -28,6 +23,20 @@ const RESULT_WIDTH: f64 = 330.0;
 const TEXT_PITCH: f64 = 16.0;
 /// The room for the button of a lane's menu.
 const MENU_WIDTH: f64 = 22.0;
+
+/// The room below the lanes for the time axis.
+const AXIS_HEIGHT: f64 = 24.0;
+
+#[derive(Clone, Copy, PartialEq, Eq, Default)]
+pub(in crate::figure) enum LaneRole {
+    /// They support the picture of the zones.
+    #[default]
+    Supporting,
+    /// They are the subject of a figure, so they are larger, have a time axis, and omit unaffected workloads.
+    Leading,
+    /// Each has a menu, as in the app.
+    Interactive,
+}
 
 /// A workload's result and its cause, in lines.
 #[derive(Default)]
@@ -52,7 +61,7 @@ pub(in crate::figure) struct WorkloadLanes {
     /// The time of the first disruption, and the ends of the axis.
     start: Time,
     range: [Time; 2],
-    is_interactive: bool,
+    role: LaneRole,
 }
 
 impl WorkloadLanes {
@@ -60,9 +69,10 @@ impl WorkloadLanes {
         survival: &Survival,
         end: Time,
         area: Rect,
-        is_interactive: bool,
+        role: LaneRole,
         lang: Lang,
     ) -> Self {
+        let is_interactive = role == LaneRole::Interactive;
         let verdicts = survival.verdicts(usize::MAX, end);
         let is_shown = verdicts
             .iter()
@@ -99,7 +109,7 @@ impl WorkloadLanes {
             start,
             // The margins show the state before the first change and after the last.
             range: [Time(start.0 - span / 14), start + Duration(span + span / 5)],
-            is_interactive,
+            role,
         };
         // The lanes of a figure keep their places when another run has other results.
         if !is_interactive {
@@ -118,7 +128,10 @@ impl WorkloadLanes {
         let line_count = ends
             .map(|position| lanes.footer(survival, position, lang).len())
             .fold(0, usize::max);
-        lanes.area.height = lanes.top_of(survival, lanes.lanes.len()) + LINE_HEIGHT * line_count as f64 + 2.0;
+        lanes.area.height = lanes.top_of(survival, lanes.lanes.len())
+            + lanes.axis_height()
+            + LINE_HEIGHT * line_count as f64
+            + 2.0;
         lanes
     }
 
@@ -137,14 +150,41 @@ impl WorkloadLanes {
         }
     }
 
+    fn is_interactive(&self) -> bool {
+        self.role == LaneRole::Interactive
+    }
+
+    pub(in crate::figure) fn is_leading(&self) -> bool {
+        self.role == LaneRole::Leading
+    }
+
+    /// Whether the bars have the whole width, with the texts above and below them.
     fn is_stacked(&self) -> bool {
-        self.area.width < 2.0 * RESULT_WIDTH
+        self.is_leading() || self.area.width < 2.0 * RESULT_WIDTH
+    }
+
+    /// A length or font size of the stacked layout, which grows in wide lanes that lead.
+    pub(super) fn scaled(&self, length: f64) -> f64 {
+        match self.is_leading() {
+            true => (length * (self.area.width / RESULT_WIDTH / 2.0).clamp(1.0, 1.34)).round(),
+            false => length,
+        }
+    }
+
+    /// The height by which the bars of wide lanes grow beyond their text.
+    pub(super) fn bar_growth(&self) -> f64 {
+        self.scaled(30.0) - 30.0
+    }
+
+    fn axis_height(&self) -> f64 {
+        if self.is_leading() { AXIS_HEIGHT } else { 0.0 }
     }
 
     /// The distance of a lane from the top.
     fn top_of(&self, survival: &Survival, row: usize) -> f64 {
         let waits = match self.is_stacked() {
             _ if survival.waits.is_empty() => 0.0,
+            true if self.is_leading() => self.scaled(24.0) + self.bar_growth(),
             true => 40.0,
             false => 23.0,
         };
@@ -177,7 +217,7 @@ impl WorkloadLanes {
             }
         }
         match self.is_stacked() {
-            true => 42.0 + TEXT_PITCH * line_count as f64,
+            true => self.scaled(42.0 + TEXT_PITCH * line_count as f64) + self.bar_growth(),
             false => 4.0 + TEXT_PITCH * line_count.max(2) as f64,
         }
     }
@@ -185,10 +225,14 @@ impl WorkloadLanes {
     /// The font size of a lane's name and result.
     fn title_size(&self) -> f64 {
         if self.is_stacked() {
-            SMALL_FONT_SIZE
+            self.scaled(SMALL_FONT_SIZE)
         } else {
             FONT_SIZE
         }
+    }
+
+    fn cause_size(&self) -> f64 {
+        SMALL_FONT_SIZE.max(self.scaled(SMALL_FONT_SIZE) - 2.0)
     }
 
     fn text_of(&self, verdict: Verdict<'_>, lang: Lang) -> LaneText {
@@ -202,9 +246,9 @@ impl WorkloadLanes {
             RESULT_WIDTH - 14.0
         };
         let name = self.name_of(verdict.index, &verdict.workload.name, lang);
-        let room = width - 8.0 - if self.is_interactive { MENU_WIDTH } else { 0.0 };
+        let room = width - 8.0 - if self.is_interactive() { MENU_WIDTH } else { 0.0 };
         let is_beside_name = self.is_stacked() && text_width(&name, bold) + text_width(&result, bold) <= room;
-        let below_menu = if self.is_interactive && !self.is_stacked() {
+        let below_menu = if self.is_interactive() && !self.is_stacked() {
             MENU_WIDTH
         } else {
             0.0
@@ -216,7 +260,7 @@ impl WorkloadLanes {
                 wrap(&result, bold, width)
             },
             beside_name: Some(result).filter(|_| is_beside_name),
-            cause: wrap(&verdict.cause(lang), SMALL_FONT_SIZE, width + below_menu),
+            cause: wrap(&verdict.cause(lang), self.cause_size(), width + below_menu),
         }
     }
 
@@ -228,7 +272,8 @@ impl WorkloadLanes {
             ("lucky", Severity::Lucky..=Severity::Lucky, WARNING.0),
             ("other", Severity::Unaffected..=Severity::Unaffected, Ink::Heading),
         ];
-        let lists = groups.into_iter().filter_map(|(group, severities, ink)| {
+        let groups = groups.into_iter().take(if self.is_leading() { 1 } else { 3 });
+        let lists = groups.filter_map(|(group, severities, ink)| {
             let is_listed = |verdict: &Verdict<'_>| {
                 severities.contains(&verdict.severity)
                     && !self.lanes.contains(&verdict.index)
@@ -241,6 +286,7 @@ impl WorkloadLanes {
                         lang,
                         workloads_more,
                         group = group,
+                        count = listed.len(),
                         names = Survival::names(&listed, 5, lang)
                     ),
                     ink,
@@ -283,7 +329,7 @@ impl WorkloadLanes {
             true => (4.0, 4.0),
             false => (
                 names.fold(80.0, f64::max).min(0.2 * area.width).ceil() + 14.0,
-                RESULT_WIDTH + if self.is_interactive { 24.0 } else { 0.0 },
+                RESULT_WIDTH + if self.is_interactive() { 24.0 } else { 0.0 },
             ),
         };
         let bottom = area.y + self.top_of(survival, self.lanes.len());
@@ -306,7 +352,7 @@ impl WorkloadLanes {
             } else {
                 now.max(self.start)
             },
-            font_size: SMALL_FONT_SIZE,
+            font_size: self.cause_size(),
             is_narrow: self.is_stacked(),
             lang,
         };
@@ -325,14 +371,17 @@ impl WorkloadLanes {
         if !self.lanes.is_empty() {
             self.draw_heading(drawing, &canvas, (survival, actions), now);
         }
-        let mut lines = self.footer(survival, position, lang);
+        if self.is_leading() && has_begun {
+            canvas.draw_time_since(drawing, self.start);
+        }
+        let (bottom, mut lines) = (bottom + self.axis_height(), self.footer(survival, position, lang));
         lines.truncate(((area.bottom() - bottom) / LINE_HEIGHT) as usize);
         if has_begun && !lines.is_empty() {
             let label = Vec::from_iter(lines.iter().map(|line| line.0.as_str())).join(" ");
             let group = drawing
                 .group("timeline:others", area.x, bottom + 2.0)
                 .describe("", label);
-            if self.is_interactive {
+            if self.is_interactive() {
                 group.make_button("workloads");
             }
             group.rect(
@@ -353,149 +402,6 @@ impl WorkloadLanes {
         }
     }
 
-    /// Draws the marks, and the lane of the three waits.
-    fn draw_heading(
-        &self,
-        drawing: &mut Drawing,
-        canvas: &Canvas,
-        (survival, actions): (&Survival, &[Arc<ActionTitle>]),
-        now: Time,
-    ) {
-        let (lang, track) = (canvas.lang, canvas.track);
-        let marks = survival.disruptions.iter().map(|disruption| {
-            let mut mark = KeyEvent::new(
-                disruption.position,
-                disruption.time,
-                "fault",
-                String::new(),
-                String::new(),
-                |_| String::new(),
-            );
-            // Actions at one time share a mark.
-            let actions = actions.iter().filter(|action| {
-                action.time == disruption.time
-                    && action.first_position <= disruption.position
-                    && ["fail", "recover", "cordon", "uncordon", "drain"].contains(&action.verb())
-            });
-            let titles = Vec::from_iter(actions.map(|action| action.title(lang)));
-            mark.reword(
-                |_| match titles.is_empty() {
-                    true => disruption.title(lang),
-                    false => titles.join(" · "),
-                },
-                |_| String::new(),
-            );
-            mark
-        });
-        canvas.draw_marks(drawing, &Vec::from_iter(marks), None);
-        if !canvas.is_narrow {
-            let heading = centred_line(
-                tr!(lang, workloads_heading),
-                4.0,
-                8.0,
-                SMALL_FONT_SIZE,
-                Ink::Heading,
-            );
-            drawing
-                .group("timeline:heading", self.area.x, self.area.y)
-                .text(heading.bold());
-        }
-
-        let past = &survival.waits[..survival.waits.partition_point(|wait| wait.0 <= canvas.position)];
-        // A gate can close for a moment while the nodes of a zone are noticed one by one.
-        let id = |wait: &Option<Cause>| match wait {
-            Some(Cause::GateClosed | Cause::AllZonesDown) => Some(Cause::Gate.id()),
-            _ => wait.as_ref().map(Cause::id),
-        };
-        let spells = past.chunk_by(|one, next| id(&one.2) == id(&next.2));
-        let starts = Vec::from_iter(spells.map(|spell| (spell[0].1, &spell[spell.len() - 1].2)));
-        let mut titles = Vec::new();
-        for (bar, (start, wait)) in starts.iter().enumerate() {
-            let (Some(wait), end) = (wait, starts.get(bar + 1).map(|next| next.0)) else {
-                continue;
-            };
-            let time = format_wait(lang, end.unwrap_or(now) - *start);
-            let title = match wait {
-                // A shorter time alone would be read as the toleration's length.
-                Cause::Toleration(length)
-                    if end.unwrap_or(now) + Duration::from_secs(1) - *start < *length =>
-                {
-                    let mut earlier = starts[..bar].iter().rev().map_while(|wait| wait.1.as_ref());
-                    let is_cut_short = starts.get(bar + 1).is_some_and(|next| next.1.is_none())
-                        && !earlier.any(|wait| matches!(wait, Cause::Toleration(_)));
-                    let length = format_wait(lang, *length);
-                    match is_cut_short {
-                        true => tr!(lang, workloads_toleration_unused).to_owned(),
-                        false => tr!(lang, workloads_toleration_part, time = &time, length = length),
-                    }
-                }
-                _ => tr!(lang, workloads_wait, wait = wait.id(), time = &time),
-            };
-            let colours = match wait {
-                Cause::Gate => PAUSED,
-                Cause::Noticing | Cause::Toleration(_) => NEUTRAL,
-                _ => BAD,
-            };
-            if let Some(rect) = canvas.span(*start, end, track.y + 1.0, 18.0) {
-                let short = if colours == BAD { title.clone() } else { time };
-                canvas.draw_bar(
-                    drawing,
-                    &format!("wait:{bar}"),
-                    (Some(colours), [title.clone(), short]),
-                    rect,
-                    false,
-                );
-            }
-            if *wait == Cause::Noticing {
-                titles.clear();
-            } else if matches!(wait, Cause::Toleration(_))
-                && bar > 0
-                && *starts[bar - 1].1 == Some(Cause::Noticing)
-            {
-                titles.push(tr!(
-                    lang,
-                    workloads_wait,
-                    wait = "gate",
-                    time = format_wait(lang, Duration::ZERO)
-                ));
-            }
-            titles.push(title);
-        }
-        if !titles.is_empty() {
-            let text = titles[titles.len().saturating_sub(3)..].join(" → ");
-            let group = drawing
-                .group("timeline:waits", self.area.x, track.y + 10.0)
-                .describe("", &text);
-            let (x, y) = if canvas.is_narrow {
-                (4.0, 19.0)
-            } else {
-                (track.right() - self.area.x + 12.0, 0.0)
-            };
-            let mut shown = text.as_str();
-            while let Some((_, later)) = shown.split_once(" → ")
-                && text_width(shown, SMALL_FONT_SIZE) > self.area.width - x
-            {
-                shown = later;
-            }
-            group.text(centred_line(
-                &fit(shown, SMALL_FONT_SIZE, self.area.width - x),
-                x,
-                y,
-                SMALL_FONT_SIZE,
-                Ink::Heading,
-            ));
-            if !canvas.is_narrow {
-                group.text(centred_line(
-                    tr!(lang, workloads_waits),
-                    4.0,
-                    0.0,
-                    SMALL_FONT_SIZE,
-                    Ink::Heading,
-                ));
-            }
-        }
-    }
-
     fn draw_lane(&self, drawing: &mut Drawing, canvas: &Canvas, verdict: Verdict<'_>, area: Rect) {
         let (lang, index, workload) = (canvas.lang, verdict.index, verdict.workload);
         let counts = |state: &WorkloadState| (state.working, state.wanted);
@@ -504,7 +410,7 @@ impl WorkloadLanes {
             .chunk_by(|one, next| counts(&one.state) == counts(&next.state));
         let starts = Vec::from_iter(spells.map(|spell| &spell[0]));
         let (y, height) = if canvas.is_narrow {
-            (area.y + 20.0, 18.0)
+            (area.y + self.scaled(20.0), self.scaled(18.0) + self.bar_growth())
         } else {
             (area.y + 3.0, 30.0)
         };
@@ -565,7 +471,7 @@ impl WorkloadLanes {
         group.describe(verdict.subject(), verdict.sentence(lang));
         group.rect(area.at_origin(), 7.0, None, None);
         let mut right = area.width - 4.0;
-        if self.is_interactive {
+        if self.is_interactive() {
             group.make_button(format!("workload:{index}"));
             let y = if canvas.is_narrow { 10.0 } else { 18.0 };
             for offset in [4.0, 9.0, 14.0] {
@@ -594,22 +500,31 @@ impl WorkloadLanes {
         // Only the workload's own name is shortened, and not the number of those that share its lane.
         let rest_width = text_width(&self.name_of(index, "", lang), bold);
         let name = self.name_of(index, &fit(&workload.name, bold, name_room - rest_width), lang);
-        group.text(centred_line(&name, 4.0, 10.0, size, Ink::Text).bold());
+        group.text(centred_line(&name, 4.0, self.scaled(10.0), size, Ink::Text).bold());
         if let Some(result) = &text.beside_name {
-            group.text(centred_line(result, text_width(&name, bold) + 12.0, 10.0, size, ink).bold());
+            group.text(
+                centred_line(
+                    result,
+                    text_width(&name, bold) + 12.0,
+                    self.scaled(10.0),
+                    size,
+                    ink,
+                )
+                .bold(),
+            );
         }
         let (x, top) = if canvas.is_narrow {
-            (4.0, 47.0)
+            (4.0, self.scaled(47.0) + self.bar_growth())
         } else {
             let kind = fit(&workload.kind, SMALL_FONT_SIZE, name_room);
             group.text(centred_line(&kind, 4.0, 26.0, SMALL_FONT_SIZE, Ink::Heading));
             (canvas.track.right() - area.x + 12.0, 10.0)
         };
         for (row, line) in text.result.iter().chain(&text.cause).enumerate() {
-            let y = top + TEXT_PITCH * row as f64;
+            let y = top + self.scaled(TEXT_PITCH) * row as f64;
             group.text(match row < text.result.len() {
                 true => centred_line(line, x, y, size, ink).bold(),
-                false => centred_line(line, x, y, SMALL_FONT_SIZE, Ink::Heading),
+                false => centred_line(line, x, y, self.cause_size(), Ink::Heading),
             });
         }
     }
@@ -663,7 +578,7 @@ fn colours_of(state: &WorkloadState) -> Colours {
 
 impl Canvas {
     /// The bar from `start` to `end`, or to the present. `None` if it is over, and too short to be seen.
-    fn span(&self, start: Time, end: Option<Time>, y: f64, height: f64) -> Option<Rect> {
+    pub(super) fn span(&self, start: Time, end: Option<Time>, y: f64, height: f64) -> Option<Rect> {
         let width = self.x(end.unwrap_or(self.now)) - self.x(start);
         (end.is_none() || width >= 2.0).then(|| Rect::new(self.x(start), y, (width - 1.0).max(2.0), height))
     }

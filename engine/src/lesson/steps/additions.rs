@@ -253,6 +253,11 @@ pub(super) fn apply_all(scenes: &mut [Scene]) -> Result<(), LessonError> {
             .chain(scene.reveal.iter_mut().flat_map(|reveal| &mut reveal.cursors))
         {
             found.extend(scene.additions.apply(&scene.field, cursor)?);
+            if scene.additions.is_empty()
+                && let Some(story) = cursor.story.without_parts(&scene.staging.hidden)
+            {
+                cursor.drawn_story = Some(story.into());
+            }
         }
         if let Some((_, pin)) = scene
             .additions

@@ -4,6 +4,7 @@ import type { Action } from "./actions.js";
 import { type ChallengeHandle, type LoadEngine, withFigure } from "./engine.js";
 import { type HelpLevel, Hints } from "./hints.js";
 import { Prompt } from "./prompt.js";
+import { ManifestSettings } from "./settings.js";
 import type { Wording } from "./strings.js";
 import { feedback, richText } from "./text.js";
 import type { ChallengeIntro, FrameFile, Layout, Outlook, RichText, Turn } from "./types.js";
@@ -39,6 +40,7 @@ export class Challenge {
   readonly #options: ChallengeOptions;
   readonly #status = create("div", { role: "status" });
   readonly #hints: Hints;
+  readonly #settings: ManifestSettings | undefined;
   readonly #buttons: Record<"undo" | "wait" | "reset", HTMLElement>;
   #handle: ChallengeHandle | undefined;
   #layout = "";
@@ -64,6 +66,12 @@ export class Challenge {
     const run = (play: string) => this.send({ play });
     if (intro.kubectl) this.prompt = new Prompt(create("div", { class: "prompt" }), run, complete);
     this.prompt?.label(wording, intro.namespace);
+    if (intro.manifest) this.#settings = new ManifestSettings(intro.manifest);
+  }
+
+  /** The prompt, or the manifest with the settings. */
+  get controls(): HTMLElement | undefined {
+    return (this.prompt ?? this.#settings)?.element;
   }
 
   get tools(): HTMLElement[] {
@@ -159,7 +167,8 @@ export class Challenge {
       this.#setLost(false);
       this.#options.onVerdict();
     }
-    this.#options.onTurn(turn, moves, () => this.#showVerdict(turn));
+    this.#settings?.show(moves);
+    this.#options.onTurn(turn, this.#settings ? [] : moves, () => this.#showVerdict(turn));
   }
 
   /** Searches in slices, which start only when the picture is at rest. */

@@ -134,6 +134,7 @@ const challenge = object({
   wait: optional(moment.seconds),
   incident: flag,
   debrief: optional(string),
+  manifest: optional(string),
 });
 const sceneSheet = optional(
   object({

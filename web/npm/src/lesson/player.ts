@@ -354,7 +354,7 @@ export class LessonPlayer {
     view.tools.replaceChildren(...(challenge?.tools ?? []));
     const [control, isPage] = [this.#scenes.createSlider(), this.#options.layout === "page"];
     view.control.replaceChildren((isPage && control) || "");
-    view.below.replaceChildren((!isPage && control) || (challenge?.prompt?.element ?? ""));
+    view.below.replaceChildren((!isPage && control) || (challenge?.controls ?? ""));
     this.element.scrollTop = 0;
     const kind = challenge ? "challenge" : question ? "question" : slider ? "slider" : options ? "choice" : "caption";
     setAttributes(this.element, {

@@ -20,6 +20,7 @@ const MIN_WIDE_SCALE = 0.7;
 const MIN_EMBEDDED_SCALE = 600 / 640;
 /** The room for the tabs or labels of variants. */
 const LABELS_HEIGHT = 44;
+const HEIGHT_BESIDE_MANIFEST = 340;
 /** The time in which the picture follows a slider. */
 const FOLLOW_MS = 60;
 /** The share of a picture that must be in the window for its run to start. */
@@ -122,7 +123,11 @@ export class SceneView {
     view.pictures.element.parentElement?.style.setProperty("--sheet-height", `${reserved}px`);
     if (!challenge?.isRunning) this.#playScene(motions, animates);
     if (scene.slider) this.#enterSlider();
-    challenge?.show(isPage ? this.#layout : { width: this.#layout.width });
+    const { width, height } = this.#layout;
+    // A manifest shares the stage with the picture.
+    const room = script.challenge?.manifest ? view.pictures.element.clientWidth - 16 : 0;
+    const shared = { width: Math.min(width, room), height: HEIGHT_BESIDE_MANIFEST };
+    challenge?.show(!isPage ? { width } : room > 0 ? shared : { width, height });
   }
 
   drawTurn({ clip, goals, seconds }: Turn, moves: Action[], onRest: () => void): void {

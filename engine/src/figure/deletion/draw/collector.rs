@@ -71,7 +71,6 @@ impl Scene<'_> {
                 layout.font_size + 2.0,
             );
         }
-        let group = drawing.group("queue-names", layout.panel.x, layout.panel.y);
         for lane_layout in layout
             .lane_layouts
             .iter()
@@ -83,7 +82,13 @@ impl Scene<'_> {
                 lane_layout.name_position.y,
                 Ink::Kind,
             );
-            group.text(name.size(layout.font_size).mono());
+            drawing
+                .group(
+                    format!("{}:name", lane_layout.lane.name()),
+                    layout.panel.x,
+                    layout.panel.y,
+                )
+                .text(name.size(layout.font_size).mono());
         }
         self.draw_graph_builder(state, drawing);
         self.draw_worker(state, drawing);
@@ -134,9 +139,10 @@ impl Scene<'_> {
     /// Draws the graph builder, and the arrows from queue to queue.
     fn draw_graph_builder(&self, state: &State, drawing: &mut Drawing) {
         let layout = &self.layout.collector;
-        let (Some(builder), Some(worker)) = (layout.graph_builder, layout.worker) else {
+        let Some(builder) = layout.graph_builder else {
             return;
         };
+        let worker = layout.worker.unwrap_or_default();
         let is_builder_active = state.activity.graph_change.is_some();
         let active_lane = state.activity.attempt.as_ref().map(|attempt| attempt.lane);
         let group = drawing.group("arrows", layout.panel.x, layout.panel.y);
@@ -254,6 +260,11 @@ impl Scene<'_> {
                 x
             }
         };
+        // A single row of cards has room for at least three, even if their reasons must go.
+        let max_width = match is_on_card && row_count == 1 && items.len() >= 3 && lane_rect.width >= 300.0 {
+            true => ((lane_rect.width - 2.0 * inset - 8.0) / 3.0).floor(),
+            false => lane_rect.width,
+        };
         let (mut x, mut row) = (inset, 0);
         for (index, item) in items.iter().enumerate() {
             let row_end = |row: usize| match row + 1 == row_count && index + 1 < items.len() {
@@ -269,7 +280,7 @@ impl Scene<'_> {
             {
                 (x, row) = (inset, row + 1);
             }
-            let chip = self.measure_chip(item, Some(lane), state.time, row_end(row) - inset);
+            let chip = self.measure_chip(item, Some(lane), state.time, max_width.min(row_end(row) - inset));
             let y = inset + row as f64 * row_pitch;
             if x > inset && x + chip.width > row_end(row) {
                 let (overflow_label, y) = (count_label(items.len() - index), y + item_height / 2.0);
@@ -442,7 +453,9 @@ impl Scene<'_> {
             Some(border),
         );
         if is_card {
-            let [name_y, reason_y] = [5.0, 10.0].map(|twelfths| (chip.height * twelfths / 12.0).round());
+            let name_twelfths = if chip.suffix.is_empty() { 7.5 } else { 5.0 };
+            let [name_y, reason_y] =
+                [name_twelfths, 10.0].map(|twelfths| (chip.height * twelfths / 12.0).round());
             group.text(
                 Line::new(&chip.name, 0.35 * height, name_y, ink)
                     .size(self.layout.collector.card_font_size())

@@ -5,10 +5,13 @@ use super::{Scene, baseline};
 use crate::events::Operation;
 use crate::figure::deletion::activity::Attempt;
 use crate::figure::deletion::state::State;
-use crate::picture::symbols::draw_well;
-use crate::picture::{Drawing, Ink, Line, Pen, Rect, fit, text_width};
+use crate::picture::symbols::{Glyph, draw_well};
+use crate::picture::{Drawing, Ink, Line, Pen, Point, Rect, fit, text_width};
 use kubeloupe_core::object::Name;
 use kubeloupe_core::sim::{Decision, QueueReason, ReferenceClass, ReferenceClassReason};
+
+/// With more workers than this, the picture shows only the one that is at work.
+const MAX_DRAWN_WORKERS: usize = 5;
 
 /// The text of one operation.
 struct OperationLine {
@@ -79,10 +82,32 @@ impl Scene<'_> {
         let group = drawing.group("worker", worker.x, worker.y).describe("", label);
         draw_well(group, worker.at_origin(), attempt.is_some());
         let y = baseline(header.centre().y - worker.y, font_size);
-        group.text(Line::new(tr!(lang, deletion_worker), header.x - worker.x, y, Ink::Kind).size(font_size));
-        if attempt.is_none() {
-            let idle_label = Line::new(tr!(lang, deletion_idle), header.right() - worker.x, y, Ink::Kind);
-            group.text(idle_label.size(font_size).right());
+        let has_pool = attempt.is_none() && (1..=MAX_DRAWN_WORKERS).contains(&state.memory.worker_count);
+        let title = match has_pool && state.memory.worker_count > 1 {
+            true => tr!(lang, deletion_workers),
+            false => tr!(lang, deletion_worker),
+        };
+        group.text(Line::new(title, header.x - worker.x, y, Ink::Kind).size(font_size));
+        if has_pool {
+            let area = Rect::new(
+                header.x,
+                header.bottom(),
+                header.width,
+                worker.bottom() - header.bottom(),
+            );
+            self.draw_worker_pool(state, area, drawing);
+        } else if attempt.is_none() {
+            let is_busy = state.memory.busy_until.iter().any(|&time| time > state.time);
+            let label = if is_busy {
+                tr!(lang, deletion_busy)
+            } else {
+                tr!(lang, deletion_idle)
+            };
+            group.text(
+                Line::new(label, header.right() - worker.x, y, Ink::Kind)
+                    .size(font_size)
+                    .right(),
+            );
         }
 
         // A decision says least once the request that follows from it is listed, so it is the first line to go.
@@ -144,6 +169,41 @@ impl Scene<'_> {
                         .right(),
                 );
             }
+        }
+    }
+
+    /// Draws a gear for each worker, and says whether it still waits for a response.
+    fn draw_worker_pool(&self, state: &State, area: Rect, drawing: &mut Drawing) {
+        let (memory, size) = (&state.memory, self.layout.collector.font_size);
+        let busy_count = memory
+            .busy_until
+            .iter()
+            .filter(|&&time| time > state.time)
+            .count();
+        let pitch = area.width / memory.worker_count as f64;
+        let gear_size = (0.4 * area.height).min(0.6 * pitch).min(48.0).floor();
+        for index in 0..memory.worker_count {
+            let (label, ink) = match index < busy_count {
+                true => (tr!(self.lang, deletion_busy), Ink::Accent),
+                false => (tr!(self.lang, deletion_idle), Ink::Kind),
+            };
+            let x = area.x + (index as f64 + 0.5) * pitch;
+            let group = drawing.group(format!("worker:{index}"), x, area.centre().y - size);
+            group.describe(
+                "",
+                tr!(
+                    self.lang,
+                    nodes_name_with_detail,
+                    name = tr!(self.lang, deletion_worker),
+                    detail = label
+                ),
+            );
+            Glyph::GEAR.draw(group, Point::default(), gear_size, ink);
+            group.text(
+                Line::new(label, 0.0, gear_size / 2.0 + size + 2.0, ink)
+                    .size(size)
+                    .centred(),
+            );
         }
     }
 

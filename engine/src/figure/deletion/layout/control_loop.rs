@@ -40,9 +40,16 @@ pub(super) fn place(
     let (width, is_wide) = (viewport.width, viewport.width >= MIN_WIDE_LAYOUT_WIDTH);
     let font_size = if viewport.height.is_some() { 13.0 } else { 12.0 };
     let (item_height, height) = (font_size + 6.0, viewport.height.unwrap_or(0.0));
+    // Until a lesson reveals the queues, the two graphs have their room.
+    let lanes = parts.visible_lanes(&[Lane::AttemptToDelete, Lane::AttemptToOrphan]);
+    let (graph_share, collector_height) = if lanes.is_empty() {
+        (0.7, 240.0)
+    } else {
+        (0.37, 420.0)
+    };
     let (padding, server_width, graph_height) = match is_wide {
-        true => (10.0, (0.53 * width).round(), (0.37 * height).round()),
-        false => (5.0, width, (height - 420.0).max(0.0)),
+        true => (10.0, (0.53 * width).round(), (graph_share * height).round()),
+        false => (5.0, width, (height - collector_height).max(0.0)),
     };
     let mut area = Rect::new(
         9.0,
@@ -96,13 +103,13 @@ pub(super) fn place(
         builder.y
     };
     let nodes_y = memory_y + if is_wide { 32.0 } else { 25.0 };
-    let node_pitch = ((panel_y - 10.0 - nodes_y) / rows.len() as f64)
-        .floor()
-        .clamp(item_height + 9.0, 56.0);
+    let node_pitch = ((panel_y - 10.0 - nodes_y) / rows.len() as f64).floor().clamp(
+        item_height + if lanes.is_empty() { 24.0 } else { 9.0 },
+        if lanes.is_empty() { 130.0 } else { 56.0 },
+    );
     let nodes_bottom = nodes_y + (rows.len() as f64 - 1.0) * node_pitch + item_height;
     let memory = Rect::new(left, memory_y, right - left, nodes_bottom + padding - memory_y);
 
-    let lanes = parts.visible_lanes(&[Lane::AttemptToDelete, Lane::AttemptToOrphan]);
     let (count, worker_width) = (
         lanes.len().max(1) as f64,
         (0.33 * width).clamp(240.0, 330.0).round(),
@@ -135,6 +142,10 @@ pub(super) fn place(
         cache_y = worker.bottom() + 2.0;
         bottom = cache_y + item_height + 4.0;
     }
+    let bottom = match lanes.is_empty() {
+        true => memory.bottom().max(panel_y + 28.0),
+        false => bottom,
+    };
     let queues = Vec::from_iter(
         lanes
             .into_iter()
@@ -199,7 +210,7 @@ pub(super) fn place(
         },
         lane_layouts,
         graph_builder: Some(on_panel(builder)),
-        worker: Some(on_panel(worker)),
+        worker: (!queues.is_empty()).then(|| on_panel(worker)),
         control_loop: Some(LoopLayout {
             is_wide,
             api_server,
