@@ -34,8 +34,8 @@ lesson:
           kubectl: kubectl delete pod web-c
     - at: 9500ms
       say:
-        en: "`web-c` is *Terminating*, which means that it is shutting down. But **a new Pod has already taken its place**. You did not create that Pod, and the **API server** only stores objects. So who created it?"
-        zh: "`web-c` 处于 *Terminating* 状态，也就是正在关闭。但**一个新的 Pod 已经取代了它**。这个 Pod 不是你创建的，而 **API 服务器**只负责保存对象。那么是谁创建的？"
+        en: "The red Pod, `web-c`, is *Terminating*: it is shutting down. But **a new Pod has already taken its place**. You did not create that Pod, and the **API server** only stores objects. So who created it?"
+        zh: 红色的 Pod `web-c` 处于 *Terminating* 状态，也就是正在关闭。但**一个新的 Pod 已经取代了它**。这个 Pod 不是你创建的，而 **API 服务器**只负责保存对象。那么是谁创建的？
       assert: [{ happens: created, times: 1 }, { happens: podReady }]
       options:
         - label: { en: Replay it slowly, zh: 慢速重放 }
@@ -44,8 +44,8 @@ lesson:
       at: 2s
       reveal: [controller, watch, cache]
       say:
-        en: A **controller** created the Pod. This program keeps its own copy of the Pods, in a *cache*. The API server reports each change to the controller over a connection called a **watch**. The purple *event* on its way says that `web-c` was modified.
-        zh: 创建这个 Pod 的是一个**控制器**。这个程序在*缓存*中保存着自己的一份 Pod 副本。API 服务器通过一条称为**监视**的连接，把每一次变化报告给控制器。正在传送的紫色*事件*表示 `web-c` 被修改了。
+        en: A program called a **controller** created the Pod. It keeps a copy of all Pods in its *cache*, and hears of each change over a connection called a **watch**. The purple *event*, slowed down here, says that `web-c` was modified.
+        zh: 创建这个 Pod 的是一个称为**控制器**的程序。它在*缓存*中保存着所有 Pod 的副本，并通过一条称为**监视**的连接得知每一次变化。紫色的*事件*（这里被放慢了）表示 `web-c` 被修改了。
     - reveal: [queues]
       ask:
         en: The controller keeps a to-do list, called the **work queue**. An event is about to tell the controller that the Pod `web-c` is Terminating. Which object does the controller add to the list?
@@ -111,8 +111,8 @@ lesson:
       assert: [{ happens: created, times: 1 }]
   challenge:
     task:
-      en: Traffic has dropped, and 2 Pods are enough. Make the ReplicaSet `web` run only 2 Pods, so that the third does not come back.
-      zh: 流量下降了，2 个 Pod 就够用。请让 ReplicaSet `web` 只运行 2 个 Pod，使第三个不再回来。
+      en: Traffic has dropped, and 2 Pods are enough. Keep the ReplicaSet, but get rid of one Pod in such a way that no Pod replaces it.
+      zh: 流量下降了，2 个 Pod 就够用。请保留 ReplicaSet，去掉一个 Pod，并且不让新的 Pod 来替代它。
     moves:
       - name: delete
         label: { en: Delete it, zh: 删除它 }
@@ -131,7 +131,7 @@ lesson:
       delete: [Pod shop/web-*]
       minReady: { ReplicaSet shop/web: 2 }
     goals:
-      - say: { en: "Exactly 2 Pods exist, and no more are wanted", zh: 恰好有 2 个 Pod，也不再需要更多 }
+      - say: { en: "Exactly 2 Pods exist, for good", zh: 恰好有 2 个 Pod，并且保持下去 }
         has: [{ ref: Pod *, count: 2 }, { ref: ReplicaSet shop/web, with: { spec: { replicas: 2 } } }]
     hint:
       en: If you change only the Pods, the controller undoes your change. Which object says how many Pods there should be?

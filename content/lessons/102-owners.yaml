@@ -55,8 +55,8 @@ lesson:
   steps:
     - heading: { en: A dependent refers to its owner, zh: 依赖对象引用它的属主 }
       say:
-        en: "When you delete one object, others can disappear with it. This is a small web app, whose *Deployment* created a ReplicaSet. Each arrow that points up is an **owner reference**: the lower object, the *dependent*, names the upper object as its *owner*."
-        zh: 删除一个对象时，其他对象可能随之消失。这是一个小型 Web 应用，它的 *Deployment* 创建了一个 ReplicaSet。每个向上的箭头都是一个**属主引用**：下方的对象（*依赖对象*）把上方的对象指定为自己的*属主*。
+        en: "When you delete one object, others can disappear with it. This is a small web app, whose *Deployment* owns a ReplicaSet and a Secret. Each arrow that points up is an **owner reference**: the lower object, the *dependent*, names the upper object as its *owner*."
+        zh: 删除一个对象时，其他对象可能随之消失。在这个小型 Web 应用中，一个 *Deployment* 拥有一个 ReplicaSet 和一个 Secret。每个向上的箭头都是一个**属主引用**：下方的对象（*依赖对象*）把上方的对象指定为自己的*属主*。
       assert: [{ has: [{ ref: "* *", count: 3, without: { metadata: { ownerReferences: [] } } }] }]
     - ask:
         en: The Service sends traffic to the Pod, and the Pod stores its data in the *claim* `data`. You delete the Deployment. Which of these objects disappear too?
@@ -92,8 +92,8 @@ lesson:
     - heading: { en: The garbage collector deletes the dependents, zh: 垃圾收集器删除依赖对象 }
       at: removed Pod shop/web-1-a
       say:
-        en: "Your request removed only the Deployment. That left the references to it *dangling*: their owner was gone. A controller, the **garbage collector**, then deleted the ReplicaSet and the Secret, and finally the Pod. The Service and the claim have no owner, so they stay."
-        zh: 你的请求只删除了 Deployment。指向它的引用因此*悬空*了：它们的属主已经不存在。一个叫作**垃圾收集器**的控制器随后删除了 ReplicaSet 和 Secret，最后删除了 Pod。Service 和 PVC 没有属主，所以留了下来。
+        en: "Your request removed only the Deployment. A reference whose owner is gone is *dangling*. A controller, the **garbage collector**, follows such references: it deleted the ReplicaSet and the Secret, and then the Pod. The Service and the claim have no owner."
+        zh: 你的请求只删除了 Deployment。属主已经消失的引用称为*悬空*引用。一个叫作**垃圾收集器**的控制器会处理这样的引用：它先删除了 ReplicaSet 和 Secret，然后删除了 Pod。Service 和 PVC 没有属主。
       assert:
         - { happens: removed ReplicaSet shop/web-1, after: removed Deployment shop/web }
         - { happens: removed Secret shop/tls, after: removed Deployment shop/web }

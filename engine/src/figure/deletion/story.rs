@@ -206,8 +206,10 @@ fn read_model(finished_run: &mut FinishedRun<'_>) -> Result<Model, FigureError> 
     }
     model.sort_objects_by_uids(&uids);
     let is_hidden = |subject: &str| finished_run.appearance.hides(subject);
+    let hides_taints = finished_run.appearance.hides_part(Appearance::TAINTS);
     for event in finished_run.events.iter_mut().filter(|event| event.name != "end") {
-        event.important &= !is_hidden(&event.subject);
+        let is_hidden_taint = hides_taints && matches!(event.name, "tainted" | "evictionScheduled");
+        event.important &= !is_hidden(&event.subject) && !is_hidden_taint;
     }
     run.seek(run.length())?;
     match model
