@@ -27,6 +27,8 @@ export interface ChallengeIntro {
   readonly incident?: boolean,
   /** The id of the built-in lesson that explains the solution. */
   readonly debrief?: string,
+  /** The text in which the settings are shown, with `$1` for the first. */
+  readonly manifest?: string,
 }
 
 /** A slider's value that the engine has simulated on demand. */
