@@ -67,8 +67,8 @@ lesson:
       assert: [{ has: [{ ref: Deployment shop/web, count: 0 }, { ref: ReplicaSet shop/web-1 }] }]
     - reveal: [attemptToDelete]
       ask:
-        en: The collector puts objects that may have become garbage into the queue `attemptToDelete`. Which objects does it queue now that the Deployment is gone?
-        zh: 垃圾收集器把可能已经成为垃圾的对象放入队列 `attemptToDelete`。现在 Deployment 消失了，它会把哪些对象加入队列？
+        en: The **graph builder** reads that news, and puts objects that may now be garbage into the queue `attemptToDelete`. Which objects does it queue?
+        zh: "**图构建器**读取这条消息，并把可能已经成为垃圾的对象放入队列 `attemptToDelete`。它会把哪些对象加入队列？"
       count: queued (attemptToDelete)
       before: dequeued (attemptToDelete)
       choices:
@@ -91,32 +91,32 @@ lesson:
       at: removed ReplicaSet shop/web-1
       reveal: [worker, absentOwnerCache]
       say:
-        en: A **worker** takes the ReplicaSet from the queue. It reads the ReplicaSet again, because the graph might be stale. `absentOwnerCache` says that the owner is gone, so the worker deletes the ReplicaSet.
-        zh: "**工作线程**从队列中取出 ReplicaSet。图可能已经过时，所以工作线程先从 API 服务器读取这个 ReplicaSet。`absentOwnerCache` 表明属主已经消失，于是工作线程删除这个 ReplicaSet。"
+        en: A **worker** takes the ReplicaSet from the queue, and reads it again from the API server. Its owner is on the collector's list of deleted owners, `absentOwnerCache`. So the reference is dangling, and the worker deletes the ReplicaSet.
+        zh: "**工作线程**从队列中取出 ReplicaSet。它先从 API 服务器重新读取这个 ReplicaSet。其属主在垃圾收集器的已删除属主列表 `absentOwnerCache` 中，所以这个引用是悬空的，于是工作线程删除这个 ReplicaSet。"
     - heading: { en: Each deletion fills the queue again, zh: 每次删除都会再次填充队列 }
       at: queued Pod * (attemptToDelete)
       nth: 3
       say:
-        en: The collector hears about this deletion just as it heard about yours. Now three Pods have lost their owner, so all three join `attemptToDelete`.
-        zh: 垃圾收集器得知这次删除的方式，与得知你的删除时一样。现在三个 Pod 都失去了属主，于是一起进入 `attemptToDelete`。
+        en: Now three Pods have lost their owner, so all three join `attemptToDelete`. We have made the API server slow, so the worker is still waiting for the reply to its last request.
+        zh: 现在三个 Pod 都失去了属主，于是一起进入 `attemptToDelete`。我们让 API 服务器变慢了，所以工作线程还在等待上一个请求的响应。
       assert: [{ happens: queued Pod * (attemptToDelete), times: 3 }]
     - heading: { en: The queue drains one object at a time, zh: 队列逐个清空 }
       at: removed Pod *
       say:
-        en: The worker checks and deletes each Pod in turn. We have made the API server slow, so each Pod takes a second. The Pods that wait in the queue **keep running**, although their owner is gone.
-        zh: 工作线程依次核实并删除每个 Pod。我们让 API 服务器变慢了，所以每个 Pod 要花一秒。在队列中等待的 Pod **仍在运行**，尽管它们的属主已经消失。
+        en: The worker checks and deletes each Pod in turn, which takes a second for each. The Pods that wait in the queue **keep running**, although their owner is gone.
+        zh: 工作线程依次核实并删除每个 Pod，每个要花一秒。在队列中等待的 Pod **仍在运行**，尽管它们的属主已经消失。
       assert: [{ has: [{ ref: Pod shop/*, count: 2 }] }]
     - heading: { en: More workers drain it sooner, zh: 工作线程越多，清空得越快 }
       say:
-        en: This collector has a single worker. Add more, and see how many Pods still wait half a second after you delete the Deployment.
-        zh: 这个垃圾收集器只有一个工作线程。请增加几个，看看删除 Deployment 半秒后还有多少 Pod 在等待。
+        en: Add workers. How many Pods still wait, half a second after your deletion?
+        zh: 请增加工作线程。删除半秒之后，还有多少 Pod 在等待？
       slider:
         label: { en: Workers, zh: 工作线程数 }
         values:
           - value: 1
             say:
-              en: The only worker is still busy with the ReplicaSet, so all three Pods wait.
-              zh: 唯一的工作线程还在处理 ReplicaSet，所以三个 Pod 都在等待。
+              en: The only worker still awaits the reply about the ReplicaSet, so all three Pods wait.
+              zh: 唯一的工作线程还在等待关于 ReplicaSet 的响应，所以三个 Pod 都在等待。
             assert: [{ has: [{ ref: Pod shop/*, count: 3 }] }]
           - value: 2
             say:
@@ -132,7 +132,6 @@ lesson:
         after: 1s
         kubectl: kubectl delete deployment web
         at: 1500ms
-        plot: { label: { en: Pods deleted, zh: 已删除的 Pod }, count: removed Pod * }
     - heading: { en: What if the Pods should stay?, zh: 如果想保留 Pod 呢？ }
       at: end
       say:
@@ -143,23 +142,23 @@ lesson:
         - label: { en: Delete with `--cascade=orphan`, zh: 用 `--cascade=orphan` 删除 }
           set: { actions: null }
           after: 1s
-          kubectl: kubectl delete deployment web --cascade=orphan
+          actions: [{ delete: { kind: Deployment, namespace: shop, name: web, propagationPolicy: Orphan } }]
     - at: queued Deployment shop/web (attemptToOrphan)
       reveal: [attemptToOrphan]
       ask:
-        en: "This time, a finalizer holds the Deployment, which joins another queue, `attemptToOrphan`. The worker has two jobs: remove that finalizer, and remove the ReplicaSet's owner reference. Which must come first?"
-        zh: 这一次，Finalizer 留住了 Deployment，它进入另一个队列 `attemptToOrphan`。工作线程有两项任务：移除这个 Finalizer，以及移除 ReplicaSet 的属主引用。哪一项必须先做？
+        en: "This time, a finalizer holds the Deployment, which joins another queue, `attemptToOrphan`. The worker has two jobs: remove that finalizer, and remove the ReplicaSet's owner reference. Which must it remove first?"
+        zh: 这一次，Finalizer 留住了 Deployment，它进入另一个队列 `attemptToOrphan`。工作线程有两项任务：移除这个 Finalizer，以及移除 ReplicaSet 的属主引用。必须先移除哪一个？
       count: referenceRemoved ReplicaSet shop/web-1
       before: finalizerRemoved Deployment shop/web
       assert: [{ happens: finalizerAdded Deployment shop/web (orphan) }]
       choices:
         - value: 0
-          label: { en: Remove the finalizer, zh: 移除 Finalizer }
+          label: { en: The finalizer, zh: Finalizer }
           why:
             en: The Deployment would be gone while the ReplicaSet still pointed at it, so the ReplicaSet would be garbage.
             zh: 那样 Deployment 消失时 ReplicaSet 还指向它，ReplicaSet 就成了垃圾。
         - value: 1
-          label: { en: Remove the owner reference, zh: 移除属主引用 }
+          label: { en: The owner reference, zh: 属主引用 }
       why:
         en: Once the ReplicaSet has no owner, the Deployment can go, and the Pods keep running.
         zh: ReplicaSet 没有属主之后，Deployment 就可以消失，而 Pod 继续运行。
@@ -169,8 +168,8 @@ lesson:
         zh: "**小结。** 垃圾收集器从不扫描垃圾。每次删除都把依赖对象放入 `attemptToDelete`，由工作线程逐个核实。如果依赖对象需要保留，属主则经过 `attemptToOrphan`。"
   challenge:
     task:
-      en: You deleted the Deployment, but you still need `web-c` for debugging. The collector is slow today, and `web-c` is the last Pod in its queue. Keep that Pod running, and let the others go.
-      zh: 你删除了 Deployment，但还需要用 `web-c` 来调试。垃圾收集器今天很慢，而 `web-c` 排在队列的最后。请让这个 Pod 继续运行，其他 Pod 则任其删除。
+      en: You deleted the Deployment, but you still need `web-b` for debugging. The collector is slow today, and `web-b` still waits in its queue. Keep that Pod running, and let the others go.
+      zh: 你删除了 Deployment，但还需要用 `web-b` 来调试。垃圾收集器今天很慢，而 `web-b` 还在队列中等待。请让这个 Pod 继续运行，其他 Pod 则任其删除。
     wait: 10s
     startAt: 2s
     set:
@@ -186,23 +185,23 @@ lesson:
       force: [Pod shop/*]
       owners: ["* shop/*"]
     goals:
-      - say: { en: "`web-c` keeps running", zh: "`web-c` 继续运行" }
-        keeps: [Pod shop/web-c]
+      - say: { en: "`web-b` keeps running", zh: "`web-b` 继续运行" }
+        keeps: [Pod shop/web-b]
         why:
-          en: "`web-c` has been deleted. A worker spares a Pod only if the Pod has an owner that exists, or no owner at all."
-          zh: "`web-c` 已被删除。只有 Pod 的属主仍然存在，或者根本没有属主时，工作线程才会放过它。"
+          en: "`web-b` has been deleted. A worker spares a Pod only if the Pod has an owner that exists, or no owner at all."
+          zh: "`web-b` 已被删除。只有 Pod 的属主仍然存在，或者根本没有属主时，工作线程才会放过它。"
       - say: { en: The other Pods are gone, zh: 其他 Pod 都已消失 }
         expect:
           - { ref: Pod shop/web-a, fate: deleted }
-          - { ref: Pod shop/web-b, fate: deleted }
+          - { ref: Pod shop/web-c, fate: deleted }
     hint:
-      en: You cannot take a Pod out of the queue. But the worker reads each Pod again before it decides. What would it have to find in `web-c`?
-      zh: 你无法把 Pod 从队列中取出。但工作线程在做决定之前会重新读取每个 Pod。它需要在 `web-c` 中看到什么？
+      en: You cannot take a Pod out of the queue. But the worker reads each Pod again before it decides. What would it have to find in `web-b`?
+      zh: 你无法把 Pod 从队列中取出。但工作线程在做决定之前会重新读取每个 Pod。它需要在 `web-b` 中看到什么？
     why:
-      en: A place in `attemptToDelete` is only a suspicion. The worker reads `web-c` again, finds no missing owner, and leaves the Pod alone.
-      zh: 进入 `attemptToDelete` 只意味着有嫌疑。工作线程重新读取 `web-c`，没有发现缺失的属主，于是放过了这个 Pod。
+      en: A place in `attemptToDelete` is only a suspicion. The worker reads `web-b` again, finds no missing owner, and leaves the Pod alone.
+      zh: 进入 `attemptToDelete` 只意味着有嫌疑。工作线程重新读取 `web-b`，没有发现缺失的属主，于是放过了这个 Pod。
     right:
-      - - kubectl patch pod web-c -n shop --type=merge -p '{"metadata":{"ownerReferences":[]}}'
+      - - kubectl patch pod web-b -n shop --type=merge -p '{"metadata":{"ownerReferences":[]}}'
         - wait 40s
     wrong:
       - [wait 40s]
@@ -210,7 +209,7 @@ lesson:
         why:
           en: A restart empties the queue, but the collector rebuilds its graph, and finds the missing owner again.
           zh: 重启会清空队列，但垃圾收集器会重建它的图，并再次发现属主缺失。
-      - do: [kubectl label pod web-c app-, wait 40s]
+      - do: [kubectl label pod web-b app-, wait 40s]
         why:
           en: The collector reads owner references, and ignores labels.
           zh: 垃圾收集器读取的是属主引用，不看标签。

@@ -13,26 +13,14 @@ objects:
       replicas: 1
       selector: { matchLabels: { app: cart } }
       template: { metadata: { labels: { app: cart } }, spec: { containers: [{ name: cart, image: "cart:1" }] } }
-  - apiVersion: apps/v1
+  - &web
+    apiVersion: apps/v1
     kind: Deployment
     metadata: { name: web }
     spec:
       replicas: 3
       selector: { matchLabels: { app: web } }
       template: { metadata: { labels: { app: web } }, spec: { containers: [{ name: web, image: "web:1" }] } }
-  - apiVersion: apps/v1
-    kind: Deployment
-    metadata: { name: api }
-    spec:
-      replicas: 3
-      selector: &api { matchLabels: { app: api } }
-      template: &apiTemplate
-        metadata: { labels: { app: api } }
-        spec:
-          containers: [{ name: api, image: "api:1" }]
-          topologySpreadConstraints:
-            - { topologyKey: topology.kubernetes.io/zone, maxSkew: 1, whenUnsatisfiable: DoNotSchedule, nodeTaintsPolicy: Ignore, labelSelector: *api }
-          tolerations: [{ key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 300 }]
 
 lesson:
   title:
@@ -45,28 +33,28 @@ lesson:
   hide: [legend, rateLimiter]
   steps:
     - heading: { en: A whole zone can fail at once, zh: 整个可用区可能同时故障 }
-      at: 1s
+      # At the start of a run, all nodes have the same last heartbeat, which they never do in a cluster.
+      at: 25s
       say:
-        en: Your shop runs in three **zones**, such as three data centres. The Deployments `web` and `api` have a Pod in each zone, but `cart` has only one Pod. What happens to the shop if `zone-a` loses power?
-        zh: 你的商店运行在三个**可用区**中，比如三个数据中心。Deployment `web` 和 `api` 在每个可用区各有一个 Pod，`cart` 却只有一个 Pod。如果 `zone-a` 断电，商店会怎样？
-      assert: [{ has: [{ ref: Pod default/cart-*, count: 1 }, { ref: Pod default/web-*, count: 3 }, { ref: Pod default/api-*, count: 3 }] }]
+        en: Your shop runs in three **zones**, such as three data centres. The Deployment `web` has a Pod in each zone, but `cart` has only one Pod. What happens to the shop if `zone-a` loses power?
+        zh: 你的商店运行在三个**可用区**中，比如三个数据中心。Deployment `web` 在每个可用区各有一个 Pod，`cart` 却只有一个 Pod。如果 `zone-a` 断电，商店会怎样？
+      assert: [{ has: [{ ref: Pod default/cart-*, count: 1 }, { ref: Pod default/web-*, count: 3 }] }]
       options:
         - label: { en: Fail `zone-a`, zh: 让 `zone-a` 故障 }
           on: zone-a
-          after: 24s
           actions: [{ fault: { zoneOutage: { zone: zone-a } } }]
     - heading: { en: Only the Pods in other zones keep working, zh: 只有其他可用区的 Pod 还能工作 }
       at: 65s
       say:
-        en: "**`cart` is down**, because its only Pod was in `zone-a`. `web` and `api` stay up, with two of their three Pods. Each bar counts a Deployment's working Pods as time passes."
-        zh: "**`cart` 中断了**，因为它唯一的 Pod 就在 `zone-a`。`web` 和 `api` 还在服务，三个 Pod 中各有两个正常。每个横条显示一个 Deployment 随时间变化的正常 Pod 数。"
+        en: "**`cart` is down**, because its only Pod was in `zone-a`. `web` stays up, with two of its three Pods. Each bar counts a Deployment's working Pods as time passes."
+        zh: "**`cart` 中断了**，因为它唯一的 Pod 就在 `zone-a`。`web` 还在服务，三个 Pod 中有两个正常。每个横条显示一个 Deployment 随时间变化的正常 Pod 数。"
       assert:
         - { happens: workloadAffected Deployment default/cart (down) }
-        - { happens: workloadAffected (degraded), times: 2 }
+        - { happens: workloadAffected Deployment default/web (degraded) }
     - ask:
-        en: The other zones have plenty of room. How long after the failure does Kubernetes give up on the `cart` Pod, and create a replacement?
-        zh: 其他可用区还有充足的空间。故障发生多久之后，Kubernetes 才会放弃 `cart` 的 Pod，并创建一个替代的 Pod？
-      time: evicted Pod default/cart-*
+        en: The other zones have plenty of room. How long after the failure are the lost Pods replaced?
+        zh: 其他可用区还有充足的空间。故障发生多久之后，失去的 Pod 才会被替换？
+      time: workloadRecovered Deployment default/web
       choices:
         - value: 85s
           label: { en: About a minute, zh: 大约一分钟 }
@@ -84,16 +72,41 @@ lesson:
         en: Kubernetes waits on purpose, because the nodes might come back.
         zh: Kubernetes 是有意等待的，因为节点也许会恢复。
     - heading: { en: A replacement takes about six minutes, zh: 替换大约需要六分钟 }
-      at: 330s
+      at: 400s
       say:
-        en: Kubernetes needs about 50 seconds to notice the silent nodes, and then marks them with a **taint**. By default, a Pod **tolerates** that taint for 5 minutes. Only then is the Pod **evicted**, or deleted, so that its Deployment creates a replacement.
-        zh: Kubernetes 大约需要 50 秒才发现节点失联，然后给它们加上称为**污点**的标记。默认情况下，Pod 会**容忍**这个污点 5 分钟。之后 Pod 才被**驱逐**（即删除），Deployment 这时才会创建替代的 Pod。
+        en: Kubernetes needs about 50 seconds to notice the silent nodes, and then marks them with a **taint**. By default, a Pod **tolerates** that taint for 5 minutes. Only then is the Pod deleted, so that its Deployment creates a replacement.
+        zh: Kubernetes 大约需要 50 秒才发现节点失联，然后给它们加上称为**污点**的标记。默认情况下，Pod 会**容忍**这个污点 5 分钟。之后 Pod 才被删除，Deployment 这时才会创建替代的 Pod。
       assert:
         - { happens: nodeNotReady, times: 2, at: 65s..80s }
-        - { happens: evicted, times: 3, at: 365s..405s }
-    - ask:
-        en: "`zone-a` is down. `api` has a strict **spread constraint**: its Pod counts in the zones may differ by at most 1. `web` has none. Which of them get a working replacement?"
-        zh: "`zone-a` 宕机了。`api` 有一条严格的**分布约束**：它在各可用区的 Pod 数最多相差 1。`web` 没有约束。哪些能得到正常工作的替代 Pod？"
+        - { happens: evicted, times: 2, at: 365s..405s }
+        - { happens: workloadRecovered, times: 2 }
+    - heading: { en: Spread Pods keep a workload up, zh: 分散的 Pod 让工作负载不中断 }
+      focus: [Pod default/web-*]
+      say:
+        en: "`web` stayed up because its Pods were spread over the zones. The scheduler only prefers such a spread, so many teams enforce it with a rule. Start again, with a Deployment `api` that has this rule."
+        zh: "`web` 没有中断，是因为它的 Pod 分散在各个可用区。调度器只是倾向于这样分散，所以很多团队会用一条规则来强制执行。请重新开始，这次使用带有这条规则的 Deployment `api`。"
+      options:
+        - label: { en: Fail the zone again, zh: 再次让可用区故障 }
+          set:
+            objects:
+              - apiVersion: apps/v1
+                kind: Deployment
+                metadata: { name: api }
+                spec:
+                  replicas: 3
+                  selector: &api { matchLabels: { app: api } }
+                  template: &apiTemplate
+                    metadata: { labels: { app: api } }
+                    spec:
+                      containers: [{ name: api, image: "api:1" }]
+                      topologySpreadConstraints:
+                        - { topologyKey: topology.kubernetes.io/zone, maxSkew: 1, whenUnsatisfiable: DoNotSchedule, nodeTaintsPolicy: Ignore, labelSelector: *api }
+                      tolerations: [{ key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 300 }]
+              - *web
+    - at: 3m
+      ask:
+        en: "`zone-a` is down again. The rule of `api` is a strict **spread constraint**: its Pod counts in the zones may differ by at most 1. `web` has no constraint. Which of them get a working replacement?"
+        zh: "`zone-a` 再次宕机了。`api` 的规则是一条严格的**分布约束**：它在各可用区的 Pod 数最多相差 1。`web` 没有约束。哪些能得到正常工作的替代 Pod？"
       assert: [{ has: [{ ref: Pod default/api-*, count: ">= 3", with: { spec: { topologySpreadConstraints: [{ maxSkew: 1 }] } } }] }]
       all: workloadRecovered
       choices:
@@ -112,12 +125,10 @@ lesson:
         zh: 两个 Deployment 都创建了 Pod，但调度器只为 `web` 的 Pod 找到了节点。
     - heading: { en: A strict spread constraint blocks the replacement, zh: 严格的分布约束会挡住替代的 Pod }
       at: 8m
-      focus: [Pod default/api-*]
       say:
-        en: "`cart` and `web` are whole again, but the new `api` Pod stays Pending. Its Terminating Pod does not count, whereas **the failed zone still does**. So the zones have 0, 1 and 1 `api` Pods, and another Pod in a healthy zone would make the difference 2."
-        zh: "`cart` 和 `web` 已经恢复，新的 `api` Pod 却一直处于 Pending。处于 Terminating 的 Pod 不计入，而**故障的可用区仍然计入**。所以各可用区的 `api` Pod 数是 0、1、1，健康的可用区再多一个 Pod，差值就会变成 2。"
+        en: "The new `api` Pod stays Pending. **The failed zone still counts**, but its Terminating Pod does not, so the zones have 0, 1 and 1 `api` Pods. Another Pod in a healthy zone would make that 0, 2 and 1, and a difference of 2 is not allowed."
+        zh: "新的 `api` Pod 一直处于 Pending。**故障的可用区仍然计入**，其中处于 Terminating 的 Pod 却不计入，所以各可用区的 `api` Pod 数是 0、1、1。健康的可用区再多一个 Pod，就会变成 0、2、1，而差值不允许达到 2。"
       assert:
-        - { happens: workloadRecovered, times: 2 }
         - { happens: workloadStuck Deployment default/api (spread-failed) }
         - { has: [{ ref: Pod default/api-*, with: { status: { phase: Pending } }, count: 1 }] }
     - ask:
@@ -146,7 +157,7 @@ lesson:
         - { happens: workloadRecovered Deployment default/api, after: nodeUp }
         - { never: created, after: nodeUp }
         - { has: [{ ref: Pod default/web-*, count: 3 }] }
-    - pictureOf: 6
+    - pictureOf: 7
       say:
         en: "**Recap.** Count only on the Pods that already run in other zones. A replacement takes about six minutes, and a strict spread constraint can block it. Afterwards, nothing moves back."
         zh: "**小结。** 只有已经在其他可用区运行的 Pod 才靠得住。替换大约需要六分钟，还可能被严格的分布约束挡住。事后，Pod 也不会迁回。"
@@ -241,8 +252,8 @@ lesson:
       en: "`api` needs a Pod in another zone, an earlier eviction, and a constraint that either leaves out tainted nodes or is only a preference."
       zh: "`api` 需要位于其他可用区的 Pod、更早的驱逐，以及一条排除带污点节点或只作为偏好的约束。"
     why:
-      en: The other replicas keep `api` up, and the short toleration brings the eviction forward. `Honor` leaves the tainted nodes out of the count, whereas `ScheduleAnyway` makes the spread a preference. Every strict constraint needs one of them.
-      zh: 其他副本让 `api` 不中断，较短的容忍时间让驱逐提前。`Honor` 在计数时排除带污点的节点，`ScheduleAnyway` 则把分布变成偏好。每条严格的约束都需要其中之一。
+      en: The other replicas keep `api` up, and the short toleration brings the eviction forward. `Honor` leaves the tainted nodes out of the count, whereas `ScheduleAnyway` makes the spread a preference. Either setting lets the replacement start in a healthy zone.
+      zh: 其他副本让 `api` 不中断，较短的容忍时间让驱逐提前。`Honor` 在计数时排除带污点的节点，`ScheduleAnyway` 则把分布变成偏好。两者都能让替代的 Pod 在健康的可用区启动。
     right: [[three, honor, quick], [three, anyway, quick]]
     wrong:
       - [honor, quick]

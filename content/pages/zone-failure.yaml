@@ -1,7 +1,7 @@
 answer:
   en: A workload keeps the Pods that it has in other zones. By default, a Deployment replaces the rest after about 6 minutes, if another node can take them. A strict spread constraint, a zonal volume or a lack of room can prevent that.
   zh: 工作负载在其他可用区的 Pod 会保留下来。默认情况下，只要有其他节点能够接收，Deployment 会在约 6 分钟后替换其余的 Pod。严格的分布约束、可用区级的卷或资源不足，都可能阻止替换。
-figure: 6
+figure: 7
 check:
   say:
     en: "See on which nodes your Pods run, or whether they are Pending:"
@@ -178,18 +178,19 @@ fixes:
       zh: 请先弄清这条规则的用途，因为之后 Pod 可能运行在它原本禁止的位置。这项修改会触发上线；如果策略是 `Recreate`，所有 Pod 会先被停止。
 steps:
   1:
-    en: This shop runs in three **zones**, such as three data centres. The Deployments `web` and `api` have a Pod in each zone, but `cart` has only one Pod.
-    zh: 这个商店运行在三个**可用区**中，比如三个数据中心。Deployment `web` 和 `api` 在每个可用区各有一个 Pod，`cart` 却只有一个 Pod。
+    en: This shop runs in three **zones**, such as three data centres. The Deployment `web` has a Pod in each zone, but `cart` has only one Pod.
+    zh: 这个商店运行在三个**可用区**中，比如三个数据中心。Deployment `web` 在每个可用区各有一个 Pod，`cart` 却只有一个 Pod。
   2:
-    en: "When `zone-a` fails, **`cart` is down**, because its only Pod was there. `web` and `api` stay up, with two of their three Pods. Each bar counts a Deployment's working Pods as time passes."
-    zh: "`zone-a` 故障时，**`cart` 中断了**，因为它唯一的 Pod 就在那里。`web` 和 `api` 还在服务，三个 Pod 中各有两个正常。每个横条显示一个 Deployment 随时间变化的正常 Pod 数。"
-  6:
-    en: "`cart` and `web` recover in other zones. `api` has a topology spread constraint with `maxSkew: 1` and `DoNotSchedule`, so its Pod counts in the zones may differ by at most 1. A Terminating Pod does not count, but **the failed zone still does**, with 0 Pods. Another Pod in a healthy zone would make the difference 2, so the replacement stays Pending, although there is room."
-    zh: "`cart` 和 `web` 在其他可用区恢复了。`api` 有一条 `maxSkew: 1` 且为 `DoNotSchedule` 的拓扑分布约束，所以它在各可用区的 Pod 数最多相差 1。处于 Terminating 的 Pod 不计入，但**故障的可用区仍被计入**，Pod 数为 0。健康的可用区再多一个 Pod，差值就是 2，所以尽管还有余量，替代的 Pod 仍一直 Pending。"
-  8:
+    en: "When `zone-a` fails, **`cart` is down**, because its only Pod was there. `web` stays up, with two of its three Pods. Each bar counts a Deployment's working Pods as time passes."
+    zh: "`zone-a` 故障时，**`cart` 中断了**，因为它唯一的 Pod 就在那里。`web` 还在服务，三个 Pod 中有两个正常。每个横条显示一个 Deployment 随时间变化的正常 Pod 数。"
+  5: null
+  7:
+    en: "Another shop runs `api` beside `web`. `api` has a topology spread constraint with `maxSkew: 1` and `DoNotSchedule`, so its Pod counts in the zones may differ by at most 1. A Terminating Pod does not count, but **the failed zone still does**, with 0 Pods. Another Pod in a healthy zone would make the difference 2, so the replacement stays Pending, although there is room."
+    zh: "另一个商店同时运行 `web` 和 `api`。`api` 有一条 `maxSkew: 1` 且为 `DoNotSchedule` 的拓扑分布约束，所以它在各可用区的 Pod 数最多相差 1。处于 Terminating 的 Pod 不计入，但**故障的可用区仍被计入**，Pod 数为 0。健康的可用区再多一个 Pod，差值就是 2，所以尽管还有余量，替代的 Pod 仍一直 Pending。"
+  9:
     en: When `zone-a` returns, the Pending `api` Pod starts there. But **a running Pod never moves**, so `web` now has two of its three Pods in one zone, and the next failure could take both.
     zh: "`zone-a` 恢复后，处于 Pending 的 `api` Pod 在那里启动。但**运行中的 Pod 从不迁移**，所以 `web` 的三个 Pod 现在有两个在同一个可用区，下一次故障可能把它们一起带走。"
-  9: null
+  10: null
 related: [zones, heartbeats, dead-node]
 gallery: [zone-failure]
 incident: mail

@@ -56,9 +56,9 @@ fn the_parts_of_the_collector_appear_in_turn() {
 #[test]
 fn the_lanes_of_the_zone_failure_have_an_axis_and_fit_beside_the_zones() {
     for stage in STAGES {
-        let (height, groups) = &pictures(ZONE_FAILURE, stage)[5];
+        let (height, groups) = &pictures(ZONE_FAILURE, stage)[6];
         let texts = texts(groups);
-        for text in ["+0 s", "+4 min", "0 of 1", "a-01", "zone-c"] {
+        for text in ["+0 s", "+4 min", "2 of 3", "a-01", "zone-c"] {
             assert!(texts.contains(&text), "{text} in {texts:?}");
         }
         assert!(
@@ -66,6 +66,11 @@ fn the_lanes_of_the_zone_failure_have_an_axis_and_fit_beside_the_zones() {
                 .iter()
                 .any(|text| text.contains('→') || text.contains("disruption")),
             "{texts:?}"
+        );
+        let counts = texts.iter().map(|text| text.trim_start_matches("api: "));
+        assert_eq!(
+            Vec::from_iter(counts.filter(|text| ["0", "1"].contains(text))),
+            ["0", "1", "1"]
         );
         assert!(*height <= f64::from(stage.1) + 40.0, "{height}");
     }

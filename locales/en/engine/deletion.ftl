@@ -110,7 +110,7 @@ deletion_rollout_limit = { $title }: { $count }, { $bound }. { $verdict }
 ## The garbage collector
 
 deletion_collector = Garbage collector
-deletion_memory = Memory
+deletion_memory = Graph
 deletion_memory_stale = stale
 deletion_memory_node = In the collector's graph: { $name } { $note }
 deletion_watch_broken = The { $kind } watch is broken
@@ -119,6 +119,7 @@ deletion_worker = Worker
 deletion_workers = Workers
 deletion_idle = idle
 deletion_busy = busy
+deletion_awaits_reply = awaits a reply
 deletion_worker_label =
     { $count ->
         [0] The worker is idle

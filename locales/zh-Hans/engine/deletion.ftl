@@ -103,7 +103,7 @@ deletion_rollout_limit = { $title }：{ $count } 个，{ $bound }。{ $verdict }
 ## The garbage collector
 
 deletion_collector = 垃圾收集器
-deletion_memory = 内存
+deletion_memory = 属主图
 deletion_memory_stale = 过时
 deletion_memory_node = 垃圾收集器的图中：{ $name } { $note }
 deletion_watch_broken = 对 { $kind } 的监视已中断
@@ -112,6 +112,7 @@ deletion_worker = 工作线程
 deletion_workers = 工作线程
 deletion_idle = 空闲
 deletion_busy = 忙碌
+deletion_awaits_reply = 等待响应
 deletion_worker_label =
     { $count ->
         [0] 工作线程空闲

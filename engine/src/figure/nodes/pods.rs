@@ -23,6 +23,27 @@ pub(super) fn visible_sample(scene: &Scene<'_>, pod: &PodHistory) -> Option<PodS
     sample.filter(|sample| *sample != PodSample::Removed)
 }
 
+/// While a failed zone blocks a workload's spread constraint, the workload's number of Pods in a zone, with and
+/// without its name. Like the scheduler, this leaves out Terminating Pods.
+pub(super) fn spread_count(scene: &Scene<'_>, zone: usize) -> Option<[String; 2]> {
+    let (history, frame) = (scene.history, scene.frame);
+    let mut verdicts = history
+        .survival
+        .verdicts(frame.pods_step, frame.moment.time)
+        .into_iter();
+    let verdict =
+        verdicts.find(|verdict| verdict.state.is_short() && verdict.state.cause.id() == "spread-failed")?;
+    let counts = |pod: &&PodHistory| {
+        pod.workload == Some(verdict.index)
+            && visible_sample(scene, pod).is_some_and(|sample| sample != PodSample::Terminating)
+            && pod
+                .node_at(frame.new_pods_step)
+                .is_some_and(|node| history.zone_of(node, frame.nodes_step) == zone)
+    };
+    let count = history.pods.iter().filter(counts).count();
+    Some([format!("{}: {count}", verdict.workload.name), count.to_string()])
+}
+
 /// The time until an eviction, in whole seconds so that the number can be animated.
 pub(super) fn format_countdown(scene: &Scene<'_>, eviction_time: Time, is_short: bool) -> String {
     let seconds = round_to_seconds(eviction_time - scene.frame.moment.time).to_string();

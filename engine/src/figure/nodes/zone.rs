@@ -3,7 +3,7 @@
 
 use super::layout::{COUNT_ROW_HEIGHT, Density};
 use super::scene::{Scene, mark_colours, node_states_in_run};
-use super::{ZoneControl, limiter};
+use super::{ZoneControl, limiter, pods};
 use crate::nodes::{Mark, zone_state_label};
 use crate::picture::symbols::{
     BAD, BOLD_WIDTH_FACTOR, Colours, GOOD, NEUTRAL, PAUSED, WARNING, draw_bar, draw_zone,
@@ -77,12 +77,12 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
         _ => label,
     };
     // A zone's state explains only its gate.
-    let labels = if layout.lanes.is_leading() {
-        [""; 2]
+    if layout.lanes.is_leading() {
+        let [long, short] = pods::spread_count(scene, zone).unwrap_or_default();
+        draw_heading(scene, drawing, zone, [&long, &short], WARNING);
     } else {
-        [label, short_label]
-    };
-    draw_heading(scene, drawing, zone, labels, colours);
+        draw_heading(scene, drawing, zone, [label, short_label], colours);
+    }
     if layout.has_gate[zone] {
         draw_unhealthy_fraction(scene, drawing, zone, colours);
     }

@@ -12,6 +12,7 @@ use crate::picture::symbols::{
 use crate::picture::{Drawing, Group, Ink, Line, Pen, Point, Rect, Stroke, fit, text_width};
 use crate::text::short_kind;
 use kubeloupe_core::sim::Actor;
+use std::collections::BTreeSet;
 
 impl Scene<'_> {
     pub(super) fn draw_control_loop(&self, layout: &LoopLayout, state: &State, drawing: &mut Drawing) {
@@ -140,10 +141,29 @@ impl Scene<'_> {
                 collector.item_height,
             )
         };
+        // A reference stays in the graph after its owner has left it, so the owner's outline stays too.
+        let is_node = |entity: usize| state.memory.nodes.iter().any(|node| node.entity == entity);
+        let owners = state.memory.nodes.iter().flat_map(|node| &node.owners);
+        let owners = BTreeSet::from_iter(owners.filter_map(|&uid| self.model.entity_index(uid)));
+        for owner in owners.into_iter().filter(|&owner| !is_node(owner)) {
+            let (rect, size) = (rect_of(owner), collector.font_size);
+            let group = drawing.group(format!("memory:gone:{}", entities[owner].id), rect.x, rect.y);
+            darken(std::slice::from_mut(group));
+            group.rect(
+                rect.at_origin(),
+                5.0,
+                None,
+                Some(Stroke::new(Ink::Kind, 1.0).dashed(3.0)),
+            );
+            let name = fit(&entities[owner].object_ref.name, size, rect.width - 12.0);
+            group.text(Line {
+                struck: true,
+                ..centred_line(&name, 6.0, rect.height / 2.0, size, Ink::Kind)
+            });
+        }
         for node in &state.memory.nodes {
             let (entity, rect) = (&entities[node.entity], rect_of(node.entity));
             for owner in node.owners.iter().filter_map(|&uid| self.model.entity_index(uid)) {
-                // The reference stays in the graph after its owner has left it.
                 let target = rect_of(owner);
                 let (from_y, to_y) = if target.y < rect.y {
                     (rect.y, target.bottom())

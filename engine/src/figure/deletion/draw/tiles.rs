@@ -47,9 +47,26 @@ impl Scene<'_> {
             };
         }
         symbol.draw_outline(group, rect, 5.0);
-        let mark_width = self.draw_mark(object, now, rect.width - 70.0, group);
+        let name_width = text_width(&self.model.entities[index].object_ref.name, self.font_size());
+        // The control loop has few objects, and what holds one of them is part of its story.
+        let is_in_loop = self.layout.collector.control_loop.is_some();
+        let finalizer = object.rows.iter().find_map(|row| match row {
+            Row::Finalizer(name) if is_in_loop => Some((row, finalizer_width(name, self.font_size()) + 1.0)),
+            _ => None,
+        });
+        let mark_width =
+            match finalizer.filter(|(_, width)| ICON_WIDTH + name_width + width + 8.0 <= rect.width) {
+                Some((row, width)) => {
+                    let area = Rect::new(rect.width - width - 3.0, (rect.height - 16.0) / 2.0, width, 16.0);
+                    self.draw_row(row, object, now, area, group);
+                    width + 6.0
+                }
+                None => self.draw_mark(object, now, rect.width - 70.0, group),
+            };
         if has_name {
-            let x = if rect.width >= MIN_WIDTH_WITH_ICON {
+            let x = if rect.width >= MIN_WIDTH_WITH_ICON
+                || is_in_loop && ICON_WIDTH + name_width + mark_width <= rect.width
+            {
                 ICON_WIDTH
             } else {
                 6.0
