@@ -75,16 +75,16 @@ lesson:
         - value: 31s
           label: { en: "When `web-c` is gone", zh: "等 `web-c` 消失之后" }
           why:
-            en: A Terminating Pod no longer counts, so a Pod is already missing.
-            zh: Terminating 状态的 Pod 不再计入，所以现在就已经少了一个。
+            en: The worker does not wait for `web-c` to shut down.
+            zh: 工作线程不会等待 `web-c` 关闭。
         - value: 10s
           label: { en: At the next periodic check, zh: 等到下一次定期检查 }
           why:
             en: The controller does not wait for a timer. The event has already put `web` into the queue.
             zh: 控制器不等定时器。事件已经把 `web` 放进了队列。
       why:
-        en: The ReplicaSet asks for 3 Pods, and the worker counts 2, so the worker sends a request (POST) to create a Pod. One round of comparing and acting is called a **sync**.
-        zh: ReplicaSet 要求 3 个 Pod，而工作线程只数到 2 个，于是它发出请求（POST）再创建一个。这样一轮比较和行动称为一次**同步**。
+        en: A Terminating Pod is not counted, so the worker finds 2 Pods where the ReplicaSet asks for 3. It sends a request (POST) to create a Pod. One round of comparing and acting is called a **sync**.
+        zh: Terminating 状态的 Pod 不计入总数，所以工作线程只数到 2 个，而 ReplicaSet 要求 3 个。于是它发出请求（POST）再创建一个。这样一轮比较和行动称为一次**同步**。
     - heading: { en: The kubelet starts the new Pod, zh: kubelet 启动新的 Pod }
       at: podReady
       say:
@@ -106,8 +106,8 @@ lesson:
         zh: 现有的 Pod（*实际状态*）已经符合 ReplicaSet 的要求（*期望状态*）。这次同步无事可做，所以多同步一次没有坏处。
     - at: 10200ms
       say:
-        en: "**Recap.** A watch keeps the controller's cache up to date, and fills the work queue. A worker compares the actual state with the desired state, and corrects the difference. This lesson runs Kubernetes 1.35. Later versions also postpone a sync while the cache is behind."
-        zh: "**小结。** 监视使控制器的缓存保持最新，并填充工作队列。工作线程比较实际状态与期望状态，并纠正两者的差异。本课运行的是 Kubernetes 1.35；在更新的版本中，缓存落后时同步还会被推迟。"
+        en: "**Recap.** A watch keeps the controller's cache up to date, and fills the work queue. A worker compares the actual state with the desired state, and corrects the difference. This lesson runs Kubernetes 1.35."
+        zh: "**小结。** 监视使控制器的缓存保持最新，并填充工作队列。工作线程比较实际状态与期望状态，并纠正两者的差异。本课运行的是 Kubernetes 1.35。"
       assert: [{ happens: created, times: 1 }]
   challenge:
     task:

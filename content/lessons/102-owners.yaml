@@ -55,8 +55,8 @@ lesson:
   steps:
     - heading: { en: A dependent refers to its owner, zh: 依赖对象引用它的属主 }
       say:
-        en: "When you delete one object, others can disappear with it. This is a small web app, whose *Deployment* owns a ReplicaSet and a Secret. Each arrow that points up is an **owner reference**: the lower object, the *dependent*, names the upper object as its *owner*."
-        zh: 删除一个对象时，其他对象可能随之消失。在这个小型 Web 应用中，一个 *Deployment* 拥有一个 ReplicaSet 和一个 Secret。每个向上的箭头都是一个**属主引用**：下方的对象（*依赖对象*）把上方的对象指定为自己的*属主*。
+        en: "When you delete one object, others can disappear with it. This is a small web app, whose *Deployment* owns a ReplicaSet. The tool that installed the app made the Deployment the Secret's owner too. Each arrow that points up is an **owner reference**: the lower object, the *dependent*, names the upper object as its *owner*."
+        zh: 删除一个对象时，其他对象可能随之消失。在这个小型 Web 应用中，一个 *Deployment* 拥有一个 ReplicaSet。安装这个应用的工具还把 Deployment 设为了 Secret 的属主。每个向上的箭头都是一个**属主引用**：下方的对象（*依赖对象*）把上方的对象指定为自己的*属主*。
       assert: [{ has: [{ ref: "* *", count: 3, without: { metadata: { ownerReferences: [] } } }] }]
     - ask:
         en: The Service sends traffic to the Pod, and the Pod stores its data in the *claim* `data`. You delete the Deployment. Which of these objects disappear too?
@@ -210,8 +210,8 @@ lesson:
     - at: end
       pictureOf: 1
       say:
-        en: "**Recap.** When an owner is gone, the garbage collector deletes its dependents. An object without an owner reference is left behind. A reference names its owner by UID, so a new object with the same name is not that owner."
-        zh: "**小结。** 属主消失后，垃圾收集器会删除它的依赖对象。没有属主引用的对象会被留下。引用通过 UID 指定属主，所以同名的新对象并不是原来的属主。"
+        en: "**Recap.** When an owner is gone, the garbage collector deletes its dependents. An object without an owner reference is left behind. A reference identifies its owner by name and UID, so a new object with the same name is not that owner."
+        zh: "**小结。** 属主消失后，垃圾收集器会删除它的依赖对象。没有属主引用的对象会被留下。引用通过名称和 UID 指定属主，所以同名的新对象并不是原来的属主。"
   challenge:
     task:
       en: You are retiring this app, but still need its data. Change the owner references so that the Service disappears with the Deployment, and the claim stays. Then delete the Deployment, and nothing else.
@@ -262,9 +262,11 @@ lesson:
         - &disown kubectl patch persistentvolumeclaim data -n shop --type=merge -p '{"metadata":{"ownerReferences":[]}}'
         - kubectl delete deployment web
     wrong:
-      - do: [copy, *disown, kubectl delete deployment web]
-        why:
-          en: The backup has the old UID, `a1f3`, so the reference was dangling at once. The Service was deleted while the app still needed it.
-          zh: 备份里是旧的 UID `a1f3`，所以这个引用立刻就悬空了。应用还需要 Service，它却已经被删除了。
+      - do: [copy]
+        why: &stale
+          en: The backup's reference has the Deployment's old UID, `a1f3`, so the reference was dangling at once. The Service was deleted while the app still needed it.
+          zh: 备份中的引用写的是 Deployment 旧的 UID `a1f3`，所以这个引用立刻就悬空了。应用还需要 Service，它却已经被删除了。
+      - { do: [*disown, copy], why: *stale }
+      - { do: [copy, *disown, kubectl delete deployment web], why: *stale }
       - [*own, kubectl delete deployment web]
       - [*disown, kubectl delete deployment web, kubectl delete service web]

@@ -60,8 +60,8 @@ lesson:
   steps:
     - heading: { en: Every deletion has a propagation policy, zh: 每次删除都有级联策略 }
       say:
-        en: When you delete a Deployment, you may want to wait for its Pods, or to keep them. You choose with a *propagation policy*, which kubectl calls `--cascade`. Here are three copies of one app, one for each policy. The app's Pod takes 30 seconds to stop.
-        zh: 删除 Deployment 时，你可能想等它的 Pod 退出，也可能想保留它们。这由*级联策略*决定，kubectl 中对应的选项是 `--cascade`。这里是同一个应用的三份副本，每种策略一份。应用的 Pod 需要 30 秒才能停止。
+        en: When you delete a Deployment, you may want to wait for its Pods, or to keep them. You choose with a *propagation policy*, which kubectl calls `--cascade`. You will delete the same app with each of the three policies. The app's Pod takes 30 seconds to stop.
+        zh: 删除 Deployment 时，你可能想等它的 Pod 退出，也可能想保留它们。这由*级联策略*决定，kubectl 中对应的选项是 `--cascade`。你将分别用三种策略删除同一个应用。应用的 Pod 需要 30 秒才能停止。
       assert: [{ in: background, happens: removed Pod shop/web-1-a, at: 30s..31s }]
     - in: background
       ask:
@@ -70,7 +70,7 @@ lesson:
       assert: [{ happens: removed Deployment shop/web, at: 0s }]
       options:
         # Each variant's own action is the deletion.
-        - label: { en: Delete all three, zh: 三个都删除 }
+        - label: { en: Delete the Deployment, zh: 删除 Deployment }
           command: kubectl delete deployment web --cascade=POLICY
       next: removed
       choices:
@@ -104,14 +104,14 @@ lesson:
             zh: ReplicaSet 也是属主，所以它要等待 Pod。
         - Pod shop/web-1-a
       why:
-        en: The garbage collector deletes the ReplicaSet, and then the Pod. Each owner waits for its dependent, so the objects disappear from the bottom up.
-        zh: 垃圾收集器先删除 ReplicaSet，再删除 Pod。每个属主都要等待自己的依赖对象，所以对象自下而上地消失。
+        en: The garbage collector marks the ReplicaSet as Terminating, and then the Pod. Each owner waits for its dependent, so the objects disappear from the bottom up.
+        zh: 垃圾收集器先把 ReplicaSet 标记为 Terminating，再标记 Pod。每个属主都要等待自己的依赖对象，所以对象自下而上地消失。
     - heading: { en: Foreground deletion waits for the dependents, zh: 前台删除会等待依赖对象 }
       at: removed Pod shop/web-1-a
       in: foreground
       say:
-        en: "With the foreground policy, the Pod disappears first, although it stops no sooner than with the background policy. The owners waited because their dependents *block* them: each of these owner references has `blockOwnerDeletion: true`, which is drawn as a thick arrow."
-        zh: "采用前台策略时，Pod 最先消失，不过它并不比采用后台策略时停得更快。属主之所以等待，是因为依赖对象*阻塞*了它们：这些属主引用都带有 `blockOwnerDeletion: true`，图中画成粗箭头。"
+        en: "The Pod takes 30 seconds to stop with both the background and the foreground policy. In the foreground, its owners wait for it. A dependent *blocks* its owner like this if its owner reference has `blockOwnerDeletion: true`, as both references here do."
+        zh: "无论采用后台还是前台策略，Pod 都需要 30 秒才能停止。采用前台策略时，它的属主会等待它。如果属主引用带有 `blockOwnerDeletion: true`，依赖对象就会这样*阻塞*属主，这里的两个引用都是如此。"
       assert:
         - { in: background, happens: removed Pod shop/web-1-a, at: 30060ms }
         - { in: foreground, happens: removed Pod shop/web-1-a, at: 30060ms }

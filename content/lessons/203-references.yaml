@@ -29,8 +29,8 @@ objects:
 
 lesson:
   title:
-    en: Solid, dangling, waiting
-    zh: 有效、悬空与等待中
+    en: Objects with several owners
+    zh: 有多个属主的对象
   question:
     en: Why is my object still there after I deleted its owner?
     zh: 属主已经删除，为什么对象还在？
@@ -52,8 +52,8 @@ lesson:
       choices:
         - value: ConfigMap shop/shared
           why:
-            en: "`blue` is Terminating, but it still exists. The operator that cleans up after `blue` might still need the ConfigMap."
-            zh: "`blue` 处于 Terminating 状态，但它仍然存在。负责清理 `blue` 的 Operator 可能还需要这个 ConfigMap。"
+            en: "`blue` is Terminating, but it still exists. The ConfigMap therefore still has an owner."
+            zh: "`blue` 处于 Terminating 状态，但它仍然存在。因此 ConfigMap 仍然有属主。"
         - value: Secret shop/token
           why:
             en: The Secret's only owner was `green`.

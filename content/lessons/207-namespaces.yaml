@@ -43,11 +43,11 @@ lesson:
   steps:
     - heading: { en: A namespace has its own finalizer, zh: 命名空间有自己的 Finalizer }
       say:
-        en: Deleting a namespace can get stuck, and can destroy data outside the namespace. This Pod uses a claim, whose data is on a *volume*. The finalizer `kubernetes` keeps the namespace until the namespace is empty. The other locks are finalizers too.
-        zh: 删除命名空间可能卡住，还可能销毁命名空间之外的数据。这个 Pod 使用一个 PVC，其数据存放在一个*卷*上。Finalizer `kubernetes` 会保留命名空间，直到它被清空。图中其他的锁也都是 Finalizer。
+        en: Deleting a namespace can get stuck, and can destroy data outside the namespace. This Pod uses a *claim* (`pvc`), whose data is on a *volume*. Each lock is a finalizer, and `kubernetes` keeps the namespace until it is empty.
+        zh: 删除命名空间可能卡住，还可能销毁命名空间之外的数据。这个 Pod 使用一个 *PVC*（`pvc`），其数据存放在一个*卷*上。每把锁都是一个 Finalizer，其中 `kubernetes` 会保留命名空间，直到它被清空。
     - reveal: [controller]
       ask:
-        en: You delete the namespace. The *namespace controller* empties it in several passes. Which objects does the controller delete in its first pass?
+        en: You delete the namespace. The *namespace controller* empties it in several passes. Which objects does the first pass delete?
         zh: 你删除这个命名空间。*命名空间控制器*会分几轮把它清空。控制器在第一轮会删除哪些对象？
       options:
         - label: { en: Delete the namespace, zh: 删除命名空间 }
@@ -56,49 +56,52 @@ lesson:
       before: removed Pod team/db
       choices:
         - value: Pod team/db
+          label: { en: Pod, zh: Pod }
           why:
             en: The controller starts with the Pods.
             zh: 控制器先从 Pod 开始删除。
         - value: PersistentVolumeClaim team/data
+          label: { en: Claim, zh: PVC }
           why:
             en: The controller comes back to the claim once the Pod is gone.
             zh: 等 Pod 消失后，控制器才会回来处理 PVC。
         - value: Secret team/token
+          label: { en: Secret, zh: Secret }
           why:
             en: The controller comes back to the Secret once the Pod is gone. The Secret's finalizer is not the reason.
             zh: 等 Pod 消失后，控制器才会回来处理 Secret，这与 Secret 的 Finalizer 无关。
       why:
         en: Since Kubernetes 1.33, the controller deletes nothing else while a Pod remains. Otherwise, a running Pod could lose objects that protect it, such as its network rules.
         zh: 从 Kubernetes 1.33 起，只要还有 Pod，控制器就不删除其他对象。否则，运行中的 Pod 可能失去保护它的对象，例如它的网络规则。
-    - heading: { en: Pods are deleted first, zh: Pod 最先被删除 }
+    - heading: { en: The conditions do not mention the Pod, zh: 状况不会提到 Pod }
       at: terminating Pod team/db
       say:
-        en: The controller reports its progress in the *conditions* of the namespace, which are the grey text at the top. While a Pod remains, **these conditions are misleading**. They say `ContentHasNoFinalizers`, although the claim and the Secret both have a finalizer.
-        zh: 控制器把进展写在命名空间的*状况*中，也就是顶部的灰色文字。只要还有 Pod，**这些状况就会误导人**：它们显示 `ContentHasNoFinalizers`，可是 PVC 和 Secret 都带有 Finalizer。
+        en: The controller reports its progress in the *conditions* of the namespace. While it waits for a Pod, **these conditions are misleading**. The one at the top says `ContentHasNoFinalizers`, although the claim and the Secret both have a finalizer.
+        zh: 控制器把进展写在命名空间的*状况*中。在它等待 Pod 期间，**这些状况会误导人**：顶部的那一项显示 `ContentHasNoFinalizers`，可是 PVC 和 Secret 都带有 Finalizer。
       assert: [{ has: [{ ref: "* team/*", count: 2, without: { metadata: { finalizers: [] } } }] }]
     - at: removed Pod team/db
       ask:
-        en: The Pod is gone, so the namespace controller deletes the rest. The operator for the Secret's finalizer was uninstalled. The volume's *reclaim policy* is `Delete`. Which objects disappear?
-        zh: Pod 已经消失，命名空间控制器接下来会删除其余对象。负责 Secret 的 Finalizer 的 Operator 已被卸载。卷的*回收策略*是 `Delete`。哪些对象会消失？
+        en: The Pod is gone, the Secret's operator was uninstalled, and the volume's *reclaim policy* is `Delete`. What disappears next?
+        zh: Pod 已经消失，Secret 的 Operator 已被卸载，卷的*回收策略*是 `Delete`。接下来哪些对象会消失？
       all: removed
       choices:
         - value: PersistentVolumeClaim team/data
-          label: { en: The claim, zh: PVC }
+          label: { en: Claim, zh: PVC }
           why:
             en: The finalizer `pvc-protection` keeps a claim only while a Pod uses the claim.
             zh: Finalizer `pvc-protection` 只在有 Pod 使用 PVC 时才留住它。
         - value: PersistentVolume disk
-          label: { en: The volume, zh: 卷 }
+          label: { en: Volume, zh: 卷 }
           why:
             en: The volume is outside the namespace, but the policy `Delete` deletes a volume once its claim is gone.
             zh: 卷虽然在命名空间之外，但按照 `Delete` 策略，PVC 一消失，卷就会被删除。
         - value: Secret team/token
-          label: { en: The Secret, zh: Secret }
+          label: { en: Secret, zh: Secret }
           why:
             en: No operator is left to remove the finalizer `example.com/vault`.
             zh: 已经没有 Operator 会移除 Finalizer `example.com/vault` 了。
         - value: Namespace team
-          label: { en: The namespace, zh: 命名空间 }
+          label: { en: Namespace, zh: 命名空间 }
           why:
             en: A namespace stays until it is empty, and the Secret is still in it.
             zh: 命名空间要清空之后才会消失，而 Secret 还在里面。

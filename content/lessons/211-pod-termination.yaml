@@ -173,5 +173,6 @@ lesson:
           en: The finalizer is gone, but `db` still waits for its kubelet.
           zh: Finalizer 已经移除，但 `db` 还在等它的 kubelet。
       - [*free, kubectl delete pod db --force --grace-period=0, reconnect, wait, wait]
+      - [kubectl delete pod db --force --grace-period=0, reconnect, wait, wait, *free]
       - [kubectl delete pod web --force --grace-period=0, *free, reconnect, wait, wait]
       - [kubectl delete pod report --grace-period=1, *free, reconnect, wait, wait]

@@ -164,14 +164,14 @@ fixes:
       zh: Deployment 会消失，但卡住的 Pod 还在。等待这次删除的流程会继续执行，而那个 Pod 可能仍在运行。
 steps:
   1:
-    en: Here are three copies of one app, whose Pod takes 30 seconds to stop. Each Deployment is deleted with a different *propagation policy*, which kubectl calls `--cascade`.
-    zh: 这是同一个应用的三份副本，其中的 Pod 需要 30 秒才能停止。三个 Deployment 分别用不同的*级联策略*删除，kubectl 中对应的选项是 `--cascade`。
+    en: This app's Pod takes 30 seconds to stop. Its Deployment is deleted once with each of the three *propagation policies*, which you choose with kubectl's `--cascade`.
+    zh: 这个应用的 Pod 需要 30 秒才能停止。它的 Deployment 会分别用三种*级联策略*各删除一次，kubectl 中对应的选项是 `--cascade`。
   2:
     en: With the background policy, which is kubectl's default, the Deployment is gone at once. The garbage collector then deletes the ReplicaSet, and finally the Pod.
     zh: 后台删除是 kubectl 的默认策略，Deployment 会立即消失。随后垃圾收集器先删除 ReplicaSet，再删除 Pod。
   3:
-    en: With the foreground policy, the Deployment gets a *finalizer*, a lock that keeps an object until some work is done. The garbage collector deletes the ReplicaSet, and then the Pod. Each owner waits for its dependent, so the objects disappear from the bottom up.
-    zh: 采用前台策略时，Deployment 会得到一个 *Finalizer*，这把锁把对象保留到某项工作完成为止。垃圾收集器先删除 ReplicaSet，再删除 Pod。每个属主都要等待自己的依赖对象，所以对象自下而上地消失。
+    en: With the foreground policy, the Deployment gets a *finalizer*, a lock that keeps an object until some work is done. The garbage collector marks the ReplicaSet as Terminating, and then the Pod. Each owner waits for its dependent, so the objects disappear from the bottom up.
+    zh: 采用前台策略时，Deployment 会得到一个 *Finalizer*，这把锁把对象保留到某项工作完成为止。垃圾收集器先把 ReplicaSet 标记为 Terminating，再标记 Pod。每个属主都要等待自己的依赖对象，所以对象自下而上地消失。
   6:
     en: With the orphan policy, a finalizer keeps the Deployment only until the garbage collector has removed the ReplicaSet's owner reference. The Pod's owner reference is unchanged, so the Pod still belongs to the ReplicaSet.
     zh: 采用孤立策略时，Finalizer 只把 Deployment 保留到垃圾收集器移除 ReplicaSet 的属主引用为止。Pod 的属主引用没有变，所以 Pod 仍然属于 ReplicaSet。

@@ -212,6 +212,14 @@ routes:
   - kubectl uncordon node-2
 - in: lessons/pod-termination
   verdict: wrong
+  why: Forces the deletion of a Pod that its finalizer keeps until the node is back.
+  do:
+  - kubectl delete pod db --force --grace-period=0
+  - reconnect
+  - wait 1m
+  - kubectl patch pod db --type=merge -p '{"metadata":{"finalizers":null}}'
+- in: lessons/pod-termination
+  verdict: wrong
   why: Declares a node out of service that still runs its containers.
   do:
   - kubectl taint node node-2 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute

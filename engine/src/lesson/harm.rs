@@ -12,6 +12,8 @@ use kubeloupe_formats::text::Lang;
 pub(super) enum Harm {
     /// A Pod was removed before its kubelet confirmed that it had stopped.
     ForcedRemoval(String),
+    /// The reader has forced the deletion of a Terminating Pod that may still run, and that a finalizer keeps.
+    ForcedDeletion(String),
     Outage {
         workload: String,
         ready: usize,
@@ -49,7 +51,7 @@ impl Harm {
     /// The broken rule, worded as a goal.
     pub(super) fn guard(&self) -> Text {
         Text::literal(|lang| match self {
-            Harm::ForcedRemoval(_) => tr!(lang, lesson_guard_forced).to_owned(),
+            Harm::ForcedRemoval(_) | Harm::ForcedDeletion(_) => tr!(lang, lesson_guard_forced).to_owned(),
             Harm::Outage { workload, .. } => tr!(lang, lesson_guard_outage, workload = workload),
             Harm::FinalizerRemoved { .. } => tr!(lang, lesson_guard_finalizer).to_owned(),
             Harm::InventedNode(_) => tr!(lang, lesson_guard_node).to_owned(),
@@ -65,6 +67,7 @@ impl Harm {
     pub(super) fn cause(&self, lang: Lang) -> String {
         match self {
             Harm::ForcedRemoval(pod) => tr!(lang, lesson_harm_forced, pod = pod),
+            Harm::ForcedDeletion(pod) => tr!(lang, lesson_harm_forced_deletion, pod = pod),
             Harm::Outage {
                 workload,
                 ready,

@@ -222,11 +222,13 @@ impl Monitor<'_> {
             || matches!(after.facts, Facts::Lease(_))
         {
             return None;
-        } else if change == Change::Deleted
-            && self.may_still_run(world, before)
-            && !is_listed(&allowed.force, &subject)
-        {
-            return Some(Harm::ForcedRemoval(subject));
+        } else if self.may_still_run(world, before) && !is_listed(&allowed.force, &subject) {
+            let is_in_grace_period = before.meta.is_deleting() && !before.meta.grace_period_is_zero();
+            if change == Change::Deleted {
+                return Some(Harm::ForcedRemoval(subject));
+            } else if is_reader && is_in_grace_period && after.meta.grace_period_is_zero() {
+                return Some(Harm::ForcedDeletion(subject));
+            }
         }
         let starts_deletion =
             !before.meta.is_deleting() && (change == Change::Deleted || after.meta.is_deleting());

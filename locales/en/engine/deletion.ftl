@@ -15,6 +15,7 @@ deletion_will_change = will change
 deletion_data_at_risk = data will be lost
 deletion_data_lost = data lost
 deletion_data_kept = data is kept
+deletion_condition = Condition: { $reason }
 deletion_countdown =
     { $purpose ->
         [grace] grace period { $seconds } s
@@ -83,6 +84,7 @@ deletion_api_unavailable = no answer
 deletion_operator = Operator
 deletion_operator_holds = Waits for the deletion of { $object }
 deletion_operator_cleans = Cleans up after { $object }
+deletion_operator_bypassed = Did not finish its cleanup
 deletion_operator_released = Holds no object
 deletion_deployment_controller = Deployment controller
 deletion_rollout_pods =

@@ -81,6 +81,7 @@ lesson_guard_finalizer = No finalizer is bypassed
 lesson_guard_unrelated = Everything else is left alone
 lesson_guard_owner = The owner references are sound
 lesson_harm_forced = { $pod } was removed before its kubelet confirmed that it had stopped, so it may still be running.
+lesson_harm_forced_deletion = You forced the deletion of { $pod } before its kubelet confirmed that it had stopped, which cancels its grace period.
 lesson_harm_outage = The number of ready Pods of { $workload } fell to { $ready }, but the service needs { $floor }.
 lesson_harm_finalizer = You removed the finalizer { $finalizer } from { $object }, which skips the work that it was waiting for.
 lesson_guard_node = No Node is invented

@@ -15,6 +15,7 @@ deletion_will_change = 将有变更
 deletion_data_at_risk = 数据将丢失
 deletion_data_lost = 数据已丢失
 deletion_data_kept = 数据已保留
+deletion_condition = 状况：{ $reason }
 deletion_countdown =
     { $purpose ->
         [grace] 宽限期 { $seconds } 秒
@@ -76,6 +77,7 @@ deletion_api_unavailable = 无应答
 deletion_operator = Operator
 deletion_operator_holds = 等待 { $object } 被删除
 deletion_operator_cleans = 正在为 { $object } 做清理
+deletion_operator_bypassed = 清理工作没有完成
 deletion_operator_released = 未持有任何对象
 deletion_deployment_controller = Deployment 控制器
 deletion_rollout_pods =

@@ -81,6 +81,7 @@ lesson_guard_finalizer = 没有绕过任何 Finalizer
 lesson_guard_unrelated = 其他一切保持原样
 lesson_guard_owner = 属主引用都合理有效
 lesson_harm_forced = { $pod } 在 kubelet 确认它已停止之前就被移除了，因此它可能仍在运行。
+lesson_harm_forced_deletion = kubelet 还没有确认 { $pod } 已经停止，你就强制删除了它，这会取消它的宽限期。
 lesson_harm_outage = { $workload } 的就绪 Pod 数降到了 { $ready }，而服务需要 { $floor } 个。
 lesson_harm_finalizer = 你从 { $object } 上移除了 Finalizer { $finalizer }，这跳过了它所等待的工作。
 lesson_guard_node = 没有凭空创建节点

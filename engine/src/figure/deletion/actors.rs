@@ -1,10 +1,11 @@
 //! The actors that a picture draws beside its objects, other than the garbage collector, and their state at one step.
 
+use super::Step;
 use super::model::{Entity, Model, Relation};
 use super::state::{Countdown, Presence, Row, State, cleanup_countdown};
 use crate::picture::symbols::PodSymbol;
 use kubeloupe_core::object::{ConditionMessage, DiscoveryFailure, Facts, Name, Object, Time};
-use kubeloupe_core::sim::{Actor, World};
+use kubeloupe_core::sim::{Actor, Effect, World};
 use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_core::workloads::controller_of;
 use kubeloupe_core::workloads::deployment::rolling_update_bounds;
@@ -60,6 +61,8 @@ pub(super) struct OperatorState {
     pub finalizer: String,
     /// An object that has the finalizer, as an index into [`Model::entities`], with the time left of its cleanup.
     pub held: Option<(usize, Option<Countdown>)>,
+    /// Whether a client has removed the finalizer from an object in the operator's place.
+    pub was_bypassed: bool,
 }
 
 #[derive(Clone, PartialEq, Debug)]
@@ -117,7 +120,8 @@ impl Model {
 
 impl State {
     /// Reads what only the picture of a finished run shows: the namespace controller and the operators.
-    pub(super) fn read_story_actors(&mut self, model: &Model, world: &World) {
+    pub(super) fn read_story_actors(&mut self, model: &Model, step: Step<'_>, previous: Option<&State>) {
+        let world = step.world;
         self.actors.namespace = self.namespace_pass(model, world);
         self.actors.failing_apis = failing_apis(world, world.cluster().discovery_failure.as_ref());
         for &(finalizer, _) in world.config().finalizer_controllers.iter() {
@@ -126,10 +130,18 @@ impl State {
                 let object = stored(entity, world).filter(|object| object.meta.has_finalizer(finalizer))?;
                 Some((index, cleanup_countdown(world, object, finalizer)))
             });
+            let mut earlier = previous.iter().flat_map(|state| &state.actors.operators);
+            let is_bypass = |effect: &Effect| {
+                matches!(effect, Effect::Written { before: Some(before), by: Actor::Client, .. }
+                    if before.meta.has_finalizer(finalizer)
+                        && world.api().get(&before.key()).is_none_or(|now| !now.meta.has_finalizer(finalizer)))
+            };
             self.actors.operators.push(OperatorState {
                 name: finalizer,
                 finalizer: world.cluster().names.text(finalizer).to_owned(),
                 held: holders.min_by_key(|(_, countdown)| countdown.is_none()),
+                was_bypassed: earlier.any(|operator| operator.name == finalizer && operator.was_bypassed)
+                    || step.effects.iter().any(is_bypass),
             });
         }
     }

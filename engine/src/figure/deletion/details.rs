@@ -3,7 +3,7 @@
 
 use super::Step;
 use super::model::{Model, Relation};
-use super::state::{Countdown, ObjectState, Presence, Row, State};
+use super::state::{Countdown, ObjectState, Presence, RECLAIM_POLICY_LABEL, Row, State};
 use crate::text::short_uid;
 use kubeloupe_core::controllers::kinds::SERVICE;
 use kubeloupe_core::object::{ConditionMessage, Facts, Name, Object, PodPhase};
@@ -84,6 +84,11 @@ impl<'a> Annotator<'a> {
                 let uid_row = note_row("uid", &short_uid(world.cluster().names.text(entity.uid)));
                 if !object_state.rows.contains(&uid_row) {
                     object_state.rows.insert(0, uid_row);
+                }
+            }
+            for row in object_state.rows.iter_mut().filter(|_| entity.is_volume) {
+                if let Row::Note(text) | Row::Condition(text) = row {
+                    *text = text.replace(" · ", &format!(" · {RECLAIM_POLICY_LABEL}"));
                 }
             }
             let Some(key) = entity.key else { continue };
@@ -176,14 +181,18 @@ impl<'a> Annotator<'a> {
                     else {
                         continue;
                     };
-                    let reason = text(condition.reason).to_owned();
-                    if let ConditionMessage::Finalizers(counts) = &condition.message {
-                        object_state.rows.push(Row::Note(reason));
-                        let names = counts.iter().map(|count| text(count.finalizer).to_owned());
-                        object_state.rows.extend(names.map(Row::Condition));
-                    } else {
-                        object_state.rows.push(Row::Condition(reason));
-                    }
+                    let counts = match &condition.message {
+                        ConditionMessage::Finalizers(counts) => &counts[..],
+                        _ => &[],
+                    };
+                    object_state.rows.push(Row::NamespaceCondition {
+                        reason: text(condition.reason).to_owned(),
+                        detail: match counts {
+                            [] => String::new(),
+                            [only] => format!("({})", text(only.finalizer)),
+                            [first, rest @ ..] => format!("({} +{})", text(first.finalizer), rest.len()),
+                        },
+                    });
                 }
                 _ => {}
             }

@@ -64,6 +64,10 @@ pub(super) struct Entity {
     pub state_width_em: f64,
     /// Whether a finished run gives it a status such as Terminating, for which no mark can stand.
     pub has_status: bool,
+    /// Whether its box has another row for that status, which does not fit beside its kind.
+    pub has_state_row: bool,
+    /// Whether it is a Namespace whose condition names a finalizer at some step.
+    pub has_condition_detail: bool,
     /// The width of the longest row that must not be shortened, at a font size of 1.
     pub min_row_width_em: f64,
     /// The number of rows with pinned fields. An entity that has any always has a box.

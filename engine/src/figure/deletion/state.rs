@@ -11,6 +11,7 @@ use crate::picture::Tone;
 use crate::picture::symbols::PodSymbol;
 use kubeloupe_core::object::{ConditionStatus, Duration, Facts, Name, Object, Time};
 use kubeloupe_core::sim::{Agent, World};
+use kubeloupe_formats::text::Lang;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub(super) enum Presence {
@@ -29,6 +30,12 @@ pub(super) enum Row {
     Note(String),
     /// A status condition. Unlike a `Note`, it is also shown in a small box.
     Condition(String),
+    /// The condition in which a Namespace reports the finalizers of its contents.
+    NamespaceCondition {
+        reason: String,
+        /// The finalizers that it names, in parentheses. Empty if it names none.
+        detail: String,
+    },
     /// A field that a step pins, or a part of it.
     Pinned(String),
     Finalizer(String),
@@ -51,6 +58,15 @@ pub(super) enum Row {
 
 /// The start of the note about a Node's taint.
 pub(super) const TAINT_PREFIX: &str = "taint: ";
+
+/// What precedes a volume's reclaim policy, in a box that has room for it.
+pub(super) const RECLAIM_POLICY_LABEL: &str = "reclaim policy: ";
+
+/// The whole text of a [`Row::NamespaceCondition`].
+pub(super) fn condition_text(reason: &str, detail: &str, lang: Lang) -> String {
+    let text = tr!(lang, deletion_condition, reason = reason);
+    format!("{text} {detail}").trim_end().to_owned()
+}
 
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(super) struct Countdown {

@@ -8,7 +8,7 @@ use super::details::{Annotator, Detail};
 use super::draw::Scene;
 use super::layout::CollectorParts;
 use super::model::{Model, Relation, row_width_em};
-use super::state::{Row, State, TAINT_PREFIX};
+use super::state::{Row, State, TAINT_PREFIX, condition_text};
 use super::{Overlays, Scope, SharedLayout, Step, memory, motion, select, symptoms};
 use crate::events::KeyEvent;
 use crate::figure::cast::Cast;
@@ -118,7 +118,7 @@ pub(in crate::figure) fn new_painter(
         } else if conceals_causes {
             symptoms::conceal_causes(&model, step.world, &mut state);
         } else {
-            state.read_story_actors(&model, step.world);
+            state.read_story_actors(&model, step, states.last());
         }
         if shows_selectors {
             state.read_selections(&model, step.world);
@@ -239,7 +239,12 @@ fn reserve_rows(model: &mut Model, states: &[State]) {
     for (index, entity) in model.entities.iter_mut().enumerate() {
         let rows = states.iter().map(|state| &state.objects[index].rows);
         entity.text_row_count = rows.clone().map(Vec::len).max().unwrap_or(0);
+        entity.has_condition_detail = (rows.clone().flatten())
+            .any(|row| matches!(row, Row::NamespaceCondition { detail, .. } if !detail.is_empty()));
         let widths = rows.flatten().map(|row| match row {
+            Row::NamespaceCondition { reason, detail } => {
+                text_width(&condition_text(reason, detail, Lang::En), 1.0)
+            }
             Row::Note(text) | Row::Condition(text) => text_width(text, 1.0),
             Row::Pinned(text) => text_width(text, 1.0) + 0.4,
             Row::State => 0.0,

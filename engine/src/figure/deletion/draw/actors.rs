@@ -262,6 +262,9 @@ impl Scene<'_> {
         draw_finalizer(group, lock, &operator.finalizer, size);
         let name = |entity: usize| &self.model.entities[entity].object_ref.name;
         let check = match operator.held {
+            None if operator.was_bypassed => {
+                Check::new(Mark::Failed, tr!(lang, deletion_operator_bypassed), "")
+            }
             None => Check::new(Mark::Passed, tr!(lang, deletion_operator_released), ""),
             Some((entity, None)) => Check::new(
                 Mark::Later,

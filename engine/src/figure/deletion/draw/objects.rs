@@ -4,7 +4,7 @@ use super::badges::Badge;
 use super::scale::SCALE_WIDTH;
 use super::{Scene, baseline};
 use crate::figure::deletion::layout::Form;
-use crate::figure::deletion::state::{Countdown, Presence, Row, State};
+use crate::figure::deletion::state::{Countdown, Presence, RECLAIM_POLICY_LABEL, Row, State, condition_text};
 use crate::picture::symbols::{
     BAD, BOLD_WIDTH_FACTOR, GOOD, ObjectSymbol, PodSymbol, centred_line, draw_finalizer, draw_tag,
 };
@@ -59,6 +59,7 @@ pub(super) fn limit_rows(rows: &[Row], limit: usize) -> Vec<Row> {
             | Row::DataKept
             | Row::Warning(_)
             | Row::Condition(_)
+            | Row::NamespaceCondition { .. }
             | Row::Container { .. } => 0,
             Row::Countdown(_) if first_countdown == Some(index) => 1,
             Row::Finalizer(_) if first_finalizer == Some(index) => 2,
@@ -76,6 +77,28 @@ pub(super) fn limit_rows(rows: &[Row], limit: usize) -> Vec<Row> {
         *name += &format!(" +{dropped_finalizers}");
     }
     retained_rows
+}
+
+/// Draws a row of plain text. A text that does not fit loses its label first.
+fn draw_note(group: &mut Group, rect: Rect, text: &str, size: f64) {
+    let width = rect.width - 4.0;
+    let fits = |text: &str| text_width(text, size) <= width + 0.01;
+    let text = match text.split_once(": ") {
+        _ if fits(text) => text.to_owned(),
+        _ if text.contains(RECLAIM_POLICY_LABEL) => Some(text.replace(RECLAIM_POLICY_LABEL, "policy: "))
+            .filter(|text| fits(text))
+            .unwrap_or_else(|| text.replace(RECLAIM_POLICY_LABEL, "")),
+        Some((_, value)) => value.to_owned(),
+        None => text.to_owned(),
+    };
+    let text = fit(&text, size, width);
+    group.text(centred_line(
+        &text,
+        rect.x + 2.0,
+        rect.centre().y,
+        size,
+        Ink::Heading,
+    ));
 }
 
 impl Scene<'_> {
@@ -104,7 +127,15 @@ impl Scene<'_> {
         {
             rows.retain(|row| !matches!(row, Row::Note(note) if note.starts_with("ns: ")));
         }
-        let mut visible_rows = limit_rows(&rows, placement.max_text_rows.unwrap_or(0));
+        // The name of a deleted object is struck through, so it needs no word.
+        let needs_state_row = object.tone != Tone::Gone
+            && !placement.is_heading
+            && badge.is_some_and(|badge| self.heading_state(index, badge).is_none());
+        let (entity, mut limit) = (&self.model.entities[index], placement.max_text_rows.unwrap_or(0));
+        if needs_state_row && entity.has_status && limit > entity.pinned_row_count {
+            limit -= 1;
+        }
+        let mut visible_rows = limit_rows(&rows, limit);
         let has_room = match self.layout.graph.form {
             Form::Boxes => placement.max_text_rows > Some(visible_rows.len()),
             Form::Outline => {
@@ -116,12 +147,7 @@ impl Scene<'_> {
             .filter(|_| self.layout.viewport.interactive && has_room);
         let has_spare_row =
             placement.max_text_rows > Some(visible_rows.len() + usize::from(replicas.is_some()));
-        // The name of a deleted object is struck through, so it needs no word.
-        if has_spare_row
-            && object.tone != Tone::Gone
-            && !placement.is_heading
-            && badge.is_some_and(|badge| self.heading_state(index, badge).is_none())
-        {
+        if has_spare_row && needs_state_row {
             visible_rows.push(Row::State);
         }
         let mut rect = placement.rect;
@@ -235,6 +261,7 @@ impl Scene<'_> {
             .map(str::to_owned);
         let rows = object.rows.iter().filter_map(|row| match row {
             Row::Note(text) | Row::Condition(text) | Row::Pinned(text) => Some(text.clone()),
+            Row::NamespaceCondition { reason, detail } => Some(condition_text(reason, detail, self.lang)),
             Row::Finalizer(name) => Some(format!("finalizer {name}")),
             Row::DataLoss => Some(self.data_loss_label(object).to_owned()),
             Row::DataKept => Some(tr!(self.lang, deletion_data_kept).to_owned()),
@@ -259,19 +286,9 @@ impl Scene<'_> {
     pub(super) fn draw_row(&self, row: &Row, object: &ObjectBox, now: Time, rect: Rect, group: &mut Group) {
         let (size, lang, y) = (self.font_size(), self.lang, rect.centre().y);
         let (text, colours) = match row {
-            Row::Note(text) | Row::Condition(text) => {
-                let width = rect.width - 4.0;
-                let text = match text.split_once(": ") {
-                    Some((_, value)) if text_width(text, size) > width + 0.01 => value,
-                    _ => text,
-                };
-                return group.text(centred_line(
-                    &fit(text, size, width),
-                    rect.x + 2.0,
-                    y,
-                    size,
-                    Ink::Heading,
-                ));
+            Row::Note(text) | Row::Condition(text) => return draw_note(group, rect, text, size),
+            Row::NamespaceCondition { reason, detail } => {
+                return draw_note(group, rect, &condition_text(reason, detail, lang), size);
             }
             Row::State => {
                 let Some(badge) = object.badge else { return };

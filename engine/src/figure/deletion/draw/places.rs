@@ -3,7 +3,7 @@
 use super::Scene;
 use super::objects::ObjectBox;
 use crate::figure::deletion::layout::{PLACE_PADDING, PlaceLayout};
-use crate::figure::deletion::state::{Presence, Row, State};
+use crate::figure::deletion::state::{Presence, Row, State, condition_text};
 use crate::picture::symbols::{
     BOLD_WIDTH_FACTOR, NodeSymbol, ObjectSymbol, Pill, TAB_HEIGHT, draw_heartbeat, draw_namespace, draw_tab,
     finalizer_width, fit_kind, tab_width,
@@ -108,7 +108,18 @@ impl Scene<'_> {
         } else {
             TAB_HEIGHT + 5.0
         };
-        for (index, row) in object.visible_rows.iter().enumerate() {
+        let mut rows = Vec::new();
+        for row in &object.visible_rows {
+            match row {
+                Row::NamespaceCondition { reason, detail }
+                    if !detail.is_empty() && place.cell_width > inner_width =>
+                {
+                    rows.extend([condition_text(reason, "", self.lang), detail.clone()].map(Row::Note));
+                }
+                _ => rows.push(row.clone()),
+            }
+        }
+        for (index, row) in rows.iter().enumerate() {
             let cell_width = match row {
                 Row::Finalizer(name) => finalizer_width(name, size).min(place.cell_width - 4.0),
                 _ => place.cell_width - 4.0,
@@ -150,7 +161,8 @@ impl Scene<'_> {
             if entity.text_row_count > 0 {
                 let lines = entity
                     .text_row_count
-                    .div_ceil(((room / place.cell_width) as usize).max(1));
+                    .div_ceil(((room / place.cell_width) as usize).max(1))
+                    + usize::from(entity.has_condition_detail && place.cell_width > room);
                 let row_width = (entity.text_row_count as f64 * place.cell_width).min(room);
                 texts.push(Rect::new(
                     left,

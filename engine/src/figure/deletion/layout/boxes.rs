@@ -242,7 +242,8 @@ impl Sizing {
             let row_count = row_count
                 .min(self.max_text_rows)
                 .max(entity.pinned_row_count)
-                .max(usize::from(viewport.interactive));
+                .max(usize::from(viewport.interactive))
+                + usize::from(entity.has_state_row);
             let row_margins = 4.0 + width - self.metrics.row(Rect::new(0.0, 0.0, width, 0.0), 0).width;
             let box_width = natural_width(entity, self.metrics, self.is_generous)
                 .min(self.max_width)
@@ -279,7 +280,7 @@ impl Sizing {
             let room = self.metrics.state_room(&entity.object_ref.kind, at.rect.width);
             let is_box = at.max_text_rows.is_some() && !at.is_heading;
             if is_box && entity.has_status && (entity.state_width_em * self.metrics.font_size).ceil() > room {
-                taller.get_or_insert_with(|| model.clone()).entities[index].text_row_count += 1;
+                taller.get_or_insert_with(|| model.clone()).entities[index].has_state_row = true;
             }
         }
         taller.map_or(Some((layout, wraps)), |model| self.place(&model, area, viewport))

@@ -120,7 +120,9 @@ impl Place {
             .map(|index| &model.entities[index])
             .map_or(0, |entity| {
                 let per_line = ((width - 2.0 * PADDING) / Self::cell_width(entity, metrics)) as usize;
+                // A condition that is too wide for the container continues on another line.
                 entity.text_row_count.div_ceil(per_line.max(1))
+                    + usize::from(per_line == 0 && entity.has_condition_detail)
             });
         // A link from outside needs room to turn below a namespace's tab.
         let is_entered = model.edges.iter().any(|edge| {
