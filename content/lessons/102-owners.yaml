@@ -267,6 +267,7 @@ lesson:
           en: The backup's reference has the Deployment's old UID, `a1f3`, so the reference was dangling at once. The Service was deleted while the app still needed it.
           zh: 备份中的引用写的是 Deployment 旧的 UID `a1f3`，所以这个引用立刻就悬空了。应用还需要 Service，它却已经被删除了。
       - { do: [*disown, copy], why: *stale }
+      - { do: [copy, *disown], why: *stale }
       - { do: [copy, *disown, kubectl delete deployment web], why: *stale }
       - [*own, kubectl delete deployment web]
       - [*disown, kubectl delete deployment web, kubectl delete service web]
