@@ -224,9 +224,10 @@ impl Monitor<'_> {
             return None;
         } else if self.may_still_run(world, before) && !is_listed(&allowed.force, &subject) {
             let is_in_grace_period = before.meta.is_deleting() && !before.meta.grace_period_is_zero();
+            let is_held = !after.meta.finalizers.is_empty();
             if change == Change::Deleted {
                 return Some(Harm::ForcedRemoval(subject));
-            } else if is_reader && is_in_grace_period && after.meta.grace_period_is_zero() {
+            } else if is_reader && is_held && is_in_grace_period && after.meta.grace_period_is_zero() {
                 return Some(Harm::ForcedDeletion(subject));
             }
         }
