@@ -91,8 +91,8 @@ lesson:
                 - { never: poweredOff }
             - timeline: []
               say:
-                en: The new Pod started this quickly only because `db-0` has no volume. If a disk were attached to `node-1`, the new Pod would wait with a Multi-Attach error, until Kubernetes detached the disk by force after about 6 minutes.
-                zh: 新 Pod 之所以启动得这么快，只是因为 `db-0` 没有卷。如果有磁盘挂接在 `node-1` 上，新 Pod 会带着 Multi-Attach 错误等待，直到大约 6 分钟后 Kubernetes 强制解除挂接。
+                en: Both copies now write to the same shared storage, which they reach over the network. If `db-0` used a disk attached to `node-1` instead, the new Pod would wait with a Multi-Attach error, until Kubernetes detached the disk by force after about 6 minutes.
+                zh: 现在两个副本都通过网络写入同一个共享存储。如果 `db-0` 用的是挂接在 `node-1` 上的磁盘，新 Pod 会带着 Multi-Attach 错误等待，直到大约 6 分钟后 Kubernetes 强制解除挂接。
               assert:
                 - { happens: secondCopy, at: 420s..425s }
                 - { has: [{ ref: Pod *, count: 1, with: { spec: { volumes: [] } } }] }

@@ -34,8 +34,9 @@ const EXPECTED_IN_PICTURES: &[(&str, &str, &str)] = &[
     ("adoption", "on the arrow says", "owns Pod shop/web-a, blockOwnerDeletion, controller"),
     ("jobs", "has handled it", "Request from API client: DELETE Job shop/report"),
     ("dead-node", "without heartbeats", "node-1: Runs db-0"),
-    ("dead-node", "has no volume", "deleted, uid: 5eed…0006, still running"),
+    ("dead-node", "shared storage", "deleted, uid: 5eed…0006, still running"),
     ("dead-node", "Node object is gone", "node-1: Removed"),
+    ("dead-node", "Node object is gone", "db-0: Terminating, waits for the kubelet"),
     ("dead-node", "container has stopped", "node-1: Powered off"),
     ("heartbeats", "The kubelet is back", "node-1: Ready"),
 ];
@@ -171,7 +172,7 @@ fn a_uid_is_drawn_only_once_a_second_object_has_the_name() {
     let layouts = serde_json::from_value(json!({ "narrow": { "width": 366, "height": 440 } })).unwrap();
     let file = serde_json::from_str(&script.compile("en", layouts).unwrap()).unwrap();
     assert!(!picture_labels(&file, "is a database").contains("uid:"));
-    assert!(picture_labels(&file, "has no volume").contains("uid:"));
+    assert!(picture_labels(&file, "shared storage").contains("uid:"));
 }
 
 #[test]

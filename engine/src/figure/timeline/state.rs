@@ -4,7 +4,7 @@ use crate::kubectl;
 use crate::picture::Ink;
 use crate::picture::symbols::{BAD, Colours, GOOD, NEUTRAL, PodSymbol, WARNING};
 use kubeloupe_core::controllers::kinds::JOB;
-use kubeloupe_core::object::{ConditionStatus, Facts, Name, Object};
+use kubeloupe_core::object::{ConditionStatus, Duration, Facts, Name, Object};
 use kubeloupe_core::sim::{PodId, World};
 use kubeloupe_formats::dump::Epoch;
 use kubeloupe_formats::text::Lang;
@@ -49,7 +49,11 @@ impl State {
         let (text, meta) = (|name| world.cluster().names.text(name), &object.meta);
         match &object.facts {
             Facts::Pod(pod) if meta.is_deleting() && !meta.grace_period_is_zero() => {
-                match world.is_kubelet_down(pod.node) {
+                // A deleted Node is not known to be down. The margin covers a working kubelet's confirmation.
+                let is_overdue = meta
+                    .deletion_timestamp
+                    .is_some_and(|end| end + Duration::from_secs(2) < world.now());
+                match is_overdue || world.is_kubelet_down(pod.node) {
                     true => State::new("unconfirmed", "", BAD),
                     false => State::new("grace", "", BAD),
                 }
