@@ -54,7 +54,7 @@ lesson:
       why:
         en: The controller cannot tell whether a silent node is dead or only unreachable. After 50 seconds (40 before Kubernetes 1.32), it sets Unknown, which kubectl prints as NotReady.
         zh: 控制器分不清节点是宕机还是失联。50 秒（Kubernetes 1.32 之前为 40 秒）没有心跳后，它把状况设为 Unknown，kubectl 把它显示为 NotReady。
-    - heading: { en: A taint starts the countdown, zh: 污点启动倒计时 }
+    - heading: { en: A taint tells the Pods to leave, zh: 污点要求 Pod 离开 }
       at: tainted Node node-1
       pin: { Pod shop/api: "spec.tolerations[0].tolerationSeconds" }
       say:

@@ -106,11 +106,14 @@ lesson:
           after: 1s
           kubectl: kubectl delete pod web-a
           steps:
-            - at: budgetViolated
+            - at: drainEnded
               say:
-                en: Deleting a Pod bypasses its budget, and so does a drain with `--disable-eviction`. The drain will end, but **one Pod now serves all traffic**.
-                zh: 删除 Pod 会绕过它的预算，带 `--disable-eviction` 的腾空也一样。腾空会结束，但**现在只有一个 Pod 承担全部流量**。
-              assert: [{ happens: drainEnded (drained), at: ">= 24s" }]
+                en: Deleting a Pod bypasses its budget, and so does a drain with `--disable-eviction`. The drain has ended, but the replacement for `web-a` is still starting, so **one Pod now serves all traffic**.
+                zh: 删除 Pod 会绕过它的预算，带 `--disable-eviction` 的腾空也一样。腾空已经结束，但替代 `web-a` 的 Pod 还在启动，所以**现在只有一个 Pod 承担全部流量**。
+              assert:
+                - { happens: drainEnded (drained) }
+                - { happens: budgetViolated }
+                - { has: [{ ref: Pod shop/web-*, with: { status: { conditions: [{ type: Ready, status: "True" }] } }, count: 1 }] }
         - label: { en: Replace `web-c`, zh: 替换 `web-c` }
           on: Pod shop/web-c
           kubectl: kubectl delete pod web-c
@@ -133,14 +136,14 @@ lesson:
             en: kubectl is still running, and repeats its request.
             zh: kubectl 仍在运行，并会重复它的请求。
       why:
-        en: Once the new Pod is ready, the budget has a Pod to spare, and kubectl's next retry succeeds.
-        zh: 新的 Pod 就绪后，预算就有了富余的 Pod，kubectl 的下一次重试便会成功。
+        en: When the new Pod became ready, the budget allowed one eviction. kubectl's next retry used it to evict `web-a`, so the budget is back at 0.
+        zh: 新的 Pod 就绪时，预算允许了一次驱逐。kubectl 的下一次重试用它驱逐了 `web-a`，所以预算又回到了 0。
     - heading: { en: Evictions wait for ready replacements, zh: 驱逐要等替代的 Pod 就绪 }
-      at: evicted Pod shop/web-a
+      at: 44s
       assert: [{ has: [{ ref: PodDisruptionBudget shop/web-budget, with: { spec: { minAvailable: 2 } } }] }, { never: budgetViolated }]
       say:
-        en: With `web-a` evicted, only two `web` Pods are ready again. The budget now allows no further eviction until the replacement for `web-a` is ready. In this way, a budget sets the pace of a drain.
-        zh: "`web-a` 被驱逐后，又只剩两个 `web` Pod 就绪。在 `web-a` 的替代者就绪之前，预算不再允许任何驱逐。预算就是这样控制腾空节奏的。"
+        en: While `web-a` shuts down, its replacement is starting, so only two `web` Pods are ready. The budget allows no further eviction until that replacement is ready too. In this way, a budget sets the pace of a drain.
+        zh: "`web-a` 正在退出，替代它的 Pod 还在启动，所以只有两个 `web` Pod 就绪。在这个替代者也就绪之前，预算不再允许任何驱逐。预算就是这样控制腾空节奏的。"
     - say:
         en: This time, all three `web` Pods are healthy, and all run on `node-1`. Drag the slider to change the budget, and watch the drain.
         zh: 这一次，三个 `web` Pod 都是健康的，而且都在 `node-1` 上。拖动滑块修改预算，观察腾空的过程。

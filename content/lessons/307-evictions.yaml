@@ -102,7 +102,9 @@ lesson:
         - { happens: budgetViolated }
         - { has: [{ ref: Pod shop/web-a, with: { status: { phase: Failed, reason: Evicted } } }] }
     - heading: { en: A container can exceed its limit, zh: 容器可能超过自己的上限 }
-      focus: [Node node-2]
+      actions: [{ useMemory: { namespace: shop, pod: web-b, quantity: 80Mi } }]
+      at: memoryUsed Pod shop/web-b
+      focus: [Node node-2, evictions]
       ask:
         en: "`web-b` grows to 600Mi, past its memory limit. Its node has memory to spare. What happens to the Pod?"
         zh: "`web-b` 用到了 600Mi，超过了内存上限，而它的节点还有富余的内存。这个 Pod 会怎样？"
@@ -218,9 +220,14 @@ lesson:
         Pod shop/web-a: status.reason
         Pod shop/web-b: ["status.containerStatuses[0].lastState.terminated.reason", *disruption]
         Pod shop/web-c: *disruption
+      assert:
+        - { happens: evicted Pod shop/web-a (memory), at: ">= 0s" }
+        - { happens: containerRestarted Pod shop/web-b, at: ">= 0s" }
+        - { happens: evicted Pod shop/web-b (drain), at: ">= 0s" }
+        - { happens: evicted Pod shop/web-c, at: ">= 0s" }
       say:
-        en: "**Recap.** `OOMKilled` means that the kernel killed a container, and `Evicted` means that the node ran short of a resource. A `DisruptionTarget` condition names a drain or a taint as the cause. A budget stops only the drain."
-        zh: "**小结。** `OOMKilled` 表示内核杀死了容器，`Evicted` 表示节点的某种资源不足。`DisruptionTarget` 状况会指明原因是腾空还是污点。预算只能拦住腾空。"
+        en: "**Recap.** Each of the four ways leaves its own reason. Memory pressure leaves `Evicted`, and an exceeded limit leaves `OOMKilled`. A `DisruptionTarget` condition names a drain or a taint, as `EvictionByEvictionAPI` or `DeletionByTaintManager`. A budget stops only the drain."
+        zh: "**小结。** 四种方式各自留下不同的原因。内存压力留下 `Evicted`，超过上限留下 `OOMKilled`。`DisruptionTarget` 状况则指明是腾空（`EvictionByEvictionAPI`）还是污点（`DeletionByTaintManager`）。预算只能拦住腾空。"
   challenge:
     task:
       en: Every night, `report` and `web-a` both exceed their requests, and `node-1` runs out of memory. Change `web-a` so that it keeps running.

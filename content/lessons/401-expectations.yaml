@@ -121,10 +121,10 @@ lesson:
         - { happens: batchFailed (2) }
         - { has: [{ ref: Pod *, count: 8 }] }
         - { happens: expectsCreations (92), at: ">= 0s" }
-    - heading: { en: Expectations have a time limit, zh: 预期是有时限的 }
+    - heading: { en: Expectations expire, zh: 预期会过期 }
       say:
-        en: What if the watch events are very late? You scale `web` to 3, and a change to its labels starts another sync at 5 min 30 s. Drag the slider to delay the events.
-        zh: 如果监视事件来得非常晚呢？你把 `web` 扩容到 3，之后在 5 分 30 秒时，它的标签变化又触发了一次同步。拖动滑块，推迟这些事件。
+        en: You scale `web` to 3, and a new label starts another sync at 5 min 30 s. Drag the slider to delay the watch events.
+        zh: 你把 `web` 扩容到 3，之后在 5 分 30 秒时，一个新标签又触发了一次同步。拖动滑块，推迟监视事件。
       assert: [{ happens: scaled (3) }]
       goals: [{ say: { en: Duplicate Pods are created anyway, zh: 仍然创建出重复的 Pod }, happens: created, times: ">= 4" }]
       slider:
@@ -135,8 +135,8 @@ lesson:
           - 4m
           - value: 6m
             say: &expired
-              en: Expectations expire after 5 minutes, so that a lost event cannot block the controller forever. This sync trusted an empty cache, which can happen up to Kubernetes 1.35.
-              zh: 预期会在 5 分钟后过期，以免丢失的事件永远阻塞控制器。这次同步相信了空的缓存，在 Kubernetes 1.35 及更早版本中会发生这种情况。
+              en: Expectations expire after 5 minutes, in case an event was lost. Up to Kubernetes 1.35, the next sync then trusts the empty cache.
+              zh: 为防事件丢失，预期会在 5 分钟后过期。在 Kubernetes 1.35 及更早版本中，下一次同步就会相信空的缓存。
             assert: &duplicates [{ happens: expired }, { happens: created, times: ">= 6" }]
           - { value: 8m, say: *expired, assert: *duplicates }
         set: { until: 335s }
@@ -151,8 +151,8 @@ lesson:
     - at: batchFailed (1)
       pictureOf: 4
       say:
-        en: "**Recap.** If a ReplicaSet creates no Pods, either its requests are rejected, as by a quota, or it is waiting to see the Pods that it expects. Since Kubernetes 1.36, the controller also skips syncs until its cache has its own writes, which prevents the duplicates that you saw here."
-        zh: "**小结。** 如果 ReplicaSet 不创建 Pod，要么是请求被拒绝了（例如因为配额），要么是它还在等着看到预期的 Pod。从 Kubernetes 1.36 起，控制器还会跳过同步，直到缓存中有了它自己的写入，从而避免你在这里看到的重复 Pod。"
+        en: "**Recap.** If a ReplicaSet creates no Pods, either its *expectations* make it wait to see earlier Pods, or its requests are rejected and *slow start* holds back the rest. Since Kubernetes 1.36, the controller also skips syncs until its cache shows the changes that it has made, which prevents the duplicates that you saw."
+        zh: "**小结。** 如果 ReplicaSet 不创建 Pod，要么是*预期*让它等着看到先前的 Pod，要么是请求被拒绝，而*慢启动*拦下了其余的请求。从 Kubernetes 1.36 起，控制器还会跳过同步，直到缓存反映出它所做的更改，从而避免你在这里看到的重复 Pod。"
       assert:
         - { happens: batchFailed (1) }
         - { never: batch (2), at: ">= 0s", after: batchFailed }

@@ -90,6 +90,7 @@ lesson:
             - { ref: ReplicaSet shop/web-5669f7dd7f, with: { spec: { selector: { matchLabels: { app: web, pod-template-hash: 5669f7dd7f } } } } }
             - { ref: ReplicaSet shop/web-8679587d46, with: { spec: { selector: { matchLabels: { app: web, pod-template-hash: 8679587d46 } } } } }
     - at: 1m
+      focus: [ReplicaSet]
       say:
         en: The new ReplicaSet has taken over, and its Pods have replaced the old Pods. This is called a **rollout**. The old ReplicaSet remains, with no Pods. To list the Pods of one version, run `kubectl get pods -l pod-template-hash=8679587d46`.
         zh: 新的 ReplicaSet 完成了接管，它的 Pod 替换了旧 Pod。这个过程叫作**上线**。旧的 ReplicaSet 仍然保留，只是没有 Pod。要列出某个版本的 Pod，可以运行 `kubectl get pods -l pod-template-hash=8679587d46`。
@@ -98,6 +99,7 @@ lesson:
             - { ref: Pod *, count: 3, with: { metadata: { labels: { pod-template-hash: 8679587d46 } } } }
             - { ref: ReplicaSet shop/web-5669f7dd7f, with: { spec: { replicas: 0 } } }
     - heading: { en: Going back to an earlier template, zh: 回到以前的模板 }
+      focus: [ReplicaSet, hash]
       ask:
         en: You updated `web` from `web:v1` to `web:v2`, but the new version has a bug. You change the image back to `web:v1`. Which ReplicaSet runs the Pods then?
         zh: 你把 `web` 从 `web:v1` 更新到了 `web:v2`，但新版本有缺陷，于是你把镜像改回 `web:v1`。之后由哪个 ReplicaSet 运行这些 Pod？
@@ -190,6 +192,7 @@ lesson:
               en: "`kubectl rollout restart` adds an annotation to the template. That starts a rollout, and the new Pods read the new value."
               zh: "`kubectl rollout restart` 给模板添加了一个注解。这会触发上线，新的 Pod 读到的就是新的值。"
     - pictureOf: 6
+      focus: [ReplicaSet, hash]
       say:
         en: "**Recap.** A Deployment replaces its Pods only when its Pod template changes. Editing a ConfigMap, or pushing an image under the same tag, leaves the template as it was. Use a new tag, or run `kubectl rollout restart`."
         zh: "**小结。** 只有 Pod 模板发生变化时，Deployment 才会替换它的 Pod。修改 ConfigMap，或者用同一个标签推送镜像，都不会改变模板。请使用新的镜像标签，或运行 `kubectl rollout restart`。"

@@ -5,8 +5,8 @@ latency: { podStart: 10s }
 objects:
   - apiVersion: apps/v1
     kind: Deployment
-    metadata: { name: web, namespace: shop, uid: web }
-    spec:
+    metadata: &web { name: web, namespace: shop, uid: web }
+    spec: &spec
       replicas: 4
       selector: { matchLabels: { app: web } }
       template:
@@ -39,51 +39,54 @@ lesson:
         zh: 你希望发布新版本时服务不中断，所以 Deployment 每次只替换少数几个 Pod。这个 Deployment 有四个副本。它可以多出一个 Pod，这个限制叫作 `maxSurge`；也可以少一个正常工作的 Pod，这个限制叫作 `maxUnavailable`。两个限制默认都是副本数的 25%。
       assert: [{ has: [{ ref: Deployment shop/web, with: { status: { availableReplicas: 4 } } }] }]
     - heading: { en: A healthy rollout proceeds in rounds, zh: 正常的上线是一轮一轮进行的 }
-      timeline: { lanes: &pods [{ pods: Deployment shop/web }], alone: true, until: 45s }
+      timeline: { lanes: &pods [{ pods: Deployment shop/web }], alone: true, until: 1m }
       say:
-        en: Each bar is a Pod. When a new Pod becomes ready, the controller can delete another old Pod. Change `maxSurge`, and count the rounds.
-        zh: 每根横条是一个 Pod。每有一个新 Pod 就绪，控制器就可以再删除一个旧 Pod。改变 `maxSurge`，数一数需要几轮。
+        en: The height counts the Pods. A new Pod starts as a dashed box at the top. When it is ready, it moves down, and the controller can delete another old Pod. Change `maxSurge`, and count the rounds.
+        zh: 图的高度表示 Pod 的数量。新 Pod 起初是顶部的虚线框，就绪后移到下方，这时控制器就可以再删除一个旧 Pod。改变 `maxSurge`，数一数需要几轮。
       goals:
         - say: { en: All the new Pods start together, zh: 所有新 Pod 同时启动 }
           happens: created Pod *
           times: 4
-          at: < 5s
+          at: < 15s
       slider:
         label: "`maxSurge`"
         default: 1
+        set:
+          objects:
+            - apiVersion: apps/v1
+              kind: Deployment
+              metadata: *web
+              spec: { <<: *spec, strategy: { rollingUpdate: { maxSurge: $value, maxUnavailable: 1 } } }
         actions:
-          - patch:
+          - at: 10s
+            patch:
               kind: Deployment
               namespace: shop
               name: web
               type: strategic
-              spec:
-                strategy: { rollingUpdate: { maxSurge: $value, maxUnavailable: 1 } }
-                template: { spec: { containers: [{ name: web, image: "web:v2" }] } }
+              spec: { template: { spec: { containers: [{ name: web, image: "web:v2" }] } } }
+        at: 1m
         values:
           - value: 0
             say:
               en: No extra Pod is allowed, so an old Pod must make room for each new Pod. The rollout takes four rounds.
               zh: 不允许有额外的 Pod，所以每个新 Pod 都要等一个旧 Pod 腾出位置。上线一共需要四轮。
-            assert: [{ happens: end, at: 40s..43s }]
+            assert: [{ happens: created Pod *, times: 3, at: < 35s }, { happens: created Pod *, times: 1, at: 40s..43s }]
           - value: 1
             say:
               en: Two new Pods start at a time. One is the extra Pod, and the other replaces an old Pod. The rollout takes two rounds.
               zh: 每次启动两个新 Pod：一个是额外的 Pod，另一个顶替旧 Pod。上线一共需要两轮。
-            assert: [{ happens: end, at: 20s..23s }]
+            assert: [{ happens: created Pod *, times: 2, at: < 15s }, { happens: created Pod *, times: 2, at: 20s..23s }]
           - value: 2
             say:
               en: Three new Pods start together, but the fourth Pod still needs a second round.
               zh: 三个新 Pod 同时启动，但第四个 Pod 仍然需要第二轮。
-            assert: [{ happens: created Pod *, times: 3, at: < 5s }, { happens: end, at: 20s..23s }]
+            assert: [{ happens: created Pod *, times: 3, at: < 15s }, { happens: created Pod *, times: 1, at: 20s..23s }]
           - value: 3
             say:
               en: One round is enough, but the cluster needs room for seven Pods.
               zh: 一轮就够了，但集群需要容纳七个 Pod。
-            assert: [{ happens: end, at: 10s..13s }]
-        plot:
-          label: { en: Time to finish, zh: 完成所需时间 }
-          time: end
+            assert: [{ happens: created Pod *, times: 4, at: < 15s }]
     - heading: { en: A new Pod that never becomes ready, zh: 始终无法就绪的新 Pod }
       ask:
         en: "This Deployment has 4 replicas, `maxSurge: 1` and `maxUnavailable: 1`. You release `web:v2`, but it is broken, and its Pods never become ready. How many new Pods does the controller create?"
@@ -121,7 +124,7 @@ lesson:
         en: Look for the cause in the new Pods, with `kubectl get pods`. These two report `CreateContainerConfigError`, because `web:v2` needs a ConfigMap that nobody has created. A wrong image name or a failing readiness probe stops a rollout in the same way.
         zh: 用 `kubectl get pods` 到新 Pod 中查找原因。这两个 Pod 报告 `CreateContainerConfigError`，因为 `web:v2` 需要一个还没有人创建的 ConfigMap。镜像名称写错或就绪探针失败，同样会让上线停下。
     - heading: { en: The progress deadline, zh: 进度期限 }
-      timeline: { lanes: *pods, alone: true, until: 14m }
+      timeline: { lanes: *pods, alone: true, from: 15s, until: 14m }
       ask:
         en: The two `web:v2` Pods never become ready, and you leave the rollout alone. A Deployment has a time limit, `progressDeadlineSeconds`, which is 10 minutes by default. What does the controller do with the Pods when this deadline passes?
         zh: 两个 `web:v2` Pod 始终无法就绪，而你没有干预。Deployment 有一个时限 `progressDeadlineSeconds`，默认是 10 分钟。超过这个期限后，控制器会如何处理这些 Pod？
@@ -157,7 +160,6 @@ lesson:
             - ref: Deployment shop/web
               with: { status: { conditions: [{ type: Progressing, status: "False", reason: ProgressDeadlineExceeded }] } }
     - heading: { en: Getting the rollout moving again, zh: 让上线继续进行 }
-      timeline: { lanes: *pods, alone: true, from: 10m50s, until: 12m }
       say:
         en: The deadline has passed, and the rollout is still stuck. Try each of these repairs.
         zh: 期限已过，上线仍然卡着。请逐一尝试这几种修复办法。

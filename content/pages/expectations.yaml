@@ -154,8 +154,8 @@ steps:
     en: "The controller does not read quotas, and learns of one only from a rejection. It therefore uses **slow start**: it sends batches of 1, 2, 4 and so on, and stops after the first batch with a failure. Here a quota allows 8 Pods, and `web` is scaled from 3 to 100."
     zh: 控制器不读取配额，只有被拒绝后才知道它的存在。因此它采用**慢启动**：按 1、2、4……个一批发送请求，某一批出现失败后就停止。这里的配额允许 8 个 Pod，而 `web` 从 3 扩容到 100。
   8:
-    en: Expectations expire after 5 minutes. Here `web` is scaled to 3, and a change to its labels starts another sync at 5 min 30 s. If the watch is slower than that, the sync creates duplicates. Since Kubernetes 1.36, the controller also skips syncs until its cache has its own writes.
-    zh: 预期会在 5 分钟后过期。这里 `web` 扩容到 3，之后在 5 分 30 秒时，它的标签变化又触发了一次同步。如果监视比这还慢，这次同步就会创建重复的 Pod。从 Kubernetes 1.36 起，控制器还会跳过同步，直到缓存中有了它自己的写入。
+    en: Expectations expire after 5 minutes. Here `web` is scaled to 3, and a change to its labels starts another sync at 5 min 30 s. If the watch is slower than that, the sync creates duplicates. Since Kubernetes 1.36, the controller also skips syncs until its cache shows the changes that it has made.
+    zh: 预期会在 5 分钟后过期。这里 `web` 扩容到 3，之后在 5 分 30 秒时，它的标签变化又触发了一次同步。如果监视比这还慢，这次同步就会创建重复的 Pod。从 Kubernetes 1.36 起，控制器还会跳过同步，直到缓存反映出它所做的更改。
   9: null
 sections:
   - id: retries
