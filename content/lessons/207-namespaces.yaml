@@ -114,7 +114,8 @@ lesson:
         en: "The volume was deleted with its claim. **The data is lost**, although the namespace is still Terminating. The namespace's conditions now name what it waits for: the Secret's finalizer, `example.com/vault`."
         zh: 卷随 PVC 一起被删除了。**数据丢失了**，而命名空间仍处于 Terminating 状态。命名空间的状况现在指出了它在等什么：Secret 的 Finalizer `example.com/vault`。
       assert: [{ happens: removed PersistentVolume disk }, { has: [{ ref: Namespace team }] }]
-    - say:
+    - focus: [Namespace team, Secret team/token]
+      say:
         en: The operator for the Secret's finalizer will not come back, so you have to remove a finalizer yourself. Which finalizer do you remove?
         zh: 负责 Secret 的 Finalizer 的 Operator 不会再回来了，所以你得自己移除一个 Finalizer。你要移除哪一个？
       options:

@@ -16,6 +16,7 @@ const EXPECTED = new URL("wins.txt", import.meta.url);
 
 /** The most moves, where a longer search would reach the limit on simulations before it is complete. */
 const MOVES = {
+  "204-collector.yaml": 2,
   "207-namespaces.yaml": 2,
   "210-cleanup.yaml": 2,
   "211-pod-termination.yaml": 2,
