@@ -24,7 +24,7 @@ const CASES = [
   ["run 285 --kubernetes 1.34", 0, /decides to delete.*to ResourceSet proxy-v2\.\s.*status 409/s],
   ["run 303", 0, /Was down for [56] min.*Assumed: Secret default\/web-login exists/s],
   ["run 307", 0, /Deployment.*web/, /does not exist/],
-  ["run 310", 0, /toleration of 100 min/],
+  ["run 310", 0, /waited 100 min/],
   ["run 288", 0, /hello.*no controller/s],
   [
     "hash 220 220.manifest --explain",
