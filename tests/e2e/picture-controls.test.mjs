@@ -24,11 +24,11 @@ test("Tab reaches a control of the picture in every lens", async (t) => {
 test("a workload is scaled from its box, which leaves the collector one line", async (t) => {
   const page = await openApp(browser, t, { ...DESKTOP, hash: "#/deletion" });
   await idle(page);
-  await page.locator('[data-key="queue-names"]').waitFor();
+  await page.locator('[data-key="attemptToDelete:name"]').waitFor();
   await page.getByRole("button", { name: "Scale web to 3" }).click();
   await page.getByRole("button", { name: "Scale web to 4" }).click();
   await finish(page);
   await eventuallyEqual(() => page.locator('[data-control][data-subject^="Pod "]').count(), 4);
   await page.getByRole("button", { name: /^Garbage collector: idle/ }).click();
-  await page.locator('[data-key="queue-names"]').waitFor();
+  await page.locator('[data-key="attemptToDelete:name"]').waitFor();
 });

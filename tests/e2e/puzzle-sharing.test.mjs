@@ -71,13 +71,13 @@ test("puzzles are listed without WebAssembly, and keep the learner's work and co
   await heading(page, `Puzzle 5.2 · ${plain(SECOND.title)}`);
   await link(page, "Learn").click();
   const completed = () => page.locator(".completed a").allInnerTexts();
-  await eventuallyEqual(completed, [titles[0]]);
+  await eventuallyEqual(completed, [`5.1 ${titles[0]}`]);
   const { name, bytes } = await download(page, button(page, "Export progress"));
   await page.evaluate(() => localStorage.clear());
   await page.reload();
   await page.getByText(`0 of ${MAIN_PATH.length} completed`).waitFor();
   await page.locator('.loupe-progress input[type="file"]').setInputFiles(file(name, bytes));
-  await eventuallyEqual(completed, [titles[0]]);
+  await eventuallyEqual(completed, [`5.1 ${titles[0]}`]);
   const stored = await page.evaluate((id) => JSON.parse(localStorage[`kubeloupe.lesson.${id}`]), FIRST_ID);
   assert.deepEqual(stored.puzzle, fixing(FIRST.fixes[0]));
 });
