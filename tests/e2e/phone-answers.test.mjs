@@ -39,7 +39,11 @@ const SUBJECTS = {
   "dead-node": ["Pod shop/db-0", "Pod shop/db-0"],
   drain: ["Pod shop/mail-a", "Pod shop/web-a"],
   evictions: ["Pod shop/web-a", "Pod shop/web-b", "Pod shop/web-c"],
-  "zone-failure": ["Deployment default/cart, Deployment default/web", "Deployment default/web, Deployment default/api", "Node zone-a"],
+  "zone-failure": [
+    "Deployment default/cart, Deployment default/web",
+    "Deployment default/web, Deployment default/api",
+    "Node zone-a",
+  ],
   expectations: ["Pod", "0:totals"],
   "deletion-expectations": ["Pod shop/web-c", "Pod shop/web-b", "0:expectations"],
   "template-hash": ["ReplicaSet", "ReplicaSet"],
