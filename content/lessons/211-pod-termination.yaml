@@ -137,7 +137,10 @@ lesson:
         label: { en: Repair its network, zh: 修复它的网络 }
         on: Node node-2
         actions: [{ fault: { nodeRecovers: { node: node-2 } } }]
-    allow: { change: [Pod shop/db, Node node-2 (spec.unschedulable)], finalizers: [example.com/logs] }
+    allow:
+      change: [Pod shop/db (metadata.finalizers metadata.labels metadata.annotations), Node node-2 (spec.unschedulable)]
+      delete: [Pod shop/db]
+      finalizers: [example.com/logs]
     goals:
       - say: { en: "`web` and `report` are gone", zh: "`web` 和 `report` 都已消失" }
         has: [{ ref: Pod shop/web, count: 0 }, { ref: Pod shop/report, count: 0 }]
@@ -176,3 +179,5 @@ lesson:
       - [kubectl delete pod db --force --grace-period=0, reconnect, wait, wait, *free]
       - [kubectl delete pod web --force --grace-period=0, *free, reconnect, wait, wait]
       - [kubectl delete pod report --grace-period=1, *free, reconnect, wait, wait]
+      - [kubectl delete pod db --grace-period=1, wait, reconnect, wait, *free]
+      - [*free, wait, kubectl delete pod db --grace-period=1, reconnect, wait]

@@ -290,5 +290,5 @@ fn mistakes_are_reported_with_line_and_field() {
         28: lesson.challenge.goals: Every goal is met before the reader does anything. Add a goal that requires a change.
         a.yaml:33: lesson.challenge.wrong[0]: invalid type: string "kubectl delete job report", expected a list.
         33: lesson.challenge.wrong[0]: `kubectl delete job typo` failed: Error from server (NotFound): jobs.batch "typo" not found
-        32: lesson.challenge.right[0]: Does not meet: The Pod still exists; Everything else is left alone. A controller has deleted Pod shop/report-a, which is still needed."#]].assert_eq(&first_lines.join("\n"));
+        32: lesson.challenge.right[0]: Does not meet: The Pod still exists; Pod shop/report-a is not deleted. A controller has deleted Pod shop/report-a, which is still needed."#]].assert_eq(&first_lines.join("\n"));
 }

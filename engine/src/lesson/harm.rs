@@ -12,8 +12,8 @@ use kubeloupe_formats::text::Lang;
 pub(super) enum Harm {
     /// A Pod was removed before its kubelet confirmed that it had stopped.
     ForcedRemoval(String),
-    /// The reader has forced the deletion of a Terminating Pod that may still run, and that a finalizer keeps.
-    ForcedDeletion(String),
+    /// The reader has deleted a Terminating Pod again, with a shorter grace period, while it may still run.
+    ShortenedGracePeriod(String),
     Outage {
         workload: String,
         ready: usize,
@@ -51,13 +51,16 @@ impl Harm {
     /// The broken rule, worded as a goal.
     pub(super) fn guard(&self) -> Text {
         Text::literal(|lang| match self {
-            Harm::ForcedRemoval(_) | Harm::ForcedDeletion(_) => tr!(lang, lesson_guard_forced).to_owned(),
+            Harm::ForcedRemoval(_) => tr!(lang, lesson_guard_forced).to_owned(),
+            Harm::ShortenedGracePeriod(pod) => tr!(lang, lesson_guard_grace_period, pod = pod),
             Harm::Outage { workload, .. } => tr!(lang, lesson_guard_outage, workload = workload),
             Harm::FinalizerRemoved { .. } => tr!(lang, lesson_guard_finalizer).to_owned(),
             Harm::InventedNode(_) => tr!(lang, lesson_guard_node).to_owned(),
-            Harm::Changed(_) | Harm::FieldChanged { .. } | Harm::Deleted(_) | Harm::Lost(_) => {
-                tr!(lang, lesson_guard_unrelated).to_owned()
+            Harm::Changed(object) => tr!(lang, lesson_guard_unchanged, object = object),
+            Harm::FieldChanged { object, field } => {
+                tr!(lang, lesson_guard_field, object = object, field = field)
             }
+            Harm::Deleted(object) | Harm::Lost(object) => tr!(lang, lesson_guard_kept, object = object),
             Harm::Collected(_) | Harm::InvalidOwner { .. } | Harm::UnsuitableOwner { .. } => {
                 tr!(lang, lesson_guard_owner).to_owned()
             }
@@ -67,7 +70,7 @@ impl Harm {
     pub(super) fn cause(&self, lang: Lang) -> String {
         match self {
             Harm::ForcedRemoval(pod) => tr!(lang, lesson_harm_forced, pod = pod),
-            Harm::ForcedDeletion(pod) => tr!(lang, lesson_harm_forced_deletion, pod = pod),
+            Harm::ShortenedGracePeriod(pod) => tr!(lang, lesson_harm_grace_period, pod = pod),
             Harm::Outage {
                 workload,
                 ready,

@@ -20,6 +20,7 @@ use serde_json::Value;
 use std::sync::Arc;
 
 const STEPS_PER_CHECK: u32 = 50;
+const GRACE_PERIOD_FIELD: &str = "metadata.deletionGracePeriodSeconds";
 const BOOKKEEPING_FIELDS: [&str; 3] = [
     "metadata.annotations.kubectl.kubernetes.io/last-applied-configuration",
     "metadata.generation",
@@ -223,12 +224,13 @@ impl Monitor<'_> {
         {
             return None;
         } else if self.may_still_run(world, before) && !is_listed(&allowed.force, &subject) {
-            let is_in_grace_period = before.meta.is_deleting() && !before.meta.grace_period_is_zero();
-            let is_held = !after.meta.finalizers.is_empty();
+            let periods = (before.meta.deletion_grace_period_s).zip(after.meta.deletion_grace_period_s);
+            let is_period_fixed =
+                is_listed(&allowed.change, &subject) && !may_change(allowed, &subject, GRACE_PERIOD_FIELD);
             if change == Change::Deleted {
                 return Some(Harm::ForcedRemoval(subject));
-            } else if is_reader && is_held && is_in_grace_period && after.meta.grace_period_is_zero() {
-                return Some(Harm::ForcedDeletion(subject));
+            } else if is_reader && is_period_fixed && periods.is_some_and(|(old, new)| new < old) {
+                return Some(Harm::ShortenedGracePeriod(subject));
             }
         }
         let starts_deletion =
