@@ -19,6 +19,20 @@ fn shown(file: &Value, caption: &str, prefix: &str) -> String {
 }
 
 #[test]
+fn close_marks_both_keep_their_labels_in_a_narrow_timeline() {
+    let mut file = figure(
+        "  - { say: First, timeline: { lanes: [Node node-1], until: 1m } }
+  - { say: Second, after: 30s, kubectl: kubectl cordon node-1 }
+  - { say: Third, after: 5s, kubectl: 'kubectl taint node node-1 maintenance:NoSchedule' }",
+    );
+    file["wide"] = file["narrow"].take();
+    assert_eq!(
+        shown(&file, "Third", "timeline:mark"),
+        "You cordon node-1|You taint node-1 with maintenance:NoSchedule"
+    );
+}
+
+#[test]
 fn a_timeline_grows_and_stays_until_it_is_removed() {
     let file = figure(
         "  - { say: First, timeline: [ConfigMap default/held] }

@@ -111,8 +111,16 @@ impl Canvas {
         }
     }
 
-    /// Where labels would overlap, the latest event keeps its own.
-    pub(super) fn draw_marks(&self, drawing: &mut Drawing, marks: &[KeyEvent], deadline: Option<Time>) {
+    /// Where labels would overlap, the latest event keeps its place. Another mark moves down a line, with its label
+    /// beside its dot, if that line is free from `lower_start` on.
+    pub(super) fn draw_marks(
+        &self,
+        drawing: &mut Drawing,
+        marks: &[KeyEvent],
+        deadline: Option<Time>,
+        lower_start: Option<f64>,
+    ) {
+        let mut lower_row = LabelRow(vec![[0.0, lower_start.unwrap_or(self.width)]]);
         let past = marks.iter().rev().filter(|mark| mark.position <= self.position);
         let marks = past.map(|mark| (mark.time, mark.title(self.lang), Ink::Text));
         let deadline =
@@ -142,7 +150,7 @@ impl Canvas {
                         title = &title
                     ),
                 );
-            draw_circle(group, Point::new(0.0, -5.0), 3.5, Some(ink), None);
+            let mut dot = Point::new(0.0, -5.0);
             if ink == Ink::Deleted && !self.is_narrow {
                 group.rect(
                     Rect::new(-0.75, -5.0, 1.5, self.track.height + 5.0),
@@ -151,11 +159,19 @@ impl Canvas {
                     None,
                 );
             }
-            if let Some(text) = text
-                && let Some(left) = row.place(self, &text, x, &[0.05, 0.95])
-            {
-                group.text(centred_line(&text, left - x, -19.0, self.font_size, ink));
+            if let Some(text) = text {
+                let width = text_width(&text, self.font_size);
+                let fits = |left: &f64| (2.0..=self.width - width - 2.0).contains(left);
+                let beside = [x + 8.0, x - 8.0 - width].into_iter().filter(fits);
+                let shares = Vec::from_iter(beside.map(|left| (x - left) / width));
+                if let Some(left) = row.place(self, &text, x, &[0.05, 0.95]) {
+                    group.text(centred_line(&text, left - x, -19.0, self.font_size, ink));
+                } else if let Some(left) = lower_row.place(self, &text, x, &shares) {
+                    dot.y = 9.0;
+                    group.text(centred_line(&text, left - x, dot.y, self.font_size, ink));
+                }
             }
+            draw_circle(group, dot, 3.5, Some(ink), None);
         }
         // A screen reader gets the marks in the order of time.
         drawing.groups[first..].reverse();

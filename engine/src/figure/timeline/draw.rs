@@ -152,12 +152,17 @@ impl Addition for TimelinePainter {
             }
             y += height + LANE_GAP + self.pins_height(index);
         }
+        let title_end = lanes.first().filter(|_| is_narrow).map(|lane| {
+            let [name, note] = titles(lane, lane.capacity(), lang);
+            10.0 + text_width(&name, font_size * BOLD_WIDTH_FACTOR) + text_width(&note, font_size)
+        });
         canvas.draw_marks(
             drawing,
             &self.marks,
             lanes
                 .iter()
                 .find_map(|lane| canvas.past(lane).last()?.content.deadline),
+            title_end,
         );
         canvas.draw_present(drawing);
     }

@@ -44,7 +44,7 @@ impl WorkloadLanes {
             );
             mark
         });
-        canvas.draw_marks(drawing, &Vec::from_iter(marks), None);
+        canvas.draw_marks(drawing, &Vec::from_iter(marks), None, None);
         if !canvas.is_narrow {
             let heading = centred_line(
                 tr!(lang, workloads_heading),
