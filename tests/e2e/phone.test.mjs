@@ -49,6 +49,7 @@ test("a slider or a challenge scrolls as a whole, and opens with its task in vie
       picture: box(scene.querySelector(".picture")).bottom > box(scene).bottom + 1,
       task: box(task).top < box(element).top || box(task).bottom > box(foot).top,
       next: box(foot).bottom > innerHeight + 1,
+      explanation: box(element.querySelector('.words > [role="status"] .feedback') ?? task).bottom > box(foot).top + 12,
       width: element.scrollWidth > element.clientWidth,
     };
     element.scrollTop = element.scrollHeight;
@@ -64,6 +65,15 @@ test("a slider or a challenge scrolls as a whole, and opens with its task in vie
     }
     await go(page, "#/learn");
   }
+});
+
+test("a lane stays on screen while the reader repairs a manifest", async (t) => {
+  const page = await openApp(browser, t, { ...PHONE, hash: "#/learn/zone-failure?step=11" });
+  await player(page).locator("select").first().selectOption({ index: 1 });
+  await player(page).locator(".details .feedback").waitFor();
+  await player(page).evaluate((element) => element.scrollTo(0, element.scrollHeight));
+  const lane = await player(page).locator(".picture text", { hasText: "Stays at 2 of 3" }).boundingBox();
+  assert.ok(lane.y >= (await player(page).boundingBox()).y, JSON.stringify(lane));
 });
 
 test("a tap on the scrubber rewinds the step", async (t) => {

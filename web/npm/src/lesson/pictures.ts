@@ -115,6 +115,7 @@ export class Pictures {
       const minScale = this.element.clientWidth < PHONE_WIDTH ? MIN_TEXT_SIZE / smallestText(clips) : MIN_SCALE;
       const scale = Math.min(across, Math.max(down, minScale));
       this.element.style.setProperty("--scaled-width", `${Math.ceil(width * scale)}px`);
+      this.element.style.setProperty("--scaled-height", `${Math.ceil(height * scale)}px`);
     }
     // A picture that overflows needs a tab stop, so that it can be scrolled by keyboard.
     this.element.tabIndex = this.#fills && this.element.scrollHeight > this.element.clientHeight ? 0 : -1;

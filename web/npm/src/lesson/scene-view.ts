@@ -159,7 +159,7 @@ export class SceneView {
     }));
     const showsResult = this.hasResult && route.isChecked(index);
     const seconds = showsResult ? motions[scene.variant ?? 0]?.at(-1)?.seconds : undefined;
-    if (scene.slider) this.#showTriedGoals();
+    if (scene.slider) this.#showSliderGoals();
     else view.goals.show((showsResult ? scene.question?.goals : scene.goals) ?? [], wording);
     const before = showsResult ? this.#sheet?.scenes[index] : this.#motions(route.previous ?? -1);
     const starts = motions.map((_, variant) => (before?.[variant] ?? before?.[0])?.at(-1));
@@ -184,7 +184,7 @@ export class SceneView {
     const listed = scene.slider?.values.find(({ name }) => name === trial.current);
     if (listed) trial.tried.add(listed.name);
     this.#slider?.update(trial.current, trial.tried);
-    this.#showTriedGoals();
+    this.#showSliderGoals();
     view.showCommand(listed?.command);
     const loading = create("p", { class: "note loading" }, wording.span("loading"));
     const timer = setTimeout(() => request === this.#request && view.status.replaceChildren(loading), 200);
@@ -213,16 +213,11 @@ export class SceneView {
     }
   }
 
-  /** A slider's goal is met once any tried value meets it. */
-  #showTriedGoals(): void {
+  /** A goal is ticked only while the picture shows a value that meets it. */
+  #showSliderGoals(): void {
     const { route, view, wording } = this.#options;
-    const tried = [...route.trial.tried].flatMap(
-      (one) => route.scene.slider?.values.find(({ name }) => name === one) ?? [],
-    );
-    const goals = route.scene.goals?.map(({ text }, goal) => ({
-      text,
-      met: tried.some(({ metGoals }) => metGoals.includes(goal)),
-    }));
+    const value = route.scene.slider?.values.find(({ name }) => name === route.trial.current);
+    const goals = route.scene.goals?.map(({ text }, goal) => ({ text, met: !!value?.metGoals.includes(goal) }));
     view.goals.show(goals ?? [], wording, wording.span("findValue"));
     view.goals.reach(Infinity);
   }
