@@ -249,8 +249,8 @@ lesson:
       - say: { en: The claim is kept, zh: PVC 得以保留 }
         keeps: [PersistentVolumeClaim shop/data]
         why:
-          en: The claim is being deleted. To survive the Deployment, the claim must first lose its owner reference to the Deployment.
-          zh: PVC 正在被删除。要在 Deployment 删除后保留下来，PVC 必须先去掉指向它的属主引用。
+          en: The claim has been deleted. To survive the Deployment, the claim must first lose its owner reference to the Deployment.
+          zh: PVC 已被删除。要在 Deployment 删除后保留下来，PVC 必须先去掉指向它的属主引用。
     hint:
       en: Select an object to see what you can do with it. The Service needs an owner, and the claim must lose its owner.
       zh: 选择一个对象，查看可以对它做什么。Service 需要添加属主，PVC 则需要移除属主。

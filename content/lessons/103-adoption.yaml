@@ -86,8 +86,8 @@ lesson:
     - heading: { en: An adopted Pod can push out another, zh: 被收养的 Pod 可能挤掉别的 Pod }
       at: terminating Pod *
       say:
-        en: The ReplicaSet **adopted** `web-a`, and then had one Pod too many. It deleted the much newer Pod, which now has a *grace period* in which to shut down. Any stray Pod with a matching label can push out one of your real Pods in this way.
-        zh: ReplicaSet **收养**了 `web-a`，于是多出了一个 Pod。它删除了明显较新的那个 Pod，后者现在有一段*宽限期*用来关闭。任何标签碰巧匹配的 Pod，都可能这样挤掉你正常的 Pod。
+        en: The ReplicaSet **adopted** `web-a`, and then had one Pod too many. It deleted the much newer Pod, which now has a *grace period* in which to shut down. An older stray Pod with a matching label can push out one of your real Pods in this way.
+        zh: ReplicaSet **收养**了 `web-a`，于是多出了一个 Pod。它删除了明显较新的那个 Pod，后者现在有一段*宽限期*用来关闭。一个较旧的、标签碰巧匹配的 Pod，就可能这样挤掉你正常的 Pod。
       assert: [{ keeps: [Pod shop/web-a] }]
     - at: removed Pod *
       ask:
@@ -155,8 +155,7 @@ lesson:
           - value: 2
             say: { en: "`copy` adopts both stray Pods, and needs no more.", zh: "`copy` 收养了两个游离的 Pod，不再需要更多。" }
             assert: [{ never: created Pod * }]
-          - { value: 3, say: &rest { en: "`copy` adopts both stray Pods, and creates the rest.", zh: "`copy` 收养了两个游离的 Pod，并创建其余的。" } }
-          - { value: 4, say: *rest }
+          - { value: 3, say: { en: "`copy` adopts both stray Pods, and creates a third.", zh: "`copy` 收养了两个游离的 Pod，并创建第三个。" } }
         set:
           objects:
             - apiVersion: v1

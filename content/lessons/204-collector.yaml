@@ -97,14 +97,14 @@ lesson:
       at: queued Pod * (attemptToDelete)
       nth: 3
       say:
-        en: Now three Pods have lost their owner, so all three join `attemptToDelete`. We have made the API server slow, so the worker is still waiting for the reply to its last request.
-        zh: 现在三个 Pod 都失去了属主，于是一起进入 `attemptToDelete`。我们让 API 服务器变慢了，所以工作线程还在等待上一个请求的响应。
+        en: Now three Pods have lost their owner, so all three join `attemptToDelete`. The Pods have to wait there, because we have made this collector slow. It has only one worker, which each object keeps busy for a second.
+        zh: 现在三个 Pod 都失去了属主，于是一起进入 `attemptToDelete`。这些 Pod 必须在队列中等待，因为我们让这个垃圾收集器变慢了。它只有一个工作线程，而每个对象都要占用它一秒。
       assert: [{ happens: queued Pod * (attemptToDelete), times: 3 }]
     - heading: { en: The queue drains one object at a time, zh: 队列逐个清空 }
       at: removed Pod *
       say:
-        en: The worker checks and deletes each Pod in turn, which takes a second for each. The Pods that wait in the queue **keep running**, although their owner is gone.
-        zh: 工作线程依次核实并删除每个 Pod，每个要花一秒。在队列中等待的 Pod **仍在运行**，尽管它们的属主已经消失。
+        en: The worker checks and deletes each Pod in turn. The Pods that wait in the queue **keep running**, although their owner is gone.
+        zh: 工作线程依次核实并删除每个 Pod。在队列中等待的 Pod **仍在运行**，尽管它们的属主已经消失。
       assert: [{ has: [{ ref: Pod shop/*, count: 2 }] }]
     - heading: { en: More workers drain it sooner, zh: 工作线程越多，清空得越快 }
       say:
@@ -115,8 +115,8 @@ lesson:
         values:
           - value: 1
             say:
-              en: The only worker still awaits the reply about the ReplicaSet, so all three Pods wait.
-              zh: 唯一的工作线程还在等待关于 ReplicaSet 的响应，所以三个 Pod 都在等待。
+              en: The only worker is still busy with the ReplicaSet, so all three Pods wait.
+              zh: 唯一的工作线程还在忙于处理 ReplicaSet，所以三个 Pod 都在等待。
             assert: [{ has: [{ ref: Pod shop/*, count: 3 }] }]
           - value: 2
             say:
@@ -125,8 +125,8 @@ lesson:
             assert: [{ has: [{ ref: Pod shop/*, count: 2 }] }]
           - value: 4
             say:
-              en: Every Pod found a free worker, so the queue is already empty. A real collector has 20 workers by default, so it takes far more Pods to build up a queue.
-              zh: 每个 Pod 都遇到了空闲的工作线程，所以队列已经空了。真实的垃圾收集器默认有 20 个工作线程，所以要有多得多的 Pod 才会排起队来。
+              en: Every Pod found a free worker, so none waits. A real collector has 20 by default.
+              zh: 每个 Pod 都遇到了空闲的工作线程，所以没有 Pod 在等待。真实的垃圾收集器默认有 20 个。
             assert: [{ has: [{ ref: Pod shop/*, count: 0 }] }]
         set: { flags: { concurrent-gc-syncs: $value } }
         after: 1s
@@ -135,8 +135,8 @@ lesson:
     - heading: { en: What if the Pods should stay?, zh: 如果想保留 Pod 呢？ }
       at: end
       say:
-        en: The queue is empty, and all the Pods are gone. But sometimes you want to keep the Pods. Start again, and this time **orphan** the Deployment's dependents.
-        zh: 队列空了，所有 Pod 也都已消失。但有时你想保留 Pod。请重新开始，这一次**孤立** Deployment 的依赖对象。
+        en: Back with one worker, the last two Pods go, and the queue empties. But sometimes you want to keep the Pods. Start again, and this time **orphan** the Deployment's dependents.
+        zh: 回到只有一个工作线程的情形：最后两个 Pod 被删除，队列随之清空。但有时你想保留 Pod。请重新开始，这一次**孤立** Deployment 的依赖对象。
       assert: [{ has: [{ ref: Pod shop/*, count: 0 }] }]
       options:
         - label: { en: Delete with `--cascade=orphan`, zh: 用 `--cascade=orphan` 删除 }
@@ -164,8 +164,8 @@ lesson:
         zh: ReplicaSet 没有属主之后，Deployment 就可以消失，而 Pod 继续运行。
     - pictureOf: 9
       say:
-        en: "**Recap.** The collector never scans for garbage. Each deletion puts the dependents into `attemptToDelete`, where a worker checks them one by one. An owner whose dependents should stay goes through `attemptToOrphan`."
-        zh: "**小结。** 垃圾收集器从不扫描垃圾。每次删除都把依赖对象放入 `attemptToDelete`，由工作线程逐个核实。如果依赖对象需要保留，属主则经过 `attemptToOrphan`。"
+        en: "**Recap.** The collector reacts to changes. Each deletion puts the dependents into `attemptToDelete`, where a worker checks them one by one. An owner whose dependents should stay goes through `attemptToOrphan`."
+        zh: "**小结。** 垃圾收集器对变化做出反应。每次删除都把依赖对象放入 `attemptToDelete`，由工作线程逐个核实。如果依赖对象需要保留，属主则经过 `attemptToOrphan`。"
   challenge:
     task:
       en: You deleted the Deployment, but you still need `web-b` for debugging. The collector is slow today, and `web-b` still waits in its queue. Keep that Pod running, and let the others go.

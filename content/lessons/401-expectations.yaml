@@ -33,8 +33,8 @@ lesson:
     - heading: { en: The controller counts Pods in its cache, zh: 控制器在缓存中统计 Pod }
       at: 1s
       say:
-        en: A controller's cache always lags a little, and here it lags by 5 seconds. In each **sync**, the ReplicaSet controller counts the Pods in its cache, and creates the missing Pods. To show what could go wrong, this cluster runs Kubernetes 1.35 with its safeguard switched off.
-        zh: 控制器的缓存总会有些滞后，这里滞后 5 秒。每次**同步**时，ReplicaSet 控制器统计缓存中的 Pod，并创建缺少的 Pod。为了展示可能出现的问题，这个集群运行的是 Kubernetes 1.35，并且关掉了它的保护机制。
+        en: A controller's cache always lags a little, and here it lags by 5 seconds. In each **sync**, the ReplicaSet controller counts the Pods in its cache, and creates the missing Pods. To show what could go wrong, we simulate Kubernetes 1.35 without its safeguard, which a real cluster cannot switch off.
+        zh: 控制器的缓存总会有些滞后，这里滞后 5 秒。每次**同步**时，ReplicaSet 控制器统计缓存中的 Pod，并创建缺少的 Pod。为了展示可能出现的问题，我们模拟的是去掉了保护机制的 Kubernetes 1.35，而真实集群无法关闭这个机制。
       assert: [{ has: [{ ref: Pod *, count: 0 }] }]
       options:
         - label: { en: Scale `web` to 3, zh: 把 `web` 扩容到 3 }
@@ -123,8 +123,8 @@ lesson:
         - { happens: expectsCreations (92), at: ">= 0s" }
     - heading: { en: Expectations expire, zh: 预期会过期 }
       say:
-        en: You scale `web` to 3, and a new label starts another sync at 5 min 30 s. Drag the slider to delay the watch events.
-        zh: 你把 `web` 扩容到 3，之后在 5 分 30 秒时，一个新标签又触发了一次同步。拖动滑块，推迟监视事件。
+        en: In case an event is lost, expectations last only 5 minutes. You scale `web` to 3, and a new label starts another sync at 5 min 30 s. Delay the watch events.
+        zh: 为防事件丢失，预期只保留 5 分钟。你把 `web` 扩容到 3，之后在 5 分 30 秒时，一个新标签又触发了一次同步。拖动滑块，推迟监视事件。
       assert: [{ happens: scaled (3) }]
       goals: [{ say: { en: Duplicate Pods are created anyway, zh: 仍然创建出重复的 Pod }, happens: created, times: ">= 4" }]
       slider:
@@ -135,8 +135,8 @@ lesson:
           - 4m
           - value: 6m
             say: &expired
-              en: Expectations expire after 5 minutes, in case an event was lost. Up to Kubernetes 1.35, the next sync then trusts the empty cache.
-              zh: 为防事件丢失，预期会在 5 分钟后过期。在 Kubernetes 1.35 及更早版本中，下一次同步就会相信空的缓存。
+              en: The expectations expired. Up to Kubernetes 1.35, the next sync then trusts the empty cache, and creates three more Pods.
+              zh: 预期已经过期。在 Kubernetes 1.35 及更早版本中，下一次同步就会相信空的缓存，再创建三个 Pod。
             assert: &duplicates [{ happens: expired }, { happens: created, times: ">= 6" }]
           - { value: 8m, say: *expired, assert: *duplicates }
         set: { until: 335s }

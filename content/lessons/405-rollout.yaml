@@ -105,8 +105,8 @@ lesson:
             en: To create more Pods, the controller would have to delete more old Pods, and three must keep working.
             zh: 要创建更多 Pod，控制器就得删除更多旧 Pod，而必须有三个 Pod 继续工作。
       why:
-        en: The first new Pod is the extra Pod. The second replaces the old Pod that `maxUnavailable` lets the controller delete.
-        zh: 第一个新 Pod 是额外的 Pod。第二个顶替了 `maxUnavailable` 允许控制器删除的那个旧 Pod。
+        en: The first new Pod is the extra Pod. The second replaces the old Pod that `maxUnavailable` lets the controller delete. A Terminating Pod no longer counts.
+        zh: 第一个新 Pod 是额外的 Pod。第二个顶替了 `maxUnavailable` 允许控制器删除的那个旧 Pod。处于 Terminating 的 Pod 不再计入。
     - heading: { en: The rollout stops at both limits, zh: 上线同时停在两个限制上 }
       at: 20s
       say:

@@ -79,7 +79,7 @@ fn a_worker_that_waits_for_a_response_is_busy() {
         labels(&lesson, 0)
     );
     assert!(
-        labels(&lesson, 1).contains("Worker: awaits a reply\nWorker: idle"),
+        labels(&lesson, 1).contains("Worker: busy\nWorker: idle"),
         "{}",
         labels(&lesson, 1)
     );

@@ -121,7 +121,6 @@ deletion_worker = Worker
 deletion_workers = Workers
 deletion_idle = idle
 deletion_busy = busy
-deletion_awaits_reply = awaits a reply
 deletion_worker_label =
     { $count ->
         [0] The worker is idle

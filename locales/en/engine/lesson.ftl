@@ -75,7 +75,7 @@ lesson_feedback_objects =
        *[other] { $names } and { $more } more
     }
 lesson_feedback_dead_end = No sequence of the offered moves solves the challenge from here. Undo, and try something else.
-lesson_guard_forced = No Pod is removed by force
+lesson_guard_forced = No running Pod is removed by force
 lesson_guard_outage = { $workload } keeps enough ready Pods
 lesson_guard_finalizer = No finalizer is bypassed
 lesson_guard_grace_period = { $pod } gets its whole grace period

@@ -134,7 +134,7 @@ node_step_rate = { $cause ->
     [stopped] Its rate limiter gets no new tokens.
     [other-zone] Another zone has a ready node again.
     [full] The whole zone is down while another is up, so the failure is taken as real.
-   *[normal] Enough of its nodes are ready again.
+   *[normal] The nodes that are not ready are now too few to change its rate.
     }
 node_step_taint = { $effect ->
     [NoExecute] { $taint } evicts the Pods that do not tolerate it.

@@ -114,7 +114,6 @@ deletion_worker = 工作线程
 deletion_workers = 工作线程
 deletion_idle = 空闲
 deletion_busy = 忙碌
-deletion_awaits_reply = 等待响应
 deletion_worker_label =
     { $count ->
         [0] 工作线程空闲

@@ -75,7 +75,7 @@ lesson_feedback_objects =
        *[other] { $names } 及另外 { $more } 个对象
     }
 lesson_feedback_dead_end = 从这里开始，所提供的操作无论怎样组合都无法完成挑战。请撤销后换一种做法。
-lesson_guard_forced = 没有 Pod 被强制移除
+lesson_guard_forced = 没有运行中的 Pod 被强制移除
 lesson_guard_outage = { $workload } 保有足够的就绪 Pod
 lesson_guard_finalizer = 没有绕过任何 Finalizer
 lesson_guard_grace_period = { $pod } 得到完整的宽限期

@@ -125,7 +125,7 @@ node_step_rate = { $cause ->
     [stopped] 它的限速器不再获得新令牌。
     [other-zone] 另一个可用区重新有了就绪节点。
     [full] 整个可用区宕机而另一个可用区正常，因此故障被视为真实的。
-   *[normal] 它又有了足够多的就绪节点。
+   *[normal] 未就绪的节点现在已经很少，不足以改变它的速率。
     }
 node_step_taint = { $effect ->
     [NoExecute] { $taint } 会驱逐不容忍它的 Pod。

@@ -172,7 +172,7 @@ impl Scene<'_> {
         }
     }
 
-    /// Draws a gear for each worker, and says whether it still waits for a response.
+    /// Draws a gear for each worker, and says whether it is busy.
     fn draw_worker_pool(&self, state: &State, area: Rect, drawing: &mut Drawing) {
         let (memory, size) = (&state.memory, self.layout.collector.font_size);
         let busy_count = memory
@@ -181,11 +181,9 @@ impl Scene<'_> {
             .filter(|&&time| time > state.time)
             .count();
         let pitch = area.width / memory.worker_count as f64;
-        let waiting = tr!(self.lang, deletion_awaits_reply);
         let gear_size = (0.4 * area.height).min(0.6 * pitch).min(48.0).floor();
         for index in 0..memory.worker_count {
             let (label, ink) = match index < busy_count {
-                true if text_width(waiting, size) <= pitch - 8.0 => (waiting, Ink::Accent),
                 true => (tr!(self.lang, deletion_busy), Ink::Accent),
                 false => (tr!(self.lang, deletion_idle), Ink::Kind),
             };
