@@ -4,8 +4,9 @@ use super::layout::Layout;
 use super::steps::{Progress, draw_steps};
 use crate::figure::{Viewport, Width};
 use crate::picture::Drawing;
-use kubeloupe_core::hash::{Template, Value};
+use kubeloupe_core::hash::{PreparedTemplate, Template, Value, form_of, prepare};
 use kubeloupe_core::sorted::sort_by_key;
+use kubeloupe_core::versions::DEFAULT_MINOR;
 use kubeloupe_formats::text::Lang;
 use std::collections::BTreeSet;
 
@@ -45,8 +46,15 @@ pub struct HashPipeline {
 impl HashPipeline {
     /// Fills in the first two steps: a template, with its changes from `previous`, and the text that is hashed.
     pub fn new(template: &Template, previous: Option<&Template>, text: &str) -> Self {
-        let old: Option<BTreeSet<_>> =
-            previous.map(|previous| scalars("", previous.value()).into_iter().collect());
+        // A default that the API server has filled in is no change.
+        let stored = previous.and_then(|previous| prepare(previous, form_of(previous), DEFAULT_MINOR).ok());
+        let old: Option<BTreeSet<_>> = previous.map(|previous| {
+            let values = stored
+                .iter()
+                .map(PreparedTemplate::value)
+                .chain([previous.value()]);
+            values.flat_map(|value| scalars("", value)).collect()
+        });
         let is_changed = |field: &(&str, String)| old.as_ref().is_some_and(|old| !old.contains(field));
         let mut fields = scalars("", template.value());
         let field_count = fields.len();
@@ -129,4 +137,46 @@ fn find_field(text: &str, key: &str, value: &str) -> Option<(usize, usize)> {
 fn excerpt(text: &str) -> String {
     let printable = |character: char| if character.is_control() { ' ' } else { character };
     text.chars().take(MAX_EXCERPT_CHARS).map(printable).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use kubeloupe_core::hash::Form;
+
+    fn map<const N: usize>(entries: [(&str, Value); N]) -> Value {
+        Value::Map(
+            entries
+                .map(|(key, value)| (key.into(), value))
+                .into_iter()
+                .collect(),
+        )
+    }
+
+    fn template(image: &str) -> Template {
+        let container = map([
+            ("name", Value::Text("web".into())),
+            ("image", Value::Text(image.into())),
+        ]);
+        Template::new(map([(
+            "spec",
+            map([("containers", Value::List([container].into()))]),
+        )]))
+        .unwrap()
+    }
+
+    #[test]
+    fn defaults_are_not_shown_as_changes() {
+        let stored = prepare(&template("web:v2"), Form::Manifest, DEFAULT_MINOR).unwrap();
+        let stored = Template::new(stored.to_api_value()).unwrap();
+        let pipeline = HashPipeline::new(&stored, Some(&template("web:v1")), "");
+        let changed = Vec::from_iter(
+            pipeline
+                .fields
+                .iter()
+                .filter(|field| field.1)
+                .map(|field| &field.0),
+        );
+        assert_eq!(changed, ["image: web:v2"]);
+    }
 }
