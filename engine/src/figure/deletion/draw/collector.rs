@@ -158,15 +158,16 @@ impl Scene<'_> {
         }
         for &LaneLayout { lane, rect, .. } in &layout.lane_layouts {
             let is_active = active_lane == Some(lane);
+            let is_between = |other: &LaneLayout| (rect.bottom()..worker.y).contains(&other.rect.y);
+            let adjoins_worker =
+                worker.y - rect.bottom() < rect.height && !layout.lane_layouts.iter().any(is_between);
             match lane {
                 Lane::AttemptToDelete | Lane::AttemptToOrphan if layout.is_band => {
                     let point = |x| Point::new(x, rect.centre().y);
                     draw_arrow(point(rect.x - 19.0), point(rect.x - 3.0), is_builder_active);
                     draw_arrow(point(rect.right() + 3.0), point(worker.x - 3.0), is_active);
                 }
-                Lane::AttemptToDelete | Lane::AttemptToOrphan
-                    if layout.is_column && worker.y - rect.bottom() < rect.height =>
-                {
+                Lane::AttemptToDelete | Lane::AttemptToOrphan if layout.is_column && adjoins_worker => {
                     let (from, to) = vertical(rect.x + 18.0, rect.bottom(), worker.y);
                     draw_arrow(from, to, is_active);
                 }
