@@ -300,4 +300,3 @@ lesson:
         why:
           en: The image is back, but the template still needs the missing ConfigMap. Restore the whole template.
           zh: 镜像改回来了，但模板仍然需要那个不存在的 ConfigMap。请恢复整个模板。
-      - [undo, kubectl scale deployment web --replicas=5, wait 3m]

@@ -402,6 +402,13 @@ routes:
   - kubectl rollout undo deploy/web
   - kubectl create pdb web --selector=app=web --min-available=4
   - wait 3m
+- in: lessons/rollout
+  verdict: wrong
+  why: A fifth replica does not keep the release from deleting an old Pod.
+  do:
+  - undo
+  - kubectl scale deployment web --replicas=5
+  - wait 3m
 - in: lessons/drain
   verdict: right
   why: Adds a replica, and changes the budget to one that suits any number of replicas.

@@ -167,7 +167,11 @@ impl NodeHistory {
                     String::new()
                 });
                 event.reword(
-                    |lang| verdict.title(lang),
+                    // The duration of an outage is too long for the scrubber, and stays in the caption.
+                    |lang| match verdict.severity == Severity::Interrupted && verdict.state.wanted > 0 {
+                        true => tr!(lang, workloads_back, name = &verdict.workload.name),
+                        false => verdict.title(lang),
+                    },
                     |lang| {
                         tr!(
                             lang,

@@ -15,6 +15,7 @@ workloads_lose_pods = { $down ->
     [yes] That leaves no working Pod for { $names }.
    *[no] That leaves fewer Pods than desired for { $names }.
     }
+workloads_back = { $name } is back
 workloads_end = In the end, { $summary }.
 workloads_more = { $group ->
     [affected] Also affected: { $names }.

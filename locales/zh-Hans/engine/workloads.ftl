@@ -13,6 +13,7 @@ workloads_lose_pods = { $down ->
     [yes] { $names } 因此没有任何工作中的 Pod。
    *[no] { $names } 的 Pod 因此不足。
     }
+workloads_back = { $name } 恢复
 workloads_end = 最终，{ $summary }。
 workloads_more = { $group ->
     [affected] 同样受到影响：{ $names }。

@@ -118,7 +118,7 @@ test(
     const { svg } = figure(read("content/lessons/202-finalizers.yaml"), { animate: true });
     const texts = (await captionsOf(await open(t, svg))).map(({ text }) => text);
     assert.match(texts[1], /\? \$ kubectl delete database .* Database shop\/orders Secret shop\/password$/);
-    assert.match(texts[2], /^Answer .* None of these The API server only sets deletionTimestamp/);
+    assert.match(texts[2], /^Answer .* None of these The API server only sets the field deletionTimestamp/);
     assert.match(texts[3], /Add a finalizer to save it Remove the finalizer$/);
     assert.match(texts[4], /^→ Add a finalizer to save it \$ kubectl patch/);
     assert.match(texts[5], /^→ Remove the finalizer/);
