@@ -74,14 +74,13 @@ test("a figure's slider loads its values on demand, and needs no engine", async 
   await slider.press("ArrowRight");
   await player.getByText("The rate is <b>0</b>.").waitFor();
   assert.match(await picture(), /Partial disruption/);
-  assert.equal(await player.locator(".goals li").getAttribute("data-met"), "true");
   await assertAccessible(page);
   await slider.press("End");
   await player.locator(".picture", { hasText: "Full disruption" }).waitFor();
   assert.deepEqual(await bars(), ["1: 1", "2: 2", "3: 0", "4: 4"]);
   assert.equal(await player.locator(".threshold").textContent(), "Threshold");
-  assert.equal(await player.locator(".goals li").getAttribute("data-met"), "false");
-  assert.equal(await player.locator(".goals").textContent(), "Find a value at which…The evictions stop");
+  assert.equal(await player.locator(".goals li").getAttribute("data-met"), "true");
+  assert.equal(await player.locator(".goals").textContent(), "Find a value at which…The evictions stop → 3");
   assert.doesNotMatch(site.requests.join(), /wasm|player/);
 });
 

@@ -96,12 +96,16 @@ export class SceneView {
 
   /** The slider of the current scene, if it has one. Also starts to download the values of the next scene's slider. */
   createSlider(): HTMLElement | undefined {
-    const { route, wording, values } = this.#options;
+    const { route, view, wording, values, isPage } = this.#options;
     const { slider } = route.scene;
     const onChange = (name: string, isFinal: boolean) => {
       route.trial.current = name;
       this.#visibility.disconnect();
       void this.#showValue(isFinal);
+      // On a phone, the player scrolls as a whole, and the instruction gives its place to the picture.
+      const behavior = prefersReducedMotion() ? "instant" : "smooth";
+      const [player, top] = [view.pictures.element.parentElement, view.control.offsetTop];
+      if (isFinal && isPage && player && player.scrollTop < top) player.scrollTo({ top, behavior });
     };
     const onEdit = () => void values.startEngine().catch(() => {});
     if (slider || route.script.scenes[route.following ?? -1]?.slider) void values.download();
@@ -213,11 +217,15 @@ export class SceneView {
     }
   }
 
-  /** A goal is ticked only while the picture shows a value that meets it. */
+  /** A goal is met once any tried value meets it. It then names that value, because the picture can show another. */
   #showSliderGoals(): void {
     const { route, view, wording } = this.#options;
-    const value = route.scene.slider?.values.find(({ name }) => name === route.trial.current);
-    const goals = route.scene.goals?.map(({ text }, goal) => ({ text, met: !!value?.metGoals.includes(goal) }));
+    const tried = route.scene.slider?.values.filter(({ name }) => route.trial.tried.has(name)) ?? [];
+    const goals = route.scene.goals?.map(({ text }, goal) => {
+      const found = tried.filter(({ metGoals }) => metGoals.includes(goal));
+      const names = found.flatMap(({ label }, index) => [{ text: index === 0 ? " → " : " / " }, ...label.spans]);
+      return { text: { ...text, spans: [...text.spans, ...names] }, met: found.length > 0 };
+    });
     view.goals.show(goals ?? [], wording, wording.span("findValue"));
     view.goals.reach(Infinity);
   }
