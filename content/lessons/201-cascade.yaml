@@ -127,7 +127,6 @@ lesson:
     - heading: { en: Orphan deletion keeps the dependents, zh: 孤立删除会保留依赖对象 }
       at: 31s
       in: orphan
-      focus: [ReplicaSet shop/web-1, Pod shop/web-1-a]
       say:
         en: With the *orphan* policy, the garbage collector only removed the ReplicaSet's owner reference, and then let the Deployment go. The Pod's owner reference is unchanged, so the Pod still runs, and still belongs to the ReplicaSet.
         zh: 采用*孤立*策略时，垃圾收集器只移除了 ReplicaSet 的属主引用，然后就让 Deployment 消失。Pod 的属主引用没有变，所以 Pod 仍在运行，也仍然属于 ReplicaSet。
@@ -135,6 +134,7 @@ lesson:
         - { happens: finalizerRemoved Deployment shop/web, after: referenceRemoved ReplicaSet shop/web-1 }
         - { has: [{ ref: Pod shop/web-1-a, with: { metadata: { ownerReferences: [{ name: web-1 }] } } }] }
     - pictureOf: 4
+      in: foreground
       say:
         en: "**Recap.** Background deletion removes the owner first, and foreground deletion removes it last. Orphan deletion removes nothing but the owner."
         zh: "**小结。** 后台删除最先移除属主，前台删除最后移除属主，孤立删除则只移除属主。"

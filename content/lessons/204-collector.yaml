@@ -97,14 +97,14 @@ lesson:
       at: queued Pod * (attemptToDelete)
       nth: 3
       say:
-        en: Now three Pods have lost their owner, so all three join `attemptToDelete`. The Pods have to wait there, because we have made this collector slow. It has only one worker, which each object keeps busy for a second.
-        zh: 现在三个 Pod 都失去了属主，于是一起进入 `attemptToDelete`。这些 Pod 必须在队列中等待，因为我们让这个垃圾收集器变慢了。它只有一个工作线程，而每个对象都要占用它一秒。
+        en: Now three Pods have lost their owner, so all three join `attemptToDelete`. The Pods have to wait there, because we have made this collector slow. It has one worker instead of the usual 20, and each object keeps that worker busy for a second.
+        zh: 现在三个 Pod 都失去了属主，于是一起进入 `attemptToDelete`。这些 Pod 必须在队列中等待，因为我们让这个垃圾收集器变慢了。它只有一个工作线程，而不是通常的 20 个，每个对象都要占用这个线程一秒。
       assert: [{ happens: queued Pod * (attemptToDelete), times: 3 }]
     - heading: { en: The queue drains one object at a time, zh: 队列逐个清空 }
       at: removed Pod *
       say:
-        en: The worker checks and deletes each Pod in turn. The Pods that wait in the queue **keep running**, although their owner is gone.
-        zh: 工作线程依次核实并删除每个 Pod。在队列中等待的 Pod **仍在运行**，尽管它们的属主已经消失。
+        en: The worker checks and deletes each Pod in turn. These Pods need no time to stop. The Pods that wait in the queue **keep running**, although their owner is gone.
+        zh: 工作线程依次核实并删除每个 Pod。这些 Pod 不需要时间来停止。在队列中等待的 Pod **仍在运行**，尽管它们的属主已经消失。
       assert: [{ has: [{ ref: Pod shop/*, count: 2 }] }]
     - heading: { en: More workers drain it sooner, zh: 工作线程越多，清空得越快 }
       say:
@@ -115,18 +115,18 @@ lesson:
         values:
           - value: 1
             say:
-              en: The only worker is still busy with the ReplicaSet, so all three Pods wait.
-              zh: 唯一的工作线程还在忙于处理 ReplicaSet，所以三个 Pod 都在等待。
+              en: The worker is busy, so three Pods wait.
+              zh: 工作线程正忙，所以三个 Pod 都在等待。
             assert: [{ has: [{ ref: Pod shop/*, count: 3 }] }]
           - value: 2
             say:
-              en: The second worker was free, and has already deleted a Pod. Two Pods still wait.
-              zh: 第二个工作线程是空闲的，已经删除了一个 Pod。还有两个 Pod 在等待。
+              en: The second worker took a Pod. Two wait.
+              zh: 第二个工作线程取走了一个，还剩两个。
             assert: [{ has: [{ ref: Pod shop/*, count: 2 }] }]
           - value: 4
             say:
-              en: Every Pod found a free worker, so none waits. A real collector has 20 by default.
-              zh: 每个 Pod 都遇到了空闲的工作线程，所以没有 Pod 在等待。真实的垃圾收集器默认有 20 个。
+              en: Each Pod got a worker, so none waits.
+              zh: 每个 Pod 都有工作线程处理，无需等待。
             assert: [{ has: [{ ref: Pod shop/*, count: 0 }] }]
         set: { flags: { concurrent-gc-syncs: $value } }
         after: 1s
@@ -146,8 +146,8 @@ lesson:
     - at: queued Deployment shop/web (attemptToOrphan)
       reveal: [attemptToOrphan]
       ask:
-        en: "This time, a finalizer holds the Deployment, which joins another queue, `attemptToOrphan`. The worker has two jobs: remove that finalizer, and remove the ReplicaSet's owner reference. Which must it remove first?"
-        zh: 这一次，Finalizer 留住了 Deployment，它进入另一个队列 `attemptToOrphan`。工作线程有两项任务：移除这个 Finalizer，以及移除 ReplicaSet 的属主引用。必须先移除哪一个？
+        en: "This time, a finalizer holds the Deployment, which joins another queue, `attemptToOrphan`. That queue has its own workers, which have two jobs: remove that finalizer, and remove the ReplicaSet's owner reference. Which must they remove first?"
+        zh: 这一次，Finalizer 留住了 Deployment，它进入另一个队列 `attemptToOrphan`。这个队列有自己的工作线程，它们有两项任务：移除这个 Finalizer，以及移除 ReplicaSet 的属主引用。必须先移除哪一个？
       count: referenceRemoved ReplicaSet shop/web-1
       before: finalizerRemoved Deployment shop/web
       assert: [{ happens: finalizerAdded Deployment shop/web (orphan) }]

@@ -119,8 +119,8 @@ lesson:
         zh: "**小结。** Terminating 的 Pod 要等待宽限期、kubelet 和 Finalizer，其中只有宽限期会自行结束。`--force` 既不能停止失联节点上的容器，也不会移除 Finalizer。"
   challenge:
     task:
-      en: All three Pods are Terminating. The operator for `example.com/logs` is gone for good, but you can repair the network of `node-2`. Get rid of the Pods and keep both nodes. Let each container shut down properly.
-      zh: 三个 Pod 都处于 Terminating 状态。负责 `example.com/logs` 的 Operator 不会再回来，但 `node-2` 的网络可以修复。请让这些 Pod 全部消失，并保留两个节点。每个容器都必须正常关闭。
+      en: All three Pods are Terminating, and this time `db` has the finalizer. Its operator is gone for good, but you can repair the network of `node-2`. Get rid of the Pods and keep both nodes. Let each container shut down properly.
+      zh: 三个 Pod 都处于 Terminating 状态，这次带有 Finalizer 的是 `db`。负责它的 Operator 不会再回来，但 `node-2` 的网络可以修复。请让这些 Pod 全部消失，并保留两个节点。每个容器都必须正常关闭。
     wait: 30s
     startAt: 65s
     set:
@@ -146,7 +146,7 @@ lesson:
         has: [{ ref: Pod shop/web, count: 0 }, { ref: Pod shop/report, count: 0 }]
       - say: { en: "`db` is gone", zh: "`db` 已消失" }
         has: [{ ref: Pod shop/db, count: 0 }]
-      - say: { en: No grace period is cut short, zh: 没有宽限期被缩短 }
+      - say: { en: No Pod is removed within its 30 seconds, zh: 没有 Pod 在 30 秒内被移除 }
         never: removed Pod *
         at: "< 90s"
         why:

@@ -229,11 +229,11 @@ lesson:
         why:
           en: "`node-2` was not Ready before minute 4. It needs its network to send heartbeats."
           zh: "`node-2` 没有在第 4 分钟之前恢复就绪。它需要网络才能发送心跳。"
-      - say: { en: "`db-1` is never replaced", zh: "`db-1` 始终没有被替换" }
+      - say: { en: "`db-1` is never deleted", zh: "`db-1` 始终没有被删除" }
         keeps: [Pod shop/db-1]
         why:
-          en: "`db-1` is being deleted, although it needed only its network. Replacing a Pod of an unreachable node can start a second copy."
-          zh: "`db-1` 正在被删除，而它其实只需要恢复网络。替换失联节点上的 Pod 可能会产生第二个副本。"
+          en: "`db-1` has been deleted, although it needed only its network. Replacing a Pod of an unreachable node can start a second copy."
+          zh: "`db-1` 已被删除，而它其实只需要恢复网络。替换失联节点上的 Pod 可能会产生第二个副本。"
       - say: { en: The StatefulSet runs both Pods, zh: StatefulSet 运行着两个 Pod }
         has:
           - { ref: StatefulSet shop/db, with: { metadata: { deletionTimestamp: null } } }

@@ -135,8 +135,8 @@ lesson:
           - 4m
           - value: 6m
             say: &expired
-              en: The expectations expired. Up to Kubernetes 1.35, the next sync then trusts the empty cache, and creates three more Pods.
-              zh: 预期已经过期。在 Kubernetes 1.35 及更早版本中，下一次同步就会相信空的缓存，再创建三个 Pod。
+              en: The expectations expired. Up to Kubernetes 1.35, the next sync then trusts the empty cache. It creates and expects three more Pods.
+              zh: 预期已经过期。在 Kubernetes 1.35 及更早版本中，下一次同步就会相信空的缓存，再创建并预期三个 Pod。
             assert: &duplicates [{ happens: expired }, { happens: created, times: ">= 6" }]
           - { value: 8m, say: *expired, assert: *duplicates }
         set: { until: 335s }
@@ -218,8 +218,8 @@ lesson:
       en: The controller still expects one Pod, which its cache lacks. Find that Pod in the picture. Any update of the Pod sends a new watch event.
       zh: 控制器仍在预期一个 Pod，而缓存中没有它。请在图中找到这个 Pod。对它的任何更新都会发出新的监视事件。
     why:
-      en: The missing Pod has reached the cache, so the controller counts correctly again. An update of that Pod is enough. A restart also works, because it lists all Pods again.
-      zh: 缺少的 Pod 已进入缓存，控制器的计数恢复正确。更新那个 Pod 就够了。重启也可以，因为它会重新列出所有 Pod。
+      en: The missing Pod has reached the cache, so the controller counts correctly again. An update of that Pod is enough. Restarting the controller also works, because it lists all Pods again.
+      zh: 缺少的 Pod 已进入缓存，控制器的计数恢复正确。更新那个 Pod 就够了。重启控制器也可以，因为它会重新列出所有 Pod。
     right:
       - [touch Pod shop/web@1]
       - [restart]
