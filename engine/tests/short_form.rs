@@ -62,6 +62,32 @@ fn generated_captions_name_what_delays_the_command() {
 }
 
 #[test]
+fn a_command_waits_for_the_answer_of_the_question_before_it() {
+    let question = |job| {
+        format!("  - {{ kubectl: kubectl delete job {job}, ask: What else?, all: removed, why: Its Pod. }}\n")
+    };
+    let text = format!(
+        "steps:\n{}{}tree: |\n  Job/a\n    Pod/a-1\n  Job/b\n    Pod/b-1\n",
+        question("a"),
+        question("b")
+    );
+    let lesson = Lesson::read(source(&format!("{text}  Secret/token\n"))).unwrap();
+    let choices = lesson
+        .steps
+        .iter()
+        .flat_map(|step| &step.prediction)
+        .map(|question| {
+            let correct = question.choices.iter().filter(|choice| choice.correct);
+            Vec::from_iter(correct.map(|choice| choice.label.plain(Lang::En)))
+        });
+    assert_eq!(
+        Vec::from_iter(choices),
+        [["Pod default/a-1"], ["Pod default/b-1"]]
+    );
+    assert!(error(&text).to_string().contains("fewer than two objects"));
+}
+
+#[test]
 fn a_manifest_gets_its_namespace_controllers_and_pods() {
     let text = "objects:
 - apiVersion: apps/v1

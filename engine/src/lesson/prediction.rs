@@ -133,6 +133,12 @@ impl Prediction {
         question
             .check_subjects(if is_about_subjects { &values } else { &[] })
             .map_err(explain)?;
+        if spec.choices.is_none() && values.len() < 2 {
+            let error = LessonError::new(&question.field, |lang| {
+                tr!(lang, lesson_too_few_subjects).to_owned()
+            });
+            return Err(explain(error));
+        }
         check_length(&question.choices_field, values.len(), 2..=MAX_CHOICES).map_err(explain)?;
         check_unique(&question.choices_field, values.iter())?;
         let mut choices = match kind {

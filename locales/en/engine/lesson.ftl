@@ -26,6 +26,7 @@ lesson_later_events =
         [0] No events follow. `kubeloupe run --events FILE` lists all events.
        *[other] These events follow (`kubeloupe run --events FILE` lists all):
     }
+lesson_too_few_subjects = The reader would have fewer than two objects to choose from. Add an object that is still there at this step, or list `choices`.
 lesson_answer_not_in_choices = The simulation's answer is `{ $answer }`. Add it to the choices.
 lesson_field_not_allowed = This field has no meaning here. Remove it.
 lesson_option_needs_steps = This option needs its own `steps`. Only one option of a choice can continue with the next step, and there must be one.

@@ -26,6 +26,7 @@ lesson_later_events =
         [0] 之后没有事件。`kubeloupe run --events FILE` 可列出全部事件。
        *[other] 之后会发生以下事件（`kubeloupe run --events FILE` 可列出全部）：
     }
+lesson_too_few_subjects = 读者可选的对象不足两个。请添加一个在这一步仍然存在的对象，或者列出 `choices`。
 lesson_answer_not_in_choices = 模拟得到的答案是 `{ $answer }`。请将其加入选项。
 lesson_field_not_allowed = 此字段在这里没有意义。请删除它。
 lesson_option_needs_steps = 此选项需要自己的 `steps`。一组选项中只能有一个继续执行下一步，而且必须存在下一步。

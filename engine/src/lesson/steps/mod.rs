@@ -322,6 +322,11 @@ impl Resolver<'_> {
             exits = vec![scene];
             if spec.question.is_some() {
                 self.add_question(scene, spec, next.map(|next| (next_field, next)), &mut state)?;
+                // The question shows its request, whose effects must not become part of the next command's.
+                if has_inferred_moment && next.is_some_and(|next| next.has_command() && next.delay.is_none())
+                {
+                    state.run_to_end();
+                }
             } else if let Some(options) = &spec.options {
                 let has_next_step = index + 1 < specs.len() || state.depth == 0 && self.has_challenge;
                 exits = self.add_choice(scene, options, &mut state, has_next_step)?;
