@@ -8,6 +8,7 @@ const MAX_NESTED_RANGES: usize = 8;
 /// A short template can repeat a large document thousands of times.
 const MAX_OUTPUT_BYTES: usize = 1_000_000;
 
+#[derive(Clone)]
 enum Step {
     Field(String),
     /// A negative index counts from the end.
@@ -17,6 +18,7 @@ enum Step {
     Filter(Vec<Step>, Option<(bool, Value)>),
 }
 
+#[derive(Clone)]
 enum Node {
     Text(String),
     Path(Vec<Step>),
@@ -42,7 +44,7 @@ impl<'t> Template<'t> {
         }
         let mut parser = Parser(text);
         match parser.nodes(0) {
-            Some(nodes) => Ok(Template { text, nodes }),
+            Some((nodes, _)) => Ok(Template { text, nodes }),
             None => {
                 let column = text[..text.len() - parser.0.len()].chars().count() + 1;
                 Err(Error::Simulator(tr!(
@@ -197,14 +199,14 @@ impl<'t> Parser<'t> {
         taken
     }
 
-    /// The nodes up to the end of the template or, inside `depth` ranges, up to `{end}`.
-    fn nodes(&mut self, depth: usize) -> Option<Vec<Node>> {
+    /// The nodes up to the end of the template or, inside `depth` ranges, up to `{end}`, and whether `{end}` was found.
+    fn nodes(&mut self, depth: usize) -> Option<(Vec<Node>, bool)> {
         let mut nodes = Vec::new();
         while let Some((text, rest)) = self.0.split_once('{') {
             nodes.push(Node::Text(text.into()));
             self.0 = rest;
             if depth > 0 && self.accept("end") {
-                return self.expect("}").map(|()| nodes);
+                return self.expect("}").map(|()| (nodes, true));
             }
             let is_range = depth < MAX_NESTED_RANGES && self.accept("range ");
             if let Some(quote) = self.opening_quote().filter(|_| !is_range) {
@@ -214,13 +216,18 @@ impl<'t> Parser<'t> {
             }
             let steps = self.path(true)?;
             self.expect("}")?;
-            nodes.push(match is_range {
-                true => Node::Range(steps, self.nodes(depth + 1)?),
-                false => Node::Path(steps),
-            });
+            if !is_range {
+                nodes.push(Node::Path(steps));
+                continue;
+            }
+            let (body, has_end) = self.nodes(depth + 1)?;
+            // Without `{end}`, kubectl runs the body once more after the range, outside it.
+            let repeated = if has_end { Vec::new() } else { body.clone() };
+            nodes.push(Node::Range(steps, body));
+            nodes.extend(repeated);
         }
         nodes.push(Node::Text(std::mem::take(&mut self.0).into()));
-        (depth == 0).then_some(nodes)
+        (depth <= 1).then_some((nodes, false))
     }
 
     fn opening_quote(&self) -> Option<&'static str> {
@@ -283,5 +290,26 @@ impl<'t> Parser<'t> {
                 .filter(|literal: &Value| literal.is_i64() || literal.is_boolean())?,
         };
         Some(Some((is_equal, literal)))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The outputs are those of kubectl 1.34.3.
+    #[test]
+    fn a_range_needs_no_end() {
+        let service = serde_json::json!({ "spec": { "ports": [{ "port": 80 }, { "port": 81 }] } });
+        for (text, expected) in [
+            ("{range .spec.ports[0]}{.port}", "80"),
+            ("{range .spec.ports[*]}{.port},", "80,81,,"),
+            ("a{range .spec.ports[*]}{range .port}{@}x{end}y", "a80xy81xyy"),
+            ("a{range .spec.nope[*]}b", "ab"),
+        ] {
+            let output =
+                Template::parse(text, Lang::En).and_then(|template| template.execute(&service, Lang::En));
+            assert_eq!(output.ok().as_deref(), Some(expected), "{text}");
+        }
     }
 }

@@ -56,7 +56,7 @@ fn unsupported_commands_are_reported_and_change_nothing() {
         ("get cm -o jsonpath={.items[0:2]}", "column 10"),
         ("get cm -o jsonpath={.metadata.*}", "column 12"),
         ("get cm -o jsonpath='{.items[?(@.a>1)]}'", "column 14"),
-        ("get cm -o jsonpath='{range .items[*]}'", "column 18"),
+        ("get cm -o jsonpath='{range .items[*]}{range @}'", "column 27"),
         ("get cm -o jsonpath={end}", "column 2"),
         (
             &format!("get cm -o jsonpath='{}'", "{range @}".repeat(1_000)),
