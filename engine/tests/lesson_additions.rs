@@ -20,15 +20,11 @@ fn shown(file: &Value, caption: &str, prefix: &str) -> String {
 
 #[test]
 fn close_marks_both_keep_their_labels_in_a_narrow_timeline() {
-    let mut file = figure(
-        "  - { say: First, timeline: { lanes: [Node node-1], until: 1m } }
-  - { say: Second, after: 30s, kubectl: kubectl cordon node-1 }
-  - { say: Third, after: 5s, kubectl: 'kubectl taint node node-1 maintenance:NoSchedule' }",
-    );
+    let mut file = compile_file("content/lessons/305-dead-node");
     file["wide"] = file["narrow"].take();
     assert_eq!(
-        shown(&file, "Third", "timeline:mark"),
-        "You cordon node-1|You taint node-1 with maintenance:NoSchedule"
+        shown(&file, "the name is free", "timeline:mark"),
+        "node-1 loses power|You taint node-1 with out-of-service:NoExecute"
     );
 }
 

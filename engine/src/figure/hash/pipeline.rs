@@ -144,25 +144,9 @@ mod tests {
     use super::*;
     use kubeloupe_core::hash::Form;
 
-    fn map<const N: usize>(entries: [(&str, Value); N]) -> Value {
-        Value::Map(
-            entries
-                .map(|(key, value)| (key.into(), value))
-                .into_iter()
-                .collect(),
-        )
-    }
-
     fn template(image: &str) -> Template {
-        let container = map([
-            ("name", Value::Text("web".into())),
-            ("image", Value::Text(image.into())),
-        ]);
-        Template::new(map([(
-            "spec",
-            map([("containers", Value::List([container].into()))]),
-        )]))
-        .unwrap()
+        let json = serde_json::json!({ "spec": { "containers": [{ "name": "web", "image": image }] } });
+        Template::new(Value::from_json(&json, |number| number.to_string())).unwrap()
     }
 
     #[test]

@@ -112,14 +112,14 @@ impl Canvas {
     }
 
     /// Where labels would overlap, the latest event keeps its place. Another mark moves down a line, with its label
-    /// beside its dot, if that line is free from `lower_start` on.
+    /// beside its dot, if that line is free from `lower_start` on. Returns where the upper labels begin.
     pub(super) fn draw_marks(
         &self,
         drawing: &mut Drawing,
         marks: &[KeyEvent],
         deadline: Option<Time>,
         lower_start: Option<f64>,
-    ) {
+    ) -> f64 {
         let mut lower_row = LabelRow(vec![[0.0, lower_start.unwrap_or(self.width)]]);
         let past = marks.iter().rev().filter(|mark| mark.position <= self.position);
         let marks = past.map(|mark| (mark.time, mark.title(self.lang), Ink::Text));
@@ -175,6 +175,7 @@ impl Canvas {
         }
         // A screen reader gets the marks in the order of time.
         drawing.groups[first..].reverse();
+        row.0.iter().map(|label| label[0]).fold(self.width, f64::min)
     }
 
     pub(super) fn draw_present(&self, drawing: &mut Drawing) {

@@ -3,7 +3,7 @@
 use super::draw::Canvas;
 use super::workloads::{SMALL_FONT_SIZE, WorkloadLanes};
 use crate::events::KeyEvent;
-use crate::picture::symbols::{BAD, NEUTRAL, PAUSED, centred_line};
+use crate::picture::symbols::{BAD, BOLD_WIDTH_FACTOR, NEUTRAL, PAUSED, centred_line};
 use crate::picture::{Drawing, Ink, Pen, fit, text_width};
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_formats::survival::{Cause, Survival, format_wait};
@@ -44,8 +44,9 @@ impl WorkloadLanes {
             );
             mark
         });
-        canvas.draw_marks(drawing, &Vec::from_iter(marks), None, None);
-        if !canvas.is_narrow {
+        let labels_start = canvas.draw_marks(drawing, &Vec::from_iter(marks), None, None);
+        let heading_end = 4.0 + text_width(tr!(lang, workloads_heading), SMALL_FONT_SIZE * BOLD_WIDTH_FACTOR);
+        if !canvas.is_narrow && heading_end <= labels_start {
             let heading = centred_line(
                 tr!(lang, workloads_heading),
                 4.0,
