@@ -80,8 +80,8 @@ lesson:
         - value: 10s
           label: { en: At the next periodic check, zh: 等到下一次定期检查 }
           why:
-            en: The controller does not wait for a timer. The event has already put `web` into the queue.
-            zh: 控制器不等定时器。事件已经把 `web` 放进了队列。
+            en: No timer is needed, because `web` is queued.
+            zh: 不需要定时器，因为 `web` 已经在队列中。
       why:
         en: A Terminating Pod is not counted, so the worker finds 2 Pods where the ReplicaSet asks for 3. It sends a request (POST) to create a Pod. One round of comparing and acting is called a **sync**.
         zh: Terminating 状态的 Pod 不计入总数，所以工作线程只数到 2 个，而 ReplicaSet 要求 3 个。于是它发出请求（POST）再创建一个。这样一轮比较和行动称为一次**同步**。

@@ -30,6 +30,11 @@ test("Share gives the HTML and the frame file of every view", async (t) => {
   for (const lens of sample(["deletion", "nodes", "expectations", "hash"], ["deletion"])) {
     await page.locator(`.lenses [href="#/${lens}"]`).click();
     if (lens === "nodes") await click("Open an example");
+    // The scenario's Deployment has no pod template.
+    if (lens === "hash") {
+      await chooseSource(page, "Samples");
+      await page.locator(".hash-answer", { hasText: "nginx-69b9cdbbdd" }).waitFor();
+    }
     await page.locator(`.${lens}-lens .picture text`).first().waitFor();
     await click("Share");
     await page.getByLabel("Include private values").check();

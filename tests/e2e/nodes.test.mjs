@@ -206,6 +206,8 @@ test("a built zone of 60 nodes slows down, and one of 4 stops", VARIATION, async
   await outcomeIs(lens, "all nodes stay ready");
   await setCount(lens, 0, /^Number of nodes/, 60);
   await lens.getByText("0 of 60 not ready").waitFor();
+  await setCount(lens, 1, /^Number of nodes/, 4);
+  await lens.getByText("0 of 4 not ready").waitFor();
   await setCount(lens, 0, /^Fail some/, 40);
   await setCount(lens, 1, /^Fail some/, 3);
   await lens.locator('.dock[data-complete="true"]').waitFor();

@@ -227,7 +227,10 @@ fn stops_of(cursor: &Cursor) -> Vec<Stop> {
                 },
             );
         }
-        let effect = find(&|event| ["removed", "terminating", "created", "volume"].contains(&event.name));
+        // The end of a cleanup says why its object is removed.
+        let effect = find(&|event| event.name == "cleanedUp").or(find(&|event| {
+            ["removed", "terminating", "created", "volume"].contains(&event.name)
+        }));
         // Without the collector in the picture, the effect names a step best, and its queues have no steps.
         let index = match story.lens() == Lens::Deletion && !draft.options.queues {
             true => effect.or(main.filter(|&index| events[index].name != "queued")),
