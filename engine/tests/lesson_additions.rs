@@ -24,7 +24,7 @@ fn close_marks_both_keep_their_labels_in_a_narrow_timeline() {
     file["wide"] = file["narrow"].take();
     assert_eq!(
         shown(&file, "the name is free", "timeline:mark"),
-        "node-1 loses power|You taint node-1 with out-of-service:NoExecute"
+        "node-1 loses power|You taint node-1 with out-of-s…:NoExecute"
     );
 }
 

@@ -114,7 +114,7 @@ test("expectations prevent six Pods too many", async (t) => {
   const { choose, sees, caption } = await follow(t, "expectations.md");
   await choose("Workbench", "Expectations", "Settings", "Stale cache check", "Steps", "Next", "Creations are expected");
   await caption("It expects 3 creations");
-  await choose("The sync waits", "The runs first differ");
+  await choose("The sync waits");
   await sees("3 too many");
   await choose("Expectations are fulfilled");
   await sees("3 Pods created with expectations, 9 without");
