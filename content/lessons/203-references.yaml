@@ -34,6 +34,7 @@ lesson:
   question:
     en: Why is my object still there after I deleted its owner?
     zh: 属主已经删除，为什么对象还在？
+  hide: [legend]
   steps:
     - heading: { en: An object can have several owners, zh: 一个对象可以有多个属主 }
       say:

@@ -76,8 +76,8 @@ lesson:
     - heading: { en: The conditions do not mention the Pod, zh: 状况不会提到 Pod }
       at: terminating Pod team/db
       say:
-        en: The controller reports its progress in the *conditions* of the namespace. While it waits for a Pod, **these conditions are misleading**. The one at the top says `ContentHasNoFinalizers`, although the claim and the Secret both have a finalizer.
-        zh: 控制器把进展写在命名空间的*状况*中。在它等待 Pod 期间，**这些状况会误导人**：顶部的那一项显示 `ContentHasNoFinalizers`，可是 PVC 和 Secret 都带有 Finalizer。
+        en: The controller reports its progress in the *conditions* of the namespace. While it waits for a Pod, **these conditions are misleading**. One gives the reason `ContentHasNoFinalizers`, although the claim and the Secret both have a finalizer.
+        zh: 控制器把进展写在命名空间的*状况*中。在它等待 Pod 期间，**这些状况会误导人**：其中一项给出的原因是 `ContentHasNoFinalizers`，可是 PVC 和 Secret 都带有 Finalizer。
       assert: [{ has: [{ ref: "* team/*", count: 2, without: { metadata: { finalizers: [] } } }] }]
     - at: removed Pod team/db
       ask:

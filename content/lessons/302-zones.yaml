@@ -30,8 +30,8 @@ lesson:
       reveal: [rateLimiter]
       nth: 5
       say:
-        en: Kubernetes' *node controller* notices that the nodes have gone silent, and queues them at a gate. A node that passes the gate turns red, and gets a **taint** named NoExecute. This taint is a mark that tells the node's Pods to leave.
-        zh: Kubernetes 的*节点控制器*发现这些节点失联了，让它们在闸门前排队。通过闸门的节点变成红色，并得到名为 NoExecute 的**污点**。这个污点是一种标记，要求节点上的 Pod 离开。
+        en: Kubernetes' *node controller* notices that the nodes have gone silent, and queues them at a gate. A node that passes the gate turns red, and gets a NoExecute **taint**. This taint is a mark that tells the node's Pods to leave.
+        zh: Kubernetes 的*节点控制器*发现这些节点失联了，让它们在闸门前排队。通过闸门的节点变成红色，并得到 NoExecute **污点**。这个污点是一种标记，要求节点上的 Pod 离开。
     - reveal: [threshold]
       at: 7m
       say:

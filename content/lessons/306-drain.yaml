@@ -245,7 +245,7 @@ lesson:
       change: [Node node-1, ReplicaSet shop/web, PodDisruptionBudget shop/web-budget (spec.minAvailable spec.maxUnavailable)]
       delete: [Pod shop/web-*]
     goals:
-      - say: { en: "`node-1` is empty and cordoned", zh: "`node-1` 已清空并被封锁" }
+      - say: { en: "`node-1` is drained, and `web` runs elsewhere", zh: "`node-1` 已排空，`web` 在别处运行" }
         has:
           - { ref: Node node-1, with: { spec: { unschedulable: true } } }
           - { ref: Pod *, with: { spec: { nodeName: node-1 } }, count: 0 }

@@ -151,8 +151,8 @@ lesson:
     - at: batchFailed (1)
       pictureOf: 4
       say:
-        en: "**Recap.** If a ReplicaSet creates no Pods, either its *expectations* make it wait to see earlier Pods, or its requests are rejected and *slow start* holds back the rest. Since Kubernetes 1.36, the controller also skips syncs until its cache shows the changes that it has made, which prevents the duplicates that you saw."
-        zh: "**小结。** 如果 ReplicaSet 不创建 Pod，要么是*预期*让它等着看到先前的 Pod，要么是请求被拒绝，而*慢启动*拦下了其余的请求。从 Kubernetes 1.36 起，控制器还会跳过同步，直到缓存反映出它所做的更改，从而避免你在这里看到的重复 Pod。"
+        en: "**Recap.** If a ReplicaSet does not create its missing Pods, its *expectations* may make it wait to see earlier Pods. Or its requests are rejected, and *slow start* holds back the rest. Since Kubernetes 1.36, the controller also skips syncs until its cache shows the changes that it has made, which prevents the duplicates that you saw."
+        zh: "**小结。** 如果 ReplicaSet 不创建缺少的 Pod，可能是*预期*让它等着看到先前的 Pod，也可能是请求被拒绝，而*慢启动*拦下了其余的请求。从 Kubernetes 1.36 起，控制器还会跳过同步，直到缓存反映出它所做的更改，从而避免你在这里看到的重复 Pod。"
       assert:
         - { happens: batchFailed (1) }
         - { never: batch (2), at: ">= 0s", after: batchFailed }

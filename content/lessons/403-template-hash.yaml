@@ -182,15 +182,15 @@ lesson:
             label: { en: Wait, zh: 等待 }
             kubectl: &edit kubectl patch configmap settings -p '{"data":{"color":"blue"}}'
             say:
-              en: The template has only the ConfigMap's name, so it has not changed. The old Pods keep running with the old value.
-              zh: 模板中只有 ConfigMap 的名称，所以模板没有变化。旧 Pod 带着旧的值继续运行。
+              en: The template has only the ConfigMap's name, so it has not changed. The ConfigMap says blue, but the old Pods still use red.
+              zh: 模板中只有 ConfigMap 的名称，所以模板没有变化。ConfigMap 中已是 blue，但旧 Pod 仍在使用 red。
             assert: [{ has: [{ ref: ReplicaSet *, count: 1 }] }]
           - value: restart
             label: { en: Restart the Deployment, zh: 重启 Deployment }
             kubectl: [*edit, kubectl rollout restart deployment web]
             say:
-              en: "`kubectl rollout restart` adds an annotation to the template. That starts a rollout, and the new Pods read the new value."
-              zh: "`kubectl rollout restart` 给模板添加了一个注解。这会触发上线，新的 Pod 读到的就是新的值。"
+              en: "`kubectl rollout restart` adds an annotation to the template. That starts a rollout, and the new Pods read blue."
+              zh: "`kubectl rollout restart` 给模板添加了一个注解。这会触发上线，新的 Pod 读到的就是 blue。"
     - pictureOf: 6
       focus: [ReplicaSet, hash]
       say:

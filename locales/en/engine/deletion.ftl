@@ -15,7 +15,7 @@ deletion_will_change = will change
 deletion_data_at_risk = data will be lost
 deletion_data_lost = data lost
 deletion_data_kept = data is kept
-deletion_condition = Condition: { $reason }
+deletion_condition = Reason: { $reason }
 deletion_countdown =
     { $purpose ->
         [grace] grace period { $seconds } s

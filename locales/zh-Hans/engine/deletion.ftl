@@ -15,7 +15,7 @@ deletion_will_change = 将有变更
 deletion_data_at_risk = 数据将丢失
 deletion_data_lost = 数据已丢失
 deletion_data_kept = 数据已保留
-deletion_condition = 状况：{ $reason }
+deletion_condition = 原因：{ $reason }
 deletion_countdown =
     { $purpose ->
         [grace] 宽限期 { $seconds } 秒
