@@ -127,6 +127,7 @@ lesson:
     - heading: { en: Orphan deletion keeps the dependents, zh: 孤立删除会保留依赖对象 }
       at: 31s
       in: orphan
+      pin: { Pod shop/web-1-a: "metadata.ownerReferences[0].name" }
       say:
         en: With the *orphan* policy, the garbage collector only removed the ReplicaSet's owner reference, and then let the Deployment go. The Pod's owner reference is unchanged, so the Pod still runs, and still belongs to the ReplicaSet.
         zh: 采用*孤立*策略时，垃圾收集器只移除了 ReplicaSet 的属主引用，然后就让 Deployment 消失。Pod 的属主引用没有变，所以 Pod 仍在运行，也仍然属于 ReplicaSet。
