@@ -28,11 +28,12 @@ export function still(file: FrameFile, width: Width, step: number, previewTheme?
   const steps = previewTheme ? [step] : source.script.scenes.flatMap(({ step }) => step ?? []);
   const slides = steps.map((step) => source.ofStep(step));
   const page = new Page(image, source, slides);
-  // The picture of another value of a slider can be taller.
+  // The picture of another variant, or of another value of a slider, can be taller.
   const heights = slides.flatMap(({ columns }) =>
     columns.flatMap(({ keyframes }) => keyframes.map(({ height }) => height)),
   );
-  const extra = previewTheme || !source.sheet.values ? 0 : source.sheet.height - Math.max(0, ...heights);
+  const hasAlternatives = source.sheet.values || source.script.variants;
+  const extra = previewTheme || !hasAlternatives ? 0 : source.sheet.height - Math.max(0, ...heights);
   const size = { width: page.width, height: page.dividerY + Math.max(0, extra) };
   const content = page.still({ ...source.ofStep(step), caption: [] });
   const svg = image.finish(content, { ...size, title: file.title, lang: file.lang, source: "" });
