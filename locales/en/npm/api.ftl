@@ -1,5 +1,4 @@
 api_invalid_scenario = a scenario must be a string, bytes or an object
-api_steps_skipped = The commands under `steps` were skipped. Pass the option `performSteps: true` to perform them.
 api_file_not_given = its contents are not in the option `files`
 api_missing_target = a forecast needs targets: set `delete` or `manifests`
 api_uninstall_needs_manifest = `helmUninstall` takes its targets from `manifests` only: pass the output of helm get manifest, without `delete` or `selector`

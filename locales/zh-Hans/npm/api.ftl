@@ -1,5 +1,4 @@
 api_invalid_scenario = 场景必须是字符串、字节或对象
-api_steps_skipped = 已跳过 `steps` 中的命令。如需执行这些命令，请传入选项 `performSteps: true`。
 api_file_not_given = 选项 `files` 中没有它的内容
 api_missing_target = 预测需要删除目标：请设置 `delete` 或 `manifests`
 api_uninstall_needs_manifest = `helmUninstall` 只从 `manifests` 获取目标：请传入 helm get manifest 的输出，不要设置 `delete` 或 `selector`

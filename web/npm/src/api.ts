@@ -43,8 +43,8 @@ export interface ScenarioFiles {
 /** Options for the steps of a figure or a lesson. */
 export interface StepOptions {
   /**
-   * Performs the commands under `steps` or `lesson.steps`, as `kubeloupe run` does. This loads the player's module.
-   * Without the option, the commands are skipped, and a note says so.
+   * By default, the commands under `steps` or `lesson.steps` are performed, as `kubeloupe run` does, and the player's
+   * module is loaded if there are any. `false` skips them. `true` also checks a lesson that has no commands.
    */
   readonly performSteps?: boolean | undefined;
 }
@@ -125,16 +125,16 @@ export function api(host: Host, loadPlayer: LoadPlayer): Api {
 
   async function run(scenario: ScenarioInput, options: ScenarioOptions = {}): Promise<RunResult> {
     reportUnknown("run", options, SIMULATOR, SCENARIO, LONG_CALL);
-    const { source, files, notes, lesson } = await prepare(scenario, options);
+    const { source, files, lesson } = await prepare(scenario, options);
     const result: ScenarioResult = await runToEnd(host, source, files, options, (handle) => handle.value());
-    return { ...result, zones: result.zones.map(withZoneLabels), notes: [...result.notes, ...notes], ...(lesson && { lesson }) };
+    return { ...result, zones: result.zones.map(withZoneLabels), ...(lesson && { lesson }) };
   }
 
   async function simulate(scenario: ScenarioInput, options: Version & Order & ScenarioFiles & StepOptions = {}): Promise<Simulation> {
     reportUnknown("simulate", options, SIMULATOR, { files: true, performSteps: true });
-    const { source, files, notes, lesson } = await prepare(scenario, options);
+    const { source, files, lesson } = await prepare(scenario, options);
     const problems = [...(lesson?.checks.filter(({ ok }) => !ok) ?? []), ...(lesson?.warnings ?? []), ...(lesson?.notes ?? [])];
-    const remarks = [...notes, ...problems.map(({ line, field, message }) => `${source.name}:${line}: ${field}: ${message}`)];
+    const remarks = problems.map(({ line, field, message }) => `${source.name}:${line}: ${field}: ${message}`);
     return withEngine(host, [source, ...files].some(isYaml), async (engine) => begun(engine, source, files, options, remarks));
   }
 
@@ -144,26 +144,27 @@ export function api(host: Host, loadPlayer: LoadPlayer): Api {
       using(engine, () => engine.filesNeeded(source.name, source.bytes, "en")),
     );
     // `scenarios.map(filesNeeded)` passes an index as the options.
-    return options?.performSteps ? [...new Set([...listed, ...filesRead(await loadPlayer("en"), source)])] : listed;
+    if (!(options?.performSteps ?? (await hasCommands(source)))) return listed;
+    return [...new Set([...listed, ...filesRead(await loadPlayer("en"), source)])];
   }
 
-  /** Turns a figure's commands into actions if the options ask for that. Otherwise, `notes` says that they are skipped. */
+  /** Turns a figure's commands into actions, unless the options say to skip them. */
   async function prepare(
     scenario: ScenarioInput,
     options: Version & ScenarioFiles & StepOptions & LongCall,
-  ): Promise<{ source: Source; files: Source[]; notes: string[]; lesson?: LessonReport | undefined }> {
+  ): Promise<{ source: Source; files: Source[]; lesson?: LessonReport | undefined }> {
     const { lang = "en" } = options;
     const [source, files] = [scenarioOf(scenario, lang), filesOf(options)];
-    if (options.performSteps) {
-      const player = await loadPlayer(lang);
-      options.signal?.throwIfAborted();
-      const [lesson, played] = performSteps(player, source, files, lang);
-      return { source: played, files, notes: [], lesson };
-    }
-    const hasCommands = await withEngine(host, isYaml(source), async (engine) =>
-      using(engine, () => engine.hasCommands(source.name, source.bytes)),
-    );
-    return { source, files, notes: hasCommands ? [messages.api_steps_skipped(lang)] : [] };
+    if (!(options.performSteps ?? (await hasCommands(source)))) return { source, files };
+    const player = await loadPlayer(lang);
+    options.signal?.throwIfAborted();
+    const [lesson, played] = performSteps(player, source, files, lang);
+    return { source: played, files, lesson };
+  }
+
+  /** The engine answers this, so that a scenario without commands does not load the player's module. */
+  function hasCommands(source: Source): Promise<boolean> {
+    return withEngine(host, isYaml(source), async (engine) => using(engine, () => engine.hasCommands(source.name, source.bytes)));
   }
 
   /** Loads the input unless it is a `Dump`. `ask` gets the options that are in `known`. */

@@ -25,7 +25,7 @@ const player = new Once(
   () => new URL("./wasm/player_bg.wasm", import.meta.url),
 );
 
-/** Like `init`, for the player's module. It is otherwise loaded for the first call with `performSteps`. */
+/** Like `init`, for the player's module. It is otherwise loaded for the first figure whose steps are performed. */
 export async function initPlayer(source?: ModuleSource): Promise<void> {
   await player.start(source);
 }

@@ -34,7 +34,7 @@ const player = new Once(
   () => beside("./wasm/player_bg.wasm"),
 );
 
-/** Loads the player's module, which `performSteps` needs. It is not embedded, so a bundled program must supply it. */
+/** Loads the player's module, which performs a figure's steps. It is not embedded, so a bundled program must supply it. */
 export async function initPlayer(source?: ModuleSource): Promise<void> {
   await player.start(source);
 }

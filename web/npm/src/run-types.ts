@@ -5,7 +5,7 @@ import type { ScenarioResult, ZoneResult } from "./report-types.js";
 export interface RunResult extends ScenarioResult {
   /** Changes to zones, if the node lifecycle controller runs. */
   readonly zones: ReadonlyArray<ZoneResult & ZoneLabels>;
-  /** The checks of a figure or a lesson. It is present only with the option `performSteps`. */
+  /** The checks of a figure or a lesson. It is present if its steps were performed; see the option `performSteps`. */
   readonly lesson?: LessonReport;
 }
 

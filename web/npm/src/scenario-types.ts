@@ -59,7 +59,7 @@ export interface Scenario {
   readonly expect?: Expect | undefined;
   /** The short form: one object on each line, indented below its owner. */
   readonly tree?: string | undefined;
-  /** The short form's commands and captions. `run` and `simulate` need the option `performSteps` for them. */
+  /** The short form's commands and captions. */
   readonly steps?: readonly object[] | undefined;
   /** Captions, predictions and a challenge, as `kubeloupe/lesson.schema.json` defines them. */
   readonly lesson?: object | undefined;

@@ -74,7 +74,7 @@ export async function initYaml(source?: string | URL | BufferSource | WebAssembl
   await call(undefined, "initYaml", [source instanceof URL ? source.href : source]);
 }
 
-/** Like `init`, for the player's module. It is otherwise loaded for the first call with `performSteps`. */
+/** Like `init`, for the player's module. It is otherwise loaded for the first figure whose steps are performed. */
 export async function initPlayer(source?: string | URL | BufferSource | WebAssembly.Module): Promise<void> {
   await call(undefined, "initPlayer", [source instanceof URL ? source.href : source]);
 }

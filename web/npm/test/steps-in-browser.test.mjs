@@ -1,4 +1,4 @@
-// `performSteps` loads further files, which a page must find with and without a bundler.
+// Performing steps loads further files, which a page must find with and without a bundler.
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -14,15 +14,17 @@ import * as api from "./node_modules/kubeloupe/dist/index.js";
 import * as worker from "./node_modules/kubeloupe/dist/worker.js";
 
 const scenario = { tree: "Deployment/web replicas=2", steps: [{ kubectl: "kubectl delete deployment web" }] };
-const invalid = { ...scenario, steps: [{ at: "removed Pod default/other" }] };
+const invalid = { ...scenario, steps: [{ ...scenario.steps[0], at: "removed Pod default/other" }] };
 const print = (text) => document.querySelector("output").append(text + ";");
 document.querySelector("button").onclick = async () => {
   for (const { run } of [api, worker]) {
-    print((await run(scenario, { performSteps: true })).objects.length);
-    await run(invalid, { performSteps: true, lang: "zh" }).catch(({ message }) => print(message.includes("事件")));
+    print((await run(scenario)).objects.length);
+    await run(invalid, { lang: "zh" }).catch(({ message }) => print(message.includes("事件")));
   }
 };
-api.run(scenario).then(({ objects }) => print(objects.length));
+const cluster = { tree: scenario.tree };
+const calls = [api, worker].flatMap(({ run, simulate, filesNeeded }) => [simulate(cluster), filesNeeded(cluster), run(cluster)]);
+Promise.all([api.run(scenario, { performSteps: false }), ...calls]).then(([{ objects }]) => print(objects.length));
 `;
 await writeFile(join(project, "main.js"), PROGRAM);
 await writeFile(
@@ -33,7 +35,7 @@ await writeFile(
 async function assertPerformsSteps(t, folder) {
   const { page, asked } = await open(browser, t, await serve(after, folder));
   await shows(page, "output", "0;");
-  assert.ok(!asked.some((address) => address.includes("player")), "only the option loads the player");
+  assert.ok(!asked.some((address) => address.includes("player")), "only performing steps loads the player");
   await page.getByRole("button").click();
   await shows(page, "output", "0;4;true;4;true;");
 }

@@ -1,4 +1,4 @@
-// The option `performSteps`, and what a program can read of zones and workloads.
+// Performing a figure's steps, and what a program can read of zones and workloads.
 import assert from "node:assert/strict";
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -14,19 +14,18 @@ import { kubeloupe } from "./helpers/cli.mjs";
 
 after(worker.terminate);
 
-const PERFORM = { performSteps: true };
+const SKIP = { performSteps: false };
 const DELETION = { tree: "Deployment/web replicas=2", steps: [{ kubectl: "kubectl delete deployment web" }] };
 const CLUSTER = { zones: 3, tree: "Deployment/web replicas=3\nDeployment/cart replicas=12" };
-const isSkipNote = (note) => note.includes("performSteps: true");
 
 /** Asserts that `run` gives what the CLI prints, and that a simulation ends in the same state. */
 async function assertSameAsCli(path, files = {}) {
   const scenario = { name: path, data: readFileSync(path) };
   const printed = JSON.parse((await kubeloupe(["run", path, "--json"])).stdout);
-  const result = await api.run(scenario, { ...PERFORM, files });
+  const result = await api.run(scenario, { performSteps: true, files });
   assert.deepEqual({ ...result, zones: result.zones.map(({ name, region, ...change }) => change) }, printed, path);
 
-  const simulation = await api.simulate(scenario, { ...PERFORM, files });
+  const simulation = await api.simulate(scenario, { files });
   await simulation.run();
   assert.equal(simulation.digest(), result.digest, path);
   assert.deepEqual(simulation.workloads(), result.workloads ?? [], path);
@@ -62,11 +61,11 @@ steps:
   assert.deepEqual(fates(await assertSameAsCli(join(folder, "figure.yaml"), files)), expected);
 
   for (const { filesNeeded, run } of [api, worker]) {
-    assert.deepEqual(await filesNeeded(text), ["first.yaml"]);
-    assert.deepEqual(await filesNeeded(text, PERFORM), ["first.yaml", "second.yaml"]);
+    assert.deepEqual(await filesNeeded(text, SKIP), ["first.yaml"]);
+    assert.deepEqual(await filesNeeded(text), ["first.yaml", "second.yaml"]);
     const inFolder = { "base/a.yaml": files["first.yaml"], "second.yaml": files["second.yaml"] };
-    assert.deepEqual(fates(await run(text.replace("first.yaml", "base"), { ...PERFORM, files: inFolder })), expected);
-    await assert.rejects(run(text, { ...PERFORM, files: { "first.yaml": files["first.yaml"] } }), {
+    assert.deepEqual(fates(await run(text.replace("first.yaml", "base"), { files: inFolder })), expected);
+    await assert.rejects(run(text, { files: { "first.yaml": files["first.yaml"] } }), {
       code: "input",
       message: /:4: steps\[0\]\.kubectl: The file "second.yaml" cannot be read: .* the option `files`/,
     });
@@ -74,36 +73,38 @@ steps:
 });
 
 for (const [entry, { run, simulate }] of Object.entries({ api, inline, worker })) {
-  test(`${entry}: steps are performed on request, and otherwise noted`, async () => {
+  test(`${entry}: steps are performed unless performSteps is false`, async () => {
     const longForm = { tree: DELETION.tree, lesson: { steps: DELETION.steps } };
     for (const scenario of [DELETION, longForm, gzipSync(JSON.stringify(DELETION))]) {
-      const skipped = await run(scenario);
-      assert.deepEqual([skipped.objects, skipped.notes.filter(isSkipNote).length], [[], 1]);
+      const skipped = await run(scenario, SKIP);
+      assert.deepEqual([skipped.objects, skipped.notes, skipped.lesson], [[], [], undefined]);
     }
     for (const scenario of [DELETION, longForm]) {
-      const { objects, notes } = await run(scenario, PERFORM);
+      const { objects, notes } = await run(scenario);
       assert.deepEqual([objects.map(({ fate }) => fate), notes], [Array(4).fill("deleted"), []]);
     }
     assert.deepEqual((await run({ ...DELETION, steps: [{ say: "Nothing happens." }] })).notes, []);
 
-    const remarks = (simulation) => (entry === "worker" ? simulation.remarks() : simulation.remarks);
-    assert.ok((await remarks(await (await simulate(DELETION)).fork())).some(isSkipNote));
-    assert.deepEqual(await remarks(await simulate(DELETION, PERFORM)), []);
+    for (const options of [undefined, SKIP]) {
+      const simulation = await simulate(DELETION, options);
+      await simulation.run();
+      assert.equal(await simulation.digest(), (await run(DELETION, options)).digest);
+    }
   });
 
   test(`${entry}: an invalid step is an input error in the caller's language`, async () => {
     const scenario = "tree: Pod/a\nsteps:\n  - { kubectl: kubectl delete pod a, at: removed Pod default/b }\n";
-    await assert.rejects(run(scenario, PERFORM), { code: "input", message: /^scenario:3: steps\[0\]\.at: .*never/ });
-    await assert.rejects(run(scenario, { ...PERFORM, lang: "zh" }), { code: "input", message: /事件/ });
+    await assert.rejects(run(scenario), { code: "input", message: /^scenario:3: steps\[0\]\.at: .*never/ });
+    await assert.rejects(run(scenario, { lang: "zh" }), { code: "input", message: /事件/ });
   });
 }
 
 test("a failed assertion is reported", async () => {
   const step = { ...DELETION.steps[0], say: "Gone.", assert: [{ has: [{ ref: "Pod *", count: 7 }] }] };
   const scenario = { ...DELETION, steps: [step] };
-  const failed = (await api.run(scenario, PERFORM)).lesson.checks.filter(({ ok }) => !ok);
+  const failed = (await api.run(scenario)).lesson.checks.filter(({ ok }) => !ok);
   assert.equal(failed.length, 1);
-  assert.ok((await api.simulate(scenario, PERFORM)).remarks.some((remark) => remark.endsWith(failed[0].message)));
+  assert.ok((await api.simulate(scenario)).remarks.some((remark) => remark.endsWith(failed[0].message)));
 });
 
 test("a zone has its labels beside its key", async () => {
