@@ -80,7 +80,7 @@ async function freePort() {
 }
 
 for (const [name, preview] of Object.entries(PREVIEWS)) {
-  const { address, article, command, native, title = `${name}:` } = GENERATORS[name];
+  const { address, article, command, title = `${name}:` } = GENERATORS[name];
 
   test(`${title} a mistake does not end the preview, at start-up or later`, async (t) => {
     const [site, port] = [await createSite(t, name), await freePort()];
@@ -119,7 +119,7 @@ for (const [name, preview] of Object.entries(PREVIEWS)) {
     const reported = (option) =>
       reloadUntil(async () => {
         const hasText = new RegExp(`${article}:\\d+: .*${option}`);
-        await (native ? shown(page.locator(".kubeloupe-error", { hasText })) : setTimeout(2000));
+        await shown(page.locator(".kubeloupe-error", { hasText }));
         assert.match(output, hasText);
       });
     try {

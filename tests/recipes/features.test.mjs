@@ -69,6 +69,24 @@ test("mkdocs: the extension also works without the hook, and without directory U
   }
 });
 
+for (const name of ["mkdocs", "zensical"]) {
+  const { title = "mkdocs:" } = GENERATORS[name];
+
+  test(`${title} a false figure fails the build, unless the site turns strict off`, async (t) => {
+    const claim = "lesson: { steps: [{ at: end, say: It stays., assert: [{ keeps: [Secret shop/dependent] }] }] }";
+    const site = await createSite(t, name, (text) => text + fence(SCENARIO + claim));
+    const config = await readFile(join(site, "mkdocs.yml"), "utf8");
+    const buildWith = async (settings) => {
+      await writeFile(join(site, "mkdocs.yml"), `${config}\nextra: { ${settings} }\n`);
+      await run(site, python(name, "build"), { SITE_URL: "http://127.0.0.1/" });
+    };
+    await assert.rejects(buildWith(""), /deletion\.md:\d+: .*assert/);
+    await assert.rejects(buildWith("kubeloupe: { strikt: false }"), /`extra.kubeloupe` can only contain `strict`/);
+    await buildWith("kubeloupe: { strict: false }");
+    assert.match(await readFile(join(site, "site/deletion/index.html"), "utf8"), /It stays\./);
+  });
+}
+
 test("mkdocs: a note does not fail a strict build", async (t) => {
   const figure = await readFile(inCheckout("tests/upgrade/inputs/intended-no-change.yaml"), "utf8");
   const site = await createSite(t, "mkdocs", (text) => text + fence(figure));

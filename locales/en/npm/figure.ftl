@@ -5,13 +5,14 @@ figure_details =
 
     Prints the HTML to paste into a page. On a terminal, also lists the frames.
 
-    Exit code 1 means that a check under `expect` failed, or with --strict, any check of the lesson.
-    Nothing is written in that case.
+    Exit code 1 means that a check failed, such as an `expect` or an `assert`, and 2 that the input is invalid.
+    Nothing is written in either case.
 figure_option_output = the .json or .svg file to write; repeat it for both
 figure_option_lens = the view (default: deletion)
 figure_option_step = the frame that the still shows, from 0; auto for a telling one; or all for NAME-1.svg and so on
 figure_option_animate = play all frames in the SVG image, in a loop and without scripts
-figure_option_strict = fail if the `lesson` section is invalid or unused, or if one of its checks fails
+figure_option_strict = fail if the `lesson` section is invalid or unused, or if one of its checks fails (default)
+figure_option_no_strict = only warn about these mistakes, and build the figure anyway
 figure_option_theme = the colour theme of the SVG image (default: auto)
 figure_option_width = the width of the SVG image (default: wide)
 figure_option_lang = the language of a lesson's text, such as de; messages are in en or zh (default: en)

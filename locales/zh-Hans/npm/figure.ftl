@@ -5,12 +5,13 @@ figure_details =
 
     此命令输出可粘贴到页面中的 HTML。在终端中还会列出所有帧。
 
-    退出码 1 表示 `expect` 中有检查未通过，或指定 --strict 时课程中有检查未通过，此时不会写入任何文件。
+    退出码 1 表示有检查未通过，例如 `expect` 或 `assert`；退出码 2 表示输入无效。这两种情况下都不会写入任何文件。
 figure_option_output = 要写入的 .json 或 .svg 文件；重复此选项可同时生成两者
 figure_option_lens = 视图（默认：deletion）
 figure_option_step = 静态图显示的帧，从 0 开始；auto 表示最能说明问题的一帧；all 表示生成 NAME-1.svg 等文件
 figure_option_animate = 在 SVG 图片中循环播放所有帧，无需脚本
-figure_option_strict = `lesson` 部分无效、未被使用或其中的检查失败时，命令失败
+figure_option_strict = `lesson` 部分无效、未被使用或其中的检查失败时，命令失败（默认）
+figure_option_no_strict = 对这些错误只给出警告，仍然生成插图
 figure_option_theme = SVG 图片的配色（默认：auto）
 figure_option_width = SVG 图片的宽度（默认：wide）
 figure_option_lang = 课程文本的语言，例如 de；消息使用 en 或 zh（默认：en）

@@ -6,8 +6,15 @@ import { type Figure, FigureError, type FigureOptions, type FigureProblem, figur
 import { cachedFigure, type FigureStore, memoryStore } from "./figure-cache.js";
 import { describeProblem } from "./figure-error.js";
 import { withoutSource } from "./image/source.js";
+import { escapeText, startTag } from "./markup.js";
 
 const OPTIONS = ["lens", "lang", "step", "theme", "width", "strict"];
+
+/** The attributes of the box that a preview shows in place of a figure. Hugo's render hook recognises the class. */
+export const ERROR_BOX = {
+  class: "kubeloupe-error",
+  style: "border:2px solid #d33;margin:1em 0;padding:1em;white-space:pre-wrap;overflow-wrap:anywhere",
+};
 
 export interface Fence {
   readonly text: string;
@@ -19,11 +26,33 @@ export interface Fence {
   readonly line: number;
 }
 
-/** A figure with its fallback `<img>`, for a plugin that puts both into the page. */
+/**
+ * A figure with its fallback `<img>`, for a plugin that puts both into the page. In a preview, a block with a mistake
+ * gives the message to show in its place.
+ */
 export function renderFence(fence: Fence, defaults: FigureOptions) {
-  const { svg, alt, ...rest } = drawFence(fence, defaults, memoryStore);
-  // Unlike base64, percent-encoded text compresses well.
-  return { ...rest, image: { src: `data:image/svg+xml,${encodeURIComponent(withoutSource(svg))}`, alt } };
+  try {
+    const { svg, alt, ...rest } = drawFence(fence, defaults, memoryStore);
+    // Unlike base64, percent-encoded text compresses well.
+    return { ...rest, image: { src: `data:image/svg+xml,${encodeURIComponent(withoutSource(svg))}`, alt } };
+  } catch (error) {
+    if (!(error instanceof FigureError && isPreview())) throw error;
+    const message = `kubeloupe: ${error.message}`;
+    console.error(message);
+    return message;
+  }
+}
+
+export function errorHtml(message: string): string {
+  return `${startTag("div", ERROR_BOX)}${escapeText(message)}</div>`;
+}
+
+/**
+ * Whether this process is `docusaurus start`, `vitepress dev` or `astro dev`. No generator tells a Markdown plugin, and
+ * `NODE_ENV` alone is not enough, because a build can inherit it.
+ */
+function isPreview(): boolean {
+  return process.env.NODE_ENV === "development" && ["dev", "start"].includes(process.argv[2] ?? "");
 }
 
 /** Prints the warnings and the notes. They and the errors name the lines of the page. */

@@ -15,7 +15,7 @@ export class FigureError extends Error {
   override readonly name = "FigureError";
 
   constructor(
-    /** An invalid scenario, an invalid option, or a failed entry of `expect`. */
+    /** An invalid scenario, an invalid option, or a failed check, such as an entry of `expect` or `assert`. */
     readonly code: "input" | "option" | "expectation",
     readonly file: string,
     readonly problems: readonly FigureProblem[],

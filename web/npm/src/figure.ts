@@ -31,7 +31,10 @@ export interface FigureOptions {
   readonly theme?: "auto" | "light" | "dark" | undefined;
   /** The width of the images: `wide` (640 px, the default) or `narrow` (288 px). */
   readonly width?: "wide" | "narrow" | undefined;
-  /** Throws, instead of warning, if the `lesson` section is invalid or unused, or if one of its checks fails. */
+  /**
+   * By default, `figure` throws if the `lesson` section is invalid or unused, if one of its checks fails, or if the run
+   * contradicts the steps. With `false`, these mistakes are warnings.
+   */
   readonly strict?: boolean | undefined;
   /** The stages that a lesson is drawn for. The default is 288 and 640 px wide. */
   readonly layouts?: Layouts | undefined;
@@ -83,10 +86,11 @@ export interface Figure {
  * Runs a scenario, given as YAML or JSON text or by its built-in name, and draws its key frames or its steps.
  * It is synchronous and needs Node.
  *
- * @throws {FigureError} if the scenario or an option is invalid, or an expectation fails.
+ * @throws {FigureError} if the scenario or an option is invalid, or a check fails.
  */
 export function figure(scenario: string, options: FigureOptions = {}): Figure {
-  const { name = "scenario.yaml", lens = "", lang = "en", step = 0, animate, strict, layouts, folder } = options;
+  const { name = "scenario.yaml", lens = "", lang = "en", step = 0, animate, layouts, folder } = options;
+  const strict = options.strict ?? true;
   reportUnknown("figure", options, OPTIONS);
   const invalid = (message: string) => new FigureError("option", name, [{ message }]);
   if (typeof scenario !== "string") {
@@ -125,7 +129,6 @@ export function figure(scenario: string, options: FigureOptions = {}): Figure {
   }
   let handle: InstanceType<typeof FigureHandle> | undefined;
   try {
-    // Earlier releases ignored the `lesson` section, so a mistake in it fails only a strict build.
     handle = new FigureHandle(name, scenario, lens, lang, readFile, !strict && layouts === undefined);
     const warnings: FigureProblem[] = JSON.parse(handle.warnings(strict));
     const frames = handle.frames(layouts && JSON.stringify(layouts));

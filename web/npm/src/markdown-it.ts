@@ -1,4 +1,4 @@
-import { renderFence } from "./fence.js";
+import { errorHtml, renderFence } from "./fence.js";
 import type { FigureOptions } from "./figure.js";
 import { snippet } from "./snippet.js";
 
@@ -24,10 +24,15 @@ export default function markdownItKubeloupe(
       const meta = token.type === "fence" ? /^\s*kubeloupe(\s.*|)$/.exec(token.info)?.[1] : undefined;
       if (meta !== undefined) {
         const fence = { text: token.content, meta, path: realPath, line: (token.map?.[0] ?? 0) + 1 };
-        const { frames, image } = renderFence(fence, defaults);
+        token.content = `${toHtml(renderFence(fence, defaults))}\n`;
         token.type = "html_block";
-        token.content = `${snippet(JSON.parse(frames), { frames }, image).join("")}\n`;
       }
     }
   });
+}
+
+function toHtml(rendered: ReturnType<typeof renderFence>): string {
+  if (typeof rendered === "string") return errorHtml(rendered);
+  const { frames, image } = rendered;
+  return snippet(JSON.parse(frames), { frames }, image).join("");
 }

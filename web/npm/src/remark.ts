@@ -1,4 +1,4 @@
-import { renderFence } from "./fence.js";
+import { ERROR_BOX, renderFence } from "./fence.js";
 import type { FigureOptions } from "./figure.js";
 
 /** The fields of an mdast node that the plugin uses. */
@@ -49,12 +49,18 @@ export default function remarkKubeloupe(this: unknown, defaults: FigureOptions =
       }
       const { value = "", meta, position } = node;
       const fence = { text: `${value}\n`, meta: meta ?? "", path: file.path, line: position?.start.line ?? 1 };
-      const { attributes, frames, image, captions } = renderFence(fence, defaults);
-      // remark-rehype and MDX both build elements from these fields, so raw HTML need not be enabled.
-      const items = captions.map((value) => element("li", {}, [{ type: "text", value }]));
-      const hChildren = [element("img", image, []), element("ol", {}, items)];
-      const data = { hName: "kube-loupe", hProperties: { ...attributes, frames }, hChildren };
-      children[index] = { type: "kubeloupe", position, block: node, data };
+      children[index] = { type: "kubeloupe", position, block: node, data: toData(renderFence(fence, defaults)) };
     }
   };
+}
+
+/** remark-rehype and MDX both build elements from these fields, so raw HTML need not be enabled. */
+function toData(rendered: ReturnType<typeof renderFence>) {
+  if (typeof rendered === "string") {
+    return { hName: "div", hProperties: ERROR_BOX, hChildren: [{ type: "text", value: rendered }] };
+  }
+  const { attributes, frames, image, captions } = rendered;
+  const items = captions.map((value) => element("li", {}, [{ type: "text", value }]));
+  const hChildren = [element("img", image, []), element("ol", {}, items)];
+  return { hName: "kube-loupe", hProperties: { ...attributes, frames }, hChildren };
 }

@@ -1,7 +1,7 @@
 // `kubeloupe/figure`, `kubeloupe figure` and the Markdown plugins.
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
-import { mkdir, mkdtemp, readFile, rm, symlink, writeFile } from "node:fs/promises";
+import { mkdir, mkdtemp, readdir, readFile, rm, symlink, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
@@ -23,6 +23,7 @@ const OWNER = await readFile(new URL("../examples/owner.yaml", import.meta.url),
 const FAILING = OWNER.replace("fate: deleted", "fate: stuck");
 const TYPO = `${OWNER}lesson: { steps: [{ at: deleted Secret *, say: It is gone. }] }\n`;
 const FALSE_CLAIM = `${OWNER}lesson: { steps: [{ at: end, say: It stays., assert: [{ keeps: [Secret shop/dependent] }] }] }\n`;
+const SLIDER = await readFile(new URL("../../../tests/compat/inputs/slider.yaml", import.meta.url), "utf8");
 const OBJECT = "{ apiVersion: v1, kind: ConfigMap, metadata: { name: extra, namespace: shop, uid: c } }";
 
 const folder = await mkdtemp(join(tmpdir(), "kubeloupe-figure-"));
@@ -123,7 +124,7 @@ test("the CLI writes an animation, or stills that have one size and sort in orde
   assert.equal(new Set(stills.map((still) => /viewBox="[^"]*"/.exec(still)[0])).size, 1);
 });
 
-test("strict rejects a lesson that is invalid, unused or wrong, but not a likely misspelling", () => {
+test("a lesson that is invalid, unused or wrong is rejected unless strict is false, but a likely misspelling is not", () => {
   // Only an authored lesson can list files.
   const unused = `${OWNER.replace("authored: true", "authored: false")}files: [extra.yaml]\nlesson: { steps: [{ say: Hello. }] }\n`;
   for (const [scenario, code] of [
@@ -131,14 +132,16 @@ test("strict rejects a lesson that is invalid, unused or wrong, but not a likely
     [unused, "input"],
     [FALSE_CLAIM, "expectation"],
   ]) {
-    assert.equal(figure(scenario, { folder }).warnings[0].line, 17);
-    assert.throws(() => figure(scenario, { folder, strict: true }), { code, message: /^scenario.yaml:17: / });
+    assert.equal(figure(scenario, { folder, strict: false }).warnings[0].line, 17);
+    for (const options of [{}, { strict: undefined }, { strict: null }, { strict: true }]) {
+      assert.throws(() => figure(scenario, { folder, ...options }), { code, message: /^scenario.yaml:17: / });
+    }
   }
-  assert.equal(figure(`${OWNER}lesson: { hide: [Secrte] }\n`, { strict: true }).warnings.length, 1);
+  assert.equal(figure(`${OWNER}lesson: { hide: [Secrte] }\n`).warnings.length, 1);
 });
 
 test("the CLI keeps the line breaks of a warning", async () => {
-  const { code, stderr } = await cli("- -o warned.json", TYPO.replace("deleted Secret", "removed Pod"));
+  const { code, stderr } = await cli("- -o warned.json --no-strict", TYPO.replace("deleted Secret", "removed Pod"));
   assert.equal(code, 0);
   assert.match(stderr, /warning: .*\n./);
   assert.doesNotMatch(stderr, /\ufffd/);
@@ -152,7 +155,7 @@ steps:
 `;
 
 test("the CLI writes nothing after an error", async () => {
-  await writeFile(join(folder, "dump.json"), "{}");
+  for (const name of ["dump.json", "taken.values.json"]) await writeFile(join(folder, name), "{}");
   for (const [args, input, code, message] of [
     ["- -o b.svg", FAILING, 1, /standard input:16: .*Secret shop\/dependent.*stuck.*deleted/],
     ["- -o b.svg", `${OWNER}titel: x\n`, 2, /standard input:17: .*titel/],
@@ -161,16 +164,41 @@ test("the CLI writes nothing after an error", async () => {
     ["owner.yaml -o b.json --step 1", "", 2, /need -o NAME.svg/],
     ["owner.yaml -o b.json --animate", "", 2, /need -o NAME.svg/],
     ["owner.yaml -o b.svg --animate --step all", "", 2, /cannot be combined/],
-    ["- -o b.svg --strict", TYPO, 2, /standard input:17: .*deleted/],
-    ["- -o b.svg --strict", FALSE_CLAIM, 1, /standard input:17: .*assert/],
-    ["- -o b.svg --strict", HIDDEN_REFUSAL, 1, /standard input:3: .*409/],
+    ["- -o b.svg -o b.json", TYPO, 2, /standard input:17: .*deleted/],
+    ["- -o b.svg -o b.json", FALSE_CLAIM, 1, /standard input:17: .*assert/],
+    ["- -o b.svg -o b.json", HIDDEN_REFUSAL, 1, /standard input:3: .*409/],
+    ["- -o b.svg --no-strict --strict", FALSE_CLAIM, 1, /standard input:17: .*assert/],
+    ["- -o b.svg --no-strict", FAILING, 1, /standard input:16: /],
+    ["- -o b.svg -o taken.json", SLIDER, 2, /taken.values.json exists/],
   ]) {
     const result = await cli(args, input);
     assert.match(result.stderr, message);
     assert.deepEqual([result.code, result.stdout], [code, ""]);
   }
-  assert.equal(existsSync(join(folder, "b.svg")), false);
+  for (const name of ["b.svg", "b.json", "taken.json"]) assert.equal(existsSync(join(folder, name)), false, name);
   assert.equal(await read("dump.json"), "{}");
+});
+
+test("the CLI builds a false figure on request, with a warning", async () => {
+  for (const flags of ["--no-strict", "--strict --no-strict", "--strict=false"]) {
+    const { code, stderr } = await cli(`- -o false.svg ${flags}`, FALSE_CLAIM);
+    assert.equal(code, 0, flags);
+    assert.match(stderr, /warning: standard input:17: .*assert/);
+  }
+});
+
+test("the HTML of a figure has nothing that a template engine would read", async () => {
+  const text = `{{ x }} {% y %} {# z #} {{{ 'a' "b" }}}`;
+  const scenario = `${OWNER.replace(/title: .*/, `title: ${JSON.stringify(text)}`)}lesson: ${JSON.stringify({ steps: [{ say: text }] })}\n`;
+  const pages = [await RENDERERS["markdown-it"](fenced(scenario))];
+  for (const args of ["- -o t.svg", "- -o t.svg --step all", "- -o t.svg -o t.json"]) {
+    pages.push((await cli(args, scenario)).stdout);
+  }
+  for (const html of pages) {
+    assert.doesNotMatch(html, /\{[{%#]/);
+    const image = elements(parseFragment(html)).find(({ tagName }) => tagName === "img");
+    assert.ok(attributes(image).alt.includes(text));
+  }
 });
 
 const path = join(folder, "page.md");
@@ -242,12 +270,56 @@ for (const [name, render] of Object.entries(RENDERERS)) {
 
   test(`${name}: strict is an option of the plugin and of a block`, async (t) => {
     const warn = t.mock.method(console, "warn", () => {});
-    await assert.rejects(render(fenced(TYPO), { strict: true }), /page.md:20: .*deleted/);
-    await assert.rejects(render(fenced(FALSE_CLAIM, "strict")), /page.md:20: .*assert/);
+    await assert.rejects(render(fenced(TYPO)), /page.md:20: .*deleted/);
+    await assert.rejects(render(fenced(FALSE_CLAIM)), /page.md:20: .*assert/);
+    await assert.rejects(render(fenced(FALSE_CLAIM, "strict"), { strict: false }), /page.md:20: .*assert/);
     await assert.rejects(render(fenced(OWNER, "strict=no")), /page.md:3: .*true, false/);
     await render(fenced(TYPO, "strict=false"), { strict: true });
-    await render(fenced(TYPO));
+    await render(fenced(TYPO), { strict: false });
     assert.equal(warn.mock.callCount(), 2);
+  });
+
+  test(`${name}: a preview shows a mistake in place of its figure, and a build fails`, async (t) => {
+    const printed = t.mock.method(console, "error", () => {});
+    const { argv, env } = process;
+    t.after(() => Object.assign(process, { argv, env }));
+    const renderIn = (command, NODE_ENV) => {
+      Object.assign(process, { argv: ["node", "generator", command], env: { ...env, NODE_ENV } });
+      return render(fenced(FALSE_CLAIM) + fenced(OWNER));
+    };
+    const [, box, , next] = elements(parseFragment(await renderIn("dev", "development")));
+    assert.deepEqual([attributes(box).class, next.tagName], ["kubeloupe-error", "kube-loupe"]);
+    assert.match(box.childNodes[0].value, /page.md:20: .*assert/);
+    assert.equal(printed.mock.calls[0].arguments[0], box.childNodes[0].value);
+    await assert.rejects(renderIn("build", "development"), /assert/);
+    await assert.rejects(renderIn("start", "production"), /assert/);
+  });
+}
+
+for (const generator of ["hugo", "mdbook", "mkdocs"]) {
+  test(`site ${generator}: a false figure fails the build, and not even the figure before it is written`, async () => {
+    const root = join(folder, generator);
+    const text = `<kube-loupe lesson="finalizers"></kube-loupe>\n\n${fenced(OWNER)}${fenced(FALSE_CLAIM)}`;
+    await mkdir(join(root, "content"), { recursive: true });
+    await writeFile(join(root, "content/page.md"), text);
+    const book = { items: [{ Chapter: { content: text, path: "page.md", sub_items: [] } }] };
+    const requests = { mdbook: [{ root, config: { book: {} } }, book], mkdocs: { path: "page.md", text, root: "" } };
+    const build = (...flags) =>
+      kubeloupe(["site", generator, root, ...flags], { input: JSON.stringify(requests[generator]) });
+    const files = async () => (await readdir(root, { recursive: true })).sort();
+    const sources = await files();
+
+    const failed = await build();
+    assert.deepEqual([failed.code, failed.stdout, await files()], [1, "", sources]);
+    assert.match(failed.stderr, /page\.md:\d+: .*assert/);
+
+    const preview = await build("--preview");
+    const shown = generator === "hugo" ? await read("hugo/assets/kubeloupe.json") : preview.stdout;
+    assert.equal(preview.code, 0);
+    assert.match(shown, /<kube-loupe src=.*kubeloupe-error.*assert/);
+
+    assert.match((await build("--no-strict")).stderr, /warning: .*assert/);
+    assert.equal((await files()).filter((name) => /figures.\w{16}\.json$/.test(name)).length, 2);
   });
 }
 

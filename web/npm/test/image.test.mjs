@@ -94,7 +94,7 @@ for (const [lens, sample] of everyNth(
 test("an animation plays in an image, follows dark mode, and is its first frame where it cannot play", {
   timeout: 120_000,
 }, async (t) => {
-  const { svg, stills } = figure(withSteps({ say: "A" }, { at: "end", say: "B" }), { animate: true, strict: true });
+  const { svg, stills } = figure(withSteps({ say: "A" }, { at: "end", say: "B" }), { animate: true });
   const clip = { x: 0, y: 0, width: 664, height: 150 };
   const page = await open(t, stills[0]);
   const first = await page.screenshot({ clip });
@@ -131,7 +131,7 @@ test("a still shows the options of a question or a choice, but no answer", () =>
   const choices = ["ConfigMap shop/owner", "Secret shop/dependent"];
   const question = { at: "end", ask: "What is removed?", all: "removed", choices, why: "Both are." };
   const options = [{ label: "Wait" }, { label: "Look", steps: [{ say: "A side branch" }] }];
-  const { stills } = figure(withSteps({ say: "Choose.", options }, question), { step: "all", strict: true });
+  const { stills } = figure(withSteps({ say: "Choose.", options }, question), { step: "all" });
   assert.match(stills[0], />Wait<.*>Look</);
   assert.match(stills[1], />ConfigMap shop\/owner<.*>Secret shop\/dependent</);
   assert.doesNotMatch(stills.join("").replace(/<metadata.*?<\/metadata>/gs, ""), /Both are|A side branch/);
@@ -144,7 +144,7 @@ test("captions stay text, and fit the narrow image in full", async (t) => {
     "属主已删除，（依赖对象）随后被垃圾收集器删除。".repeat(5),
   ];
   const scenario = withSteps(...says.map((say) => ({ say }))).replace(/^title: .*/m, 'title: "</title><b>\\x01"');
-  const { svg, captions } = figure(scenario, { animate: true, width: "narrow", strict: true });
+  const { svg, captions } = figure(scenario, { animate: true, width: "narrow" });
   const page = await open(t, svg);
   assert.equal(await page.locator("parsererror, script, image, b").count(), 0);
   assert.equal(await page.title(), "</title><b>\ufffd");

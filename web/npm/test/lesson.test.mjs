@@ -101,7 +101,7 @@ test("a figure takes its captions from the steps, and reports warnings and faile
   assert.match(warnings[0].message, /Did you mean `Secret`/);
   const failing = operator.replace("label: Delete it,", "$& expect: [{ ref: Database prod/orders, fate: stuck }],");
   assert.throws(() => figure(failing), { code: "expectation", message: /^scenario.yaml:30: .*expected stuck/ });
-  const lenient = figure(operator.replace("lesson:", "lesson:\n  titel: Orders"));
+  const lenient = figure(operator.replace("lesson:", "lesson:\n  titel: Orders"), { strict: false });
   assert.match(lenient.warnings[0].message, /section is not used.*titel/);
   assert.equal(JSON.parse(lenient.frames).lesson, undefined);
 });

@@ -132,7 +132,7 @@ test("a lesson section that cannot be read is not ignored", async () => {
     assert.match(output.stderr, message);
   }
   assert.equal((await run("f.yaml", gzipSync(SCENARIO))).code, 0);
-  assert.match(figure(deep).warnings[0].message, /`lesson` section is not used/);
+  assert.match(figure(deep, { strict: false }).warnings[0].message, /`lesson` section is not used/);
 });
 
 test("a puzzle can have CR line ends and a quoted key", async () => {
@@ -161,7 +161,8 @@ for (const [form, block] of Object.entries({
       // MkDocs removes the front matter before it calls the extension.
       await writeFile(path, `---\ntitle: A\n---\n${text}`);
       const input = JSON.stringify({ path, text, root: "" });
-      return kubeloupe(["site", "mkdocs", join(folder, "site"), ...flags], { input, env });
+      // The long form's `lesson` section is unused, because its cluster is not authored.
+      return kubeloupe(["site", "mkdocs", join(folder, "site"), "--no-strict", ...flags], { input, env });
     };
     const withoutCompiler = (text, flags = ["--preview"]) =>
       convert(text, flags, { NODE_OPTIONS: `--require ${JSON.stringify(probe)}` });

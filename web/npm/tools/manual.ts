@@ -82,7 +82,7 @@ function exampleOf({ lang, value }: Code, source: string): string | undefined {
 
 /** Puts the live result after a block, or beside it if its lines are short. */
 function withResult(block: string, example: string, name: string, indent: string): string {
-  const { frames, svg, alt } = figure(example, { name, step: "auto", strict: true });
+  const { frames, svg, alt } = figure(example, { name, step: "auto" });
   write(`src/figures/${name}.json`, frames);
   write(`src/figures/${name}.svg`, svg);
   const element = snippet(JSON.parse(frames), { src: `figures/${name}.json` }, { src: `figures/${name}.svg`, alt });

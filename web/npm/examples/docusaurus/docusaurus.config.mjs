@@ -6,5 +6,5 @@ export default {
   baseUrl: process.env.BASE_PATH ?? "/",
   future: { v4: true, faster: true },
   clientModules: ["./src/kubeloupe.mjs"],
-  presets: [["classic", { docs: { routeBasePath: "/", remarkPlugins: [[kubeloupe, { strict: true }]] }, blog: false }]],
+  presets: [["classic", { docs: { routeBasePath: "/", remarkPlugins: [kubeloupe] }, blog: false }]],
 };

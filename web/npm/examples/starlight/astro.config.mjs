@@ -3,7 +3,7 @@ import kubeloupe from "kubeloupe/remark";
 
 export default {
   base: process.env.BASE_PATH,
-  markdown: { remarkPlugins: [[kubeloupe, { strict: true }]] },
+  markdown: { remarkPlugins: [kubeloupe] },
   vite: { optimizeDeps: { exclude: ["kubeloupe"] } },
   integrations: [
     starlight({

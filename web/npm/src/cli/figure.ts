@@ -15,12 +15,13 @@ import type { Command } from "./command.js";
 import { Failure } from "./failure.js";
 import { lang, tr } from "./language.js";
 import { readSource } from "./sources.js";
+import { isStrict, STRICT_OPTIONS } from "./strict.js";
 
 /** `kubeloupe figure` */
 export const figure: Command = {
   name: "figure",
   synopsis:
-    "SCENARIO|NAME -o NAME.json|NAME.svg [--lens NAME] [--animate | --step N|auto|all] [--theme NAME] [--width NAME] [--strict]",
+    "SCENARIO|NAME -o NAME.json|NAME.svg [--lens NAME] [--animate | --step N|auto|all] [--theme NAME] [--width NAME] [--no-strict]",
   summary: tr("figure_summary"),
   details: tr("figure_details"),
   options: {
@@ -31,7 +32,7 @@ export const figure: Command = {
     theme: { value: "NAME", choices: ["auto", "light", "dark"], help: tr("figure_option_theme") },
     width: { value: "NAME", choices: ["wide", "narrow"], help: tr("figure_option_width") },
     lang: { value: "TAG", help: tr("figure_option_lang") },
-    strict: { help: tr("figure_option_strict") },
+    ...STRICT_OPTIONS,
   },
   async run(given, terminal) {
     const { input, json, svg } = paths(given);
@@ -54,7 +55,7 @@ export const figure: Command = {
         theme: given.value("theme") as FigureOptions["theme"],
         step: typeof step === "bigint" ? Number(step) : step,
         animate: given.has("animate"),
-        strict: given.has("strict"),
+        strict: isStrict(given),
       });
     } catch (error) {
       if (!(error instanceof FigureError)) {
@@ -70,23 +71,16 @@ export const figure: Command = {
       terminal.remark(`kubeloupe: ${tr("figure_warning", { text: describeProblem(name, warning) })}`.split("\n"));
     }
     let images: { src: string; alt: string }[] = [];
-    if (json !== undefined) {
-      await checkReplaceable(json);
-    }
+    const frameFiles = json === undefined ? [] : splitFrames(json, result);
+    for (const { path } of frameFiles) await checkReplaceable(path);
     if (svg !== undefined) {
       const files = step === "all" ? numbered(svg, result) : [{ path: svg, text: result.svg, alt: result.alt }];
       for (const { path, text } of files) await write(path, text);
       images = files.map(({ path, alt }) => ({ src: address(path), alt }));
     }
+    for (const { path, text } of frameFiles) await write(path, text);
     let html = images.map((image) => startTag("img", image));
     if (json !== undefined) {
-      const valuesPath = `${json.slice(0, -".json".length)}.values.json`;
-      const firstPart = withoutValues(result.frames, basename(valuesPath));
-      if (firstPart !== undefined) {
-        await checkReplaceable(valuesPath);
-        await write(valuesPath, result.frames);
-      }
-      await write(json, firstPart ?? result.frames);
       const file: FrameFile = JSON.parse(result.frames);
       html = snippet(file, { src: address(json) }, images[0]);
       const files = Object.keys(file.source.files);
@@ -117,6 +111,17 @@ function paths(given: Arguments) {
     throw new Failure(tr("figure_needs_still"), example);
   }
   return { input, json, svg };
+}
+
+/** NAME.json. If the lesson has sliders, the pictures of their values are only in NAME.values.json. */
+function splitFrames(path: string, { frames }: Figure) {
+  const valuesPath = `${path.slice(0, -".json".length)}.values.json`;
+  const firstPart = withoutValues(frames, basename(valuesPath));
+  if (firstPart === undefined) return [{ path, text: frames }];
+  return [
+    { path: valuesPath, text: frames },
+    { path, text: firstPart },
+  ];
 }
 
 /** NAME-1.svg and so on, padded with zeros so that the files sort in order. */

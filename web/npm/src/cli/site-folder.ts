@@ -30,7 +30,8 @@ export function writeIfChanged(path: string, content: string | Buffer): void {
 
 export class SiteFolder {
   readonly #path: string;
-  readonly #figures = new Set<string>();
+  /** The text of each figure's file, by its name. */
+  readonly #figures = new Map<string, string>();
 
   constructor(path: string) {
     this.#path = path;
@@ -48,16 +49,20 @@ export class SiteFolder {
     this.#copyFolder("lessons");
   }
 
-  /** Writes a figure's files, and returns its HTML as one line. `root` is the URL of this folder. */
+  /** Keeps a figure's files for `writeFigures`, and returns its HTML as one line. `root` is the URL of this folder. */
   addFigure({ frames, svg, alt }: Figure, root: string): string {
     const [src = "", image = ""] = Object.entries({ json: frames, svg }).map(([extension, text]) => {
       const name = `${sha256(text).slice(0, 16)}.${extension}`;
-      this.#figures.add(name);
-      writeIfChanged(join(this.#path, "figures", name), text);
+      this.#figures.set(name, text);
       return `${root}figures/${name}`;
     });
     // Markdown parsers would put an unknown element into a paragraph.
     return `<div>${snippet(JSON.parse(frames), { src }, { src: image, alt }).join("")}</div>`;
+  }
+
+  /** Call this after every figure has been built, so that a mistake in one leaves the folder unchanged. */
+  writeFigures(): void {
+    for (const [name, text] of this.#figures) writeIfChanged(join(this.#path, "figures", name), text);
   }
 
   /** Removes the files of earlier versions of the figures. */

@@ -2,18 +2,17 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join, sep } from "node:path";
 import { text as readAll } from "node:stream/consumers";
 import { builtInFigures } from "../built-in-figures.js";
-import { drawFence, type Fence } from "../fence.js";
+import { drawFence, errorHtml, type Fence } from "../fence.js";
 import type { FigureError } from "../figure.js";
-import { escapeText } from "../markup.js";
 import type { Command } from "./command.js";
 import { complaint, Failure } from "./failure.js";
 import { tr } from "./language.js";
 import { diskStore } from "./site-cache.js";
 import { packaged, SiteFolder, sha256, writeIfChanged } from "./site-folder.js";
+import { isStrict, STRICT_OPTIONS } from "./strict.js";
 import type { Terminal } from "./terminal.js";
 
 const HUGO_HOOK = "render-codeblock-kubeloupe.html";
-const ERROR_STYLE = "border:2px solid #d33;margin:1em 0;padding:1em;white-space:pre-wrap;overflow-wrap:anywhere";
 
 /**
  * Loads the element in a chapter. mdBook also copies every chapter into `print.html` at the root of the book, and adjusts
@@ -54,12 +53,12 @@ const GENERATORS = new Map<string, (options: Options) => Promise<unknown>>([
 /** `kubeloupe site` */
 export const site: Command = {
   name: "site",
-  synopsis: "hugo [SITE] | mdbook | assets FOLDER [--built-in] [--strict] [--preview]",
+  synopsis: "hugo [SITE] | mdbook | assets FOLDER [--built-in] [--no-strict] [--preview]",
   summary: tr("site_summary"),
   details: tr("site_details"),
   options: {
     "built-in": { help: tr("site_option_built_in") },
-    strict: { help: tr("figure_option_strict") },
+    ...STRICT_OPTIONS,
     preview: { help: tr("site_option_preview") },
   },
   async run(given, terminal) {
@@ -71,7 +70,7 @@ export const site: Command = {
     try {
       const output = await generator({
         folder,
-        strict: given.has("strict"),
+        strict: isStrict(given),
         hasBuiltIns: given.has("built-in"),
         isPreview: given.has("preview"),
         terminal,
@@ -102,8 +101,7 @@ function createRenderer(target: SiteFolder, { strict, isPreview, terminal }: Omi
     } catch (error) {
       const message = complaint(error).join("\n");
       terminal.remark(message.split("\n"));
-      // Hugo's render hook recognises the class.
-      return `<div class="kubeloupe-error" style="${ERROR_STYLE}">${escapeText(message)}</div>`;
+      return errorHtml(message);
     }
   };
 }
@@ -133,6 +131,7 @@ async function prepareHugo({ folder = ".", hasBuiltIns, ...options }: Options): 
       figures[key] = [...(figures[key] ?? []), figure];
     }
   }
+  target.writeFigures();
   target.removeUnusedFigures();
   await copyAssets({ folder: join(folder, "static/kubeloupe"), hasBuiltIns });
   // The hook needs the source of a built-in figure if a block names it before this command runs again.
@@ -154,9 +153,10 @@ async function convertMkDocsPage({ folder = "", ...options }: Options): Promise<
   const [{ path, text, root }, { replaceFences }] = [await readRequest(), await import("../page.js")];
   const target = new SiteFolder(folder);
   const render = createRenderer(target, options);
-  if (hasElement(text)) target.copyBuiltIns();
   // Admonitions and tabs indent their content.
   const page = replaceFences(path, text, (fence) => render(fence, root), true);
+  target.writeFigures();
+  if (hasElement(text)) target.copyBuiltIns();
   if (hasElement(page)) target.copyElement();
   return page;
 }
@@ -178,6 +178,7 @@ async function preprocessBook({ hasBuiltIns, ...options }: Options): Promise<unk
     const content = replaceFences(path, chapter.content, (fence) => render(fence, root));
     chapter.content = hasElement(content) ? `<div>${MDBOOK_SET_UP}</div>\n\n${content}` : content;
   }
+  target.writeFigures();
   target.removeUnusedFigures();
   await copyAssets({ folder: join(source, "kubeloupe"), hasBuiltIns });
   return book;

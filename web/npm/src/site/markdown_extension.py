@@ -12,9 +12,11 @@ import re
 import shutil
 import subprocess
 import sys
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from threading import Lock
+from typing import Any
 
 from markdown import Extension, Markdown
 from markdown.postprocessors import Postprocessor
@@ -44,6 +46,15 @@ class Page:
     mirror: Path | None
     # The type of exception with which the generator stops a build.
     error: type[Exception]
+    # The site's `extra` settings, which both generators leave to extensions and themes.
+    extra: Mapping[str, Any]
+
+    def flags(self) -> list[str]:
+        """The flags of `kubeloupe site` for the settings under `extra.kubeloupe`."""
+        settings = self.extra.get("kubeloupe", {})
+        if settings not in ({}, {"strict": True}, {"strict": False}):
+            raise self.error("kubeloupe: `extra.kubeloupe` can only contain `strict`, which is true or false.")
+        return [] if settings.get("strict", True) else ["--no-strict"]
 
 
 def check_mkdocs_version() -> None:
@@ -84,6 +95,7 @@ def find_page(md: Markdown) -> Page | None:
             folder=docs / "kubeloupe",
             mirror=site / "kubeloupe",
             error=RuntimeError,
+            extra=zensical.config.get("extra") or {},
         )
     if "relpath" in md.treeprocessors:
         from mkdocs.exceptions import PluginError
@@ -99,6 +111,7 @@ def find_page(md: Markdown) -> Page | None:
             folder=Path(mkdocs.config.site_dir, "kubeloupe"),
             mirror=None,
             error=PluginError,
+            extra=mkdocs.config.extra,
         )
     return None
 
@@ -107,9 +120,11 @@ def root_from(path: str) -> str:
     return "../" * path.count("/") + "kubeloupe/"
 
 
-def run_cli(command: str, folder: Path, error: type[Exception], request: str = "") -> subprocess.CompletedProcess[str]:
+def run_cli(
+    command: str, folder: Path, error: type[Exception], request: str = "", flags: Sequence[str] = ()
+) -> subprocess.CompletedProcess[str]:
     """Runs `kubeloupe site COMMAND FOLDER`, and logs its warnings."""
-    arguments = ["node", str(CLI), "site", command, str(folder), *(["--preview"] if IS_PREVIEW else [])]
+    arguments = ["node", str(CLI), "site", command, str(folder), *flags, *(["--preview"] if IS_PREVIEW else [])]
     try:
         result = subprocess.run(arguments, input=request, capture_output=True, encoding="utf-8", check=False)
     except FileNotFoundError:
@@ -141,7 +156,7 @@ class FigurePreprocessor(Preprocessor):
             return lines
         request = json.dumps({"path": page.source, "text": text, "root": page.link_root})
         with folder_lock:
-            result = run_cli("mkdocs", page.folder, page.error, request)
+            result = run_cli("mkdocs", page.folder, page.error, request, page.flags())
             if page.mirror and page.folder.exists():
                 shutil.copytree(page.folder, page.mirror, dirs_exist_ok=True)
         if IS_PREVIEW and result.stderr:
