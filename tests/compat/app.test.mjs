@@ -23,7 +23,7 @@ import {
   settingsState,
   VIEWPORT,
 } from "./helpers/app-state.mjs";
-import { COURSE_FILES, frozen, frozenPath, RELEASES } from "./helpers/fixtures.mjs";
+import { COURSE_FILES, frozen, frozenPart, frozenPath, RELEASES } from "./helpers/fixtures.mjs";
 import { removed, shape } from "./helpers/shape.mjs";
 import { navigate, visit } from "./helpers/visit.mjs";
 
@@ -31,7 +31,14 @@ import { navigate, visit } from "./helpers/visit.mjs";
 const page = await openApp(await startBrowser(after), { after }, { viewport: VIEWPORT, hash: "#/learn" });
 
 /** These cases come first in a sample. Only the last one, which has a chosen step, is fully checked by native tests. */
-const PREFERRED_CASES = ["moved box", "unsaved drawing", "saved drawing with actions", "branched"];
+const PREFERRED_CASES = [
+  "moved box",
+  "private-values",
+  "saved cluster of assumptions",
+  "unsaved drawing",
+  "saved drawing with actions",
+  "branched",
+];
 
 /** The value of an exported scenario is its state. A state of the Deletion lens has no `screen`. */
 const screenOf = ([, value]) => (value.state ?? value).screen;
@@ -111,12 +118,14 @@ for (const release of RELEASES.toReversed()) {
     puzzles,
     progress = {},
     savedCluster,
+    images = {},
   } = recorded;
+  const stateLike = async (state) => frozenPart(await screenState(page, Object.keys(state)), release);
 
   for (const [name, link] of sample(links)) {
     test(`${release}: a link opens in the same state: ${name}`, oncePerScreen("link", name, link), async () => {
       await visit(page, link);
-      await eventuallyEqual(() => screenState(page, Object.keys(link.state)), link.state);
+      await eventuallyEqual(() => stateLike(link.state), link.state);
     });
   }
 
@@ -134,7 +143,7 @@ for (const release of RELEASES.toReversed()) {
         const compared = /^v0\.1\.0\/scenarios\/scenario-(sets|rollout)\.yaml$/.test(`${release}/${file}`)
           ? ({ objects: _, position, ...rest }) => ({ ...rest, step: position?.step })
           : (whole) => whole;
-        await eventuallyEqual(async () => compared(await screenState(page)), compared(state));
+        await eventuallyEqual(async () => compared(await stateLike(state)), compared(state));
       },
     );
   }
@@ -144,8 +153,7 @@ for (const release of RELEASES.toReversed()) {
       await visit(page, stored);
       // A built-in lesson can gain or lose pages, so their number is not recorded.
       const withoutPages = ({ pages: _, ...state }) => state;
-      const keys = Object.keys(stored.state);
-      await eventuallyEqual(async () => withoutPages(await screenState(page, keys)), withoutPages(stored.state));
+      await eventuallyEqual(async () => withoutPages(await stateLike(stored.state)), withoutPages(stored.state));
     });
   }
 
@@ -227,14 +235,14 @@ for (const release of RELEASES.toReversed()) {
       );
     }
   }
-}
 
-for (const [file, state] of Object.entries(frozen("app.json", "5a8a844f").images)) {
-  test(`5a8a844f: an SVG file opens in the editor: ${file}`, async () => {
-    await visit(page, { hash: "#/figures" });
-    await openLessonFile(page, frozenPath(file, "5a8a844f"));
-    await eventuallyEqual(() => screenState(page), state);
-  });
+  for (const [file, state] of Object.entries(images)) {
+    test(`${release}: an SVG file opens in the editor: ${file}`, async () => {
+      await visit(page, { hash: "#/figures" });
+      await openLessonFile(page, frozenPath(file, release));
+      await eventuallyEqual(() => screenState(page), state);
+    });
+  }
 }
 
 /** The entries that all releases have recorded in one list of `app.json`. */

@@ -134,6 +134,8 @@ const FRAME_FILES = [
   ["5a8a844f", "short-form"],
   ["83ed94b2", "actors"],
   ["712eebc4", "zones"],
+  ["3c0f903c", "with-files"],
+  ["3c0f903c", "settings"],
 ];
 
 for (const [release, view] of FRAME_FILES) {
@@ -143,11 +145,13 @@ for (const [release, view] of FRAME_FILES) {
       controls: "figure",
       src: `/compat/${release}/figures/${view}.json`,
     });
+    // A challenge follows the last frame.
+    const lastStep = lesson?.challenge ? frames.length : frames.length - 1;
     for (const [step, { caption, seconds }] of frames.entries()) {
       const detail = await event("step", { step });
       // A step with `pictureOf` has the time of the picture that it repeats.
       const shownSeconds = lesson?.scenes[step].seconds ?? seconds;
-      assert.deepEqual([detail.steps, detail.seconds], [frames.length - 1, shownSeconds]);
+      assert.deepEqual([detail.steps, detail.seconds], [lastStep, shownSeconds]);
       const shapes = wide.frames[step].flatMap((group) => wide.groups[group].shapes);
       const texts = shapes.filter(({ type }) => type === "text").map(({ text }) => text);
       assert.deepEqual(await figureState(element), { caption, shapes: shapes.length, texts });

@@ -7,10 +7,11 @@ import { isDeepStrictEqual } from "node:util";
 import { deflateRawSync, inflateRawSync } from "node:zlib";
 import { copied, WORKBENCH } from "../e2e/helpers/app.mjs";
 import { openFile, openLessonFile, openSourceDialog, savedDrawings, settingsState } from "./helpers/app-state.mjs";
-import { frozenPath } from "./helpers/fixtures.mjs";
+import { freezesOnlyData, frozenPath } from "./helpers/fixtures.mjs";
 import { navigate, visit } from "./helpers/visit.mjs";
 import { chooseMore, chooseSource, chooseVersion, click, LABELS, press, stableState } from "./record/controls.mjs";
 import { DELETION_CASES, draw } from "./record/deletion.mjs";
+import { KEPT_WORK_CASES, recordKeptWork } from "./record/kept-work.mjs";
 import { recordCoursesAndFigures, recordImages, recordLearning, recordMovesAndPages } from "./record/learn.mjs";
 import { ONE_CLUSTER_CASES, recordAddedRoutes } from "./record/one-cluster.mjs";
 import { MANIFEST_CASES } from "./record/opened-manifests.mjs";
@@ -22,7 +23,8 @@ import { recordSavedWork, WORKBENCH_CASES } from "./record/workbench.mjs";
 
 /**
  * `prepare` operates the app, starting at `route`. Each case is recorded as a link; also as a scenario file if it is
- * `exported`, and as browser storage if it is `stored`. `details` names further parts of the state to record.
+ * `exported`, and as browser storage if it is `stored`. `details` names further parts of the state to record, and
+ * `copyLink` another button for the link.
  */
 const CASES = {
   "v0.1.0": DELETION_CASES,
@@ -32,6 +34,7 @@ const CASES = {
   "5a8a844f": WORKBENCH_CASES,
   "83ed94b2": ONE_CLUSTER_CASES,
   "712eebc4": MANIFEST_CASES,
+  "3c0f903c": KEPT_WORK_CASES,
 }[RELEASE];
 
 after(() => writeJson("app.json", recorded));
@@ -42,10 +45,10 @@ async function recordExport(t, page, name, route) {
   writeFixture(file, saved.bytes);
   const fresh = await open(t, route);
   await openFile(fresh, frozenPath(file, RELEASE));
-  recorded.scenarios[file] = await stableState(fresh);
+  recorded.scenarios[file] = await stableState(fresh, freezesOnlyData(RELEASE) ? ["listed"] : []);
 }
 
-for (const [name, { route, prepare, exported, stored, details }] of Object.entries(CASES)) {
+for (const [name, { route, prepare, exported, stored, details, copyLink }] of Object.entries(CASES)) {
   test(name, async (t) => {
     const page = await open(t, route);
     const initial = await stableState(page, details);
@@ -56,7 +59,7 @@ for (const [name, { route, prepare, exported, stored, details }] of Object.entri
     for (const consent of await page.getByLabel("Include all open pod templates").all()) {
       await consent.check();
     }
-    await click(page, LABELS.copyLink);
+    await click(page, copyLink ?? LABELS.copyLink);
     await page.getByRole("button", { name: "Copied" }).waitFor();
     const link = await withState(t, { hash: new URL(await copied(page, /#v\d\//)).hash }, details);
     assert.equal(link.state.position?.step, sender.position?.step);
@@ -184,13 +187,17 @@ if (RELEASE === "b0935944") {
   recordCoursesAndFigures();
 } else if (RELEASE === "5a8a844f") {
   recordMovesAndPages();
-  recordImages();
+  recordImages({ still: ["short-form.yaml"], animated: ["short-form.yaml", "--animate"] });
   recordSavedWork();
 } else if (RELEASE === "83ed94b2") {
   recordAddedRoutes();
   recordSavedWork();
 } else if (RELEASE === "712eebc4") {
   recordAddedRoutes();
+} else if (RELEASE === "3c0f903c") {
+  recordAddedRoutes();
+  recordKeptWork();
+  recordImages({ "with-files": ["with-files.yaml"] });
 }
 
 /** With the other fixtures, these use every field that the release's built-in lessons and incidents use. */
@@ -199,6 +206,7 @@ const SAMPLE = {
   "5a8a844f": /^lessons.101/,
   "83ed94b2": /^lessons.211/,
   "712eebc4": /^lessons.308/,
+  "3c0f903c": /^lessons.(204|308)/,
 }[RELEASE];
 
 if (since("ff55295")) {

@@ -4,8 +4,8 @@ import { existsSync, readFileSync } from "node:fs";
 import { after, test } from "node:test";
 import { isDeepStrictEqual } from "node:util";
 import { kubeloupe } from "../../web/npm/test/helpers/cli.mjs";
-import { frozen, frozenPath, isAtLeast, RELEASES } from "./helpers/fixtures.mjs";
-import { probesOf } from "./helpers/package-probes.mjs";
+import { freezesOnlyData, frozen, frozenPath, isAtLeast, RELEASES } from "./helpers/fixtures.mjs";
+import { probesAddedBy, probesOf } from "./helpers/package-probes.mjs";
 import { builtIn, contentPath, path, RELEASE, since, writeFixture, writeJson } from "./record/release.mjs";
 
 /** The scenario and the view of each frame file. */
@@ -26,6 +26,10 @@ const FIGURES = {
   "5a8a844f": { "short-form": ["tests/compat/inputs/short-form.yaml", "deletion"] },
   "83ed94b2": { actors: ["tests/compat/inputs/actors.yaml", "deletion"] },
   "712eebc4": { zones: ["tests/compat/inputs/zones.yaml", "nodes"] },
+  "3c0f903c": {
+    "with-files": ["tests/compat/inputs/with-files.yaml", "deletion"],
+    settings: ["tests/compat/inputs/settings.yaml", "deletion"],
+  },
 };
 
 const earlierReleases = RELEASES.filter((other) => !isAtLeast(other, RELEASE));
@@ -54,7 +58,10 @@ const earlier = earlierReleases.map((other) => frozen("probes.json", other));
 const recorded = existsSync(frozenPath("probes.json", RELEASE)) ? frozen("probes.json", RELEASE) : {};
 after(() => writeJson("probes.json", recorded));
 
-for (const [name, probe] of Object.entries(probesOf(RELEASE))) {
+// The probes of earlier releases also observe steps, digests and the shapes of results.
+const probes = freezesOnlyData(RELEASE) ? probesAddedBy(RELEASE) : probesOf(RELEASE);
+
+for (const [name, probe] of Object.entries(probes)) {
   test(name, async (t) => {
     const { exact, names = [] } = await probe(t);
     // What an earlier release recorded is not repeated.
@@ -69,7 +76,7 @@ for (const [name, probe] of Object.entries(probesOf(RELEASE))) {
   });
 }
 
-test("type declarations", () => {
+test("type declarations", { skip: freezesOnlyData(RELEASE) }, () => {
   const { exports } = JSON.parse(readFileSync(path("web/npm/package.json")));
   const modules = new Set(Object.values(exports).flatMap(({ types }) => types?.match(/[\w-]+(?=\.d\.ts$)/) ?? []));
   // Iterating over a set also visits the entries that are added meanwhile.

@@ -11,7 +11,7 @@ import { frozenPath, isAtLeast, RELEASES } from "./helpers/fixtures.mjs";
 /** The entry points, by the name of their declaration file. */
 const ENTRY_POINTS = ["index", "inline", "worker", "define", "define-slim", "figure", "remark", "markdown-it"];
 
-/** The program in `inputs` that uses what a release added. */
+/** The program in `inputs` that uses what a release added. The types of other releases are not frozen. */
 const CONSUMERS = {
   "v0.1.0": "consumer.ts",
   ff55295: "consumer-ff55295.ts",
@@ -84,7 +84,7 @@ test("a consumer of each release type-checks, and no exported type, key or varia
   await mkdir(join(project, "node_modules"));
   await symlink(packageFolder, join(project, "node_modules/kubeloupe"), "junction");
   await symlink(tool("@types"), join(project, "node_modules/@types"), "junction");
-  for (const release of RELEASES) {
+  for (const release of Object.keys(CONSUMERS)) {
     await writeRelease(join(project, release), release);
   }
   const compilerOptions = {

@@ -107,6 +107,41 @@ const editorState = (page) =>
     caption: document.querySelector(".editor-caption textarea")?.value,
   }));
 
+/**
+ * Runs a command that only reads, and returns the lines of its output with single spaces. The prompt ignores a command
+ * while a cluster is being opened. There are no lines then, and the caller reads the state again.
+ */
+async function printed(page, command) {
+  await idle(page);
+  const lens = page.locator("[data-main]:not([hidden])");
+  await lens.getByLabel("Simulated kubectl command").fill(command);
+  await page.keyboard.press("Enter");
+  const entry = lens.locator(".prompt-entry", { hasText: `$ ${command}` }).last();
+  const text = await entry
+    .locator("pre")
+    .textContent({ timeout: 2000 })
+    .catch(() => "");
+  await page.keyboard.press("Escape");
+  const lines = text.split("\n");
+  return lines.map((line) => line.trim().replace(/\s+/g, " ")).filter(Boolean);
+}
+
+const columns = (kind, ...paths) =>
+  `kubectl get ${kind} --no-headers -o 'custom-columns=${[".metadata.name", ...paths].map((path) => `A:${path}`)}'`;
+
+/** The commands that list the objects of a cluster. The native tests read them from the recorded state. */
+const LISTINGS = [
+  columns("pods", ".spec.nodeName", ".status.phase"),
+  columns(
+    "deployments,replicasets",
+    ".spec.replicas",
+    ".spec.template.spec.containers[*].command",
+    ".spec.template.spec.containers[*].env[*].value",
+    ".spec.template.spec.topologySpreadConstraints[*].topologyKey",
+  ),
+  columns("namespaces,configmaps,secrets,storageclasses", ".data.key"),
+];
+
 /** Parts of the state that only some cases record. */
 const DETAILS = {
   // The layout is not frozen, so a case moves one box below and to the left of all others.
@@ -125,6 +160,17 @@ const DETAILS = {
     title: (await page.locator(".lesson-list h1").allTextContents()).join(),
     entries: (await listedRoutes(page)).length,
   }),
+  async listed(page) {
+    const outputs = {};
+    for (const command of LISTINGS) {
+      outputs[command] = await printed(page, command);
+    }
+    return outputs;
+  },
+  source: (page) => page.locator(".editor-source textarea").inputValue(),
+  // `cat` would ask for the text of a file that does not exist.
+  writtenFile: async (page) =>
+    (await printed(page, "ls")).join(" ").includes("limits.yaml") ? printed(page, "cat limits.yaml") : null,
 };
 
 /** The screen that is shown: `home`, `gallery`, `figures`, `lessons`, `lesson`, `editor`, or the name of a view. */

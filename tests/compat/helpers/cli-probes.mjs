@@ -185,6 +185,9 @@ const endState = ({ final, lesson }) => ({
   ...(lesson && { passed: hasPassed(lesson), warnings: lesson.warnings.length }),
 });
 
+/** The end state of each file in a release's folder, without the shape of the results. */
+const endStates = (release, folder) => async () => ({ exact: (await runEach(release, folder, endState)).exact });
+
 const runEndState = (name) => async () => {
   const { code, stdout } = await run(["run", `compat/inputs/${name}`]);
   const result = JSON.parse(stdout);
@@ -334,6 +337,18 @@ export const cliProbes = {
       await mkdir(join(folder, "content"));
       await writeFile(join(folder, "content/page.md"), "```kubeloupe\nunknown-name\n```\n");
       return { exact: { code: (await run(["site", "hugo", folder, "--preview"])).code } };
+    },
+  },
+  "3c0f903c": {
+    "kubeloupe run of a heading and files": runEndState("with-files.yaml"),
+    "kubeloupe run of settings in a manifest": runEndState("settings.yaml"),
+    "kubeloupe run of each gallery figure of 3c0f903c": endStates("3c0f903c", "gallery"),
+    "kubeloupe run of each lesson of 3c0f903c": endStates("3c0f903c", "lessons"),
+    async "kubeloupe figure of an SVG file of a figure with files"(t) {
+      const output = join(await temporaryFolder(t), "frames.json");
+      const { code } = await run(["figure", "compat/3c0f903c/figures/with-files.svg", "-o", output]);
+      const { frames } = JSON.parse(await readFile(output, "utf8"));
+      return { exact: { code, frames: frames.map(({ caption, seconds }) => ({ caption, seconds })) } };
     },
   },
 };

@@ -283,6 +283,30 @@ const release712eebc4 = {
   },
 };
 
+/** What happens to the objects of a scenario, and when. It omits the steps and the digest. */
+async function fates(scenario, files) {
+  const { objects, pendingPods = [] } = await (await entry(".")).run(scenario, { files });
+  return {
+    exact: { objects: objects.map(({ ref, fate, at }) => `${ref} ${fate} ${at}`).sort(), pending: pendingPods.length },
+  };
+}
+
+const exportedFates = (release) =>
+  Object.fromEntries(
+    readdirSync(frozenPath("scenarios", release)).map((file) => [
+      `fates of ${release}/${file}`,
+      () => fates(readFileSync(frozenPath(`scenarios/${file}`, release))),
+    ]),
+  );
+
+const release3c0f903c = {
+  ...cliProbes["3c0f903c"],
+  "figure() of each gallery figure of 3c0f903c": galleryFigures("3c0f903c"),
+  "names of built-in figures of 3c0f903c": builtInNames("3c0f903c"),
+  "fates with assume": () => fates(input("assume.yaml"), { "assumptions.yaml": input("assumptions.yaml") }),
+  "fates with resume": () => fates(input("resume.yaml"), { "cordoned-dump.yaml": input("cordoned-dump.yaml") }),
+};
+
 /** The probes that each release adds to those of earlier ones. They are functions, because some list fixtures. */
 const ADDED = {
   "v0.1.0": () => ({
@@ -296,8 +320,12 @@ const ADDED = {
   "5a8a844f": () => ({ ...release5a8a844f, ...scenarioProbes("5a8a844f") }),
   "83ed94b2": () => ({ ...release83ed94b2, ...scenarioProbes("83ed94b2") }),
   "712eebc4": () => ({ ...release712eebc4, ...scenarioProbes("712eebc4") }),
+  "3c0f903c": () => ({ ...release3c0f903c, ...exportedFates("3c0f903c") }),
 };
+
+/** The probes that a release adds to those of earlier ones, by name. */
+export const probesAddedBy = (release) => ADDED[release]();
 
 /** The probes that apply to a release, by name. */
 export const probesOf = (release) =>
-  Object.assign({}, ...RELEASES.filter((first) => isAtLeast(release, first)).map((first) => ADDED[first]()));
+  Object.assign({}, ...RELEASES.filter((first) => isAtLeast(release, first)).map(probesAddedBy));

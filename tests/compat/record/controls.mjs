@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { isDeepStrictEqual } from "node:util";
 import { screenState } from "../helpers/app-state.mjs";
+import { frozenPart } from "../helpers/fixtures.mjs";
 import { RELEASE, since } from "./release.mjs";
 
 export const LABELS = {
@@ -40,7 +41,7 @@ export async function stableState(page, details = []) {
     const parts = [state, state.position ?? {}, ...(state.runs ?? [])].flatMap(Object.entries);
     const isPending = parts.some(([key, value]) => value === undefined || (key === "complete" && !value));
     if (!isPending && !state.busy && isDeepStrictEqual(state, await screenState(page, details))) {
-      return state;
+      return frozenPart(state, RELEASE);
     }
   }
   assert.fail(`The state does not settle: ${JSON.stringify(await screenState(page))}`);

@@ -46,7 +46,7 @@ async function recordLink(t, page, name, details = []) {
 }
 
 /** Exports the progress of the list that is shown. */
-async function recordProgress(page, name) {
+export async function recordProgress(page, name) {
   const state = await stableState(page);
   const file = `progress/${name}.json`;
   writeFixture(file, (await savedFile(page, "Export progress")).bytes);
@@ -137,7 +137,7 @@ export function recordLearning() {
 }
 
 /** Records what the browser has stored, and checks that it restores the screen. */
-async function recordStorage(t, page, name, details = []) {
+export async function recordStorage(t, page, name, details = []) {
   const state = await stableState(page, details);
   recorded.storage[name] = await withState(t, await storedOver(page), details);
   assert.deepEqual(recorded.storage[name].state, state);
@@ -223,17 +223,17 @@ export function recordMovesAndPages() {
   });
 }
 
-/** Exports an SVG file of each kind with the CLI, and opens it in the editor. */
-export function recordImages() {
+/** Exports SVG files with the CLI, and opens them in the editor. `images` has the input and the flags of each. */
+export function recordImages(images) {
   test("SVG files", async (t) => {
     recorded.images = {};
     mkdirSync(frozenPath("figures", RELEASE), { recursive: true });
-    for (const [name, flags] of Object.entries({ still: [], animated: ["--animate"] })) {
+    for (const [name, [input, ...flags]] of Object.entries(images)) {
       const file = `figures/${name}.svg`;
       const output = frozenPath(file, RELEASE);
       const { code, stderr } = await kubeloupe([
         "figure",
-        path("tests/compat/inputs/short-form.yaml"),
+        path(`tests/compat/inputs/${input}`),
         "-o",
         output,
         ...flags,

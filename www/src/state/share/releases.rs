@@ -8,8 +8,8 @@ use serde_json::Value;
 use std::fs;
 use std::path::Path;
 
-/// The keys of a recorded state that only a browser can check.
-const BROWSER_KEYS: [&str; 4] = ["busy", "cornerBox", "error", "screen"];
+/// The keys of a recorded state that only a browser can check, and `listed`, which `lenses::tests::releases` checks.
+const SKIPPED_KEYS: [&str; 6] = ["busy", "cornerBox", "error", "listed", "screen", "writtenFile"];
 
 /// The name and content of each entry in one section of every release's `app.json`.
 pub fn recorded_cases(section: &str) -> Vec<(String, Value)> {
@@ -39,10 +39,14 @@ pub fn assert_released_states(lens: Lens, open: impl Fn(SavedState) -> Value) {
         if case["state"]["screen"].as_str().unwrap_or("deletion") != lens.slug() {
             continue;
         }
-        // The stores that list drawings need the browser's storage, so `app.test.mjs` always opens these cases.
-        if ["unsaved drawing", "saved drawing with actions"]
-            .iter()
-            .any(|drawing| name.ends_with(drawing))
+        // The stores that list drawings need the browser's storage, so `app.test.mjs` opens these cases.
+        if [
+            "unsaved drawing",
+            "saved drawing with actions",
+            "saved cluster of",
+        ]
+        .iter()
+        .any(|drawing| name.contains(drawing))
         {
             continue;
         }
@@ -59,7 +63,10 @@ pub fn assert_released_states(lens: Lens, open: impl Fn(SavedState) -> Value) {
             let recorded = corrected.get(key).unwrap_or(recorded);
             // The releases drew no zones in a small cluster with a drain, so they could record none.
             let was_not_drawn = key == "zones" && recorded.as_array().is_some_and(Vec::is_empty);
-            if !was_not_drawn && !BROWSER_KEYS.contains(&key.as_str()) && state.get(key) != Some(recorded) {
+            if !was_not_drawn
+                && !SKIPPED_KEYS.contains(&key.as_str())
+                && !agrees(key, state.get(key), recorded)
+            {
                 mismatches.push(format!("{name}: {key} is {}, but was {recorded}", state[key]));
             }
         }
@@ -67,6 +74,16 @@ pub fn assert_released_states(lens: Lens, open: impl Fn(SavedState) -> Value) {
     }
     assert!(count > 0, "no release has a case for this lens");
     assert!(mismatches.is_empty(), "{}", mismatches.join("\n"));
+}
+
+/// A release that did not freeze its steps and digests has recorded only the time of a position.
+fn agrees(key: &str, actual: Option<&Value>, recorded: &Value) -> bool {
+    match (actual, recorded) {
+        (Some(actual), Value::Object(fields)) if key == "position" => {
+            fields.iter().all(|(name, value)| actual[name] == *value)
+        }
+        _ => actual == Some(recorded),
+    }
 }
 
 /// Decodes a link, the state that was carried over a crash, or the state before a reload.

@@ -1,0 +1,14 @@
+apiVersion: apps/v1
+kind: Deployment
+metadata: { name: pay }
+spec:
+  replicas: 2
+  selector: { matchLabels: { app: pay } }
+  template:
+    metadata: { labels: { app: pay } }
+    spec:
+      containers:
+        - name: pay
+          image: "pay:1"
+          command: [pay, --token=made-up-token]
+          env: [{ name: PASSWORD, value: made-up-password }]

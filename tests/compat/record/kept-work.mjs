@@ -1,0 +1,150 @@
+// The cases of 3c0f903c: assumptions, a tried patch, a resumed dump and private values.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { openFile } from "../helpers/app-state.mjs";
+import { navigate } from "../helpers/visit.mjs";
+import { chooseSource, click, press, stableState } from "./controls.mjs";
+import { recordProgress, recordStorage } from "./learn.mjs";
+import { shownPods } from "./pods.mjs";
+import { open, recorded, withState } from "./recording.mjs";
+import { path } from "./release.mjs";
+import { act, kubectl } from "./stage.mjs";
+
+const WRITE_FILE =
+  "kubectl create configmap limits --from-literal=key=made-up-key --dry-run=client -o yaml > limits.yaml";
+
+async function openInput(page, name) {
+  await openFile(page, path(`tests/compat/inputs/${name}`));
+  await stableState(page);
+}
+
+async function play(page, command) {
+  await kubectl(page, command);
+  await press(page, "End");
+}
+
+async function usePrivateValues(page) {
+  await openInput(page, "private-values.yaml");
+  await kubectl(page, WRITE_FILE);
+  await play(page, "kubectl apply -f limits.yaml");
+  await play(page, "kubectl scale deployment pay --replicas=3");
+}
+
+/** Deletes a generated Pod before and after a rollout, whose templates differ only in a private value. */
+async function deletePods(page) {
+  await play(page, `kubectl delete pod ${(await shownPods(page))[0]}`);
+  await play(page, "kubectl set env deployment/pay PASSWORD=another-password");
+  await play(page, `kubectl delete pod ${(await shownPods(page))[0]}`);
+}
+
+async function includePrivateValues(page) {
+  await click(page, "Share");
+  await page.getByLabel("Include private values").check();
+  await page.keyboard.press("Escape");
+}
+
+const EVERY_FORM = { exported: true, stored: true, details: ["listed"] };
+
+export const KEPT_WORK_CASES = {
+  "private-values": {
+    ...EVERY_FORM,
+    details: ["listed", "writtenFile"],
+    async prepare(page) {
+      await usePrivateValues(page);
+      await deletePods(page);
+      await includePrivateValues(page);
+    },
+  },
+  "without private values": {
+    // The Pods of this link have other names, and 3c0f903c skips an action that names one.
+    copyLink: "Copy link without private values",
+    details: ["listed"],
+    prepare: usePrivateValues,
+  },
+  assumptions: {
+    ...EVERY_FORM,
+    route: "#/nodes",
+    async prepare(page) {
+      await openInput(page, "assumptions.yaml");
+      await page.locator(".nodes-lens summary", { hasText: /\d assumptions/ }).click();
+      await page.getByRole("checkbox", { name: "Secret default/login exists." }).click();
+      await stableState(page);
+      await act(page, "fail:0");
+      await press(page, "End");
+    },
+  },
+  "tried-patch": {
+    ...EVERY_FORM,
+    route: "#/nodes",
+    async prepare(page) {
+      await openInput(page, "assumptions.yaml");
+      await page.locator(".zone-table").getByRole("button", { name: "mail", exact: true }).click();
+      await click(page, "Try it here");
+      await page.getByRole("button", { name: "Take it back" }).waitFor();
+    },
+  },
+  "resumed-dump": {
+    ...EVERY_FORM,
+    async prepare(page) {
+      await openInput(page, "cordoned-dump.yaml");
+      await play(page, "kubectl delete pod web-b");
+    },
+  },
+  "new-cluster": {
+    stored: true,
+    details: ["listed"],
+    async prepare(page) {
+      await chooseSource(page, "New cluster");
+      await stableState(page);
+      await play(page, "kubectl create deployment shop --image=shop:1 --replicas=2");
+      await play(page, `kubectl delete pod ${(await shownPods(page))[0]}`);
+    },
+  },
+};
+
+export function recordKeptWork() {
+  // Without the record of a reload, the app opens the tab's saved cluster, at its last action. The other cases have
+  // no saved cluster.
+  for (const name of ["assumptions", "new-cluster"]) {
+    test(`saved cluster of ${name}`, async (t) => {
+      const { hash, storage } = recorded.storage[name];
+      const { "kubeloupe.state": _, ...session } = storage.session;
+      const start = { hash, storage: { ...storage, session } };
+      recorded.storage[`saved cluster of ${name}`] = await withState(t, start, ["listed"]);
+    });
+  }
+
+  for (const [name, share] of Object.entries({ with: includePrivateValues, without: () => {} })) {
+    test(`figure ${name} private values`, async (t) => {
+      const page = await open(t);
+      await usePrivateValues(page);
+      await play(page, "kubectl set env deployment/pay PASSWORD=another-password");
+      await share(page);
+      await click(page, "Share");
+      await click(page, "Make a figure");
+      await page.locator(".editor-caption textarea").fill(`A figure ${name} private values.`);
+      await recordStorage(t, page, `figure ${name} private values`, ["source"]);
+    });
+  }
+
+  test("progress with answers and settings", async (t) => {
+    const page = await open(t, "#/learn/collector");
+    while ((await page.locator(".loupe-player .options button").count()) === 0) {
+      await press(page, "ArrowRight");
+      await stableState(page);
+    }
+    await page.locator(".loupe-player .options button").last().click();
+    await page.locator(".loupe-player .next").click();
+    await navigate(page, "#/learn/zone-failure");
+    await press(page, "End");
+    for (const [name, label] of Object.entries({ replicas: "3", nodeTaintsPolicy: "Honor", tolerationSeconds: "30" })) {
+      await page.locator(".manifest-settings").getByLabel(name).selectOption({ label });
+      await stableState(page);
+    }
+    await press(page, "End");
+    await page.locator(".lesson[data-solved]").waitFor();
+    await navigate(page, "#/learn");
+    recorded.progress = { settings: await recordProgress(page, "settings") };
+    assert.deepEqual(recorded.progress.settings.state.completed, ["#/learn/zone-failure"]);
+  });
+}
