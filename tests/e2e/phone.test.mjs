@@ -116,6 +116,64 @@ test("the tabs of a lesson fold into the menu", async (t) => {
   await page.locator(".subject-bar [aria-current]", { hasText: "Embed" }).waitFor();
 });
 
+test("a repeated press passes a caption, but does not use up a question or a hint", async (t) => {
+  const page = await openApp(browser, t, { ...PHONE, hash: "#/learn/finalizers?step=2" });
+  const state = () => player(page).evaluate(({ dataset }) => [dataset.page, "checked" in dataset]);
+  const centre = async (control) => {
+    const { x, y, width, height } = await control.boundingBox();
+    return [x + width / 2, y + height / 2];
+  };
+  // Safari does not count taps, so its clicks all have a `detail` of 1.
+  const tapTwice = (control) =>
+    control.evaluate((element) => {
+      for (let taps = 0; taps < 2; taps++) {
+        element.dispatchEvent(new PointerEvent("pointerdown", { pointerType: "touch" }));
+        element.dispatchEvent(new MouseEvent("click", { detail: 1 }));
+      }
+    });
+  const hold = async (control, key) => {
+    await control.focus();
+    for (let repeats = 0; repeats < 3; repeats++) await page.keyboard.down(key);
+    await page.keyboard.up(key);
+  };
+  const next = player(page).locator("button.next");
+  await atPage(page, 1);
+  for (const [name, press] of Object.entries({
+    taps: () => tapTwice(next),
+    clicks: async () => page.mouse.dblclick(...(await centre(next))),
+    arrow: () => hold(next, "ArrowRight"),
+    enter: () => hold(next, "Enter"),
+  })) {
+    await player(page).press("Home");
+    await press();
+    assert.deepEqual(await state(), ["1", false], name);
+  }
+  await page.touchscreen.tap(...(await centre(next)));
+  assert.deepEqual(await state(), ["1", true], "a single tap reveals the answer");
+
+  await player(page).press("End");
+  await player(page).locator("button.hint").dblclick();
+  await page.locator(".feedback").waitFor();
+  assert.equal(await page.locator(".solution").count(), 0);
+
+  const isCaption = (step) => step !== undefined && !step.ask && !step.options && !step.slider;
+  const twoCaptions = ({ steps }) => steps.findIndex((step, index) => isCaption(step) && isCaption(steps[index + 1]));
+  const lesson = LESSONS.find((one) => twoCaptions(one) >= 0);
+  const first = twoCaptions(lesson);
+  await go(page, `#/learn/${lesson.id}?step=${first + 1}`);
+  await atPage(page, first);
+  await next.dblclick();
+  await atPage(page, first + 2);
+});
+
+test("revealing an answer is not correct, even if no option applies", async (t) => {
+  const page = await openApp(browser, t, { ...PHONE, hash: "#/learn/finalizers?step=2" });
+  await answer(page);
+  assert.match(await feedback(page, "neutral"), /^Explanation/);
+  const stored = () => page.evaluate(() => JSON.parse(localStorage.getItem("kubeloupe.lesson.finalizers")).answers);
+  await eventuallyEqual(async () => (await stored())?.map(({ correct, missed }) => [correct, missed]), [[false, true]]);
+});
+
 test("a reader can answer that no option applies", async (t) => {
   const page = await openApp(browser, t, { ...PHONE, hash: "#/learn/finalizers?step=2" });
   await page.locator(".options button").first().tap();

@@ -1,5 +1,6 @@
 // The staged help of a challenge: the author's hint, the next move, and a whole solution.
 import { button, create } from "../dom.js";
+import { ignoreRepeatedPress } from "./repeated-press.js";
 import type { Wording } from "./strings.js";
 import { feedback, richText } from "./text.js";
 import type { ChallengeIntro, Outlook, Script } from "./types.js";
@@ -33,6 +34,7 @@ export class Hints {
       if (level) onHelp(level);
       this.element.firstElementChild?.scrollIntoView({ block: "nearest" });
     });
+    ignoreRepeatedPress(this.button);
   }
 
   /** Adapts the help to the reader's state. `outlook` is absent while the search runs. */

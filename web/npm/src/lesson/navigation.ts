@@ -1,4 +1,5 @@
 import { button, create, setAttributes } from "../dom.js";
+import { ignoreRepeatedPress } from "./repeated-press.js";
 import type { Wording } from "./strings.js";
 
 /** The main button. With `href` it is a link, and with neither that nor `run` it is disabled. */
@@ -28,6 +29,8 @@ export class Navigation {
     this.#back = button("back", wording.span("back"), onBack);
     const children = [this.#progress, this.#back, this.#button, this.#link, ...before, this.#count, ...after];
     this.element = create("div", { class: "controls" }, ...children);
+    ignoreRepeatedPress(this.#button);
+    ignoreRepeatedPress(this.#link);
   }
 
   focus(): void {

@@ -146,7 +146,8 @@ export class LessonPlayer {
   handleKey(event: KeyboardEvent): boolean {
     const keys: Record<string, () => void> = {
       ArrowLeft: () => this.#back(),
-      ArrowRight: () => this.#forward(),
+      // A key that is held down stops at a question.
+      ArrowRight: () => (event.repeat && this.#route.isAsking) || this.#forward(),
       Home: () => this.seek(0),
       End: () => this.seek(Infinity),
     };

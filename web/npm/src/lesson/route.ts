@@ -93,7 +93,9 @@ export class Route {
     return this.scene.question !== undefined && !this.response.checked;
   }
 
+  /** Revealing the answer is never correct, even if no option applies. */
   get isCorrect(): boolean {
+    if (!this.hasAnswered) return false;
     const { selected } = this.response;
     return this.scene.question?.answers.every(({ correct }, index) => !!correct === selected.has(index)) ?? false;
   }
