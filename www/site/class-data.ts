@@ -16,6 +16,7 @@ export interface TextFile {
 export interface Student {
   /** The name in the file, or else the file's name. */
   name: string;
+  /** The file's name, with a number if an earlier student's file has that name too. */
   file: string;
   /** The lessons that the student has started. */
   work: Map<ClassLesson, LessonProgress>;
@@ -40,7 +41,8 @@ export function readClass(files: TextFile[]): { students: Student[]; lessons: Cl
     return content ? { name, content } : [];
   });
   for (const { name, content } of mergeByStudent(contents)) {
-    const student: Student = { name: content.name?.trim() || name, file: name, work: new Map() };
+    const fileName = unusedName(name, students);
+    const student: Student = { name: content.name?.trim() || fileName, file: fileName, work: new Map() };
     students.push(student);
     const unmatched = new Set(lessons);
     for (const record of content.lessons) {
@@ -60,10 +62,20 @@ export function readClass(files: TextFile[]): { students: Student[]; lessons: Cl
   };
 }
 
-/** Files with one name belong to one student, unless their first answers differ. Nothing in an older file is lost. */
+function unusedName(name: string, students: Student[]): string {
+  const used = new Set(students.map(({ file }) => file));
+  let unused = name;
+  for (let number = 2; used.has(unused); number++) unused = `${name} (${number})`;
+  return unused;
+}
+
+/**
+ * Files that contain one name belong to one student, unless their first answers differ. Nothing in an older file is
+ * lost. A file without a name stays apart, because every such export has the same file name.
+ */
 function mergeByStudent(files: { name: string; content: ProgressFile }[]): typeof files {
   const merged: typeof files = [];
-  const nameIn = ({ name, content }: (typeof files)[number]) => (content.name?.trim() || name).toLowerCase();
+  const nameIn = ({ content }: (typeof files)[number]) => content.name?.trim().toLowerCase();
   const answersIn = ({ lessons }: ProgressFile) =>
     new Map(
       lessons.flatMap(({ id, answers = [] }) =>
@@ -74,7 +86,8 @@ function mergeByStudent(files: { name: string; content: ProgressFile }[]): typeo
     const answers = [...answersIn(file.content)];
     const agrees = (known: Map<string, string>) =>
       answers.every(([key, choices]) => (known.get(key) ?? choices) === choices);
-    const earlier = merged.find((other) => nameIn(other) === nameIn(file) && agrees(answersIn(other.content)));
+    const namesakes = nameIn(file) ? merged.filter((other) => nameIn(other) === nameIn(file)) : [];
+    const earlier = namesakes.find((other) => agrees(answersIn(other.content)));
     if (earlier === undefined) merged.push(file);
     for (const record of earlier ? file.content.lessons : []) {
       const lessons = earlier?.content.lessons ?? [];

@@ -1,28 +1,13 @@
 // The tables and the CSV file of a class. This is a script of its own, which loads when a teacher needs it.
-import Papa from "papaparse";
 import * as messages from "../../web/npm/dist/locales/messages.js";
 import { create, saveFile } from "../../web/npm/src/dom.js";
 import type { LessonProgress } from "../../web/npm/src/lesson/progress-file.js";
 import { button } from "../../web/npm/src/shell/controls.js";
+import { classCsv } from "./class-csv.js";
 import { type ClassLesson, commonMistake, readClass, type Student, type TextFile } from "./class-data.js";
 
 type Cell = Node | string;
 
-const CSV_FIELDS = [
-  "student",
-  "file",
-  "lesson",
-  "title",
-  "completed",
-  "help",
-  "step",
-  "question",
-  "answer",
-  "correct",
-  "moves",
-];
-/** What a spreadsheet would evaluate. Papa Parse's own pattern misses a cell with several lines. */
-const FORMULA = /^\s*[=+\-@＝＋－＠]|^[\t\r\n]/;
 const HELP_LABELS = { hint: messages.class_hint, move: messages.class_move, solution: messages.class_solution };
 
 /** `control` is shown beside the download. */
@@ -32,7 +17,7 @@ export function classResults(files: TextFile[], lang: string, control: HTMLEleme
   const notes = skipped.length > 0 ? create("p", { class: "skipped", role: "alert" }, warning) : "";
   if (students.length === 0) return [notes, create("div", { class: "list-actions" }, control)];
   // Excel needs the byte order mark to read UTF-8.
-  const save = () => saveFile("kubeloupe-class.csv", `\ufeff${csv(students, lessons)}`, "text/csv");
+  const save = () => saveFile("kubeloupe-class.csv", `\ufeff${classCsv(students, lessons)}`, "text/csv");
   return [
     notes,
     create("div", { class: "list-actions" }, button({ class: "primary" }, save, messages.class_csv(lang)), control),
@@ -113,24 +98,4 @@ function table(title: string, columns: string[], rows: Cell[][]): Cell[] {
     create("h2", {}, title),
     create("section", { class: "results", "aria-label": title, tabindex: "0" }, content),
   ];
-}
-
-/** One row for each first answer, and one for a started lesson without answers or a student without any progress. */
-function csv(students: Student[], lessons: ClassLesson[]): string {
-  const rows = students.flatMap((student): object[] => {
-    const who = { student: student.name, file: student.file };
-    if (student.work.size === 0) return [who];
-    return lessons.flatMap((lesson) => {
-      const progress = student.work.get(lesson);
-      if (progress === undefined) return [];
-      const { completed = false, help, moves } = progress;
-      const row = { ...who, lesson: lesson.file ?? lesson.id, title: lesson.title, completed, help, moves };
-      const answered = lesson.questions.flatMap(({ step, question, responses }) => {
-        const { answers, correct = false } = responses.get(student) ?? {};
-        return answers ? { ...row, step: step + 1, question, answer: answers.join("; "), correct } : [];
-      });
-      return answered.length > 0 ? answered : [row];
-    });
-  });
-  return Papa.unparse(rows, { columns: CSV_FIELDS, escapeFormulae: FORMULA });
 }
