@@ -1,5 +1,6 @@
 // The home page, the lessons, courses and presentation mode.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { after, test } from "node:test";
 import { copied, openApp } from "./helpers/app.mjs";
 import { assertAccessible } from "./helpers/axe.mjs";
@@ -339,4 +340,17 @@ test("presentation mode has large type and page keys, and hides answers until th
   assert.ok((await fontSize()) >= 22);
   await page.keyboard.press("Escape");
   await eventuallyEqual(async () => (await fontSize()) < 22, true);
+});
+
+test("manifests that are dropped on the home page's card give the table, as a click does", async (t) => {
+  const page = await openApp(browser, t, { ...CONTEXT, hash: "" });
+  const text = readFileSync(new URL("../../docs/examples/shop.yaml", import.meta.url), "utf8");
+  await page.locator(".home-demo").getByRole("slider").first().waitFor();
+  await page.locator(".home-drop b").evaluate((target, text) => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([text], "shop.yaml"));
+    target.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true }));
+  }, text);
+  await page.getByText("2 of 3 workloads can go down").first().waitFor();
+  assert.equal(await route(page), "#/nodes");
 });

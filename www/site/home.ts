@@ -12,6 +12,8 @@ import type { Workbench } from "./workbench.js";
 
 export const HOME_NARROW = matchMedia("(width < 720px)");
 
+const taskAt = (target: EventTarget | null) => (target as Element).closest<HTMLElement>("[data-task]")?.dataset.task;
+
 /** Makes the home page's figures and buttons work. */
 export class Home implements Screen {
   readonly name = "home";
@@ -23,9 +25,14 @@ export class Home implements Screen {
 
   constructor(workbench: Workbench) {
     this.element.addEventListener("click", ({ target }) => {
-      const task = (target as Element).closest<HTMLElement>("[data-task]")?.dataset.task;
+      const task = taskAt(target);
       if (task === "files") workbench.chooseManifests();
       else if (task) workbench.request((player) => (task === "draw" ? player.resumeDrawing() : player.showOpenSheet()));
+    });
+    // The shell opens whatever is dropped on the page, so the card only has to choose its lens.
+    this.element.addEventListener("drop", ({ target, dataTransfer }) => {
+      if (taskAt(target) !== "files" || !dataTransfer?.types.includes("Files")) return;
+      workbench.request((player) => player.setLens("nodes"));
     });
   }
 
