@@ -395,3 +395,22 @@ test("the editor saves a generated Pod by its workload, and follows a new name",
   await page.keyboard.press("Enter");
   assert.match(await exported(page), /at: created Pod default\/shop@2\n/);
 });
+
+test("a figure that would not build opens in the editor and in the app, with a warning", async (t) => {
+  const text = `tree: Deployment/web replicas=2
+steps:
+  - kubectl: kubectl delete deployment web --cascade=orphan
+    say: The Pods are deleted with the Deployment.
+    assert: [{ happens: removed Pod * }]
+`;
+  const page = await openApp(browser, t, { ...CONTEXT, hash: "#/learn" });
+  const warning = page.getByText("the run contradicts this assertion").first();
+  const file = { name: "false.yaml", mimeType: "text/plain", buffer: Buffer.from(text) };
+  await page.getByLabel("Open lesson or puzzle files").setInputFiles(file);
+  await atPage(page, 0);
+  await warning.waitFor();
+  await openInEditor(page, file.name, text);
+  await caption(page).waitFor();
+  await button(page, "Export").click();
+  await warning.waitFor();
+});
