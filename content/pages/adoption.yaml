@@ -49,9 +49,9 @@ cases:
         - 两个 Operator 管理同一个对象
     messages:
       # recorded
-      - 'Only one reference can have Controller set to true. Found "true" in references for ReplicaSet/copy and ReplicaSet/web'
+      - '«Only one reference can have Controller set to true». Found "true" in references for ReplicaSet/copy and ReplicaSet/web'
       # pkg/controller/controllerutil/controllerutil.go in controller-runtime
-      - 'Object shop/web-a is already owned by another ReplicaSet controller web'
+      - 'Object shop/web-a «is already owned by another» ReplicaSet «controller» web'
     answer:
       en: "Only one owner reference of an object can have `controller: true`. Give each controller its own object, or remove the old reference to hand this one over."
       zh: "一个对象的属主引用中，只能有一个带 `controller: true`。请让每个控制器使用各自的对象，或者移除旧的引用，把对象移交出去。"
@@ -69,7 +69,7 @@ cases:
         - 修改 matchLabels 报错
     messages:
       # recorded
-      - 'spec.selector: Invalid value: {"matchLabels":{"app":"api"}}: field is immutable'
+      - '«spec.selector: Invalid value»: {"matchLabels":{"app":"api"}}: «field is immutable»'
     answer:
       en: A selector cannot be edited. Delete the Deployment with `--cascade=orphan`, which keeps its Pods running, and create it again with the new selector.
       zh: 选择算符无法修改。请用 `--cascade=orphan` 删除 Deployment，让 Pod 继续运行，再用新的选择算符重新创建它。

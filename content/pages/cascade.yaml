@@ -23,7 +23,7 @@ cases:
         - 如何进行非级联删除？
     messages:
       # recorded
-      - '--cascade=false is deprecated (boolean value) and can be replaced with --cascade=orphan.'
+      - '«--cascade=false is deprecated» (boolean value) and can be replaced with --cascade=orphan.'
     answer:
       en: Delete it with `--cascade=orphan`, which replaces `--cascade=false`. The collector removes the owner references of its direct dependents, and deletes none of them.
       zh: 请用 `--cascade=orphan` 删除，它取代了 `--cascade=false`。垃圾收集器会移除直接依赖对象上的属主引用，不会删除其中任何一个。
@@ -82,7 +82,7 @@ cases:
         - 设置 ownerReference 时报 forbidden
     messages:
       # recorded
-      - 'cannot set blockOwnerDeletion if an ownerReference refers to a resource you can''t set finalizers on'
+      - '«cannot set blockOwnerDeletion» if an ownerReference refers to a resource you can''t set finalizers on'
     answer:
       en: The admission plugin `OwnerReferencesPermissionEnforcement` is enabled. The client needs permission to update the `finalizers` subresource of the **owner**, not of the dependent.
       zh: 集群启用了准入插件 `OwnerReferencesPermissionEnforcement`。客户端需要有权更新**属主**的 `finalizers` 子资源，而不是依赖对象的。
@@ -93,7 +93,7 @@ cases:
       zh: 修改已有对象的 ownerReferences 时被拒绝
     messages:
       # recorded
-      - 'cannot set an ownerRef on a resource you can''t delete'
+      - '«cannot set an ownerRef» on a resource you can''t delete'
     answer:
       en: With the admission plugin `OwnerReferencesPermissionEnforcement`, changing the owners of an object requires permission to delete that object. Grant the client `delete` on the kind of the **dependent**.
       zh: 启用准入插件 `OwnerReferencesPermissionEnforcement` 后，修改对象的属主需要有权删除该对象。请授予客户端对**依赖对象**所属类型的 `delete` 权限。

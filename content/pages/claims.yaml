@@ -15,7 +15,7 @@ cases:
       zh: [PVC 删不掉, 存储卷声明无法删除, kubectl delete pvc 卡住]
     messages:
       # recorded
-      - '0/2 nodes are available: persistentvolumeclaim "data" is being deleted.'
+      - '0/2 nodes are available: «persistentvolumeclaim» "data" «is being deleted».'
     answer:
       en: The finalizer `kubernetes.io/pvc-protection` keeps the claim while a scheduled Pod uses it, even a Completed one, and no new Pod that needs it is scheduled. Set `Retain` if you need the data, and then delete the Pods that use the claim.
       zh: 只要有已调度的 Pod 在使用（即使它已经 Completed），Finalizer `kubernetes.io/pvc-protection` 就会留住 PVC，需要它的新 Pod 也无法调度。如果还需要数据，请先设置 `Retain`，再删除使用它的 Pod。
@@ -45,7 +45,7 @@ cases:
       zh: [PV 从 Released 变回 Available, 删除 claimRef, 重新绑定 PV 时 PVC 一直 Pending]
     messages:
       # recorded
-      - 'volume "pvc-15347a6c-d588-4474-b946-cb7a1b29d47a" already bound to a different claim.'
+      - 'volume "pvc-15347a6c-d588-4474-b946-cb7a1b29d47a" «already bound to a different claim».'
     answer:
       en: The volume's `claimRef` holds the UID of another claim. If the volume is Released, that claim is gone, so remove the UID. If it is Bound, that claim still exists, and you must leave it alone.
       zh: 卷的 `claimRef` 里是另一个 PVC 的 UID。如果卷是 Released，那个 PVC 已经不存在，移除这个 UID 即可。如果卷是 Bound，那个 PVC 还在，不要改动它。
@@ -59,6 +59,15 @@ cases:
       en: The finalizer `kubernetes.io/pv-protection` keeps the volume while it is bound to a claim, so it goes only after you delete that claim and the Pods that use it. If you need the data, set `Retain` before anything else. If the claim is already gone, look for another finalizer, such as that of the storage driver.
       zh: 只要卷还绑定着 PVC，Finalizer `kubernetes.io/pv-protection` 就会留住它，所以要先删除这个 PVC 和使用它的 Pod，卷才会消失。如果还需要数据，请首先设置 `Retain`。如果 PVC 已经不在了，请查看是否还有别的 Finalizer，例如存储驱动添加的。
     fix: retain
+  - id: leaked-disk
+    question: { en: "Why does the disk remain after I deleted the PV and its PVC?", zh: 删除 PV 和 PVC 之后，磁盘为什么还在？ }
+    asked:
+      en: [pv deleted before the pvc leaks the backing volume, reclaim policy Delete is not honored or not applied, orphaned cloud disk is left behind in the storage backend]
+      zh: [先删除 PV 再删除 PVC 导致存储卷泄漏, 回收策略 Delete 没有生效, 后端存储或云盘残留没有被删除]
+    answer:
+      en: The policy `Retain` always keeps the disk. The policy `Delete` is not applied if you delete the volume before its claim and the volume lacks its provisioner's finalizer, as is usual before Kubernetes 1.31 or with an old CSI provisioner. The disk then stays without a PersistentVolume, and you must remove it by hand. To avoid that, delete only the claim.
+      zh: 回收策略 `Retain` 总是会保留磁盘。如果先删除卷再删除 PVC，而卷上又没有制备器的 Finalizer，回收策略 `Delete` 就不会执行；在 Kubernetes 1.31 之前或使用旧版 CSI 制备器时，卷上通常没有这个 Finalizer。此时磁盘会留下来，却没有对应的 PersistentVolume，只能手动删除。要避免这种情况，请只删除 PVC。
+    page: finalizers
 fixes:
   - id: retain
     title: { en: Set the reclaim policy to Retain, zh: 把回收策略设为 Retain }

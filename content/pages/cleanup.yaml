@@ -39,7 +39,7 @@ cases:
       zh: [Job 一直失败重试, Job 达到重试次数上限]
     messages:
       # recorded
-      - 'Job has reached the specified backoff limit'
+      - 'Job «has reached the specified backoff limit»'
     answer:
       en: The Job's Pods kept failing until they had used up the retries in `backoffLimit`, which is 6 by default. The message does not say why they failed, so read a failed Pod's status and logs, fix the cause, and create the Job again.
       zh: Job 的 Pod 反复失败，用完了 `backoffLimit` 允许的重试次数（默认为 6）。这条消息并不说明失败的原因，所以请查看失败的 Pod 的状态和日志，解决问题后重新创建 Job。
@@ -75,7 +75,7 @@ cases:
       zh: [Deployment 不断创建 OutOfcpu 的 Pod, kubelet 拒绝 Pod]
     messages:
       # pkg/kubelet/kubelet.go and pkg/kubelet/lifecycle/predicate.go
-      - "Pod was rejected: Node didn't have enough resource: cpu, requested: 2000, used: 3100, capacity: 4000"
+      - "«Pod was rejected: Node didn't have enough resource»: cpu, requested: 2000, used: 3100, capacity: 4000"
     answer:
       en: Usually a kubelet rejects each new Pod, and the ReplicaSet replaces it at once without deleting it. A common cause is `nodeName` in the template, which bypasses the scheduler and sends every Pod to the same full node. Fix the cause before you delete the Pods.
       zh: 通常是 kubelet 拒绝了每个新 Pod，而 ReplicaSet 会立即替换它，却不删除它。常见的原因是模板中的 `nodeName`：它绕过调度器，把每个 Pod 都送到同一个已满的节点上。请先消除原因，再删除这些 Pod。

@@ -37,7 +37,7 @@ cases:
         - 转换 Webhook 故障导致垃圾收集卡住
     messages:
       # recorded
-      - 'conversion webhook for example.org/v1, Kind=Widget failed'
+      - '«conversion webhook for» example.org/v1, Kind=Widget «failed»'
     answer:
       en: The collector probably cannot list that kind, for example because the conversion webhook of its CRD fails. Repair the webhook, and the collector catches up by itself.
       zh: 垃圾收集器很可能无法列举这种资源，例如其 CRD 的转换 Webhook 出了故障。修复 Webhook 之后，垃圾收集器会自己补上进度。

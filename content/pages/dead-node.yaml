@@ -28,9 +28,9 @@ cases:
       zh: [滚动更新时 Multi-Attach 错误, pvc 被其他 Pod 占用, 新 Pod 一直 ContainerCreating]
     messages:
       # recorded
-      - 'Multi-Attach error for volume "uploads" Volume is already used by pod(s) wiki-68f668dd45-7x5x9'
+      - '«Multi-Attach error for volume» "uploads" «Volume is already used by pod(s)» wiki-68f668dd45-7x5x9'
       # pkg/controller/volume/attachdetach/reconciler/reconciler.go
-      - 'Waiting for detach for volume "data" Volume is already used by pod(s) wiki'
+      - '«Waiting for detach for volume» "data" «Volume is already used by pod(s)» wiki'
     answer:
       en: The named Pod holds a ReadWriteOnce volume on another node, so check that node. If it is Ready, nothing has failed, and a rolling update or a second replica needs the same volume; only if it is NotReady should you treat it as a dead node.
       zh: 消息中的 Pod 在另一个节点上占用着 ReadWriteOnce 卷，请检查那个节点。如果它是 Ready，就没有发生故障，只是滚动更新或第二个副本需要同一个卷；只有它是 NotReady 时，才应当按故障节点处理。
@@ -55,9 +55,9 @@ cases:
       zh: [卷仍挂接在故障节点上, 卷无法卸载, 等待 6 分钟才能挂载]
     messages:
       # recorded
-      - 'Multi-Attach error for volume "ledger" Volume is already exclusively attached to one node and can''t be attached to another'
+      - 'Multi-Attach error for volume "ledger" «Volume is already exclusively attached to one node and» can''t be attached to another'
       # pkg/controller/volume/attachdetach/reconciler/reconciler.go
-      - 'Waiting for detach for volume "data" Volume is already exclusively attached to one node, waiting on detach before it can be attached to another node'
+      - 'Waiting for detach for volume "data" «Volume is already exclusively attached to one node, waiting on detach» before it can be attached to another node'
     answer:
       en: The volume is still attached to the old node. A Ready node releases it after unmounting it; on a NotReady node, Kubernetes by default waits 6 minutes, unless you power the machine off and add the `out-of-service` taint.
       zh: 卷仍挂接在旧节点上。Ready 的节点卸载完成后就会释放它；对于 NotReady 的节点，Kubernetes 默认要等 6 分钟，除非你关闭机器并添加 `out-of-service` 污点。
@@ -71,7 +71,7 @@ cases:
       zh: [强制删除故障节点上的 Pod, 强制删除导致脑裂]
     messages:
       # recorded
-      - 'Warning: Immediate deletion does not wait for confirmation that the running resource has been terminated. The resource may continue to run on the cluster indefinitely.'
+      - 'Warning: «Immediate deletion does not wait for confirmation» that the running resource has been terminated. The resource may continue to run on the cluster indefinitely.'
     answer:
       en: It is safe only if you know that the container has stopped. A forced deletion removes the object without stopping anything, so a node that has only lost its network keeps running a second copy.
       zh: 只有确知容器已经停止时才安全。强制删除只移除对象，不会停止任何东西，所以只是断网的节点会继续运行第二个副本。

@@ -17,7 +17,7 @@ cases:
       zh: [空的命名空间删不掉, 所有 namespace 都无法删除, metrics-server 导致命名空间一直 Terminating]
     messages:
       # recorded
-      - 'Discovery failed for some groups, 1 failing: unable to retrieve the complete list of server APIs: metrics.k8s.io/v1beta1: stale GroupVersion discovery: metrics.k8s.io/v1beta1'
+      - 'Discovery failed for some groups, 1 failing: «unable to retrieve the complete list of server APIs»: metrics.k8s.io/v1beta1: stale GroupVersion discovery: metrics.k8s.io/v1beta1'
     answer:
       en: The API that the message names does not answer, which blocks even namespaces that never used it. Repair or delete its APIService, and the namespaces go at the controller's next retry.
       zh: 消息中指出的那个 API 没有应答，连从未用过它的命名空间也会被阻塞。修复或删除它的 APIService 之后，这些命名空间会在控制器下一次重试时消失。
@@ -31,9 +31,9 @@ cases:
       zh: [残留的 APIService 可以删除吗]
     messages:
       # recorded
-      - 'False (ServiceNotFound)'
+      - 'False («ServiceNotFound»)'
       # recorded
-      - 'service/metrics in "addons" is not present'
+      - '«service»/metrics in "addons" «is not present»'
     answer:
       en: The add-on's Service is gone, but its APIService belongs to no namespace and was left behind. Delete the APIService if you no longer need that API, or install the add-on again.
       zh: 插件的 Service 已经消失，而它的 APIService 不属于任何命名空间，所以被留了下来。如果不再需要这个 API，就删除 APIService；否则请重新安装插件。
@@ -47,9 +47,9 @@ cases:
       zh: [metrics-server 一直没有就绪]
     messages:
       # staging/src/k8s.io/kube-aggregator/pkg/controllers/status/remote/remote_available_controller.go
-      - 'False (MissingEndpoints)'
+      - 'False («MissingEndpoints»)'
       # staging/src/k8s.io/kube-aggregator/pkg/controllers/status/remote/remote_available_controller.go
-      - 'endpointslices for service/metrics-server in "kube-system" have no addresses with port name "https"'
+      - 'endpointslices for service/metrics-server in "kube-system" «have no addresses with port name» "https"'
     answer:
       en: The Service exists, but no ready Pod serves its port. Find out why the add-on's Pods are missing or not ready.
       zh: Service 存在，但没有就绪的 Pod 在它的端口上提供服务。请查明插件的 Pod 为什么不存在或没有就绪。
@@ -60,7 +60,7 @@ cases:
       zh: APIService 不可用，原因是 FailedDiscoveryCheck
     messages:
       # recorded
-      - 'False (FailedDiscoveryCheck)'
+      - 'False («FailedDiscoveryCheck»)'
       # recorded
       - 'failing or missing response from'
     answer:
@@ -76,7 +76,7 @@ cases:
       zh: [每条 kubectl 命令都报 memcache.go 错误]
     messages:
       # staging/src/k8s.io/client-go/discovery/cached/memory/memcache.go
-      - "couldn't get resource list for metrics.k8s.io/v1beta1: the server is currently unable to handle the request"
+      - "«couldn't get resource list for» metrics.k8s.io/v1beta1: the server is currently unable to handle the request"
     answer:
       en: Clients also ask every API for its kinds, and the one that the message names is unavailable. The other APIs still work, and the error stops when you repair or delete that APIService.
       zh: 客户端同样会向每个 API 询问它有哪些类别，而消息中指出的那个 API 不可用。其他 API 仍然正常；修复或删除该 APIService 之后，这个错误就会消失。

@@ -17,7 +17,7 @@ cases:
       zh: [下线节点的命令一直不结束, PDB 导致 drain 卡住, 放宽干扰预算]
     messages:
       # recorded
-      - 'error when evicting pods/"web-77fc7794c9-4dftr" -n "store" (will retry after 5s): Cannot evict pod as it would violate the pod''s disruption budget.'
+      - 'error when evicting pods/"web-77fc7794c9-4dftr" -n "store" (will retry after 5s): «Cannot evict pod as it would violate the pod''s disruption budget».'
     answer:
       en: The Pod's budget has no ready Pod to spare, because other replicas are not ready or because it requires all of them. Repair those Pods, add a replica, or relax the budget.
       zh: 这个 Pod 的预算没有富余的就绪 Pod：要么其他副本未就绪，要么预算要求全部副本都可用。请修复那些 Pod、增加一个副本，或者放宽预算。
@@ -31,7 +31,7 @@ cases:
       zh: [drain 报错 DaemonSet, 忽略 DaemonSet 是否安全]
     messages:
       # recorded
-      - 'cannot delete DaemonSet-managed Pods (use --ignore-daemonsets to ignore)'
+      - '«cannot delete DaemonSet-managed Pods» (use --ignore-daemonsets to ignore)'
     answer:
       en: A DaemonSet would create its Pod again even on a cordoned node, so kubectl does not evict it. Add `--ignore-daemonsets`, which leaves those Pods running and drains the rest.
       zh: 即使节点已被封锁，DaemonSet 也会在上面重建 Pod，所以 kubectl 不驱逐它们。加上 `--ignore-daemonsets`，这些 Pod 会继续运行，其余的照常腾空。
@@ -45,7 +45,7 @@ cases:
       zh: [drain 报错本地存储, emptyDir 数据会不会丢]
     messages:
       # recorded
-      - 'cannot delete Pods with local storage (use --delete-emptydir-data to override)'
+      - '«cannot delete Pods with local storage» (use --delete-emptydir-data to override)'
     answer:
       en: The listed Pods have an `emptyDir` volume, whose data is deleted with the Pod, so kubectl refuses to start. Copy what you need, and then add `--delete-emptydir-data`.
       zh: 列出的 Pod 带有 `emptyDir` 卷，其中的数据会随 Pod 一起删除，所以 kubectl 拒绝开始。请先复制需要的数据，再加上 `--delete-emptydir-data`。
@@ -59,7 +59,7 @@ cases:
       zh: [裸 Pod 无法驱逐, drain --force 的作用]
     messages:
       # recorded
-      - 'cannot delete Pods that declare no controller (use --force to override)'
+      - '«cannot delete Pods that declare no controller» (use --force to override)'
     answer:
       en: Nothing would create the listed Pods again, so kubectl refuses to start. Save their manifests if you need them, and then add `--force`, which does not override a budget.
       zh: 列出的 Pod 被删除后不会有任何东西重建它们，所以 kubectl 拒绝开始。如有需要请先保存它们的清单，再加上 `--force`；这个参数不会绕过预算。
@@ -73,7 +73,7 @@ cases:
       zh: [下线节点一直不结束也不报错, drain 等待 Terminating 的 Pod]
     messages:
       # recorded
-      - 'error when waiting for pod "held-86ccb7c959-vh8q6" in namespace "store" to terminate: context deadline exceeded'
+      - '«error when waiting for pod» "held-86ccb7c959-vh8q6" in namespace "store" «to terminate»: context deadline exceeded'
     answer:
       en: The eviction was accepted, and kubectl is waiting for the Pod to be removed. The Pod is held by its grace period, a finalizer or a kubelet that does not answer.
       zh: 驱逐已被接受，kubectl 正在等待 Pod 被移除。拖住这个 Pod 的是宽限期、终结器，或者没有响应的 kubelet。
@@ -98,7 +98,7 @@ cases:
       zh: [取消 drain, 恢复节点调度, 解除封锁 uncordon]
     messages:
       # recorded
-      - 'Ready,SchedulingDisabled'
+      - 'Ready,«SchedulingDisabled»'
     answer:
       en: A drain cordons the node first, and leaves it cordoned even if it fails. Run `kubectl uncordon` to let the node accept Pods again.
       zh: 腾空会先封锁节点，即使腾空失败，封锁也不会解除。运行 `kubectl uncordon`，节点就能重新接收 Pod。

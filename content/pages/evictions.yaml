@@ -17,9 +17,9 @@ cases:
       zh: [节点内存不足 Pod 被驱逐, Pod 一直被驱逐]
     messages:
       # pkg/kubelet/eviction/helpers.go
-      - 'The node was low on resource: memory.'
+      - 'The node was «low on resource: memory».'
       # pkg/kubelet/eviction/helpers.go
-      - 'Container web was using 400Mi, request is 100Mi, has larger consumption of memory.'
+      - 'Container web was using 400Mi, request is 100Mi, «has larger consumption of memory».'
     answer:
       en: The node ran short of memory, and the kubelet starts with Pods that use more than they *request*, whatever their limits are. Raise the memory request to what the Pod really uses.
       zh: 节点的内存不足，而 kubelet 会先驱逐用量超过*请求量*的 Pod，与上限无关。请把内存请求量提高到 Pod 的实际用量。
@@ -33,11 +33,11 @@ cases:
       zh: [磁盘压力导致驱逐, 节点磁盘满了]
     messages:
       # pkg/kubelet/eviction/helpers.go
-      - 'The node was low on resource: ephemeral-storage.'
+      - 'The node was «low on resource: ephemeral-storage».'
       # pkg/kubelet/eviction/helpers.go
-      - 'Pod ephemeral local storage usage exceeds the total limit of containers 1Gi.'
+      - '«Pod ephemeral local storage usage exceeds the total limit» of containers 1Gi.'
       # pkg/kubelet/eviction/helpers.go
-      - 'Usage of EmptyDir volume "cache" exceeds the limit "1Gi".'
+      - '«Usage of EmptyDir volume» "cache" «exceeds the limit» "1Gi".'
     answer:
       en: If the message says that the node was low on it, the node's disk is nearly full of logs, `emptyDir` volumes, images or the containers' own files. Free space on the node, and request `ephemeral-storage` for Pods that write a lot. If the message names a limit, the Pod exceeded its own `ephemeral-storage` limit or an `emptyDir`'s `sizeLimit`, so raise that limit or write less.
       zh: 如果消息说节点的临时存储不足，说明节点的磁盘快被日志、`emptyDir` 卷、镜像或容器自己的文件占满了。请清理节点的空间，并为写入量大的 Pod 请求 `ephemeral-storage`。如果消息提到上限，则是 Pod 超过了自己的 `ephemeral-storage` 上限或 `emptyDir` 的 `sizeLimit`，请提高该上限或减少写入。
@@ -69,7 +69,7 @@ cases:
       # recorded
       - 'Taint manager: deleting due to NoExecute taint'
       # recorded
-      - 'Marking for deletion Pod apps/probe'
+      - '«Marking for deletion Pod» apps/probe'
     answer:
       en: "`EvictionByEvictionAPI` means a drain or another client of the Eviction API. `DeletionByTaintManager` and the event `TaintManagerEviction` mean a `NoExecute` taint, such as that of a failed node."
       zh: "`EvictionByEvictionAPI` 表示腾空或 Eviction API 的其他客户端。`DeletionByTaintManager` 和 `TaintManagerEviction` 事件表示 `NoExecute` 污点，例如故障节点上的污点。"
@@ -85,6 +85,17 @@ cases:
       en: A budget stops only clients of the Eviction API, such as a drain. Node pressure, `NoExecute` taints and OOM kills ignore it.
       zh: 预算只能拦住使用 Eviction API 的客户端，例如腾空。节点压力、`NoExecute` 污点和 OOM 都不考虑预算。
     step: 8
+  - id: longer-toleration
+    question:
+      en: Why was my Pod evicted, although I raised its `tolerationSeconds`?
+      zh: 已经调大了 `tolerationSeconds`，Pod 为什么还是被驱逐？
+    asked:
+      en: [increasing or updating tolerationSeconds does not postpone or delay the eviction, a longer toleration is ignored or has no effect, extend the toleration of a running pod]
+      zh: [修改 tolerationSeconds 不生效, 延长容忍时间不能推迟驱逐, 增加容忍时间后仍按原来的时间驱逐]
+    answer:
+      en: An eviction that is already scheduled keeps its deadline, whether you raise or lower `tolerationSeconds`. The new value counts only for a later eviction. To cancel this one, remove the `NoExecute` taint or its cause, or remove `tolerationSeconds` from the Pod's toleration, which then never expires.
+      zh: 已经安排好的驱逐会保持原来的截止时间，调大或调小 `tolerationSeconds` 都不会改变它，新的值只对以后的驱逐有效。要取消这次驱逐，请移除 `NoExecute` 污点或消除它的起因，或者从 Pod 的容忍度中删除 `tolerationSeconds`，使它永不过期。
+    page: heartbeats
   - id: evicted-remains
     question:
       en: Will an Evicted Pod start again?

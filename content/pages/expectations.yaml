@@ -17,7 +17,7 @@ cases:
       zh: [超出配额无法创建 Pod, 扩容后副本数一直上不去, Deployment 不创建 Pod]
     messages:
       # recorded
-      - 'Error creating: pods "web-5b47b78774-br56f" is forbidden: exceeded quota: compute, requested: pods=1, used: pods=2, limited: pods=2'
+      - 'Error creating: pods "web-5b47b78774-br56f" is forbidden: «exceeded quota»: compute, requested: pods=1, used: pods=2, limited: pods=2'
     answer:
       en: A ResourceQuota refuses the Pod, because the namespace would use more than its limit of the resource that the message names. Raise the quota, or scale down something else in the namespace.
       zh: ResourceQuota 拒绝了这个 Pod，因为消息中指出的那种资源会超出命名空间的限额。请提高配额，或缩容该命名空间中的其他工作负载。
@@ -28,7 +28,7 @@ cases:
       zh: 配额为什么要求必须指定 limits 或 requests？
     messages:
       # recorded
-      - 'Error creating: pods "web-5b47b78774-f9p58" is forbidden: failed quota: compute: must specify limits.cpu for: main; limits.memory for: main'
+      - 'Error creating: pods "web-5b47b78774-f9p58" is forbidden: «failed quota»: compute: «must specify» limits.cpu for: main; limits.memory for: main'
     answer:
       en: A ResourceQuota that covers CPU or memory refuses containers that do not set the values that it counts, even if it has room. Add the values that the message lists to the Pod template.
       zh: 涵盖 CPU 或内存的 ResourceQuota 会拒绝没有设置相应数值的容器，即使配额还有余量。请把消息中列出的数值添加到 Pod 模板中。
@@ -39,7 +39,7 @@ cases:
       zh: 创建 Pod 时为什么报 serviceaccount not found？
     messages:
       # recorded
-      - 'Error creating: pods "web-68c57bbfd8-" is forbidden: error looking up service account account/web: serviceaccount "web" not found'
+      - 'Error creating: pods "web-68c57bbfd8-" is forbidden: «error looking up service account» account/web: serviceaccount "web" not found'
     answer:
       en: The template's `serviceAccountName` names a ServiceAccount that does not exist in the Pod's namespace. Create it there, or correct the name.
       zh: 模板的 `serviceAccountName` 指定的 ServiceAccount 在 Pod 所在的命名空间中不存在。请在那里创建它，或改正名称。
@@ -50,7 +50,7 @@ cases:
       zh: Pod 为什么因 violates PodSecurity 被拒绝？
     messages:
       # recorded
-      - 'Error creating: pods "web-5b47b78774-drq74" is forbidden: violates PodSecurity "restricted:latest"'
+      - 'Error creating: pods "web-5b47b78774-drq74" is forbidden: «violates PodSecurity» "restricted:latest"'
     answer:
       en: The namespace enforces a Pod Security Standard, which lets you create the Deployment but refuses its Pods. Change the fields that the message lists in the Pod template.
       zh: 命名空间强制执行某个 Pod 安全性标准，它允许创建 Deployment，却会拒绝其 Pod。请在 Pod 模板中修改消息列出的字段。
@@ -61,7 +61,7 @@ cases:
       zh: 创建 Pod 时为什么报 failed calling webhook？
     messages:
       # recorded
-      - 'Error creating: Internal error occurred: failed calling webhook "policy.example.com": failed to call webhook'
+      - '«Error creating: Internal error occurred: failed calling webhook» "policy.example.com": failed to call webhook'
     answer:
       en: The API server cannot get an answer from an admission webhook whose `failurePolicy` is `Fail`, so it refuses the Pod. The rest of the message says why the call failed, and the Pods are created once you repair the webhook.
       zh: API 服务器得不到某个准入 Webhook 的响应，而它的 `failurePolicy` 是 `Fail`，所以 Pod 被拒绝。消息的其余部分说明了调用失败的原因，修复 Webhook 之后 Pod 就能创建。

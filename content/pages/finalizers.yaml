@@ -52,7 +52,7 @@ cases:
       zh: 更新为什么会因为 "no new finalizers can be added" 而失败？
     messages:
       # recorded
-      - 'metadata.finalizers: Forbidden: no new finalizers can be added if the object is being deleted, found new finalizers []string{"example.com/keep"}'
+      - 'metadata.finalizers: Forbidden: «no new finalizers can be added» if the object is being deleted, found new finalizers []string{"example.com/keep"}'
     answer:
       en: The object is being deleted, and the update lists a finalizer that the stored object does not have, either a new one or one from an outdated copy. Read the object again, and only remove finalizers once `deletionTimestamp` is set.
       zh: 对象正在被删除，而这次更新列出了存储的对象上没有的 Finalizer，它可能是新加的，也可能来自过时的副本。请重新读取对象；一旦设置了 `deletionTimestamp`，就只能移除 Finalizer。
@@ -77,7 +77,7 @@ cases:
       zh: [Webhook 的 Service 不存在，Finalizer 去不掉]
     messages:
       # recorded
-      - 'Internal error occurred: failed calling webhook "databases.example.com": failed to call webhook: Post "https://webhook.shop.svc:443/?timeout=10s": service "webhook" not found'
+      - 'Internal error occurred: «failed calling webhook» "databases.example.com": failed to call webhook: Post "https://webhook.shop.svc:443/?timeout=10s": «service» "webhook" «not found»'
     answer:
       en: An admission webhook is still registered for this kind, but its Service is gone, so the API server refuses the update. Restore the webhook, or delete its configuration if you uninstalled its operator.
       zh: 这个类别仍然注册着准入 Webhook，但它的 Service 已经不存在，所以 API 服务器拒绝更新。请恢复该 Webhook；如果它的 Operator 已被卸载，就删除它的配置。
@@ -88,9 +88,9 @@ cases:
       zh: 对象正在被删除，无法重新创建
     messages:
       # recorded
-      - 'object is being deleted: databases.example.com "orders" already exists'
+      - '«object is being deleted»: databases.example.com "orders" «already exists»'
       # recorded
-      - 'Warning: Detected changes to resource orders which is currently being deleted.'
+      - 'Warning: «Detected changes to resource» orders «which is currently being deleted».'
     answer:
       en: The old object keeps its name until its last finalizer is removed, and `kubectl apply` only updates that old object. Let the deletion finish, and then apply the manifest again.
       zh: 在最后一个 Finalizer 被移除之前，旧对象一直占用着这个名称，`kubectl apply` 更新的也只是旧对象。请等删除完成，再重新应用清单。

@@ -17,7 +17,7 @@ cases:
       zh: [Pod 为什么不会迁移到别的机器, 节点挂了 Pod 还是 Running, 节点故障后多久重新调度, 节点宕机后 Pod 的驱逐流程]
     messages:
       # pkg/controller/util/node/controller_utils.go
-      - 'NodeNotReady  Node is not ready'
+      - '«NodeNotReady»  Node is not ready'
     answer:
       en: It takes almost 6 minutes by default, and until then the Pods still show Running, because only their kubelet would report otherwise. Delete a Deployment's Pod to have it replaced now.
       zh: 默认需要将近 6 分钟。在此之前 Pod 仍显示为 Running，因为只有它的 kubelet 才会上报变化。删除 Deployment 的 Pod 可以让它立即被替换。
@@ -31,7 +31,7 @@ cases:
       zh: [节点失联, kubelet 停止上报状态, 节点一直 NotReady]
     messages:
       # recorded
-      - 'NodeStatusUnknown   Kubelet stopped posting node status.'
+      - 'NodeStatusUnknown   «Kubelet stopped posting node status».'
     answer:
       en: The control plane has seen no heartbeat for about 50 seconds, and cannot tell why. Check that the machine is on, that its kubelet runs, and that the kubelet can reach the API server.
       zh: 控制平面已有约 50 秒没有收到心跳，但无法得知原因。请检查机器是否开机、kubelet 是否在运行，以及 kubelet 能否连接 API 服务器。
@@ -46,6 +46,20 @@ cases:
     answer:
       en: Give the Pod template its own tolerations for the `unreachable` and `not-ready` taints, with a smaller `tolerationSeconds`. With 30 seconds, the Pods are evicted about 80 seconds after the failure.
       zh: 在 Pod 模板中为 `unreachable` 和 `not-ready` 污点设置容忍度，并使用较小的 `tolerationSeconds`。设为 30 秒时，Pod 会在故障约 80 秒后被驱逐。
+    fix: shorten-toleration
+  - id: eviction-timeout
+    question:
+      en: Why does `--pod-eviction-timeout` have no effect?
+      zh: 为什么 `--pod-eviction-timeout` 不起作用？
+    asked:
+      en: [pod-eviction-timeout is ignored or not working, kube-controller-manager flag for the eviction timeout]
+      zh: [pod-eviction-timeout 设置后不生效, pod-eviction-timeout 参数无效或被忽略, kube-controller-manager 的驱逐超时参数]
+    messages:
+      # github.com/spf13/pflag, flag.go
+      - 'unknown flag: --pod-eviction-timeout'
+    answer:
+      en: Taint-based evictions never used this flag, and Kubernetes 1.27 removed it, so the controller manager no longer starts with it. Each Pod's `tolerationSeconds` for the `unreachable` and `not-ready` taints decides when it is evicted, and the default is 300.
+      zh: 基于污点的驱逐从不使用这个参数，Kubernetes 1.27 已将它移除，因此带着它的控制器管理器将无法启动。Pod 何时被驱逐，取决于它对 `unreachable` 和 `not-ready` 污点的 `tolerationSeconds`，默认值为 300。
     fix: shorten-toleration
   - id: never-evicted
     question:

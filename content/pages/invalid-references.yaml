@@ -22,7 +22,7 @@ cases:
         - Operator 反复创建同一个对象
     messages:
       # recorded
-      - 'OwnerRefInvalidNamespace   secret/copy   ownerRef [example.com/v1/App, namespace: news, name: web, uid: 5a3cffa5-a096-4010-a457-f558b11c1f84] does not exist in namespace "news"'
+      - 'OwnerRefInvalidNamespace   secret/copy   «ownerRef» [example.com/v1/App, namespace: news, name: web, uid: 5a3cffa5-a096-4010-a457-f558b11c1f84] «does not exist in namespace» "news"'
     answer:
       en: The copy has an owner reference, and the collector looks for that owner only in the copy's namespace. Create it without `ownerReferences`.
       zh: 副本带有属主引用，而垃圾收集器只在副本所在的命名空间中查找属主。请去掉 `ownerReferences` 再创建。
@@ -38,9 +38,9 @@ cases:
         - Operator 如何清理其他命名空间中的对象？
     messages:
       # pkg/controller/controllerutil/controllerutil.go in controller-runtime
-      - 'cross-namespace owner references are disallowed, owner''s namespace shop, obj''s namespace blog'
+      - '«cross-namespace owner references are disallowed», owner''s namespace shop, obj''s namespace blog'
       # pkg/controller/controllerutil/controllerutil.go in controller-runtime
-      - 'cluster-scoped resource must not have a namespace-scoped owner, owner''s namespace shop'
+      - '«cluster-scoped resource must not have a namespace-scoped owner», owner''s namespace shop'
     answer:
       en: A namespaced object can own only objects in its own namespace, so controller-runtime refuses any other reference. Use a cluster-scoped owner, or let your operator delete the objects under a finalizer.
       zh: 命名空间中的对象只能拥有同一命名空间中的对象，所以 controller-runtime 会拒绝其他引用。请使用集群作用域的属主，或者让 Operator 借助 Finalizer 自己删除这些对象。
@@ -56,7 +56,7 @@ cases:
         - 集群级资源没有随自定义资源删除
     messages:
       # recorded
-      - 'OwnerRefInvalidNamespace   clusterrole/reader   ownerRef [example.com/v1/App, namespace: , name: web, uid: 5a3cffa5-a096-4010-a457-f558b11c1f84] does not exist in namespace ""'
+      - 'OwnerRefInvalidNamespace   clusterrole/reader   «ownerRef» [example.com/v1/App, «namespace: , name»: web, uid: 5a3cffa5-a096-4010-a457-f558b11c1f84] «does not exist in namespace» ""'
     answer:
       en: The collector has no namespace in which to look for the owner of a cluster-scoped object, so it never deletes the object. Delete it yourself.
       zh: 对于集群作用域的对象，垃圾收集器没有命名空间可以用来查找属主，所以永远不会删除它。请自己删除。

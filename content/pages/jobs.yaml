@@ -17,7 +17,7 @@ cases:
       zh: [client-go 删除 Job 后 Pod 还在, 程序删除 Job 后 Pod 一直运行]
     messages:
       # recorded
-      - 'child pods are preserved by default when jobs are deleted; set propagationPolicy=Background to remove them or set propagationPolicy=Orphan to suppress this warning'
+      - '«child pods are preserved by default» when jobs are deleted; set propagationPolicy=Background to remove them or set propagationPolicy=Orphan to suppress this warning'
     answer:
       en: A Job's default propagation policy is `Orphan`, and it applies whenever a request sets none. Set `propagationPolicy` to `Background` or `Foreground` in your program's delete options.
       zh: Job 的默认删除策略是 `Orphan`，只要请求没有指定策略就会使用它。请在程序的删除选项中把 `propagationPolicy` 设为 `Background` 或 `Foreground`。
@@ -72,7 +72,9 @@ cases:
       zh: [重新执行 Job, 更新 Job 的镜像报 field is immutable]
     messages:
       # recorded
-      - 'jobs.batch "load" already exists'
+      - '«jobs.batch» "load" «already exists»'
+      # recorded, without the template
+      - 'The «Job» "load" is invalid: «spec.template: Invalid value»: {…}: «field is immutable»'
     answer:
       en: A finished Job keeps its name, applying it again does not restart it, and its image cannot be changed. Delete it in the foreground and apply the manifest again, or give the new Job another name.
       zh: 已结束的 Job 仍然占用着名称，再次应用不会让它重新运行，它的镜像也不能修改。请以前台方式删除它并重新应用清单，或者给新的 Job 换一个名称。

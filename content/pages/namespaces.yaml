@@ -20,9 +20,9 @@ cases:
       zh: [namespace 一直 Terminating, 命名空间无法删除, 删除 ns 卡住]
     messages:
       # recorded
-      - 'Some content in the namespace has finalizers remaining: example.com/vault in 1 resource instances'
+      - '«Some content in the namespace has finalizers remaining»: example.com/vault in 1 resource instances'
       # recorded
-      - 'Some resources are remaining: secrets. has 1 resource instances'
+      - '«Some resources are remaining»: secrets. has 1 resource instances'
     answer:
       en: An object of the kind that the conditions name is waiting for its finalizer's controller, so repair that controller or, as a last resort, remove the object's finalizer. If they name Pods or `kubernetes.io/pvc-protection`, free the remaining Pods instead.
       zh: 状况中所列类别的某个对象正在等待其 Finalizer 的控制器，请修复该控制器，万不得已时再移除对象的 Finalizer。如果列出的是 Pod 或 `kubernetes.io/pvc-protection`，则应该处理剩余的 Pod。
@@ -71,7 +71,7 @@ cases:
       zh: 命名空间正在终止，无法创建任何对象
     messages:
       # recorded
-      - 'configmaps "settings" is forbidden: unable to create new content in namespace team because it is being terminated'
+      - 'configmaps "settings" is forbidden: «unable to create new content in namespace» team because it is being terminated'
     answer:
       en: Someone deleted the namespace, and a Terminating namespace accepts no new objects. Use another namespace, or find what holds this one and create it again after it has gone.
       zh: 这个命名空间已被删除，而 Terminating 的命名空间不接受新对象。请改用别的命名空间，或者找出拖住它的对象，等它消失后再重新创建。

@@ -76,7 +76,7 @@ cases:
         - 如何在 YAML 中添加 ownerReferences？
     messages:
       # recorded
-      - 'metadata.ownerReferences.uid: Invalid value: "": must not be empty'
+      - '«metadata.ownerReferences.uid»: Invalid value: "": must not be empty'
     answer:
       en: The API server requires the UID, and assigns it only when the owner is created. Create the owner first, read its UID, and then set the reference.
       zh: API 服务器要求引用中必须有 UID，而 UID 要到属主创建时才会分配。请先创建属主，读出它的 UID，再设置引用。

@@ -36,7 +36,7 @@ cases:
       zh: [kubelet 无法停止容器, 卷卸载不掉导致 Pod 无法删除]
     messages:
       # pkg/kubelet/kubelet.go and pkg/kubelet/events/event.go
-      - 'FailedKillPod  error killing pod'
+      - 'FailedKillPod  «error killing pod»'
     answer:
       en: If `deletionTimestamp` has passed and `deletionGracePeriodSeconds` is not 0, the kubelet has not finished stopping the containers or unmounting the volumes. Look for the error in the Pod's events and the kubelet's log.
       zh: 如果 `deletionTimestamp` 已过，而 `deletionGracePeriodSeconds` 不是 0，说明 kubelet 还没能停止容器或卸载卷。请在 Pod 的事件和 kubelet 的日志中查找错误。

@@ -39,7 +39,7 @@ cases:
       zh: [故障节点的 NoExecute 污点消失了]
     messages:
       # recorded
-      - 'Cancelling deletion of Pod mail/smtp-57f965bdb9-r48rh'
+      - '«Cancelling deletion of Pod» mail/smtp-57f965bdb9-r48rh'
     answer:
       en: Either the Pod was deleted, or its node lost the `NoExecute` taint before the toleration ran out. A node loses that taint when it recovers, and also when every node becomes NotReady.
       zh: 要么 Pod 已被删除，要么节点的 `NoExecute` 污点在容忍时间到期之前被移除了。节点恢复时，以及所有节点都变为 NotReady 时，这个污点都会被移除。

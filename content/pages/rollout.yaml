@@ -17,7 +17,7 @@ cases:
       zh: [滚动更新卡住, 发布一直不结束, 新旧 Pod 同时存在]
     messages:
       # recorded
-      - 'Waiting for deployment "web" rollout to finish: 2 out of 4 new replicas have been updated...'
+      - 'Waiting for deployment "web" rollout to finish: 2 out of 4 «new replicas have been updated»...'
     answer:
       en: The controller waits for new Pods to become available before it replaces more old ones, so describe a new Pod to see why it is not ready. If there is no new Pod, look for a `FailedCreate` Event or a paused Deployment.
       zh: 控制器要等新 Pod 可用之后，才会继续替换旧 Pod，所以请查看一个新 Pod 的详情，找出它未就绪的原因。如果没有新 Pod，请检查是否有 `FailedCreate` 事件，或 Deployment 是否已暂停。
@@ -31,7 +31,7 @@ cases:
       zh: [更新后旧 Pod 一直不删除, 旧副本等待终止]
     messages:
       # recorded
-      - 'Waiting for deployment "web" rollout to finish: 1 old replicas are pending termination...'
+      - 'Waiting for deployment "web" rollout to finish: 1 «old replicas are pending termination»...'
     answer:
       en: The old Pod has not been deleted yet, usually because a new Pod is not available, so look at the new Pod. Terminating Pods do not count in this message, and force deleting the old Pod only removes one that still serves.
       zh: 旧 Pod 还没有被删除，通常是因为某个新 Pod 尚不可用，所以要查的是新 Pod。这条消息不计入 Terminating 的 Pod，强制删除旧 Pod 只会去掉一个仍在提供服务的 Pod。
@@ -45,11 +45,11 @@ cases:
       zh: [部署超时, 发布失败会自动回滚吗, 超过进度期限]
     messages:
       # recorded
-      - 'error: deployment "web" exceeded its progress deadline'
+      - 'error: deployment "web" «exceeded its progress deadline»'
       # recorded
       - ProgressDeadlineExceeded
       # recorded
-      - 'ReplicaSet "web-67c7ffb8d5" has timed out progressing.'
+      - 'ReplicaSet "web-67c7ffb8d5" «has timed out progressing».'
     answer:
       en: The rollout has made no progress for `progressDeadlineSeconds`, which is 10 minutes by default, and Kubernetes neither stops it nor rolls it back. Find out why the new Pods are missing or not ready, and raise the deadline only if they are merely slow.
       zh: 上线在 `progressDeadlineSeconds`（默认 10 分钟）内没有任何进展，但它既没有被中止，也没有回滚。请查明新 Pod 为什么没有创建或没有就绪；只有当它们确实只是启动慢时，才应延长期限。

@@ -58,9 +58,9 @@ cases:
       zh: 我改了模板，为什么毫无反应？
     messages:
       # recorded
-      - 'can''t restart paused deployment (run rollout resume first)'
+      - '«can''t restart paused deployment» (run rollout resume first)'
       # recorded
-      - 'you cannot rollback a paused deployment'
+      - 'you «cannot rollback a paused deployment»'
     answer:
       en: The Deployment may be paused, in which case it stores changes without rolling them out, and kubectl refuses to restart it or roll it back. Run `kubectl rollout resume`.
       zh: Deployment 可能已被暂停。此时它只保存改动而不上线，kubectl 也会拒绝重启或回滚它。请运行 `kubectl rollout resume`。
@@ -74,7 +74,7 @@ cases:
       zh: [selector 无法修改, 修改 matchLabels 报错, 选择器不可变]
     messages:
       # recorded
-      - 'The Deployment "web" is invalid: spec.selector: Invalid value: {"matchLabels":{"app":"web","tier":"front"}}: field is immutable'
+      - 'The «Deployment» "web" is invalid: «spec.selector: Invalid value»: {"matchLabels":{"app":"web","tier":"front"}}: «field is immutable»'
     answer:
       en: A Deployment's `spec.selector` cannot change after it is created. Restore the old selector in your manifest, or delete the Deployment with `--cascade=orphan` and create it again, which keeps the old Pods running.
       zh: Deployment 创建之后，`spec.selector` 就不能再修改。请在清单中恢复原来的选择器，或者用 `--cascade=orphan` 删除 Deployment 再重新创建，这样旧 Pod 会继续运行。

@@ -17,7 +17,7 @@ cases:
       zh: [可用区故障后拓扑分布约束导致无法调度, maxSkew 计入故障节点]
     messages:
       # recorded
-      - 'node(s) didn''t match pod topology spread constraints'
+      - 'node(s) «didn''t match pod topology spread constraints»'
     answer:
       en: "While its Nodes exist, the failed zone still counts, with 0 Pods. With `DoNotSchedule`, no other zone may then exceed `maxSkew` Pods. Set `nodeTaintsPolicy: Honor` on every such constraint, or use `ScheduleAnyway`. If no zone has failed, look for a full zone, too few zones for `minDomains`, or nodes without the `topologyKey` label."
       zh: "只要 Node 还在，故障的可用区就仍被计入，Pod 数为 0。使用 `DoNotSchedule` 时，其他可用区的 Pod 数因此不能超过 `maxSkew`。请为每一条这样的约束设置 `nodeTaintsPolicy: Honor`，或改用 `ScheduleAnyway`。如果没有可用区故障，请检查是否有可用区已满、可用区数少于 `minDomains`，或节点缺少 `topologyKey` 标签。"
@@ -31,10 +31,10 @@ cases:
       zh: [剩余可用区资源不足, 反亲和性导致无法调度, 主机端口冲突]
     messages:
       # recorded
-      - 'node(s) didn''t match Pod''s node affinity/selector'
-      - 'node(s) didn''t match pod affinity rules'
-      - 'node(s) didn''t match pod anti-affinity rules'
-      - 'node(s) didn''t have free ports for the requested pod ports'
+      - 'node(s) «didn''t match Pod''s node affinity»/selector'
+      - 'node(s) «didn''t match pod affinity rules»'
+      - 'node(s) «didn''t match pod anti-affinity rules»'
+      - 'node(s) «didn''t have free ports» for the requested pod ports'
     answer:
       en: Each remaining node lacks room for the Pod's requests, already uses its host port, or is excluded by a volume's zone, a node selector, or a required affinity or anti-affinity. The scheduler's message says which. Add nodes that fit, or relax the rule.
       zh: 剩下的每个节点，要么容纳不下 Pod 的资源请求，要么主机端口已被占用，要么被卷所在的可用区、节点选择算符、必需的亲和性或反亲和性排除。调度器的消息会指出是哪一种。请添加合适的节点，或放宽规则。

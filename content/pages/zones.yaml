@@ -50,7 +50,7 @@ cases:
       zh: [卷在另一个可用区, 存储卷节点亲和性冲突]
     messages:
       # recorded
-      - 'node(s) didn''t match PersistentVolume''s node affinity'
+      - 'node(s) «didn''t match PersistentVolume''s node affinity»'
     answer:
       en: If its events mention the volume's node affinity, the volume can be used only on certain nodes, such as those of the failed zone. Bring back a node there, or restore the data to a volume in another zone.
       zh: 如果它的事件提到卷的节点亲和性，说明这个卷只能在特定的节点上使用，例如故障可用区中的节点。请恢复那里的节点，或把数据恢复到其他可用区的卷中。

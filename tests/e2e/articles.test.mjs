@@ -9,6 +9,7 @@ import { readSiteFile } from "./helpers/site-files.mjs";
 
 const { SearchIndex } = await importSources("www/site/search-index.ts");
 const QUERIES = JSON.parse(readFileSync(new URL("queries.json", import.meta.url), "utf8"));
+const UNCOVERED = JSON.parse(readFileSync(new URL("uncovered-messages.json", import.meta.url), "utf8"));
 const ARTICLES = LESSONS.map((lesson) => ({ ...articleOf(lesson), id: lesson.id }));
 const FIXES = ARTICLES.flatMap(({ id, fixes }) => fixes.map((fix) => ({ ...fix, target: `${id}#fix-${fix.id}` })));
 
@@ -18,7 +19,12 @@ const linksOf = ({ say, risk }, lang) => [...`${say[lang]} ${risk[lang]}`.matchA
 const entriesIn = (lang) =>
   JSON.parse(readSiteFile(`pages/${new RegExp(`data-${lang}="([^"]+)"`).exec(readSiteFile("index.html"))[1]}`));
 const INDEXES = { en: new SearchIndex(entriesIn("en")), zh: new SearchIndex(entriesIn("zh")) };
-const find = (query) => INDEXES[/\p{Script=Han}/u.test(query) ? "zh" : "en"].find(query);
+
+/** The results that the dialog shows at once. */
+function find(query) {
+  const { results, isMatch } = INDEXES[/\p{Script=Han}/u.test(query) ? "zh" : "en"].find(query);
+  return isMatch ? results : [];
+}
 
 test("every command that an article recommends was run on a real control plane", () => {
   for (const article of ARTICLES) {
@@ -156,7 +162,7 @@ test("the first result for an article's own message is its case", () => {
   const misses = ARTICLES.flatMap(({ id, cases }) =>
     cases.flatMap((one) =>
       (one.messages ?? []).flatMap((message) => {
-        const [first] = find(message);
+        const [first] = find(message.replace(/[«»]/g, ""));
         return first.path === `learn/${id}/#case-${one.id}` && first.message ? [] : [[message, first.path]];
       }),
     ),
@@ -171,6 +177,36 @@ test("one of the first three results states the answer, and no other cause has t
     return !entries.slice(0, 3).some(answers) || !entries.filter(({ message }) => message).every(answers);
   });
   assert.deepEqual(misses, []);
+});
+
+test("a message that the site does not cover has no match", () => {
+  assert.deepEqual(
+    UNCOVERED.flatMap((message) =>
+      find(message)
+        .slice(0, 1)
+        .map(({ path }) => [message, path]),
+    ),
+    [],
+  );
+});
+
+test("an immutable field leads to the case of its own kind and field, however long the message is", () => {
+  const recorded = (id) =>
+    /^The .* field is immutable$/m.exec(readFileSync(new URL(`../transcripts/${id}.txt`, import.meta.url), "utf8"))[0];
+  const inHelm = (kind, group, field) =>
+    `Error: UPGRADE FAILED: cannot patch "a" with kind ${kind}: ${kind}.${group} "a" is invalid: ${field}: Invalid value: {}: field is immutable`;
+  for (const [message, path] of [
+    [recorded("jobs"), "learn/jobs/#case-run-again"],
+    [recorded("jobs").replace("Containers", "Padding ".repeat(1000)), "learn/jobs/#case-run-again"],
+    [inHelm("Job", "batch", "spec.template"), "learn/jobs/#case-run-again"],
+    [recorded("template-hash"), "learn/template-hash/#case-immutable-selector"],
+    [inHelm("Deployment", "apps", "spec.selector"), "learn/template-hash/#case-immutable-selector"],
+  ]) {
+    const results = find(message);
+    const quoted = results.filter((result) => result.message);
+    assert.deepEqual([results[0].path, quoted.length], [path, 1], message);
+    assert.doesNotMatch(quoted[0].message, /[«»]/);
+  }
 });
 
 test("quotation marks do not change the results", () => {

@@ -131,7 +131,12 @@ test("the search loads on first use, finds what askers need, and keeps the query
   assert.match(await first.getAttribute("href"), /learn\/rollout\/#case-/);
   assert.deepEqual(await search(page, "xyzzy"), []);
   await page.getByText("Nothing matches.").waitFor();
-  await search(page, '<img src=/secret onerror=alert(1)> "finalizer');
+  assert.deepEqual(await search(page, '<img src=/secret onerror=alert(1)> "finalizer'), []);
+  await page.getByText("Nothing matches.").waitFor();
+  await assertAccessible(page);
+  await page.getByRole("button", { name: "Show pages that share some words" }).click();
+  await page.getByText("may be about another problem").waitFor();
+  await page.locator("dialog.search a:focus").waitFor();
   await assertAccessible(page);
   assert.equal(searchFiles().length, 2);
   assert.deepEqual(

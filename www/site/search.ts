@@ -27,7 +27,9 @@ export function showSearch(indexUrls: Record<"en" | "zh", URL>, lang: string): v
   const input = create("input", { type: "search", placeholder: label, "aria-label": label, spellcheck: "false" });
   const [status, list] = [create("p", { role: "status" }, messages.search_about(lang)), create("ol", {})];
   const close = create("button", { type: "button" }, messages.app_close(lang));
-  const dialog = create("dialog", { class: "search", "aria-label": label }, input, close, status, list);
+  const showSimilar = create("button", { type: "button", class: "similar", hidden: "" }, messages.search_similar(lang));
+  const dialog = create("dialog", { class: "search", "aria-label": label }, input, close, status, showSimilar, list);
+  let similar: SearchResult[] = [];
   const item = ({ message, ...entry }: SearchResult) => {
     const link = create(
       "a",
@@ -44,30 +46,37 @@ export function showSearch(indexUrls: Record<"en" | "zh", URL>, lang: string): v
       const query = input.value.trim();
       const index = await loadIndex(indexUrls[lang === "en" && !/\p{Script=Han}/u.test(query) ? "en" : "zh"]);
       if (query !== input.value.trim()) return;
-      const entries = index.find(query);
-      list.replaceChildren(...entries.map(item));
-      const found = messages.search_count(lang, { count: entries.length });
-      const result = entries.length > 0 ? found : messages.search_nothing(lang);
+      const { results, isMatch } = index.find(query);
+      similar = isMatch ? [] : results;
+      showSimilar.hidden = similar.length === 0;
+      list.replaceChildren(...(isMatch ? results : []).map(item));
+      const result = isMatch ? messages.search_count(lang, { count: results.length }) : messages.search_nothing(lang);
       status.textContent = query ? result : messages.search_about(lang);
     } catch {
       status.textContent = messages.search_failed(lang);
     }
   };
   input.addEventListener("input", update);
+  showSimilar.addEventListener("click", () => {
+    list.replaceChildren(...similar.map(item));
+    status.textContent = messages.search_only_similar(lang);
+    list.querySelector("a")?.focus();
+    showSimilar.hidden = true;
+  });
   dialog.addEventListener("keydown", (event) => {
     // The page's shortcuts do not apply in the dialog.
     event.stopPropagation();
-    const stops = [input, ...list.querySelectorAll("a")];
+    const stops: HTMLElement[] = [input, ...(showSimilar.hidden ? list.querySelectorAll("a") : [showSimilar])];
     const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
     if (event.isComposing) return;
-    if (step) stops[stops.indexOf(event.target as HTMLAnchorElement) + step]?.focus();
+    if (step) stops[stops.indexOf(event.target as HTMLElement) + step]?.focus();
     else if (event.key === "Enter" && event.target === input) stops[1]?.click();
     else if (event.key === "Escape") dialog.close();
     else return;
     event.preventDefault();
   });
   dialog.addEventListener("click", ({ target }) => {
-    if (target === dialog || (target as Element).closest("a, button")) dialog.close();
+    if (target === dialog || target === close || (target as Element).closest("a")) dialog.close();
   });
   dialog.addEventListener("close", () => dialog.remove());
   document.body.append(dialog);

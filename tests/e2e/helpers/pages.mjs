@@ -33,7 +33,7 @@ export function textsOf(entry, lang) {
     ...entry.steps.flatMap(({ heading, say }, index) => [heading, index + 1 in steps ? steps[index + 1] : say]),
     ...sections.flatMap(({ heading, say }) => [heading, ...say]),
   ];
-  const messages = cases.flatMap(({ messages = [] }) => messages);
+  const messages = cases.flatMap(({ messages = [] }) => messages.map((one) => one.replace(/[«»]/g, "")));
   const shown = texts.filter(Boolean).map((one) => one[lang].replace(LINK, "$1"));
   return [...shown, ...messages, ...commandsOf(article)].map(plain);
 }

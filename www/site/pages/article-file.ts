@@ -7,7 +7,7 @@ export interface Case {
   question: Translations;
   /** Other ways in which people ask. Only the search reads them. */
   asked?: Partial<Record<keyof Translations, string[]>>;
-  /** The exact messages that have this cause. */
+  /** The exact messages that have this cause, with the marks that `known-message.ts` reads. */
   messages?: string[];
   answer: Translations;
   fix?: string;

@@ -2,6 +2,7 @@
 import * as messages from "../../../web/npm/dist/locales/messages.js";
 import { incidentCard } from "../home-markup.js";
 import { type Html, html } from "../html.js";
+import { withoutMarks } from "../known-message.js";
 import { pagePath } from "../site-map.js";
 import { subjectTabs } from "../subject-tabs.js";
 import { articleFile, type Case, type Fix } from "./article-file.js";
@@ -20,7 +21,7 @@ function caseRow(
   const link = (href: string, label: string) => html`<a class="${page && "elsewhere"}" href="${href}">${label}</a>`;
   return html`<li id="case-${id}">
     <h3>${inline(question, lang)}</h3>
-    ${seen.length > 0 && html`<ul lang="en">${seen.map((line) => html`<li><code>${line}</code></li>`)}</ul>`}
+    ${seen.length > 0 && html`<ul lang="en">${seen.map((line) => html`<li><code>${withoutMarks(line)}</code></li>`)}</ul>`}
     <p>${inline(answer, lang)}</p>
     ${fix && link(`${path}#fix-${fix}`, messages.page_to_fix(lang))}
     ${section && link(`${path}#section-${section}`, messages.page_to_section(lang))}
