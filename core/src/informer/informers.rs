@@ -73,6 +73,15 @@ impl Informers {
         }
     }
 
+    /// Adds objects to the store of a newly started informer, without delivering events.
+    pub(crate) fn preload(&mut self, id: InformerId, objects: &[Arc<Object>]) {
+        if let Some(&position) = self.index.get(&id) {
+            for object in objects {
+                self.informers[position].preload(object.clone());
+            }
+        }
+    }
+
     /// Sends the initial list to one newly started informer.
     pub fn send_initial_list(&mut self, id: InformerId, objects: Vec<Arc<Object>>, now: Time, due: Time) {
         for object in objects {

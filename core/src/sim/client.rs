@@ -128,6 +128,7 @@ impl World {
         self.store_fields(&response, fields_json, effects);
         if let Some(object) = response.as_object() {
             self.store_write(object, write);
+            self.recognise_revisions(object);
             self.note_gaps(object);
         }
         if !self.config.is_legacy() {

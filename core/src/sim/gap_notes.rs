@@ -114,13 +114,29 @@ fn workload_gaps(cx: &mut ReconcileContext<'_>, workload: &Object) -> Vec<Gap> {
         let unknown = required.filter(|&(key, _)| cx.get(key).is_none() && !cx.is_missing(key));
         gaps.extend(unknown.map(|(key, _)| ("absent", key.kind)));
     }
-    let mut revisions = cx.list(REVISION, Some(workload.meta.namespace));
-    if matches!(workload.facts, Facts::RevisedSet(_))
-        && revisions.any(|found| !cx.is_whole(found) && controller_of(found).is_none())
-    {
-        gaps.push(("revision", workload.kind));
-    }
+    gaps.extend(revision_gap(cx, workload));
     gaps
+}
+
+/// The snapshot lacks the templates of the revisions that a new set adopts. One of them may have been recognised.
+fn revision_gap(cx: &ReconcileContext<'_>, set: &Object) -> Option<Gap> {
+    let Facts::RevisedSet(facts) = &set.facts else {
+        return None;
+    };
+    let adopted = cx.list(REVISION, Some(set.meta.namespace)).filter(|revision| {
+        cx.is_from_snapshot(revision)
+            && facts.spec.selector.matches(&revision.meta.labels)
+            && controller_of(revision).is_none_or(|owner| owner.uid == set.meta.uid)
+    });
+    let mut gap = None;
+    for revision in adopted {
+        match &revision.facts {
+            Facts::Revision(known) if known.data == facts.spec.data => return Some(("hash", set.kind)),
+            Facts::Revision(_) => {}
+            _ => gap = Some(("revision", set.kind)),
+        }
+    }
+    gap
 }
 
 /// An object that is not a workload can be what one has been waiting for.

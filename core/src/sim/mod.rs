@@ -17,6 +17,7 @@ mod nodes;
 mod quota;
 mod reconcile;
 mod resume;
+mod revisions;
 mod schedule;
 mod scheduling;
 mod system_namespaces;

@@ -5,7 +5,6 @@
 //! [`Config::resumes_at_once`], every action does. The controllers that would list many objects or send heartbeats start
 //! when they first have work, so a forecast does not pay for them.
 
-use super::workloads::workload_informer;
 use super::{Effects, World};
 use crate::apiserver::tolerations::add_default_tolerations;
 use crate::controllers::kinds::{CLAIM, DAEMON_SET, NODE, POD};
@@ -147,20 +146,6 @@ impl World {
                 .get_mut(&owner.name)
         {
             samples.retain(|sample| sample.meta.uid != pod.meta.uid);
-        }
-    }
-
-    /// The sets of the snapshot have no templates to keep revisions of, so the new informers need no initial lists.
-    fn start_revisions(&mut self) {
-        self.resume();
-        let config = Arc::make_mut(&mut self.config);
-        config.stateful_set_controller = config.selects("statefulset");
-        config.daemon_set_controller = config.selects("daemonset");
-        self.controllers.workloads.reconfigure(config, &mut self.cluster);
-        for id in self.controllers.workloads.watched().map(workload_informer) {
-            if self.informers.get(id).is_none() {
-                self.start_informer(id, None);
-            }
         }
     }
 

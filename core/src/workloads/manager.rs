@@ -10,9 +10,10 @@ use crate::job::{WorkBudget, run_to_completion};
 use crate::model::{
     Change, Cluster, Digester, Effect, Effects, Item, QueueName, Request, Response, WorkerId,
 };
-use crate::object::{KindId, Name, Time};
+use crate::object::{KindId, Name, Object, Time};
 use crate::queue::{Added, Delayed, WorkQueue};
 use alloc::sync::Arc;
+use alloc::vec::Vec;
 
 /// The enabled workload controllers and their shared caches.
 #[derive(Clone, Debug, Default)]
@@ -150,6 +151,17 @@ impl Workloads {
         }
         // With a real watch, the last seen version never decreases.
         collection.set_last_seen_version(previous_version.max(collection.last_seen_version()));
+    }
+
+    /// Replaces the cache of `kind` with a list at this resource version, without running the event handlers.
+    pub(crate) fn replace_cached(&mut self, kind: KindId, objects: Vec<Arc<Object>>, version: u64) {
+        if let Some(collection) = self.collection_mut(kind) {
+            *collection = Collection::default();
+            for object in objects {
+                collection.insert(object);
+            }
+            collection.set_last_seen_version(version);
+        }
     }
 
     /// Records that the cache of `kind` was relisted at this resource version.

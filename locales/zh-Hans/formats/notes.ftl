@@ -89,10 +89,11 @@ note_long_form_recovery = 在此场景中，节点恢复后 Pod 仍保持未就�
 note_gap = { $gap ->
     [absent] 转储没有表明存在哪些 { $kind } 对象，因此没有 Pod 会等待它们。在真实集群中，Pod 可能会等待。请把该类别加入转储。
     [command] 转储不保留 Job 的命令，因此它的 Pod 会一直运行。在真实集群中，它们会结束。
+    [hash] 转储不保留 ControllerRevision 的模板。其中一个以这个 { $kind } 的模板哈希命名，因此假定它包含该模板。
     [incomplete] 转储中有一个 { $kind } 缺少 spec 或部分 Pod，因此它在这里不会创建 Pod。在真实集群中，它可能会创建。
     [pending] 转储没有表明某个 Pod 为何处于 Pending，因此它保持 Pending。在真实集群中，这次更改可能让它启动。
     [placement] 与预测一样，放置替代 Pod 时不考虑拓扑分布约束和 Pod 亲和性。真实集群可能选择其他节点，也可能无节点可选。
-    [revision] 转储不保留 ControllerRevision 的模板，因此这个 { $kind } 会替换它收养的 Pod。如果模板相同，真实集群会保留这些 Pod。
+    [revision] 转储不保留 ControllerRevision 的模板，而且其中没有一个以这个 { $kind } 的模板哈希命名。因此它会得到新的修订版本，并可能替换它收养的 Pod。如果模板相同，真实集群会保留这些 Pod。
     [security] 该命名空间强制执行 Pod 安全标准，而这里只模拟了其中一部分。真实集群可能拒绝更多 Pod。
     [users] 转储可能缺少使用这个 PVC 的 Pod，因此它继续受到保护。如果没有 Pod 使用它，真实集群会将其移除。
    *[policy] 转储中有一个未被完整模拟的 { $kind }。在真实集群中，它可能拒绝或改变这次更改。

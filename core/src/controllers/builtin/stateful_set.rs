@@ -236,7 +236,8 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
                 if pods::phase(pod) == PodPhase::Pending {
                     has_failed |= create_claims(cx, set, spec, ordinal).is_none();
                 }
-                if !cx.is_from_snapshot(pod) && (!is_ordered || pods::is_healthy(pod)) {
+                let is_synced = cx.is_from_snapshot(pod) && cx.is_from_snapshot(set);
+                if !is_synced && (!is_ordered || pods::is_healthy(pod)) {
                     update_claim_owners(cx, set, spec, ordinal, Some(pod), false);
                 }
             }

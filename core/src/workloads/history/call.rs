@@ -134,6 +134,17 @@ impl<'a> HistoryContext<'a> {
         self.pending
     }
 
+    /// Reads the revision that has taken a name. If the response has no revision, its data is unknown, so that the
+    /// caller counts a collision and does not try the same name again.
+    pub(super) fn get_revision(&mut self, name: String) -> Result<Revision, HistoryError> {
+        Ok(match self.call(|| HistoryCall::Get(name))? {
+            HistoryResponse::Revision(existing) => existing.clone(),
+            HistoryResponse::Done | HistoryResponse::Parent(_) | HistoryResponse::Refused(_) => {
+                Revision::default()
+            }
+        })
+    }
+
     /// Makes a call. The outer error is always [`HistoryError::Pending`]; the inner one is an API error.
     pub(super) fn try_call(
         &mut self,

@@ -237,7 +237,7 @@ impl HistoryController {
         };
         let revisions = cache.revisions.in_namespace(namespace);
         let revisions = revisions.filter(|revision| !is_excluded(revision));
-        let revisions = revisions.filter_map(|revision| convert::to_revision(cluster, revision));
+        let revisions = revisions.map(|revision| convert::to_revision(cluster, revision));
         let revisions = revisions.collect();
         let pods: Vec<&Arc<Object>> = cache
             .pods

@@ -21,6 +21,7 @@ use alloc::collections::BTreeMap;
 use alloc::string::String;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
+use serde_json::Value;
 
 /// The object versions on which a sync bases its writes. Responses to adoption patches are not stored, because upstream
 /// continues with the cached objects.
@@ -75,13 +76,24 @@ fn intern_labels(cluster: &mut Cluster, string_map: &BTreeMap<String, String>) -
         .collect()
 }
 
-/// Returns `None` if the object is not a ControllerRevision.
-pub(super) fn to_revision(cluster: &Cluster, object: &Object) -> Option<Revision> {
-    let Facts::Revision(facts) = &object.facts else {
-        return None;
+/// The facts of a ControllerRevision whose `data` is not known, such as one of a dump.
+fn without_data(cluster: &Cluster, object: &Object) -> RevisionFacts {
+    let fields = cluster.names.fields(object.meta.uid).unwrap_or_default();
+    let fields: Value = serde_json::from_str(fields).unwrap_or_default();
+    RevisionFacts {
+        data: Arc::from(""),
+        rebuilt: None,
+        number: fields["revision"].as_i64().unwrap_or(0),
+    }
+}
+
+pub(super) fn to_revision(cluster: &Cluster, object: &Object) -> Revision {
+    let facts = match &object.facts {
+        Facts::Revision(facts) => &**facts,
+        _ => &without_data(cluster, object),
     };
     let (meta, text) = (&object.meta, |name: Name| String::from(cluster.names.text(name)));
-    Some(Revision {
+    Revision {
         name: text(meta.name),
         uid: text(meta.uid),
         labels: string_map(cluster, &meta.labels),
@@ -97,7 +109,7 @@ pub(super) fn to_revision(cluster: &Cluster, object: &Object) -> Option<Revision
         // `rebuilt` is `data` with the API server's defaults applied to its template.
         rebuilt: facts.rebuilt.clone(),
         number: facts.number,
-    })
+    }
 }
 
 pub(super) fn to_parent(cluster: &Cluster, parent: &Object, facts: &RevisionOwnerFacts) -> Parent {
@@ -254,6 +266,9 @@ pub(super) fn to_request(
 }
 
 fn revision_facts(revision: &Revision) -> Facts {
+    if revision.data.is_empty() {
+        return Facts::None;
+    }
     Facts::Revision(Arc::new(RevisionFacts {
         data: revision.data.clone(),
         // Data built from a stored template is already defaulted, so applying the defaults again changes nothing.
@@ -304,13 +319,9 @@ pub(super) fn to_history_response(
             })
         }
         HistoryCall::Create(_) | HistoryCall::Get(_) | HistoryCall::Update(_) => {
-            match to_revision(cluster, object) {
-                Some(revision) => {
-                    objects.revisions.insert(revision.name.clone(), object.clone());
-                    HistoryResponse::Revision(revision)
-                }
-                None => HistoryResponse::Done,
-            }
+            let revision = to_revision(cluster, object);
+            objects.revisions.insert(revision.name.clone(), object.clone());
+            HistoryResponse::Revision(revision)
         }
         _ => HistoryResponse::Done,
     }

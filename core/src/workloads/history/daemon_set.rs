@@ -210,12 +210,9 @@ fn create_revision(
         Err(failure) if failure.reason == FailureReason::AlreadyExists => failure,
         Err(failure) => return Err(failure.into()),
     };
-    let existing = match cx.call(|| HistoryCall::Get(revision.name.clone()))? {
-        HistoryResponse::Revision(existing) => existing,
-        _ => return Err(already_exists_error.into()),
-    };
+    let existing = cx.get_revision(revision.name)?;
     if existing.data == parent.data {
-        return Ok(existing.clone());
+        return Ok(existing);
     }
     let live_collision_count = match cx.call(|| HistoryCall::GetParent)? {
         HistoryResponse::Parent(live) => live.collision_count,
@@ -224,7 +221,7 @@ fn create_revision(
     // The name is taken by a revision with different data. Raise `collisionCount` and fail the sync, so that the
     // retry computes another name. If the cached count is stale, fail without raising it.
     match daemon_set_collision(parent.collision_count, live_collision_count, false) {
-        DaemonSetCollision::Use => Ok(existing.clone()),
+        DaemonSetCollision::Use => Ok(existing),
         DaemonSetCollision::Stale => Err(HistoryError::StaleCount),
         DaemonSetCollision::Count(count) => {
             cx.call(|| HistoryCall::WriteCount(count))?;

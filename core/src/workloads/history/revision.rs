@@ -17,7 +17,7 @@ pub struct Revision {
     /// `metadata.creationTimestamp` in Unix seconds. A revision without one sorts first.
     pub created_s: Option<i64>,
     pub is_deleting: bool,
-    /// `data`, byte for byte.
+    /// `data`, byte for byte. It is empty if it is not known, and then equals no template.
     pub data: Arc<str>,
     /// `data` with the API server's defaults applied to its pod template. `None` if `data` is not a template patch
     /// (HS-24).

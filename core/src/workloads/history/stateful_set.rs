@@ -149,11 +149,10 @@ fn create_revision(
             Err(failure) if failure.reason != FailureReason::AlreadyExists => return Err(failure.into()),
             Err(_) => {}
         }
-        if let HistoryResponse::Revision(existing) = cx.call(|| HistoryCall::Get(name))? {
-            match stateful_set_collision(*collision_count, existing.data == parent.data) {
-                StatefulSetCollision::Use => return Ok(existing.clone()),
-                StatefulSetCollision::Again(next_count) => *collision_count = next_count,
-            }
+        let existing = cx.get_revision(name)?;
+        match stateful_set_collision(*collision_count, existing.data == parent.data) {
+            StatefulSetCollision::Use => return Ok(existing),
+            StatefulSetCollision::Again(next_count) => *collision_count = next_count,
         }
     }
 }
