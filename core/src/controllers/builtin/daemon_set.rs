@@ -64,9 +64,15 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
         let term = json!({ "matchFields": [{ "key": "metadata.name", "operator": "In", "values": [cx.text(node)] }] });
         let required =
             json!({ "requiredDuringSchedulingIgnoredDuringExecution": { "nodeSelectorTerms": [term] } });
-        let spec = match cx.config.is_legacy() {
-            false => json!({ "affinity": { "nodeAffinity": required } }),
-            true => json!({ "nodeName": cx.text(node) }),
+        // A snapshot can lack the Node that one of its pods runs on, and the scheduler would not find it.
+        let is_unlisted = cx.snapshot_gaps.is_some()
+            && cx
+                .key(NODE, Name::EMPTY, node)
+                .is_some_and(|key| cx.get(key).is_none());
+        let spec = if cx.config.is_legacy() || is_unlisted {
+            json!({ "nodeName": cx.text(node) })
+        } else {
+            json!({ "affinity": { "nodeAffinity": required } })
         };
         merge_fields(&mut template, &json!({ "spec": spec }));
         pods::create(cx, daemon_set, &template, "");
