@@ -52,7 +52,7 @@ fn lesson_for(cause_id: &str) -> Option<&'static str> {
         "node-down" | "kubelet" => "dead-node",
         "cycle" | "ownership-cycle" => "cycles",
         "invalid-dependent" | "invalid-reference" => "invalid-references",
-        "owner-absent" => "owners",
+        "owner-absent" | "shared-uid" => "owners",
         _ => return None,
     })
 }

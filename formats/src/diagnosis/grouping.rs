@@ -3,6 +3,7 @@
 use super::advice::eviction::find_unevicted_pods;
 use super::advice::recreation::{Recreation, find_recreations, recreation_cause};
 use super::advice::rollouts::{UncheckedRollouts, find_stalled_rollouts};
+use super::advice::shared_uids::SharedUids;
 use super::advice::{Context, finalizers, references};
 use super::cause::{Message, RootCause};
 use super::command::missing_input_command;
@@ -107,6 +108,10 @@ pub(super) async fn group_findings(
     }
     let blocking_causes = roots::find_causes(cx, &waits, &unevicted_by_node);
     correct_outcomes(cx, findings, &blocking_causes);
+    let shared_uids = SharedUids::find(cx);
+    for finding in findings.iter_mut() {
+        shared_uids.correct_outcome(finding);
+    }
     // The simulation deletes the new dependents, and nothing in it creates others.
     let recreations = find_recreations(cx);
     for finding in findings
@@ -152,7 +157,13 @@ pub(super) async fn group_findings(
         .flat_map(|cause| &cause.finding_indexes)
         .copied()
         .collect();
-    causes.extend(remaining_causes(cx, findings, &assigned_indexes, &recreations));
+    causes.extend(remaining_causes(
+        cx,
+        findings,
+        &assigned_indexes,
+        &recreations,
+        &shared_uids,
+    ));
     sort_by_key(&mut causes, |cause| {
         (
             urgency_rank(cause),
@@ -341,6 +352,8 @@ enum Group {
     Unverified(bool),
     /// The UID of the owner whose dependents are created again.
     Recreated(Name),
+    /// The outcome of objects that share their UIDs with others.
+    SharedUid(Outcome),
     Unexplained,
     InProgress,
 }
@@ -351,6 +364,7 @@ fn remaining_causes(
     findings: &[Finding],
     assigned_indexes: &Set<usize>,
     recreations: &Map<Name, Recreation<'_>>,
+    shared_uids: &SharedUids<'_>,
 ) -> Vec<RootCause> {
     let reference_group = |finding: &Finding| {
         let owner_kind = match &finding.problem {
@@ -358,7 +372,7 @@ fn remaining_causes(
             Problem::Reference { reference, .. } | Problem::UidNamedTwice(reference) => reference.kind,
             _ => Name::EMPTY,
         };
-        (finding.outcome != Outcome::CannotVerify)
+        (finding.outcome != Outcome::CannotVerify && !shared_uids.explains(finding))
             .then(|| Group::Reference(problem_id(&finding.problem), finding.outcome, owner_kind))
     };
     let mut groups: Map<Group, Vec<usize>> = Map::default();
@@ -394,6 +408,7 @@ fn remaining_causes(
                 Group::Unverified(missing_input_command(cx.input.cluster, finding).is_some())
             }
             _ if let Some(uid) = recreating_owner => Group::Recreated(uid),
+            outcome if shared_uids.explains(finding) => Group::SharedUid(outcome),
             Outcome::Stuck => Group::Unexplained,
             _ => related_group.cloned().unwrap_or(Group::InProgress),
         };
@@ -412,6 +427,7 @@ fn remaining_causes(
             }
             Group::Unverified(_) => references::unverified_findings_cause(cx, &grouped_findings),
             Group::Recreated(uid) => recreation_cause(cx, &recreations[&uid]),
+            Group::SharedUid(_) => shared_uids.cause(cx, &grouped_findings),
             Group::Unexplained => finalizers::unexplained_deletion_cause(cx, &objects),
             Group::InProgress => finalizers::in_progress_cause(cx, &objects),
         };

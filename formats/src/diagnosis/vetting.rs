@@ -3,7 +3,7 @@
 
 use super::cause::{Message, Remedy, RootCause, message};
 use super::grouping::is_remaining_pod;
-use crate::dump::is_redacted;
+use crate::dump::{is_redacted, reused_uid};
 use crate::snapshot::view::SnapshotView;
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::diagnosis::{Edit, Finding, FixGoal, Outcome};
@@ -27,9 +27,11 @@ pub(super) fn vet_before_trials(
     let unverified_keys: Set<ObjectKey> = unverified_findings.map(|finding| finding.object.key()).collect();
     let mut simulated_count = 0;
     for cause in causes {
-        let has_redacted_uid =
-            |index: &usize| is_redacted(&view.cluster.names, findings[*index].object.meta.uid);
-        let is_verified = !cause.finding_indexes.iter().any(has_redacted_uid);
+        let has_replaced_uid = |index: &usize| {
+            let uid = findings[*index].object.meta.uid;
+            is_redacted(&view.cluster.names, uid) || reused_uid(&view.cluster.names, uid).is_some()
+        };
+        let is_verified = !cause.finding_indexes.iter().any(has_replaced_uid);
         retain_edits(cause, message!(advice_withheld_unverified), |_, edit| {
             let changes_owners = matches!(edit, Edit::References { .. });
             let (Edit::RemoveFinalizers { object, .. }

@@ -47,7 +47,7 @@ pub(crate) use custom_kinds::{CustomKind, group_of, guess_plural, register_crd_k
 pub(crate) use document::{Document, is_truncated_list};
 pub(crate) use draft::{Draft, DraftFacts};
 pub(crate) use metadata::SNAKE_CASE_KEYS;
-pub(crate) use shared_uids::is_redacted;
+pub(crate) use shared_uids::{is_redacted, reused_uid};
 pub(crate) use watch::{WatchEvent, keep_flags_after_events};
 
 use crate::error::LoadError;

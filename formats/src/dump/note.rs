@@ -11,7 +11,8 @@ pub enum Note {
     Duplicates(Vec<ObjectKey>),
     /// These names appeared more than once with different uids. The object created last was kept.
     Recreated(Vec<ObjectKey>),
-    /// These different objects share a uid, so the garbage collector would treat them as one.
+    /// These different objects share a uid. Either an aggregated API reuses it, so that the garbage collector treats them
+    /// as one, or it was overwritten when the dump was anonymized.
     SharedUid(Vec<ObjectKey>),
     /// These objects had no uid, so one was generated.
     UidMadeUp(Vec<ObjectKey>),

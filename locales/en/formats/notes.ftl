@@ -2,7 +2,7 @@
 
 note_duplicates = The input has duplicates of { $objects }. The newest copy is used.
 note_recreated = The input has { $objects } with different uids. The most recently created object is used.
-note_shared_uid = The uids in this input are not unique or were overwritten, so owners cannot be verified: { $objects }.
+note_shared_uid = These objects have no UID of their own: { $objects }. Either an aggregated API reuses UIDs, which can keep the garbage collector from deleting objects, or the input was anonymized, so that owners cannot be verified.
 note_uid_generated = A missing uid was generated for { $objects }.
 note_owner_without_uid = An owner reference of { $objects } has no uid and matches no object by kind and name, so a uid was generated.
 note_owner_guessed = An owner reference of { $objects } has no uid, so the owner was matched by kind and name.

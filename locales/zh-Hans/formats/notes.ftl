@@ -1,6 +1,6 @@
 note_duplicates = 输入中有重复的 { $objects }，已使用最新的副本。
 note_recreated = 输入中的 { $objects } 有多个不同的 uid，已使用最近创建的对象。
-note_shared_uid = 此输入中的 uid 不唯一或已被覆盖，因此无法核实属主：{ $objects }。
+note_shared_uid = 这些对象没有各自独有的 UID：{ $objects }。要么是聚合 API 重复使用了 UID，这可能使垃圾收集器无法删除对象；要么是输入已被匿名化，因此无法核实属主。
 note_uid_generated = 已为 { $objects } 生成缺失的 uid。
 note_owner_without_uid = { $objects } 的属主引用没有 uid，按类型和名称也找不到属主，因此生成了一个 uid。
 note_owner_guessed = { $objects } 的属主引用没有 uid，因此按类型和名称匹配了属主。

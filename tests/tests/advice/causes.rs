@@ -326,3 +326,118 @@ fn dependents_that_are_newer_than_a_foreground_deletion_are_its_cause() {
         assert!(!cause_ids(&diagnose_with(deleted_s, created_s)).contains(&"dependents-recreated"));
     }
 }
+
+const SHARED_UID_CASE: &str = "338-shared-uid-is-blamed-on-the-input.yaml";
+
+#[test]
+fn a_uid_that_an_aggregated_api_reuses_explains_why_a_dependent_is_not_collected() {
+    let text = String::from_utf8(read_data(&format!("diagnosis/inputs/{SHARED_UID_CASE}"))).unwrap();
+    let (items, profile) = text.split_at(text.find("- apiVersion: net.example.org").unwrap());
+    let profile_first = items.replace(
+        "items:\n",
+        &format!("items:\n{}", profile.replace("kind: List\n", "")),
+    );
+    for text in [text.clone(), profile_first + "kind: List\n"] {
+        let report = diagnose_dump(&load_dump(text.as_bytes()), None);
+        assert_eq!(
+            (cause_ids(&report), outcomes(&report)),
+            (vec!["shared-uid"], vec!["uncollectable"])
+        );
+        let cause = &report.causes[0];
+        assert_contains(
+            &cause.evidence.concat(),
+            "ServiceAccount team/worker and Profile sa.team.worker share a UID",
+        );
+        assert_eq!(cause.steps[0].commands.len(), 2);
+        assert_contains(&cause.steps[1].what, "aggregated API server");
+        assert!(mutating_commands(&report).is_empty());
+    }
+}
+
+#[test]
+fn a_reused_uid_is_a_cause_only_if_the_collector_has_work_left() {
+    let uid = json!({"metadata": {"uid": "10000000-0000-4000-8000-000000000002"}});
+    let profile = object("net.example.org/v3 Profile sa.a.worker", [uid.clone()]);
+    let account = |fields| object("v1 ServiceAccount a/worker", [uid.clone(), fields]);
+    let causes = |objects: &[Value]| cause_ids(&diagnose(objects.to_vec())).join(" ");
+    let dependents = [&account(json!({})), &profile].map(|owner| {
+        let id = format!(
+            "v1 ConfigMap a/of-{}",
+            owner["metadata"]["name"].as_str().unwrap()
+        );
+        object(&id, [owned_by(owner)])
+    });
+    assert_eq!(
+        causes(&[&[account(json!({})), profile.clone()], &dependents[..]].concat()),
+        ""
+    );
+    let waiting = account(deleted_ago(600, &["foregroundDeletion"]));
+    assert_eq!(causes(&[waiting, profile.clone()]), "shared-uid");
+    let held = account(deleted_ago(600, &["example.com/hold"]));
+    assert_eq!(causes(&[held, profile]), "finalizer");
+}
+
+#[test]
+fn a_uid_that_no_aggregated_api_can_have_reused_is_taken_as_anonymized() {
+    let built_in = (
+        "net.example.org/v3\n  kind: Profile",
+        "rbac.authorization.k8s.io/v1\n  kind: ClusterRole",
+    );
+    let third_object = ("000000000009", "000000000002");
+    let not_a_uuid = ("10000000-0000-4000-8000-000000000002", "hidden");
+    for (old, new) in [built_in, third_object, not_a_uuid] {
+        assert_eq!(
+            cause_ids(&diagnose_input_with(SHARED_UID_CASE, old, new)),
+            ["overwritten-uids"],
+            "{new}"
+        );
+    }
+}
+
+#[test]
+fn advice_for_the_pod_of_a_recreated_replica_set_is_to_check_the_collector_and_delete_that_pod() {
+    let diagnose_at = |time: &str| {
+        let path = "diagnosis/inputs/340-stopped-collector-is-a-bad-reference.json";
+        let mut list: Value = serde_json::from_slice(&read_data(path)).unwrap();
+        let renewal = json!({"spec": {"renewTime": format!("2026-01-02T{time}Z")}});
+        let lease = object("coordination.k8s.io/v1 Lease kube-system/clock", [renewal]);
+        list["items"].as_array_mut().unwrap().push(lease);
+        diagnose_dump(&load_dump(list.to_string().as_bytes()), None)
+    };
+    let report = diagnose_at("09:20:00");
+    let [cause] = &report.causes[..] else {
+        panic!("{}", report.to_json())
+    };
+    assert_contains(&cause.what, "deleted and created again");
+    assert_contains(&cause.evidence.concat(), "was created 16m ago");
+    assert_contains(&cause.steps[1].what, "kube-controller-manager");
+    let [command] = mutating_commands(&report)[..] else {
+        panic!("{}", report.to_json())
+    };
+    assert!(
+        command.starts_with("kubectl delete") && command.contains("db-bd6ccd7c8-aaaaa"),
+        "{command}"
+    );
+    assert!(!report.to_json().contains("db-bd6ccd7c8-bbbbb"));
+
+    // The collector may not have had time yet.
+    assert!(mutating_commands(&diagnose_at("09:03:46")).is_empty());
+}
+
+#[test]
+fn a_dependent_that_no_workload_replaces_can_be_given_to_its_recreated_owner() {
+    let created_ago = |seconds| json!({"metadata": {"creationTimestamp": timestamp_ago(seconds)}});
+    let old_owner = object("v1 ConfigMap a/owner", [json!({"metadata": {"uid": "old"}})]);
+    let report = diagnose([
+        object("v1 ConfigMap a/owner", [created_ago(600)]),
+        object("v1 Secret a/key", [created_ago(900), owned_by(&old_owner)]),
+    ]);
+    assert_contains(&report.causes[0].steps[1].what, "kube-controller-manager");
+    let commands = mutating_commands(&report);
+    assert!(
+        commands.len() == 2
+            && commands
+                .iter()
+                .all(|command| command.starts_with("kubectl patch"))
+    );
+}

@@ -12,6 +12,7 @@ pub(super) mod policies;
 pub(super) mod recreation;
 pub(super) mod references;
 pub(super) mod rollouts;
+pub(super) mod shared_uids;
 pub(super) mod storage;
 pub(super) mod unverified_webhooks;
 

@@ -1,14 +1,34 @@
 //! Owner references that are invalid, form a cycle, or cannot be checked.
 
-use super::Context;
-use crate::diagnosis::cause::{Remedy, RootCause, message};
+use super::{Context, delete_edit};
+use crate::diagnosis::cause::{Remedy, RootCause, message, short_duration};
 use crate::diagnosis::command::{missing_input_command, object_args};
 use crate::forecast::escape::shell_word;
 use kubeloupe_core::analyse::diagnosis::{
     Edit, Finding, FixGoal, Missing, Outcome, Problem, ReferenceChange, ReferenceFault, Wait,
 };
-use kubeloupe_core::object::{Name, ObjectKey};
+use kubeloupe_core::controllers::kinds::{
+    CLAIM, DAEMON_SET, DEPLOYMENT, GroupKind, JOB, REPLICA_SET, REPLICATION_CONTROLLER, STATEFUL_SET,
+};
+use kubeloupe_core::object::{Duration, Name, Object, ObjectKey, Time};
 use kubeloupe_core::{Map, Set};
+use std::sync::Arc;
+
+/// How long the garbage collector may take to delete an object whose owners are gone.
+const COLLECTION_TIMEOUT: Duration = Duration::from_secs(30);
+
+/// The kinds whose controllers create the dependents of a new owner themselves.
+const WORKLOADS: [GroupKind; 6] = [
+    DEPLOYMENT,
+    REPLICA_SET,
+    REPLICATION_CONTROLLER,
+    STATEFUL_SET,
+    DAEMON_SET,
+    JOB,
+];
+
+/// The `kubectl get` flags that print an object's UID.
+pub(super) const UID_FLAGS: &str = "--ignore-not-found -o custom-columns=UID:.metadata.uid";
 
 /// The `kubectl get` flags that print an object's owner references.
 const OWNER_REFERENCE_FLAGS: &str = r#"--ignore-not-found -o 'jsonpath={.metadata.ownerReferences}{"\n"}'"#;
@@ -94,6 +114,10 @@ pub(in crate::diagnosis) fn invalid_references_cause(cx: &Context<'_>, findings:
             "owner-absent",
             message!(advice_cause_owner_absent, kind = cx.input.text(reference.kind)),
         ),
+        Problem::Reference { reference, .. } if is_leftover(first_finding) => (
+            "invalid-reference",
+            message!(advice_cause_owner_recreated, kind = cx.input.text(reference.kind)),
+        ),
         Problem::Reference { reference, .. } | Problem::UidNamedTwice(reference) => (
             "invalid-reference",
             message!(
@@ -124,7 +148,19 @@ pub(in crate::diagnosis) fn invalid_references_cause(cx: &Context<'_>, findings:
     };
     let will_be_deleted = first_finding.outcome == Outcome::WillBeDeleted;
     let cause = cause.with_evidence(will_be_deleted.then(|| message!(advice_evidence_gc_would_delete)));
+    let cause = if is_leftover(first_finding) {
+        with_leftover_advice(cx, cause, findings)
+    } else {
+        cause
+    };
     match id {
+        // A workload has created its own replacements, and would delete one of them if it also had the old object.
+        _ if findings
+            .iter()
+            .all(|finding| is_leftover(finding) && is_controlled_by_workload(cx, finding)) =>
+        {
+            cause
+        }
         // Offer no command: owners are also absent during any background deletion, and in any dump that was filtered by
         // a label selector.
         "owner-absent" => cause
@@ -158,35 +194,105 @@ pub(in crate::diagnosis) fn invalid_references_cause(cx: &Context<'_>, findings:
     }
 }
 
+/// Whether the garbage collector has yet to delete the object, whose owner was deleted and created again.
+fn is_leftover(finding: &Finding) -> bool {
+    finding.outcome == Outcome::WillBeDeleted
+        && matches!(
+            finding.problem,
+            Problem::Reference {
+                fault: ReferenceFault::Recreated,
+                ..
+            }
+        )
+}
+
+fn is_controlled_by_workload(cx: &Context<'_>, finding: &Finding) -> bool {
+    let is_workload = |owner: &Arc<Object>| WORKLOADS.iter().any(|kind| cx.input.is_kind(owner, *kind));
+    // A StatefulSet can own its claims, and does not replace their data.
+    !cx.input.is_kind(&finding.object, CLAIM)
+        && matches!(finding.problem, Problem::Reference { reference, .. } if reference.controller == Some(true))
+        && named_owner(cx, finding).is_some_and(is_workload)
+}
+
+/// Advises checking the garbage collector. If it has had enough time, also offers to delete the objects that a workload
+/// replaces.
+fn with_leftover_advice(cx: &Context<'_>, cause: RootCause, findings: &[&Finding]) -> RootCause {
+    let overdue = findings.iter().filter_map(|finding| {
+        let owner = named_owner(cx, finding)?;
+        let age = Time::START - owner.meta.creation_timestamp?;
+        (cx.is_snapshot() && age >= COLLECTION_TIMEOUT).then_some((*finding, owner, age))
+    });
+    let overdue = Vec::from_iter(overdue);
+    let evidence = overdue.first().map(|(_, owner, age)| {
+        message!(
+            advice_evidence_owner_recreated,
+            owner = cx.display_name(owner),
+            duration = short_duration(*age)
+        )
+    });
+    let replaced = overdue
+        .iter()
+        .filter(|(finding, ..)| is_controlled_by_workload(cx, finding));
+    let objects = Map::from_iter(replaced.map(|(finding, ..)| (finding.object.key(), &finding.object)));
+    let deletion = Remedy::from_edits(
+        message!(advice_fix_delete_leftovers),
+        message!(advice_risk_delete_leftovers),
+        objects
+            .values()
+            .map(|object| delete_edit(object, false))
+            .collect(),
+    );
+    cause
+        .with_evidence(evidence)
+        .with_remedy(Remedy::manual(
+            message!(advice_fix_collector_after_recreation),
+            Vec::new(),
+        ))
+        .with_remedy(deletion.map(|remedy| Remedy {
+            goal: FixGoal::Repairs,
+            ..remedy
+        }))
+}
+
+/// The object that has the kind and the name of the finding's reference, whatever its UID.
+fn named_owner<'a>(cx: &Context<'a>, finding: &Finding) -> Option<&'a Arc<Object>> {
+    cx.input.get(owner_key(cx, finding)?)
+}
+
+/// Returns `None` if the reference's kind is not served, or cannot own the object.
+fn owner_key(cx: &Context<'_>, finding: &Finding) -> Option<ObjectKey> {
+    let Problem::Reference { reference, .. } = &finding.problem else {
+        return None;
+    };
+    let kinds = &cx.input.cluster.kinds;
+    let kind = kinds.find_served(reference.api_version, reference.kind)?;
+    let namespace = if kinds.get(kind).is_namespaced() {
+        Some(finding.object.meta.namespace).filter(|namespace| *namespace != Name::EMPTY)?
+    } else {
+        Name::EMPTY
+    };
+    Some(ObjectKey {
+        kind,
+        namespace,
+        name: reference.name,
+    })
+}
+
 /// The command that shows whether the owner, or its kind, exists.
 fn owner_check_command(cx: &Context<'_>, finding: &Finding) -> Option<String> {
     let (Problem::Reference { reference, .. }, kinds) = (&finding.problem, &cx.input.cluster.kinds) else {
         return None;
     };
-    let Some(kind) = kinds.find_served(reference.api_version, reference.kind) else {
+    if kinds.find_served(reference.api_version, reference.kind).is_none() {
         let (group, _) = cx
             .input
             .text(reference.api_version)
             .split_once('/')
             .unwrap_or_default();
         return Some(format!("kubectl api-resources --api-group {}", shell_word(group)));
-    };
-    let namespace = if kinds.get(kind).is_namespaced() {
-        Some(finding.object.meta.namespace).filter(|namespace| *namespace != Name::EMPTY)?
-    } else {
-        Name::EMPTY
-    };
-    let owner_args = object_args(
-        cx.input.cluster,
-        ObjectKey {
-            kind,
-            namespace,
-            name: reference.name,
-        },
-    );
-    Some(format!(
-        "kubectl get {owner_args} --ignore-not-found -o custom-columns=UID:.metadata.uid"
-    ))
+    }
+    let owner_args = object_args(cx.input.cluster, owner_key(cx, finding)?);
+    Some(format!("kubectl get {owner_args} {UID_FLAGS}"))
 }
 
 /// Explains findings that cannot be verified. Either all of `findings` lack input that a command can fetch, or none.
