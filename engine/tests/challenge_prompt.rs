@@ -179,3 +179,55 @@ fn an_invalid_toleration_is_refused() {
         "{refusal}"
     );
 }
+
+#[test]
+fn any_change_to_an_object_is_reported_as_an_update() {
+    let template = |fields: &str| format!(r#"-p '{{"spec":{{"template":{{"metadata":{fields}}}}}}}'"#);
+    let pause = "kubectl rollout pause deployment chat";
+    for (incident, earlier, target, patch) in [
+        (
+            "chat",
+            pause,
+            "deployment chat",
+            template(r#"{"labels":{"team":null,"cost-center":null}}"#),
+        ),
+        (
+            "chat",
+            pause,
+            "deployment chat",
+            r#"-p '{"metadata":{"annotations":{"note":"a"}}}'"#.to_owned(),
+        ),
+        (
+            "chat",
+            pause,
+            "deployment chat",
+            r#"-p '{"spec":{"revisionHistoryLimit":7}}'"#.to_owned(),
+        ),
+        (
+            "import",
+            "kubectl get pods",
+            "rs web",
+            template(r#"{"labels":{"tier":"front"}}"#),
+        ),
+    ] {
+        let mut exercise = start_built_in(&format!("incidents/{incident}"));
+        play(&mut exercise, &[earlier]);
+        let command = format!("kubectl patch {target} {patch}");
+        let message = plain_text(&play(&mut exercise, &[&command])["message"]["text"]);
+        let subject = if incident == "chat" {
+            "Deployment shop/chat"
+        } else {
+            "ReplicaSet shop/web"
+        };
+        assert!(
+            message.starts_with(&format!("Updated: {subject}")),
+            "{command}: {message}"
+        );
+        assert!(
+            ["Pod", "Node", "ConfigMap"]
+                .iter()
+                .all(|kind| !message.contains(kind)),
+            "{command}: {message}"
+        );
+    }
+}

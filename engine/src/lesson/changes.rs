@@ -4,9 +4,12 @@ use super::Attempt;
 use super::object_check::is_cached;
 use crate::Lens;
 use crate::events::{KeyEvent, subject_of};
-use kubeloupe_core::object::{Facts, Object};
+use kubeloupe_core::object::{Facts, Name, Object, PodTemplate};
 use kubeloupe_core::sim::World;
+use kubeloupe_formats::dump::Epoch;
+use kubeloupe_formats::manifest::current;
 use serde::Serialize;
+use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{DefaultHasher, Hash, Hasher};
 
@@ -28,7 +31,7 @@ impl Changes {
             let list = match old_objects.remove(&id) {
                 None => &mut changes.created,
                 Some(old) if object.meta.is_deleting() && !old.meta.is_deleting() => &mut changes.terminating,
-                Some(old) if fingerprint(before, old) != fingerprint(after, object) => &mut changes.updated,
+                Some(old) if is_updated((before, old), (after, object)) => &mut changes.updated,
                 Some(_) => continue,
             };
             list.push(id.0);
@@ -101,15 +104,45 @@ fn objects(world: &World) -> BTreeMap<(String, &str), &Object> {
         .collect()
 }
 
-/// A hash of an object without its timestamps and versions. Names are hashed as text, because each run interns its own.
+/// Whether the two states of an object differ in anything that a client can write, or that the simulation reads.
+fn is_updated((before, old): (&World, &Object), (after, new): (&World, &Object)) -> bool {
+    fingerprint(before, old) != fingerprint(after, new)
+        || old.meta.resource_version != new.meta.resource_version
+            && written_fields(before, old) != written_fields(after, new)
+}
+
+/// The manifest without its versions, and without a status that a simulated controller keeps changing.
+fn written_fields(world: &World, object: &Object) -> Value {
+    let mut manifest = current(world, Epoch::default(), object);
+    manifest["metadata"]["resourceVersion"].take();
+    manifest["metadata"]["generation"].take();
+    if !matches!(object.facts, Facts::None) {
+        manifest["status"].take();
+    }
+    manifest
+}
+
+/// A hash of what the simulation reads of an object, without its timestamps and versions. Names are hashed as text,
+/// because each run interns its own.
 fn fingerprint(world: &World, object: &Object) -> u64 {
     let (mut hasher, meta) = (DefaultHasher::new(), &object.meta);
     let text = |name| world.cluster().names.text(name);
+    let texts = |names: &[Name]| Vec::from_iter(names.iter().map(|&name| text(name)));
+    let pairs =
+        |pairs: &[(Name, Name)]| Vec::from_iter(pairs.iter().map(|&(key, value)| (text(key), text(value))));
+    // A template's `content` does not cover its labels and finalizers.
+    let template = |template: &PodTemplate| {
+        (
+            template.content,
+            pairs(&template.labels),
+            texts(&template.finalizers),
+        )
+    };
     let owners = meta.owner_references.iter();
     (
         meta.is_deleting(),
-        Vec::from_iter(meta.finalizers.iter().map(|&finalizer| text(finalizer))),
-        Vec::from_iter(meta.labels.iter().map(|&(key, value)| (text(key), text(value)))),
+        texts(&meta.finalizers),
+        pairs(&meta.labels),
         Vec::from_iter(owners.map(|owner| (text(owner.uid), owner.controller, owner.block_owner_deletion))),
         world.fields(object).to_string(),
     )
@@ -134,8 +167,8 @@ fn fingerprint(world: &World, object: &Object) -> u64 {
                 .hash(&mut hasher);
         }
         Facts::Namespace(namespace) => namespace.spec_finalizers.len().hash(&mut hasher),
-        Facts::ReplicaSet(set) => (set.spec.replicas, set.spec.template.content).hash(&mut hasher),
-        Facts::Deployment(set) => (set.spec.replicas, set.spec.template.content).hash(&mut hasher),
+        Facts::ReplicaSet(set) => (set.spec.replicas, template(&set.spec.template)).hash(&mut hasher),
+        Facts::Deployment(set) => (set.spec.replicas, template(&set.spec.template)).hash(&mut hasher),
         Facts::RevisedSet(set) => (set.spec.replicas, &set.spec.data).hash(&mut hasher),
         Facts::None | Facts::Crd(_) | Facts::IpAddress(_) | Facts::Lease(_) | Facts::Revision(_) => {}
     }
