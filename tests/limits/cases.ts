@@ -363,7 +363,7 @@ const BYTE_LIMITS = [
     4,
     DIAGNOSE,
     (size) => times(size, () => gzip).reduce<Stream>((inner, pack) => pack(inner), json(object())),
-    /archive/,
+    /4 layers/,
   ),
   boundary("SourceBytes, plain", 2 * GIB, DIAGNOSE, (size) => dump(size).content, /bytes per file/),
   boundary("SourceBytes, gzip", 2 * GIB, DIAGNOSE, (size) => gzip(dump(size).content), /bytes per file/),

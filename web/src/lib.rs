@@ -38,7 +38,7 @@ pub use options::CommandOptions;
 pub use scenario::has_commands;
 pub use scenario::{RunHandle, files_needed};
 pub use simulation::SimulationHandle;
-pub use sources::{Sources, is_dump_file, max_file_bytes, max_files};
+pub use sources::{Sources, is_dump_file, max_file_bytes, max_files, max_zip_bytes};
 pub use versions::{VersionTable, switch_table, version_changes};
 pub use yaml::use_yaml;
 pub use zones::ZonesHandle;

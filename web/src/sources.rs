@@ -87,6 +87,12 @@ pub fn max_file_bytes() -> f64 {
     Limits::default().get(Limit::SourceBytes) as f64
 }
 
+/// The maximum size of a zip archive, in bytes.
+#[wasm_bindgen(js_name = maxZipBytes)]
+pub fn max_zip_bytes() -> usize {
+    kubeloupe_formats::input::MAX_ZIP_BYTES
+}
+
 /// Adds all inputs to a [`DumpReader`] or a [`TemplateReader`]. They have the same methods, but no common trait.
 macro_rules! add_all {
     ($sources:expr, $reader:expr) => {{

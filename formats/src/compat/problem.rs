@@ -45,6 +45,8 @@ issue_ids! {
     "<repeated-key>" => RepeatedKey(key),
     "<piece-too-large>" => DocumentTooLarge(limit),
     "<zip-too-large>" => ZipTooLarge(limit),
+    "<too-many-layers>" => TooManyLayers(limit),
+    "<unexpected-archive>" => UnexpectedArchive,
     "<fixed-switch>" => FixedSwitch(name),
     "<duplicate-key>" => DuplicateKey(key),
     "<request-failed>" => RequestFailed(text),

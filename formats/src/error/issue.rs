@@ -56,6 +56,10 @@ pub enum Issue {
     DocumentTooLarge(u64),
     /// A zip archive exceeds this many MiB.
     ZipTooLarge(u64),
+    /// A file is in more than this many layers of gzip, tar and zip.
+    TooManyLayers(usize),
+    /// An archive was given where one file is needed.
+    UnexpectedArchive,
     /// This switch (a behavior that differs between Kubernetes versions) is determined by the version and cannot be set.
     FixedSwitch(String),
     /// A scenario's `tree` is not text.
@@ -240,6 +244,8 @@ impl Issue {
             Issue::RepeatedKey(key) => tr!(lang, error_repeated_key, key = key),
             Issue::DocumentTooLarge(max_mib) => tr!(lang, error_document_too_large, max = max_mib),
             Issue::ZipTooLarge(max_mib) => tr!(lang, error_zip_too_large, max = max_mib),
+            Issue::TooManyLayers(max) => tr!(lang, error_too_many_layers, max = max),
+            Issue::UnexpectedArchive => tr!(lang, error_unexpected_archive).to_owned(),
             Issue::FixedSwitch(name) => tr!(lang, error_fixed_switch, name = name),
             Issue::CountWithoutZone => tr!(lang, error_count_without_zone).to_owned(),
             Issue::TreeNotText => tr!(lang, error_tree_not_text).to_owned(),

@@ -54,6 +54,18 @@ fn describe_problem(problem: &Problem, lang: Lang) -> String {
     }
 }
 
+/// What to use instead of a flag for evictions that kube-controller-manager does not have.
+fn other_flag_hint(flag: &str, lang: Lang) -> Option<&'static str> {
+    Some(match flag.trim_start_matches('-') {
+        "pod-eviction-timeout" => tr!(lang, error_hint_pod_eviction_timeout),
+        "enable-taint-manager" => tr!(lang, error_hint_enable_taint_manager),
+        "default-not-ready-toleration-seconds" | "default-unreachable-toleration-seconds" => {
+            tr!(lang, error_hint_default_toleration)
+        }
+        _ => return None,
+    })
+}
+
 fn describe_basic_problem(problem: &Problem, lang: Lang) -> String {
     match problem {
         Problem::Syntax(detail) if detail.starts_with("mapping values are not allowed") => {
@@ -114,6 +126,7 @@ fn describe_basic_problem(problem: &Problem, lang: Lang) -> String {
             let hint = match (vocabulary, nearest) {
                 // There are too many switches (settings for behavior that differs between Kubernetes versions) to list.
                 (Vocabulary::Switch, None) => tr!(lang, error_hint_switches).to_owned(),
+                (Vocabulary::Flag, _) if let Some(hint) = other_flag_hint(value, lang) => hint.to_owned(),
                 _ => valid_names_hint(*nearest, known, lang),
             };
             tr!(

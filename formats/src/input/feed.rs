@@ -3,7 +3,7 @@
 use super::buffer::Buffer;
 use super::stream::Stream;
 use super::unpack::{CHUNK_BYTES, UnpackStep, Unpacker};
-use super::{Checkpoint, DocumentSink, Source, SourceDiagnostic, source_error};
+use super::{Checkpoint, DocumentSink, Source, SourceDiagnostic, source_error, zip};
 use crate::error::Issue;
 use crate::error::{LoadError, Problem};
 use crate::limits::Limit;
@@ -292,8 +292,17 @@ impl<'a> Feed<'a> {
         };
         let is_archive = unpacker.is_archive();
         let max_layer_index = MAX_NESTING + usize::from(matches!(unpacker, Unpacker::Utf16(_)));
-        if layer_index >= max_layer_index || is_archive && self.single_file {
-            return Err(source_error(&layer.name, Problem::Compressed));
+        if layer_index >= max_layer_index {
+            return Err(source_error(
+                &layer.name,
+                Issue::TooManyLayers(MAX_NESTING).into(),
+            ));
+        }
+        if is_archive && self.single_file {
+            return Err(source_error(&layer.name, Issue::UnexpectedArchive.into()));
+        }
+        if matches!(unpacker, Unpacker::Zip(_)) {
+            zip::check_size(layer.size).map_err(|problem| source_error(&layer.name, problem))?;
         }
         layer.stage = Stage::Unpacking {
             unpacker,

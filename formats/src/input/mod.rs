@@ -47,3 +47,5 @@ pub(crate) use seed::{MapReader, ReadError, Seed, SeqReader, SerdeAdapter, Singl
 pub use source::Source;
 pub(crate) use stream::source_error;
 pub use unpack::is_dump_file;
+#[doc(hidden)]
+pub use zip::MAX_ZIP_BYTES;

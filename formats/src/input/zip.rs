@@ -10,7 +10,14 @@ use std::collections::VecDeque;
 use std::ops::Range;
 
 /// The directory of a zip archive is at its end, so the whole archive is held in memory, up to this size.
-const MAX_BYTES: usize = 512 << 20;
+pub const MAX_ZIP_BYTES: usize = 512 << 20;
+
+pub(super) fn check_size(bytes: u64) -> Result<(), Problem> {
+    if bytes > MAX_ZIP_BYTES as u64 {
+        return Err(Issue::ZipTooLarge(MAX_ZIP_BYTES as u64 >> 20).into());
+    }
+    Ok(())
+}
 
 /// Extracts the files of a zip archive in the order of its directory, and verifies their checksums.
 #[derive(Debug, Default)]
@@ -55,13 +62,11 @@ impl Zip {
         output: &mut Buffer<'_>,
         limits: &Limits,
     ) -> Result<UnpackStep, Problem> {
-        if !input.ensure_available(MAX_BYTES + 1) {
+        if !input.ensure_available(MAX_ZIP_BYTES + 1) {
             return Ok(UnpackStep::More);
         }
-        if !input.is_closed() {
-            return Err(Issue::ZipTooLarge(MAX_BYTES as u64 >> 20).into());
-        }
         let archive = input.unread();
+        check_size(archive.len() as u64)?;
         let Some(entries) = &mut self.entries else {
             self.entries = Some(read_directory(archive, limits)?);
             return Ok(UnpackStep::More);

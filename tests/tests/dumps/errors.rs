@@ -169,3 +169,29 @@ fn invalid_source_leaves_the_cluster_unchanged() {
     assert_eq!(error.place.source, "bad");
     assert_eq!(cluster.kinds.len(), kind_count);
 }
+
+#[test]
+fn a_zip_archive_above_the_limit_is_refused_even_if_it_arrives_whole() {
+    let mut archive = vec![0; (512 << 20) + 1];
+    archive[..4].copy_from_slice(b"PK\x03\x04");
+    let message = |bytes| match try_read_sources(&[("input", bytes)], &Options::default()) {
+        Ok(_) => panic!("expected an error"),
+        Err(error) => error.to_string(),
+    };
+    assert!(message(&archive[..]).contains("limit of 512 MiB"));
+    assert!(message(&archive[..1024]).contains("corrupt"));
+}
+
+#[test]
+fn an_archive_in_place_of_a_scenario_is_not_called_an_unsupported_format() {
+    let source = kubeloupe_formats::Source {
+        name: "",
+        bytes: b"PK\x03\x04",
+    };
+    let error = kubeloupe_formats::scenario::read_scenario(
+        source,
+        &mut |name| Err(name.to_owned()),
+        Default::default(),
+    );
+    assert!(error.unwrap_err().to_string().contains("must be one file"));
+}

@@ -420,3 +420,36 @@ fn invalid_rates_are_rejected() {
         7
     );
 }
+
+#[test]
+fn a_flag_for_evictions_that_the_controller_manager_lacks_is_explained() {
+    for (flag, advice) in [
+        (
+            "pod-eviction-timeout",
+            "1.27 removed it. Instead, set `tolerationSeconds`",
+        ),
+        (
+            "--pod-eviction-timeout",
+            "1.27 removed it. Instead, set `tolerationSeconds`",
+        ),
+        ("enable-taint-manager", "leave `tainteviction` out"),
+        (
+            "default-unreachable-toleration-seconds",
+            "a flag of kube-apiserver",
+        ),
+        ("no-such-flag", "node-eviction-rate"),
+    ] {
+        let text = format!("kubeloupe: v1\nflags: {{\"{flag}\": 20s}}\n");
+        let source = kubeloupe_formats::Source {
+            name: "",
+            bytes: text.as_bytes(),
+        };
+        let error = kubeloupe_formats::scenario::read_scenario(
+            source,
+            &mut |name| Err(name.to_owned()),
+            Default::default(),
+        );
+        let message = error.unwrap_err().to_string();
+        assert!(message.contains(advice), "{message}");
+    }
+}

@@ -46,6 +46,8 @@ const MAX_DEPTH = 32;
 
 const HEAD_BYTES = 4096;
 
+const ZIP_SIGNATURE = [0x50, 0x4b, 3, 4];
+
 /** All files are read through one buffer. */
 let buffer: Buffer | undefined;
 
@@ -124,15 +126,28 @@ export async function readFile(source: ChunkedSource, maxBytes?: number): Promis
     }
   };
   check(source.size);
-  function* chunks() {
+  async function* chunks() {
     let bytes = 0;
+    let isZip: boolean | undefined;
     for (const chunk of source.chunks() as Generator<Uint8Array>) {
       bytes += chunk.length;
       check(bytes);
+      isZip ??= ZIP_SIGNATURE.every((byte, index) => chunk[index] === byte);
+      if (isZip) {
+        await checkZipSize(source.name, Math.max(bytes, source.size));
+      }
       yield chunk;
     }
   }
   return readWhole({ ...source, chunks });
+}
+
+/** The engine would refuse a larger archive too, but only after it has been copied into memory twice. */
+async function checkZipSize(path: string, bytes: number): Promise<void> {
+  const max = (await host.engine()).maxZipBytes();
+  if (bytes > max) {
+    throw new Failure(tr("file_zip_too_large", { path, max: max / 2 ** 20 }), tr("file_extract_archive"));
+  }
 }
 
 /** The error of a file that cannot be read. */
