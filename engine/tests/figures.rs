@@ -193,7 +193,7 @@ fn limits_and_failed_expectations_are_reported() {
     );
     assert!(error_for(json!({"objects": objects(25, 0)})).contains("at most 24 objects"));
     assert!(error_for(json!({"objects": objects(8, 8)})).contains("at most 60 references"));
-    assert!(error_for(json!({"generate": {"nodesPerZone": 500}})).contains("at most 24 objects"));
+    assert!(error_for(json!({"generate": {"nodesPerZone": 500}})).contains("at most 96 objects"));
     assert!(error_for(json!({"objects": []})).contains("no objects"));
 
     let mut duplicates = objects(2, 0);

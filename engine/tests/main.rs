@@ -21,6 +21,7 @@ mod generated_captions;
 mod hash_picture;
 mod incident_picture;
 mod kubectl;
+mod large_figures;
 mod lesson_additions;
 mod lesson_challenges;
 mod lesson_limits;

@@ -1,3 +1,4 @@
+use super::deletion::{MAX_BOXES, MAX_DELETION_OBJECTS};
 use crate::lens::Lens;
 use kubeloupe_core::sim::HistoryError;
 use kubeloupe_formats::LoadError;
@@ -33,6 +34,13 @@ impl FigureError {
         match self {
             Self::Load(error) => describe_error(error, lang),
             Self::NothingToShow(lens) => tr!(lang, figure_nothing_to_show, lens = lens.slug()),
+            Self::TooManyObjects(MAX_BOXES) => tr!(lang, figure_too_many_shown_objects, limit = MAX_BOXES),
+            Self::TooManyObjects(MAX_DELETION_OBJECTS) => tr!(
+                lang,
+                figure_too_many_objects_to_hide,
+                limit = MAX_DELETION_OBJECTS,
+                shown = MAX_BOXES
+            ),
             Self::TooManyObjects(limit) => tr!(lang, figure_too_many_objects, limit = *limit),
             Self::TooManyEdges(limit) => tr!(lang, figure_too_many_edges, limit = *limit),
             Self::TooManySteps(limit) => tr!(lang, figure_too_many_steps, limit = *limit),

@@ -25,6 +25,7 @@ mod workloads;
 
 pub use crate::picture::Drawing;
 pub(crate) use cast::{ScriptedRequest, Wording};
+pub(crate) use deletion::MAX_DELETION_OBJECTS;
 pub use deletion::{
     Arrangement, DeletionPicture, Forecast, Overlays, Playback, Positions, Scope, Step, TooManyObjects,
     desired_replicas,
@@ -44,7 +45,6 @@ pub(crate) use staging::Staging;
 pub use still::Theme;
 #[cfg(test)]
 pub(crate) use still::themed_svg;
-pub(crate) use story::MAX_DELETION_OBJECTS;
 pub use story::Story;
 pub(crate) use timeline::{Lane, LaneKind, LaneSource, MAX_LANES, Timeline};
 pub use workloads::ExpectationsPicture;

@@ -1,4 +1,5 @@
 use super::cast::{Cast, Panels, name_outage_actor};
+use super::deletion::MAX_DELETION_OBJECTS;
 use super::idle_end::skip_idle_end;
 use super::painter::{FinishedRun, Painter};
 use super::{Appearance, FigureError, StoryOptions, Viewport, Width, deletion, hash, nodes, workloads};
@@ -20,9 +21,6 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 const MAX_OBJECTS: usize = 5_000;
-/// The most objects that a run in the deletion view can have. This is higher than that view's limit on boxes, to allow
-/// for hidden Leases and Namespaces.
-pub(crate) const MAX_DELETION_OBJECTS: usize = 4 * deletion::MAX_BOXES;
 const MAX_STEPS: u32 = 100_000;
 const STEPS_PER_LIMIT_CHECK: u32 = 50;
 
@@ -46,6 +44,8 @@ pub struct Story {
     pub(super) times: Rc<[Time]>,
     /// The positions that the Deletion lens lists as its steps.
     pub(crate) deletion_stops: Rc<[usize]>,
+    /// If the deletion view has no room for a picture, the subjects of the boxes that it would need.
+    pub(crate) undrawn_subjects: Rc<[String]>,
 }
 
 impl Story {
@@ -108,11 +108,13 @@ impl Story {
                 .is_none_or(|sent| sent.request.refusal.is_none())
         });
         let mut node_steps = Vec::new();
+        let mut undrawn_subjects = Vec::new();
         let mut painter: Rc<dyn Painter> = match options.lens {
             Lens::Deletion => match deletion::new_painter(finished_run.reborrow(), details, &cast) {
                 Err(FigureError::TooManyObjects(_) | FigureError::TooManyEdges(_))
                     if budget::is_undrawn() =>
                 {
+                    undrawn_subjects = deletion::box_subjects(finished_run.reborrow()).unwrap_or_default();
                     Rc::new(NoPicture)
                 }
                 painter => Rc::new(painter?),
@@ -176,6 +178,7 @@ impl Story {
         let mut story = Story {
             actions: actions.into(),
             node_steps: node_steps.into(),
+            undrawn_subjects: undrawn_subjects.into(),
             rejections: rejections.into(),
             file: file.into(),
             scenario,
@@ -337,7 +340,7 @@ fn check_size(object_count: usize, lens: Lens) -> Result<(), FigureError> {
     match lens {
         _ if budget::is_undrawn() => Ok(()),
         Lens::Deletion if object_count > MAX_DELETION_OBJECTS => {
-            Err(FigureError::TooManyObjects(deletion::MAX_BOXES))
+            Err(FigureError::TooManyObjects(MAX_DELETION_OBJECTS))
         }
         _ if object_count > MAX_OBJECTS => Err(FigureError::TooManyObjects(MAX_OBJECTS)),
         _ => Ok(()),

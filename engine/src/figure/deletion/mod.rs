@@ -28,8 +28,8 @@ pub(super) use containers::Containers;
 pub(crate) use details::Detail;
 pub use model::desired_replicas;
 pub(super) use shared_layout::SharedLayout;
-pub(crate) use story::MAX_BOXES;
-pub(super) use story::new_painter;
+pub(crate) use story::{MAX_BOXES, MAX_OBJECTS as MAX_DELETION_OBJECTS};
+pub(super) use story::{box_subjects, new_painter};
 
 use super::{Framing, Viewport};
 use crate::events::KeySteps;

@@ -26,6 +26,8 @@ use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 
 pub(crate) const MAX_BOXES: usize = 24;
+/// The most objects that a run in this view can have, including hidden ones.
+pub(crate) const MAX_OBJECTS: usize = 4 * MAX_BOXES;
 const MAX_EDGES: usize = 60;
 
 struct StoryPainter {
@@ -170,6 +172,25 @@ pub(in crate::figure) fn new_painter(
     })
 }
 
+/// The subjects of the boxes that the view would need if nothing were hidden, including the owners that do not exist.
+/// Returns `None` if there are too many to hide.
+pub(in crate::figure) fn box_subjects(finished_run: FinishedRun<'_>) -> Option<Vec<String>> {
+    let run = finished_run.run;
+    run.seek(0).ok()?;
+    let mut model = select::select(run.world(), Scope::default(), &[], MAX_OBJECTS)?;
+    let objects = finished_run.scenario.objects.iter();
+    model.sort_objects_by_uids(&Vec::from_iter(objects.map(|object| object.meta.uid)));
+    run.seek(run.length()).ok()?;
+    let model = model.with_affected_objects(run.world(), run.recorder.key_steps(), None, MAX_OBJECTS)?;
+    Some(
+        model
+            .entities
+            .iter()
+            .map(|entity| entity.object_ref.to_string())
+            .collect(),
+    )
+}
+
 fn is_row_hidden(row: &Row, appearance: &Appearance) -> bool {
     let is_about_taint = matches!(row, Row::Note(text) if text.starts_with(TAINT_PREFIX))
         || matches!(row, Row::Countdown(countdown) if countdown.purpose == "eviction");
@@ -182,7 +203,7 @@ fn box_limit(lens: Lens) -> usize {
     if lens == Lens::Deletion {
         MAX_BOXES
     } else {
-        4 * MAX_BOXES
+        MAX_OBJECTS
     }
 }
 
@@ -190,10 +211,9 @@ fn read_model(finished_run: &mut FinishedRun<'_>) -> Result<Model, FigureError> 
     let (run, scenario_objects) = (&mut *finished_run.run, &finished_run.scenario.objects);
     run.seek(0)?;
     let conceals_causes = finished_run.appearance.conceals_causes;
-    let limit = box_limit(finished_run.options.lens);
-    let too_many_objects_error = || FigureError::TooManyObjects(limit);
-    let mut model = select::select(run.world(), Scope::default(), &[], 4 * MAX_BOXES)
-        .ok_or_else(too_many_objects_error)?;
+    let too_many_objects_error = || FigureError::TooManyObjects(MAX_OBJECTS);
+    let mut model =
+        select::select(run.world(), Scope::default(), &[], MAX_OBJECTS).ok_or_else(too_many_objects_error)?;
     let uids: Vec<_> = scenario_objects.iter().map(|object| object.meta.uid).collect();
     for (index, object) in scenario_objects.iter().enumerate() {
         if let Some(first_index) = uids[..index].iter().position(|&uid| uid == object.meta.uid) {
@@ -213,8 +233,8 @@ fn read_model(finished_run: &mut FinishedRun<'_>) -> Result<Model, FigureError> 
     }
     run.seek(run.length())?;
     match model
-        .with_affected_objects(run.world(), run.recorder.key_steps(), None, 4 * MAX_BOXES)
-        .and_then(|model| model.without_hidden(run.world(), &is_hidden, conceals_causes, 4 * MAX_BOXES))
+        .with_affected_objects(run.world(), run.recorder.key_steps(), None, MAX_OBJECTS)
+        .and_then(|model| model.without_hidden(run.world(), &is_hidden, conceals_causes, MAX_OBJECTS))
         .ok_or_else(too_many_objects_error)?
     {
         model if model.entities.is_empty() && !finished_run.appearance.may_be_empty => {

@@ -2,7 +2,6 @@
 
 use super::{FigureWarning, items, mentions, retain_objects, text};
 use crate::Lens;
-use crate::events::subject_of;
 use crate::figure::{MAX_BOXES, MAX_DELETION_OBJECTS, Story};
 use crate::lesson::LessonError;
 use crate::lesson::scenario_draft::ScenarioDraft;
@@ -13,10 +12,11 @@ use std::cmp::Reverse;
 /// Beside the collector's graph and queues, more Pods would make a crowded picture too tall to read.
 const MAX_PODS_BESIDE_QUEUES: usize = 6;
 const WORKLOADS: [&str; 3] = ["Deployment", "StatefulSet", "DaemonSet"];
-const INCIDENTAL_KINDS: [&str; 4] = [
+const INCIDENTAL_KINDS: [&str; 5] = [
     "ControllerRevision",
     "Endpoints",
     "EndpointSlice",
+    "IPAddress",
     "ServiceAccount",
 ];
 
@@ -72,21 +72,8 @@ pub(super) fn hidden_patterns(
     has_queues: bool,
     warnings: &mut Vec<FigureWarning>,
 ) -> Vec<String> {
-    let cluster = &story.scenario().cluster;
-    let initial = story
-        .scenario()
-        .objects
-        .iter()
-        .filter(|object| !cluster.is_bookkeeping(object));
-    let created = story
-        .events()
-        .iter()
-        .filter(|event| event.name == "created" && !event.is_bookkeeping);
     let mut kinds = Vec::<(String, Vec<String>)>::new();
-    for subject in initial
-        .map(|object| subject_of(cluster, object))
-        .chain(created.map(|event| event.subject.clone()))
-    {
+    for subject in story.undrawn_subjects.iter().cloned() {
         let kind = subject.split(' ').next().unwrap_or_default().to_owned();
         match kinds.iter_mut().find(|known| known.0 == kind) {
             Some((_, subjects)) if subjects.contains(&subject) => {}
@@ -94,11 +81,7 @@ pub(super) fn hidden_patterns(
             None => kinds.push((kind, vec![subject])),
         }
     }
-    // Nodes' Leases and active Namespaces are not drawn anyway.
     let is_target = |subject: &String| story.actions.iter().any(|action| action.subject == *subject);
-    kinds.retain(|(kind, subjects)| {
-        kind != "Lease" && (kind != "Namespace" || subjects.iter().any(is_target))
-    });
     sort_by_key(&mut kinds, |(kind, subjects)| {
         let is_needed = kind != "Pod" && subjects.iter().any(is_target);
         (
