@@ -44,6 +44,7 @@ mod scheduler;
 mod scripted_actors;
 mod session;
 mod short_form;
+mod surprises;
 mod survival;
 mod typed_trees;
 mod upgrade;

@@ -36,6 +36,7 @@ fn basis_of_concern(concern: Concern) -> Basis {
     match concern {
         DiscoveryBroken
         | BudgetBypassed
+        | StorageLeftBehind
         | DataLossDeferred
         | ClaimInStuckNamespace
         | Unschedulable

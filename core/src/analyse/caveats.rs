@@ -10,7 +10,8 @@ use crate::controllers::references::{Purpose, is_missing_config_map, required_ob
 use crate::controllers::scheduling::{self, Shortage};
 use crate::controllers::startup::{self, StartupBlocker};
 use crate::controllers::{
-    ControllerSet, ReconcileContext, RetentionReason, operators, pods, stateful_set, volumes,
+    ControllerSet, ReconcileContext, RetentionReason, operators, pods, skips_reclaim_policy, stateful_set,
+    volumes,
 };
 use crate::model::Rule;
 use crate::object::{CrdFacts, Facts, Name, Object, ObjectKey, PodPhase};
@@ -122,6 +123,8 @@ pub enum Concern {
     RetainedClaimUsersUnknown,
     /// All pods of this PodDisruptionBudget are deleted together, which it does not allow.
     BudgetBypassed,
+    /// The volume is deleted before its claim, so its storage stays although its reclaim policy is `Delete`.
+    StorageLeftBehind,
 }
 
 impl Caveat {
@@ -148,6 +151,7 @@ impl Caveat {
                         | Concern::VolumeMayBeLocal
                         | Concern::OperatorMayDeleteClaim
                         | Concern::BudgetBypassed
+                        | Concern::StorageLeftBehind
                         | Concern::SnapshotDestroyed,
                     _
                 )
@@ -464,6 +468,11 @@ fn collect_concerns(
         ObjectOutcome::Deleted | ObjectOutcome::Deleting | ObjectOutcome::Stuck
     ) {
         return None;
+    }
+    if verdict.releases_volume() {
+        let fields = cx.fields(object);
+        let is_left_behind = skips_reclaim_policy(&cx.cluster.names, object, &fields);
+        concerns.extend(is_left_behind.then_some((Concern::StorageLeftBehind, key)));
     }
     // The snapshot lacks this Namespace, so it was added as a placeholder.
     if cx.is_kind(key.kind, NAMESPACE) && snapshot_gaps.assumed.contains(&object.meta.uid) {

@@ -13,6 +13,8 @@ mod set;
 
 pub use crate::compat::{attach_fields, attach_patch_fields, detach_fields, reconciler_of};
 #[doc(hidden)]
+pub use builtin::binder::skips_reclaim_policy;
+#[doc(hidden)]
 pub use builtin::diagnosis_fields::CUSTOM_RESOURCE_FIELDS;
 pub use builtin::operators::{HELM_POLICY_ANNOTATION, RetentionReason, is_operator_finalizer};
 #[doc(hidden)]

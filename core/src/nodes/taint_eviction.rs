@@ -24,6 +24,8 @@ enum WorkEntry {
     /// A scheduled deletion. `timer_key` is its key in `TaintEviction::timers`.
     Waiting {
         created_at: Time,
+        /// The pod's latest toleration time. It serves only to report a change once.
+        toleration_time: Duration,
         timer_key: (Time, u64),
     },
     /// A deletion in progress. Up to 1.32, also a completed deletion of a pod that still exists (TE-4).
@@ -178,29 +180,45 @@ impl TaintEviction {
             names_if_comparison_operators_enabled(cx.cluster),
         ) else {
             self.cancel_work(cx, id);
-            self.add_work(cx, id, now);
+            self.add_work(cx, id, now, Duration::ZERO);
             return;
         };
         if toleration_time < Duration::ZERO {
             self.cancel_work(cx, id);
             return;
         }
-        if let Some(WorkEntry::Waiting { created_at, .. }) = self.work_entries.get(&id) {
+        if let Some(WorkEntry::Waiting {
+            created_at,
+            toleration_time: known_time,
+            timer_key,
+        }) = self.work_entries.get_mut(&id)
+        {
             // Keep a timer that was created earlier, even if the toleration time has changed.
             if *created_at < now {
+                if core::mem::replace(known_time, toleration_time) != toleration_time
+                    && !pod.meta.is_deleting()
+                {
+                    cx.report("TE-4a", || NodeEffect::EvictionSet {
+                        namespace: id.namespace,
+                        name: id.name,
+                        at: timer_key.0,
+                    });
+                }
                 return;
             }
             self.cancel_work(cx, id);
         }
-        self.add_work(cx, id, start_time + toleration_time);
+        self.add_work(cx, id, start_time, toleration_time);
     }
 
-    /// Schedules the pod's deletion for `fire_at`, unless the pod already has a work entry (upstream: `AddWork`).
-    fn add_work(&mut self, cx: &mut NodeContext<'_>, id: PodId, fire_at: Time) {
+    /// Schedules the pod's deletion for the end of its toleration, unless the pod already has a work entry (upstream:
+    /// `AddWork`).
+    fn add_work(&mut self, cx: &mut NodeContext<'_>, id: PodId, start_time: Time, toleration_time: Duration) {
         if self.work_entries.contains_key(&id) {
             return;
         }
         let now = cx.now;
+        let fire_at = start_time + toleration_time;
         if fire_at <= now {
             self.work_entries.insert(id, WorkEntry::Running);
             self.started_deletions.push_back(id);
@@ -213,6 +231,7 @@ impl TaintEviction {
             id,
             WorkEntry::Waiting {
                 created_at: now,
+                toleration_time,
                 timer_key,
             },
         );
@@ -359,6 +378,7 @@ impl TaintEviction {
                 WorkEntry::Waiting {
                     created_at,
                     timer_key,
+                    ..
                 } => Some((created_at, timer_key.0)),
                 WorkEntry::Running => None,
             },

@@ -8,7 +8,7 @@ use super::{Mark, NodeStateFlags, evicted_pod_node, taint_rate};
 use crate::events::{Importance, Timeline, subject_of};
 use crate::events::{describe_refusal, join_sentences};
 use crate::recorder::RecordedStep;
-use crate::text::format_duration;
+use crate::text::{format_duration, format_time};
 use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::Change;
 use kubeloupe_core::nodes::{NodeAction, NodeEffect, ZoneKey, ZoneState};
@@ -16,6 +16,7 @@ use kubeloupe_core::object::{Facts, Name, Object, ObjectKey};
 use kubeloupe_core::sim::{Action, Actor, Effect, Fault};
 use kubeloupe_core::workloads::controller_of;
 use kubeloupe_core::workloads::ready_since;
+use kubeloupe_formats::text::surprise::KeptDeadline;
 use kubeloupe_formats::text::{Lang, zone_name};
 use std::rc::Rc;
 
@@ -36,6 +37,8 @@ pub(crate) struct NodeEvents {
     batches: Option<Vec<PodBatch>>,
     /// The nodes whose Ready condition is Unknown now.
     unknown: Set<Name>,
+    /// The namespaces and names of the Pods whose toleration time has changed since their eviction was scheduled.
+    kept_deadlines: Set<(Name, Name)>,
     evicted_count: usize,
     /// The name of the only Pod that was evicted, if it has no controller.
     pub(crate) bare_pod: Option<String>,
@@ -114,6 +117,7 @@ impl NodeEvents {
         }
         for effect in step.effects {
             match effect {
+                _ if let Some(kept) = KeptDeadline::of(effect) => self.record_kept_deadline(step, kept),
                 Effect::Nodes { effect, .. } => self.record_node_effect(step, *effect),
                 Effect::Written {
                     change,
@@ -160,6 +164,36 @@ impl NodeEvents {
         let count = batch_index.map_or(0, |index| batches.remove(index).count) + 1;
         let pending = Some((subject, importance, Rc::new(caption) as PodCaption));
         batches.push(PodBatch { name, count, pending });
+    }
+
+    fn record_kept_deadline(&mut self, step: &RecordedStep<'_>, kept: KeptDeadline) {
+        self.kept_deadlines.insert((kept.namespace, kept.name));
+        let names = &step.world.cluster().names;
+        let subject = format!("Pod {}/{}", names.text(kept.namespace), names.text(kept.name));
+        let event = (self.timeline).add(step, "evictionScheduled", &subject, Importance::FirstInSeries);
+        event.detail("kept").caption(move |lang, name, _| {
+            KeptDeadline::describe(name, &format_time(lang, kept.deadline), lang)
+        });
+    }
+
+    /// Like [`PodChange::of`], but also knows the evictions that have kept their deadlines.
+    pub(super) fn pod_change<'e>(
+        &self,
+        step: &RecordedStep<'_>,
+        effect: &'e Effect,
+    ) -> Option<(PodChange, &'e Object, Name)> {
+        let (change, pod, node) = PodChange::of(step, effect)?;
+        let is_kept = evicted_pod_node(effect).is_some()
+            && self.kept_deadlines.contains(&(pod.meta.namespace, pod.meta.name));
+        Some((
+            if is_kept {
+                PodChange::EvictedAtKeptDeadline
+            } else {
+                change
+            },
+            pod,
+            node,
+        ))
     }
 
     fn record_node_effect(&mut self, step: &RecordedStep<'_>, effect: NodeEffect) {
@@ -211,6 +245,7 @@ impl NodeEvents {
                 event.caption(|lang, _, _| tr!(lang, node_event_breaker_closed).into());
             }
             NodeEffect::EvictionSet { namespace, name, at } => {
+                self.kept_deadlines.remove(&(namespace, name));
                 if self.batches.is_some() && timeline.last_event_is("evictionScheduled", step.position) {
                     return;
                 }
@@ -223,6 +258,7 @@ impl NodeEvents {
                 });
             }
             NodeEffect::EvictionCancelled { namespace, name } => {
+                self.kept_deadlines.remove(&(namespace, name));
                 let kind = step.world.nodes().map(|nodes| nodes.kinds().pod);
                 let pod = kind.and_then(|kind| {
                     step.world.api().get(&ObjectKey {
@@ -335,7 +371,9 @@ impl NodeEvents {
             self.evicted_count += 1;
             let is_bare = self.evicted_count == 1 && controller_of(after).is_none();
             self.bare_pod = is_bare.then(|| step.world.cluster().names.text(after.meta.name).to_owned());
-            let change = PodChange::of(step, effect).map_or(PodChange::EvictedForFailure, |found| found.0);
+            let change = self
+                .pod_change(step, effect)
+                .map_or(PodChange::EvictedForFailure, |found| found.0);
             self.add_pod_event(
                 step,
                 ("evicted", Importance::FirstAndLastInSeries),
@@ -345,6 +383,10 @@ impl NodeEvents {
                     join_sentences(change.tell(name, lang), &second.unwrap_or_default(), lang)
                 },
             );
+        }
+        if *change == Change::Added {
+            self.kept_deadlines
+                .remove(&(after.meta.namespace, after.meta.name));
         }
         let was_ready = || {
             before

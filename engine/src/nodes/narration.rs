@@ -138,6 +138,7 @@ impl NodeStep {
             Kind::Rate => &["zoneState", "allZonesDown"],
             Kind::Tainted | Kind::TaintedBeforeStop => &["tainted"],
             Kind::Untainted => &["untainted"],
+            Kind::DeadlineKept => &["evictionScheduled"],
             Kind::Evicted | Kind::Drained => &["evicted"],
             Kind::Removed => &["removed"],
             Kind::Created => &["created"],

@@ -23,6 +23,8 @@ pub(crate) enum PodChange {
     /// Evicted for the taint of a node that is not ready.
     EvictedForFailure,
     EvictedForCustomTaint,
+    /// Evicted for a taint, at a deadline that was set before its toleration time changed.
+    EvictedAtKeptDeadline,
     EvictedForMemory,
     Drained(EvictionOutcome),
     DeletedByUser,
@@ -190,9 +192,10 @@ impl PodChange {
     /// Selects the message of the title.
     pub(super) fn kind_and_title(self) -> (Kind, &'static str) {
         match self {
-            Self::EvictedForFailure | Self::EvictedForCustomTaint | Self::EvictedForMemory => {
-                (Kind::Evicted, "evicted")
-            }
+            Self::EvictedForFailure
+            | Self::EvictedForCustomTaint
+            | Self::EvictedAtKeptDeadline
+            | Self::EvictedForMemory => (Kind::Evicted, "evicted"),
             Self::Drained(_) => (Kind::Drained, "drained"),
             Self::DeletedByUser | Self::DeletedByController => (Kind::Deleted, "deleted"),
             Self::Removed | Self::RemovedUnconfirmed => (Kind::Removed, "removed"),
@@ -215,6 +218,7 @@ impl PodChange {
         let cause = match self {
             Self::EvictedForFailure => "failure",
             Self::EvictedForCustomTaint => "taint",
+            Self::EvictedAtKeptDeadline => "kept-deadline",
             Self::EvictedForMemory => "memory",
             Self::Drained(EvictionOutcome::WithinBudget) => "within-budget",
             Self::Drained(EvictionOutcome::Unhealthy) => "unhealthy",

@@ -276,7 +276,7 @@ impl NodeRecorder {
     }
 
     fn observe_pod(&mut self, step: &RecordedStep<'_>, effect: &Effect) {
-        let Some((change, pod, node)) = PodChange::of(step, effect) else {
+        let Some((change, pod, node)) = self.events.pod_change(step, effect) else {
             return;
         };
         let (time, name) = (self.moment.time, step.world.cluster().names.text(pod.meta.name));

@@ -273,8 +273,11 @@ pub(super) fn fold(history: &NodeHistory, mut points: Vec<TurningPoint<'_>>) -> 
             open.clear();
         }
         // These causes name a Pod or count Pods, so they differ within a series.
-        let cause = (!matches!(point.kind, Kind::Blocked | Kind::Created | Kind::Deleted))
-            .then(|| (point.cause)(Lang::En, 1));
+        let cause = (!matches!(
+            point.kind,
+            Kind::Blocked | Kind::Created | Kind::Deleted | Kind::DeadlineKept
+        ))
+        .then(|| (point.cause)(Lang::En, 1));
         let index = *open
             .entry((point.title, point.zone, point.budget, cause))
             .or_insert(series.len());

@@ -35,6 +35,8 @@ pub(super) enum Kind {
     Rate,
     Tainted,
     Untainted,
+    /// A Pod's toleration time changes after its eviction was scheduled.
+    DeadlineKept,
     Evicted,
     Drained,
     Deleted,
@@ -433,12 +435,15 @@ fn from_event(event: &KeyEvent) -> Option<TurningPoint<'_>> {
     let kind = match event.name {
         "fault" | "cacheStalled" | "cacheResumed" | "memoryUsed" => Kind::Fault,
         "cacheBehind" | "breakerOpened" | "breakerClosed" => Kind::Cache,
+        "evictionScheduled" if event.detail == "kept" => Kind::DeadlineKept,
         "evictionRefused" => Kind::Blocked,
         "drainEnded" => Kind::DrainEnded,
         _ => return None,
     };
     let title = if event.detail == "drained" {
         "node-drained"
+    } else if kind == Kind::DeadlineKept {
+        "deadline-kept"
     } else {
         event.name
     };

@@ -16,6 +16,7 @@ use super::services::{Section, ServiceReport, describe_services, has_interruptio
 use super::verdict::HarmVerdict;
 use crate::cleanup::{Cleanup, finalizer_cleanups};
 use crate::reference::{identity_display_name, key_display_name, object_display_name};
+use crate::text::surprise::describe_abandoned_storage;
 use crate::text::{Lang, assumption};
 use kubeloupe_core::analyse::{Assumption, Caveat, Concern, Impact, ObjectOutcome, Verdict};
 use kubeloupe_core::controllers::kinds::CLAIM;
@@ -599,6 +600,7 @@ fn describe_caveat(impact: &Impact, caveat: &Caveat, lang: Lang) -> Option<Strin
                 Concern::InventoryIncomplete => tr!(lang, forecast_inventory_incomplete, object = object),
                 Concern::SnapshotDestroyed => tr!(lang, harm_snapshot_destroyed, object = object),
                 Concern::BudgetBypassed => tr!(lang, harm_budget_bypassed, object = object),
+                Concern::StorageLeftBehind => describe_abandoned_storage(&object, lang),
                 Concern::SnapshotKept => tr!(lang, harm_snapshot_kept, object = object),
                 _ => return None,
             }

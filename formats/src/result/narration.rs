@@ -1,7 +1,8 @@
 //! The steps of a run's summary that its list of API calls cannot tell.
 
-use crate::reference::identity_display_name;
+use crate::reference::{identity_display_name, object_display_name};
 use crate::text::Lang;
+use crate::text::surprise::{KeptDeadline, describe_abandoned_storage, volume_with_abandoned_storage};
 use crate::title::{ActionLog, PendingTitle};
 use kubeloupe_core::Map;
 use kubeloupe_core::apiserver::Verb;
@@ -19,6 +20,9 @@ pub(super) struct Narration {
     pending: Vec<PlannedDeletion>,
     /// Those that an action has changed in the meantime.
     overtaken: Vec<PlannedDeletion>,
+    kept_deadlines: Vec<KeptDeadline>,
+    /// The names of the volumes whose storage is left behind.
+    abandoned_volumes: Vec<String>,
 }
 
 #[derive(Clone, Debug)]
@@ -46,6 +50,10 @@ impl Narration {
                 .extend(self.pending.extract_if(.., |planned| Some(planned.uid) == uid));
         }
         for effect in effects {
+            self.kept_deadlines.extend(KeptDeadline::of(effect));
+            let volume = volume_with_abandoned_storage(world, effect);
+            self.abandoned_volumes
+                .extend(volume.map(|volume| object_display_name(world.cluster(), volume)));
             match effect {
                 Effect::Decided {
                     item,
@@ -63,6 +71,20 @@ impl Narration {
                 _ => {}
             }
         }
+    }
+
+    /// The sentences about storage that is left behind, and those about evictions that keep their deadlines.
+    pub(super) fn describe_surprises(&self, world: &World, lang: Lang) -> [Vec<String>; 2] {
+        let volumes = self.abandoned_volumes.iter();
+        let deadlines = self.kept_deadlines.iter();
+        [
+            volumes
+                .map(|volume| describe_abandoned_storage(volume, lang))
+                .collect(),
+            deadlines
+                .map(|kept| kept.sentence(&world.cluster().names, lang))
+                .collect(),
+        ]
     }
 
     pub(super) fn to_json(&self, lang: Lang) -> String {

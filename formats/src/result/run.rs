@@ -223,7 +223,7 @@ impl<'s> ScenarioRun<'s> {
             .flat_map(|survival| survival.verdicts(usize::MAX, self.world.now()))
     }
 
-    /// How each drain ends, the result of each workload, and what else is unfinished.
+    /// How each drain ends, the result of each workload, the reasons for surprising outcomes, and what else is unfinished.
     #[doc(hidden)]
     pub fn describe_unfinished(&self, lang: Lang) -> Vec<String> {
         let (world, is_quiescent) = (&self.world, self.is_quiescent());
@@ -231,6 +231,9 @@ impl<'s> ScenarioRun<'s> {
         let mut sentences = self.describe_drains(lang);
         sentences.extend(self.verdicts().map(|verdict| verdict.sentence(lang)));
         sentences.extend(self.survival.iter().flat_map(|survival| survival.notes(lang)));
+        for surprises in self.narration.describe_surprises(world, lang) {
+            sentences.extend(super::unfinished_text::abbreviate(surprises, lang));
+        }
         sentences.extend(super::unfinished_text::describe_unfinished(
             world,
             is_quiescent,

@@ -78,12 +78,17 @@ pub(super) fn describe_unfinished(
         missing.collect(),
         pending.collect(),
     ];
-    let abbreviate = |mut sentences: Vec<String>| {
-        if sentences.len() > MAX_LISTED {
-            let count = sentences.drain(MAX_LISTED..).len();
-            sentences.push(tr!(lang, unfinished_more, count = count.to_string()));
-        }
-        sentences
-    };
-    lists.into_iter().flat_map(abbreviate).collect()
+    lists
+        .into_iter()
+        .flat_map(|sentences| abbreviate(sentences, lang))
+        .collect()
+}
+
+/// Keeps the first sentences of one type, and counts the rest.
+pub(super) fn abbreviate(mut sentences: Vec<String>, lang: Lang) -> Vec<String> {
+    if sentences.len() > MAX_LISTED {
+        let count = sentences.drain(MAX_LISTED..).len();
+        sentences.push(tr!(lang, unfinished_more, count = count.to_string()));
+    }
+    sentences
 }

@@ -6,6 +6,7 @@ use super::event_message::event_message;
 use super::node_effect::node_effect_parts;
 use super::part::{Part, identifier, join, object_part, owner_part, parts, text, time_part};
 use super::request::{request_parts, response_parts};
+use super::surprise::KeptDeadline;
 use kubeloupe_core::apiserver::Change;
 use kubeloupe_core::gc::{GraphChangeKind, Identity, ResyncOutcome};
 use kubeloupe_core::object::{KindId, Kinds, Name, Names, Object};
@@ -310,6 +311,9 @@ impl Formatter<'_> {
                     step_actor_waits,
                     [actor = self.actor_part(*actor), duration = time_part(delay.0)]
                 )
+            }
+            Effect::Nodes { .. } if let Some(kept) = KeptDeadline::of(effect) => {
+                vec![text(kept.sentence(self.names, self.lang))]
             }
             Effect::Nodes { effect, .. } => node_effect_parts(effect, self.names, self.lang),
             Effect::DiscoveryRound { round, .. } => vec![text(discovery_round_text(*round, self.lang))],

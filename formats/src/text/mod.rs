@@ -13,6 +13,8 @@ mod note;
 mod part;
 mod request;
 mod rule;
+#[doc(hidden)]
+pub mod surprise;
 mod switch;
 mod validation_message;
 mod verdict;

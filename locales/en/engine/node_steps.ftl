@@ -7,6 +7,10 @@ node_step_number = { $more ->
 node_step_sentence = { $title }.
 node_step_title = { $title ->
     [budget-restored] Budget { $name } has enough ready Pods
+    [deadline-kept] { $count ->
+        [1] The eviction of { $name } keeps its deadline
+       *[other] { $number } evictions keep their deadlines
+        }
     [node-added] { $count ->
         [1] { $name } joins the cluster
        *[other] { $number } nodes join the cluster
@@ -164,6 +168,7 @@ node_pod_cause = { $cause ->
        *[other] They have no toleration left for the added taint, and no rate limit applies.
         }
     [memory] The node is short of memory, and its kubelet consults no budget.
+    [kept-deadline] The eviction was scheduled before the toleration time changed, so the first deadline applies.
     [within-budget] The budget has a ready Pod to spare.
     [unhealthy] The budget's unhealthyPodEvictionPolicy allows the eviction of a Pod that is not ready.
     [not-running] No budget protects a Pod that is Pending, Terminating or finished.

@@ -48,4 +48,5 @@ forecast_node_controllers_ignored = The nodelifecycle and tainteviction controll
 forecast_dependents_missing = The input may lack objects that are deleted with { $object }. They are not counted.
 forecast_claims_not_in_input = The input has no PersistentVolumeClaims, so { $object } is assumed to contain only those that its workloads name.
 forecast_volume_not_reclaimed = The volume bound to { $object } has a reclaim policy that destroys its data. Reclaiming was not simulated: the persistentvolume-binder controller is disabled in this simulation, or the volume has no claimRef.
+forecast_storage_left_behind = { $object } is deleted before its claim, and has no finalizer of its provisioner, so its reclaim policy Delete is not applied. Its disk stays without a PersistentVolume, and must be removed by hand.
 forecast_unschedulable = The new { $object } stays Pending: every node is cordoned, has a taint that it does not tolerate, or does not match its selectors.

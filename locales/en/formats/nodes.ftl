@@ -36,6 +36,7 @@ node_master_disruption_entered = No zone has a ready node. The controller assume
 node_master_disruption_left = A node is ready again, so the node lifecycle controller restarts the heartbeat grace period of every node.
 node_ready_set_to_unknown = The Ready condition of Node { $node } is set to Unknown.
 node_pod_eviction_scheduled = Pod { $pod } will be evicted at { $time } unless its node's NoExecute taints are removed.
+node_eviction_keeps_deadline = The toleration time of Pod { $pod } changes, but an eviction that is already scheduled keeps its deadline, which is at { $time }.
 node_eviction_cancelled = The eviction of Pod { $pod } is cancelled.
 node_heartbeats = Kubelets send heartbeats (Lease renewals: { $leases }, status updates: { $statuses }).
 node_no_heartbeats = A heartbeat is due, but the API server receives none.

@@ -7,6 +7,10 @@ node_step_number = { $more ->
 node_step_sentence = { $title }。
 node_step_title = { $title ->
     [budget-restored] 预算 { $name } 有了足够的就绪 Pod
+    [deadline-kept] { $count ->
+        [1] { $name } 的驱逐时间不变
+       *[other] { $number } 个 Pod 的驱逐时间不变
+        }
     [node-added] { $count ->
         [1] { $name } 加入集群
        *[other] { $number } 个节点加入集群
@@ -146,6 +150,7 @@ node_pod_cause = { $cause ->
     [failure] 对 NoExecute 污点的容忍到期。
     [taint] Pod 不容忍或不再容忍所添加的污点，而且不受限速。
     [memory] 节点内存不足，而 kubelet 不检查预算。
+    [kept-deadline] 驱逐在容忍时间改变之前就已排定，因此仍按原定时间执行。
     [within-budget] 预算有多余的就绪 Pod。
     [unhealthy] 预算的 unhealthyPodEvictionPolicy 允许驱逐未就绪的 Pod。
     [not-running] 预算不保护 Pending、Terminating 或已结束的 Pod。

@@ -44,4 +44,5 @@ forecast_node_controllers_ignored = nodelifecycle 和 tainteviction 控制器仅
 forecast_dependents_missing = 输入可能缺少随 { $object } 一起删除的对象，这些对象未计入。
 forecast_claims_not_in_input = 输入中没有 PersistentVolumeClaim，因此假设 { $object } 只包含其工作负载所引用的申领。
 forecast_volume_not_reclaimed = { $object } 所绑定卷的回收策略会销毁数据。未模拟回收过程：本次模拟未启用 persistentvolume-binder 控制器，或该卷没有 claimRef。
+forecast_storage_left_behind = { $object } 先于其申领被删除，且没有其制备器的 finalizer，因此回收策略 Delete 不会执行。其磁盘会在没有 PersistentVolume 的情况下遗留下来，必须手动删除。
 forecast_unschedulable = 新的 { $object } 一直处于 Pending：每个节点要么已被封锁，要么带有它不容忍的污点，要么不符合它的选择条件。

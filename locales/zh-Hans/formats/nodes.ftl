@@ -26,6 +26,7 @@ node_master_disruption_entered = 所有可用区都没有就绪的节点。控�
 node_master_disruption_left = 有节点恢复就绪，因此节点生命周期控制器重新计算所有节点的心跳宽限期。
 node_ready_set_to_unknown = 节点 { $node } 的 Ready 状况被设为 Unknown。
 node_pod_eviction_scheduled = 除非其节点的 NoExecute 污点被移除，否则 Pod { $pod } 将在 { $time } 被驱逐。
+node_eviction_keeps_deadline = Pod { $pod } 的容忍时间已改变，但已排定的驱逐仍保留原定时间，即 { $time }。
 node_eviction_cancelled = 对 Pod { $pod } 的驱逐已取消。
 node_heartbeats = kubelet 发送心跳（续租 { $leases } 次，状态更新 { $statuses } 次）。
 node_no_heartbeats = 到了发送心跳的时间，但 API 服务器没有收到任何心跳。

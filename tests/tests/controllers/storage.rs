@@ -255,3 +255,27 @@ fn new_claim_gets_the_newest_default_class() {
         );
     }
 }
+
+#[test]
+fn a_warning_names_the_volume_whose_disk_stays_despite_the_policy_delete() {
+    const CASE: &str = "339-leaked-disk-is-no-harm";
+    let warns = |dump: &Forecaster, targets| {
+        let warnings = forecast(dump, targets)["warnings"].to_string();
+        warnings.contains("PersistentVolume pvc-1 is deleted before its claim")
+            && warnings.contains("removed by hand")
+    };
+    let both = "pv/pvc-1 pvc/default/data";
+    assert_eq!(
+        deletion_outcomes(&load_case(CASE), both),
+        ["deleted data", "deleted pvc-1"]
+    );
+    assert!(warns(&load_case(CASE), both));
+    assert!(!warns(&load_case(CASE), "pvc/default/data"));
+    let finalizer = (
+        "[kubernetes.io/pv-protection",
+        "[external-provisioner.volume.kubernetes.io/finalizer, kubernetes.io/pv-protection",
+    );
+    for edit in [finalizer, ("Policy: Delete", "Policy: Retain")] {
+        assert!(!warns(&load_case_with(CASE, &[edit]), both), "{edit:?}");
+    }
+}

@@ -9,7 +9,7 @@ use super::volumes::{VOLUME_FINALIZER, claim_keys};
 use super::{startup, volume_phases};
 use crate::controllers::reconcile::{ReconcileContext, Reconciler, json_str, kinds::*};
 use crate::model::Rule;
-use crate::object::{Name, Object, ObjectKey};
+use crate::object::{Name, Names, Object, ObjectKey};
 use alloc::format;
 use alloc::vec::Vec;
 use serde_json::{Value, json};
@@ -194,6 +194,18 @@ pub(super) fn bind(cx: &mut ReconcileContext<'_>, claim: &Object, volume: &Objec
     }
 }
 
+/// Whether a finalizer keeps the volume until its storage is deleted.
+fn awaits_storage_deletion(names: &Names, volume: &Object) -> bool {
+    let mut finalizers = volume.meta.finalizers.iter();
+    finalizers.any(|finalizer| [PROVISIONER_FINALIZER, IN_TREE_FINALIZER].contains(&names.text(*finalizer)))
+}
+
+/// Whether a volume that is deleted before its claim leaves its storage behind despite the reclaim policy `Delete`
+/// (upstream: `shouldDelete` in the external provisioner's library).
+pub fn skips_reclaim_policy(names: &Names, volume: &Object, fields: &Value) -> bool {
+    fields["spec"]["persistentVolumeReclaimPolicy"] == "Delete" && !awaits_storage_deletion(names, volume)
+}
+
 fn reclaim(cx: &mut ReconcileContext<'_>, volume: &Object, fields: &Value) {
     let spec = &fields["spec"];
     let policy = json_str(&spec["persistentVolumeReclaimPolicy"]);
@@ -206,10 +218,7 @@ fn reclaim(cx: &mut ReconcileContext<'_>, volume: &Object, fields: &Value) {
                 .iter()
                 .any(|source| spec[source].is_object()));
     if volume.meta.is_deleting() {
-        let destroys_storage = policy == "Delete"
-            && [PROVISIONER_FINALIZER, IN_TREE_FINALIZER]
-                .iter()
-                .any(|finalizer| cx.has_finalizer(volume, finalizer));
+        let destroys_storage = policy == "Delete" && awaits_storage_deletion(&cx.cluster.names, volume);
         let rule = if destroys_storage {
             Rule("CTL-15")
         } else {

@@ -3,7 +3,7 @@
 
 mod api_services;
 pub(crate) mod attachments;
-mod binder;
+pub(super) mod binder;
 pub(crate) mod containers;
 pub(crate) mod daemon_set;
 pub(super) mod diagnosis_fields;

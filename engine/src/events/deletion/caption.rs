@@ -1,11 +1,12 @@
 //! The captions that describe deletion events.
 
-use super::event::{Consequence, EPHEMERAL, Event, EventKind, short_name};
+use super::event::{ABANDONED, Consequence, EPHEMERAL, Event, EventKind, short_name};
 use crate::events::join_sentences;
 use kubeloupe_core::apiserver::Policy;
 use kubeloupe_core::object::{Name, Names};
 use kubeloupe_core::sim::{Actor, QueueName, QueueReason, ReferenceClassReason};
 use kubeloupe_formats::text::Lang;
+use kubeloupe_formats::text::surprise::describe_abandoned_storage;
 
 pub(super) const PVC_PROTECTION_FINALIZER: &str = "kubernetes.io/pvc-protection";
 
@@ -236,6 +237,9 @@ pub(super) fn first_sentence(event: &Event, names: &Names, lang: Lang) -> String
         EventKind::Namespace(_) => tr!(lang, event_namespace, object = object, detail = detail),
         EventKind::Volume("deleted") if event.cause == EPHEMERAL => {
             tr!(lang, event_volume, object = object, detail = EPHEMERAL)
+        }
+        EventKind::Volume("released") if event.cause == ABANDONED => {
+            describe_abandoned_storage(&object, lang)
         }
         EventKind::MonitorStarted => tr!(lang, event_monitor_started, kind = object),
         EventKind::Volume(_) => tr!(lang, event_volume, object = object, detail = detail),

@@ -40,6 +40,8 @@ pub(crate) const NAMES: &[&str] = &[
 
 /// The [`Event::cause`] of a generic ephemeral volume, whose deletion is not data loss.
 pub(super) const EPHEMERAL: &str = "ephemeral";
+/// The [`Event::cause`] of a released volume whose storage stays despite the reclaim policy Delete.
+pub(super) const ABANDONED: &str = "abandoned";
 
 /// A deletion event without its caption, which is cheap to create and store.
 #[derive(Clone, Copy, Debug)]
@@ -50,7 +52,8 @@ pub(super) struct Event {
     pub(super) other: Identity,
     pub(super) consequence: Consequence,
     /// Who deleted the subject and why, as the `cause` argument of the message `event_deleted_by`. It can be empty.
-    /// For [`EventKind::Created`], it is `request`, `controller` or `collision`. For [`EventKind::Volume`], it is [`EPHEMERAL`] or empty.
+    /// For [`EventKind::Created`], it is `request`, `controller` or `collision`. For [`EventKind::Volume`], it is [`EPHEMERAL`],
+    /// [`ABANDONED`] or empty.
     /// For [`EventKind::Blocked`], it is the `cause` of `event_stale_graph`, or empty if the graph is up to date.
     pub(super) cause: &'static str,
     /// The number of other objects that the step affects in the same way as `subject`. It is set only on the event that

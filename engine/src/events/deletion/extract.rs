@@ -1,7 +1,7 @@
 //! Derives deletion events from the action and effects of a step.
 
 use super::ephemeral::EphemeralClaims;
-use super::event::{Consequence, EPHEMERAL, Event, EventKind, identity_of};
+use super::event::{ABANDONED, Consequence, EPHEMERAL, Event, EventKind, identity_of};
 use super::stale_graph::blocked_event;
 use super::status::status_event;
 use super::stored_owner;
@@ -18,6 +18,7 @@ use kubeloupe_core::sim::{
 };
 use kubeloupe_core::workloads::controller_of;
 use kubeloupe_formats::text::Lang;
+use kubeloupe_formats::text::surprise::volume_with_abandoned_storage;
 
 /// The events of a step, in order.
 pub(super) fn step_events(
@@ -53,7 +54,10 @@ pub(super) fn step_events(
                 let subject = identity_of(step.world.cluster(), after);
                 match rule.0 {
                     // These rule ids belong to the PersistentVolume controller's writes that release or reclaim a volume.
-                    "CTL-14" => events.push(Event::new(EventKind::Volume("released"), subject)),
+                    "CTL-14" => events.push(Event {
+                        cause: volume_with_abandoned_storage(step.world, effect).map_or("", |_| ABANDONED),
+                        ..Event::new(EventKind::Volume("released"), subject)
+                    }),
                     "CTL-15" => events.push(Event {
                         cause: if ephemeral_claims.has_volume(step.world, after) {
                             EPHEMERAL
