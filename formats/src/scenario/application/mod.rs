@@ -12,7 +12,7 @@ mod reader;
 mod rendering;
 
 pub(super) use assumptions::place_in_namespaces;
-pub use assumptions::{assume, set_assumption};
+pub use assumptions::{assume, set_assumption, with_planned_nodes};
 pub(super) use files::read_listed;
 pub use files::{find_listed, pack_folder, read_whole};
 pub use reader::{Application, DumpPolicy, ManifestReader};

@@ -2,7 +2,7 @@
 
 use super::{EditableStart, Start};
 use crate::state::visible_text;
-use kubeloupe_formats::scenario::application::{Application, assume, set_assumption};
+use kubeloupe_formats::scenario::application::{Application, assume, set_assumption, with_planned_nodes};
 use serde_json::{Value, json};
 
 impl Start {
@@ -51,7 +51,16 @@ fn spell_out_names(value: &mut Value) {
 }
 
 impl EditableStart {
+    /// The user's edits to the zones stay.
     pub fn set_assumption(&mut self, index: usize, enabled: bool) {
+        let versions = with_planned_nodes(&self.file, index).map(|planned| [planned, self.file.clone()]);
         set_assumption(&mut self.file, index, enabled);
+        if let Some(versions) = versions {
+            let [planned, edited] = versions.map(|file| EditableStart {
+                file,
+                actions: Vec::new(),
+            });
+            self.repeat_zone_edits(&planned, &edited);
+        }
     }
 }

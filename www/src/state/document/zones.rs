@@ -132,10 +132,14 @@ impl EditableStart {
     }
 
     pub fn set_node_size(&mut self, zone: &str, size: NodeSize) {
-        let (resource, quantity) = match size {
-            NodeSize::Cpus(count) => ("cpu", count.to_string()),
-            NodeSize::MemoryGib(count) => ("memory", format!("{count}Gi")),
-        };
+        match size {
+            NodeSize::Cpus(count) => self.set_quantity(zone, "cpu", count.to_string()),
+            NodeSize::MemoryGib(count) => self.set_quantity(zone, "memory", format!("{count}Gi")),
+        }
+    }
+
+    /// `resource` is `cpu` or `memory`.
+    fn set_quantity(&mut self, zone: &str, resource: &str, quantity: String) {
         let resources = json!({ resource: quantity });
         for node in self
             .objects_mut()
@@ -148,12 +152,63 @@ impl EditableStart {
             );
         }
         self.edit_provided(
-            |zones| match (zones.iter_mut().find(|other| other.name == zone), size) {
-                (Some(zone), NodeSize::Cpus(_)) => zone.cpu = quantity,
-                (Some(zone), NodeSize::MemoryGib(_)) => zone.memory = quantity,
+            |zones| match (zones.iter_mut().find(|other| other.name == zone), resource) {
+                (Some(zone), "cpu") => zone.cpu = quantity,
+                (Some(zone), _) => zone.memory = quantity,
                 (None, _) => {}
             },
         );
+    }
+
+    /// After the Nodes have been planned again, repeats the edits that had turned the `planned` ones into `edited`.
+    pub(super) fn repeat_zone_edits(&mut self, planned: &EditableStart, edited: &EditableStart) {
+        let [before, after] = [planned, edited].map(EditableStart::provided);
+        let find = |zones: &[Zone], name: &str| zones.iter().find(|zone| zone.name == name).cloned();
+        let is_resized = |zone: &&Zone| find(&before, &zone.name).is_none_or(|old| old.nodes != zone.nodes);
+        let resized = Vec::from_iter(after.iter().filter(is_resized));
+
+        let mut removed = planned.nodes();
+        let kept = edited.nodes();
+        let kept_names = Set::from_iter(kept.iter().map(|node| &*node.name));
+        removed.retain(|node| !kept_names.contains(&*node.name));
+        let mut removed_names = Set::from_iter(removed.iter().map(|node| node.name.clone()));
+        let is_zone_removed = |zone: &str| {
+            removed.iter().any(|node| node.zone == zone) && kept.iter().all(|node| node.zone != zone)
+        };
+        self.edit_provided(|zones| {
+            for zone in zones
+                .iter_mut()
+                .filter(|zone| find(&before, &zone.name).is_some())
+            {
+                let count = find(&after, &zone.name).map_or(0, |edited| edited.nodes);
+                if count == 0 || resized.iter().any(|other| other.name == zone.name) {
+                    removed_names
+                        .extend((count + 1..=zone.nodes).map(|number| node_name(&zone.name, number)));
+                    zone.nodes = count;
+                }
+            }
+            let added = resized.iter().filter(|zone| find(&before, &zone.name).is_none());
+            for &zone in added {
+                zones.retain(|other| other.name != zone.name);
+                zones.push(zone.clone());
+            }
+        });
+        self.objects_mut().retain(|object| {
+            !(is_node(object)
+                && is_assumed(object)
+                && (removed_names.contains(meta(object, "name")) || is_zone_removed(zone_of(object))))
+        });
+        for zone in resized {
+            self.complete_assumed_nodes(&zone.name);
+        }
+        for zone in after {
+            let old = find(&before, &zone.name).unwrap_or_else(|| Zone::new(&zone.name));
+            for (resource, old, new) in [("cpu", old.cpu, zone.cpu), ("memory", old.memory, zone.memory)] {
+                if new != old {
+                    self.set_quantity(&zone.name, resource, new);
+                }
+            }
+        }
     }
 
     pub fn set_zonal_volumes(&mut self, is_on: bool) {

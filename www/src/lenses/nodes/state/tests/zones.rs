@@ -289,3 +289,36 @@ fn running_pods_are_not_called_pending_when_a_node_is_added() {
         assert!(!text.contains("Pending"), "{text}");
     }
 }
+
+#[test]
+fn a_changed_assumption_keeps_the_edits_to_zones_and_the_actions() {
+    let needs_gpu = WEB.replace("requests: { cpu: 2 }", "limits: { example.com/gpu: 1 }");
+    let needs_label = WEB.replace(
+        "spec: { containers",
+        "spec: { nodeSelector: { pool: a }, containers",
+    );
+    let needs_pool = WEB.replace(
+        "spec: { containers",
+        "spec: { nodeSelector: { kubernetes.io/os: windows }, containers",
+    );
+    for text in [needs_gpu, needs_label, needs_pool] {
+        let scale = json!({ "scale": { "kind": "Deployment", "namespace": "default", "name": "web", "replicas": 4 } });
+        let edited = manifests(&text)
+            .then(resize("zone-c", 0))
+            .then(resize("zone-a", 7))
+            .then(resize("zone-b", 3))
+            .then(|state| state.add_zone("zone-e", Lang::En).unwrap())
+            .then(edit(|start| start.set_node_size("zone-b", NodeSize::Cpus(16))))
+            .then(|state| state.add_requests(vec![scale]));
+        let cleared = edited.then(edit(|start| start.set_assumption(0, false)));
+        let restored = cleared.then(edit(|start| start.set_assumption(0, true)));
+        for (state, pod_count) in [(&cleared, 0), (&restored, 3)] {
+            assert_eq!(node_counts(state), node_counts(&edited), "{text}");
+            let cpus = state.loaded.as_ref().unwrap().node_size(Some(1), "cpu");
+            assert_eq!(cpus.as_deref(), Some("16"));
+            assert_eq!(state.document().actions, edited.document().actions);
+            assert_eq!(pod_counts(state).iter().sum::<usize>(), pod_count, "{text}");
+        }
+        assert_eq!(pod_counts(&restored), pod_counts(&edited));
+    }
+}
