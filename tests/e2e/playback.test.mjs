@@ -87,3 +87,32 @@ test("the collector's example opens on its flags, which change the queue's pace"
   await page.getByRole("slider", { name: "--concurrent-gc-syncs" }).press("Home");
   await eventuallyEqual(pace, "the workers need 6 s for them.");
 });
+
+test("a typed command sees the time that has really passed, unless playback is paused", async (t) => {
+  const page = await openApp(browser, t, MOVING);
+  await idle(page);
+  const output = dock(page).locator(".prompt-entry pre").last();
+  await type(page, "kubectl create deployment late --image=late --replicas=8");
+  await page.waitForTimeout(2500);
+  await type(page, "kubectl get deployment late");
+  await output.getByText("8/8").waitFor();
+
+  await type(page, "kubectl create deployment paused --image=paused --replicas=8");
+  await button(page, "Pause").click();
+  await page.waitForTimeout(2500);
+  await type(page, "kubectl get deployment paused");
+  await output.getByText("0/8").waitFor();
+});
+
+test("a running watch prints what a click causes, in each lens", async (t) => {
+  const page = await openApp(browser, t, DESKTOP);
+  await idle(page);
+  await type(page, "kubectl get rs -n shop -w");
+  const rows = dock(page).locator(".prompt-watch pre").last();
+  await showLens(page, "expectations");
+  await page.locator('.expectations-lens [data-control="0:more:0"]').click();
+  await rows.getByText(/3 +2 +2.*3 +3 +3/s).waitFor({ state: "attached" });
+  await showLens(page, "nodes");
+  await page.locator('.nodes-lens [data-control="fail:0"]').click();
+  await rows.getByText(/3 +3 +2.*3 +3 +3/s).waitFor({ state: "attached" });
+});

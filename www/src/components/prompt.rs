@@ -1,10 +1,15 @@
 //! The simulated kubectl. Its script is shared with lessons: see `web/npm/src/lesson/prompt.ts`.
 
-use crate::store::{use_shell, use_stores};
+use crate::state::Lens;
+use crate::store::{use_document, use_observed, use_shell, use_stores};
+use crate::ui::now_ms;
+use gloo_timers::callback::Timeout;
 use js_sys::{Array, Function, Promise, Reflect};
-use kubeloupe_engine::kubectl::{Completion, LogEntry, Reply};
+use kubeloupe_core::object::{Duration, Time};
+use kubeloupe_engine::kubectl::{Completion, Input, LogEntry, Reply};
 use serde_json::{Value, json};
 use std::cell::RefCell;
+use std::rc::Rc;
 use wasm_bindgen::prelude::*;
 use web_sys::Element;
 use yew::prelude::*;
@@ -19,6 +24,9 @@ extern "C" {
     fn catch_up(this: &PromptScript, replies: &str);
 }
 
+/// Real time counts in steps of this many milliseconds, so that the clock shows round numbers.
+const TICK_MS: i64 = 100;
+
 thread_local! {
     static CLASS: RefCell<Option<Function>> = const { RefCell::new(None) };
 }
@@ -31,6 +39,7 @@ pub fn set_prompt_class(class: Function) {
 
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
+    pub lens: Lens,
     /// The namespace of commands without `-n`.
     pub namespace: AttrValue,
     /// The commands that correspond to what the user did by other means. They end the history.
@@ -51,7 +60,9 @@ pub fn Prompt(props: &Props) -> Html {
     );
     let latest = use_mut_ref(|| props.clone());
     let (document, render) = (use_stores().document, use_force_update());
-    let (chosen, run_in_lens) = (document.prompt_namespace(), props.run.clone());
+    let update = render.clone();
+    let run_in_lens = use_timed_run(props, Callback::from(move |()| update.force_update()));
+    let chosen = document.prompt_namespace();
     let namespace = chosen.clone().map_or(props.namespace.clone(), AttrValue::from);
     // The number of replies in the shared log that this prompt has printed. A change of lens renders it again.
     let (printed, _shell) = (use_mut_ref(|| 0), use_shell());
@@ -115,6 +126,71 @@ pub fn Prompt(props: &Props) -> Html {
     });
     use_effect(catch_up);
     html! { <div ref={host} class="prompt"></div> }
+}
+
+/// Returns the lens's `run`, connected to what happens between two inputs: real time passes while the lens plays, and the
+/// running watches follow the actions that the user takes elsewhere. `on_rows` runs when they have added to the log.
+#[hook]
+fn use_timed_run(props: &Props, on_rows: Callback<()>) -> Callback<String, Option<Reply>> {
+    let (stores, shown) = (use_stores(), use_document().document.clone());
+    let is_playing = *use_observed(&stores.lenses.timeline.playing) == Some(props.lens);
+    let is_shown = use_shell().shows(props.lens);
+    let run = use_mut_ref(|| props.run.clone());
+    run.replace(props.run.clone());
+    // The simulated and the real time at which playback started, or at which the user last acted during it.
+    let origin = use_mut_ref(|| None::<(Time, f64)>);
+    // The document after the latest action that the shell knows about.
+    let known = use_mut_ref(|| shown.clone());
+
+    let (document, own_origin, own_known, own_run) = (
+        stores.document.clone(),
+        origin.clone(),
+        known.clone(),
+        run.clone(),
+    );
+    use_effect(move || {
+        let current = document.get();
+        let previous = own_known.replace(current.clone());
+        let has_acted = !Rc::ptr_eq(&previous, &current)
+            && previous.actions != current.actions
+            && previous.actions.len() <= current.actions.len();
+        if has_acted || is_playing != own_origin.borrow().is_some() {
+            own_origin.replace(is_playing.then(|| (document.moment().time, now_ms())));
+        }
+        let is_watching = document
+            .log
+            .borrow()
+            .last()
+            .is_some_and(|reply| reply["isWatching"] == true);
+        if has_acted && is_shown && is_watching {
+            // The lens must have rendered the action first.
+            let print_rows = move || {
+                let run = own_run.borrow().clone();
+                if let Some(reply) = run
+                    .emit("\0acted:".into())
+                    .filter(|reply| !reply.entries.is_empty())
+                {
+                    document.log.borrow_mut().push(describe(&reply));
+                    on_rows.emit(());
+                }
+            };
+            Timeout::new(0, print_rows).forget();
+        }
+    });
+
+    let run = props.run.clone();
+    Callback::from(move |input: String| {
+        let is_command = matches!(Input::decode(&input), Input::Typed(_) | Input::Pasted(_));
+        let waited = origin.borrow().filter(|_| is_command);
+        if let Some((since, start_ms)) = waited {
+            let duration = Duration::from_millis((now_ms() - start_ms) as i64 / TICK_MS * TICK_MS);
+            run.emit(format!("\0waited:{} {}", since.0, duration.0));
+            origin.replace(Some((since, now_ms())));
+        }
+        let reply = run.emit(input);
+        known.replace(stores.document.get());
+        reply
+    })
 }
 
 fn run(props: &Props, line: String) -> Value {

@@ -22,7 +22,7 @@ pub use drawer::Drawer;
 pub use flag_slider::FlagSlider;
 pub use focus::{focus, use_borrowed_focus};
 pub use icon::{Icon, Shape};
-pub use job::{Job, JobSlot, TimeSlicer, paint, use_job};
+pub use job::{Job, JobSlot, TimeSlicer, now_ms, paint, use_job};
 pub use menu::{Menu, MenuButton, MenuItem, command_line};
 pub use motion::{Motion, use_motion};
 pub use panel::{PanelState, PanelTab, SidePanel};

@@ -18,6 +18,7 @@ use super::images::ImageChange;
 use super::watch::Watch;
 use super::{Context, Environment, LogEntry, Reply};
 use execution::Execution;
+use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_formats::text::Lang;
 use std::collections::{BTreeMap, BTreeSet};
 use syntax::{Mode, Statement};
@@ -68,10 +69,17 @@ pub enum Input<'a> {
     Offer(usize),
     /// Ends the running watches, like Ctrl+C.
     Interrupt,
+    /// Playback has run for `duration` of real time. It was at `since` when it started, or when the user last acted.
+    Waited {
+        since: Time,
+        duration: Duration,
+    },
+    /// The user has changed the cluster by other means, such as a click.
+    Acted,
 }
 
 impl<'a> Input<'a> {
-    /// Reads what `web/npm/src/lesson/prompt.ts` sends: typed text, or `\0KIND:TEXT`.
+    /// Reads what `web/npm/src/lesson/prompt.ts` and `www/src/components/prompt.rs` send: typed text, or `\0KIND:TEXT`.
     pub fn decode(text: &'a str) -> Self {
         match text.split_once(':') {
             Some(("\0pasted", text)) => Input::Pasted(text),
@@ -79,6 +87,16 @@ impl<'a> Input<'a> {
             Some(("\0cancelled", _)) => Input::Cancelled,
             Some(("\0interrupt", _)) => Input::Interrupt,
             Some(("\0offer", id)) if let Ok(id) = id.parse() => Input::Offer(id),
+            Some(("\0acted", _)) => Input::Acted,
+            Some(("\0waited", times))
+                if let Some((since, duration)) = times.split_once(' ')
+                    && let (Ok(since), Ok(duration)) = (since.parse(), duration.parse()) =>
+            {
+                Input::Waited {
+                    since: Time(since),
+                    duration: Duration(duration),
+                }
+            }
             _ => Input::Typed(text),
         }
     }
@@ -91,7 +109,16 @@ impl Shell {
     }
 
     pub fn run(&mut self, context: Context<'_>, environment: Environment<'_>, input: Input<'_>) -> Reply {
-        let reply = self.answer(context, environment, input);
+        let reply = match input {
+            Input::Waited { since, duration } => {
+                self.pass_real_time(since, duration);
+                Reply::default()
+            }
+            // Printing would close the text box.
+            Input::Acted if self.question.is_some() => Reply::default(),
+            Input::Acted => Execution::new(self, context, environment, false).follow_other_change(),
+            _ => self.answer(context, environment, input),
+        };
         Reply {
             is_watching: !self.watches.is_empty(),
             ..reply

@@ -15,11 +15,15 @@ use std::sync::Arc;
 
 /// The most watches that run at once. A further one ends the oldest.
 const MAX_WATCHES: usize = 4;
+/// The most real time that counts between two inputs. A page can play in a hidden tab for hours.
+const MAX_REAL_TIME: Duration = Duration::from_secs(120);
 
 /// Where the previous input ended. The next one starts no earlier.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Clock {
     time: Option<Time>,
+    /// Unlike `time`, this does not follow playback.
+    input_end: Time,
     /// Whether the output has shown all steps at that time.
     is_settled: bool,
     /// The time that the controllers get before the next pasted block.
@@ -46,6 +50,12 @@ impl Shell {
         if self.clock.time.unwrap_or(Time::START) < time {
             (self.clock.time, self.clock.is_settled) = (Some(time), false);
         }
+    }
+
+    /// Makes the next input see the cluster as a real one would be after the user's wait. Playback is much slower than real
+    /// time while the controllers work.
+    pub(super) fn pass_real_time(&mut self, since: Time, duration: Duration) {
+        self.advance_clock(since.max(self.clock.input_end) + duration.min(MAX_REAL_TIME));
     }
 
     /// Makes the next input start at the world that it is given. The workbench calls this when the user moves back in
@@ -136,6 +146,20 @@ impl<'a> Execution<'_, 'a> {
         end
     }
 
+    /// Lets the running watches follow a change that was made at the shown step, as they follow that of a command.
+    pub(super) fn follow_other_change(mut self) -> Reply {
+        self.rehearsal.watches = take(&mut self.shell.watches);
+        self.rehearsal.observe();
+        self.rehearsal.follow_watches();
+        let entries = self.watch_entries();
+        self.shell.watches = take(&mut self.rehearsal.watches);
+        let (end, clock) = (self.rehearsal.world().now(), &mut self.shell.clock);
+        if self.rehearsal.is_settled && clock.time <= Some(end) {
+            (clock.time, clock.is_settled, clock.input_end) = (Some(end), true, end);
+        }
+        Reply::of_entries(entries)
+    }
+
     /// The rows that a watch has not printed yet. The entry has a note if there are so many that the watch ends.
     fn take_rows(&self, watch: &mut Watch) -> LogEntry {
         let note = watch.is_full().then(|| tr!(self.context.lang, shell_watch_full));
@@ -193,6 +217,7 @@ impl<'a> Execution<'_, 'a> {
 
         let (now, clock) = (self.rehearsal.world().now(), &mut self.shell.clock);
         end = end.max(now);
+        clock.input_end = end;
         let is_settled = end > now || self.rehearsal.is_settled;
         if is_settled || has_changed {
             (clock.time, clock.is_settled) = (Some(end), is_settled);

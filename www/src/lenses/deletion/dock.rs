@@ -14,6 +14,7 @@ use crate::text::policy_name;
 use crate::ui::{Playhead, Terms, Timeline, use_lang};
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_core::sim::World;
+use kubeloupe_engine::kubectl::Input;
 use kubeloupe_engine::picture::Clip;
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
@@ -156,12 +157,14 @@ fn KubectlPrompt() -> Html {
         (stores.clone(), namespace.clone(), typed.setter()),
         |command: String, (stores, namespace, typed)| {
             let outcome = stores.run_kubectl(namespace, &command);
-            typed.set(stores.equivalent_commands());
+            if Input::decode(&command) != Input::Acted {
+                typed.set(stores.equivalent_commands());
+            }
             outcome
         },
     );
     let equivalents = Some(stores.equivalent_commands())
         .filter(|commands| *commands != *typed)
         .unwrap_or_default();
-    html! { <Prompt namespace={(*namespace).clone()} {equivalents} {run} {complete} /> }
+    html! { <Prompt lens={Lens::Deletion} namespace={(*namespace).clone()} {equivalents} {run} {complete} /> }
 }

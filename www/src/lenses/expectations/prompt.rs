@@ -2,6 +2,7 @@
 
 use super::store::ExpectationsState;
 use crate::components::Prompt;
+use crate::state::Lens;
 use crate::store::{Store, use_cluster, use_stores};
 use crate::ui::use_lang;
 use kubeloupe_engine::kubectl::{self, Context, Environment};
@@ -28,5 +29,5 @@ pub fn use_prompt(state: &Store<ExpectationsState>) -> Html {
     });
     let comparison = state.comparison.borrow();
     let equivalents = Vec::from_iter(comparison.last_command.clone());
-    html! { <Prompt key={generation} namespace={comparison.namespace()} {equivalents} {run} {complete} /> }
+    html! { <Prompt key={generation} lens={Lens::Expectations} namespace={comparison.namespace()} {equivalents} {run} {complete} /> }
 }

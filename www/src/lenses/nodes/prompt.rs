@@ -1,6 +1,7 @@
 use super::StateProps;
 use super::state::{RunRequest, ShownRun};
 use crate::components::Prompt;
+use crate::state::Lens;
 use crate::store::use_stores;
 
 use crate::ui::use_lang;
@@ -69,7 +70,7 @@ pub fn NodesPrompt(props: &Props) -> Html {
             Some(reply)
         }
     };
-    html! { <Prompt namespace={(*namespace).clone()} {run} {complete} /> }
+    html! { <Prompt lens={Lens::Nodes} namespace={(*namespace).clone()} {run} {complete} /> }
 }
 
 /// For an input with a drain, the node to forecast and the reply to show instead. A forecast cannot include anything

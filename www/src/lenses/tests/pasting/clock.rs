@@ -1,6 +1,7 @@
 //! The prompt's clock and its watches, wherever playback is when the next input arrives.
 
 use super::*;
+use kubeloupe_core::object::Duration;
 
 const CREATE: &str = "kubectl create deployment web --image=web:1 --replicas=2";
 const UPDATE: &str = "kubectl set image deployment/web web=web:2";
@@ -251,5 +252,52 @@ fn routine_notes_are_rare() {
     for command in ["describe deploy web", "get deploy web -o yaml"] {
         let counts = [(); 2].map(|()| sitting.paste(command).outcome.notes.len());
         assert_eq!(counts, [1, 0], "{command}");
+    }
+}
+
+#[test]
+fn a_command_sees_the_time_that_the_user_has_waited() {
+    let wait = |sitting: &mut Sitting, seconds: i64| sitting.enter(&format!("\0waited:0 {seconds}000000000"));
+    let now = |sitting: &mut Sitting| sitting.enter("date +%s").outcome.output.parse::<i64>().unwrap();
+    for lens in LENSES {
+        let mut sitting = Sitting::new(lens);
+        let start = now(&mut sitting);
+        sitting.enter(CREATE);
+        assert!(!wait(&mut sitting, 3).has_effect());
+        let listed = sitting.enter("get pods -l app=web --no-headers");
+        assert_eq!(column(&listed.outcome.output, 2), ["Running"; 2], "{lens:?}");
+        assert!(!listed.has_effect(), "the picture stays where it is");
+
+        // The waits add up, also with those of commands, and each is limited.
+        wait(&mut sitting, 4);
+        sitting.enter("sleep 10");
+        wait(&mut sitting, 3_600);
+        assert_eq!(now(&mut sitting) - start, 137, "{lens:?}");
+        sitting.enter(UPDATE);
+        let actions = sitting.0.editor().document().actions.clone();
+        let delay = actions[actions.len() - 1].time() - actions[0].time();
+        assert_eq!(delay, Duration::from_secs(137), "{lens:?}");
+    }
+}
+
+#[test]
+fn a_watch_prints_what_a_click_causes_as_it_does_for_a_command() {
+    const SCALE: &str = "scale deploy first --replicas=3";
+    for lens in LENSES {
+        let [typed, clicked] = [false, true].map(|is_click| {
+            let mut sitting = Sitting::new(lens);
+            sitting.enter("get pods -l app=first --no-headers -w");
+            let reply = if is_click {
+                assert!(sitting.0.kubectl(SCALE));
+                sitting.enter("\0acted:")
+            } else {
+                sitting.enter(SCALE)
+            };
+            assert!(reply.is_watching && reply.has_effect() != is_click);
+            assert_eq!(watched(&sitting.enter("get rs")), "", "no row is printed twice");
+            watched(&reply)
+        });
+        assert_eq!(column(&clicked, 2), ["Pending", "Running"], "{lens:?}");
+        assert_eq!(clicked, typed, "{lens:?}");
     }
 }
