@@ -78,6 +78,8 @@ test("manifests open with the table, whose rows are watched and patched by keybo
   await button(lens, "Try it here").press("Enter");
   await row.getByText("Stays up", { exact: true }).waitFor();
   await assertAccessible(page);
+  await page.reload();
+  await row.getByRole("button", { name: "cart", exact: true }).press("Enter");
   await button(lens, "Take it back").press("Enter");
   await row.getByText("Down for about 6 minutes").waitFor();
 });

@@ -15,6 +15,8 @@ mod pods;
 mod recorder;
 mod report;
 mod roster;
+#[doc(hidden)]
+pub mod run_end;
 mod steps;
 mod turning_points;
 mod workloads;
@@ -60,18 +62,19 @@ pub fn evicted_pod_node(effect: &Effect) -> Option<Name> {
 
 /// The time up to which a run must continue for its next taint and for all scheduled evictions, if it has any.
 pub fn last_pending_time(world: &World) -> Option<Time> {
-    let controllers = world.nodes()?;
-    let timers = controllers
-        .eviction()
-        .into_iter()
-        .flat_map(|eviction| eviction.timers());
-    let next_taint = controllers
-        .lifecycle()
-        .and_then(|lifecycle| lifecycle.next_token(world.now()));
+    pending_times(world).max()
+}
+
+/// The times of the scheduled evictions, and of the next taint.
+fn pending_times(world: &World) -> impl Iterator<Item = Time> {
+    let eviction = world.nodes().and_then(|controllers| controllers.eviction());
+    let timers = eviction.into_iter().flat_map(|eviction| eviction.timers());
+    let next_taint = world
+        .nodes()
+        .and_then(|controllers| controllers.lifecycle()?.next_token(world.now()));
     timers
         .filter_map(|timer| Some(timer.waiting?.1))
         .chain(next_taint)
-        .max()
 }
 
 /// The label of a zone's state. `None` is a zone that the controller has not evaluated.

@@ -13,6 +13,7 @@ use kubeloupe_core::nodes::{NodeAction, NodeEffect, NodeLifecycle, Nodes, ZoneKe
 use kubeloupe_core::object::{Facts, Name, ObjectKey, Time};
 use kubeloupe_core::sim::{Action, Config, Effect, Fault, InformerId, Watcher, World};
 use kubeloupe_core::versions::Switch;
+use kubeloupe_formats::survival::Survival;
 use std::rc::Rc;
 
 /// In a cluster with more nodes than this, Leases are not sampled.
@@ -169,6 +170,12 @@ impl NodeRecorder {
                 is_about_requests: false,
             },
         }
+    }
+
+    /// What has happened to the workloads so far.
+    #[doc(hidden)]
+    pub fn survival(&self) -> &Survival {
+        &self.history.survival
     }
 
     /// Lets the results name the workloads that were skipped while the input was read.

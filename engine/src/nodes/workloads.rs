@@ -59,15 +59,24 @@ impl NodeHistory {
         self.survival.counts(self.end(), lang)
     }
 
-    /// The controls of a workload's Pods in the picture.
+    /// A workload's result at the end of the run.
     #[doc(hidden)]
-    pub fn pod_controls(&self, workload: &ObjectRef) -> Vec<String> {
+    pub fn verdict_of(&self, workload: &ObjectRef) -> Option<Verdict<'_>> {
         let index = self
             .survival
             .workloads
             .iter()
-            .position(|other| other.is(workload));
-        index.map(|index| self.controls_of(index)).unwrap_or_default()
+            .position(|other| other.is(workload))?;
+        self.survival.verdict(index, usize::MAX, self.end())
+    }
+
+    /// The controls of a workload's Pods in the picture.
+    #[doc(hidden)]
+    pub fn pod_controls(&self, workload: &ObjectRef) -> Vec<String> {
+        let verdict = self.verdict_of(workload);
+        verdict
+            .map(|verdict| self.controls_of(verdict.index))
+            .unwrap_or_default()
     }
 
     /// The workload of the Pod with this control.

@@ -6,6 +6,7 @@
 
 mod autoscaler;
 mod diff;
+mod disruption;
 mod input;
 mod patch;
 mod report;
@@ -13,11 +14,11 @@ mod row;
 mod runs;
 mod text;
 
+pub use disruption::{is_disruption, remove_disruptions};
 pub use input::{InputFile, InputOptions, read_input};
 pub use patch::{NoPatch, Patch};
 pub use report::{Offers, ZoneReport};
 pub use row::{Outcome, Row};
-pub use runs::is_disruption;
 pub use text::{Group, Tone};
 
 use crate::document::UserAction;

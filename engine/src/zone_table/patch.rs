@@ -19,7 +19,7 @@ use kubeloupe_formats::survival::UnknownReason;
 use kubeloupe_formats::{Source, manifest};
 use serde_json::{Value, json};
 
-const ZONE_KEYS: [&str; 2] = [
+pub(super) const ZONE_KEYS: [&str; 2] = [
     "topology.kubernetes.io/zone",
     "failure-domain.beta.kubernetes.io/zone",
 ];
@@ -100,6 +100,18 @@ impl NoPatch {
         obstacles
             .into_iter()
             .find_map(|(obstacle, applies)| applies.then_some(obstacle))
+    }
+}
+
+impl Row {
+    /// Whether these requests have the form of a [`Patch`] for this workload.
+    pub fn can_be_patched_by(&self, requests: &[Value]) -> bool {
+        let autoscaler = self.autoscaler.as_ref().map(|autoscaler| &autoscaler.object);
+        let is_own = |sent: &Value| {
+            let mut targets = autoscaler.into_iter().chain([&self.object]);
+            targets.any(|target| *sent == request(target, &sent["patch"]["body"]))
+        };
+        !requests.is_empty() && requests.iter().all(is_own)
     }
 }
 

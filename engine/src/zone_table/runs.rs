@@ -1,6 +1,7 @@
 //! The simulations behind the table.
 
 use crate::document::{Performance, UserAction};
+use crate::nodes::run_end;
 use crate::{Run, Session};
 use kubeloupe_core::controllers::kinds::NODE;
 use kubeloupe_core::job::WorkBudget;
@@ -10,24 +11,14 @@ use kubeloupe_core::sim::{Action, Effects, Fault, Schedule, World};
 use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_formats::scenario::{Scenario, Until};
 use kubeloupe_formats::survival::Survival;
-use serde_json::Value;
 use std::collections::BTreeMap;
 
-/// No run continues for longer, because a cluster need not come to rest.
-const MAX_DURATION: Duration = Duration::from_secs(2 * 3600);
-/// After this long, a failure is followed only while a timer can still bring a Pod back.
-const USUAL_DURATION: Duration = Duration::from_secs(15 * 60);
+/// The most time that the user's actions get to have their effects, because a cluster need not come to rest.
+const MAX_TIME_FOR_ACTIONS: Duration = Duration::from_secs(2 * 3600);
+/// The same for a patch that is tried out.
+const MAX_TIME_FOR_PATCH: Duration = Duration::from_secs(15 * 60);
 /// What one step costs, in the units of a [`WorkBudget`].
 const STEP_COST: usize = 512;
-
-/// Whether an action injects a fault or concerns a Node. The table is about the cluster before the first of these.
-pub fn is_disruption(action: &UserAction) -> bool {
-    let concerns_node = |target: &Value| target["kind"] == "Node" || target["node"].is_string();
-    action.requests().iter().any(|request| {
-        let mut verbs = request.as_object().into_iter().flatten();
-        verbs.any(|(verb, target)| verb == "fault" || verb != "create" && concerns_node(target))
-    })
-}
 
 /// The Nodes of each zone, ordered by their names.
 pub(super) fn zones(world: &World) -> BTreeMap<String, Vec<Name>> {
@@ -58,7 +49,7 @@ pub(super) async fn at_rest(
     // A run that has not started accepts any actions.
     _ = performance.follow(actions);
     let run = &mut performance.runs_mut()[0];
-    let limit = actions.last().map(|last| last.time() + MAX_DURATION);
+    let limit = actions.last().map(|last| last.time() + MAX_TIME_FOR_ACTIONS);
     while limit.is_some_and(|limit| run.world().now() < limit) && run.advance(1) == Ok(false) {
         budget.record_work(STEP_COST).await;
     }
@@ -75,7 +66,7 @@ fn whole_second(time: Time) -> Time {
 
 /// Takes steps until the cluster is at rest.
 pub(super) async fn settle(world: &mut World, budget: &mut WorkBudget) {
-    let limit = world.now() + USUAL_DURATION;
+    let limit = world.now() + MAX_TIME_FOR_PATCH;
     while world.now() < limit
         && let Some(action) = world.next(Schedule::Fair)
         && world.apply_silently(&action).is_ok()
@@ -91,22 +82,15 @@ pub(super) async fn fail(
     schedule: Schedule,
     budget: &mut WorkBudget,
 ) -> Time {
-    let (start, mut position) = (world.now(), 0);
+    let mut end = run_end::after_action(world.now());
+    let mut position = 0;
     let mut faults = nodes
         .iter()
         .map(|&node| Action::Fault(Fault::Nodes(NodeFault::Node { node, down: true })));
     while let Some(action) = faults.next().or_else(|| world.next(schedule)) {
         if action == Action::Advance {
             survival.sample(&world, position, world.now());
-            let mut states = survival
-                .workloads
-                .iter()
-                .filter_map(|workload| workload.samples.last());
-            let elapsed = world.now() - start;
-            if elapsed > MAX_DURATION
-                || elapsed > USUAL_DURATION
-                    && !states.any(|last| last.state.is_short() && !last.state.cause.can_last())
-            {
+            if world.next_due().is_some_and(|due| due > end) {
                 break;
             }
         }
@@ -115,6 +99,9 @@ pub(super) async fn fail(
             break;
         }
         survival.observe(&action, effects.as_slice());
+        if action == Action::Advance {
+            end = run_end::postponed(end, &world, survival);
+        }
         position += 1;
         budget.record_work(STEP_COST).await;
     }

@@ -149,6 +149,8 @@ fn use_table_jobs(state: &Store<NodesState>) {
     let store = state.clone();
     use_job(state.offer_request(), async move |request, mut job| {
         let (table, index) = request.filter(|_| store.offer().is_none())?;
+        let recalled = job.run(store.recall_patch()).await?;
+        store.update(|state| state.set_recalled_patch(recalled));
         let offer = job.run(table.offer(index, &mut WorkBudget::default())).await?;
         store.update(|state| state.set_offer((table, index), offer));
         Some(())

@@ -1,13 +1,15 @@
 //! The settings of the Nodes lens.
 
 use super::{Flag, NodeSettings};
+use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::Config;
 use kubeloupe_core::versions::Switch;
+use kubeloupe_engine::nodes::run_end;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
 /// The latest time that the user can enter.
-pub const MAX_SECONDS: i64 = 86_400;
+pub const MAX_SECONDS: i64 = run_end::LATEST.0 / Time::from_secs(1).0;
 
 /// This is part of the link format.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]

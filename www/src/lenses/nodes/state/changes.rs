@@ -1,13 +1,14 @@
 //! What the user, the shell and the jobs do to the state.
 
 use super::load::creates_node;
-use super::store::{plan_of, seconds_after};
+use super::store::plan_of;
 use super::{FaultKind, FaultPlan, FaultTarget, LoadedScenario, NodesState, Report, RunRequest};
 use crate::state::{Changes, NodeOptions, NodeSettings, Plan, Settings, Setup, Start};
 use crate::store::OpenDocument;
+use kubeloupe_core::object::Time;
 use kubeloupe_engine::document::{ChangeName, Editor, Operation, RunMoment, UserAction};
 use kubeloupe_engine::kubectl::Reply;
-use kubeloupe_engine::nodes::NodeStateFlags;
+use kubeloupe_engine::nodes::{NodeStateFlags, run_end};
 use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};
 use std::ops::Range;
@@ -245,10 +246,10 @@ impl NodesState {
         self.seek(cursor);
         self.change(|editor| {
             change(editor, RunMoment::after(cursor));
-            let end = editor.moment.time;
+            let end_s = run_end::after_action(editor.moment.time).0 / Time::from_secs(1).0;
             editor.edit_all_versions(|setup| {
                 let until = &mut setup.settings.nodes.until;
-                *until = until.map(|seconds| seconds.max(seconds_after(end)));
+                *until = until.map(|seconds| seconds.max(end_s));
             });
         });
     }

@@ -2,13 +2,13 @@
 
 use super::loaded::BATCH;
 use super::{LoadedScenario, NodesState};
-use crate::state::{MAX_SECONDS, NodeSettings};
+use crate::state::NodeSettings;
 use crate::ui::{Job, TimeSlicer};
 use kubeloupe_core::object::{Duration, Object, Time};
 use kubeloupe_core::sim::{Schedule, World};
 
 use kubeloupe_engine::document::{Performance, UserAction};
-use kubeloupe_engine::nodes::{NodeRecorder, NodeReport, last_pending_time};
+use kubeloupe_engine::nodes::{NodeRecorder, NodeReport, run_end};
 use kubeloupe_engine::{Run, Session};
 use kubeloupe_formats::scenario::{Scenario, Until};
 use std::cell::RefCell;
@@ -64,8 +64,8 @@ pub struct RunRequest {
     pub settings: NodeSettings,
     pub actions: Vec<UserAction>,
     pub until: Until,
-    /// Whether `until` is postponed while taints or evictions are due.
-    pub outlasts_queues: bool,
+    /// Whether `until` is postponed as [`run_end`] decides.
+    pub can_postpone_end: bool,
     /// Whether workloads get lanes. The built-in examples are about zones and budgets, and their Pods only fill the nodes.
     pub follows_workloads: bool,
 }
@@ -158,16 +158,13 @@ impl RunRequest {
     }
 }
 
-/// In the last minute of a run, moves its end to a whole minute well after the taints and evictions that are due.
 fn postpone_end(performance: &mut Performance<NodeRecorder>) {
     let run = performance.primary();
-    if let Some(Until::Time(end)) = run.scenario().map(|scenario| scenario.until)
-        && end - run.world().now() <= MINUTE
-        && let Some(due) = last_pending_time(run.world()).filter(|&due| due < Time::from_secs(MAX_SECONDS))
-    {
-        // The replacements of the last Pods need some time to start.
-        let minutes = (due + Duration::from_secs(15)).0 / MINUTE.0 + 1;
-        performance.set_end(Until::Time(end.max(Time(minutes * MINUTE.0))));
+    if let Some(Until::Time(end)) = run.scenario().map(|scenario| scenario.until) {
+        let postponed = run_end::postponed(end, run.world(), run.recorder.survival());
+        if postponed > end {
+            performance.set_end(Until::Time(postponed));
+        }
     }
 }
 
@@ -205,7 +202,9 @@ pub async fn simulate(
             {
                 let start = performance.primary().world().now();
                 *has_ended = performance.advance(1).unwrap_or(true);
-                if requests[0].1.outlasts_queues && !*has_ended && performance.primary().world().now() > start
+                if requests[0].1.can_postpone_end
+                    && !*has_ended
+                    && performance.primary().world().now() > start
                 {
                     postpone_end(performance);
                 }

@@ -3,11 +3,11 @@
 use super::{FaultTarget, LoadedScenario, Report, RunRequest, ScriptedAction, ShownRun, TableState};
 use crate::cluster::Source;
 use crate::lenses::automatic_actions;
-use crate::state::{ClusterDocument, MAX_SECONDS, NodeOptions, NodeSettings, Plan, Start};
+use crate::state::{ClusterDocument, NodeOptions, NodeSettings, Plan, Start};
 use crate::store::{DocumentStore, OpenDocument};
 use kubeloupe_core::object::Time;
 use kubeloupe_engine::document::{Operation, RunMoment, SkippedAction, UserAction};
-use kubeloupe_engine::nodes::WorkloadResult;
+use kubeloupe_engine::nodes::{WorkloadResult, run_end};
 use kubeloupe_formats::reference::ObjectRef;
 use kubeloupe_formats::scenario::Until;
 use kubeloupe_formats::text::Lang;
@@ -17,8 +17,6 @@ use std::rc::Rc;
 
 /// The labels of the two runs.
 pub const SIDES: [&str; 2] = ["A", "B"];
-/// A run continues for at least this long after the user acts, which is enough for a default toleration to expire.
-const MINUTES_AFTER_ACTION: i64 = 7;
 
 #[derive(Clone)]
 pub struct NodesState {
@@ -159,20 +157,20 @@ impl NodesState {
             .iter()
             .filter(|action| !matches!(action.operation, Operation::Skip(_)));
         let times = actions.map(UserAction::time);
-        let shown = self.requested_time.min(Time::from_secs(MAX_SECONDS));
+        let shown = self.requested_time.min(run_end::LATEST);
 
         match (self.options().until, self.loaded.as_ref()?.scenario.until) {
             (Some(seconds), _) => Some(times.fold(Time::from_secs(seconds), Time::max)),
             (None, Until::Time(until)) => Some(times.fold(until.max(shown), |end, time| {
-                end.max(time).max(Time::from_secs(seconds_after(time)))
+                end.max(time).max(run_end::after_action(time))
             })),
             (None, Until::Quiescent) => None,
         }
     }
 
-    /// Whether the run continues past its planned end while taints or evictions are due. It does not if the user has
-    /// chosen its duration, or has opened a file with its own end and added nothing.
-    pub(super) fn outlasts_queues(&self) -> bool {
+    /// Whether the run continues past its planned end as [`run_end`] decides. It does not if the user has chosen its
+    /// duration, or has opened a file with its own end and added nothing.
+    pub(super) fn can_postpone_end(&self) -> bool {
         let (document, start) = (self.document(), &self.document().scenario.start);
         let is_own_file = matches!(**start, Start::File(_)) && start.preset().is_none();
         self.options().until.is_none() && (!is_own_file || !document.actions.is_empty())
@@ -195,7 +193,7 @@ impl NodesState {
             settings: self.settings_of(side),
             actions: automatic_actions(self.document()),
             until: self.planned_end().map_or(Until::Quiescent, Until::Time),
-            outlasts_queues: self.outlasts_queues(),
+            can_postpone_end: self.can_postpone_end(),
             loaded,
         })
     }
@@ -254,9 +252,4 @@ pub(super) fn plan_of(start: &Start) -> Option<Plan> {
         Start::Built(plan) => Some(plan.clone()),
         _ => start.preset()?.topology().map(Plan::of),
     }
-}
-
-/// The duration in seconds that leaves time for the effects of an action.
-pub(super) fn seconds_after(action: Time) -> i64 {
-    ((action.0 / Time::from_secs(60).0 + 1 + MINUTES_AFTER_ACTION) * 60).min(MAX_SECONDS)
 }

@@ -5,8 +5,10 @@ use crate::lenses::automatic_actions;
 use crate::state::{NodeSettings, Start};
 use kubeloupe_core::job::WorkBudget;
 use kubeloupe_core::object::Time;
-use kubeloupe_engine::document::UserAction;
-use kubeloupe_engine::zone_table::{NoPatch, Patch, Row, TableError, ZoneTable, is_disruption};
+use kubeloupe_engine::document::{ChangeName, UserAction};
+use kubeloupe_engine::zone_table::{
+    NoPatch, Patch, Row, TableError, ZoneTable, is_disruption, remove_disruptions,
+};
 use kubeloupe_formats::reference::ObjectRef;
 use kubeloupe_formats::scenario::Scenario;
 use kubeloupe_formats::text::Lang;
@@ -25,6 +27,8 @@ pub struct TableState {
     offer: Option<((Table, usize), Offer)>,
     /// The changes that the user has tried, with their workloads.
     tried: Vec<(ObjectRef, Rc<Patch>)>,
+    /// Whether the user has gone back to a table that is not computed yet.
+    is_returning: bool,
 }
 
 /// A table that is compared by identity.
@@ -81,8 +85,8 @@ impl NodesState {
             && (self.options().table || self.loaded.as_ref().is_some_and(fits))
     }
 
-    fn first_disruption(&self) -> Option<usize> {
-        self.document().actions.iter().position(is_disruption)
+    fn is_disrupted(&self) -> bool {
+        self.document().actions.iter().any(is_disruption)
     }
 
     /// `None` unless the table is wanted now. A failure or a drain replaces it with the picture of what happens.
@@ -95,7 +99,7 @@ impl NodesState {
     }
 
     fn awaits_table(&self) -> bool {
-        self.options().table && self.offers_table() && self.first_disruption().is_none()
+        self.options().table && self.offers_table() && !self.is_disrupted()
     }
 
     pub fn has_table_for(&self, request: &TableRequest) -> bool {
@@ -109,7 +113,8 @@ impl NodesState {
         // The picture shows the placement that the table is about.
         let time = result.as_ref().ok().map(|table| table.time());
         self.table.result = Some((request, result));
-        if let Some(time) = time.filter(|_| self.tried_patch().is_some()) {
+        let is_returning = std::mem::take(&mut self.table.is_returning);
+        if let Some(time) = time.filter(|_| is_returning || self.tried_patch().is_some()) {
             self.go_to(time);
         }
     }
@@ -148,14 +153,19 @@ impl NodesState {
         })
     }
 
-    /// Shows the table, and takes back the failures for that. Otherwise shows only the picture.
+    /// Shows the table, and takes back only the disruptions for that. Otherwise shows only the picture.
     pub fn set_shows_table(&mut self, is_shown: bool) {
-        let first = self.first_disruption().filter(|_| is_shown);
+        let takes_back = is_shown && self.is_disrupted();
         self.change(|editor| {
-            first.inspect(|&first| editor.remove_actions(first..));
+            if takes_back {
+                editor.edit(ChangeName::RemoveAction, 0, |document| {
+                    remove_disruptions(&mut document.actions)
+                });
+            }
             editor.edit_all_versions(|setup| setup.settings.nodes.table = is_shown);
         });
-        if first.is_some() {
+        if takes_back {
+            self.table.is_returning = self.current_table().is_none();
             let last_action = self.document().actions.last().map(UserAction::time);
             self.jump_to(
                 self.current_table()
@@ -246,6 +256,27 @@ impl NodesState {
                 patch,
             ))
         })
+    }
+
+    /// A link or a reload keeps a tried patch only as an action. This offers the selected workload's patch again, in the
+    /// cluster before that action, and returns it if it is the same.
+    pub async fn recall_patch(&self) -> Option<(ObjectRef, Patch)> {
+        let (_, row) = self.selected_row().filter(|_| self.tried_patch().is_none())?;
+        let mut earlier = self.table_request()?;
+        let is_patch = |action: &UserAction| row.can_be_patched_by(action.requests());
+        let later = earlier
+            .actions
+            .split_off(earlier.actions.iter().rposition(is_patch)?);
+        let table = earlier.compute(&|_| ()).await.ok()?;
+        let index = table.rows.iter().position(|other| other.object == row.object)?;
+        let patch = table.offer(index, &mut WorkBudget::default()).await.ok()?;
+        (patch.requests == later[0].requests()).then(|| (row.object.clone(), patch))
+    }
+
+    /// Takes the result of [`NodesState::recall_patch`].
+    pub fn set_recalled_patch(&mut self, recalled: Option<(ObjectRef, Patch)>) {
+        let tried = recalled.map(|(workload, patch)| (workload, Rc::new(patch)));
+        self.table.tried.extend(tried);
     }
 
     pub fn tried_patch(&self) -> Option<&Rc<Patch>> {

@@ -23,7 +23,7 @@ impl NodesState {
                 .max()
         };
         match self.planned_end() {
-            Some(end) if !self.outlasts_queues() => end,
+            Some(end) if !self.can_postpone_end() => end,
             end => end.max(simulated()).unwrap_or_default(),
         }
     }

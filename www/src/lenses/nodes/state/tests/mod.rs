@@ -104,6 +104,8 @@ impl NodesState {
             state.set_table(request, result);
         }
         if let Some((table, index)) = state.offer_request() {
+            let recalled = run_to_completion(state.recall_patch());
+            state.set_recalled_patch(recalled);
             let offer = run_to_completion(table.offer(index, &mut Default::default()));
             state.set_offer((table, index), offer);
         }

@@ -3,10 +3,33 @@
 use super::zones::{WEB, manifests, sample};
 use super::*;
 use kubeloupe_engine::zone_table::Outcome;
+use kubeloupe_formats::survival::Severity;
+use kubeloupe_formats::survival::format_rounded_wait;
 
 fn single_replica() -> NodesState {
-    let start = Start::of_manifests(&WEB.replace("replicas: 3", "replicas: 1"), true).unwrap();
-    opened_setup(Setup::opened(start, true))
+    with_table(&WEB.replace("replicas: 3", "replicas: 1"))
+}
+
+fn with_table(manifests: &str) -> NodesState {
+    opened_setup(Setup::opened(Start::of_manifests(manifests, true).unwrap(), true))
+}
+
+/// A Deployment with one replica, and with further fields of its Pod and its container.
+fn deployment(name: &str, pod: &str, container: &str) -> String {
+    format!(
+        "---\n{{apiVersion: apps/v1, kind: Deployment, metadata: {{name: {name}}}, spec: {{selector: {{matchLabels: {{app: {name}}}}},
+        template: {{metadata: {{labels: {{app: {name}}}}}, spec: {{containers: [{{name: a, image: a, {container}}}], {pod}}}}}}}}}\n"
+    )
+}
+
+fn tolerates(seconds: u32) -> String {
+    format!(
+        "tolerations: [{{key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: {seconds}}}]"
+    )
+}
+
+fn starts_in(seconds: u32) -> String {
+    format!("readinessProbe: {{httpGet: {{path: /, port: 80}}, initialDelaySeconds: {seconds}}}")
 }
 
 fn outcome(state: &NodesState) -> Option<Outcome> {
@@ -55,4 +78,119 @@ fn tried_patch_changes_the_table_and_can_be_undone() {
         outcome(&tried.then(NodesState::undo_patch)),
         Some(Outcome::Interrupted)
     );
+}
+
+#[test]
+fn watch_agrees_with_every_row_of_the_table() {
+    let in_one_zone = "nodeSelector: {topology.kubernetes.io/zone: zone-a}";
+    let beside = |seconds| format!("{}, {in_one_zone}", tolerates(seconds));
+    let applications = [
+        (
+            deployment("login", "", &starts_in(300)) + "---" + WEB,
+            "Down for about 11 minutes",
+        ),
+        (
+            deployment("slow", &tolerates(900), &starts_in(480)),
+            "Down for about 24 minutes",
+        ),
+        (
+            deployment("patient", &tolerates(10_800), ""),
+            "Down for about 181 minutes",
+        ),
+        // A toleration that outlasts every run does not hide the others.
+        (
+            deployment("late", &beside(200_000), "") + &deployment("early", &tolerates(1_800), ""),
+            "Down for about 31 minutes",
+        ),
+        (
+            include_str!("../../../../../../docs/examples/shop.yaml").to_owned(),
+            "Down for about 6 minutes",
+        ),
+    ];
+    for (manifests, expected) in applications {
+        let state = with_table(&manifests);
+        let table = state.current_table().expect(&manifests);
+        let results = Vec::from_iter(table.rows.iter().map(|row| row.result(1, Lang::En)));
+        assert!(results.iter().any(|result| result == expected), "{results:?}");
+        for (index, row) in table
+            .rows
+            .iter()
+            .enumerate()
+            .filter(|(_, row)| row.zone().is_some())
+        {
+            let watched = state.then(|state| state.watch(index));
+            let verdict = watched.shown().history.verdict_of(&row.object).unwrap();
+            let outcome = match verdict.severity {
+                Severity::Down => Outcome::Down,
+                Severity::Interrupted => Outcome::Interrupted,
+                Severity::Degraded => Outcome::Degraded,
+                _ => Outcome::Safe,
+            };
+            let sentence = verdict.sentence(Lang::En);
+            match row.outcome {
+                Outcome::Unprotected => assert_eq!(outcome, Outcome::Safe, "{sentence}"),
+                other => assert_eq!(outcome, other, "{sentence}"),
+            }
+            if outcome == Outcome::Interrupted {
+                let time = format_rounded_wait(Lang::En, verdict.down_for());
+                assert!(results[index].ends_with(&time), "{sentence}");
+            }
+        }
+    }
+}
+
+#[test]
+fn the_way_back_keeps_every_action_but_the_disruptions() {
+    let scale =
+        json!({ "scale": { "kind": "Deployment", "namespace": "default", "name": "web", "replicas": 3 } });
+    let patch_node =
+        |field: &str, value| json!({ "patch": { "kind": "Node", "name": "zone-b-01", field: value } });
+    let label = patch_node("metadata", json!({ "labels": { "disk": "fast" } }));
+    let cordon = patch_node("spec", json!({ "unschedulable": true }));
+    let changed = single_replica()
+        .then(|state| state.toggle_drain(0))
+        .then(|state| {
+            state.jump_to(at(60));
+            state.add_requests(vec![label.clone()]);
+        })
+        .then(|state| state.add_requests(vec![cordon, scale.clone()]));
+    let back = changed.then(|state| state.set_shows_table(true));
+    let kept = back
+        .document()
+        .actions
+        .iter()
+        .flat_map(|action| action.requests());
+    assert_eq!(Vec::from_iter(kept), [&label, &scale]);
+    let table = back.current_table().unwrap();
+    assert_eq!((table.rows[0].wanted, back.cursor()), (3, table.time()));
+    assert_eq!(
+        back.after(NodesState::undo).document().actions,
+        changed.document().actions
+    );
+}
+
+#[test]
+fn tried_patch_is_recognised_in_a_document_that_is_opened_again() {
+    const AUTOSCALER: &str = "---
+{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: a},
+  spec: {minReplicas: 1, maxReplicas: 5, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}}}";
+    let select = |state: &mut NodesState| {
+        state.table.selected = Some(state.current_table().unwrap().rows[0].object.clone());
+    };
+    for autoscaler in ["", AUTOSCALER] {
+        let tried = with_table(&(deployment("web", "", "") + autoscaler))
+            .then(select)
+            .then(NodesState::try_patch);
+        let reopened = NodesState::of_editor(tried.editor()).then(select);
+        let [before, after] = [&tried, &reopened].map(|state| state.tried_patch().unwrap());
+        assert_eq!((&after.diff, &after.commands), (&before.diff, &before.commands));
+        assert_eq!(
+            outcome(&reopened.then(NodesState::undo_patch)),
+            Some(Outcome::Interrupted)
+        );
+    }
+    let body = json!({ "spec": { "replicas": 4 } });
+    let own = json!({ "patch": { "kind": "Deployment", "namespace": "default", "name": "web", "type": "merge", "body": body } });
+    let patched = single_replica().then(|state| state.add_requests(vec![own]));
+    assert!(patched.then(select).tried_patch().is_none());
 }
