@@ -62,6 +62,15 @@ pub struct VersionHash {
 }
 
 impl VersionHash {
+    pub(super) fn of(
+        workload: &Workload,
+        minor: u32,
+        collision_count: Option<i32>,
+    ) -> Result<Self, HashError> {
+        let prepared = prepare(&workload.template, workload.object.form, minor)?;
+        Ok(VersionHash::new(workload, &prepared, collision_count))
+    }
+
     fn new(workload: &Workload, prepared: &PreparedTemplate, collision_count: Option<i32>) -> Self {
         let (object, minor) = (&workload.object, prepared.minor);
         let (hash, label, sum, name);

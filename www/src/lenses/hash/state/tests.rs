@@ -200,3 +200,27 @@ fn requested_templates_stay_until_the_document_changes() {
     following.show(&editor.document().clone().into(), &mut state, false);
     assert!(state.is_from_cluster && !state.has_only_samples());
 }
+
+#[test]
+fn trial_edit_names_a_new_replica_set_only_if_its_hash_is_new() {
+    let mut lens = HashLens::new(first_sample(), None);
+    let text = lens.state.workload().unwrap().text.clone().unwrap();
+    lens.state
+        .enter_text(&text.replacen("\nspec:\n", "\nspec:\n  replicas: 9\n", 1), En);
+    assert_eq!(lens.relation(), Some(Relation::SameHash));
+
+    lens.state.discard_edits();
+    lens.next();
+    let (older, workload) = (lens.image().to_owned(), lens.state.workload().unwrap());
+    let cluster = lens.state.cluster.clone().unwrap();
+    cluster.act(&mut lens.editor, cluster.set_image(workload, "web:3").unwrap());
+    lens.show();
+    for (image, relation) in [
+        ("web:4", Relation::Trial),
+        ("web:3", Relation::SameHash),
+        (&older, Relation::OlderName),
+    ] {
+        lens.try_image(image);
+        assert_eq!(lens.relation(), Some(relation), "{image}");
+    }
+}
