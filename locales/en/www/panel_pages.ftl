@@ -18,6 +18,7 @@ forecast_targets = If you delete
 forecast_remove_target = Do not delete { $object }
 forecast_empty = Delete an object to see a forecast.
 forecast_revised = With your actions during the run
+forecast_revised_verdict = After your further actions, the run is checked only for lost data and outages. Neither was found, but other harm is possible.
 forecast_of_scenario = At the end of the run
 forecast_scope = The counts cover only what you delete and the objects that this affects.
 forecast_unrelated = { $count ->

@@ -15,6 +15,7 @@ forecast_targets = 如果删除
 forecast_remove_target = 不删除 { $object }
 forecast_empty = 删除一个对象即可查看预测。
 forecast_revised = 计入你在运行期间的操作后
+forecast_revised_verdict = 在你进行更多操作后，只检查这次运行是否造成数据丢失或服务中断。两者均未发现，但仍可能有其他危害。
 forecast_of_scenario = 运行结束时
 forecast_scope = 计数仅涵盖删除目标及受其影响的对象。
 forecast_unrelated = 另有 { $count } 个对象即使不执行删除也会被删除、变更或卡住，未计入其中。

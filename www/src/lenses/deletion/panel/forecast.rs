@@ -31,6 +31,9 @@ pub fn Forecast(props: &Props) -> Html {
     let (lang, stores, forecast) = (use_lang(), use_deletion(), use_forecast());
     let (catalog, totals) = (&props.source.catalog, use_totals().unwrap_or_default());
     let verdict = use_verdict();
+    let verdict = Option::as_ref(&verdict).map(|(badge, reasons)| {
+        html! { <p class="forecast-verdict">{verdict_badge(*badge)}{" "}{reasons}</p> }
+    });
     let target = |id: ObjectId| {
         let (stores, targets) = (stores.clone(), forecast.targets.clone());
         let remove =
@@ -88,9 +91,7 @@ pub fn Forecast(props: &Props) -> Html {
         <>
             if !forecast.targets.is_empty() {
                 <p class="targets">{tr!(lang, forecast_targets)}for &id in forecast.targets.iter() { {target(id)} }</p>
-                if let Some((verdict, reasons)) = &*verdict {
-                    <p class="forecast-verdict">{verdict_badge(*verdict)}{" "}{reasons}</p>
-                }
+                {verdict.clone()}
                 <Segments class="policy-cards" label={tr!(lang, policy_title)} choices={cards[..3 + usize::from(shows_default)].to_vec()} chosen={forecast.cascade as usize} {on_choose} />
                 <p>{description(forecast.cascade)}</p>
                 if containers > 0 && !only_containers {
@@ -100,6 +101,7 @@ pub fn Forecast(props: &Props) -> Html {
             if let Some(outcomes) = requested_outcomes(&forecast) {
                 if forecast.targets.is_empty() || forecast.revised.is_some() {
                     <h3>{if forecast.revised.is_some() { tr!(lang, forecast_revised) } else { tr!(lang, forecast_of_scenario) }}</h3>
+                    if forecast.targets.is_empty() { {verdict} }
                     <p class="totals">{counts(lang, &totals)}</p>
                 }
                 {report(lang, props, outcomes)}

@@ -27,6 +27,8 @@ pub use drain::DrainForecast;
 pub use notices::Notices;
 pub use outcome::Outcome;
 pub use summary::ClusterSummary;
+#[cfg(test)]
+pub use verdict::revised_verdict;
 
 use crate::ui::PanelTab;
 

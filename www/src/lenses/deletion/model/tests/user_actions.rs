@@ -248,3 +248,38 @@ fn an_unrelated_action_keeps_the_outage_of_a_deletion() {
         (1, 1)
     );
 }
+
+#[test]
+fn the_verdict_covers_all_of_the_users_deletions() {
+    use crate::lenses::deletion::panel::revised_verdict;
+    use kubeloupe_formats::forecast::HarmVerdict::{CannotTell, Harmful};
+
+    let mut workspace = open_full_dump();
+    let catalog = &workspace.source().catalog;
+    let redis = catalog.find("StatefulSet", "db", "redis").unwrap();
+    let mut configs = catalog.objects().filter(|&id| {
+        catalog.kind_of(id) == "ConfigMap"
+            && catalog.namespace_of(id).starts_with("kube-")
+            && catalog.name_of(id) == "kube-root-ca.crt"
+    });
+    let [one, other] = [(); 2].map(|()| configs.next().unwrap());
+    drop(configs);
+    for (first, second, expected) in [
+        (redis, one, Harmful),
+        (one, redis, Harmful),
+        (one, other, CannotTell),
+    ] {
+        workspace.start_deletion(&[first], Cascade::Background);
+        let planned = forecast(&workspace, first, Cascade::Background);
+        play_to_end(&mut workspace);
+        perform(&mut workspace, &MenuAction::Delete(second, Cascade::Background)).unwrap();
+        play_to_end(&mut workspace);
+        let revised = revise(&workspace).unwrap().outcomes;
+        let (badge, reasons) = revised_verdict(&revised, Some(&planned), Lang::En).unwrap();
+        assert_eq!(badge.0, expected, "{reasons}");
+        assert_eq!(
+            revised_verdict(&revised, None, Lang::En).is_some(),
+            expected == Harmful
+        );
+    }
+}
