@@ -65,6 +65,34 @@ pub fn fit(text: &str, size: f64, max_width: f64) -> String {
     }
 }
 
+/// Like [`fit`], for an object's name. If one of the `others` differs from it only in the generated part, the name keeps its
+/// last five characters, and loses its stem instead.
+pub(crate) fn fit_among<'a>(
+    name: &str,
+    others: impl IntoIterator<Item = &'a str>,
+    size: f64,
+    max_width: f64,
+) -> String {
+    let stem = without_generated_part(name);
+    let fits = |text: &str| text_width(text, size) <= max_width + 0.01;
+    // A Pod's generated part is longer than that of its ReplicaSet.
+    let is_sibling = |other: &str| {
+        other != name
+            && without_generated_part(other) == stem
+            && other.matches('-').count() == name.matches('-').count()
+    };
+    if stem == name || fits(name) || !others.into_iter().any(is_sibling) {
+        return fit(name, size, max_width);
+    }
+    let suffix = &name[name.len() - 5..];
+    let ends = stem.char_indices().map(|(end, _)| end).chain([stem.len()]);
+    ends.rev()
+        .map(|end| format!("{}…{suffix}", stem[..end].trim_end_matches('-')))
+        .chain([suffix.to_owned()])
+        .find(|text| fits(text))
+        .unwrap_or_else(|| shorten(suffix, 4))
+}
+
 fn fit_word(text: &str, size: f64, max_width: f64) -> String {
     let (stem, fits) = (without_generated_part(text), |text: &str| {
         text_width(text, size) <= max_width + 0.01
@@ -147,6 +175,21 @@ pub fn wrap(text: &str, size: f64, max_width: f64) -> Vec<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn siblings_keep_their_suffixes() {
+        let (pod, set) = ("nginx-deployment-58c44d967-mrlgp", "nginx-deployment-58c44d967");
+        let sibling = "nginx-deployment-58c44d967-x7zgp";
+        for (width, expected) in [
+            (300.0, pod),
+            (170.0, "nginx-deployment…mrlgp"),
+            (84.0, "nginx…mrlgp"),
+            (40.0, "mrlgp"),
+        ] {
+            assert_eq!(fit_among(pod, [pod, set, sibling], 12.0, width), expected);
+        }
+        assert_eq!(fit_among(pod, [pod, set], 12.0, 84.0), fit(pod, 12.0, 84.0));
+    }
 
     #[test]
     fn text_is_shortened_or_wrapped_to_fit() {

@@ -8,9 +8,7 @@ use crate::figure::deletion::state::{Countdown, State};
 use crate::picture::symbols::{
     BOLD_WIDTH_FACTOR, Glyph, WATCH_EVENT, darken, draw_actor, draw_actor_title, draw_well,
 };
-use crate::picture::{
-    Drawing, Group, Ink, Line, Pen, Point, Rect, Stroke, fit, fit_phrase, text_width, wrap,
-};
+use crate::picture::{Drawing, Group, Ink, Line, Pen, Point, Rect, Stroke, fit_phrase, text_width, wrap};
 use crate::text::format_duration;
 use kubeloupe_core::gc::GraphChangeKind;
 use kubeloupe_core::object::{Name, Time};
@@ -409,7 +407,7 @@ impl Scene<'_> {
                 .max(150.0)
                 .min(max_width)
                 - padding;
-            let name = fit(&item.name, font_size * BOLD_WIDTH_FACTOR, name_width);
+            let name = self.fit_object_name(&item.name, font_size * BOLD_WIDTH_FACTOR, name_width);
             let width =
                 (text_width(&name, font_size * BOLD_WIDTH_FACTOR).max(reason_width) + padding).floor();
             return Chip {
@@ -434,7 +432,7 @@ impl Scene<'_> {
         // An absent owner can differ from a drawn object only in its namespace.
         let is_qualified = is_interactive && lane == Some(Lane::AbsentOwnerCache);
         let name = if is_qualified { &item.full_name } else { &item.name };
-        let name = fit(name, font_size, max_width - padding - suffix_width(&suffix));
+        let name = self.fit_object_name(name, font_size, max_width - padding - suffix_width(&suffix));
         Chip {
             width: (text_width(&name, font_size) + suffix_width(&suffix) + padding).floor(),
             name,

@@ -8,7 +8,7 @@ use crate::figure::deletion::state::{Countdown, Presence, RECLAIM_POLICY_LABEL, 
 use crate::picture::symbols::{
     BAD, BOLD_WIDTH_FACTOR, GOOD, ObjectSymbol, PodSymbol, centred_line, draw_finalizer, draw_tag,
 };
-use crate::picture::{Drawing, Group, Ink, Line, Pen, Point, Rect, Tone, fit, text_width};
+use crate::picture::{Drawing, Group, Ink, Line, Pen, Point, Rect, Tone, fit, fit_among, text_width};
 use kubeloupe_core::object::Time;
 
 /// The appearance of an object in one drawing.
@@ -280,7 +280,13 @@ impl Scene<'_> {
     }
 
     pub(super) fn fit_name(&self, index: usize, font_size: f64, width: f64) -> String {
-        fit(&self.model.entities[index].object_ref.name, font_size, width)
+        self.fit_object_name(&self.model.entities[index].object_ref.name, font_size, width)
+    }
+
+    /// Shortens a name so that it still differs from those of the drawn objects.
+    pub(super) fn fit_object_name(&self, name: &str, font_size: f64, width: f64) -> String {
+        let others = self.model.entities.iter().map(|entity| &*entity.object_ref.name);
+        fit_among(name, others, font_size, width)
     }
 
     pub(super) fn draw_row(&self, row: &Row, object: &ObjectBox, now: Time, rect: Rect, group: &mut Group) {
