@@ -310,3 +310,13 @@ test("a finger moves a box, connects two boxes and removes an arrow", VARIATION,
   await menuItem(page, "Remove owner Deployment web").tap();
   await arrowTo(page, SHOP_API).waitFor({ state: "detached" });
 });
+
+test("a double click on a kind adds one object, without an error", async (t) => {
+  const page = await openApp(browser, t, { ...DESKTOP, hash: "" });
+  await page.locator(".home").getByRole("button", { name: /^Draw/ }).click();
+  await page.locator(".invitation").getByRole("button", { name: "Deployment" }).dblclick();
+  await box(page, WEB).waitFor();
+  await idle(page);
+  assert.equal(await page.getByText("already exists").count(), 0);
+  assert.equal(await box(page, API).count(), 0);
+});

@@ -50,12 +50,20 @@ pub(super) fn kind_items(lang: Lang, editor: &Editor, owner: Option<ObjectId>) -
 #[component]
 pub fn Invitation(Props { editor }: &Props) -> Html {
     let lang = use_lang();
+    // The buttons stay until the new object is drawn, so they can receive both clicks of a double click.
+    let add = |kind: &'static str| {
+        editor.callback(move |editor, event: MouseEvent| {
+            if event.detail() <= 1 {
+                editor.add(kind, None);
+            }
+        })
+    };
     html! {
         <div class="invitation">
             <h2>{tr!(lang, editor_first)}</h2>
             <div>
                 for kind in ["Deployment", "StatefulSet", "Pod", "ConfigMap"] {
-                    <button type="button" onclick={editor.callback(move |editor, _: MouseEvent| editor.add(kind, None))}><Icon shape={Shape::Plus} />{kind}</button>
+                    <button type="button" onclick={add(kind)}><Icon shape={Shape::Plus} />{kind}</button>
                 }
             </div>
             <button type="button" class="link" onclick={editor.callback(|editor, _: MouseEvent| editor.open(Popup::NewObject(None)))}>{tr!(lang, editor_other_kind)}</button>
