@@ -72,6 +72,22 @@ impl Inputs {
             is_built_in: false,
         }))
     }
+
+    /// Whether the only file is a block of kubectl commands. A manifest belongs to one only as a here-document.
+    pub fn are_commands(&self) -> bool {
+        let [file] = &self.files[..] else { return false };
+        let text = str::from_utf8(&file.bytes).unwrap_or_default();
+        let mut lines = text.lines().map(|line| line.trim().trim_start_matches("$ "));
+        let is_command = |line: &str| {
+            line.starts_with("kubectl ") || line.starts_with("k ") || line.contains("| kubectl ")
+        };
+        if text.contains("apiVersion") {
+            let mut first_lines = lines.take_while(|line| !line.contains("apiVersion"));
+            first_lines.any(|line| is_command(line) && line.contains("<<"))
+        } else {
+            lines.any(is_command)
+        }
+    }
 }
 
 /// Whether a file has the top-level key `kubeloupe`, with any version, or is in the short form.

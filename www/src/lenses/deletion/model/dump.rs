@@ -21,6 +21,8 @@ use std::sync::Arc;
 pub struct DumpParser<'a> {
     title: String,
     language: Lang,
+    /// Whether the input is text for the prompt.
+    has_commands: bool,
     pub reader: DumpReader<'a>,
     inferred_version: Option<InferredVersion>,
     controllers: Option<ControllerSet>,
@@ -74,6 +76,7 @@ impl<'a> DumpParser<'a> {
         DumpParser {
             title,
             language,
+            has_commands: inputs.are_commands(),
             reader,
             inferred_version: None,
             controllers: inputs.controllers,
@@ -88,6 +91,9 @@ impl<'a> DumpParser<'a> {
 
     /// The message for an error in these files.
     pub fn refuse(&self, error: &LoadError) -> String {
+        if self.has_commands {
+            return tr!(self.language, prompt_for_commands).to_owned();
+        }
         let why = describe_error(error, self.language);
         format!("{} {why}", tr!(self.language, open_failed, name = self.title))
     }
@@ -102,12 +108,19 @@ impl<'a> DumpParser<'a> {
         let DumpParser {
             title,
             language,
+            has_commands,
             reader,
             controllers,
             inferred_version,
             scenario,
         } = self;
-        let refuse = |why: &str| format!("{} {why}", tr!(language, open_failed, name = title));
+        let refuse = |why: &str| {
+            if has_commands {
+                tr!(language, prompt_for_commands).to_owned()
+            } else {
+                format!("{} {why}", tr!(language, open_failed, name = title))
+            }
+        };
         let (cluster, dump) = reader.finish_in_slices(work_budget).await;
         let dump = dump.map_err(|error| refuse(&describe_error(&error, language)))?;
         if dump.objects.is_empty() {

@@ -191,3 +191,30 @@ fn pasted_manifests_have_no_secret_values() {
         assert!(text.contains("password") && !text.contains("hunter2"), "{text}");
     }
 }
+
+#[test]
+fn pasted_commands_get_a_pointer_to_the_prompt() {
+    for (text, is_for_prompt) in [
+        (
+            "kubectl create deployment web --image=nginx\nkubectl get pods",
+            true,
+        ),
+        (
+            "# Scale it.\nexport N=3\n$ k scale deploy web --replicas=$N",
+            true,
+        ),
+        ("kubectl apply -f - <<EOF\napiVersion: v1\nkind: Pod\nEOF", true),
+        (
+            "cat <<EOF | kubectl apply -f -\napiVersion: v1\nkind: Pod\nEOF",
+            true,
+        ),
+        (
+            "apiVersion: v1\nkind: [\nscript: |\n  kubectl apply -f - <<EOF",
+            false,
+        ),
+        ("Some notes about kubectl", false),
+    ] {
+        let error = read(Inputs::one("pasted", text.as_bytes())).err().expect(text);
+        assert_eq!(error.contains("$ prompt"), is_for_prompt, "{text}: {error}");
+    }
+}
