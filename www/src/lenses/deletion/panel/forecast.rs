@@ -91,7 +91,7 @@ pub fn Forecast(props: &Props) -> Html {
         <>
             if !forecast.targets.is_empty() {
                 <p class="targets">{tr!(lang, forecast_targets)}for &id in forecast.targets.iter() { {target(id)} }</p>
-                {verdict.clone()}
+                if forecast.revised.is_none() { {verdict.clone()} }
                 <Segments class="policy-cards" label={tr!(lang, policy_title)} choices={cards[..3 + usize::from(shows_default)].to_vec()} chosen={forecast.cascade as usize} {on_choose} />
                 <p>{description(forecast.cascade)}</p>
                 if containers > 0 && !only_containers {
@@ -101,7 +101,7 @@ pub fn Forecast(props: &Props) -> Html {
             if let Some(outcomes) = requested_outcomes(&forecast) {
                 if forecast.targets.is_empty() || forecast.revised.is_some() {
                     <h3>{if forecast.revised.is_some() { tr!(lang, forecast_revised) } else { tr!(lang, forecast_of_scenario) }}</h3>
-                    if forecast.targets.is_empty() { {verdict} }
+                    {verdict}
                     <p class="totals">{counts(lang, &totals)}</p>
                 }
                 {report(lang, props, outcomes)}
