@@ -40,6 +40,7 @@ mod past;
 mod pictures;
 mod pod_names;
 mod pod_start;
+mod publication;
 mod scheduler;
 mod scripted_actors;
 mod session;

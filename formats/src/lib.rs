@@ -70,6 +70,8 @@ pub mod live;
 pub mod manifest;
 mod minor;
 #[doc(hidden)]
+pub mod privacy;
+#[doc(hidden)]
 pub mod provenance;
 pub mod reference;
 pub mod result;

@@ -35,6 +35,7 @@ let gallery: Gallery | undefined;
 // Each of these functions throws an error for people if the lesson is invalid.
 
 export function screenFor(host: EditorHost, route: string): Screen {
+  connect(host);
   gallery?.close();
   if (route.startsWith(GALLERY)) {
     gallery = new Gallery(host, route.slice(GALLERY.length + 1), (text) => start(text, "public"));
@@ -60,6 +61,7 @@ export function screenFor(host: EditorHost, route: string): Screen {
 
 /** The figures of the gallery that are about a built-in lesson's subject. */
 export function figuresOf(host: EditorHost, lesson: Entry): Screen {
+  connect(host);
   gallery?.close();
   gallery = new Gallery(host, "", (text) => start(text, "public"), lesson);
   return gallery;
@@ -67,6 +69,7 @@ export function figuresOf(host: EditorHost, lesson: Entry): Screen {
 
 /** `drawn` are the objects in the workbench's picture. */
 export async function openRun(host: EditorHost, event: FigureEvent, drawn: string[]): Promise<void> {
+  connect(host);
   const { text, warnings, outline } = await writeFigure(host.module, event, drawn, language(), NARROW.matches);
   const draft = draftOf(outline ? text : withFirstSteps(text, simulator(host, "")), event.origin, warnings);
   const opened = new Editor(host, draft, outline);
@@ -76,10 +79,13 @@ export async function openRun(host: EditorHost, event: FigureEvent, drawn: strin
 }
 
 /** JSON becomes YAML, which is shorter and can have comments. */
-export function openLesson(host: EditorHost, name: string, source: string, origin: Origin): void {
+export function openLesson(host: EditorHost, name: string, given: string, origin: Origin): void {
+  connect(host);
   const simulate = simulator(host, name);
   // The simulator checks the text and its limits before the YAML library reads it.
-  simulate(source).free();
+  simulate(given).free();
+  // With steps, a scenario would be published as it is.
+  const source = origin === "public" ? given : (host.module.publishSource(given, false) ?? "");
   const json = parseJson(source);
   const text = json ? toYaml(json) : source;
   start(isShortForm(readFile(text)) ? text : withFirstSteps(text, simulate), origin);
@@ -94,6 +100,10 @@ async function openFile(host: EditorHost, file: File): Promise<void> {
   const source: unknown = format === "frames" ? JSON.parse(text).source?.text : format === "other" && isLesson && text;
   if (typeof source !== "string") throw new Error(messages.author_not_a_lesson(language(), { name }));
   openLesson(host, name, source, "lesson");
+}
+
+function connect({ module }: EditorHost): void {
+  Draft.withoutSecrets = (text) => module.publishSource(text, true);
 }
 
 const simulator =

@@ -35,6 +35,7 @@ export async function readLink(route: string, loadModule: LoadModule): Promise<E
 
 /** One lesson or puzzle, or a course if there are several or a list. */
 export async function readFiles(opened: OpenedCourse, loadModule: LoadModule): Promise<Entry | Course> {
+  for (const { file } of opened.entries) if (file) filter(file, await loadModule([file.text]));
   const file = opened.list === undefined && opened.entries.length === 1 ? opened.entries[0]?.file : undefined;
   if (file === undefined) return readCourse(opened, COURSE, loadModule);
   const entry = await readEntry(await loadModule([file.text]), file, LESSON_FILE);
@@ -61,6 +62,20 @@ export async function readCourse(opened: OpenedCourse, route: string, loadModule
   }
   const title = (lang: Language) => list?.title ?? messages.site_course_title(lang);
   return { route, title, lessons, warnings, strings: list?.strings, link };
+}
+
+/** Removes what may not be published from the file itself, because the caller stores it and links carry it. */
+function filter(file: OpenedFile, module: Module): void {
+  let source: string;
+  try {
+    source = sourceOf(file);
+  } catch {
+    // The reader of frame files reports the damage.
+    return;
+  }
+  // An invalid source is not stored either, because it does not open.
+  const text = module.publishSource(source, false) ?? source;
+  if (text !== source) Object.assign(file, { text, format: file.format === "frames" ? "other" : file.format });
 }
 
 async function findBuiltIn(name: string): Promise<Entry> {

@@ -4,10 +4,8 @@ use super::client::Client;
 use super::documents::to_yaml;
 use super::shell::MAX_TEXT_BYTES;
 use super::{Error, Result, Venue};
-use kubeloupe_core::versions::DEFAULT_MINOR;
 use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::manifest::review::{FaultKind, field_faults};
 use kubeloupe_formats::manifest::{kinds, redact_secrets_in};
 use kubeloupe_formats::scenario::read_trees;
 use kubeloupe_formats::text::Lang;
@@ -106,7 +104,7 @@ pub(crate) fn shareable_objects(mut tree: Value) -> Vec<Value> {
     }
 }
 
-/// The rule for private values knows only valid fields, so a text with a misplaced one must not be stored.
+/// Only manifests are stored, because any other text could be the value of a Secret.
 fn valid_manifests(text: &str) -> Option<Vec<Value>> {
     let trees = read_trees(
         Source {
@@ -124,9 +122,6 @@ fn valid_manifests(text: &str) -> Option<Vec<Value>> {
             && object["apiVersion"].is_string()
             && !kinds::may_be_secret(object)
             && object["metadata"].is_object()
-            && field_faults(object, DEFAULT_MINOR)
-                .iter()
-                .all(|fault| !matches!(fault.kind, FaultKind::Unknown | FaultKind::WrongType))
     };
     objects.iter().all(is_valid).then_some(objects)
 }

@@ -64,7 +64,9 @@ pub use complete::{Completion, complete};
 pub use documents::ManifestFile;
 pub use equivalent::{delete_command, equivalent_command, patch_body, remove_finalizer_command};
 pub(crate) use equivalent::{patch_command, target_args};
-pub(crate) use {describe::selector_text, files::shareable_objects, shell::files_read};
+pub(crate) use {
+    describe::selector_text, files::shareable_objects, jsonpath::find as find_path, shell::files_read,
+};
 #[doc(hidden)]
 pub use {
     files::Files,

@@ -16,7 +16,7 @@ use crate::figure::Story;
 use crate::{Lens, budget};
 use kubeloupe_formats::Source;
 use kubeloupe_formats::imported::ImportNote;
-use kubeloupe_formats::scenario::{Expectation, Scenario, conflicting_finalizer, locate};
+use kubeloupe_formats::scenario::{Expectation, Scenario, conflicting_finalizer};
 use kubeloupe_formats::text::Lang;
 use serde::Serialize;
 
@@ -93,10 +93,10 @@ impl Script {
             if !budget::spend(source.bytes.len() as u64 / 32) {
                 return;
             }
-            let (line, field) = (locate(source, field).line, field.to_owned());
+            let line = LessonError::new(field, |_| String::new()).locate(source).line;
             checks.push(Check {
                 ok,
-                field,
+                field: field.to_owned(),
                 line,
                 message,
             });

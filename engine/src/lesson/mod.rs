@@ -42,6 +42,7 @@ mod player;
 mod pod_log;
 mod prediction;
 mod prospect;
+mod publication;
 mod ready_floor;
 mod run_warnings;
 mod scenario_draft;
@@ -50,6 +51,7 @@ mod schema;
 mod script;
 mod scripted;
 mod search;
+mod secret_text;
 mod slider;
 mod steps;
 mod story_cache;
@@ -77,6 +79,8 @@ pub use harmful_commands::{HarmfulCommands, HarmfulWin};
 pub use linear::{Lesson, Step, Variant};
 pub use player::{Feedback, Player};
 pub use prediction::{Choice, Prediction};
+#[doc(hidden)]
+pub use publication::{Publication, publish};
 #[doc(hidden)]
 pub use script::for_run;
 pub use script::{Script, is_lesson};

@@ -13,6 +13,7 @@ use super::text::{is_language_tag, normalize_tag};
 use super::{Challenge, LessonError, Text, pod_log};
 use crate::figure::{Appearance, StoryOptions};
 use crate::{Lens, ScenarioFile, budget};
+use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_formats::Source;
 use kubeloupe_formats::imported::MAX_MANIFEST_BYTES;
 use kubeloupe_formats::input::decode_text;
@@ -23,6 +24,7 @@ use kubeloupe_formats::scenario::{
 };
 use kubeloupe_formats::text::Lang;
 use serde_json::Value;
+use std::rc::Rc;
 
 const MAX_BYTES: usize = 256 * 1024;
 /// The limit of a scenario that is only run. Manifests can grow when they are written as JSON.
@@ -244,6 +246,21 @@ impl Script {
     #[doc(hidden)]
     pub fn scenario_with_commands(&self) -> Option<String> {
         self.has_commands.then(|| self.played_scenario().file().text)
+    }
+
+    /// The file that it was read from.
+    #[doc(hidden)]
+    pub fn file(&self) -> &ScenarioFile {
+        &self.source
+    }
+
+    /// The cluster at the end of each run that a scene shows.
+    #[doc(hidden)]
+    pub fn clusters(&self) -> Vec<&Cluster> {
+        let cursors = self.scenes.iter().flat_map(|scene| &scene.cursors);
+        let mut stories = Vec::from_iter(cursors.map(|cursor| &cursor.story));
+        stories.dedup_by(|one, other| Rc::ptr_eq(one, other));
+        stories.into_iter().map(|story| story.world().cluster()).collect()
     }
 
     /// The scenes of the top-level steps, without those nested in options.

@@ -8,7 +8,7 @@ use serde_json::{Map, Value};
 const MAX_NAME_LENGTH: usize = 253;
 
 /// The references in the value of the field `key`, if it has any.
-pub(super) fn references_in(key: &str, value: &Value) -> Option<Value> {
+pub(crate) fn references_in(key: &str, value: &Value) -> Option<Value> {
     match value {
         // A field such as `clientSecret` may hold the secret itself.
         Value::String(text) => {

@@ -44,6 +44,7 @@ pub(crate) use assemble::{AssembledObjects, assemble};
 pub(crate) use bundle::resource_from_bundle_path;
 pub(crate) use convert::{draft_to_object, intern_draft_fields};
 pub(crate) use custom_kinds::{CustomKind, group_of, guess_plural, register_crd_kind};
+pub(crate) use custom_references::references_in;
 pub(crate) use document::{Document, is_truncated_list};
 pub(crate) use draft::{Draft, DraftFacts};
 pub(crate) use metadata::SNAKE_CASE_KEYS;

@@ -22,7 +22,7 @@ mod patch;
 mod placement;
 #[doc(hidden)]
 pub mod review;
-mod schema;
+pub(crate) mod schema;
 mod secret;
 mod stored;
 mod strategy;
@@ -34,7 +34,7 @@ pub(crate) use initial::{ListedManifest, keep_conditions, keep_listed, read_with
 pub use initial::{has_unread_fields, keep, keep_current};
 pub use notes::describe_field_note;
 pub use patch::apply_patch;
-pub use secret::{redact_secret, redact_secrets_in};
+pub use secret::{for_each_secret, redact_secret, redact_secrets_in};
 #[doc(hidden)]
 pub use validation::{check_job_selector, check_new_spec};
 pub use write::as_metadata_patch;

@@ -54,6 +54,36 @@ pub(super) fn is_later(minor: u32) -> bool {
     SCHEMA["minor"].as_u64() < Some(minor.into())
 }
 
+/// The recorded kinds, each with its API version.
+pub(crate) fn kinds() -> impl Iterator<Item = (&'static str, &'static str)> {
+    let kinds = SCHEMA["kinds"].as_object().into_iter().flatten();
+    kinds.map(|(kind, version)| (kind.as_str(), version.as_str().unwrap_or_default()))
+}
+
+pub(crate) fn struct_names() -> impl Iterator<Item = &'static str> {
+    keys(&SCHEMA["types"])
+}
+
+pub(crate) fn field_names(name: &str) -> impl Iterator<Item = &'static str> + use<> {
+    keys(&SCHEMA["types"][name])
+}
+
+fn keys(value: &'static Value) -> impl Iterator<Item = &'static str> {
+    value
+        .as_object()
+        .into_iter()
+        .flat_map(Map::keys)
+        .map(String::as_str)
+}
+
+/// The type of a struct's field in the newest version, without the mark `!`.
+pub(crate) fn field_type(name: &str, key: &str) -> Option<&'static str> {
+    match SCHEMA["types"][name][key].as_str() {
+        Some(recorded) => Some(recorded.trim_start_matches('!')),
+        None => is_template_field(templates::ROOT, name, key, templates::NEWEST_MINOR).then_some("any"),
+    }
+}
+
 /// A part of a manifest that the API server reads as a struct.
 pub(super) struct Struct<'m> {
     pub(super) name: &'static str,

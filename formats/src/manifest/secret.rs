@@ -1,7 +1,8 @@
 //! Drops the values of Secrets. A wrong indentation can put a value anywhere, so only known harmless fields keep theirs.
 
+use super::kinds::may_be_secret;
 use kubeloupe_core::controllers::annotations_read;
-use serde_json::Value;
+use serde_json::{Value, json};
 
 const DATA_FIELDS: [&str; 2] = ["data", "stringData"];
 /// The name that replaces those of unknown fields, so that a note can still report them.
@@ -41,18 +42,49 @@ pub fn redact_secret(body: &mut Value, replacement: &str) -> bool {
     has_values
 }
 
+/// Visits each Secret in a value, however it is spelled or nested, and the body of each action that patches one.
+pub fn for_each_secret(value: &mut Value, visit: &mut dyn FnMut(&mut Value)) {
+    if let Some(patch) = value.get_mut("patch").filter(|patch| has_secret_kind(patch)) {
+        for (key, field) in patch.as_object_mut().into_iter().flatten() {
+            match key.as_str() {
+                "body" => visit(field),
+                "metadata" | "spec" | "status" | "data" | "stringData" => {
+                    let mut body = json!({ key: field.take() });
+                    visit(&mut body);
+                    *field = body[key].take();
+                }
+                _ => {}
+            }
+        }
+    } else if has_body(value) && (has_secret_kind(value) || value["kind"].is_string() && may_be_secret(value))
+    {
+        visit(value);
+    } else if let Value::Array(items) = value {
+        items.iter_mut().for_each(|item| for_each_secret(item, visit));
+    } else if let Value::Object(fields) = value {
+        fields
+            .values_mut()
+            .for_each(|field| for_each_secret(field, visit));
+    }
+}
+
+fn has_secret_kind(value: &Value) -> bool {
+    value["kind"]
+        .as_str()
+        .is_some_and(|kind| kind.eq_ignore_ascii_case("Secret"))
+}
+
+/// A reference to a Secret has its kind too, but no body.
+fn has_body(value: &Value) -> bool {
+    ["metadata", "data", "stringData"]
+        .iter()
+        .any(|key| value.get(key).is_some())
+}
+
 /// Empties the values of each Secret in a manifest from a file, including one that is embedded in another object. Such a
 /// Secret also loses the annotations that no controller reads, and the names of its unknown fields.
 pub fn redact_secrets_in(manifest: &mut Value) {
-    // A reference to a Secret has its kind too.
-    let has_body = ["metadata", "data", "stringData"]
-        .iter()
-        .any(|key| manifest.get(key).is_some());
-    if has_body
-        && manifest["kind"]
-            .as_str()
-            .is_some_and(|kind| kind.eq_ignore_ascii_case("Secret"))
-    {
+    if has_body(manifest) && has_secret_kind(manifest) {
         redact_secret(manifest, "");
         hide_unknown_fields(manifest, &[]);
         if let Some(metadata) = manifest.get_mut("metadata") {

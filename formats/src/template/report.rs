@@ -6,6 +6,7 @@ use super::object::TemplateObject;
 use super::revisions::{RevisionHistory, revision_histories};
 use super::rollouts::{RolloutPreview, preview_rollouts, unmatched_manifests};
 use crate::json::to_json;
+use crate::privacy::is_filtered;
 use kubeloupe_core::hash::analyse::{
     AnnotatedDump, Difference, DumpedTexts, HashSource, Origin, compare, explain, find_hash_sources,
     find_sources_with_label,
@@ -75,6 +76,8 @@ pub(super) struct TemplateReport {
     pub(super) hashes: Vec<HashRow>,
     #[serde(skip)]
     pub(super) has_own_hash_label: bool,
+    #[serde(skip)]
+    pub(super) has_placeholder: bool,
     /// The ReplicaSet in the input that has this Deployment's template.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) current_replica_set: Option<String>,
@@ -333,6 +336,7 @@ impl TemplateReport {
             error_text: None,
             hashes: Vec::new(),
             has_own_hash_label: object.own_hash_label().is_some(),
+            has_placeholder: object.template.as_ref().is_ok_and(is_filtered),
             current_replica_set: None,
             label: None,
             dump: None,

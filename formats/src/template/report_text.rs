@@ -6,6 +6,7 @@ use super::report::{
     Comparison, HashReport, HashRow, LabelMatch, LabelReport, TemplateReport, format_version,
 };
 use super::revision_text::push_history_lines;
+use crate::privacy::describe_filtered_hash;
 use crate::text::Lang;
 use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
 use kubeloupe_core::sorted::sort;
@@ -86,6 +87,9 @@ impl HashReport {
                     object = reference,
                     versions = unverified_versions
                 ));
+            }
+            if template.has_placeholder {
+                add(describe_filtered_hash(reference, lang));
             }
             if template.has_own_hash_label {
                 add(tr!(lang, revision_own_hash_label, object = reference));

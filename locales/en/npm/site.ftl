@@ -26,7 +26,7 @@ site_course_title = Your course
 site_all_lessons = All lessons
 site_old_browser = kubeloupe needs a newer browser: at least Safari 17.5, Firefox 128 or Chrome 123.
 site_copied = Copied.
-site_link_about = The link contains whole files, including their solutions and any Secret data.
+site_link_about = The link contains whole files, including their solutions. It has no values of Secrets.
 site_no_link = This is too large for a link. Send the files instead, or host them beside the app.
 
 site_drop_here = Drop files to open them

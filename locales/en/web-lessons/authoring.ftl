@@ -3,4 +3,4 @@ authoring_file_unavailable = the file was not provided
 authoring_lesson_invalid = The `lesson` section is not used, so the figure has generated captions. { $cause }
 authoring_lesson_ignored = The `lesson` section is not used, because a lesson cannot load `files`. Put their content under `objects`.
 authoring_no_challenge = This file has no challenge.
-authoring_file_not_text = It is not a text file. A figure can list a folder or an archive only if it has `steps` or `assume`.
+authoring_values_omitted = The figure has placeholders instead of private values. To publish one field of its files, name it under `pin`. To publish all, use `--include-private-values`, or `includePrivateValues` in a plugin or a block.

@@ -18,4 +18,6 @@ link_newer = This link requires a newer kubeloupe (link format { $version }). Re
 share_figure = Figure
 share_make_figure = Make a figure
 share_copy_link_without_private = Copy link without private values
-share_omitted = Without these values, Pods can get other names, and containers that their commands would end keep running.
+share_omitted = Links and figures have names, labels, images and the settings of controllers. Other text, such as environment values, is replaced with placeholders, and the cluster behaves the same.
+share_included = Links and figures now contain your private values, such as environment values, commands and annotations. They never contain the values of a Secret.
+share_scenario_placeholders = It has placeholders instead of the private values.

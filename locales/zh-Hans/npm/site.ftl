@@ -26,7 +26,7 @@ site_course_title = 你的课程
 site_all_lessons = 全部课程
 site_old_browser = kubeloupe 需要更新的浏览器：至少为 Safari 17.5、Firefox 128 或 Chrome 123。
 site_copied = 已复制。
-site_link_about = 链接包含完整的文件，其中包括答案和所有 Secret 数据。
+site_link_about = 链接包含完整的文件，其中包括答案，但不包含 Secret 的值。
 site_no_link = 内容过大，链接容纳不下。请直接发送文件，或把文件与应用放在同一主机上。
 
 site_drop_here = 松开以打开文件

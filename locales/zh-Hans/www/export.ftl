@@ -18,4 +18,6 @@ link_newer = 此链接需要更新版本的 kubeloupe（链接格式 { $version 
 share_figure = 插图
 share_make_figure = 制作插图
 share_copy_link_without_private = 复制不含私密值的链接
-share_omitted = 去掉这些值之后，Pod 的名称可能不同，原本会因命令而退出的容器也会继续运行。
+share_omitted = 链接和图示包含名称、标签、镜像以及控制器的设置。环境变量值等其他文本会被替换为占位符，集群的行为保持不变。
+share_included = 链接和图示现在会包含你的私密值，例如环境变量值、命令和注解。它们绝不会包含 Secret 的值。
+share_scenario_placeholders = 其中的私密值已被占位符替代。

@@ -3,12 +3,13 @@
 use js_sys::{Array, Error, Function, JSON, Uint8Array};
 use kubeloupe_engine::figure::{FigureError, FrameFile, Story};
 use kubeloupe_engine::lesson::{
-    Exercise, Layout, Layouts, LessonError, Script, inline_files, is_lesson, scenario_warnings,
+    Exercise, Layout, Layouts, LessonError, Script, inline_files, is_lesson, publish, scenario_warnings,
 };
 use kubeloupe_engine::{Lens, ScenarioFile};
 use kubeloupe_formats::limits::Limits;
+use kubeloupe_formats::privacy::{Disclosure, Filter};
 use kubeloupe_formats::scenario::application::pack_folder;
-use kubeloupe_formats::scenario::{files_needed, is_short_form, locate, read_scenario};
+use kubeloupe_formats::scenario::{Loader, files_needed, is_short_form, locate, read_scenario};
 use kubeloupe_formats::text::{Lang, describe_error, describe_note};
 use kubeloupe_formats::{Problem, Source};
 use serde_json::{Value, json};
@@ -24,6 +25,12 @@ pub struct FigureHandle {
     lang: Lang,
     /// Why the `lesson` section is not used.
     ignored_lesson: Option<Value>,
+    /// The file as it was given, before its `files` were read.
+    given: ScenarioFile,
+    lens: Lens,
+    is_lenient: bool,
+    /// Whether it is the published form of a figure with private values.
+    has_omitted: bool,
 }
 
 enum Content {
@@ -53,48 +60,52 @@ impl FigureHandle {
             "" => Lens::default(),
             slug => choose("lens", slug, Lens::ALL.map(|lens| (lens.slug(), lens)), lang)?,
         };
-        let source = Source {
-            name,
-            bytes: text.as_bytes(),
+        let mut load = |name: &str| read_entry(read_file, name, lang);
+        Self::open(
+            ScenarioFile::new(name, text),
+            lens,
+            tag,
+            &mut load,
+            is_lenient == Some(true),
+        )
+    }
+
+    /// The same figure without its private values, or `undefined` if it has none. It never has the values of Secrets.
+    /// Nothing that is left out can reach its pictures, because it is simulated again from the filtered source.
+    pub fn published(
+        &self,
+        read_file: &Function,
+        includes_private: bool,
+    ) -> Result<Option<FigureHandle>, Error> {
+        let (shown, runs) = match &self.content {
+            Content::Scenario(played) => (played.0.file(), vec![played.0.world().cluster()]),
+            Content::Lesson(script) => (script.file(), script.clusters()),
         };
-        let inlined = inline_files(source, &mut |name| read_entry(read_file, name, lang))
-            .map_err(|error| lesson_error(error, lang))?;
-        let text = inlined.as_deref().unwrap_or(text);
-        let source = Source {
-            name,
-            bytes: text.as_bytes(),
-        };
-        let mut ignored_lesson = None;
-        let mut script = None;
-        if is_lesson(source) {
-            // Without its steps, a figure in the short form would show something else.
-            if is_short_form(source)
-                || files_needed(source, Limits::default()).is_ok_and(|files| files.is_empty())
-            {
-                match Script::read(source, Some(lens)) {
-                    Ok(read) => script = Some(read),
-                    Err(error) if is_lenient == Some(true) && !is_short_form(source) => {
-                        let (cause, line) = without_place(error, lang);
-                        ignored_lesson =
-                            Some(problem(&tr!(lang, authoring_lesson_invalid, cause = cause), line));
-                    }
-                    Err(error) => return Err(lesson_error(error, lang)),
-                }
-            } else {
-                let line = locate(source, "files").line;
-                ignored_lesson = Some(problem(tr!(lang, authoring_lesson_ignored), line));
-            }
+        let mut filter = Filter::new(Disclosure::of_choice(includes_private));
+        let mut load = |name: &str| read_entry(read_file, name, self.lang);
+        let published = publish(self.given.source(), &mut load, &mut filter, &runs);
+        let file = published.map_err(|error| lesson_error(error, self.lang))?.file;
+        if file == *shown {
+            return Ok(None);
         }
-        let content = match script {
-            Some(script) => Content::Lesson(script.into()),
-            None => Content::Scenario(play(source, text, lens, lang, read_file)?.into()),
-        };
-        Ok(Self {
-            content,
-            tag: tag.to_owned(),
-            lang,
-            ignored_lesson,
-        })
+        let files = file.files.clone();
+        let mut load = |name: &str| Ok(files.get(name).cloned().unwrap_or_default().into_bytes());
+        let figure = Self::open(file, self.lens, &self.tag, &mut load, self.is_lenient)?;
+        Ok(Some(FigureHandle {
+            has_omitted: filter.has_omitted(),
+            ..figure
+        }))
+    }
+
+    /// The text that it was opened with.
+    pub fn source(&self) -> String {
+        self.given.text.clone()
+    }
+
+    /// The remark that private values were left out, if they were.
+    pub fn omission(&self) -> Option<String> {
+        self.has_omitted
+            .then(|| tr!(self.lang, authoring_values_omitted).to_owned())
     }
 
     /// The frame file. `layouts` is JSON, and applies to a lesson.
@@ -223,6 +234,59 @@ impl FigureHandle {
     }
 }
 
+impl FigureHandle {
+    fn open(
+        given: ScenarioFile,
+        lens: Lens,
+        tag: &str,
+        load: Loader<'_>,
+        is_lenient: bool,
+    ) -> Result<Self, Error> {
+        let lang = Lang::of_tag(tag);
+        let inlined = inline_files(given.source(), load).map_err(|error| lesson_error(error, lang))?;
+        let text = inlined.as_deref().unwrap_or(&given.text);
+        let source = Source {
+            name: &given.name,
+            bytes: text.as_bytes(),
+        };
+        let mut ignored_lesson = None;
+        let mut script = None;
+        if is_lesson(source) {
+            // Without its steps, a figure in the short form would show something else.
+            if is_short_form(source)
+                || files_needed(source, Limits::default()).is_ok_and(|files| files.is_empty())
+            {
+                match Script::read(source, Some(lens)) {
+                    Ok(read) => script = Some(read),
+                    Err(error) if is_lenient && !is_short_form(source) => {
+                        let (cause, line) = without_place(error, lang);
+                        ignored_lesson =
+                            Some(problem(&tr!(lang, authoring_lesson_invalid, cause = cause), line));
+                    }
+                    Err(error) => return Err(lesson_error(error, lang)),
+                }
+            } else {
+                let line = locate(source, "files").line;
+                ignored_lesson = Some(problem(tr!(lang, authoring_lesson_ignored), line));
+            }
+        }
+        let content = match script {
+            Some(script) => Content::Lesson(script.into()),
+            None => Content::Scenario(play(source, text, lens, lang, load)?.into()),
+        };
+        Ok(Self {
+            content,
+            tag: tag.to_owned(),
+            lang,
+            ignored_lesson,
+            given,
+            lens,
+            is_lenient,
+            has_omitted: false,
+        })
+    }
+}
+
 #[wasm_bindgen]
 impl ChallengeHandle {
     /// The current state. `layout` is JSON, and replaces the previous one.
@@ -264,16 +328,15 @@ fn play(
     text: &str,
     lens: Lens,
     lang: Lang,
-    read_file: &Function,
+    load: Loader<'_>,
 ) -> Result<(Story, FrameFile), Error> {
     let mut file = ScenarioFile::new(source.name, text);
     let mut load = |name: &str| {
-        let text = String::from_utf8(read_entry(read_file, name, lang)?).ok();
-        let text = text
-            .filter(|text| !text.contains('\0'))
-            .ok_or(tr!(lang, authoring_file_not_text))?;
-        file.files.insert(name.to_owned(), text.clone());
-        Ok(text.into_bytes())
+        let bytes = load(name)?;
+        // A published figure has the filtered objects as text, also those of an archive.
+        file.files
+            .insert(name.to_owned(), String::from_utf8_lossy(&bytes).into_owned());
+        Ok(bytes)
     };
     read_scenario(source, &mut load, Limits::default())
         .map_err(FigureError::Load)

@@ -8,7 +8,8 @@ import { describeProblem } from "./figure-error.js";
 import { withoutSource } from "./image/source.js";
 import { escapeText, startTag } from "./markup.js";
 
-const OPTIONS = ["lens", "lang", "step", "theme", "width", "strict"];
+const FLAGS = ["strict", "includePrivateValues"];
+const OPTIONS = ["lens", "lang", "step", "theme", "width", ...FLAGS];
 
 /** The attributes of the box that a preview shows in place of a figure. Hugo's render hook recognises the class. */
 export const ERROR_BOX = {
@@ -89,12 +90,12 @@ export function drawFence(fence: Fence, defaults: FigureOptions, store?: FigureS
 export function parseMeta(meta: string, lang: string): FigureOptions {
   const entries = (meta.match(/\S+/g) ?? []).map((option) => {
     const [, name = "", , value = ""] =
-      /^(\w+)=(["']?)(.+)\2$/.exec(option === "strict" ? "strict=true" : option) ?? [];
+      /^(\w+)=(["']?)(.+)\2$/.exec(FLAGS.includes(option) ? `${option}=true` : option) ?? [];
     if (!OPTIONS.includes(name)) {
       const message = messages.figure_unknown_option(lang, { option, names: OPTIONS.join(", ") });
       throw new FigureError("option", "", [{ message }]);
     }
-    if (name === "strict" && ["true", "false"].includes(value)) return [name, value === "true"];
+    if (FLAGS.includes(name) && ["true", "false"].includes(value)) return [name, value === "true"];
     return [name, name === "step" && value !== "auto" ? Number(value) : value];
   });
   return Object.fromEntries(entries);

@@ -2,17 +2,19 @@
 import { object, string } from "../../../web/npm/src/lesson/check.js";
 import { stored } from "../preferences.js";
 
-/** Where a figure's objects came from. `lesson` is a lesson file, and `public` is built-in or drawn from nothing. */
-export type Origin = "public" | "lesson" | "dump" | "liveCluster" | "scenario" | "storedScenario";
+/**
+ * Where a figure's objects came from. `lesson` is a lesson file, `public` is built-in or drawn from nothing, and
+ * `storedScenario` is a cluster whose private values the user has included.
+ */
+export type Origin = "public" | "lesson" | "dump" | "liveCluster" | "storedScenario";
 
-/** As for drawings, a cluster's data lasts only as long as the tab, and a scenario file needs the user's consent. */
+/** As for drawings, a cluster's data lasts only as long as the tab, and that of a live cluster is not stored. */
 const STORAGE = {
   public: "localStorage",
   lesson: "localStorage",
   dump: "sessionStorage",
-  liveCluster: "sessionStorage",
+  liveCluster: undefined,
   storedScenario: "sessionStorage",
-  scenario: undefined,
 } as const;
 
 const PREFIX = "kubeloupe.figure.";
@@ -26,9 +28,11 @@ const check = object({ text: string, origin: string });
 const drafts = new Map<string, Draft>();
 
 export class Draft {
+  /** Removes the values of Secrets from a text before it is stored. It gives `undefined` if it cannot. */
+  static withoutSecrets: (text: string) => string | undefined = () => undefined;
   /** It starts with the time of creation. */
   readonly id: string;
-  origin: Origin;
+  readonly origin: Origin;
   /** `memory` if the browser has not stored the last change. */
   place: "localStorage" | "sessionStorage" | "memory" = "memory";
   /** The text that the user last saved as a file. */
@@ -36,10 +40,13 @@ export class Draft {
   warnings: string[] = [];
   #history: Version[];
   #index = 0;
+  /** The text that this tab last read or wrote. */
+  #stored: string | undefined;
   #typing = { field: "", time: 0 };
 
   constructor(text: string, origin: Origin, id = Date.now().toString(36) + Math.random().toString(36).slice(2, 6)) {
     [this.id, this.origin, this.#history] = [id, origin, [{ text, step: 0 }]];
+    this.#stored = text;
     drafts.set(id, this);
   }
 
@@ -105,8 +112,8 @@ export class Draft {
 
   /** Follows another tab, which can have changed or deleted the draft. Returns whether it did. */
   refresh(): boolean {
-    const text = this.place === "localStorage" ? readStored(this.id)?.text : this.text;
-    if (text === this.text) return false;
+    const text = this.place === "localStorage" ? readStored(this.id)?.text : this.#stored;
+    if (text === this.#stored) return false;
     if (text === undefined) this.place = "memory";
     else this.change(text, 0);
     return true;
@@ -114,9 +121,12 @@ export class Draft {
 
   save(): void {
     drafts.set(this.id, this);
-    const [name, { text, origin }] = [STORAGE[this.origin], this];
+    const name = STORAGE[this.origin];
     const store = () => {
-      if (name) window[name].setItem(PREFIX + this.id, JSON.stringify({ kubeloupeDraft: 1, text, origin }));
+      const text = name && Draft.withoutSecrets(this.text);
+      if (name === undefined || text === undefined) return undefined;
+      window[name].setItem(PREFIX + this.id, JSON.stringify({ kubeloupeDraft: 1, text, origin: this.origin }));
+      this.#stored = text;
       return name;
     };
     this.place = attempt(store) ?? "memory";
@@ -124,8 +134,7 @@ export class Draft {
 
   remove(): void {
     drafts.delete(this.id);
-    const name = STORAGE[this.origin];
-    attempt(() => name && window[name].removeItem(PREFIX + this.id));
+    for (const name of ["localStorage", "sessionStorage"] as const) attempt(() => window[name].removeItem(PREFIX + this.id));
   }
 }
 

@@ -275,22 +275,12 @@ export class Editor implements Screen, EditorContext {
 
   #showStatus(): void {
     const { draft, lang } = this;
-    const [text, needsConsent] = [PLACES[draft.place](lang), draft.place === "memory" && draft.origin === "scenario"];
+    const text = PLACES[draft.place](lang);
     this.#undo.ariaDisabled = String(!draft.canTravel(-1));
     // A screen reader would announce the same words after every key.
     if (this.#status.firstChild?.textContent === text) return;
-    const consent = () => {
-      draft.origin = "storedScenario";
-      draft.save();
-      this.#showStatus();
-      this.focus();
-    };
-    const attributes = { class: "editor-link", title: messages.author_export_whole(lang) };
     this.#status.dataset.place = draft.place;
-    this.#status.replaceChildren(
-      text,
-      needsConsent ? button(attributes, consent, messages.author_save_in_tab(lang)) : "",
-    );
+    this.#status.textContent = text;
   }
 
   #captionField(): HTMLElement {

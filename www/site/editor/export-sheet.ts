@@ -13,7 +13,6 @@ const PRIVACY_NOTES = {
   dump: messages.author_export_filtered,
   liveCluster: messages.author_export_filtered,
   lesson: messages.author_export_whole,
-  scenario: messages.author_export_whole,
   storedScenario: messages.author_export_whole,
 };
 
@@ -53,7 +52,7 @@ export function showExports(parent: HTMLElement, host: EditorHost, draft: Draft,
       if (extension === "yaml" || extension === "json") draft.exportedText = text;
       return messages.author_downloading(lang, { name });
     });
-  const link = origin === "liveCluster" ? undefined : host.module.packLesson(LESSON_FILE, text);
+  const link = origin === "liveCluster" ? undefined : host.module.packLesson(LESSON_FILE, exports.source);
   const row = (name: string, about: string, ...controls: (HTMLElement | "")[]) => [
     create("dt", {}, name),
     create("dd", {}, ...controls, create("small", {}, about)),

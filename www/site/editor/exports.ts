@@ -23,7 +23,8 @@ export function markdownBlock(text: string, lang: string): string {
 export class Exports {
   /** The file name without an extension. */
   readonly name: string;
-  readonly #text: string;
+  /** The text without what may not be published. */
+  readonly source: string;
   readonly #lang: string;
   readonly #figure: Handle;
   #frames: string | undefined;
@@ -34,8 +35,16 @@ export class Exports {
       .toLowerCase()
       .match(/[\p{L}\p{N}]+/gu);
     this.name = [...(words?.join("-") ?? "figure")].slice(0, 60).join("");
-    [this.#text, this.#lang] = [text, lang];
-    this.#figure = new module.FigureHandle(`${this.name}.yaml`, text, "", lang, () => "");
+    this.#lang = lang;
+    const whole = new module.FigureHandle(`${this.name}.yaml`, text, "", lang, () => "");
+    let published: Handle | undefined = whole;
+    try {
+      published = whole.published(() => "", false);
+    } finally {
+      if (published) whole.free();
+    }
+    this.#figure = published ?? whole;
+    this.source = this.#figure.source();
   }
 
   get frames(): string {
@@ -48,7 +57,7 @@ export class Exports {
   }
 
   get markdown(): string {
-    return markdownBlock(this.#text, this.#lang);
+    return markdownBlock(this.source, this.#lang);
   }
 
   get html(): string {
@@ -78,7 +87,7 @@ export class Exports {
 
   /** Likely mistakes, and the checks of the file that fail. */
   get warnings(): string[] {
-    const [lang, steps] = [this.#lang, readFile(this.#text).lesson?.steps ?? []];
+    const [lang, steps] = [this.#lang, readFile(this.source).lesson?.steps ?? []];
     const isEmpty = (text: Text | undefined) => text !== undefined && textIn(text, lang) === "";
     return [
       ...steps.flatMap(({ say, ask, why }, step) =>

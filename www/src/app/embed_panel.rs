@@ -1,10 +1,11 @@
 use super::export_rows::{save, scenario_format};
 use super::workbench::{Workbench, use_workbench};
 use crate::components::CopyButton;
-use crate::state::Lens;
+use crate::state::{Disclosure, Lens, ScenarioSource, published_scenario};
 use crate::ui::use_lang;
 use kubeloupe_engine::ScenarioFile;
 use kubeloupe_engine::figure::{FrameFile, Story};
+use kubeloupe_formats::privacy::Filter;
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -65,17 +66,13 @@ fn frames(file: &ScenarioFile, lens: Lens, lang: Lang) -> Result<(FrameFile, Sto
 }
 
 /// The scenario of the lens that is shown, with the user's actions and the files that it references.
-fn scenario_file(stores: &Workbench) -> ScenarioFile {
-    let (lens, text) = (stores.shell.state().lens, stores.lens_scenario());
-    let extension = scenario_format(&text);
-    let mut file = ScenarioFile::new(format!("{}-scenario.{extension}", lens.slug()), text);
-    let source = stores
-        .document
-        .get()
-        .scenario
-        .file()
-        .filter(|_| lens != Lens::Hash);
-    for (name, bytes) in source.iter().flat_map(|source| source.files.iter()) {
+fn scenario_file(stores: &Workbench, disclosure: Disclosure) -> ScenarioFile {
+    let mut filter = Filter::new(disclosure);
+    let published = published_scenario(&stores.document.get(), &stores.lens_scenario(), &mut filter);
+    let published = published.unwrap_or_else(|| ScenarioSource::new("", ""));
+    let (lens, extension) = (stores.shell.state().lens, scenario_format(&published.text));
+    let mut file = ScenarioFile::new(format!("{}-scenario.{extension}", lens.slug()), &*published.text);
+    for (name, bytes) in published.files.iter() {
         file.files
             .insert(name.clone(), String::from_utf8_lossy(bytes).into_owned());
     }
@@ -84,30 +81,27 @@ fn scenario_file(stores: &Workbench) -> ScenarioFile {
 
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
-    /// The user has yet to agree to share private values.
-    pub disabled: bool,
-    /// Returns whether private data was opened after the sheet last rendered.
-    pub became_private: Callback<(), bool>,
+    pub disclosure: Disclosure,
 }
 
 /// The Embed row of the Share sheet.
 #[component]
 pub fn EmbedPanel(props: &Props) -> Html {
     let (lang, stores) = (use_lang(), use_workbench());
-    let embed = use_state(|| None::<Rc<Embed>>);
+    let disclosure = props.disclosure;
+    let embed = use_state(|| None::<(Disclosure, Rc<Embed>)>);
     let on_create = {
-        let (stores, embed, became_private) = (stores.clone(), embed.setter(), props.became_private.clone());
-        move |_| {
-            if became_private.emit(()) {
-                return;
-            }
-            match Embed::new(scenario_file(&stores), stores.shell.state().lens, lang) {
-                Ok(created) => embed.set(Some(Rc::new(created))),
-                Err(cause) => stores.shell.report(cause),
-            }
+        let (stores, embed) = (stores.clone(), embed.setter());
+        move |_| match Embed::new(
+            scenario_file(&stores, disclosure),
+            stores.shell.state().lens,
+            lang,
+        ) {
+            Ok(created) => embed.set(Some((disclosure, Rc::new(created)))),
+            Err(cause) => stores.shell.report(cause),
         }
     };
-    let details = (*embed).clone().filter(|_| !props.disabled).map(|embed| {
+    let details = (*embed).clone().filter(|embed| embed.0 == disclosure).map(|(_, embed)| {
         let (snippet, saved) = (embed.snippet.clone(), embed.clone());
         let on_save = move |_| save(&stores, &saved.file_name, "application/octet-stream", &saved.file);
         html! {
@@ -126,7 +120,7 @@ pub fn EmbedPanel(props: &Props) -> Html {
         <>
             <dt>{tr!(lang, embed_web_page)}</dt>
             <dd>
-                <button type="button" class="ghost" disabled={props.disabled} onclick={on_create}>{tr!(lang, embed_create)}</button>
+                <button type="button" class="ghost" onclick={on_create}>{tr!(lang, embed_create)}</button>
                 <small>{tr!(lang, embed_about)}</small>
             </dd>
             {details}

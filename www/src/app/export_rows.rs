@@ -5,6 +5,7 @@ use crate::browser::download;
 use crate::lenses::deletion::state::{use_drawing, use_forecast};
 use crate::state::Lens;
 use crate::ui::use_lang;
+use kubeloupe_formats::privacy::with_warning;
 use yew::prelude::*;
 
 /// The formats that only the Deletion lens has, as rows of a description list.
@@ -35,7 +36,7 @@ pub fn DeletionExports() -> Html {
 
 /// Saves the scenario of the current lens, with the user's actions.
 pub(super) fn save_scenario(stores: &Workbench) {
-    let text = stores.lens_scenario();
+    let text = with_warning(stores.lens_scenario(), stores.shell.language());
     let format = scenario_format(&text);
     if !download(
         &format!("kubeloupe-scenario.{format}"),

@@ -6,6 +6,8 @@ mod figures;
 mod names;
 mod pasting;
 #[cfg(not(target_family = "wasm"))]
+mod privacy;
+#[cfg(not(target_family = "wasm"))]
 mod recreation;
 #[cfg(not(target_family = "wasm"))]
 mod releases;

@@ -1,117 +1,79 @@
 //! Describes a run to the engine's figure writer, and applies the rule for private values to it.
 
-use super::privacy::{has_private_values, remove_private_values, starts_private};
-use super::{ClusterDocument, Lens, is_private};
+use super::privacy::filter_file;
+use super::{ClusterDocument, Disclosure, Lens, ScenarioSource};
 use kubeloupe_engine::kubectl::TypedCommand;
 use kubeloupe_engine::lesson::FigureRequest;
-use serde_json::Value;
+use kubeloupe_formats::privacy::Filter;
+use serde_json::{Value, json};
 
-/// `scenario` is the lens's export of the document. Also returns whether private values were left out. As in a link, they
-/// cannot be removed from a scenario file's own text.
+/// The scenario that a lens has exported from the document, as it may be published.
+pub fn published_scenario(
+    document: &ClusterDocument,
+    scenario: &str,
+    filter: &mut Filter,
+) -> Option<ScenarioSource> {
+    let opened = document.scenario.file();
+    if let Some(example) = opened.as_ref().filter(|file| file.is_example()) {
+        filter.add_own_text(&example.expanded().unwrap_or_default());
+    }
+    let mut file = ScenarioSource {
+        files: opened.map(|file| file.files).unwrap_or_default(),
+        ..ScenarioSource::new("", scenario)
+    };
+    filter_file(&mut file, filter).map(|_| file)
+}
+
+/// `scenario` is the lens's export of the document. Also returns whether private values were left out.
 pub fn figure_request(
     document: &ClusterDocument,
     lens: Lens,
-    scenario: String,
+    scenario: &str,
     commands: &[TypedCommand],
-    allows_private: bool,
+    disclosure: Disclosure,
 ) -> (FigureRequest, bool) {
-    let file = document.scenario.file();
+    let (file, mut files) = (document.scenario.file(), document.scenario.settings.files.clone());
+    let mut filter = Filter::new(disclosure);
+    filter.reserve(&json!(files).to_string());
+    let published = published_scenario(document, scenario, &mut filter);
+    let has_omitted = filter.has_omitted();
+
     let expanded = file.as_ref().and_then(|file| file.expanded());
     let own_actions = expanded.and_then(|file| file["actions"].as_array().cloned());
-    let files = document.scenario.settings.files.iter();
-    let mut request = FigureRequest {
-        scenario,
+    let mut own_actions = own_actions.unwrap_or_default();
+    own_actions.iter_mut().for_each(|action| filter.action(action));
+    files
+        .values_mut()
+        .flatten()
+        .for_each(|object| filter.object(object));
+    let commands = commands.iter().filter(|command| is_public(command, &mut filter));
+    let request = FigureRequest {
+        scenario: published.map(|file| file.text.to_string()).unwrap_or_default(),
         lens: lens.slug().to_owned(),
         is_file: file.is_some(),
-        own_actions: own_actions.unwrap_or_default(),
-        commands: commands
-            .iter()
-            .filter(|command| !writes_secret(command))
-            .cloned()
-            .collect(),
+        own_actions,
+        commands: commands.cloned().collect(),
         files: files
-            .map(|(name, manifests)| (name.clone(), manifests.clone().into()))
+            .into_iter()
+            .map(|(name, objects)| (name, objects.into()))
             .collect(),
         ..FigureRequest::default()
     };
-    let has_omitted = !allows_private && is_private(document) && omit_private_values(&mut request, document);
     (request, has_omitted)
 }
 
-/// The requests for a Secret lack its values, but the words of their command have them.
-fn writes_secret(command: &TypedCommand) -> bool {
+/// Whether a figure can repeat the words of a command. Otherwise, it has the filtered requests.
+fn is_public(command: &TypedCommand, filter: &mut Filter) -> bool {
+    // The requests for a Secret lack its values, but the words of their command have them.
     let mut requests = command.requests.iter().filter_map(Value::as_object).flatten();
-    requests.any(|(verb, target)| verb != "delete" && target["kind"] == "Secret")
-}
-
-/// Returns whether the scenario had any.
-fn omit_private_values(request: &mut FigureRequest, document: &ClusterDocument) -> bool {
+    let writes_secret = requests.any(|(verb, target)| verb != "delete" && target["kind"] == "Secret");
     // These commands send no request for a value that the object has already.
-    let may_hide_value = |word: &String| word == "env" || word == "annotate";
-    request.commands.retain(|command| {
-        !command.requests.iter().any(has_private_values) && !command.words.iter().any(may_hide_value)
-    });
-    request.files.values_mut().for_each(remove_private_values);
-
-    let Ok(mut file) = serde_json::from_str::<Value>(&request.scenario) else {
-        return false;
-    };
-    let original = file.clone();
-    if !request.is_file && starts_private(document) {
-        file.get_mut("objects")
-            .into_iter()
-            .for_each(remove_private_values);
-    }
-    let entries = file
-        .get_mut("actions")
-        .and_then(Value::as_array_mut)
-        .into_iter()
-        .flatten();
-    let mut known = Vec::new();
-    visit_variables(&mut original["objects"].clone(), &mut |variable| {
-        known.push(variable.clone())
-    });
-    let initial_count = known.len();
-    for entry in entries.filter(|entry| !request.own_actions.contains(entry)) {
-        // A new value gets a numbered placeholder, so that changing a variable still starts a rollout.
-        let mut numbers = Vec::new();
-        visit_variables(entry, &mut |variable| {
-            let index = known
-                .iter()
-                .position(|other| other == variable)
-                .unwrap_or_else(|| {
-                    known.push(variable.clone());
-                    known.len() - 1
-                });
-            numbers.push(index.checked_sub(initial_count).map(|number| number + 1));
-        });
-        remove_private_values(entry);
-        let mut numbers = numbers.into_iter();
-        visit_variables(entry, &mut |variable| {
-            if let Some(number) = numbers.next().flatten() {
-                variable["value"] = format!("omitted-{number}").into();
-            }
-        });
-    }
-    request.scenario = file.to_string();
-    file != original
-}
-
-/// Calls `visit` for each environment variable in manifests or requests that has a literal value.
-fn visit_variables(value: &mut Value, visit: &mut dyn FnMut(&mut Value)) {
-    match value {
-        Value::Array(items) => items.iter_mut().for_each(|item| visit_variables(item, visit)),
-        Value::Object(fields) => {
-            for (name, field) in fields {
-                match field.as_array_mut().filter(|_| name == "env") {
-                    Some(variables) => variables
-                        .iter_mut()
-                        .filter(|variable| variable["value"].is_string())
-                        .for_each(&mut *visit),
-                    None => visit_variables(field, visit),
-                }
-            }
-        }
-        _ => {}
-    }
+    let may_hide_value = command
+        .words
+        .iter()
+        .any(|word| word == "env" || word == "annotate");
+    let mut filtered = command.requests.clone();
+    filtered.iter_mut().for_each(|request| filter.action(request));
+    !writes_secret
+        && (filter.disclosure() == Disclosure::Private || !may_hide_value && filtered == command.requests)
 }

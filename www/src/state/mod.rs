@@ -16,11 +16,11 @@ pub use document::{
     Start, WrittenWorkload, ZONES, is_budget_of, keep_released_names, new_budget, scenario_text, yaml,
     zone_name,
 };
-pub use figure::figure_request;
+pub use figure::{figure_request, published_scenario};
 pub use input::{DetectedScenario, FILE_TYPES, Input, Inputs, classify, is_course_list, is_scenario};
 pub use invisible::{is_invisible, visible_text};
 pub use kubeloupe_engine::Lens;
-pub use privacy::is_private;
+pub use privacy::{Disclosure, is_private};
 pub use progress::Busy;
 pub use scenario::{
     ExampleScenario, OpenScenario, Preset, PreviewedScenario, ScenarioPreview, ScenarioSource,

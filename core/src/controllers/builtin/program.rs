@@ -1,6 +1,7 @@
 //! What a container's command does. Nothing is executed, so only plain commands are understood.
 
 use crate::controllers::reconcile::{json_array, json_str};
+use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 use serde_json::Value;
@@ -23,6 +24,10 @@ const MAX_CRASH_SECONDS: u32 = 10;
 const QUICK_COMMANDS: &str =
     ": cd chmod chown cp date echo hostname id ls mkdir printenv printf pwd rm touch true uname whoami";
 
+const SHELLS: &str = "sh bash ash";
+/// The words that start a command whose end is not known.
+const SHELL_KEYWORDS: &str = "while until for if case test [ set trap exec";
+
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Program {
@@ -41,7 +46,7 @@ impl Program {
     /// Reads a container's `command` and `args`.
     pub fn of(container: &Value) -> Self {
         match Vec::from_iter(command_words(container))[..] {
-            [shell, flags, script, ..] if matches!(base_name(shell), "sh" | "bash" | "ash") => match flags {
+            [shell, flags, script, ..] if is_among(SHELLS, base_name(shell)) => match flags {
                 "-c" => Self::of_script(script),
                 _ => Program::Conditional,
             },
@@ -56,16 +61,14 @@ impl Program {
         };
         match (base_name(name), arguments) {
             ("sleep", ["infinity" | "inf"]) | ("tail", ["-f" | "-F", ..]) => Program::RunsForever,
-            ("while" | "until" | "for" | "if" | "case" | "test" | "[" | "set" | "trap" | "exec", _) => {
-                Program::Conditional
-            }
+            (name, _) if is_among(SHELL_KEYWORDS, name) => Program::Conditional,
             ("sleep", [time]) => parse_seconds(time).map_or(Program::Conditional, |seconds| exit(seconds, 0)),
             ("exit", code) => code
                 .concat()
                 .parse()
                 .map_or(Program::Conditional, |code| exit(0, code)),
             ("false", _) => exit(0, 1),
-            (name, _) if QUICK_COMMANDS.split(' ').any(|quick| quick == name) => exit(0, 0),
+            (name, _) if is_among(QUICK_COMMANDS, name) => exit(0, 0),
             _ => Program::Unknown,
         }
     }
@@ -111,6 +114,44 @@ impl Program {
             },
         }
     }
+}
+
+/// Whether [`Program::of`] reads a word of a command as one of its own words or as a number. `previous` is the word before.
+pub fn is_control_word(previous: Option<&str>, word: &str) -> bool {
+    match previous.map(base_name) {
+        None => word == "-c" || is_known_program(word.trim_start_matches("/usr").trim_start_matches("/bin/")),
+        Some("sleep" | "exit") => parse_seconds(word).is_some(),
+        Some("tail") => matches!(word, "-f" | "-F"),
+        Some(name) => word == "-c" && is_among(SHELLS, name),
+    }
+}
+
+/// A word that [`Program::of`] reads like `word`, and that has `mark` instead of its other text.
+pub fn stand_in(word: &str, mark: &str) -> String {
+    let is_path = word
+        .chars()
+        .all(|character| character.is_alphanumeric() || "/._-".contains(character));
+    if is_path && word.contains('/') && is_known_program(base_name(word)) {
+        return format!("{mark}/{}", base_name(word));
+    }
+    match Program::of_script(word) {
+        Program::Unknown => mark.into(),
+        Program::Conditional if word.contains("exit") => format!("({mark}; exit)"),
+        Program::Conditional => format!("({mark})"),
+        Program::RunsForever => format!(": {mark}; sleep infinity"),
+        Program::Exits { seconds, code: 0 } => format!(": {mark}; sleep {seconds}"),
+        Program::Exits { seconds, code } => format!(": {mark}; sleep {seconds}; exit {code}"),
+    }
+}
+
+fn is_known_program(name: &str) -> bool {
+    [SHELLS, SHELL_KEYWORDS, QUICK_COMMANDS, "sleep tail exit false"]
+        .iter()
+        .any(|words| is_among(words, name))
+}
+
+fn is_among(words: &str, word: &str) -> bool {
+    words.split(' ').any(|listed| listed == word)
 }
 
 /// Omits the characters that would be operators if they were not quoted. A substitution also works within double quotes.
@@ -256,6 +297,11 @@ mod tests {
             ("false || true", Program::Conditional),
         ] {
             assert_eq!(Program::of_script(script), expected, "{script}");
+            assert_eq!(
+                Program::of_script(&stand_in(script, "mark")),
+                expected,
+                "{script}"
+            );
         }
     }
 }

@@ -1,4 +1,4 @@
-use super::names::{pod_template_hash, replica_set_name};
+use super::names::{new_hash, replica_set_name};
 use super::sync::{SyncAction, SyncInput, sync};
 use crate::model::{Cluster, Digester, Request, Response};
 use crate::object::{Duration, Facts, KindId, Name, Names, Object, StrategyKind, SyncError, Time};
@@ -225,7 +225,7 @@ impl DeploymentController {
         let Facts::Deployment(facts) = &deployment.facts else {
             return input;
         };
-        let hash = pod_template_hash(facts.spec.template.hash_state, facts.status.collision_count);
+        let hash = new_hash(&cluster.names, facts);
         let new_name = replica_set_name(cluster.names.text(name), &hash, self.config.cut_names);
         let new_name = intern(cluster, &new_name);
         // Capture any ReplicaSet that already has the new ReplicaSet's name, to detect a hash collision.

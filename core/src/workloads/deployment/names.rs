@@ -1,4 +1,5 @@
 use crate::hash::{Fnv1a, with_collision_count};
+use crate::object::{DeploymentFacts, Names};
 use alloc::string::String;
 
 pub use crate::hash::replica_set_name;
@@ -7,6 +8,18 @@ pub use crate::hash::replica_set_name;
 /// and `Some(0)` give different hashes.
 pub fn pod_template_hash(hash_state: u32, collision_count: Option<i32>) -> String {
     with_collision_count(Fnv1a(hash_state), collision_count).encoded()
+}
+
+/// The hash in the name of a Deployment's new ReplicaSet. A scenario's `generatedNames` can replace it.
+pub(super) fn new_hash(names: &Names, deployment: &DeploymentFacts) -> String {
+    let hash = pod_template_hash(
+        deployment.spec.template.hash_state,
+        deployment.status.collision_count,
+    );
+    let kept = names
+        .find(&hash)
+        .and_then(|hash| names.generated.replacements.get(&hash));
+    kept.map_or(hash, |&kept| names.text(kept).into())
 }
 
 #[cfg(test)]

@@ -1,6 +1,6 @@
 //! Finds, updates or creates the new ReplicaSet: the one that has the Deployment's current template.
 
-use super::names::{pod_template_hash, replica_set_name};
+use super::names::{new_hash, replica_set_name};
 use super::rollout_limits::new_replica_set_size;
 use super::sync::{DeploymentSync, SyncAction, is_controlled_by, replica_set_facts, total_spec_replicas};
 use super::{annotations, conditions};
@@ -184,7 +184,7 @@ impl DeploymentSync<'_, '_> {
         old_replica_sets: &[Arc<Object>],
         next_revision: i64,
     ) -> Result<Object, Stop> {
-        let hash = pod_template_hash(self.spec().template.hash_state, self.facts.status.collision_count);
+        let hash = new_hash(&self.cx.cluster.names, &self.facts);
         let deployment_name = self.cx.cluster.names.text(self.deployment.meta.name);
         // `cut_names` truncates a name that would be too long.
         let name = replica_set_name(deployment_name, &hash, self.config.cut_names);

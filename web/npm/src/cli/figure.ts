@@ -11,17 +11,17 @@ import { withoutValues } from "../lesson/values.js";
 import { startTag } from "../markup.js";
 import { snippet } from "../snippet.js";
 import type { Arguments } from "./arguments.js";
+import { BUILD_OPTIONS, buildOptions } from "./build-options.js";
 import type { Command } from "./command.js";
 import { Failure } from "./failure.js";
 import { lang, tr } from "./language.js";
 import { readSource } from "./sources.js";
-import { isStrict, STRICT_OPTIONS } from "./strict.js";
 
 /** `kubeloupe figure` */
 export const figure: Command = {
   name: "figure",
   synopsis:
-    "SCENARIO|NAME -o NAME.json|NAME.svg [--lens NAME] [--animate | --step N|auto|all] [--theme NAME] [--width NAME] [--no-strict]",
+    "SCENARIO|NAME -o NAME.json|NAME.svg [--lens NAME] [--animate | --step N|auto|all] [--theme NAME] [--width NAME] [--no-strict] [--include-private-values]",
   summary: tr("figure_summary"),
   details: tr("figure_details"),
   options: {
@@ -32,7 +32,7 @@ export const figure: Command = {
     theme: { value: "NAME", choices: ["auto", "light", "dark"], help: tr("figure_option_theme") },
     width: { value: "NAME", choices: ["wide", "narrow"], help: tr("figure_option_width") },
     lang: { value: "TAG", help: tr("figure_option_lang") },
-    ...STRICT_OPTIONS,
+    ...BUILD_OPTIONS,
   },
   async run(given, terminal) {
     const { input, json, svg } = paths(given);
@@ -55,7 +55,7 @@ export const figure: Command = {
         theme: given.value("theme") as FigureOptions["theme"],
         step: typeof step === "bigint" ? Number(step) : step,
         animate: given.has("animate"),
-        strict: isStrict(given),
+        ...buildOptions(given),
       });
     } catch (error) {
       if (!(error instanceof FigureError)) {
@@ -83,10 +83,6 @@ export const figure: Command = {
     if (json !== undefined) {
       const file: FrameFile = JSON.parse(result.frames);
       html = snippet(file, { src: address(json) }, images[0]);
-      const files = Object.keys(file.source.files);
-      if (files.length > 0) {
-        terminal.remark([tr("figure_contains_files", { path: json, files: files.join(", ") })]);
-      }
     }
     if (terminal.isTerminal) {
       terminal.remark([...result.captions.map((caption, step) => `${`${step}`.padStart(3)}  ${caption}`), ""]);

@@ -4,12 +4,12 @@ import { text as readAll } from "node:stream/consumers";
 import { builtInFigures } from "../built-in-figures.js";
 import { drawFence, errorHtml, type Fence } from "../fence.js";
 import type { FigureError } from "../figure.js";
+import { BUILD_OPTIONS, type BuildOptions, buildOptions } from "./build-options.js";
 import type { Command } from "./command.js";
 import { complaint, Failure } from "./failure.js";
 import { tr } from "./language.js";
 import { diskStore } from "./site-cache.js";
 import { packaged, SiteFolder, sha256, writeIfChanged } from "./site-folder.js";
-import { isStrict, STRICT_OPTIONS } from "./strict.js";
 import type { Terminal } from "./terminal.js";
 
 const HUGO_HOOK = "render-codeblock-kubeloupe.html";
@@ -31,7 +31,7 @@ import("./" + path_to_root + "kubeloupe/define.js");
 
 interface Options {
   readonly folder: string | undefined;
-  readonly strict: boolean;
+  readonly build: BuildOptions;
   readonly hasBuiltIns: boolean;
   readonly isPreview: boolean;
   readonly terminal: Terminal;
@@ -53,12 +53,12 @@ const GENERATORS = new Map<string, (options: Options) => Promise<unknown>>([
 /** `kubeloupe site` */
 export const site: Command = {
   name: "site",
-  synopsis: "hugo [SITE] | mdbook | assets FOLDER [--built-in] [--no-strict] [--preview]",
+  synopsis: "hugo [SITE] | mdbook | assets FOLDER [--built-in] [--no-strict] [--include-private-values] [--preview]",
   summary: tr("site_summary"),
   details: tr("site_details"),
   options: {
     "built-in": { help: tr("site_option_built_in") },
-    ...STRICT_OPTIONS,
+    ...BUILD_OPTIONS,
     preview: { help: tr("site_option_preview") },
   },
   async run(given, terminal) {
@@ -70,7 +70,7 @@ export const site: Command = {
     try {
       const output = await generator({
         folder,
-        strict: isStrict(given),
+        build: buildOptions(given),
         hasBuiltIns: given.has("built-in"),
         isPreview: given.has("preview"),
         terminal,
@@ -93,11 +93,11 @@ const usageError = () => new Failure(tr("site_usage"), tr("cli_example", { comma
 const hasElement = (page: string) => /<\s*kube-loupe/.test(page);
 
 /** Returns a function that turns a block into HTML. In a preview, a block with a mistake becomes its error message. */
-function createRenderer(target: SiteFolder, { strict, isPreview, terminal }: Omit<Options, "folder" | "hasBuiltIns">) {
+function createRenderer(target: SiteFolder, { build, isPreview, terminal }: Omit<Options, "folder" | "hasBuiltIns">) {
   return (fence: Fence, root: string): string => {
-    if (!isPreview) return target.addFigure(drawFence(fence, { strict }), root);
+    if (!isPreview) return target.addFigure(drawFence(fence, build), root);
     try {
-      return target.addFigure(drawFence(fence, { strict }, diskStore), root);
+      return target.addFigure(drawFence(fence, build, diskStore), root);
     } catch (error) {
       const message = complaint(error).join("\n");
       terminal.remark(message.split("\n"));

@@ -52,9 +52,15 @@ class Page:
     def flags(self) -> list[str]:
         """The flags of `kubeloupe site` for the settings under `extra.kubeloupe`."""
         settings = self.extra.get("kubeloupe", {})
-        if settings not in ({}, {"strict": True}, {"strict": False}):
-            raise self.error("kubeloupe: `extra.kubeloupe` can only contain `strict`, which is true or false.")
-        return [] if settings.get("strict", True) else ["--no-strict"]
+        known = {"strict": (False, "--no-strict"), "include_private_values": (True, "--include-private-values")}
+        if not isinstance(settings, Mapping) or any(
+            name not in known or not isinstance(value, bool) for name, value in settings.items()
+        ):
+            raise self.error(
+                "kubeloupe: `extra.kubeloupe` can only contain `strict` and `include_private_values`, "
+                "which are true or false."
+            )
+        return [flag for name, (value, flag) in known.items() if settings.get(name) is value]
 
 
 def check_mkdocs_version() -> None:

@@ -2,12 +2,17 @@
 
 use super::Workbench;
 use crate::browser::download;
-use crate::state::Sheet;
+use crate::state::{Disclosure, Sheet};
 use crate::ui::paint;
 
 use wasm_bindgen_futures::spawn_local;
 
 impl Workbench {
+    /// Which values links and figures may have.
+    pub fn disclosure(&self) -> Disclosure {
+        Disclosure::of_choice(self.drawing.state.get().allows_private)
+    }
+
     /// The scenario file of the lens that is shown.
     pub fn lens_scenario(&self) -> String {
         self.lenses

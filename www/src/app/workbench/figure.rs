@@ -2,7 +2,7 @@
 
 use super::Workbench;
 use crate::cluster::Mark;
-use crate::state::{Lens, LinkError, figure_request};
+use crate::state::{Disclosure, Lens, LinkError, figure_request};
 use serde_json::json;
 
 /// More deletions than this do not fit into a figure.
@@ -15,28 +15,23 @@ impl Workbench {
         let (mut request, omits_private) = figure_request(
             &self.document.get(),
             lens,
-            self.lens_scenario(),
+            &self.lens_scenario(),
             &self.document.commands.borrow(),
-            self.drawing.state.get().allows_private,
+            self.disclosure(),
         );
         request.deleted = self.forecast_deletions().filter(|_| lens == Lens::Deletion);
-        let origin = self.data_origin(lens, request.is_file);
+        let origin = self.data_origin(lens);
         let detail = json!({ "request": request, "origin": origin, "omitsPrivate": omits_private });
         self.shell.set_sheet(None);
         self.shell.notify_host("figure", detail);
     }
 
     /// Decides where the editor may store the figure, and whether it may make a link.
-    fn data_origin(&self, lens: Lens, is_file: bool) -> &'static str {
-        let saved = self.saved_state(lens);
-        match &saved {
+    fn data_origin(&self, lens: Lens) -> &'static str {
+        match self.saved_state(lens) {
             Err(LinkError::LiveCluster) => "liveCluster",
-            Err(LinkError::TooLong) => "dump",
-            Ok(saved) if !saved.is_private() && self.is_public() => "public",
-            Ok(saved) if !saved.is_private() => "dump",
-            _ if self.drawing.state.get().allows_private => "storedScenario",
-            _ if is_file && !self.document.get().scenario.start.is_example() => "scenario",
-            // The figure is written without the private values.
+            Ok(saved) if self.disclosure() == Disclosure::Private && saved.is_private() => "storedScenario",
+            Ok(_) if self.is_public() => "public",
             _ => "dump",
         }
     }

@@ -5,7 +5,6 @@ use super::open::{Needs, OnOpen, new_editor};
 use crate::browser::{needs_yaml, page_url};
 use crate::lenses::deletion::model::Rejection;
 use crate::lenses::{expectations, nodes};
-use crate::state::is_private;
 use crate::state::{
     Inputs, Lens, LensSource, LensState, LinkError, SavedState, Setup, SharedCluster, Start,
     keep_released_names,
@@ -14,12 +13,9 @@ use crate::store::{OpenDocument, Origin};
 
 impl Workbench {
     /// The URL that opens the shown lens at the shown step.
-    pub fn link(&self, omits_private_values: bool) -> Result<String, LinkError> {
-        let mut saved = self.saved_state(self.shell.state().lens)?;
-        if omits_private_values {
-            saved = saved.without_private_values().ok_or(LinkError::Unsupported)?;
-        }
-        Ok(page_url() + &saved.to_link()?)
+    pub fn link(&self) -> Result<String, LinkError> {
+        let saved = self.saved_state(self.shell.state().lens)?;
+        Ok(page_url() + &saved.filtered(self.disclosure()).to_link()?)
     }
 
     /// What a lens shows: the open document, or the templates of the Hash lens.
@@ -56,7 +52,7 @@ impl Workbench {
         if let Some(sample) = self.cluster.sample().filter(|_| !self.cluster.is_edited(setup)) {
             cluster.scenario["sample"] = sample.slug.into();
         }
-        (saved.has_private_cluster, saved.cluster) = (is_private(&document), Some(cluster));
+        saved.cluster = Some(cluster);
         Ok(saved)
     }
 

@@ -8,6 +8,7 @@ use super::state::{
 use crate::store::{Store, use_stores};
 use crate::ui::use_lang;
 use kubeloupe_formats::catalogue::Piece;
+use kubeloupe_formats::privacy::{describe_filtered_hash, is_filtered};
 use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
 
@@ -30,6 +31,10 @@ pub fn Answer(Props { state, results }: &Props) -> Html {
         || matches!(state.busy, Some(Busy::Reading(..)))
         || state.is_from_cluster && state.load.is_some();
     let (sentence, mut notes) = caption.unwrap_or_else(|| (tr!(lang, hash_computing).into(), Vec::new()));
+    let filtered = state
+        .workload()
+        .filter(|workload| is_filtered(&workload.template));
+    notes.extend(filtered.map(|workload| describe_filtered_hash(&workload.title(), lang)));
     let (suggestion, image) = (
         use_memo(state.clone(), |state| state.suggestion()),
         state.collision_image(),

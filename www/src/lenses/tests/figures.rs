@@ -78,8 +78,13 @@ impl Sitting {
         let (mut document, scenario) = (self.view.editor().document().clone(), self.view.export());
         document.scenario.settings.files = self.store.get().scenario.settings.files.clone();
         let commands = self.store.commands.borrow();
-        let (mut request, omits_private) =
-            figure_request(&document, self.lens, scenario, &commands, allows_private);
+        let (mut request, omits_private) = figure_request(
+            &document,
+            self.lens,
+            &scenario,
+            &commands,
+            crate::state::Disclosure::of_choice(allows_private),
+        );
         request.drawn = drawn.to_vec();
         let scenario = request.scenario.clone();
         let mut writer = FigureWriter::new(request).unwrap();

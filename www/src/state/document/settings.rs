@@ -20,7 +20,7 @@ pub struct Settings {
     pub schedule: Option<String>,
     /// Whether only the objects of a scenario file are used.
     pub omits_file_actions: bool,
-    /// The scenario's `generatedNames`, in a document that an earlier release has saved.
+    /// The scenario's `generatedNames`, in a document that has placeholders or that an earlier release has saved.
     pub generated_names: BTreeMap<String, String>,
     /// Whether an earlier release has saved actions that depend on a lens simulating only a part of a dump.
     #[serde(skip_serializing_if = "std::ops::Not::not")]

@@ -18,6 +18,7 @@ use kubeloupe_formats::text::Lang;
 use kubeloupe_formats::versions::parse_minor;
 use serde_json::{Value, json};
 use std::rc::Rc;
+use std::sync::Arc;
 
 pub(super) const DEFAULT_ZONE_COUNT: u32 = 3;
 /// A lens loads a whole dump in one step, so a larger one would block the page.
@@ -220,6 +221,13 @@ impl Setup {
         state.config.set_resumes_at_once(resumes);
         CollectorFlag::apply(&self.settings.collector, &mut state.config);
         self.title.as_ref().inspect(|title| state.title.clone_from(title));
+        for (generated, kept) in &self.settings.generated_names {
+            let names = Arc::make_mut(&mut state.cluster.names);
+            let (generated, kept) = (names.intern(generated), names.intern(kept));
+            Arc::make_mut(&mut names.generated)
+                .replacements
+                .insert(generated, kept);
+        }
         Some(state)
     }
 

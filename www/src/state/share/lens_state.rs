@@ -9,7 +9,7 @@ use serde_json::Value;
 pub enum LensSource {
     /// One of the lens's presets, by its slug.
     Preset(String),
-    /// A file that the user opened. It is not filtered, so Share warns about it and the tab may not store it.
+    /// A file that the user opened.
     Scenario(ScenarioSource),
     /// The open cluster.
     Cluster,

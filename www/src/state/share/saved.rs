@@ -2,11 +2,9 @@
 
 use super::{LensSource, LensState, SharedCluster, SharedPosition, SharedRun, snapshot_controllers};
 use crate::cluster::Sample;
-use crate::state::privacy::{has_private_values, remove_private_values};
 use crate::state::{ExampleScenario, Lens, Preset, ScenarioSource};
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::versions::SUPPORTED_MINORS;
-use kubeloupe_engine::document::Operation;
 use kubeloupe_formats::dump::Epoch;
 use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};
@@ -32,8 +30,6 @@ pub struct SavedState {
     pub shown_lens: Option<Lens>,
     /// The Hash lens. In earlier releases, Nodes and Expectations had their own states too.
     pub lenses: Vec<(Lens, LensState)>,
-    /// Whether `cluster` has private values. Links do not record it.
-    pub has_private_cluster: bool,
 }
 
 impl SavedState {
@@ -42,43 +38,6 @@ impl SavedState {
         self.shown_lens
             .or(self.lenses.first().map(|(lens, _)| *lens))
             .unwrap_or_default()
-    }
-
-    /// Whether it has private values.
-    pub fn is_private(&self) -> bool {
-        self.has_private_cluster || self.lenses.iter().any(|(_, state)| state.source.is_private())
-    }
-
-    /// The same without private values. `None` if it has a scenario file or pod templates, which are kept as text.
-    pub fn without_private_values(mut self) -> Option<Self> {
-        self.has_private_cluster = false;
-        let cluster = self
-            .cluster
-            .as_mut()
-            .filter(|cluster| cluster.scenario_file.is_none())?;
-        for field in ["objects", "imported"] {
-            cluster
-                .scenario
-                .get_mut(field)
-                .into_iter()
-                .for_each(remove_private_values);
-        }
-        if let Some(SharedRun {
-            settings, actions, ..
-        }) = &mut cluster.run
-        {
-            settings
-                .files
-                .values_mut()
-                .flatten()
-                .for_each(remove_private_values);
-            for action in actions {
-                if let Operation::Requests(requests) = &mut action.operation {
-                    requests.iter_mut().for_each(remove_private_values);
-                }
-            }
-        }
-        (!self.is_private()).then_some(self)
     }
 
     /// Serializes it. Returns `None` if a scenario refers to a binary file.
@@ -179,19 +138,11 @@ impl SavedState {
             cluster,
             shown_lens: content["lens"].as_str().and_then(Lens::from_slug),
             lenses,
-            has_private_cluster: false,
         })
     }
 }
 
 impl LensSource {
-    /// Whether it has private values.
-    pub fn is_private(&self) -> bool {
-        // The Hash lens writes its templates as a JSON list.
-        matches!(self, LensSource::Scenario(file) if !file.is_example()
-        && serde_json::from_str(&file.text).ok().is_none_or(|list: Value| !list.is_array() || has_private_values(&list)))
-    }
-
     /// Whether it is one of the user's files.
     pub fn is_own_file(&self) -> bool {
         matches!(self, LensSource::Scenario(scenario_file) if !scenario_file.is_example())
