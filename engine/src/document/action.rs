@@ -35,6 +35,9 @@ pub struct UserAction {
     /// How many of the scenario's own actions are due at its time, but come after it.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub(super) precedes: u32,
+    /// Actions with the same number were taken as one change, and are undone together. 0 stands for none.
+    #[serde(default, skip_serializing_if = "is_zero")]
+    pub(super) group: u32,
 }
 
 /// A place in a run that is the same in every view. Its serialized form is part of the link format.
@@ -140,6 +143,7 @@ impl UserAction {
             step: None,
             after_steps: 0,
             precedes: 0,
+            group: 0,
         }
     }
 

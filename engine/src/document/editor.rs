@@ -3,6 +3,7 @@
 use super::history::MAX_STEPS;
 use super::{ChangeName, Document, Operation, RunMoment, UndoHistory, UserAction};
 use kubeloupe_core::object::Duration;
+use std::collections::BTreeMap;
 use std::ops::RangeBounds;
 
 /// A document with its undo history, and the moment that is shown.
@@ -27,24 +28,20 @@ enum Input {
 }
 
 impl<S: Clone> Editor<S> {
-    /// Opens a document at its start. Each of its actions can be undone.
+    /// Opens a document at its start. Its actions can be undone, together with those that were taken with them.
     pub fn new(Document { scenario, actions }: Document<S>) -> Self {
-        let mut editor = Editor {
-            document: Document::new(scenario),
-            history: UndoHistory::default(),
+        let mut document = Document::new(scenario);
+        for action in actions {
+            let index = document.act(action.moment(), action.operation);
+            document.actions[index].group = action.group;
+        }
+        Editor {
+            history: history_of(&document),
+            document,
             moment: RunMoment::START,
             repeated_from: None,
             input: None,
-        };
-        let first_undoable = actions.len().saturating_sub(MAX_STEPS);
-        for (index, action) in actions.into_iter().enumerate() {
-            match index < first_undoable {
-                true => _ = editor.document.act(action.moment(), action.operation),
-                false => editor.act_at(action.moment(), action.operation),
-            }
         }
-        (editor.moment, editor.repeated_from, editor.input) = (RunMoment::START, None, None);
-        editor
     }
 
     pub fn document(&self) -> &Document<S> {
@@ -74,12 +71,9 @@ impl<S: Clone> Editor<S> {
     pub fn act_at(&mut self, moment: RunMoment, operation: Operation) {
         let is_schedule = matches!(operation, Operation::Schedule(_));
         let is_change = matches!(operation, Operation::Requests(_) | Operation::Wait);
-        let name = if is_schedule {
-            ChangeName::Schedule
-        } else {
-            ChangeName::Action
-        };
-        let index = self.edit(name, 0, |document| document.act(moment, operation));
+        let index = self.edit(change_name(&operation), 0, |document| {
+            document.act(moment, operation)
+        });
         self.repeated_from = Some(index + 1);
         if !is_schedule {
             self.moment = RunMoment {
@@ -151,13 +145,20 @@ impl<S: Clone> Editor<S> {
             self.edit(ChangeName::Action, 0, |_| ());
         }
         let (mut moment, mut has_waited) = (start, false);
+        let group = if operations.len() > 1 {
+            self.unused_group()
+        } else {
+            0
+        };
         self.input.get_or_insert(Input::Wait);
         for (delay, operation) in operations {
             if start.time + delay > moment.time {
                 moment = RunMoment::after(start.time + delay);
             }
             has_waited = operation == Operation::Wait;
-            let action_count = Some(self.document.act(moment, operation) + 1);
+            let index = self.document.act(moment, operation);
+            self.document.actions[index].group = group;
+            let action_count = Some(index + 1);
             (moment, self.repeated_from) = (
                 RunMoment {
                     after_steps: 0,
@@ -175,6 +176,11 @@ impl<S: Clone> Editor<S> {
         } else {
             moment
         };
+    }
+
+    fn unused_group(&self) -> u32 {
+        let groups = self.document.actions.iter().map(|action| action.group);
+        groups.max().unwrap_or(0).saturating_add(1)
     }
 
     /// The actions that run again, because the latest one was taken before them.
@@ -213,8 +219,17 @@ impl<S: Clone> Editor<S> {
 
     /// Like [`Editor::skip`], but it is undone together with the last change.
     pub fn skip_with_last_change(&mut self, indexes: impl IntoIterator<Item = usize>) {
+        let mut group = self.unused_group();
         for index in indexes {
-            self.document.act(RunMoment::START, Operation::Skip(index));
+            let latest = self.repeated_from.and_then(|next| next.checked_sub(1));
+            if let Some(latest) = latest.and_then(|latest| self.document.actions.get_mut(latest)) {
+                if latest.group == 0 {
+                    latest.group = group;
+                }
+                group = latest.group;
+            }
+            let place = self.document.act(RunMoment::START, Operation::Skip(index));
+            self.document.actions[place].group = group;
             let first_change = match &mut self.input {
                 Some(Input::Change(moment)) => Some(moment),
                 _ => None,
@@ -277,6 +292,48 @@ impl<S: Clone> Editor<S> {
     }
 }
 
+/// The versions of a document before each of its changes, in the order of their first actions.
+fn history_of<S: Clone>(document: &Document<S>) -> UndoHistory<Document<S>, RunMoment> {
+    let mut first_of_group = BTreeMap::new();
+    let firsts = Vec::from_iter(document.actions.iter().enumerate().map(
+        |(index, action)| match action.group {
+            0 => index,
+            group => *first_of_group.entry(group).or_insert(index),
+        },
+    ));
+    let changes = Vec::from_iter((0..firsts.len()).filter(|&index| firsts[index] == index));
+    let mut history = UndoHistory::default();
+    for &index in &changes[changes.len().saturating_sub(MAX_STEPS)..] {
+        let action = &document.actions[index];
+        let earlier = document
+            .actions
+            .iter()
+            .zip(&firsts)
+            .filter(|(_, first)| **first < index);
+        let before = Document {
+            scenario: document.scenario.clone(),
+            actions: earlier.map(|(action, _)| action.clone()).collect(),
+        };
+        let moment = match index {
+            0 => RunMoment::START,
+            _ => RunMoment {
+                action_count: Some(index),
+                ..action.moment()
+            },
+        };
+        history.push(change_name(&action.operation), before, moment);
+    }
+    history
+}
+
+fn change_name(operation: &Operation) -> ChangeName {
+    if matches!(operation, Operation::Schedule(_)) {
+        ChangeName::Schedule
+    } else {
+        ChangeName::Action
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -321,6 +378,29 @@ mod tests {
             |editor: &mut Editor<()>, start| editor.act_in_order(start, vec![(time, Operation::Wait)], time);
         assert_eq!(after(true, true, sleep), (1, true));
         assert_eq!(after(false, true, sleep), (10, false));
+    }
+
+    #[test]
+    fn a_reopened_document_undoes_whole_changes() {
+        let seconds = Duration::from_secs;
+        let mut editor = Editor::new(Document::new(()));
+        editor.act(scale(1));
+        editor.skip_with_last_change([0, 1]);
+        let block = vec![(seconds(1), scale(2)), (seconds(6), scale(3))];
+        editor.act_in_order(editor.moment, block, seconds(6));
+        editor.act_at(RunMoment::after(Time::from_secs(3)), scale(4));
+
+        let stored = serde_json::to_value(&editor.document().actions).unwrap();
+        let mut reopened = Editor::new(Document {
+            scenario: (),
+            actions: serde_json::from_value(stored).unwrap(),
+        });
+        for action_count in [5, 3, 0] {
+            assert!(editor.undo() && reopened.undo());
+            assert_eq!(reopened.document(), editor.document());
+            assert_eq!(reopened.document().actions.len(), action_count);
+        }
+        assert!(!reopened.undo());
     }
 
     #[test]
