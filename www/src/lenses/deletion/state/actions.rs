@@ -5,21 +5,49 @@ use crate::cluster::ObjectId;
 use crate::lenses::deletion::model::{MenuAction, Rejection, RejectionReason, Workspace};
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::object::Duration;
-use kubeloupe_engine::document::{ChangeName, Operation};
+use kubeloupe_engine::document::{ChangeName, Operation, RunMoment};
 use kubeloupe_engine::figure::desired_replicas;
 use kubeloupe_engine::kubectl::{self, Completion, Context, Environment, Input, Reply, Shell};
 use kubeloupe_formats::diagnosis::shell_word;
 
 impl DeletionStores {
-    /// Forecasts the deletion of `targets` in the initial state, without playing it. This ends playback.
+    /// Forecasts the deletion of `targets` in the initial state, without playing it.
     pub fn plan_deletion(&self, targets: Vec<ObjectId>) {
-        match self.forecast.state().plays_scenario {
-            true => self.play_file(false),
-            false => self.playback.start_over(),
+        let forecast = self.forecast.state();
+        if forecast.plays_scenario {
+            self.play_file(false);
+        } else {
+            self.replace_planned_deletion(&targets, forecast.cascade);
         }
         self.workspace
             .select(targets.last().copied().or(self.workspace.selected()));
         self.forecast.plan(targets);
+    }
+
+    /// Ends the playback of a preview. If the user's own run starts with the planned deletion, it starts with this one
+    /// instead, and keeps its later actions. Any other run stays as it is.
+    fn replace_planned_deletion(&self, targets: &[ObjectId], cascade: Cascade) {
+        if !self.keeps_run() {
+            return self.playback.start_over();
+        }
+        let document = self.document.get();
+        let replacement = self.workspace.read(|workspace| {
+            workspace.planned_deletion(&document.actions[0])?;
+            Some(workspace.deletions(targets, cascade))
+        });
+        let Some(requests) = replacement.flatten() else {
+            return;
+        };
+        self.document.change(|editor| {
+            if requests.is_empty() {
+                editor.remove_actions(..1);
+            } else {
+                editor.edit(ChangeName::Action, 0, |document| {
+                    document.actions[0].operation = Operation::Requests(requests);
+                });
+            }
+            editor.moment = RunMoment::START;
+        });
     }
 
     /// Starts over, with or without the actions of the open scenario file.
@@ -48,7 +76,7 @@ impl DeletionStores {
         self.set_cascade(Cascade::Background);
     }
 
-    /// Selects the policy of the planned deletion. A change ends its playback. A scenario has its own policies.
+    /// Selects the policy of the planned deletion. A scenario has its own policies.
     pub fn set_cascade(&self, cascade: Cascade) {
         let forecast = self.forecast.state();
         if forecast.plays_scenario {
@@ -56,7 +84,7 @@ impl DeletionStores {
         }
         if forecast.cascade != cascade {
             if !forecast.targets.is_empty() {
-                self.playback.start_over();
+                self.replace_planned_deletion(&forecast.targets, cascade);
             }
             self.forecast.set_cascade(cascade);
         }
