@@ -123,6 +123,11 @@ impl ClusterStore {
         self.state.update(|state| state.source = source);
     }
 
+    /// Makes the lenses lay out the open cluster as if it had just been loaded.
+    pub fn show_afresh(&self) {
+        self.state.update(|state| state.generation += 1);
+    }
+
     /// Publishes a newly loaded cluster. Without `origin`, it comes from the same input as the previous one.
     pub fn replace(
         &self,
