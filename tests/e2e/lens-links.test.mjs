@@ -153,16 +153,16 @@ for (const [lens, text] of [
   ["nodes", `${sample("lessons/outage.yaml")}# ${SECRET}\n`],
   ["expectations", ROLLOUT],
 ]) {
-  test(`${lens}: a scenario file is played, and is shared and stored only with consent`, once("consent"), async (t) => {
+  test(`${lens}: a scenario file is played, and its private values need consent`, once("consent"), async (t) => {
     const page = await open(t, `#/${lens}`);
     await drop(page, "mine.yaml", text);
     assert.ok(!(await reloadStorage(page)).includes(SECRET));
-    await page.locator(".problem", { hasText: "private values" }).waitFor();
-    await drop(page, "mine.yaml", text);
+    await page.locator('.top[data-source*="mine.yaml"]').waitFor();
+    await drop(page, "again.yaml", text);
     await advance(page);
     assert.equal((await moment(page)).lens, `#/${lens}`);
     await button(page, "Share").click();
-    assert.ok(await button(page, "Copy link").isDisabled());
+    await button(page, "Copy link without private values").waitFor();
     await page.getByLabel("Include private values").check();
     await page.keyboard.press("Escape");
     assert.ok(decode(await assertRestored(t, page)).includes(SECRET));
@@ -171,12 +171,12 @@ for (const [lens, text] of [
   });
 }
 
-test("hash: the user's templates are shared and stored only with consent", async (t) => {
+test("hash: the user's templates are shared and stored with private values only by consent", async (t) => {
   const page = await open(t, "#/hash");
   await drop(page, "mine.yaml", ROLLOUT);
   await page.locator(".hash-answer", { hasText: "shop/web" }).waitFor();
   await button(page, "Share").click();
-  assert.ok(await button(page, "Copy link").isDisabled());
+  await button(page, "Copy link without private values").waitFor();
   await page.getByLabel("Include private values").check();
   await assertAccessible(page);
   const { bytes } = await download(page, button(page, "Save cluster"));
@@ -188,6 +188,7 @@ test("hash: the user's templates are shared and stored only with consent", async
   await page.getByLabel("Include private values").uncheck();
   assert.ok(!(await reloadStorage(page)).includes(SECRET));
   await page.locator(".problem", { hasText: "private values" }).waitFor();
+  await page.locator(".hash-answer", { hasText: "shop/web" }).waitFor();
 });
 
 test("a cluster that the storage refuses is reported after a reload", async (t) => {

@@ -42,20 +42,21 @@ async function newShop(t) {
 test("a typed environment value needs the same consent for storage and for links", async (t) => {
   const page = await newShop(t);
   await kubectl(page, "set env deployment/shop PASSWORD=hunter2");
-  await shows(page, ".edit-status:visible", "Not saved");
+  await shows(page, ".edit-status:visible", "Saved");
   const [warns, stored] = await page.evaluate(() => {
     const warns = !dispatchEvent(new Event("beforeunload", { cancelable: true }));
     dispatchEvent(new Event("pagehide"));
     return [warns, JSON.stringify([{ ...localStorage }, { ...sessionStorage }])];
   });
-  assert.ok(warns && stored.includes("shop") && !stored.includes("hunter2"));
-  await button(page, "Private values…").click();
+  assert.ok(!warns && stored.includes("PASSWORD") && !stored.includes("hunter2"));
+  await button(page, "Without private values").click();
   await button(page, "Copy link without private values").click();
   const link = inflateRawSync(Buffer.from(new URL(await copied(page, /#v4/)).hash.slice(4), "base64url")).toString();
   assert.ok(link.includes("PASSWORD") && !link.includes("hunter2"));
   await page.getByLabel("Include private values").check();
   await page.reload();
-  await shows(page, ".edit-status:visible", "In this tab only");
+  await shows(page, ".edit-status:visible", "Saved");
+  assert.equal(await page.locator(".problem").count(), 0);
   await page.getByText("You change the variable PASSWORD of shop").first().waitFor();
   assert.doesNotMatch(await page.evaluate(() => JSON.stringify({ ...localStorage })), /hunter2/);
 });

@@ -4,6 +4,8 @@ import * as messages from "../../web/npm/dist/locales/messages.js";
 import { crashDetails, type Rescued } from "../../web/npm/src/crash.js";
 import { create } from "../../web/npm/src/dom.js";
 
+/** `stored` is the `content` without its private values. */
+type RescuedPage = Rescued & { stored: Rescued["content"] };
 type Rescue = (host: number) => string;
 
 /** Shows the crash screen after a trap, or an exception that passed through the module. */
@@ -21,19 +23,19 @@ export function isCrash(error: unknown): boolean {
   return error instanceof WebAssembly.RuntimeError || passedThrough;
 }
 
-function rescued(rescue: Rescue): Rescued {
+function rescued(rescue: Rescue): RescuedPage {
   try {
     return JSON.parse(rescue(0));
   } catch {
-    return { report: "", content: null };
+    return { report: "", content: null, stored: null };
   }
 }
 
-function show(error: unknown, rescued: Rescued): void {
+function show(error: unknown, rescued: RescuedPage): void {
   const { lang } = document.documentElement;
   const restart = () => {
     try {
-      if (rescued.content !== null) sessionStorage.setItem(tabKeys.crashed, JSON.stringify(rescued.content));
+      if (rescued.stored !== null) sessionStorage.setItem(tabKeys.crashed, JSON.stringify(rescued.stored));
     } catch {
       notice.append(create("p", {}, messages.crash_too_large(lang)));
       return;

@@ -55,6 +55,7 @@ export class Site {
   });
   readonly #workbench = new Workbench(this.#shell, (type, detail) => {
     if (type === "lens") this.#onLens(detail as string);
+    if (type === "address") this.#route = currentRoute();
     if (type === "figure") this.#makeFigure(detail as FigureEvent).catch(report);
     if (type === "lessons") this.#openLessons(detail as OpenedFile[]).catch(report);
   });
@@ -79,6 +80,9 @@ export class Site {
   /** Shows the screen of the current address. */
   async navigate(): Promise<void> {
     problem.dismiss();
+    // Back, Forward and a reload must not open a lesson's scenario again, over what the user has done since.
+    const shownLens: string | undefined = history.state?.scenarioLens;
+    if (shownLens && this.#workbench.mayHaveWork) history.replaceState(null, "", `#/${shownLens}`);
     const [route, page] = splitPage(currentRoute());
     // From here on the stored progress has the step, so a reload must not return to that of the link.
     if (page !== undefined) history.replaceState(null, "", route);
@@ -162,8 +166,10 @@ export class Site {
     if (currentRoute() !== this.#route) return;
     const wasCovered = isSiteRoute(this.#route);
     if (wasCovered) problem.dismiss();
-    // An address that already selects the lens, such as a link, is kept. So is one that opens a lesson's scenario.
-    if (!this.#isAtScenario && (wasCovered || lens !== (this.#workbench.addressedLens ?? this.#lens))) {
+    // An address that already selects the lens is kept. So is one that opens a lesson's scenario.
+    if (this.#isAtScenario) {
+      history.replaceState(history.state ?? { scenarioLens: lens }, "");
+    } else if (wasCovered || lens !== (this.#workbench.addressedLens ?? this.#lens)) {
       this.#route = `#/${lens}`;
       history.pushState(null, "", this.#route);
     }

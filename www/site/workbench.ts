@@ -1,4 +1,5 @@
 // Starts the workbench when it is first needed, and keeps what the user asks of it until then.
+import tabKeys from "kubeloupe-tab-keys";
 import * as messages from "../../web/npm/dist/locales/messages.js";
 import { create } from "../../web/npm/src/dom.js";
 import { isIncidentName } from "../../web/npm/src/lesson/course-file.js";
@@ -7,7 +8,7 @@ import { button } from "../../web/npm/src/shell/controls.js";
 import type { Lesson } from "./library.js";
 import { type Module, type OnProgress, prepare } from "./module.js";
 import { withProgress } from "./notices.js";
-import { language } from "./preferences.js";
+import { language, stored } from "./preferences.js";
 import { currentRoute, isBehindProxy, isSiteRoute } from "./routes.js";
 import type { Subject } from "./subject-bar.js";
 
@@ -47,6 +48,11 @@ export class Workbench {
   /** The lens that the address names, as a route or a link. The workbench must have started. */
   get addressedLens(): string | undefined {
     return this.#module?.lensOf(location.hash);
+  }
+
+  /** Whether the workbench runs, or would restore a changed cluster when it starts. */
+  get mayHaveWork(): boolean {
+    return this.player !== undefined || stored(tabKeys.openDrawing, "sessionStorage") !== null;
   }
 
   /** The built-in lesson whose scenario is open. */

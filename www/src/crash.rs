@@ -2,7 +2,7 @@
 //! the module can no longer render.
 
 use crate::cluster::{ObjectId, Source};
-use crate::state::{SavedState, Setup, SharedCluster};
+use crate::state::{Disclosure, SavedState, Setup, SharedCluster};
 use crate::text::kind_and_name;
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::sim::Schedule;
@@ -55,7 +55,8 @@ pub fn install() {
     }));
 }
 
-/// Returns `{ report, content }` as JSON: the error report, and the host's state in the format of a link, or null.
+/// Returns `{ report, content, stored }` as JSON: the error report, the host's state in the format of a link or null,
+/// and that state without private values, for the browser's storage.
 #[wasm_bindgen]
 pub fn rescue(host: u32) -> String {
     let checkpoint = CHECKPOINTS.with(|all| all.try_borrow().ok()?.get(&host).cloned());
@@ -70,7 +71,7 @@ pub fn has_panicked() -> bool {
 
 fn rescued(checkpoint: Option<&Checkpoint>, panic: &str) -> Value {
     let mut report = format!("kubeloupe {}\n{panic}\n", env!("CARGO_PKG_VERSION"));
-    let content = checkpoint.and_then(|checkpoint| {
+    let saved = checkpoint.and_then(|checkpoint| {
         let catalog = &checkpoint.source.catalog;
         let targets: Vec<String> = checkpoint
             .targets
@@ -90,14 +91,15 @@ fn rescued(checkpoint: Option<&Checkpoint>, panic: &str) -> Value {
         let mut cluster =
             SharedCluster::of_document(&Document::new(checkpoint.setup.clone()), RunMoment::START).ok()?;
         cluster.set_preview(&checkpoint.source, &checkpoint.targets, checkpoint.cascade);
-        SavedState {
+        Some(SavedState {
             minor: Some(checkpoint.source.cluster.minor),
             cluster: Some(cluster),
             ..SavedState::default()
-        }
-        .to_json()
+        })
     });
-    json!({ "report": report, "content": content })
+    let content = saved.as_ref().and_then(SavedState::to_json);
+    let stored = saved.and_then(|saved| saved.filtered(Disclosure::Public).to_json());
+    json!({ "report": report, "content": content, "stored": stored })
 }
 
 #[cfg(test)]
@@ -138,6 +140,27 @@ mod tests {
         assert_eq!(shared.saved_position.cascade, Cascade::Orphan);
         let objects = shared.scenario["objects"].as_array().map(Vec::len);
         assert_eq!(objects, Some(source.catalog.object_count()));
+    }
+
+    #[test]
+    fn private_values_are_rescued_but_not_stored() {
+        let manifest = r#"{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "settings"}, "data": {"key": "canary"}}"#;
+        let checkpoint = Checkpoint {
+            source: opened_sample(Sample::SHOP),
+            setup: Setup::new(crate::state::Start::of_manifests(manifest, false).unwrap()),
+            targets: Rc::default(),
+            cascade: Cascade::Background,
+            schedule: Schedule::Fair,
+            position: 0,
+            lens: "deletion",
+        };
+        let rescued = rescued(Some(&checkpoint), "");
+        let stored = rescued["stored"].to_string();
+        assert!(rescued["content"].to_string().contains("canary"));
+        assert!(
+            stored.contains("settings") && !stored.contains("canary"),
+            "{stored}"
+        );
     }
 
     #[test]

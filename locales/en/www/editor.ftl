@@ -25,7 +25,7 @@ finalizer_timed = An operator removes it { $time } after the deletion starts.
 status_saved = Saved
 status_in_tab = In this tab only
 status_not_saved = Not saved
-status_private = Private values…
+status_private = Without private values
 status_actions_repeated = { $count ->
     [one] Your later action runs again after this one.
    *[other] Your { $count } later actions run again after this one.
@@ -44,6 +44,11 @@ drawings_save_name = Save
 drawings_name = Name of the cluster
 drawings_rename_failed = The new name was not stored, because the browser's storage is full or another tab has deleted this cluster.
 drawings_edited = { $objects } · edited { $date }
+drawings_actions = { $count ->
+    [one] { $objects } · { $count } action
+   *[other] { $objects } · { $count } actions
+}
+drawings_deleted = Deleted. You can undo this until you reload or close the page.
 editor_other_kind = Another kind or name…
 editor_dependent_of = New dependent of { $object }
 editor_choose_owner = Select the owner of { $object }.

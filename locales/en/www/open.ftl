@@ -52,6 +52,7 @@ cluster_discovery_failed = The API server rejected the discovery request ({ $sta
 cluster_too_many_objects = The cluster was not read because it has more than { $limit } objects. Try a single namespace.
 cluster_too_many_bytes = The cluster was not read because its objects exceed { $limit } bytes. Try a single namespace.
 drawing_missing = This cluster was deleted in another tab.
+open_omitted_fields = Your work was restored without its private values, which the browser does not store. Placeholders stand for them in these fields: { $fields }.
 
 source_files = Open files or paste…
 source_live_cluster = Read a live cluster…
@@ -62,6 +63,5 @@ source_scenarios = More examples…
 source_sample_small = Two Deployments that share a ConfigMap
 source_version = Kubernetes version and controllers…
 source_drawings_title = Saved clusters
-source_drawings_about = Clusters are stored only in this browser. One that was made from your own files lasts until you close the tab, and a reload removes one with private values from this list. To keep a copy, save it as a file under Share.
+source_drawings_about = Clusters are stored only in this browser, and without their private values. One that was made from your own files or a link lasts until you close the tab. To keep a whole copy, save it as a file under Share.
 source_delete = Delete
-source_delete_confirm = Delete permanently

@@ -46,6 +46,7 @@ cluster_discovery_failed = API 服务器拒绝了发现请求（{ $status }）�
 cluster_too_many_objects = 集群的对象超过 { $limit } 个，因此未读取。请尝试只读取一个命名空间。
 cluster_too_many_bytes = 集群的对象超过 { $limit } 字节，因此未读取。请尝试只读取一个命名空间。
 drawing_missing = 此集群已在另一个标签页中删除。
+open_omitted_fields = 你的工作已恢复，但不含私密值，因为浏览器不会保存它们。以下字段中的值已由占位符代替：{ $fields }。
 
 source_files = 打开文件或粘贴…
 source_live_cluster = 读取运行中的集群…
@@ -56,6 +57,5 @@ source_scenarios = 更多示例…
 source_sample_small = 共用一个 ConfigMap 的两个 Deployment
 source_version = Kubernetes 版本和控制器…
 source_drawings_title = 已保存的集群
-source_drawings_about = 集群只保存在此浏览器中。由你自己的文件生成的集群只保留到标签页关闭，含有私密值的集群会在重新加载后从此列表中移除。如需保留副本，请在“分享”中将其保存为文件。
+source_drawings_about = 集群只保存在此浏览器中，且不含私密值。由你自己的文件或链接生成的集群只保留到标签页关闭。如需保留完整副本，请在“分享”中将其保存为文件。
 source_delete = 删除
-source_delete_confirm = 永久删除

@@ -71,7 +71,7 @@ pub(super) fn source_items(
             }
             <hr />
             <MenuItem label={tr!(lang, source_new_drawing)} on_select={on_select(stores, Rc::new(move |stores| stores.open_new_drawing(lens)))} />
-            if saved_count > 0 {
+            if saved_count > 0 || !drawing.deleted.is_empty() {
                 {sheet(tr!(lang, source_saved_drawings), saved_count.to_string(), Sheet::Drawings)}
             }
             if is_page || lens != Lens::Deletion {

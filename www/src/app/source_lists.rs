@@ -2,13 +2,14 @@
 
 use super::workbench::use_workbench;
 use crate::components::SheetFrame;
-use crate::lenses::deletion::state::{MAX_TITLE_CHARS, use_drawing};
+use crate::lenses::deletion::state::{MAX_TITLE_CHARS, SavedDrawing, use_drawing};
 
 use crate::state::ExampleScenario;
 
 use crate::ui::use_lang;
 use js_sys::{Date, JSON};
 use kubeloupe_formats::text::Lang;
+use std::cmp::Reverse;
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
@@ -38,14 +39,25 @@ pub fn DrawingsSheet() -> Html {
     use_effect_with(stores.clone(), |stores| {
         stores.drawing.read_storage();
     });
-    let drawings = drawing.saved.iter().map(|saved| {
+    // A deleted drawing keeps its row, so that the next one does not move below the pointer.
+    let mut listed = Vec::from_iter(
+        drawing
+            .deleted
+            .iter()
+            .filter(|deleted| drawing.saved.iter().all(|saved| saved.id != deleted.id))
+            .map(|saved| (saved, true)),
+    );
+    listed.extend(drawing.saved.iter().map(|saved| (saved, false)));
+    kubeloupe_core::sorted::sort_by_key(&mut listed, |(saved, _)| Reverse((saved.updated, saved.id)));
+    let drawings = listed.into_iter().map(|(saved, is_deleted)| {
         let (stores, id) = (stores.clone(), saved.id);
         let on_command = move |command| match command {
             RowCommand::Open => stores.show_drawing(id),
             RowCommand::Rename(title) => stores.drawing.rename(id, &title),
             RowCommand::Delete => stores.drawing.delete(id),
+            RowCommand::UndoDeletion => stores.drawing.undo_deletion(id),
         };
-        html! { <Row key={id} title={saved.title.clone()} size={tr!(lang, app_objects, count = saved.objects)} updated={saved.updated} is_open={drawing.current == Some(id)} {on_command} /> }
+        html! { <Row key={id} saved={saved.clone()} is_open={drawing.open == Some(id)} {is_deleted} {on_command} /> }
     });
     html! {
         <SheetFrame title={tr!(lang, source_drawings_title)}>
@@ -61,35 +73,39 @@ enum RowCommand {
     Open,
     Rename(String),
     Delete,
+    UndoDeletion,
 }
 
 #[derive(Properties, PartialEq)]
 struct RowProps {
-    title: String,
-    /// The number of objects, with that word.
-    size: String,
-    /// In milliseconds since 1970, or 0 if it is unknown.
-    updated: u64,
+    saved: SavedDrawing,
     is_open: bool,
+    is_deleted: bool,
     on_command: Callback<RowCommand>,
 }
 
 #[component]
-fn Row(saved: &RowProps) -> Html {
-    let (lang, on_command) = (use_lang(), saved.on_command.clone());
-    // Deleting cannot be undone, so it takes a second click.
-    let (is_confirming, is_renaming, field) =
-        (use_state_eq(|| false), use_state_eq(|| false), use_node_ref());
+fn Row(props: &RowProps) -> Html {
+    let (lang, on_command) = (use_lang(), props.on_command.clone());
+    let (saved, is_deleted) = (&props.saved, props.is_deleted);
+    let (is_renaming, field) = (use_state_eq(|| false), use_node_ref());
     use_effect_with((*is_renaming, field.clone()), |(_, field)| {
         field
             .cast::<HtmlInputElement>()
             .inspect(|field| field.focus().map_or((), |()| field.select()));
     });
-    let (deleter, confirming) = (on_command.clone(), is_confirming.clone());
+    let (deleter, renaming) = (on_command.clone(), is_renaming.setter());
     let on_open = on_command.reform(|_| RowCommand::Open);
-    let on_delete = move |_| match *confirming {
-        true => deleter.emit(RowCommand::Delete),
-        false => confirming.set(true),
+    let on_delete = move |event: MouseEvent| {
+        // The second click of a double click must not reverse the first.
+        if event.detail() < 2 {
+            renaming.set(false);
+            deleter.emit(if is_deleted {
+                RowCommand::UndoDeletion
+            } else {
+                RowCommand::Delete
+            });
+        }
     };
     let (renaming, input, button) = (is_renaming.clone(), field.clone(), use_node_ref());
     let focused = button.clone();
@@ -101,8 +117,13 @@ fn Row(saved: &RowProps) -> Html {
         focused.cast::<HtmlElement>().map(|button| button.focus());
         renaming.set(!*renaming);
     };
-    let mut about = saved.size.clone();
-    if saved.updated > 0 {
+    let mut about = tr!(lang, app_objects, count = saved.objects);
+    if saved.actions > 0 {
+        about = tr!(lang, drawings_actions, objects = about, count = saved.actions);
+    }
+    if is_deleted {
+        about = tr!(lang, drawings_deleted).to_owned();
+    } else if saved.updated > 0 {
         about = tr!(
             lang,
             drawings_edited,
@@ -115,12 +136,14 @@ fn Row(saved: &RowProps) -> Html {
             <form class="saved-drawing" {onsubmit}>
                 if *is_renaming {
                     <input ref={field} type="text" required=true ~defaultValue={saved.title.clone()} maxlength={MAX_TITLE_CHARS.to_string()} aria-label={tr!(lang, drawings_name)} />
+                } else if is_deleted {
+                    <p class="deleted"><b>{&saved.title}</b><small role="status">{about}</small></p>
                 } else {
-                    <button type="button" aria-current={saved.is_open.then_some("true")} onclick={on_open}><b>{&saved.title}</b><small>{about}</small></button>
+                    <button type="button" aria-current={props.is_open.then_some("true")} onclick={on_open}><b>{&saved.title}</b><small>{about}</small></button>
                 }
-                <button ref={button} type="submit" class="ghost">{if *is_renaming { tr!(lang, drawings_save_name) } else { tr!(lang, drawings_rename) }}</button>
+                <button ref={button} type="submit" class="ghost" hidden={is_deleted}>{if *is_renaming { tr!(lang, drawings_save_name) } else { tr!(lang, drawings_rename) }}</button>
                 <button type="button" class="ghost" onclick={on_delete}>
-                    {if *is_confirming { tr!(lang, source_delete_confirm) } else { tr!(lang, source_delete) }}
+                    {if is_deleted { tr!(lang, editor_undo) } else { tr!(lang, source_delete) }}
                 </button>
             </form>
         </li>

@@ -27,11 +27,8 @@ pub fn TopBar(props: &Props) -> Html {
     let setter = use_context::<UseStateSetter<BarSlots>>().expect("the slot provides its portals");
     let source_name = match (&props.source_name, &cluster.source) {
         (Some(name), _) => name.clone(),
-        (None, _) if drawing.current.is_some() => {
-            let saved = drawing
-                .saved
-                .iter()
-                .find(|saved| Some(saved.id) == drawing.current);
+        (None, _) if drawing.open.is_some() => {
+            let saved = drawing.saved.iter().find(|saved| Some(saved.id) == drawing.open);
             let title =
                 saved
                     .map(|saved| saved.title.clone())

@@ -1,4 +1,4 @@
-//! Reads the page's URL.
+//! Reads and changes the page's URL.
 
 use web_sys::Location;
 
@@ -11,6 +11,15 @@ pub fn address() -> String {
     location()
         .and_then(|location| location.hash().ok())
         .unwrap_or_default()
+}
+
+/// Changes the fragment of the current entry of the browser's history.
+pub fn replace_address(fragment: &str) -> Option<()> {
+    let history = web_sys::window()?.history().ok()?;
+    let url = page_url() + fragment;
+    history
+        .replace_state_with_url(&history.state().ok()?, "", Some(&url))
+        .ok()
 }
 
 /// The page's URL without its fragment.

@@ -15,7 +15,7 @@ pub use clipboard::copy;
 pub use download::download;
 pub use files::read_text;
 pub use gather::{Dropped, FileSelection, Gathered};
-pub use location::{address, page_url};
+pub use location::{address, page_url, replace_address};
 pub use storage::{
     local_storage, session_storage, shared_key, store_cluster_settings, store_setting, stored_base,
     stored_namespace, stored_setting,

@@ -11,6 +11,7 @@ mod privacy;
 mod recreation;
 #[cfg(not(target_family = "wasm"))]
 mod releases;
+mod saving;
 #[cfg(not(target_family = "wasm"))]
 mod scripts;
 

@@ -2,12 +2,15 @@
 
 use super::{Observable, TimelineController};
 use crate::state::{ClusterDocument, Settings, Setup, Start};
+use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_engine::document::{ChangeName, Document, Editor, RunMoment};
 use kubeloupe_engine::kubectl::{Context, Environment, Input, Reply, Shell, TypedCommand};
 use kubeloupe_formats::input::decode_text;
 use serde_json::Value;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
+
+const RELOAD_TIME: Duration = Duration::from_secs(1);
 
 #[derive(Clone, Debug)]
 pub struct DocumentState {
@@ -34,8 +37,12 @@ pub struct DocumentStore {
     last_control: RefCell<Option<String>>,
     /// Whether that control is being clicked again.
     is_repeated: Cell<bool>,
+    /// Where the prompt's latest change has ended. Playback can still be before that.
+    input_end: Cell<Time>,
     /// Runs after each change that the user makes.
     pub on_change: RefCell<Box<dyn Fn()>>,
+    /// Runs when the user has moved to another moment.
+    pub on_move: RefCell<Box<dyn Fn()>>,
 }
 
 impl DocumentState {
@@ -64,7 +71,9 @@ impl Default for DocumentStore {
             timeline: None,
             last_control: RefCell::default(),
             is_repeated: Cell::new(false),
+            input_end: Cell::new(Time::START),
             on_change: RefCell::new(Box::new(|| ())),
+            on_move: RefCell::new(Box::new(|| ())),
         }
     }
 }
@@ -95,10 +104,36 @@ impl DocumentStore {
         let shown = std::mem::replace(&mut self.editor.borrow_mut().moment, moment);
         if shown != moment {
             self.last_control.take();
+            self.on_move.borrow()();
         }
         if moment.time < shown.time || moment == RunMoment::START {
-            self.shell.borrow_mut().forget_clock();
+            self.forget_clock();
         }
+    }
+
+    /// The time before which the next command does not start.
+    pub fn input_end(&self) -> Time {
+        self.input_end.get()
+    }
+
+    /// Restores [`DocumentStore::input_end`] after a reload, during which the controllers have had time to react.
+    pub fn restore_input_end(&self, time: Time) {
+        if time > self.moment().time {
+            self.input_end.set(time);
+            self.shell.borrow_mut().advance_clock(time + RELOAD_TIME);
+        }
+    }
+
+    fn forget_clock(&self) {
+        self.input_end.set(Time::START);
+        self.shell.borrow_mut().forget_clock();
+    }
+
+    /// Whether Next or Play is making the current change, as they do with a previewed deletion.
+    pub fn is_stepping(&self) -> bool {
+        self.timeline
+            .as_ref()
+            .is_some_and(|timeline| timeline.is_stepping())
     }
 
     /// Changes the document, and then plays or pauses as [`Editor::resume`] decides.
@@ -116,7 +151,7 @@ impl DocumentStore {
             (result, editor.resume(shown, is_playing, may_start), has_gone_back)
         });
         if has_gone_back {
-            self.shell.borrow_mut().forget_clock();
+            self.forget_clock();
         }
         self.on_change.borrow()();
         timeline.inspect(|timeline| timeline.set_playing(plays));
@@ -149,6 +184,7 @@ impl DocumentStore {
         let mut files = self.shell.take().files;
         files.set_manifests(&editor.document().scenario.settings.files);
         self.shell.borrow_mut().files = files;
+        self.input_end.set(Time::START);
         self.log.take();
         self.commands.take();
         self.last_control.take();
@@ -176,6 +212,9 @@ impl DocumentStore {
         shell.advance_clock(self.moment().time);
         let mut reply = shell.run(context, environment, Input::decode(input));
         self.commands.borrow_mut().append(&mut reply.commands);
+        if reply.has_effect() {
+            self.input_end.set(context.world.now() + reply.waited);
+        }
         reply
     }
 
@@ -207,7 +246,6 @@ impl DocumentStore {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use kubeloupe_core::object::Time;
     use kubeloupe_engine::document::Operation;
     use serde_json::json;
 

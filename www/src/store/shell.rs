@@ -194,6 +194,11 @@ impl ShellStore {
         self.notify_host("error", json!({ "message": &*problem.into() }));
     }
 
+    /// Shows a message that reports no failure.
+    pub fn inform(&self, message: String) {
+        self.notify_host("notice", json!({ "message": message }));
+    }
+
     pub fn clear_problem(&self) {
         self.notify_host("dismiss", Value::Null);
     }

@@ -66,6 +66,10 @@ impl TimelineController {
         self.is_stepping.set(was_stepping);
     }
 
+    pub(super) fn is_stepping(&self) -> bool {
+        self.is_stepping.get()
+    }
+
     /// Whether the shown lens plays, and whether an action may make it start.
     pub(super) fn readiness(&self) -> (bool, bool) {
         let may_start = !self.is_stepping.get() && !prefers_reduced_motion();

@@ -76,8 +76,8 @@ export class AppShell {
   /** Returns whether an event of the workbench was for the shell. */
   handleEvent(type: string, detail: unknown): boolean {
     const fields = (detail ?? {}) as Record<string, string | number | null>;
-    if (type === "error") {
-      this.#host.problem.show(fields.message);
+    if (type === "error" || type === "notice") {
+      this.#host.problem.show(fields.message, type);
     } else if (type === "dismiss") {
       this.#host.problem.dismiss();
     } else if (type === "source") {

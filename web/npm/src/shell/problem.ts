@@ -2,7 +2,7 @@ import * as messages from "../../dist/locales/messages.js";
 import { create } from "../dom.js";
 import { button, icon } from "./controls.js";
 
-/** The latest error, over any screen. */
+/** The latest error or notice, over any screen. */
 export class Problem {
   /** The live region always exists, so that screen readers announce its content. */
   readonly element = create("div", { class: "problem-place", role: "alert" });
@@ -16,13 +16,15 @@ export class Problem {
     this.#root = root;
   }
 
-  show(error: unknown): void {
+  show(error: unknown, kind: "error" | "notice" = "error"): void {
     const message = error instanceof Error ? error.message : String(error);
     if (message === this.#message) return;
     this.#message = message;
     const attributes = { class: "square", "aria-label": messages.site_dismiss(this.#root.lang) };
     const dismiss = button(attributes, () => this.dismiss(), icon("cross"));
-    this.element.replaceChildren(create("div", { class: "problem" }, create("p", {}, message), dismiss));
+    this.element.replaceChildren(
+      create("div", { class: "problem", "data-kind": kind }, create("p", {}, message), dismiss),
+    );
     this.onShow(message);
   }
 

@@ -2,7 +2,7 @@
 
 use super::Workbench;
 use super::open::{Needs, OnOpen, new_editor};
-use crate::browser::{needs_yaml, page_url};
+use crate::browser::{address, needs_yaml, page_url, replace_address};
 use crate::lenses::deletion::model::Rejection;
 use crate::lenses::{expectations, nodes};
 use crate::state::{
@@ -10,6 +10,7 @@ use crate::state::{
     keep_released_names,
 };
 use crate::store::{OpenDocument, Origin};
+use serde_json::Value;
 
 impl Workbench {
     /// The URL that opens the shown lens at the shown step.
@@ -38,21 +39,12 @@ impl Workbench {
                 return Ok(saved);
             }
         }
-        let (source, document, forecast) = (
-            self.cluster.source().ok_or(LinkError::Loading)?,
-            self.document.get(),
-            self.forecast.state(),
-        );
-        let setup = &document.scenario;
-        if matches!(&*setup.start, Start::Observed(state) if !state.listed.is_empty()) {
-            return Err(LinkError::LiveCluster);
+        let source = self.cluster.source().ok_or(LinkError::Loading)?;
+        let forecast = self.forecast.state();
+        saved.cluster = self.drawing.saved_cluster()?.cluster;
+        if let Some(cluster) = &mut saved.cluster {
+            cluster.set_preview(&source, &forecast.targets, forecast.cascade);
         }
-        let mut cluster = SharedCluster::of_document(&document, self.document.moment())?;
-        cluster.set_preview(&source, &forecast.targets, forecast.cascade);
-        if let Some(sample) = self.cluster.sample().filter(|_| !self.cluster.is_edited(setup)) {
-            cluster.scenario["sample"] = sample.slug.into();
-        }
-        saved.cluster = Some(cluster);
         Ok(saved)
     }
 
@@ -68,7 +60,15 @@ impl Workbench {
         let lang = self.shell.language();
         match SavedState::from_link(fragment) {
             Some(Ok(saved)) => {
-                self.open_saved(saved);
+                let link = fragment.to_owned();
+                // Templates open without a document.
+                if saved.cluster.is_none() && saved.lens() == Lens::Hash {
+                    self.leave_link(&link, Lens::Hash);
+                }
+                self.open_saved_then(
+                    saved,
+                    Box::new(move |stores| stores.leave_link(&link, stores.shell.state().lens)),
+                );
                 return true;
             }
             Some(Err(LinkError::Newer(version))) => {
@@ -78,6 +78,14 @@ impl Workbench {
             None => {}
         }
         false
+    }
+
+    /// Replaces a link in the address with the route of its lens, so that Back and Forward do not open it again.
+    fn leave_link(&self, link: &str, lens: Lens) {
+        if self.host().is_page() && address() == link {
+            replace_address(&format!("#/{}", lens.slug()));
+            self.shell.notify_host("address", Value::Null);
+        }
     }
 
     /// Opens a saved state without changing which lens is shown. `on_open` runs if the state has a document.

@@ -13,6 +13,7 @@ use crate::ui::{Job, PanelState, PanelTab};
 use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_engine::document::{Document, Editor};
 use kubeloupe_formats::scenario::Scenario;
+use kubeloupe_formats::text::Lang;
 
 /// Runs once a cluster is open.
 pub(super) type OnOpen = Box<dyn FnOnce(&Workbench)>;
@@ -136,7 +137,7 @@ impl Workbench {
                 .unwrap_or_default(),
         );
         self.shell.clear_problem();
-        if self.drawing.state.get().current != Some(id) && !self.open_drawing(id) {
+        if self.drawing.state.get().open != Some(id) && !self.open_drawing(id) {
             self.shell.report(tr!(self.shell.language(), drawing_missing));
         }
     }
@@ -149,9 +150,19 @@ impl Workbench {
         let adopt: OnOpen = Box::new(move |stores| stores.drawing.adopt(drawing));
         match content {
             DrawingContent::Kept(editor) => self.open_editor(*editor, adopt),
-            DrawingContent::Stored(saved) => self.restore(*saved, adopt),
+            DrawingContent::Stored(saved) => {
+                self.report_omitted_fields(&saved);
+                self.restore(*saved, adopt);
+            }
         }
         true
+    }
+
+    /// Says which values a stored state lacks, if any.
+    pub(super) fn report_omitted_fields(&self, saved: &SavedState) {
+        if let Some(notice) = describe_omitted_fields(saved, self.shell.language()) {
+            self.shell.inform(notice);
+        }
     }
 
     /// Opens inputs that cannot be read again.
@@ -168,9 +179,13 @@ impl Workbench {
 
     /// Opens a saved state in its lens.
     pub fn open_saved(&self, saved: SavedState) {
+        self.open_saved_then(saved, Box::new(|_| ()));
+    }
+
+    pub(super) fn open_saved_then(&self, saved: SavedState, on_open: OnOpen) {
         self.dismiss_overlays();
         self.shell.show_lens(saved.lens());
-        self.restore(saved, Box::new(|_| ()));
+        self.restore(saved, on_open);
     }
 
     /// Simulates another version of Kubernetes.
@@ -332,6 +347,11 @@ impl Workbench {
             }
         });
     }
+}
+
+pub(super) fn describe_omitted_fields(saved: &SavedState, lang: Lang) -> Option<String> {
+    let fields = saved.omitted_fields();
+    (!fields.is_empty()).then(|| tr!(lang, open_omitted_fields, fields = fields.join(", ")))
 }
 
 pub(super) fn new_editor(setup: Setup) -> Editor<Setup> {

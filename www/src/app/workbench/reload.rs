@@ -1,14 +1,14 @@
 //! Restores the open document and the Hash lens after a reload, through the tab's `sessionStorage`.
 
 use super::Workbench;
-use super::open::OnOpen;
+use super::open::{OnOpen, describe_omitted_fields};
 use crate::browser::{address, session_storage, shared_key};
 use crate::cluster::Sample;
 use crate::lenses::deletion::state::{View, open_drawing};
 use crate::state::{Lens, LensSource, LinkError, SavedState, Settings, SharedCluster, checksum};
 use crate::ui::PanelState;
 use gloo_events::{EventListener, EventListenerOptions};
-
+use kubeloupe_core::object::Time;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::cell::RefCell;
@@ -42,12 +42,17 @@ struct Record {
     view: Option<View>,
     /// Its position and request count, if it shows a moment within a step.
     request: Option<(usize, usize)>,
+    /// The time in nanoseconds before which the prompt's next command does not start.
+    input_end: i64,
+    /// Whether `state` has placeholders that the user has not been told about.
+    has_new_placeholders: bool,
     /// Why a part of the state is missing.
     omitted: Vec<Omission>,
 }
 
 #[derive(Clone, Copy, PartialEq, Serialize, Deserialize)]
 enum Omission {
+    /// Earlier releases left out a whole cluster if it had private values.
     Private,
     TooLarge,
     LiveCluster,
@@ -115,6 +120,7 @@ impl Workbench {
             panel: Some(self.shell.state().panel),
             view: Some(self.workspace.view.borrow().clone()),
             request: (self.playback.state().request_count).map(|count| (self.playback.position(), count)),
+            input_end: self.document.input_end().0,
             ..Record::default()
         };
         let mut all = SavedState {
@@ -133,7 +139,6 @@ impl Workbench {
                 {
                     continue;
                 }
-                Ok(saved) if saved.is_private() && !record.stores_private => Omission::Private,
                 Ok(saved) => {
                     all.cluster = all.cluster.or(saved.cluster.filter(|_| {
                         record.drawing
@@ -152,9 +157,15 @@ impl Workbench {
                 record.omitted.push(omission);
             }
         }
+        let (original, part_count) = (all.to_json(), count_parts(&all));
+        all = all.filtered(self.disclosure());
+        if count_parts(&all) < part_count {
+            record.omitted.push(Omission::Unsupported);
+        }
         // If the storage is full, the second attempt has only presets.
         for _ in 0..2 {
             let state = all.to_json();
+            record.has_new_placeholders = state != original;
             let omission = if state.is_some() {
                 Omission::TooLarge
             } else {
@@ -250,7 +261,8 @@ impl Workbench {
         record.panel.inspect(|&panel| self.shell.set_panel(panel));
         let is_reload = text.is_some() && record.address == checksum(&address);
         if let Some(crashed) = take(shared_key("crashed")).and_then(|text| SavedState::of_text(&text)) {
-            return self.open_saved(crashed);
+            self.open_saved(crashed.clone());
+            return self.report_omitted_fields(&crashed);
         }
         if !is_reload && self.open_link(&address) {
             return;
@@ -262,16 +274,17 @@ impl Workbench {
             Omission::LiveCluster => tr!(lang, reload_live_cluster),
             Omission::Unsupported => tr!(lang, reload_unsupported),
         });
-        let mut notice = notices.collect::<Vec<_>>().join(" ");
+        let mut notices = Vec::from_iter(notices.map(str::to_owned));
         let saved = SavedState::from_json(&record.state);
-        let is_incomplete = saved.is_none() || !notice.is_empty();
+        let is_incomplete = saved.is_none() || !notices.is_empty();
         let mut saved = saved.unwrap_or_default();
         let drawing = record.drawing && saved.cluster.is_some();
         if is_reload && is_incomplete && !record.drawing && self.open_link(&address) {
-            if !notice.is_empty() {
-                notice = tr!(lang, reload_from_link).to_owned();
+            if !notices.is_empty() {
+                notices = vec![tr!(lang, reload_from_link).to_owned()];
             }
         } else {
+            notices.extend(describe_omitted_fields(&saved, lang).filter(|_| record.has_new_placeholders));
             self.set_other_lenses_aside(&mut saved, record.drawing);
             let has_own_document = saved.shown_lens.is_some();
             if !drawing && !has_own_document && open_drawing().is_some_and(|open| self.open_drawing(open.id))
@@ -289,15 +302,25 @@ impl Workbench {
             let drawing = open_drawing()
                 .filter(|_| drawing && !has_own_document)
                 .or_else(|| self.drawing.find_node_cluster(&saved));
-            let adopt: OnOpen =
-                Box::new(move |stores| _ = drawing.inspect(|&drawing| stores.drawing.adopt(drawing)));
+            let input_end = Time(record.input_end);
+            let adopt: OnOpen = Box::new(move |stores| {
+                drawing.inspect(|&drawing| stores.drawing.adopt(drawing));
+                stores.document.restore_input_end(input_end);
+            });
             self.restore(saved, adopt);
             self.reload.restoring.replace(text.filter(|_| has_cluster));
         }
-        if !notice.is_empty() {
-            self.shell.report(notice);
+        if !record.omitted.is_empty() {
+            self.shell.report(notices.join(" "));
+        } else if let Some(notice) = notices.pop() {
+            self.shell.inform(notice);
         }
     }
+}
+
+/// The filter for private values drops a cluster or a lens's templates that it cannot read.
+fn count_parts(saved: &SavedState) -> usize {
+    saved.cluster.iter().count() + saved.lenses.len()
 }
 
 /// Reads and removes an item of the tab's storage, so that a state that crashes is not opened again and again.

@@ -296,11 +296,6 @@ impl Setup {
         }
         Some((InitialState::of_scenario(source.read(Lang::En).ok()?), file))
     }
-
-    /// Whether it is a live cluster or a large dump, which neither a link nor the browser's storage can hold.
-    pub fn is_unstorable(&self) -> bool {
-        matches!(&*self.start, Start::Observed(state) if !state.listed.is_empty() || state.objects.len() > MAX_SHARED_OBJECTS)
-    }
 }
 
 /// Writes the objects of `state` into `file`, as in [`Start::authored`].

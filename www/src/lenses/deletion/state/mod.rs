@@ -12,7 +12,9 @@ mod playback;
 mod reading;
 mod workspace;
 
-pub use drawing::{DrawingContent, DrawingState, DrawingStorage, MAX_TITLE_CHARS, open_drawing};
+pub use drawing::{
+    DrawingContent, DrawingState, DrawingStorage, MAX_TITLE_CHARS, SavedDrawing, open_drawing,
+};
 pub use forecast::{ForecastState, PolicyForecasts};
 pub use hooks::{
     use_deletion, use_drawing, use_forecast, use_playback, use_policy_forecasts, use_positions, use_selection,
@@ -53,6 +55,10 @@ impl DeletionStores {
         let weak = Rc::downgrade(&drawing);
         *shared.document.on_change.borrow_mut() = Box::new(move || {
             weak.upgrade().inspect(|drawing| drawing.follow_document());
+        });
+        let weak = Rc::downgrade(&drawing);
+        *shared.document.on_move.borrow_mut() = Box::new(move || {
+            weak.upgrade().inspect(|drawing| drawing.save_moment());
         });
         DeletionStores {
             drawing,

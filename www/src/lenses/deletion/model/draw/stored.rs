@@ -1,9 +1,11 @@
 //! The format of a drawing in the browser's storage: the content of a link, with a title and the time of the last edit.
 
-use crate::state::{Lens, Plan, SavedState, SharedCluster, SharedPosition};
+use crate::state::{Disclosure, Lens, Plan, SavedState, SharedCluster, SharedPosition};
 use kubeloupe_core::analyse::Cascade;
+use kubeloupe_engine::document::UserAction;
 use kubeloupe_formats::dump::Epoch;
 use serde_json::{Value, json};
+use std::collections::BTreeSet;
 
 /// The size of a drawing in the browser's storage.
 pub(super) const MAX_STORED_BYTES: usize = 1 << 20;
@@ -11,8 +13,11 @@ pub(super) const MAX_STORED_BYTES: usize = 1 << 20;
 pub struct StoredDrawing {
     pub saved: SavedState,
     pub title: String,
-    /// The number of objects, without Namespaces that are not Terminating.
+    /// The number of objects that the cluster starts with or the user creates, without Namespaces that are not
+    /// Terminating.
     pub object_count: usize,
+    /// Whether the user has edited its objects or moved its boxes. Earlier releases took every stored cluster as drawn.
+    pub is_drawn: bool,
     /// Milliseconds since 1970. The first releases did not store it.
     pub updated: u64,
 }
@@ -29,16 +34,29 @@ impl StoredDrawing {
             .filter(|object| !is_namespace(object) || !object["metadata"]["deletionTimestamp"].is_null());
         let plan = saved.cluster.as_ref().and_then(|cluster| cluster.plan.as_ref());
         StoredDrawing {
-            object_count: listed.count() + plan.map_or(0, Plan::object_count),
+            object_count: listed.count() + plan.map_or(0, Plan::object_count) + created_count(&saved),
+            is_drawn: true,
             saved,
             title,
             updated,
         }
     }
 
-    /// Returns `None` if the drawing is too large to store.
+    /// The number of the user's actions that send requests.
+    pub fn action_count(&self) -> usize {
+        actions(&self.saved)
+            .filter(|action| !action.requests().is_empty())
+            .count()
+    }
+
+    /// The drawing without its private values. Returns `None` if it is too large to store, or has nothing that can be.
     pub fn text(&self) -> Option<String> {
-        let mut stored = self.saved.to_json()?;
+        let filtered = self.saved.clone().filtered(Disclosure::Public);
+        if filtered.cluster.is_none() && filtered.lenses.is_empty() {
+            return None;
+        }
+        let mut stored = filtered.to_json()?;
+        stored["drawn"] = self.is_drawn.into();
         (stored["title"], stored["objectCount"], stored["updated"]) =
             (json!(self.title), json!(self.object_count), json!(self.updated));
         Some(stored.to_string()).filter(|text| text.len() <= MAX_STORED_BYTES)
@@ -56,6 +74,7 @@ impl StoredDrawing {
             saved: SavedState::from_json(&stored)?,
             title: stored["title"].as_str()?.to_owned(),
             object_count: object_count.try_into().ok()?,
+            is_drawn: stored["drawn"] != false,
             updated,
         })
     }
@@ -104,6 +123,7 @@ impl StoredDrawing {
             saved: SavedState::from_json(&json!({ Lens::Nodes.slug(): lens }))?,
             title: stored["title"].as_str()?.to_owned(),
             object_count: plan.object_count(),
+            is_drawn: true,
             updated: stored["updated"].as_u64()?,
         })
     }
@@ -114,4 +134,22 @@ impl StoredDrawing {
         stored.as_object_mut()?.insert("title".into(), title.into());
         Some(stored.to_string())
     }
+}
+
+/// The number of different objects that the user's actions create.
+fn created_count(saved: &SavedState) -> usize {
+    let created = actions(saved)
+        .flat_map(UserAction::requests)
+        .filter_map(|request| request.get("create"))
+        .filter(|object| object["kind"] != "Namespace");
+    let keys = created.map(|object| {
+        ["/kind", "/metadata/namespace", "/metadata/name"]
+            .map(|field| object.pointer(field).and_then(Value::as_str))
+    });
+    BTreeSet::from_iter(keys).len()
+}
+
+fn actions(saved: &SavedState) -> impl Iterator<Item = &UserAction> {
+    let run = saved.cluster.as_ref().and_then(|cluster| cluster.run.as_ref());
+    run.into_iter().flat_map(|run| &run.actions)
 }

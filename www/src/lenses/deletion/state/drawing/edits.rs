@@ -4,8 +4,7 @@
 use super::DrawingStore;
 use super::entry::Drawing;
 use crate::lenses::deletion::model::{Edit, Rejection, RejectionReason, StoredDrawing, edited};
-use crate::state::is_private;
-use crate::state::{SavedState, SharedCluster, Start};
+use crate::state::{LinkError, SavedState, SharedCluster, Start};
 use kubeloupe_engine::document::{ChangeName, RunMoment};
 use kubeloupe_engine::figure::Positions;
 
@@ -30,7 +29,7 @@ impl DrawingStore {
 
     /// Changes the positions of the boxes.
     pub fn arrange(&self, name: ChangeName, positions: Positions) {
-        self.ensure_drawing();
+        self.ensure_drawn();
         self.loader
             .document
             .change(|editor| editor.edit(name, 0, |document| document.scenario.positions = positions));
@@ -43,10 +42,26 @@ impl DrawingStore {
             .cluster
             .is_edited(&self.loader.document.get().scenario)
         {
+            self.ensure_drawn();
+        } else if self.is_page() && self.has_work() {
             self.ensure_drawing();
         }
         self.save();
         self.loader.sync();
+    }
+
+    /// Whether the user has done more to the open document than to play it.
+    fn has_work(&self) -> bool {
+        let (loader, state) = (&self.loader, self.loader.document.state.get());
+        let is_played = loader.document.is_stepping() || loader.playback.plays_only_preview();
+        !state.document.actions.is_empty() && !is_played
+            || !state.document.scenario.settings.files.is_empty()
+            || matches!(state.undo, Some(ChangeName::Setting(_)))
+    }
+
+    fn ensure_drawn(&self) {
+        self.ensure_drawing();
+        self.with_current(|drawing| drawing.is_drawn = true);
     }
 
     /// Makes the open document a drawing, unless it is one.
@@ -54,6 +69,7 @@ impl DrawingStore {
         if self.current.get().is_some() {
             return;
         }
+        self.release_deleted();
         let (loader, lang) = (&self.loader, self.loader.shell.language());
         let start = loader.document.get().scenario.start.clone();
         let title = match (&*start, start.preset()) {
@@ -90,27 +106,18 @@ impl DrawingStore {
         self.apply_title();
 
         let (loader, document) = (&self.loader, self.loader.document.get());
-        let saved = SavedState {
-            minor: Some(loader.cluster.state().minor),
-            cluster: SharedCluster::of_document(&document, loader.document.moment()).ok(),
-            shown_lens: Some(loader.shell.state().lens),
-            ..SavedState::default()
-        };
+        let saved = self.saved_cluster().unwrap_or_default();
+        let has_private_values = saved.is_private();
         let mut stored = StoredDrawing::new(saved, title.clone(), edit_time);
-        if stored
-            .saved
-            .cluster
-            .as_ref()
-            .is_none_or(|cluster| cluster.scenario_file.is_some())
-        {
-            stored.object_count = loader.cluster.source()?.catalog.opened().len();
+        if stored.saved.cluster.is_none() || document.scenario.file().is_some() {
+            stored.object_count += loader.cluster.source()?.catalog.opened().len();
         }
-        // Even with consent, private values are stored only for the duration of a reload.
-        let may_store = self.is_page() && stored.saved.cluster.is_some() && !is_private(&document);
         self.with_current(|drawing| {
-            (drawing.objects, drawing.lens) = (stored.object_count, stored.saved.lens());
+            stored.is_drawn = drawing.is_drawn;
+            (drawing.objects, drawing.actions) = (stored.object_count, stored.action_count());
+            (drawing.lens, drawing.has_private_values) = (loader.shell.state().lens, has_private_values);
             if self.is_page() {
-                drawing.save(may_store.then(|| stored.text()).flatten());
+                drawing.save(stored.text());
             }
         });
         self.set_current(Some(id));
@@ -121,6 +128,36 @@ impl DrawingStore {
                 .report(tr!(loader.shell.language(), status_drawing_forked, title = title));
         }
         Some(())
+    }
+
+    /// Lets the open drawing open at the moment that is shown, also in another tab.
+    pub(in super::super) fn save_moment(&self) {
+        let moment = self.loader.document.moment();
+        self.with_current(|drawing| drawing.storage.write_moment(drawing.id, drawing.updated, moment));
+    }
+
+    /// The open document, with its private values.
+    pub fn saved_cluster(&self) -> Result<SavedState, LinkError> {
+        let loader = &self.loader;
+        let document = loader.document.get();
+        let setup = &document.scenario;
+        if matches!(&*setup.start, Start::Observed(state) if !state.listed.is_empty()) {
+            return Err(LinkError::LiveCluster);
+        }
+        let mut cluster = SharedCluster::of_document(&document, loader.document.moment())?;
+        if let Some(sample) = loader
+            .cluster
+            .sample()
+            .filter(|_| !loader.cluster.is_edited(setup))
+        {
+            cluster.scenario["sample"] = sample.slug.into();
+        }
+        Ok(SavedState {
+            minor: Some(loader.cluster.state().minor),
+            cluster: Some(cluster),
+            shown_lens: Some(loader.shell.state().lens),
+            ..SavedState::default()
+        })
     }
 
     /// Gives the open document the title of its drawing.

@@ -1,5 +1,6 @@
 //! One drawing with its edit history, and its copy in the browser's storage.
 
+use super::SavedDrawing;
 use super::storage::DrawingStorage;
 use crate::lenses::deletion::model::StoredDrawing;
 use crate::state::{Lens, Setup, checksum};
@@ -9,6 +10,11 @@ pub(super) struct Drawing {
     pub(super) id: u64,
     pub(super) title: String,
     pub(super) objects: usize,
+    pub(super) actions: usize,
+    /// See [`StoredDrawing::is_drawn`].
+    pub(super) is_drawn: bool,
+    /// Its stored copy lacks values that the open document has.
+    pub(super) has_private_values: bool,
     /// The time of the last edit, in milliseconds since 1970.
     pub(super) updated: u64,
     /// The document with its undo history, while another one is open. `None` until it has been opened in this tab.
@@ -27,12 +33,24 @@ pub(super) struct Drawing {
     pub(super) checksum: Option<u32>,
 }
 
+/// A drawing that the user has deleted, which can be restored until the page is closed.
+pub(super) struct DeletedDrawing {
+    pub(super) drawing: Drawing,
+    /// What the browser's storage held of it.
+    pub(super) text: Option<String>,
+    /// Whether its document is still the open one, and unchanged.
+    pub(super) is_open: bool,
+}
+
 impl Drawing {
     pub(super) fn new(id: u64, title: String, is_private: bool) -> Self {
         Drawing {
             id,
             title,
             objects: 0,
+            actions: 0,
+            is_drawn: false,
+            has_private_values: false,
             updated: id,
             editor: None,
             lens: Lens::Deletion,
@@ -49,6 +67,8 @@ impl Drawing {
         let stored = StoredDrawing::parse(&text)?;
         Some(Drawing {
             objects: stored.object_count,
+            actions: stored.action_count(),
+            is_drawn: stored.is_drawn,
             lens: stored.saved.lens(),
             updated: stored.updated,
             is_modified: true,
@@ -96,6 +116,16 @@ impl Drawing {
         };
         if self.storage != DrawingStorage::Tab {
             DrawingStorage::Tab.remove(self.id);
+        }
+    }
+
+    pub(super) fn listed(&self) -> SavedDrawing {
+        SavedDrawing {
+            id: self.id,
+            title: self.title.clone(),
+            objects: self.objects,
+            actions: self.actions,
+            updated: self.updated,
         }
     }
 

@@ -1,4 +1,4 @@
-//! The user's drawings. The first edit of the open cluster makes it one, and opening something else keeps it.
+//! The user's drawings. The first change of the open cluster makes it one, and opening something else keeps it.
 
 mod edits;
 mod entry;
@@ -9,9 +9,9 @@ pub use storage::{DrawingStorage, OpenDrawing, open_drawing};
 use super::loader::Loader;
 use crate::browser::download;
 use crate::lenses::deletion::model::{StoredDrawing, manifest};
-use crate::state::{Lens, SavedState, Setup, Start, checksum};
+use crate::state::{Lens, SavedState, Setup, Start, checksum, is_private};
 use crate::store::Observable;
-use entry::Drawing;
+use entry::{DeletedDrawing, Drawing};
 use kubeloupe_engine::document::{Editor, UserAction};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -22,14 +22,20 @@ pub const MAX_TITLE_CHARS: usize = 80;
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct DrawingState {
     /// The id of the open drawing, if the open cluster is one.
+    pub open: Option<u64>,
+    /// The same, but only if the user has edited its objects or moved its boxes.
     pub current: Option<u64>,
-    /// All drawings that were edited, most recent first.
+    /// All drawings that were changed, most recent first.
     pub saved: Vec<SavedDrawing>,
+    /// The drawings whose deletion can be undone.
+    pub deleted: Vec<SavedDrawing>,
+    /// Whether the open drawing has values that are not stored with it.
+    pub has_private_values: bool,
     /// Where the open drawing is kept.
     pub storage: DrawingStorage,
     /// Whether closing the tab would lose edits of any drawing.
     pub at_risk: bool,
-    /// Whether the user allows private values in links and in the tab's storage.
+    /// Whether the user allows private values in links and over a reload.
     pub allows_private: bool,
 }
 
@@ -38,6 +44,7 @@ pub struct SavedDrawing {
     pub id: u64,
     pub title: String,
     pub objects: usize,
+    pub actions: usize,
     /// The time of the last edit, in milliseconds since 1970. 0 if it is unknown.
     pub updated: u64,
 }
@@ -53,6 +60,7 @@ pub struct DrawingStore {
     pub state: Observable<DrawingState>,
     loader: Rc<Loader>,
     drawings: RefCell<Vec<Drawing>>,
+    deleted: RefCell<Vec<DeletedDrawing>>,
     current: Cell<Option<u64>>,
 }
 
@@ -62,6 +70,7 @@ impl DrawingStore {
             state: Observable::default(),
             loader: loader.clone(),
             drawings: RefCell::default(),
+            deleted: RefCell::default(),
             current: Cell::new(None),
         };
         store.read_storage();
@@ -72,10 +81,8 @@ impl DrawingStore {
     pub fn latest(&self) -> Option<u64> {
         self.read_storage();
         let state = self.state.get();
-        let open = state.saved.iter().find(|saved| Some(saved.id) == state.current);
-        open.or(state.saved.first())
-            .map(|saved| saved.id)
-            .or(state.current)
+        let open = state.saved.iter().find(|saved| Some(saved.id) == state.open);
+        open.or(state.saved.first()).map(|saved| saved.id).or(state.open)
     }
 
     /// The lens in which a drawing was last changed.
@@ -96,7 +103,12 @@ impl DrawingStore {
                 ));
             }
             let text = drawing.storage.read(id)?;
-            let saved = StoredDrawing::parse(&text)?.saved;
+            let StoredDrawing {
+                mut saved, updated, ..
+            } = StoredDrawing::parse(&text)?;
+            if let Some(run) = saved.cluster.as_mut().and_then(|cluster| cluster.run.as_mut()) {
+                run.moment = drawing.storage.read_moment(id, updated).unwrap_or(run.moment);
+            }
             Some((
                 DrawingContent::Stored(saved.into()),
                 OpenDrawing {
@@ -167,12 +179,61 @@ impl DrawingStore {
 
     /// Removes a drawing from the list and from the browser's storage. If it is open, its objects stay on screen.
     pub fn delete(&self, id: u64) {
-        self.drawings.borrow_mut().retain(|drawing| drawing.id != id);
+        let removed = self
+            .drawings
+            .borrow_mut()
+            .extract_if(.., |drawing| drawing.id == id)
+            .next();
+        let Some(mut drawing) = removed else { return };
+        let is_open = self.current.get() == Some(id);
+        if is_open {
+            drawing.editor = Some(self.loader.document.editor());
+        }
+        let text = drawing.storage.read(id);
         if self.is_page() {
             DrawingStorage::Browser.remove(id);
             DrawingStorage::Tab.remove(id);
         }
-        self.set_current(self.current.get().filter(|&current| current != id));
+        self.deleted.borrow_mut().push(DeletedDrawing {
+            drawing,
+            text,
+            is_open,
+        });
+        self.set_current(self.current.get().filter(|_| !is_open));
+    }
+
+    /// Reverses [`DrawingStore::delete`].
+    pub fn undo_deletion(&self, id: u64) {
+        let deleted = self
+            .deleted
+            .borrow_mut()
+            .extract_if(.., |deleted| deleted.drawing.id == id)
+            .next();
+        let Some(DeletedDrawing {
+            mut drawing,
+            text,
+            is_open,
+        }) = deleted
+        else {
+            return;
+        };
+        // Another tab, in which it is open, may have stored it again.
+        if self.is_page() && !drawing.is_changed_elsewhere() {
+            drawing.save(text);
+        }
+        let mut drawings = self.drawings.borrow_mut();
+        drawings.retain(|other| other.id != id);
+        drawings.push(drawing);
+        drop(drawings);
+        self.set_current(is_open.then_some(id).or(self.current.get()));
+    }
+
+    /// Separates the open document from the deleted drawing that it came from. Returns whether there is one.
+    fn release_deleted(&self) -> bool {
+        let mut deleted = self.deleted.borrow_mut();
+        deleted
+            .iter_mut()
+            .any(|deleted| std::mem::take(&mut deleted.is_open))
     }
 
     /// Downloads the open cluster as manifests for `kubectl apply`.
@@ -204,7 +265,7 @@ impl DrawingStore {
     }
 
     /// Puts the open document aside, before another one replaces it. It becomes a drawing if the user has written its
-    /// objects, or has done more than one deletion.
+    /// objects, or if it has more actions than a deletion that was only played.
     pub fn close(&self) {
         let (cluster, editor) = (&self.loader.cluster, self.loader.document.editor());
         let document = editor.document();
@@ -215,7 +276,8 @@ impl DrawingStore {
                 .all(|request| request.get("delete").is_some())
         };
         let is_written = matches!(*document.scenario.start, Start::Authored(..)) && cluster.has_files();
-        if self.current.get().is_none()
+        if !self.release_deleted()
+            && self.current.get().is_none()
             && (is_written || document.actions.len() > 1 || !document.actions.iter().all(is_deletion))
         {
             self.ensure_drawing();
@@ -238,16 +300,20 @@ impl DrawingStore {
             let title = tr!(lang, source_drawing);
             let drawing = Drawing {
                 lens: self.loader.shell.state().lens,
+                is_drawn: true,
                 ..Drawing::new(id, self.unused_title(title), false)
             };
             self.drawings.borrow_mut().push(drawing);
         }
+        let has_private_values = is_private(&self.loader.document.get());
+        self.with(id, |drawing| drawing.has_private_values = has_private_values);
         self.set_current(Some(id));
         self.apply_title();
     }
 
     pub fn clear(&self) {
         self.drawings.take();
+        self.deleted.take();
     }
 
     fn set_current(&self, id: Option<u64>) {
@@ -304,15 +370,20 @@ impl DrawingStore {
         let saved = drawings
             .iter()
             .filter(|drawing| drawing.is_modified)
-            .map(|drawing| SavedDrawing {
-                id: drawing.id,
-                title: drawing.title.clone(),
-                objects: drawing.objects,
-                updated: drawing.updated,
-            });
+            .map(Drawing::listed);
         self.state.set(DrawingState {
-            current: self.current.get(),
+            open: self.current.get(),
+            current: current
+                .filter(|drawing| drawing.is_drawn)
+                .map(|drawing| drawing.id),
             saved: saved.collect(),
+            deleted: Vec::from_iter(
+                self.deleted
+                    .borrow()
+                    .iter()
+                    .map(|deleted| deleted.drawing.listed()),
+            ),
+            has_private_values: current.is_some_and(|drawing| drawing.has_private_values),
             storage: current.map(|drawing| drawing.storage).unwrap_or_default(),
             at_risk: drawings.iter().any(Drawing::is_at_risk),
             allows_private: self.state.get().allows_private,

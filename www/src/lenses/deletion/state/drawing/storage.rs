@@ -5,10 +5,13 @@
 
 use crate::browser::{local_storage, session_storage, shared_key};
 use crate::lenses::deletion::model::StoredDrawing;
+use kubeloupe_engine::document::RunMoment;
 use web_sys::Storage;
 
 /// The id of the drawing follows.
 const KEY_PREFIX: &str = "kubeloupe.drawing.";
+/// The moment that was shown last has a key of its own, so that stepping in one tab is no edit for the others.
+const MOMENT_PREFIX: &str = "kubeloupe.moment.";
 /// Earlier releases stored the clusters of the Nodes lens apart from drawings. The id follows.
 const NODE_CLUSTER_PREFIX: &str = "kubeloupe.nodes.";
 /// The id for the one drawing that earlier releases kept in `sessionStorage`. All other ids are timestamps.
@@ -65,16 +68,34 @@ impl DrawingStorage {
             .is_some_and(|storage| storage.set_item(&key(id), text).is_ok())
     }
 
+    /// The moment that was shown last of the version from the time `updated`.
+    pub(super) fn read_moment(self, id: u64, updated: u64) -> Option<RunMoment> {
+        let text = self.storage()?.get_item(&moment_key(id)).ok()??;
+        let (version, moment): (u64, RunMoment) = serde_json::from_str(&text).ok()?;
+        (version == updated).then_some(moment)
+    }
+
+    /// If this fails, the drawing opens at its last change.
+    pub(super) fn write_moment(self, id: u64, updated: u64, moment: RunMoment) -> Option<()> {
+        let text = serde_json::json!([updated, moment]).to_string();
+        self.storage()?.set_item(&moment_key(id), &text).ok()
+    }
+
     pub(super) fn remove(self, id: u64) {
         if let Some(storage) = self.storage() {
             // Storage that refuses access holds nothing.
             let _ = storage.remove_item(&key(id));
+            let _ = storage.remove_item(&moment_key(id));
         }
     }
 }
 
 fn key(id: u64) -> String {
     format!("{KEY_PREFIX}{id}")
+}
+
+fn moment_key(id: u64) -> String {
+    format!("{MOMENT_PREFIX}{id}")
 }
 
 pub fn open_drawing() -> Option<OpenDrawing> {
