@@ -1,5 +1,6 @@
 //! The Deletion, Nodes and Expectations lenses show one document, and agree with `kubeloupe run` about it.
 
+mod adoption;
 mod dumps;
 #[cfg(not(target_family = "wasm"))]
 mod figures;

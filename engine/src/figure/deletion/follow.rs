@@ -21,6 +21,8 @@ pub(super) struct Followed {
     /// The selections at the episode's start: that of the whole scope, and the narrow one if it was needed.
     selections: Vec<Option<Model>>,
     kept: Option<Vec<Name>>,
+    /// The result of [`dependents_of_subjects`], which grows while the episode is simulated.
+    dependents: Vec<Name>,
     /// The viewport, the folding of the collector and the number of objects for which the whole scope did not fit.
     overflow: Option<(Viewport, bool, usize)>,
     is_narrowed: bool,
@@ -84,8 +86,11 @@ impl DeletionPicture {
             return Ok(());
         };
         let identity = |episode: &Episode| (episode.start, episode.records.start, episode.subjects.clone());
+        let dependents = dependents_of_subjects(playback, &episode);
         let earlier = self.followed.take().filter(|earlier| {
-            identity(&earlier.episode) == identity(&episode) && earlier.kept.as_deref() == kept
+            identity(&earlier.episode) == identity(&episode)
+                && earlier.kept.as_deref() == kept
+                && earlier.dependents == dependents
         });
         let (mut selections, mut overflow) = earlier
             .map(|earlier| (earlier.selections, earlier.overflow))
@@ -117,7 +122,7 @@ impl DeletionPicture {
             let roots = if scope.roots.is_empty() {
                 Vec::new()
             } else {
-                [scope.roots, &episode.subjects].concat()
+                [scope.roots, &episode.subjects, &dependents].concat()
             };
             selections.push(if is_previewed {
                 self.selection.clone()
@@ -139,13 +144,12 @@ impl DeletionPicture {
             && (count > MAX_WHOLE_PICTURE || overflow == size || self.scrolls(viewport));
         if is_narrowed {
             if selections.len() == 1 {
-                let adopted = dependents_of_subjects(playback, &episode);
                 // No object has an empty UID, and no roots would stand for the whole cluster.
                 selections.push(select_with(
                     playback,
                     &[
                         &episode.subjects[..],
-                        &adopted,
+                        &dependents,
                         kept.unwrap_or_default(),
                         &[Name::EMPTY],
                     ]
@@ -162,6 +166,7 @@ impl DeletionPicture {
             episode,
             selections,
             kept: kept.map(Vec::from),
+            dependents,
             overflow,
             is_narrowed,
         });
