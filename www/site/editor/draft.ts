@@ -134,7 +134,8 @@ export class Draft {
 
   remove(): void {
     drafts.delete(this.id);
-    for (const name of ["localStorage", "sessionStorage"] as const) attempt(() => window[name].removeItem(PREFIX + this.id));
+    for (const name of ["localStorage", "sessionStorage"] as const)
+      attempt(() => window[name].removeItem(PREFIX + this.id));
   }
 }
 
