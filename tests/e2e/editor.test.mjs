@@ -185,10 +185,7 @@ test("the Broker figure", VARIATION, async (t) => {
     assert.equal(await page.locator('.editor [data-subject^="ControllerRevision"]').count(), 0);
   });
 
-  await t.test("is stored only with consent, because it is an unfiltered file", async () => {
-    assert.match(await status(page), /^Not saved/);
-    assert.deepEqual([await stored(page, "localStorage"), await stored(page, "sessionStorage")], [0, 0]);
-    await button(page, "Save in this tab").click();
+  await t.test("is stored only for the tab, because it comes from the user's file", async () => {
     assert.equal(await status(page), "Saved in this tab");
     assert.deepEqual([await stored(page, "localStorage"), await stored(page, "sessionStorage")], [0, 1]);
   });

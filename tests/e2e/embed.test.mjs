@@ -37,7 +37,6 @@ test("Share gives the HTML and the frame file of every view", async (t) => {
     }
     await page.locator(`.${lens}-lens .picture text`).first().waitFor();
     await click("Share");
-    await page.getByLabel("Include private values").check();
     await click("Embed");
     await click("Copy HTML");
     assert.match(await page.locator(".embed-details").innerText(), /controls="figure"/);

@@ -82,11 +82,10 @@ async function run(page, command) {
 const moment = async (page) => [await dock(page).evaluate(({ dataset }) => ({ ...dataset })), await pods(page)];
 
 /** Checks that a link in a new browser and a reload both show the same moment. Returns the link's fragment. */
-async function assertRestored(t, page, { isFile = false } = {}) {
+async function assertRestored(t, page) {
   await simulated(page);
   const expected = await moment(page);
   await button(page, "Share").click();
-  if (isFile) await page.getByLabel("Include private values").check();
   await button(page, "Copy link").click();
   const { hash } = new URL(await copied(page, /#/));
   await page.reload();
@@ -269,5 +268,5 @@ actions:
   await button(page, "Start over").waitFor();
   await jump(page, "End");
   await hasPods(page, "2 2 2, 2 2 2");
-  await assertRestored(t, page, { isFile: true });
+  await assertRestored(t, page);
 });

@@ -62,7 +62,6 @@ test("a scenario's actions are steps of the list, and a link keeps that step", a
   await shows(page, ".step-list .ahead", "in the foreground");
 
   await page.getByRole("button", { name: "Share", exact: true }).click();
-  await page.getByLabel("Include private values").check();
   await page.getByRole("button", { name: "Copy link" }).click();
   const fresh = await openDeletion(browser, t, { hash: new URL(await copied(page, /#v\d\//)).hash });
   await eventuallyEqual(() => position(fresh), await position(page));

@@ -5,6 +5,7 @@ use super::table::result_line;
 use crate::components::{ArticleLink, CopyButton};
 use crate::ui::focus;
 use kubeloupe_engine::zone_table::Patch;
+use kubeloupe_formats::privacy::with_warning;
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 use web_sys::Element;
@@ -77,7 +78,7 @@ fn patch_details(
             <div hidden={is_tried}>{result_line(patch.tone(), &patch.result(lang))}</div>
             <div class="patch-buttons">
                 <button type="button" class="ghost" {onclick}>{label}</button>
-                <CopyButton label={tr!(lang, table_copy_patch)} text={move |()| copied.commands.join("\n") + "\n"} />
+                <CopyButton label={tr!(lang, table_copy_patch)} text={move |()| with_warning(copied.commands.join("\n") + "\n", lang)} />
             </div>
             <p class="hint">{patch.cost(lang)}</p>
         </>
