@@ -13,6 +13,7 @@ use crate::state::{Lens, SavedState, Setup, Start, checksum, is_private};
 use crate::store::Observable;
 use entry::{DeletedDrawing, Drawing};
 use kubeloupe_engine::document::{Editor, UserAction};
+use kubeloupe_formats::privacy::with_warning;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use storage::{migrate_legacy_drawing, migrate_node_clusters, set_open_drawing};
@@ -246,7 +247,8 @@ impl DrawingStore {
         let Some(initial) = &written.or_else(|| Some(self.loader.cluster.source()?.initial_state())) else {
             return;
         };
-        let text = manifest(initial, tr!(shell.language(), editor_manifest_header));
+        let lang = shell.language();
+        let text = with_warning(manifest(initial, tr!(lang, editor_manifest_header)), lang);
         if download(
             &format!("{}.yaml", initial.file_stem()),
             "application/yaml",
