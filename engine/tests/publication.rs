@@ -144,12 +144,28 @@ fn own_text_loses_the_values_of_its_secrets_and_keeps_its_layout() {
         ),
         block(&format!("echo '{manifest}' | kubectl apply -f -")),
         block(&format!(
-            "kubectl apply -f - <<EOF\napiVersion: v1\nkind: Namespace\nmetadata: {{name: n}}\n---\n{manifest}\nEOF"
+            "kubectl apply -f - <<EOF\napiVersion: v1\nkind: Namespace\nmetadata: {{name: shop}}\n---\n{manifest}\nEOF"
         )),
         block(
             "cat > a.yaml <<'EOF'\napiVersion: v1\nkind: Secret\nmetadata:\n  name: a\nstringData:\n  b: canary\nEOF\nkubectl apply -f a.yaml",
         ),
         block(&format!("kubectl apply -f -\n{manifest}")),
+        block("echo -n canary > p\nkubectl create secret generic a --from-literal=b=$(cat p)"),
+        block("cat > p <<EOF\ncanary\nEOF\nP=$(cat p)\nkubectl create secret generic a --from-literal=b=$P"),
+        block("P=canary\nkubectl create secret generic a --from-literal=b=$P\necho $P"),
+        block(
+            "N=shop\nkubectl create ns $N\nkubectl create secret generic a -n $N --from-literal=b=canary-$N",
+        ),
+        block(
+            "kubectl create secret generic a --from-literal=b=x --dry-run=client -o yaml | sed s/eA==/canary00/ | kubectl apply -f -",
+        ),
+        block(&format!(
+            "echo '{}' > a.yaml\ncat a.yaml | sed 's/CHANGE/canary/' | kubectl apply -f -",
+            manifest.replace("canary", "CHANGE")
+        )),
+        block(
+            "kubectl apply -f - <<EOF\napiVersion: v1\nkind: Secret\nmetadata: {name: a}\ndata:\n  b: Y2FuYXJ5 # canary\nEOF",
+        ),
     ] {
         let figure = format!("# comment\n{text}\n");
         for disclosure in [Disclosure::Public, Disclosure::Private] {

@@ -1,6 +1,8 @@
 //! Removes the values of Secrets from a text that is otherwise published as it is: from its manifests, its actions and its
 //! commands.
 
+use super::secret_sources::redact_sources;
+use super::secret_words::{REDACTED, for_each_text, regex};
 use crate::yaml;
 use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::Limits;
@@ -9,17 +11,7 @@ use kubeloupe_formats::scenario::{locate, read_tree};
 use kubeloupe_formats::wire::to_hashable_value;
 use regex_lite::{Captures, Regex};
 use serde_json::Value;
-use std::collections::BTreeSet;
 use std::sync::LazyLock;
-
-/// It is valid base64, and needs no quotes anywhere.
-const REDACTED: &str = "redacted";
-/// A word of the shell.
-const WORD: &str = r#"(?:\$\([^)]*\)|\\.|'[^']*'|"(?:[^"\\]|\\.)*"|[^\s'"\\;|&<>`])+"#;
-
-fn regex(pattern: &str) -> Regex {
-    Regex::new(&pattern.replace("WORD", WORD)).expect("the pattern is valid")
-}
 
 /// `tree` is the parsed `text`. Returns `None` if it has no Secret with a value.
 pub(super) fn without_secret_values(text: &str, tree: &Value) -> Option<String> {
@@ -27,7 +19,7 @@ pub(super) fn without_secret_values(text: &str, tree: &Value) -> Option<String> 
     for_each_secret(&mut redacted, &mut redact);
     if text.to_ascii_lowercase().contains("secret") {
         for_each_text(&mut redacted, &mut |text| *text = redact_commands(text));
-        redact_variables(tree, &mut redacted);
+        redact_sources(tree, &mut redacted);
     }
     (redacted != *tree).then(|| rewritten(text, tree, &redacted))
 }
@@ -38,15 +30,6 @@ fn redact(secret: &mut Value) {
     // A Secret that only lists its keys stays as it is.
     if emptied != *secret {
         redact_secret(secret, REDACTED);
-    }
-}
-
-fn for_each_text(value: &mut Value, visit: &mut dyn FnMut(&mut String)) {
-    match value {
-        Value::String(text) => visit(text),
-        Value::Array(items) => items.iter_mut().for_each(|item| for_each_text(item, visit)),
-        Value::Object(fields) => fields.values_mut().for_each(|field| for_each_text(field, visit)),
-        _ => {}
     }
 }
 
@@ -63,18 +46,11 @@ fn redact_commands(text: &str) -> String {
     let (mut result, mut commands) = (String::new(), String::new());
     while let Some(line) = lines.next() {
         commands += line;
-        let Some(start) = START
-            .captures_iter(line)
-            .last()
-            .filter(|_| !line.ends_with("\\\n"))
-        else {
+        if !START.is_match(line) || line.ends_with("\\\n") {
             continue;
-        };
+        }
         // Without a here-document, a command that waits for a text gets the remaining lines.
-        let marker = START
-            .captures_iter(line)
-            .find_map(|found| found.get(1))
-            .or(start.get(1));
+        let marker = START.captures_iter(line).find_map(|found| found.get(1));
         let is_end = |line: &str| marker.is_some_and(|marker| line.trim() == marker.as_str());
         let body = String::from_iter(lines.clone().take_while(|line| !is_end(line)));
         if marker.is_some() || parse_documents(&body).any(|(_, tree)| tree["kind"].is_string()) {
@@ -176,33 +152,6 @@ fn quoted(word: &str) -> String {
     format!("'{}'", word.replace('\'', r"'\''"))
 }
 
-/// Redacts the assignments of the variables that only the values of Secrets have used.
-fn redact_variables(original: &Value, redacted: &mut Value) {
-    static USE: LazyLock<Regex> = LazyLock::new(|| regex(r"\$\{?(\w+)"));
-    static ASSIGNMENT: LazyLock<Regex> = LazyLock::new(|| regex(r"(^|[\s;&])(\w+)=WORD"));
-    let used_in = |tree: &Value| {
-        BTreeSet::from_iter(
-            USE.captures_iter(&tree.to_string())
-                .map(|found| found[1].to_owned()),
-        )
-    };
-    let (before, mut unused) = (used_in(original), BTreeSet::new());
-    // An assignment can use another variable.
-    while unused != &before - &used_in(redacted) {
-        unused = &before - &used_in(redacted);
-        for_each_text(redacted, &mut |text| {
-            let replaced = ASSIGNMENT.replace_all(text, |found: &Captures<'_>| {
-                if unused.contains(&found[2]) {
-                    format!("{}{}={REDACTED}", &found[1], &found[2])
-                } else {
-                    found[0].to_owned()
-                }
-            });
-            *text = replaced.into_owned();
-        });
-    }
-}
-
 /// The text of `new`. If possible, it keeps the layout and the comments of `text`, whose tree is `old`.
 fn rewritten(text: &str, old: &Value, new: &Value) -> String {
     let mut lines = Vec::from_iter(text.split('\n').map(str::to_owned));
@@ -215,6 +164,9 @@ fn rewritten(text: &str, old: &Value, new: &Value) -> String {
             let mut later = lines.iter_mut().skip(first);
             if let Some((start, line)) = later.find_map(|line| Some((line.rfind(old.trim())?, line))) {
                 line.replace_range(start..start + old.trim().len(), new.trim());
+                // People write the plain text beside a value in base64.
+                let end = start + new.trim().len();
+                line.truncate(line[end..].find(" #").map_or(line.len(), |comment| end + comment));
             }
         }
     }

@@ -1,6 +1,6 @@
 figure_summary = Runs a scenario and writes a figure for a web page, or an SVG image.
 figure_details =
-    NAME.json holds the key frames that <kube-loupe> shows, and the complete scenario. NAME.svg is a still of one frame,
+    NAME.json holds the key frames that <kube-loupe> shows, and the filtered scenario. NAME.svg is a still of one frame,
     or an animation. With both, the image is the figure's fallback for readers without JavaScript.
 
     Prints the HTML to paste into a page. On a terminal, also lists the frames.

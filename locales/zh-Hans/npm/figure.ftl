@@ -1,6 +1,6 @@
 figure_summary = 运行场景，生成用于网页的插图或 SVG 图片。
 figure_details =
-    NAME.json 包含 <kube-loupe> 显示的关键帧和完整的场景。NAME.svg 是其中一帧的静态图片，或者是动画。
+    NAME.json 包含 <kube-loupe> 显示的关键帧和经过过滤的场景。NAME.svg 是其中一帧的静态图片，或者是动画。
     同时指定两者时，未启用 JavaScript 的读者会看到该图片。
 
     此命令输出可粘贴到页面中的 HTML。在终端中还会列出所有帧。
