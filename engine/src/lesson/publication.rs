@@ -93,7 +93,7 @@ pub fn publish(
     }
     let written = if file != own {
         keeps_text.then(|| with_same_lines(source, &own, &file)).flatten()
-    } else if keeps_text {
+    } else if keeps_text || text.parse::<Value>().is_ok() {
         Some(text.clone())
     } else {
         let bare = without_comments(&text);

@@ -1,6 +1,6 @@
 //! Describes a run to the engine's figure writer, and applies the rule for private values to it.
 
-use super::privacy::filter_file;
+use super::privacy::{add_built_in_text, filter_file};
 use super::{ClusterDocument, Disclosure, Lens, ScenarioSource};
 use kubeloupe_engine::kubectl::TypedCommand;
 use kubeloupe_engine::lesson::FigureRequest;
@@ -14,8 +14,8 @@ pub fn published_scenario(
     filter: &mut Filter,
 ) -> Option<ScenarioSource> {
     let opened = document.scenario.file();
-    if let Some(example) = opened.as_ref().filter(|file| file.is_example()) {
-        filter.add_own_text(&example.expanded().unwrap_or_default());
+    if let Some(file) = &opened {
+        add_built_in_text(file, filter);
     }
     let mut file = ScenarioSource {
         files: opened.map(|file| file.files).unwrap_or_default(),

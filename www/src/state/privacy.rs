@@ -149,11 +149,19 @@ fn filter_cluster(cluster: &mut SharedCluster, filter: &mut Filter) -> Option<Va
     Some(original)
 }
 
+/// Makes the text of a built-in scenario public, and returns it. The actions of a lesson's can be the reader's commands.
+pub(super) fn add_built_in_text(file: &ScenarioSource, filter: &mut Filter) -> Option<Value> {
+    let mut example = file.is_example().then(|| file.expanded().unwrap_or_default())?;
+    if file.is_built_in {
+        example["actions"] = Value::Null;
+    }
+    filter.add_own_text(&example);
+    Some(example)
+}
+
 /// Filters a scenario file, or the list of templates that the Hash lens writes. Returns it as it was before.
 pub(super) fn filter_file(file: &mut ScenarioSource, filter: &mut Filter) -> Option<Value> {
-    if file.is_example() {
-        let example = file.expanded().unwrap_or_default();
-        filter.add_own_text(&example);
+    if let Some(example) = add_built_in_text(file, filter).filter(|_| !file.is_built_in) {
         return Some(example);
     }
     if let Ok(mut templates @ Value::Array(_)) = file.text.parse() {

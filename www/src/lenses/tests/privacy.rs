@@ -168,6 +168,21 @@ fn a_reloaded_cluster_is_saved_unchanged_and_its_new_values_get_new_placeholders
 }
 
 #[test]
+fn a_built_in_lesson_keeps_its_objects_but_not_the_values_that_its_reader_has_typed() {
+    let settings = |name, value| json!({ "apiVersion": "v1", "kind": "ConfigMap", "metadata": { "name": name }, "data": { "a": value } });
+    let scenario = json!({
+        "kubeloupe": "v1", "authored": true, "objects": [settings("own", "built-in")],
+        "actions": [{ "create": settings("typed", "canary") }],
+    });
+    let file = ScenarioSource {
+        is_built_in: true,
+        ..ScenarioSource::of_value(&scenario)
+    };
+    let text = assert_filtered_and_same(&Document::new(Setup::new(Start::File(file))));
+    assert!(text.contains("built-in"));
+}
+
+#[test]
 fn placeholders_do_not_depend_on_the_values() {
     let objects = |text: &str| {
         let document = Document::new(Setup::new(Start::of_manifests(text, true).unwrap()));
