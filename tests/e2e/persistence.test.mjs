@@ -463,6 +463,21 @@ test("Back and a reload open neither a link nor a lesson's scenario over the use
   }
 });
 
+test("after reloads, Back to a preview keeps the way forward", VARIATION, async (t) => {
+  const page = await openApp(browser, t, DESKTOP);
+  await idle(page);
+  await page.evaluate(() => location.assign("#/nodes"));
+  for (const move of ["reload", "reload", "goBack"]) {
+    await page.locator(".nodes-lens").waitFor();
+    await idle(page);
+    await page[move]();
+  }
+  await tool(page, "Summary").waitFor();
+  await idle(page);
+  await page.goForward();
+  await page.locator(".nodes-lens").waitFor();
+});
+
 test("Forward returns from the summary to the picture", VARIATION, async (t) => {
   const page = await openApp(browser, t, DESKTOP);
   await idle(page);

@@ -21,9 +21,11 @@ struct Preview {
     targets: Rc<Vec<ObjectId>>,
 }
 
-/// `is_preview` says whether a page shows objects in place of the summary. `on_back` returns to it.
+/// `is_shown` says whether a page shows the lens, and `has_summary` whether objects take the place of the summary.
+/// `on_back` returns to it.
 #[hook]
-pub fn use_browser_history(is_preview: bool, on_back: Callback<()>) {
+pub fn use_browser_history(is_shown: bool, has_summary: bool, on_back: Callback<()>) {
+    let is_preview = is_shown && has_summary;
     let stores = use_deletion();
     let latest = use_mut_ref(|| None);
     latest.replace(is_preview.then_some(on_back));
@@ -31,7 +33,13 @@ pub fn use_browser_history(is_preview: bool, on_back: Callback<()>) {
     if is_preview {
         preview.replace(Some(Preview::of(&stores)));
     }
-    use_effect_with(is_preview, |&is_preview| _ = is_preview.then(enter_preview));
+    // Back can lead to the lens, and a new entry would then replace those that Forward leads to.
+    let was_shown = use_mut_ref(|| false);
+    use_effect_with((is_shown, is_preview), move |&(is_shown, is_preview)| {
+        if was_shown.replace(is_shown) && is_preview {
+            enter_preview();
+        }
+    });
     use_effect_with((), move |()| {
         let window = web_sys::window().filter(|_| stores.host().is_page());
         let listener = window.and_then(|window| {
