@@ -74,7 +74,11 @@ const options = {
 
 // What is loaded when it is needed is a file of its own: the bindings of the parser of YAML, those that perform a
 // figure's steps, and the player, which the element loads when it comes into view.
-const lazy = { ...options, external: ["node:*", "./figure.js", "./player.js", "./player-bindings.js", "./yaml.js"] };
+// `FigureError` has a file of its own so that all entry points throw and catch the same class.
+const lazy = {
+  ...options,
+  external: ["node:*", "./figure.js", "./figure-error.js", "./player.js", "./player-bindings.js", "./yaml.js"],
+};
 // The CLI loads the Markdown parser only for a page.
 const lazyPage = {
   name: "lazy-page",
@@ -92,7 +96,7 @@ const withoutFrames = {
 writeMessages();
 const builtInFigures = writeFigureSources();
 const texts = writeTexts();
-await build({ ...lazy, entryPoints: ["src/figure.ts", "src/yaml.ts"], platform: "neutral" });
+await build({ ...lazy, entryPoints: ["src/figure.ts", "src/figure-error.ts", "src/yaml.ts"], platform: "neutral" });
 await build({ ...lazy, entryPoints: ["src/page.ts"], platform: "node" });
 const external = lazy.external.filter((path) => path !== "./figure.js");
 await build({ ...lazy, external, entryPoints: programs, platform: "node", plugins: [...lazy.plugins, lazyPage] });
