@@ -83,7 +83,8 @@ test("a listed file is UTF-8 or UTF-16 text", async () => {
   const text = "{apiVersion: v1, kind: ConfigMap, metadata: {name: saved, namespace: default}} # é";
   const build = () => figure(`${OWNER}files: [saved.yaml]\n`, { folder });
   await writeFile(join(folder, "saved.yaml"), `\ufeff${text}`, "utf16le");
-  assert.equal(JSON.parse(build().frames).source.files["saved.yaml"], text);
+  const published = JSON.parse(JSON.parse(build().frames).source.files["saved.yaml"]);
+  assert.deepEqual(published.metadata, { name: "saved", namespace: "default" });
   await writeFile(join(folder, "saved.yaml"), text, "latin1");
   assert.throws(build, /scenario.yaml:17: .*save it as UTF-8/);
 });
@@ -104,7 +105,9 @@ test("the CLI writes frames and a still, and prints their snippet", async () => 
   );
   const again = await cli("- -o out/a.json", `${OWNER}files: [extra.yaml]\n`);
   assert.equal(again.code, 0);
-  assert.match(again.stderr, /complete text of extra.yaml/);
+  const published = JSON.parse(await read("out/a.json")).source.files["extra.yaml"];
+  assert.equal(JSON.parse(published).metadata.name, "extra");
+  assert.doesNotMatch(published, /One more object/);
 });
 
 test("the CLI writes an animation, or stills that have one size and sort in order", async () => {

@@ -132,7 +132,8 @@ test("a lesson section that cannot be read is not ignored", async () => {
     assert.match(output.stderr, message);
   }
   assert.equal((await run("f.yaml", gzipSync(SCENARIO))).code, 0);
-  assert.match(figure(deep, { strict: false }).warnings[0].message, /`lesson` section is not used/);
+  // A source that cannot be read completely cannot be filtered, so it is not published either.
+  assert.throws(() => figure(deep, { strict: false }), /levels of nesting/);
 });
 
 test("a puzzle can have CR line ends and a quoted key", async () => {
