@@ -54,6 +54,8 @@ class Reader {
     const { route } = this;
     const { answers, why } = route.scene.question;
     for (const [index, { correct }] of answers.entries()) if (correct) route.toggle(index);
+    // Without an argument, it selects "None of them".
+    if (!route.hasAnswered) route.toggle();
     assert.ok(route.isCorrect && answers.length > 0 && shown(why), `the question of scene ${route.index}`);
     route.response.checked = true;
   }

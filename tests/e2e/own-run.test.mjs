@@ -130,7 +130,7 @@ test("a figure has a typed environment value only with consent", async (t) => {
   await kubectl(page, "set env deployment/shop PASSWORD=hunter2");
   await finish(page);
   await makeFigure(page);
-  await shows(page, ".input-notes:visible li", "leaves out your private values");
+  await shows(page, ".input-notes:visible li", "instead of your private values");
   assert.doesNotMatch(await exported(page), /hunter2/);
   await page.goBack();
   await button(page, "Share").click();
