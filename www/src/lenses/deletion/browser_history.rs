@@ -1,6 +1,7 @@
 //! Gives the preview in a large cluster an entry in the browser's history, so that Back returns to the summary, and
 //! Forward to the preview.
 
+use super::presenter::{Content, Picture};
 use super::state::{DeletionStores, View, use_deletion};
 use crate::cluster::ObjectId;
 use crate::state::Lens;
@@ -21,11 +22,10 @@ struct Preview {
     targets: Rc<Vec<ObjectId>>,
 }
 
-/// `is_shown` says whether a page shows the lens, and `has_summary` whether objects take the place of the summary.
-/// `on_back` returns to it.
+/// `is_shown` says whether a page shows the lens. `on_back` returns to the summary.
 #[hook]
-pub fn use_browser_history(is_shown: bool, has_summary: bool, on_back: Callback<()>) {
-    let is_preview = is_shown && has_summary;
+pub fn use_browser_history(is_shown: bool, picture: &Picture, on_back: Callback<()>) {
+    let is_preview = is_shown && picture.has_summary;
     let stores = use_deletion();
     let latest = use_mut_ref(|| None);
     latest.replace(is_preview.then_some(on_back));
@@ -33,10 +33,16 @@ pub fn use_browser_history(is_shown: bool, has_summary: bool, on_back: Callback<
     if is_preview {
         preview.replace(Some(Preview::of(&stores)));
     }
-    // Back can lead to the lens, and a new entry would then replace those that Forward leads to.
-    let was_shown = use_mut_ref(|| false);
-    use_effect_with((is_shown, is_preview), move |&(is_shown, is_preview)| {
-        if was_shown.replace(is_shown) && is_preview {
+    // The preview with which the lens appears gets no entry. Back may have led here, and Forward must keep working.
+    let generation = stores.cluster.source().map(|_| stores.cluster.state().generation);
+    let appeared_with = use_mut_ref(|| generation);
+    if !is_shown {
+        appeared_with.replace(generation);
+    } else if picture.content == Content::Summary {
+        appeared_with.take();
+    }
+    use_effect_with(is_preview, move |&is_preview| {
+        if is_preview && appeared_with.take() != generation {
             enter_preview();
         }
     });

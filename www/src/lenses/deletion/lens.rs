@@ -151,7 +151,7 @@ pub fn DeletionLens(&LensProps { hidden }: &LensProps) -> Html {
         redraw.force_update();
     });
     let is_page = stores.host().is_page();
-    use_browser_history(is_page && !hidden, picture.has_summary, show_summary.clone());
+    use_browser_history(is_page && !hidden, &picture, show_summary.clone());
     let on_summary = show_summary.reform(move |_| _ = is_page.then(leave_preview));
     let ondblclick = editor.callback(|editor, event: MouseEvent| {
         let target = event.target_dyn_into::<web_sys::Element>();
