@@ -114,7 +114,7 @@ test("hugo: blocks that were added since the last run are simulated in the brows
   const blocks = [
     fence("two-owners"),
     fence("one-node"),
-    fence(SCENARIO, 'lang="zh" strict'),
+    fence("tree: ConfigMap/own\nsteps: [{ kubectl: kubectl delete configmap own }]", 'lang="zh" strict'),
     fence("foreground", "lang=zh-Hans").replace(/^(?=.)/gm, "> "),
   ];
   await writeFile(article, (await readFile(article, "utf8")).replace("A dependent", "The dependent") + blocks.join(""));
@@ -140,6 +140,9 @@ test("hugo: blocks that were added since the last run are simulated in the brows
     ]);
   });
 
+  // Hugo cannot filter a scenario without steps.
+  await appendFile(article, fence(SCENARIO));
+  await assert.rejects(run(site, GENERATORS.hugo.command(url)), /index\.md:\d+.*can have private values/);
   await appendFile(article, fence("two-owner"));
   await assert.rejects(run(site, GENERATORS.hugo.command(url)), /index\.md:\d+.*"two-owner" is not a built-in figure/);
 });
