@@ -98,7 +98,7 @@ const builtInFigures = writeFigureSources();
 const texts = writeTexts();
 await build({ ...lazy, entryPoints: ["src/figure.ts", "src/figure-error.ts", "src/yaml.ts"], platform: "neutral" });
 await build({ ...lazy, entryPoints: ["src/page.ts"], platform: "node" });
-const external = lazy.external.filter((path) => path !== "./figure.js");
+const external = lazy.external.filter((path) => !path.startsWith("./figure"));
 await build({ ...lazy, external, entryPoints: programs, platform: "node", plugins: [...lazy.plugins, lazyPage] });
 if (cliFolder === undefined) await buildLibrary();
 

@@ -26,6 +26,7 @@ test("what is published is what is needed", () => {
       "dist/cli.js",
       "dist/define-slim.js",
       "dist/define.js",
+      "dist/figure-error.js",
       "dist/figure.js",
       "dist/figures.json",
       "dist/index.js",
