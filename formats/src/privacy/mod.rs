@@ -1,6 +1,6 @@
 //! The one rule for what may enter browser storage, links and published figures. `docs/inputs.md` states it for users.
 //!
-//! [`public`] lists the fields that are public. A [`Filter`] replaces all other text with placeholders, in such a way that
+//! The module `public` lists the public fields. A [`Filter`] replaces all other text with placeholders, in such a way that
 //! the cluster behaves as before.
 
 mod names;

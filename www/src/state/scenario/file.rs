@@ -77,7 +77,7 @@ impl ScenarioSource {
     }
 
     /// The bytes of an entry of the scenario's `files`.
-    pub(in crate::state) fn load(&self, name: &str, lang: Lang) -> Result<Vec<u8>, String> {
+    pub(crate) fn load(&self, name: &str, lang: Lang) -> Result<Vec<u8>, String> {
         let file = self.files.iter().find(|(given, _)| is_file(given, name));
         let in_folder = self
             .files
