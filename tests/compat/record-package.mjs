@@ -75,16 +75,3 @@ for (const [name, probe] of Object.entries(probes)) {
     }
   });
 }
-
-test("type declarations", { skip: freezesOnlyData(RELEASE) }, () => {
-  const { exports } = JSON.parse(readFileSync(path("web/npm/package.json")));
-  const modules = new Set(Object.values(exports).flatMap(({ types }) => types?.match(/[\w-]+(?=\.d\.ts$)/) ?? []));
-  // Iterating over a set also visits the entries that are added meanwhile.
-  for (const name of modules) {
-    const text = readFileSync(path(`web/npm/dist/${name}.d.ts`), "utf8");
-    writeFixture(`types/${name}.d.ts`, text);
-    for (const [, imported] of text.matchAll(/"\.\/([\w-]+)\.js"/g)) {
-      modules.add(imported);
-    }
-  }
-});

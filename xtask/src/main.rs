@@ -3,7 +3,6 @@
 //! This crate has almost no dependencies, because every command waits for it to compile.
 #![allow(clippy::disallowed_types, reason = "build tools need not be deterministic")]
 
-mod api;
 mod apt;
 mod background;
 mod bench;
@@ -29,9 +28,7 @@ mod npm;
 mod page;
 mod pages;
 mod process;
-mod programs;
 mod recipes;
-mod releases;
 mod replay;
 mod runner;
 mod schema;

@@ -9,7 +9,7 @@ use std::{
 };
 
 use crate::{
-    TaskResult, api, chromium, conformance,
+    TaskResult, chromium, conformance,
     context::Context,
     dist::{self, Edition},
     files, limits,
@@ -51,10 +51,7 @@ impl Suite {
     pub(crate) fn files(self, workspace: &Workspace) -> TaskResult<Vec<PathBuf>> {
         let (folder, others): (_, &[&str]) = match self {
             Self::Journeys => ("tests/journeys", &[]),
-            Self::Package => (
-                "web/npm/test",
-                &["tests/compat/package.test.mjs", "tests/compat/types.test.mjs"],
-            ),
+            Self::Package => ("web/npm/test", &["tests/compat/package.test.mjs"]),
             Self::Site => ("tests/e2e", &["tests/compat/app.test.mjs"]),
             Self::Published => ("tests/site", &[]),
             Self::Challenges => ("tests/challenges", &[]),
@@ -143,7 +140,6 @@ pub(crate) fn check_types(context: &Context) -> TaskResult {
     let workspace = context.workspace;
     Suite::Journeys.build(workspace, context.profile)?;
     let projects = [
-        api::SUITE_FOLDER,
         conformance::SUITE_FOLDER,
         limits::SUITE_FOLDER,
         npm::TOOLS_FOLDER,

@@ -125,12 +125,11 @@ mod tests {
     #[test]
     fn every_test_file_belongs_to_a_stage() {
         let workspace = Workspace::find().unwrap();
-        let run_separately =
-            [recipes::SUITE_FOLDER, crate::api::SUITE_FOLDER].map(|folder| workspace.path(folder));
+        let run_separately = workspace.path(recipes::SUITE_FOLDER);
         let folders = files::list(&workspace.path("tests")).unwrap();
         for folder in folders
             .iter()
-            .filter(|path| path.is_dir() && !run_separately.contains(path))
+            .filter(|path| path.is_dir() && **path != run_separately)
         {
             let mut paths = files::list(folder).unwrap();
             paths.retain(|path| files::name(path).ends_with(".test.mjs"));

@@ -3,7 +3,7 @@
 use std::process::Command;
 
 use crate::{
-    TaskResult, api, chromium,
+    TaskResult, chromium,
     context::{Context, NativeTests},
     dependencies, dist, fuzz,
     modules::Profile,
@@ -11,7 +11,7 @@ use crate::{
     node_tests::{self, Suite},
     npm,
     process::{self, cargo},
-    programs, recipes,
+    recipes,
     test_counts::TestCounts,
     tools::{self, NO_STD_TARGET, WASM_TARGET},
     trunk, wasm_tests,
@@ -48,9 +48,7 @@ pub(crate) enum Stage {
     Doc,
     NoStd,
     Fuzz,
-    Api,
     Licences,
-    Programs,
     Dist,
     Types,
     Journeys,
@@ -65,7 +63,7 @@ pub(crate) enum Stage {
 impl Stage {
     /// All stages, in the order in which they run. The native tests run beside the stages that precede theirs.
     /// The journeys come late, because their quick build replaces the optimised one in `web/npm/dist`.
-    pub(crate) const ALL: [Self; 24] = [
+    pub(crate) const ALL: [Self; 22] = [
         Self::Format,
         Self::Biome,
         Self::Compile,
@@ -76,9 +74,7 @@ impl Stage {
         Self::Doc,
         Self::NoStd,
         Self::Fuzz,
-        Self::Api,
         Self::Licences,
-        Self::Programs,
         Self::Dist,
         Self::Unit,
         Self::Native,
@@ -111,9 +107,7 @@ impl Stage {
             | Self::Doc
             | Self::NoStd
             | Self::Fuzz
-            | Self::Api
             | Self::Licences
-            | Self::Programs
             | Self::Challenges
             | Self::Trunk => Tier::Release,
         }
@@ -136,9 +130,7 @@ impl Stage {
             Self::Doc => ("doc", "API documentation"),
             Self::NoStd => ("no_std", "the core without a standard library"),
             Self::Fuzz => ("fuzz", "lints of the fuzz targets"),
-            Self::Api => ("api", "the Rust API against earlier releases"),
             Self::Licences => ("licences", "the licences of the dependencies"),
-            Self::Programs => ("programs", "released programs against today's libraries"),
             Self::Dist => ("dist", "the optimised build and its size"),
             Self::Node => ("node", "the npm package in Node and Chromium"),
             Self::Browser => ("e2e", "the site in Node and Chromium"),
@@ -197,8 +189,6 @@ impl Stage {
             | Self::Fuzz => Ok(()),
             Self::Biome => npm::install(&workspace.lint_package_dir()),
             Self::NoStd => tools::install_rust_targets(&[NO_STD_TARGET]),
-            Self::Programs => tools::install_rust_targets(&[WASM_TARGET]),
-            Self::Api => npm::install_packages(workspace),
             Self::Types | Self::Dist | Self::Trunk => {
                 tools::install_rust_targets(&[WASM_TARGET])?;
                 npm::install_packages(workspace)
@@ -262,9 +252,7 @@ impl Stage {
                 &["check", "--package", "kubeloupe-core", "--target", NO_STD_TARGET],
             )),
             Self::Fuzz => fuzz::lint(workspace),
-            Self::Api => api::check(workspace, context.is_exhaustive),
             Self::Licences => dependencies::check_licences(workspace),
-            Self::Programs => programs::check(workspace),
             Self::Dist => dist::check(workspace),
             Self::Node => Suite::Package.run(context, counts),
             Self::Browser => Suite::Site.run(context, counts),

@@ -1,4 +1,0 @@
-export type * from "./object-types.js";
-export type * from "./report-types.js";
-export type * from "./scenario-types.js";
-export type * from "./view-types.js";
