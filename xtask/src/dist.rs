@@ -7,7 +7,7 @@ use std::{
 };
 
 use crate::{
-    TaskResult, files,
+    TaskResult, files, has_only_flag,
     lessons::{self, Use},
     manual,
     modules::{self, Bindings, Profile},
@@ -40,10 +40,11 @@ const LESSON_CEILING_KB: u64 = 150;
 /// Builds everything that is published and prints its size. With `--brotli`, the sizes include Brotli's, which take a
 /// minute to compute.
 pub(crate) fn run(workspace: &Workspace, options: &[&str]) -> TaskResult {
-    let encodings: &[&str] = match options {
-        [] => &["gzip"],
-        ["--brotli"] => &["gzip", "brotli"],
-        _ => return Err("the only option is --brotli".into()),
+    let has_brotli = has_only_flag(options, "brotli")?;
+    let encodings: &[&str] = if has_brotli {
+        &["gzip", "brotli"]
+    } else {
+        &["gzip"]
     };
     build_all(workspace, None)?;
     report_sizes(workspace, encodings)

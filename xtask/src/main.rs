@@ -114,8 +114,10 @@ fn run(workspace: Workspace, args: &[&str]) -> TaskResult {
         ["ci", options @ ..] => runner::run(&workspace, Tier::Ci, options),
         ["release", options @ ..] => runner::run(&workspace, Tier::Release, options),
         ["dist", options @ ..] => dist::run(&workspace, options),
-        ["package"] => dist::build_package(&workspace, Profile::Optimised),
-        ["package", "--quick"] => dist::build_package(&workspace, Profile::Quick),
+        ["package", options @ ..] if has_only_flag(options, "quick")? => {
+            dist::build_package(&workspace, Profile::Quick)
+        }
+        ["package", ..] => dist::build_package(&workspace, Profile::Optimised),
         ["recipes", cases @ ..] => recipes::run(&workspace, cases),
         ["replay", paths @ ..] => replay::run(&workspace, paths),
         ["conformance", options @ ..] => conformance::run(&workspace, options),
@@ -131,4 +133,18 @@ fn run(workspace: Workspace, args: &[&str]) -> TaskResult {
         ["bless", filters @ ..] => bless::run(&workspace, filters),
         other => Err(format!("unknown command `{}`\n\n{HELP}", other.join(" "))),
     }
+}
+
+/// Parses the options of a command that takes only the flag `--NAME`, and returns whether it is present.
+fn has_only_flag(options: &[&str], name: &str) -> TaskResult<bool> {
+    let advise = |error| format!("{error}; the only option is --{name}");
+    let mut parser = lexopt::Parser::from_args(options);
+    let mut is_present = false;
+    while let Some(arg) = parser.next().map_err(advise)? {
+        if arg != lexopt::Arg::Long(name) {
+            return Err(advise(arg.unexpected()));
+        }
+        is_present = true;
+    }
+    Ok(is_present)
 }

@@ -74,7 +74,7 @@ pub(crate) fn run(workspace: &Workspace, tier: Tier, args: &[&str]) -> TaskResul
     } = Selection::parse(workspace, tier, args)?;
     let context = Context {
         workspace,
-        test_names,
+        test_names: test_names.iter().map(String::as_str).collect(),
         test_files,
         native_tests: stages.iter().find_map(|stage| stage.native_tests()),
         background_tests: RefCell::default(),

@@ -2,6 +2,8 @@
 
 use std::path::PathBuf;
 
+use lexopt::prelude::*;
+
 use crate::{
     TaskResult,
     stage::{Stage, Tier},
@@ -9,28 +11,34 @@ use crate::{
 };
 
 #[derive(PartialEq, Debug, Default)]
-pub(crate) struct Selection<'a> {
+pub(crate) struct Selection {
     pub(crate) stages: Vec<Stage>,
     pub(crate) test_files: Vec<PathBuf>,
     /// Parts of the names of tests.
-    pub(crate) test_names: Vec<&'a str>,
+    pub(crate) test_names: Vec<String>,
     pub(crate) keeps_going: bool,
 }
 
-impl<'a> Selection<'a> {
+impl Selection {
     /// Each argument is `--keep-going`, a stage, a test file or a part of a test's name. A file selects its stage.
     /// Without any stage, the command runs those of its tier, or only those with tests if there are names.
-    pub(crate) fn parse(workspace: &Workspace, tier: Tier, args: &[&'a str]) -> TaskResult<Self> {
+    pub(crate) fn parse(workspace: &Workspace, tier: Tier, args: &[&str]) -> TaskResult<Self> {
         let (mut selection, mut named_stages) = (Self::default(), Vec::new());
-        for &arg in args {
-            if arg == "--keep-going" {
-                selection.keeps_going = true;
-            } else if arg.starts_with('-') {
-                return Err(format!("unknown option `{arg}`; the only option is --keep-going"));
-            } else if let Some(stage) = Stage::ALL.into_iter().find(|stage| stage.name() == arg) {
+        let advise = |error| format!("{error}; the only option is --keep-going");
+        let mut parser = lexopt::Parser::from_args(args);
+        while let Some(arg) = parser.next().map_err(advise)? {
+            let arg = match arg {
+                Long("keep-going") => {
+                    selection.keeps_going = true;
+                    continue;
+                }
+                Value(value) => value.string().map_err(advise)?,
+                _ => return Err(advise(arg.unexpected())),
+            };
+            if let Some(stage) = Stage::ALL.into_iter().find(|stage| stage.name() == arg) {
                 named_stages.push(stage);
             } else if arg.ends_with(".mjs") {
-                let file = workspace.path(arg);
+                let file = workspace.path(&arg);
                 named_stages.push(stage_of(workspace, &file)?.ok_or_else(|| {
                     format!(
                         "`{arg}` is not a test file of any stage; name a test file by its path from the root of the checkout, such as \
@@ -74,7 +82,7 @@ mod tests {
     use super::*;
     use crate::{files, recipes};
 
-    fn parse<'a>(tier: Tier, args: &[&'a str]) -> TaskResult<Selection<'a>> {
+    fn parse(tier: Tier, args: &[&str]) -> TaskResult<Selection> {
         Selection::parse(&Workspace::find().unwrap(), tier, args)
     }
 
@@ -109,6 +117,15 @@ mod tests {
         let selection = parse(Tier::Test, &["orphan"]).unwrap();
         assert_eq!(selection.test_names, ["orphan"]);
         assert_eq!(selection.stages, [Stage::Mechanisms, Stage::Integration]);
+    }
+
+    #[test]
+    fn keep_going_is_the_only_option() {
+        assert!(parse(Tier::Test, &["doc", "--keep-going"]).unwrap().keeps_going);
+        for option in ["--keep", "-k", "--keep-going=no"] {
+            let message = parse(Tier::Test, &[option]).unwrap_err();
+            assert!(message.ends_with("the only option is --keep-going"), "{message}");
+        }
     }
 
     #[test]

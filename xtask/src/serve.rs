@@ -7,6 +7,8 @@ use std::{
     time::{Duration, Instant, SystemTime},
 };
 
+use lexopt::prelude::*;
+
 use crate::{
     TaskResult, files,
     modules::{self, Bindings, Profile},
@@ -47,12 +49,13 @@ struct Options {
 
 /// Runs until the process is interrupted.
 pub(crate) fn run(workspace: &Workspace, args: &[&str]) -> TaskResult {
-    let options = parse_options(args)?;
+    let options = parse_options(args)
+        .map_err(|error| format!("{error}; the options are --port N, --open and --watch"))?;
     let start = Instant::now();
     let folder = workspace.target_dir().join("site/served");
     // Bind first, so that a port conflict is reported before the build.
     let server = Server::bind(options.port, &folder)?;
-    let url = server.url()?;
+    let url = server.url();
     let profile = if options.watch {
         Profile::Watch
     } else {
@@ -136,28 +139,19 @@ fn open_in_browser(url: &str) {
     }
 }
 
-fn parse_options(args: &[&str]) -> TaskResult<Options> {
+fn parse_options(args: &[&str]) -> Result<Options, lexopt::Error> {
     let mut options = Options {
         port: 8080,
         open: false,
         watch: false,
     };
-    let mut args = args.iter();
-    while let Some(arg) = args.next() {
-        match *arg {
-            "--open" => options.open = true,
-            "--watch" => options.watch = true,
-            "--port" => {
-                let port = args.next().ok_or("--port takes a number")?;
-                options.port = port
-                    .parse()
-                    .map_err(|_| format!("--port takes a number up to 65535, not `{port}`"))?;
-            }
-            other => {
-                return Err(format!(
-                    "unknown option `{other}`; the options are --port N, --open and --watch"
-                ));
-            }
+    let mut parser = lexopt::Parser::from_args(args);
+    while let Some(arg) = parser.next()? {
+        match arg {
+            Long("open") => options.open = true,
+            Long("watch") => options.watch = true,
+            Long("port") => options.port = parser.value()?.parse()?,
+            _ => return Err(arg.unexpected()),
         }
     }
     Ok(options)

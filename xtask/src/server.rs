@@ -1,11 +1,12 @@
 use std::{
     fs,
-    io::{ErrorKind, Read, Write},
-    net::{Ipv4Addr, TcpListener, TcpStream},
+    io::{self, Cursor, ErrorKind},
+    net::{Ipv4Addr, TcpListener},
     path::{Component, Path, PathBuf},
     thread,
-    time::Duration,
 };
+
+use tiny_http::{HTTPVersion, Header, Method, Request, Response};
 
 use crate::TaskResult;
 
@@ -13,13 +14,9 @@ use crate::TaskResult;
 pub(crate) const CONTENT_SECURITY_POLICY: &str =
     "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; connect-src 'self'; img-src 'self'";
 
-/// The limit for the request line and headers together.
-const MAX_HEAD_BYTES: usize = 64 * 1024;
-const MAX_HEADERS: usize = 100;
-
 /// A static file server on the loopback interface.
 pub(crate) struct Server {
-    listener: TcpListener,
+    http: tiny_http::Server,
     folder: PathBuf,
 }
 
@@ -31,8 +28,10 @@ impl Server {
                 ErrorKind::AddrInUse => format!("port {port} is taken; choose another with `--port N`"),
                 _ => format!("cannot listen on port {port}: {error}"),
             })?;
+        let http = tiny_http::Server::from_listener(listener, None)
+            .map_err(|error| format!("cannot start the server: {error}"))?;
         Ok(Self {
-            listener,
+            http,
             folder: folder.to_path_buf(),
         })
     }
@@ -40,88 +39,55 @@ impl Server {
     /// Serves `folder` on a free port until the process ends, and returns the URL.
     pub(crate) fn spawn(folder: &Path) -> TaskResult<String> {
         let server = Self::bind(0, folder)?;
-        let url = server.url()?;
+        let url = server.url();
         thread::spawn(move || server.run());
         Ok(url)
     }
 
-    pub(crate) fn url(&self) -> TaskResult<String> {
-        let address = self
-            .listener
-            .local_addr()
-            .map_err(|error| format!("cannot get the address of the server: {error}"))?;
-        Ok(format!("http://{address}"))
+    pub(crate) fn url(&self) -> String {
+        format!("http://{}", self.http.server_addr())
     }
 
     /// Serves requests until the process ends.
     pub(crate) fn run(self) {
-        for stream in self.listener.incoming().flatten() {
+        for request in self.http.incoming_requests() {
             let folder = self.folder.clone();
-            thread::spawn(move || {
-                // Browsers may close a connection at any time.
-                let _ = serve_connection(&stream, &folder);
-            });
+            // Browsers may close a connection at any time, so an error is ignored.
+            thread::spawn(move || respond(request, &folder));
         }
     }
 }
 
-fn serve_connection(mut stream: &TcpStream, folder: &Path) -> std::io::Result<()> {
-    stream.set_read_timeout(Some(Duration::from_secs(30)))?;
-    stream.set_nodelay(true)?;
-    let mut received = Vec::new();
-    loop {
-        let mut headers = [httparse::EMPTY_HEADER; MAX_HEADERS];
-        let mut request = httparse::Request::new(&mut headers);
-        if let httparse::Status::Complete(length) = request.parse(&received).map_err(std::io::Error::other)? {
-            respond(
-                stream,
-                folder,
-                request.method.unwrap_or_default(),
-                request.path.unwrap_or_default(),
-            )?;
-            received.drain(..length);
-            continue;
-        }
-        let mut chunk = [0; 4096];
-        let length = stream.read(&mut chunk)?;
-        if length == 0 || received.len() > MAX_HEAD_BYTES {
-            return Ok(());
-        }
-        received.extend_from_slice(&chunk[..length]);
-    }
+/// Responds with HTTP/1.0, so that the client closes the connection. When several connections arrive at once, tiny_http
+/// can leave one waiting until another is closed, and it does not send the header `Connection: close`.
+fn respond(request: Request, folder: &Path) -> io::Result<()> {
+    let is_head = *request.method() == Method::Head;
+    let response = response_to(&request, folder);
+    let mut writer = request.into_writer();
+    response.raw_print(&mut writer, HTTPVersion(1, 0), &[], is_head, None)?;
+    writer.flush()
 }
 
-fn respond(mut stream: impl Write, folder: &Path, method: &str, target: &str) -> std::io::Result<()> {
-    let (status, content_type, body) = match (method, resolve_path(folder, target)) {
-        ("GET" | "HEAD", Some(path)) => match fs::read(&path) {
-            Ok(body) => ("200 OK", mime_type(&path), body),
-            Err(_) => (
-                "404 Not Found",
-                "text/plain; charset=utf-8",
-                b"There is no such file.\n".to_vec(),
-            ),
-        },
-        ("GET" | "HEAD", None) => (
-            "404 Not Found",
-            "text/plain; charset=utf-8",
-            b"There is no such file.\n".to_vec(),
-        ),
-        _ => (
-            "405 Method Not Allowed",
-            "text/plain; charset=utf-8",
-            b"Only files can be read here.\n".to_vec(),
-        ),
+fn response_to(request: &Request, folder: &Path) -> Response<Cursor<Vec<u8>>> {
+    const TEXT: &str = "text/plain; charset=utf-8";
+    let file =
+        resolve_path(folder, request.url()).and_then(|path| Some((mime_type(&path), fs::read(path).ok()?)));
+    let (status, content_type, body) = match (request.method(), file) {
+        (Method::Get | Method::Head, Some((content_type, body))) => (200, content_type, body),
+        (Method::Get | Method::Head, None) => (404, TEXT, "There is no such file.\n".into()),
+        _ => (405, TEXT, "Only files can be read here.\n".into()),
     };
-    let head = format!(
-        "HTTP/1.1 {status}\r\nContent-Type: {content_type}\r\nContent-Length: {}\r\nContent-Security-Policy: {CONTENT_SECURITY_POLICY}\r\n\
-         X-Content-Type-Options: nosniff\r\nReferrer-Policy: no-referrer\r\nCache-Control: no-cache\r\n\r\n",
-        body.len()
-    );
-    stream.write_all(head.as_bytes())?;
-    if method != "HEAD" {
-        stream.write_all(&body)?;
+    let mut response = Response::from_data(body).with_status_code(status);
+    for (name, value) in [
+        ("Content-Type", content_type),
+        ("Content-Security-Policy", CONTENT_SECURITY_POLICY),
+        ("X-Content-Type-Options", "nosniff"),
+        ("Referrer-Policy", "no-referrer"),
+        ("Cache-Control", "no-cache"),
+    ] {
+        response.add_header(Header::from_bytes(name, value).expect("the headers are ASCII"));
     }
-    stream.flush()
+    response
 }
 
 /// The file for a request target, or `None` if it would be outside `folder`.
@@ -160,9 +126,22 @@ fn mime_type(path: &Path) -> &'static str {
 
 #[cfg(test)]
 mod tests {
-    use std::path::Path;
+    use std::{
+        io::{Read, Write},
+        net::TcpStream,
+    };
 
-    use super::{mime_type, resolve_path, respond};
+    use super::*;
+
+    /// Sends one request to a server of this crate's folder.
+    fn response(method: &str, target: &str) -> String {
+        let url = Server::spawn(Path::new(env!("CARGO_MANIFEST_DIR"))).unwrap();
+        let mut stream = TcpStream::connect(url.trim_start_matches("http://")).unwrap();
+        write!(stream, "{method} {target} HTTP/1.1\r\nConnection: close\r\n\r\n").unwrap();
+        let mut response = String::new();
+        stream.read_to_string(&mut response).unwrap();
+        response
+    }
 
     #[test]
     fn request_cannot_leave_the_folder() {
@@ -176,14 +155,34 @@ mod tests {
     }
 
     #[test]
-    fn response_to_head_has_no_body() {
-        let mut response = Vec::new();
-        respond(&mut response, Path::new("site"), "HEAD", "/missing").unwrap();
-        let response = String::from_utf8(response).unwrap();
-        assert!(
-            response.starts_with("HTTP/1.1 404") && response.ends_with("\r\n\r\n"),
-            "{response}"
-        );
+    fn file_is_served_with_the_policy_and_head_has_no_body() {
+        let file = include_str!("../Cargo.toml");
+        for (method, expected) in [("GET", file), ("HEAD", "")] {
+            let response = response(method, "/Cargo.toml");
+            let (head, body) = response.split_once("\r\n\r\n").unwrap();
+            assert!(head.starts_with("HTTP/1.0 200"), "{head}");
+            assert!(head.contains(CONTENT_SECURITY_POLICY), "{head}");
+            assert!(
+                head.contains(&format!("Content-Length: {}", file.len())),
+                "{head}"
+            );
+            assert_eq!(body, expected);
+        }
+    }
+
+    #[test]
+    fn other_paths_and_methods_are_refused() {
+        for (method, target, status) in [
+            ("GET", "/missing", "404"),
+            ("GET", "/../Cargo.toml", "404"),
+            ("POST", "/Cargo.toml", "405"),
+        ] {
+            assert_eq!(
+                response(method, target).split(' ').nth(1),
+                Some(status),
+                "{target}"
+            );
+        }
     }
 
     #[test]
