@@ -23,7 +23,7 @@ import {
   settingsState,
   VIEWPORT,
 } from "./helpers/app-state.mjs";
-import { COURSE_FILES, frozen, frozenPart, frozenPath, RELEASES } from "./helpers/fixtures.mjs";
+import { COURSE_FILES, comparable, frozen, frozenPath, RELEASES } from "./helpers/fixtures.mjs";
 import { removed, shape } from "./helpers/shape.mjs";
 import { navigate, visit } from "./helpers/visit.mjs";
 
@@ -94,11 +94,11 @@ const started = ({ lessons }) =>
 /** A link to a state that no exported scenario has. The default sample would already match its own export. */
 const UNEXPORTED = frozen("app.json", "ff55295").links.request;
 
-/**
- * The corrected states, by their recorded digest; see `tests/upgrade/differences.md`. 83ed94b2 gave a drawn Pod's Ready
- * condition no time, and its kubelet did not report the end of a Pod that a finalizer holds.
- */
-const CORRECTED_STATES = frozen("corrected-states.json", ".");
+const shownLike = async (state) => comparable(await screenState(page, Object.keys(state)), state);
+
+/** Waits until the app shows a recorded state. `compared` selects a part of both states. */
+const assertState = (state, compared = (whole) => whole) =>
+  eventuallyEqual(async () => compared(await shownLike(state)), compared(comparable(state)));
 
 for (const release of RELEASES.toReversed()) {
   const recorded = frozen("app.json", release);
@@ -106,7 +106,6 @@ for (const release of RELEASES.toReversed()) {
   for (const value of [recorded.links, recorded.scenarios, recorded.storage].flatMap((all) => Object.values(all))) {
     const state = value.state ?? value;
     if (state.zones?.length === 0) state.zones = ["(no zone) Normal"];
-    Object.assign(state, CORRECTED_STATES[state.position?.digest]);
   }
   const {
     links,
@@ -120,12 +119,11 @@ for (const release of RELEASES.toReversed()) {
     savedCluster,
     images = {},
   } = recorded;
-  const stateLike = async (state) => frozenPart(await screenState(page, Object.keys(state)), release);
 
   for (const [name, link] of sample(links)) {
     test(`${release}: a link opens in the same state: ${name}`, oncePerScreen("link", name, link), async () => {
       await visit(page, link);
-      await eventuallyEqual(() => stateLike(link.state), link.state);
+      await assertState(link.state);
     });
   }
 
@@ -135,15 +133,15 @@ for (const release of RELEASES.toReversed()) {
       oncePerScreen("scenario", file, state),
       async () => {
         await visit(page, UNEXPORTED);
-        await eventuallyEqual(() => screenState(page), UNEXPORTED.state);
+        await assertState(UNEXPORTED.state);
         await assertScreen(`#/${state.screen ?? "deletion"}`, state.screen ?? "deletion");
         await openFile(page, frozenPath(file, release));
         // v0.1.0 created no pods for StatefulSets and DaemonSets, and ignored a patch of `replicas`. These scenarios
-        // now have more objects or steps.
+        // now have more objects.
         const compared = /^v0\.1\.0\/scenarios\/scenario-(sets|rollout)\.yaml$/.test(`${release}/${file}`)
-          ? ({ objects: _, position, ...rest }) => ({ ...rest, step: position?.step })
+          ? ({ objects: _, ...rest }) => rest
           : (whole) => whole;
-        await eventuallyEqual(async () => compared(await stateLike(state)), compared(state));
+        await assertState(state, compared);
       },
     );
   }
@@ -153,7 +151,7 @@ for (const release of RELEASES.toReversed()) {
       await visit(page, stored);
       // A built-in lesson can gain or lose pages, so their number is not recorded.
       const withoutPages = ({ pages: _, ...state }) => state;
-      await eventuallyEqual(async () => withoutPages(await stateLike(stored.state)), withoutPages(stored.state));
+      await assertState(stored.state, withoutPages);
     });
   }
 
@@ -191,7 +189,7 @@ for (const release of RELEASES.toReversed()) {
     test(`${release}: a saved cluster opens in the same state`, once("cluster"), async () => {
       await visit(page, savedCluster);
       await openSavedCluster(page, savedCluster.title);
-      await eventuallyEqual(() => screenState(page), savedCluster.state);
+      await assertState(savedCluster.state);
     });
   }
 

@@ -51,7 +51,15 @@ impl Suite {
     pub(crate) fn files(self, workspace: &Workspace) -> TaskResult<Vec<PathBuf>> {
         let (folder, others): (_, &[&str]) = match self {
             Self::Journeys => ("tests/journeys", &[]),
-            Self::Package => ("web/npm/test", &["tests/compat/package.test.mjs"]),
+            Self::Package => (
+                "web/npm/test",
+                &[
+                    "tests/compat/documented.test.mjs",
+                    "tests/compat/element.test.mjs",
+                    "tests/compat/examples.test.mjs",
+                    "tests/compat/files.test.mjs",
+                ],
+            ),
             Self::Site => ("tests/e2e", &["tests/compat/app.test.mjs"]),
             Self::Published => ("tests/site", &[]),
             Self::Challenges => ("tests/challenges", &[]),

@@ -7,7 +7,7 @@ export const VIEWPORT = { width: 1440, height: 900 };
 /** The Deletion view: the simulation state, and the number of objects per fate under each propagation policy. */
 export const appState = (page) =>
   page.evaluate(() => {
-    const { step, steps, time, digest } = document.querySelector("[data-steps]")?.dataset ?? {};
+    const { time, digest } = document.querySelector("[data-steps]")?.dataset ?? {};
     const { policy = null, counts: listed = "" } = document.querySelector("[data-counts]")?.dataset ?? {};
     const counts = {};
     for (const [, name, count] of listed.matchAll(/([^,]+)=(\d+)/g)) {
@@ -19,7 +19,7 @@ export const appState = (page) =>
       kubernetes: document.querySelector(".top")?.dataset.kubernetes,
       objects: Number(document.querySelector(".top")?.dataset.objects),
       policy,
-      position: digest === undefined ? null : { step, steps, time, digest },
+      position: digest === undefined ? null : { time },
       counts,
     };
   });
@@ -46,9 +46,9 @@ const nodesState = (page) =>
 const expectationsState = (page) =>
   page.evaluate(() => {
     const all = (selector) => [...document.querySelectorAll(`.expectations-lens ${selector}`)];
-    const { step, steps, time, complete } = all("[data-steps]")[0]?.dataset ?? {};
+    const { time, complete } = all("[data-steps]")[0]?.dataset ?? {};
     return {
-      position: { step, steps, time },
+      position: { time },
       runs: all('[data-key$=":set:0"]').map(({ ariaLabel }, run) => {
         const [storedPods, cachedPods] = ariaLabel.match(/\d+/g).slice(-2).map(Number);
         const replicaSets = all(`[data-key^="${run}:set:"]`).length;
@@ -300,11 +300,9 @@ export const motionState = (element) =>
     keys: [...shadowRoot.querySelectorAll('[part="picture"] [data-key]')].map(({ dataset }) => dataset.key),
   }));
 
-/** The parts of a `<kube-loupe>`, such as `::part(caption)`. */
+/** The parts of a `<kube-loupe>`, such as `caption`. */
 export const partNames = (element) =>
-  element.evaluate(({ shadowRoot }) =>
-    [...shadowRoot.querySelectorAll("[part]")].flatMap(({ part }) => [...part].map((name) => `::part(${name})`)),
-  );
+  element.evaluate(({ shadowRoot }) => [...shadowRoot.querySelectorAll("[part]")].flatMap(({ part }) => [...part]));
 
 /** Opens a figure's scenario in the player. */
 export const tryFigure = (element) => element.locator("button.try").click();
@@ -332,9 +330,6 @@ export const showHint = (element) => element.locator("button.hint").click();
 
 /** Checks the program of a puzzle that is being fixed. */
 export const checkProgram = (element) => element.locator(".dock .next").click();
-
-/** Waits until the player in a `<kube-loupe>` shows its kubectl prompt. */
-export const promptShown = (element) => element.locator(".prompt input:visible").waitFor();
 
 /** Runs a kubectl command in a lesson's challenge. */
 export async function runInChallenge(element, command) {

@@ -2,7 +2,7 @@ import { after } from "node:test";
 import { serveSite } from "../../../web/npm/test/helpers/site.mjs";
 import { openApp } from "../../e2e/helpers/app.mjs";
 import { launch } from "../../e2e/helpers/browser.mjs";
-import { frozenPath } from "./fixtures.mjs";
+import { frozen, frozenPath } from "./fixtures.mjs";
 
 const PAGE = `<!doctype html><html lang="en"><title>Figures</title>
 <link rel="stylesheet" href="/kubeloupe/style.css"><script type="module" src="/kubeloupe/define.js"></script>`;
@@ -75,4 +75,13 @@ export async function mount(attributes, { storage = {}, motion = false } = {}) {
       return found.jsonValue();
     },
   };
+}
+
+/** Shows a course that resumes a puzzle whose stored program is fixed, but has not been checked. */
+export function mountStoredFix() {
+  const { local } = frozen("app.json", "b0935944").progress["built-in"].storage;
+  const id = "kubeloupe.lesson.puzzles/late-finalizer";
+  // A course opens at its first unfinished entry.
+  const unfinished = JSON.stringify({ ...JSON.parse(local[id]), completed: false });
+  return mount({ course: "cascade puzzles/late-finalizer" }, { storage: { ...local, [id]: unfinished } });
 }

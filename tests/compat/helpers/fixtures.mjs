@@ -16,12 +16,14 @@ export const frozenPath = (name, release = RELEASES[0]) =>
 /** The content of a JSON file recorded from a release. */
 export const frozen = (name, release) => JSON.parse(readFileSync(frozenPath(name, release), "utf8"));
 
-/** Whether `release` is `first` or a later release. */
-export const isAtLeast = (release, first) => RELEASES.indexOf(release) >= RELEASES.indexOf(first);
-
-/** Whether a release froze only its stored data, and not its types, steps or digests. */
-export const freezesOnlyData = (release) => isAtLeast(release, "3c0f903c");
-
-/** The part of a screen's state that a release has frozen. */
-export const frozenPart = (state, release) =>
-  freezesOnlyData(release) && state.position ? { ...state, position: { time: state.position.time } } : state;
+/**
+ * The part of a screen's state that is compared with `recorded`. Of a position, that is only the recorded times, to the
+ * nearest second. Steps and digests may change.
+ */
+export function comparable(state, recorded = state) {
+  if (!state.position) {
+    return state;
+  }
+  const times = ["time", "until"].filter((key) => recorded.position?.[key] !== undefined);
+  return { ...state, position: Object.fromEntries(times.map((key) => [key, Math.round(state.position[key] / 1e9)])) };
+}

@@ -1,34 +1,9 @@
-// Operates the released app. The labels and selectors in this folder are those of the releases, so they never change.
+// Operates the app that is being recorded.
 import assert from "node:assert/strict";
 import { isDeepStrictEqual } from "node:util";
 import { screenState } from "../helpers/app-state.mjs";
-import { frozenPart } from "../helpers/fixtures.mjs";
-import { RELEASE, since } from "./release.mjs";
 
-export const LABELS = {
-  "v0.1.0": {
-    copyLink: "Copy the link",
-    manual: "I choose",
-    preview: "What if I delete this?",
-    applyFix: "Apply and watch",
-    removeFinalizer: "Force off: example.com/hold",
-    export: /^(JSON|YAML)$/,
-  },
-  ff55295: {
-    copyLink: "Copy link",
-    manual: "Manual",
-    preview: "Preview deletion",
-    applyFix: "Simulate this fix",
-    removeFinalizer: "Remove finalizer: example.com/hold",
-    export: /^(JSON|YAML|Save scenario)$/,
-  },
-  b0935944: {
-    copyLink: "Copy link",
-    manual: "Manual",
-    applyFix: "Simulate this fix",
-    export: since("712eebc4") ? "Save cluster" : "Save scenario",
-  },
-}[since("b0935944") ? "b0935944" : RELEASE];
+const view = (page) => page.locator("[data-main]:not([hidden])");
 
 export const click = (page, name) => page.getByRole("button", { name, exact: true }).first().click();
 
@@ -41,7 +16,7 @@ export async function stableState(page, details = []) {
     const parts = [state, state.position ?? {}, ...(state.runs ?? [])].flatMap(Object.entries);
     const isPending = parts.some(([key, value]) => value === undefined || (key === "complete" && !value));
     if (!isPending && !state.busy && isDeepStrictEqual(state, await screenState(page, details))) {
-      return frozenPart(state, RELEASE);
+      return state;
     }
   }
   assert.fail(`The state does not settle: ${JSON.stringify(await screenState(page))}`);
@@ -56,18 +31,26 @@ export async function press(page, ...keys) {
   }
 }
 
-/** Chooses an item of one of the top bar's menus, which exist since b0935944. */
-async function chooseInTopBar(page, menu, hasText) {
-  await page.locator(`.top ${menu} > button`).click();
-  await page.locator(`.top ${menu} [role^="menuitem"]`, { hasText }).first().click();
+export async function chooseSource(page, hasText) {
+  await page.locator(".top .source > button").click();
+  await page.locator('.top .source [role^="menuitem"]', { hasText }).first().click();
 }
 
-export const chooseSource = (page, name) => chooseInTopBar(page, ".source", name);
-export const chooseMore = (page, name) => chooseInTopBar(page, ".more-menu", name);
-
-export async function chooseVersion(page, name) {
-  await (since("b0935944") ? chooseSource(page, "Kubernetes version") : page.locator(".version-button").click());
-  await page.getByRole("radio", { name }).click();
-  await page.keyboard.press("Escape");
+/** Selects a control or an object in the picture. */
+export async function act(page, name) {
+  await view(page).locator(`[data-control="${name}"], [data-control][data-subject="${name}"]`).first().click();
   await stableState(page);
+}
+
+export async function kubectl(page, command) {
+  await view(page).getByLabel("Simulated kubectl command").fill(command);
+  await page.keyboard.press("Enter");
+  await stableState(page);
+  await page.keyboard.press("Escape");
+}
+
+/** The sorted names of the Pods at the step that the app shows. */
+export async function shownPods(page) {
+  const [pods] = Object.values((await stableState(page, ["listed"])).listed);
+  return pods.map((line) => line.split(" ")[0]).sort();
 }

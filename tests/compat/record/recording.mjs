@@ -7,7 +7,7 @@ import { VIEWPORT } from "../helpers/app-state.mjs";
 import { frozen, frozenPath } from "../helpers/fixtures.mjs";
 import { visit } from "../helpers/visit.mjs";
 import { click, stableState } from "./controls.mjs";
-import { RELEASE, since } from "./release.mjs";
+import { RELEASE } from "./release.mjs";
 
 const browser = await startBrowser(after);
 
@@ -17,7 +17,7 @@ export const recorded = existsSync(frozenPath("app.json", RELEASE))
 
 export async function open(t, hash = WORKBENCH, expected = undefined) {
   const permissions = ["clipboard-read", "clipboard-write"];
-  const reducedMotion = since("b0935944") ? "reduce" : "no-preference";
+  const reducedMotion = "reduce";
   const page = await openApp(browser, t, { viewport: VIEWPORT, permissions, reducedMotion, hash, expected });
   await stableState(page);
   return page;

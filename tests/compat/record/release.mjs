@@ -2,22 +2,19 @@ import assert from "node:assert/strict";
 import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { fileURLToPath } from "node:url";
-import { frozenPath, isAtLeast, RELEASES } from "../helpers/fixtures.mjs";
+import { frozenPath, RELEASES } from "../helpers/fixtures.mjs";
 
 /** The release that is being recorded. */
 export const RELEASE = process.env.KUBELOUPE_RELEASE;
 assert.ok(RELEASES.includes(RELEASE), `Set KUBELOUPE_RELEASE to one of ${RELEASES.join(", ")}.`);
 
-/** Whether the release is `first` or a later one. */
-export const since = (first) => isAtLeast(RELEASE, first);
+export const EARLIER_RELEASES = RELEASES.slice(0, RELEASES.indexOf(RELEASE));
 
 /** A path relative to the root of the checkout. */
 export const path = (name) => fileURLToPath(new URL(`../../../${name}`, import.meta.url));
 
-const CONTENT = since("5a8a844f") ? "content" : "www";
-
 /** The path of a built-in lesson, incident, puzzle or gallery figure. */
-export const contentPath = (source) => path(`${CONTENT}/${source}`);
+export const contentPath = (source) => path(`content/${source}`);
 
 /** The argument for `contentPath`, and the id, of each built-in file in these folders. */
 export const builtIn = (...folders) =>

@@ -126,16 +126,16 @@ test("a file is fetched, and a step is shown by its number or by a link", async 
   );
 });
 
-test("the step attribute opens a v1 link from release 0.1.0 in the same state", async (t) => {
+test("the step attribute opens a v1 link from release 0.1.0 at the same time", async (t) => {
   const { hash, state } = frozen("app.json").links.branched;
   const { page } = await open(t, `<kube-loupe step="${hash}"></kube-loupe>`);
-  await page.locator(`.dock[data-step="${state.position.step}"][data-digest="${state.position.digest}"]`).waitFor();
+  await page.locator(`.dock[data-complete="true"][data-time="${state.position.time}"]`).waitFor();
 });
 
 test("the step attribute opens a v2 link", async (t) => {
   const { hash, state } = frozen("app.json").links.plain;
   const { page } = await open(t, `<kube-loupe step="${hash.replace("#v1/", "#v2/")}"></kube-loupe>`);
-  await page.locator(`.dock[data-digest="${state.position.digest}"]`).waitFor();
+  await page.locator(`.dock[data-complete="true"][data-time="${state.position.time}"]`).waitFor();
 });
 
 test("a scenario is played, from a child script or by its built-in name", async (t) => {
@@ -314,7 +314,7 @@ test("after a crash, each element can save and restore its content", async (t) =
   await page.locator("#two").scrollIntoViewIfNeeded();
   await sourceShown(page.locator("#two"), "pair.yaml");
   await trap(page);
-  const box = (id) => page.locator(`#${id} .loupe-crash`);
+  const box = (id) => page.locator(`#${id} [part="crash"]`);
   await box("one").waitFor();
   await box("two").getByText("kubeloupe 因内部错误而停止").waitFor();
   const { message } = await eventDetail(page, "one", "error");

@@ -15,6 +15,8 @@ mod releases;
 mod saving;
 #[cfg(not(target_family = "wasm"))]
 mod scripts;
+#[cfg(not(target_family = "wasm"))]
+mod stored_clusters;
 
 use super::deletion::model::{Change, MenuAction, Opened, read_state};
 use super::expectations::{self, Compared};

@@ -31,4 +31,6 @@ pub use share::{
 };
 #[cfg(test)]
 pub use share::{assert_released_states, link, read_link, recorded_cases};
+#[cfg(all(test, not(target_family = "wasm")))]
+pub use share::{recorded_releases, recorded_state};
 pub use shell::Sheet;

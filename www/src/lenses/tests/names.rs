@@ -7,13 +7,19 @@ use kubeloupe_formats::scenario::pod_names::CreatedPod;
 use std::collections::BTreeMap;
 
 /// Does what `Workbench::restore` does. No name may be approximated.
-fn restored(saved: &SavedState, lens: Lens) -> Editor<Setup> {
+pub(super) fn restored(saved: &SavedState, lens: Lens) -> Editor<Setup> {
     let cluster = || Opened::of_shared(saved.cluster.as_ref().unwrap());
     let Some((_, state)) = saved.lenses.iter().find(|state| state.0 == lens) else {
         return cluster().editor;
     };
     let open = |start: Result<Option<Start>, String>| {
-        start.unwrap().map_or_else(cluster, Opened::new).open_document()
+        let opened = start.unwrap().map_or_else(cluster, |start| {
+            Opened::of_editor(Editor::new(Document::new(Setup {
+                minor: saved.minor,
+                ..Setup::new(start)
+            })))
+        });
+        opened.open_document()
     };
     let editor = match lens {
         Lens::Nodes => nodes::earlier_editor(open(nodes::earlier_start(state, Lang::En)), state, Lang::En),
@@ -33,7 +39,7 @@ fn reopened(editor: &Editor<Setup>) -> Editor<Setup> {
     Opened::of_shared(&read_link(&link(&shared).unwrap()).unwrap().unwrap()).editor
 }
 
-fn edit_objects(editor: &mut Editor<Setup>, change: impl Fn(&mut Vec<Value>)) {
+pub(super) fn edit_objects(editor: &mut Editor<Setup>, change: impl Fn(&mut Vec<Value>)) {
     editor.edit_all_versions(|setup| {
         let mut file = setup.authored_file().unwrap();
         change(file["objects"].as_array_mut().unwrap());

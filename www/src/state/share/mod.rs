@@ -15,5 +15,7 @@ pub use link::{link, read_link};
 pub use position::SharedPosition;
 #[cfg(test)]
 pub use releases::{assert_released_states, recorded_cases};
+#[cfg(all(test, not(target_family = "wasm")))]
+pub use releases::{recorded_releases, recorded_state};
 pub use saved::{SavedState, without_defaults};
 pub use scenario::{SharedRun, snapshot_controllers};

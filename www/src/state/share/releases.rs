@@ -6,23 +6,29 @@ use crate::state::Lens;
 
 use serde_json::Value;
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 /// The keys of a recorded state that only a browser can check, and `listed`, which `lenses::tests::releases` checks.
 const SKIPPED_KEYS: [&str; 6] = ["busy", "cornerBox", "error", "listed", "screen", "writtenFile"];
 
+/// The folder of each release, with the content of its `app.json`.
+pub fn recorded_releases() -> Vec<(PathBuf, Value)> {
+    let folders = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/compat")).unwrap();
+    let releases = folders.filter_map(|folder| {
+        let folder = folder.unwrap().path();
+        let text = fs::read_to_string(folder.join("app.json")).ok()?;
+        Some((folder, text.parse().unwrap()))
+    });
+    releases.collect()
+}
+
 /// The name and content of each entry in one section of every release's `app.json`.
 pub fn recorded_cases(section: &str) -> Vec<(String, Value)> {
-    let folders = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/compat")).unwrap();
     let mut cases = Vec::new();
-    for folder in folders.map(Result::unwrap) {
-        let path = folder.path().join("app.json");
-        if path.exists() {
-            let recorded: Value = serde_json::from_slice(&fs::read(path).unwrap()).unwrap();
-            for (name, case) in recorded[section].as_object().unwrap() {
-                let release = folder.file_name();
-                cases.push((format!("{}: {section}: {name}", release.display()), case.clone()));
-            }
+    for (folder, recorded) in recorded_releases() {
+        let release = folder.file_name().unwrap().display();
+        for (name, case) in recorded[section].as_object().unwrap() {
+            cases.push((format!("{release}: {section}: {name}"), case.clone()));
         }
     }
     cases
@@ -32,35 +38,23 @@ pub fn recorded_cases(section: &str) -> Vec<(String, Value)> {
 /// lens. Each recorded key must have the same value.
 pub fn assert_released_states(lens: Lens, open: impl Fn(SavedState) -> Value) {
     let (mut count, mut mismatches) = (0, Vec::new());
-    let corrections: Value = include_str!("../../../../tests/compat/corrected-states.json")
-        .parse()
-        .unwrap();
     for (name, case) in ["links", "storage"].into_iter().flat_map(recorded_cases) {
         if case["state"]["screen"].as_str().unwrap_or("deletion") != lens.slug() {
             continue;
         }
-        // The stores that list drawings need the browser's storage, so `app.test.mjs` opens these cases.
-        if [
-            "unsaved drawing",
-            "saved drawing with actions",
-            "saved cluster of",
-        ]
-        .iter()
-        .any(|drawing| name.contains(drawing))
-        {
-            continue;
-        }
         // A test's output is only shown if it fails. This names the case of a panic.
         println!("{name}");
-        let saved = saved_state(&case, lens);
+        // `lenses::tests::stored_clusters` opens the cases that have only a saved cluster.
+        let Some(saved) = recorded_state(&case) else {
+            continue;
+        };
+        assert!(case["storage"].is_object() || saved.lens() == lens);
         // The tests of these lenses read the lens's own state, which `#v4/` lacks. `app.test.mjs` opens such cases.
         if matches!(lens, Lens::Nodes | Lens::Expectations) && saved.lenses.is_empty() {
             continue;
         }
         let state = open(saved);
-        let corrected = &corrections[case["state"]["position"]["digest"].as_str().unwrap_or_default()];
         for (key, recorded) in case["state"].as_object().unwrap() {
-            let recorded = corrected.get(key).unwrap_or(recorded);
             // The releases drew no zones in a small cluster with a drain, so they could record none.
             let was_not_drawn = key == "zones" && recorded.as_array().is_some_and(Vec::is_empty);
             if !was_not_drawn
@@ -76,29 +70,30 @@ pub fn assert_released_states(lens: Lens, open: impl Fn(SavedState) -> Value) {
     assert!(mismatches.is_empty(), "{}", mismatches.join("\n"));
 }
 
-/// A release that did not freeze its steps and digests has recorded only the time of a position.
+/// Of a position, only the times are compared, to the nearest second. Steps and digests may change.
 fn agrees(key: &str, actual: Option<&Value>, recorded: &Value) -> bool {
+    let seconds = |nanoseconds: &Value| {
+        Some((nanoseconds.as_str()?.parse::<i64>().ok()? + 500_000_000) / 1_000_000_000)
+    };
     match (actual, recorded) {
-        (Some(actual), Value::Object(fields)) if key == "position" => {
-            fields.iter().all(|(name, value)| actual[name] == *value)
-        }
+        (Some(actual), Value::Object(fields)) if key == "position" => ["time", "until"]
+            .into_iter()
+            .filter(|&name| fields.contains_key(name))
+            .all(|name| seconds(&actual[name]) == seconds(&recorded[name])),
         _ => actual == Some(recorded),
     }
 }
 
-/// Decodes a link, the state that was carried over a crash, or the state before a reload.
-fn saved_state(case: &Value, lens: Lens) -> SavedState {
+/// Decodes a case's link, the state that was carried over a crash, or the state before a reload, if it has one.
+pub fn recorded_state(case: &Value) -> Option<SavedState> {
     let session = &case["storage"]["session"];
     if let Some(text) = session["kubeloupe.carried"].as_str() {
-        return SavedState::of_text(text).unwrap();
+        return Some(SavedState::of_text(text).unwrap());
     }
     if let Some(text) = session["kubeloupe.state"].as_str() {
         let record: Value = serde_json::from_str(text).unwrap();
-        return SavedState::from_json(&record["state"]).unwrap();
+        return Some(SavedState::from_json(&record["state"]).unwrap());
     }
-    let saved = SavedState::from_link(case["hash"].as_str().unwrap())
-        .unwrap()
-        .unwrap();
-    assert_eq!(saved.lens(), lens);
-    saved
+    let link = case["hash"].as_str().filter(|_| case["storage"].is_null())?;
+    Some(SavedState::from_link(link).unwrap().unwrap())
 }

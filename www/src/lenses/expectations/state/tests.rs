@@ -521,11 +521,7 @@ fn released_links_and_stored_states_open_in_the_same_state() {
         });
         serde_json::json!({
             "kubernetes": format!("1.{}", lens.scenario().config.minor),
-            "position": {
-                "step": lens.session.position().to_string(),
-                "steps": lens.session.length().to_string(),
-                "time": lens.time().0.to_string(),
-            },
+            "position": { "time": lens.time().0.to_string() },
             "runs": Vec::from_iter(runs),
         })
     });

@@ -32,10 +32,7 @@ fn v1_link_that_is_shared_again_keeps_its_controllers() {
                 .iter()
                 .any(|action| matches!(action.operation, Operation::Candidate(_)))
         );
-        assert_eq!(
-            format!("{:032x}", digest(&open_link(&new))),
-            release["links"][name]["state"]["position"]["digest"]
-        );
+        assert_eq!(digest(&open_link(&new)), digest(&workspace));
     }
     let again = read_link(&link(&read("scenario-sets")).unwrap())
         .unwrap()

@@ -1,14 +1,12 @@
-// The cases of 3c0f903c: assumptions, a tried patch, a resumed dump and private values.
+// What the recorder does in the app. Change these cases to cover what a release stores in a new way.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { openFile } from "../helpers/app-state.mjs";
 import { navigate } from "../helpers/visit.mjs";
-import { chooseSource, click, press, stableState } from "./controls.mjs";
+import { act, chooseSource, click, kubectl, press, shownPods, stableState } from "./controls.mjs";
 import { recordProgress, recordStorage } from "./learn.mjs";
-import { shownPods } from "./pods.mjs";
 import { open, recorded, withState } from "./recording.mjs";
 import { path } from "./release.mjs";
-import { act, kubectl } from "./stage.mjs";
 
 const WRITE_FILE =
   "kubectl create configmap limits --from-literal=key=made-up-key --dry-run=client -o yaml > limits.yaml";
@@ -45,7 +43,12 @@ async function includePrivateValues(page) {
 
 const EVERY_FORM = { exported: true, stored: true, details: ["listed"] };
 
-export const KEPT_WORK_CASES = {
+/**
+ * `prepare` operates the app, starting at `route`. Each case is recorded as a link; also as a scenario file if it is
+ * `exported`, and as browser storage if it is `stored`. `details` names further parts of the state to record, and
+ * `copyLink` another button for the link.
+ */
+export const CASES = {
   "private-values": {
     ...EVERY_FORM,
     details: ["listed", "writtenFile"],
@@ -56,7 +59,7 @@ export const KEPT_WORK_CASES = {
     },
   },
   "without private values": {
-    // The Pods of this link have other names, and 3c0f903c skips an action that names one.
+    // The Pods of this link have other names, and an action that names one is skipped.
     copyLink: "Copy link without private values",
     details: ["listed"],
     prepare: usePrivateValues,
