@@ -65,7 +65,7 @@ fn generate() -> Result<()> {
         };
         writeln!(
             code,
-            "static FILE_{index}: Catalogue = Catalogue::on_demand({}, \"{crate_name}/{file}\", \
+            "static FILE_{index}: Catalogue = Catalogue::new({}, \"{crate_name}/{file}\", \
              || {formats_crate_path}::catalogue::chinese::if_linked({}));",
             include(&en, LANGUAGES[0])?,
             include(&zh, LANGUAGES[1])?

@@ -19,8 +19,6 @@
 //! assert_eq!(job.finish(), 49_995_000);
 //! ```
 
-pub use crate::compat::renamed::job::*;
-
 use alloc::boxed::Box;
 use alloc::sync::Arc;
 use core::fmt;

@@ -3,7 +3,7 @@
 use crate::common::{sample, source};
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_core::sim::{Action, Random, Schedule, World};
-use kubeloupe_engine::document::{Document, Editor, Operation, Performance, RunMoment, UserAction};
+use kubeloupe_engine::document::{Document, Editor, Operation, Performance, RunMoment};
 use kubeloupe_engine::kubectl::{self, Context};
 use kubeloupe_engine::{RecordedStep, Recorder, Run, ScenarioFile, Session};
 use kubeloupe_formats::limits::Limits;
@@ -305,29 +305,4 @@ fn random_changes_equal_the_exported_scenario() {
             );
         }
     }
-}
-
-#[test]
-fn released_methods_add_actions() {
-    let start = || Run::from_scenario(ScenarioFile::new("a.yaml", CLUSTER).read().unwrap().into(), ());
-    let deletion = json!({ "delete": { "kind": "Deployment", "namespace": "default", "name": "web" } });
-    let mut action = UserAction::at(Time::from_secs(1), Operation::Requests(vec![deletion]));
-    let deployment_count = |session: &mut Session<()>| {
-        while !session.advance(100).unwrap() {}
-        session.seek(usize::MAX).unwrap();
-        let world = session.primary().world();
-        world
-            .api()
-            .of_kind(world.cluster().kind_named(("apps", "Deployment")).unwrap())
-            .count()
-    };
-    let mut run = start();
-    run.add_actions(std::slice::from_ref(&action)).unwrap();
-    assert_eq!(deployment_count(&mut Session::new(run)), 0);
-
-    let mut session = Session::new(start());
-    assert_eq!(deployment_count(&mut session), 1);
-    session.seek(session.position_of(&action)).unwrap();
-    assert_eq!(session.perform(&mut action, Duration::ZERO), Ok(Some(1)));
-    assert_eq!((deployment_count(&mut session), session.actions_done()), (0, 3));
 }

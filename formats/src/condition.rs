@@ -1,7 +1,5 @@
 //! Formats and parses the messages of a Namespace's status conditions (NS-15).
 
-pub use crate::compat::renamed::condition::*;
-
 use kubeloupe_core::apiserver::Reason;
 use kubeloupe_core::object::{
     ConditionMessage, ContentFailure, ContentFault, DiscoveryFailure, FinalizerCount, GroupError,

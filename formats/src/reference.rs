@@ -1,7 +1,5 @@
 //! Object references in scenario files and reports: `Kind namespace/name` or `Kind name`, optionally with `#uid`.
 
-pub use crate::compat::renamed::reference::*;
-
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::gc::Identity;
 use kubeloupe_core::object::{KindId, KindSource, Name, Object, ObjectKey};

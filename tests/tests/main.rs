@@ -3,7 +3,6 @@
 //! To run one module: `cargo test -p kubeloupe-tests --test suite nodes::`. The tests share a process, so they must
 //! not change the environment or the current directory.
 
-mod action_kinds;
 mod advice;
 mod api_server;
 mod cases;

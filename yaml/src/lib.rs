@@ -36,7 +36,6 @@
 
 #[cfg(feature = "parser")]
 mod builder;
-mod compat;
 mod event;
 #[cfg(feature = "external-parser")]
 mod external;
@@ -48,7 +47,6 @@ mod request;
 #[cfg(feature = "parser")]
 mod scalar;
 
-pub use compat::renamed::*;
 pub use event::{DecodeError, Event, Events, Fault};
 #[cfg(feature = "external-parser")]
 pub use external::{parse, set_external_parser};

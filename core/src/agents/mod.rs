@@ -11,7 +11,6 @@ mod pod_start;
 mod scheduler;
 mod timers;
 
-pub use crate::compat::renamed::agents::*;
 pub(crate) use scheduler::PLACEHOLDER_NODE;
 pub(crate) use timers::{AWAITS_PODS, AWAITS_RELEASE, StartConstraints};
 pub use timers::{Agents, SendRequest};

@@ -23,7 +23,6 @@ mod run;
 mod run_log;
 mod verdict;
 
-pub use crate::compat::renamed::analyse::*;
 pub use assumptions::{assumed_owners, unconfirmed_pods};
 pub use caveats::{Caveat, Concern};
 pub use impact::{Impact, ImpactRun};

@@ -66,12 +66,6 @@ impl ApiServer {
         self.write_heartbeat(heartbeat, lease);
     }
 
-    /// Posts the node's status (KL-3). All four conditions get a new `lastHeartbeatTime`, and those whose status
-    /// changes also get a new `lastTransitionTime`.
-    pub fn post_status(&mut self, heartbeat: &mut Heartbeat<'_>, node: &Object, ready: ConditionStatus) {
-        self.post_status_with_pressure(heartbeat, node, ready, false);
-    }
-
     /// Like [`Self::post_status`]. With `keeps_memory_pressure`, the `MemoryPressure` condition stays as it is.
     pub(crate) fn post_status_with_pressure(
         &mut self,

@@ -24,7 +24,6 @@ mod validation;
 use crate::object::Name;
 use alloc::sync::Arc;
 
-pub use crate::compat::renamed::apiserver::*;
 pub use crate::model::{
     Body, Change, Cluster, Create, DeleteOptions, Finalize, NamespaceStatus, OwnerDirective, OwnerPatch,
     Patch, PatchForm, Policy, Request, Response, Target, Verb, WatchEvent,

@@ -11,8 +11,8 @@
 use crate::apiserver::intern;
 use crate::controllers::eviction::DrainOptions;
 use crate::controllers::reconciler_named;
-use crate::informer::{EventLoss, Informers};
-use crate::model::{Action, Agent, Cluster, Fault, InformerId, Request, Target, Verb};
+use crate::informer::EventLoss;
+use crate::model::{Action, Agent, Cluster, Fault, Request, Target, Verb};
 use crate::object::Duration;
 use crate::object::{Facts, KindId, Name, Names, Object, ObjectKey, ObjectMeta};
 use alloc::boxed::Box;
@@ -171,14 +171,6 @@ impl Cluster {
     }
 }
 
-/// Returns the controller name and the key, if `action` is an [`ActionKind::Sync`].
-pub fn reconciler_of(names: &Names, action: &Action) -> Option<(&'static str, ObjectKey)> {
-    match action.kind(names) {
-        ActionKind::Sync { controller, key } => Some((controller, key)),
-        _ => None,
-    }
-}
-
 impl EventLoss {
     /// The fault that causes this loss.
     pub fn fault(self, kind: KindId) -> Fault {
@@ -193,16 +185,5 @@ impl EventLoss {
         [Self::Add, Self::Deletion]
             .into_iter()
             .find(|loss| *loss as u32 == count)
-    }
-}
-
-impl Informers {
-    /// Makes an informer lose its next `count` events, or, if `count` encodes an [`EventLoss`], the next events that
-    /// match that loss.
-    pub fn lose_next(&mut self, id: InformerId, count: u32) {
-        match EventLoss::from_count(count) {
-            Some(loss) => self.lose_matching_events(id, loss),
-            None => self.lose_events(id, count),
-        }
     }
 }

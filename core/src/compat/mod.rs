@@ -5,9 +5,8 @@
 
 mod action;
 mod legacy;
-pub(crate) mod renamed;
 mod request_fields;
 
-pub use action::{ActionKind, ExtendedAction, reconciler_of};
+pub use action::{ActionKind, ExtendedAction};
 pub(crate) use request_fields::{attach_body, attached_body};
-pub use request_fields::{attach_fields, attach_patch_fields, detach_fields};
+pub use request_fields::{attach_fields, detach_fields};

@@ -4,7 +4,7 @@
 //! Both are looked up by UID, and a request body has no UID of its own, so the body gets a placeholder UID. The
 //! simulation restores the body's original `uid` value, which may be empty, before the API server sees the request.
 
-use crate::model::{Patch, Request, Verb};
+use crate::model::{Request, Verb};
 use crate::object::{Name, Names, Object, OpaqueBody};
 use alloc::format;
 use alloc::sync::Arc;
@@ -13,11 +13,6 @@ use core::hash::Hasher;
 /// Attaches `fields_json`, the interned JSON text described at [`Names::fields`], to the body of a client's request.
 pub fn attach_fields(names: &mut Names, body: &mut Object, fields_json: Name) {
     attach(names, &mut body.meta.uid, fields_json);
-}
-
-/// Like [`attach_fields`], for a patch. The fields in `fields_json` are merged into those of the object.
-pub fn attach_patch_fields(names: &mut Names, patch: &mut Patch, fields_json: Name) {
-    attach(names, patch.uid.get_or_insert_default(), fields_json);
 }
 
 fn attach(names: &mut Names, uid: &mut Name, fields_json: Name) {

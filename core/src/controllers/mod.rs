@@ -11,7 +11,7 @@ mod manager;
 mod reconcile;
 mod set;
 
-pub use crate::compat::{attach_fields, attach_patch_fields, detach_fields, reconciler_of};
+pub use crate::compat::{attach_fields, detach_fields};
 #[doc(hidden)]
 pub use builtin::binder::skips_reclaim_policy;
 #[doc(hidden)]

@@ -21,7 +21,6 @@ mod shared;
 mod slab;
 mod uid_index;
 
-pub use crate::compat::renamed::gc::*;
 pub use crate::informer::MonitorStores;
 pub use crate::model::{GraphChange, GraphChangeKind, Identity, NodeId, RestMapper, ResyncOutcome};
 pub use absent_owner_cache::AbsentOwnerCache;

@@ -36,7 +36,6 @@ pub mod schema;
 mod template;
 mod value;
 
-pub use crate::compat::renamed::hash::*;
 pub use collision::{
     DaemonSetCollision, DeploymentCollision, ExistingReplicaSet, StatefulSetCollision, daemon_set_collision,
     deployment_collision, stateful_set_collision,

@@ -407,11 +407,6 @@ impl Informers {
         self.informers.iter()
     }
 
-    /// Stops all informers of the controller `watcher`, and discards their pending events.
-    pub fn stop_all_of(&mut self, watcher: Watcher) {
-        self.retain(|id| id.watcher != watcher);
-    }
-
     /// Stops an informer, and discards its pending events.
     pub fn stop(&mut self, stopped_id: InformerId) {
         self.retain(|id| id != stopped_id);

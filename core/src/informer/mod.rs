@@ -5,7 +5,6 @@ mod loss;
 mod monitor_stores;
 mod reflector;
 
-pub use crate::compat::renamed::informer::*;
 pub use informers::Informers;
 pub use loss::EventLoss;
 pub use monitor_stores::MonitorStores;

@@ -17,7 +17,6 @@ mod random;
 mod step;
 mod workloads;
 
-pub use crate::compat::renamed::model::*;
 pub use action::{Action, Agent, Fault, InformerId, InjectedError, QueueName, Watcher, WorkerId};
 pub use api::{
     Body, Change, Cluster, Create, DeleteOptions, Finalize, NamespaceStatus, OwnerDirective, OwnerPatch,

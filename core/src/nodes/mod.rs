@@ -22,7 +22,6 @@ mod taints;
 mod tolerations;
 mod zone;
 
-pub use crate::compat::renamed::nodes::*;
 pub use crate::model::{
     NodeAction, NodeChoice, NodeEffect, NodeFault, NodeFlags, NodeSwitches, NodesConfig, PodId, Rate,
     RefusedCalls, RefusedVerb, SkipReason, ZoneKey, ZoneOrder, ZoneState,

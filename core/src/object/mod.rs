@@ -28,7 +28,6 @@ mod time;
 mod timestamp;
 mod workload_condition;
 
-pub use crate::compat::renamed::object::*;
 pub use api_status::{Cause, CauseReason, Field, Reason, Status};
 #[doc(hidden)]
 pub use authorship::Authorship;

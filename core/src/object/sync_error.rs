@@ -137,16 +137,6 @@ impl ApiError {
     }
 }
 
-impl SyncError {
-    /// Returns the failed request of an `Api` or `Delete` error.
-    pub fn as_api(&self) -> Option<&ApiError> {
-        match self {
-            SyncError::Api(error) | SyncError::Delete(error) => Some(error),
-            _ => None,
-        }
-    }
-}
-
 impl From<ApiError> for SyncError {
     fn from(error: ApiError) -> Self {
         SyncError::Api(Box::new(error))

@@ -28,7 +28,6 @@ mod workers;
 mod workloads;
 mod world;
 
-pub use crate::compat::renamed::sim::*;
 pub use crate::compat::{ActionKind, ExtendedAction};
 pub use crate::model::*;
 pub use discovery_state::DiscoveryState;

@@ -5,8 +5,8 @@ use super::{Effects, World};
 use crate::agents::{AWAITS_PODS, AWAITS_RELEASE, StartConstraints};
 use crate::controllers::kinds::NODE;
 use crate::controllers::scheduling::{
-    Cycle, Demand, FilterFailure, MissingRequirement, NodeRejection, ZoneSpread, has_volume_in_one_zone,
-    volume_binding, zone_spread,
+    Cycle, Demand, FilterFailure, MissingRequirement, ZoneSpread, has_volume_in_one_zone, volume_binding,
+    zone_spread,
 };
 use crate::controllers::{
     ReconcileContext, containers, placement, pods, references, resources, startup, volumes,
@@ -144,16 +144,6 @@ impl World {
                 false => Cycle::filter(cx, pod, &nodes).failures,
             }))
         })
-    }
-
-    /// The released form of [`World::filter_failures`].
-    #[doc(hidden)]
-    pub fn node_rejections(&self, pods: &[&Object]) -> Vec<Vec<Vec<NodeRejection>>> {
-        let convert = |node: Vec<FilterFailure>| node.into_iter().map(NodeRejection::from).collect();
-        self.filter_failures(pods)
-            .into_iter()
-            .map(|nodes| nodes.into_iter().map(convert).collect())
-            .collect()
     }
 
     /// For each workload, whether its pods must be in more than one zone. A workload is given as its active pods, the

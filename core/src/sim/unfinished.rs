@@ -12,7 +12,7 @@ use crate::workloads::controller_of;
 use crate::workloads::deployment::{has_finished_rollout, replica_set_with_stale_annotation};
 use alloc::vec::Vec;
 
-pub use crate::controllers::scheduling::{FilterFailure, MissingRequirement, NodeRejection};
+pub use crate::controllers::scheduling::{FilterFailure, MissingRequirement};
 
 /// A workload whose pods do not all run its current template.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -10,7 +10,6 @@ mod setting;
 mod switch;
 mod switches;
 
-pub use crate::compat::renamed::versions::*;
 #[doc(hidden)]
 pub use fixed_switch::{FIXED_SWITCHES, FixedSwitch, FixedSwitchRow};
 pub use gate::{Gate, GateState};

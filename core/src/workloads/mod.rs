@@ -19,7 +19,6 @@ mod slow_start;
 mod sync_context;
 mod sync_queue;
 
-pub use crate::compat::renamed::workloads::root::*;
 pub use crate::model::{
     ControlleeExpectations, EXPECTATIONS_TIMEOUT, ExpectationsCheck, PodKey, WorkloadEffect,
     WorkloadEffectKind, WorkloadEvent,

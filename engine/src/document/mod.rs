@@ -10,7 +10,6 @@ mod editor;
 mod history;
 pub mod initial;
 mod performance;
-mod released;
 mod skipped;
 
 pub use action::{ACTOR_KEY, Operation, RunMoment, UserAction};

@@ -57,8 +57,6 @@ mod text_filters;
 mod wait;
 mod watch;
 
-pub use crate::compat::renamed::kubectl::*;
-
 pub use complete::{Completion, complete};
 #[doc(hidden)]
 pub use documents::ManifestFile;

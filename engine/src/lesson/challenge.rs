@@ -356,9 +356,3 @@ impl Challenge {
         Ok(())
     }
 }
-
-// Released versions have these traits. This does not compile if a new field removes one.
-const _: () = {
-    const fn has_auto_traits<T: Send + Sync + std::panic::UnwindSafe + std::panic::RefUnwindSafe>() {}
-    has_auto_traits::<Challenge>();
-};

@@ -21,7 +21,6 @@ mod steps;
 mod turning_points;
 mod workloads;
 
-pub use crate::compat::renamed::nodes::*;
 pub(crate) use events::NodeEvents;
 pub(crate) use eviction_events::format_bytes;
 pub use history::{NodeCounts, NodeHistory, ZoneSample};
@@ -58,11 +57,6 @@ pub fn evicted_pod_node(effect: &Effect) -> Option<Name> {
     };
     (!before.meta.is_deleting() && (*change == Change::Deleted || after.meta.is_deleting()))
         .then_some(pod.node)
-}
-
-/// The time up to which a run must continue for its next taint and for all scheduled evictions, if it has any.
-pub fn last_pending_time(world: &World) -> Option<Time> {
-    pending_times(world).max()
 }
 
 /// The times of the scheduled evictions, and of the next taint.

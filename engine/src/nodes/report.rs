@@ -123,12 +123,6 @@ impl NodeReport {
             .map(|steps| steps[0].time)
     }
 
-    /// The time and the main event of each key step.
-    pub fn main_events(&self) -> impl Iterator<Item = (Time, &KeyEvent)> {
-        self.key_times()
-            .filter_map(|time| Some((time, self.events_at(time).max_by_key(|event| event.important)?)))
-    }
-
     /// The steps that the caption at `time` describes, the most important first.
     pub fn steps_at(&self, time: Time) -> Vec<&NodeStep> {
         let mut steps = Vec::from_iter(

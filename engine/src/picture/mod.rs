@@ -5,7 +5,6 @@
 
 mod drawing;
 mod edge;
-mod fitted;
 mod ink;
 mod layered;
 mod layout;
@@ -24,11 +23,9 @@ mod synchronize;
 mod tidy;
 mod tone;
 
-pub use crate::compat::renamed::picture::*;
 pub(crate) use drawing::is_default;
 pub use drawing::{Dial, Drawing, Group, Shape};
 pub use edge::{EdgeStyle, label_point};
-pub use fitted::Fitted;
 pub use ink::Ink;
 pub use layered::Layered;
 pub use layout::{Layout, Placement, Point, Rect, Size};

@@ -92,11 +92,6 @@ impl NodeStyle {
         self.rows.len() as f64 * METRICS.row_height()
     }
 
-    /// How far `tag` extends above the box. It is 0, because the state is written inside.
-    pub fn tag_height(&self) -> f64 {
-        0.0
-    }
-
     /// Keeps at most `limit` rows. The last one then shows how many were dropped.
     pub fn limit_rows(&mut self, limit: usize) {
         let dropped_count = self.rows.len().saturating_sub(limit);

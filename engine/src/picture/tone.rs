@@ -25,21 +25,6 @@ pub enum Tone {
 }
 
 impl Tone {
-    /// Returns the class name in style sheets.
-    pub fn css_class(self) -> &'static str {
-        match self {
-            Tone::Plain => "plain",
-            Tone::Doomed => "doomed",
-            Tone::Waiting => "waiting",
-            Tone::Stopping => "stopping",
-            Tone::Stuck => "stuck",
-            Tone::Orphaned => "orphaned",
-            Tone::Gone => "gone",
-            Tone::Virtual => "virtual",
-            Tone::Group => "group",
-        }
-    }
-
     /// Returns the fill and border colours.
     pub fn colours(self) -> (Option<Ink>, Ink) {
         match self {

@@ -3,7 +3,7 @@
 use super::{BranchData, Run};
 use crate::recorder::Recorder;
 use kubeloupe_core::object::Time;
-use kubeloupe_core::sim::{BranchId, HistoryError, World};
+use kubeloupe_core::sim::{BranchId, HistoryError};
 
 /// A summary of one branch.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -57,37 +57,9 @@ impl<R: Recorder> Run<R> {
         self.seek(self.history.position())
     }
 
-    /// Calls `read` with the world after the last simulated step of `branch`, the recorder, and whether the branch was
-    /// simulated to its end. The current position does not move.
-    pub fn at_end_of<T>(
-        &mut self,
-        branch: BranchId,
-        read: impl FnOnce(&World, &R, bool) -> T,
-    ) -> Result<T, HistoryError> {
-        let current = self.branch();
-        self.history.switch(branch, usize::MAX)?;
-        let result = read(self.world(), &self.recorder, self.is_complete());
-        self.history.switch(current, self.position)?;
-        Ok(result)
-    }
-
-    /// Makes [`advance`](Run::advance) continue from the current position, for example with another schedule.
-    ///
-    /// The later steps are kept if they belong to the first branch or the user has seen them. In that case, a new
-    /// branch starts at the first new step that differs from them. Otherwise, they are discarded.
-    pub fn reschedule(&mut self) -> Result<(), HistoryError> {
-        self.resume_position = self.position.max(self.initial_action_count);
-        if self.branch() == BranchId::default()
-            || self.current_branch_data().furthest_visited > self.resume_position
-        {
-            return Ok(());
-        }
-        self.truncate()
-    }
-
     /// Discards the steps after the current position, except those that lead to another branch.
     pub fn truncate(&mut self) -> Result<(), HistoryError> {
-        self.resume_position = self.position.max(self.initial_action_count);
+        self.resume_position = self.position;
         self.history.seek(self.resume_position)?;
         if let Some(removed_branch) = self.history.discard_later_steps() {
             self.remove_branch_data(removed_branch);

@@ -40,8 +40,6 @@ pub struct Run<R> {
     position: usize,
     /// The number of steps after which [`advance`](Run::advance) continues. It can be ahead of `position`.
     resume_position: usize,
-    /// The number of actions that were passed to [`starting_with`](Run::starting_with).
-    initial_action_count: usize,
     effects: Vec<Effect>,
 }
 
@@ -87,7 +85,6 @@ impl<R: Recorder> Run<R> {
             missing_targets: Vec::new(),
             position: 0,
             resume_position: 0,
-            initial_action_count: 0,
             effects: Vec::new(),
         }
     }
@@ -119,15 +116,6 @@ impl<R: Recorder> Run<R> {
             self.keeps_history && self.world().next_startup_action().is_none();
         self.scenario = Some(scenario);
         self
-    }
-
-    /// Makes `actions` the first steps, whatever the schedule.
-    pub fn starting_with(mut self, actions: &[Action]) -> Result<Self, HistoryError> {
-        for action in actions {
-            self.apply(action, self.progress(), None)?;
-        }
-        (self.initial_action_count, self.resume_position) = (actions.len(), actions.len());
-        Ok(self)
     }
 
     /// Simulates up to `steps` further steps without moving the position. Returns `true` if the schedule has no further
@@ -313,10 +301,6 @@ impl<R: Recorder> Run<R> {
         self.current_branch_data().progress_at[position.min(self.length())].acted
     }
 
-    pub(crate) fn scenario_and_world(&mut self) -> (Option<&mut Arc<Scenario>>, &mut World) {
-        (self.scenario.as_mut(), self.history.world_mut())
-    }
-
     pub(crate) fn scenario_mut(&mut self) -> Option<&mut Arc<Scenario>> {
         self.scenario.as_mut()
     }
@@ -381,7 +365,7 @@ impl<R: Recorder> Run<R> {
     fn apply_and_move(&mut self, action: &Action, progress: ScenarioProgress) -> Result<(), HistoryError> {
         self.apply(action, progress, None)?;
         self.update_position();
-        self.resume_position = self.position.max(self.initial_action_count);
+        self.resume_position = self.position;
         Ok(())
     }
 

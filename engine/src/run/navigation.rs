@@ -2,8 +2,7 @@
 
 use super::Run;
 use crate::recorder::Recorder;
-use kubeloupe_core::object::Time;
-use kubeloupe_core::sim::{Action, BranchId, Fault, HistoryError, Schedule};
+use kubeloupe_core::sim::{Action, Fault, HistoryError, Schedule};
 use kubeloupe_formats::scenario::{ScenarioProgress, resolve_action};
 
 impl<R: Recorder> Run<R> {
@@ -15,11 +14,6 @@ impl<R: Recorder> Run<R> {
     /// The action that led to the current position.
     pub fn last_action(&self) -> Option<&Action> {
         self.action(self.position.checked_sub(1)?)
-    }
-
-    /// Whether [`starting_with`](Run::starting_with) set any actions.
-    pub fn starts_with_requests(&self) -> bool {
-        self.initial_action_count > 0
     }
 
     /// The next position at which the virtual time is later than now, or the end.
@@ -77,12 +71,6 @@ impl<R: Recorder> Run<R> {
     /// The steps that the user can choose at the current position. The app's shareable URLs (`#v1/…`) depend on their
     /// order.
     pub fn choices(&self) -> Vec<Action> {
-        if let Some(initial_action) = self
-            .action(self.position)
-            .filter(|_| self.position < self.initial_action_count)
-        {
-            return vec![initial_action.clone()];
-        }
         self.choices_after(self.current_branch_data().progress_at.get(self.position))
     }
 
@@ -115,19 +103,6 @@ impl<R: Recorder> Run<R> {
             .collect()
     }
 
-    /// The API requests and discovery changes that the user made on the current branch, with their times. If
-    /// `include_initial` is true, the actions from [`starting_with`](Run::starting_with) are included.
-    pub fn interventions(&self, include_initial: bool) -> impl Iterator<Item = (Time, &Action)> {
-        (if include_initial {
-            0
-        } else {
-            self.shared_initial_action_count()
-        }..self.length())
-            .filter(|&position| self.actions_done(position) == self.actions_done(position + 1))
-            .filter_map(|position| Some((self.times()[position], self.action(position)?)))
-            .filter(|(_, action)| matches!(action, Action::Client(_) | Action::Fault(Fault::Discovery(_))))
-    }
-
     /// Finds the steps before the current position that differ from what `schedule` would have chosen. These steps and
     /// the schedule are enough to reproduce the current state. For each one, `describe` receives the run just before
     /// the step, and the step's action. Returns the positions with their descriptions, or `None` if `describe` returns
@@ -140,11 +115,11 @@ impl<R: Recorder> Run<R> {
         let mut replay = self.rewound().ok()?;
         replay.schedule = schedule;
         let mut deviations = Vec::new();
-        for position in self.shared_initial_action_count()..self.position {
+        for position in 0..self.position {
             replay.history.seek(position).ok()?;
             replay.position = position;
             let action = self.action(position)?;
-            if position < self.initial_action_count || replay.next_scheduled_step().0.as_ref() != Some(action)
+            if replay.next_scheduled_step().0.as_ref() != Some(action)
             {
                 deviations.push((position, describe(&replay, action)?));
             }
@@ -168,18 +143,7 @@ impl<R: Recorder> Run<R> {
             branch_data: self.branch_data.clone(),
             position: 0,
             resume_position: self.resume_position,
-            initial_action_count: self.initial_action_count,
             effects: Vec::new(),
         })
-    }
-
-    /// How many of the actions from [`starting_with`](Run::starting_with) the current branch shares with the first
-    /// branch.
-    fn shared_initial_action_count(&self) -> usize {
-        let parent = |branch: BranchId| self.history.branches().nth(branch.0)?.1;
-        let ancestors = std::iter::successors(parent(self.branch()), |&(branch, _)| parent(branch));
-        ancestors
-            .map(|(_, shared_count)| shared_count)
-            .fold(self.initial_action_count, usize::min)
     }
 }

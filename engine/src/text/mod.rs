@@ -4,7 +4,6 @@ mod kinds;
 mod shorten;
 mod time;
 
-pub use crate::compat::renamed::text::*;
 pub use kinds::short_kind;
 pub use shorten::{short_uid, shorten};
 pub(crate) use time::format_countdown;

@@ -9,7 +9,6 @@ mod recording;
 mod run_view;
 mod scene;
 
-pub use crate::compat::renamed::workloads::*;
 pub(crate) use playback::select_waypoints;
 
 pub use comparison::{
@@ -23,15 +22,6 @@ pub use scene::{Scene, ScenePod};
 
 use kubeloupe_core::workloads::ExpectationsCheck;
 use kubeloupe_formats::text::Lang;
-
-/// The titles of the picture's three lanes ([`PodView::lanes`]): the API server, the watch and the cache.
-pub fn lane_titles(lang: Lang) -> [&'static str; 3] {
-    [
-        tr!(lang, expectations_label_api_server),
-        tr!(lang, expectations_label_watch_events),
-        tr!(lang, expectations_label_informer_cache),
-    ]
-}
 
 /// The labels of [`Sample::add`] and [`Sample::del`].
 pub fn counter_labels(lang: Lang) -> [&'static str; 2] {

@@ -1,8 +1,7 @@
 //! The ReplicaSets and Pods of one run at one position.
 
 use super::recording::{
-    Recording, Sample, SyncRecord, expectation_counters, queue_key, replicas, stored_pods,
-    stored_replica_sets,
+    Recording, Sample, expectation_counters, queue_key, replicas, stored_pods, stored_replica_sets,
 };
 use crate::run::Run;
 use kubeloupe_core::Map;
@@ -183,13 +182,6 @@ impl RunView {
     /// When the pending watch events of the shown Pods arrive.
     pub fn events(&self) -> impl Iterator<Item = Time> {
         self.pods.iter().flat_map(|pod| pod.events.iter().copied())
-    }
-
-    /// The last sync of a shown ReplicaSet that tried to create Pods.
-    pub fn last_creating_sync<'s>(&self, syncs: &'s [SyncRecord]) -> Option<&'s SyncRecord> {
-        syncs
-            .iter()
-            .rfind(|sync| sync.start <= self.position && sync.creations > 0 && self.shows(sync.key))
     }
 
     /// Whether the ReplicaSet with this key is shown.

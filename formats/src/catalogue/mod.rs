@@ -9,8 +9,6 @@ mod lang;
 
 pub use lang::Lang;
 
-pub use crate::compat::renamed::catalogue::*;
-
 use fluent_bundle::concurrent::FluentBundle;
 use fluent_bundle::{FluentArgs, FluentResource, FluentValue};
 use fluent_syntax::ast::{Entry, Message};
@@ -29,16 +27,14 @@ use std::sync::{Mutex, OnceLock, PoisonError};
 macro_rules! tr {
     ($lang:expr, $id:ident $(,)?) => {{
         let _ = crate::messages::$id {};
-        let lang = $lang;
-        crate::messages::$id::FILE.text_at(lang, $crate::message_index!(lang, $id))
+        crate::messages::$id::FILE.text($lang, crate::messages::$id::INDEX)
     }};
     ($lang:expr, $id:ident, $($name:ident = $value:expr),+ $(,)?) => {{
         use $crate::catalogue::ToVariable as _;
         let _ = crate::messages::$id { $($name: ()),+ };
-        let lang = $lang;
-        crate::messages::$id::FILE.format_at(
-            lang,
-            $crate::message_index!(lang, $id),
+        crate::messages::$id::FILE.format(
+            $lang,
+            crate::messages::$id::INDEX,
             &[$((stringify!($name), $value.to_variable())),+],
         )
     }};
@@ -58,49 +54,14 @@ macro_rules! tr_parts {
         #[allow(unused_imports)]
         use $crate::catalogue::ToVariable as _;
         let _ = crate::messages::$id { $($slot: (),)* $($name: ()),* };
-        let lang = $lang;
-        crate::messages::$id::FILE.pieces_at(
-            lang,
-            $crate::message_index!(lang, $id),
+        crate::messages::$id::FILE.pieces(
+            $lang,
+            crate::messages::$id::INDEX,
             &[$((stringify!($slot), $content)),*],
             &[$((stringify!($name), $value.to_variable())),*],
         )
     }};
 }
-
-/// The position of a message in its file. `locales/build.rs` declares it as `INDEX`. The build script of earlier releases
-/// does not, and keeps the ids in the file instead, so their messages are looked up by id.
-#[doc(hidden)]
-#[macro_export]
-#[allow(
-    clippy::crate_in_macro_def,
-    reason = "the messages are those of the calling crate"
-)]
-macro_rules! message_index {
-    ($lang:expr, $id:ident) => {{
-        #[allow(unused_imports)]
-        use $crate::catalogue::DefaultIndex as _;
-        // Only one branch is compiled into the program, so a module with positions contains no ids.
-        if const { crate::messages::$id::INDEX == $crate::catalogue::NO_INDEX } {
-            crate::messages::$id::FILE
-                .index_of($lang, stringify!($id))
-                .unwrap_or($crate::catalogue::NO_INDEX)
-        } else {
-            crate::messages::$id::INDEX
-        }
-    }};
-}
-
-#[doc(hidden)]
-pub const NO_INDEX: usize = usize::MAX;
-
-/// Provides `INDEX` for a message that does not declare it. A type's own constant takes precedence over a trait's.
-#[doc(hidden)]
-pub trait DefaultIndex {
-    const INDEX: usize = NO_INDEX;
-}
-
-impl<T> DefaultIndex for T {}
 
 /// The value of a variable in a message.
 #[derive(Clone, Copy, Debug)]
@@ -160,10 +121,9 @@ type LinkedSource = fn() -> Option<&'static str>;
 ///
 /// The macros address a message by its position, so that a WebAssembly module does not need the ids.
 pub struct Catalogue {
-    sources: [&'static str; 2],
-    /// `Some` if the Chinese text can be supplied later. In that case, the Chinese entry of `sources` is not used.
-    /// Holds the file's path in `locales/zh-Hans`, and the function that returns the compiled-in text.
-    on_demand_chinese: Option<(&'static str, LinkedSource)>,
+    english: &'static str,
+    path: &'static str,
+    linked_chinese: LinkedSource,
     parsed: [OnceLock<(FluentBundle<FluentResource>, FluentResource)>; 2],
     /// Some messages without variables, such as those that span several lines, cannot be borrowed from the file's text.
     /// They are kept here, so that each is allocated only once.
@@ -171,37 +131,19 @@ pub struct Catalogue {
 }
 
 impl Catalogue {
-    /// Takes the file's text in the order of [`Lang::ALL`].
-    pub const fn new(sources: [&'static str; 2]) -> Self {
-        Catalogue::with_chinese(sources, None)
-    }
-
-    /// A file whose Chinese text can be [supplied later](chinese).
-    #[doc(hidden)]
-    pub const fn on_demand(english: &'static str, path: &'static str, linked_chinese: LinkedSource) -> Self {
-        Catalogue::with_chinese([english, ""], Some((path, linked_chinese)))
-    }
-
-    const fn with_chinese(
-        sources: [&'static str; 2],
-        on_demand_chinese: Option<(&'static str, LinkedSource)>,
-    ) -> Self {
+    /// `path` is the file's path in `locales/zh-Hans`, under which its Chinese text can be [supplied later](chinese).
+    pub const fn new(english: &'static str, path: &'static str, linked_chinese: LinkedSource) -> Self {
         Catalogue {
-            sources,
-            on_demand_chinese,
+            english,
+            path,
+            linked_chinese,
             parsed: [OnceLock::new(), OnceLock::new()],
             owned_messages: Mutex::new(Vec::new()),
         }
     }
 
     /// A message without variables.
-    pub fn text(&'static self, lang: Lang, id: &'static str) -> &'static str {
-        self.index_of(lang, id)
-            .map_or(id, |index| self.text_at(lang, index))
-    }
-
-    #[doc(hidden)]
-    pub fn text_at(&'static self, lang: Lang, index: usize) -> &'static str {
+    pub fn text(&'static self, lang: Lang, index: usize) -> &'static str {
         match self.resolve(lang, index, None) {
             Cow::Borrowed(text) => text,
             Cow::Owned(text) => {
@@ -220,13 +162,7 @@ impl Catalogue {
     }
 
     /// A message with variables.
-    pub fn format(&self, lang: Lang, id: &'static str, variables: &[(&str, Variable<'_>)]) -> String {
-        self.index_of(lang, id)
-            .map_or_else(|| id.to_owned(), |index| self.format_at(lang, index, variables))
-    }
-
-    #[doc(hidden)]
-    pub fn format_at(&self, lang: Lang, index: usize, variables: &[(&str, Variable<'_>)]) -> String {
+    pub fn format(&self, lang: Lang, index: usize, variables: &[(&str, Variable<'_>)]) -> String {
         let mut args = FluentArgs::with_capacity(variables.len());
         for &(name, value) in variables {
             match value {
@@ -239,20 +175,6 @@ impl Catalogue {
 
     /// A message that is split at its slots.
     pub fn pieces<T: Clone>(
-        &self,
-        lang: Lang,
-        id: &'static str,
-        slots: &[(&str, T)],
-        variables: &[(&str, Variable<'_>)],
-    ) -> Vec<Piece<T>> {
-        match self.index_of(lang, id) {
-            Some(index) => self.pieces_at(lang, index, slots, variables),
-            None => vec![Piece::Text(id.to_owned())],
-        }
-    }
-
-    #[doc(hidden)]
-    pub fn pieces_at<T: Clone>(
         &self,
         lang: Lang,
         index: usize,
@@ -285,11 +207,11 @@ impl Catalogue {
     }
 
     fn source(&self, lang: Lang) -> &'static str {
-        match (lang, self.on_demand_chinese) {
-            (Lang::Zh, Some((path, linked_source))) => linked_source()
-                .or_else(|| chinese::supplied_file(path))
-                .unwrap_or(self.sources[0]),
-            _ => self.sources[lang as usize],
+        match lang {
+            Lang::En => self.english,
+            Lang::Zh => (self.linked_chinese)()
+                .or_else(|| chinese::supplied_file(self.path))
+                .unwrap_or(self.english),
         }
     }
 
@@ -303,11 +225,6 @@ impl Catalogue {
             Entry::Message(message) => Some(message),
             _ => None,
         })
-    }
-
-    #[doc(hidden)]
-    pub fn index_of(&self, lang: Lang, id: &str) -> Option<usize> {
-        self.messages(lang).position(|message| message.id.name == id)
     }
 
     fn resolve(&self, lang: Lang, index: usize, args: Option<&FluentArgs<'_>>) -> Cow<'_, str> {
@@ -350,17 +267,20 @@ pub fn format_thousands(number: u64) -> String {
 mod tests {
     use super::*;
 
-    static FILE: Catalogue = Catalogue::new([
+    static FILE: Catalogue = Catalogue::new(
         "pods = { $owner } has { $count ->\n [one] 1 pod\n *[other] { $count } pods\n }.\nlines = a\n b\n",
-        "pods = { $count } 个 Pod 属于 { $owner }。\n",
-    ]);
+        "www/pods.ftl",
+        || Some("pods = { $count } 个 Pod 属于 { $owner }。\n"),
+    );
+    const PODS: usize = 0;
+    const LINES: usize = 1;
 
     #[test]
     fn counts_select_plural_forms_and_values_are_not_expanded() {
         let pods = |lang, count| {
             FILE.format(
                 lang,
-                "pods",
+                PODS,
                 &[
                     ("owner", Variable::Text("{ $count }")),
                     ("count", Variable::Number(count)),
@@ -376,7 +296,7 @@ mod tests {
     fn a_value_cannot_imitate_a_slot() {
         let pieces = FILE.pieces(
             Lang::En,
-            "pods",
+            PODS,
             &[("owner", 7)],
             &[("count", Variable::Text("\0owner\0"))],
         );
@@ -391,20 +311,17 @@ mod tests {
 
     #[test]
     fn supplied_text_provides_a_file_that_is_not_linked() {
-        static ON_DEMAND_FILE: Catalogue = Catalogue::on_demand("name = two\n", "www/b.ftl", || None);
+        static ON_DEMAND_FILE: Catalogue = Catalogue::new("name = two\n", "www/b.ftl", || None);
         chinese::supply("\n### file www/a.ftl\nname = 一\n\n### file www/b.ftl\nname = 二\n".into());
-        assert_eq!(
-            Lang::ALL.map(|lang| ON_DEMAND_FILE.text(lang, "name")),
-            ["two", "二"]
-        );
+        assert_eq!(Lang::ALL.map(|lang| ON_DEMAND_FILE.text(lang, 0)), ["two", "二"]);
     }
 
     #[test]
     fn a_constant_message_is_allocated_once() {
-        assert_eq!(FILE.text(Lang::En, "lines"), "a\nb");
+        assert_eq!(FILE.text(Lang::En, LINES), "a\nb");
         assert!(std::ptr::eq(
-            FILE.text(Lang::En, "lines"),
-            FILE.text(Lang::En, "lines")
+            FILE.text(Lang::En, LINES),
+            FILE.text(Lang::En, LINES)
         ));
     }
 }

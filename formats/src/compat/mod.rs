@@ -5,12 +5,5 @@
 
 mod action;
 mod problem;
-pub(crate) mod renamed;
 
-pub use action::as_scale;
 pub(crate) use action::lose_events_fault;
-
-// These auto traits are part of the public API of `DeletionAnalysisRun`. Implement them explicitly, because the type
-// contains a boxed future, which does not implement them.
-impl std::panic::UnwindSafe for crate::forecast::DeletionAnalysisRun {}
-impl std::panic::RefUnwindSafe for crate::forecast::DeletionAnalysisRun {}

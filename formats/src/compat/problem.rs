@@ -121,9 +121,6 @@ impl Vocabulary {
 }
 
 impl Note {
-    /// No longer reported as a [`Note::FlagWithoutEffect`], because a `patch` action applies every field.
-    pub const PATCHED_SPEC: &'static str = "patch.spec";
-
     /// If the note is about an object that no controller acts on, returns it as `Kind namespace/name`.
     #[doc(hidden)]
     pub fn idle_object(&self) -> Option<String> {

@@ -29,7 +29,6 @@ mod source_notes;
 mod template_sample;
 mod watch;
 
-pub use crate::compat::renamed::dump::*;
 pub use crate::epoch::Epoch;
 pub use crate::input::source::FileSkipReason;
 pub use accumulator::Graph;

@@ -346,20 +346,6 @@ impl DeletionAnalysisRun {
     }
 }
 
-/// Renders the forecasts of one deletion as Markdown.
-pub fn forecast_markdown(
-    cluster: &Cluster,
-    targets: &[Arc<Object>],
-    forecasts: &[Forecast],
-    lang: Lang,
-) -> String {
-    let impacts: Vec<Impact> = forecasts
-        .iter()
-        .map(|forecast| Impact::new(cluster.clone(), forecast.clone()))
-        .collect();
-    impact_markdown(targets, &impacts, lang)
-}
-
 /// Like [`forecast_markdown`], with the warnings and assumptions, and the outcomes once operators remove their
 /// finalizers.
 pub fn impact_markdown(targets: &[Arc<Object>], impacts: &[Impact], lang: Lang) -> String {

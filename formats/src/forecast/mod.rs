@@ -26,11 +26,8 @@ mod tree;
 mod unread;
 mod verdict;
 
-pub use crate::compat::renamed::forecast::*;
 pub use crate::selector::Selector;
-pub use analysis::{
-    DeletionAnalysis, DeletionAnalysisRun, forecast_markdown, impact_markdown, parse_cascade,
-};
+pub use analysis::{DeletionAnalysis, DeletionAnalysisRun, impact_markdown, parse_cascade};
 pub use drains::describe_drains;
 pub(crate) use drains::{DrainReport, drain_reports};
 pub use dump_command::dump_command;

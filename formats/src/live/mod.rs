@@ -15,7 +15,6 @@ mod request;
 mod resource;
 mod retry;
 
-pub use crate::compat::renamed::live::*;
 pub use crate::dump::note::NotListed;
 pub use access::Access;
 pub use address::{Base, InvalidBase, InvalidNamespace, Namespace};

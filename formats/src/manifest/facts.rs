@@ -172,7 +172,7 @@ impl Edit<'_> {
             // The placeholder lacks the fields that the request changes.
             return json!({ "metadata": { "name": format!("{:x} {}", stored.content, merge_patch(old, new)) } });
         }
-        // Released links depend on the hash of this order.
+        // This order decides the name of the ReplicaSet, and stored actions name its Pods.
         if let Some(Value::Array(containers)) = json.pointer_mut("/spec/containers") {
             let added_count = containers
                 .len()

@@ -369,19 +369,6 @@ impl Writer<'_> {
             is_ignored: false,
             ..ignored(self.stored.kind, field)
         }));
-        // Controllers read these from the facts. Released digests depend on the fields keeping their initial values.
-        let facts_only: &[&str] = match self.stored.facts {
-            Facts::Deployment(_) | Facts::ReplicaSet(_) => &[
-                "spec.template.metadata.labels",
-                "spec.template.metadata.annotations",
-            ],
-            Facts::Pod(_) => &["status.phase"],
-            _ if edit.old["kind"] == "Node" => &["spec.taints", "spec.unschedulable"],
-            _ => &[],
-        };
-        facts_only
-            .iter()
-            .for_each(|field| copy(&old_fields, &mut new_fields, field));
         // The stored fields lack defaults. Controllers cannot derive these two once the first field has changed.
         for (changed, field) in [("spec.parallelism", "spec.completions"), (VOLUMES, VOLUMES)] {
             if all_changes.iter().any(|change| change.is_in(changed)) {

@@ -18,7 +18,6 @@ mod step;
 pub mod unfinished;
 mod unfinished_text;
 
-pub use crate::compat::renamed::result::*;
 pub use crate::skipped_input::SkippedInput;
 pub use action::choice_subject;
 pub use call::{CallResult, Preconditions};

@@ -33,8 +33,6 @@ mod tree;
 #[doc(hidden)]
 pub mod zones;
 
-pub use crate::compat::as_scale;
-pub use crate::compat::renamed::scenario::*;
 pub use crate::result::run::{RunOptions, ScenarioRun, run_scenario};
 pub use amend::{PlacedAction, with_actions};
 pub use duration::parse_duration;
@@ -63,8 +61,8 @@ use crate::snapshot::{self, Snapshot};
 use crate::version_choice::VersionChoice;
 use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::object::{Duration, Object, Time};
-use kubeloupe_core::sim::{Action, Config, Fault, Schedule, World};
+use kubeloupe_core::object::{Object, Time};
+use kubeloupe_core::sim::{Action, Config, Schedule, World};
 use std::sync::Arc;
 
 /// A scenario that is ready to run.
@@ -111,20 +109,6 @@ impl Scenario {
             config.set_random_taint_order(schedule == Schedule::Random);
         }
         self.world_with_config(config, seed)
-    }
-
-    /// Makes idle nodes send their heartbeats until the run ends, as they do while an action is still ahead.
-    #[doc(hidden)]
-    pub fn keep_heartbeats(&mut self) {
-        if let Until::Time(end) = self.until
-            && self.actions.last().is_none_or(|last| last.at < end)
-        {
-            let at = end + Duration(1);
-            self.actions.push(TimedAction {
-                at,
-                action: Action::Fault(Fault::Sleep(at)),
-            });
-        }
     }
 
     fn world_with_config(&self, config: Config, seed: u64) -> World {

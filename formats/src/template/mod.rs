@@ -15,7 +15,6 @@ mod revisions;
 mod rollouts;
 mod values;
 
-pub use crate::compat::renamed::template::*;
 pub use crate::wire::number::go_float;
 pub use collection::Templates;
 pub use collision::{CollisionReport, with_image};

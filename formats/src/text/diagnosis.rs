@@ -4,9 +4,7 @@ use super::Lang;
 use super::part::{join, object_part};
 use crate::condition;
 use kubeloupe_core::analyse::Reason;
-use kubeloupe_core::analyse::diagnosis::{
-    Blocker, Edit, Finding, FixGoal, Link, Missing, Outcome, Problem, ReferenceFault,
-};
+use kubeloupe_core::analyse::diagnosis::{Blocker, Edit, Finding, Link, Outcome, Problem, ReferenceFault};
 use kubeloupe_core::apiserver::{Cause, CauseReason, Cluster};
 use kubeloupe_core::gc::Identity;
 use kubeloupe_core::object::{GroupError, Name};
@@ -284,49 +282,6 @@ fn cause_text(cause: &Cause, lang: Lang) -> &'static str {
         CauseReason::FieldValueNotSupported => tr!(lang, finding_cause_not_supported),
         CauseReason::FieldValueForbidden => tr!(lang, finding_cause_forbidden),
         CauseReason::NamespaceTerminating => tr!(lang, finding_cause_namespace_terminating),
-    }
-}
-
-/// Describes what the dump lacks.
-pub fn missing_data_text(missing_data: &Missing, cluster: &Cluster, lang: Lang) -> String {
-    let names = &cluster.names;
-    let qualified_resource = |group: Name, resource: Name| match group {
-        Name::EMPTY => names.text(resource).to_owned(),
-        group => format!("{}.{}", names.text(resource), names.text(group)),
-    };
-    match missing_data {
-        Missing::Kind(kind) => tr!(
-            lang,
-            fix_missing_kind,
-            resource = crate::reference::kubectl_resource_name(cluster, *kind)
-        ),
-        Missing::Definitions => tr!(lang, fix_missing_crds).to_owned(),
-        Missing::GroupVersion(group_version) => {
-            tr!(
-                lang,
-                fix_missing_group_version,
-                group = names.text(*group_version)
-            )
-        }
-        Missing::Content(resources) => {
-            let resources: Vec<String> = resources
-                .iter()
-                .map(|&(group, name)| qualified_resource(group, name))
-                .collect();
-            tr!(lang, fix_missing_content, resources = resources.join(","))
-        }
-        // The run reached its time limit or step limit before the outcome was known.
-        Missing::Later => tr!(lang, fix_missing_simulation_stopped).to_owned(),
-    }
-}
-
-/// Describes the purpose of a fix.
-pub fn fix_goal_text(goal: FixGoal, lang: Lang) -> &'static str {
-    match goal {
-        // The fix lets a deletion finish (`Frees`), prevents one (`Keeps`) or corrects owner references (`Repairs`).
-        FixGoal::Frees => tr!(lang, fix_goal_complete_deletion),
-        FixGoal::Keeps => tr!(lang, fix_goal_keep_object),
-        FixGoal::Repairs => tr!(lang, fix_goal_repair_references),
     }
 }
 

@@ -22,14 +22,11 @@ mod workload_effect;
 
 #[doc(inline)]
 pub use crate::catalogue::Lang;
-pub use crate::compat::renamed::text::*;
 pub use crate::error::message::describe_error;
 pub use crate::wire::workload_message::{MessageContext, condition_message, sync_error_message};
 pub use api_message::status_message;
 pub use changes::taint_text;
-pub use diagnosis::{
-    edit_without_command, finding_blocker_text, fix_goal_text, link_text, missing_data_text, outcome, problem,
-};
+pub use diagnosis::{edit_without_command, finding_blocker_text, link_text, outcome, problem};
 pub use effect::{sentence, sentence_parts};
 pub use event_message::{event_message, workload_event};
 pub use hold::{describe_hold, describe_holds};
@@ -41,5 +38,5 @@ pub use rule::{RULES, RuleEntry, UpstreamSource, rule, rule_entry};
 pub use switch::describe_switch;
 pub(crate) use validation_message::label_error;
 pub use validation_message::{label_key_errors, label_value_errors};
-pub use verdict::{assumption, blocker_text, explanation, object_outcome_text, reason, reason_sentence};
+pub use verdict::{assumption, blocker_text, explanation, object_outcome_text, reason};
 pub use workload_effect::workload_key;

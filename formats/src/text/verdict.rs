@@ -1,7 +1,7 @@
 //! Describes a forecast's verdicts: the [`ObjectOutcome`] of each object, its reasons and its assumptions.
 
 use super::Lang;
-use super::part::{Part, join, join_parts, object_part, parts, text};
+use super::part::{join, object_part};
 use kubeloupe_core::analyse::{Assumption, ExplanationStep, ObjectOutcome, Reason, WaitsFor};
 use kubeloupe_core::object::{Kinds, Name, Names};
 
@@ -51,23 +51,6 @@ pub fn reason(reason: Reason, lang: Lang) -> &'static str {
 /// Like [`reason`], but if the rule that `step` cites has its own, more specific text, returns that instead.
 pub fn explanation(step: &ExplanationStep, lang: Lang) -> &'static str {
     super::rule::forecast_reason(step.rule.0, lang).unwrap_or_else(|| reason(step.reason, lang))
-}
-
-/// Describes one entry in a chain of causes, with the related objects.
-pub fn reason_sentence(step: &ExplanationStep, names: &Names, lang: Lang) -> Vec<Part> {
-    let description = text(explanation(step, lang));
-    if step.refs.is_empty() {
-        return vec![description];
-    }
-    let objects = step
-        .refs
-        .iter()
-        .map(|&identity| vec![object_part(names, identity)]);
-    parts!(
-        lang,
-        common_labelled,
-        [label = [description], text = join_parts(objects, lang.comma())]
-    )
 }
 
 /// Describes what an object waits for. The English text is also the syntax of scenario files and results.

@@ -2,7 +2,6 @@
 
 mod table;
 
-pub use crate::compat::renamed::versions::*;
 pub use crate::dump::inference::InferredVersion;
 pub use crate::minor::parse_minor;
 pub use crate::version_choice::VersionChoice;

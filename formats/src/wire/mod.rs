@@ -18,7 +18,6 @@ mod tolerations;
 mod workload;
 pub(crate) mod workload_message;
 
-pub use crate::compat::renamed::wire::*;
 pub use body::body;
 pub use create::read_create;
 pub use enum_strings::{cause_reason, field_path, policy, reason, verb};

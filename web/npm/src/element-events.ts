@@ -76,12 +76,12 @@ export interface VerdictDetail {
   /** The number of objects per outcome. */
   counts: Record<string, number>;
   objects: ObjectVerdict[];
-  /** The headline. This field and the following ones are always sent; release 0.1.0 did not have them. */
-  summary?: ForecastSummary;
+  /** The headline. */
+  summary: ForecastSummary;
   /** The objects whose fate is different once operators remove their finalizers. */
-  ifFinalized?: ObjectVerdict[];
-  warnings?: string[];
-  assumptions?: string[];
+  ifFinalized: ObjectVerdict[];
+  warnings: string[];
+  assumptions: string[];
 }
 
 /** The events of the element, by their names. */

@@ -13,7 +13,6 @@ mod storage;
 mod trial;
 mod waits;
 
-pub use crate::compat::renamed::analyse::diagnosis::*;
 pub use chain::MAX_LINKS;
 pub use finding::{Coverage, Diagnosis, Finding, Missing, Outcome, Problem, ReferenceFault};
 pub use fix::{Edit, Fix, FixGoal, ReferenceChange};

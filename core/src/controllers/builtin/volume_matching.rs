@@ -196,8 +196,7 @@ pub(super) fn lacks_volume(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool 
         };
         let fields = cx.fields(claim);
         let spec = &fields["spec"];
-        // Claims in permalinks from earlier releases have no `spec.resources`. Skip them, so that those links replay
-        // the same steps.
+        // Without the requested size, which some stored links lack, it is unknown whether a volume matches.
         if spec["resources"].is_null() {
             return false;
         }

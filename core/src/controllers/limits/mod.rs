@@ -486,26 +486,6 @@ pub(super) fn reads() -> impl Iterator<Item = &'static (GroupKind, &'static [&'s
         .chain(TEMPLATE_READS.as_flattened())
 }
 
-/// The fields of a template that released versions did not keep.
-pub(crate) fn unreleased_template_fields() -> impl Iterator<Item = &'static str> {
-    const RELEASED: [&str; 7] = [
-        "containers.ports.hostPort",
-        "containers.securityContext.privileged",
-        "hostIPC",
-        "hostNetwork",
-        "hostPID",
-        "securityContext.runAsNonRoot",
-        "volumes.hostPath!",
-    ];
-    let paths = pod_security::TEMPLATE_FIELDS
-        .iter()
-        .chain(refusal::TEMPLATE_FIELDS)
-        .chain(spread::TEMPLATE_FIELDS)
-        .chain(endpoints::TEMPLATE_FIELDS)
-        .copied();
-    paths.filter(|path| !RELEASED.contains(&path.trim_start_matches("spec.template.spec.")))
-}
-
 const fn template_reads(kind: GroupKind) -> [(GroupKind, &'static [&'static str]); 5] {
     [
         (kind, TEMPLATE_FIELDS),

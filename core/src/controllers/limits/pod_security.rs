@@ -104,7 +104,8 @@ impl<'v> PodSpec<'v> {
         PodSpec { spec, containers }
     }
 
-    /// Links from earlier releases have only the containers with a few particular fields, and no `name`.
+    /// Whether every container is known. Some stored links have only the containers with a few particular fields, and
+    /// no `name`.
     pub(super) fn has_all_containers(&self) -> bool {
         self.spec["containers"][0].get("name").is_some()
     }

@@ -5,7 +5,6 @@
 //! something to write. The cache is never stale, and a sync's requests are made in one step.
 
 mod cache;
-mod digest_fields;
 pub mod kinds;
 mod knowledge;
 pub(crate) mod node_cache;

@@ -2,8 +2,8 @@
 
 use super::cache::{Cache, Entry, Gaps, Task};
 use super::kinds::{
-    CLAIM, DAEMON_SET, DEPLOYMENT, GroupKind, JOB, NODE, POD, REPLICA_SET, REPLICATION_CONTROLLER, SERVICE,
-    STATEFUL_SET, VOLUME_ATTACHMENT,
+    CLAIM, DAEMON_SET, GroupKind, JOB, NODE, POD, REPLICA_SET, REPLICATION_CONTROLLER, SERVICE, STATEFUL_SET,
+    VOLUME_ATTACHMENT,
 };
 use super::node_cache::NodeInfos;
 use super::sync::Plan;
@@ -446,7 +446,6 @@ impl Reconcilers {
         if self.running.is_empty() {
             return;
         }
-        let mut hashes = Map::default();
         for entry in self.cache.entries.values() {
             work_budget.record_work(1).await;
             if cluster
@@ -455,17 +454,7 @@ impl Reconcilers {
                 .unwrap_or_default()
                 != entry.fields_json
             {
-                digester.number(*hashes.entry(entry.fields_json).or_insert_with(|| {
-                    let added_paths = crate::controllers::limits::unreleased_template_fields();
-                    let is_job = cluster.is_kind(entry.object.kind, JOB);
-                    super::digest_fields::hash_of_fields(
-                        &cluster.names,
-                        entry.fields_json,
-                        added_paths,
-                        is_job,
-                        cluster.is_kind(entry.object.kind, DEPLOYMENT),
-                    )
-                }));
+                digester.name(&cluster.names, entry.fields_json);
             }
         }
         for ((due, _), (reconciler_index, key)) in &self.queue {

@@ -7,7 +7,6 @@ mod compare;
 mod explain;
 mod hash_source;
 
-pub use crate::compat::renamed::hash::analyse::*;
 pub use changes::{FieldChange, field_changes};
 pub use collision_search::{COLLISION_ANNOTATION, Collision, CollisionSearch, SearchState};
 pub use compare::{Difference, DumpedTexts, compare};

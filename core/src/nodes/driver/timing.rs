@@ -35,11 +35,6 @@ impl Nodes {
         Time((time.0 / period + 1) * period)
     }
 
-    /// The first of the [`Nodes::ready_actions`].
-    pub fn next_ready_action(&self, now: Time) -> Option<NodeAction> {
-        self.ready_actions(now).next()
-    }
-
     /// The actions that are possible at `now`, in the default order: heartbeats, queued work, eviction timers, the
     /// taint loop and the monitor pass (ND-4).
     pub fn ready_actions(&self, now: Time) -> impl Iterator<Item = NodeAction> {

@@ -17,7 +17,6 @@ mod scale;
 mod status;
 mod sync;
 
-pub use crate::compat::renamed::workloads::deployment::*;
 pub use crate::model::DeploymentEvent;
 pub use controller::{ControllerEvent, DeploymentConfig, DeploymentController};
 pub use names::{pod_template_hash, replica_set_name};

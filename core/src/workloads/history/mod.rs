@@ -12,7 +12,6 @@ mod revision;
 mod stateful_set;
 mod sync;
 
-pub use crate::compat::renamed::workloads::history::*;
 pub use call::{
     CannotAdopt, FailureReason, HistoryCall, HistoryContext, HistoryError, HistoryResponse, LiveParent,
 };

@@ -167,11 +167,6 @@ impl ReplicaSetController {
         self.syncs.key(worker)
     }
 
-    /// Whether the worker has a sync in flight.
-    pub fn is_working(&self, worker: u32) -> bool {
-        self.syncs.in_flight.contains_key(&worker)
-    }
-
     /// Delivers the response to the worker's request. The sync resumes once the whole batch has responses.
     pub fn respond(
         &mut self,

@@ -7,7 +7,6 @@ mod manage;
 mod status;
 mod sync;
 
-pub use crate::compat::renamed::workloads::replica_set::*;
 pub use crate::model::PodEvent;
 pub use controller::{ControllerEvent, ReplicaSetConfig, ReplicaSetController};
 pub use sync::{SyncAction, SyncInput};

@@ -17,7 +17,7 @@ mod zone_spread;
 pub(crate) use cycle::Cycle;
 pub(crate) use demand::{Demand, Shortage, separating_keys, shortage};
 pub use missing::MissingRequirement;
-pub use rejection::{FilterFailure, NodeRejection};
+pub use rejection::FilterFailure;
 pub use zone_spread::ZoneSpread;
 pub(crate) use zone_spread::{has_volume_in_one_zone, zone_spread};
 

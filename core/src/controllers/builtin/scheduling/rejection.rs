@@ -73,34 +73,3 @@ impl FilterFailure {
         )
     }
 }
-
-/// The released form of [`FilterFailure`], which cannot gain variants.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum NodeRejection {
-    Cordoned,
-    Taint,
-    /// The node does not match the pod's node selector or affinity, or that of a volume.
-    Selector,
-    /// The node has too little of this resource left.
-    Resource {
-        name: Name,
-        /// Whether the request would not fit on the empty node either.
-        exceeds_node: bool,
-    },
-    AntiAffinity,
-}
-
-impl From<FilterFailure> for NodeRejection {
-    fn from(failure: FilterFailure) -> Self {
-        match failure {
-            FilterFailure::Cordoned => Self::Cordoned,
-            FilterFailure::Taint => Self::Taint,
-            FilterFailure::Insufficient(name) | FilterFailure::ExceedsNode(name) => Self::Resource {
-                name,
-                exceeds_node: !failure.is_resolvable(),
-            },
-            _ if failure.is_resolvable() => Self::AntiAffinity,
-            _ => Self::Selector,
-        }
-    }
-}

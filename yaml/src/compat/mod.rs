@@ -1,3 +1,0 @@
-//! Deprecated items that keep code written for earlier releases compiling.
-
-pub(crate) mod renamed;
