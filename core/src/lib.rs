@@ -76,7 +76,6 @@ mod compat;
 pub mod controllers;
 pub mod gc;
 pub mod hash;
-pub mod hashed;
 pub mod informer;
 mod interface;
 pub mod job;
@@ -86,8 +85,10 @@ pub mod nodes;
 pub mod object;
 pub mod queue;
 pub mod sim;
-pub mod sorted;
 pub mod versions;
 pub mod workloads;
 
-pub use hashed::{Map, Set};
+/// A hash map that iterates in the order of insertion, so that hashes never affect a result.
+pub type Map<K, V> = indexmap::IndexMap<K, V, rustc_hash::FxBuildHasher>;
+/// A hash set that iterates in the order of insertion.
+pub type Set<T> = indexmap::IndexSet<T, rustc_hash::FxBuildHasher>;

@@ -148,7 +148,7 @@ fn differing_workloads(case: &str, is_dumped: bool) -> Vec<String> {
                     ),
                 }),
         );
-    kubeloupe_core::sorted::sort_by_key(&mut moments, |moment| moment.0);
+    moments.sort_by_key(|moment| moment.0);
     let mut differing = BTreeSet::new();
     for (seconds, apps) in moments {
         run.advance_to(Time::from_secs(seconds - 1), u32::MAX).unwrap();

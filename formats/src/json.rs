@@ -1,8 +1,8 @@
 //! Compact JSON output for reports, and decimal number parsing.
 
-use kubeloupe_core::sorted::SortedMap;
 use serde::Serialize;
 use serde_json::ser::{Formatter, Serializer};
+use std::collections::BTreeMap;
 use std::io::{self, Write};
 
 /// Serializes `value` on one line.
@@ -96,7 +96,7 @@ pub(crate) fn parse_decimal(text: &str) -> Option<f64> {
 
 /// Serializes a map as a JSON object, in key order.
 pub(crate) fn serialize_sorted_map<K: Serialize, V: Serialize, S: serde::Serializer>(
-    map: &SortedMap<K, V>,
+    map: &BTreeMap<K, V>,
     output: S,
 ) -> Result<S::Ok, S::Error> {
     output.collect_map(map)

@@ -7,7 +7,6 @@ use crate::format::ChildStart;
 use kubeloupe_core::apiserver::{ApiServer, Create, Request, Response, Verb};
 use kubeloupe_core::object::{Name, Object, ObjectKey};
 use kubeloupe_core::sim::{Actor, Change};
-use kubeloupe_core::sorted::sort_by;
 use kubeloupe_engine::lesson::LessonError;
 use kubeloupe_formats::wire;
 use std::cell::OnceCell;
@@ -265,9 +264,7 @@ pub(crate) fn triggers_reconcile(cluster: &Cluster, object: &Object) -> bool {
 pub(crate) fn sort_by_creation(cluster: &Cluster, snapshots: &mut [ObjectSnapshot]) {
     let names = &cluster.tables().names;
     // The simulated API server generates UIDs in ascending order.
-    sort_by(snapshots, |first, second| {
-        names.compare(first.object.meta.uid, second.object.meta.uid)
-    });
+    snapshots.sort_by(|first, second| names.compare(first.object.meta.uid, second.object.meta.uid));
 }
 
 struct KeyEncoder<'a> {

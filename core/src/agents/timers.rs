@@ -4,7 +4,7 @@ use super::{crd_cleanup, finalizer_controller, kubelet, pod_start};
 use crate::Map;
 use crate::model::{Agent, Change, Cluster, Config, Digester, Request, Response, WatchEvent};
 use crate::object::{Facts, KindId, Name, Names, Object, ObjectKey, Time};
-use crate::sorted::{SortedMap, sort_by_key};
+use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 
 /// A callback that sends a request to the API server and returns the response.
@@ -32,15 +32,15 @@ pub(crate) struct StartConstraints {
 #[derive(Clone, Debug, Default)]
 pub struct Agents {
     /// The agents, ordered by due time and then by sequence number.
-    queue: SortedMap<(Time, u64), Agent>,
+    queue: BTreeMap<(Time, u64), Agent>,
     /// For each agent, its due time, its sequence number, and the UID of the object that it acts on.
     timers: Map<Agent, (Time, u64, Name)>,
     /// For each kind whose CRD is being cleaned up, the key of that CRD.
-    terminating_crds: SortedMap<KindId, ObjectKey>,
+    terminating_crds: BTreeMap<KindId, ObjectKey>,
     pub(crate) scheduler: Scheduler,
     /// Suspended agents and the UIDs of their objects, keyed by the node that they wait for. The agents of
     /// unschedulable pods are under the empty name.
-    suspended: SortedMap<Name, Vec<(Agent, Name)>>,
+    suspended: BTreeMap<Name, Vec<(Agent, Name)>>,
     /// The number of timers set so far. It orders timers that are due at the same time.
     sequence: u64,
 }
@@ -152,7 +152,7 @@ impl Agents {
 
     /// Suspends an agent until [`resume`](Self::resume) is called for `node`.
     pub fn suspend(&mut self, agent: Agent, node: Name) {
-        if let Some((due, sequence, uid)) = self.timers.remove(&agent) {
+        if let Some((due, sequence, uid)) = self.timers.swap_remove(&agent) {
             self.queue.remove(&(due, sequence));
             self.suspended.entry(node).or_default().push((agent, uid));
         }
@@ -178,9 +178,7 @@ impl Agents {
     /// The keys of `suspended`, in an order that does not depend on interning.
     fn awaited_nodes(&self, names: &Names) -> Vec<Name> {
         let mut nodes = Vec::from_iter(self.suspended.keys().copied());
-        sort_by_key(&mut nodes, |&node| {
-            (node != Name::EMPTY, node != AWAITS_RELEASE, names.text(node))
-        });
+        nodes.sort_by_key(|&node| (node != Name::EMPTY, node != AWAITS_RELEASE, names.text(node)));
         nodes
     }
 
@@ -194,7 +192,7 @@ impl Agents {
     /// The first time after `now` at which an agent is due.
     pub fn next_due_after(&self, now: Time) -> Option<Time> {
         self.queue
-            .range_from(&(Time(now.0.saturating_add(1)), 0))
+            .range((Time(now.0.saturating_add(1)), 0)..)
             .next()
             .map(|(&(due, _), _)| due)
     }
@@ -241,7 +239,7 @@ impl Agents {
         constraints: StartConstraints,
         send: SendRequest<'_>,
     ) -> bool {
-        let Some((due, sequence, uid)) = self.timers.remove(&agent) else {
+        let Some((due, sequence, uid)) = self.timers.swap_remove(&agent) else {
             return false;
         };
         self.queue.remove(&(due, sequence));

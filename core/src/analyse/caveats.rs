@@ -359,7 +359,9 @@ pub(super) fn assess_impact(
     }
     let ignores_node_controllers = !selected_controllers.is_wildcard()
         && (selected_controllers.contains("nodelifecycle") || selected_controllers.contains("tainteviction"));
-    let object_caveats = concerns.drain().map(|(concern, key)| Caveat::About(concern, key));
+    let object_caveats = concerns
+        .drain(..)
+        .map(|(concern, key)| Caveat::About(concern, key));
     impact
         .caveats
         .extend(object_caveats.chain(ignores_node_controllers.then_some(Caveat::NodeControllersIgnored)));

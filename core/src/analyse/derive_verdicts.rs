@@ -9,8 +9,8 @@ use crate::job::WorkBudget;
 use crate::model::Identity;
 use crate::object::{Facts, KindSource, Name, Object, ObjectKey, OwnerReference, Time};
 use crate::sim::{Agent, Rule, World};
-use crate::sorted::{SortedSet, sort_by_key};
 use crate::{Map, Set};
+use alloc::collections::BTreeSet;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
@@ -45,7 +45,7 @@ pub(super) async fn derive_verdicts(
         .ids()
         .filter_map(|id| log.get(id)?.created_object.clone().filter(|_| !is_initial(&id)))
         .collect();
-    sort_by_key(&mut created, |object| object.meta.resource_version);
+    created.sort_by_key(|object| object.meta.resource_version);
     let final_state = FinalState {
         world,
         log,
@@ -332,7 +332,7 @@ impl FinalState<'_> {
 
     fn assumptions(&self, object: &Object, outcome: ObjectOutcome) -> Vec<Assumption> {
         let kinds = &self.world.cluster().kinds;
-        let mut assumptions = SortedSet::new();
+        let mut assumptions = BTreeSet::new();
         if kinds.get(object.kind).known_from == KindSource::Objects {
             assumptions.insert(Assumption::KindFromObjects(object.kind));
         }

@@ -256,7 +256,10 @@ fn add_broken_routes(cx: &mut ReconcileContext<'_>, changes: &Changes<'_>, outag
                 ("no-certificate", routes::certificates(cx, route)),
             ];
             for (reason, keys) in references {
-                for key in Set::from_iter(keys).drain().filter(|key| removed.contains(key)) {
+                for key in Set::from_iter(keys)
+                    .into_iter()
+                    .filter(|key| removed.contains(key))
+                {
                     outages.push(Outage::new(route.key(), reason).without(key, true));
                 }
             }

@@ -55,7 +55,7 @@ pub(super) async fn objects_kept_by_cycles(
         }
     }
     while let Some(key) = rooted_keys.pop() {
-        if candidates.remove(&key).is_some() {
+        if candidates.swap_remove(&key).is_some() {
             rooted_keys.extend(dependents.get(&key).into_iter().flatten());
         }
     }

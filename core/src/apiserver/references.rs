@@ -3,7 +3,6 @@
 use crate::Set;
 use crate::model::{Cluster, OwnerDirective, OwnerPatch};
 use crate::object::{List, Name, OwnerReference};
-use crate::sorted::sort_by_key;
 use crate::versions::Switch;
 use alloc::vec::Vec;
 
@@ -64,7 +63,7 @@ fn strategic_merge(references: &List<OwnerReference>, directives: &[OwnerDirecti
     let (mut from_patch, unpatched): (Vec<_>, Vec<_>) = entries
         .into_iter()
         .partition(|entry| patch_position(entry.uid).is_some());
-    sort_by_key(&mut from_patch, |entry| patch_position(entry.uid));
+    from_patch.sort_by_key(|entry| patch_position(entry.uid));
     interleaved(&unpatched, &from_patch, &stored_entries).into()
 }
 

@@ -4,7 +4,7 @@ use crate::model::{
     Actor, Change, Cluster, Effect, Effects, Request, Response, Rule, Target, Verb, WatchEvent,
 };
 use crate::object::{Facts, GeneratedNames, KindId, Name, Names, Object, ObjectKey, Reason, Time};
-use crate::sorted::SortedMap;
+use alloc::collections::BTreeMap;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
@@ -16,7 +16,7 @@ pub struct ApiServer {
     /// Whether the DefaultTolerationSeconds admission plugin is on (TE-9). Only the node simulation needs it.
     pub tolerations_defaulted: bool,
     /// The maximum number of unfinished pods, for each namespace that has a limit.
-    pub(super) quotas: SortedMap<Name, u32>,
+    pub(super) quotas: BTreeMap<Name, u32>,
     /// The requests that are made to fail, by the object that they target.
     pub(crate) injected_failures: Arc<crate::Map<ObjectKey, Vec<super::InjectedFailure>>>,
     pub(super) store: Arc<Store>,

@@ -1,6 +1,5 @@
 use crate::Map;
 use crate::object::{Facts, KindId, Name, Names, Object, ObjectKey};
-use crate::sorted::sort_by;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
@@ -83,7 +82,7 @@ impl Store {
     }
 
     pub(super) fn remove(&mut self, key: &ObjectKey) -> Option<Arc<Object>> {
-        let slot = self.by_key.remove(key)?;
+        let slot = self.by_key.swap_remove(key)?;
         let removed = self.slots[slot as usize].object.take()?;
         let Slot {
             collection, position, ..
@@ -142,9 +141,7 @@ impl Store {
                 .cloned()
                 .collect()
         };
-        sort_by(&mut objects, |left, right| {
-            etcd_key(names, left).cmp(etcd_key(names, right))
-        });
+        objects.sort_by(|left, right| etcd_key(names, left).cmp(etcd_key(names, right)));
         objects
     }
 
@@ -202,7 +199,7 @@ impl Store {
         if let Some(keys) = self.secondary_index.get_mut(&index_key) {
             keys.retain(|other| other != key);
             if keys.is_empty() {
-                self.secondary_index.remove(&index_key);
+                self.secondary_index.swap_remove(&index_key);
             }
         }
     }

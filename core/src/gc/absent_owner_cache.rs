@@ -53,7 +53,7 @@ impl AbsentOwnerCache {
         let slot = self.oldest;
         let evicted = self.entries.get(slot as usize)?.owner;
         self.unlink(slot);
-        self.slot_by_owner.remove(&evicted);
+        self.slot_by_owner.swap_remove(&evicted);
         self.entries[slot as usize].owner = owner;
         self.slot_by_owner.insert(owner, slot);
         self.push_front(slot);

@@ -1,7 +1,7 @@
 //! API discovery results, and the resources in them that the collector monitors (GC-70).
 
 use crate::object::{Name, Names};
-use crate::sorted::SortedSet;
+use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 
 /// A resource in one API version (upstream: `GroupVersionResource`).
@@ -28,7 +28,7 @@ pub enum DiscoveryError {
     #[default]
     None,
     /// Discovery failed for these group versions (upstream: `ErrGroupDiscoveryFailed`).
-    GroupsFailed(SortedSet<Name>),
+    GroupsFailed(BTreeSet<Name>),
     /// Discovery failed for any other reason.
     Other,
 }
@@ -45,9 +45,9 @@ pub struct Discovery {
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct DeletableResources {
     /// The resources that support delete, list and watch (GC-70).
-    pub resources: SortedSet<Resource>,
+    pub resources: BTreeSet<Resource>,
     /// The group versions for which discovery failed.
-    pub failed: SortedSet<Name>,
+    pub failed: BTreeSet<Name>,
 }
 
 impl DeletableResources {
@@ -57,7 +57,7 @@ impl DeletableResources {
             resources: deletable_resources(names, discovery),
             failed: match &discovery.error {
                 DiscoveryError::GroupsFailed(failed) => failed.clone(),
-                DiscoveryError::None | DiscoveryError::Other => SortedSet::new(),
+                DiscoveryError::None | DiscoveryError::Other => BTreeSet::new(),
             },
         }
     }
@@ -65,8 +65,8 @@ impl DeletableResources {
 
 /// Returns the resources that support delete, list and watch (GC-70). If discovery returned an error, its partial
 /// results are used anyway.
-pub fn deletable_resources(names: &Names, discovery: &Discovery) -> SortedSet<Resource> {
-    let mut deletable = SortedSet::new();
+pub fn deletable_resources(names: &Names, discovery: &Discovery) -> BTreeSet<Resource> {
+    let mut deletable = BTreeSet::new();
     for list in &discovery.lists {
         if !is_group_version(names.text(list.group_version)) {
             continue;

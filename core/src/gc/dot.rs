@@ -3,7 +3,6 @@
 use super::Graph;
 use crate::model::Identity;
 use crate::object::{List, Name, Names, OwnerReference};
-use crate::sorted::sort_by;
 use crate::{Map, Set};
 use alloc::format;
 use alloc::string::String;
@@ -114,9 +113,7 @@ fn vertices_and_edges(names: &Names, nodes: &[&DotNode], form: DotForm) -> (Vec<
         .copied()
         .filter(|node| !node.owners.is_empty() || !node.dependents.is_empty())
         .collect();
-    sort_by(&mut linked_nodes, |left, right| {
-        names.compare(left.identity.uid, right.identity.uid)
-    });
+    linked_nodes.sort_by(|left, right| names.compare(left.identity.uid, right.identity.uid));
     let mut vertices: Vec<Vertex> = linked_nodes.iter().map(|node| Vertex::from_node(node)).collect();
     // Maps a UID to the vertex that stands for that UID in edges.
     let mut vertex_by_uid: Map<Name, Name> = linked_nodes
@@ -140,10 +137,8 @@ fn vertices_and_edges(names: &Names, nodes: &[&DotNode], form: DotForm) -> (Vec<
             edges.push((from, to));
         }
     }
-    sort_by(&mut vertices, |left, right| {
-        names.compare(left.identity.uid, right.identity.uid)
-    });
-    sort_by(&mut edges, |left, right| {
+    vertices.sort_by(|left, right| names.compare(left.identity.uid, right.identity.uid));
+    edges.sort_by(|left, right| {
         names
             .compare(left.0, right.0)
             .then_with(|| names.compare(left.1, right.1))

@@ -300,7 +300,7 @@ impl Graph {
                 && !self.contains(id)
                 && !is_queued(id)
             {
-                for dependent in self.detached_dependents.remove(&id).into_iter().flatten() {
+                for dependent in self.detached_dependents.swap_remove(&id).into_iter().flatten() {
                     if dependent != id {
                         self.node_mut(dependent).pin_count -= 1;
                         candidates.push(dependent);

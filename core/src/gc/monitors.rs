@@ -2,13 +2,13 @@
 
 use super::Resource;
 use crate::object::Names;
-use crate::sorted::{SortedMap, SortedSet};
+use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::vec::Vec;
 
 /// The running monitors, and whether each has synced (GC-72).
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Monitors {
-    synced: SortedMap<Resource, bool>,
+    synced: BTreeMap<Resource, bool>,
 }
 
 impl Monitors {
@@ -19,11 +19,11 @@ impl Monitors {
     pub fn sync(
         &mut self,
         names: &Names,
-        desired: &SortedSet<Resource>,
+        desired: &BTreeSet<Resource>,
         mut is_mapped: impl FnMut(Resource) -> bool,
     ) -> Vec<Resource> {
         let mut unmapped = Vec::new();
-        let mut new_monitors = SortedMap::new();
+        let mut new_monitors = BTreeMap::new();
         for &resource in desired {
             if is_ignored(names, resource) {
                 continue;

@@ -3,8 +3,8 @@
 use super::{DeletableResources, Monitors, Resource};
 use crate::model::ResyncOutcome;
 use crate::object::{Duration, Names, Time};
-use crate::sorted::SortedSet;
 use crate::versions::{Switch, Switches};
+use alloc::collections::BTreeSet;
 
 /// The interval between rounds (iterations) of the discovery loop, and the timeout for monitors to sync (C-3, C-4).
 pub const SYNC_PERIOD: Duration = Duration::from_secs(30);
@@ -21,7 +21,7 @@ pub struct ResourceSync {
     /// The behaviours that are enabled in the simulated Kubernetes version.
     switches: Switches,
     /// The resources of the last *accepted* round: one that updated the monitors and needs no retry.
-    accepted_resources: SortedSet<Resource>,
+    accepted_resources: BTreeSet<Resource>,
     monitors: Monitors,
     monitor_wait: Option<MonitorWait>,
     /// Whether a round found changed resources and the resync has not succeeded yet. Set only in 1.31 and earlier.
@@ -42,7 +42,7 @@ struct RepeatingFailure {
 #[derive(Clone, PartialEq, Eq, Debug)]
 struct MonitorWait {
     deadline: Time,
-    resources: SortedSet<Resource>,
+    resources: BTreeSet<Resource>,
 }
 
 impl ResourceSync {
@@ -51,7 +51,7 @@ impl ResourceSync {
         ResourceSync {
             period,
             switches,
-            accepted_resources: SortedSet::new(),
+            accepted_resources: BTreeSet::new(),
             monitors: Monitors::default(),
             monitor_wait: None,
             resyncing: false,
@@ -174,7 +174,7 @@ impl ResourceSync {
     }
 
     /// The resources of the last accepted round.
-    pub fn accepted(&self) -> &SortedSet<Resource> {
+    pub fn accepted(&self) -> &BTreeSet<Resource> {
         &self.accepted_resources
     }
 

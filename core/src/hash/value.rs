@@ -1,4 +1,3 @@
-use crate::sorted::sort_by;
 use alloc::boxed::Box;
 use alloc::vec::Vec;
 
@@ -135,7 +134,7 @@ impl ValueMap {
     pub fn new(mut entries: Vec<(Box<str>, Value)>) -> Self {
         let is_sorted = entries.windows(2).all(|pair| pair[0].0 < pair[1].0);
         if !is_sorted {
-            sort_by(&mut entries, |a, b| a.0.cmp(&b.0));
+            entries.sort_by(|a, b| a.0.cmp(&b.0));
             entries.reverse();
             entries.dedup_by(|a, b| a.0 == b.0);
             entries.reverse();

@@ -3,7 +3,7 @@ use super::monitor_stores::MonitorStores;
 use super::reflector::{Delivery, DeliveryMode, Informer, PendingEvent};
 use crate::model::{Change, Cluster, Digester, InformerId, WatchEvent, Watcher};
 use crate::object::{Duration, KindId, Object, ObjectKey, Time};
-use crate::sorted::{SortedMap, SortedSet};
+use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
@@ -12,11 +12,11 @@ use alloc::vec::Vec;
 pub struct Informers {
     informers: Vec<Informer>,
     /// The position of each informer in `informers`.
-    index: SortedMap<InformerId, usize>,
-    by_kind: SortedMap<KindId, Vec<usize>>,
+    index: BTreeMap<InformerId, usize>,
+    by_kind: BTreeMap<KindId, Vec<usize>>,
     /// The next event of each informer that is not paused, as its arrival time, its sequence number and the informer's
     /// position.
-    heads: SortedSet<(Time, u64, usize)>,
+    heads: BTreeSet<(Time, u64, usize)>,
     /// The number of events sent so far. It orders events that arrive at the same time.
     sequence: u64,
     mode: DeliveryMode,
@@ -385,7 +385,7 @@ impl Informers {
     /// The first time after `now` at which an informer's next event arrives.
     pub fn next_due_after(&self, now: Time) -> Option<Time> {
         self.heads
-            .range_from(&(Time(now.0.saturating_add(1)), 0, 0))
+            .range((Time(now.0.saturating_add(1)), 0, 0)..)
             .next()
             .map(|&(due, ..)| due)
     }

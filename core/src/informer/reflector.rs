@@ -3,7 +3,6 @@
 use super::loss::{EventLoss, LossFilter};
 use crate::model::{Change, InformerId, WatchEvent};
 use crate::object::{Duration, Object, ObjectKey, Time};
-use crate::sorted::sort_by_key;
 use crate::versions::{Switch, Switches};
 use crate::{Map, Set};
 use alloc::collections::VecDeque;
@@ -154,7 +153,7 @@ impl Informer {
         // Report deletions in resourceVersion order, oldest first.
         let mut deleted: Vec<&Arc<Object>> = self.store.values().collect();
         deleted.retain(|object| !listed_versions.contains_key(&object.key()));
-        sort_by_key(&mut deleted, |object| object.meta.resource_version);
+        deleted.sort_by_key(|object| object.meta.resource_version);
         let deletions = deleted
             .into_iter()
             .map(|object| new_event(Change::Deleted, object));
@@ -267,7 +266,7 @@ impl Informer {
             count.saturating_sub(1)
         };
         if *count == 0 {
-            self.pending_per_object.remove(&key);
+            self.pending_per_object.swap_remove(&key);
         }
     }
 
@@ -275,7 +274,7 @@ impl Informer {
         self.last_version = self.last_version.max(event.object.meta.resource_version);
         let key = event.object.key();
         let old = match event.change {
-            Change::Deleted => self.store_mut().remove(&key),
+            Change::Deleted => self.store_mut().swap_remove(&key),
             Change::Added | Change::Modified => self.store_mut().insert(key, event.object.clone()),
         };
         let change = match (event.change, &old) {
@@ -392,7 +391,9 @@ impl Informer {
         if Arc::get_mut(&mut self.store).is_none() {
             self.store = Arc::default();
         }
-        self.store_mut().drop_last(limit)
+        let store = self.store_mut();
+        // Unlike `truncate`, `pop` never visits the entries that stay.
+        core::iter::from_fn(|| store.pop()).take(limit).count()
     }
 
     pub fn get(&self, key: &ObjectKey) -> Option<&Arc<Object>> {

@@ -5,7 +5,7 @@ use crate::object::{
     ContentFailure, ContentFault, DiscoveryFailure, Duration, Facts, Name, Object, Reason, ResourceCount,
     Time,
 };
-use crate::sorted::SortedMap;
+use alloc::collections::BTreeMap;
 use alloc::collections::VecDeque;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -37,7 +37,7 @@ pub(super) struct DeletionSummary {
     pub(super) failures: Vec<ContentFailure>,
     pub(super) remaining: Vec<ResourceCount>,
     /// The number of remaining objects with each finalizer.
-    pub(super) finalizers: SortedMap<Name, u32>,
+    pub(super) finalizers: BTreeMap<Name, u32>,
     /// The estimated seconds until all remaining content is gone.
     pub(super) estimate_s: i64,
     /// Whether pods remain that are still within their grace period.

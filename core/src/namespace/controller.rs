@@ -5,8 +5,8 @@ use crate::model::{
 };
 use crate::object::{Duration, KindId, Name, Object, Time};
 use crate::queue::{Added, QueueConfig, WorkQueue};
-use crate::sorted::{SortedMap, SortedSet, sort_by};
 use crate::versions::Switch;
+use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
@@ -31,11 +31,11 @@ pub struct NamespaceController {
     settings: Arc<Settings>,
     queue: WorkQueue<Name>,
     /// The namespaces in the informer's cache.
-    cached_namespaces: SortedSet<Name>,
+    cached_namespaces: BTreeSet<Name>,
     /// The namespaces whose last sync found pods within their grace period.
-    time_dependent_namespaces: SortedSet<Name>,
+    time_dependent_namespaces: BTreeSet<Name>,
     /// The sync that each busy worker is running.
-    active_syncs: SortedMap<WorkerId, NamespaceSync>,
+    active_syncs: BTreeMap<WorkerId, NamespaceSync>,
 }
 
 /// Behaviour that depends on the Kubernetes version and the configuration.
@@ -64,9 +64,9 @@ impl NamespaceController {
                 resources: config.namespace_resources.clone(),
             }),
             queue: WorkQueue::new(queue_config),
-            cached_namespaces: SortedSet::new(),
-            time_dependent_namespaces: SortedSet::new(),
-            active_syncs: SortedMap::new(),
+            cached_namespaces: BTreeSet::new(),
+            time_dependent_namespaces: BTreeSet::new(),
+            active_syncs: BTreeMap::new(),
         }
     }
 
@@ -230,7 +230,7 @@ impl NamespaceController {
             .digest(digester, |name, digester| digester.name(names, name));
         // Sort by string, because the set's order depends on when each name was interned.
         let mut cached_namespaces: Vec<Name> = self.cached_namespaces.iter().copied().collect();
-        sort_by(&mut cached_namespaces, |&left, &right| names.compare(left, right));
+        cached_namespaces.sort_by(|&left, &right| names.compare(left, right));
         for name in cached_namespaces {
             digester.name(names, name);
             digester.number(u64::from(self.time_dependent_namespaces.contains(&name)));

@@ -6,7 +6,6 @@ use crate::model::{
     Response, Rule, Target, Verb,
 };
 use crate::object::{Facts, Name, NamespaceFacts, NamespacePhase, Object, Reason};
-use crate::sorted::{dedup, sort_by};
 use alloc::boxed::Box;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -284,10 +283,8 @@ impl NamespaceSync {
             .copied()
             .filter(|&finalizer| finalizer != Name::KUBERNETES)
             .collect();
-        sort_by(&mut remaining, |&left, &right| {
-            cx.cluster.names.compare(left, right)
-        });
-        dedup(&mut remaining);
+        remaining.sort_by(|&left, &right| cx.cluster.names.compare(left, right));
+        remaining.dedup();
         let verb = Verb::Finalize(Box::new(Finalize {
             resource_version: namespace.meta.resource_version,
             spec_finalizers: remaining.into(),

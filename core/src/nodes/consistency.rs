@@ -1,5 +1,5 @@
 use crate::object::Name;
-use crate::sorted::SortedMap;
+use alloc::collections::BTreeMap;
 use alloc::string::String;
 use core::cmp::Ordering;
 
@@ -13,14 +13,14 @@ pub struct Owner {
 /// Tracks resourceVersions that a controller has seen on the API server until its cache catches up (CB-2 to CB-4).
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct ConsistencyStore {
-    records: SortedMap<Owner, Record>,
+    records: BTreeMap<Owner, Record>,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 struct Record {
     uid: Name,
     /// The resourceVersion that each cache must reach, by resource name.
-    versions: SortedMap<Name, String>,
+    versions: BTreeMap<Name, String>,
 }
 
 impl ConsistencyStore {
@@ -29,12 +29,12 @@ impl ConsistencyStore {
     pub fn wrote_at(&mut self, owner: Owner, uid: Name, resource: Name, version: &str) {
         let record = self.records.entry(owner).or_insert_with(|| Record {
             uid,
-            versions: SortedMap::new(),
+            versions: BTreeMap::new(),
         });
         if record.uid != uid {
             *record = Record {
                 uid,
-                versions: SortedMap::new(),
+                versions: BTreeMap::new(),
             };
         }
         let stored_version = record.versions.get(&resource);

@@ -8,7 +8,6 @@ use super::monitor_pass::MonitorPass;
 use super::{Crash, NodeContext, NodeLifecycle, ZoneMetrics};
 use crate::model::{NodeEffect, Rate, ZoneKey, ZoneOrder, ZoneState};
 use crate::object::Name;
-use crate::sorted::{sort_by, sort_by_key};
 use alloc::vec::Vec;
 
 /// The state of a zone, computed from the nodes that this pass counted.
@@ -54,7 +53,7 @@ impl NodeLifecycle {
                 not_ready,
             })
             .collect();
-        sort_by(&mut statuses, |left, right| left.zone.compare(right.zone, names));
+        statuses.sort_by(|left, right| left.zone.compare(right.zone, names));
         for status in &statuses {
             let zone = self.zone_entry(status.zone, names);
             zone.metrics = ZoneMetrics {
@@ -85,14 +84,10 @@ impl NodeLifecycle {
         match zone_order {
             ZoneOrder::Sorted => {}
             ZoneOrder::Reverse => zone_indexes.reverse(),
-            ZoneOrder::AbsentFirst => {
-                sort_by_key(&mut zone_indexes, |&index| !is_absent(self.zones()[index].key))
-            }
-            ZoneOrder::AbsentLast => {
-                sort_by_key(&mut zone_indexes, |&index| is_absent(self.zones()[index].key))
-            }
+            ZoneOrder::AbsentFirst => zone_indexes.sort_by_key(|&index| !is_absent(self.zones()[index].key)),
+            ZoneOrder::AbsentLast => zone_indexes.sort_by_key(|&index| is_absent(self.zones()[index].key)),
             // The zones whose bits are set in the mask come last.
-            ZoneOrder::Late(late_mask) => sort_by_key(&mut zone_indexes, |&index| {
+            ZoneOrder::Late(late_mask) => zone_indexes.sort_by_key(|&index| {
                 let shifted_mask = u32::try_from(index)
                     .ok()
                     .and_then(|bit| late_mask.checked_shr(bit));

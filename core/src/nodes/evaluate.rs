@@ -76,7 +76,7 @@ impl NodeLifecycle {
         {
             return;
         }
-        self.nodes_to_retry.remove(&name);
+        self.nodes_to_retry.swap_remove(&name);
     }
 
     /// Updates the node's NoExecute taints and marks its pods not ready (NL-7.5). Returns `false` if it

@@ -2,8 +2,8 @@ use crate::Set;
 use crate::apiserver::{ApiServer, Heartbeat};
 use crate::model::{Change, Cluster, Config, Digester, Effects, NodeFault, Random, WatchEvent, ZoneKey};
 use crate::object::{ConditionStatus, Duration, Facts, KindId, Name, Object, ObjectKey, Time};
-use crate::sorted::SortedMap;
 use crate::versions::Switch;
+use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 
 const NANOS_PER_SECOND: i64 = 1_000_000_000;
@@ -24,9 +24,9 @@ pub struct Kubelets {
     /// The nodes that are down from the start.
     initially_down_nodes: Set<Name>,
     pub(super) nodes_under_memory_pressure: Set<Name>,
-    by_node: SortedMap<Name, Kubelet>,
+    by_node: BTreeMap<Name, Kubelet>,
     /// The nodes by the time of their next heartbeat.
-    nodes_by_due_time: SortedMap<Time, Vec<Name>>,
+    nodes_by_due_time: BTreeMap<Time, Vec<Name>>,
 }
 
 /// A summary of the heartbeats of one step.
@@ -66,8 +66,8 @@ impl Kubelets {
             jitters_reports: config.switches().has(Switch::KubeletStatusOffset),
             initially_down_nodes: config.silent_nodes.clone(),
             nodes_under_memory_pressure: Set::default(),
-            by_node: SortedMap::new(),
-            nodes_by_due_time: SortedMap::new(),
+            by_node: BTreeMap::new(),
+            nodes_by_due_time: BTreeMap::new(),
         }
     }
 
@@ -132,7 +132,7 @@ impl Kubelets {
     pub fn next_due_after(&self, now: Time) -> Option<Time> {
         let from = Time(now.0.saturating_add(1));
         self.nodes_by_due_time
-            .range_from(&from)
+            .range(from..)
             .next()
             .map(|(&due_time, _)| due_time)
     }
@@ -203,8 +203,10 @@ impl Kubelets {
             return due_nodes;
         }
         while due_nodes.len() < limit
-            && let Some((due_time, mut names)) = self.nodes_by_due_time.pop_first_if(|due| *due <= now)
+            && let Some(entry) = self.nodes_by_due_time.first_entry()
+            && *entry.key() <= now
         {
+            let (due_time, mut names) = entry.remove_entry();
             let rest = names.split_off(names.len().min(limit - due_nodes.len()));
             due_nodes.append(&mut names);
             if !rest.is_empty() {

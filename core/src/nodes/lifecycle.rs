@@ -8,7 +8,6 @@ use crate::model::{
     ZoneKey, ZoneOrder, ZoneState,
 };
 use crate::object::{Facts, Name, Names, Object, ObjectKey};
-use crate::sorted::sort_by;
 use crate::{Map, Set};
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
@@ -112,7 +111,7 @@ impl NodeLifecycle {
                 if let Ok(index) = search_result {
                     self.node_names.remove(index);
                 }
-                self.nodes_to_retry.remove(&name);
+                self.nodes_to_retry.swap_remove(&name);
                 return;
             }
             (_, Err(index)) => self.node_names.insert(index, name),
@@ -146,7 +145,7 @@ impl NodeLifecycle {
     /// is not requeued after an error.
     pub fn work_on_next_node(&mut self, cx: &mut NodeContext<'_>) -> Option<(Name, bool)> {
         let name = self.node_queue.pop_front()?;
-        self.queued_nodes.remove(&name);
+        self.queued_nodes.swap_remove(&name);
         let taints_ok = no_schedule::reconcile_taints(cx, name);
         let labels_ok = no_schedule::reconcile_labels(cx, name);
         Some((name, taints_ok && labels_ok))
@@ -165,7 +164,7 @@ impl NodeLifecycle {
     /// Sorts the node queue by name, to match the order recorded from a real controller.
     pub fn sort_node_queue(&mut self, names: &Names) {
         let queue = self.node_queue.make_contiguous();
-        sort_by(queue, |&left, &right| names.compare(left, right));
+        queue.sort_by(|&left, &right| names.compare(left, right));
     }
 
     pub fn zone(&self, key: ZoneKey) -> Option<&Zone> {
@@ -271,7 +270,7 @@ impl NodeLifecycle {
 
     pub(super) fn pods_on_node(&self, node: Name, names: &Names) -> Vec<PodId> {
         let mut pods = self.pods_by_node.get(&node).cloned().unwrap_or_default();
-        sort_by(&mut pods, |left, right| left.compare(*right, names));
+        pods.sort_by(|left, right| left.compare(*right, names));
         pods
     }
 

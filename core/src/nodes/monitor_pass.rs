@@ -5,7 +5,6 @@ use super::lifecycle::move_to_front;
 use super::{NodeContext, NodeLifecycle, QueueEntry, taints};
 use crate::model::{EventReason, NodeEffect, SkipReason, ZoneKey, ZoneOrder};
 use crate::object::{Name, Names, Object};
-use crate::sorted::sort_by;
 use crate::versions::FixedSwitch;
 use crate::{Map, Set};
 use alloc::sync::Arc;
@@ -63,10 +62,10 @@ impl NodeLifecycle {
             self.mark_reachable(cx, node);
         }
         for name in deleted_names {
-            let uid = self.known_nodes.remove(&name).unwrap_or(Name::EMPTY);
+            let uid = self.known_nodes.swap_remove(&name).unwrap_or(Name::EMPTY);
             // Since 1.38, the health entry of a deleted node is removed.
             if FixedSwitch::NodeHealthForgotten.is_on_in(cx.cluster.minor) {
-                self.health.remove(&name);
+                self.health.swap_remove(&name);
             }
             let key = cx.node_key(name);
             taints::record_event(cx, key, uid, EventReason::RemovingNode);
@@ -111,7 +110,7 @@ impl NodeLifecycle {
             .keys()
             .filter(|name| !listed_names.contains(*name));
         let mut deleted_names: Vec<Name> = deleted_names.copied().collect();
-        sort_by(&mut deleted_names, |&left, &right| names.compare(left, right));
+        deleted_names.sort_by(|&left, &right| names.compare(left, right));
         deleted_names
     }
 

@@ -52,7 +52,7 @@ impl UniqueQueue {
     /// Removes the value from the heap and the set. Returns whether it was in the set.
     pub fn remove(&mut self, value: Name) -> bool {
         self.remove_from_heap(value);
-        self.heap_indexes.remove(&value).is_some()
+        self.heap_indexes.swap_remove(&value).is_some()
     }
 
     /// Removes the earliest entry from the heap and the set, and returns it.

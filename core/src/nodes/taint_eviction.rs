@@ -7,9 +7,9 @@ use crate::model::{
 use crate::object::{
     ConditionStatus, Duration, Facts, List, Name, Names, Object, PodCondition, Taint, Time, Toleration,
 };
-use crate::sorted::{SortedMap, sort_by};
 use crate::{Map, Set};
 use alloc::boxed::Box;
+use alloc::collections::BTreeMap;
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
 
@@ -51,7 +51,7 @@ pub struct TaintEviction {
     pods_by_node: Map<Name, Vec<PodId>>,
     work_entries: Map<PodId, WorkEntry>,
     /// Timers by firing time and sequence number. A timer fires even if its pod's work entry was replaced (TE-8).
-    timers: SortedMap<(Time, u64), PodId>,
+    timers: BTreeMap<(Time, u64), PodId>,
     timer_sequence: u64,
     /// The node queue. `queued_nodes` holds the same items, for deduplication.
     node_queue: VecDeque<Name>,
@@ -80,7 +80,7 @@ impl TaintEviction {
             tainted_nodes: Map::default(),
             pods_by_node: Map::default(),
             work_entries: Map::default(),
-            timers: SortedMap::new(),
+            timers: BTreeMap::new(),
             timer_sequence: 0,
             node_queue: VecDeque::new(),
             queued_nodes: Set::default(),
@@ -127,19 +127,19 @@ impl TaintEviction {
     /// Processes the next queued node and returns its name (upstream: `handleNodeUpdate`, TE-2).
     pub fn work_on_next_node(&mut self, cx: &mut NodeContext<'_>) -> Option<Name> {
         let name = self.node_queue.pop_front()?;
-        self.queued_nodes.remove(&name);
+        self.queued_nodes.swap_remove(&name);
         let Some(node) = cx.stores.node(name).cloned() else {
-            self.tainted_nodes.remove(&name);
+            self.tainted_nodes.swap_remove(&name);
             return Some(name);
         };
         let taints = no_execute_taints(&node);
         if taints.is_empty() {
-            self.tainted_nodes.remove(&name);
+            self.tainted_nodes.swap_remove(&name);
         } else {
             self.tainted_nodes.insert(name, taints.iter().copied().collect());
         }
         let mut pods = self.pods_by_node.get(&name).cloned().unwrap_or_default();
-        sort_by(&mut pods, |left, right| left.compare(*right, &cx.cluster.names));
+        pods.sort_by(|left, right| left.compare(*right, &cx.cluster.names));
         for id in pods {
             if taints.is_empty() {
                 self.cancel_work(cx, id);
@@ -153,7 +153,7 @@ impl TaintEviction {
     /// Processes the next queued pod and returns it with its node (upstream: `handlePodUpdate`, TE-3).
     pub fn work_on_next_pod(&mut self, cx: &mut NodeContext<'_>) -> Option<(PodId, Name)> {
         let item = self.pod_queue.pop_front()?;
-        self.queued_pods.remove(&item);
+        self.queued_pods.swap_remove(&item);
         let (id, node) = item;
         match cx.stores.pod(id.namespace, id.name).cloned() {
             None => self.cancel_work(cx, id),
@@ -247,7 +247,7 @@ impl TaintEviction {
     ///
     /// Up to 1.34, a timer that is already due still deletes the pod, although it is reported as cancelled.
     fn cancel_work(&mut self, cx: &mut NodeContext<'_>, id: PodId) {
-        let entry = self.work_entries.remove(&id);
+        let entry = self.work_entries.swap_remove(&id);
         if let Some(WorkEntry::Waiting { timer_key, .. }) = entry {
             // Since 1.35, cancelling also stops a timer that is already due.
             if timer_key.0 > cx.now || self.switches.cancel_beats_fired_timer {
@@ -269,7 +269,11 @@ impl TaintEviction {
 
     /// Fires the earliest due timer. Returns the pod and the time spent in retry pauses.
     pub fn fire_next(&mut self, cx: &mut NodeContext<'_>) -> Option<(PodId, Duration)> {
-        let (_, id) = self.timers.pop_first_if(|(fire_at, _)| *fire_at <= cx.now)?;
+        let id = self
+            .timers
+            .first_entry()
+            .filter(|timer| timer.key().0 <= cx.now)?
+            .remove();
         Some((id, self.delete_pod(cx, id)))
     }
 
@@ -323,7 +327,7 @@ impl TaintEviction {
         if succeeded && !self.switches.eviction_forgets_done_work {
             self.work_entries.insert(id, WorkEntry::Running);
         } else {
-            self.work_entries.remove(&id);
+            self.work_entries.swap_remove(&id);
         }
         retry_time
     }
@@ -341,10 +345,7 @@ impl TaintEviction {
     /// When the first timer after `now` fires, ignoring those that are already due.
     pub fn next_due_after(&self, now: Time) -> Option<Time> {
         let from = (Time(now.0.saturating_add(1)), 0);
-        self.timers
-            .range_from(&from)
-            .next()
-            .map(|(&(fire_at, _), _)| fire_at)
+        self.timers.range(from..).next().map(|(&(fire_at, _), _)| fire_at)
     }
 
     /// The queued nodes, in order.
@@ -365,9 +366,9 @@ impl TaintEviction {
     /// Sorts the node and pod queues by name, to match the order recorded from a real controller.
     pub fn sort_items(&mut self, names: &Names) {
         let nodes = self.node_queue.make_contiguous();
-        sort_by(nodes, |&left, &right| names.compare(left, right));
+        nodes.sort_by(|&left, &right| names.compare(left, right));
         let pods = self.pod_queue.make_contiguous();
-        sort_by(pods, |left, right| left.0.compare(right.0, names));
+        pods.sort_by(|left, right| left.0.compare(right.0, names));
     }
 
     /// Every scheduled or running eviction, in no particular order.

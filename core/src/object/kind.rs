@@ -1,6 +1,5 @@
 use super::{Name, Names};
 use crate::Map;
-use crate::sorted::sort_by;
 use alloc::vec::Vec;
 
 /// An index into [`Kinds`].
@@ -167,7 +166,7 @@ impl Kinds {
     /// Returns all IDs sorted by group, version and resource. This order is used where upstream iterates over a map.
     pub fn sorted(&self, names: &Names) -> Vec<KindId> {
         let mut ids: Vec<KindId> = self.ids().collect();
-        sort_by(&mut ids, |&left, &right| {
+        ids.sort_by(|&left, &right| {
             let (left, right) = (self.get(left), self.get(right));
             names
                 .compare(left.group, right.group)

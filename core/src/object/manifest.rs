@@ -78,7 +78,7 @@ impl Names {
     /// Makes the initial objects like those of a dump.
     #[doc(hidden)]
     pub fn forget_manifests(&mut self) {
-        Arc::make_mut(&mut self.manifests).initial = Map::new();
+        Arc::make_mut(&mut self.manifests).initial = Map::default();
     }
 
     /// Replaces all manifests with those of `other`, whose names must have the same indexes.

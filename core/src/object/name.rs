@@ -1,12 +1,13 @@
 //! String interning, and the well-known names, which are always interned.
 
-use crate::hashed::{Index, hash_of};
 use alloc::string::String;
 use alloc::vec::Vec;
 use core::cmp::Ordering;
-use core::hash::Hasher;
+use core::hash::{BuildHasher, Hasher};
 use core::ops::Range;
 use fnv::FnvHasher;
+use hashbrown::HashTable;
+use rustc_hash::FxBuildHasher;
 
 /// An interned string. Use [`Names::text`] to resolve it.
 ///
@@ -30,8 +31,8 @@ pub struct Names {
     /// The offset in `text` at which each string ends.
     ends: Vec<u32>,
     hashes: Vec<u64>,
-    /// Finds a string's index by its hash.
-    table: Index,
+    /// Finds a string's name by its [`table_hash`].
+    table: HashTable<Name>,
     /// Maps a UID to the interned JSON that [`Names::fields`] returns.
     fields_json_by_uid: crate::Map<Name, Name>,
     /// See [`Names::sample_pod_fields`].
@@ -215,9 +216,9 @@ impl Default for Names {
             text: String::new(),
             ends: Vec::new(),
             hashes: Vec::new(),
-            table: Index::new(),
-            fields_json_by_uid: crate::Map::new(),
-            pod_fields_by_controller: crate::Map::new(),
+            table: HashTable::new(),
+            fields_json_by_uid: crate::Map::default(),
+            pod_fields_by_controller: crate::Map::default(),
             templates: Default::default(),
             manifests: Default::default(),
         };
@@ -231,8 +232,8 @@ impl Default for Names {
 impl Names {
     /// Returns the name for `text`, interning it if it is new.
     pub fn intern(&mut self, text: &str) -> Name {
-        let table_hash = hash_of(text.as_bytes());
-        if let Some(name) = self.find_hashed(text, table_hash) {
+        let text_hash = table_hash(text);
+        if let Some(name) = self.find_hashed(text, text_hash) {
             return name;
         }
         let index = u32::try_from(self.ends.len()).expect("fewer than four billion names");
@@ -240,30 +241,30 @@ impl Names {
         self.ends
             .push(u32::try_from(self.text.len()).expect("less than 4 GiB of names"));
         self.hashes.push(hash(text));
-        self.table.add(table_hash, index as usize);
+        let rehash = |name: &Name| table_hash(&self.text[span(&self.ends, *name)]);
+        self.table.insert_unique(text_hash, Name(index), rehash);
         Name(index)
     }
 
     /// Returns the name for `text` if it is already interned.
     pub fn find(&self, text: &str) -> Option<Name> {
-        self.find_hashed(text, hash_of(text.as_bytes()))
+        self.find_hashed(text, table_hash(text))
     }
 
-    fn find_hashed(&self, text: &str, table_hash: u32) -> Option<Name> {
-        let matches = |index| are_equal(&self.text.as_bytes()[self.span(index as u32)], text.as_bytes());
+    fn find_hashed(&self, text: &str, text_hash: u64) -> Option<Name> {
         self.table
-            .find(table_hash, matches)
-            .map(|index| Name(index as u32))
+            .find(text_hash, |name| self.text_equals(*name, text))
+            .copied()
     }
 
     pub fn text(&self, name: Name) -> &str {
-        self.text_at(name.0)
+        &self.text[span(&self.ends, name)]
     }
 
     /// Whether `name` resolves to `text`. Most strings differ in length, which is checked first.
     #[inline]
     pub(crate) fn text_equals(&self, name: Name, text: &str) -> bool {
-        let span = self.span(name.0);
+        let span = span(&self.ends, name);
         span.len() == text.len() && are_equal(&self.text.as_bytes()[span], text.as_bytes())
     }
 
@@ -319,7 +320,7 @@ impl Names {
     pub fn iter(&self) -> impl Iterator<Item = (Name, &str)> {
         (0..)
             .take(self.ends.len())
-            .map(|index| (Name(index), self.text_at(index)))
+            .map(|index| (Name(index), self.text(Name(index))))
     }
 
     /// Returns the number of interned strings.
@@ -331,19 +332,15 @@ impl Names {
     pub fn is_empty(&self) -> bool {
         self.ends.is_empty()
     }
+}
 
-    fn text_at(&self, index: u32) -> &str {
-        &self.text[self.span(index)]
-    }
+fn table_hash(text: &str) -> u64 {
+    FxBuildHasher.hash_one(text.as_bytes())
+}
 
-    #[inline]
-    fn span(&self, index: u32) -> Range<usize> {
-        let index = index as usize;
-        let start = if index == 0 {
-            0
-        } else {
-            self.ends[index - 1] as usize
-        };
-        start..self.ends[index] as usize
-    }
+/// Where a name's string is in [`Names::text`], given the offset at which each string ends.
+#[inline]
+fn span(ends: &[u32], name: Name) -> Range<usize> {
+    let start = name.index().checked_sub(1).map_or(0, |previous| ends[previous]);
+    start as usize..ends[name.index()] as usize
 }

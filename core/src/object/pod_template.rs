@@ -1,5 +1,5 @@
 use super::{List, Name, Names, PodFacts};
-use crate::sorted::SortedMap;
+use alloc::collections::BTreeMap;
 use alloc::string::ToString;
 use alloc::sync::Arc;
 use core::fmt;
@@ -42,7 +42,7 @@ impl PodTemplate {
 /// The JSON of whole templates, by their `content` and `hash_state`. It can contain environment values, so it is neither
 /// interned nor printed.
 #[derive(Clone, Default)]
-pub(super) struct TemplateTexts(SortedMap<(u128, u32), Arc<str>>);
+pub(super) struct TemplateTexts(BTreeMap<(u128, u32), Arc<str>>);
 
 impl fmt::Debug for TemplateTexts {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {

@@ -3,7 +3,7 @@ use super::{QueueKey, TokenBucket};
 use crate::Map;
 use crate::model::Digester;
 use crate::object::{Duration, Time};
-use crate::sorted::SortedMap;
+use alloc::collections::BTreeMap;
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
 
@@ -49,7 +49,7 @@ pub struct WorkQueue<K> {
     processing: Vec<K>,
     retries: Map<K, RetryState>,
     /// Delayed adds, by due time and sequence number.
-    delayed: SortedMap<(Time, u64), DelayedEntry<K>>,
+    delayed: BTreeMap<(Time, u64), DelayedEntry<K>>,
     last_sequence_number: u64,
     shut_down: bool,
     counts: QueueCounts,
@@ -121,7 +121,7 @@ impl<K: QueueKey> WorkQueue<K> {
             dirty: BitSet::default(),
             processing: Vec::new(),
             retries: Map::default(),
-            delayed: SortedMap::new(),
+            delayed: BTreeMap::new(),
             last_sequence_number: 0,
             shut_down: false,
             counts: QueueCounts::default(),
@@ -203,7 +203,7 @@ impl<K: QueueKey> WorkQueue<K> {
             .get(&item)
             .is_some_and(|retry| retry.failures == 0 && retry.delayed_key.is_none())
         {
-            self.retries.remove(&item);
+            self.retries.swap_remove(&item);
         }
     }
 
@@ -231,7 +231,11 @@ impl<K: QueueKey> WorkQueue<K> {
     /// Adds the first delayed item that is due at `now`, and returns it with the result. Call this until it returns
     /// `None`. Items that are due at the same time are added in the order in which they were delayed.
     pub fn add_due(&mut self, now: Time) -> Option<(K, Added)> {
-        let (_, entry) = self.delayed.pop_first_if(|(due, _)| *due <= now)?;
+        let entry = self
+            .delayed
+            .first_entry()
+            .filter(|first| first.key().0 <= now)?
+            .remove();
         let item = entry.item;
         if let Some(retry) = self.retries.get_mut(&item) {
             retry.delayed_key = None;

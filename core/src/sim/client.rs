@@ -152,7 +152,7 @@ impl World {
     pub(super) fn track_manifest(&mut self, event: &WatchEvent) -> Option<()> {
         let (object, uid) = (&event.object, event.object.meta.uid);
         if event.change == Change::Deleted && self.manifests.contains_key(&uid) {
-            Arc::make_mut(&mut self.manifests).remove(&uid);
+            Arc::make_mut(&mut self.manifests).swap_remove(&uid);
         }
         let reference = controller_of(object).filter(|_| event.change == Change::Added)?;
         let is_pod = self.cluster.is_kind(object.kind, POD);

@@ -1,8 +1,8 @@
 use crate::gc::{Resource, ResourceSync, SYNC_PERIOD, StartGate};
 use crate::model::{Cluster, RestMapper};
 use crate::object::{DiscoveryFailure, KindId, Time};
-use crate::sorted::SortedMap;
 use crate::versions::Switches;
+use alloc::collections::BTreeMap;
 
 /// The garbage collector's discovery state: which kinds it monitors, and whether its workers may run (GC-71 to GC-73).
 #[derive(Clone, Debug)]
@@ -13,7 +13,7 @@ pub struct DiscoveryState {
     pub(super) start_gate: StartGate,
     pub(super) mapper: RestMapper,
     /// The resource that each kind's monitor (the collector's informer for it) watches.
-    pub(super) monitors: SortedMap<KindId, Resource>,
+    pub(super) monitors: BTreeMap<KindId, Resource>,
     /// The [`discovery_fingerprint`] at the time of the last discovery round.
     pub(super) last_fingerprint: (u64, Option<DiscoveryFailure>),
     /// The time of the next round that can find a change, if any. Rounds that would find no change are skipped.
@@ -30,7 +30,7 @@ impl DiscoveryState {
             resource_sync: ResourceSync::new(now, SYNC_PERIOD, switches),
             start_gate: StartGate::new(now, switches, false),
             mapper: RestMapper::new(cluster),
-            monitors: SortedMap::new(),
+            monitors: BTreeMap::new(),
             last_fingerprint: discovery_fingerprint(cluster),
             next_round_due: None,
             workers_waited: false,

@@ -3,8 +3,8 @@
 use super::{Effect, Effects, InformerId, Rule, Watcher, World};
 use crate::gc::Resource;
 use crate::object::{KindId, Name, Time};
-use crate::sorted::SortedSet;
 use crate::versions::Switch;
+use alloc::collections::BTreeSet;
 
 pub(super) fn monitor_id(kind: KindId) -> InformerId {
     InformerId {
@@ -16,7 +16,7 @@ pub(super) fn monitor_id(kind: KindId) -> InformerId {
 impl World {
     /// Starts and stops informers to match the monitors that the last discovery round selected (GC-72).
     pub(super) fn sync_monitors(&mut self, initial_lists_due: Option<Time>, effects: &mut Effects) {
-        let desired_resources: SortedSet<Resource> = self
+        let desired_resources: BTreeSet<Resource> = self
             .discovery_state
             .resource_sync
             .monitors()

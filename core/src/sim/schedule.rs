@@ -160,7 +160,7 @@ impl World {
     /// The workers of the queue that can send a request now, in ascending order.
     fn workers_ready_to_call(&self, queue: QueueName) -> impl Iterator<Item = WorkerId> {
         self.in_flight
-            .range_from(&WorkerId { queue, number: 0 })
+            .range(WorkerId { queue, number: 0 }..)
             .map(|(worker, _)| *worker)
             .take_while(move |worker| worker.queue == queue)
             // Check the rate limit first: it is cheaper, and it excludes most waiting workers.

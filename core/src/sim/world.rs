@@ -11,8 +11,8 @@ use crate::job::{WorkBudget, run_to_completion};
 use crate::model::{Change, Cluster, Identity, WatchEvent};
 use crate::namespace::NamespaceController;
 use crate::object::{KindId, Name, Object, Time};
-use crate::sorted::{SortedMap, SortedSet};
 use crate::workloads::Workloads;
+use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
@@ -29,7 +29,7 @@ pub struct World {
     pub(super) controllers: Manager,
     pub(super) discovery_state: DiscoveryState,
     /// The kinds whose garbage collector monitors cannot list or watch.
-    pub(super) failing_monitors: SortedSet<KindId>,
+    pub(super) failing_monitors: BTreeSet<KindId>,
     /// The rate limit of the garbage collector's client.
     pub(super) throttle: Throttle,
     /// The seed of the random schedule.
@@ -38,7 +38,7 @@ pub struct World {
     /// See [`World::steps_since_input`].
     pub(super) steps_since_input: u32,
     /// When each worker becomes free after an attempt (the processing of one queue item) that ran in a single step.
-    pub(super) busy_until: SortedMap<WorkerId, Time>,
+    pub(super) busy_until: BTreeMap<WorkerId, Time>,
     /// The attempts that had no effect since the last change. Repeating them cannot have an effect either.
     pub(super) futile_attempts: Set<AttemptKey>,
     /// How many attempts since the last change repeated one in `futile_attempts`.
@@ -48,7 +48,7 @@ pub struct World {
     /// The number of calls of [`World::record_change`].
     pub(super) change_count: u64,
     /// The attempts with a pending request: the item, its key, and the value of `change_count` when the attempt began.
-    pub(super) in_flight: SortedMap<WorkerId, (Item, AttemptKey, u64)>,
+    pub(super) in_flight: BTreeMap<WorkerId, (Item, AttemptKey, u64)>,
     pub(super) last_write: Time,
     /// See [`World::last_effect_details`].
     pub(super) last_effect_details: Vec<(usize, crate::model::EffectDetail)>,
@@ -109,12 +109,12 @@ impl World {
             manifests: Arc::default(),
             field_notes: Arc::default(),
             resumption: None,
-            busy_until: SortedMap::new(),
+            busy_until: BTreeMap::new(),
             futile_attempts: Set::default(),
             futile_retries: 0,
             failure_sources: Set::default(),
             change_count: 0,
-            in_flight: SortedMap::new(),
+            in_flight: BTreeMap::new(),
             last_write: Time::START,
         };
         world.api.generated_names = world.cluster.names.generated.clone();

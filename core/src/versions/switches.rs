@@ -1,5 +1,4 @@
 use super::Switch;
-use crate::sorted::sort_by_key;
 use alloc::vec::Vec;
 
 /// The set of version-dependent behaviours ([`Switch`]) that are on.
@@ -66,7 +65,7 @@ pub fn changes_between(from: u32, to: u32) -> Vec<SwitchChange> {
             on: switch.is_on_in(to),
         })
         .collect();
-    sort_by_key(&mut changes, |change| change.switch.priority());
+    changes.sort_by_key(|change| change.switch.priority());
     changes
 }
 

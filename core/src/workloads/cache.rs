@@ -3,7 +3,7 @@ use crate::Map;
 use crate::job::{WorkBudget, run_to_completion};
 use crate::model::{Cluster, Digester};
 use crate::object::{LabelSelector, List, Name, Object};
-use crate::sorted::{SortedMap, SortedSet, sort};
+use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
@@ -48,13 +48,13 @@ type Key = (Name, usize);
 pub struct Collection {
     /// The position in that order, by namespace and name. It outlasts the object.
     ranks: Map<(Name, Name), usize>,
-    objects: SortedMap<Key, Arc<Object>>,
+    objects: BTreeMap<Key, Arc<Object>>,
     /// Object keys by the UID of their controller.
-    by_controller: SortedMap<Name, SortedSet<Key>>,
+    by_controller: BTreeMap<Name, BTreeSet<Key>>,
     /// The keys of objects without a controller.
-    orphans: SortedSet<Key>,
+    orphans: BTreeSet<Key>,
     /// Ranks by namespace, label key and label value.
-    by_label: SortedMap<(Name, Name, Name), SortedSet<usize>>,
+    by_label: BTreeMap<(Name, Name, Name), BTreeSet<usize>>,
     /// The resource version of the last event, bookmark or relist (RS-30).
     last_seen_version: u64,
 }
@@ -156,7 +156,7 @@ impl Collection {
     }
 
     pub fn in_namespace(&self, namespace: Name) -> impl Iterator<Item = &Arc<Object>> {
-        let entries = self.objects.range_from(&(namespace, 0));
+        let entries = self.objects.range((namespace, 0)..);
         entries
             .take_while(move |((other, _), _)| *other == namespace)
             .map(|(_, object)| object)
@@ -170,7 +170,7 @@ impl Collection {
 
     /// The objects of a namespace that have no controller.
     pub fn orphans(&self, namespace: Name) -> impl Iterator<Item = &Arc<Object>> {
-        let keys = self.orphans.range_from(&(namespace, 0));
+        let keys = self.orphans.range((namespace, 0)..);
         keys.take_while(move |(other, _)| *other == namespace)
             .filter_map(|key| self.objects.get(key))
     }
@@ -178,12 +178,11 @@ impl Collection {
     /// The objects of a namespace that the controller with this UID can claim: its own, and those without a controller.
     pub(super) fn claimable_by(&self, namespace: Name, uid: Name) -> impl Iterator<Item = &Arc<Object>> {
         let sets = self.by_controller.get(&uid).into_iter().chain([&self.orphans]);
-        let in_namespace = |set| {
-            SortedSet::range_from(set, &(namespace, 0)).take_while(move |key: &&Key| key.0 == namespace)
-        };
+        let in_namespace =
+            |set| BTreeSet::range(set, (namespace, 0)..).take_while(move |key: &&Key| key.0 == namespace);
         let mut keys: Vec<&Key> = sets.flat_map(in_namespace).collect();
         if !keys.is_sorted() {
-            sort(&mut keys);
+            keys.sort();
         }
         keys.into_iter().filter_map(|key| self.objects.get(key))
     }
@@ -197,7 +196,7 @@ impl Collection {
         let labels = selector.labels.iter();
         let smallest_index = labels
             .map(|&(label, value)| self.by_label.get(&(namespace, label, value)))
-            .min_by_key(|ranks| ranks.map_or(0, SortedSet::len));
+            .min_by_key(|ranks| ranks.map_or(0, BTreeSet::len));
         let indexed_ranks = smallest_index.into_iter().flatten().flatten();
         let indexed_objects = indexed_ranks.filter_map(move |&rank| self.objects.get(&(namespace, rank)));
         let unindexed_objects = smallest_index.is_none().then(|| self.in_namespace(namespace));

@@ -1,7 +1,7 @@
 use super::WorkloadCache;
 use crate::model::Digester;
 use crate::object::{KindId, Name, Names, Stale};
-use crate::sorted::SortedMap;
+use alloc::collections::BTreeMap;
 
 /// Only resource versions that are positive 64-bit integers can be compared (RS-30).
 fn is_comparable(version: u64) -> bool {
@@ -12,7 +12,7 @@ fn is_comparable(version: u64) -> bool {
 /// writes (RS-30 to RS-32, 1.36 and later).
 #[derive(Clone, Debug, Default)]
 pub struct ConsistencyStore {
-    owners: SortedMap<Name, WriteRecord>,
+    owners: BTreeMap<Name, WriteRecord>,
 }
 
 /// The writes made on behalf of one owner.
@@ -21,7 +21,7 @@ pub struct WriteRecord {
     /// The owner's UID.
     pub uid: Name,
     /// The highest resource version written, by kind.
-    pub versions: SortedMap<KindId, u64>,
+    pub versions: BTreeMap<KindId, u64>,
 }
 
 impl ConsistencyStore {
@@ -29,7 +29,7 @@ impl ConsistencyStore {
     pub fn record_write(&mut self, owner_key: Name, uid: Name, kind: KindId, version: u64) {
         let record = self.owners.entry(owner_key).or_insert_with(|| WriteRecord {
             uid,
-            versions: SortedMap::new(),
+            versions: BTreeMap::new(),
         });
         if record.uid != uid {
             record.uid = uid;

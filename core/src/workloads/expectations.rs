@@ -1,11 +1,11 @@
 use crate::model::{ControlleeExpectations, Digester, ExpectationsCheck, PodKey};
 use crate::object::{Name, Names, Time};
-use crate::sorted::{SortedMap, SortedSet};
+use alloc::collections::{BTreeMap, BTreeSet};
 
 /// `ControllerExpectations`: one record per controller key (`namespace/name`).
 #[derive(Clone, Debug, Default)]
 pub struct Expectations {
-    records: SortedMap<Name, ControlleeExpectations>,
+    records: BTreeMap<Name, ControlleeExpectations>,
 }
 
 /// `UIDTrackingControllerExpectations`: tracks expected deletions by pod key, so that each counts once (EX-9).
@@ -13,7 +13,7 @@ pub struct Expectations {
 pub struct TrackingExpectations {
     counters: Expectations,
     /// The pods whose deletion is still expected, by controller key.
-    tracked_pods: SortedMap<Name, SortedSet<PodKey>>,
+    tracked_pods: BTreeMap<Name, BTreeSet<PodKey>>,
 }
 
 impl Expectations {
@@ -105,7 +105,7 @@ impl TrackingExpectations {
         pod_keys: impl IntoIterator<Item = PodKey>,
         now: Time,
     ) -> i64 {
-        let pod_keys: SortedSet<PodKey> = pod_keys.into_iter().collect();
+        let pod_keys: BTreeSet<PodKey> = pod_keys.into_iter().collect();
         let count = i64::try_from(pod_keys.len()).unwrap_or(i64::MAX);
         self.tracked_pods.insert(key, pod_keys);
         self.counters.expect_deletions(key, count, now);
@@ -129,7 +129,7 @@ impl TrackingExpectations {
     }
 
     /// The pods whose deletion is still expected. Once all have been observed, this is an empty set, not `None` (EX-9).
-    pub fn tracked(&self, key: Name) -> Option<&SortedSet<PodKey>> {
+    pub fn tracked(&self, key: Name) -> Option<&BTreeSet<PodKey>> {
         self.tracked_pods.get(&key)
     }
 

@@ -4,7 +4,7 @@ use super::{ResponseBatch, SyncContext};
 use crate::model::{Cluster, Digester, Request, Response};
 use crate::object::{Name, Names, Time};
 use crate::queue::{QueueConfig, RateLimited, WorkQueue};
-use crate::sorted::SortedMap;
+use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 
 /// A controller's work queue and the syncs that its workers have in flight. `S` is the state of one sync.
@@ -12,7 +12,7 @@ use alloc::vec::Vec;
 pub(super) struct SyncQueue<S> {
     pub(super) queue: WorkQueue<Name>,
     /// By worker number.
-    pub(super) in_flight: SortedMap<u32, InFlightSync<S>>,
+    pub(super) in_flight: BTreeMap<u32, InFlightSync<S>>,
 }
 
 #[derive(Clone, Debug)]
@@ -29,7 +29,7 @@ impl<S> SyncQueue<S> {
     pub(super) fn new(config: QueueConfig) -> Self {
         SyncQueue {
             queue: WorkQueue::new(config),
-            in_flight: SortedMap::new(),
+            in_flight: BTreeMap::new(),
         }
     }
 

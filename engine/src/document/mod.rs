@@ -20,7 +20,6 @@ pub use performance::{ActionSource, Performance};
 pub use skipped::SkippedAction;
 
 use kubeloupe_core::object::{Duration, Time};
-use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_formats::scenario::parse_duration;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -76,7 +75,7 @@ impl<S> Document<S> {
         let Value::Array(entries) = &mut file["actions"] else {
             return;
         };
-        sort_by_key(entries, time_of);
+        entries.sort_by_key(time_of);
         // An entry takes the place of its first action.
         let mut own: Vec<(Time, Option<Value>)> = Vec::new();
         for entry in std::mem::take(entries) {

@@ -7,9 +7,9 @@ use super::shell::MAX_LINE_BYTES;
 use super::{Context, create, events_command, field_selector, get, patch, select, taint, template};
 use kubeloupe_core::Set;
 use kubeloupe_core::object::{Name, Object};
-use kubeloupe_core::sorted::SortedSet;
 use kubeloupe_formats::diagnosis::shell_word;
 use kubeloupe_formats::scenario::revisions;
+use std::collections::BTreeSet;
 
 /// The resource types that are listed first among the completions.
 const COMMON_TYPES: [&str; 5] = ["deployment", "namespace", "node", "pod", "replicaset"];
@@ -275,6 +275,6 @@ fn flag_values(context: Context<'_>, args: &Args, flag: &Flag, partial_value: &s
 
 /// Sorts, deduplicates and quotes words.
 fn sorted_shell_words(words: impl IntoIterator<Item = impl AsRef<str>>) -> Vec<String> {
-    let words: SortedSet<String> = words.into_iter().map(|word| shell_word(word.as_ref())).collect();
+    let words: BTreeSet<String> = words.into_iter().map(|word| shell_word(word.as_ref())).collect();
     words.iter().cloned().collect()
 }

@@ -10,7 +10,6 @@ use super::select::{Selection, label_value, namespace, select};
 use super::table::{Row, format_table};
 use super::{Error, Result, Venue, events, storage, usage_error, watch};
 use kubeloupe_core::object::{Name, Object};
-use kubeloupe_core::sorted::{sort_by, sort_by_key};
 use serde_json::{Value, json};
 
 pub(super) const MAX_LISTED_OBJECTS: usize = 500;
@@ -221,10 +220,10 @@ fn sort(client: &Client<'_>, selection: &mut Selection<'_>, path: &str) -> Resul
                 .map(|object| (sort_key(&manifest(client, object)), *object)),
         );
         has_field |= keyed.iter().any(|(key, _)| *key != (None, None));
-        sort_by(&mut keyed, |left, right| left.0.cmp(&right.0));
+        keyed.sort_by(|left, right| left.0.cmp(&right.0));
         objects.copy_from_slice(&Vec::from_iter(keyed.into_iter().map(|(_, object)| object)));
     }
-    sort_by_key(&mut selection.events, sort_key);
+    selection.events.sort_by_key(sort_key);
     has_field |= selection
         .events
         .iter()

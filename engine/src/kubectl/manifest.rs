@@ -7,7 +7,6 @@ use kubeloupe_core::controllers::eviction::BUDGET;
 use kubeloupe_core::controllers::kinds::{API_SERVICE, CLAIM, JOB, POD, REPLICA_SET, SERVICE};
 use kubeloupe_core::hash::HASH_LABEL;
 use kubeloupe_core::object::{Facts, Name, Object, PodFacts, PodPhase, merge_fields};
-use kubeloupe_core::sorted::sort_by;
 use kubeloupe_formats::manifest::current;
 use serde_json::{Value, json};
 
@@ -166,7 +165,7 @@ fn availability(client: &Client<'_>, api_service: &Value) -> Value {
 
 /// Sorts by the strings in these fields, and otherwise keeps the order.
 pub(super) fn sort_by_fields(items: &mut [Value], fields: &[&str]) {
-    sort_by(items, |left, right| {
+    items.sort_by(|left, right| {
         let orders = fields
             .iter()
             .map(|field| left[field].as_str().cmp(&right[field].as_str()));

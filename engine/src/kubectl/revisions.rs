@@ -7,7 +7,6 @@ use kubeloupe_core::controllers::has_generation_of;
 use kubeloupe_core::controllers::kinds::{DAEMON_SET, POD, REVISION};
 use kubeloupe_core::hash::CONTROLLER_REVISION_HASH_LABEL;
 use kubeloupe_core::object::{Facts, Object, RevisionFacts, RevisionOwnerFacts};
-use kubeloupe_core::sorted::sort_by_key;
 use serde_json::Value;
 
 /// Whether the object is a StatefulSet or DaemonSet whose template is known, and whose controller runs.
@@ -30,7 +29,7 @@ fn revisions<'a>(client: &Client<'a>, set: &Object) -> Vec<(&'a Object, &'a Revi
                 _ => None,
             },
         ));
-    sort_by_key(&mut found, |(_, facts)| facts.number);
+    found.sort_by_key(|(_, facts)| facts.number);
     found
 }
 

@@ -7,7 +7,6 @@ use super::select::{namespace, select};
 use super::{Result, clock, describe, revisions, template, usage_error};
 use kubeloupe_core::controllers::kinds::{DEPLOYMENT, REPLICA_SET};
 use kubeloupe_core::object::{Facts, Object};
-use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_formats::scenario::revision_to_restore;
 use serde_json::json;
 
@@ -109,7 +108,7 @@ pub(super) fn history(client: &mut Client<'_>, args: &Args, object: &Object) -> 
     if revisions::are_simulated(client, object) {
         revisions = revisions::history(client, object);
     }
-    sort_by_key(&mut revisions, |(revision, _)| *revision);
+    revisions.sort_by_key(|(revision, _)| *revision);
     if let Some(wanted @ 1..) = args.integer_flag("revision") {
         let Some((_, replica_set)) = revisions.iter().find(|(revision, _)| *revision == wanted) else {
             return usage_error("unable to find the specified revision");

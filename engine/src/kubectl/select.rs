@@ -9,7 +9,6 @@ use kubeloupe_core::controllers::kinds::CRD;
 use kubeloupe_core::controllers::kinds::NAMESPACE;
 use kubeloupe_core::object::{KindId, Name, Object, ObjectKey};
 use kubeloupe_core::sim::World;
-use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_formats::forecast::{Selector, kinds_named};
 use kubeloupe_formats::reference::qualified_name;
 use serde_json::Value;
@@ -249,9 +248,7 @@ pub(super) fn list<'a>(world: &'a World, kind: KindId, namespace: Option<&str>) 
         .of_kind(kind)
         .filter(|object| is_listed(object.meta.namespace));
     let mut objects: Vec<&Object> = objects.map(|object| &**object).collect();
-    sort_by_key(&mut objects, |object| {
-        (names.text(object.meta.namespace), names.text(object.meta.name))
-    });
+    objects.sort_by_key(|object| (names.text(object.meta.namespace), names.text(object.meta.name)));
     objects
 }
 

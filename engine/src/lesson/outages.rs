@@ -7,7 +7,6 @@ use super::scenario_draft::ScenarioDraft;
 use kubeloupe_core::controllers::kinds::NODE;
 use kubeloupe_core::nodes::ZoneKey;
 use kubeloupe_core::object::Time;
-use kubeloupe_core::sorted::sort;
 use serde_json::json;
 use std::collections::BTreeSet;
 
@@ -49,7 +48,7 @@ impl Outages {
                         world.is_kubelet_down(node.meta.name),
                     ));
                 }
-                sort(&mut nodes);
+                nodes.sort();
                 let known = Vec::from_iter(
                     nodes
                         .iter()

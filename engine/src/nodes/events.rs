@@ -245,7 +245,7 @@ impl NodeEvents {
                 event.caption(|lang, _, _| tr!(lang, node_event_breaker_closed).into());
             }
             NodeEffect::EvictionSet { namespace, name, at } => {
-                self.kept_deadlines.remove(&(namespace, name));
+                self.kept_deadlines.swap_remove(&(namespace, name));
                 if self.batches.is_some() && timeline.last_event_is("evictionScheduled", step.position) {
                     return;
                 }
@@ -258,7 +258,7 @@ impl NodeEvents {
                 });
             }
             NodeEffect::EvictionCancelled { namespace, name } => {
-                self.kept_deadlines.remove(&(namespace, name));
+                self.kept_deadlines.swap_remove(&(namespace, name));
                 let kind = step.world.nodes().map(|nodes| nodes.kinds().pod);
                 let pod = kind.and_then(|kind| {
                     step.world.api().get(&ObjectKey {
@@ -288,7 +288,7 @@ impl NodeEvents {
         let is_unknown = !matches!(flags.status_mark(), Mark::Ready | Mark::NotReady);
         match exists && is_unknown {
             true => self.unknown.insert(node.meta.name),
-            false => self.unknown.remove(&node.meta.name),
+            false => self.unknown.swap_remove(&node.meta.name),
         };
     }
 
@@ -386,7 +386,7 @@ impl NodeEvents {
         }
         if *change == Change::Added {
             self.kept_deadlines
-                .remove(&(after.meta.namespace, after.meta.name));
+                .swap_remove(&(after.meta.namespace, after.meta.name));
         }
         let was_ready = || {
             before

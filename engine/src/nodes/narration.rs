@@ -6,7 +6,6 @@ use super::{KEY_STEP_WINDOW, NodeHistory, NodeStep, describe_rate};
 use crate::events::{KeyEvent, join_sentences};
 use crate::text::format_duration;
 use kubeloupe_core::object::Duration;
-use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_formats::text::Lang;
 
 /// A figure's caption tells this many steps. It tells more only if they change a gate's rate, or are the
@@ -111,7 +110,7 @@ pub(crate) fn select<'s>(
             || !std::mem::replace(&mut has_eviction, true)
             || step.stands_for(own)
     });
-    sort_by_key(&mut told, |step| (priority(step), step.position > own.position));
+    told.sort_by_key(|step| (priority(step), step.position > own.position));
     let further_results = told
         .iter()
         .filter(|step| step.is_result())
@@ -120,7 +119,7 @@ pub(crate) fn select<'s>(
         .count();
     let required = told.partition_point(|step| priority(step) == 0);
     told.truncate(required.max(MAX_TOLD_STEPS + further_results));
-    sort_by_key(&mut told, |step| (step.time, step.order, step.zone));
+    told.sort_by_key(|step| (step.time, step.order, step.zone));
     told
 }
 

@@ -5,7 +5,6 @@ use kubeloupe_core::apiserver::Verb;
 use kubeloupe_core::nodes::{NodeKinds, ZoneKey};
 use kubeloupe_core::object::{Facts, Name, Names};
 use kubeloupe_core::sim::Action;
-use kubeloupe_core::sorted::sort_by;
 use kubeloupe_formats::scenario::Scenario;
 use kubeloupe_formats::text::Lang;
 use std::ops::Range;
@@ -61,7 +60,7 @@ impl Roster {
             roster.pod_count += usize::from(matches!(object.facts, Facts::Pod(_)));
         }
         let mut nodes: Vec<_> = zones.iter().map(|(name, zone)| (*name, *zone)).collect();
-        sort_by(&mut nodes, |left, right| {
+        nodes.sort_by(|left, right| {
             let by_zone = left.1.compare(right.1, names);
             by_zone.then_with(|| names.compare(left.0, right.0))
         });

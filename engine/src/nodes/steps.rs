@@ -11,7 +11,6 @@ use crate::events::join_sentences;
 use crate::text::format_countdown;
 use kubeloupe_core::nodes::ZoneState;
 use kubeloupe_core::object::{Duration, Time};
-use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_formats::survival::Survival;
 use kubeloupe_formats::text::Lang;
 use kubeloupe_formats::title::ActionTitle;
@@ -245,7 +244,7 @@ pub(super) fn first_difference<'p, 'a>(
 
 /// Puts the points in order, and gives those that follow each other closely the time of the last.
 fn align(history: &NodeHistory, points: &mut [TurningPoint<'_>]) {
-    sort_by_key(points, |point| (Order::of(history, point), point.zone));
+    points.sort_by_key(|point| (Order::of(history, point), point.zone));
     for burst in points.chunk_by_mut(|earlier, later| later.time - earlier.time <= KEY_STEP_WINDOW) {
         let time = burst[burst.len() - 1].time;
         burst.iter_mut().for_each(|point| point.time = time);
@@ -310,7 +309,7 @@ pub(super) fn fold(history: &NodeHistory, mut points: Vec<TurningPoint<'_>>) -> 
         );
     }
     add_workload_steps(history, &mut steps);
-    sort_by_key(&mut steps, |step| (step.time, step.order, step.zone));
+    steps.sort_by_key(|step| (step.time, step.order, step.zone));
     steps
 }
 
@@ -347,7 +346,7 @@ fn add_workload_steps(history: &NodeHistory, steps: &mut Vec<NodeStep>) {
             _ => others.extend(losses),
         }
         // Workloads that recover together share a step.
-        sort_by_key(&mut others, |verdict| (verdict.severity, &verdict.state.cause));
+        others.sort_by_key(|verdict| (verdict.severity, &verdict.state.cause));
         for group in others.chunk_by(|one, next| {
             !one.state.is_short()
                 && one.state.wanted > 0

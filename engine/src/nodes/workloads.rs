@@ -3,7 +3,6 @@
 use super::NodeHistory;
 use super::history::Moment;
 use crate::events::KeyEvent;
-use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_formats::reference::ObjectRef;
 use kubeloupe_formats::survival::{Cause, Severity, Survival, Verdict};
 use kubeloupe_formats::text::Lang;
@@ -158,7 +157,7 @@ impl NodeHistory {
                 changes.extend(is_news.then_some((Moment { position, time }, verdict)));
             }
         }
-        sort_by_key(&mut changes, |change| (change.0.position, change.1.severity));
+        changes.sort_by_key(|change| (change.0.position, change.1.severity));
         changes
     }
 

@@ -19,7 +19,7 @@ struct Track<'a> {
 pub(crate) fn synchronize(animations: &mut [Vec<Keyframe>], starts: &[Keyframe]) {
     let longest = animations.iter().map(|keyframes| total_millis(keyframes)).max();
     let mut times = Vec::from_iter(animations.iter().flatten().map(|keyframe| keyframe.seconds));
-    kubeloupe_core::sorted::sort_by(&mut times, f64::total_cmp);
+    times.sort_by(f64::total_cmp);
     let mut tracks = Vec::from_iter(animations.iter().zip(starts).map(|(keyframes, start)| Track {
         remaining: keyframes,
         start,

@@ -119,8 +119,7 @@ impl<R: Recorder> Run<R> {
             replay.history.seek(position).ok()?;
             replay.position = position;
             let action = self.action(position)?;
-            if replay.next_scheduled_step().0.as_ref() != Some(action)
-            {
+            if replay.next_scheduled_step().0.as_ref() != Some(action) {
                 deviations.push((position, describe(&replay, action)?));
             }
         }

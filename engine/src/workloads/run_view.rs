@@ -10,7 +10,6 @@ use kubeloupe_core::controllers::kinds::{POD, REPLICA_SET};
 use kubeloupe_core::informer::{EventLoss, Informer};
 use kubeloupe_core::object::{Duration, Facts, Name, Object, PodPhase, Time};
 use kubeloupe_core::sim::{Effect, InformerId, QueueName, Watcher, World};
-use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_core::workloads::{ControlleeExpectations, ExpectationsCheck, controller_of, ready_since};
 use kubeloupe_formats::scenario::active_pods;
 use kubeloupe_formats::text::Lang;
@@ -321,6 +320,6 @@ fn pod_views(
         view.events.extend(due);
     }
     let mut views: Vec<_> = views.values().collect();
-    sort_by_key(&mut views, |(sort_key, _)| *sort_key);
+    views.sort_by_key(|(sort_key, _)| *sort_key);
     views.into_iter().map(|(_, view)| view.clone()).collect()
 }

@@ -9,7 +9,6 @@ use kubeloupe_core::job::WorkBudget;
 use kubeloupe_core::nodes::ZoneKey;
 use kubeloupe_core::object::{Duration, Facts, Name, Object, ObjectKey};
 use kubeloupe_core::sim::World;
-use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_core::workloads::is_active;
 use kubeloupe_formats::dump::Note;
 use kubeloupe_formats::imported::ImportNote;
@@ -249,7 +248,7 @@ pub(super) async fn judge_all(
         row.no_patch = NoPatch::of(row, world, scenario.epoch);
         row.decide();
     }
-    sort_by_key(&mut rows, |row| {
+    rows.sort_by_key(|row| {
         let outage = row.worst.as_ref().filter(|_| row.outcome == Outcome::Interrupted);
         let outage = outage.map(|worst| round_wait(worst.down_for));
         (

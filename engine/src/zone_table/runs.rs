@@ -8,7 +8,6 @@ use kubeloupe_core::job::WorkBudget;
 use kubeloupe_core::nodes::{NodeFault, ZoneKey};
 use kubeloupe_core::object::{Duration, Name, Time};
 use kubeloupe_core::sim::{Action, Effects, Fault, Schedule, World};
-use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_formats::scenario::{Scenario, Until};
 use kubeloupe_formats::survival::Survival;
 use std::collections::BTreeMap;
@@ -25,7 +24,7 @@ pub(super) fn zones(world: &World) -> BTreeMap<String, Vec<Name>> {
     let (cluster, mut zones) = (world.cluster(), BTreeMap::<String, Vec<Name>>::new());
     let nodes = cluster.kind_named(NODE).into_iter();
     let mut nodes = Vec::from_iter(nodes.flat_map(|kind| world.api().of_kind(kind)));
-    sort_by_key(&mut nodes, |node| cluster.names.text(node.meta.name));
+    nodes.sort_by_key(|node| cluster.names.text(node.meta.name));
     for node in nodes {
         let zone = cluster.names.text(ZoneKey::of(node).zone);
         zones.entry(zone.to_owned()).or_default().push(node.meta.name);

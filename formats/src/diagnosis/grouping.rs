@@ -20,7 +20,6 @@ use kubeloupe_core::gc::Identity;
 use kubeloupe_core::job::WorkBudget;
 use kubeloupe_core::object::{Name, Object, ObjectKey, Time};
 use kubeloupe_core::sim::Rule;
-use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_core::{Map, Set};
 use std::sync::Arc;
 
@@ -125,7 +124,7 @@ pub(super) async fn group_findings(
         }
     }
     add_namespace_conditions(cx, findings);
-    sort_by_key(findings, |finding| finding.outcome);
+    findings.sort_by_key(|finding| finding.outcome);
 
     let mut findings_by_object: Map<ObjectKey, Vec<usize>> = Map::default();
     for (index, finding) in findings.iter().enumerate() {
@@ -164,7 +163,7 @@ pub(super) async fn group_findings(
         &recreations,
         &shared_uids,
     ));
-    sort_by_key(&mut causes, |cause| {
+    causes.sort_by_key(|cause| {
         (
             urgency_rank(cause),
             std::cmp::Reverse(cause.finding_indexes.len()),

@@ -14,8 +14,8 @@ use crate::text::{Lang, assumption, edit_without_command, link_text};
 use kubeloupe_core::analyse::diagnosis::{Blocker, Diagnosis, Edit, Finding, Fix, Link, Problem};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{Object, OwnerReference};
-use kubeloupe_core::sorted::SortedMap;
 use serde::Serialize;
+use std::collections::BTreeMap;
 
 /// The findings of a diagnosis. Later releases may add keys.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -41,13 +41,13 @@ pub struct Report<F = FixReport> {
     /// The number of findings per outcome.
     #[serde(serialize_with = "serialize_sorted_map")]
     #[cfg_attr(test, ts(type = "Readonly<Record<string, number>>"))]
-    pub counts: SortedMap<&'static str, usize>,
+    pub counts: BTreeMap<&'static str, usize>,
     /// The findings, the most severe first.
     pub findings: Vec<FindingReport<F>>,
     /// Descriptions of the finalizers in the findings.
     #[serde(serialize_with = "serialize_sorted_map")]
     #[cfg_attr(test, ts(type = "Readonly<Record<string, KnownFinalizer>>"))]
-    pub finalizers: SortedMap<String, FinalizerReport>,
+    pub finalizers: BTreeMap<String, FinalizerReport>,
 }
 
 /// A problem with one object.
@@ -269,7 +269,7 @@ fn build_report<F>(
     wrap_fix: impl Fn(FixReport, &[(usize, usize)]) -> F,
 ) -> Report<F> {
     let (cluster, diagnosis) = (&findings.cluster, &findings.diagnosis);
-    let mut counts = SortedMap::new();
+    let mut counts = BTreeMap::new();
     for finding in &diagnosis.findings {
         *counts.entry(outcome_id(finding.outcome)).or_default() += 1;
     }

@@ -278,7 +278,7 @@ fn related_cause_edits(causes: &[RootCause], cause_index: usize, findings: &[Fin
     });
     let mut related_causes: Vec<&RootCause> = related_causes.collect();
     // Webhooks come first, because they would reject the other edits.
-    kubeloupe_core::sorted::sort_by_key(&mut related_causes, |cause| cause.id != "webhook");
+    related_causes.sort_by_key(|cause| cause.id != "webhook");
     // Leave out the edits of the cause itself, unless it is a webhook.
     let is_excluded = |cause: &RootCause| std::ptr::eq(cause, &causes[cause_index]) && cause.id != "webhook";
     related_causes

@@ -1,8 +1,8 @@
 use super::{DotGraph, DotVertex};
 use crate::catalogue::Lang;
 use crate::json::to_json;
-use kubeloupe_core::sorted::{SortedMap, SortedSet};
 use serde::Serialize;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The differences between a real garbage collector's graph and the simulated one.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
@@ -96,7 +96,7 @@ impl Flag {
 /// Compares a real graph with the simulated one.
 pub fn diff(real: &DotGraph, simulated: &DotGraph) -> GraphDiff {
     let mut differences = Vec::new();
-    let uids: SortedSet<&String> = real.vertices.keys().chain(simulated.vertices.keys()).collect();
+    let uids: BTreeSet<&String> = real.vertices.keys().chain(simulated.vertices.keys()).collect();
     for uid in uids {
         match (real.vertices.get(uid), simulated.vertices.get(uid)) {
             (Some(real_vertex), Some(simulated_vertex)) => {
@@ -113,17 +113,17 @@ pub fn diff(real: &DotGraph, simulated: &DotGraph) -> GraphDiff {
             (None, None) => {}
         }
     }
-    let edge_endpoints = |graph: &DotGraph| -> SortedSet<(String, String)> {
+    let edge_endpoints = |graph: &DotGraph| -> BTreeSet<(String, String)> {
         let edges = graph.edges.iter();
         edges
             .map(|edge| (edge.dependent.clone(), edge.owner.clone()))
             .collect()
     };
     let (real_edges, simulated_edges) = (edge_endpoints(real), edge_endpoints(simulated));
-    let mut unmatched_edges: SortedSet<&(String, String)> = simulated_edges.difference(&real_edges).collect();
+    let mut unmatched_edges: BTreeSet<&(String, String)> = simulated_edges.difference(&real_edges).collect();
     // Index the dependents of each missing owner. Because of the upstream bug described at `DotEdge::is_doubtful`, an
     // edge to such an owner may really lead to any of those dependents, including the edge's own source.
-    let mut dependents_by_owner: SortedMap<&str, Vec<&str>> = SortedMap::new();
+    let mut dependents_by_owner: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
     let is_missing = |uid: &String| real.vertices.get(uid).is_none_or(|owner| owner.is_missing);
     for edge in real.edges.iter().filter(|edge| is_missing(&edge.owner)) {
         dependents_by_owner

@@ -1,13 +1,12 @@
 use kubeloupe_core::gc::DotNode;
 use kubeloupe_core::object::Names;
-use kubeloupe_core::sorted::SortedMap;
-use kubeloupe_core::sorted::{dedup, sort, sort_by};
+use std::collections::BTreeMap;
 
 /// The garbage collector's graph, as its debug endpoint prints it.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct DotGraph {
     /// The nodes, by uid.
-    pub vertices: SortedMap<String, DotVertex>,
+    pub vertices: BTreeMap<String, DotVertex>,
     /// The edges from dependents to owners, sorted by both uids.
     pub edges: Vec<DotEdge>,
     /// The number of repeated node definitions. Upstream prints a missing owner once for each of its dependents.
@@ -51,9 +50,7 @@ impl DotGraph {
         let mut graph = DotGraph::default();
         // A missing owner takes its kind and name from the reference of its first dependent.
         let mut nodes: Vec<&DotNode> = nodes.iter().collect();
-        sort_by(&mut nodes, |left, right| {
-            names.compare(left.identity.uid, right.identity.uid)
-        });
+        nodes.sort_by(|left, right| names.compare(left.identity.uid, right.identity.uid));
         let text = |name| names.text(name).to_owned();
         for node in &nodes {
             if node.owners.is_empty() && node.dependents.is_empty() {
@@ -91,16 +88,16 @@ impl DotGraph {
                     });
             }
         }
-        sort(&mut graph.edges);
-        dedup(&mut graph.edges);
+        graph.edges.sort();
+        graph.edges.dedup();
         graph
     }
 
     /// Sorts and deduplicates the edges, and sets [`DotEdge::is_doubtful`].
     pub(super) fn normalize_edges(&mut self) {
-        sort(&mut self.edges);
-        dedup(&mut self.edges);
-        let mut dependent_counts: SortedMap<&str, u32> = SortedMap::new();
+        self.edges.sort();
+        self.edges.dedup();
+        let mut dependent_counts: BTreeMap<&str, u32> = BTreeMap::new();
         for edge in &self.edges {
             *dependent_counts.entry(&edge.owner).or_default() += 1;
         }

@@ -2,7 +2,7 @@ use super::token::{Token, Tokens};
 use super::{DotEdge, DotGraph, DotVertex};
 use crate::error::LoadError;
 use crate::limits::{Limit, Limits};
-use kubeloupe_core::sorted::SortedMap;
+use std::collections::BTreeMap;
 
 /// Parses the output of the garbage collector's debug endpoint, or another digraph with the same node attributes.
 ///
@@ -14,7 +14,7 @@ pub fn read(source: &str, text: &str, limits: &Limits) -> Result<DotGraph, LoadE
         max_nodes: limits.get(Limit::Objects),
         max_edges: limits.get(Limit::Objects).saturating_mul(8),
         graph: DotGraph::default(),
-        uids_by_node_id: SortedMap::new(),
+        uids_by_node_id: BTreeMap::new(),
     };
     reader.read_header()?;
     while reader.read_statement()? {}
@@ -64,7 +64,7 @@ struct Reader<'t> {
     max_edges: u64,
     graph: DotGraph,
     /// Maps node ids to uids where the two differ.
-    uids_by_node_id: SortedMap<String, String>,
+    uids_by_node_id: BTreeMap<String, String>,
 }
 
 impl Reader<'_> {
@@ -156,8 +156,8 @@ impl Reader<'_> {
     }
 
     /// Reads any number of `[key=value …]` lists, with optional commas or semicolons between attributes.
-    fn read_attributes(&mut self) -> Result<SortedMap<String, String>, LoadError> {
-        let mut attributes = SortedMap::new();
+    fn read_attributes(&mut self) -> Result<BTreeMap<String, String>, LoadError> {
+        let mut attributes = BTreeMap::new();
         while self.consume_if(&Token::Punctuation('['))? {
             loop {
                 match self.expect_token()? {
@@ -187,7 +187,7 @@ impl Reader<'_> {
         &mut self,
         offset: usize,
         id: String,
-        attributes: &SortedMap<String, String>,
+        attributes: &BTreeMap<String, String>,
     ) -> Result<(), LoadError> {
         let text = |key: &str| attributes.get(key).map_or("", String::as_str);
         let flag = |key: &str| text(key) == "true";

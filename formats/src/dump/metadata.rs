@@ -7,7 +7,6 @@ use crate::input::{
 use crate::limits::Limit;
 use kubeloupe_core::controllers::HELM_POLICY_ANNOTATION;
 use kubeloupe_core::object::{Name, ObjectMeta, OwnerReference, Time};
-use kubeloupe_core::sorted::sort_by;
 use serde::Deserializer;
 
 /// Keys of `metadata` as the Python client's `to_dict()` writes them.
@@ -90,9 +89,9 @@ impl FieldVisitor for Metadata {
                 map.read(MappingSeed::strict(context, &mut labels))?;
                 // The last of several equal keys wins.
                 labels.0.reverse();
-                sort_by(&mut labels.0, |left, right| {
-                    context.names.compare(left.0, right.0)
-                });
+                labels
+                    .0
+                    .sort_by(|left, right| context.names.compare(left.0, right.0));
                 labels.0.dedup_by_key(|label| label.0);
                 meta.labels = labels.0.into();
             }

@@ -7,7 +7,7 @@ use super::watch::WatchEvent;
 use crate::error::Issue;
 use crate::error::{LoadError, Place, Problem};
 use crate::input::{Checkpoint, KubectlMessage, SourceDiagnostic, excerpt_with_length};
-use kubeloupe_core::sorted::SortedMap;
+use std::collections::BTreeMap;
 
 /// How many of the kubectl error messages in one source get a note of their own. Further errors are only counted,
 /// together with kubectl's other messages.
@@ -20,7 +20,7 @@ pub(super) struct SourceNotes {
     messages_note_index: Option<usize>,
     unrecognized_lines_note_index: Option<usize>,
     /// The index of the note for each failure. kubectl repeats its messages, and each gets only one note.
-    note_index_by_failure: SortedMap<KubectlMessage, usize>,
+    note_index_by_failure: BTreeMap<KubectlMessage, usize>,
     has_duplicate_key: bool,
     /// The index of the note about the source's watch events.
     watch_note_index: Option<usize>,

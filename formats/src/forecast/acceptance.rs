@@ -36,7 +36,7 @@ pub(super) fn is_accepted(impact: &Impact, limit: &str, key: ObjectKey) -> bool 
 
 /// The flag that accepts every open limit.
 pub(super) fn accept_flag(impact: &Impact) -> Option<String> {
-    let mut groups: Map<(&str, ObjectKey), Set<String>> = Map::new();
+    let mut groups: Map<(&str, ObjectKey), Set<String>> = Map::default();
     for (limit, keys) in open_limits(impact) {
         for key in keys {
             let group = groups.entry((

@@ -11,8 +11,8 @@ use crate::text::Lang;
 use kubeloupe_core::analyse::{Impact, Verdict};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::Object;
-use kubeloupe_core::sorted::SortedMap;
 use serde::{Serialize, Serializer};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 #[derive(Serialize)]
@@ -21,10 +21,10 @@ struct ForecastDocument<'a> {
     kubeloupe: &'static str,
     kubernetes: String,
     #[serde(
-        skip_serializing_if = "SortedMap::is_empty",
+        skip_serializing_if = "BTreeMap::is_empty",
         serialize_with = "serialize_sorted_map"
     )]
-    switches: SortedMap<&'static str, bool>,
+    switches: BTreeMap<&'static str, bool>,
     /// The targets of the deletion.
     delete: Vec<String>,
     forecasts: Vec<ImpactReport<LazyObjectReports<'a>>>,

@@ -196,7 +196,7 @@ fn operator_finalizers(impact: &Impact, keys: &Set<ObjectKey>) -> Vec<String> {
 
 /// One warning for each webhook configuration or binding, and each operation that it may refuse.
 fn admission_warnings(impact: &Impact, lang: Lang) -> Vec<String> {
-    let mut objects_by_request: Map<_, Set<ObjectKey>> = Map::new();
+    let mut objects_by_request: Map<_, Set<ObjectKey>> = Map::default();
     let is_open = |risk: &&AdmissionRisk| {
         !["admission-policy", "admission-webhook"]
             .iter()

@@ -33,7 +33,7 @@ pub(super) fn add_removed_operators(impact: &mut Impact) {
         ];
         outcomes.contains(&verdict.fate).then_some(&verdict.object)
     }));
-    let mut objects_by_finalizer = Map::new();
+    let mut objects_by_finalizer = Map::default();
     for &object in &deleted {
         for &finalizer in &object.meta.finalizers {
             objects_by_finalizer.entry(finalizer).or_insert(object);
@@ -41,7 +41,7 @@ pub(super) fn add_removed_operators(impact: &mut Impact) {
     }
     for caveat in &impact.caveats {
         if let Caveat::OperatorRemoved { finalizer, .. } = caveat {
-            objects_by_finalizer.remove(finalizer);
+            objects_by_finalizer.swap_remove(finalizer);
         }
     }
     let (mut caveats, mut keys) = (Vec::new(), Vec::new());

@@ -147,8 +147,8 @@ fn describe(impact: &Impact, outages: &[Outage], lang: Lang) -> Vec<String> {
     let mut sentences = Vec::new();
     // Group the affected objects by the missing object, the reason, and whether this deletion removes the missing
     // object.
-    let mut referrers_by_cause: Map<(String, &str, bool), Vec<String>> = Map::new();
-    let mut refused_by_cause: Map<_, Vec<String>> = Map::new();
+    let mut referrers_by_cause: Map<(String, &str, bool), Vec<String>> = Map::default();
+    let mut refused_by_cause: Map<_, Vec<String>> = Map::default();
     for outage in outages {
         let object = key_display_name(&impact.cluster, outage.object);
         match outage.missing {

@@ -11,8 +11,8 @@ use kubeloupe_core::Map;
 use kubeloupe_core::analyse::{Cascade, ExplanationStep, Forecast, ObjectOutcome, Verdict, WaitsFor};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{DiscoveryFailure, Object};
-use kubeloupe_core::sorted::SortedMap;
 use serde::Serialize;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// The forecasts for a deletion, one per requested cascading policy.
@@ -27,11 +27,11 @@ pub struct Report {
     /// version's default.
     #[serde(
         default,
-        skip_serializing_if = "SortedMap::is_empty",
+        skip_serializing_if = "BTreeMap::is_empty",
         serialize_with = "serialize_sorted_map"
     )]
     #[cfg_attr(test, ts(type = "Readonly<Record<string, boolean>>"))]
-    pub switches: SortedMap<&'static str, bool>,
+    pub switches: BTreeMap<&'static str, bool>,
     /// The targets, in order of deletion.
     pub delete: Vec<String>,
     /// One forecast for each cascading policy.
@@ -64,7 +64,7 @@ pub struct ForecastReport<O = Vec<ObjectReport>> {
     /// The number of objects per outcome.
     #[serde(serialize_with = "serialize_sorted_map")]
     #[cfg_attr(test, ts(type = "Readonly<Record<string, number>>"))]
-    pub counts: SortedMap<&'static str, usize>,
+    pub counts: BTreeMap<&'static str, usize>,
     /// The targets whose delete request the API server rejects.
     pub refused: Vec<String>,
     /// Targets that are already terminating and are not changed by the request.
@@ -186,7 +186,7 @@ pub(super) fn policy_report<O>(
     forecast: &Forecast,
     objects: O,
 ) -> ForecastReport<O> {
-    let mut counts = SortedMap::new();
+    let mut counts = BTreeMap::new();
     for verdict in &forecast.verdicts {
         *counts.entry(outcome_id(verdict.fate)).or_default() += 1;
     }

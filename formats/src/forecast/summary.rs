@@ -431,7 +431,7 @@ pub fn warnings(impact: &Impact, lang: Lang) -> Vec<String> {
 /// For each operator, a sentence about the custom resources whose cleanup destroys data, or else about those whose
 /// cleanup keeps it.
 fn describe_cleanups(impact: &Impact, destroys: bool, lang: Lang) -> Vec<String> {
-    let mut objects_by_advice: Map<&str, Set<String>> = Map::new();
+    let mut objects_by_advice: Map<&str, Set<String>> = Map::default();
     for (object, _) in cleanups(impact).filter(|(_, known)| *known == destroys) {
         let mut finalizers = finalizer_cleanups(&impact.cluster, object);
         let entry = finalizers.find_map(|(_, entry, cleanup)| entry.filter(|_| cleanup == Cleanup::Destroys));
@@ -513,7 +513,7 @@ pub fn assumptions(impact: &Impact, lang: Lang) -> Vec<String> {
 
 /// One sentence for each harmless effect of deleting objects of known add-ons.
 fn describe_known_effects(impact: &Impact, lang: Lang) -> Vec<String> {
-    let mut objects_by_effect: Map<&str, Set<String>> = Map::new();
+    let mut objects_by_effect: Map<&str, Set<String>> = Map::default();
     for &(effect, key) in &impact.known_effects {
         objects_by_effect
             .entry(effect)

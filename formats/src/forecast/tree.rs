@@ -40,9 +40,7 @@ pub(super) fn tree_rows(impact: &Impact, verdicts: &[Verdict], lang: Lang) -> Ve
             .map_or(&mut roots, |parent| &mut children[parent])
             .push(index);
     }
-    kubeloupe_core::sorted::sort_by_key(&mut roots, |&index| {
-        !has_reason(verdicts[index], Reason::Requested)
-    });
+    roots.sort_by_key(|&index| !has_reason(verdicts[index], Reason::Requested));
     let mut visited = vec![false; verdicts.len()];
     let mut rows = Vec::new();
     // Start from the roots, and then from each verdict that they did not reach, which is in an ownership cycle.
@@ -87,7 +85,7 @@ fn has_reason(verdict: &Verdict, reason: Reason) -> bool {
 /// For each verdict, the index of its owner, or else of the object, Namespace or CRD that caused it.
 fn parent_indexes(verdicts: &[&Verdict]) -> Vec<Option<usize>> {
     let (mut index_by_uid, mut index_by_namespace, mut crd_index_by_kind) =
-        (Map::new(), Map::new(), Map::new());
+        (Map::default(), Map::default(), Map::default());
     for (index, Verdict { object, .. }) in verdicts.iter().enumerate() {
         index_by_uid.insert(object.meta.uid, index);
         match object.facts {
@@ -122,7 +120,7 @@ fn parent_indexes(verdicts: &[&Verdict]) -> Vec<Option<usize>> {
 
 /// Groups the siblings that share a row.
 fn group_siblings(verdicts: &[&Verdict], siblings: &[usize]) -> Vec<Vec<usize>> {
-    let mut groups: Map<_, Vec<usize>> = Map::new();
+    let mut groups: Map<_, Vec<usize>> = Map::default();
     for &index in siblings {
         let verdict = verdicts[index];
         let pod_controller =
@@ -146,7 +144,7 @@ fn group_siblings(verdicts: &[&Verdict], siblings: &[usize]) -> Vec<Vec<usize>> 
             .or_default()
             .push(index);
     }
-    let row_groups = groups.drain().flat_map(|((controller_uid, ..), group)| {
+    let row_groups = groups.drain(..).flat_map(|((controller_uid, ..), group)| {
         if controller_uid.is_some() || group.len() > MAX_UNGROUPED_SIBLINGS {
             vec![group]
         } else {

@@ -1,7 +1,6 @@
 //! Parses the responses of aggregated and legacy API discovery.
 
 use crate::dump::note::NotListed;
-use kubeloupe_core::sorted::sort_by_key;
 use serde::Deserialize;
 
 /// One group version, as discovery describes it.
@@ -248,7 +247,7 @@ fn group_version_names(group: ApiGroup) -> Vec<String> {
         .map(|version| version.group_version)
         .collect();
     if let Some(preferred) = group.preferred_version {
-        sort_by_key(&mut names, |name| *name != preferred.group_version);
+        names.sort_by_key(|name| *name != preferred.group_version);
     }
     names
 }

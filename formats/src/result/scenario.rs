@@ -13,9 +13,9 @@ use crate::versions::overridden_switches;
 use crate::wire;
 use kubeloupe_core::analyse::{Forecast, Observer};
 use kubeloupe_core::sim::World;
-use kubeloupe_core::sorted::SortedMap;
 use serde::Serialize;
 use serde_json::Value;
+use std::collections::BTreeMap;
 
 /// The result of running a scenario.
 #[derive(Clone, PartialEq, Debug, Serialize)]
@@ -28,11 +28,11 @@ pub struct ScenarioResult {
     /// The switches (behaviours that depend on the Kubernetes version) that differ from the simulated version's defaults.
     #[serde(
         default,
-        skip_serializing_if = "SortedMap::is_empty",
+        skip_serializing_if = "BTreeMap::is_empty",
         serialize_with = "serialize_sorted_map"
     )]
     #[cfg_attr(test, ts(type = "Readonly<Record<string, boolean>>"))]
-    pub switches: SortedMap<&'static str, bool>,
+    pub switches: BTreeMap<&'static str, bool>,
     /// The scenario's title.
     pub title: String,
     /// Whether the cluster reached a steady state.

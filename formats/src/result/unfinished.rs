@@ -70,7 +70,7 @@ pub(crate) struct MissingPods {
 }
 
 fn missing_pods(world: &World) -> Vec<MissingPods> {
-    let mut counts = kubeloupe_core::Map::<_, usize>::new();
+    let mut counts = kubeloupe_core::Map::<_, usize>::default();
     for object in world.api().objects().filter(|object| !object.meta.is_deleting()) {
         if let (Facts::Pod(pod), Some(owner)) =
             (&object.facts, kubeloupe_core::workloads::controller_of(object))

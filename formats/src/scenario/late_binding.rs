@@ -9,7 +9,6 @@ use kubeloupe_core::controllers::kinds::{POD, REPLICA_SET};
 use kubeloupe_core::hash::HASH_LABEL;
 use kubeloupe_core::object::{Facts, Name, Object, ObjectKey, PodTemplate};
 use kubeloupe_core::sim::{Action, ActionKind, ExtendedAction, InformerId, Watcher, World};
-use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_core::workloads::{controller_of, is_active};
 use std::sync::Arc;
 
@@ -21,9 +20,7 @@ pub fn active_pods<'w>(world: &'w World, owner: &Object) -> Vec<&'w Arc<Object>>
         .filter(|pod| is_active(pod) && controls(owner, pod))
         .collect();
     let names = &world.cluster().names;
-    sort_by_key(&mut pods, |pod| {
-        (pod.meta.creation_timestamp, names.text(pod.meta.name))
-    });
+    pods.sort_by_key(|pod| (pod.meta.creation_timestamp, names.text(pod.meta.name)));
     pods
 }
 
@@ -82,7 +79,7 @@ pub fn revisions<'w>(world: &'w World, deployment: &Object) -> Vec<(i64, &'w Pod
             Some((names.text(*revision).parse().ok()?, &*facts.spec.template))
         })
         .collect();
-    sort_by_key(&mut revisions, |(revision, _)| *revision);
+    revisions.sort_by_key(|(revision, _)| *revision);
     revisions
 }
 

@@ -98,7 +98,7 @@ impl Snapshot {
                 .flat_map(|obstacle| &obstacle.blocked_requests)
                 .filter(|(_, request)| *request == FailingRequest::Delete)
             {
-                config.unconfirmed_pods.remove(&pod.meta.uid);
+                config.unconfirmed_pods.swap_remove(&pod.meta.uid);
             }
         }
         let mut placeholders = assumed_owners(&cluster, &objects);

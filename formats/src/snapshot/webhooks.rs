@@ -165,7 +165,7 @@ pub(super) fn find_webhook_obstacles(view: &SnapshotView<'_>) -> Vec<Obstacle> {
             let service = service["namespace"].as_str().zip(service["name"].as_str());
             let backend_failure =
                 service.and_then(|(namespace, name)| BackendFailure::detect(view, namespace, name));
-            let mut blocked_namespaces = namespaces_by_webhook.remove(name).unwrap_or_default();
+            let mut blocked_namespaces = namespaces_by_webhook.swap_remove(name).unwrap_or_default();
             if webhook["failurePolicy"] == "Ignore"
                 || backend_failure.is_none() && blocked_namespaces.is_empty()
             {

@@ -120,7 +120,7 @@ pub(super) async fn prepare_workloads(
     {
         work_budget.record_work(2 * FIELD_PARSING_COST).await;
         let owned_replica_sets: Option<Vec<_>> = replica_sets
-            .remove(&object.meta.uid)
+            .swap_remove(&object.meta.uid)
             .and_then(|sets| sets.into_iter().collect());
         let facts = owned_replica_sets.and_then(|sets| deployment_facts(names, object, &sets));
         gaps.incomplete.extend(facts.is_none().then_some(object.meta.uid));

@@ -41,7 +41,7 @@ pub fn find_unstarted(world: &World) -> impl Iterator<Item = Unstarted> {
             workload.meta.name,
         ];
         let members = census
-            .remove(&id)
+            .swap_remove(&id)
             .unwrap_or_else(|| Members::without_pods(world, id));
         let (ready, wanted) = (
             members.pods.iter().filter(|pod| is_healthy(pod)).count(),

@@ -67,7 +67,7 @@ pub(super) fn preview_rollouts(
     explain: bool,
 ) -> Vec<RolloutPreview> {
     let (groups, mut previews) = (owner_groups(objects), Vec::new());
-    let mut stored = kubeloupe_core::Map::new();
+    let mut stored = kubeloupe_core::Map::default();
     for (index, (object, lineage)) in objects.iter().enumerate() {
         if lineage.owner.is_some() && !object.is_revision() && !object.uid.is_empty() {
             stored.entry(object.reference()).or_insert(index);

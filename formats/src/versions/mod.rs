@@ -10,11 +10,11 @@ pub use table::{changes_text, table_text};
 use crate::json::to_json;
 use crate::text::{Lang, describe_switch};
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::sorted::SortedMap;
 use kubeloupe_core::versions::{
     EnabledVersions, Evidence, FIXED_SWITCHES, FixedSwitch, Part, RELEASE_CANDIDATE, Switch,
 };
 use serde::Serialize;
+use std::collections::BTreeMap;
 
 /// A behaviour that differs between two minor versions.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -219,7 +219,7 @@ pub fn table_json(lang: Lang) -> String {
 }
 
 /// The switches that differ from the defaults of the cluster's version.
-pub(crate) fn overridden_switches(cluster: &Cluster) -> SortedMap<&'static str, bool> {
+pub(crate) fn overridden_switches(cluster: &Cluster) -> BTreeMap<&'static str, bool> {
     let differences = cluster.overrides.differences(cluster.minor);
     differences
         .map(|setting| (setting.switch.name(), setting.on))

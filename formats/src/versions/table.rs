@@ -4,7 +4,6 @@ use super::{SwitchReport, is_on_in_version, release_candidate_note, switch_rows}
 use crate::text::{Lang, describe_note};
 use crate::version_choice::older_minor_note;
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_core::versions::{COMPARED_MINORS, EnabledVersions, SUPPORTED_MINORS};
 
 /// Lists every switch as plain text, the newest first.
@@ -25,7 +24,7 @@ pub fn table_text(lang: Lang) -> String {
             ranges.push(*range);
         }
     }
-    sort_by_key(&mut ranges, |range| match *range {
+    ranges.sort_by_key(|range| match *range {
         EnabledVersions::Since(first) => (0, u32::MAX - first),
         EnabledVersions::Until(last) => (1, u32::MAX - last),
         EnabledVersions::None => (2, 0),

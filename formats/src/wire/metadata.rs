@@ -1,7 +1,6 @@
 use super::json_field::JsonField;
 use super::{WireError, WireProblem};
 use kubeloupe_core::object::{List, Name, Names, ObjectMeta, OwnerReference, Time};
-use kubeloupe_core::sorted::sort_by;
 use serde_json::{Map, Value};
 
 /// Serializes metadata as the API server does, without empty fields, `creationTimestamp` and `managedFields`.
@@ -116,7 +115,7 @@ pub(super) fn read_labels(
         let value = value.interned_text(names)?;
         pairs.push((names.intern(key), value));
     }
-    sort_by(&mut pairs, |left, right| names.compare(left.0, right.0));
+    pairs.sort_by(|left, right| names.compare(left.0, right.0));
     Ok(pairs.into())
 }
 

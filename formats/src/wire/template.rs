@@ -5,7 +5,6 @@ use super::{WireError, WireProblem};
 use crate::wire::number::go_float;
 use kubeloupe_core::hash::{self, Form, HashError, Template, form_of, prepare};
 use kubeloupe_core::object::{Name, Names, PodDetail, PodFacts, PodPhase, PodTemplate};
-use kubeloupe_core::sorted::sort_by;
 use kubeloupe_core::versions::DEFAULT_MINOR;
 use serde_json::Value;
 use std::sync::Arc;
@@ -150,6 +149,6 @@ pub(super) fn read_annotations(
             pairs.push((names.intern(key), value));
         }
     }
-    sort_by(&mut pairs, |left, right| names.compare(left.0, right.0));
+    pairs.sort_by(|left, right| names.compare(left.0, right.0));
     Ok(pairs)
 }

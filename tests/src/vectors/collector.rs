@@ -265,7 +265,7 @@ impl Harness {
         let object = Arc::new(object);
         let key = object.key();
         let old = match change {
-            Change::Deleted => self.observed_objects.remove(&key),
+            Change::Deleted => self.observed_objects.swap_remove(&key),
             Change::Added | Change::Modified => self.observed_objects.insert(key, object.clone()),
         };
         self.world.gc_mut().observe(change, old, object);

@@ -17,15 +17,15 @@ use kubeloupe_core::gc::{
     deletable_resources,
 };
 use kubeloupe_core::object::{Duration, Names, Time};
-use kubeloupe_core::sorted::SortedSet;
 use kubeloupe_core::versions::Switches;
 use serde_json::Value;
+use std::collections::BTreeSet;
 
 struct Harness {
     names: Names,
     discovery: Discovery,
-    unmapped_resources: SortedSet<Resource>,
-    unsyncable_resources: SortedSet<Resource>,
+    unmapped_resources: BTreeSet<Resource>,
+    unsyncable_resources: BTreeSet<Resource>,
     manual_monitors: Monitors,
     resource_sync: ResourceSync,
     now: Time,
@@ -42,8 +42,8 @@ pub(super) fn run(vector: &Value) -> Result<(), String> {
     let mut harness = Harness {
         names: Names::default(),
         discovery: Discovery::default(),
-        unmapped_resources: SortedSet::new(),
-        unsyncable_resources: SortedSet::new(),
+        unmapped_resources: BTreeSet::new(),
+        unsyncable_resources: BTreeSet::new(),
         manual_monitors: Monitors::default(),
         resource_sync: ResourceSync::new(Time::START, Duration(period), Switches::of_minor(minor)),
         now: Time::START,
@@ -130,7 +130,7 @@ impl Harness {
         Ok(Discovery { lists, error })
     }
 
-    fn parse_resources(&mut self, list: &Value) -> Result<SortedSet<Resource>, String> {
+    fn parse_resources(&mut self, list: &Value) -> Result<BTreeSet<Resource>, String> {
         strings(list)?
             .iter()
             .map(|text| self.parse_resource(text))

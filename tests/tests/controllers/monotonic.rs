@@ -17,7 +17,7 @@ fn recordings() -> Vec<Recording> {
         .iter()
         .map(|case| text(&case["delete"]).to_owned());
     // The first object of each kind is a case too.
-    let (objects, mut kinds) = (company::objects(), Set::new());
+    let (objects, mut kinds) = (company::objects(), Set::default());
     let first_objects = objects
         .iter()
         .filter(|object| kinds.insert(text(&object["kind"])));

@@ -4,7 +4,6 @@ use super::scope::Trees;
 use super::{Group, GroupKey, Node};
 use crate::cluster::{ObjectId, Source};
 use kubeloupe_core::object::Name;
-use kubeloupe_core::sorted::sort_by_key;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 /// Groups stay collapsed if expanding them would give more boxes.
@@ -259,7 +258,7 @@ impl Graph {
                 edges.extend(frame.map(|frame| edge(frame, false)));
             }
         }
-        sort_by_key(&mut edges, |edge| (edge.owner, edge.dependent));
+        edges.sort_by_key(|edge| (edge.owner, edge.dependent));
         edges.dedup_by(|next, kept| {
             let same = (next.owner, next.dependent) == (kept.owner, kept.dependent);
             if same {

@@ -4,7 +4,6 @@ use super::layout::{HEADING_HEIGHT, layout};
 use super::spatial::SpatialIndex;
 use crate::cluster::Source;
 use kubeloupe_core::job::WorkBudget;
-use kubeloupe_core::sorted::sort_by;
 use kubeloupe_engine::picture::{Label, Point, Rect};
 use kubeloupe_formats::text::Lang;
 
@@ -83,7 +82,7 @@ impl Scene {
         };
         let below = |parent: Option<usize>| {
             let mut found: Vec<usize> = (0..boxes.len()).filter(|&index| above(index) == parent).collect();
-            sort_by(&mut found, |&one, &other| {
+            found.sort_by(|&one, &other| {
                 let (one, other) = (&self.rects[one], &self.rects[other]);
                 one.y.total_cmp(&other.y).then(one.x.total_cmp(&other.x))
             });

@@ -4,7 +4,6 @@ use super::{Group, GroupKey};
 use crate::cluster::{Catalog, ObjectId, Outcomes, Source};
 use kubeloupe_core::Map;
 use kubeloupe_core::object::Name;
-use kubeloupe_core::sorted::sort_by;
 use std::collections::{BTreeSet, VecDeque};
 
 /// With more namespaces expanded, no name in them could be read.
@@ -72,7 +71,7 @@ impl<'a> Trees<'a> {
             }
         }
         for list in children.values_mut() {
-            sort_by(list, |&left, &right| catalog.compare(left, right));
+            list.sort_by(|&left, &right| catalog.compare(left, right));
         }
         Trees {
             source,

@@ -1,6 +1,5 @@
 //! A uniform grid that finds the rectangles near a place.
 
-use kubeloupe_core::sorted::sort;
 use kubeloupe_engine::picture::Rect;
 
 const RECTS_PER_CELL: f64 = 4.0;
@@ -59,7 +58,7 @@ impl SpatialIndex {
             .chain(&self.large);
         let mut found: Vec<usize> = near.copied().collect();
         found.retain(|&index| self.rects[index].is_some_and(|rect| rect.intersects(area)));
-        sort(&mut found);
+        found.sort();
         found.dedup();
         found
     }

@@ -2,7 +2,6 @@
 
 use super::index::ObjectIndex;
 use crate::job::WorkBudget;
-use crate::sorted::sort;
 use alloc::vec::Vec;
 
 /// Returns the ownership cycles. Each is a sorted list of the positions of its objects in `index.objects`.
@@ -27,7 +26,7 @@ pub(super) async fn find_cycles(index: &ObjectIndex<'_>, work_budget: &mut WorkB
             ownerless.push(position);
         }
     }
-    sort(&mut edges);
+    edges.sort();
     work_budget.record_work(count).await;
     while let Some(owner) = ownerless.pop() {
         work_budget.record_work(1).await;
@@ -49,9 +48,9 @@ pub(super) async fn find_cycles(index: &ObjectIndex<'_>, work_budget: &mut WorkB
         _ => true,
     });
     for component in &mut components {
-        sort(component);
+        component.sort();
     }
-    sort(&mut components);
+    components.sort();
     components
 }
 

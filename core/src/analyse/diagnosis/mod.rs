@@ -28,7 +28,6 @@ use crate::job::WorkBudget;
 use crate::model::Identity;
 use crate::object::{ConditionMessage, Facts, KindId, Name, Object, Time};
 use crate::sim::{Rule, Watcher, World};
-use crate::sorted::sort_by_key;
 use crate::versions::Switch;
 use crate::{Map, Set};
 use alloc::sync::Arc;
@@ -192,7 +191,7 @@ impl Diagnoser<'_> {
                 findings.push(self.lint_finding(object, verdict, lint));
             }
         }
-        sort_by_key(&mut findings, |finding| finding.outcome);
+        findings.sort_by_key(|finding| finding.outcome);
         findings
     }
 

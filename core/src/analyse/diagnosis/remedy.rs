@@ -5,7 +5,6 @@ use super::index::ObjectIndex;
 use super::{Blocker, Edit, Fix, FixGoal, Link, ReferenceChange};
 use crate::model::{Identity, Policy};
 use crate::object::{Facts, Name, Object, ObjectKey, OwnerReference};
-use crate::sorted::{dedup, sort_by_key};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
@@ -24,8 +23,8 @@ pub(super) fn removal_fixes(index: &ObjectIndex<'_>, object: &Arc<Object>, chain
         .map(removal_fix)
         .collect();
     // The sort is stable, so the root-cause fix wins a tie.
-    sort_by_key(&mut fixes, |fix| fix.edits.len());
-    dedup(&mut fixes);
+    fixes.sort_by_key(|fix| fix.edits.len());
+    fixes.dedup();
     fixes
 }
 
@@ -55,7 +54,7 @@ fn root_cause_edits(index: &ObjectIndex<'_>, chain: &Chain) -> Option<Vec<Edit>>
     }
     // Move the deletions to the end. A DELETE removes the garbage collector's finalizers, and a finalizer patch sent
     // after it would add them back.
-    sort_by_key(&mut edits, |edit| matches!(edit, Edit::Delete { .. }));
+    edits.sort_by_key(|edit| matches!(edit, Edit::Delete { .. }));
     (!edits.is_empty()).then_some(edits)
 }
 

@@ -5,7 +5,6 @@ use super::{placement, pods};
 use crate::controllers::reconcile::{ReconcileContext, Reconciler, json_array, kinds::*};
 use crate::model::{Actor, Rule};
 use crate::object::{Facts, Name, Object, ObjectKey, merge_fields};
-use crate::sorted::sort_by_key;
 use crate::workloads::is_active;
 use crate::{Map, Set};
 use alloc::format;
@@ -271,9 +270,7 @@ pub(crate) fn retain_counted(
 
 /// Upstream: `podByCreationTimestampAndPhase`.
 fn sort_by_age(node_pods: &mut [&Object]) {
-    sort_by_key(node_pods, |pod| {
-        (pods::node_name(pod) == Name::EMPTY, pod.meta.creation_timestamp)
-    });
+    node_pods.sort_by_key(|pod| (pods::node_name(pod) == Name::EMPTY, pod.meta.creation_timestamp));
 }
 
 /// The template with the revision label and the tolerations that upstream's `AddOrUpdateDaemonPodTolerations` adds.

@@ -146,7 +146,7 @@ pub fn is_healthy(pod: &Object) -> bool {
 
 /// Sorts the pods that have come furthest to the front, so that a scale-down deletes the others (upstream: `ActivePods`).
 pub(super) fn sort_by_progress(pods: &mut [&Object]) {
-    crate::sorted::sort_by_key(pods, |pod| {
+    pods.sort_by_key(|pod| {
         let is_unbound = node_name(pod) == Name::EMPTY;
         (
             !is_healthy(pod),

@@ -6,9 +6,9 @@ use crate::controllers::reconcile::kinds::*;
 use crate::controllers::reconcile::{ReconcileContext, Reconciler, json_array, json_str};
 use crate::model::{Actor, OwnerPatch, Patch, Rule};
 use crate::object::{Facts, Name, Object, ObjectKey, PodPhase, merge_fields};
-use crate::sorted::SortedMap;
 use crate::versions::FixedSwitch;
 use crate::workloads::{controller_of, controller_reference};
+use alloc::collections::BTreeMap;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::sync::Arc;
@@ -142,7 +142,7 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     let spec = &fields["spec"];
     let [current_revision, update_revision] = revision_names(cx, set, &fields["status"])?;
     let owned_pods = pods::claim_pods(cx, set, |cx, pod| ordinal(cx, set, pod).is_some())?;
-    let pods_by_ordinal: SortedMap<usize, &Object> = owned_pods
+    let pods_by_ordinal: BTreeMap<usize, &Object> = owned_pods
         .into_iter()
         .filter_map(|pod| Some((ordinal(cx, set, pod)?, pod)))
         .collect();

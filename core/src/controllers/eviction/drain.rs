@@ -12,7 +12,6 @@ use crate::controllers::{placement, pods};
 use crate::interface::{Context, Controller};
 use crate::model::{Action, DueReason, Item, Rule};
 use crate::object::{Duration, Facts, Name, Object, ObjectKey, Time};
-use crate::sorted::sort_by_key;
 use crate::workloads::controller_of;
 use alloc::vec::Vec;
 use serde_json::Value;
@@ -297,9 +296,7 @@ impl Drain {
         let selector: Value = serde_json::from_str(cx.text(self.options.pod_selector)).unwrap_or_default();
         let mut pods = pods::on_node(cx, node);
         pods.retain(|pod| selector.is_null() || placement::selects(cx, &selector, pod));
-        sort_by_key(&mut pods, |pod| {
-            (cx.text(pod.meta.namespace), cx.text(pod.meta.name))
-        });
+        pods.sort_by_key(|pod| (cx.text(pod.meta.namespace), cx.text(pod.meta.name)));
         self.pods = pods.iter().map(|pod| classify(cx, pod, self.options)).collect();
         for (drained, pod) in self.pods.iter_mut().zip(pods) {
             drained.skipped_at = skip_time(pod, skip_wait_s);

@@ -10,7 +10,6 @@ use crate::model::{Action, DueReason, Item, Rule};
 use crate::object::{
     ConditionStatus, Duration, Facts, Name, NodeCondition, Object, ObjectKey, PodPhase, Time,
 };
-use crate::sorted::sort_by_key;
 use alloc::boxed::Box;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -73,9 +72,7 @@ impl MemoryManagers {
                     || cx.fields(pod)["metadata"]["annotations"][MIRROR_ANNOTATION].is_string(),
             }));
         }
-        sort_by_key(&mut ranking, |pod| {
-            (pod.used <= pod.requested, pod.priority, pod.requested - pod.used)
-        });
+        ranking.sort_by_key(|pod| (pod.used <= pod.requested, pod.priority, pod.requested - pod.used));
         ranking
     }
 

@@ -8,7 +8,6 @@ use crate::controllers::builtin::scheduling::{self, Demand};
 use crate::controllers::reconcile::{ReconcileContext, json_str};
 use crate::controllers::{placement, pods, resources};
 use crate::object::{ConditionStatus, Name, Object, ObjectKey};
-use crate::sorted::sort_by_key;
 use crate::workloads::controller_of;
 use crate::{Map, Set};
 use alloc::vec::Vec;
@@ -185,7 +184,7 @@ pub(super) fn always_fits(
     let mut needs = Vec::new();
     for &(resource, request) in &resources::requests(cx, pod) {
         let mut amounts = Vec::from_iter(rivals.iter().map(|rival| rival.get(resource)));
-        sort_by_key(&mut amounts, |amount| Reverse(*amount));
+        amounts.sort_by_key(|amount| Reverse(*amount));
         needs.push((resource, request, amounts));
     }
     // The fewest rivals that close each domain.
@@ -212,6 +211,6 @@ pub(super) fn always_fits(
             .or_default() += cost;
     }
     let mut costs = Vec::from_iter(costs.values().copied());
-    sort_by_key(&mut costs, |cost| Reverse(*cost));
+    costs.sort_by_key(|cost| Reverse(*cost));
     costs.iter().skip(conflict_count).sum::<usize>() >= never
 }

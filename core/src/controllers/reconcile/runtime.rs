@@ -14,8 +14,8 @@ use crate::interface::{Context, Controller};
 use crate::job::WorkBudget;
 use crate::model::{Action, Actor, Change, Cluster, Config, Digester, DueReason, Item, WatchEvent};
 use crate::object::{Facts, KindId, List, Name, Object, ObjectKey, Time};
-use crate::sorted::SortedMap;
 use crate::{Map, Set};
+use alloc::collections::BTreeMap;
 use alloc::string::ToString;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -53,7 +53,7 @@ pub(crate) struct Reconcilers {
     /// The tasks that the writes of the current step affect. [`Reconcilers::schedule`] decides whether to queue them.
     dirty: Set<Task>,
     /// The queued tasks, ordered by due time and then by sequence number.
-    queue: SortedMap<(Time, u64), Task>,
+    queue: BTreeMap<(Time, u64), Task>,
     /// For each queued task, its key in `queue`.
     queued: Map<Task, (Time, u64)>,
     /// The sequence number of the last queued task.
@@ -260,7 +260,7 @@ impl Reconcilers {
         if !tasks_unchanged || old_index != new_index {
             for task in &old_tasks {
                 if let Some(keys) = related[old_index].get_mut(task) {
-                    keys.remove(&key);
+                    keys.swap_remove(&key);
                 }
             }
             for task in new_tasks.iter().filter(|task| task.1 != key) {
@@ -324,7 +324,7 @@ impl Reconcilers {
         let delivery_time = cx.now + cx.config.watch_latency;
         let mut dirty = core::mem::take(&mut self.dirty);
         let is_small = dirty.len() <= 64;
-        for task in dirty.drain() {
+        for task in dirty.drain(..) {
             if self
                 .queued
                 .get(&task)
@@ -359,7 +359,7 @@ impl Reconcilers {
     }
 
     fn requeue(&mut self, task: Task, due: Option<Time>) {
-        if let Some(queue_key) = self.queued.remove(&task) {
+        if let Some(queue_key) = self.queued.swap_remove(&task) {
             self.queue.remove(&queue_key);
         }
         if let Some(due) = due {
@@ -514,7 +514,7 @@ impl Controller for Reconcilers {
     }
 
     fn deadline(&self, now: Time) -> Option<(Time, DueReason)> {
-        let ((due, _), _) = self.queue.range_from(&(now, u64::MAX)).next()?;
+        let ((due, _), _) = self.queue.range((now, u64::MAX)..).next()?;
         // A queued sync is reported like the timer of an agent: a timer-driven actor such as a kubelet.
         Some((*due, DueReason::Agent))
     }

@@ -8,7 +8,6 @@ use crate::hash::leaf::leaf_type;
 use crate::hash::normalise::drop_hash_label;
 use crate::hash::schema::{self, Kind, Type, type_at};
 use crate::hash::{PreparedTemplate, Value};
-use crate::sorted::{dedup, sort};
 use alloc::string::String;
 use alloc::vec::Vec;
 
@@ -227,7 +226,7 @@ fn name_of(element: &Value) -> Option<&str> {
 fn all_keys<'v>(before: Option<&'v Value>, after: Option<&'v Value>) -> Vec<&'v str> {
     let fields = before.into_iter().chain(after).flat_map(Value::entries);
     let mut keys: Vec<&str> = fields.map(|(key, _)| &**key).collect();
-    sort(&mut keys);
-    dedup(&mut keys);
+    keys.sort();
+    keys.dedup();
     keys
 }

@@ -2,7 +2,6 @@ use super::annotations;
 use super::sync::{DeploymentSync, by_creation_time, replica_set_facts, spec_replicas};
 use crate::model::{DeleteOptions, Verb};
 use crate::object::{Object, Reason};
-use crate::sorted::sort_by;
 use crate::workloads::Stop;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -30,11 +29,9 @@ impl DeploymentSync<'_, '_> {
         let revision = |replica_set: &Object| {
             annotations::revision(&cluster, &replica_set_facts(replica_set)?.annotations)
         };
-        sort_by(&mut replica_sets, |left, right| {
-            match (revision(left), revision(right)) {
-                (Some(a), Some(b)) if a != b => a.cmp(&b),
-                _ => by_creation_time(&cluster.names, left, right),
-            }
+        replica_sets.sort_by(|left, right| match (revision(left), revision(right)) {
+            (Some(a), Some(b)) if a != b => a.cmp(&b),
+            _ => by_creation_time(&cluster.names, left, right),
         });
         for replica_set in replica_sets.iter().take(surplus) {
             let in_use = replica_set_facts(replica_set).is_none_or(|facts| {

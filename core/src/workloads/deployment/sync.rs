@@ -6,7 +6,6 @@ use crate::object::{
     ConditionStatus, DeploymentFacts, DeploymentSpec, Duration, Facts, List, Message, Name, Object,
     ReplicaSetFacts, StrategyKind, SyncError,
 };
-use crate::sorted::sort_by;
 use crate::workloads::{Claimer, Stop, SyncContext, controller_of, controller_reference, split_key};
 use alloc::boxed::Box;
 use alloc::sync::Arc;
@@ -171,9 +170,8 @@ impl DeploymentSync<'_, '_> {
         }
         self.replica_sets = claimed.owned;
         let names = &self.cx.cluster.names;
-        sort_by(&mut self.replica_sets, |left, right| {
-            by_creation_time(names, left, right)
-        });
+        self.replica_sets
+            .sort_by(|left, right| by_creation_time(names, left, right));
         Ok(())
     }
 

@@ -3,7 +3,6 @@
 use super::call::{FailureReason, HistoryCall, HistoryContext, HistoryError, HistoryResponse};
 use super::revision::{LabelledPod, Parent, Revision};
 use crate::hash::{CONTROLLER_REVISION_HASH_LABEL, DaemonSetCollision, daemon_set_collision};
-use crate::sorted::sort_by_key;
 use crate::versions::Switch;
 use alloc::format;
 use alloc::string::String;
@@ -244,7 +243,7 @@ pub fn clean_up(
     let limit = usize::try_from(parent.history_limit).unwrap_or(0);
     let mut surplus = old.len().saturating_sub(limit);
     let mut sorted: Vec<&Revision> = old.iter().collect();
-    sort_by_key(&mut sorted, |revision| revision.number);
+    sorted.sort_by_key(|revision| revision.number);
     let is_in_use = |revision: &Revision| {
         let hash = revision.labels.get(CONTROLLER_REVISION_HASH_LABEL);
         // Only pods that are assigned to a node count.

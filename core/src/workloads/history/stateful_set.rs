@@ -6,7 +6,6 @@ use crate::hash::{
     REVISION_HASH_LABEL, StatefulSetCollision, controller_revision_name, revision_hash,
     stateful_set_collision,
 };
-use crate::sorted::sort_by;
 use alloc::string::String;
 use alloc::vec::Vec;
 
@@ -27,7 +26,7 @@ pub fn list_revisions(parent: &Parent, cached_revisions: &[Revision]) -> Vec<Rev
         parent.selects(&revision.labels) && (revision.controller.is_none() || parent.owns(revision))
     };
     let mut revisions: Vec<Revision> = cached_revisions.iter().filter(is_candidate).cloned().collect();
-    sort_by(&mut revisions, Revision::compare);
+    revisions.sort_by(Revision::compare);
     revisions
 }
 

@@ -340,7 +340,7 @@ impl ReplicaSetController {
 fn related_pods_per_node(cache: &WorkloadCache, replica_set: &Object) -> Option<Map<Name, u32>> {
     let controller_uid = controller_of(replica_set)?.uid;
     let mut pods_per_node: Map<Name, u32> = Map::default();
-    let mut seen = crate::sorted::SortedSet::new();
+    let mut seen = alloc::collections::BTreeSet::new();
     for sibling in cache.replica_sets.controlled_by(controller_uid) {
         let selector = replica_set_facts(sibling).and_then(|facts| facts.spec.selector.as_deref());
         let Some(selector) = selector.filter(|selector| selector.invalid_expression().is_none()) else {

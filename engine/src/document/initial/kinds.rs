@@ -3,7 +3,6 @@
 use super::{CustomDraft, InitialState, ObjectField, Rejection, RejectionReason};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{DefaultPolicy, Kind, KindId, KindSource, Scope, ServedVersion};
-use kubeloupe_core::sorted::sort_by;
 use serde_json::Value;
 use std::sync::Arc;
 
@@ -65,7 +64,7 @@ pub fn kind_choices(cluster: &Cluster, typed: &str) -> Vec<KindChoice> {
             Some((begins + rank, choice))
         })
         .collect();
-    sort_by(&mut choices, |left, right| {
+    choices.sort_by(|left, right| {
         let words =
             |choice: &(usize, KindChoice)| (choice.0, choice.1.kind.clone(), choice.1.api_version.clone());
         words(left).cmp(&words(right))

@@ -159,7 +159,7 @@ fn count_changes(changes: impl Iterator<Item = (Change, Name)>) -> [usize; 4] {
         match change {
             Change::Removed => {
                 removed_count += 1;
-                orphaned_uids.remove(&uid);
+                orphaned_uids.swap_remove(&uid);
             }
             Change::Orphaned => orphaned_uids.extend([uid]),
             Change::Created => created_count += 1,

@@ -6,7 +6,6 @@ use super::state::{Countdown, Presence, Row, State, cleanup_countdown};
 use crate::picture::symbols::PodSymbol;
 use kubeloupe_core::object::{ConditionMessage, DiscoveryFailure, Facts, Name, Object, Time};
 use kubeloupe_core::sim::{Actor, Effect, World};
-use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_core::workloads::controller_of;
 use kubeloupe_core::workloads::deployment::rolling_update_bounds;
 
@@ -251,7 +250,7 @@ impl Rollout {
             active_set_count += usize::from(!own_pods.is_empty());
             pods.extend(own_pods);
         }
-        sort_by_key(&mut pods, |&pod| i64::from(pod != PodSymbol::Ready));
+        pods.sort_by_key(|&pod| i64::from(pod != PodSymbol::Ready));
         Some(Rollout {
             pods,
             available_count,

@@ -6,7 +6,6 @@ use crate::events::ObjectRecord;
 use kubeloupe_core::controllers::kinds::{API_SERVICE, CLAIM, NAMESPACE, NODE, POD, VOLUME};
 use kubeloupe_core::object::{DiscoveryFailure, Facts, Name, Object, ObjectKey};
 use kubeloupe_core::sim::World;
-use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_core::{Map, Set};
 use std::sync::Arc;
 
@@ -41,7 +40,7 @@ pub(super) fn select(world: &World, scope: Scope<'_>, subjects: &[Name], limit: 
     }
     let needed_apis = add_unavailable_apis(world, scope.target, &mut objects);
     if let Some(rank) = scope.rank {
-        sort_by_key(&mut objects, |object| rank(object.meta.uid));
+        objects.sort_by_key(|object| rank(object.meta.uid));
     }
     if let Some(index) = objects
         .iter()

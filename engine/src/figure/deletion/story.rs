@@ -20,7 +20,6 @@ use crate::nodes::NodeEvents;
 use crate::picture::symbols::BOLD_WIDTH_FACTOR;
 use crate::picture::{Clip, Drawing, text_width};
 use kubeloupe_core::object::Time;
-use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_formats::reference::ObjectRef;
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
@@ -339,7 +338,7 @@ fn merge_events(events: &mut Vec<KeyEvent>, new_events: Vec<KeyEvent>) {
     events
         .retain(|event| event.name != "fault" || new_events.iter().all(|new| new.position != event.position));
     events.extend(new_events);
-    sort_by_key(events, |event| (event.position, event.name == "end"));
+    events.sort_by_key(|event| (event.position, event.name == "end"));
 }
 
 impl StoryPainter {

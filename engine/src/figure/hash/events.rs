@@ -13,7 +13,6 @@ use kubeloupe_core::hash::{
 };
 use kubeloupe_core::object::{DeploymentFacts, Facts, Name, Object, ObjectKey, PodTemplate, ReplicaSetFacts};
 use kubeloupe_core::sim::{Action, Effect, World};
-use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_core::workloads::controller_of;
 use kubeloupe_formats::text::Lang;
 use std::sync::Arc;
@@ -278,9 +277,7 @@ impl HashEvents {
         let names = &world.cluster().names;
         let hash_label = names.find(HASH_LABEL).unwrap_or(Name::EMPTY);
         let mut owned_objects = Vec::from_iter(dependents_of(world, owner));
-        sort_by_key(&mut owned_objects, |replica_set| {
-            replica_set.meta.creation_timestamp
-        });
+        owned_objects.sort_by_key(|replica_set| replica_set.meta.creation_timestamp);
         let image = |replica_set: &ReplicaSetFacts| {
             let containers = self
                 .find_template(&replica_set.spec.template)?

@@ -5,7 +5,6 @@ use super::steps::{Progress, draw_steps};
 use crate::figure::{Viewport, Width};
 use crate::picture::Drawing;
 use kubeloupe_core::hash::{PreparedTemplate, Template, Value, form_of, prepare};
-use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_core::versions::DEFAULT_MINOR;
 use kubeloupe_formats::text::Lang;
 use std::collections::BTreeSet;
@@ -58,7 +57,7 @@ impl HashPipeline {
         let is_changed = |field: &(&str, String)| old.as_ref().is_some_and(|old| !old.contains(field));
         let mut fields = scalars("", template.value());
         let field_count = fields.len();
-        sort_by_key(&mut fields, |field| (!is_changed(field), field.0 != "image"));
+        fields.sort_by_key(|field| (!is_changed(field), field.0 != "image"));
         fields.truncate(MAX_FIELDS);
         let highlight = fields
             .iter()

@@ -229,7 +229,7 @@ pub(super) fn painter(
         .sum();
     let tainted_count = timeline.count("tainted");
     let mut events = Vec::from_iter(timeline.events().chain(recorder.history.workload_events()));
-    kubeloupe_core::sorted::sort_by_key(&mut events, |event| event.position);
+    events.sort_by_key(|event| event.position);
     let steps = recorder.history.steps(&mut events, finished_run.run.world());
     finished_run.replace_events(
         |lang| recorder.history.start_caption(lang),

@@ -8,7 +8,6 @@ use crate::picture::symbols::{BAD, GOOD, PodSymbol};
 use kubeloupe_core::Set;
 use kubeloupe_core::object::{Duration, Facts, Name, Object, Time};
 use kubeloupe_core::sim::World;
-use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_core::workloads::controller_of;
 use kubeloupe_core::workloads::deployment::rolling_update_bounds;
 use kubeloupe_formats::dump::Epoch;
@@ -188,7 +187,7 @@ impl Story {
                 .iter()
                 .any(|sample| !sample.content.states.is_empty())
         });
-        sort_by_key(&mut lanes, |lane| lane.source);
+        lanes.sort_by_key(|lane| lane.source);
         lanes
     }
 }
@@ -291,7 +290,7 @@ fn pods(
             },
         });
     }
-    sort_by_key(&mut ranked, |pod| pod.0);
+    ranked.sort_by_key(|pod| pod.0);
     let mut content = Content {
         ready_count: ranked.partition_point(|pod| pod.0 < usize::MAX - 1),
         states: ranked.into_iter().map(|pod| pod.1).collect(),

@@ -8,7 +8,6 @@ use crate::kubectl::{pod_status, replicas, select};
 use kubeloupe_core::controllers::kinds::{CLAIM, JOB, NODE, POD, REPLICA_SET};
 use kubeloupe_core::hash::HASH_LABEL;
 use kubeloupe_core::object::{DeploymentFacts, Facts, Object, PodFacts};
-use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_core::workloads::is_active;
 use serde_json::{Value, json};
 
@@ -144,9 +143,7 @@ fn pods(client: &Client<'_>, namespace: Option<&str>, matches: &dyn Fn(&Object, 
 /// The new ReplicaSet is the oldest one with the Deployment's template (upstream: `GetAllReplicaSets`).
 fn add_replica_sets(client: &Client<'_>, deployment: &Object, facts: &DeploymentFacts, document: &mut Value) {
     let mut replica_sets = client.controlled_by(deployment, REPLICA_SET);
-    sort_by_key(&mut replica_sets, |set| {
-        (set.meta.creation_timestamp, client.text(set.meta.name))
-    });
+    replica_sets.sort_by_key(|set| (set.meta.creation_timestamp, client.text(set.meta.name)));
     let hash_label = client.cluster().names.find(HASH_LABEL).unwrap_or_default();
     let (mut old, mut new, mut desired) = (Vec::new(), None, 0);
     for replica_set in replica_sets {

@@ -14,7 +14,6 @@ use crate::nodes::narration::{select, sentences};
 use crate::nodes::{KEY_STEP_WINDOW, NodeStep};
 use crate::text::format_countdown;
 use kubeloupe_core::object::{Duration, Time};
-use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_formats::text::Lang;
 
 const MAX_ACTIONS: usize = 4;
@@ -124,7 +123,7 @@ impl Passage<'_> {
         parts.extend(own);
         // An action of several requests has effects before its last one.
         let starts = Vec::from_iter(parts.iter().map(|part| (part.time, part.position)));
-        sort_by_key(&mut parts, |part| match part.is_action {
+        parts.sort_by_key(|part| match part.is_action {
             true => (
                 starts
                     .iter()
@@ -308,7 +307,7 @@ impl Passage<'_> {
                 causes.push(event);
             }
         }
-        sort_by_key(&mut causes, |event| rank(event));
+        causes.sort_by_key(|event| rank(event));
         // Substitutes are needed only if there is no cause.
         let cause_count = causes.partition_point(|event| CAUSES.contains(&event.name));
         causes.truncate(if cause_count > 0 {

@@ -6,7 +6,6 @@ use crate::Lens;
 use crate::events;
 use crate::lesson::cursor::Cursor;
 use kubeloupe_core::object::{Duration, Facts, Time};
-use kubeloupe_core::sorted::sort;
 use kubeloupe_formats::scenario::pod_names::CreatedPod;
 use std::collections::BTreeMap;
 
@@ -112,7 +111,7 @@ fn effects(cursor: &Cursor) -> Vec<(String, Time)> {
             event.time,
         ));
     }
-    sort(&mut effects);
+    effects.sort();
     effects
 }
 
@@ -123,7 +122,7 @@ pub(super) fn have_other_names(one: &Cursor, other: &Cursor) -> bool {
                 .into_iter()
                 .map(|pod| pod.shown_name),
         );
-        sort(&mut names);
+        names.sort();
         names
     });
     one != other
@@ -145,7 +144,7 @@ pub(super) fn differences_from_forecast(cursor: &Cursor, request: &FigureRequest
         .filter(|subject| !created.contains(subject))
         .cloned();
     let mut subjects = Vec::from_iter(cursor.draft.objects().iter().map(subject_of).chain(assumed));
-    sort(&mut subjects);
+    subjects.sort();
     subjects.dedup();
     subjects.retain(|subject| deleted.contains(subject) != removed.contains(subject));
     subjects

@@ -143,7 +143,7 @@ fn select(stops: Vec<Stop>, limit: usize) -> Vec<Stop> {
         };
         kept.extend((0..count).map(|rank| indexes[rank * (indexes.len() - 1) / (count - 1).max(1)]));
     }
-    kubeloupe_core::sorted::sort(&mut kept);
+    kept.sort();
     kept.into_iter().map(|index| stops[index]).collect()
 }
 
@@ -206,7 +206,7 @@ fn stops_of(cursor: &Cursor) -> Vec<Stop> {
         ),
     };
     positions.extend(story.actions.iter().map(|action| action.position));
-    kubeloupe_core::sorted::sort(&mut positions);
+    positions.sort();
     positions.dedup();
     let stops = positions.into_iter().filter_map(|position| {
         let find = |is_wanted: &dyn Fn(&KeyEvent) -> bool| {

@@ -5,7 +5,6 @@ use crate::Lens;
 use crate::figure::{MAX_BOXES, MAX_DELETION_OBJECTS, Story};
 use crate::lesson::LessonError;
 use crate::lesson::scenario_draft::ScenarioDraft;
-use kubeloupe_core::sorted::sort_by_key;
 use serde_json::Value;
 use std::cmp::Reverse;
 
@@ -82,7 +81,7 @@ pub(super) fn hidden_patterns(
         }
     }
     let is_target = |subject: &String| story.actions.iter().any(|action| action.subject == *subject);
-    sort_by_key(&mut kinds, |(kind, subjects)| {
+    kinds.sort_by_key(|(kind, subjects)| {
         let is_needed = kind != "Pod" && subjects.iter().any(is_target);
         (
             is_needed,
@@ -108,7 +107,7 @@ pub(super) fn hidden_patterns(
                     .filter(|event| event.important && event.subject == *subject);
                 events.any(|event| story.deletion_stops.contains(&event.position))
             };
-            sort_by_key(&mut subjects, |subject| (!is_target(subject), !has_step(subject)));
+            subjects.sort_by_key(|subject| (!is_target(subject), !has_step(subject)));
             hidden_pods = subjects.split_off(room.min(subjects.len() - surplus));
             count -= hidden_pods.len();
         } else if surplus > 0 && subjects.len() < count {

@@ -69,7 +69,7 @@ pub(in crate::diagnosis) async fn find_stalled_rollouts(
     let workloads = Vec::from_iter(kinds.into_iter().flat_map(|kind| cx.input.list(kind)));
     for workload in workloads {
         work_budget.record_work(FIELD_PARSING_COST).await;
-        let pods = unready_pods.remove(&workload.meta.uid).unwrap_or_default();
+        let pods = unready_pods.swap_remove(&workload.meta.uid).unwrap_or_default();
         let fields = cx.input.fields(workload);
         // A paused Deployment has no deadline.
         if fields["spec"]["paused"] == true || workload.meta.is_deleting() {

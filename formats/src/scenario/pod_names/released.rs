@@ -7,7 +7,6 @@ use super::created::CreatedPod;
 use super::words::rewrite_words;
 use crate::text::Lang;
 use kubeloupe_core::object::Suffix;
-use kubeloupe_core::sorted::sort_by_key;
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -132,7 +131,7 @@ impl ReleasedNames {
                 .filter(|pod| prefix_of(&pod.name) == prefix_of(name))
                 .filter(is_free);
             let (mut fitting, mut seen) = (Vec::from_iter(fitting), BTreeSet::new());
-            sort_by_key(&mut fitting, distance);
+            fitting.sort_by_key(distance);
             fitting.retain(|pod| distance(pod) <= MAX_DISTANCE && seen.insert(&pod.name));
             let is_first_guess =
                 binding.distance == 0 && fitting.first().is_some_and(|pod| distance(pod) > 0);

@@ -128,7 +128,7 @@ impl Resolver<'_> {
                 },
             ));
         }
-        kubeloupe_core::sorted::sort_by(&mut nodes, |left, right| self.names.compare(*left, *right));
+        nodes.sort_by(|left, right| self.names.compare(*left, *right));
         let fault_name = match draft.key {
             "zoneOutage" => "nodeOutage",
             "zoneRecovers" => "nodeRecovers",

@@ -23,7 +23,6 @@ use kubeloupe_core::object::{
     Facts, KindId, KindSource, Kinds, Name, Names, Object, Scope, ServedVersion, builtin_kinds,
 };
 use kubeloupe_core::sim::{Action, Config, Fault, Schedule, World};
-use kubeloupe_core::sorted::sort_by_key;
 use std::sync::Arc;
 
 const DEFAULT_MAX_STEPS: u64 = 1_000_000;
@@ -173,7 +172,7 @@ pub(super) fn resolve(
         }
     }
     // The sort is stable, so simultaneous actions keep the order of the file.
-    sort_by_key(&mut actions, |(timed_action, _)| timed_action.at);
+    actions.sort_by_key(|(timed_action, _)| timed_action.at);
     let mut all_notes = file.version_choice.notes();
     all_notes.extend(notes);
     let is_namespace = |kind: KindId| {

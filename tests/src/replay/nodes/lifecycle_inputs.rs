@@ -179,7 +179,7 @@ impl Replay<'_> {
             };
             self.model.caches.last_sync_version = lease.meta.resource_version.to_string();
             if change == Change::Deleted {
-                self.model.caches.leases.remove(&lease.meta.name);
+                self.model.caches.leases.swap_remove(&lease.meta.name);
             } else {
                 self.model.caches.leases.insert(lease.meta.name, lease);
             }

@@ -227,7 +227,7 @@ fn sync_cache<K: Copy + Ord + std::hash::Hash>(
     deleted_keys.retain(|key| stored_objects.iter().all(|(other, _)| other != key));
     deleted_keys.sort_unstable();
     for key in deleted_keys {
-        if let Some(old) = cache.remove(&key) {
+        if let Some(old) = cache.swap_remove(&key) {
             handler(cluster, Change::Deleted, Some(&old), &old);
             changed = true;
         }

@@ -3,7 +3,6 @@
 use super::state::View;
 use crate::cluster::{Catalog, ObjectId};
 use kubeloupe_core::object::Name;
-use kubeloupe_core::sorted::sort;
 use kubeloupe_engine::figure::DeletionPicture;
 
 /// A cluster with more objects opens on the objects that are related to the deletion or the selection.
@@ -91,7 +90,7 @@ impl Focus {
                 roots.extend(catalog.objects().filter(|id| !is_namespace(id)));
             }
         }
-        sort(&mut roots);
+        roots.sort();
         roots.dedup();
         roots
     }

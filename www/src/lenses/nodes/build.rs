@@ -158,7 +158,7 @@ pub fn BuildMenus(StateProps { state }: &StateProps) -> Html {
             move |plan, ()| {
                 plan.budgets.retain(|budget| budget.0 != app);
                 plan.budgets.extend(limit.map(|limit| (app, limit)));
-                kubeloupe_core::sorted::sort(&mut plan.budgets);
+                plan.budgets.sort();
             },
         )
     };

@@ -5,7 +5,6 @@ use super::{StateProps, text};
 use crate::state::{Flag, NodeSettings};
 use crate::ui::{FlagSlider, Icon, Select, Shape, use_lang};
 use kubeloupe_core::object::{Duration, Time};
-use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_engine::document::ChangeName;
 use kubeloupe_engine::text::{format_duration, format_time};
 use kubeloupe_formats::text::Lang;
@@ -125,7 +124,7 @@ fn action_list(lang: Lang, StateProps { state }: &StateProps) -> Html {
         )
     });
     let mut rows = Vec::from_iter(own.chain(actions));
-    sort_by_key(&mut rows, |&(at, ..)| at);
+    rows.sort_by_key(|&(at, ..)| at);
     // An action has its title once the run has reached it.
     let taken = state
         .current_report(0)

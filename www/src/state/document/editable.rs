@@ -4,7 +4,6 @@ use super::export::write_actions;
 use super::fields::remove_fields;
 use super::{ClusterDocument, Start};
 use crate::cluster::Source;
-use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_engine::document::{Document, Operation, UserAction};
 use kubeloupe_formats::scenario::Scenario;
 use serde_json::Value;
@@ -41,7 +40,7 @@ impl EditableStart {
             scenario,
         );
         actions.extend(others);
-        sort_by_key(&mut actions, UserAction::time);
+        actions.sort_by_key(UserAction::time);
         Some(EditableStart { file, actions })
     }
 

@@ -1,6 +1,5 @@
 //! A generated cluster that the user has edited: its zones, Pods and budgets. Its serialized form is part of the link format.
 
-use kubeloupe_core::sorted::sort;
 use kubeloupe_formats::scenario::Topology;
 use kubeloupe_formats::text::Lang;
 use serde::{Deserialize, Serialize};
@@ -79,7 +78,7 @@ impl Plan {
         );
         self.nodes.retain(|node| node.zone != zone);
         self.nodes.extend(resized);
-        sort(&mut self.nodes);
+        self.nodes.sort();
     }
 
     /// The error is a message for the user.

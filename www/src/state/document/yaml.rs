@@ -1,6 +1,5 @@
 //! Writes JSON values as block YAML.
 
-use kubeloupe_core::sorted::sort_by_key;
 use serde_json::{Value, json};
 use std::fmt::Write;
 
@@ -48,9 +47,7 @@ fn emit_field_value(value: &Value, indent: usize, text: &mut String) {
 fn in_order(fields: &serde_json::Map<String, Value>) -> Vec<(&String, &Value)> {
     const FIRST: [&str; 5] = ["apiVersion", "kind", "metadata", "name", "namespace"];
     let mut ordered: Vec<(&String, &Value)> = fields.iter().collect();
-    sort_by_key(&mut ordered, |(key, _)| {
-        FIRST.iter().position(|first| first == key).unwrap_or(FIRST.len())
-    });
+    ordered.sort_by_key(|(key, _)| FIRST.iter().position(|first| first == key).unwrap_or(FIRST.len()));
     ordered
 }
 

@@ -8,7 +8,6 @@ use crate::controllers::builtin::{attachments, binder, pods, startup, volumes};
 use crate::controllers::reconcile::ReconcileContext;
 use crate::controllers::reconcile::kinds::VOLUME;
 use crate::object::{Name, Object};
-use crate::sorted::sort_by_key;
 use alloc::vec::Vec;
 use serde_json::{Value, json};
 
@@ -62,7 +61,7 @@ impl<'a> PodVolumes<'a> {
                 });
             }
         }
-        sort_by_key(&mut unbound_claims, |unbound| unbound.bytes);
+        unbound_claims.sort_by_key(|unbound| unbound.bytes);
         let volumes = cx.list(VOLUME, None).take_while(|_| !unbound_claims.is_empty());
         let available_volumes = volumes
             .filter(|volume| cx.fields(volume)["status"]["phase"] == "Available")

@@ -58,9 +58,7 @@ impl IndexedFindings {
         let mut findings: Vec<&Finding> = stuck
             .filter(|finding| is_affected(finding.object.meta.uid) || finding.chain.iter().any(is_changed))
             .collect();
-        kubeloupe_core::sorted::sort_by_key(&mut findings, |finding| {
-            std::cmp::Reverse(finding.chain.len() + finding.more_links)
-        });
+        findings.sort_by_key(|finding| std::cmp::Reverse(finding.chain.len() + finding.more_links));
         findings.iter().map(|finding| finding.object.meta.uid).collect()
     }
 

@@ -8,7 +8,6 @@ use crate::lenses::deletion::state::{use_deletion, use_forecast};
 use crate::store::use_cluster;
 use crate::ui::use_lang;
 use kubeloupe_core::object::Name;
-use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_core::{Map, Set};
 use kubeloupe_formats::text::Lang;
 use std::cmp::Reverse;
@@ -151,7 +150,7 @@ impl Census {
             }
         }
         let mut kinds: Vec<_> = counts.into_iter().map(|(kind, count)| (count, kind)).collect();
-        sort_by_key(&mut kinds, |&(count, kind)| (Reverse(count), kind));
+        kinds.sort_by_key(|&(count, kind)| (Reverse(count), kind));
         Census {
             kinds,
             namespaces: namespaces.len(),

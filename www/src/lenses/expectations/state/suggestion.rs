@@ -184,7 +184,7 @@ fn scalable_workloads<'w>(world: &'w World, focus: &str) -> Vec<(&'static str, &
         }
         _ => None,
     }));
-    kubeloupe_core::sorted::sort_by_key(&mut workloads, |&(_, object, replicas)| {
+    workloads.sort_by_key(|&(_, object, replicas)| {
         let is_shown = shown_uids.is_some_and(|uids| uids.contains(&Some(object.meta.uid)));
         (replicas == 0, !is_shown)
     });

@@ -2,7 +2,6 @@ use crate::cluster::{ObjectId, Source};
 use crate::text::kind_and_name;
 use kubeloupe_core::Map;
 use kubeloupe_core::hash::HASH_LABEL;
-use kubeloupe_core::sorted::sort;
 use kubeloupe_formats::template::TemplateObject;
 use std::rc::Rc;
 
@@ -75,7 +74,7 @@ impl ClusterWorkloads {
         if current.0 != read.kind {
             return None;
         }
-        self.by_name.remove(&current);
+        self.by_name.swap_remove(&current);
         let labels = entry.object.as_ref().map(|object| object.meta.labels.clone());
         let label = labels.iter().flatten().find_map(|&(key, value)| {
             (read.kind == "ReplicaSet" && catalog.text(key) == HASH_LABEL).then(|| text(value))
@@ -94,7 +93,7 @@ impl ClusterWorkloads {
     /// The names of the workloads that are in no file, because the user drew them.
     pub fn without_template(&self) -> Vec<String> {
         let mut ids: Vec<ObjectId> = self.by_name.values().copied().collect();
-        sort(&mut ids);
+        ids.sort();
         let catalog = &self.source.catalog;
         let display_name = |id: &ObjectId| kind_and_name(catalog.names(), &catalog.get(*id).identity);
         ids.iter().map(display_name).collect()

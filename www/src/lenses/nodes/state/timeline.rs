@@ -3,7 +3,6 @@
 use super::NodesState;
 use crate::ui::Move;
 use kubeloupe_core::object::{Duration, Time};
-use kubeloupe_core::sorted::sort;
 use kubeloupe_engine::document::RunMoment;
 
 /// The virtual time between two positions. The element's `step` event and `seek` method use this unit.
@@ -35,7 +34,7 @@ impl NodesState {
             .into_iter()
             .flat_map(|report| report.key_times());
         let mut times = Vec::from_iter(own.chain(self.first_difference().map(|(time, _)| *time)));
-        sort(&mut times);
+        times.sort();
         times.dedup();
         times
     }

@@ -2,7 +2,6 @@
 
 use crate::state::yaml::emit;
 use kubeloupe_core::object::{Facts, Kind, KindSource, Name, Object, Scope, merge_fields};
-use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_core::{Map, Set};
 use kubeloupe_engine::document::initial::{InitialState, required_fields};
 use kubeloupe_formats::reference::ObjectRef;
@@ -78,7 +77,7 @@ fn owners_first(document: &InitialState) -> Vec<&Arc<Object>> {
         _ => 2,
     };
     let mut roots: Vec<usize> = (0..document.objects.len()).collect();
-    sort_by_key(&mut roots, |&index| rank(&document.objects[index]));
+    roots.sort_by_key(|&index| rank(&document.objects[index]));
     for root in roots {
         // A depth-first search. An object is emitted after all of its owners.
         let mut waiting = vec![(root, 0)];

@@ -181,7 +181,7 @@ impl RevisionRun {
                 .filter(|object| matches!(&object.facts, Facts::Pod(pod) if is_failed(pod.node)));
             let mut expected: Set<_> = pods.map(|pod| pod.meta.uid).collect();
             for finding in self.original.list() {
-                expected.remove(&finding.object.meta.uid);
+                expected.swap_remove(&finding.object.meta.uid);
             }
             self.omits_pods = !expected.is_empty();
             let run = ForecastRun::from_now(end.clone(), workspace.assumed_owners.clone());

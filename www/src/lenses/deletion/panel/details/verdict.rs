@@ -7,7 +7,6 @@ use kubeloupe_core::analyse::{ObjectOutcome, Verdict, WaitsFor};
 use kubeloupe_core::object::DiscoveryFailure;
 use kubeloupe_core::object::Object;
 use kubeloupe_core::sim::World;
-use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_formats::imported;
 use kubeloupe_formats::text::{Lang, assumption};
 use std::sync::Arc;
@@ -140,7 +139,7 @@ fn explanation(
     // The steps lead from the object up to its owners. At equal times, the owner's step comes first.
     let chunks = verdict.why.chunk_by(|step, next| step.of == next.of);
     let mut steps: Vec<_> = chunks.rev().flatten().collect();
-    sort_by_key(&mut steps, |step| step.at);
+    steps.sort_by_key(|step| step.at);
     let step = |index: usize| {
         let step = steps[index];
         html! {

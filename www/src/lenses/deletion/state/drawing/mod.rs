@@ -365,7 +365,7 @@ impl DrawingStore {
 
     fn publish(&self) {
         let mut drawings = self.drawings.borrow_mut();
-        kubeloupe_core::sorted::sort_by(&mut drawings, |one, other| other.updated.cmp(&one.updated));
+        drawings.sort_by(|one, other| other.updated.cmp(&one.updated));
         let current = drawings
             .iter()
             .find(|drawing| Some(drawing.id) == self.current.get());
