@@ -1,5 +1,5 @@
 use self::Lens::{Deletion, Expectations, Hash, Nodes};
-use kubeloupe_core::sim::Action;
+use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_formats::scenario::Scenario;
 use kubeloupe_formats::text::Lang;
 
@@ -46,10 +46,7 @@ impl Lens {
         let requested_kinds = scenario
             .actions
             .iter()
-            .filter_map(|timed_action| match &timed_action.action {
-                Action::Client(request) => Some(request.target.kind),
-                _ => None,
-            });
+            .filter_map(|timed_action| Some(timed_action.action.target()?.kind));
         let mut kinds = scenario
             .objects
             .iter()
@@ -61,9 +58,9 @@ impl Lens {
         };
         match self {
             Deletion => true,
-            Nodes => scenario.config.nodes.lifecycle && has_any_kind(&["Node"]),
+            Nodes => scenario.config.runs(ControllerId::NodeLifecycle) && has_any_kind(&["Node"]),
             Expectations => {
-                scenario.config.replica_set_controller && has_any_kind(&["ReplicaSet", "Deployment"])
+                scenario.config.runs(ControllerId::ReplicaSet) && has_any_kind(&["ReplicaSet", "Deployment"])
             }
             Hash => has_any_kind(&[
                 "Deployment",

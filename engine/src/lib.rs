@@ -33,7 +33,6 @@
 extern crate kubeloupe_formats;
 
 mod budget;
-mod compat;
 #[doc(hidden)]
 pub mod document;
 #[doc(hidden)]

@@ -101,7 +101,7 @@ impl VersionChoice {
             .resolve()
             .map_err(|(gate, problem)| option_error(&format!("--feature-gate {}", gate.name()), problem))?;
         config.minor = minor;
-        config.overrides.replace_switches(overrides);
+        config.overrides = overrides;
         Ok(())
     }
 

@@ -2,9 +2,11 @@
 
 use crate::format::ChildKind;
 use kubeloupe_core::apiserver::{self, ApiServer, Create, Request, Response, Target, Verb};
+use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::object::{Facts, List, Name, Object, ObjectKey, ObjectMeta, OwnerReference, Time};
 use kubeloupe_core::sim::{Actor, Effect, Effects, Schedule, World};
 use kubeloupe_engine::lesson::LessonError;
+use kubeloupe_formats::manifest::new_world;
 use kubeloupe_formats::scenario::Scenario;
 use std::cell::{Ref, RefCell};
 use std::sync::Arc;
@@ -59,8 +61,11 @@ impl Cluster {
             }
         };
         let mut config = scenario.config.clone();
-        (config.namespace_controller, config.kubelet) = (false, false);
-        let mut collector_world = World::new(config, scenario.cluster.clone(), 0);
+        config.controllers = config
+            .controllers
+            .without(ControllerId::Namespace)
+            .without(ControllerId::Kubelet);
+        let mut collector_world = new_world(config, scenario.cluster.clone(), 0);
         collector_world.assume_namespaces();
         let mut cluster = collector_world.cluster().clone();
         let child_kind =

@@ -246,7 +246,7 @@ impl Operator<'_> {
             .copied()
             .any(|name| name != own_finalizer && !object.meta.has_finalizer(name));
         let verb = match write_method {
-            WriteMethod::Update => Verb::Update(object.into()),
+            WriteMethod::Update => Verb::update(object),
             WriteMethod::Patch | WriteMethod::PatchWithLock => Verb::Patch(Box::new(Patch {
                 resource_version: (write_method == WriteMethod::PatchWithLock)
                     .then_some(object.meta.resource_version),

@@ -46,7 +46,7 @@ pub(crate) fn trace(game: Game<'_>, field: &str, planned_moves: &[Move]) -> Valu
                 request["body"] = object_json(
                     game,
                     &ObjectSnapshot {
-                        object: body.clone().into(),
+                        object: body.object.clone().into(),
                         status_bucket: previous_status_bucket,
                     },
                 )

@@ -5,7 +5,10 @@ use crate::support::sample;
 use kubeloupe_core::apiserver::{
     Create, DeleteOptions, OwnerPatch, Patch, Policy, Reason, Request, Target, Verb,
 };
+use kubeloupe_core::controllers::ControllerId;
+use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::object::{Facts, KindId, List, Name, Object, ObjectMeta, OwnerReference};
+use kubeloupe_core::sim::Flags;
 use kubeloupe_core::sim::{Action, Config, InformerId, InjectedError, Random, Schedule, World};
 use kubeloupe_tests::recording_cluster;
 use std::sync::Arc;
@@ -29,8 +32,11 @@ struct Fuzzer {
 impl Fuzzer {
     fn new(seed: u64) -> Self {
         let config = Config {
-            concurrent_gc_syncs: 3,
-            namespace_controller: false,
+            controllers: ControllerSet::of(&[ControllerId::GarbageCollector, ControllerId::Kubelet]),
+            flags: Flags {
+                concurrent_gc_syncs: 3,
+                ..Flags::default()
+            },
             ..Config::default()
         };
         // The recording cluster serves the built-in kinds and a few custom ones, such as `Widget`.

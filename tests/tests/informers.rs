@@ -5,6 +5,7 @@ use kubeloupe_core::object::KindId;
 use kubeloupe_core::sim::{Action, Effect, Fault, InformerId, Rejected, Schedule, Watcher, World};
 use kubeloupe_formats::input::Source;
 use kubeloupe_formats::limits::Limits;
+use kubeloupe_formats::manifest::new_world;
 use kubeloupe_formats::scenario::read_scenario_as;
 use kubeloupe_formats::versions::VersionChoice;
 
@@ -32,7 +33,7 @@ fn idle_world_and_actions(version: &str) -> (World, Vec<Action>) {
     let mut failing_loader = |name: &str| Err(format!("no file {name}"));
     let scenario = read_scenario_as(source, &mut failing_loader, Limits::default(), &version_choice)
         .expect("the input is readable");
-    let mut world = World::new(scenario.config.clone(), scenario.cluster.clone(), 1);
+    let mut world = new_world(scenario.config.clone(), scenario.cluster.clone(), 1);
     // Treat the namespace as existing, although the scenario does not list it.
     world.assume_namespaces();
     world.load(scenario.objects.iter().cloned());
@@ -250,7 +251,7 @@ fn a_relist_of_more_than_a_batch_replaces_the_store_atomically() {
         let mut failing_loader = |name: &str| Err(format!("no file {name}"));
         let scenario = read_scenario_as(source, &mut failing_loader, Limits::default(), &version_choice)
             .expect("the input is readable");
-        let mut world = World::new(scenario.config.clone(), scenario.cluster.clone(), 1);
+        let mut world = new_world(scenario.config.clone(), scenario.cluster.clone(), 1);
         world.assume_namespaces();
         world.load(scenario.objects.iter().cloned());
         assert!(world.run_silently(Schedule::Fair, None, 10_000));

@@ -3,9 +3,10 @@
 use crate::support::data_path;
 use kubeloupe_core::apiserver::{ApiServer, Body, Cluster};
 use kubeloupe_core::object::Time;
-use kubeloupe_core::sim::{Action, Actor, Effect, Effects, Schedule, World};
+use kubeloupe_core::sim::{Action, Actor, Effect, Effects, Schedule};
 use kubeloupe_formats::input::Source;
 use kubeloupe_formats::limits::Limits;
+use kubeloupe_formats::manifest::new_world;
 use kubeloupe_formats::scenario::read_scenario;
 use kubeloupe_formats::text::{Lang, join, rule, sentence, sentence_parts, status_message};
 use kubeloupe_formats::wire;
@@ -112,7 +113,7 @@ fn effects() -> Vec<(Effect, Cluster)> {
         let mut loader = |_: &str| Err(String::new());
         let scenario =
             read_scenario(source, &mut loader, Limits::default()).unwrap_or_else(|error| panic!("{error}"));
-        let mut world = World::new(scenario.config.clone(), scenario.cluster.clone(), 1);
+        let mut world = new_world(scenario.config.clone(), scenario.cluster.clone(), 1);
         world.assume_namespaces();
         world.load(scenario.objects.iter().cloned());
         let mut actions = scenario

@@ -3,6 +3,8 @@
 
 use crate::support::data_path;
 use kubeloupe_core::apiserver::{Reason, Verb};
+use kubeloupe_core::controllers::ControllerId;
+use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::object::{
     ConditionMessage, Facts, KindId, Name, NamespaceFacts, Object, ObjectKey, Time,
 };
@@ -49,8 +51,7 @@ impl Harness {
         let dump =
             read_dump(&[source], &mut cluster, &Options::default()).unwrap_or_else(|error| panic!("{error}"));
         let namespace_only = Config {
-            garbage_collector: false,
-            kubelet: false,
+            controllers: ControllerSet::of(&[ControllerId::Namespace]),
             ..config
         };
         let mut world = World::new(namespace_only, cluster, 0);

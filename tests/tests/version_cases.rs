@@ -16,10 +16,11 @@
 use crate::support::data_path;
 use kubeloupe_core::analyse::Observer;
 use kubeloupe_core::apiserver::Verb;
-use kubeloupe_core::sim::{Action, Effect, Effects, Schedule, World};
+use kubeloupe_core::sim::{Action, Effect, Effects, Schedule};
 use kubeloupe_core::versions::{Part, Priority, Switch};
 use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::Limits;
+use kubeloupe_formats::manifest::new_world;
 use kubeloupe_formats::scenario::{RunOptions, Scenario, read_scenario_as, run_scenario};
 use kubeloupe_formats::versions::VersionChoice;
 use serde_json::{Map, Value, json};
@@ -177,7 +178,7 @@ fn reference_of(object: &Value) -> String {
 
 /// Runs the scenario call by call, applying its actions just before the garbage collector's first DELETE.
 fn run_with_actions_before_delete(scenario: &Scenario) -> Value {
-    let mut world = World::new(scenario.config.clone(), scenario.cluster.clone(), scenario.seed);
+    let mut world = new_world(scenario.config.clone(), scenario.cluster.clone(), scenario.seed);
     if scenario.namespaces_assumed {
         world.assume_namespaces();
     }

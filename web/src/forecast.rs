@@ -4,7 +4,7 @@ use crate::error::{internal_error, js_error};
 use crate::memory::reserve_headroom;
 use crate::value::report_to_js;
 use kubeloupe_core::analyse::Caveat;
-use kubeloupe_core::controllers::eviction::DrainOptions;
+use kubeloupe_core::sim::DrainOptions;
 use kubeloupe_formats::dump::Note;
 use kubeloupe_formats::forecast::{DeletionAnalysis, DeletionAnalysisRun, Forecaster, Selector};
 use kubeloupe_formats::provenance::Provenance;

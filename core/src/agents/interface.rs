@@ -10,7 +10,7 @@ impl Controller for Agents {
         let arrival_time = if is_initial {
             cx.now
         } else {
-            cx.now + cx.config.watch_latency
+            cx.now + cx.config.latency.watch
         };
         self.observe(cx.cluster, cx.config, event, arrival_time, is_initial);
     }

@@ -16,7 +16,7 @@ pub(super) fn stop_time(pod: &Object, config: &Config, arrival_time: Time, is_in
     };
     // If heartbeats are simulated, a node can fail or recover later, so the node is checked when the timer fires.
     // Otherwise, `silent_nodes` lists the nodes whose kubelets never respond.
-    let is_unresponsive = !config.nodes.has_kubelets() && config.silent_nodes.contains(&facts.node);
+    let is_unresponsive = !config.has_kubelets() && config.silent_nodes.contains(&facts.node);
     let is_unresponsive = is_unresponsive || config.unconfirmed_pods.contains(&pod.meta.uid);
     if facts.node == Name::EMPTY || is_unresponsive || pod.meta.grace_period_is_zero() {
         return None;

@@ -2,6 +2,7 @@ use super::pod_start::{NodeHooks, StartOutcome};
 use super::scheduler::Scheduler;
 use super::{crd_cleanup, finalizer_controller, kubelet, pod_start};
 use crate::Map;
+use crate::model::ControllerId;
 use crate::model::{Agent, Change, Cluster, Config, Digester, Request, Response, WatchEvent};
 use crate::object::{Facts, KindId, Name, Names, Object, ObjectKey, Time};
 use alloc::collections::BTreeMap;
@@ -58,7 +59,7 @@ impl Agents {
         is_initial: bool,
     ) {
         let object = &event.object;
-        if config.pod_start.is_some() && is_node(cluster, object) {
+        if config.latency.pod_start.is_some() && is_node(cluster, object) {
             self.scheduler.observe(event.change, object);
             self.resume(Name::EMPTY, arrival_time);
         }
@@ -84,7 +85,7 @@ impl Agents {
             return;
         }
         // Only the Pod kind is `graceful`, that is, deleted with a grace period.
-        if let Some(delay) = config.pod_start
+        if let Some(delay) = config.latency.pod_start
             && cluster.kinds.get(object.kind).graceful
             && pod_start::needs_start(object)
             && !(is_initial && config.is_snapshot())
@@ -100,7 +101,7 @@ impl Agents {
         if !object.meta.is_deleting() {
             return;
         }
-        if config.kubelet
+        if config.runs(ControllerId::Kubelet)
             && cluster.kinds.get(object.kind).graceful
             && let Some(due) = kubelet::stop_time(object, config, arrival_time, is_initial)
         {

@@ -13,6 +13,7 @@ use crate::controllers::{
     ControllerSet, ReconcileContext, RetentionReason, operators, pods, skips_reclaim_policy, stateful_set,
     volumes,
 };
+use crate::model::ControllerId;
 use crate::model::Rule;
 use crate::object::{CrdFacts, Facts, Name, Object, ObjectKey, PodPhase};
 use crate::sim::World;
@@ -212,8 +213,11 @@ pub(super) fn assess_impact(
     timeline: &[ReadinessChange],
 ) {
     let mut concerns = Set::default();
-    let (query, starts_pods) = (&impact.forecast.question, world.config().pod_start.is_some());
-    let selected_controllers = world.config().selected().unwrap_or_default();
+    let (query, starts_pods) = (
+        &impact.forecast.question,
+        world.config().latency.pod_start.is_some(),
+    );
+    let selected_controllers = world.config().listed_controllers().unwrap_or_default();
     let mut unscheduled_pods = Vec::new();
     let (mut risks, mut ephemeral_claims) = (Vec::new(), Set::default());
     let mut known_effects = Vec::new();
@@ -348,17 +352,19 @@ pub(super) fn assess_impact(
     impact
         .simulation_limits
         .extend((!operators.is_empty()).then_some(("operator-removed", operators)));
-    let is_off = |name: &str| {
-        !selected_controllers.contains(name) && !["nodelifecycle", "tainteviction"].contains(&name)
+    let is_off = |id| {
+        !selected_controllers.contains(id)
+            && !matches!(id, ControllerId::NodeLifecycle | ControllerId::TaintEviction)
     };
-    if ControllerSet::all().names().any(is_off) {
+    if ControllerSet::all().iter().any(is_off) {
         impact.simulation_limits.push((
             "controllers-off",
             [&impact.forecast.question.delete[..], drained_nodes].concat(),
         ));
     }
     let ignores_node_controllers = !selected_controllers.is_wildcard()
-        && (selected_controllers.contains("nodelifecycle") || selected_controllers.contains("tainteviction"));
+        && (selected_controllers.contains(ControllerId::NodeLifecycle)
+            || selected_controllers.contains(ControllerId::TaintEviction));
     let object_caveats = concerns
         .drain(..)
         .map(|(concern, key)| Caveat::About(concern, key));

@@ -6,6 +6,7 @@ use super::run::{RunView, relative_time};
 use super::run_log::{ObjectHistory, RunLog};
 use super::{Assumption, Baseline, ExplanationStep, ObjectOutcome, Reason, Verdict, WaitsFor};
 use crate::job::WorkBudget;
+use crate::model::ControllerId;
 use crate::model::Identity;
 use crate::object::{Facts, KindSource, Name, Object, ObjectKey, OwnerReference, Time};
 use crate::sim::{Agent, Rule, World};
@@ -383,7 +384,8 @@ impl FinalState<'_> {
                 ObjectOutcome::Deleted | ObjectOutcome::Deleting | ObjectOutcome::Stuck
             );
             let config = self.world.config();
-            let kubelet_responds = config.kubelet && !self.world.is_kubelet_down(facts.node);
+            let kubelet_responds =
+                config.runs(ControllerId::Kubelet) && !self.world.is_kubelet_down(facts.node);
             if has_grace_period
                 && is_deleted
                 && kubelet_responds

@@ -2,8 +2,9 @@
 
 use super::Impact;
 use crate::Set;
-use crate::controllers::eviction::{BUDGET, DrainEnd, DrainOptions, Hold};
+use crate::controllers::eviction::{BUDGET, DrainEnd, Hold};
 use crate::controllers::pods;
+use crate::model::DrainOptions;
 use crate::object::{Duration, Name, ObjectKey};
 use crate::sim::World;
 use alloc::vec::Vec;

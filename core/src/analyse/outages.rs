@@ -11,6 +11,7 @@ use crate::controllers::startup::{StartupBlocker, startup_blocker};
 use crate::controllers::{
     AdmissionRisk, ControllerSet, ReconcileContext, job, json_array, json_str, placement, pods, routes,
 };
+use crate::model::ControllerId;
 use crate::object::{Name, Object, ObjectKey};
 use alloc::vec::Vec;
 use serde_json::Value;
@@ -347,8 +348,8 @@ fn is_pod_replacement_simulated(
 ) -> bool {
     let kind = cx.text(cx.cluster.kinds.get(workload.kind).kind);
     controllers.names().any(|name| name.eq_ignore_ascii_case(kind))
-        && (!cx.is_kind(workload.kind, DEPLOYMENT) || controllers.contains("replicaset"))
-        && controllers.contains("kubelet")
+        && (!cx.is_kind(workload.kind, DEPLOYMENT) || controllers.contains(ControllerId::ReplicaSet))
+        && controllers.contains(ControllerId::Kubelet)
 }
 
 fn has_failed(job: &Value) -> bool {

@@ -6,12 +6,13 @@ use super::net_effect::{CreationKey, creation_key};
 use super::object_id::{ObjectId, Uids};
 use super::run_log::RunLog;
 use super::{Forecast, ForecastQuery, ObjectOutcome};
-use crate::controllers::eviction::{DrainEnd, DrainOptions};
+use crate::controllers::eviction::DrainEnd;
 use crate::controllers::limits::ReadinessChange;
 use crate::job::{SLICE_STEPS, WorkBudget, run_to_completion};
+use crate::model::Command;
+use crate::model::DrainOptions;
 use crate::model::{Cluster, DeleteOptions, Request, Target, Verb};
 use crate::object::{Duration, Name, Object, ObjectKey, Time};
-use crate::sim::ExtendedAction;
 use crate::sim::{Action, Effect, Effects, Fault, Schedule, World};
 use crate::{Map, Set};
 use alloc::boxed::Box;
@@ -275,8 +276,10 @@ impl ForecastRun {
 
     fn start_drain(&mut self, node: ObjectKey, options: DrainOptions) -> bool {
         self.world.prevent_resuming();
-        let names = Arc::make_mut(&mut self.world.cluster_mut().names);
-        let action = ExtendedAction::Drain(options).to_action(Target::object(node, Name::V1), names);
+        let action = Action::Command {
+            target: Target::object(node, Name::V1),
+            command: Command::Drain(options),
+        };
         self.apply(&action).is_some()
     }
 

@@ -295,7 +295,11 @@ impl RunLog {
             Actor::StatefulSetController => (Rule("HS-26"), Reason::HistoryCleanedUp),
             Actor::DaemonSetController => (Rule("HS-16a"), Reason::HistoryCleanedUp),
             // The garbage collector's reason was recorded with its decision. The other actors only complete deletions.
-            Actor::GarbageCollector | Actor::Kubelet | Actor::FinalizerController | Actor::NodeLifecycle => {
+            Actor::GarbageCollector
+            | Actor::Kubelet
+            | Actor::FinalizerController
+            | Actor::Reconciler(_)
+            | Actor::NodeLifecycle => {
                 return;
             }
         };

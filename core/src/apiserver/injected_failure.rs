@@ -62,7 +62,7 @@ impl ApiServer {
             // `patch.status` means that the patch targets the status subresource.
             (Verb::Patch(patch), _) if !patch.status => {
                 should_fail(key, FailingRequest::Update)
-                    || actor == Actor::FinalizerController
+                    || matches!(actor, Actor::FinalizerController | Actor::Reconciler(_))
                         && should_fail(key, FailingRequest::ControllerUpdate)
             }
             _ => false,

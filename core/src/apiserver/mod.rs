@@ -25,8 +25,8 @@ use crate::object::Name;
 use alloc::sync::Arc;
 
 pub use crate::model::{
-    Body, Change, Cluster, Create, DeleteOptions, Finalize, NamespaceStatus, OwnerDirective, OwnerPatch,
-    Patch, PatchForm, Policy, Request, Response, Target, Verb, WatchEvent,
+    Body, Change, Cluster, Create, DeleteOptions, Finalize, JsonBody, NamespaceStatus, OwnerDirective,
+    OwnerPatch, Patch, PatchForm, Policy, Request, Response, Target, Update, Verb, WatchEvent,
 };
 pub use crate::object::{Cause, CauseReason, Field, Reason, Status};
 pub use heartbeat::Heartbeat;

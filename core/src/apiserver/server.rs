@@ -96,7 +96,7 @@ impl ApiServer {
             ))),
             Verb::Create(create) => self.create(cx, target, create),
             Verb::Patch(patch) => self.patch(cx, target, patch, facts),
-            Verb::Update(object) => self.put(cx, target, object, false),
+            Verb::Update(update) => self.put(cx, target, &update.object, false),
             Verb::UpdateStatus(object) => self.put(cx, target, object, true),
             Verb::UpdateNamespaceStatus(status) => self.update_namespace_status(cx, target, status),
             Verb::Finalize(finalize) => self.finalize_namespace(cx, target, finalize),

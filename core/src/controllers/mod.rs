@@ -9,9 +9,8 @@ pub mod eviction;
 pub(crate) mod limits;
 mod manager;
 mod reconcile;
-mod set;
 
-pub use crate::compat::{attach_fields, detach_fields};
+pub use crate::model::{ControllerId, ControllerSet};
 #[doc(hidden)]
 pub use builtin::binder::skips_reclaim_policy;
 #[doc(hidden)]
@@ -29,7 +28,7 @@ pub use builtin::scheduling::ZoneSpread;
 pub use builtin::volumes::ephemeral_claim_name;
 pub use builtin::{annotations_read, fields_read, needs_body};
 pub(crate) use builtin::{attachments, containers, daemon_set, resource_claims, volume_matching};
-pub(crate) use builtin::{is_finalizer_handled, operators, reconciler_named, stateful_set, volumes};
+pub(crate) use builtin::{is_finalizer_handled, operators, stateful_set, volumes};
 pub(crate) use builtin::{job, placement, pods, references, resources, routes, scheduling, startup};
 #[doc(hidden)]
 pub use builtin::{placement::matches_requirement, references::references_in, resources::milli_value};
@@ -40,6 +39,5 @@ pub use limits::{
     add_ons::{ADD_ON_KINDS, AddOnKinds},
 };
 pub(crate) use manager::Manager;
-pub use reconcile::{Gaps, GroupKind, kinds};
+pub use reconcile::{GroupKind, kinds};
 pub(crate) use reconcile::{Plan, ReconcileContext, Reconcilers, json_array, json_str, values_at_path};
-pub use set::ControllerSet;

@@ -49,7 +49,7 @@ impl Workers for GarbageCollector {
         if queue == QueueName::GraphChanges {
             0
         } else {
-            config.concurrent_gc_syncs
+            config.flags.concurrent_gc_syncs
         }
     }
 

@@ -1,6 +1,6 @@
-use super::EventLoss;
 use super::monitor_stores::MonitorStores;
 use super::reflector::{Delivery, DeliveryMode, Informer, PendingEvent};
+use crate::model::EventLoss;
 use crate::model::{Change, Cluster, Digester, InformerId, WatchEvent, Watcher};
 use crate::object::{Duration, KindId, Object, ObjectKey, Time};
 use alloc::collections::{BTreeMap, BTreeSet};

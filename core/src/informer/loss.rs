@@ -1,23 +1,8 @@
 //! Drops watch events by type.
 
-use crate::model::{Change, Digester, WatchEvent};
+use crate::model::{Change, Digester, EventLoss, WatchEvent};
 use crate::object::{Name, Names};
 use alloc::vec::Vec;
-
-/// Selects the watch events that an informer of the workload controllers will not receive.
-///
-/// Inject a loss with [`EventLoss::fault`]. The resulting [`Fault::LoseEvents`](crate::model::Fault::LoseEvents) stores
-/// the discriminant in its `count` field, so the discriminants are part of the public API.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
-#[repr(u32)]
-pub enum EventLoss {
-    /// The next ADDED event.
-    Add = u32::MAX - 1,
-    /// Every event of the next object to be deleted, from the event that sets its `deletionTimestamp` to its DELETED
-    /// event.
-    Deletion = u32::MAX - 2,
-}
 
 /// Decides which events one informer loses.
 #[derive(Clone, Debug, Default)]

@@ -6,6 +6,5 @@ mod monitor_stores;
 mod reflector;
 
 pub use informers::Informers;
-pub use loss::EventLoss;
 pub use monitor_stores::MonitorStores;
 pub use reflector::{Delivery, DeliveryMode, Informer};

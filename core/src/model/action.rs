@@ -1,5 +1,6 @@
-use super::api::Request;
+use super::api::{Request, Target};
 use super::nodes::{NodeAction, NodeFault};
+use super::{Command, ControllerId};
 use crate::object::{DiscoveryFailure, Duration, KindId, Name, ObjectKey, Reason, Time};
 use alloc::boxed::Box;
 
@@ -9,6 +10,16 @@ use alloc::boxed::Box;
 pub enum Action {
     /// A user or another client sends a request.
     Client(Box<Request>),
+    /// A user runs a command for one object.
+    Command {
+        target: Target,
+        command: Command,
+    },
+    /// A [reconciler](crate::controllers) syncs one object, or a drain or a kubelet's eviction manager takes a step.
+    Sync {
+        controller: ControllerId,
+        key: ObjectKey,
+    },
     /// An informer receives its next watch event.
     Deliver(InformerId),
     /// An informer loses its next watch event.
@@ -35,6 +46,25 @@ pub enum Action {
     /// A step of the node controllers or the kubelets.
     Nodes(NodeAction),
     Fault(Fault),
+}
+
+impl Action {
+    /// The object that a client's request or command is addressed to.
+    pub fn target(&self) -> Option<Target> {
+        match self {
+            Action::Client(request) => Some(request.target),
+            Action::Command { target, .. } => Some(*target),
+            _ => None,
+        }
+    }
+
+    /// Whether the action comes from outside the cluster: it is a request, a command or a fault.
+    pub fn is_input(&self) -> bool {
+        matches!(
+            self,
+            Action::Client(_) | Action::Command { .. } | Action::Fault(_)
+        )
+    }
 }
 
 /// Identifies an informer by its owner and the kind that it watches.
@@ -105,8 +135,7 @@ pub struct InjectedError {
 pub enum Agent {
     /// The kubelet that terminates this pod at the end of its grace period.
     Kubelet(ObjectKey),
-    /// The controller that removes `finalizer` from the object `key`. This variant also encodes a sync of `key` by a
-    /// [reconciler](crate::controllers); see [`Action::kind`].
+    /// The controller that removes `finalizer` from the object `key`.
     Finalizer { key: ObjectKey, finalizer: Name },
     /// The API server's controller that deletes the custom resources of this terminating CustomResourceDefinition.
     CrdCleanup(ObjectKey),
@@ -132,13 +161,10 @@ pub enum Fault {
         /// The delay in addition to the watch latency.
         by: Duration,
     },
-    /// The workload controllers lose their next watch events for objects of `kind`.
-    LoseEvents {
-        kind: KindId,
-        /// The number of events, or a value that encodes an [`EventLoss`](crate::informer::EventLoss); see
-        /// [`Action::kind`].
-        count: u32,
-    },
+    /// The workload controllers lose their next `count` watch events for objects of `kind`.
+    LoseEvents { kind: KindId, count: u32 },
+    /// The workload controllers lose the next watch events for objects of `kind` that match `loss`.
+    LoseNext { kind: KindId, loss: EventLoss },
     /// The workload controllers' informer relists a kind. Events in transit are dropped, and missed changes are
     /// delivered, with deletions as tombstones.
     Relist(KindId),
@@ -148,4 +174,14 @@ pub enum Fault {
     Expectations(bool),
     /// Starts or ends a fault of nodes or their controllers.
     Nodes(NodeFault),
+}
+
+/// Selects the watch events that an informer of the workload controllers will not receive.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum EventLoss {
+    /// The next ADDED event.
+    Add,
+    /// Every event of the next object to be deleted, from the event that sets its `deletionTimestamp` to its DELETED
+    /// event.
+    Deletion,
 }

@@ -30,9 +30,10 @@ pub enum Actor {
     NamespaceController,
     /// The kubelet of a pod's node.
     Kubelet,
-    /// A controller that removes custom finalizers (`finalizers:` in a scenario file), or a
-    /// [reconciler](crate::controllers) that has no variant of its own.
+    /// A controller that removes a custom finalizer (`finalizers` in a scenario file).
     FinalizerController,
+    /// A [reconciler](crate::controllers) that has no variant of its own.
+    Reconciler(super::ControllerId),
     /// The API server's controller that deletes the custom resources of a terminating CustomResourceDefinition.
     CrdCleanup,
     NodeLifecycle,
@@ -256,8 +257,6 @@ pub enum EventReason {
 #[derive(Clone, Debug, Default)]
 pub struct Effects {
     list: Vec<Effect>,
-    /// Additional information about the current step's effects, each with the index of its effect in `list`.
-    pub(crate) details: Vec<(usize, super::EffectDetail)>,
     /// The Events that the current step recorded. They are collected even if other effects are not.
     pub(crate) events: Vec<Effect>,
     disabled: bool,
@@ -289,13 +288,6 @@ impl Effects {
     pub(crate) fn push_event(&mut self, event: Effect) {
         self.push(|| event.clone());
         self.events.push(event);
-    }
-
-    /// Attaches `detail` to the effect that is pushed next.
-    pub(crate) fn push_detail(&mut self, detail: super::EffectDetail) {
-        if !self.disabled {
-            self.details.push((self.list.len(), detail));
-        }
     }
 
     /// Removes and returns the collected effects.

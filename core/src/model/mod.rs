@@ -2,33 +2,37 @@
 
 mod action;
 mod api;
+mod command;
 mod config;
+mod controller;
 mod decision;
 mod digest;
 mod digest_nodes;
 mod digest_workloads;
 mod due_reason;
 mod effect;
-mod effect_detail;
 mod gc;
+mod knowledge;
 mod nodes;
 mod queue;
 mod random;
 mod step;
 mod workloads;
 
-pub use action::{Action, Agent, Fault, InformerId, InjectedError, QueueName, Watcher, WorkerId};
+pub use action::{Action, Agent, EventLoss, Fault, InformerId, InjectedError, QueueName, Watcher, WorkerId};
 pub use api::{
-    Body, Change, Cluster, Create, DeleteOptions, Finalize, NamespaceStatus, OwnerDirective, OwnerPatch,
-    Patch, PatchForm, Policy, Request, Response, Target, Verb, WatchEvent,
+    Body, Change, Cluster, Create, DeleteOptions, Finalize, JsonBody, NamespaceStatus, OwnerDirective,
+    OwnerPatch, Patch, PatchForm, Policy, Request, Response, Target, Update, Verb, WatchEvent,
 };
-pub use config::Config;
+pub use command::{Command, DrainOptions};
+pub use config::{Config, Flags, Latency, Start};
+pub use controller::{ControllerId, ControllerSet};
 pub use decision::{Decision, NamespaceDecision, ReferenceClass, ReferenceClassReason};
 pub use digest::Digester;
 pub use due_reason::DueReason;
 pub use effect::{Actor, Call, Effect, Effects, EventReason, EventRecord, Rule};
-pub use effect_detail::EffectDetail;
 pub use gc::{GraphChange, GraphChangeKind, Identity, NodeId, RestMapper, ResyncOutcome};
+pub use knowledge::{Gaps, Knowledge};
 pub use nodes::{
     NodeAction, NodeChoice, NodeEffect, NodeFault, NodeFlags, NodeSwitches, NodesConfig, PodId, Rate,
     RefusedCalls, RefusedVerb, SkipReason, ZoneKey, ZoneOrder, ZoneState,

@@ -34,6 +34,8 @@ pub enum Rejected {
     AgentIdle,
     /// The node controllers have no such work, or are disabled.
     NodesIdle,
+    /// The request has a [`JsonBody`](super::JsonBody), which this world cannot read. Use a scenario's world.
+    NoBodyReader,
     /// The requested time is in the past.
     TimePassed,
 }

@@ -1,6 +1,7 @@
 use super::{NamespaceContext, NamespaceController};
 use crate::informer::Delivery;
 use crate::interface::{Context, Controller, Workers};
+use crate::model::ControllerId;
 use crate::model::{
     Actor, Cluster, Config, DueReason, InformerId, Item, QueueName, Request, Response, Watcher, WorkerId,
 };
@@ -22,7 +23,7 @@ impl Controller for NamespaceController {
         let kind = cluster
             .kinds
             .find_by_group(Name::EMPTY, Name::NAMESPACE)
-            .filter(|_| config.namespace_controller);
+            .filter(|_| config.runs(ControllerId::Namespace));
         let watcher = Watcher::NamespaceController;
         Vec::from_iter(kind.map(|kind| InformerId { watcher, kind }))
     }
@@ -54,7 +55,7 @@ impl Workers for NamespaceController {
     }
 
     fn concurrency(&self, _: QueueName, config: &Config) -> u32 {
-        config.concurrent_namespace_syncs
+        config.flags.concurrent_namespace_syncs
     }
 
     fn has_work(&self, _: QueueName) -> bool {

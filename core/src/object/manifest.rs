@@ -3,9 +3,7 @@
 use super::{Name, Names};
 use crate::{Map, Set};
 use alloc::sync::Arc;
-use core::any::Any;
 use core::fmt;
-use core::panic::RefUnwindSafe;
 
 /// An object's JSON as a client wrote it, without its type and the fields of [`ObjectMeta`](super::ObjectMeta).
 /// It can contain environment values, so it is neither interned nor printed.
@@ -27,15 +25,10 @@ impl fmt::Debug for Manifest {
     }
 }
 
-/// A `sim::RequestBody`, which this module cannot name.
-pub(crate) type OpaqueBody = Arc<dyn Any + Send + Sync + RefUnwindSafe>;
-
 #[derive(Clone, Default)]
 pub(crate) struct ManifestTable {
     /// The manifests of the initial objects, by UID.
     pub(crate) initial: Map<Name, Manifest>,
-    /// For each placeholder UID of a request, the UID that it replaces and the request's body.
-    pub(crate) bodies: Map<Name, (Name, OpaqueBody)>,
     /// The UIDs of the initial workloads and pods whose containers are placeholders.
     drawn: Set<Name>,
 }

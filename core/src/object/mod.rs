@@ -46,7 +46,6 @@ pub use lease::LeaseFacts;
 pub use list::List;
 #[doc(hidden)]
 pub use manifest::Manifest;
-pub(crate) use manifest::OpaqueBody;
 pub use meta::{Object, ObjectKey, ObjectMeta, OwnerReference};
 pub use name::{Name, Names};
 pub use namespace_condition::{

@@ -1,14 +1,11 @@
 //! Applies an [`Action`] to the world.
 
-use super::workloads::workload_informer;
 use super::{
-    Action, ActionKind, Actor, Agent, Call, Effect, EffectDetail, Effects, Fault, InformerId, Rejected, Rule,
-    Step, Watcher, World,
+    Action, Actor, Agent, Call, Effect, Effects, Fault, InformerId, Rejected, Rule, Step, Watcher, World,
 };
 use crate::agents::StartConstraints;
-use crate::controllers::eviction::{DRAIN, NODE_PRESSURE};
 use crate::controllers::startup::StartupBlocker;
-use crate::model::{GraphChange, NodeEffect, Request, Response};
+use crate::model::{ControllerId, GraphChange, NodeEffect, Request, Response};
 use crate::object::{Name, Time};
 use alloc::boxed::Box;
 use alloc::vec::Vec;
@@ -35,39 +32,24 @@ impl World {
 
     /// Like [`World::apply`], but appends the step's effects to `effects`.
     pub fn apply_with(&mut self, action: &Action, effects: &mut Effects) -> Result<(), Rejected> {
-        let (first_effect_index, start_time) = (effects.as_slice().len(), self.now);
-        self.resume_before(action);
-        match action.kind(&self.cluster.names) {
-            ActionKind::Sync { controller, key } => match controller {
-                DRAIN => self.take_drain_step(key, effects),
-                NODE_PRESSURE => self.check_memory(key, effects),
-                _ => self.reconcile(controller, key, effects),
-            }
-            .ok_or(Rejected::AgentIdle)?,
-            ActionKind::LoseNext { kind, loss } => {
-                self.informers.lose_matching_events(workload_informer(kind), loss)
-            }
-            ActionKind::Extended { action, target }
-                if self.apply_eviction_action(action, target, effects) => {}
-            // Any other extended action (see `ExtendedAction`) is encoded as a placeholder client request, which the caller
-            // should have replaced with a real request. If the placeholder gets here, the API server rejects it.
-            ActionKind::Basic | ActionKind::Extended { .. } => self.apply_basic(action, effects)?,
+        if matches!(action, Action::Client(request) if request.verb.json().is_some() && self.body_reader.is_none())
+        {
+            return Err(Rejected::NoBodyReader);
         }
+        let start_time = self.now;
+        self.resume_before(action);
+        self.dispatch(action, effects)?;
         self.update_discovery(effects);
         self.schedule_reconcilers(effects);
         self.steps += 1;
-        self.steps_since_input = match action {
-            Action::Client(_) | Action::Fault(_) => 0,
-            _ if self.now > start_time => 0,
-            _ => self.steps_since_input.saturating_add(1),
+        self.steps_since_input = if action.is_input() || self.now > start_time {
+            0
+        } else {
+            self.steps_since_input.saturating_add(1)
         };
         for event in effects.events.drain(..) {
             self.event_log.push(self.now, event);
         }
-        let details = effects.details.drain(..);
-        self.last_effect_details = details
-            .map(|(index, detail)| (index - first_effect_index, detail))
-            .collect();
         Ok(())
     }
 
@@ -77,18 +59,18 @@ impl World {
         self.steps_since_input
     }
 
-    /// More information about the effects of the last step, each with the index of its effect within that step.
-    /// Empty if the step collected no effects.
-    pub fn last_effect_details(&self) -> &[(usize, EffectDetail)] {
-        &self.last_effect_details
-    }
-
-    /// Applies an action that is fully described by its [`Action`] variant.
-    fn apply_basic(&mut self, action: &Action, effects: &mut Effects) -> Result<(), Rejected> {
+    fn dispatch(&mut self, action: &Action, effects: &mut Effects) -> Result<(), Rejected> {
         match action {
             Action::Client(request) => {
                 self.send_client_request((**request).clone(), effects);
             }
+            Action::Command { target, command } => self.apply_command(*target, *command, effects),
+            &Action::Sync { controller, key } => match controller {
+                ControllerId::Drain => self.take_drain_step(key, effects),
+                ControllerId::NodePressure => self.check_memory(key, effects),
+                _ => self.reconcile(controller, key, effects),
+            }
+            .ok_or(Rejected::AgentIdle)?,
             Action::Deliver(informer) => self.deliver(*informer, effects)?,
             Action::Drop(informer) => self.drop_event(*informer, effects)?,
             Action::Graph => self.process_graph_change(effects)?,
@@ -107,6 +89,7 @@ impl World {
             Action::Fault(
                 fault @ (Fault::Lag { .. }
                 | Fault::LoseEvents { .. }
+                | Fault::LoseNext { .. }
                 | Fault::Relist(_)
                 | Fault::Quota { .. }
                 | Fault::Expectations(_)),

@@ -2,32 +2,22 @@
 
 use super::{Actor, Effects, World};
 use crate::apiserver::intern;
-use crate::compat::{attach_body, attached_body, detach_fields};
 use crate::controllers::kinds::{POD, REPLICA_SET, REVISION};
 use crate::controllers::stateful_set::earlier_template;
 use crate::hash::CONTROLLER_REVISION_HASH_LABEL;
-use crate::model::{Body, Change, Request, Response, Verb, WatchEvent};
-use crate::object::{Facts, KindId, Manifest, Name, Names, Object, ObjectKey, Reason, merge_fields};
+use crate::model::{Body, Change, JsonBody, Request, Response, Verb, WatchEvent};
+use crate::object::{Facts, KindId, Manifest, Name, Object, ObjectKey, Reason, merge_fields};
 use crate::workloads::controller_of;
 use alloc::string::{String, ToString};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
-use core::any::Any;
 use serde_json::Value;
 
 /// No further [`FieldNote`]s are recorded.
 const MAX_FIELD_NOTES: usize = 100;
 
-/// The JSON body of a POST, PUT or PATCH. Its effect depends on the stored object, so it is read when the request is
-/// sent. The readers are not in this crate, so the body carries its own.
-#[derive(Clone)]
-pub struct RequestBody {
-    pub json: Arc<str>,
-    /// The wall-clock time of simulated time 0.
-    pub epoch_unix_s: i64,
-    /// Completes the request from the body, or refuses it with a message. It may change only the world's names.
-    pub read: fn(&mut World, &mut Request, &RequestBody) -> Result<Write, Refusal>,
-}
+/// Completes a request from its body, or refuses it with a message. It may change only the world's names and contents.
+pub type BodyReader = fn(&mut World, &mut Request, &JsonBody) -> Result<Write, Refusal>;
 
 /// The reason and message of a failed request.
 pub type Refusal = (Reason, String);
@@ -60,20 +50,13 @@ impl FieldNote {
     pub const GAP_PREFIX: &str = "gap:";
 }
 
-impl RequestBody {
-    /// Makes this the body of `request`.
-    pub fn attach(self, names: &mut Names, request: &mut Request) {
-        attach_body(names, request, &self.json.clone(), Arc::new(self));
-    }
-
-    /// The body that is attached to `request`.
-    pub fn of<'n>(names: &'n Names, request: &Request) -> Option<&'n Self> {
-        let body: &dyn Any = &**attached_body(names, request)?;
-        body.downcast_ref()
-    }
-}
-
 impl World {
+    /// Lets the world read the [`JsonBody`] of a request. The readers are not in this crate, so the caller provides one.
+    #[doc(hidden)]
+    pub fn set_body_reader(&mut self, read: BodyReader) {
+        self.body_reader = Some(read);
+    }
+
     /// The manifest of a stored object. An object from a dump has none until a client writes it.
     #[doc(hidden)]
     pub fn manifest(&self, object: &Object) -> Option<&Manifest> {
@@ -89,17 +72,24 @@ impl World {
 
     /// Sends a client's request, and updates the [`World::fields`] and the manifest of the object that it writes.
     pub(super) fn send_client_request(&mut self, mut request: Request, effects: &mut Effects) {
-        let body = RequestBody::of(&self.cluster.names, &request).cloned();
+        let body = request.verb.json_mut().and_then(Option::take);
         self.resume_for(&request, body.is_some());
         self.add_system_namespace_of(&request);
-        let request_fields = detach_fields(&self.cluster.names, &mut request);
+        let request_fields = match &request.verb {
+            Verb::Create(create) => create.fields_json,
+            Verb::Update(update) => update.fields_json,
+            _ => None,
+        };
         if self
             .cluster
             .is_kind(request.target.kind, crate::controllers::eviction::BUDGET)
         {
             self.fill_reconciler_cache();
         }
-        let write = match body.map(|body| (body.read)(self, &mut request, &body)) {
+        let write = match body
+            .zip(self.body_reader)
+            .map(|(body, read)| read(self, &mut request, &body))
+        {
             Some(Err((reason, message))) => {
                 let response = self.refusal(reason, &message);
                 return self.finish_call(Actor::Client, request, &response, effects);

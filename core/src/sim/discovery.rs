@@ -6,6 +6,7 @@
 use super::discovery_state::discovery_fingerprint;
 use super::{DiscoveryState, DueReason, Effect, Effects, Rejected, Rule, Watcher, World};
 use crate::gc::{DeletableResources, Resource};
+use crate::model::ControllerId;
 use crate::model::{Cluster, RestMapper, ResyncOutcome};
 use crate::object::{DiscoveryFailure, Time};
 
@@ -34,7 +35,7 @@ impl World {
     /// Runs the collector's first discovery round. The caller sends the initial lists of all monitors, in
     /// storage order.
     pub(super) fn start_monitors(&mut self, effects: &mut Effects) {
-        if !self.config.garbage_collector {
+        if !self.config.runs(ControllerId::GarbageCollector) {
             return;
         }
         self.discovery_state = DiscoveryState::new(&self.cluster, self.config.switches(), self.now);
@@ -65,7 +66,7 @@ impl World {
             });
             self.record_change();
         } else {
-            self.run_discovery_round(Some(self.now + self.config.api_latency), effects);
+            self.run_discovery_round(Some(self.now + self.config.latency.api), effects);
         }
         Ok(())
     }
@@ -150,7 +151,7 @@ impl World {
     /// Runs after every step. Ends the collector's wait for its monitors if they have synced, and schedules a round if
     /// discovery has changed.
     pub(super) fn update_discovery(&mut self, effects: &mut Effects) {
-        if !self.config.garbage_collector {
+        if !self.config.runs(ControllerId::GarbageCollector) {
             return;
         }
         let is_waiting = self
@@ -219,7 +220,7 @@ impl World {
 
     /// Whether a discovery round or deadline is pending. If so, the world is not quiescent.
     pub(super) fn awaits_discovery(&self) -> bool {
-        self.config.garbage_collector
+        self.config.runs(ControllerId::GarbageCollector)
             && (self.is_discovery_round_due() || self.next_discovery_deadline().is_some())
     }
 }

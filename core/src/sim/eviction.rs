@@ -2,11 +2,10 @@
 
 use super::World;
 use crate::apiserver::{Body, Create, Request, Response, Target, Verb, intern};
-use crate::compat::ExtendedAction;
 use crate::controllers::eviction::{
-    Answer, BUDGET, Budget, DRAIN, Drain, EvictionOutcome, Hold, MemoryUse, NODE_PRESSURE, budget, drain,
+    Answer, BUDGET, Budget, Drain, EvictionOutcome, Hold, MemoryUse, budget, drain,
 };
-use crate::model::{Actor, Call, Effect, EffectDetail, Effects};
+use crate::model::{Actor, Call, DrainOptions, Effect, Effects};
 use crate::object::{Facts, Name, Object, ObjectKey, ObjectMeta, Reason};
 use alloc::boxed::Box;
 use alloc::format;
@@ -65,57 +64,36 @@ impl World {
         self.with_reconcile_context(|cx| managers.ranking(cx, node))
     }
 
-    /// Applies an extended action that the world itself carries out. Returns `false` for any other.
-    pub(super) fn apply_eviction_action(
-        &mut self,
-        action: ExtendedAction,
-        target: Target,
-        effects: &mut Effects,
-    ) -> bool {
-        let key = target.key();
-        match action {
-            ExtendedAction::Scale(_) | ExtendedAction::Rollback(_) => return false,
-            ExtendedAction::StopDrain => self.controllers.drains.stop(key, self.now),
-            _ if self.api.get(&key).is_none() => drop(self.call(
-                Actor::Client,
-                Request {
-                    target,
-                    verb: Verb::Get,
-                },
-                effects,
-            )),
-            ExtendedAction::Drain(options) => {
-                // The scheduler reads the taint that a cordoned node gets.
-                self.start_node_controllers();
-                self.fill_reconciler_cache();
-                let drains = &mut self.controllers.drains;
-                drains.id = self.cluster.reconciler_id(DRAIN);
-                drains.stop(key, self.now);
-                drains.all.push(Drain::new(key, options));
-                drains
-                    .was_cordoned
-                    .push(self.api.get(&key).is_some_and(|node| drain::is_cordoned(node)));
-                self.take_drain_step(key, effects);
-            }
-            ExtendedAction::UseMemory(bytes) => {
-                self.start_node_controllers();
-                self.fill_reconciler_cache();
-                let manifest = self.api.get(&key).and_then(|pod| self.manifest(pod));
-                let manifest: serde_json::Value = manifest
-                    .and_then(|manifest| serde_json::from_str(&manifest.json).ok())
-                    .unwrap_or_default();
-                // A new pod has the manifest of its controller.
-                let spec = &manifest.pointer("/spec/template").unwrap_or(&manifest)["spec"];
-                let restarts = spec["restartPolicy"] != "Never";
-                let (controllers, mut cx) = self.controllers_and_context(effects);
-                controllers.memory_managers.id = cx.cluster.reconciler_id(NODE_PRESSURE);
-                let mut cx = controllers.reconcilers.reconcile_context(0, &mut cx);
-                controllers.memory_managers.set_use(&mut cx, key, bytes, restarts);
-                let plan = cx.plan;
-                self.run_plan(NODE_PRESSURE, Actor::Kubelet, plan, None, effects);
-            }
-        }
-        true
+    /// Starts the drain of the node `key`, which exists.
+    pub(super) fn start_drain(&mut self, key: ObjectKey, options: DrainOptions, effects: &mut Effects) {
+        // The scheduler reads the taint that a cordoned node gets.
+        self.start_node_controllers();
+        self.fill_reconciler_cache();
+        let drains = &mut self.controllers.drains;
+        drains.stop(key, self.now);
+        drains.all.push(Drain::new(key, options));
+        drains
+            .was_cordoned
+            .push(self.api.get(&key).is_some_and(|node| drain::is_cordoned(node)));
+        self.take_drain_step(key, effects);
+    }
+
+    /// Sets the memory that the pod `key`, which exists, uses.
+    pub(super) fn use_memory(&mut self, key: ObjectKey, bytes: i64, effects: &mut Effects) {
+        self.start_node_controllers();
+        self.fill_reconciler_cache();
+        let manifest = self.api.get(&key).and_then(|pod| self.manifest(pod));
+        let manifest: serde_json::Value = manifest
+            .and_then(|manifest| serde_json::from_str(&manifest.json).ok())
+            .unwrap_or_default();
+        // A new pod has the manifest of its controller.
+        let spec = &manifest.pointer("/spec/template").unwrap_or(&manifest)["spec"];
+        let restarts = spec["restartPolicy"] != "Never";
+        let (controllers, mut cx) = self.controllers_and_context(effects);
+        let mut cx = controllers.reconcilers.reconcile_context(0, &mut cx);
+        controllers.memory_managers.set_use(&mut cx, key, bytes, restarts);
+        let plan = cx.plan;
+        self.run_plan(Actor::Kubelet, plan, None, effects);
     }
 
     /// Starts or ends the drain of the node `key`, or requests the eviction of the pod `key`. Returns `None` if no such
@@ -139,18 +117,17 @@ impl World {
         };
         let (plan, node) = (cx.plan, self.api.get(&node).cloned());
         match answer.filter(|answer| answer.outcome != EvictionOutcome::Deleted) {
-            None => self.run_plan(DRAIN, Actor::Client, plan, node, effects),
+            None => self.run_plan(Actor::Client, plan, node, effects),
             Some(answer) => {
                 // The API server makes these writes itself, so the client's only request is the eviction.
                 let mut inner_effects = Effects::default();
-                self.run_plan(DRAIN, Actor::Client, plan, node, &mut inner_effects);
+                self.run_plan(Actor::Client, plan, node, &mut inner_effects);
                 for effect in inner_effects.take() {
                     if !matches!(effect, Effect::Call(_)) {
                         effects.push(|| effect);
                     }
                 }
                 let call = self.eviction_call(key, answer);
-                effects.push_detail(EffectDetail::Caller(DRAIN));
                 effects.push(|| Effect::Call(Box::new(call)));
             }
         }
@@ -210,7 +187,7 @@ impl World {
             nodes.set_memory_pressure(node.name, is_under_pressure == Some(true));
         }
         let (plan, node) = (cx.plan, self.api.get(&node).cloned());
-        self.run_plan(NODE_PRESSURE, Actor::Kubelet, plan, node, effects);
+        self.run_plan(Actor::Kubelet, plan, node, effects);
         Some(())
     }
 }

@@ -3,6 +3,7 @@
 mod apply;
 #[doc(hidden)]
 pub mod client;
+mod command;
 mod detach;
 mod discovery;
 mod discovery_state;
@@ -28,7 +29,6 @@ mod workers;
 mod workloads;
 mod world;
 
-pub use crate::compat::{ActionKind, ExtendedAction};
 pub use crate::model::*;
 pub use discovery_state::DiscoveryState;
 pub use history::{BranchId, History, HistoryError, HistoryLimits};

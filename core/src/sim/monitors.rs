@@ -95,7 +95,7 @@ impl World {
             self.informers.fail_watch(id);
         } else if self.cluster.kinds.get(kind).is_served() {
             let objects = self.api.list(&self.cluster.names, kind, Name::EMPTY);
-            let due = self.now + self.config.api_latency;
+            let due = self.now + self.config.latency.api;
             let reports_deletions_first = self.config.switches().has(Switch::InformerRelistDeletesFirst);
             self.informers
                 .recover(id, &objects, self.now, due, reports_deletions_first);

@@ -85,7 +85,7 @@ impl World {
             self.publish_events(&writes.events);
             return;
         }
-        let arrival = self.now + self.config.watch_latency;
+        let arrival = self.now + self.config.latency.watch;
         for event in &writes.events {
             self.informers.send_heartbeat(event, arrival);
         }

@@ -1,11 +1,11 @@
 //! Runs the reconcilers, the simpler controllers in [`crate::controllers`]. Each sync returns a plan of writes, which
 //! this module sends to the API server.
 
-use super::{Actor, Effect, EffectDetail, Effects, World};
+use super::{Actor, ControllerId, Effect, Effects, Gaps, World};
 use crate::Set;
 use crate::agents::{AWAITS_PODS, AWAITS_RELEASE};
 use crate::controllers::Plan;
-use crate::controllers::{Gaps, ReconcileContext, kinds};
+use crate::controllers::{ReconcileContext, kinds};
 use crate::interface::Controller;
 use crate::model::{Body, Change, Request, Response, Verb, WatchEvent};
 use crate::object::{DiscoveryFailure, Facts, GroupError, GroupFailure, Name, Object, ObjectKey, Reason};
@@ -14,14 +14,9 @@ use alloc::vec::Vec;
 use serde_json::Value;
 
 impl World {
-    /// Declares the gaps of a cluster snapshot: what it leaves unknown. Call this before [`World::load`].
-    pub fn set_gaps(&mut self, gaps: Gaps) {
-        self.controllers.reconcilers.snapshot_gaps = Some(Arc::new(gaps));
-    }
-
     /// What the snapshot leaves unknown, or `None` if the world did not start from a snapshot.
     pub fn gaps(&self) -> Option<&Gaps> {
-        self.controllers.reconcilers.snapshot_gaps.as_deref()
+        self.config.knowledge.gaps()
     }
 
     /// Whether a stored object has every field that a controller reads.
@@ -108,14 +103,15 @@ impl World {
     pub(super) fn can_block_pod_starts(&self, event: &WatchEvent) -> bool {
         let is_kind = |kind| self.cluster.is_kind(event.object.kind, ("", kind));
         event.change == Change::Deleted
-            && self.config.pod_start.and(self.config.selected()).is_some()
+            && self.config.latency.pod_start.is_some()
+            && !self.config.start.without_reconcilers
             && (is_kind("ConfigMap") || is_kind("Secret"))
     }
 
     /// Whether a pod's node can depend on other pods. `#v1/` permalinks select no controllers, and keep their steps.
     pub(super) fn has_placement_fields(&self, object: &Object) -> bool {
         let fields = self.cluster.names.fields(object.meta.uid).unwrap_or_default();
-        self.config.selected().is_some()
+        !self.config.start.without_reconcilers
             && (fields.contains("\"allocatable\"") || fields.contains("podAntiAffinity"))
     }
 
@@ -176,7 +172,7 @@ impl World {
     /// Runs the sync of `key` by `controller`. Returns `None` if it is not due.
     pub(super) fn reconcile(
         &mut self,
-        controller: &'static str,
+        controller: ControllerId,
         key: ObjectKey,
         effects: &mut Effects,
     ) -> Option<()> {
@@ -186,14 +182,13 @@ impl World {
             self.controllers.reconcilers.rejected_workloads.insert(key);
             return Some(());
         }
-        self.run_plan(controller, actor, plan, synced_object, effects);
+        self.run_plan(actor, plan, synced_object, effects);
         Some(())
     }
 
     /// Sends the requests of a plan. `synced_object` is recorded as the cause of the writes.
     pub(super) fn run_plan(
         &mut self,
-        controller: &'static str,
         actor: Actor,
         plan: Plan,
         synced_object: Option<Arc<Object>>,
@@ -243,9 +238,6 @@ impl World {
                             .or_insert(synced_object);
                     }
                 }
-                if matches!(effect, Effect::Call(_)) {
-                    effects.push_detail(EffectDetail::Caller(controller));
-                }
                 effects.push(|| effect);
             }
         }
@@ -275,13 +267,7 @@ impl World {
             matches!(self.cluster.discovery_failure, Some(DiscoveryFailure::Groups(_)))
                 && event.change == Change::Deleted
                 && self.cluster.is_kind(event.object.kind, kinds::API_SERVICE);
-        if is_api_service_removed
-            && !self
-                .config
-                .selected()
-                .unwrap_or_default()
-                .contains("apiservice-availability")
-        {
+        if is_api_service_removed && !self.config.runs(ControllerId::ApiServiceAvailability) {
             let names = &self.cluster.names;
             let (version, group) = names.text(event.object.meta.name).split_once('.')?;
             self.set_discovery_failing(names.find(&alloc::format!("{group}/{version}"))?, false);

@@ -2,7 +2,7 @@
 //!
 //! A snapshot stays as it was found for as long as a forecast covers its changes: deletions, cordons and changes of
 //! metadata. Any other change *resumes* it, and it then follows the same rules as an authored cluster. With
-//! [`Config::resumes_at_once`], every action does. The controllers that would list many objects or send heartbeats start
+//! [`Start::resumes_at_once`](super::Start::resumes_at_once), every action does. The controllers that would list many objects or send heartbeats start
 //! when they first have work, so a forecast does not pay for them.
 
 use super::{Effects, World};
@@ -10,7 +10,7 @@ use crate::apiserver::tolerations::add_default_tolerations;
 use crate::controllers::kinds::{CLAIM, DAEMON_SET, NODE, POD};
 use crate::controllers::scheduling::Cycle;
 use crate::controllers::{ReconcileContext, placement, pods, volume_matching};
-use crate::model::{Action, Agent, Change, Config, Fault, Request, Verb, WatchEvent};
+use crate::model::{Action, Agent, Change, Fault, Knowledge, Request, Verb, WatchEvent};
 use crate::nodes::Nodes;
 use crate::object::{Facts, Name, NodeCondition, Object, ObjectKey, PodPhase, Time};
 use alloc::sync::Arc;
@@ -26,31 +26,19 @@ pub(super) struct Resumption {
     epoch_unix_s: i64,
 }
 
-impl Config {
-    /// Whether a snapshot resumes at its first action, so that an unrelated change cannot alter what later ones do.
-    #[doc(hidden)]
-    pub fn resumes_at_once(&self) -> bool {
-        self.overrides.resumes_at_once
-    }
-
-    /// Sets [`Config::resumes_at_once`].
-    #[doc(hidden)]
-    pub fn set_resumes_at_once(&mut self, resumes: bool) {
-        self.overrides.resumes_at_once = resumes;
-    }
-}
-
 impl World {
-    /// Sets [`Config::resumes_at_once`], for a world from which both forecasts and runs start.
+    /// Sets [`Start::resumes_at_once`](super::Start::resumes_at_once), for a world from which both forecasts and runs start.
     #[doc(hidden)]
     pub fn set_resumes_at_once(&mut self, resumes: bool) {
-        Arc::make_mut(&mut self.config).set_resumes_at_once(resumes);
+        Arc::make_mut(&mut self.config).start.resumes_at_once = resumes;
     }
 
     /// Call this before each step.
     pub(super) fn resume_before(&mut self, action: &Action) {
-        let is_input = matches!(action, Action::Client(_) | Action::Fault(_));
-        if self.config.resumes_at_once() && is_input && !matches!(action, Action::Fault(Fault::Sleep(_))) {
+        if self.config.start.resumes_at_once
+            && action.is_input()
+            && !matches!(action, Action::Fault(Fault::Sleep(_)))
+        {
             self.resume();
         }
     }
@@ -92,9 +80,9 @@ impl World {
         if self.resumption.is_none() || !self.config.is_legacy() {
             return;
         }
-        Arc::make_mut(&mut self.config).overrides.resumed = true;
-        self.cluster.overrides.resumed = true;
-        self.controllers.reconcilers.start_containers(&mut self.cluster);
+        Arc::make_mut(&mut self.config).start.has_resumed = true;
+        self.cluster.labels_every_job = true;
+        self.controllers.reconcilers.start_containers();
         self.controllers
             .workloads
             .reconfigure(&self.config, &mut self.cluster);
@@ -120,7 +108,7 @@ impl World {
         claims.into_iter().for_each(|key| self.set_synced(key, false));
         for pod in pods {
             self.set_synced(pod.key(), false);
-            match self.config.pod_start.filter(|_| !pod.meta.is_deleting()) {
+            match self.config.latency.pod_start.filter(|_| !pod.meta.is_deleting()) {
                 Some(delay) if self.with_reconcile_context(|cx| fits_nowhere(cx, &pod)) => {
                     self.retry_start(&pod, self.now + delay)
                 }
@@ -139,7 +127,7 @@ impl World {
         self.controllers
             .agents
             .set_timer(Agent::PodStart(pod.key()), time, pod.meta.uid);
-        if let Some(gaps) = &mut self.controllers.reconcilers.snapshot_gaps
+        if let Knowledge::Partial(gaps) = &mut Arc::make_mut(&mut self.config).knowledge
             && let Some(owner) = crate::workloads::controller_of(pod)
             && let Some(samples) = Arc::make_mut(gaps)
                 .stalled_pods_by_controller
@@ -155,7 +143,7 @@ impl World {
         let Some(resumption) = self.resumption.filter(|_| self.controllers.nodes.is_none()) else {
             return;
         };
-        Arc::make_mut(&mut self.config).enable_node_controllers();
+        Arc::make_mut(&mut self.config).nodes.found_running = true;
         let Some(mut nodes) = Nodes::new(&self.config, &self.cluster, self.now) else {
             return;
         };

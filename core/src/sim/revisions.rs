@@ -17,8 +17,7 @@ impl World {
     pub(super) fn start_revisions(&mut self) {
         self.resume();
         let config = Arc::make_mut(&mut self.config);
-        config.stateful_set_controller = config.selects("statefulset");
-        config.daemon_set_controller = config.selects("daemonset");
+        config.start.has_started_revisions = true;
         self.controllers.workloads.reconfigure(config, &mut self.cluster);
         for id in self.controllers.workloads.watched().map(workload_informer) {
             if self.informers.get(id).is_some() {

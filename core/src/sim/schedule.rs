@@ -119,7 +119,7 @@ impl World {
             }
             if let Some(worker) = self.idle_worker(queue) {
                 // Either make each request of the sync a separate step, or run the whole sync in one step.
-                return Some(if self.config.steps_by_request() {
+                return Some(if self.config.steps_by_request {
                     Action::Take(worker)
                 } else {
                     Action::Attempt(worker)

@@ -12,6 +12,7 @@ use crate::controllers::{
     ReconcileContext, containers, placement, pods, references, resources, startup, volumes,
 };
 use crate::model::Agent;
+use crate::model::ControllerId;
 use crate::object::{Facts, Name, Object, ObjectKey, Time};
 use alloc::vec::Vec;
 use serde_json::Value;
@@ -119,7 +120,7 @@ impl World {
         let start = match placement {
             Err(_) => None,
             Ok(placed) if placed.node.is_none() && !is_whole => return None,
-            Ok(_) if times.get(&uid) == Some(&None) => Some(self.now + self.config.pod_start?),
+            Ok(_) if times.get(&uid) == Some(&None) => Some(self.now + self.config.latency.pod_start?),
             Ok(_) => Some(self.now),
         };
         if times.insert(uid, start).is_none() && start.is_none() {
@@ -191,7 +192,7 @@ impl World {
     pub fn awaits_containers(&self, pod: &Object) -> bool {
         self.controllers
             .reconcilers
-            .is_queued(containers::CONTAINERS.name, pod.key())
+            .is_queued(ControllerId::Kubelet, pod.key())
     }
 
     /// For each of these pods, the first thing that it needs and the cluster lacks. Takes no step.

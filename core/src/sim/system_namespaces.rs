@@ -6,6 +6,7 @@ use super::{Effects, World};
 use crate::apiserver::{intern, namespace};
 use crate::controllers::kinds::{NAMESPACE, SERVICE_ACCOUNT};
 use crate::interface::Controller;
+use crate::model::ControllerId;
 use crate::model::{Change, Request, Verb, WatchEvent};
 use crate::object::{Facts, Name, Object, ObjectMeta, Time};
 use alloc::format;
@@ -34,7 +35,7 @@ impl World {
         let index = NAMES
             .iter()
             .position(|known| *known == self.cluster.names.text(name))?;
-        (self.config.is_authored() && !self.api.namespaces_assumed)
+        (self.config.start.is_authored && !self.api.namespaces_assumed)
             .then(|| self.add_system_namespace(index))?
     }
 
@@ -42,7 +43,7 @@ impl World {
     fn lists_namespaces(&self) -> bool {
         let kind = self.cluster.kind_named(NAMESPACE);
         self.gaps().is_none()
-            && (!self.config.is_legacy() || self.config.selects("serviceaccount"))
+            && (!self.config.is_legacy() || self.config.runs(ControllerId::ServiceAccount))
             && kind.is_some_and(|kind| self.api.of_kind(kind).next().is_some())
     }
 

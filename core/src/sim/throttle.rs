@@ -17,12 +17,12 @@ pub struct Throttle {
 
 impl Throttle {
     pub(super) fn new(config: &Config) -> Self {
-        let is_limited = config.kube_api_qps_milli > 0;
+        let is_limited = config.flags.kube_api_qps_milli > 0;
         Throttle {
             // The garbage collector's client has twice the configured rate, and the same burst.
             bucket: is_limited.then(|| {
-                let per_second = f64::from(config.kube_api_qps_milli) * 2.0 / 1000.0;
-                TokenBucket::new(per_second, config.kube_api_burst.max(1))
+                let per_second = f64::from(config.flags.kube_api_qps_milli) * 2.0 / 1000.0;
+                TokenBucket::new(per_second, config.flags.kube_api_burst.max(1))
             }),
             send_times: [Vec::new(), Vec::new()],
             delayed_count: 0,

@@ -7,6 +7,7 @@ use crate::controllers::scheduling::{self, Shortage};
 use crate::controllers::startup::{StartupBlocker, startup_blocker};
 use crate::controllers::{ReconcileContext, containers, daemon_set, pods, stateful_set, volumes};
 use crate::hash::CONTROLLER_REVISION_HASH_LABEL;
+use crate::model::ControllerId;
 use crate::object::{Facts, Name, Object, ObjectKey, PodPhase};
 use crate::workloads::controller_of;
 use crate::workloads::deployment::{has_finished_rollout, replica_set_with_stale_annotation};
@@ -65,11 +66,6 @@ impl World {
     #[doc(hidden)]
     pub fn unfinished_rollouts(&self) -> Vec<UnfinishedRollout> {
         let config = self.config();
-        let is_selected = |name| {
-            config
-                .selected()
-                .is_some_and(|controllers| controllers.contains(name))
-        };
         let mut dependents: Map<Name, Vec<&Object>> = Map::default();
         for object in self.api().objects() {
             if let Some(owner) = controller_of(object) {
@@ -82,11 +78,11 @@ impl World {
                 let dependents_of =
                     |owner: &Object| dependents.get(&owner.meta.uid).map_or(&[][..], Vec::as_slice);
                 let dependents = dependents_of(workload);
-                if cx.is_kind(workload.kind, STATEFUL_SET) && is_selected("statefulset") {
+                if cx.is_kind(workload.kind, STATEFUL_SET) && config.runs(ControllerId::StatefulSet) {
                     stateful_set_rollout(cx, workload, dependents)
-                } else if cx.is_kind(workload.kind, DAEMON_SET) && is_selected("daemonset") {
+                } else if cx.is_kind(workload.kind, DAEMON_SET) && config.runs(ControllerId::DaemonSet) {
                     daemon_set_rollout(cx, workload, dependents)
-                } else if config.deployment_controller && config.replica_set_controller {
+                } else if config.runs(ControllerId::Deployment) && config.runs(ControllerId::ReplicaSet) {
                     let rollout = deployment_rollout(cx, workload, dependents)?;
                     match config.is_snapshot() {
                         true => recount_rollout(cx, rollout, dependents, &dependents_of),
@@ -98,7 +94,7 @@ impl World {
             });
             rollouts.collect()
         });
-        if config.pod_start.is_none() {
+        if config.latency.pod_start.is_none() {
             // No pod becomes available in such a scenario, so only a rollout that has pods to replace is unfinished.
             rollouts.retain(|rollout| rollout.old > 0);
             for rollout in &mut rollouts {

@@ -76,7 +76,7 @@ impl World {
         if was_throttled {
             // The next request cannot be sent before this response arrives.
             self.throttle
-                .delay_until(worker, self.now + self.config.api_latency);
+                .delay_until(worker, self.now + self.config.latency.api);
         }
         if let Some(attempt) = self.in_flight.remove(&worker) {
             self.track_attempt(worker, attempt);
@@ -140,7 +140,7 @@ impl World {
                 .workers_for_queue(worker.queue)
                 .is_batched(worker)
             {
-                elapsed = Duration(elapsed.0.saturating_add(self.config.api_latency.0));
+                elapsed = Duration(elapsed.0.saturating_add(self.config.latency.api.0));
             }
             self.send_pending_request(worker, None, effects)?;
         }

@@ -13,7 +13,7 @@ impl World {
             self.api.ensure_nonzero_version();
         }
         self.mark_workloads_synced();
-        if self.config.pod_start.is_some() {
+        if self.config.latency.pod_start.is_some() {
             // Intern the strings that are needed to start pods.
             for text in [PLACEHOLDER_NODE, "Ready"] {
                 if self.cluster.names.find(text).is_none() {
@@ -36,6 +36,9 @@ impl World {
         match *fault {
             Fault::Lag { kind, by: lag } => self.informers.set_lag(workload_informer(kind), lag),
             Fault::LoseEvents { kind, count } => self.informers.lose_events(workload_informer(kind), count),
+            Fault::LoseNext { kind, loss } => {
+                self.informers.lose_matching_events(workload_informer(kind), loss)
+            }
             Fault::Relist(kind) => {
                 let objects = self
                     .api

@@ -50,8 +50,8 @@ pub struct World {
     /// The attempts with a pending request: the item, its key, and the value of `change_count` when the attempt began.
     pub(super) in_flight: BTreeMap<WorkerId, (Item, AttemptKey, u64)>,
     pub(super) last_write: Time,
-    /// See [`World::last_effect_details`].
-    pub(super) last_effect_details: Vec<(usize, crate::model::EffectDetail)>,
+    /// See [`World::set_body_reader`].
+    pub(super) body_reader: Option<super::client::BodyReader>,
     pub(super) event_log: EventLog,
     /// The manifests that were written or inherited during the run, by UID.
     pub(super) manifests: Arc<crate::Map<Name, crate::object::Manifest>>,
@@ -80,15 +80,15 @@ impl World {
     /// Creates a world with the kinds of `cluster` and no objects. `seed` determines the random schedule.
     pub fn new(mut config: Config, cluster: Cluster, seed: u64) -> Self {
         // Let the seed decide whether a node is tainted before a health check stops its zone's evictions (ND-4).
-        if config.overrides.random_taint_order && seed.is_multiple_of(2) {
-            config.overrides.taint_during_pass.get_or_insert(true);
+        if config.nodes.random_taint_order && seed.is_multiple_of(2) {
+            config.nodes.taint_during_pass.get_or_insert(true);
         }
-        let cluster = Cluster {
+        let mut cluster = Cluster {
             minor: config.minor,
             overrides: config.overrides,
+            labels_every_job: !config.is_legacy(),
             ..cluster
         };
-        let mut cluster = cluster;
         let controllers = Manager::new(&config, &mut cluster);
         let switches = config.switches();
         let mut world = World {
@@ -104,7 +104,7 @@ impl World {
             seed,
             steps: 0,
             steps_since_input: 0,
-            last_effect_details: Vec::new(),
+            body_reader: None,
             event_log: EventLog::default(),
             manifests: Arc::default(),
             field_notes: Arc::default(),
@@ -131,11 +131,7 @@ impl World {
         world.api.namespaces_assumed = self.api.namespaces_assumed;
         world.api.injected_failures = self.api.injected_failures.clone();
         world.failure_sources.clone_from(&self.failure_sources);
-        world
-            .controllers
-            .reconcilers
-            .snapshot_gaps
-            .clone_from(&self.controllers.reconcilers.snapshot_gaps);
+        world.body_reader = self.body_reader;
         world
     }
 
@@ -164,8 +160,7 @@ impl World {
                 at: self.now,
             };
             self.notify_controllers(&event, true);
-            let is_held =
-                |gaps: &crate::controllers::Gaps| gaps.held_pod_counts.contains_key(&event.object.meta.uid);
+            let is_held = |gaps: &super::Gaps| gaps.held_pod_counts.contains_key(&event.object.meta.uid);
             if self.config.is_snapshot() && !self.gaps().is_some_and(is_held) {
                 // In a snapshot of a real cluster, the workload controllers have already synced the object, unless they
                 // keep retrying it. Add it to their caches without sending them an event.
@@ -434,7 +429,7 @@ impl World {
         }
         self.record_change();
         self.last_write = self.now;
-        let arrival = self.now + self.config.watch_latency;
+        let arrival = self.now + self.config.latency.watch;
         for event in events {
             self.informers.send(event, arrival);
             if self.can_block_pod_starts(event) {

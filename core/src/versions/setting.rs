@@ -1,36 +1,12 @@
 use super::{COMPARED_MINORS, Gate, GateState, Switch, Switches};
 
-/// Settings that override the defaults of a minor version: each [`Switch`], and the selection of controllers.
+/// The [`Switch`]es that override the defaults of a minor version.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Overrides {
     /// The switches that are forced on.
     on: Switches,
     /// The switches that are forced off.
     off: Switches,
-    /// Whether each API request of a worker is a separate step (`Config::steps_by_request`).
-    pub(crate) step_by_request: bool,
-    /// The controllers to run, as the bits of the `ControllerSet` passed to `Config::select`.
-    pub(crate) controllers: Option<u64>,
-    /// Whether the initial objects are a snapshot of a running cluster (`Config::is_snapshot`).
-    pub(crate) snapshot: bool,
-    /// Whether the initial objects were applied to an empty cluster (`Config::is_authored`).
-    pub(crate) authored: bool,
-    /// Whether a snapshot has had a change that no forecast covers (`Config::is_legacy`).
-    pub(crate) resumed: bool,
-    /// Whether a snapshot resumes at its first action (`Config::resumes_at_once`).
-    pub(crate) resumes_at_once: bool,
-    /// Whether the scenario's field `zones` provides Nodes (`Config::has_zones`).
-    pub(crate) zones: bool,
-    /// `Config::has_zonal_volumes`, if the scenario states it.
-    pub(crate) zonal_volumes: Option<bool>,
-    /// Whether the run prepares the first state of an authored cluster (`Config::set_settling`).
-    pub(crate) settling: bool,
-    /// Whether one node gets a new NoExecute taint during the health check that stops its zone's evictions
-    /// (`Config::taint_during_pass`).
-    pub(crate) taint_during_pass: Option<bool>,
-    /// Whether the seed chooses a value for `taint_during_pass` when that field is `None`
-    /// (`Config::set_random_taint_order`).
-    pub(crate) random_taint_order: bool,
 }
 
 /// A switch whose value differs from the minor version's default.
@@ -57,11 +33,6 @@ pub enum GateError {
 }
 
 impl Overrides {
-    /// Replaces the forced switches with those of `other`, and keeps all other settings.
-    pub fn replace_switches(&mut self, other: Overrides) {
-        (self.on, self.off) = (other.on, other.off);
-    }
-
     /// Forces a switch on or off in every version.
     pub fn set(&mut self, switch: Switch, on: bool) {
         self.on = self.on.with(switch, on);

@@ -4,6 +4,7 @@ use super::driver::actor_of;
 use super::{WorkloadContext, Workloads};
 use crate::informer::Delivery;
 use crate::interface::{Context, Controller, Workers};
+use crate::model::ControllerId;
 use crate::model::{
     Actor, Change, Cluster, Config, DueReason, InformerId, Item, QueueName, Request, Response, WatchEvent,
     Watcher, WorkerId,
@@ -84,10 +85,18 @@ impl Workers for Workloads {
 
     fn concurrency(&self, queue: QueueName, config: &Config) -> u32 {
         match queue {
-            QueueName::ReplicaSet if config.replica_set_controller => config.concurrent_replica_set_syncs,
-            QueueName::Deployment if config.deployment_controller => config.concurrent_deployment_syncs,
-            QueueName::StatefulSet if config.stateful_set_controller => config.concurrent_stateful_set_syncs,
-            QueueName::DaemonSet if config.daemon_set_controller => config.concurrent_daemon_set_syncs,
+            QueueName::ReplicaSet if config.runs(ControllerId::ReplicaSet) => {
+                config.flags.concurrent_replica_set_syncs
+            }
+            QueueName::Deployment if config.runs(ControllerId::Deployment) => {
+                config.flags.concurrent_deployment_syncs
+            }
+            QueueName::StatefulSet if config.keeps_revisions(ControllerId::StatefulSet) => {
+                config.flags.concurrent_stateful_set_syncs
+            }
+            QueueName::DaemonSet if config.keeps_revisions(ControllerId::DaemonSet) => {
+                config.flags.concurrent_daemon_set_syncs
+            }
             _ => 0,
         }
     }

@@ -5,6 +5,7 @@ use super::deployment::{DeploymentConfig, DeploymentController};
 use super::history::{HistoryConfig, HistoryController};
 use super::manager::Kinds;
 use super::replica_set::{ReplicaSetConfig, ReplicaSetController};
+use crate::model::ControllerId;
 use crate::model::{Cluster, Config};
 use crate::object::{KindId, Name};
 use crate::queue::QueueConfig;
@@ -72,8 +73,12 @@ impl Workloads {
             is_enabled.then(|| HistoryController::new(config, queue_config))
         };
         let history_controllers = [
-            history_controller(config.stateful_set_controller, stateful_sets, false),
-            history_controller(config.daemon_set_controller, daemon_sets, true),
+            history_controller(
+                config.keeps_revisions(ControllerId::StatefulSet),
+                stateful_sets,
+                false,
+            ),
+            history_controller(config.keeps_revisions(ControllerId::DaemonSet), daemon_sets, true),
         ];
         let replica_set_config = ReplicaSetConfig {
             ready: super::key::intern(cluster, "Ready"),
@@ -91,14 +96,14 @@ impl Workloads {
             }),
             history_controllers,
             skips_met_deadlines: !config.is_legacy(),
-            replica_sets: config.replica_set_controller.then(|| {
+            replica_sets: config.runs(ControllerId::ReplicaSet).then(|| {
                 let mut controller = ReplicaSetController::new(replica_set_config, queue_config);
                 // A snapshot is a dump of a running cluster.
                 controller.lists_pods_while_terminating = !config.is_snapshot();
                 controller
             }),
             deployments: config
-                .deployment_controller
+                .runs(ControllerId::Deployment)
                 .then(|| DeploymentController::new(deployment_config, queue_config)),
         }
     }

@@ -431,7 +431,7 @@ impl Merge {
         }
         let mut steps = if position == 0 { self.initial_steps } else { 0 };
         // A step that the user chose does not restart the count.
-        let is_input = |position| matches!(run.action(position), Some(Action::Client(_) | Action::Fault(_)));
+        let is_input = |position| run.action(position).is_some_and(Action::is_input);
         steps += (0..position)
             .rev()
             .take_while(|&earlier| !is_input(earlier) && times[earlier] == moment.time)

@@ -23,7 +23,7 @@ pub(super) fn skip_idle_end(events: &mut Vec<KeyEvent>, run: &Run<EventLog>) {
         events.retain(|event| event.time <= settled);
     }
     if log.last_write > log.last_drawn_write && end.time <= settled {
-        let observed = log.last_drawn_write + world.config().watch_latency;
+        let observed = log.last_drawn_write + world.config().latency.watch;
         end.time = end
             .time
             .min(observed.max(last_time(events, |event| !event.is_bookkeeping)));

@@ -158,7 +158,7 @@ fn create(client: &mut Client<'_>, kind: KindId, manifest: &Value) -> Result {
 /// Sends a whole manifest with the scenario action `verb`.
 pub(super) fn write(client: &mut Client<'_>, verb: &str, kind: KindId, manifest: &Value) -> Result {
     // The manifest of an object from a dump or a lesson can lack required fields, and may be sent back as it is.
-    let is_own = client.context.world.config().is_authored()
+    let is_own = client.context.world.config().start.is_authored
         || manifest["metadata"]["uid"].is_null() && !client.has_file_input;
     review::validate(client, manifest, verb == "create" && is_own)?;
     if client.cluster().kinds.get(kind).is_namespaced() {

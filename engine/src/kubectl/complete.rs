@@ -8,7 +8,6 @@ use super::{Context, create, events_command, field_selector, get, patch, select,
 use kubeloupe_core::Set;
 use kubeloupe_core::object::{Name, Object};
 use kubeloupe_formats::diagnosis::shell_word;
-use kubeloupe_formats::scenario::revisions;
 use std::collections::BTreeSet;
 
 /// The resource types that are listed first among the completions.
@@ -230,7 +229,7 @@ fn flag_values(context: Context<'_>, args: &Args, flag: &Flag, partial_value: &s
         "dry-run" => sorted_shell_words(["client", "server"]),
         "filename" => vec!["-".into()],
         "to-revision" | "revision" => {
-            let revisions = named_object(context, args).map(|object| revisions(context.world, object));
+            let revisions = named_object(context, args).map(|object| context.world.revisions(object));
             revisions
                 .into_iter()
                 .flatten()

@@ -2,9 +2,7 @@
 
 use super::select;
 use kubeloupe_core::apiserver::{Cluster, PatchForm, Policy, Request, Verb};
-use kubeloupe_core::controllers::detach_fields;
 use kubeloupe_core::object::{DefaultPolicy, Name, Names, Object, ObjectKey};
-use kubeloupe_core::sim::client::RequestBody;
 use kubeloupe_core::sim::{Action, World};
 use kubeloupe_formats::diagnosis::shell_word;
 use kubeloupe_formats::manifest::taints_json;
@@ -64,10 +62,7 @@ pub fn equivalent_command(world: &World, action: &Action) -> Option<String> {
         Verb::Patch(patch) if !patch.status && !patch.dry_run => {
             let body = patch_body(&cluster.names, request)?;
             // `touches` is set if the patch also changes fields that `Patch` cannot represent.
-            if patch.touches
-                && RequestBody::of(&cluster.names, request).is_none()
-                && !body["spec"].is_object()
-            {
+            if patch.touches && patch.json.is_none() && !body["spec"].is_object() {
                 return None;
             }
             let patch_type = match patch.form {
@@ -83,22 +78,13 @@ pub fn equivalent_command(world: &World, action: &Action) -> Option<String> {
 
 /// The body of a client's patch, including the fields of `spec` that it applies.
 pub fn patch_body(names: &Names, request: &Request) -> Option<Value> {
-    if let (Verb::Patch(_), Some(body)) = (&request.verb, RequestBody::of(names, request)) {
-        return serde_json::from_str(&body.json).ok();
-    }
-    let mut request = request.clone();
-    // The JSON of the patched fields that `Patch` cannot represent, such as those of `spec`.
-    let extra_fields_json = detach_fields(names, &mut request);
     let Verb::Patch(patch) = &request.verb else {
         return None;
     };
-    let mut body = wire::body(names, &request.verb)?;
-    if let Some(extra_fields_json) = extra_fields_json {
-        json_patch::merge(
-            &mut body,
-            &serde_json::from_str(names.text(extra_fields_json)).ok()?,
-        );
+    if let Some(json) = &patch.json {
+        return serde_json::from_str(&json.text).ok();
     }
+    let mut body = wire::body(names, &request.verb)?;
     if let Some(taints) = &patch.taints {
         body["spec"]["taints"] = taints_json(names, taints);
     }

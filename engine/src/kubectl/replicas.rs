@@ -7,6 +7,7 @@
 use super::client::Client;
 use super::pod_status::counts_as_ready;
 use super::revisions;
+use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::controllers::kinds::{
     DAEMON_SET, DEPLOYMENT, REPLICA_SET, REPLICATION_CONTROLLER, STATEFUL_SET,
 };
@@ -122,18 +123,13 @@ fn of_deployment(client: &Client<'_>, deployment: &Object) -> (Counts, Option<i6
 /// Whether a simulated controller keeps the workload's status up to date.
 fn is_managed(client: &Client<'_>, workload: &Object) -> bool {
     let (world, config) = (client.context.world, client.context.world.config());
-    let runs = |controller| {
-        config
-            .selected()
-            .is_some_and(|controllers| controllers.contains(controller))
-    };
-    let has_controller = match client.group_kind(workload.kind) {
-        DEPLOYMENT => config.deployment_controller,
-        REPLICA_SET => config.replica_set_controller,
-        STATEFUL_SET => runs("statefulset"),
-        DAEMON_SET => runs("daemonset"),
-        _ => runs("replicationcontroller"),
-    };
+    let has_controller = config.runs(match client.group_kind(workload.kind) {
+        DEPLOYMENT => ControllerId::Deployment,
+        REPLICA_SET => ControllerId::ReplicaSet,
+        STATEFUL_SET => ControllerId::StatefulSet,
+        DAEMON_SET => ControllerId::DaemonSet,
+        _ => ControllerId::ReplicationController,
+    });
     has_controller
         && !world
             .gaps()

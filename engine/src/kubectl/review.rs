@@ -111,7 +111,7 @@ pub(super) fn note_uncovered(client: &mut Client<'_>, before: &Value, after: &Va
     });
     let mut needs_authored = is_long_form && uncovered_fields(after, true, &lookup).is_empty();
     if before.is_null() && lacks_controller(after, world.config()) {
-        if world.config().selected().is_some() {
+        if world.config().listed_controllers().is_some() {
             return client.remarks.push(Remark::of_unselected_controller(after));
         }
         (new, needs_authored) = (vec!["spec".to_owned()], true);

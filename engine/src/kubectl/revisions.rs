@@ -3,6 +3,7 @@
 use super::client::Client;
 use super::manifest::{is_whole, manifest};
 use super::{Result, usage_error};
+use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::controllers::has_generation_of;
 use kubeloupe_core::controllers::kinds::{DAEMON_SET, POD, REVISION};
 use kubeloupe_core::hash::CONTROLLER_REVISION_HASH_LABEL;
@@ -13,9 +14,9 @@ use serde_json::Value;
 pub(super) fn are_simulated(client: &Client<'_>, object: &Object) -> bool {
     let config = client.context.world.config();
     let has_controller = if client.group_kind(object.kind) == DAEMON_SET {
-        config.daemon_set_controller
+        config.keeps_revisions(ControllerId::DaemonSet)
     } else {
-        config.stateful_set_controller
+        config.keeps_revisions(ControllerId::StatefulSet)
     };
     has_controller && matches!(object.facts, Facts::RevisedSet(_)) && is_whole(client, object)
 }

@@ -7,7 +7,6 @@ use super::select::{namespace, select};
 use super::{Result, clock, describe, revisions, template, usage_error};
 use kubeloupe_core::controllers::kinds::{DEPLOYMENT, REPLICA_SET};
 use kubeloupe_core::object::{Facts, Object};
-use kubeloupe_formats::scenario::revision_to_restore;
 use serde_json::json;
 
 pub(super) const CHANGE_CAUSE: &str = "kubernetes.io/change-cause";
@@ -71,7 +70,7 @@ pub(super) fn undo(client: &mut Client<'_>, args: &Args, object: &Object) -> Res
         args.integer_flag("to-revision").unwrap_or(0),
         client.text(object.meta.name),
     );
-    let Some(template) = revision_to_restore(client.context.world, object, revision) else {
+    let Some(template) = client.context.world.revision_to_restore(object, revision) else {
         return usage_error(&match revision {
             0 => format!("no rollout history found for deployment {name:?}"),
             _ => format!("unable to find specified revision {revision} in history"),

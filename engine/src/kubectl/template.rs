@@ -2,6 +2,7 @@
 
 use super::client::Client;
 use super::{Context, Error, Result};
+use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::controllers::kinds::{DEPLOYMENT, GroupKind, REPLICA_SET};
 use kubeloupe_core::object::{DeploymentFacts, Facts, Object, ObjectKey};
 use kubeloupe_core::workloads::controller_of;
@@ -17,7 +18,7 @@ pub(super) fn deployment<'o>(
     command: &str,
 ) -> Result<&'o DeploymentFacts> {
     match &object.facts {
-        Facts::Deployment(facts) if client.context.world.config().deployment_controller => Ok(facts),
+        Facts::Deployment(facts) if client.context.world.config().runs(ControllerId::Deployment) => Ok(facts),
         _ => Err(Error::Simulator(tr!(
             client.context.lang,
             kubectl_rollout_not_simulated,

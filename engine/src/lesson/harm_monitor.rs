@@ -12,7 +12,7 @@ use crate::recorder::{RecordedStep, Recorder};
 use crate::run::Run;
 use kubeloupe_core::apiserver::Verb;
 use kubeloupe_core::object::{Facts, Name, Object, Time};
-use kubeloupe_core::sim::{Action, ActionKind, Actor, Change, Effect, World};
+use kubeloupe_core::sim::{Action, Actor, Change, Effect, World};
 use kubeloupe_core::workloads::controller_of;
 use kubeloupe_formats::manifest::{changed_paths, current};
 use kubeloupe_formats::scenario::Scenario;
@@ -113,11 +113,7 @@ pub(super) fn find_harm(
 
 impl Recorder for Monitor<'_> {
     fn before(&mut self, world: &World, action: &Action) -> bool {
-        let key = match (action.kind(&world.cluster().names), action) {
-            (ActionKind::Extended { target, .. }, _) => Some(target.key()),
-            (ActionKind::Basic, Action::Client(request)) => Some(request.target.key()),
-            _ => None,
-        };
+        let key = action.target().map(|target| target.key());
         let target = key.and_then(|key| world.api().get(&key));
         self.down_target = key
             .map(|key| key.name)
@@ -189,7 +185,7 @@ impl Monitor<'_> {
         };
         // The evictions of a drain are consequences.
         let is_reader = by == Actor::Client
-            && !matches!(step.action.kind(&cluster.names), ActionKind::Sync { .. })
+            && !matches!(step.action, Action::Sync { .. })
             && self.requests.iter().any(is_target);
         if is_reader {
             let is_new = |uid| {

@@ -24,7 +24,7 @@ pub(super) fn view_note(Cursor { story, draft, .. }: &Cursor, is_guessed: bool) 
         .iter()
         .any(|action| action["create"]["kind"] == "Node");
     let topic = match story.lens() {
-        Lens::Deletion if is_guessed && has_failure && world.config().has_zones() => "zone",
+        Lens::Deletion if is_guessed && has_failure && world.config().has_zones => "zone",
         Lens::Deletion
             if is_guessed
                 && !world.drains().is_empty()

@@ -5,8 +5,9 @@ use super::error::{nearest_name, suggestion};
 use super::scenario_draft::ScenarioDraft;
 use crate::events::{awaited_disabled_controller, subject_of};
 use kubeloupe_core::apiserver::Verb;
+use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::object::{Facts, Object};
-use kubeloupe_core::sim::{Action, ActionKind, World};
+use kubeloupe_core::sim::{Action, World};
 use kubeloupe_core::workloads::controller_of;
 use kubeloupe_formats::dump::Note;
 use kubeloupe_formats::error::{Issue, ProblemKind};
@@ -73,10 +74,7 @@ pub(super) fn possible_causes(draft: &ScenarioDraft, scenario: &Scenario) -> Vec
             return None;
         }
         let controller = &kind.to_ascii_lowercase();
-        let is_running = scenario
-            .config
-            .selected()
-            .is_some_and(|selected| selected.contains(controller));
+        let is_running = ControllerId::from_name(controller).is_some_and(|id| scenario.config.runs(id));
         let mut owners = scenario
             .objects
             .iter()
@@ -134,9 +132,7 @@ fn idle_object_warning(draft: &ScenarioDraft, scenario: &Scenario, note: &Note) 
         .actions
         .iter()
         .any(|timed_action| match &timed_action.action {
-            action if let ActionKind::Extended { target, .. } = action.kind(&cluster.names) => {
-                target.key() == idle.key()
-            }
+            Action::Command { target, .. } => target.key() == idle.key(),
             Action::Client(request) if matches!(request.verb, Verb::Delete(_)) => {
                 is_dependent(request.target.key())
             }
@@ -236,10 +232,10 @@ fn misspelled_finalizer(scenario: &Scenario, world: &World) -> Option<LessonErro
 }
 
 fn disabled_controller_warning(draft: &ScenarioDraft, world: &World, object: &Object) -> Option<LessonError> {
-    let (field, node_config) = (controllers_field(draft), &world.config().nodes);
+    let field = controllers_field(draft);
     if let Facts::Node(node) = &object.facts
-        && node_config.lifecycle
-        && !node_config.taint_eviction
+        && world.config().runs(ControllerId::NodeLifecycle)
+        && !world.config().runs(ControllerId::TaintEviction)
         && node
             .taints
             .iter()

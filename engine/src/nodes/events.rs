@@ -91,7 +91,7 @@ impl NodeEvents {
                     .detail("restartControllers")
                     .caption(|lang, _, _| tr!(lang, node_event_restart).into());
             }
-            Action::Client(_) if !has_own_event && step.title.is_some() => {
+            Action::Client(_) | Action::Command { .. } if !has_own_event && step.title.is_some() => {
                 let is_missing =
                     |effect: &Effect| matches!(effect, Effect::Call(call) if call.response.code == 404);
                 let detail = if step.effects.iter().any(is_missing) {

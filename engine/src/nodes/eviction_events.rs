@@ -7,9 +7,11 @@ use super::pod_changes::PodChange;
 use crate::events::{Importance, Timeline, describe_blocker, end_id, subject_of};
 use crate::recorder::RecordedStep;
 use kubeloupe_core::apiserver::Change;
-use kubeloupe_core::controllers::eviction::{Answer, Budget, DrainEnd, Hold, NODE_PRESSURE};
+use kubeloupe_core::controllers::ControllerId;
+use kubeloupe_core::controllers::eviction::{Answer, Budget, DrainEnd, Hold};
 use kubeloupe_core::object::{Facts, Name, Object, ObjectKey, PodPhase};
-use kubeloupe_core::sim::{ActionKind, Effect, ExtendedAction};
+use kubeloupe_core::sim::Action;
+use kubeloupe_core::sim::{Command, Effect};
 use kubeloupe_core::workloads::ready_since;
 use kubeloupe_formats::text::{Lang, describe_holds};
 
@@ -81,7 +83,6 @@ impl EvictionEvents {
         step: &RecordedStep<'_>,
         is_detailed: bool,
     ) -> bool {
-        let kind = step.action.kind(&step.world.cluster().names);
         for effect in step.effects {
             if let Effect::Written {
                 change,
@@ -90,7 +91,7 @@ impl EvictionEvents {
                 ..
             } = effect
             {
-                self.record_write(timeline, step, kind, before, after);
+                self.record_write(timeline, step, before, after);
                 let is_lost = is_healthy(before) && (!is_healthy(after) || *change == Change::Deleted);
                 if is_lost && is_detailed && has_budgets(step.world) {
                     record_violations(timeline, step, after);
@@ -98,11 +99,10 @@ impl EvictionEvents {
             }
         }
         let mut has_changed = false;
-        if let ActionKind::Extended {
-            action: ExtendedAction::UseMemory(bytes),
+        if let Action::Command {
+            command: Command::UseMemory(bytes),
             target,
-            ..
-        } = kind
+        } = *step.action
         {
             has_changed = self
                 .record_memory_use(timeline, step, target.key(), bytes)
@@ -134,7 +134,6 @@ impl EvictionEvents {
         &mut self,
         timeline: &mut Timeline,
         step: &RecordedStep<'_>,
-        kind: ActionKind,
         before: &Object,
         after: &Object,
     ) {
@@ -163,9 +162,9 @@ impl EvictionEvents {
             ),
             (Facts::Pod(old), Facts::Pod(new))
                 if matches!(
-                    kind,
-                    ActionKind::Sync {
-                        controller: NODE_PRESSURE,
+                    step.action,
+                    Action::Sync {
+                        controller: ControllerId::NodePressure,
                         ..
                     }
                 ) && old.phase != new.phase =>

@@ -11,10 +11,11 @@ use crate::events::{describe_deletion, join_sentences};
 use crate::recorder::RecordedStep;
 use crate::text::format_time;
 use kubeloupe_core::apiserver::Change;
-use kubeloupe_core::controllers::eviction::{EvictionOutcome, NODE_PRESSURE};
+use kubeloupe_core::controllers::ControllerId;
+use kubeloupe_core::controllers::eviction::EvictionOutcome;
 use kubeloupe_core::object::{ConditionStatus, Facts, Name, Object, ObjectKey, PodFacts, Time};
 use kubeloupe_core::sim::Actor;
-use kubeloupe_core::sim::{Action, ActionKind, Effect, ExtendedAction};
+use kubeloupe_core::sim::{Action, Command, Effect};
 use kubeloupe_core::workloads::ready_since;
 use kubeloupe_formats::text::Lang;
 
@@ -80,7 +81,7 @@ impl PodChange {
         let Facts::Pod(pod) = &after.facts else {
             return None;
         };
-        let (world, is_by_user) = (step.world, matches!(step.action, Action::Client(_)));
+        let (world, is_by_user) = (step.world, step.action.target().is_some());
         let Some((before, Facts::Pod(old))) = before.as_ref().map(|before| (before, &before.facts)) else {
             let change = if is_by_user {
                 Self::CreatedByUser
@@ -126,13 +127,13 @@ impl PodChange {
                 None => Self::DeletedByController,
             }
         } else {
-            match step.action.kind(&world.cluster().names) {
-                ActionKind::Sync {
-                    controller: NODE_PRESSURE,
+            match step.action {
+                Action::Sync {
+                    controller: ControllerId::NodePressure,
                     ..
                 } if old.phase != pod.phase => Self::EvictedForMemory,
-                ActionKind::Extended {
-                    action: ExtendedAction::UseMemory(_),
+                Action::Command {
+                    command: Command::UseMemory(_),
                     ..
                 } => Self::Restarted,
                 _ if old.phase != pod.phase && ready_since(after, Name::READY).is_some() => Self::Started,

@@ -9,6 +9,7 @@ use super::{Mark, NodeEvents, NodeHistory, NodeStateFlags, Roster, ZoneSample, e
 use crate::events::causes::PodCounts;
 use crate::recorder::{RecordedStep, Recorder};
 use kubeloupe_core::Set;
+use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::nodes::{NodeAction, NodeEffect, NodeLifecycle, Nodes, ZoneKey};
 use kubeloupe_core::object::{Facts, Name, ObjectKey, Time};
 use kubeloupe_core::sim::{Action, Config, Effect, Fault, InformerId, Watcher, World};
@@ -59,14 +60,13 @@ impl Recorder for NodeRecorder {
     /// Returns whether the step's effects are needed. They are not needed if the step only delivers a watch event.
     fn before(&mut self, world: &World, action: &Action) -> bool {
         // Samples are compared to find what an action changes, even if it is not the only one at its time.
-        let is_input = matches!(action, Action::Client(_) | Action::Fault(_));
+        let is_input = action.is_input();
         let follows_action = self
             .history
             .actions
             .last()
             .is_some_and(|last| last.position == self.moment.position);
-        if is_input && !follows_action || matches!(action, Action::Client(_)) && !self.dirty.nodes.is_empty()
-        {
+        if is_input && !follows_action || action.target().is_some() && !self.dirty.nodes.is_empty() {
             self.sample(world);
         }
         !matches!(action, Action::Nodes(NodeAction::Deliver(_)) | Action::Deliver(_))
@@ -96,7 +96,7 @@ impl Recorder for NodeRecorder {
         if matches!(step.action, Action::Fault(Fault::Sleep(_))) {
             self.record_skipped_renewals(step.world);
         }
-        if matches!(step.action, Action::Fault(_) | Action::Client(_)) {
+        if step.action.is_input() {
             self.dirty = DirtyState::all();
         }
         self.dirty.leases |= !matches!(step.action, Action::Advance);
@@ -148,7 +148,7 @@ impl NodeRecorder {
                 restores_readiness: !config.is_long_form(),
                 controller_flags: config.nodes.flags,
                 has_circuit_breaker: config.switches().has(Switch::NodeLeaseCircuitBreaker),
-                has_taint_eviction: config.nodes.taint_eviction,
+                has_taint_eviction: config.runs(ControllerId::TaintEviction),
                 zones: vec![TimeSeries::default(); zone_count],
                 nodes: vec![TimeSeries::default(); node_count],
                 custom_taints: vec![TimeSeries::default(); node_count],
@@ -156,7 +156,7 @@ impl NodeRecorder {
                 lease_renewals: vec![Default::default(); lease_count],
                 skipped_renewals: vec![None; lease_count],
                 renew_interval: config.nodes.renew_interval,
-                pod_start: config.pod_start.unwrap_or_default(),
+                pod_start: config.latency.pod_start.unwrap_or_default(),
                 pods: Vec::new(),
                 evictions: TimeSeries::default(),
                 eviction_outcome: None,

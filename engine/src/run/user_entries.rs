@@ -4,7 +4,7 @@ use super::Run;
 use crate::recorder::Recorder;
 use kubeloupe_core::Map;
 use kubeloupe_core::object::{Name, Time};
-use kubeloupe_core::sim::{Action, ActionKind, Fault, HistoryError, Schedule, World};
+use kubeloupe_core::sim::{Action, Fault, HistoryError, Schedule, World};
 use kubeloupe_formats::result::StepResult;
 use kubeloupe_formats::scenario::{Scenario, ScenarioProgress, Until, resolve_action};
 use std::sync::Arc;
@@ -125,18 +125,12 @@ impl<R: Recorder> Run<R> {
 
     /// Call this before the step that leads to `progress`.
     pub(super) fn check_target(&mut self, action: &Action, progress: ScenarioProgress) -> Option<()> {
-        let Action::Client(request) = action else {
-            return None;
-        };
+        let target = action.target()?;
         let index = progress
             .acted
             .checked_sub(1)
             .filter(|&index| self.user_entry(index) == Some(&UserEntry::Action))?;
         let cluster = self.world().cluster();
-        let target = match action.kind(&cluster.names) {
-            ActionKind::Extended { target, .. } => target,
-            _ => request.target,
-        };
         if target.name != Name::EMPTY && self.world().api().get(&target.key()).is_none() {
             let [kind, namespace, name] =
                 [cluster.kinds.get(target.kind).kind, target.namespace, target.name]

@@ -1,7 +1,7 @@
 //! Views of steps, actions and faults.
 
 use super::action_id::action_id;
-use super::{Context, Effect, Informer, NodeFault, NodeStep, QueueName, Reason, ToView};
+use super::{Actor, Context, Effect, Informer, NodeFault, NodeStep, QueueName, Reason, ToView};
 use kubeloupe_core::nodes::NodeAction;
 use kubeloupe_core::object::DiscoveryFailure;
 use kubeloupe_core::sim;
@@ -44,6 +44,10 @@ enum_view! {
             verb: String = wire::verb(&request.verb),
             request: String = describe_request(&cx.cluster.names, &cx.cluster.kinds, request),
         }
+        /// A user runs `drain`, `stopDrain` or `useMemory`, or a `rollback` that fails.
+        Command { target, command } => "command" { command: String = command.name(), r#ref: String = target.key() }
+        /// A built-in controller syncs the object, or a drain or a kubelet's eviction manager takes a step.
+        Sync { controller, key } => "sync" { controller: Actor = sim::Actor::Reconciler(*controller), r#ref: String = key }
         /// An informer receives its next watch event.
         Deliver(informer) => "deliver" { informer: Informer }
         /// An informer loses its next watch event.
@@ -85,11 +89,8 @@ enum_view! {
     Agent(sim::Agent, cx) {
         /// The kubelet removes a Pod whose grace period has ended.
         Kubelet(r#ref) => "kubelet" { r#ref: String }
-        /// A controller syncs the object: the built-in `controller` if set, or else the one that handles `finalizer`.
-        Finalizer { key, finalizer } =>
-            #[serde(serialize_with = "crate::compat::serialize_finalizer_agent")]
-            #[cfg_attr(test, ts(type = r#"{ type: "finalizer", ref: string, finalizer: string, controller?: string }"#))]
-            "finalizer" { r#ref: String = key, finalizer: String }
+        /// The controller that handles `finalizer` removes it.
+        Finalizer { key, finalizer } => "finalizer" { r#ref: String = key, finalizer: String }
         /// The API server deletes the custom resources of a CRD.
         CrdCleanup(r#ref) => "cleanup" { r#ref: String }
         /// The scheduler and kubelet start a Pod.
@@ -115,11 +116,8 @@ enum_view! {
         Monitor { kind, fails } => "monitor" { kind: String, fails: bool }
         /// The workload controllers receive a resource's watch events with the extra delay `by`.
         Lag { kind, by } => "lag" { kind: String, by: String }
-        /// The workload controllers lose `count` watch events or, if `next` is set, the next add or deletion.
-        LoseEvents { kind, count } =>
-            #[serde(serialize_with = "crate::compat::serialize_lose_events")]
-            #[cfg_attr(test, ts(type = r#"{ type: "loseEvents", kind: string, count: number, next?: "add" | "deletion" }"#))]
-            "loseEvents" { kind: String, count: u32 }
+        /// The workload controllers lose `count` watch events.
+        LoseEvents { kind, count } => "loseEvents" { kind: String, count: u32 }
         /// The workload controllers' informer relists a resource.
         Relist(kind) => "relist" { kind: String }
         /// Sets or removes a namespace's quota of non-terminal Pods.
@@ -128,5 +126,16 @@ enum_view! {
         Expectations(heeded) => "expectations" { heeded: bool }
         /// A node fault.
         Nodes(fault) => "nodes" { fault: NodeFault }
+        /// The workload controllers lose the next add event or, with `loseNextDeletion`, the events of the next deletion.
+        LoseNext { kind, loss } =>
+            #[serde(untagged)]
+            #[cfg_attr(test, ts(type = r#"{ type: "loseNextAdd" | "loseNextDeletion", kind: string }"#))]
+            "loseNextAdd" {
+                r#type: String = match loss {
+                    sim::EventLoss::Add => "loseNextAdd",
+                    sim::EventLoss::Deletion => "loseNextDeletion",
+                },
+                kind: String,
+            }
     }
 }

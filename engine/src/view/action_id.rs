@@ -27,6 +27,8 @@ pub(super) fn action_id(cx: &Context<'_>, action: &Action) -> String {
             let request = describe_request(&cx.cluster.names, &cx.cluster.kinds, request);
             format!("client {request}")
         }
+        Action::Command { target, command } => object_action_id(command.name(), &target.key()),
+        Action::Sync { controller, key } => object_action_id(&format!("sync {}", controller.name()), key),
         Action::Deliver(id) => informer_action_id("deliver", id),
         Action::Drop(id) => informer_action_id("drop", id),
         Action::Graph => "graph".into(),

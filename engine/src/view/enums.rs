@@ -3,13 +3,19 @@
 use super::{Context, ToView};
 use kubeloupe_core::{apiserver, gc, nodes, object, sim, workloads};
 
-string_views! {
-    /// The component that acted.
-    Actor(sim::Actor, "lowercase") {
-        Client, GarbageCollector, NamespaceController = "namespace", Kubelet, FinalizerController = "finalizer",
-        CrdCleanup, ApiServer, NodeLifecycle, TaintEviction, ReplicaSetController = "replicaset",
-        DeploymentController = "deployment", StatefulSetController = "statefulset", DaemonSetController = "daemonset",
+derive_view! {
+    /// The component that acted. `finalizer` is a controller that removes a custom finalizer.
+    #[cfg_attr(test, ts(type = r#""client" | "finalizer" | "crdcleanup" | "apiserver" | "operators" | "drain" | "node-pressure" | Exclude<Controller, "*">"#))]
+    pub struct Actor(&'static str);
+}
+
+impl ToView<Actor> for sim::Actor {
+    fn to_view(&self, _: &Context<'_>) -> Actor {
+        Actor(kubeloupe_formats::result::actor_id(*self))
     }
+}
+
+string_views! {
     /// The controller that owns an informer.
     Watcher(sim::Watcher, "lowercase") {
         GarbageCollector, NamespaceController = "namespace", Workloads, NodeLifecycle, TaintEviction,
@@ -52,7 +58,7 @@ string_views! {
     /// has no work, and `nodesIdle` that the node controllers have none.
     Rejection(sim::Rejected, "camelCase") {
         NothingToDeliver, NoGraphChange, QueueEmpty, NoSuchWorker, WorkerBusy, NoCall, NothingDue, AgentIdle,
-        NodesIdle, TimePassed,
+        NodesIdle, NoBodyReader, TimePassed,
     }
     /// The health of a zone (ZN-3). It can be an empty string if the controller counted no node in the zone (ZN-12).
     ZoneState(nodes::ZoneState, "PascalCase") { Initial, Normal, PartialDisruption, FullDisruption, Empty = "" }

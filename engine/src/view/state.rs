@@ -5,6 +5,7 @@ use super::{
     Watcher,
 };
 use kubeloupe_core::apiserver::WatchEvent;
+use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::controllers::kinds::{CLAIM, VOLUME};
 use kubeloupe_core::gc::{Identity, Node, NodeId};
 use kubeloupe_core::object::{Facts, Name, Time};
@@ -97,7 +98,7 @@ impl Context<'_> {
             let queue = gc.queue(name);
             queues.extend(queue.map(|queue| self.queue_view(name, queue, &|node| gc.item(node))));
         }
-        if self.world.config().namespace_controller {
+        if self.world.config().runs(ControllerId::Namespace) {
             let queue = self.world.namespaces().queue();
             queues.push(self.queue_view(Namespace, queue, &|name| Item::Namespace { name }));
         }

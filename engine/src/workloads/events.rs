@@ -116,7 +116,7 @@ fn add_loop_event(timeline: &mut Timeline, step: &RecordedStep<'_>, effect: &Eff
 fn add_fault_event(timeline: &mut Timeline, step: &RecordedStep<'_>, fault: &Fault) {
     let fault_id = match *fault {
         Fault::Lag { .. } => "lagEvents",
-        Fault::LoseEvents { .. } => "loseEvents",
+        Fault::LoseEvents { .. } | Fault::LoseNext { .. } => "loseEvents",
         Fault::Relist(_) => "relist",
         Fault::Quota { .. } => "quota",
         Fault::Expectations(true) => "heedExpectations",

@@ -41,7 +41,7 @@ pub(super) async fn at_rest(
 ) -> World {
     scenario.until = Until::Quiescent;
     if scenario.config.is_snapshot() {
-        scenario.config.enable_node_controllers();
+        scenario.config.nodes.found_running = true;
     }
     let run = Run::without_history(scenario.world(scenario.seed), ()).with_scenario(scenario.into());
     let mut performance = Performance::new(Session::new(run), None);

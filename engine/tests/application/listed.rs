@@ -56,7 +56,7 @@ fn both_forms_of_a_scenario_assume_for_their_files() {
             Default::default(),
         )
     };
-    assert!(read("authored: true").unwrap().config.has_zones());
+    assert!(read("authored: true").unwrap().config.has_zones);
     assert_says(&read("").unwrap_err().to_string(), &["Add \"authored: true\""]);
 }
 

@@ -3,7 +3,4 @@
 //! Released enums such as [`Problem`](crate::Problem) are exhaustive, so newer values are encoded in their existing
 //! variants. Only this module knows the encodings. Other code matches on [`ProblemKind`](crate::error::ProblemKind).
 
-mod action;
 mod problem;
-
-pub(crate) use action::lose_events_fault;

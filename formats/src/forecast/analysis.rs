@@ -8,8 +8,8 @@ use crate::dump::Note;
 use crate::text::Lang;
 use kubeloupe_core::analyse::{Cascade, Caveat, Forecast, Impact, ImpactRun, ObjectOutcome};
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::controllers::eviction::DrainOptions;
 use kubeloupe_core::object::{Object, ObjectKey};
+use kubeloupe_core::sim::DrainOptions;
 use std::sync::{Arc, OnceLock};
 
 /// The forecasts for one deletion, one per cascading policy.

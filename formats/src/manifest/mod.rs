@@ -37,7 +37,7 @@ pub use patch::apply_patch;
 pub use secret::{for_each_secret, redact_secret, redact_secrets_in};
 #[doc(hidden)]
 pub use validation::{check_job_selector, check_new_spec};
-pub use write::as_metadata_patch;
-pub(crate) use write::{attach, is_typed_patch, typed_patch};
+pub use write::{as_metadata_patch, new_world};
+pub(crate) use write::{is_typed_patch, json_body, typed_patch};
 #[doc(hidden)]
 pub use {diff::changed_paths, diff::merge_patch, patch::three_way_patch};

@@ -38,7 +38,8 @@ pub(super) fn register(
         Some(manifest["metadata"]["labels"][key].as_str()?.to_owned())
     });
     let mut registered = json!({ "metadata": { "labels": Value::from_iter(labels) } });
-    let needs_conditions = world.config().nodes.is_on() && manifest["status"]["conditions"].is_null();
+    let needs_conditions =
+        world.config().runs_node_controllers() && manifest["status"]["conditions"].is_null();
     if needs_conditions {
         registered["status"]["conditions"] = ready_conditions();
     }

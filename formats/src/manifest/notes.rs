@@ -4,7 +4,7 @@ use super::diff::Change;
 use crate::catalogue::Lang;
 use crate::wire::is_workload_annotation;
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::controllers::ControllerSet;
+use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::controllers::eviction::BUDGET;
 use kubeloupe_core::object::{Facts, Object};
 use kubeloupe_core::sim::World;
@@ -50,10 +50,7 @@ pub(super) fn unsimulated_fields(
         .names
         .text(cluster.kinds.get(object.kind).kind)
         .to_lowercase();
-    let has_controller = (!ControllerSet::known_names().contains(&controller.as_str())
-        || config
-            .selected()
-            .is_some_and(|selected| selected.contains(&controller)))
+    let has_controller = ControllerId::from_name(&controller).is_none_or(|id| config.runs(id))
         && !world
             .gaps()
             .is_some_and(|gaps| gaps.incomplete.contains(&object.meta.uid));

@@ -5,7 +5,7 @@ pub use super::faults::{FaultKind, FieldFault, field_faults};
 use crate::catalogue::Lang;
 use crate::error::Issue;
 use crate::imported::is_assumed;
-use kubeloupe_core::controllers::ControllerSet;
+use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::sim::Config;
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -163,7 +163,7 @@ impl<'m> Listing<'m> {
 pub(crate) fn needs_authored(manifest: &Value, all: &Listing<'_>, config: &Config) -> Vec<String> {
     if is_sketch(&manifest["spec"]) {
         return Vec::new();
-    } else if config.selected().is_none() && lacks_controller(manifest, config) {
+    } else if config.listed_controllers().is_none() && lacks_controller(manifest, config) {
         return vec!["spec".to_owned()];
     }
     let [mut own, others] = [false, true]
@@ -176,6 +176,5 @@ pub(crate) fn needs_authored(manifest: &Value, all: &Listing<'_>, config: &Confi
 pub fn lacks_controller(manifest: &Value, config: &Config) -> bool {
     let controller = manifest["kind"].as_str().unwrap_or_default().to_lowercase();
     manifest["spec"]["template"].is_object()
-        && ControllerSet::known_names().contains(&controller.as_str())
-        && !config.selects(&controller)
+        && ControllerId::from_name(&controller).is_some_and(|id| !config.runs(id))
 }

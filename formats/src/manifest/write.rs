@@ -11,11 +11,11 @@ use crate::epoch::Epoch;
 use crate::reference::qualified_name;
 use crate::text::{Lang, describe_error};
 use crate::wire::{WireError, read_patch};
-use kubeloupe_core::apiserver::{Patch, PatchForm, Reason, Request, Verb};
+use kubeloupe_core::apiserver::{Cluster, JsonBody, Patch, PatchForm, Reason, Request, Verb};
 use kubeloupe_core::controllers::kinds::NODE;
 use kubeloupe_core::object::{Facts, KindId, Names, Object};
-use kubeloupe_core::sim::World;
-use kubeloupe_core::sim::client::{FieldNote, Refusal, RequestBody, Write};
+use kubeloupe_core::sim::client::{FieldNote, Refusal, Write};
+use kubeloupe_core::sim::{Config, World};
 use serde_json::{Value, json};
 use std::sync::Arc;
 
@@ -23,23 +23,22 @@ use std::sync::Arc;
 const DEFAULT_TOLERATIONS: [&str; 2] = ["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"];
 const VOLUMES: &str = "spec.template.spec.volumes";
 
-/// Makes `body` the body of `request`: a manifest, or a patch.
-pub(crate) fn attach(
-    names: &mut Names,
-    request: &mut Request,
-    epoch: Epoch,
-    mut body: Value,
-    is_secret: bool,
-) {
+/// An empty world that can read the bodies of requests.
+pub fn new_world(config: Config, cluster: Cluster, seed: u64) -> World {
+    let mut world = World::new(config, cluster, seed);
+    world.set_body_reader(read);
+    world
+}
+
+/// The body of a request: a manifest, or a patch.
+pub(crate) fn json_body(epoch: Epoch, mut body: Value, is_secret: bool) -> JsonBody {
     if is_secret {
         redact_secret(&mut body, "");
     }
-    let body = RequestBody {
-        json: body.to_string().into(),
+    JsonBody {
+        text: body.to_string().into(),
         epoch_unix_s: epoch.unix_s,
-        read,
-    };
-    body.attach(names, request);
+    }
 }
 
 /// The parts of a patch that [`Patch`] can hold. They are complete only after its body has been applied.
@@ -76,11 +75,11 @@ pub fn as_metadata_patch(manifest: &Value, form: PatchForm, body: &Value) -> Opt
     Some(merge_patch(manifest, &patched)).filter(is_typed_patch)
 }
 
-fn read(world: &mut World, request: &mut Request, body: &RequestBody) -> Result<Write, Refusal> {
+fn read(world: &mut World, request: &mut Request, body: &JsonBody) -> Result<Write, Refusal> {
     let epoch = Epoch {
         unix_s: body.epoch_unix_s,
     };
-    let mut json: Value = serde_json::from_str(&body.json).unwrap_or_default();
+    let mut json: Value = serde_json::from_str(&body.text).unwrap_or_default();
     let kind = request.target.kind;
     let is_custom = world.cluster().kinds.get(kind).custom;
     let stored = match (&request.verb, world.api().get(&request.target.key())) {
@@ -115,7 +114,7 @@ fn read(world: &mut World, request: &mut Request, body: &RequestBody) -> Result<
     };
     match &mut request.verb {
         Verb::Patch(patch) => writer.patch(patch, json),
-        Verb::Update(object) => writer.update(object, json),
+        Verb::Update(update) => writer.update(&mut update.object, json),
         _ => Ok(Write::default()),
     }
 }

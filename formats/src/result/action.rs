@@ -1,35 +1,14 @@
 //! Describes the action of a trace step in one line. These descriptions are not translated.
 
 use crate::reference::ObjectRef;
-use crate::text::{describe_request, zone_name};
+use crate::text::{describe_command, describe_request, zone_name};
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::informer::EventLoss;
 use kubeloupe_core::nodes::{NodeAction, NodeChoice, NodeFault, ZoneOrder};
 use kubeloupe_core::object::Name;
-use kubeloupe_core::sim::{Action, ActionKind, Agent, Fault, InformerId, QueueName, Watcher, WorkerId};
+use kubeloupe_core::sim::EventLoss;
+use kubeloupe_core::sim::{Action, Agent, Fault, InformerId, QueueName, Watcher, WorkerId};
 
 pub(super) fn describe_action(cluster: &Cluster, action: &Action) -> String {
-    match action.kind(&cluster.names) {
-        ActionKind::Sync { controller, key, .. } => {
-            format!("sync {controller} {}", ObjectRef::of_key(cluster, &key))
-        }
-        ActionKind::LoseNext { kind, loss, .. } => {
-            let event = if loss == EventLoss::Add {
-                "add event"
-            } else {
-                "deletion"
-            };
-            format!(
-                "lose the next {event} of {}",
-                cluster.names.text(cluster.kinds.get(kind).resource)
-            )
-        }
-        _ => describe_basic_action(cluster, action),
-    }
-}
-
-/// Describes an action that [`describe_action`] does not treat specially.
-fn describe_basic_action(cluster: &Cluster, action: &Action) -> String {
     let text = |name: Name| cluster.names.text(name);
     match action {
         Action::Client(request) => {
@@ -37,6 +16,15 @@ fn describe_basic_action(cluster: &Cluster, action: &Action) -> String {
                 "client {}",
                 describe_request(&cluster.names, &cluster.kinds, request)
             )
+        }
+        Action::Command { target, command } => {
+            format!(
+                "client {}",
+                describe_command(&cluster.names, &cluster.kinds, *target, *command)
+            )
+        }
+        Action::Sync { controller, key } => {
+            format!("sync {} {}", controller.name(), ObjectRef::of_key(cluster, key))
         }
         Action::Deliver(informer) => format!("deliver {}", informer_text(cluster, *informer)),
         Action::Drop(informer) => format!("drop {}", informer_text(cluster, *informer)),
@@ -78,6 +66,16 @@ fn describe_basic_action(cluster: &Cluster, action: &Action) -> String {
         Action::Fault(Fault::LoseEvents { kind, count }) => {
             format!(
                 "lose {count} events of {}",
+                text(cluster.kinds.get(*kind).resource)
+            )
+        }
+        Action::Fault(Fault::LoseNext { kind, loss }) => {
+            let event = match loss {
+                EventLoss::Add => "add event",
+                EventLoss::Deletion => "deletion",
+            };
+            format!(
+                "lose the next {event} of {}",
                 text(cluster.kinds.get(*kind).resource)
             )
         }

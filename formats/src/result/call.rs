@@ -123,13 +123,14 @@ fn target_reference(cluster: &Cluster, call: &Call) -> String {
 }
 
 /// The id of an actor in results.
-pub(super) fn actor_id(actor: Actor) -> &'static str {
+pub fn actor_id(actor: Actor) -> &'static str {
     match actor {
         Actor::Client => "client",
         Actor::GarbageCollector => "garbagecollector",
         Actor::NamespaceController => "namespace",
         Actor::Kubelet => "kubelet",
         Actor::FinalizerController => "finalizer",
+        Actor::Reconciler(id) => id.name(),
         Actor::CrdCleanup => "crdcleanup",
         Actor::ApiServer => "apiserver",
         Actor::NodeLifecycle => "nodelifecycle",

@@ -20,7 +20,7 @@ mod unfinished_text;
 
 pub use crate::skipped_input::SkippedInput;
 pub use action::choice_subject;
-pub use call::{CallResult, Preconditions};
+pub use call::{CallResult, Preconditions, actor_id};
 pub use event::EventResult;
 pub use expectation::ExpectationResult;
 pub use metrics::{CacheResult, ClientResult, GraphResult, MetricsResult, QueueResult, ZoneMetricsResult};

@@ -16,8 +16,8 @@ use crate::text::{Lang, describe_note, zone_name};
 use crate::title::PendingTitle;
 use kubeloupe_core::analyse::{Cascade, Forecast, ForecastQuery, Observer};
 use kubeloupe_core::object::Time;
-use kubeloupe_core::sim::EffectDetail;
 use kubeloupe_core::sim::{Action, Actor, Effect, Effects, Fault, Schedule, World};
+use kubeloupe_core::sim::{Command, ControllerId};
 use std::borrow::Cow;
 
 /// Options for running a scenario.
@@ -105,9 +105,9 @@ impl<'s> ScenarioRun<'s> {
 
     fn from_cow(scenario: Cow<'s, Scenario>, options: RunOptions) -> Self {
         let world = scenario.world_with_schedule(options.schedule, options.seed.unwrap_or(scenario.seed));
-        let concerns_node = scenario.actions.iter().any(|timed| match &timed.action {
-            Action::Client(request) => scenario.cluster.is_kind(request.target.kind, ("", "Node")),
-            action => matches!(action, Action::Fault(Fault::Nodes(_))),
+        let concerns_node = scenario.actions.iter().any(|timed| match timed.action.target() {
+            Some(target) => scenario.cluster.is_kind(target.kind, ("", "Node")),
+            None => matches!(timed.action, Action::Fault(Fault::Nodes(_))),
         });
         let mut survival = concerns_node.then(Survival::default);
         if let Some(survival) = &mut survival {
@@ -266,7 +266,7 @@ impl<'s> ScenarioRun<'s> {
     fn avoided_taint_note(&self) -> Option<String> {
         let &(at, zone) = self.world.nodes()?.avoided_taints().first()?;
         let zone = zone_name(zone, &self.world.cluster().names);
-        let is_order_unset = self.world.config().taint_during_pass().is_none();
+        let is_order_unset = self.world.config().nodes.taint_during_pass.is_none();
         is_order_unset.then(|| tr!(Lang::En, note_avoided_taint, time = at.to_string(), zone = zone))
     }
 
@@ -345,18 +345,26 @@ impl<'s> ScenarioRun<'s> {
             .record(title, counts, &self.world, effects.as_slice());
         self.namespace_syncs.record(effects.as_slice(), at);
         let cluster = self.world.cluster();
-        for (index, effect) in effects.as_slice().iter().enumerate() {
+        // A drain sends its requests as a client, and an eviction manager as a kubelet.
+        let caller = match *action {
+            Action::Sync { controller, .. } => Some(controller),
+            Action::Command {
+                command: Command::Drain(_),
+                ..
+            } => Some(ControllerId::Drain),
+            Action::Command {
+                command: Command::UseMemory(_),
+                ..
+            } => Some(ControllerId::NodePressure),
+            _ => None,
+        };
+        for effect in effects.as_slice() {
             match effect {
                 Effect::Call(call) => {
                     self.calls.push(|| {
                         let result = CallResult::of(cluster, call, at);
-                        let details = self.world.last_effect_details();
-                        let caller = details.iter().find_map(|detail| match *detail {
-                            (effect_index, EffectDetail::Caller(name)) if effect_index == index => Some(name),
-                            _ => None,
-                        });
                         CallResult {
-                            by: caller.unwrap_or(result.by),
+                            by: caller.map_or(result.by, ControllerId::name),
                             ..result
                         }
                     });

@@ -9,6 +9,7 @@ use crate::reference::key_display_name;
 use crate::survival::{Cause, WorkloadReport};
 use crate::text::Lang;
 use kubeloupe_core::analyse::{Cascade, Forecast, ForecastQuery, Impact};
+use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::controllers::eviction::DrainEnd;
 use kubeloupe_core::object::{Facts, Time};
 use kubeloupe_core::sim::World;
@@ -86,7 +87,7 @@ fn missing_pods(world: &World) -> Vec<MissingPods> {
             usize::try_from(facts.spec.replicas).ok()?,
             counts.get(&set.meta.uid).copied().unwrap_or(0),
         );
-        let is_synced = world.config().replica_set_controller
+        let is_synced = world.config().runs(ControllerId::ReplicaSet)
             && !set.meta.is_deleting()
             && world
                 .gaps()

@@ -12,7 +12,7 @@ use crate::error::{Expected, Issue, Problem, Vocabulary};
 use crate::input::{ReadError, Seed, Token};
 use kubeloupe_core::apiserver::{DeleteOptions, PatchForm, Policy};
 use kubeloupe_core::object::{Duration, Name, Time};
-use kubeloupe_core::sim::ExtendedAction;
+use kubeloupe_core::sim::Command;
 use serde::Deserialize;
 use serde_json::{Map, Value};
 
@@ -34,7 +34,7 @@ pub(super) enum DraftVerb {
     Patch(DraftTarget, DraftPatch),
     Scale(DraftTarget, i32),
     /// The key of the action in the file, and what it does to the target.
-    Extended(&'static str, DraftTarget, ExtendedAction),
+    Command(DraftTarget, Command),
     Finalize(DraftTarget, Vec<Name>),
     Fault(DraftFault),
 }
@@ -280,7 +280,7 @@ impl Rollback {
             namespace: self.namespace,
             name: self.name,
         };
-        DraftVerb::Extended("rollback", target, ExtendedAction::Rollback(self.to_revision))
+        DraftVerb::Command(target, Command::Rollback(self.to_revision))
     }
 }
 

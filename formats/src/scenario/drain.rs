@@ -10,10 +10,10 @@ use super::fields::{
 use crate::error::Expected;
 use crate::input::{ReadError, Seed, Token};
 use crate::selector::Selector;
-use kubeloupe_core::controllers::eviction::DrainOptions;
 use kubeloupe_core::hash::Quantity;
 use kubeloupe_core::object::{Duration, Name};
-use kubeloupe_core::sim::ExtendedAction;
+use kubeloupe_core::sim::Command;
+use kubeloupe_core::sim::DrainOptions;
 use serde::Deserialize;
 use serde_json::json;
 
@@ -71,7 +71,7 @@ impl NodeName {
     }
 
     pub(super) fn stop_drain(self) -> DraftVerb {
-        DraftVerb::Extended("stopDrain", node_target(self.node), ExtendedAction::StopDrain)
+        DraftVerb::Command(node_target(self.node), Command::StopDrain)
     }
 }
 
@@ -118,7 +118,7 @@ impl Drain {
             timeout: self.timeout,
             pod_selector: self.pod_selector,
         };
-        DraftVerb::Extended("drain", node_target(self.node), ExtendedAction::Drain(options))
+        DraftVerb::Command(node_target(self.node), Command::Drain(options))
     }
 }
 
@@ -148,10 +148,6 @@ impl UseMemory {
             namespace: self.namespace,
             name: self.pod,
         };
-        DraftVerb::Extended(
-            "useMemory",
-            target,
-            ExtendedAction::UseMemory(self.quantity.unwrap_or(0)),
-        )
+        DraftVerb::Command(target, Command::UseMemory(self.quantity.unwrap_or(0)))
     }
 }

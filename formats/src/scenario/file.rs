@@ -19,6 +19,7 @@ use crate::manifest::ListedManifest;
 use crate::version_choice::VersionChoice;
 use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::object::{Name, Names};
+use kubeloupe_core::sim::Knowledge;
 use kubeloupe_core::sim::{Config, Schedule, World};
 use serde_json::Value;
 use std::collections::{BTreeMap, VecDeque};
@@ -132,20 +133,16 @@ fn read_as_written(
     }
     if file.is_authored {
         file.controllers.get_or_insert_with(|| vec!["*"]);
-        file.config.set_authored(true);
+        file.config.start.is_authored = true;
     }
-    if file.controllers.is_some() || file.is_snapshot {
-        let controller_names =
-            file.controllers
-                .as_deref()
-                .unwrap_or(&["garbagecollector", "namespace", "kubelet"]);
-        file.config.select(
-            ControllerSet::from_names(controller_names.iter().copied()).unwrap_or_default(),
-            file.is_snapshot,
-        );
+    if file.is_snapshot {
+        file.config.knowledge = Knowledge::Partial(Default::default());
     }
-    if file.is_snapshot && file.config.nodes.found_running {
-        file.config.enable_node_controllers();
+    match &file.controllers {
+        Some(names) => file
+            .config
+            .select(ControllerSet::from_names(names.iter().copied()).unwrap_or_default()),
+        None => file.config.start.without_reconcilers = !file.is_snapshot,
     }
     if !allow_reconcilers {
         file.config.disable_reconcilers();
@@ -153,7 +150,7 @@ fn read_as_written(
     }
     context.keep_workload_fields = file.config.runs_workloads() && !file.is_snapshot;
     context.keep_node_fields =
-        (file.config.nodes.is_on() || file.config.runs_reconcilers()) && !file.is_snapshot;
+        (file.config.runs_node_controllers() || file.config.runs_reconcilers()) && !file.is_snapshot;
     if !file.has_format_version {
         return Err(LoadError::for_document(place, Problem::MissingField("kubeloupe")));
     }
@@ -171,7 +168,7 @@ fn read_as_written(
             Issue::ZonesNotAuthored.into(),
         ));
     }
-    file.config.set_zones(!file.zones.is_empty());
+    file.config.has_zones = !file.zones.is_empty();
     file.version_choice = file.version_choice.merged_with(version);
     let listed = load_files(&file.files, source, loader, limits)?;
     read_files(&mut context, &mut file, &listed)?;
@@ -205,7 +202,7 @@ pub(super) fn read_draft_action(
 ) -> Result<(DraftAction, Place), LoadError> {
     let (keep_workload_fields, keep_node_fields) = (
         world.config().runs_workloads(),
-        world.config().nodes.is_on() || world.config().runs_reconcilers(),
+        world.config().runs_node_controllers() || world.config().runs_reconcilers(),
     );
     let cluster = world.cluster_mut();
     let mut context = Context::new(Arc::make_mut(&mut cluster.names), limits);
@@ -383,18 +380,18 @@ impl ScenarioFile {
             ScenarioField::FeatureGates(gates) => self.version_choice.gates.extend(without_nulls(gates)),
             ScenarioField::Seed(seed) => self.seed = seed,
             ScenarioField::Schedule(schedule) => self.schedule = Some(schedule),
-            ScenarioField::StepByRequest(enabled) => self.config.set_step_by_request(enabled == Some(true)),
+            ScenarioField::StepByRequest(enabled) => self.config.steps_by_request = enabled == Some(true),
             ScenarioField::Controllers(names) => self.controllers = Some(names),
             ScenarioField::Snapshot(snapshot) => self.is_snapshot = snapshot == Some(true),
-            ScenarioField::Resume(resume) => self.config.set_resumes_at_once(resume == Some(true)),
+            ScenarioField::Resume(resume) => self.config.start.resumes_at_once = resume == Some(true),
             ScenarioField::Settle(settle) => self.should_settle = settle,
             ScenarioField::Authored(authored) => self.is_authored = authored == Some(true),
             ScenarioField::GeneratedNames(names) => self.replaced_names.extend(names),
             ScenarioField::Flags(flags) => self.flags.push(flags),
             ScenarioField::Latency(latency) => {
-                set_if_some(&mut self.config.watch_latency, latency.watch);
-                set_if_some(&mut self.config.api_latency, latency.api);
-                set_if_some(&mut self.config.pod_start, latency.pod_start.map(Some));
+                set_if_some(&mut self.config.latency.watch, latency.watch);
+                set_if_some(&mut self.config.latency.api, latency.api);
+                set_if_some(&mut self.config.latency.pod_start, latency.pod_start.map(Some));
             }
             ScenarioField::Finalizers(finalizers) => {
                 let controllers = &mut self.config.finalizer_controllers;

@@ -57,28 +57,31 @@ impl Record for Flags {
 impl Flags {
     /// Overrides the defaults in `config`, whose version and controllers are already set.
     pub(super) fn apply(&self, config: &mut Config) {
-        config.garbage_collector &= self.enable_garbage_collector != Some(false);
-        set_if_some(&mut config.concurrent_gc_syncs, self.concurrent_gc_syncs);
         set_if_some(
-            &mut config.concurrent_namespace_syncs,
+            &mut config.flags.enable_garbage_collector,
+            self.enable_garbage_collector,
+        );
+        set_if_some(&mut config.flags.concurrent_gc_syncs, self.concurrent_gc_syncs);
+        set_if_some(
+            &mut config.flags.concurrent_namespace_syncs,
             self.concurrent_namespace_syncs,
         );
-        set_if_some(&mut config.kube_api_burst, self.kube_api_burst);
-        set_if_some(&mut config.kube_api_qps_milli, self.kube_api_qps);
+        set_if_some(&mut config.flags.kube_api_burst, self.kube_api_burst);
+        set_if_some(&mut config.flags.kube_api_qps_milli, self.kube_api_qps);
         set_if_some(
-            &mut config.concurrent_daemon_set_syncs,
+            &mut config.flags.concurrent_daemon_set_syncs,
             self.concurrent_daemonset_syncs,
         );
         set_if_some(
-            &mut config.concurrent_deployment_syncs,
+            &mut config.flags.concurrent_deployment_syncs,
             self.concurrent_deployment_syncs,
         );
         set_if_some(
-            &mut config.concurrent_replica_set_syncs,
+            &mut config.flags.concurrent_replica_set_syncs,
             self.concurrent_replicaset_syncs,
         );
         set_if_some(
-            &mut config.concurrent_stateful_set_syncs,
+            &mut config.flags.concurrent_stateful_set_syncs,
             self.concurrent_statefulset_syncs,
         );
         let node_flags = &mut config.nodes.flags;

@@ -28,7 +28,7 @@ pub fn read_initial_object(
             trim_full_json(draft, config, names);
         },
     )?;
-    if !config.nodes.is_on() {
+    if !config.runs_node_controllers() {
         drop_node_facts(&mut object, config.runs_reconcilers());
     }
     if let Some(fields) = fields {

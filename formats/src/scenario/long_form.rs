@@ -8,7 +8,6 @@ use crate::wire::object_json;
 use kubeloupe_core::apiserver::Verb;
 use kubeloupe_core::nodes::NodeFault;
 use kubeloupe_core::object::Facts;
-use kubeloupe_core::sim::client::RequestBody;
 use kubeloupe_core::sim::{Action, Fault};
 use serde_json::Value;
 
@@ -22,7 +21,7 @@ pub fn long_form_note(scenario: &Scenario) -> Option<Note> {
     config.is_long_form().then_some(())?;
     let created = scenario.actions.iter().filter_map(|timed| match &timed.action {
         Action::Client(request) if matches!(request.verb, Verb::Create(_)) => {
-            RequestBody::of(&cluster.names, request)?.json.parse().ok()
+            request.verb.json()?.text.parse().ok()
         }
         _ => None,
     });

@@ -41,7 +41,7 @@ pub use file::read_with_assumptions;
 pub use generate::Topology;
 pub use initial_object::read_initial_object;
 pub use keywords::keywords;
-pub use late_binding::{active_pods, resolve_action, revision_to_restore, revisions};
+pub use late_binding::{active_pods, resolve_action};
 pub use long_form::long_form_note;
 pub use short::{
     conflicting_finalizer, expand_created, has_commands, is_command, is_short_form, locate_in_tree,
@@ -57,6 +57,7 @@ use crate::epoch::Epoch;
 use crate::error::LoadError;
 use crate::input::Source;
 use crate::limits::Limits;
+use crate::manifest::new_world;
 use crate::snapshot::{self, Snapshot};
 use crate::version_choice::VersionChoice;
 use kubeloupe_core::Set;
@@ -106,7 +107,7 @@ impl Scenario {
         let mut config = self.config.clone();
         if let Some(schedule) = schedule {
             // A random schedule also lets the seed decide whether a node is tainted just before its zone's evictions stop.
-            config.set_random_taint_order(schedule == Schedule::Random);
+            config.nodes.random_taint_order = schedule == Schedule::Random;
         }
         self.world_with_config(config, seed)
     }
@@ -134,7 +135,7 @@ impl Scenario {
                 snapshot::nodes::read_nodes(&mut world, &mut objects, self.epoch.unix_s);
             }
         } else {
-            world = World::new(config, self.cluster.clone(), seed);
+            world = new_world(config, self.cluster.clone(), seed);
             if self.namespaces_assumed {
                 world.assume_namespaces();
             }

@@ -3,6 +3,7 @@
 
 use super::{NextStep, Scenario, ScenarioProgress, Until, next_step};
 use crate::manifest::keep_current;
+use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::object::Duration;
 use kubeloupe_core::sim::{Action, Config, Schedule};
 use std::sync::Arc;
@@ -20,9 +21,10 @@ pub(super) fn settle(scenario: &mut Scenario, config: Config) {
     // Start pods without delay. The scenario's own run starts again at time 0, so any later timestamp written while
     // settling would then lie in the future.
     let config = &mut setup_scenario.config;
-    config.pod_start = config.pod_start.map(|_| Duration(0));
+    config.latency.pod_start = config.latency.pod_start.map(|_| Duration(0));
     // Taint eviction stays on, because Pods get their default tolerations only if a node controller runs.
-    (config.nodes.lifecycle, config.nodes.heartbeats) = (false, false);
+    config.controllers = config.controllers.without(ControllerId::NodeLifecycle);
+    config.nodes.heartbeats = false;
     let (mut world, mut progress) = (
         setup_scenario.world(setup_scenario.seed),
         ScenarioProgress::default(),

@@ -13,13 +13,15 @@ mod workloads;
 
 pub use nodes::{NodeSnapshot, allow_resuming, assume_recent_heartbeats};
 
+use crate::manifest::new_world;
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::assumed_owners;
 use kubeloupe_core::apiserver::{Cluster, FailingRequest};
-use kubeloupe_core::controllers::Gaps;
 use kubeloupe_core::controllers::kinds::NODE;
 use kubeloupe_core::job::{WorkBudget, run_to_completion};
 use kubeloupe_core::object::{KindId, Name, Object};
+use kubeloupe_core::sim::Gaps;
+use kubeloupe_core::sim::Knowledge;
 use kubeloupe_core::sim::{Config, World};
 use std::sync::Arc;
 
@@ -118,12 +120,12 @@ impl Snapshot {
             gaps.stalled_pods_by_controller = stalled::stalled_pods(&cluster, &objects);
             work_budget.record_work(objects.len()).await;
         }
-        let mut world = World::new(config, cluster, seed);
         if is_snapshot {
             gaps.assumed.clone_from(&assumed_uids);
             gaps.listed.clone_from(listed_kinds);
-            world.set_gaps(gaps);
+            config.knowledge = Knowledge::Partial(Arc::new(gaps));
         }
+        let mut world = new_world(config, cluster, seed);
         for obstacle in &obstacles {
             for (object, request) in &obstacle.blocked_requests {
                 world.inject_failure(

@@ -169,7 +169,7 @@ pub(crate) fn read_nodes(world: &mut World, objects: &mut [Arc<Object>], unix_s:
 /// list them long before its last object, and a Node's status is posted only every few minutes.
 #[doc(hidden)]
 pub fn assume_recent_heartbeats(objects: &mut [Arc<Object>], config: &Config) {
-    if !config.nodes.has_kubelets() {
+    if !config.has_kubelets() {
         return;
     }
     let oldest = Some(Time(-config.nodes.renew_interval.0));

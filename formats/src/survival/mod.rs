@@ -133,10 +133,10 @@ impl Survival {
         if let Action::Wake(Agent::PodStart(pod)) = action {
             self.retried_pods.insert(*pod);
         }
-        self.concerns_all |=
-            matches!(action, Action::Client(_) | Action::Fault(_)) || effects.iter().any(is_decision);
-        self.is_current &=
-            !self.concerns_all && !matches!(action, Action::Wake(_)) && !effects.iter().any(is_write);
+        self.concerns_all |= action.is_input() || effects.iter().any(is_decision);
+        self.is_current &= !self.concerns_all
+            && !matches!(action, Action::Wake(_) | Action::Sync { .. })
+            && !effects.iter().any(is_write);
     }
 
     /// Reads the state after `position` steps. Call this at the start, and at least for the last step of each time.

@@ -33,7 +33,7 @@ pub use hold::{describe_hold, describe_holds};
 pub use node_effect::{node_effect_id, zone_name};
 pub use note::{describe_note, describe_notes, rejection_note};
 pub use part::{Part, join};
-pub use request::describe_request;
+pub use request::{describe_command, describe_request};
 pub use rule::{RULES, RuleEntry, UpstreamSource, rule, rule_entry};
 pub use switch::describe_switch;
 pub(crate) use validation_message::label_error;

@@ -6,48 +6,22 @@ use crate::wire;
 use kubeloupe_core::apiserver::{Body, DeleteOptions, Request, Response, Target, Verb};
 use kubeloupe_core::gc::Identity;
 use kubeloupe_core::object::{Kinds, Name, Names};
-use kubeloupe_core::sim::{Action, ActionKind, ExtendedAction};
+use kubeloupe_core::sim::Command;
 
 /// Describes a request in one line: `DELETE Pod shop/web-1 (Background, uid …)`. It is not translated.
 pub fn describe_request(names: &Names, kinds: &Kinds, request: &Request) -> String {
     join(&request_parts(names, kinds, request))
 }
 
-/// The name and the target of an action that is encoded as a request, but is not sent as one.
-fn eviction_action(names: &Names, request: &Request) -> Option<(&'static str, Target)> {
-    let is_update = matches!(request.verb, Verb::Update(_));
-    let ActionKind::Extended { action, target, .. } = is_update
-        .then(|| Action::Client(Box::new(request.clone())))?
-        .kind(names)
-    else {
-        return None;
-    };
-    match action {
-        ExtendedAction::Drain(_) => Some(("drain", target)),
-        ExtendedAction::StopDrain => Some(("stopDrain", target)),
-        ExtendedAction::UseMemory(_) => Some(("useMemory", target)),
-        _ => None,
-    }
+/// Describes a command in one line: `drain Node a-1`. It is not translated.
+pub fn describe_command(names: &Names, kinds: &Kinds, target: Target, command: Command) -> String {
+    join(&verb_and_target(names, kinds, command.name(), target))
 }
 
-/// The `metadata.uid` of a patch, instead of the placeholder that attaches its body.
-fn patch_uid(names: &Names, request: &Request) -> Option<Name> {
-    let mut request = request.clone();
-    kubeloupe_core::controllers::detach_fields(names, &mut request);
-    match request.verb {
-        Verb::Patch(patch) => patch.uid,
-        _ => None,
-    }
-}
-
-pub(super) fn request_parts(names: &Names, kinds: &Kinds, request: &Request) -> Vec<Part> {
-    let (verb, target) = eviction_action(names, request).unwrap_or((method(&request.verb), request.target));
-    let (kind, mut parts) = (kinds.get(target.kind), vec![identifier(verb), text(" ")]);
-    let name = match &request.verb {
-        Verb::Create(create) => create.object.meta.name,
-        _ => target.name,
-    };
-    if name == Name::EMPTY {
+fn verb_and_target(names: &Names, kinds: &Kinds, verb: &'static str, target: Target) -> Vec<Part> {
+    let kind = kinds.get(target.kind);
+    let mut parts = vec![identifier(verb), text(" ")];
+    if target.name == Name::EMPTY {
         let resource = names.text(kind.resource);
         parts.push(identifier(match target.namespace {
             Name::EMPTY => resource.to_owned(),
@@ -58,11 +32,28 @@ pub(super) fn request_parts(names: &Names, kinds: &Kinds, request: &Request) -> 
             api_version: target.api_version,
             kind: kind.kind,
             namespace: target.namespace,
-            name,
+            name: target.name,
             uid: Name::EMPTY,
         };
         parts.push(object_part(names, identity));
     }
+    parts
+}
+
+pub(super) fn request_parts(names: &Names, kinds: &Kinds, request: &Request) -> Vec<Part> {
+    let name = match &request.verb {
+        Verb::Create(create) => create.object.meta.name,
+        _ => request.target.name,
+    };
+    let mut parts = verb_and_target(
+        names,
+        kinds,
+        method(&request.verb),
+        Target {
+            name,
+            ..request.target
+        },
+    );
     let details = match &request.verb {
         Verb::Delete(options) | Verb::DeleteCollection(options) => delete_details(names, options),
         Verb::UpdateNamespaceStatus(_) | Verb::UpdateStatus(_) => vec!["status".to_owned()],
@@ -71,7 +62,7 @@ pub(super) fn request_parts(names: &Names, kinds: &Kinds, request: &Request) -> 
             let version = patch
                 .resource_version
                 .map(|version| format!("resourceVersion {version}"));
-            let uid = patch_uid(names, request).map(|uid| format!("uid {}", names.text(uid)));
+            let uid = patch.uid.map(|uid| format!("uid {}", names.text(uid)));
             let condition = patch.pod_condition.map(|condition| {
                 let generation_text = match condition.observed_generation {
                     0 => String::new(),

@@ -4,7 +4,7 @@ use super::Operation;
 use crate::manifest::diff::{Change, at, changes, items};
 use kubeloupe_core::apiserver::{Request, Verb};
 use kubeloupe_core::object::Facts;
-use kubeloupe_core::sim::{World, client::RequestBody};
+use kubeloupe_core::sim::World;
 use serde_json::Value;
 
 /// The fields that the API server or kubectl changes along with others.
@@ -32,8 +32,8 @@ pub(super) fn is_rollback(world: &World, request: &Request) -> bool {
     let (Verb::Update(new), Some(old)) = (&request.verb, stored) else {
         return false;
     };
-    matches!((&old.facts, &new.facts), (Facts::Deployment(old), Facts::Deployment(new)) if old.spec.template != new.spec.template)
-        && RequestBody::of(&world.cluster().names, request).is_none()
+    matches!((&old.facts, &new.object.facts), (Facts::Deployment(old), Facts::Deployment(new)) if old.spec.template != new.spec.template)
+        && new.json.is_none()
 }
 
 /// Describes the most telling change. `new` is `None` if the object has gone with its last finalizer.

@@ -3,10 +3,10 @@
 use super::Operation;
 use crate::survival::format_wait;
 use crate::text::{Lang, zone_name};
-use kubeloupe_core::informer::EventLoss;
 use kubeloupe_core::nodes::NodeFault;
 use kubeloupe_core::object::DiscoveryFailure;
 use kubeloupe_core::object::{Duration, Name, ObjectKey};
+use kubeloupe_core::sim::EventLoss;
 use kubeloupe_core::sim::{Fault, World};
 
 pub(super) fn with_value(verb: &'static str, value: impl ToString) -> Operation {
@@ -57,13 +57,11 @@ pub(super) fn describe(world: &World, fault: &Fault) -> Option<(Operation, Strin
         ),
         Fault::Monitor { kind, fails } => (either(fails, "monitorFails", "monitorRecovers"), kind_name(kind)),
         Fault::Lag { kind, by } => (timed(by, "lag", "noLag"), kind_name(kind)),
-        Fault::LoseEvents { kind, count } => match EventLoss::from_count(count) {
-            Some(loss) => (
-                either(loss == EventLoss::Add, "loseAdd", "loseDeletion"),
-                kind_name(kind),
-            ),
-            None => (with_value("lose", count), kind_name(kind)),
-        },
+        Fault::LoseEvents { kind, count } => (with_value("lose", count), kind_name(kind)),
+        Fault::LoseNext { kind, loss } => (
+            either(loss == EventLoss::Add, "loseAdd", "loseDeletion"),
+            kind_name(kind),
+        ),
         Fault::Relist(kind) => (plain("relist"), kind_name(kind)),
         Fault::Quota { namespace, pods } => (
             pods.map_or(plain("noQuota"), |pods| with_value("quota", pods)),

@@ -13,7 +13,7 @@ use kubeloupe_core::apiserver::{Policy, Request, Verb};
 use kubeloupe_core::nodes::ZoneKey;
 use kubeloupe_core::object::Object;
 use kubeloupe_core::object::{Duration, Facts, Name, ObjectKey, Time};
-use kubeloupe_core::sim::{Action, ActionKind, Effect, ExtendedAction, World};
+use kubeloupe_core::sim::{Action, Command, Effect, World};
 use serde_json::Value;
 use std::sync::Arc;
 
@@ -82,8 +82,11 @@ impl PendingTitle {
     pub fn new(world: &World, action: &Action) -> Option<Self> {
         let (operation, subject, name, is_idle) = match action {
             Action::Client(request) => {
-                let (operation, key) = of_request(world, action, request)?;
+                let (operation, key) = of_request(world, request)?;
                 (operation, Some(key), String::new(), false)
+            }
+            Action::Command { target, command } => {
+                (of_command(*command), Some(target.key()), String::new(), false)
             }
             Action::Fault(fault) => {
                 let (operation, name) = fault::describe(world, fault)?;
@@ -160,18 +163,18 @@ impl PendingTitle {
     }
 }
 
-/// An update counts as refused until its result is known.
-fn of_request(world: &World, action: &Action, request: &Request) -> Option<(Operation, ObjectKey)> {
-    let mut key = request.target.key();
-    if let ActionKind::Extended { action, target, .. } = action.kind(&world.cluster().names) {
-        let operation = match action {
-            ExtendedAction::Drain(_) => Operation::new("drain"),
-            ExtendedAction::StopDrain => Operation::new("stopDrain"),
-            ExtendedAction::UseMemory(bytes) => fault::with_value("memory", format!("{}Mi", bytes >> 20)),
-            _ => Operation::new("refused"),
-        };
-        return Some((operation, target.key()));
+/// A `scale` or a `rollback` that can succeed has already become a request.
+fn of_command(command: Command) -> Operation {
+    match command {
+        Command::Drain(_) | Command::StopDrain => Operation::new(command.name()),
+        Command::UseMemory(bytes) => fault::with_value("memory", format!("{}Mi", bytes >> 20)),
+        Command::Scale(_) | Command::Rollback(_) => Operation::new("refused"),
     }
+}
+
+/// An update counts as refused until its result is known.
+fn of_request(world: &World, request: &Request) -> Option<(Operation, ObjectKey)> {
+    let mut key = request.target.key();
     let is_pod = world
         .api()
         .get(&key)
@@ -403,7 +406,7 @@ impl ActionLog {
                         .filter(|other| Some(ZoneKey::of(other)) == zone)
                         .count();
                     title.zone = name
-                        .filter(|_| size > 1 || title.operation.is_fault && world.config().has_zones())
+                        .filter(|_| size > 1 || title.operation.is_fault && world.config().has_zones)
                         .zip(Some(size));
                 }
             }

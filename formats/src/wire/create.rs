@@ -40,6 +40,8 @@ pub fn read_create(
     };
     let template_labels = spec.get("template").get("metadata").get("labels");
     Ok(Create {
+        fields_json: None,
+        json: None,
         object: Object { kind, meta, facts },
         template_labels: read_labels(names, &template_labels)?,
         generate_name: body.get("metadata").get("generateName").interned_text(names)?,

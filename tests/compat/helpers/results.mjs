@@ -48,10 +48,10 @@ function summarize({ kubernetes, final = [], objects = [], workloads = [], pendi
   };
 }
 
-/** The requests of clients and the faults in a trace, without waiting. Only a simulation tells a step's type. */
+/** The requests and commands of clients and the faults in a trace, without waiting. Only a simulation tells a step's type. */
 async function actionsOf(trace, text, files) {
   const simulation = await simulate(text, { files });
-  const taken = trace.filter(() => ["client", "fault"].includes(simulation.step().action.type));
+  const taken = trace.filter(() => ["client", "command", "fault"].includes(simulation.step().action.type));
   simulation.free();
   const actions = taken.filter(({ action }) => !action.startsWith("sleep "));
   return describe(actions.map(({ action, at }) => `${seconds(at)} ${action}`));

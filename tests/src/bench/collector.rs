@@ -2,7 +2,11 @@ use super::clusters::{empty_cluster, owner_with_dependents};
 use super::memory::resident_memory;
 use kubeloupe_core::analyse::warm_up;
 use kubeloupe_core::apiserver::{DeleteOptions, Policy, Request, Target, Verb};
+use kubeloupe_core::controllers::ControllerId;
+use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::object::Duration;
+use kubeloupe_core::sim::Flags;
+use kubeloupe_core::sim::Latency;
 use kubeloupe_core::sim::{Action, Config, Schedule, World};
 use std::time::Instant;
 
@@ -25,10 +29,16 @@ pub fn measure_collection(dependent_count: u32) -> CollectionCost {
     let mut cluster = empty_cluster();
     let objects = owner_with_dependents(&mut cluster, dependent_count);
     let config = Config {
-        watch_latency: Duration::ZERO,
-        api_latency: Duration::ZERO,
-        namespace_controller: false,
-        kube_api_qps_milli: 0,
+        controllers: ControllerSet::of(&[ControllerId::GarbageCollector, ControllerId::Kubelet]),
+        flags: Flags {
+            kube_api_qps_milli: 0,
+            ..Flags::default()
+        },
+        latency: Latency {
+            watch: Duration::ZERO,
+            api: Duration::ZERO,
+            pod_start: None,
+        },
         ..Config::default()
     };
     let owner_key = objects[0].key();

@@ -1,6 +1,7 @@
 use super::clusters::{builtin_kind, empty_cluster};
 use super::memory::resident_memory;
 use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::nodes::{NodeFault, ZoneKey};
 use kubeloupe_core::object::{
     ConditionStatus, Duration, Facts, List, Name, NodeCondition, NodeFacts, Object, ObjectMeta, PodCondition,
@@ -45,9 +46,10 @@ pub fn measure_outage(outage: Outage) -> OutageCost {
     let mut cluster = empty_cluster();
     let objects = nodes_and_pods(&mut cluster, outage);
     let mut config = Config::default();
-    config.nodes.lifecycle = true;
-    config.nodes.taint_eviction = true;
-    config.nodes.heartbeats = true;
+    config.controllers = config
+        .controllers
+        .with(ControllerId::NodeLifecycle)
+        .with(ControllerId::TaintEviction);
     let zone = ZoneKey {
         region: Name::EMPTY,
         zone: cluster.names.find("zone-0").expect("the first zone has nodes"),

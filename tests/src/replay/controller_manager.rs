@@ -6,7 +6,11 @@
 use super::{SymbolTable, minor_of, render_object};
 use crate::recording_cluster;
 use kubeloupe_core::apiserver::{PatchForm, Verb};
+use kubeloupe_core::controllers::ControllerId;
+use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::object::{Duration, Name, Time};
+use kubeloupe_core::sim::Flags;
+use kubeloupe_core::sim::Latency;
 use kubeloupe_core::sim::{Action, Call, Config, Effect, Effects, Fault, Random, Schedule, World};
 use kubeloupe_formats::wire;
 use serde_json::{Value, json};
@@ -68,10 +72,16 @@ impl Replay {
         let minor = minor_of(recording)?;
         let config = Config {
             minor,
-            kubelet: false,
-            kube_api_qps_milli: 0,
-            watch_latency: Duration::ZERO,
-            api_latency: Duration::ZERO,
+            controllers: ControllerSet::of(&[ControllerId::GarbageCollector, ControllerId::Namespace]),
+            flags: Flags {
+                kube_api_qps_milli: 0,
+                ..Flags::default()
+            },
+            latency: Latency {
+                watch: Duration::ZERO,
+                api: Duration::ZERO,
+                pod_start: None,
+            },
             ..Config::default()
         };
         let random = match order {

@@ -33,7 +33,11 @@ use super::notation::{ObjectTable, build_cluster};
 use super::{calls, expect, for_each_step, parse_duration_ns, requests, strings, view};
 use kubeloupe_core::Map;
 use kubeloupe_core::apiserver::{Change, Cluster, Reason, Response};
+use kubeloupe_core::controllers::ControllerId;
+use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::object::{Duration, KindId, Object, ObjectKey};
+use kubeloupe_core::sim::Flags;
+use kubeloupe_core::sim::Latency;
 use kubeloupe_core::sim::{
     Action, Actor, Config, Effect, Fault, InformerId, InjectedError, QueueName, Schedule, Watcher, WorkerId,
     World,
@@ -62,22 +66,37 @@ pub(super) fn run(vector: &Value) -> Result<(), String> {
 fn parse_config(args: &Value, cluster: &Cluster) -> Result<Config, String> {
     let mut config = Config {
         minor: cluster.minor,
-        kubelet: false,
-        namespace_controller: false,
-        concurrent_gc_syncs: 1,
-        concurrent_namespace_syncs: 1,
         overall_rate_limit: false,
-        kube_api_qps_milli: 0,
-        watch_latency: Duration::ZERO,
-        api_latency: Duration::ZERO,
+        controllers: ControllerSet::of(&[ControllerId::GarbageCollector]),
+        flags: Flags {
+            concurrent_gc_syncs: 1,
+            concurrent_namespace_syncs: 1,
+            kube_api_qps_milli: 0,
+            ..Flags::default()
+        },
+        latency: Latency {
+            watch: Duration::ZERO,
+            api: Duration::ZERO,
+            pod_start: None,
+        },
         ..Config::default()
     };
     for (field, value) in args.as_object().into_iter().flatten() {
         let as_bool = || value.as_bool().ok_or(format!("{field} must be true or false"));
+        let others = config.controllers;
+        let switched = |id| {
+            as_bool().map(|is_on| {
+                if is_on {
+                    others.with(id)
+                } else {
+                    others.without(id)
+                }
+            })
+        };
         match field.as_str() {
-            "kubelet" => config.kubelet = as_bool()?,
-            "namespaceController" => config.namespace_controller = as_bool()?,
-            "garbageCollector" => config.garbage_collector = as_bool()?,
+            "kubelet" => config.controllers = switched(ControllerId::Kubelet)?,
+            "namespaceController" => config.controllers = switched(ControllerId::Namespace)?,
+            "garbageCollector" => config.controllers = switched(ControllerId::GarbageCollector)?,
             "overallRateLimit" => config.overall_rate_limit = as_bool()?,
             // As upstream does, omit the totals from a namespace's conditions while pods remain (NS-15).
             "namespaceTotalsMissing" => config.namespace_totals_missing = as_bool()?,

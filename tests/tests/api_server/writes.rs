@@ -272,7 +272,7 @@ fn put_creates_the_object_if_the_kind_allows_it() {
             201,
             "a status update cannot create the object"
         );
-        request.verb = Verb::Update(Box::new(object));
+        request.verb = Verb::update(object);
         assert_eq!(
             server.send(&request).code,
             code,

@@ -4,8 +4,8 @@
 use super::services::opening;
 use super::*;
 use expect_test::expect;
-use kubeloupe_core::controllers::eviction::DrainOptions;
 use kubeloupe_core::object::Duration;
+use kubeloupe_core::sim::DrainOptions;
 use kubeloupe_formats::dump::DumpReader;
 use kubeloupe_formats::forecast::{Selection, built_in_cluster};
 use kubeloupe_formats::text::Lang;

@@ -1,6 +1,7 @@
 //! Random clusters of nodes, and faults to inject into them.
 
 use kubeloupe_core::apiserver::Reason;
+use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::nodes::{NodeFault, RefusedCalls, RefusedVerb};
 use kubeloupe_core::object::{
     ConditionStatus, Duration, Facts, Name, NodeCondition, NodeFacts, Object, ObjectMeta, PodDetail,
@@ -137,9 +138,10 @@ impl NodeClusterSpec {
             minor: self.minor,
             ..Config::default()
         };
-        config.nodes.lifecycle = true;
-        config.nodes.taint_eviction = true;
-        config.nodes.heartbeats = true;
+        config.controllers = config
+            .controllers
+            .with(ControllerId::NodeLifecycle)
+            .with(ControllerId::TaintEviction);
         // Use a short grace period, so that a fault has consequences within a few hundred steps.
         config.nodes.flags.monitor_grace_period = Duration::from_secs(12);
         let mut world = World::new(config, cluster, self.seed);

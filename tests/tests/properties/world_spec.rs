@@ -4,6 +4,7 @@ use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{
     Facts, Name, Names, Object, ObjectMeta, OwnerReference, PodFacts, PodPhase, Time,
 };
+use kubeloupe_core::sim::Flags;
 use kubeloupe_core::sim::{Config, World};
 use kubeloupe_tests::recording_cluster;
 use proptest::collection::vec;
@@ -127,8 +128,11 @@ impl WorldSpec {
             .map(|index| Arc::new(self.object(&mut cluster, index)))
             .collect();
         let config = Config {
-            concurrent_gc_syncs: self.workers,
             absent_owner_cache_size: self.cache_size,
+            flags: Flags {
+                concurrent_gc_syncs: self.workers,
+                ..Flags::default()
+            },
             ..Config::default()
         };
         let mut world = World::new(config, cluster, self.seed);

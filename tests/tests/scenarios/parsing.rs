@@ -2,6 +2,7 @@
 
 use super::{read, read_error};
 use kubeloupe_core::apiserver::{Policy, Verb};
+use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_core::sim::{Action, Schedule};
 use kubeloupe_formats::limits::Limit;
@@ -62,9 +63,9 @@ expect: {objects: []}
     // The switch and the feature gate each differ from the defaults of 1.33.
     assert_eq!(scenario.config.overrides.differences(33).count(), 2);
     assert_eq!(scenario.schedule, Schedule::Random);
-    assert_eq!(scenario.config.concurrent_gc_syncs, 5);
-    assert_eq!(scenario.config.watch_latency, Duration::from_millis(30));
-    assert_eq!(scenario.config.api_latency, Duration::from_millis(7));
+    assert_eq!(scenario.config.flags.concurrent_gc_syncs, 5);
+    assert_eq!(scenario.config.latency.watch, Duration::from_millis(30));
+    assert_eq!(scenario.config.latency.api, Duration::from_millis(7));
     assert_eq!(
         (scenario.until, scenario.max_steps),
         (Until::Time(Time::from_secs(120)), 500)
@@ -75,7 +76,10 @@ expect: {objects: []}
         .map(|timed_action| timed_action.at.0 / 1_000_000_000)
         .collect();
     assert_eq!(times, [2, 3, 4, 5, 60]);
-    assert!(scenario.config.nodes.lifecycle && !scenario.config.nodes.taint_eviction);
+    assert!(
+        scenario.config.runs(ControllerId::NodeLifecycle)
+            && !scenario.config.runs(ControllerId::TaintEviction)
+    );
     let flags = scenario.config.nodes.flags;
     assert_eq!(flags.monitor_grace_period, Duration::from_secs(45));
     assert_eq!(flags.eviction_rate.get(), 0.1);
@@ -403,6 +407,7 @@ fn invalid_rates_are_rejected() {
     assert_eq!(
         read("kubeloupe: v1\nflags: {kube-api-qps: 0.5}\n")
             .config
+            .flags
             .kube_api_qps_milli,
         500
     );
@@ -410,12 +415,14 @@ fn invalid_rates_are_rejected() {
     assert_eq!(
         read("kubeloupe: v1\nflags: {kube-api-qps: -1}\n")
             .config
+            .flags
             .kube_api_qps_milli,
         0
     );
     assert_eq!(
         read("kubeloupe: v1\nflags: {kube-api-burst: 7}\n")
             .config
+            .flags
             .kube_api_burst,
         7
     );

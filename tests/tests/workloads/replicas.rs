@@ -4,6 +4,7 @@ use super::{parse_scenario, trace_text};
 use crate::support::data_path;
 use kubeloupe_core::object::{Facts, Time};
 use kubeloupe_core::sim::{Effect, Schedule};
+use kubeloupe_formats::manifest::new_world;
 use kubeloupe_formats::result::ScenarioResult;
 use kubeloupe_formats::scenario::{RunOptions, Scenario, ScenarioRun};
 
@@ -378,7 +379,7 @@ fn repeated_runs_and_clones_have_the_same_digest() {
 fn workload_effects_have_messages_in_both_languages() {
     use kubeloupe_formats::text::{Lang, sentence};
     let scenario = parse_scenario(&ROLLOUT_SCENARIO.replace(" &web", ""));
-    let mut world = kubeloupe_core::sim::World::new(scenario.config.clone(), scenario.cluster.clone(), 1);
+    let mut world = new_world(scenario.config.clone(), scenario.cluster.clone(), 1);
     world.assume_namespaces();
     world.load(scenario.objects.iter().cloned());
     assert!(world.apply(&scenario.actions[0].action).is_ok());

@@ -3,6 +3,7 @@
 
 use super::trace_text;
 use crate::support::data_path;
+use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::object::Facts;
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::result::ScenarioResult;
@@ -11,7 +12,7 @@ use kubeloupe_formats::scenario::{RunOptions, Scenario, ScenarioRun};
 fn parse_scenario(text: &str) -> Scenario {
     let mut scenario = super::parse_scenario(text);
     // Without kubelets no rollout ends. Disable the reconcilers, which manage the pods, and test only the revisions.
-    if !scenario.config.kubelet {
+    if !scenario.config.runs(ControllerId::Kubelet) {
         scenario.config.disable_reconcilers();
     }
     scenario

@@ -45,23 +45,24 @@ async function actionsOf(action) {
   return Array.from({ length: 100 }, () => simulation.step()?.action ?? {});
 }
 
-test("a lost event has a decoded key beside its reserved count", async () => {
-  for (const [fault, expected] of [
-    [{ loseNextAdd: { kind: "Pod" } }, { count: 4294967294, next: "add" }],
-    [{ loseNextDeletion: { kind: "Pod" } }, { count: 4294967293, next: "deletion" }],
-    [{ loseEvents: { kind: "Pod", count: 2 } }, { count: 2 }],
+test("a step reports a lost event under the name of its fault", async () => {
+  for (const [type, fields] of [
+    ["loseNextAdd", {}],
+    ["loseNextDeletion", {}],
+    ["loseEvents", { count: 2 }],
+    ["loseEvents", { count: 4294967294 }],
   ]) {
-    const action = (await actionsOf({ fault })).find((action) => action.fault?.type === "loseEvents");
-    assert.deepEqual(action.fault, { type: "loseEvents", kind: "pods", ...expected });
+    const actions = await actionsOf({ fault: { [type]: { kind: "Pod", ...fields } } });
+    assert.deepEqual(actions.find((action) => action.fault?.kind).fault, { type, kind: "pods", ...fields });
   }
 });
 
-test("a controller's sync has a decoded key beside its finalizer", async () => {
+test("a step reports a controller's sync with the controller's name", async () => {
   const actions = await actionsOf({ delete: { kind: "PersistentVolumeClaim", namespace: "shop", name: "data" } });
-  assert.deepEqual(actions.find(({ type }) => type === "wake").agent, {
-    type: "finalizer",
-    ref: "PersistentVolumeClaim shop/data",
-    finalizer: "controller:pvc-protection",
+  assert.deepEqual(actions.find(({ type }) => type === "sync"), {
+    type: "sync",
     controller: "pvc-protection",
+    ref: "PersistentVolumeClaim shop/data",
+    id: "sync pvc-protection persistentvolumeclaims shop data",
   });
 });

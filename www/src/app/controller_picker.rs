@@ -4,12 +4,9 @@ use crate::ui::use_lang;
 use kubeloupe_core::controllers::ControllerSet;
 use yew::prelude::*;
 
-/// The controllers of `#v1/` links, and of the drawings in the links of earlier releases.
-const BASIC: [&str; 3] = ["garbagecollector", "namespace", "kubelet"];
-
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
-    pub controllers: Option<ControllerSet>,
+    pub controllers: ControllerSet,
 }
 
 /// Selects the controllers that run on the open cluster.
@@ -26,32 +23,30 @@ pub fn ControllerPicker(props: &Props) -> Html {
             }
         });
     }
-    let selected = requested.or(props.controllers);
-    let is_on = |name: &str| selected.map_or(BASIC.contains(&name), |set| set.contains(name));
-    let names: Vec<_> = ControllerSet::all().names().collect();
-    let count = names.iter().filter(|name| is_on(name)).count();
+    let selected = requested.unwrap_or(props.controllers);
+    let (count, total) = (selected.iter().count(), ControllerSet::all().iter().count());
     let select = Callback::from(move |set| {
         requested.set(Some(set));
         stores.set_controllers(set);
     });
-    let toggle = |toggled: &str| {
-        let names = names
-            .iter()
-            .copied()
-            .filter(|name| is_on(name) != (*name == toggled));
-        let set = ControllerSet::from_names(names).unwrap_or_default();
+    let toggle = |id| {
+        let set = if selected.contains(id) {
+            selected.without(id)
+        } else {
+            selected.with(id)
+        };
         select.reform(move |_: Event| set)
     };
     html! {
         <details class="controller-picker">
-            <summary>{tr!(lang, controllers_selected, selected = count, total = names.len())}</summary>
+            <summary>{tr!(lang, controllers_selected, selected = count, total = total)}</summary>
             <p class="note">{tr!(lang, controllers_about)}</p>
             <div>
-                for &name in &names {
-                    <label key={name} class="check"><input type="checkbox" checked={is_on(name)} onchange={toggle(name)} />{name}</label>
+                for id in ControllerSet::all().iter() {
+                    <label key={id.name()} class="check"><input type="checkbox" checked={selected.contains(id)} onchange={toggle(id)} />{id.name()}</label>
                 }
             </div>
-            <button type="button" class="ghost" disabled={count == names.len()} onclick={select.reform(|_| ControllerSet::all())}>{tr!(lang, controllers_select_all)}</button>
+            <button type="button" class="ghost" disabled={count == total} onclick={select.reform(|_| ControllerSet::all())}>{tr!(lang, controllers_select_all)}</button>
         </details>
     }
 }

@@ -52,7 +52,7 @@ pub fn VersionSheet() -> Html {
                 if cluster.setup.as_ref().is_some_and(|setup| setup.file().is_some()) {
                     <p class="note">{tr!(lang, controllers_of_scenario)}</p>
                 } else {
-                    <ControllerPicker controllers={source.config.selected()} />
+                    <ControllerPicker controllers={source.config.controllers} />
                 }
             }
         </SheetFrame>

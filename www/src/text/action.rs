@@ -4,9 +4,7 @@ use super::node_action::node_action;
 use super::{call_path, call_verb, format_clock};
 use kubeloupe_core::nodes::NodeAction;
 use kubeloupe_core::object::{ObjectKey, Time};
-use kubeloupe_core::sim::{
-    Action, ActionKind, Agent, Fault, InformerId, Item, QueueName, Watcher, WorkerId, World,
-};
+use kubeloupe_core::sim::{Action, Agent, Fault, InformerId, Item, QueueName, Watcher, WorkerId, World};
 use kubeloupe_formats::result::choice_subject;
 use kubeloupe_formats::text::Lang;
 use kubeloupe_formats::title::PendingTitle;
@@ -18,15 +16,13 @@ pub fn describe_action(
     since_start: &dyn Fn(Time) -> Time,
     action: &Action,
 ) -> String {
-    if let ActionKind::Sync { controller, key, .. } = action.kind(&world.cluster().names) {
-        return tr!(
+    match action {
+        Action::Sync { controller, key } => tr!(
             lang,
             action_sync,
-            controller = controller,
-            object = object(world, &key)
-        );
-    }
-    match action {
+            controller = controller.name(),
+            object = object(world, key)
+        ),
         Action::Deliver(informer) => {
             tr!(
                 lang,
@@ -91,7 +87,7 @@ pub fn describe_action(
             action_advance,
             time = format_clock(lang, since_start(*until))
         ),
-        Action::Fault(_) | Action::Client(_) => PendingTitle::preview(world, action)
+        Action::Fault(_) | Action::Client(_) | Action::Command { .. } => PendingTitle::preview(world, action)
             .map(|action| action.title(lang))
             .unwrap_or_default(),
     }

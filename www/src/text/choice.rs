@@ -2,7 +2,7 @@
 
 use super::{format_clock, timer_event};
 use kubeloupe_core::object::Time;
-use kubeloupe_core::sim::{Action, ActionKind, Agent, InformerId, QueueName, World};
+use kubeloupe_core::sim::{Action, Agent, InformerId, QueueName, World};
 use kubeloupe_formats::text::Lang;
 
 /// Why a step is possible in `world`.
@@ -28,14 +28,12 @@ pub fn why_possible(
                 tr!(lang, choice_timer, event = timer_event(lang, reason))
             }),
         Action::Wake(Agent::Kubelet(_)) => tr!(lang, choice_kubelet).to_owned(),
-        Action::Wake(_) if matches!(action.kind(&world.cluster().names), ActionKind::Sync { .. }) => {
-            tr!(lang, choice_sync).to_owned()
-        }
+        Action::Sync { .. } => tr!(lang, choice_sync).to_owned(),
         Action::Wake(Agent::Finalizer { .. }) => tr!(lang, choice_finalizer).to_owned(),
         Action::Wake(Agent::CrdCleanup(_)) => tr!(lang, choice_crd).to_owned(),
         Action::Wake(Agent::PodStart(_)) => tr!(lang, choice_pod_start).to_owned(),
         Action::Nodes(_) => tr!(lang, choice_nodes).to_owned(),
-        Action::Client(_) => tr!(lang, choice_client).to_owned(),
+        Action::Client(_) | Action::Command { .. } => tr!(lang, choice_client).to_owned(),
         Action::Drop(_) | Action::Fault(_) => tr!(lang, choice_fault).to_owned(),
     }
 }

@@ -7,6 +7,7 @@ use crate::Set;
 use crate::analyse::object_id::ObjectId;
 use crate::analyse::run::relative_time;
 use crate::analyse::run_log::RunLog;
+use crate::model::ControllerId;
 use crate::model::Identity;
 use crate::object::{
     ConditionMessage, DiscoveryFailure, Facts, Name, NamespaceFacts, Object, OwnerReference, Time,
@@ -298,7 +299,7 @@ impl ChainBuilder<'_, '_> {
         };
         if pod.node == Name::EMPTY {
             self.add_root_cause(Blocker::NoNode);
-        } else if !config.kubelet {
+        } else if !config.runs(ControllerId::Kubelet) {
             self.add_root_cause(Blocker::NoKubelet);
         } else if (self.context.is_unresponsive)(pod.node) {
             self.add_root_cause(Blocker::SilentNode(pod.node));

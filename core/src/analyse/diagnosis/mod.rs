@@ -25,6 +25,7 @@ use super::object_id::ObjectId;
 use super::run::{ForecastRun, relative_time};
 use super::{ObjectOutcome, Reason, Verdict};
 use crate::job::WorkBudget;
+use crate::model::ControllerId;
 use crate::model::Identity;
 use crate::object::{ConditionMessage, Facts, KindId, Name, Object, Time};
 use crate::sim::{Rule, Watcher, World};
@@ -130,7 +131,9 @@ pub(super) async fn diagnose(
 
 /// Returns the kinds whose unsynced informers keep the workers of the garbage collector from running.
 fn unsynced_monitor_kinds(world: &World) -> Vec<KindId> {
-    if !world.config().garbage_collector || world.discovery_state().workers_may_run(world.now()) {
+    if !world.config().runs(ControllerId::GarbageCollector)
+        || world.discovery_state().workers_may_run(world.now())
+    {
         return Vec::new();
     }
     let monitors = world.informers().iter();

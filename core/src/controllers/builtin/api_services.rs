@@ -4,6 +4,7 @@
 
 use super::{placement, pods};
 use crate::controllers::reconcile::{ReconcileContext, Reconciler, kinds::*};
+use crate::model::ControllerId;
 use crate::model::{Actor, Rule};
 use crate::object::{CrdFacts, Facts, Name, Object, ObjectKey};
 use alloc::format;
@@ -11,8 +12,8 @@ use alloc::vec::Vec;
 use serde_json::json;
 
 pub(super) const CRD_REGISTRATION: Reconciler = Reconciler {
-    name: "crd-registration",
-    actor: Actor::ApiServer,
+    id: ControllerId::CrdRegistration,
+    part_of: Some(Actor::ApiServer),
     index_keys: |cx, object| {
         let Facts::Crd(CrdFacts { defines: Some(kind) }) = object.facts else {
             return Vec::from_iter(cx.is_kind(object.kind, API_SERVICE).then(|| object.key()));
@@ -41,8 +42,8 @@ pub(super) const CRD_REGISTRATION: Reconciler = Reconciler {
 };
 
 pub(super) const AVAILABILITY: Reconciler = Reconciler {
-    name: "apiservice-availability",
-    actor: Actor::ApiServer,
+    id: ControllerId::ApiServiceAvailability,
+    part_of: Some(Actor::ApiServer),
     reads: &[
         (API_SERVICE, &["spec.service.name", "spec.service.namespace"]),
         (SERVICE, &["spec.selector"]),

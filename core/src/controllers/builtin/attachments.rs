@@ -6,6 +6,7 @@ use super::scheduling::volume_binding;
 use super::startup;
 use super::{placement, pod_gc, pods, volumes};
 use crate::controllers::reconcile::{ReconcileContext, Reconciler, json_array, json_str, kinds::*};
+use crate::model::ControllerId;
 use crate::model::Rule;
 use crate::object::{ConditionStatus, Time};
 use crate::object::{Duration, Facts, Name, Object, ObjectKey};
@@ -19,7 +20,7 @@ pub(super) const ATTACHER_FINALIZER: &str = "external-attacher/";
 const UNMOUNT_TIMEOUT: Duration = Duration::from_secs(360);
 
 pub(super) const ATTACH_DETACH: Reconciler = Reconciler {
-    name: "attachdetach",
+    id: ControllerId::AttachDetach,
     reads: &[
         (
             VOLUME_ATTACHMENT,
@@ -93,7 +94,7 @@ fn pods_using_volume<'a>(
 ) -> Option<Vec<&'a Object>> {
     let claim = cx.referenced_key(CLAIM, &spec["claimRef"])?;
     let pods_indexed_under =
-        |cx: &ReconcileContext<'a>, claim| cx.pods_indexed_by_reconciler(volumes::PVC_PROTECTION.name, claim);
+        |cx: &ReconcileContext<'a>, claim| cx.pods_indexed_by_reconciler(ControllerId::PvcProtection, claim);
     let fields = cx.fields(cx.last_known(claim)?);
     if volumes::may_have_unseen_user(cx, claim)
         // Pods with unknown volumes are indexed under the empty claim name.
@@ -170,7 +171,7 @@ pub(crate) fn assumed_disks<'a>(cx: &mut ReconcileContext<'a>, pod: &Object) -> 
         let claim = cx.get(mount.claim)?;
         let volume = startup::volume_of(cx, claim)?;
         let has_attachment = !cx
-            .indexed_by_reconciler(ATTACH_DETACH.name, volume.key())
+            .indexed_by_reconciler(ControllerId::AttachDetach, volume.key())
             .is_empty();
         (!has_attachment && volume_binding::is_disk(cx, claim, Some(volume))).then_some(claim)
     });
@@ -225,7 +226,7 @@ pub(super) fn is_attached_to_dead_node(cx: &mut ReconcileContext<'_>, pod: &Obje
             };
             !allows_multi_attach(&cx.fields(volume)["spec"])
                 && cx
-                    .indexed_by_reconciler(ATTACH_DETACH.name, volume.key())
+                    .indexed_by_reconciler(ControllerId::AttachDetach, volume.key())
                     .iter()
                     .any(|attachment| {
                         let node = node_of(cx, attachment).filter(|node| node.name != pods::node_name(pod));

@@ -8,6 +8,7 @@ use super::volume_matching::{self, DEFAULT_CLASS_ANNOTATION, NO_PROVISIONER, STO
 use super::volumes::{VOLUME_FINALIZER, claim_keys};
 use super::{startup, volume_phases};
 use crate::controllers::reconcile::{ReconcileContext, Reconciler, json_str, kinds::*};
+use crate::model::ControllerId;
 use crate::model::Rule;
 use crate::object::{Name, Names, Object, ObjectKey};
 use alloc::format;
@@ -22,7 +23,7 @@ const IN_TREE_FINALIZER: &str = "kubernetes.io/pv-controller";
 const FINALIZERS: &[&str] = &[PROVISIONER_FINALIZER, IN_TREE_FINALIZER, ATTACHER_FINALIZER];
 
 pub(super) const BINDER: Reconciler = Reconciler {
-    name: "persistentvolume-binder",
+    id: ControllerId::VolumeBinder,
     reads: &[
         (
             VOLUME,

@@ -4,6 +4,7 @@
 use super::program::{Behaviour, MISSING_IMAGE_ANNOTATION, marks_as_missing};
 use super::{job, placement, pods, startup};
 use crate::controllers::reconcile::{ReconcileContext, Reconciler, json_array, json_str, kinds::*};
+use crate::model::ControllerId;
 use crate::model::{Actor, Rule, Verb};
 use crate::object::{
     ConditionStatus, Duration, Facts, Name, Object, ObjectKey, PodCondition, PodFacts, PodPhase, Time,
@@ -17,8 +18,8 @@ use serde_json::{Value, json};
 const MAX_JOB_RESTARTS: u32 = 20;
 
 pub(crate) const CONTAINERS: Reconciler = Reconciler {
-    name: "kubelet",
-    actor: Actor::Kubelet,
+    id: ControllerId::Kubelet,
+    part_of: Some(Actor::Kubelet),
     related_keys: |cx, object| {
         if matches!(object.facts, Facts::Pod(_)) {
             return Vec::from([object.key()]);
@@ -144,7 +145,7 @@ fn probe_delay(container: &Value) -> i64 {
 }
 
 fn start_delay_seconds(cx: &ReconcileContext<'_>) -> i64 {
-    cx.config.pod_start.unwrap_or_default().0 / Duration::from_secs(1).0
+    cx.config.latency.pod_start.unwrap_or_default().0 / Duration::from_secs(1).0
 }
 
 impl PodProgram {
@@ -169,7 +170,7 @@ impl PodProgram {
             behaviour
         };
         // The pods that a cluster starts with have passed their probes.
-        let is_new = !cx.config.overrides.settling && (has_report || pods::phase(pod) == PodPhase::Pending);
+        let is_new = !cx.config.start.is_settling && (has_report || pods::phase(pod) == PodPhase::Pending);
         for (list, statuses, is_init) in [
             ("initContainers", "initContainerStatuses", true),
             ("containers", "containerStatuses", false),
@@ -328,14 +329,14 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     cx.wait_until(planned_start.unwrap_or(cx.now))?;
     let (fields, now) = (cx.fields(pod), cx.workload_time());
     let lacks_image = program.containers.iter().any(|one| one.behaviour.lacks_image);
-    let is_initialized = cx.config.overrides.settling || facts.phase == PodPhase::Running || lacks_image;
+    let is_initialized = cx.config.start.is_settling || facts.phase == PodPhase::Running || lacks_image;
     let new_start = now + Duration::from_secs(-program.init_seconds() * i64::from(is_initialized));
     let start = fields["status"]["startedAt"]
         .as_i64()
         .filter(|_| !lacks_image)
         .map_or(new_start, Time);
     // The start delay counts towards the probes' delays, unless something else has held the containers back.
-    let is_on_time = planned_start.is_some_and(|planned| start <= planned + cx.config.watch_latency);
+    let is_on_time = planned_start.is_some_and(|planned| start <= planned + cx.config.latency.watch);
     let head_start = if is_on_time { start_delay_seconds(cx) } else { 0 };
     let report = program.report((now - start).0 / Duration::from_secs(1).0, head_start);
     if let Some(&seconds) = report.changes.iter().min().filter(|_| !lacks_image) {

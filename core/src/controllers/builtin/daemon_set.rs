@@ -3,6 +3,7 @@
 
 use super::{placement, pods};
 use crate::controllers::reconcile::{ReconcileContext, Reconciler, json_array, kinds::*};
+use crate::model::ControllerId;
 use crate::model::{Actor, Rule};
 use crate::object::{Facts, Name, Object, ObjectKey, merge_fields};
 use crate::workloads::is_active;
@@ -13,8 +14,8 @@ use alloc::vec::Vec;
 use serde_json::{Value, json};
 
 pub(super) const DAEMON_SETS: Reconciler = Reconciler {
-    name: "daemonset",
-    actor: Actor::DaemonSetController,
+    id: ControllerId::DaemonSet,
+    part_of: Some(Actor::DaemonSetController),
     reads: &[
         (DAEMON_SET, pods::WORKLOAD_FIELDS),
         (
@@ -27,7 +28,6 @@ pub(super) const DAEMON_SETS: Reconciler = Reconciler {
         ),
         (REVISION, &["revision"]),
     ],
-    creates_pods: true,
     index_keys: |cx, object| pods::workload_keys(cx, object, DAEMON_SET),
     related_keys: |cx, object| {
         if cx.is_kind(object.kind, NODE) {
@@ -232,7 +232,7 @@ fn pods_by_node<'a>(
 /// until the DaemonSet or one of its pods changes.
 pub(crate) fn eligible_nodes(cx: &mut ReconcileContext<'_>, daemon_set: &Object) -> Set<Name> {
     let template = daemon_pod_template(&cx.fields(daemon_set)["spec"]["template"], None);
-    let own_pods = Vec::from_iter(cx.pods_indexed_by_reconciler(DAEMON_SETS.name, daemon_set.key()));
+    let own_pods = Vec::from_iter(cx.pods_indexed_by_reconciler(ControllerId::DaemonSet, daemon_set.key()));
     let last_sync = own_pods
         .iter()
         .chain([&daemon_set])

@@ -2,6 +2,7 @@
 //! existence of the Endpoints and EndpointSlice objects is simulated, not the addresses in them.
 
 use crate::controllers::reconcile::{ReconcileContext, Reconciler, kinds::*};
+use crate::model::ControllerId;
 use crate::model::Rule;
 use crate::object::{Object, ObjectKey};
 use alloc::vec::Vec;
@@ -11,7 +12,7 @@ const ENDPOINTS_KIND: GroupKind = ("", "Endpoints");
 const SLICE: GroupKind = ("discovery.k8s.io", "EndpointSlice");
 
 pub(super) const ENDPOINTS: Reconciler = Reconciler {
-    name: "endpoint",
+    id: ControllerId::Endpoints,
     reads: &[(SERVICE, &["spec.selector", "spec.type"])],
     index_keys: |cx, object| {
         let is_watched = cx.is_kind(object.kind, SERVICE) || cx.is_kind(object.kind, ENDPOINTS_KIND);
@@ -36,7 +37,7 @@ pub(super) const ENDPOINTS: Reconciler = Reconciler {
 };
 
 pub(super) const ENDPOINT_SLICES: Reconciler = Reconciler {
-    name: "endpointslice",
+    id: ControllerId::EndpointSlice,
     index_keys: |cx, object| {
         let is_watched =
             cx.is_kind(object.kind, SLICE) || cx.is_whole(object) && cx.is_kind(object.kind, SERVICE);

@@ -3,6 +3,7 @@
 use super::job_policy::{self, INDEX_FAILURES_ANNOTATION, INDEX_LABEL};
 use super::{job_progress, placement, pods};
 use crate::controllers::reconcile::{ReconcileContext, Reconciler, json_array, json_str, kinds::*};
+use crate::model::ControllerId;
 use crate::model::Rule;
 use crate::object::{Duration, Object, ObjectKey, Time, merge_fields};
 use crate::workloads::controller_of;
@@ -14,7 +15,7 @@ use serde_json::{Value, json};
 pub(super) const TRACKING_FINALIZER: &str = "batch.kubernetes.io/job-tracking";
 
 pub(super) const JOBS: Reconciler = Reconciler {
-    name: "job",
+    id: ControllerId::Job,
     reads: &[
         (JOB, pods::WORKLOAD_FIELDS),
         (
@@ -41,7 +42,6 @@ pub(super) const JOBS: Reconciler = Reconciler {
     ],
     annotations: &[INDEX_FAILURES_ANNOTATION],
     finalizers: &[TRACKING_FINALIZER],
-    creates_pods: true,
     index_keys: |cx, object| {
         let tracked_pod_key = cx.has_finalizer(object, TRACKING_FINALIZER).then(|| object.key());
         tracked_pod_key

@@ -3,6 +3,7 @@
 
 use super::{job, job_policy, pods};
 use crate::controllers::reconcile::{ReconcileContext, Reconciler, json_array, json_str, kinds::*};
+use crate::model::ControllerId;
 use crate::model::{DeleteOptions, Policy, Rule};
 use crate::object::{Duration, Object, ObjectKey, Time, parse_api_time};
 use alloc::vec::Vec;
@@ -15,7 +16,7 @@ const TTL: &str = "ttlSecondsAfterFinished";
 const MAX_TTL_S: i64 = 28 * 24 * 3600;
 
 pub(super) const TTL_AFTER_FINISHED: Reconciler = Reconciler {
-    name: "ttl-after-finished",
+    id: ControllerId::TtlAfterFinished,
     reads: &[(
         JOB,
         &[
@@ -29,7 +30,7 @@ pub(super) const TTL_AFTER_FINISHED: Reconciler = Reconciler {
 };
 
 pub(super) const CRON_JOBS: Reconciler = Reconciler {
-    name: "cronjob",
+    id: ControllerId::CronJob,
     reads: &[
         (
             CRON_JOB,
@@ -82,7 +83,7 @@ fn has_failed_if_finished(cx: &mut ReconcileContext<'_>, job: &Object) -> Option
     if !(failed || succeeded || has_condition("Complete")) {
         return None;
     }
-    let mut related_pods = cx.pods_indexed_by_reconciler(job::JOBS.name, job.key());
+    let mut related_pods = cx.pods_indexed_by_reconciler(ControllerId::Job, job.key());
     let is_unfinished =
         |pod: &Object| !pods::has_stopped(pod) || cx.has_finalizer(pod, job::TRACKING_FINALIZER);
     (!related_pods.any(|pod| pods::is_controlled_by(pod, job) && is_unfinished(pod))).then_some(failed)

@@ -65,14 +65,6 @@ fn all_reconcilers() -> impl Iterator<Item = &'static Reconciler> {
         .chain([&operators::OPERATORS, &containers::CONTAINERS])
 }
 
-/// Returns `name` with a static lifetime, if a reconciler has that name, or another actor whose steps are syncs.
-pub(crate) fn reconciler_named(name: &str) -> Option<&'static str> {
-    all_reconcilers()
-        .map(|reconciler| reconciler.name)
-        .chain([super::eviction::DRAIN, super::eviction::NODE_PRESSURE])
-        .find(|known_name| *known_name == name)
-}
-
 /// The fields outside `metadata` that controllers read, as dotted paths. They are kept as JSON when an object is loaded.
 ///
 /// Where a path reaches an array, the path continues in each element. A path selects the whole value at its end. The
@@ -117,9 +109,7 @@ pub fn needs_body(group: &str, kind: &str) -> bool {
 
 /// Whether a selected reconciler is responsible for this finalizer.
 pub(crate) fn is_finalizer_handled(config: &crate::model::Config, finalizer: &str) -> bool {
-    finalizer_owner(finalizer)
-        .zip(config.selected())
-        .is_some_and(|(owner, selected)| selected.contains(owner.name))
+    finalizer_owner(finalizer).is_some_and(|owner| config.runs(owner.id))
 }
 
 /// The reconciler that removes this finalizer.

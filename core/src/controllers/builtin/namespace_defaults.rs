@@ -3,6 +3,7 @@
 //! `syncNamespace` in `certificates/rootcacertpublisher`).
 
 use crate::controllers::reconcile::{ReconcileContext, Reconciler, kinds::*};
+use crate::model::ControllerId;
 use crate::model::Rule;
 use crate::object::{Object, ObjectKey};
 use alloc::vec::Vec;
@@ -12,14 +13,14 @@ const ACCOUNT_NAME_ANNOTATION: &str = "kubernetes.io/service-account.name";
 const ACCOUNT_UID_ANNOTATION: &str = "kubernetes.io/service-account.uid";
 
 pub(super) const SERVICE_ACCOUNTS: Reconciler = Reconciler {
-    name: "serviceaccount",
+    id: ControllerId::ServiceAccount,
     index_keys: |cx, object| default_object_key(cx, object, SERVICE_ACCOUNT, "default"),
     sync: ensure_exists,
     ..Reconciler::DEFAULT
 };
 
 pub(super) const ROOT_CA_PUBLISHER: Reconciler = Reconciler {
-    name: "root-ca-cert-publisher",
+    id: ControllerId::RootCaPublisher,
     index_keys: |cx, object| default_object_key(cx, object, ("", "ConfigMap"), "kube-root-ca.crt"),
     sync: ensure_exists,
     ..Reconciler::DEFAULT
@@ -28,7 +29,7 @@ pub(super) const ROOT_CA_PUBLISHER: Reconciler = Reconciler {
 /// Deletes the token Secrets of removed ServiceAccounts. A token is recognised by its annotations, not by its `type`,
 /// so that the metadata of Secrets is enough.
 pub(super) const TOKENS: Reconciler = Reconciler {
-    name: "serviceaccount-token",
+    id: ControllerId::ServiceAccountToken,
     annotations: &[ACCOUNT_NAME_ANNOTATION, ACCOUNT_UID_ANNOTATION],
     index_keys: |cx, object| {
         if !cx.is_kind(object.kind, ("", "Secret")) {

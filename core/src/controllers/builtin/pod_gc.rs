@@ -4,6 +4,7 @@
 use super::{placement, pods};
 use crate::controllers::reconcile::kinds::*;
 use crate::controllers::reconcile::{ReconcileContext, Reconciler};
+use crate::model::ControllerId;
 use crate::model::{DeleteOptions, Rule};
 use crate::object::{Duration, Name, ObjectKey};
 use alloc::vec::Vec;
@@ -15,7 +16,7 @@ pub(super) const ORPHAN_DELETION_DELAY: Duration = Duration::from_secs(60);
 pub(super) const OUT_OF_SERVICE_TAINT: &str = "node.kubernetes.io/out-of-service";
 
 pub(super) const POD_GC: Reconciler = Reconciler {
-    name: "podgc",
+    id: ControllerId::PodGc,
     // Map a Node to itself, and a pod to its Node.
     index_keys: |cx, object| {
         Vec::from_iter(match pods::node_name(object) {

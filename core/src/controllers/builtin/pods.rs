@@ -3,6 +3,7 @@
 use super::placement;
 use crate::controllers::reconcile::kinds::*;
 use crate::controllers::reconcile::{ReconcileContext, json_str};
+use crate::model::ControllerId;
 use crate::model::{Cluster, OwnerDirective, OwnerPatch, Patch, PatchForm, Rule};
 use crate::object::{
     ConditionStatus, Facts, LabelSelector, List, Name, Object, ObjectKey, PodDetail, PodFacts, PodPhase,
@@ -97,7 +98,7 @@ pub(crate) fn node_of<'a>(cx: &ReconcileContext<'a>, pod: &Object) -> Option<&'a
 
 /// The pods that are bound to a node.
 pub(crate) fn on_node<'a>(cx: &ReconcileContext<'a>, node: &Object) -> Vec<&'a Object> {
-    let pods = cx.pods_indexed_by_reconciler(super::pod_gc::POD_GC.name, node.key());
+    let pods = cx.pods_indexed_by_reconciler(ControllerId::PodGc, node.key());
     pods.filter(|pod| node_name(pod) == node.meta.name).collect()
 }
 

@@ -2,15 +2,15 @@
 
 use super::pods;
 use crate::controllers::reconcile::{ReconcileContext, Reconciler, kinds::*};
+use crate::model::ControllerId;
 use crate::model::{Actor, Rule};
 use crate::object::ObjectKey;
 use crate::workloads::is_active;
 
 pub(super) const REPLICATION_CONTROLLERS: Reconciler = Reconciler {
-    name: "replicationcontroller",
-    actor: Actor::ReplicaSetController,
+    id: ControllerId::ReplicationController,
+    part_of: Some(Actor::ReplicaSetController),
     reads: &[(REPLICATION_CONTROLLER, pods::WORKLOAD_FIELDS)],
-    creates_pods: true,
     index_keys: |cx, object| pods::workload_keys(cx, object, REPLICATION_CONTROLLER),
     related_keys: |cx, object| pods::potential_adopters(cx, object, REPLICATION_CONTROLLER),
     sync,

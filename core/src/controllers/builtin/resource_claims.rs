@@ -4,6 +4,7 @@
 use super::{placement, pods};
 use crate::controllers::reconcile::kinds::*;
 use crate::controllers::reconcile::{ReconcileContext, Reconciler, json_array, json_str};
+use crate::model::ControllerId;
 use crate::model::Rule;
 use crate::object::{Facts, List, Name, Object, ObjectKey, PodPhase};
 use crate::workloads::{controller_of, controller_reference};
@@ -30,7 +31,7 @@ const TEMPLATE_FIELDS: &[&str] = &[
 ];
 
 pub(super) const RESOURCE_CLAIMS: Reconciler = Reconciler {
-    name: "resourceclaim",
+    id: ControllerId::ResourceClaim,
     reads: &[
         (
             POD,

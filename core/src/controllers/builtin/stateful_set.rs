@@ -4,6 +4,7 @@
 use super::{pods, volumes};
 use crate::controllers::reconcile::kinds::*;
 use crate::controllers::reconcile::{ReconcileContext, Reconciler, json_array, json_str};
+use crate::model::ControllerId;
 use crate::model::{Actor, OwnerPatch, Patch, Rule};
 use crate::object::{Facts, Name, Object, ObjectKey, PodPhase, merge_fields};
 use crate::versions::FixedSwitch;
@@ -16,8 +17,8 @@ use alloc::vec::Vec;
 use serde_json::{Value, json};
 
 pub(super) const STATEFUL_SETS: Reconciler = Reconciler {
-    name: "statefulset",
-    actor: Actor::StatefulSetController,
+    id: ControllerId::StatefulSet,
+    part_of: Some(Actor::StatefulSetController),
     reads: &[
         (STATEFUL_SET, pods::WORKLOAD_FIELDS),
         (
@@ -34,7 +35,6 @@ pub(super) const STATEFUL_SETS: Reconciler = Reconciler {
             ],
         ),
     ],
-    creates_pods: true,
     index_keys: |cx, object| {
         if cx.is_kind(object.kind, CLAIM) || cx.is_kind(object.kind, REVISION) {
             Vec::new()

@@ -4,6 +4,7 @@
 use super::pods;
 use crate::controllers::reconcile::kinds::*;
 use crate::controllers::reconcile::{ReconcileContext, Reconciler, json_array, json_str, values_at_path};
+use crate::model::ControllerId;
 use crate::model::Rule;
 use crate::object::{Facts, List, Name, Object, ObjectKey};
 use crate::workloads::controller_reference;
@@ -15,7 +16,7 @@ pub(crate) const CLAIM_FINALIZER: &str = "kubernetes.io/pvc-protection";
 pub(crate) const VOLUME_FINALIZER: &str = "kubernetes.io/pv-protection";
 
 pub(crate) const PVC_PROTECTION: Reconciler = Reconciler {
-    name: "pvc-protection",
+    id: ControllerId::PvcProtection,
     // `controllers::fields_read` describes the path suffixes `!` and `?`.
     reads: &[(
         POD,
@@ -39,7 +40,7 @@ pub(crate) const PVC_PROTECTION: Reconciler = Reconciler {
 };
 
 pub(super) const PV_PROTECTION: Reconciler = Reconciler {
-    name: "pv-protection",
+    id: ControllerId::PvProtection,
     reads: &[(VOLUME, &["status.phase"])],
     finalizers: &[VOLUME_FINALIZER],
     index_keys: |cx, object| Vec::from_iter(cx.is_kind(object.kind, VOLUME).then(|| object.key())),
@@ -60,7 +61,7 @@ pub(super) const PV_PROTECTION: Reconciler = Reconciler {
 };
 
 pub(super) const EPHEMERAL_VOLUMES: Reconciler = Reconciler {
-    name: "ephemeral-volume",
+    id: ControllerId::EphemeralVolume,
     index_keys: |cx, object| Vec::from_iter(cx.own_or_controller_key(object, POD)),
     sync: |cx, key| {
         let pod = cx.get_active(key)?;

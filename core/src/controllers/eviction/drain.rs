@@ -11,6 +11,7 @@ use crate::controllers::reconcile::{ReconcileContext, values_at_path};
 use crate::controllers::{placement, pods};
 use crate::interface::{Context, Controller};
 use crate::model::{Action, DueReason, Item, Rule};
+use crate::model::{ControllerId, DrainOptions};
 use crate::object::{Duration, Facts, Name, Object, ObjectKey, Time};
 use crate::workloads::controller_of;
 use alloc::vec::Vec;
@@ -21,36 +22,6 @@ pub const RETRY_INTERVAL: Duration = Duration::from_secs(5);
 
 /// kubectl retries forever. A run may end once a pod was refused this often in a cluster that did not change.
 const MAX_FUTILE_ATTEMPTS: u32 = 3;
-
-/// The flags of `kubectl drain`.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub struct DrainOptions {
-    pub ignore_daemon_sets: bool,
-    pub delete_empty_dir_data: bool,
-    pub force: bool,
-    pub disable_eviction: bool,
-    /// Starts only when the previous drain has ended, as for the second node of one command.
-    pub waits_for_previous: bool,
-    pub grace_period_s: Option<i64>,
-    /// Zero means no limit.
-    pub timeout: Duration,
-    /// The interned JSON of a label selector, or the empty name for all pods.
-    pub pod_selector: Name,
-}
-
-impl DrainOptions {
-    /// What a forecast assumes: `--ignore-daemonsets --delete-emptydir-data`.
-    pub const FORECAST: Self = DrainOptions {
-        ignore_daemon_sets: true,
-        delete_empty_dir_data: true,
-        force: false,
-        disable_eviction: false,
-        waits_for_previous: false,
-        grace_period_s: None,
-        timeout: Duration::ZERO,
-        pod_selector: Name::EMPTY,
-    };
-}
 
 /// Why kubectl treats a pod specially.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -359,8 +330,6 @@ pub(crate) struct Drains {
     /// For each drain, whether its node was already cordoned when it was requested. kubectl cordons all nodes of a command
     /// at once, so a drain that waits does not undo a later `uncordon`.
     pub(crate) was_cordoned: Vec<bool>,
-    /// Identifies the steps of drains in an [`Action`].
-    pub(crate) id: Name,
     /// The value of `--skip-wait-for-delete-timeout`. Zero means that kubectl waits for every pod.
     pub(crate) skip_wait_s: u32,
 }
@@ -433,7 +402,10 @@ impl Controller for Drains {
         let due_steps = self.steps().into_iter().filter(|(due, ..)| *due <= now);
         due_steps
             .take(limit)
-            .map(|(.., key)| Action::sync(self.id, key))
+            .map(|(.., key)| Action::Sync {
+                controller: ControllerId::Drain,
+                key,
+            })
             .collect()
     }
 

@@ -6,6 +6,7 @@ use crate::apiserver::{Patch, Verb};
 use crate::controllers::reconcile::{ReconcileContext, json_array};
 use crate::controllers::{pods, resources};
 use crate::interface::Controller;
+use crate::model::ControllerId;
 use crate::model::{Action, DueReason, Item, Rule};
 use crate::object::{
     ConditionStatus, Duration, Facts, Name, NodeCondition, Object, ObjectKey, PodPhase, Time,
@@ -49,8 +50,6 @@ pub(crate) struct MemoryManagers {
     checks: Vec<(ObjectKey, Time)>,
     /// When each node that reports pressure last lacked memory.
     pressure: Vec<(ObjectKey, Time)>,
-    /// Identifies the checks in an [`Action`].
-    pub(crate) id: Name,
 }
 
 impl MemoryManagers {
@@ -247,7 +246,10 @@ impl Controller for MemoryManagers {
         let due_checks = self.checks.iter().filter(|(_, due)| *due <= now);
         due_checks
             .take(limit)
-            .map(|(node, _)| Action::sync(self.id, *node))
+            .map(|(node, _)| Action::Sync {
+                controller: ControllerId::NodePressure,
+                key: *node,
+            })
             .collect()
     }
 

@@ -6,9 +6,7 @@ pub(crate) mod drain;
 pub(crate) mod memory;
 
 pub use budget::{Answer, Budget, BudgetStatus, EvictionOutcome};
-pub use drain::{
-    Drain, DrainEnd, DrainEntry, DrainOptions, DrainedPod, Hold, PodFilter, PodState, RETRY_INTERVAL,
-};
+pub use drain::{Drain, DrainEnd, DrainEntry, DrainedPod, Hold, PodFilter, PodState, RETRY_INTERVAL};
 pub use memory::MemoryUse;
 
 use super::reconcile::GroupKind;
@@ -16,11 +14,6 @@ use super::reconcile::GroupKind;
 pub const BUDGET: GroupKind = ("policy", "PodDisruptionBudget");
 /// Cluster API drains the node of a Machine before it removes the Machine's finalizer.
 pub const MACHINE: GroupKind = ("cluster.x-k8s.io", "Machine");
-
-/// The name under which `kubectl drain` takes its steps; see [`ActionKind::Sync`](crate::sim::ActionKind::Sync).
-pub const DRAIN: &str = "drain";
-/// The same for the kubelet's eviction manager.
-pub const NODE_PRESSURE: &str = "node-pressure";
 
 pub(crate) const MIRROR_ANNOTATION: &str = "kubernetes.io/config.mirror";
 

@@ -5,6 +5,7 @@ use super::{Changes, DisruptedWorkload, spread};
 use crate::controllers::builtin::attachments::allows_multi_attach;
 use crate::controllers::reconcile::{ReconcileContext, json_array, json_str, kinds::*, values_at_path};
 use crate::controllers::{placement, pods, startup, volumes};
+use crate::model::ControllerId;
 use crate::object::{Object, ObjectKey};
 use alloc::vec::Vec;
 use serde_json::Value;
@@ -67,7 +68,7 @@ pub(super) fn has_uncertain_volume(cx: &mut ReconcileContext<'_>, workload: &Dis
             let is_tied_without_affinity = !startup::node_affinity(&fields).is_object()
                 && (fields["spec"].get("hostPath").is_some()
                     || ZONE_LABELS.iter().any(|key| cx.label(volume, key).is_some()));
-            let users = cx.pods_indexed_by_reconciler(volumes::PVC_PROTECTION.name, mount.claim);
+            let users = cx.pods_indexed_by_reconciler(ControllerId::PvcProtection, mount.claim);
             let is_shared = users.filter(|user| !pods::phase(user).is_finished()).count() > 1;
             is_tied_without_affinity || is_shared && !allows_multi_attach(&fields["spec"])
         })

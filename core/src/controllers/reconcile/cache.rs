@@ -1,31 +1,9 @@
-//! The cache that the reconcilers share, and the record of what a snapshot lacks.
+//! The cache that the reconcilers share.
 
 use crate::object::{KindId, List, Name, Object, ObjectKey, Time};
 use crate::{Map, Set};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
-
-/// The information that is missing from a snapshot (a dump of a running cluster). Controllers skip any action that
-/// depends on the missing information.
-#[derive(Clone, Debug, Default)]
-#[non_exhaustive]
-pub struct Gaps {
-    /// Uids of the owners and Namespaces that were added because other objects imply them.
-    pub assumed: Set<Name>,
-    /// Uids of the workloads whose spec, ReplicaSets or pods are missing.
-    pub incomplete: Set<Name>,
-    /// The namespaces in which the snapshot may omit pods that use PersistentVolumeClaims.
-    pub missing_pods: Set<Name>,
-    /// The kinds of which the snapshot is known to hold every object.
-    pub listed: Set<KindId>,
-    /// The number of pods of each ReplicaSet that a quota appears to hold back, by UID.
-    #[doc(hidden)]
-    pub held_pod_counts: Map<Name, u64>,
-    /// One sample pod for each stalled pod template. A template is stalled if it has pods in the snapshot and, for a
-    /// reason that is not simulated, none of them is ready. The key is the name of the pod's controller.
-    #[doc(hidden)]
-    pub stalled_pods_by_controller: Map<Name, Vec<Arc<Object>>>,
-}
 
 /// One unit of work: the index of a running reconciler, and the key that it syncs.
 pub(super) type Task = (usize, ObjectKey);

@@ -1,9 +1,9 @@
 //! What a controller knows: whether an object is whole, and whether an absent object is really absent.
 
-use super::cache::Gaps;
 use super::kinds::{GroupKind, NAMESPACE, REPLICA_SET};
 use super::sync::ReconcileContext;
 use crate::Map;
+use crate::model::Gaps;
 use crate::object::{KindId, Name, Object, ObjectKey, Time};
 
 impl ReconcileContext<'_> {

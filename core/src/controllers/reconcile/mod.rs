@@ -11,30 +11,26 @@ pub(crate) mod node_cache;
 mod runtime;
 mod sync;
 
-pub use cache::Gaps;
 pub use kinds::GroupKind;
 pub(crate) use runtime::Reconcilers;
 pub(crate) use sync::{Plan, ReconcileContext, json_array, json_str, values_at_path};
 
-use crate::model::Actor;
+use crate::model::{Actor, ControllerId};
 use crate::object::{Object, ObjectKey};
 use alloc::vec::Vec;
 
 /// The declaration of a level-triggered controller.
 #[derive(Debug)]
 pub(crate) struct Reconciler {
-    /// The name that selects the controller.
-    pub(crate) name: &'static str,
-    /// The actor that its requests are attributed to.
-    pub(crate) actor: Actor,
+    pub(crate) id: ControllerId,
+    /// The actor that its requests are attributed to, if it is part of one that has a variant of its own.
+    pub(crate) part_of: Option<Actor>,
     /// The fields it reads; see [`fields_read`](super::fields_read) for the syntax.
     pub(crate) reads: &'static [(GroupKind, &'static [&'static str])],
     /// The annotations it reads, on any kind.
     pub(crate) annotations: &'static [&'static str],
     /// Prefixes of the finalizers it removes.
     pub(crate) finalizers: &'static [&'static str],
-    /// Whether it creates pods, which then need a scheduler and kubelets.
-    pub(crate) creates_pods: bool,
     /// The keys to sync when the object changes. They also index the object for
     /// [`ReconcileContext::objects_indexed_under`], so they must depend on the object alone.
     pub(crate) index_keys: fn(&mut ReconcileContext<'_>, &Object) -> Vec<ObjectKey>,
@@ -47,14 +43,18 @@ pub(crate) struct Reconciler {
 impl Reconciler {
     /// Values for the fields that a declaration omits.
     pub(crate) const DEFAULT: Reconciler = Reconciler {
-        name: "",
-        actor: Actor::FinalizerController,
+        id: ControllerId::Operators,
+        part_of: None,
         reads: &[],
         annotations: &[],
         finalizers: &[],
-        creates_pods: false,
         index_keys: |_, _| Vec::new(),
         related_keys: |_, _| Vec::new(),
         sync: |_, _| None,
     };
+
+    /// The actor that its requests are attributed to.
+    fn actor(&self) -> Actor {
+        self.part_of.unwrap_or(Actor::Reconciler(self.id))
+    }
 }

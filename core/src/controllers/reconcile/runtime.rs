@@ -1,6 +1,6 @@
 //! Keeps the cache of the reconcilers up to date, and queues a sync for each key that a write affects.
 
-use super::cache::{Cache, Entry, Gaps, Task};
+use super::cache::{Cache, Entry, Task};
 use super::kinds::{
     CLAIM, DAEMON_SET, GroupKind, JOB, NODE, POD, REPLICA_SET, REPLICATION_CONTROLLER, SERVICE, STATEFUL_SET,
     VOLUME_ATTACHMENT,
@@ -12,6 +12,7 @@ use crate::controllers::builtin::attachments::AbandonedDisk;
 use crate::controllers::builtin::{RECONCILERS, containers, operators, startup};
 use crate::interface::{Context, Controller};
 use crate::job::WorkBudget;
+use crate::model::ControllerId;
 use crate::model::{Action, Actor, Change, Cluster, Config, Digester, DueReason, Item, WatchEvent};
 use crate::object::{Facts, KindId, List, Name, Object, ObjectKey, Time};
 use crate::{Map, Set};
@@ -24,10 +25,9 @@ use serde_json::Value;
 /// The running reconcilers, with their shared cache and queue.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Reconcilers {
-    /// Each running reconciler, with the id that identifies it in an [`Action`] and in digests of the simulation's state.
-    running: Vec<(&'static Reconciler, Name)>,
-    /// What the snapshot (a dump of a running cluster) lacks. `None` if the simulation did not start from a snapshot.
-    pub(crate) snapshot_gaps: Option<Arc<Gaps>>,
+    running: Vec<&'static Reconciler>,
+    /// Whether the simulation started from a snapshot (a dump of a running cluster).
+    is_snapshot: bool,
     /// The UIDs of the objects whose finalizers no operator will remove.
     unfinalizable_uids: Set<Name>,
     /// See [`ReconcileContext::argo_tracked_objects`].
@@ -65,7 +65,7 @@ pub(crate) struct Reconcilers {
 }
 
 impl Reconcilers {
-    pub(crate) fn new(config: &Config, cluster: &mut Cluster) -> Self {
+    pub(crate) fn new(config: &Config, cluster: &Cluster) -> Self {
         let frequent_kinds = [
             POD,
             NODE,
@@ -81,25 +81,22 @@ impl Reconcilers {
             .into_iter()
             .filter_map(|kind| Some((kind, cluster.kind_named(kind)?)));
         let mut reconcilers = Reconcilers {
+            running: RECONCILERS
+                .iter()
+                .filter(|reconciler| config.runs(reconciler.id))
+                .collect(),
             frequent_kinds: frequent_kinds.collect(),
-            snapshot_gaps: config.is_snapshot().then(Arc::default),
+            is_snapshot: config.is_snapshot(),
             ..Self::default()
         };
-        let selected = config.selected().unwrap_or_default();
-        for reconciler in RECONCILERS
-            .iter()
-            .filter(|reconciler| selected.contains(reconciler.name))
-        {
-            reconcilers.start(reconciler, cluster);
-        }
         if !config.is_legacy() {
-            reconcilers.start_containers(cluster);
+            reconcilers.start_containers();
         }
         reconcilers
     }
 
-    pub(crate) fn start_containers(&mut self, cluster: &mut Cluster) {
-        self.start(&containers::CONTAINERS, cluster);
+    pub(crate) fn start_containers(&mut self) {
+        self.running.push(&containers::CONTAINERS);
     }
 
     pub(crate) fn is_filtered(&self, key: ObjectKey) -> bool {
@@ -108,7 +105,7 @@ impl Reconcilers {
 
     /// Decides [`Entry::is_filtered`] for an object that is loaded or created.
     fn lacks_fields(&mut self, object: &Object, is_initial: bool, cx: &mut Context<'_>) -> bool {
-        if self.snapshot_gaps.is_none() {
+        if !self.is_snapshot {
             return false;
         }
         let cx = self.reconcile_context(0, cx);
@@ -136,7 +133,7 @@ impl Reconcilers {
 
     /// Whether the cache is maintained: a reconciler runs, the simulation started from a snapshot, or it was forced.
     pub(crate) fn is_enabled(&self) -> bool {
-        !self.running.is_empty() || self.snapshot_gaps.is_some() || self.is_cache_forced
+        !self.running.is_empty() || self.is_snapshot || self.is_cache_forced
     }
 
     /// Copies the cache if it is large and shared with a clone, and returns whether it did.
@@ -144,15 +141,10 @@ impl Reconcilers {
         crate::job::unshare_if_large(self.cache.entries.len(), &mut self.cache)
     }
 
-    fn start(&mut self, reconciler: &'static Reconciler, cluster: &mut Cluster) {
-        self.running
-            .push((reconciler, cluster.reconciler_id(reconciler.name)));
-    }
-
     /// Starts the reconciler that simulates operators. It finalizes every object except those in `unfinalizable_uids`.
     pub(crate) fn start_operators(&mut self, unfinalizable_uids: Set<Name>, cx: &mut Context<'_>) {
         self.unfinalizable_uids = unfinalizable_uids;
-        self.start(&operators::OPERATORS, cx.cluster);
+        self.running.push(&operators::OPERATORS);
         let terminating_entries = self
             .cache
             .entries
@@ -173,7 +165,7 @@ impl Reconcilers {
         ReconcileContext {
             cluster: cx.cluster,
             now: cx.now,
-            snapshot_gaps: self.snapshot_gaps.as_deref(),
+            snapshot_gaps: cx.config.knowledge.gaps(),
             unfinalizable_uids: &self.unfinalizable_uids,
             argo_tracked_objects: &mut self.argo_tracked_objects,
             requests_by_fields: &mut self.requests_by_fields,
@@ -198,7 +190,7 @@ impl Reconcilers {
     fn tasks_for(&mut self, object: &Object, use_related_keys: bool, cx: &mut Context<'_>) -> Vec<Task> {
         let mut tasks = Vec::new();
         let mut reconcile_cx = self.reconcile_context(0, cx);
-        for (reconciler_index, (reconciler, _)) in reconcile_cx.running.iter().enumerate() {
+        for (reconciler_index, reconciler) in reconcile_cx.running.iter().enumerate() {
             let map_to_keys = if use_related_keys {
                 reconciler.related_keys
             } else {
@@ -310,7 +302,7 @@ impl Reconcilers {
 
     /// Runs the sync of a task, and returns its requests without sending them.
     fn plan(&mut self, (reconciler_index, key): Task, cx: &mut Context<'_>) -> Plan {
-        let sync = self.running[reconciler_index].0.sync;
+        let sync = self.running[reconciler_index].sync;
         let mut reconcile_cx = self.reconcile_context(reconciler_index, cx);
         sync(&mut reconcile_cx, key);
         reconcile_cx.plan
@@ -321,7 +313,7 @@ impl Reconcilers {
         if self.dirty.is_empty() {
             return;
         }
-        let delivery_time = cx.now + cx.config.watch_latency;
+        let delivery_time = cx.now + cx.config.latency.watch;
         let mut dirty = core::mem::take(&mut self.dirty);
         let is_small = dirty.len() <= 64;
         for task in dirty.drain(..) {
@@ -351,11 +343,10 @@ impl Reconcilers {
         }
     }
 
-    pub(crate) fn is_queued(&self, controller: &str, key: ObjectKey) -> bool {
+    pub(crate) fn is_queued(&self, controller: ControllerId, key: ObjectKey) -> bool {
         let mut running = self.running.iter().enumerate();
-        running.any(|(index, (reconciler, _))| {
-            reconciler.name == controller && self.queued.contains_key(&(index, key))
-        })
+        running
+            .any(|(index, reconciler)| reconciler.id == controller && self.queued.contains_key(&(index, key)))
     }
 
     fn requeue(&mut self, task: Task, due: Option<Time>) {
@@ -373,21 +364,21 @@ impl Reconcilers {
     /// object.
     pub(crate) fn take_due_sync(
         &mut self,
-        controller: &str,
+        controller: ControllerId,
         key: ObjectKey,
         cx: &mut Context<'_>,
     ) -> Option<(Actor, Plan, Option<Arc<Object>>)> {
         let task = (
             self.running
                 .iter()
-                .position(|(reconciler, _)| reconciler.name == controller)?,
+                .position(|reconciler| reconciler.id == controller)?,
             key,
         );
         self.queued.get(&task).filter(|(due, _)| *due <= cx.now)?;
         let plan = self.plan(task, cx);
         self.requeue(task, plan.requeue_at);
         let synced_object = self.cache.entries.get(&key).map(|entry| entry.object.clone());
-        Some((self.running[task.0].0.actor, plan, synced_object))
+        Some((self.running[task.0].actor(), plan, synced_object))
     }
 
     /// What keeps this pod from becoming ready.
@@ -459,7 +450,7 @@ impl Reconcilers {
         }
         for ((due, _), (reconciler_index, key)) in &self.queue {
             digester.signed(due.0);
-            digester.name(&cluster.names, self.running[*reconciler_index].1);
+            digester.number(self.running[*reconciler_index].id as u64);
             digester.key(cluster, key);
         }
     }
@@ -471,7 +462,7 @@ impl Controller for Reconcilers {
             return;
         }
         let object = event.object.clone();
-        let mark_dirty = !is_initial || self.snapshot_gaps.is_none() || object.meta.is_deleting();
+        let mark_dirty = !is_initial || !self.is_snapshot || object.meta.is_deleting();
         let (fields_json, is_initial, is_filtered) = match self.cache.entries.get(&object.key()) {
             Some(entry) if event.change != Change::Added => {
                 (Some(entry.fields_json), entry.is_initial, entry.is_filtered)
@@ -509,7 +500,10 @@ impl Controller for Reconcilers {
             .take(limit)
             .take_while(|((due, _), _)| *due <= now);
         due_tasks
-            .map(|(_, &(reconciler_index, key))| Action::sync(self.running[reconciler_index].1, key))
+            .map(|(_, &(reconciler_index, key))| Action::Sync {
+                controller: self.running[reconciler_index].id,
+                key,
+            })
             .collect()
     }
 

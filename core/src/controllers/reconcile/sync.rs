@@ -1,10 +1,12 @@
 //! What a reconciler can read and request during a sync, and helpers for reading JSON fields.
 
 use super::Reconciler;
-use super::cache::{Cache, Gaps, Task};
+use super::cache::{Cache, Task};
 use super::kinds::{GroupKind, NAMESPACE, POD};
 use super::node_cache::NodeInfos;
 use crate::controllers::builtin::attachments::AbandonedDisk;
+use crate::model::ControllerId;
+use crate::model::Gaps;
 use crate::model::{Cluster, Config, Create, DeleteOptions, Patch, Request, Rule, Target, Verb};
 use crate::object::{Facts, KindId, List, Manifest, Name, Object, ObjectKey, ObjectMeta, Time};
 use crate::workloads::controller_of;
@@ -45,7 +47,7 @@ pub(crate) struct ReconcileContext<'a> {
     /// The parsed form of each interned JSON string that was read.
     pub(super) parsed_fields: &'a mut Map<Name, Arc<Value>>,
     /// Each running reconciler, with its id.
-    pub(super) running: &'a [(&'static Reconciler, Name)],
+    pub(super) running: &'a [&'static Reconciler],
     /// The index of the reconciler among the running ones.
     pub(super) reconciler_index: usize,
 }
@@ -269,13 +271,13 @@ impl<'a> ReconcileContext<'a> {
     /// run, returns every pod in the key's namespace, or in all if it has none.
     pub(crate) fn pods_indexed_by_reconciler(
         &self,
-        reconciler: &str,
+        reconciler: ControllerId,
         key: ObjectKey,
     ) -> Box<dyn Iterator<Item = &'a Object> + 'a> {
         match self
             .running
             .iter()
-            .position(|(candidate, _)| candidate.name == reconciler)
+            .position(|candidate| candidate.id == reconciler)
         {
             Some(reconciler_index) => Box::new(
                 self.objects_for_task((reconciler_index, key), false)
@@ -286,11 +288,11 @@ impl<'a> ReconcileContext<'a> {
     }
 
     /// The objects that another reconciler maps to `key`, or none if that reconciler does not run.
-    pub(crate) fn indexed_by_reconciler(&self, reconciler: &str, key: ObjectKey) -> Vec<&'a Object> {
+    pub(crate) fn indexed_by_reconciler(&self, reconciler: ControllerId, key: ObjectKey) -> Vec<&'a Object> {
         let index = self
             .running
             .iter()
-            .position(|(candidate, _)| candidate.name == reconciler);
+            .position(|candidate| candidate.id == reconciler);
         index
             .map(|index| self.objects_for_task((index, key), false).collect())
             .unwrap_or_default()
@@ -349,7 +351,7 @@ impl<'a> ReconcileContext<'a> {
 
     /// The time on the clock of containers and Jobs. It stands still until the scenario starts.
     pub(crate) fn workload_time(&self) -> Time {
-        if self.config.overrides.settling {
+        if self.config.start.is_settling {
             Time::START
         } else {
             self.now
@@ -422,7 +424,7 @@ impl ReconcileContext<'_> {
 
     /// Syncs the key again no later than at this [`ReconcileContext::workload_time`].
     pub(crate) fn wake_at(&mut self, time: Time) {
-        if time > self.now && !self.config.overrides.settling {
+        if time > self.now && !self.config.start.is_settling {
             self.plan.requeue_at = Some(self.plan.requeue_at.map_or(time, |other| other.min(time)));
         }
     }

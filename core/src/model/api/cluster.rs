@@ -11,6 +11,8 @@ pub struct Cluster {
     pub minor: u32,
     /// The version-dependent behaviours ([`Switch`]) that differ from the defaults of that version.
     pub overrides: Overrides,
+    /// Whether the API server also gives its labels to a Job whose template has none.
+    pub labels_every_job: bool,
     /// How discovery currently fails, if it does.
     pub discovery_failure: Option<DiscoveryFailure>,
 }

@@ -7,8 +7,8 @@ mod watch;
 
 pub use cluster::Cluster;
 pub use request::{
-    Create, DeleteOptions, Finalize, NamespaceStatus, OwnerDirective, OwnerPatch, Patch, PatchForm, Policy,
-    Request, Target, Verb,
+    Create, DeleteOptions, Finalize, JsonBody, NamespaceStatus, OwnerDirective, OwnerPatch, Patch, PatchForm,
+    Policy, Request, Target, Update, Verb,
 };
 pub use response::{Body, Response};
 pub use watch::{Change, WatchEvent};

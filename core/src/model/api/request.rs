@@ -3,7 +3,9 @@ use crate::object::{
     PodPhase, Taint, Time,
 };
 use alloc::boxed::Box;
+use alloc::sync::Arc;
 use alloc::vec::Vec;
+use core::fmt;
 
 /// A request to the API server.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -37,7 +39,7 @@ pub enum Verb {
     /// PATCH of the object.
     Patch(Box<Patch>),
     /// PUT of an object, ignoring its `status`. If the body has a resourceVersion, it must match the stored one.
-    Update(Box<Object>),
+    Update(Box<Update>),
     /// PUT of the `status` subresource. Only the status and annotations in the body are used.
     UpdateStatus(Box<Object>),
     /// PUT of a namespace's `status` subresource.
@@ -61,10 +63,38 @@ pub struct Create {
     pub generate_name: Name,
     /// `dryRun=All`.
     pub dry_run: bool,
+    /// The interned JSON of the [fields that reconcilers read](crate::controllers).
+    pub fields_json: Option<Name>,
+    pub json: Option<JsonBody>,
+}
+
+/// The body of a PUT.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Update {
+    pub object: Object,
+    /// See [`Create::fields_json`].
+    pub fields_json: Option<Name>,
+    pub json: Option<JsonBody>,
+}
+
+/// The whole body of a client's POST, PUT or PATCH. Its effect depends on the stored object, so it is read when the
+/// request is sent, and only a world that `kubeloupe-formats` has made can read it. It can contain environment values, so
+/// it is neither interned nor printed, and the request in an effect does not have it.
+#[derive(Clone, PartialEq, Eq)]
+pub struct JsonBody {
+    pub text: Arc<str>,
+    /// The wall-clock time of simulated time 0.
+    pub epoch_unix_s: i64,
+}
+
+impl fmt::Debug for JsonBody {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.debug_struct("JsonBody").finish_non_exhaustive()
+    }
 }
 
 /// The body of a PATCH, reduced to the fields that are simulated.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Patch {
     /// The content type.
     pub form: PatchForm,
@@ -101,6 +131,7 @@ pub struct Patch {
     pub touches: bool,
     /// `dryRun=All`.
     pub dry_run: bool,
+    pub json: Option<JsonBody>,
 }
 
 /// The content type of a patch.
@@ -183,6 +214,37 @@ pub struct Finalize {
     pub spec_finalizers: List<Name>,
 }
 
+impl Verb {
+    /// A PUT of this object.
+    pub fn update(object: Object) -> Self {
+        Verb::Update(Box::new(Update {
+            object,
+            fields_json: None,
+            json: None,
+        }))
+    }
+
+    /// The whole body, if the verb has one.
+    pub fn json(&self) -> Option<&JsonBody> {
+        match self {
+            Verb::Create(create) => create.json.as_ref(),
+            Verb::Update(update) => update.json.as_ref(),
+            Verb::Patch(patch) => patch.json.as_ref(),
+            _ => None,
+        }
+    }
+
+    /// The place of the whole body, if the verb can have one.
+    pub fn json_mut(&mut self) -> Option<&mut Option<JsonBody>> {
+        match self {
+            Verb::Create(create) => Some(&mut create.json),
+            Verb::Update(update) => Some(&mut update.json),
+            Verb::Patch(patch) => Some(&mut patch.json),
+            _ => None,
+        }
+    }
+}
+
 impl Create {
     /// A POST of this object.
     pub fn new(object: Object) -> Self {
@@ -191,6 +253,8 @@ impl Create {
             template_labels: List::EMPTY,
             generate_name: Name::EMPTY,
             dry_run: false,
+            fields_json: None,
+            json: None,
         }
     }
 }
@@ -212,30 +276,6 @@ impl Target {
             kind: self.kind,
             namespace: self.namespace,
             name: self.name,
-        }
-    }
-}
-
-impl Default for Patch {
-    fn default() -> Self {
-        Patch {
-            form: PatchForm::Merge,
-            status: false,
-            name: None,
-            namespace: None,
-            uid: None,
-            resource_version: None,
-            finalizers: None,
-            removed_finalizers: List::EMPTY,
-            owner_references: None,
-            labels: Vec::new(),
-            deletion_timestamp: None,
-            pod_phase: None,
-            taints: None,
-            unschedulable: None,
-            pod_condition: None,
-            touches: false,
-            dry_run: false,
         }
     }
 }

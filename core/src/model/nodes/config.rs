@@ -1,15 +1,11 @@
 use super::flags::{NodeFlags, ZoneOrder};
 use crate::object::Duration;
 
-/// The settings of the node controllers and kubelet heartbeats. By default, neither the controllers nor the heartbeats
-/// run.
+/// The settings of the node controllers and kubelet heartbeats.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct NodesConfig {
-    /// Whether the node lifecycle controller runs.
-    pub lifecycle: bool,
-    /// Whether the taint eviction controller runs.
-    pub taint_eviction: bool,
-    /// Whether kubelets renew their Leases and post their statuses. Without heartbeats, every node becomes unreachable.
+    /// Whether kubelets renew their Leases and post their statuses while a node controller runs. Without heartbeats, every
+    /// node becomes unreachable.
     pub heartbeats: bool,
     /// The node lifecycle controller's flags.
     pub flags: NodeFlags,
@@ -27,30 +23,28 @@ pub struct NodesConfig {
     pub renew_interval: Duration,
     /// How often a kubelet posts a status that has not changed (KL-3).
     pub report_interval: Duration,
+    /// Decides a race in the node lifecycle controller (ND-4). A *pass*, the controller's periodic health check of all
+    /// nodes, can stop the evictions in a zone. If `true`, one node of that zone still gets a new NoExecute taint,
+    /// because the loop that adds taints runs before the pass has finished. `None` means `false`, unless
+    /// `random_taint_order` lets the seed decide.
+    pub taint_during_pass: Option<bool>,
+    /// Whether an unset `taint_during_pass` becomes `true` when the simulation's seed is even. Scenario files use this
+    /// with a random [`Schedule`](crate::sim::Schedule), which would otherwise almost never taint a node during a pass.
+    pub random_taint_order: bool,
 }
 
-impl NodesConfig {
-    /// Disables all controllers and heartbeats. The flags are the defaults of the newest version.
-    pub const OFF: NodesConfig = NodesConfig {
-        lifecycle: false,
-        taint_eviction: false,
-        heartbeats: false,
-        flags: NodeFlags::DEFAULT,
-        zone_order: ZoneOrder::AbsentFirst,
-        most_at_once: u32::MAX,
-        found_running: false,
-        renew_interval: Duration::from_secs(10),
-        report_interval: Duration::from_secs(300),
-    };
-
-    /// Whether each node's kubelet is simulated.
-    pub const fn has_kubelets(&self) -> bool {
-        self.heartbeats && self.is_on()
-    }
-
-    /// Whether any node controller is enabled. If so, code that loads objects keeps the spec and status fields that
-    /// these controllers use.
-    pub const fn is_on(&self) -> bool {
-        self.lifecycle || self.taint_eviction
+impl Default for NodesConfig {
+    fn default() -> Self {
+        NodesConfig {
+            heartbeats: true,
+            flags: NodeFlags::DEFAULT,
+            zone_order: ZoneOrder::AbsentFirst,
+            most_at_once: u32::MAX,
+            found_running: false,
+            renew_interval: Duration::from_secs(10),
+            report_interval: Duration::from_secs(300),
+            taint_during_pass: None,
+            random_taint_order: false,
+        }
     }
 }

@@ -16,6 +16,7 @@ use crate::model::{
     Actor, Cluster, Config, Digester, Effect, Effects, InformerId, NodeAction, NodeEffect, NodeFault,
     NodeSwitches, NodesConfig, RefusedCalls, Rule, WatchEvent, Watcher, ZoneKey,
 };
+use crate::model::{ControllerId, ControllerSet};
 use crate::object::{KindId, Name, Object, Time};
 use alloc::boxed::Box;
 use alloc::vec::Vec;
@@ -26,6 +27,7 @@ use pass::PassProgress;
 #[derive(Clone, Debug)]
 pub struct Nodes {
     config: NodesConfig,
+    controllers: ControllerSet,
     /// The behaviours that depend on the Kubernetes version or on feature gates.
     switches: NodeSwitches,
     kinds: NodeKinds,
@@ -50,7 +52,7 @@ pub struct Nodes {
     /// The current monitor pass, if one is in progress.
     pass_progress: Option<PassProgress>,
     /// Whether the taint loop may taint one node during the monitor pass that stops its zone's evictions
-    /// ([`Config::taint_during_pass`]).
+    /// ([`NodesConfig::taint_during_pass`]).
     taint_during_pass: bool,
     /// See [`Nodes::avoided_taints`].
     avoided_taints: Vec<(Time, ZoneKey)>,
@@ -71,14 +73,15 @@ impl Nodes {
     /// Creates the controllers that `config` enables. Returns `None` if it enables none, or if the cluster lacks one of
     /// the [`NodeKinds`].
     pub fn new(config: &Config, cluster: &Cluster, now: Time) -> Option<Box<Self>> {
-        let kinds = NodeKinds::of(cluster).filter(|_| config.nodes.is_on())?;
+        let kinds = NodeKinds::of(cluster).filter(|_| config.runs_node_controllers())?;
         let mut nodes = Nodes {
             config: config.nodes,
+            controllers: config.controllers,
             switches: NodeSwitches::of(config.switches()),
             kinds,
             lifecycle: None,
             eviction: None,
-            kubelets: config.nodes.has_kubelets().then(|| Kubelets::new(config)),
+            kubelets: config.has_kubelets().then(|| Kubelets::new(config)),
             injected_failures: Vec::new(),
             stalled_kinds: Vec::new(),
             started_at: now,
@@ -87,15 +90,15 @@ impl Nodes {
             pending_zones: Vec::new(),
             next_pass_at: now,
             pass_progress: None,
-            taint_during_pass: config.taint_during_pass() == Some(true),
+            taint_during_pass: config.nodes.taint_during_pass == Some(true),
             avoided_taints: Vec::new(),
             completed_passes: 0,
             last_change: now,
             change_count: 0,
-            awaits_leases: !config.has_zones(),
+            awaits_leases: !config.has_zones,
             is_undisturbed: !config.is_legacy()
                 && !config.nodes.found_running
-                && config.nodes.has_kubelets()
+                && config.has_kubelets()
                 && config.nodes.flags.monitor_grace_period.0 / 2 >= config.nodes.renew_interval.0,
         };
         nodes.restart(now);
@@ -114,10 +117,14 @@ impl Nodes {
     /// Restarts the controllers, which lose their state (NT-10, TE-6). The kubelets are not affected.
     pub fn restart(&mut self, now: Time) {
         let config = &self.config;
-        self.lifecycle = config
-            .lifecycle
+        self.lifecycle = self
+            .controllers
+            .contains(ControllerId::NodeLifecycle)
             .then(|| NodeLifecycle::new(config.flags, self.switches, config.zone_order));
-        self.eviction = config.taint_eviction.then(|| TaintEviction::new(self.switches));
+        self.eviction = self
+            .controllers
+            .contains(ControllerId::TaintEviction)
+            .then(|| TaintEviction::new(self.switches));
         self.started_at = now;
         self.last_tick = None;
         self.last_executed_tick = None;
@@ -422,7 +429,7 @@ impl Nodes {
     }
 
     /// Each time and zone at which a monitor pass stopped evictions just before the taint loop would have tainted a
-    /// node. With [`Config::taint_during_pass`], the taint loop runs first and taints the node.
+    /// node. With [`NodesConfig::taint_during_pass`], the taint loop runs first and taints the node.
     #[doc(hidden)]
     pub fn avoided_taints(&self) -> &[(Time, ZoneKey)] {
         &self.avoided_taints

@@ -119,7 +119,7 @@ impl DeploymentSync<'_, '_> {
         );
         Ok(self
             .cx
-            .call_for_object(kind, namespace, name, || Verb::Update(Box::new(object)))??)
+            .call_for_object(kind, namespace, name, || Verb::update(object))??)
     }
 
     /// Creates the new ReplicaSet (HS-7 to HS-10).

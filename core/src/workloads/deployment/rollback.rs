@@ -4,7 +4,6 @@ use super::sync::{DeploymentSync, SyncAction, replica_set_facts};
 use crate::model::{DeploymentEvent, Verb};
 use crate::object::{Object, PodTemplate, ReplicaSetFacts};
 use crate::workloads::Stop;
-use alloc::boxed::Box;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
@@ -104,7 +103,7 @@ impl DeploymentSync<'_, '_> {
         let object = self.as_object();
         let (kind, namespace, name) = (object.kind, object.meta.namespace, object.meta.name);
         self.cx
-            .call_for_object(kind, namespace, name, || Verb::Update(Box::new(object)))??;
+            .call_for_object(kind, namespace, name, || Verb::update(object))??;
         Ok(())
     }
 }

@@ -253,7 +253,7 @@ pub(super) fn to_request(
                 },
                 facts: revision_facts(revision),
             };
-            (config.revisions, name, Verb::Update(Box::new(object)))
+            (config.revisions, name, Verb::update(object))
         }
     };
     let target = Target {

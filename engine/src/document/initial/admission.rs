@@ -7,6 +7,7 @@ use kubeloupe_core::object::{Facts, Name, Object, ObjectKey};
 use kubeloupe_core::sim::{Action, Effect, World};
 use kubeloupe_formats::dump::Epoch;
 use kubeloupe_formats::limits::Limits;
+use kubeloupe_formats::manifest::new_world;
 use kubeloupe_formats::scenario::{read_unresolved_action, resolve_action};
 use kubeloupe_formats::text::{Lang, describe_error, status_message};
 use kubeloupe_formats::{Source, manifest};
@@ -21,13 +22,12 @@ impl InitialState {
         entry: &Value,
         without: Option<ObjectKey>,
     ) -> Result<(World, ObjectKey), Rejection> {
-        let mut world = World::new(self.config.clone(), self.cluster.clone(), 1);
+        let mut world = new_world(self.config.clone(), self.cluster.clone(), 1);
         let action = read_request(&mut world, self.epoch, entry)?;
-        let Action::Client(request) = &action else {
-            return Err(RejectionReason::NotARequest.into());
-        };
-        let mut key = request.target.key();
-        if let Verb::Create(create) = &request.verb {
+        let mut key = action.target().ok_or(RejectionReason::NotARequest)?.key();
+        if let Action::Client(request) = &action
+            && let Verb::Create(create) = &request.verb
+        {
             key.name = create.object.meta.name;
         }
         let namespace = self.namespace_kind();

@@ -30,6 +30,7 @@ use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{Facts, KindId, Name, Object, ObjectKey, Time, builtin_kinds};
 use kubeloupe_core::sim::Config;
+use kubeloupe_core::sim::Start;
 use kubeloupe_formats::dump::{Epoch, Note};
 use kubeloupe_formats::scenario::Scenario;
 use kubeloupe_formats::versions::InferredVersion;
@@ -74,6 +75,10 @@ impl InitialState {
             listed: Set::default(),
             config: Config {
                 minor,
+                start: Start {
+                    without_reconcilers: true,
+                    ..Start::default()
+                },
                 ..Config::default()
             },
             notes: Vec::new(),

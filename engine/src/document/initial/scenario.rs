@@ -7,6 +7,7 @@ use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::object::{Name, Object, ObjectKey};
 use kubeloupe_core::sim::Config;
+use kubeloupe_core::sim::Knowledge;
 use kubeloupe_core::sim::Schedule;
 use kubeloupe_formats::limits::Limit;
 use kubeloupe_formats::manifest;
@@ -43,10 +44,10 @@ impl InitialState {
         if self.config.is_snapshot() {
             scenario["snapshot"] = true.into();
         }
-        if self.config.resumes_at_once() {
+        if self.config.start.resumes_at_once {
             scenario["resume"] = true.into();
         }
-        if let Some(controllers) = self.config.selected() {
+        if let Some(controllers) = self.config.listed_controllers() {
             // Not "*": a release with more controllers must replay the same steps.
             scenario["controllers"] = controllers.names().collect();
         }
@@ -122,7 +123,7 @@ impl InitialState {
             self.is_drawn(object) || manifest::has_unread_fields(&trial, self.epoch, object)
         }));
         manifest::keep(&mut self.cluster, whole, documents.into());
-        self.config.set_resumes_at_once(scenario["resume"] == true);
+        self.config.start.resumes_at_once = scenario["resume"] == true;
         for (finalizer, operator) in scenario["finalizers"].as_object().into_iter().flatten() {
             let finalizer = self.intern(finalizer);
             let delay = read_duration(&operator["after"]).filter(|delay| delay.0 >= 0);
@@ -168,7 +169,8 @@ impl InitialState {
     /// Enables exactly these controllers. Each object is read again, because it keeps only the fields that the enabled
     /// controllers use.
     fn select_controllers(&mut self, controllers: ControllerSet) -> Result<(), Rejection> {
-        self.config.select(controllers, false);
+        self.config.knowledge = Knowledge::Complete;
+        self.config.select(controllers);
         (0..self.objects.len()).try_for_each(|index| {
             let manifest = object_json(
                 &self.cluster,
@@ -219,10 +221,15 @@ fn collector_numbers(config: &mut Config) -> [(&'static str, &'static str, f64, 
             "flags",
             "concurrent-gc-syncs",
             1.0,
-            &mut config.concurrent_gc_syncs,
+            &mut config.flags.concurrent_gc_syncs,
         ),
-        ("flags", "kube-api-qps", 1000.0, &mut config.kube_api_qps_milli),
-        ("flags", "kube-api-burst", 1.0, &mut config.kube_api_burst),
+        (
+            "flags",
+            "kube-api-qps",
+            1000.0,
+            &mut config.flags.kube_api_qps_milli,
+        ),
+        ("flags", "kube-api-burst", 1.0, &mut config.flags.kube_api_burst),
         (
             "garbageCollector",
             "absentOwnerCacheSize",

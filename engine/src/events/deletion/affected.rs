@@ -225,7 +225,7 @@ impl AffectedObjects {
             let uid = after.meta.uid;
             // A Node that `zones` provides is missing from the first picture, and joins it once an action names it.
             let cluster = step.world.cluster();
-            let is_named_node = step.world.config().has_zones()
+            let is_named_node = step.world.config().has_zones
                 && cluster.is_kind(after.kind, NODE)
                 && !cluster.is_implied(after);
             if self.records.len() - first >= MAX_RECORDS

@@ -2,6 +2,7 @@
 
 use super::caption::PVC_PROTECTION_FINALIZER;
 use super::extract::finalizers;
+use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::object::{Facts, Name, Object};
 use kubeloupe_core::sim::World;
 
@@ -11,14 +12,12 @@ pub(crate) fn awaited_disabled_controller(world: &World, object: &Object) -> Opt
     if !object.meta.is_deleting() {
         return None;
     }
-    if matches!(object.facts, Facts::Pod(_)) && !object.meta.grace_period_is_zero() && !config.kubelet {
+    if matches!(object.facts, Facts::Pod(_))
+        && !object.meta.grace_period_is_zero()
+        && !config.runs(ControllerId::Kubelet)
+    {
         return Some("kubelet");
     }
-    let is_disabled = |name| {
-        !config
-            .selected()
-            .is_some_and(|enabled_controllers| enabled_controllers.contains(name))
-    };
     let has_custom_controller = |finalizer: Name| {
         config
             .finalizer_controllers
@@ -28,14 +27,14 @@ pub(crate) fn awaited_disabled_controller(world: &World, object: &Object) -> Opt
     finalizers(object)
         .filter(|&finalizer| !has_custom_controller(finalizer))
         .find_map(|finalizer| {
-            let (controller, is_controller_disabled) = match names.text(finalizer) {
-                "foregroundDeletion" | "orphan" => ("garbagecollector", !config.garbage_collector),
-                "kubernetes" => ("namespace", !config.namespace_controller),
-                PVC_PROTECTION_FINALIZER => ("pvc-protection", is_disabled("pvc-protection")),
-                "kubernetes.io/pv-protection" => ("pv-protection", is_disabled("pv-protection")),
-                "batch.kubernetes.io/job-tracking" => ("job", is_disabled("job")),
+            let controller = match names.text(finalizer) {
+                "foregroundDeletion" | "orphan" => ControllerId::GarbageCollector,
+                "kubernetes" => ControllerId::Namespace,
+                PVC_PROTECTION_FINALIZER => ControllerId::PvcProtection,
+                "kubernetes.io/pv-protection" => ControllerId::PvProtection,
+                "batch.kubernetes.io/job-tracking" => ControllerId::Job,
                 _ => return None,
             };
-            is_controller_disabled.then_some(controller)
+            (!config.runs(controller)).then_some(controller.name())
         })
 }

@@ -8,6 +8,7 @@ use super::status::workload_status;
 use super::{ObjectRecord, awaited_disabled_controller};
 use crate::events::KeyEvent;
 use crate::events::join_sentences;
+use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::controllers::kinds::CLAIM;
 use kubeloupe_core::object::{DiscoveryFailure, Facts, Name, Object};
 use kubeloupe_core::sim::World;
@@ -247,7 +248,7 @@ fn remaining_content<'a>(world: &'a World, object: &Object) -> Option<&'a Object
             first.filter(|item| item.meta.is_deleting() || world.cluster().discovery_failure.is_none())
         }
         Facts::Crd(facts) => world.api().of_kind(facts.defines?).next(),
-        _ if world.cluster().is_kind(object.kind, CLAIM) && !world.config().kubelet => {
+        _ if world.cluster().is_kind(object.kind, CLAIM) && !world.config().runs(ControllerId::Kubelet) => {
             let pod = terminating_user(world, object);
             return pod.filter(|pod| awaited_disabled_controller(world, pod) == Some("kubelet"));
         }

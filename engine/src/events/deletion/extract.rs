@@ -13,8 +13,8 @@ use kubeloupe_core::controllers::kinds::NODE;
 use kubeloupe_core::gc::Identity;
 use kubeloupe_core::object::{Facts, Name, Object, ObjectKey, PodPhase};
 use kubeloupe_core::sim::{
-    Action, ActionKind, Actor, Decision, Effect, EventReason, ExtendedAction, Fault, Item, NamespaceDecision,
-    QueueName, QueueReason, Rule, Watcher, World,
+    Action, Actor, Command, Decision, Effect, EventReason, Fault, Item, NamespaceDecision, QueueName,
+    QueueReason, Rule, Watcher, World,
 };
 use kubeloupe_core::workloads::controller_of;
 use kubeloupe_formats::text::Lang;
@@ -238,7 +238,7 @@ fn deletion_cause(step: &RecordedStep<'_>, object: &Object, actor: Actor, rule: 
             "history"
         }
         (_, Actor::Kubelet) => "kubelet",
-        (_, Actor::FinalizerController | Actor::NodeLifecycle) => "synced",
+        (_, Actor::FinalizerController | Actor::Reconciler(_) | Actor::NodeLifecycle) => "synced",
     }
 }
 
@@ -257,20 +257,13 @@ fn deletion_source(step: &RecordedStep<'_>, object: &Object, actor: Actor) -> Id
 
 /// The object that a reconciler syncs in this step.
 pub(in crate::events) fn synced_object(step: &RecordedStep<'_>) -> Option<Identity> {
-    match step.action.kind(&step.world.cluster().names) {
-        ActionKind::Sync { key, .. } => Some(identity_at(step.world, key)),
+    match *step.action {
+        Action::Sync { key, .. } => Some(identity_at(step.world, key)),
         _ => None,
     }
 }
 
 fn user_action_event(step: &RecordedStep<'_>) -> Option<Event> {
-    // These actions send no request, and their writes have events of their own.
-    if matches!(
-        step.action.kind(&step.world.cluster().names),
-        ActionKind::Extended { .. }
-    ) {
-        return None;
-    }
     let request = match step.action {
         Action::Client(request) => request,
         Action::Fault(fault) => {
@@ -285,6 +278,7 @@ fn user_action_event(step: &RecordedStep<'_>) -> Option<Event> {
             };
             return Some(Event::new(EventKind::Fault(detail), Identity::default()));
         }
+        // The writes of a command have events of their own.
         _ => return None,
     };
     let (kind, name) = match &request.verb {
@@ -532,11 +526,11 @@ fn identity_at(world: &World, key: ObjectKey) -> Identity {
 
 /// Whether the writes that a step makes in the client's name are those of a drain, which goes on after its own action.
 pub(crate) fn is_drain_step(step: &RecordedStep<'_>) -> bool {
-    !matches!(step.action, Action::Client(_))
+    step.action.target().is_none()
         || matches!(
-            step.action.kind(&step.world.cluster().names),
-            ActionKind::Extended {
-                action: ExtendedAction::Drain(_),
+            step.action,
+            Action::Command {
+                command: Command::Drain(_),
                 ..
             }
         )

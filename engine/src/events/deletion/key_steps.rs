@@ -492,7 +492,7 @@ impl KeySteps {
             | EventKind::Created
             | EventKind::Terminating(_) => Some(3),
             // The Job controller counts a finished Pod, whose result already has a step.
-            EventKind::FinalizerRemoved(name, Actor::FinalizerController)
+            EventKind::FinalizerRemoved(name, Actor::FinalizerController | Actor::Reconciler(_))
                 if step.world.cluster().names.text(name) == "batch.kubernetes.io/job-tracking"
                     && ["Succeeded", "Failed"].into_iter().any(|status| {
                         self.reported_at

@@ -15,7 +15,7 @@ use crate::events::is_drain_step;
 use crate::recorder::RecordedStep;
 use kubeloupe_core::apiserver::Change;
 use kubeloupe_core::object::{Facts, Object, Time};
-use kubeloupe_core::sim::{Action, Actor, Effect, World};
+use kubeloupe_core::sim::{Actor, Effect, World};
 use kubeloupe_formats::reference::ObjectRef;
 use kubeloupe_formats::title::ActionTitle;
 
@@ -74,7 +74,7 @@ impl Cast {
         let mut drain = None;
         finished_run.replay(|step| {
             let now = step.world.now();
-            if let Action::Client(_) = step.action {
+            if step.action.target().is_some() {
                 for earlier in cast.requests.iter_mut().filter(|sent| sent.request.time < now) {
                     earlier.end = earlier.end.min(step.position);
                 }

@@ -8,10 +8,7 @@ use kubeloupe_core::apiserver::{Change, Verb};
 use kubeloupe_core::gc::{GraphChangeKind, Identity};
 use kubeloupe_core::object::Facts;
 use kubeloupe_core::object::{Name, ObjectKey, Time};
-use kubeloupe_core::sim::client::RequestBody;
-use kubeloupe_core::sim::{
-    Action, ActionKind, Actor, Agent, Call, Effect, Item, QueueName, QueueReason, World,
-};
+use kubeloupe_core::sim::{Action, Actor, Agent, Call, Effect, Item, QueueName, QueueReason, World};
 use kubeloupe_formats::text::Lang;
 
 /// The maximum number of items that are examined in each queue. This bounds the work for a drawing in a large
@@ -162,8 +159,6 @@ impl Attempt {
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(super) struct Request {
     pub sender: Actor,
-    /// The name of the built-in controller, where `sender` does not identify it.
-    pub controller: Option<&'static str>,
     /// The finalizer that an operator removes.
     pub finalizer: Option<Name>,
     /// Whether it is a DELETE without a propagation policy, which kubectl never sends.
@@ -277,18 +272,13 @@ impl Activity {
                 }),
             );
         }
-        let controller = match step.action.map(|action| action.kind(&step.world.cluster().names)) {
-            Some(ActionKind::Sync { controller, .. }) => Some(controller),
-            _ => None,
-        };
         let finalizer = match step.action {
             Some(&Action::Wake(Agent::Finalizer { finalizer, .. })) => Some(finalizer),
             _ => None,
         };
-        // The actions `scale` and `rollback` are simulated as updates without a manifest, but kubectl sends a patch.
+        // The actions `scale` and `rollback` are simulated as updates, but kubectl sends a patch.
         let is_patch = call.by == Actor::Client
-            && matches!(&call.request.verb, Verb::Update(new) if matches!(new.facts, Facts::Deployment(_) | Facts::ReplicaSet(_)))
-            && RequestBody::of(&step.world.cluster().names, &call.request).is_none();
+            && matches!(&call.request.verb, Verb::Update(new) if matches!(new.object.facts, Facts::Deployment(_) | Facts::ReplicaSet(_)));
         let omits_policy = matches!(&call.request.verb, Verb::Delete(options) if options.policy.is_none());
         for target in targets {
             // A failed request, such as a conflict, does not replace a successful one to the same object.
@@ -307,7 +297,6 @@ impl Activity {
                 } else {
                     call.by
                 },
-                controller,
                 finalizer,
                 omits_policy,
                 verb: if is_patch {

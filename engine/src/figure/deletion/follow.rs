@@ -42,7 +42,7 @@ pub(super) fn omit_empty_nodes(world: &World, episode: &Episode, records: &mut V
             .rsplit_once('-')
             .map(|parts| parts.0)
     };
-    if world.config().has_zones() {
+    if world.config().has_zones {
         let shown = Vec::from_iter(
             records
                 .iter()

@@ -32,7 +32,7 @@ pub(super) fn read(model: &Model, world: &World, state: &mut State) {
     let busy_workers = world.busy_workers();
     let busy_workers = busy_workers.filter(|(worker, _)| worker.queue == QueueName::AttemptToDelete);
     state.memory.busy_until = busy_workers.map(|(_, free_time)| free_time).collect();
-    state.memory.worker_count = world.config().concurrent_gc_syncs as usize;
+    state.memory.worker_count = world.config().flags.concurrent_gc_syncs as usize;
     for (index, (entity, object)) in model.entities.iter().zip(&mut state.objects).enumerate() {
         object.is_virtual = false;
         if object.rows.contains(&Row::Warning("watch")) {

@@ -272,7 +272,7 @@ impl ObjectState {
         if matches!(&object.facts, Facts::Pod(pod) if pod.node == Name::EMPTY)
             && self.pod == Some(PodSymbol::Pending)
             && self.rows.is_empty()
-            && world.config().pod_start.is_some_and(is_overdue)
+            && world.config().latency.pod_start.is_some_and(is_overdue)
         {
             self.rows.push(Row::Condition("Unscheduled".into()));
         }

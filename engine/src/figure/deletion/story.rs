@@ -19,6 +19,7 @@ use crate::lens::Lens;
 use crate::nodes::NodeEvents;
 use crate::picture::symbols::BOLD_WIDTH_FACTOR;
 use crate::picture::{Clip, Drawing, text_width};
+use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::object::Time;
 use kubeloupe_formats::reference::ObjectRef;
 use kubeloupe_formats::text::Lang;
@@ -47,7 +48,13 @@ pub(in crate::figure) fn new_painter(
     let adds_events = finished_run.options.lens == Lens::Deletion;
     let conceals_causes = finished_run.appearance.conceals_causes;
     let is_loop = finished_run.appearance.always_shows_collector && !conceals_causes;
-    if adds_events && finished_run.run.world().config().nodes.lifecycle {
+    if adds_events
+        && finished_run
+            .run
+            .world()
+            .config()
+            .runs(ControllerId::NodeLifecycle)
+    {
         add_node_events(&mut finished_run)?;
     }
     let mut model = read_model(&mut finished_run)?;

@@ -211,7 +211,7 @@ pub(super) fn painter(
     );
     recorder.events = NodeEvents::default();
     recorder.follows_workloads &=
-        finished_run.scenario.config.has_zones() || finished_run.appearance.has_failure_steps;
+        finished_run.scenario.config.has_zones || finished_run.appearance.has_failure_steps;
     finished_run.run.seek(0)?;
     recorder.sample(finished_run.run.world());
     finished_run.replay(|step| {

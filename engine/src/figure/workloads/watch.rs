@@ -6,7 +6,7 @@ use crate::picture::symbols::{Pill, REFUSAL, WATCH_EVENT, centred_line};
 use crate::picture::{Group, Ink, Pen, Point, Rect, fit};
 use crate::text::format_duration;
 use crate::workloads::{PodEvent, PodState};
-use kubeloupe_core::informer::EventLoss;
+use kubeloupe_core::sim::EventLoss;
 
 /// The height of the label that represents a watch event.
 const EVENT_HEIGHT: f64 = 24.0;

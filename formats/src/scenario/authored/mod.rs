@@ -7,17 +7,19 @@ use super::Scenario;
 use super::settle::settle;
 use crate::error::Issue;
 use crate::imported::{Defect, ImportNote, MAX_REPLICAS, is_assumed};
+use crate::manifest::new_world;
 use crate::manifest::review::Listing;
 use crate::manifest::{self, kinds};
 use crate::text::status_message;
 use drawn::is_workload;
 use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::{Cluster, Create, Request, Target, Verb};
+use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::controllers::kinds::{DEPLOYMENT, NAMESPACE, NODE, POD, REPLICA_SET};
 use kubeloupe_core::nodes::NodeFault;
 use kubeloupe_core::object::{Authorship, Facts, Name, Names, Object, PodCondition, PodFacts, Time};
-use kubeloupe_core::sim::{Action, ActionKind, Config, Effect, Fault, World};
+use kubeloupe_core::sim::{Action, Config, Effect, Fault, World};
 use kubeloupe_core::workloads::{controller_of, ready_since};
 use objects::Objects;
 use serde_json::{Value, json};
@@ -27,12 +29,12 @@ const DEFAULT_CLASS_ANNOTATION: &str = "storageclass.kubernetes.io/is-default-cl
 
 /// The controllers that remove objects which are no longer needed. They first run when the scenario starts, so that its
 /// first state has everything that the user wrote.
-const CLEANING_CONTROLLERS: [&str; 5] = [
-    "garbagecollector",
-    "namespace",
-    "podgc",
-    "ttl-after-finished",
-    "cronjob",
+const CLEANING_CONTROLLERS: [ControllerId; 5] = [
+    ControllerId::GarbageCollector,
+    ControllerId::Namespace,
+    ControllerId::PodGc,
+    ControllerId::TtlAfterFinished,
+    ControllerId::CronJob,
 ];
 
 /// Applies the scenario's objects to an empty cluster. With `should_settle`, its controllers then run until it is at
@@ -53,7 +55,7 @@ pub(super) fn start(scenario: &mut Scenario, provided_nodes: &Set<Name>, should_
             named.insert(key);
         }
     }
-    if should_settle && objects.scenario().config.has_zones() {
+    if should_settle && objects.scenario().config.has_zones {
         unbind_drawn_pods(&mut objects);
     }
     let empty_deployments = drawn::complete(&mut objects);
@@ -92,22 +94,18 @@ pub(super) fn add_target(authorship: &mut Authorship, cluster: &Cluster, action:
     if let Action::Fault(Fault::Nodes(NodeFault::Node { node, .. })) = action {
         authorship.named.insert((Name::NODE, *node));
     }
-    let Action::Client(request) = action else { return };
-    let (target, is_deletion) = match (action.kind(&cluster.names), &request.verb) {
-        (ActionKind::Extended { target, .. }, _) => (target, false),
-        (_, Verb::Create(create)) => (
-            Target {
-                name: create.object.meta.name,
-                ..request.target
-            },
-            false,
-        ),
-        (_, verb) => (request.target, matches!(verb, Verb::Delete(_))),
+    let Some(mut target) = action.target() else { return };
+    let verb = match action {
+        Action::Client(request) => Some(&request.verb),
+        _ => None,
     };
+    if let Some(Verb::Create(create)) = verb {
+        target.name = create.object.meta.name;
+    }
     authorship
         .named
         .insert((cluster.kinds.get(target.kind).kind, target.name));
-    if cluster.is_kind(target.kind, DEPLOYMENT) && !is_deletion {
+    if cluster.is_kind(target.kind, DEPLOYMENT) && !matches!(verb, Some(Verb::Delete(_))) {
         authorship
             .unused_replica_sets
             .retain(|unused| unused.0 != target.name);
@@ -219,7 +217,7 @@ fn add_usual_objects(objects: &mut Objects<'_>) {
 /// status. One that is refused is kept as it is written, with a note.
 fn admit(objects: &mut Objects<'_>) {
     let scenario = objects.scenario();
-    let mut world = World::new(scenario.config.clone(), scenario.cluster.clone(), scenario.seed);
+    let mut world = new_world(scenario.config.clone(), scenario.cluster.clone(), scenario.seed);
     world.assume_namespaces();
     let mut refusals = Vec::new();
     for index in (0..objects.len())
@@ -279,7 +277,9 @@ fn create(
         verb: Verb::Create(Box::new(create)),
     };
     // A stored manifest has no Secret values.
-    manifest::attach(names, &mut request, objects.scenario().epoch, written, false);
+    if let Some(json) = request.verb.json_mut() {
+        *json = Some(manifest::json_body(objects.scenario().epoch, written, false));
+    }
     let effects = world
         .apply(&Action::Client(Box::new(request)))
         .map(|step| step.effects);
@@ -346,10 +346,11 @@ fn add_ready_times(objects: &mut Objects<'_>) {
 /// The settings with which no controller finishes a deletion that is written as being in progress.
 fn config_for_settling(scenario: &Scenario) -> Config {
     let mut config = scenario.config.clone();
-    let selected = config.selected().unwrap_or_default().names();
-    let controllers = ControllerSet::from_names(selected.filter(|name| !CLEANING_CONTROLLERS.contains(name)));
-    config.select(controllers.unwrap_or_default(), false);
-    config.set_settling();
+    config.controllers = CLEANING_CONTROLLERS
+        .into_iter()
+        .fold(config.controllers, ControllerSet::without);
+    config.set_default_pod_start();
+    config.start.is_settling = true;
     config.finalizer_controllers.clear();
     let terminating = scenario.objects.iter().filter(|object| object.meta.is_deleting());
     config

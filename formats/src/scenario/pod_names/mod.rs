@@ -15,7 +15,6 @@ pub use released::ApproximatedName;
 use super::{ExpectedWait, NextStep, Scenario, ScenarioProgress, next_step};
 use crate::dump::Note;
 use crate::error::{Issue, LoadError, Place};
-use kubeloupe_core::sim::{Action, ActionKind};
 use released::{Binding, Release, ReleasedNames, is_released_name};
 use serde_json::{Value, json};
 use std::cmp::{Ordering, Reverse};
@@ -136,15 +135,10 @@ fn rewritten(file: &Value, pods: &[CreatedPod], binding: Option<&Binding>) -> Va
 /// Whether an action or an expectation has a reference, or what can be a released name.
 pub(super) fn has_unresolved_name(scenario: &Scenario) -> bool {
     let names = &scenario.cluster.names;
-    let targets =
-        scenario
-            .actions
-            .iter()
-            .filter_map(|timed| match (timed.action.kind(names), &timed.action) {
-                (ActionKind::Extended { target, .. }, _) => Some(names.text(target.name)),
-                (_, Action::Client(request)) => Some(names.text(request.target.name)),
-                _ => None,
-            });
+    let targets = scenario
+        .actions
+        .iter()
+        .filter_map(|timed| Some(names.text(timed.action.target()?.name)));
     let expected = scenario.expectations.iter().flat_map(|expectation| {
         let blockers = expectation.waits_for.iter().filter_map(|wait| match wait {
             ExpectedWait::Object(object) => Some(object),

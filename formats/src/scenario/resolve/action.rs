@@ -5,9 +5,9 @@ use crate::dump::{Draft, DraftFacts, draft_to_object, intern_draft_fields, regis
 use crate::error::{LoadError, Problem};
 use crate::manifest;
 use crate::scenario::action::{DraftAction, DraftPatch, DraftTarget, DraftVerb};
-use kubeloupe_core::apiserver::{Create, Finalize, PatchForm, Request, Target, Verb};
+use kubeloupe_core::apiserver::{Create, Finalize, PatchForm, Request, Target, Update, Verb};
 use kubeloupe_core::object::{KindId, List, Name};
-use kubeloupe_core::sim::{Action, ExtendedAction};
+use kubeloupe_core::sim::{Action, Command};
 use serde_json::{Value, json};
 
 impl Resolver<'_> {
@@ -59,7 +59,12 @@ impl Resolver<'_> {
                     name: create.object.meta.name,
                     ..target
                 };
-                (target, Verb::Update(Box::new(create.object)), manifest)
+                let update = Update {
+                    object: create.object,
+                    fields_json: create.fields_json,
+                    json: None,
+                };
+                (target, Verb::Update(Box::new(update)), manifest)
             }
             DraftVerb::Delete(target, options) => {
                 let target = self.resolve_target(&format!("{path_prefix}delete"), target)?;
@@ -68,7 +73,7 @@ impl Resolver<'_> {
             DraftVerb::Patch(target, patch) => {
                 self.resolve_patch(&format!("{path_prefix}patch"), target, patch)?
             }
-            // `ExtendedAction::Scale` changes facts, but a StatefulSet's controller reads its replicas from JSON.
+            // `Command::Scale` changes facts, but a StatefulSet's controller reads its replicas from JSON.
             DraftVerb::Scale(target, replicas) if self.names.text(target.kind) == "StatefulSet" => {
                 let patch = DraftPatch {
                     body: json!({ "spec": { "replicas": replicas } }),
@@ -77,12 +82,15 @@ impl Resolver<'_> {
                 self.resolve_patch(&format!("{path_prefix}scale"), target, patch)?
             }
             DraftVerb::Scale(target, replicas) => {
-                let target = self.resolve_target(&format!("{path_prefix}scale"), target)?;
-                return Ok(ExtendedAction::Scale(replicas).to_action(target, self.names));
+                return self.resolve_verb(
+                    path_prefix,
+                    DraftVerb::Command(target, Command::Scale(replicas)),
+                    None,
+                );
             }
-            DraftVerb::Extended(key, target, action) => {
-                let target = self.resolve_target(&format!("{path_prefix}{key}"), target)?;
-                return Ok(action.to_action(target, self.names));
+            DraftVerb::Command(target, command) => {
+                let target = self.resolve_target(&format!("{path_prefix}{}", command.name()), target)?;
+                return Ok(Action::Command { target, command });
             }
             DraftVerb::Finalize(target, finalizers) => {
                 let finalize = Finalize {
@@ -97,10 +105,14 @@ impl Resolver<'_> {
             }
             DraftVerb::Fault(fault) => return self.resolve_fault(&format!("{path_prefix}fault"), fault),
         };
-        let (mut request, kind) = (Request { target, verb }, self.kinds.get(target.kind));
-        if self.attaches_bodies && !body.is_null() {
+        let mut request = Request { target, verb };
+        if self.attaches_bodies
+            && !body.is_null()
+            && let Some(json) = request.verb.json_mut()
+        {
+            let kind = self.kinds.get(target.kind);
             let is_secret = kind.group == Name::EMPTY && self.names.text(kind.kind) == "Secret";
-            manifest::attach(self.names, &mut request, self.epoch, body, is_secret);
+            *json = Some(manifest::json_body(self.epoch, body, is_secret));
         }
         Ok(Action::Client(Box::new(request)))
     }
@@ -137,9 +149,7 @@ impl Resolver<'_> {
         let interned_json = intern_draft_fields(&draft, kind, self.names, self.kinds);
         let mut object = draft_to_object(draft, kind, defined_kind, self.epoch, self.names, self.kinds);
         // An update clears the stored JSON fields if its body has none of the fields that controllers read.
-        if let Some(interned_json) = interned_json.or_else(|| is_update.then(|| self.names.intern("{}"))) {
-            kubeloupe_core::controllers::attach_fields(self.names, &mut object, interned_json);
-        }
+        let fields_json = interned_json.or_else(|| is_update.then(|| self.names.intern("{}")));
         if self.known_nodes.is_none() {
             drop_node_facts(&mut object, self.runs_reconcilers);
         }
@@ -161,6 +171,7 @@ impl Resolver<'_> {
         };
         let create = Create {
             template_labels,
+            fields_json,
             ..Create::new(object)
         };
         Ok((target, create))

@@ -6,11 +6,11 @@ use crate::scenario::action::{DraftAction, DraftVerb};
 use crate::scenario::fault::DraftFault;
 use crate::scenario::node_fault::DraftNodeFault;
 use kubeloupe_core::apiserver::Reason;
-use kubeloupe_core::informer::EventLoss;
 use kubeloupe_core::nodes::{NodeFault, RefusedCalls, RefusedVerb, ZoneKey};
 use kubeloupe_core::object::{
     ConditionStatus, DiscoveryFailure, GroupError, GroupFailure, KindId, Name, Object,
 };
+use kubeloupe_core::sim::EventLoss;
 use kubeloupe_core::sim::{Action, Fault};
 use std::collections::BTreeSet;
 
@@ -63,16 +63,18 @@ impl Resolver<'_> {
                 kind: self.resolve_kind(action_path, Name::EMPTY, lag.kind)?,
                 by: lag.delay,
             },
-            DraftFault::LoseEvents(loss) => crate::compat::lose_events_fault(
-                self.resolve_kind(action_path, Name::EMPTY, loss.kind)?,
-                loss.count.unwrap_or(1),
-            ),
-            DraftFault::LoseNextAdd(watch) => {
-                EventLoss::Add.fault(self.resolve_kind(action_path, Name::EMPTY, watch.kind)?)
-            }
-            DraftFault::LoseNextDeletion(watch) => {
-                EventLoss::Deletion.fault(self.resolve_kind(action_path, Name::EMPTY, watch.kind)?)
-            }
+            DraftFault::LoseEvents(loss) => Fault::LoseEvents {
+                kind: self.resolve_kind(action_path, Name::EMPTY, loss.kind)?,
+                count: loss.count.unwrap_or(1),
+            },
+            DraftFault::LoseNextAdd(watch) => Fault::LoseNext {
+                kind: self.resolve_kind(action_path, Name::EMPTY, watch.kind)?,
+                loss: EventLoss::Add,
+            },
+            DraftFault::LoseNextDeletion(watch) => Fault::LoseNext {
+                kind: self.resolve_kind(action_path, Name::EMPTY, watch.kind)?,
+                loss: EventLoss::Deletion,
+            },
             DraftFault::Relist(relist) => {
                 Fault::Relist(self.resolve_kind(action_path, Name::EMPTY, relist.kind)?)
             }

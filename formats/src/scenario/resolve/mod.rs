@@ -18,6 +18,7 @@ use crate::scenario::{PlacedAction, Scenario, TimedAction, Until, read_initial_o
 use crate::snapshot::NodeSnapshot;
 use crate::wire::MINOR_KEY;
 use kubeloupe_core::apiserver::{Cluster, Verb};
+use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::nodes::{NodeFlags, ZoneKey};
 use kubeloupe_core::object::{
     Facts, KindId, KindSource, Kinds, Name, Names, Object, Scope, ServedVersion, builtin_kinds,
@@ -40,10 +41,10 @@ pub(super) fn resolve(
         LoadError::for_field(place.clone(), field_path, problem)
     })?;
     config.minor = minor;
-    config.overrides.replace_switches(overrides);
+    config.overrides = overrides;
     // A random schedule also lets the seed decide whether a node is tainted just before its zone's evictions stop.
-    config.set_random_taint_order(file.schedule == Some(Schedule::Random));
-    let simulates_nodes = config.nodes.is_on();
+    config.nodes.random_taint_order = file.schedule == Some(Schedule::Random);
+    let simulates_nodes = config.runs_node_controllers();
     for draft in &mut file.accumulator.drafts {
         if config.is_snapshot() {
             draft.full_json = None;
@@ -187,6 +188,7 @@ pub(super) fn resolve(
         kinds: Arc::new(kinds),
         minor: config.minor,
         overrides: config.overrides,
+        labels_every_job: !config.is_legacy(),
         discovery_failure,
     };
     let mut scenario = Scenario {
@@ -309,12 +311,14 @@ pub(super) fn trim_full_json(draft: &mut Draft, config: &Config, names: &Names) 
     let is_pod = matches!(draft.facts, DraftFacts::Pod(..));
     let mut revisioned_kinds = ["StatefulSet", "DaemonSet", "ControllerRevision"].into_iter();
     let is_read_by_controller = if revisioned_kinds.any(|kind| names.find(kind) == Some(draft.kind)) {
-        config.manages_revisions() || config.selects("statefulset") || config.selects("daemonset")
+        config.manages_revisions()
+            || config.runs(ControllerId::StatefulSet)
+            || config.runs(ControllerId::DaemonSet)
     } else {
         config.runs_workloads()
     };
     match &mut draft.full_json {
-        Some(full_json) if is_read_by_controller || (config.nodes.is_on() && is_pod) => {
+        Some(full_json) if is_read_by_controller || (config.runs_node_controllers() && is_pod) => {
             full_json[MINOR_KEY] = config.minor.into()
         }
         full_json => *full_json = None,

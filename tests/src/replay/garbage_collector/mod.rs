@@ -7,8 +7,12 @@ use super::check_eq;
 use super::{SymbolTable, compare_response_and_events, render_watch_event};
 use crate::recording_cluster;
 use kubeloupe_core::apiserver::{Reason, Request, WatchEvent};
+use kubeloupe_core::controllers::ControllerId;
+use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::gc::{Identity, NodeId};
 use kubeloupe_core::object::Duration;
+use kubeloupe_core::sim::Flags;
+use kubeloupe_core::sim::Latency;
 use kubeloupe_core::sim::{
     Action, Call, Config, Effect, EventRecord, InformerId, InjectedError, Item, QueueName, QueueReason,
     Watcher, WorkerId, World,
@@ -71,14 +75,19 @@ impl Replay {
         let config = Config {
             minor,
             overrides,
-            namespace_controller: false,
-            kubelet: false,
-            concurrent_gc_syncs: 1,
             absent_owner_cache_size: recording["absentOwnerCacheSize"].as_u64().unwrap_or(500) as u32,
             overall_rate_limit: false,
-            kube_api_qps_milli: 0,
-            watch_latency: Duration::ZERO,
-            api_latency: Duration::ZERO,
+            controllers: ControllerSet::of(&[ControllerId::GarbageCollector]),
+            flags: Flags {
+                concurrent_gc_syncs: 1,
+                kube_api_qps_milli: 0,
+                ..Flags::default()
+            },
+            latency: Latency {
+                watch: Duration::ZERO,
+                api: Duration::ZERO,
+                pod_start: None,
+            },
             ..Config::default()
         };
         let mut world = World::new(config, recording_cluster(server_minor), 1);

@@ -122,7 +122,7 @@ impl MemoryApi {
             Verb::Create(create) => {
                 call["body"] = render_create_body(codec, &create.object, create.generate_name, controller_of);
             }
-            Verb::Update(object) => call["body"] = render_update_body(codec, object),
+            Verb::Update(update) => call["body"] = render_update_body(codec, &update.object),
             Verb::UpdateStatus(object) => call["body"] = render_status_body(codec, object),
             _ => {}
         }
@@ -205,7 +205,7 @@ impl MemoryApi {
                     object.meta.owner_references = references.into();
                 }
             }
-            Verb::Update(submitted_object) | Verb::UpdateStatus(submitted_object) => {
+            verb if let Some(submitted_object) = submitted_object(verb) => {
                 let is_stale = submitted_object.meta.resource_version != stored.meta.resource_version;
                 if is_stale || submitted_object.meta.uid != stored.meta.uid {
                     return error_response(codec, "Conflict", target.kind, target.name);
@@ -245,5 +245,14 @@ impl MemoryApi {
         let object = Arc::new(object);
         self.put(object.clone());
         Response::object(200, object)
+    }
+}
+
+/// The object in the body of a PUT.
+fn submitted_object(verb: &Verb) -> Option<&Object> {
+    match verb {
+        Verb::Update(update) => Some(&update.object),
+        Verb::UpdateStatus(object) => Some(object),
+        _ => None,
     }
 }

@@ -1,6 +1,7 @@
 //! Chooses the messages for faults and outcomes.
 
 use super::state::{FaultKind, FaultPlan, FaultTarget, LoadedScenario, NodesState, ScriptedAction};
+use kubeloupe_formats::text::describe_command;
 
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::Action;
@@ -85,6 +86,9 @@ pub fn scripted(lang: Lang, loaded: &LoadedScenario, action: ScriptedAction) -> 
         ScriptedAction::Fault(plan) => fault(lang, &loaded.roster, plan),
         ScriptedAction::Other(index) => match &loaded.scenario.actions[index].action {
             Action::Client(request) => describe_request(&cluster.names, &cluster.kinds, request),
+            &Action::Command { target, command } => {
+                describe_command(&cluster.names, &cluster.kinds, target, command)
+            }
             _ => tr!(lang, nodes_fault_other).to_owned(),
         },
     }

@@ -37,10 +37,10 @@ impl CollectorFlag {
     /// A request rate without a limit is infinite.
     pub fn get(self, config: &Config) -> f64 {
         match self {
-            Self::Workers => config.concurrent_gc_syncs.into(),
-            Self::RequestRate if config.kube_api_qps_milli == 0 => f64::INFINITY,
-            Self::RequestRate => f64::from(config.kube_api_qps_milli) / 1e3,
-            Self::Burst => config.kube_api_burst.into(),
+            Self::Workers => config.flags.concurrent_gc_syncs.into(),
+            Self::RequestRate if config.flags.kube_api_qps_milli == 0 => f64::INFINITY,
+            Self::RequestRate => f64::from(config.flags.kube_api_qps_milli) / 1e3,
+            Self::Burst => config.flags.kube_api_burst.into(),
         }
     }
 
@@ -55,9 +55,9 @@ impl CollectorFlag {
     pub(super) fn apply(flags: &CollectorFlags, config: &mut Config) {
         for (flag, value) in Self::valid(flags) {
             match flag {
-                Self::Workers => config.concurrent_gc_syncs = value,
-                Self::RequestRate => config.kube_api_qps_milli = value * 1_000,
-                Self::Burst => config.kube_api_burst = value,
+                Self::Workers => config.flags.concurrent_gc_syncs = value,
+                Self::RequestRate => config.flags.kube_api_qps_milli = value * 1_000,
+                Self::Burst => config.flags.kube_api_burst = value,
             }
         }
     }

@@ -3,9 +3,9 @@
 use super::start::minor_of;
 use super::{ClusterDocument, Start};
 use kubeloupe_core::analyse::Cascade;
-use kubeloupe_core::sim::World;
 use kubeloupe_engine::document::{Document, Performance};
 use kubeloupe_engine::{Run, Session};
+use kubeloupe_formats::manifest::new_world;
 use kubeloupe_formats::scenario::{Scenario, Until};
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -56,7 +56,7 @@ pub(super) fn write_actions(document: &ClusterDocument, scenario: Option<&Scenar
     let mut reader = scenario.map(|scenario| {
         (
             scenario,
-            World::new(scenario.config.clone(), scenario.cluster.clone(), scenario.seed),
+            new_world(scenario.config.clone(), scenario.cluster.clone(), scenario.seed),
         )
     });
     readable_actions(document, scenario).write_actions_among(file, |entry| {

@@ -75,7 +75,7 @@ impl Changes {
 impl NodeSettings {
     pub fn write_to(self, config: &mut Config) {
         config.nodes.flags = self.flags;
-        config.set_taint_during_pass(self.taint_during_pass);
+        config.nodes.taint_during_pass = self.taint_during_pass;
         config
             .overrides
             .set(Switch::NodeLeaseCircuitBreaker, self.breaker);

@@ -40,7 +40,7 @@ impl NodeSettings {
     pub fn from_config(config: &Config) -> Self {
         NodeSettings {
             flags: config.nodes.flags,
-            taint_during_pass: config.taint_during_pass(),
+            taint_during_pass: config.nodes.taint_during_pass,
             breaker: config.switches().has(Switch::NodeLeaseCircuitBreaker),
         }
     }

@@ -86,7 +86,7 @@ impl Settings {
             changes.apply(NodeSettings::from_config(config)).write_to(config);
         }
         if let Some(is_on) = step_by_request {
-            config.set_step_by_request(is_on);
+            config.steps_by_request = is_on;
         }
         if let Some(is_on) = consistency {
             let switch = Switch::RsConsistencyStore;

@@ -177,7 +177,7 @@ impl ScenarioSource {
         };
         let mut read = reader(text, &mut loader, Limits::default(), &choice);
         if let (Ok(scenario), false) = (&mut read, self.random_taint_order) {
-            scenario.config.set_random_taint_order(false);
+            scenario.config.nodes.random_taint_order = false;
         }
         read.map_err(|error| {
             let why = describe_error(&error, language);
@@ -217,7 +217,7 @@ mod tests {
         let text = r#"{"kubeloupe": "v1", "schedule": "random", "seed": 2}"#;
         let order = |link: &Value| {
             let scenario = ScenarioSource::of_json(link).unwrap().read(Lang::En).unwrap();
-            scenario.world(scenario.seed).config().taint_during_pass()
+            scenario.world(scenario.seed).config().nodes.taint_during_pass
         };
         let older = json!({ "name": "a", "text": text, "files": {}, "reconcilers": true });
         let newer = ScenarioSource {

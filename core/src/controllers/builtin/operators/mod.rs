@@ -9,6 +9,7 @@ mod argo_cd;
 mod flux;
 
 use crate::controllers::reconcile::{ReconcileContext, Reconciler};
+use crate::model::ControllerId;
 use crate::model::{DeleteOptions, Policy, Rule};
 use crate::object::{Object, ObjectKey};
 use alloc::vec::Vec;
@@ -20,7 +21,7 @@ use flux::{HELM_RELEASE, KUSTOMIZATION};
 pub const HELM_POLICY_ANNOTATION: &str = "helm.sh/resource-policy";
 
 pub(in crate::controllers) const OPERATORS: Reconciler = Reconciler {
-    name: "operators",
+    id: ControllerId::Operators,
     reads: &[
         (APPLICATION, argo_cd::READS),
         (APPLICATION_SET, &["spec.syncPolicy.applicationsSync"]),

@@ -7,6 +7,7 @@ use crate::controllers::builtin::volume_matching::{self, NO_PROVISIONER};
 use crate::controllers::builtin::{attachments, binder, pods, startup, volumes};
 use crate::controllers::reconcile::ReconcileContext;
 use crate::controllers::reconcile::kinds::VOLUME;
+use crate::model::ControllerId;
 use crate::object::{Name, Object};
 use alloc::vec::Vec;
 use serde_json::{Value, json};
@@ -186,7 +187,7 @@ fn is_provisioned(cx: &mut ReconcileContext<'_>, volume: &Object) -> bool {
 
 /// The pods that use the claim and have a node.
 pub(crate) fn consumers<'a>(cx: &mut ReconcileContext<'a>, claim: &Object) -> Vec<&'a Object> {
-    let candidates = cx.pods_indexed_by_reconciler(volumes::PVC_PROTECTION.name, claim.key());
+    let candidates = cx.pods_indexed_by_reconciler(ControllerId::PvcProtection, claim.key());
     candidates
         .filter(|pod| {
             pods::node_name(pod) != Name::EMPTY

@@ -11,6 +11,7 @@ use crate::figure::deletion::model::Relation;
 use crate::figure::deletion::state::State;
 use crate::picture::symbols::{Glyph, Pill, REFUSAL, REQUEST, centred_line, draw_actor};
 use crate::picture::{Drawing, Ink, Pen, Point, Rect, Stroke, text_width};
+use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::sim::Actor;
 
 /// The maximum number of requests that are drawn for one step.
@@ -324,10 +325,8 @@ impl Scene<'_> {
             Actor::DeploymentController => "Deployment",
             Actor::StatefulSetController => "StatefulSet",
             Actor::DaemonSetController => "DaemonSet",
-            Actor::FinalizerController => match request.controller {
-                Some(name) if name != "operators" => return name.to_owned(),
-                _ => "operator",
-            },
+            Actor::FinalizerController | Actor::Reconciler(ControllerId::Operators) => "operator",
+            Actor::Reconciler(id) => return id.name().to_owned(),
         };
         tr!(self.lang, deletion_sender, sender = sender)
     }

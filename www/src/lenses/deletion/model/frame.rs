@@ -6,7 +6,7 @@ use super::session::DeletionSession;
 use super::waits::Waits;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{ObjectKey, Time};
-use kubeloupe_core::sim::{Action, ActionKind, Effect, Item, QueueName};
+use kubeloupe_core::sim::{Action, Effect, Item, QueueName};
 use kubeloupe_engine::events::EdgeStates;
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
@@ -107,12 +107,10 @@ impl Frame {
             edges: run.key_steps().edges().clone(),
             complete: run.is_complete(),
             time: run.now(),
-            reconciler: run
-                .last_action()
-                .and_then(|action| match action.kind(&cluster.names) {
-                    ActionKind::Sync { controller, key, .. } => Some((controller, key)),
-                    _ => None,
-                }),
+            reconciler: run.last_action().and_then(|action| match *action {
+                Action::Sync { controller, key, .. } => Some((controller.name(), key)),
+                _ => None,
+            }),
             choices: Rc::new(run.choices()),
             effects: Rc::new(effects),
             cluster,

@@ -69,9 +69,8 @@ impl DeletionRecorder {
         for effect in step.effects {
             if let Effect::Written { change, after, .. } = effect
                 && (*change == Change::Added
-                    || matches!(after.facts, Facts::Node(_)) && step.world.config().has_zones()
-                    || matches!(step.action, Action::Client(_))
-                        && step.world.cluster().names.authorship.is_some())
+                    || matches!(after.facts, Facts::Node(_)) && step.world.config().has_zones
+                    || step.action.target().is_some() && step.world.cluster().names.authorship.is_some())
                 && !self.source.catalog.contains(after)
                 && !step.world.cluster().is_bookkeeping(after)
             {
@@ -81,7 +80,7 @@ impl DeletionRecorder {
                     extended.extend_names(step.world.cluster());
                 }
                 match step.action {
-                    Action::Client(_) => _ = extended.push(after),
+                    Action::Client(_) | Action::Command { .. } => _ = extended.push(after),
                     _ => extended.add_uncounted(after),
                 }
             }

@@ -1,8 +1,9 @@
 //! What a run waits for while virtual time passes between its key steps.
 
 use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::object::{Duration, Name, ObjectKey, Time};
-use kubeloupe_core::sim::{Action, ActionKind, Agent, DueReason, Effect, Item, QueueName};
+use kubeloupe_core::sim::{Action, Agent, DueReason, Effect, Item, QueueName};
 use kubeloupe_engine::RecordedStep;
 use kubeloupe_engine::events::KeySteps;
 use kubeloupe_formats::text::Lang;
@@ -43,7 +44,7 @@ enum WaitReason {
     /// A Pod, and the number of other Pods that are in their grace periods.
     GracePeriod(ObjectKey, usize),
     Cleanup(ObjectKey, Name),
-    Reconciler(&'static str, ObjectKey),
+    Reconciler(ControllerId, ObjectKey),
     Namespace(Name),
     Toleration(ObjectKey),
     Timer(DueReason),
@@ -119,9 +120,6 @@ fn makes_progress(step: &RecordedStep<'_>, key_steps: &KeySteps) -> bool {
 impl WaitReason {
     /// `timer` is the last one that fired before the step.
     fn of(step: &RecordedStep<'_>, timer: DueReason) -> Self {
-        if let ActionKind::Sync { controller, key, .. } = step.action.kind(&step.world.cluster().names) {
-            return WaitReason::Reconciler(controller, key);
-        }
         let from_effect = |effect: &Effect| match (step.action, effect) {
             (Action::Nodes(_), Effect::Written { after, .. }) if after.meta.is_deleting() => {
                 Some(WaitReason::Toleration(after.key()))
@@ -142,7 +140,8 @@ impl WaitReason {
                 WaitReason::GracePeriod(pod, others.count())
             }
             Action::Wake(Agent::Finalizer { key, finalizer }) => WaitReason::Cleanup(key, finalizer),
-            Action::Client(_) | Action::Fault(_) => WaitReason::Action,
+            Action::Sync { controller, key } => WaitReason::Reconciler(controller, key),
+            Action::Client(_) | Action::Command { .. } | Action::Fault(_) => WaitReason::Action,
             _ => (step.effects.iter().find_map(from_effect)).unwrap_or(WaitReason::Timer(timer)),
         }
     }
@@ -161,11 +160,11 @@ impl WaitReason {
                 object = object(key),
                 finalizer = text(finalizer)
             ),
-            WaitReason::Reconciler("podgc", node) => tr!(lang, wait_pod_gc, node = object(node)),
+            WaitReason::Reconciler(ControllerId::PodGc, node) => tr!(lang, wait_pod_gc, node = object(node)),
             WaitReason::Reconciler(controller, key) => tr!(
                 lang,
                 wait_reconciler,
-                controller = controller,
+                controller = controller.name(),
                 object = object(key)
             ),
             WaitReason::Namespace(name) => tr!(lang, wait_namespace, namespace = text(name)),

@@ -3,6 +3,7 @@
 use crate::cluster::Source;
 use crate::state::{ClusterDocument, ExpectationsOptions, Lens, ScenarioSource, Start};
 use crate::store::OpenDocument;
+use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::controllers::kinds::{POD, REPLICA_SET};
 use kubeloupe_core::object::Object;
 use kubeloupe_core::workloads::controller_of;
@@ -54,7 +55,7 @@ impl ComparedScenario {
                 )
             }
         };
-        if !scenario.config.replica_set_controller {
+        if !scenario.config.runs(ControllerId::ReplicaSet) {
             return Err(tr!(lang, lens_controller_off, controller = "replicaset"));
         } else if !Lens::Expectations.applies_to(&scenario) && !creates_workload(document) {
             return Err(tr!(lang, expectations_none).to_owned());

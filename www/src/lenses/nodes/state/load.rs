@@ -8,8 +8,9 @@ use crate::state::{NodeOptions, ScenarioSource, Settings};
 use kubeloupe_core::Set;
 use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::object::{Facts, Object, Time};
-use kubeloupe_core::sim::{Config, World};
+use kubeloupe_core::sim::Config;
 use kubeloupe_engine::document::UserAction;
+use kubeloupe_formats::manifest::new_world;
 use kubeloupe_formats::scenario::{Scenario, Until};
 use kubeloupe_formats::snapshot::{NodeSnapshot, Snapshot, assume_recent_heartbeats};
 use kubeloupe_formats::text::Lang;
@@ -48,14 +49,14 @@ pub async fn load(
     let mut scenario = settings.configure_automatic(&read);
     if scenario.config.is_snapshot() {
         // This lens shows heartbeats, so the node controllers have work from the start.
-        scenario.config.enable_node_controllers();
+        scenario.config.nodes.found_running = true;
     }
     if scenario.until == Until::Quiescent && document.scenario.file().is_none() {
         scenario.until = Until::Time(DEFAULT_END);
     }
 
     // The picture has a place for each Node that the user creates.
-    let mut world = World::new(scenario.config.clone(), scenario.cluster.clone(), scenario.seed);
+    let mut world = new_world(scenario.config.clone(), scenario.cluster.clone(), scenario.seed);
     let entries = document
         .actions
         .iter()

@@ -1,5 +1,6 @@
 use super::{ScriptedAction, scripted};
 use crate::ui::TimeSlicer;
+use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::nodes::{NodeKinds, ZoneKey};
 use kubeloupe_core::object::Object;
 use kubeloupe_engine::nodes::Roster;
@@ -48,7 +49,7 @@ impl LoadedScenario {
         let roster = Roster::new(&scenario);
         scenario.actions.truncate(own_count);
         check_size(lang, roster.nodes.len(), roster.pod_count)?;
-        if !scenario.config.nodes.lifecycle {
+        if !scenario.config.runs(ControllerId::NodeLifecycle) {
             return Err(tr!(lang, lens_controller_off, controller = "nodelifecycle"));
         }
         let nodes = Vec::from_iter(

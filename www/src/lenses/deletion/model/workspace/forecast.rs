@@ -97,7 +97,7 @@ impl Workspace {
         } else {
             Coverage::Cluster
         };
-        if run.world().config().selected().is_none() {
+        if run.world().config().listed_controllers().is_none() {
             self.v1_fixes = run
                 .diagnosis(coverage)
                 .findings

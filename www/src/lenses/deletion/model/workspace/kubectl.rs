@@ -45,7 +45,7 @@ impl Workspace {
     /// work of a restored controller has no command.
     pub fn equivalent_commands(&self, targets: &[ObjectId], cascade: Cascade) -> Vec<String> {
         if let Some(run) = self.run() {
-            let is_request = |position| matches!(run.action(position), Some(Action::Client(_)));
+            let is_request = |position| run.action(position).and_then(Action::target).is_some();
             let is_repair =
                 |position| matches!(run.action(position), Some(Action::Fault(Fault::Discovery(_))));
             // A repair that directly follows a request is its effect, as when an APIService is deleted.

@@ -16,6 +16,7 @@ use crate::state::PreviewedScenario;
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::diagnosis::Fix;
 use kubeloupe_core::analyse::{Baseline, ForecastRun};
+use kubeloupe_formats::manifest::new_world;
 
 use kubeloupe_core::job::WorkBudget;
 use kubeloupe_core::object::{KindId, Name, Object};
@@ -126,7 +127,7 @@ impl Workspace {
             let snapshot = Snapshot::new(cluster, objects, &Set::default(), config, scenario.seed);
             Workspace::from_snapshot(source, snapshot, work_budget).await
         } else {
-            let mut world = World::new(config, cluster, scenario.seed);
+            let mut world = new_world(config, cluster, scenario.seed);
             if scenario.namespaces_assumed {
                 world.assume_namespaces();
             }
@@ -147,7 +148,7 @@ impl Workspace {
     ) -> Self {
         unloaded.reverse();
         Rc::make_mut(&mut source).config = world.config().clone().into();
-        let resumes_at_once = world.config().resumes_at_once();
+        let resumes_at_once = world.config().start.resumes_at_once;
         world.set_resumes_at_once(false);
         let start = forecast::without_deletion(world.clone(), assumed_owners.clone());
         Workspace {
