@@ -36,7 +36,7 @@ pub(crate) fn finalizer_cleanups(
         else {
             return (finalizer, None, Cleanup::Unknown);
         };
-        let fields_json = names.fields(object.meta.uid).unwrap_or_default();
+        let fields_json = cluster.fields(object.meta.uid).unwrap_or_default();
         let fields: Value = serde_json::from_str(fields_json).unwrap_or_default();
         let rule = policy.rules.iter().find(|rule| rule_matches(rule, &fields));
         (finalizer, entry, rule.map_or(policy.otherwise, |rule| rule.then))

@@ -209,7 +209,7 @@ impl Cluster {
             return None;
         }
         let mut world = self.collector_world.clone();
-        world.cluster_mut().names = self.tables().names.clone();
+        world.cluster_mut().take_names_of(&self.tables());
         world.load(api.objects().cloned());
         for _ in 0..MAX_COLLECTOR_STEPS {
             let action = world.next(Schedule::Fair)?;

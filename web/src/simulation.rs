@@ -330,8 +330,8 @@ impl SimulationHandle {
         let world = self.run_mut().world_mut().map_err(history_error(lang))?;
         let actions = read_actions(source, world, epoch).map_err(|error| input_error(&error, lang))?;
         let mut last_step = None;
-        for (timed_action, steps_before) in actions {
-            while let Some(action) = self.step_before_request(steps_before) {
+        for timed_action in actions {
+            while let Some(action) = self.step_before_request(timed_action.after_steps) {
                 self.apply_action(&action)?;
             }
             let action = resolve_action(self.run().world(), &timed_action.action);

@@ -440,6 +440,7 @@ impl ForecastRun {
     pub fn initial_cluster(&self) -> Cluster {
         Cluster {
             names: self.world.cluster().names.clone(),
+            contents: self.world.cluster().contents.clone(),
             ..self.initial_cluster.clone()
         }
     }

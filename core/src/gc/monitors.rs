@@ -1,5 +1,6 @@
 //! Tracks the collector's informers, which upstream calls monitors.
 
+use crate::object::Name;
 use super::Resource;
 use crate::object::Names;
 use alloc::collections::{BTreeMap, BTreeSet};
@@ -19,13 +20,14 @@ impl Monitors {
     pub fn sync(
         &mut self,
         names: &Names,
+        ignored: &[(Name, Name)],
         desired: &BTreeSet<Resource>,
         mut is_mapped: impl FnMut(Resource) -> bool,
     ) -> Vec<Resource> {
         let mut unmapped = Vec::new();
         let mut new_monitors = BTreeMap::new();
         for &resource in desired {
-            if is_ignored(names, resource) {
+            if is_ignored(names, ignored, resource) {
                 continue;
             }
             match self.synced.get(&resource) {
@@ -65,10 +67,10 @@ impl Monitors {
     }
 }
 
-fn is_ignored(names: &Names, resource: Resource) -> bool {
+fn is_ignored(names: &Names, ignored: &[(Name, Name)], resource: Resource) -> bool {
     let api_version = names.text(resource.api_version);
     let group = api_version.split_once('/').map_or("", |(group, _)| group);
-    let mut configured = names.ignored_resources.iter();
+    let mut configured = ignored.iter();
     names.text(resource.resource) == "events" && matches!(group, "" | "events.k8s.io")
         || configured
             .any(|&(ignored_group, name)| name == resource.resource && names.text(ignored_group) == group)

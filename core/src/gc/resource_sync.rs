@@ -1,5 +1,6 @@
 //! Starts and stops the collector's informers (monitors) to match discovery, and decides when the workers may run.
 
+use crate::object::Name;
 use super::{DeletableResources, Monitors, Resource};
 use crate::model::ResyncOutcome;
 use crate::object::{Duration, Names, Time};
@@ -65,6 +66,7 @@ impl ResourceSync {
     pub fn start_round_if_due(
         &mut self,
         names: &Names,
+        ignored: &[(Name, Name)],
         discovered: &DeletableResources,
         is_mapped: impl FnMut(Resource) -> bool,
         now: Time,
@@ -90,7 +92,7 @@ impl ResourceSync {
             return ResyncOutcome::Unchanged;
         }
         self.resyncing = self.pauses_workers();
-        if !self.monitors.sync(names, &resources, is_mapped).is_empty() {
+        if !self.monitors.sync(names, ignored, &resources, is_mapped).is_empty() {
             self.error_count += 1;
             self.schedule_next_round(now, true);
             self.record_failure(now, self.next_round_at - now);

@@ -19,6 +19,8 @@ const BOOKKEEPING_KINDS: [&str; 6] = [
 pub struct Authorship {
     /// The kind and name of each object that the user has listed or sent a request for.
     pub named: Set<(Name, Name)>,
+    /// The kind and name of each object that was supplied for the user's manifests.
+    pub assumed: Set<(Name, Name)>,
     /// The names of each Deployment that was drawn without a ReplicaSet, and of the empty one that it has created. An
     /// entry is removed when the user changes the Deployment.
     pub unused_replica_sets: Vec<(Name, Name)>,
@@ -27,48 +29,39 @@ pub struct Authorship {
 impl Authorship {
     /// The name of the default StorageClass, as in kind and minikube.
     pub const STORAGE_CLASS: &str = "standard";
-}
 
-impl Names {
     /// Whether an object is assumed or exists in every cluster, and the user has not named it.
-    #[doc(hidden)]
-    pub fn is_implied(&self, kind: Name, name: Name) -> bool {
-        let Some(authorship) = &self.authorship else {
-            return false;
-        };
-        let is_implied = match self.text(kind) {
+    pub(crate) fn is_implied(&self, names: &Names, kind: Name, name: Name) -> bool {
+        let is_implied = match names.text(kind) {
             "Namespace" => false,
-            _ if self.assumed_objects.contains(&(kind, name)) => true,
+            _ if self.assumed.contains(&(kind, name)) => true,
             // A Node that is not named comes from `zones`.
             "Node" => true,
-            "ServiceAccount" => self.text(name) == "default",
-            "ConfigMap" => self.text(name) == "kube-root-ca.crt",
-            "StorageClass" => self.text(name) == Authorship::STORAGE_CLASS,
+            "ServiceAccount" => names.text(name) == "default",
+            "ConfigMap" => names.text(name) == "kube-root-ca.crt",
+            "StorageClass" => names.text(name) == Self::STORAGE_CLASS,
             // Only the default class can have provisioned it.
-            "PersistentVolume" => authorship
+            "PersistentVolume" => self
                 .named
                 .iter()
-                .all(|&(kind, _)| !self.text_equals(kind, "StorageClass")),
-            "ReplicaSet" => authorship
+                .all(|&(kind, _)| !names.text_equals(kind, "StorageClass")),
+            "ReplicaSet" => self
                 .unused_replica_sets
                 .iter()
                 .any(|unused| unused.1 == name),
             _ => false,
         };
-        is_implied && !authorship.named.contains(&(kind, name))
+        is_implied && !self.named.contains(&(kind, name))
     }
 
     /// Whether pictures and steps omit an object: it is implied, or it is a controller's record that the user has not
     /// named.
-    #[doc(hidden)]
-    pub fn is_bookkeeping(&self, kind: Name, name: Name) -> bool {
-        self.authorship.as_ref().is_some_and(|authorship| {
+    pub(crate) fn is_bookkeeping(&self, names: &Names, kind: Name, name: Name) -> bool {
             // One ControllerRevision makes sense only beside the others.
-            let is_named = || match self.text(kind) {
-                "ControllerRevision" => authorship.named.iter().any(|named| named.0 == kind),
-                _ => authorship.named.contains(&(kind, name)),
+            let is_named = || match names.text(kind) {
+                "ControllerRevision" => self.named.iter().any(|named| named.0 == kind),
+                _ => self.named.contains(&(kind, name)),
             };
-            BOOKKEEPING_KINDS.contains(&self.text(kind)) && !is_named()
-        }) || self.is_implied(kind, name)
+            BOOKKEEPING_KINDS.contains(&names.text(kind)) && !is_named() || self.is_implied(names, kind, name)
     }
 }

@@ -13,7 +13,7 @@ mod generated_names;
 mod kind;
 mod lease;
 mod list;
-mod manifest;
+mod contents;
 mod meta;
 mod name;
 mod namespace_condition;
@@ -45,7 +45,7 @@ pub use kind::{DefaultPolicy, Kind, KindId, KindSource, Kinds, Scope, ServedVers
 pub use lease::LeaseFacts;
 pub use list::List;
 #[doc(hidden)]
-pub use manifest::Manifest;
+pub use contents::{Contents, Manifest};
 pub use meta::{Object, ObjectKey, ObjectMeta, OwnerReference};
 pub use name::{Name, Names};
 pub use namespace_condition::{

@@ -33,32 +33,6 @@ pub struct Names {
     hashes: Vec<u64>,
     /// Finds a string's name by its [`table_hash`].
     table: HashTable<Name>,
-    /// Maps a UID to the interned JSON that [`Names::fields`] returns.
-    fields_json_by_uid: crate::Map<Name, Name>,
-    /// See [`Names::sample_pod_fields`].
-    pod_fields_by_controller: crate::Map<Name, Name>,
-    pub(super) templates: super::pod_template::TemplateTexts,
-    pub(crate) manifests: alloc::sync::Arc<super::manifest::ManifestTable>,
-    /// The `afterSteps` of each of a scenario's actions, or nothing if all are 0. The released types of a scenario
-    /// cannot hold it.
-    #[doc(hidden)]
-    pub steps_before_actions: Vec<u32>,
-    /// The API groups and resources that the garbage collector does not monitor, in addition to Events (upstream:
-    /// `GCIgnoredResources`). The released `Config` cannot hold them.
-    #[doc(hidden)]
-    pub ignored_resources: Vec<(Name, Name)>,
-    /// The API version and the elements' kind of each empty typed list in a dump. The released `Dump` cannot hold them.
-    #[doc(hidden)]
-    pub empty_lists: Vec<(Name, Name)>,
-    /// Set if a user wrote the cluster. The released `Config` cannot hold it.
-    #[doc(hidden)]
-    pub authorship: Option<super::Authorship>,
-    /// The kind and name of each object that was supplied for the user's manifests. It affects only pictures and captions.
-    #[doc(hidden)]
-    pub assumed_objects: crate::Set<(Name, Name)>,
-    /// The state with which a new world's API server starts. The released `Scenario` cannot hold it.
-    #[doc(hidden)]
-    pub generated: alloc::sync::Arc<super::GeneratedNames>,
 }
 
 macro_rules! well_known {
@@ -207,20 +181,10 @@ fn hash(text: &str) -> u64 {
 impl Default for Names {
     fn default() -> Self {
         let mut names = Names {
-            steps_before_actions: Vec::new(),
-            ignored_resources: Vec::new(),
-            empty_lists: Vec::new(),
-            authorship: None,
-            assumed_objects: Default::default(),
-            generated: Default::default(),
             text: String::new(),
             ends: Vec::new(),
             hashes: Vec::new(),
             table: HashTable::new(),
-            fields_json_by_uid: crate::Map::default(),
-            pod_fields_by_controller: crate::Map::default(),
-            templates: Default::default(),
-            manifests: Default::default(),
         };
         for text in WELL_KNOWN {
             names.intern(text);
@@ -268,39 +232,10 @@ impl Names {
         span.len() == text.len() && are_equal(&self.text.as_bytes()[span], text.as_bytes())
     }
 
-    /// The fields outside `metadata` that controllers read, as they were when the object with this uid was loaded.
-    /// The result is JSON with the manifest's structure. [`fields_read`](crate::controllers::fields_read) lists the
-    /// fields.
-    pub fn fields(&self, uid: Name) -> Option<&str> {
-        self.interned_fields(uid).map(|name| self.text(name))
-    }
 
-    /// The interned form of [`Names::fields`]. Objects with equal fields share it.
-    pub fn interned_fields(&self, uid: Name) -> Option<Name> {
-        self.fields_json_by_uid.get(&uid).copied()
-    }
 
-    /// Records the interned JSON that [`Names::fields`] returns for this uid.
-    pub fn set_fields(&mut self, uid: Name, fields_json: Name) {
-        self.fields_json_by_uid.insert(uid, fields_json);
-    }
 
-    /// The [`Names::fields`] of one pod that the workload with this uid had in a snapshot. Unlike the workload's own
-    /// fields, they show how many containers its pods have.
-    #[doc(hidden)]
-    pub fn sample_pod_fields(&self, controller_uid: Name) -> Option<&str> {
-        self.pod_fields_by_controller
-            .get(&controller_uid)
-            .map(|name| self.text(*name))
-    }
 
-    /// Makes a pod the one that [`Names::sample_pod_fields`] describes.
-    #[doc(hidden)]
-    pub fn set_sample_pod(&mut self, controller_uid: Name, pod_uid: Name) {
-        if let Some(fields_json) = self.interned_fields(pod_uid) {
-            self.pod_fields_by_controller.insert(controller_uid, fields_json);
-        }
-    }
 
     /// The FNV-1a hash of the name's text. Unlike the name's index, it does not depend on the order of interning.
     pub fn hash_of(&self, name: Name) -> u64 {

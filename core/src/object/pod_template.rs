@@ -1,9 +1,4 @@
-use super::{List, Name, Names, PodFacts};
-use alloc::collections::BTreeMap;
-use alloc::string::ToString;
-use alloc::sync::Arc;
-use core::fmt;
-use serde_json::Value;
+use super::{List, Name, PodFacts};
 
 /// A summary of a workload's `spec.template`. Container specs are stored only as hashes, so environment values cannot
 /// leak from it.
@@ -36,45 +31,5 @@ impl PodTemplate {
         self.content == other.content
             && self.finalizers == other.finalizers
             && compared_labels(self) == compared_labels(other)
-    }
-}
-
-/// The JSON of whole templates, by their `content` and `hash_state`. It can contain environment values, so it is neither
-/// interned nor printed.
-#[derive(Clone, Default)]
-pub(super) struct TemplateTexts(BTreeMap<(u128, u32), Arc<str>>);
-
-impl fmt::Debug for TemplateTexts {
-    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        formatter.debug_struct("TemplateTexts").finish_non_exhaustive()
-    }
-}
-
-impl Names {
-    /// The whole template, without its `pod-template-hash` label. It is known for the Deployments and ReplicaSets of a
-    /// scenario that is not a snapshot, and after a patch.
-    #[doc(hidden)]
-    pub fn template_json(&self, template: &PodTemplate) -> Option<Value> {
-        serde_json::from_str(self.template_text(template)?).ok()
-    }
-
-    pub(crate) fn template_text(&self, template: &PodTemplate) -> Option<&Arc<str>> {
-        self.templates.0.get(&(template.content, template.hash_state))
-    }
-
-    /// Records the value that [`Names::template_json`] returns.
-    #[doc(hidden)]
-    pub fn set_template_json(&mut self, template: &PodTemplate, json: &Value) {
-        let key = (template.content, template.hash_state);
-        // Equal templates can be written differently. Keep the first form.
-        if self.templates.0.get(&key).is_none() {
-            self.templates.0.insert(key, json.to_string().into());
-        }
-    }
-
-    /// The JSON text of every template that [`Names::template_json`] knows.
-    #[doc(hidden)]
-    pub fn template_texts(&self) -> impl Iterator<Item = &str> {
-        self.templates.0.iter().map(|(_, text)| &**text)
     }
 }

@@ -61,7 +61,7 @@ impl World {
     #[doc(hidden)]
     pub fn manifest(&self, object: &Object) -> Option<&Manifest> {
         let uid = object.meta.uid;
-        self.manifests.get(&uid).or(self.cluster.names.manifest(uid))
+        self.manifests.get(&uid).or(self.cluster.contents.manifest(uid))
     }
 
     /// The changes so far that had no effect on the simulation, once for each kind and field.
@@ -156,7 +156,7 @@ impl World {
         if let Facts::ReplicaSet(facts) = &owner.facts
             && manifest.is_whole
             && !self.is_filtered(owner)
-            && let Some(template) = self.cluster.names.template_text(&facts.spec.template)
+            && let Some(template) = self.cluster.contents.template_text(&facts.spec.template)
         {
             manifest.json = template.clone();
         }

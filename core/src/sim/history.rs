@@ -328,7 +328,7 @@ impl History {
             let newest_cluster = self.world.cluster().clone();
             self.world = world.clone();
             let cluster = self.world.cluster_mut();
-            cluster.names = newest_cluster.names;
+            cluster.take_names_of(&newest_cluster);
             if cluster.kinds.len() < newest_cluster.kinds.len() {
                 Arc::make_mut(&mut cluster.kinds).declare_missing_from(&newest_cluster.kinds);
             }

@@ -39,7 +39,7 @@ impl World {
 
     pub(super) fn fields_json(&self, object: &Object) -> Name {
         let current_json = self.controllers.reconcilers.fields_json(object.key());
-        let loaded_json = self.cluster.names.interned_fields(object.meta.uid);
+        let loaded_json = self.cluster.contents.fields_json(object.meta.uid);
         current_json.or(loaded_json).unwrap_or_default()
     }
 
@@ -83,7 +83,7 @@ impl World {
         let (controllers, mut cx) = self.controllers_and_context(effects);
         controllers.reconcilers.is_cache_forced = true;
         for object in objects {
-            let is_initial = cx.cluster.names.interned_fields(object.meta.uid).is_some();
+            let is_initial = cx.cluster.contents.fields_json(object.meta.uid).is_some();
             let event = WatchEvent {
                 change: Change::Added,
                 object,
@@ -110,7 +110,7 @@ impl World {
 
     /// Whether a pod's node can depend on other pods. `#v1/` permalinks select no controllers, and keep their steps.
     pub(super) fn has_placement_fields(&self, object: &Object) -> bool {
-        let fields = self.cluster.names.fields(object.meta.uid).unwrap_or_default();
+        let fields = self.cluster.fields(object.meta.uid).unwrap_or_default();
         !self.config.start.without_reconcilers
             && (fields.contains("\"allocatable\"") || fields.contains("podAntiAffinity"))
     }

@@ -169,7 +169,7 @@ impl World {
             {
                 set_heartbeat(&mut Arc::make_mut(&mut object).facts, time);
             } else if object.kind == kinds.pod
-                && self.cluster.names.interned_fields(object.meta.uid).is_none()
+                && self.cluster.contents.fields_json(object.meta.uid).is_none()
             {
                 add_default_tolerations(&mut Arc::make_mut(&mut object).facts);
             }

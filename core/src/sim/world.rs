@@ -117,7 +117,7 @@ impl World {
             in_flight: BTreeMap::new(),
             last_write: Time::START,
         };
-        world.api.generated_names = world.cluster.names.generated.clone();
+        world.api.generated_names = world.cluster.contents.generated.clone();
         // Only the node controllers need the DefaultTolerationSeconds admission plugin.
         world.api.tolerations_defaulted = world.controllers.nodes.is_some();
         world.start_controllers(&mut Effects::off());

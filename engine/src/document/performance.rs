@@ -11,7 +11,7 @@ use crate::{Recorder, Run, Session};
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_core::sim::{Action, Fault, HistoryError, Schedule};
 use kubeloupe_formats::error::LoadError;
-use kubeloupe_formats::scenario::{PlacedAction, Scenario, TimedAction, Until};
+use kubeloupe_formats::scenario::{ Scenario, TimedAction, Until};
 use std::ops::{Deref, DerefMut};
 use std::sync::Arc;
 
@@ -41,7 +41,7 @@ struct Merge {
     /// [`World::steps_since_input`](kubeloupe_core::sim::World::steps_since_input) at position 0.
     initial_steps: u32,
     /// Each of the user's actions as it was read.
-    read: Vec<Result<Vec<PlacedAction>, LoadError>>,
+    read: Vec<Result<Vec<TimedAction>, LoadError>>,
     /// The source of each of the merged actions.
     sources: Vec<ActionSource>,
 }
@@ -313,7 +313,7 @@ impl Merge {
         &self,
         action: &UserAction,
         run: &mut Run<R>,
-    ) -> Result<Result<Vec<PlacedAction>, LoadError>, HistoryError> {
+    ) -> Result<Result<Vec<TimedAction>, LoadError>, HistoryError> {
         // An action can name a Node that an earlier one creates.
         let mut scenario = Scenario::clone(&self.scenario);
         scenario.actions.extend(
@@ -321,7 +321,7 @@ impl Merge {
                 .iter()
                 .flatten()
                 .flatten()
-                .map(|(action, _)| action.clone()),
+                .cloned(),
         );
         let world = run.world_mut()?;
         let entries = action
@@ -340,15 +340,12 @@ impl Merge {
         follow_up: Option<Duration>,
         run: &mut Run<R>,
     ) -> Result<(Scenario, Vec<(usize, UserEntry)>), HistoryError> {
-        let (mut placed, mut user_entries) = (Vec::<PlacedAction>::new(), Vec::new());
+        let (mut placed, mut user_entries) = (Vec::<TimedAction>::new(), Vec::new());
         for sources in self.sources.chunk_by(|one, next| one == next) {
             let index = match sources[0] {
                 ActionSource::User(index) => index,
                 ActionSource::Scenario(index) => {
-                    placed.push((
-                        self.scenario.actions[index].clone(),
-                        self.scenario.steps_before(index),
-                    ));
+placed.push(self.scenario.actions[index].clone());
                     continue;
                 }
             };
@@ -366,22 +363,23 @@ impl Merge {
             );
             let wait = TimedAction {
                 at: action.time(),
+after_steps: action.after_steps,
                 action: Action::Fault(Fault::Sleep(action.time())),
             };
             placed.extend(
                 read.iter()
                     .cloned()
-                    .chain(read.is_empty().then_some((wait, action.after_steps))),
+                    .chain(read.is_empty().then_some(wait)),
             );
         }
 
         let mut scenario = Scenario::clone(&self.scenario);
         let cluster = run.world_mut()?.cluster();
-        scenario.cluster.names = cluster.names.clone();
+        scenario.cluster.take_names_of(cluster);
         if cluster.kinds.len() > scenario.cluster.kinds.len() {
             Arc::make_mut(&mut scenario.cluster.kinds).declare_missing_from(&cluster.kinds);
         }
-        scenario.splice_actions(0..scenario.actions.len(), placed);
+        scenario.actions = placed;
         let last = actions
             .iter()
             .rfind(|action| matches!(action.operation, Operation::Requests(_) | Operation::Wait));

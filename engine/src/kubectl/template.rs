@@ -77,7 +77,7 @@ pub(super) fn pod_spec(client: &Client<'_>, pod: &Object) -> Option<Value> {
         .flatten()
         .map(|replica_set| replica_set.meta.uid);
     let mut uids = [controller_of(pod)?.uid].into_iter().chain(sibling_uids);
-    let fields = uids.find_map(|uid| client.cluster().names.sample_pod_fields(uid))?;
+    let fields = uids.find_map(|uid| client.cluster().sample_pod_fields(uid))?;
     Some(
         serde_json::from_str::<Value>(fields)
             .ok()?

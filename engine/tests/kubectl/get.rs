@@ -42,7 +42,6 @@ fn yaml_and_json_dumps_keep_the_same_pod_fields() {
         let dump = read_dump(&[source(text)], &mut cluster, &Default::default()).unwrap();
         let fields = dump.objects.iter().map(|pod| {
             cluster
-                .names
                 .fields(pod.meta.uid)
                 .unwrap()
                 .parse::<Value>()

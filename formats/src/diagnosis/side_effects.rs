@@ -107,7 +107,7 @@ fn workloads_by_terminating_owner<'a>(
         is_healthy(object)
             || !object.meta.is_deleting()
                 && kinds.any(|kind| cluster.is_kind(object.kind, kind))
-                && manifest_fields(&cluster.names, object)["spec"]["replicas"] != 0
+                && manifest_fields(cluster, object)["spec"]["replicas"] != 0
     };
     let mut groups: Map<Name, OwnedWorkloads> = Map::default();
     for &workload in by_uid.values().filter(|object| is_running(object)) {

@@ -22,6 +22,8 @@ use kubeloupe_core::object::{Kinds, Name, Names, ObjectMeta, Suffix};
 pub(crate) struct Accumulator {
     pub(crate) drafts: Vec<Draft>,
     pub(crate) notes: Vec<Note>,
+    /// See [`Contents::empty_lists`](kubeloupe_core::object::Contents::empty_lists).
+    pub(super) empty_lists: Vec<(Name, Name)>,
     pub(super) name_generator: NameGenerator,
     /// If true, shared uids are repaired: an object that several API groups serve is kept once, and different objects
     /// with the same uid get new uids. If false, uids are left unchanged, because a scenario can share them on purpose.

@@ -596,7 +596,7 @@ impl PartialDocument {
             );
             let item_kind = self.declared_element_type(context.names).kind;
             if item_kind != Name::EMPTY && object_count == 0 && !has_continue_token {
-                context.names.empty_lists.push((self.api_version, item_kind));
+                accumulator.empty_lists.push((self.api_version, item_kind));
             }
             return self.finish_elements(context, accumulator);
         }

@@ -242,7 +242,7 @@ impl<'a> DumpReader<'a> {
             graphs,
             unresponsive_nodes: silent_nodes,
             guessed_owners,
-        } = assemble_in_slices(names, kinds, self.accumulator, self.options.epoch, work_budget).await;
+        } = assemble_in_slices(names, kinds, Arc::make_mut(&mut self.cluster.contents), self.accumulator, self.options.epoch, work_budget).await;
         self.cluster.discovery_failure = discovery_failure;
         let dump = Dump {
             objects,

@@ -249,7 +249,7 @@ impl Selection<'_> {
                 Concern::HelmWouldKeep
             });
         }
-        let live_fields = manifest_fields(&forecaster.cluster().names, forecaster.world().api().get(&key)?);
+        let live_fields = manifest_fields(forecaster.cluster(), forecaster.world().api().get(&key)?);
         live_fields["metadata"]["annotations"][HELM_POLICY_ANNOTATION]
             .is_string()
             .then_some(Concern::HelmIgnoresPolicy)

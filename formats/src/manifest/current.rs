@@ -145,7 +145,7 @@ fn add_template(world: &World, object: &Object, template: &PodTemplate, is_whole
         if let Some(replica_set) = current_replica_set(world, object, template) {
             *json = at(&stored_json(world, replica_set), "spec.template").clone();
         }
-    } else if let Some(known) = names.template_json(template) {
+    } else if let Some(known) = world.cluster().contents.template_json(template) {
         match is_whole {
             true => *json = known,
             false => add_public_fields(&known, json),
@@ -162,7 +162,7 @@ fn current_replica_set<'w>(
 ) -> Option<&'w Object> {
     let (names, manifest) = (&world.cluster().names, world.manifest(deployment)?);
     let is_initial =
-        (names.manifest(deployment.meta.uid)).is_some_and(|initial| initial.json == manifest.json);
+        (world.cluster().contents.manifest(deployment.meta.uid)).is_some_and(|initial| initial.json == manifest.json);
     let hash_label = names
         .find(HASH_LABEL)
         .filter(|_| !is_initial && !manifest.is_inherited)?;

@@ -3,6 +3,7 @@
 //! A manifest does not show everything that the facts hold. So both manifests are read, and only the parts that differ
 //! replace the stored ones.
 
+use kubeloupe_core::object::Contents;
 use super::current::{CONTAINER_LISTS, pod_template};
 use super::diff::{at, items, merge_patch};
 use super::patch::apply_patch;
@@ -44,7 +45,8 @@ pub(super) struct Edit<'a> {
 impl Edit<'_> {
     /// The new facts of a workload, revision or pod. The error names a field with a value of the wrong type.
     pub(super) fn facts(&self, cluster: &mut Cluster) -> Result<Facts, String> {
-        let (names, mut facts) = (Arc::make_mut(&mut cluster.names), self.stored.facts.clone());
+        let names = Arc::make_mut(&mut cluster.names);
+        let mut facts = self.stored.facts.clone();
         match &mut facts {
             Facts::Deployment(facts) => {
                 let read = |reader: &mut Reader<'_>, json: &Value| {
@@ -55,14 +57,14 @@ impl Edit<'_> {
                 take_changed!(facts.spec, old.spec, new.spec;
                     replicas min_ready_seconds selector strategy revision_history_limit paused progress_deadline_seconds);
                 let templates = [&*old.spec.template, &new.spec.template];
-                self.update_template(names, cluster.minor, &mut facts.spec.template, templates)?;
+                self.update_template(&mut cluster.contents, cluster.minor, &mut facts.spec.template, templates)?;
             }
             Facts::ReplicaSet(facts) => {
                 let ([old, new], facts) = (self.read_both(names, read_replica_set)?, Arc::make_mut(facts));
                 take_changed!(facts, old, new; annotations);
                 take_changed!(facts.spec, old.spec, new.spec; replicas min_ready_seconds selector);
                 let templates = [&*old.spec.template, &new.spec.template];
-                self.update_template(names, cluster.minor, &mut facts.spec.template, templates)?;
+                self.update_template(&mut cluster.contents, cluster.minor, &mut facts.spec.template, templates)?;
             }
             Facts::RevisedSet(facts) => {
                 let [old, new] = [self.old, self.new].map(|json| {
@@ -126,7 +128,7 @@ impl Edit<'_> {
 
     fn update_template(
         &self,
-        names: &mut Names,
+        contents: &mut Arc<Contents>,
         minor: u32,
         stored: &mut Arc<PodTemplate>,
         [old, new]: [&PodTemplate; 2],
@@ -142,7 +144,7 @@ impl Edit<'_> {
             return Ok(());
         }
         let whole = match self.is_filtered {
-            true => self.placeholder(names, stored),
+            true => self.placeholder(contents, stored),
             false => self.new["spec"]["template"].clone(),
         };
         let json = without_hash_label(&whole);
@@ -154,15 +156,15 @@ impl Edit<'_> {
         let (hashes, template) = (hash(hashed, minor)?, Arc::make_mut(stored));
         take_changed!(template, old, new; labels finalizers pod);
         (template.content, template.hash_state) = (hashes.content, hashes.state);
-        names.set_template_json(template, &json);
+        Arc::make_mut(contents).set_template_json(template, &json);
         Ok(())
     }
 
     /// What is hashed in a snapshot, whose templates need not be complete: the patch, applied to a template that is
     /// unique to the stored one. The rollout is the same as in a real cluster, but the ReplicaSet has another name.
-    fn placeholder(&self, names: &Names, stored: &PodTemplate) -> Value {
+    fn placeholder(&self, contents: &Contents, stored: &PodTemplate) -> Value {
         let (old, new) = (&self.old["spec"]["template"], &self.new["spec"]["template"]);
-        let base = names.template_json(stored).unwrap_or_else(|| {
+        let base = contents.template_json(stored).unwrap_or_else(|| {
             json!({ "metadata": { "name": format!("{:x}", stored.content), "labels": old["metadata"]["labels"] } })
         });
         let mut json = base.clone();
@@ -197,10 +199,10 @@ pub(super) fn recognise_template(world: &mut World, facts: &mut Facts, namespace
     let set = world.api().of_kind(kind).find(|set| {
         set.meta.namespace == namespace && world.is_filtered(set) && set.meta.labels.iter().any(has_hash)
     })?;
-    let (content, json) = (pod_template(set)?.content, names.template_json(own)?);
+    let (content, json) = (pod_template(set)?.content, world.cluster().contents.template_json(own)?);
     let template = Arc::make_mut(&mut Arc::make_mut(deployment).spec.template);
     template.content = content;
-    Arc::make_mut(&mut world.cluster_mut().names).set_template_json(template, &json);
+    world.cluster_mut().contents_mut().set_template_json(template, &json);
     Some(())
 }
 

@@ -12,7 +12,7 @@ use crate::input::{Context, Source};
 use crate::limits::Limits;
 use crate::wire::{core_json, object_json};
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::object::{Facts, Kinds, Name, Names, Object, merge_fields};
+use kubeloupe_core::object::{Contents, Facts, Kinds, Name, Names, Object, merge_fields};
 use kubeloupe_core::sim::World;
 use kubeloupe_core::{Map, Set};
 use serde_json::Value;
@@ -59,12 +59,13 @@ impl ListedManifest {
 
 /// Gives objects that were read as a dump their whole manifests. `documents` is the JSON that they were read from.
 pub fn keep<'o>(cluster: &mut Cluster, objects: impl IntoIterator<Item = &'o Object>, documents: Value) {
-    let names = Arc::make_mut(&mut cluster.names);
-    keep_listed(names, &cluster.kinds, objects, &ListedManifest::all_in(documents));
+    let contents = Arc::make_mut(&mut cluster.contents);
+    keep_listed(contents, &cluster.names, &cluster.kinds, objects, &ListedManifest::all_in(documents));
 }
 
 pub(crate) fn keep_listed<'o>(
-    names: &mut Names,
+    contents: &mut Contents,
+    names: &Names,
     kinds: &Kinds,
     objects: impl IntoIterator<Item = &'o Object>,
     manifests: &[ListedManifest],
@@ -103,7 +104,7 @@ pub(crate) fn keep_listed<'o>(
         let manifest =
             manifest.filter(|manifest| manifest.api_version.is_empty() || is_in_group(&manifest.api_version));
         if let Some(text) = manifest.map(|manifest| manifest.text.clone()) {
-            names.set_manifest(object.meta.uid, text, true);
+            contents.set_manifest(object.meta.uid, text, true);
         }
     }
 }
@@ -115,26 +116,27 @@ pub(crate) fn keep_conditions(cluster: &mut Cluster, epoch: Epoch, objects: &[Ar
         .iter()
         .filter(|object| matches!(object.facts, Facts::Node(_) | Facts::Pod(_)))
     {
-        if let Some(listed) = cluster.names.manifest(object.meta.uid).cloned()
+        if let Some(listed) = cluster.contents.manifest(object.meta.uid).cloned()
             && let Ok((_, Some(fields))) =
                 read(cluster, epoch, &object_json(cluster, epoch, &[], object), false)
         {
-            let names = Arc::make_mut(&mut cluster.names);
-            names.set_fields(object.meta.uid, fields);
-            names.set_manifest(object.meta.uid, listed.json, listed.is_whole);
+            let contents = cluster.contents_mut();
+            contents.set_fields(object.meta.uid, fields);
+            contents.set_manifest(object.meta.uid, listed.json, listed.is_whole);
         }
     }
 }
 
 /// Makes the fields and the manifest that `object` has in `world` the initial ones of the object with this UID.
 pub fn keep_current(cluster: &mut Cluster, world: &World, epoch: Epoch, object: &Object, uid: Name) {
-    let (names, fields) = (Arc::make_mut(&mut cluster.names), world.fields(object));
+    let contents = Arc::make_mut(&mut cluster.contents);
+    let fields = world.fields(object);
     if !fields.is_null() {
-        let fields = names.intern(&fields.to_string());
-        names.set_fields(uid, fields);
+        let fields = Arc::make_mut(&mut cluster.names).intern(&fields.to_string());
+        contents.set_fields(uid, fields);
     }
     if let Some(manifest) = world.manifest(object) {
-        names.set_manifest(
+        contents.set_manifest(
             uid,
             to_text(without_defaults(world, epoch, object)),
             manifest.is_whole,
@@ -144,14 +146,13 @@ pub fn keep_current(cluster: &mut Cluster, world: &World, epoch: Epoch, object: 
 
 /// Whether an initial object's manifest has a field that it would not have in a dump.
 pub fn has_unread_fields(cluster: &Cluster, epoch: Epoch, object: &Object) -> bool {
-    let (names, uid) = (&cluster.names, object.meta.uid);
+    let uid = object.meta.uid;
     let parse = |text| serde_json::from_str::<Value>(text).ok();
-    let Some(mut manifest) = names.manifest(uid).and_then(|manifest| parse(&manifest.json)) else {
+    let Some(mut manifest) = cluster.contents.manifest(uid).and_then(|manifest| parse(&manifest.json)) else {
         return false;
     };
     let mut read = core_json(cluster, epoch, &[], object);
-    names
-        .fields(uid)
+    cluster.fields(uid)
         .and_then(parse)
         .inspect(|fields| merge_fields(&mut read, fields));
     omit_empty(&mut manifest);
@@ -214,7 +215,7 @@ pub(crate) fn read_with(
     };
     let fields_json = intern_draft_fields(&draft, kind, names, kinds);
     Ok((
-        draft_to_object(draft, kind, defined_kind, epoch, names, kinds),
+        draft_to_object(draft, kind, defined_kind, epoch, names, kinds, Arc::make_mut(&mut cluster.contents)),
         fields_json,
     ))
 }

@@ -41,7 +41,7 @@ pub(super) fn stored_json(world: &World, object: &Object) -> Value {
     let mut fields = world.fields(object);
     match world.manifest(object) {
         // The fields of a ReplicaSet that a Deployment created are the Deployment's.
-        None if is_replica_set => fields = parse(names.fields(object.meta.uid).unwrap_or_default()),
+        None if is_replica_set => fields = parse(world.cluster().fields(object.meta.uid).unwrap_or_default()),
         None => {}
         Some(manifest) if manifest.is_inherited => {
             let inherited = parse(&manifest.json);

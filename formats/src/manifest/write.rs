@@ -240,7 +240,7 @@ impl Writer<'_> {
                 template
             }),
             _ => pod_template(self.stored)
-                .and_then(|template| self.world.cluster().names.template_json(template)),
+                .and_then(|template| self.world.cluster().contents.template_json(template)),
         };
         if let Some(template) = template {
             set(&mut manifest, "spec.template", template);

@@ -26,7 +26,7 @@ impl Filter {
     /// The `generatedNames` of the filtered scenario. `cluster` is that of a finished run of the original.
     pub fn names_after(&mut self, cluster: &Cluster) -> GeneratedNames {
         let text = |name| cluster.names.text(name).to_owned();
-        let replacements = cluster.names.generated.replacements.iter();
+        let replacements = cluster.contents.generated.replacements.iter();
         let mut names = replacements
             .map(|(&generated, &kept)| (text(generated), text(kept)))
             .collect();
@@ -87,8 +87,7 @@ impl Filter {
 
 fn templates_in(cluster: &Cluster) -> impl Iterator<Item = Value> {
     cluster
-        .names
-        .template_texts()
+        .contents.template_texts()
         .filter_map(|text| text.parse().ok())
 }
 

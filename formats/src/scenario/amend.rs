@@ -6,8 +6,6 @@ use crate::input::Source;
 use crate::limits::Limits;
 use kubeloupe_core::sim::World;
 use serde_json::Value;
-use std::ops::Range;
-use std::sync::Arc;
 
 /// The scenario with `actions` added. Its `until`, `expect` and `lesson` are removed, because they describe the run
 /// without the added actions. Returns `None` if the source is not a JSON or YAML mapping.
@@ -26,15 +24,12 @@ pub fn with_actions(source: Source<'_>, actions: Vec<Value>) -> Option<Value> {
     Some(scenario)
 }
 
-/// An action with its `afterSteps`.
-#[doc(hidden)]
-pub type PlacedAction = (TimedAction, u32);
 
 impl Scenario {
     /// Reads one entry of `actions` for a run of this scenario, and interns its names in the run's `world`. A fault of
     /// a zone becomes one action for each node.
     #[doc(hidden)]
-    pub fn read_entry(&self, entry: &Value, world: &mut World) -> Result<Vec<PlacedAction>, LoadError> {
+    pub fn read_entry(&self, entry: &Value, world: &mut World) -> Result<Vec<TimedAction>, LoadError> {
         let text = entry.to_string();
         let source = Source {
             name: "action",
@@ -44,22 +39,5 @@ impl Scenario {
         super::resolve::resolve_entry(draft, self, world, place)
     }
 
-    /// Replaces a range of the actions. The caller keeps them in the order of their times.
-    #[doc(hidden)]
-    pub fn splice_actions(&mut self, range: Range<usize>, actions: Vec<PlacedAction>) {
-        let (actions, steps): (Vec<_>, Vec<_>) = actions.into_iter().unzip();
-        if steps.iter().any(|&count| count > 0) || !self.cluster.names.steps_before_actions.is_empty() {
-            let all_steps = &mut Arc::make_mut(&mut self.cluster.names).steps_before_actions;
-            all_steps.resize(self.actions.len(), 0);
-            all_steps.splice(range.clone(), steps);
-        }
-        self.actions.splice(range, actions);
-    }
 
-    /// The `afterSteps` of the action at `index`.
-    #[doc(hidden)]
-    pub fn steps_before(&self, index: usize) -> u32 {
-        let all_steps = &self.cluster.names.steps_before_actions;
-        all_steps.get(index).copied().unwrap_or(0)
-    }
 }

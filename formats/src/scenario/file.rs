@@ -1,5 +1,6 @@
 //! Reads a scenario file and the dumps that it lists.
 
+use kubeloupe_core::object::Contents;
 use super::action::{DraftAction, OneAction};
 use super::application::{DumpPolicy, read_listed};
 use super::derive::{Variants, check_limit, fail, read_document};
@@ -175,9 +176,10 @@ fn read_as_written(
     drop(listed);
     let imported = std::mem::take(&mut file.imported);
     let (is_authored, should_settle) = (file.is_authored, file.should_settle.unwrap_or(file.is_authored));
-    let generated = Arc::make_mut(&mut names.generated);
+    let mut contents = Contents::default();
+    let generated = Arc::make_mut(&mut contents.generated);
     (generated.are_stable, generated.replacements) = (is_authored, file.replaced_names.drain(..).collect());
-    let (mut scenario, provided_nodes) = resolve(file, names, place, limits)?;
+    let (mut scenario, provided_nodes) = resolve(file, names, contents, place, limits)?;
     if scenario.config.is_snapshot() {
         crate::manifest::keep_conditions(&mut scenario.cluster, scenario.epoch, &scenario.objects);
     }

@@ -8,7 +8,6 @@ use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::Object;
 use kubeloupe_core::sim::Config;
 use serde_json::Value;
-use std::sync::Arc;
 
 /// Reads a manifest as a scenario with this configuration would. Only the fields that controllers read are kept.
 #[doc(hidden)]
@@ -32,7 +31,7 @@ pub fn read_initial_object(
         drop_node_facts(&mut object, config.runs_reconcilers());
     }
     if let Some(fields) = fields {
-        Arc::make_mut(&mut cluster.names).set_fields(object.meta.uid, fields);
+        cluster.contents_mut().set_fields(object.meta.uid, fields);
     }
     Ok(object)
 }

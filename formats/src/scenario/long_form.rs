@@ -28,7 +28,7 @@ pub fn long_form_note(scenario: &Scenario) -> Option<Note> {
     let listed = scenario
         .objects
         .iter()
-        .filter(|object| cluster.names.manifest(object.meta.uid).is_some());
+        .filter(|object| cluster.contents.manifest(object.meta.uid).is_some());
     let listed = listed.map(|object| object_json(cluster, scenario.epoch, &[], object));
     let all: Vec<Value> = created.chain(listed).take(MAX_EXAMINED_OBJECTS).collect();
     let listing = Listing::new(&all);

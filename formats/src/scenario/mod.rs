@@ -34,7 +34,7 @@ mod tree;
 pub mod zones;
 
 pub use crate::result::run::{RunOptions, ScenarioRun, run_scenario};
-pub use amend::{PlacedAction, with_actions};
+pub use amend::{ with_actions};
 pub use duration::parse_duration;
 pub use expectation::{Comparison, Expectation, ExpectedWait, Operator};
 pub use file::read_with_assumptions;
@@ -149,6 +149,8 @@ impl Scenario {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct TimedAction {
     pub at: Time,
+    /// The number of steps that the controllers take at that time before the action (`afterSteps`).
+    pub after_steps: u32,
     pub action: Action,
 }
 
@@ -221,7 +223,7 @@ pub fn read_actions(
     source: Source<'_>,
     world: &mut World,
     epoch: Epoch,
-) -> Result<Vec<PlacedAction>, LoadError> {
+) -> Result<Vec<TimedAction>, LoadError> {
     let (draft, place) = file::read_draft_action(source, world, Limits::default())?;
     resolve::resolve_current_entry(draft, world, epoch, place)
 }

@@ -6,7 +6,6 @@ use crate::manifest::keep_current;
 use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::object::Duration;
 use kubeloupe_core::sim::{Action, Config, Schedule};
-use std::sync::Arc;
 
 /// The step limit for settling. The controllers do any remaining work after the scenario has started.
 const MAX_STEPS: usize = 50_000;
@@ -58,7 +57,7 @@ pub(super) fn settle(scenario: &mut Scenario, config: Config) {
         .filter(|object| !listed_keys.contains(&object.key()));
     scenario.objects = listed_objects.chain(created_objects).cloned().collect();
     scenario.cluster = world.cluster().clone();
-    Arc::make_mut(&mut scenario.cluster.names).generated = api.generated_names().clone();
+    scenario.cluster.contents_mut().generated = api.generated_names().clone();
     // Also copy the fields that controllers wrote, such as a Pod's volumes, which are stored outside the `Object`.
     for object in &scenario.objects {
         keep_current(

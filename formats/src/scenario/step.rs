@@ -48,14 +48,14 @@ pub fn next_step(
     }
     let next_action = scenario.actions.get(progress.acted);
     // `afterSteps` delays an action among the steps at its time, but never to a later time.
-    let is_delayed = || {
-        world.steps_since_input() < scenario.steps_before(progress.acted)
+    let is_delayed = |timed_action: &TimedAction| {
+        world.steps_since_input() < timed_action.after_steps
             && world
                 .next(schedule)
                 .is_some_and(|action| action != Action::Advance)
     };
     if let Some(TimedAction { action, .. }) =
-        next_action.filter(|timed_action| timed_action.at <= world.now() && !is_delayed())
+        next_action.filter(|timed_action| timed_action.at <= world.now() && !is_delayed(timed_action))
     {
         progress.acted += 1;
         return NextStep::Asked(super::resolve_action(world, action));

@@ -73,7 +73,7 @@ impl Snapshot {
         let listed_kinds = &mut listed_kinds.clone();
         if is_snapshot && listed_kinds.is_empty() {
             implied::assume_owner_kinds_are_served(&mut cluster, &objects);
-            for &(api_version, kind) in &cluster.names.empty_lists {
+            for &(api_version, kind) in &cluster.contents.empty_lists {
                 listed_kinds.extend(cluster.kinds.find_by_api_version(api_version, kind));
             }
             // The list of another namespace can have objects, and need not be the only other one.

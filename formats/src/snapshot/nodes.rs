@@ -1,11 +1,12 @@
-//! Converts the fields that were kept from a dump ([`Names::fields`]) into the data that the node controllers read.
+//! Converts the fields that were kept from a dump ([`Cluster::fields`]) into the data that the node controllers read.
 
+use kubeloupe_core::apiserver::Cluster;
 use super::view::{array_items, manifest_fields, str_or_empty};
 use super::workloads::workload_reader;
 use crate::epoch::{Epoch, parse_timestamp};
 use crate::wire::read_pod;
 use kubeloupe_core::object::{
-    ConditionStatus, Facts, Kinds, LeaseFacts, Name, Names, NodeCondition, NodeFacts, Object, PodDetail,
+    ConditionStatus, Facts,  LeaseFacts, Name, Names, NodeCondition, NodeFacts, Object, PodDetail,
     PodFacts, Taint, Time,
 };
 use kubeloupe_core::sim::{Config, World};
@@ -22,26 +23,23 @@ pub struct NodeSnapshot {
     /// Whether all pods get the default tolerations, because none in the dump has any.
     pub assumes_tolerations: bool,
     epoch: Epoch,
-    /// Parsed pod details, keyed by [`Names::interned_fields`] so that pods with equal fields share one.
+    /// Parsed pod details, keyed by their interned fields, so that pods with equal fields share one.
     details: Map<Option<Name>, Option<Arc<PodDetail>>>,
 }
 
 impl NodeSnapshot {
     /// Checks whether any Node in the dump has conditions, and whether any pod has tolerations.
     pub fn new<'a>(
-        names: &Names,
-        kinds: &Kinds,
+        cluster: &Cluster,
         epoch: Epoch,
         objects: impl Iterator<Item = &'a Object> + Clone,
     ) -> Self {
         let all_lack_field = |kind, field| {
-            let kind = names
-                .find(kind)
-                .and_then(|kind| kinds.find_by_group(Name::EMPTY, kind));
+            let kind = cluster.kind_named(("", kind));
             let mut objects_of_kind = objects.clone().filter(|object| Some(object.kind) == kind);
             !objects_of_kind.any(|object| {
                 is_prepared(object)
-                    || names
+                    || cluster
                         .fields(object.meta.uid)
                         .is_some_and(|json| json.contains(field))
             })
@@ -55,20 +53,20 @@ impl NodeSnapshot {
     }
 
     /// The new typed `spec` and `status` fields ([`Facts`]) of an object, or `None` if it needs no change.
-    pub fn facts(&mut self, names: &mut Names, kinds: &Kinds, object: &Object) -> Option<Facts> {
-        let kind = kinds.get(object.kind);
-        match (names.text(kind.group), names.text(kind.kind), &object.facts) {
+    pub fn facts(&mut self, cluster: &mut Cluster, object: &Object) -> Option<Facts> {
+        let kind = cluster.kinds.get(object.kind);
+        match (cluster.names.text(kind.group), cluster.names.text(kind.kind), &object.facts) {
             _ if is_prepared(object) => None,
             (.., Facts::Pod(pod)) => {
                 let detail = self
                     .details
-                    .entry(names.interned_fields(object.meta.uid))
+                    .entry(cluster.contents.fields_json(object.meta.uid))
                     .or_insert_with(|| {
-                        let mut fields = manifest_fields(names, object);
+                        let mut fields = manifest_fields(cluster, object);
                         if self.assumes_tolerations {
                             fields["spec"]["tolerations"] = default_tolerations(300);
                         }
-                        let mut reader = workload_reader(names, Name::EMPTY);
+                        let mut reader = workload_reader(Arc::make_mut(&mut cluster.names), Name::EMPTY);
                         reader.epoch = self.epoch;
                         read_pod(&mut reader, &fields).ok()?.detail
                     });
@@ -78,9 +76,9 @@ impl NodeSnapshot {
                 }))
             }
             ("", "Node", _) if self.assumes_ready => Some(ready_node_facts()),
-            ("", "Node", _) => Some(self.read_node_facts(&manifest_fields(names, object), names)),
+            ("", "Node", _) => Some(self.read_node_facts(&manifest_fields(cluster, object), Arc::make_mut(&mut cluster.names))),
             ("coordination.k8s.io", "Lease", Facts::None) => Some(Facts::Lease(LeaseFacts {
-                renew_time: self.parse_time(&manifest_fields(names, object)["spec"]["renewTime"]),
+                renew_time: self.parse_time(&manifest_fields(cluster, object)["spec"]["renewTime"]),
             })),
             _ => None,
         }
@@ -124,10 +122,9 @@ pub fn allow_resuming(world: &mut World, epoch: Epoch) {
 
 pub(crate) fn read_nodes(world: &mut World, objects: &mut [Arc<Object>], unix_s: i64) {
     let cluster = world.cluster_mut();
-    let (names, kinds) = (Arc::make_mut(&mut cluster.names), &cluster.kinds);
-    let mut snapshot = NodeSnapshot::new(names, kinds, Epoch { unix_s }, objects.iter().map(Arc::as_ref));
+    let mut snapshot = NodeSnapshot::new(cluster, Epoch { unix_s }, objects.iter().map(Arc::as_ref));
     for object in &mut *objects {
-        let Some(read) = snapshot.facts(names, kinds, object) else {
+        let Some(read) = snapshot.facts(cluster, object) else {
             continue;
         };
         // The other facts have been read before, and the run may have changed them.

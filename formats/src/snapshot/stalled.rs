@@ -40,7 +40,7 @@ pub(super) fn stalled_pods(cluster: &Cluster, objects: &[Arc<Object>]) -> Map<Na
             .iter()
             .any(|other| have_same_template(cluster, pod, other))
         {
-            let status = &manifest_fields(&cluster.names, pod)["status"];
+            let status = &manifest_fields(cluster, pod)["status"];
             let has_reason = array_items(&status["conditions"])
                 .iter()
                 .any(|condition| condition["reason"].is_string());

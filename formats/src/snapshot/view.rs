@@ -1,8 +1,8 @@
-//! Looks up the objects of a snapshot and the fields that were kept from their manifests ([`Names::fields`]).
+//! Looks up the objects of a snapshot and the fields that were kept from their manifests ([`Cluster::fields`]).
 
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::controllers::GroupKind;
-use kubeloupe_core::object::{KindId, Name, Names, Object, ObjectKey};
+use kubeloupe_core::object::{KindId, Name,  Object, ObjectKey};
 use kubeloupe_core::{Map, Set};
 use serde_json::Value;
 use std::iter::Copied;
@@ -13,8 +13,8 @@ use std::sync::{Arc, OnceLock};
 pub(crate) const FIELD_PARSING_COST: usize = 64;
 
 /// The fields that were kept from an object's manifest; `null` if only its metadata is known.
-pub(crate) fn manifest_fields(names: &Names, object: &Object) -> Value {
-    names
+pub(crate) fn manifest_fields(cluster: &Cluster, object: &Object) -> Value {
+    cluster
         .fields(object.meta.uid)
         .and_then(|json| serde_json::from_str(json).ok())
         .unwrap_or_default()
@@ -104,7 +104,7 @@ impl<'a> SnapshotView<'a> {
     }
 
     pub(crate) fn fields(&self, object: &Object) -> Value {
-        manifest_fields(&self.cluster.names, object)
+        manifest_fields(self.cluster, object)
     }
 
     /// The `Ready` condition of a Node or pod; `null` if it has none.

@@ -1,4 +1,4 @@
-//! Converts the fields that were kept from a dump ([`Names::fields`]) into the data that the ReplicaSet and Deployment
+//! Converts the fields that were kept from a dump ([`Cluster::fields`]) into the data that the ReplicaSet and Deployment
 //! controllers read. Workloads whose spec, ReplicaSets or pods are missing are marked as incomplete instead.
 //!
 //! Pod templates are not kept, because they contain environment values. A Deployment is given the template of its
@@ -47,14 +47,13 @@ pub(super) async fn prepare_workloads(
     let quotas = objects.iter().filter(|object| Some(object.kind) == quota_kind);
     let namespaces_with_quota: Set<Name> = quotas.map(|quota| quota.meta.namespace).collect();
     let node_kind = cluster.kind_named(("", "Node"));
-    let names = Arc::make_mut(&mut cluster.names);
     for node in objects.iter_mut().filter(|object| Some(object.kind) == node_kind) {
-        Arc::make_mut(node).facts = node_facts(names, node);
+        Arc::make_mut(node).facts = node_facts(cluster, node);
         work_budget.record_work(FIELD_PARSING_COST).await;
     }
     let mut gaps = Gaps::default();
 
-    let pod_counts = prepare_pods(names, objects, work_budget).await;
+    let pod_counts = prepare_pods(cluster, objects, work_budget).await;
     if pod_counts.is_empty() && !pod_kind.is_some_and(|kind| listed_kinds.contains(&kind)) {
         // Record the namespaces in which the dump may lack pods that use PersistentVolumeClaims.
         gaps.missing_pods = objects.iter().map(|object| object.meta.namespace).collect();
@@ -66,7 +65,7 @@ pub(super) async fn prepare_workloads(
         .filter(|object| pod_owner_kinds.contains(&object.kind))
     {
         work_budget.record_work(2 * FIELD_PARSING_COST).await;
-        let (uid, fields) = (object.meta.uid, manifest_fields(names, object));
+        let (uid, fields) = (object.meta.uid, manifest_fields(cluster, object));
         let (spec, status) = (&fields["spec"], &fields["status"]);
         let dumped_pod_count = pod_counts.get(&uid).copied().unwrap_or(0);
         let status_pod_count = ["replicas", "currentNumberScheduled", "active"]
@@ -96,7 +95,7 @@ pub(super) async fn prepare_workloads(
         }
         if Some(object.kind) == replica_set_kind {
             let facts = is_complete
-                .then(|| read_replica_set(&mut workload_reader(names, uid), &fields).ok())
+                .then(|| read_replica_set(&mut workload_reader(Arc::make_mut(&mut cluster.names), uid), &fields).ok())
                 .flatten();
             let facts = facts
                 .filter(|facts| {
@@ -123,7 +122,7 @@ pub(super) async fn prepare_workloads(
         let owned_replica_sets: Option<Vec<_>> = replica_sets
             .swap_remove(&object.meta.uid)
             .and_then(|sets| sets.into_iter().collect());
-        let facts = owned_replica_sets.and_then(|sets| deployment_facts(names, object, &sets));
+        let facts = owned_replica_sets.and_then(|sets| deployment_facts(cluster, object, &sets));
         gaps.incomplete.extend(facts.is_none().then_some(object.meta.uid));
         Arc::make_mut(object).facts = facts.unwrap_or_default();
     }
@@ -162,7 +161,7 @@ impl TemplateHasher for FixedHashes {
 
 /// Sets each pod's `Ready` condition. Returns the number of pods of each controller, keyed by its UID.
 async fn prepare_pods(
-    names: &mut Names,
+    cluster: &mut Cluster,
     objects: &mut [Arc<Object>],
     work_budget: &mut WorkBudget,
 ) -> Map<Name, u64> {
@@ -176,14 +175,14 @@ async fn prepare_pods(
         let count = counts.entry(controller_uid).or_default();
         *count += 1;
         if *count == 1 {
-            names.set_sample_pod(controller_uid, pod.meta.uid);
+            cluster.contents_mut().set_sample_pod(controller_uid, pod.meta.uid);
         }
         let cached_count = details.len();
         let detail = details
-            .entry(names.interned_fields(pod.meta.uid))
+            .entry(cluster.contents.fields_json(pod.meta.uid))
             .or_insert_with(|| {
-                let fields = manifest_fields(names, pod);
-                let detail = read_pod(&mut workload_reader(names, Name::EMPTY), &fields)
+                let fields = manifest_fields(cluster, pod);
+                let detail = read_pod(&mut workload_reader(Arc::make_mut(&mut cluster.names), Name::EMPTY), &fields)
                     .ok()?
                     .detail?;
                 Some(Arc::new(PodDetail {
@@ -202,8 +201,9 @@ async fn prepare_pods(
 }
 
 /// The fields of a Node that the scheduler reads.
-fn node_facts(names: &mut Names, node: &Object) -> Facts {
-    let spec = &manifest_fields(names, node)["spec"];
+fn node_facts(cluster: &mut Cluster, node: &Object) -> Facts {
+    let spec = &manifest_fields(cluster, node)["spec"];
+    let names = Arc::make_mut(&mut cluster.names);
     let taints = spec["taints"].as_array().into_iter().flatten().map(|taint| {
         let [key, value, effect] =
             ["key", "value", "effect"].map(|field| names.intern(taint[field].as_str().unwrap_or_default()));
@@ -222,16 +222,17 @@ fn node_facts(names: &mut Names, node: &Object) -> Facts {
 }
 
 fn deployment_facts(
-    names: &mut Names,
+    cluster: &mut Cluster,
     object: &Object,
     replica_sets: &[Arc<ReplicaSetFacts>],
 ) -> Option<Facts> {
     let mut fields =
-        Some(manifest_fields(names, object)).filter(|fields| fields["spec"]["template"].is_object())?;
+        Some(manifest_fields(cluster, object)).filter(|fields| fields["spec"]["template"].is_object())?;
     // Only a diagnosis reads these. The simulated controller works out its own.
     if let Some(status) = fields["status"].as_object_mut() {
         status.retain(|key, _| !["conditions", "observedGeneration"].contains(&key.as_str()));
     }
+    let names = Arc::make_mut(&mut cluster.names);
     let facts = read_deployment(&mut workload_reader(names, Name::EMPTY), &fields).ok()?;
     let mut facts = with_deployment_defaults(names, facts);
     let lookup = |pairs: &[(Name, Name)], key: &str| {

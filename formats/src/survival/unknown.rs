@@ -278,7 +278,7 @@ fn unknown_storage(world: &World, pod: &Object) -> Option<UnknownReason> {
                 .then(|| UnknownReason::MissingClaim(name.into()));
         };
         let kind = cluster.kinds.get(claim.kind).kind;
-        if cluster.names.assumed_objects.contains(&(kind, claim.meta.name)) {
+        if cluster.contents.authorship.as_ref().is_some_and(|user| user.assumed.contains(&(kind, claim.meta.name))) {
             return Some(UnknownReason::AssumedClaim(name.into()));
         }
         let fields = world.fields(claim);

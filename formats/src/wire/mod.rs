@@ -33,5 +33,5 @@ pub use template::{HashedTemplate, TemplateHasher, hash_template, read_template,
 pub(crate) use workload::{MINOR_KEY, selector_matches, with_deployment_defaults};
 pub use workload::{
     WorkloadReader, check_workload, conditions, is_workload_annotation, read_deployment, read_pod,
-    read_replica_set, selector, workload_facts,
+    read_replica_set, selector, keep_template, workload_facts,
 };

@@ -17,10 +17,10 @@ const STALE_RENEW_TIME: Time = Time(-3_600_000_000_000);
 /// [`fields_read`](kubeloupe_core::controllers::fields_read).
 pub fn object_json(cluster: &Cluster, epoch: Epoch, unresponsive_nodes: &[Name], object: &Object) -> Value {
     let mut output = core_json(cluster, epoch, unresponsive_nodes, object);
-    let manifest = cluster.names.manifest(object.meta.uid);
+    let manifest = cluster.contents.manifest(object.meta.uid);
     let json = manifest
         .map(|manifest| &*manifest.json)
-        .or(cluster.names.fields(object.meta.uid));
+        .or(cluster.fields(object.meta.uid));
     if let Some(fields) = json.and_then(|json| serde_json::from_str(json).ok()) {
         // A Pod's phase can have changed since its manifest was stored.
         let phase = matches!(object.facts, Facts::Pod(_)).then(|| output["status"].clone());

@@ -1,6 +1,7 @@
 //! Reads and serializes the fields of ReplicaSets, Deployments and pods that the workload controllers use. The
 //! simulation stores them as [`Facts`].
 
+use kubeloupe_core::object::Contents;
 use super::json_field::JsonField;
 use super::metadata::string_array;
 use super::revision_history::{read_revision, read_revision_owner};
@@ -323,17 +324,20 @@ pub fn workload_facts(
     let kind_info = kinds.get(kind);
     let kind_name = names.text(kind_info.kind).to_owned();
     let group = names.text(kind_info.group).to_owned();
-    let facts = read_facts(names, epoch, &group, &kind_name, object).ok()??;
-    let template = match &facts {
+    read_facts(names, epoch, &group, &kind_name, object).ok()?
+}
+
+/// Keeps the whole template of a workload whose manifest is `object`.
+pub(crate) fn keep_template(contents: &mut Contents, facts: &Facts, object: &Value) {
+    let template = match facts {
         Facts::Deployment(deployment) => Some(&deployment.spec.template),
         Facts::ReplicaSet(replica_set) => Some(&replica_set.spec.template),
         _ => None,
     };
     // Only a scenario sets `MINOR_KEY`. Its templates are kept so that a patch can change them.
     if let Some(template) = template.filter(|_| object.get(MINOR_KEY).is_some()) {
-        names.set_template_json(template, &without_hash_label(&object["spec"]["template"]));
+        contents.set_template_json(template, &without_hash_label(&object["spec"]["template"]));
     }
-    Some(facts)
 }
 
 /// Checks that the fields of `object` have the right types. It is read as a pod if `is_pod` is true, as a Deployment if

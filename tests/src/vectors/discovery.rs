@@ -88,7 +88,7 @@ impl Harness {
                 let is_mapped = |resource| !unmapped_resources.contains(&resource);
                 let deletable = DeletableResources::from_discovery(&self.names, &self.discovery);
                 self.resource_sync
-                    .start_round_if_due(&self.names, &deletable, is_mapped, self.now);
+                    .start_round_if_due(&self.names, &[], &deletable, is_mapped, self.now);
             } else if due < end {
                 self.now = due;
             } else {

@@ -323,7 +323,7 @@ fn values_of_environment_variables_are_discarded_when_a_dump_is_loaded() {
     // The manifest fields that were retained for each object, as JSON.
     let mut stored_fields = dump
         .objects()
-        .filter_map(|object| dump.cluster().names.fields(object.meta.uid));
+        .filter_map(|object| dump.cluster().fields(object.meta.uid));
     let containers = r#""env":[{"valueFrom":{"secretKeyRef":{"name":"keys"}}}]"#;
     assert!(stored_fields.any(|fields| fields.contains(containers)));
     assert!(

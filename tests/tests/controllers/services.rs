@@ -161,7 +161,7 @@ fn only_the_names_of_service_accounts_are_kept_from_a_binding() {
     let dump = load_json("rbac");
     let fields = dump
         .objects()
-        .filter_map(|object| dump.cluster().names.fields(object.meta.uid));
+        .filter_map(|object| dump.cluster().fields(object.meta.uid));
     let fields = String::from_iter(fields.filter(|fields| fields.contains("subjects")));
     assert!(
         fields.contains(r#""name":"web","namespace":"shop""#) && !fields.contains("admins"),

@@ -74,7 +74,7 @@ fn results(text: &str, target: Option<&str>) -> Vec<String> {
     };
     results.extend(loaded.descriptions().into_values());
     for object in &loaded.dump.objects {
-        let fields = loaded.cluster.names.fields(object.meta.uid).unwrap_or("{}");
+        let fields = loaded.cluster.fields(object.meta.uid).unwrap_or("{}");
         let fields: Value = serde_json::from_str(fields).unwrap();
         results.push(format!("{} {fields}", loaded.reference(object)));
     }

@@ -1,5 +1,6 @@
 //! The objects of a cluster with their owners and dependents.
 
+use kubeloupe_core::object::Contents;
 use super::natural::natural;
 use kubeloupe_core::Map;
 use kubeloupe_core::apiserver::Cluster;
@@ -47,14 +48,14 @@ pub struct Catalog {
     duplicates: Map<Name, Vec<ObjectId>>,
     by_key: Map<ObjectKey, ObjectId>,
     names: Arc<Names>,
+    contents: Arc<Contents>,
     kinds: Arc<Kinds>,
 }
 
 impl Catalog {
     pub async fn new(
         objects: &[Arc<Object>],
-        names: Arc<Names>,
-        kinds: Arc<Kinds>,
+        cluster: &Cluster,
         work_budget: &mut WorkBudget,
     ) -> Self {
         let mut entries: Vec<ObjectEntry> = Vec::with_capacity(objects.len());
@@ -64,7 +65,7 @@ impl Catalog {
         for object in objects {
             work_budget.record_work(3).await;
             let id = ObjectId(number(entries.len()));
-            let kind = kinds.get(object.kind);
+            let kind = cluster.kinds.get(object.kind);
             by_key.insert(object.key(), id);
             if *by_uid.entry(object.meta.uid).or_insert(id) != id {
                 duplicates.entry(object.meta.uid).or_default().push(id);
@@ -108,8 +109,9 @@ impl Catalog {
             by_uid,
             duplicates,
             by_key,
-            names,
-            kinds,
+names: cluster.names.clone(),
+contents: cluster.contents.clone(),
+kinds: cluster.kinds.clone(),
         }
     }
 
@@ -139,9 +141,14 @@ impl Catalog {
         grown
     }
 
-    /// Adopts the names and kinds of a world that started from this catalog.
+    pub fn contents(&self) -> &Arc<Contents> {
+ &self.contents
+}
+
+    /// Adopts the names, contents and kinds of a world that started from this catalog.
     pub fn extend_names(&mut self, cluster: &Cluster) {
         self.names = cluster.names.clone();
+        self.contents = cluster.contents.clone();
         if cluster.kinds.len() > self.kinds.len() {
             self.kinds = cluster.kinds.clone();
         }
@@ -267,7 +274,7 @@ impl Catalog {
         let uid = before.text(before.entries.get(id.0 as usize)?.identity.uid);
         let same_name = self.find(before.kind_of(id), before.namespace_of(id), before.name_of(id));
         // An edit gives the UID of a generated Pod to another object.
-        let (generated, name) = (&before.names.generated, before.get(id).identity.name);
+        let (generated, name) = (&before.contents.generated, before.get(id).identity.name);
         let is_generated = generated
             .pods
             .iter()

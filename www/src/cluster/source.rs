@@ -102,7 +102,7 @@ impl Source {
         let is_added_namespace = |object: &Arc<Object>| {
             let (key, authorship) = (
                 (Name::NAMESPACE, object.meta.name),
-                cluster.names.authorship.as_ref(),
+                cluster.contents.authorship.as_ref(),
             );
             matches!(object.facts, Facts::Namespace(_))
                 && authorship.is_some_and(|user| !user.named.contains(&key))
@@ -134,6 +134,7 @@ impl Source {
     pub fn current_cluster(&self) -> Cluster {
         Cluster {
             names: self.catalog.names().clone(),
+            contents: self.catalog.contents().clone(),
             kinds: self.catalog.kinds().clone(),
             ..self.cluster.clone()
         }
@@ -165,6 +166,7 @@ impl Source {
             title: self.name.clone(),
             cluster: Cluster {
                 names: catalog.names().clone(),
+ contents: catalog.contents().clone(),
                 ..self.cluster.clone()
             },
             objects: catalog
@@ -208,7 +210,7 @@ impl Source {
         notes: Vec<Note>,
         work_budget: &mut WorkBudget,
     ) -> Self {
-        let catalog = Catalog::new(objects, cluster.names.clone(), cluster.kinds.clone(), work_budget).await;
+        let catalog = Catalog::new(objects, cluster, work_budget).await;
         let forest = Forest::new(&catalog, work_budget).await;
         Source {
             name,

@@ -179,7 +179,7 @@ fn sync_job(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     let mut template = pod_template(cx, job, spec);
     // A pod that was drawn or written into a scenario lacks the labels that the API server generates, and stays owned.
     let lacks_labels = |pod: &&Object| {
-        cx.cluster.names.is_drawn(pod.meta.uid)
+        cx.cluster.contents.is_drawn(pod.meta.uid)
             || spec["selector"].is_null() && cx.label(pod, "job-name").is_none()
     };
     if !owned_pods.iter().any(lacks_labels) {

@@ -116,7 +116,7 @@ fn creator(cx: &ReconcileContext<'_>, pod: &Object) -> Name {
 /// The spec of a pod that `controller_uid` had in the snapshot. Unlike a template, it shows what admission adds, such
 /// as sidecars and default requests.
 fn admitted_spec(cx: &ReconcileContext<'_>, controller_uid: Name) -> Value {
-    let json = cx.cluster.names.sample_pod_fields(controller_uid);
+    let json = cx.cluster.sample_pod_fields(controller_uid);
     let fields = json
         .filter(|_| controller_uid != Name::EMPTY)
         .map(serde_json::from_str::<Value>);

@@ -107,7 +107,7 @@ pub(super) fn mounted_names(cx: &ReconcileContext<'_>, pod: &Object) -> Option<V
         .filter(|manifest| manifest.is_whole && cx.is_whole(pod) && cx.is_kind(pod.kind, POD))?;
     // The longest chain is a pod, its ReplicaSet and its Deployment.
     let mut chain = core::iter::successors(Some(pod), |object| cx.controller(object)).take(3);
-    if chain.any(|object| cx.cluster.names.is_drawn(object.meta.uid)) {
+    if chain.any(|object| cx.cluster.contents.is_drawn(object.meta.uid)) {
         return None;
     }
     let spec = &cx.manifest(pod)["spec"];

@@ -440,8 +440,7 @@ impl Reconcilers {
         for entry in self.cache.entries.values() {
             work_budget.record_work(1).await;
             if cluster
-                .names
-                .interned_fields(entry.object.meta.uid)
+                .contents.fields_json(entry.object.meta.uid)
                 .unwrap_or_default()
                 != entry.fields_json
             {
@@ -468,7 +467,7 @@ impl Controller for Reconcilers {
                 (Some(entry.fields_json), entry.is_initial, entry.is_filtered)
             }
             _ if is_initial => (
-                cx.cluster.names.interned_fields(object.meta.uid),
+                cx.cluster.contents.fields_json(object.meta.uid),
                 true,
                 self.lacks_fields(&object, true, cx),
             ),

@@ -346,7 +346,7 @@ impl<'a> ReconcileContext<'a> {
 
     /// What clients have written to an object, or else its initial manifest.
     pub(crate) fn latest_manifest(&self, uid: Name) -> Option<&Manifest> {
-        self.manifests.get(&uid).or(self.cluster.names.manifest(uid))
+        self.manifests.get(&uid).or(self.cluster.contents.manifest(uid))
     }
 
     /// The time on the clock of containers and Jobs. It stands still until the scenario starts.
@@ -365,10 +365,9 @@ impl<'a> ReconcileContext<'a> {
             .entries
             .get(&object.key())
             .filter(|entry| entry.object.meta.uid == object.meta.uid);
-        let names = &self.cluster.names;
         entry
             .map(|entry| entry.fields_json)
-            .or_else(|| names.interned_fields(object.meta.uid))
+            .or_else(|| self.cluster.contents.fields_json(object.meta.uid))
             .unwrap_or_default()
     }
 
@@ -376,8 +375,7 @@ impl<'a> ReconcileContext<'a> {
     pub(crate) fn initial_fields(&mut self, object: &Object) -> Arc<Value> {
         self.parse_fields(
             self.cluster
-                .names
-                .interned_fields(object.meta.uid)
+                .contents.fields_json(object.meta.uid)
                 .unwrap_or_default(),
         )
     }

@@ -225,7 +225,7 @@ impl DeploymentController {
         let Facts::Deployment(facts) = &deployment.facts else {
             return input;
         };
-        let hash = new_hash(&cluster.names, facts);
+        let hash = new_hash(cluster, facts);
         let new_name = replica_set_name(cluster.names.text(name), &hash, self.config.cut_names);
         let new_name = intern(cluster, &new_name);
         // Capture any ReplicaSet that already has the new ReplicaSet's name, to detect a hash collision.

@@ -1,5 +1,6 @@
+use crate::model::Cluster;
 use crate::hash::{Fnv1a, with_collision_count};
-use crate::object::{DeploymentFacts, Names};
+use crate::object::{DeploymentFacts, };
 use alloc::string::String;
 
 pub use crate::hash::replica_set_name;
@@ -11,15 +12,15 @@ pub fn pod_template_hash(hash_state: u32, collision_count: Option<i32>) -> Strin
 }
 
 /// The hash in the name of a Deployment's new ReplicaSet. A scenario's `generatedNames` can replace it.
-pub(super) fn new_hash(names: &Names, deployment: &DeploymentFacts) -> String {
+pub(super) fn new_hash(cluster: &Cluster, deployment: &DeploymentFacts) -> String {
     let hash = pod_template_hash(
         deployment.spec.template.hash_state,
         deployment.status.collision_count,
     );
-    let kept = names
+    let kept = cluster.names
         .find(&hash)
-        .and_then(|hash| names.generated.replacements.get(&hash));
-    kept.map_or(hash, |&kept| names.text(kept).into())
+        .and_then(|hash| cluster.contents.generated.replacements.get(&hash));
+    kept.map_or(hash, |&kept| cluster.names.text(kept).into())
 }
 
 #[cfg(test)]

@@ -183,7 +183,7 @@ impl DeploymentSync<'_, '_> {
         old_replica_sets: &[Arc<Object>],
         next_revision: i64,
     ) -> Result<Object, Stop> {
-        let hash = new_hash(&self.cx.cluster.names, &self.facts);
+        let hash = new_hash(self.cx.cluster, &self.facts);
         let deployment_name = self.cx.cluster.names.text(self.deployment.meta.name);
         // `cut_names` truncates a name that would be too long.
         let name = replica_set_name(deployment_name, &hash, self.config.cut_names);

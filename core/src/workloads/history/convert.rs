@@ -78,7 +78,7 @@ fn intern_labels(cluster: &mut Cluster, string_map: &BTreeMap<String, String>) -
 
 /// The facts of a ControllerRevision whose `data` is not known, such as one of a dump.
 fn without_data(cluster: &Cluster, object: &Object) -> RevisionFacts {
-    let fields = cluster.names.fields(object.meta.uid).unwrap_or_default();
+    let fields = cluster.fields(object.meta.uid).unwrap_or_default();
     let fields: Value = serde_json::from_str(fields).unwrap_or_default();
     RevisionFacts {
         data: Arc::from(""),

@@ -53,7 +53,7 @@ impl InitialState {
     /// its deletion (API-17).
     pub(super) fn send(&mut self, entry: &Value) -> Result<ObjectKey, Rejection> {
         let (world, key) = self.admit(entry, None)?;
-        self.cluster.names = world.cluster().names.clone();
+        self.cluster.take_names_of(world.cluster());
         let (index, stored) = (self.position(&key), world.api().get(&key));
         let Some(stored) = stored else {
             self.objects.remove(index.ok_or(RejectionReason::Gone)?);

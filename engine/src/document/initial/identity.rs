@@ -31,7 +31,7 @@ impl InitialState {
         let mut request = json!({ "create": manifest_of_copy(&self.cluster, self.epoch, &new) });
         request["create"]["metadata"]["name"] = self.cluster.names.text(new.meta.name).into();
         let (world, key) = self.admit(&request, Some(old.key()))?;
-        self.cluster.names = world.cluster().names.clone();
+        self.cluster.take_names_of(world.cluster());
         new.meta.namespace = key.namespace;
         if let (Some(stored), Facts::Namespace(_)) = (world.api().get(&key), &new.facts) {
             // A Namespace has its name as a label.

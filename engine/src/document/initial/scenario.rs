@@ -61,8 +61,7 @@ impl InitialState {
     /// A scenario without actions that starts from this state.
     pub fn into_runnable(mut self) -> Scenario {
         let kinds = self.listed.iter().map(|&kind| self.cluster.kinds.get(kind));
-        Arc::make_mut(&mut self.cluster.names)
-            .empty_lists
+        Arc::make_mut(&mut self.cluster.contents).empty_lists
             .extend(kinds.map(|kind| (kind.preferred_api_version(), kind.kind)));
         Scenario {
             title: self.title,
@@ -87,11 +86,11 @@ impl InitialState {
     /// Writes the garbage collector's settings that differ from their defaults.
     fn write_collector_settings(&self, scenario: &mut Value) {
         let (names, kinds) = (&self.cluster.names, &self.cluster.kinds);
-        let ignored = names.ignored_resources.iter().filter_map(|&resource| {
+        let ignored = self.config.ignored_resources.iter().filter_map(|&resource| {
             let kind = kinds.ids().map(|id| kinds.get(id)).find(|kind| (kind.group, kind.resource) == resource)?;
             Some(json!({ "apiVersion": names.text(kind.preferred_api_version()), "kind": names.text(kind.kind) }))
         });
-        if !names.ignored_resources.is_empty() {
+        if !self.config.ignored_resources.is_empty() {
             scenario["garbageCollector"]["ignoredResources"] = ignored.collect();
         }
         let (mut config, mut defaults) = (self.config.clone(), Config::default());
@@ -143,9 +142,9 @@ impl InitialState {
         {
             let [api_version, kind] =
                 ["apiVersion", "kind"].map(|field| self.intern(ignored[field].as_str().unwrap_or_default()));
-            let Cluster { names, kinds, .. } = &mut self.cluster;
+            let kinds = &self.cluster.kinds;
             let kind = kinds.find_served(api_version, kind).map(|id| kinds.get(id));
-            Arc::make_mut(names)
+            self.config
                 .ignored_resources
                 .extend(kind.map(|kind| (kind.group, kind.resource)));
         }

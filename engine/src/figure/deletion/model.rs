@@ -519,8 +519,7 @@ impl Model {
             {
                 let template = world
                     .cluster()
-                    .names
-                    .template_json(&facts.spec.template)
+                    .contents.template_json(&facts.spec.template)
                     .unwrap_or_default();
                 templates.push((index, template["spec"]["containers"].clone()));
             }

@@ -37,7 +37,7 @@ pub(super) fn painter(mut finished_run: FinishedRun<'_>) -> Result<impl Painter 
     let mut hash_events = HashEvents::default();
     // Patches add templates while the scenario runs, so read them at its end.
     finished_run.run.seek(finished_run.run.length())?;
-    let texts = finished_run.run.world().cluster().names.template_texts();
+    let texts = finished_run.run.world().cluster().contents.template_texts();
     hash_events.templates.extend(texts.filter_map(|text| {
         let template = Template::new(to_hashable_value(&serde_json::from_str(text).ok()?)).ok()?;
         // Decode the template as the API server would. `form_of` guesses whether it is a manifest or a stored object.

@@ -4,6 +4,7 @@
 mod identifiers;
 mod kinds;
 
+use kubeloupe_core::object::Contents;
 use self::kinds::{crd_short_names, register_crd_kinds};
 use crate::dump::accumulator::{Accumulator, Graph};
 use crate::dump::convert::{draft_to_object, intern_draft_fields};
@@ -39,12 +40,14 @@ pub(crate) struct AssembledObjects {
 pub(crate) fn assemble(
     names: &mut Names,
     kinds: &mut Kinds,
+    contents: &mut Contents,
     accumulator: Accumulator,
     epoch: Option<Epoch>,
 ) -> AssembledObjects {
     run_to_completion(assemble_in_slices(
         names,
         kinds,
+ contents,
         accumulator,
         epoch,
         &mut WorkBudget::default(),
@@ -55,6 +58,7 @@ pub(crate) fn assemble(
 pub(super) async fn assemble_in_slices(
     names: &mut Names,
     kinds: &mut Kinds,
+    contents: &mut Contents,
     mut accumulator: Accumulator,
     epoch: Option<Epoch>,
     work_budget: &mut WorkBudget,
@@ -66,7 +70,9 @@ pub(super) async fn assemble_in_slices(
     let defined_kinds = register_crd_kinds(names, kinds, &accumulator.drafts);
     let short_names = crd_short_names(&accumulator.drafts, &defined_kinds);
     let drafts = std::mem::take(&mut accumulator.drafts);
+    contents.empty_lists.append(&mut accumulator.empty_lists);
     let mut assembly = Assembly {
+ contents,
         names,
         kinds,
         epoch,
@@ -201,6 +207,7 @@ fn discovery_failure_from_namespaces(
 struct Assembly<'a> {
     names: &'a mut Names,
     kinds: &'a mut Kinds,
+    contents: &'a mut Contents,
     epoch: Epoch,
     accumulator: Accumulator,
     /// Caches the result of [`Self::resolve_kind`] for each apiVersion and kind.
@@ -270,7 +277,7 @@ impl Assembly<'_> {
             _ => None,
         };
         let fields_json = intern_draft_fields(&draft, kind, self.names, self.kinds);
-        let mut object = draft_to_object(draft, kind, defined_kind, self.epoch, self.names, self.kinds);
+        let mut object = draft_to_object(draft, kind, defined_kind, self.epoch, self.names, self.kinds, self.contents);
         if let Some(renew_time) = renew_time.filter(|_| self.names.text(self.kinds.get(kind).kind) == "Lease")
         {
             self.leases.add(self.names, &object, renew_time);
@@ -344,13 +351,13 @@ impl Assembly<'_> {
         }
     }
 
-    /// Stores each object's entry of `fields_json` in `names`, under the object's uid. Objects that share a uid are
+    /// Stores each object's entry of `fields_json` in `contents`, under the object's uid. Objects that share a uid are
     /// skipped, and so keep only their metadata.
     fn record_fields(&mut self) {
         let shared_uid_keys: Set<ObjectKey> = self.objects_to_report.shared_uid.iter().copied().collect();
         for (object, fields_json) in self.objects.iter().zip(&self.fields_json) {
             if let Some(fields_json) = fields_json.filter(|_| !shared_uid_keys.contains(&object.key())) {
-                self.names.set_fields(object.meta.uid, fields_json);
+                self.contents.set_fields(object.meta.uid, fields_json);
             }
         }
     }

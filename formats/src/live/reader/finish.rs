@@ -1,5 +1,6 @@
 //! Assembles the listed objects and the discovered kinds into a [`LiveSnapshot`].
 
+use kubeloupe_core::object::Contents;
 use super::{DiscoveryRoot, LiveReader};
 use crate::dump::note::NotListed;
 use crate::dump::{Accumulator, AssembledObjects, Dump, Note, assemble};
@@ -67,6 +68,7 @@ impl LiveReader {
         accumulator.newest_timestamp = self.newest_timestamp;
         accumulator.notes = self.notes;
         let newest_epoch = self.newest_timestamp.map(Epoch::from_unix_ns_rounded_up);
+        let mut contents = Contents::default();
         let AssembledObjects {
             mut objects,
             mut notes,
@@ -79,6 +81,7 @@ impl LiveReader {
         } = assemble(
             &mut self.names,
             &mut kinds,
+ &mut contents,
             accumulator,
             self.options.now.max(newest_epoch),
         );
@@ -104,6 +107,7 @@ impl LiveReader {
             cluster: Cluster {
                 names: Arc::new(self.names),
                 kinds: Arc::new(kinds),
+ contents: Arc::new(contents),
                 minor: self.simulated_minor,
                 discovery_failure,
                 ..Cluster::default()

@@ -357,7 +357,7 @@ fn custom_kind_is_listed_whole_for_its_deletion_policy_and_references() {
     .unwrap();
     let names = &snapshot.cluster.names;
     assert_eq!(
-        names.fields(names.find("9").unwrap()),
+        snapshot.cluster.fields(names.find("9").unwrap()),
         Some(r#"{"spec":{"deletionPolicy":"Orphan","secretName":"key"}}"#)
     );
 }

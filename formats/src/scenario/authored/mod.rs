@@ -80,13 +80,13 @@ pub(super) fn start(scenario: &mut Scenario, provided_nodes: &Set<Name>, should_
     });
     let mut authorship = Authorship {
         named,
+        assumed: assumed_objects,
         unused_replica_sets: unused_replica_sets.collect(),
     };
     for timed_action in &scenario.actions {
         add_target(&mut authorship, cluster, &timed_action.action);
     }
-    let names = Arc::make_mut(&mut cluster.names);
-    (names.authorship, names.assumed_objects) = (Some(authorship), assumed_objects);
+    cluster.contents_mut().authorship = Some(authorship);
 }
 
 /// Records that the user has named the target of an action.
@@ -235,7 +235,7 @@ fn admit(objects: &mut Objects<'_>) {
             Err(cause) => refusals.push((index, cause)),
         }
     }
-    objects.set_names(world.cluster().names.clone());
+    objects.take_names_of(world.cluster());
     for (index, cause) in refusals {
         let issue = Issue::ObjectRefused(format!("{}: {cause}", objects.subject(index)));
         objects.keep_idle(index, issue);

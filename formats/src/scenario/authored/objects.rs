@@ -1,12 +1,13 @@
 //! Changes the initial objects of a scenario through their manifests.
 
+use kubeloupe_core::apiserver::Cluster;
 use crate::dump::Note;
 use crate::error::{Issue, LoadError, Place};
 use crate::manifest;
 use crate::reference::ObjectRef;
 use crate::scenario::{Scenario, read_initial_object};
 use crate::wire::object_json;
-use kubeloupe_core::object::{Facts, Name, Names, Object, merge_fields};
+use kubeloupe_core::object::{Facts, Name,  Object, merge_fields};
 use kubeloupe_core::workloads::controller_of;
 use kubeloupe_core::{Map, Set};
 use serde_json::{Value, json};
@@ -82,7 +83,7 @@ impl<'s> Objects<'s> {
 
     /// Whether the object is listed with its whole manifest. One from a dump is not.
     pub(super) fn is_whole(&self, index: usize) -> bool {
-        let manifest = self.scenario.cluster.names.manifest(self.get(index).meta.uid);
+        let manifest = self.scenario.cluster.contents.manifest(self.get(index).meta.uid);
         manifest.is_some_and(|manifest| manifest.is_whole)
     }
 
@@ -144,7 +145,7 @@ impl<'s> Objects<'s> {
 
     pub(super) fn set_drawn(&mut self, index: usize) {
         let uid = self.get(index).meta.uid;
-        Arc::make_mut(&mut self.scenario.cluster.names).set_drawn(uid);
+        self.scenario.cluster.contents_mut().set_drawn(uid);
     }
 
     pub(super) fn intern(&mut self, text: &str) -> Name {
@@ -152,8 +153,8 @@ impl<'s> Objects<'s> {
     }
 
     /// Continues with a later version of the names.
-    pub(super) fn set_names(&mut self, names: Arc<Names>) {
-        self.scenario.cluster.names = names;
+    pub(super) fn take_names_of(&mut self, later: &Cluster) {
+        self.scenario.cluster.take_names_of(later);
     }
 
     pub(super) fn add_note(&mut self, issue: Issue) {
@@ -170,7 +171,7 @@ impl<'s> Objects<'s> {
         }
         self.get_mut(index).facts = Facts::None;
         let (object, no_fields) = (self.scenario.objects[index].clone(), self.intern("{}"));
-        Arc::make_mut(&mut self.scenario.cluster.names).set_fields(object.meta.uid, no_fields);
+        self.scenario.cluster.contents_mut().set_fields(object.meta.uid, no_fields);
         manifest::keep(&mut self.scenario.cluster, [&*object], manifest);
     }
 }

@@ -148,7 +148,8 @@ pub(super) fn has_unresolved_name(scenario: &Scenario) -> bool {
             .chain([&expectation.object])
             .map(|object| object.name.as_str())
     });
-    let may_be_released = names.generated.are_stable && names.generated.replacements.is_empty();
+    let generated = &scenario.cluster.contents.generated;
+    let may_be_released = generated.are_stable && generated.replacements.is_empty();
     targets
         .chain(expected)
         .any(|name| is_reference(name) || may_be_released && is_released_name(name))

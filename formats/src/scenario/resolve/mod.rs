@@ -14,14 +14,14 @@ use crate::scenario::fault::DraftFault;
 use crate::scenario::file::ScenarioFile;
 use crate::scenario::schema::DeclaredKind;
 use crate::scenario::zones::Zone;
-use crate::scenario::{PlacedAction, Scenario, TimedAction, Until, read_initial_object};
+use crate::scenario::{ Scenario, TimedAction, Until, read_initial_object};
 use crate::snapshot::NodeSnapshot;
 use crate::wire::MINOR_KEY;
 use kubeloupe_core::apiserver::{Cluster, Verb};
 use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::nodes::{NodeFlags, ZoneKey};
 use kubeloupe_core::object::{
-    Facts, KindId, KindSource, Kinds, Name, Names, Object, Scope, ServedVersion, builtin_kinds,
+    Contents, Facts, KindId, KindSource, Kinds, Name, Names, Object, Scope, ServedVersion, builtin_kinds,
 };
 use kubeloupe_core::sim::{Action, Config, Fault, Schedule, World};
 use std::sync::Arc;
@@ -32,6 +32,7 @@ const DEFAULT_MAX_STEPS: u64 = 1_000_000;
 pub(super) fn resolve(
     mut file: ScenarioFile,
     mut names: Names,
+    mut contents: Contents,
     place: Place,
     limits: Limits,
 ) -> Result<(Scenario, kubeloupe_core::Set<Name>), LoadError> {
@@ -69,14 +70,23 @@ pub(super) fn resolve(
         discovery_failure,
         unresponsive_nodes: silent_nodes,
         ..
-    } = assemble(&mut names, &mut kinds, file.accumulator, None);
-    keep_listed(&mut names, &kinds, &objects, &file.manifests);
+    } = assemble(&mut names, &mut kinds, &mut contents, file.accumulator, None);
+    keep_listed(&mut contents, &names, &kinds, &objects, &file.manifests);
+    let mut cluster = Cluster {
+        names: Arc::new(names),
+        kinds: Arc::new(kinds),
+        contents: Arc::new(contents),
+        minor,
+        overrides,
+        labels_every_job: !config.is_legacy(),
+        discovery_failure,
+    };
     // The node controllers continue from the state in a dump, so the dump's unresponsive (silent) nodes stay down.
     if config.nodes.found_running && !config.is_snapshot() {
         config.silent_nodes.extend(silent_nodes.iter().copied());
-        let mut snapshot = NodeSnapshot::new(&names, &kinds, epoch, objects.iter());
+        let mut snapshot = NodeSnapshot::new(&cluster, epoch, objects.iter());
         for object in &mut objects {
-            if let Some(facts) = snapshot.facts(&mut names, &kinds, object) {
+            if let Some(facts) = snapshot.facts(&mut cluster, object) {
                 object.facts = facts;
             }
         }
@@ -88,21 +98,15 @@ pub(super) fn resolve(
         let listed_keys: kubeloupe_core::Set<_> = objects.iter().map(Object::key).collect();
         objects.extend(
             topology
-                .objects(&mut names, &kinds)
+                .objects(Arc::make_mut(&mut cluster.names), &cluster.kinds)
                 .filter(|object| !listed_keys.contains(&object.key())),
         );
     }
-    let node_kind = kinds.find_by_group(Name::EMPTY, Name::NODE);
+    let node_kind = cluster.kinds.find_by_group(Name::EMPTY, Name::NODE);
     let mut provided_nodes = kubeloupe_core::Set::default();
     if !file.zones.is_empty() {
         let listed = objects.iter().filter(|object| Some(object.kind) == node_kind);
         let listed_names: kubeloupe_core::Set<_> = listed.map(|node| node.meta.name).collect();
-        let mut cluster = Cluster {
-            names: names.into(),
-            kinds: kinds.into(),
-            minor,
-            ..Cluster::default()
-        };
         for manifest in file.zones.iter().flat_map(Zone::node_manifests) {
             // Reading a Node that is replaced would overwrite the fields of a listed one with the same UID.
             let name = cluster
@@ -117,10 +121,6 @@ pub(super) fn resolve(
             provided_nodes.insert(node.meta.uid);
             objects.push(node);
         }
-        (names, kinds) = (
-            Arc::unwrap_or_clone(cluster.names),
-            Arc::unwrap_or_clone(cluster.kinds),
-        );
     }
     if config.is_snapshot() {
         config.silent_nodes.extend(silent_nodes);
@@ -133,8 +133,9 @@ pub(super) fn resolve(
             .for_each(|object| drop_node_facts(object, config.runs_reconcilers()));
     }
     let mut resolver = Resolver {
-        names: &mut names,
-        kinds: &mut kinds,
+        names: Arc::make_mut(&mut cluster.names),
+ kinds: Arc::make_mut(&mut cluster.kinds),
+ contents: Arc::make_mut(&mut cluster.contents),
         epoch,
         place,
         known_nodes: config
@@ -173,25 +174,17 @@ pub(super) fn resolve(
         }
     }
     // The sort is stable, so simultaneous actions keep the order of the file.
-    actions.sort_by_key(|(timed_action, _)| timed_action.at);
+    actions.sort_by_key(|timed_action| timed_action.at);
     let mut all_notes = file.version_choice.notes();
     all_notes.extend(notes);
     let is_namespace = |kind: KindId| {
-        let kind = kinds.get(kind);
+        let kind = cluster.kinds.get(kind);
         kind.group == Name::EMPTY && kind.kind == Name::NAMESPACE
     };
     let namespaces_assumed = !objects.iter().any(|object| is_namespace(object.kind));
-    let ignored_kinds = ignored_kinds.into_iter().map(|kind| kinds.get(kind));
-    names.ignored_resources = ignored_kinds.map(|kind| (kind.group, kind.resource)).collect();
-    let cluster = Cluster {
-        names: Arc::new(names),
-        kinds: Arc::new(kinds),
-        minor: config.minor,
-        overrides: config.overrides,
-        labels_every_job: !config.is_legacy(),
-        discovery_failure,
-    };
-    let mut scenario = Scenario {
+    let ignored_kinds = ignored_kinds.into_iter().map(|kind| cluster.kinds.get(kind));
+    config.ignored_resources = ignored_kinds.map(|kind| (kind.group, kind.resource)).collect();
+    let scenario = Scenario {
         title: file.title,
         config,
         seed: file.seed.unwrap_or(1),
@@ -199,14 +192,13 @@ pub(super) fn resolve(
         cluster,
         objects: objects.into_iter().map(Arc::new).collect(),
         namespaces_assumed,
-        actions: Vec::new(),
+        actions,
         until: file.until.unwrap_or(Until::Quiescent),
         max_steps: file.max_steps.unwrap_or(DEFAULT_MAX_STEPS),
         expectations: file.expectations,
         notes: all_notes,
         epoch,
     };
-    scenario.splice_actions(0..0, actions);
     Ok((scenario, provided_nodes))
 }
 
@@ -227,7 +219,7 @@ pub(super) fn resolve_entry(
     scenario: &Scenario,
     world: &mut World,
     place: Place,
-) -> Result<Vec<PlacedAction>, LoadError> {
+) -> Result<Vec<TimedAction>, LoadError> {
     let is_node = |object: &&Arc<Object>| scenario.cluster.is_kind(object.kind, ("", "Node"));
     let mut nodes: Vec<_> = scenario.objects.iter().filter(is_node).cloned().collect();
     // A large scenario can have handed its objects to the world.
@@ -252,11 +244,11 @@ pub(super) fn resolve_entry(
     let actions = resolver.resolve_added_entry(draft, &nodes)?;
 
     let cluster = world.cluster_mut();
-    if let Some(mut authorship) = Arc::make_mut(&mut cluster.names).authorship.take() {
-        actions.iter().for_each(|(timed_action, _)| {
+    if let Some(mut authorship) = cluster.contents_mut().authorship.take() {
+        actions.iter().for_each(|timed_action| {
             super::authored::add_target(&mut authorship, cluster, &timed_action.action)
         });
-        Arc::make_mut(&mut cluster.names).authorship = Some(authorship);
+        cluster.contents_mut().authorship = Some(authorship);
     }
     Ok(actions)
 }
@@ -267,7 +259,7 @@ pub(super) fn resolve_current_entry(
     world: &mut World,
     epoch: Epoch,
     place: Place,
-) -> Result<Vec<PlacedAction>, LoadError> {
+) -> Result<Vec<TimedAction>, LoadError> {
     let nodes = Vec::from_iter(stored_nodes(world).cloned());
     resolver_in(world, &mut draft, epoch, place).resolve_added_entry(draft, &nodes)
 }
@@ -297,6 +289,7 @@ fn resolver_in<'w>(
     Resolver {
         names: Arc::make_mut(&mut cluster.names),
         kinds: Arc::make_mut(&mut cluster.kinds),
+ contents: Arc::make_mut(&mut cluster.contents),
         epoch,
         place,
         runs_reconcilers,
@@ -387,6 +380,7 @@ fn declare_kind(declaration: DeclaredKind, names: &mut Names, kinds: &mut Kinds)
 struct Resolver<'a> {
     names: &'a mut Names,
     kinds: &'a mut Kinds,
+    contents: &'a mut Contents,
     epoch: Epoch,
     place: Place,
     /// Whether any reconciler runs ([`Config::runs_reconcilers`]): a controller other than the garbage collector, the
@@ -404,7 +398,7 @@ impl Resolver<'_> {
         &mut self,
         draft: DraftAction,
         nodes: &[Arc<Object>],
-    ) -> Result<Vec<PlacedAction>, LoadError> {
+    ) -> Result<Vec<TimedAction>, LoadError> {
         // Declaring a kind leaves the table's revision as it is, which the garbage collector would notice.
         let mut defined_kind = None;
         if matches!(&draft.verb, DraftVerb::Create(object, _) if matches!(object.facts, DraftFacts::Crd(_))) {
@@ -423,7 +417,7 @@ impl Resolver<'_> {
         draft: DraftAction,
         defined_kind: Option<KindId>,
         nodes: impl Iterator<Item = &'o Object>,
-    ) -> Result<Vec<PlacedAction>, LoadError> {
+    ) -> Result<Vec<TimedAction>, LoadError> {
         let actions = if let DraftVerb::Fault(DraftFault::Node(fault)) = &draft.verb
             && let Some(zone) = fault.zone_to_expand()
         {
@@ -432,12 +426,9 @@ impl Resolver<'_> {
         } else {
             vec![self.resolve_verb(path_prefix, draft.verb, defined_kind)?]
         };
-        let (at, steps) = (
-            draft.at,
-            [draft.after_steps].into_iter().chain(std::iter::repeat(0)),
-        );
-        let timed_actions = actions.into_iter().map(|action| TimedAction { at, action });
-        Ok(timed_actions.zip(steps).collect())
+        let steps = [draft.after_steps].into_iter().chain(std::iter::repeat(0));
+        let timed = |(action, after_steps)| TimedAction { at: draft.at, after_steps, action };
+        Ok(actions.into_iter().zip(steps).map(timed).collect())
     }
 
     /// Resolves an apiVersion and kind. Without an apiVersion, a built-in kind takes precedence over custom ones.

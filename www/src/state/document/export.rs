@@ -70,7 +70,7 @@ pub(super) fn write_actions(document: &ClusterDocument, scenario: Option<&Scenar
 /// The scenario's `generatedNames`.
 pub(super) fn kept_names(scenario: &Scenario) -> BTreeMap<String, String> {
     let names = &scenario.cluster.names;
-    let pairs = names.generated.replacements.iter();
+    let pairs = scenario.cluster.contents.generated.replacements.iter();
     pairs
         .map(|(&generated, &kept)| (names.text(generated).into(), names.text(kept).into()))
         .collect()

@@ -107,7 +107,7 @@ impl Settings {
             scenario.schedule = schedule;
         }
         if self.omits_file_actions {
-            scenario.splice_actions(0..scenario.actions.len(), Vec::new());
+            scenario.actions.clear();
         }
         scenario
     }

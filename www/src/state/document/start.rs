@@ -215,6 +215,7 @@ impl Setup {
                 unconfirmed_pods: state.config.unconfirmed_pods,
                 guessed_owners: state.config.guessed_owners,
                 finalizer_controllers: state.config.finalizer_controllers,
+                ignored_resources: state.config.ignored_resources,
                 ..Config::for_snapshot(controllers)
             };
         }
@@ -224,7 +225,7 @@ impl Setup {
         for (generated, kept) in &self.settings.generated_names {
             let names = Arc::make_mut(&mut state.cluster.names);
             let (generated, kept) = (names.intern(generated), names.intern(kept));
-            Arc::make_mut(&mut names.generated)
+            Arc::make_mut(&mut state.cluster.contents_mut().generated)
                 .replacements
                 .insert(generated, kept);
         }

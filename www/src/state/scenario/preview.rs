@@ -1,5 +1,6 @@
 //! Runs a scenario once before it is shown, so that its outcome is known and the objects that it creates have ids.
 
+use kubeloupe_core::object::Contents;
 use super::ScenarioSource;
 use crate::cluster::{Catalog, Outcomes};
 use kubeloupe_core::Set;
@@ -56,6 +57,7 @@ impl ScenarioPreview {
         PreviewedScenario {
             created: created.collect(),
             names: run.world().cluster().names.clone(),
+contents: run.world().cluster().contents.clone(),
             expectations: run.finish().expectations,
             forecast,
             scenario,
@@ -73,6 +75,7 @@ pub struct PreviewedScenario {
     created: Vec<Arc<Object>>,
     /// The scenario's names and those of the created objects.
     names: Arc<Names>,
+    contents: Arc<Contents>,
     forecast: Forecast,
     expectations: Vec<ExpectationResult>,
 }
@@ -83,6 +86,7 @@ impl PreviewedScenario {
     pub fn cluster(&self) -> Cluster {
         Cluster {
             names: self.names.clone(),
+contents: self.contents.clone(),
             ..self.scenario.cluster.clone()
         }
     }

@@ -212,7 +212,7 @@ fn managed_objects<'a>(
 /// The Application that the object's tracking id names.
 fn tracking_application(cx: &mut ReconcileContext<'_>, object: &Object) -> Option<Name> {
     // Most objects have no tracking id, and need not be parsed.
-    let fields_json = cx.cluster.names.fields(object.meta.uid)?;
+    let fields_json = cx.cluster.fields(object.meta.uid)?;
     fields_json.contains(TRACKING_ID).then_some(())?;
     let fields = cx.fields(object);
     let (application, _) = json_str(&fields["metadata"]["annotations"][TRACKING_ID]).split_once(':')?;

@@ -70,7 +70,7 @@ impl DeletionRecorder {
             if let Effect::Written { change, after, .. } = effect
                 && (*change == Change::Added
                     || matches!(after.facts, Facts::Node(_)) && step.world.config().has_zones
-                    || step.action.target().is_some() && step.world.cluster().names.authorship.is_some())
+                    || step.action.target().is_some() && step.world.cluster().contents.authorship.is_some())
                 && !self.source.catalog.contains(after)
                 && !step.world.cluster().is_bookkeeping(after)
             {

@@ -30,12 +30,8 @@ pub async fn visible_names(names: &Names, work_budget: &mut WorkBudget) -> Optio
         }
         let made = plain.intern(&shown);
         debug_assert_eq!(made, name, "every string keeps its number");
-        if let Some(fields) = names.interned_fields(name) {
-            plain.set_fields(name, fields);
-        }
         work_budget.record_work(4 + text.len() / 32).await;
     }
-    plain.copy_manifests(names);
     Some(plain)
 }
 

@@ -58,7 +58,7 @@ impl Suggestion {
     fn count_creations(&self, mut world: World, scenario: &Scenario) -> Option<usize> {
         let (start, mut count) = (world.now(), 0);
         for entry in UserAction::at(start, Operation::Requests(self.requests())).entries() {
-            for (timed, _) in scenario.read_entry(&entry, &mut world).ok()? {
+            for timed in scenario.read_entry(&entry, &mut world).ok()? {
                 world.apply(&resolve_action(&world, &timed.action)).ok()?;
             }
         }

@@ -45,7 +45,7 @@ impl SimulatedCluster {
         let (setup, actions) = (&document.scenario, automatic_actions(document));
         let scenario = match &cluster.scenario {
             Some(scenario) => {
-                scenario.cluster.names.authorship.as_ref()?;
+                scenario.cluster.contents.authorship.as_ref()?;
                 setup.settings.configure_automatic(scenario)
             }
             None => setup.settings.configure_automatic(&setup.observed_scenario()?),

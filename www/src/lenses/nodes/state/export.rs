@@ -26,7 +26,7 @@ pub fn scenario_file(state: &NodesState) -> String {
     let part = state.partial().map(|source| {
         let (mut file, mut initial) = (observed_file(state), source.initial_state());
         if initial.is_unfiltered() {
-            Arc::make_mut(&mut initial.cluster.names).forget_manifests();
+            initial.cluster.contents_mut().forget_manifests();
         }
         let mut cluster = initial.to_scenario(&[], Cascade::Background);
         (file["kinds"], file["objects"]) = (cluster["kinds"].take(), cluster["objects"].take());

@@ -33,7 +33,7 @@ pub async fn load(
         (None, _) if let Some(mut scenario) = document.scenario.observed_scenario() => {
             scenario.until = Until::Time(OBSERVED_END);
             let (cluster, objects) = (&scenario.cluster, scenario.objects.iter().map(Arc::as_ref));
-            let snapshot = NodeSnapshot::new(&cluster.names, &cluster.kinds, scenario.epoch, objects);
+            let snapshot = NodeSnapshot::new(cluster, scenario.epoch, objects);
             (scenario.into(), Some(snapshot))
         }
         (None, source) => {
@@ -65,8 +65,8 @@ pub async fn load(
     let created = entries
         .filter_map(|entry| scenario.read_entry(&entry, &mut world).ok())
         .flatten();
-    let created = created.map(|(action, _)| action).collect();
-    scenario.cluster.names = world.cluster().names.clone();
+    let created = created.collect();
+    scenario.cluster.take_names_of(world.cluster());
     Ok(LoadedScenario::new(lang, scenario, created)?.with_snapshot(snapshot))
 }
 
@@ -119,7 +119,7 @@ async fn from_cluster(
             .collect();
         let config = Config::for_snapshot(ControllerSet::all());
         let snapshot = Snapshot::new(cluster.clone(), workloads, &Set::default(), config, 1);
-        cluster.names = snapshot.world.cluster().names.clone();
+        cluster.take_names_of(snapshot.world.cluster());
         objects.extend(
             snapshot
                 .objects
@@ -127,17 +127,14 @@ async fn from_cluster(
                 .filter(|object| matches!(object.facts, Facts::ReplicaSet(_))),
         );
     }
-    let names = Arc::make_mut(&mut cluster.names);
-    let mut snapshot = NodeSnapshot::new(
-        names,
-        &cluster.kinds,
+    let mut snapshot = NodeSnapshot::new(&cluster,
         source.epoch,
         objects.iter().map(Arc::<Object>::as_ref),
     );
     for batch in objects.chunks_mut(BATCH) {
         job.checkpoint().await.ok_or("")?;
         for object in batch {
-            if let Some(facts) = snapshot.facts(names, &cluster.kinds, object) {
+            if let Some(facts) = snapshot.facts(&mut cluster, object) {
                 Arc::make_mut(object).facts = facts;
             }
         }

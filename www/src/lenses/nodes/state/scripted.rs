@@ -32,7 +32,7 @@ pub(super) fn recognize_all(
 ) -> Vec<(ScriptedAction, Range<usize>)> {
     // Each with the index after its last action.
     let mut found: Vec<(ScriptedAction, usize)> = Vec::new();
-    for (index, &TimedAction { at, ref action }) in actions.iter().enumerate() {
+    for (index, &TimedAction { at, ref action, .. }) in actions.iter().enumerate() {
         let Some((kind, mut target)) = recognize(action, roster, kinds) else {
             found.push((ScriptedAction::Other(index), index + 1));
             continue;

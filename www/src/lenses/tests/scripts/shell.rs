@@ -83,7 +83,7 @@ impl Shell {
         let is_about_clock = |note: &String| note.contains("clock");
         let mut outcome = run(self.context(), command);
         for entry in &outcome.actions {
-            for (timed, _) in self.scenario.read_entry(entry, &mut self.world).unwrap() {
+            for timed in self.scenario.read_entry(entry, &mut self.world).unwrap() {
                 self.world
                     .apply(&resolve_action(&self.world, &timed.action))
                     .unwrap();
