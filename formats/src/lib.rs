@@ -50,7 +50,6 @@
 #[doc(hidden)]
 pub mod catalogue;
 mod cleanup;
-mod compat;
 #[doc(hidden)]
 pub mod condition;
 pub mod diagnosis;

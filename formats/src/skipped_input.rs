@@ -2,9 +2,9 @@
 
 use crate::catalogue::Lang;
 use crate::dump::Note;
-use crate::dump::NoteKind;
 use crate::dump::Skipped;
-use crate::error::Issue;
+use crate::error::Warning;
+use crate::error::WarningKind;
 use crate::error::message::describe_error;
 use crate::imported::{Defect, ImportNote};
 use crate::json::to_json;
@@ -81,31 +81,29 @@ impl SkippedInput {
                 ..entry_at(place, reason.as_str(), 1)
             },
             Note::MoreSkipped(count) => entry_at(&unknown_place, "more", *count),
-            // `FileSkipped` also carries warnings about a file that was read.
-            Note::FileSkipped(error) if let NoteKind::Warning(issue) = note.kind() => match issue {
-                Issue::WatchEvents | Issue::FieldNotApplied(_) => return None,
-                _ if issue.idle_object().is_some() => return None,
-                Issue::Imported(_) => match issue.import_note()? {
-                    ImportNote::Skipped {
-                        place, field, cause, ..
-                    } => {
-                        let reason = match (cause, field.as_str()) {
-                            (Defect::Missing, "kind") => Skipped::NoKind.as_str(),
-                            (Defect::Missing, "apiVersion") => Skipped::NoApiVersion.as_str(),
-                            (Defect::Missing, _) => Skipped::NoName.as_str(),
-                            _ => "missing",
-                        };
-                        SkippedInput {
-                            source: place.file,
-                            line: place.line,
-                            ..entry_at(&unknown_place, reason, 1)
-                        }
+            Note::Warning(Warning { place, kind }) => match kind {
+                WarningKind::DuplicateKey(_) => entry_at(place, "duplicateKey", 1),
+                _ if kind.is_missing_input() => entry_at(place, "missing", 1),
+                _ => return None,
+            },
+            Note::Import(note) => match &**note {
+                ImportNote::Skipped {
+                    place, field, cause, ..
+                } => {
+                    let reason = match (cause, field.as_str()) {
+                        (Defect::Missing, "kind") => Skipped::NoKind.as_str(),
+                        (Defect::Missing, "apiVersion") => Skipped::NoApiVersion.as_str(),
+                        (Defect::Missing, _) => Skipped::NoName.as_str(),
+                        _ => "missing",
+                    };
+                    SkippedInput {
+                        source: place.file.clone(),
+                        line: place.line,
+                        ..entry_at(&unknown_place, reason, 1)
                     }
-                    ImportNote::Unreadable { .. } => entry_at(&unknown_place, "missing", 1),
-                    _ => return None,
-                },
-                Issue::DuplicateKey(_) => entry_at(&error.place, "duplicateKey", 1),
-                _ => entry_at(&error.place, "missing", 1),
+                }
+                ImportNote::Unreadable { .. } => entry_at(&unknown_place, "missing", 1),
+                _ => return None,
             },
             Note::NotRead { .. } => entry_at(&unknown_place, "missing", 1),
             Note::FileSkipped(error) => {

@@ -2,7 +2,7 @@
 //! between versions, and that can be forced on or off.
 
 use crate::dump::Note;
-use crate::error::{Issue, LoadError, Place, Problem, Vocabulary, closest_match};
+use crate::error::{LoadError, Place, Problem, Vocabulary, closest_match};
 use crate::input::excerpt;
 use crate::minor::parse_minor;
 use kubeloupe_core::sim::Config;
@@ -166,7 +166,7 @@ pub(crate) fn parse_supported_minor(text: &str) -> Result<u32, Problem> {
 
 pub(crate) fn parse_switch(name: &str) -> Result<Switch, Problem> {
     if FIXED_SWITCHES.iter().any(|row| row.name == name) {
-        return Err(Issue::FixedSwitch(name.to_owned()).into());
+        return Err(Problem::FixedSwitch(name.to_owned()));
     }
     Switch::named(name).ok_or_else(|| unknown_name(Vocabulary::Switch, name, Switch::NAMES))
 }

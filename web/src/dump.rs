@@ -18,7 +18,7 @@ use kubeloupe_formats::diagnosis::{DiagnosisOptions, DiagnosisRun};
 use kubeloupe_formats::dump::{Dump, DumpReader, Note};
 use kubeloupe_formats::forecast::SelectionError;
 use kubeloupe_formats::forecast::{
-    DeletionAnalysisRun, Forecaster, Preparation, Selection, built_in_cluster, parse_cascade,
+    Asking, Forecaster, Preparation, Selection, built_in_cluster, parse_cascade,
 };
 use kubeloupe_formats::live::{Access, LiveSnapshot};
 use kubeloupe_formats::provenance::Provenance;
@@ -208,7 +208,7 @@ impl DumpHandle {
     /// Starts a forecast of draining these Nodes in turn.
     pub fn drain(&self, nodes: Vec<String>) -> Result<ForecastHandle, JsValue> {
         let forecaster = self.forecaster()?;
-        let run = DeletionAnalysisRun::of_drains(forecaster, &nodes).map_err(|error| {
+        let run = Asking::of_drains(forecaster, &nodes).map_err(|error| {
             selection_error(
                 &SelectionError::Target(error),
                 forecaster.notes(),
@@ -359,14 +359,10 @@ impl DumpHandle {
         let (target_keys, caveats) = selection
             .resolve_with_caveats(forecaster)
             .map_err(|error| selection_error(&error, forecaster.notes(), self.options.lang))?;
-        self.forecast_handle(DeletionAnalysisRun::of_keys(target_keys, &cascades), caveats)
+        self.forecast_handle(Asking::of_keys(target_keys, &cascades), caveats)
     }
 
-    fn forecast_handle(
-        &self,
-        run: DeletionAnalysisRun,
-        caveats: Vec<Caveat>,
-    ) -> Result<ForecastHandle, JsValue> {
+    fn forecast_handle(&self, run: Asking, caveats: Vec<Caveat>) -> Result<ForecastHandle, JsValue> {
         Ok(ForecastHandle {
             forecaster: self.forecaster()?.clone(),
             analysis_run: Some(run),

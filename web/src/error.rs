@@ -2,7 +2,6 @@
 
 use js_sys::{Error, JsString, Object, Reflect};
 use kubeloupe_formats::dump::Note;
-use kubeloupe_formats::error::Issue;
 use kubeloupe_formats::forecast::SelectionError;
 use kubeloupe_formats::text::{Lang, describe_error};
 use kubeloupe_formats::{LoadError, Problem, tr};
@@ -17,7 +16,7 @@ pub(crate) fn input_error(error: &LoadError, lang: Lang) -> JsValue {
         _ => "input",
     };
     let exception = js_error(&describe_error(error, lang), code);
-    if error.problem == Issue::Manifests.into() {
+    if error.problem == Problem::Manifests {
         set_property(&exception, "reason", JsString::from("manifests").into());
     }
     let js_location = Object::new();

@@ -6,7 +6,7 @@ use crate::value::report_to_js;
 use kubeloupe_core::analyse::Caveat;
 use kubeloupe_core::sim::DrainOptions;
 use kubeloupe_formats::dump::Note;
-use kubeloupe_formats::forecast::{DeletionAnalysis, DeletionAnalysisRun, Forecaster, Selector};
+use kubeloupe_formats::forecast::{Asking, DeletionAnalysis, Forecaster, Selector};
 use kubeloupe_formats::provenance::Provenance;
 use kubeloupe_formats::scenario::parse_duration;
 use kubeloupe_formats::text::{Lang, describe_notes};
@@ -20,7 +20,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 #[derive(Debug)]
 pub struct ForecastHandle {
     pub(crate) forecaster: Rc<Forecaster>,
-    pub(crate) analysis_run: Option<DeletionAnalysisRun>,
+    pub(crate) analysis_run: Option<Asking>,
     pub(crate) analysis: Option<DeletionAnalysis>,
     /// Where the input came from, whether it is complete, and the Kubernetes version inferred from it.
     pub(crate) provenance: Provenance,

@@ -1,7 +1,7 @@
 //! Tracks the collector's informers, which upstream calls monitors.
 
-use crate::object::Name;
 use super::Resource;
+use crate::object::Name;
 use crate::object::Names;
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::vec::Vec;

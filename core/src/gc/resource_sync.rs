@@ -1,8 +1,8 @@
 //! Starts and stops the collector's informers (monitors) to match discovery, and decides when the workers may run.
 
-use crate::object::Name;
 use super::{DeletableResources, Monitors, Resource};
 use crate::model::ResyncOutcome;
+use crate::object::Name;
 use crate::object::{Duration, Names, Time};
 use crate::versions::{Switch, Switches};
 use alloc::collections::BTreeSet;
@@ -92,7 +92,11 @@ impl ResourceSync {
             return ResyncOutcome::Unchanged;
         }
         self.resyncing = self.pauses_workers();
-        if !self.monitors.sync(names, ignored, &resources, is_mapped).is_empty() {
+        if !self
+            .monitors
+            .sync(names, ignored, &resources, is_mapped)
+            .is_empty()
+        {
             self.error_count += 1;
             self.schedule_next_round(now, true);
             self.record_failure(now, self.next_round_at - now);

@@ -45,10 +45,7 @@ impl Authorship {
                 .named
                 .iter()
                 .all(|&(kind, _)| !names.text_equals(kind, "StorageClass")),
-            "ReplicaSet" => self
-                .unused_replica_sets
-                .iter()
-                .any(|unused| unused.1 == name),
+            "ReplicaSet" => self.unused_replica_sets.iter().any(|unused| unused.1 == name),
             _ => false,
         };
         is_implied && !self.named.contains(&(kind, name))
@@ -57,11 +54,11 @@ impl Authorship {
     /// Whether pictures and steps omit an object: it is implied, or it is a controller's record that the user has not
     /// named.
     pub(crate) fn is_bookkeeping(&self, names: &Names, kind: Name, name: Name) -> bool {
-            // One ControllerRevision makes sense only beside the others.
-            let is_named = || match names.text(kind) {
-                "ControllerRevision" => self.named.iter().any(|named| named.0 == kind),
-                _ => self.named.contains(&(kind, name)),
-            };
-            BOOKKEEPING_KINDS.contains(&names.text(kind)) && !is_named() || self.is_implied(names, kind, name)
+        // One ControllerRevision makes sense only beside the others.
+        let is_named = || match names.text(kind) {
+            "ControllerRevision" => self.named.iter().any(|named| named.0 == kind),
+            _ => self.named.contains(&(kind, name)),
+        };
+        BOOKKEEPING_KINDS.contains(&names.text(kind)) && !is_named() || self.is_implied(names, kind, name)
     }
 }

@@ -5,6 +5,7 @@ mod api_status;
 mod authorship;
 mod builtin;
 mod condition_status;
+mod contents;
 mod deployment;
 mod discovery;
 mod facts;
@@ -13,7 +14,6 @@ mod generated_names;
 mod kind;
 mod lease;
 mod list;
-mod contents;
 mod meta;
 mod name;
 mod namespace_condition;
@@ -33,6 +33,8 @@ pub use api_status::{Cause, CauseReason, Field, Reason, Status};
 pub use authorship::Authorship;
 pub use builtin::builtin_kinds;
 pub use condition_status::ConditionStatus;
+#[doc(hidden)]
+pub use contents::{Contents, Manifest};
 pub use deployment::{
     DeploymentFacts, DeploymentSpec, DeploymentStatus, IntOrPercent, Strategy, StrategyKind,
 };
@@ -44,8 +46,6 @@ pub use generated_names::{GeneratedNames, GeneratedPod, Suffix};
 pub use kind::{DefaultPolicy, Kind, KindId, KindSource, Kinds, Scope, ServedVersion};
 pub use lease::LeaseFacts;
 pub use list::List;
-#[doc(hidden)]
-pub use contents::{Contents, Manifest};
 pub use meta::{Object, ObjectKey, ObjectMeta, OwnerReference};
 pub use name::{Name, Names};
 pub use namespace_condition::{

@@ -232,11 +232,6 @@ impl Names {
         span.len() == text.len() && are_equal(&self.text.as_bytes()[span], text.as_bytes())
     }
 
-
-
-
-
-
     /// The FNV-1a hash of the name's text. Unlike the name's index, it does not depend on the order of interning.
     pub fn hash_of(&self, name: Name) -> u64 {
         self.hashes[name.0 as usize]

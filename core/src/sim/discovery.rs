@@ -114,7 +114,13 @@ impl World {
             mapper,
             ..
         } = &mut self.discovery_state;
-        let outcome = resource_sync.start_round_if_due(&self.cluster.names, &self.config.ignored_resources, &deletable, |_| true, self.now);
+        let outcome = resource_sync.start_round_if_due(
+            &self.cluster.names,
+            &self.config.ignored_resources,
+            &deletable,
+            |_| true,
+            self.now,
+        );
         effects.push(|| Effect::DiscoveryRound {
             round: outcome,
             rule: Rule("GC-71"),

@@ -168,8 +168,7 @@ impl World {
                 && let Some(time) = nodes.last_probe_time(object.meta.name)
             {
                 set_heartbeat(&mut Arc::make_mut(&mut object).facts, time);
-            } else if object.kind == kinds.pod
-                && self.cluster.contents.fields_json(object.meta.uid).is_none()
+            } else if object.kind == kinds.pod && self.cluster.contents.fields_json(object.meta.uid).is_none()
             {
                 add_default_tolerations(&mut Arc::make_mut(&mut object).facts);
             }

@@ -11,7 +11,7 @@ use crate::{Recorder, Run, Session};
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_core::sim::{Action, Fault, HistoryError, Schedule};
 use kubeloupe_formats::error::LoadError;
-use kubeloupe_formats::scenario::{ Scenario, TimedAction, Until};
+use kubeloupe_formats::scenario::{Scenario, TimedAction, Until};
 use std::ops::{Deref, DerefMut};
 use std::sync::Arc;
 
@@ -316,13 +316,9 @@ impl Merge {
     ) -> Result<Result<Vec<TimedAction>, LoadError>, HistoryError> {
         // An action can name a Node that an earlier one creates.
         let mut scenario = Scenario::clone(&self.scenario);
-        scenario.actions.extend(
-            self.read
-                .iter()
-                .flatten()
-                .flatten()
-                .cloned(),
-        );
+        scenario
+            .actions
+            .extend(self.read.iter().flatten().flatten().cloned());
         let world = run.world_mut()?;
         let entries = action
             .entries()
@@ -345,7 +341,7 @@ impl Merge {
             let index = match sources[0] {
                 ActionSource::User(index) => index,
                 ActionSource::Scenario(index) => {
-placed.push(self.scenario.actions[index].clone());
+                    placed.push(self.scenario.actions[index].clone());
                     continue;
                 }
             };
@@ -363,14 +359,10 @@ placed.push(self.scenario.actions[index].clone());
             );
             let wait = TimedAction {
                 at: action.time(),
-after_steps: action.after_steps,
+                after_steps: action.after_steps,
                 action: Action::Fault(Fault::Sleep(action.time())),
             };
-            placed.extend(
-                read.iter()
-                    .cloned()
-                    .chain(read.is_empty().then_some(wait)),
-            );
+            placed.extend(read.iter().cloned().chain(read.is_empty().then_some(wait)));
         }
 
         let mut scenario = Scenario::clone(&self.scenario);

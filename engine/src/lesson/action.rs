@@ -10,7 +10,7 @@ use super::scripted::Scripted;
 use crate::kubectl::{Context, Environment, Input, ManifestFile, Outcome, Reply, Venue};
 use kubeloupe_core::object::{Duration, Suffix, Time};
 use kubeloupe_core::sim::World;
-use kubeloupe_formats::error::Issue;
+use kubeloupe_formats::error::WarningKind;
 use kubeloupe_formats::manifest::review::Remark;
 use kubeloupe_formats::scenario::parse_duration;
 use kubeloupe_formats::scenario::pod_names::CreatedPod;
@@ -152,7 +152,7 @@ impl UserAction {
                 requests,
                 ..
             } = self.run_block(draft, context, environment, line);
-            let is_refusal = |remark: &Remark| matches!(remark.issue, Issue::InvalidFields(_));
+            let is_refusal = |remark: &Remark| matches!(remark.warning, WarningKind::InvalidFields { .. });
             // A real cluster does not act on a field that it refuses.
             let is_refused = |path: &str| {
                 remarks

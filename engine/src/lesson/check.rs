@@ -298,7 +298,7 @@ impl Script {
         });
         let scenario = self.scenes[0].cursor().story.scenario();
         // The result of `kubeloupe run` lists the assumptions already.
-        let is_shown = |note| !matches!(note, ImportNote::Assumed(_)) || !budget::is_undrawn();
+        let is_shown = |note: &ImportNote| !matches!(note, ImportNote::Assumed(_)) || !budget::is_undrawn();
         let imported = scenario
             .notes
             .iter()

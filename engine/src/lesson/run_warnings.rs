@@ -10,7 +10,7 @@ use kubeloupe_core::object::{Facts, Object};
 use kubeloupe_core::sim::{Action, World};
 use kubeloupe_core::workloads::controller_of;
 use kubeloupe_formats::dump::Note;
-use kubeloupe_formats::error::{Issue, ProblemKind};
+use kubeloupe_formats::error::WarningKind;
 use kubeloupe_formats::manifest::review::Listing;
 use kubeloupe_formats::scenario::{RunOptions, Scenario, ScenarioRun};
 use kubeloupe_formats::text::describe_note;
@@ -108,10 +108,11 @@ pub(super) fn idle_object_warnings(draft: &ScenarioDraft, scenario: &Scenario) -
 
 fn idle_object_warning(draft: &ScenarioDraft, scenario: &Scenario, note: &Note) -> Option<LessonError> {
     // `manifest_warnings` reports these, with the line of their field.
-    if let Note::FileSkipped(error) = note
-        && let ProblemKind::Issue(
-            Issue::InvalidFields(_) | Issue::UncoveredFields(_) | Issue::RemovedApiVersion(_),
-        ) = error.problem.kind()
+    if let Some(
+        WarningKind::InvalidFields { .. }
+        | WarningKind::UncoveredFields { .. }
+        | WarningKind::RemovedApiVersion { .. },
+    ) = note.warning()
     {
         return None;
     }
@@ -120,7 +121,7 @@ fn idle_object_warning(draft: &ScenarioDraft, scenario: &Scenario, note: &Note) 
         .objects
         .iter()
         .find(|object| subject_of(cluster, object) == subject)?;
-    let is_refused = matches!(note, Note::FileSkipped(error) if matches!(error.problem.kind(), ProblemKind::Issue(Issue::ObjectRefused(_))));
+    let is_refused = matches!(note.warning(), Some(WarningKind::ObjectRefused { .. }));
     let is_dependent = |key| {
         let mut objects = scenario.objects.iter().filter(|object| object.key() == key);
         objects.any(|object| {
@@ -169,18 +170,18 @@ pub(super) fn manifest_warnings(draft: &ScenarioDraft, scenario: &Scenario) -> V
     manifests.extend(has_node.then(|| serde_json::json!({ "kind": "Node" })));
     let listing = Listing::new(&manifests);
     // The note about an object from `files` has its file and line.
-    let placed = Vec::from_iter(scenario.notes.iter().filter_map(|note| match note {
-        Note::FileSkipped(error) if error.place.line > 0 => Some((error.problem.kind(), note)),
-        _ => None,
-    }));
+    let placed = Vec::from_iter(
+        scenario
+            .notes
+            .iter()
+            .filter(|note| matches!(note, Note::Warning(warning) if warning.place.line > 0)),
+    );
     let warnings = fields.iter().zip(&manifests).filter_map(|(field, manifest)| {
         let remark = listing.review(manifest, scenario.config.minor, !scenario.config.is_legacy())?;
         let field = draft.path_in_file(&format!("{field}.{}", remark.path));
-        let note = placed
-            .iter()
-            .find(|(kind, _)| matches!(kind, ProblemKind::Issue(issue) if *issue == remark.issue));
+        let note = placed.iter().find(|note| note.warning() == Some(&remark.warning));
         let describe = |lang| match note {
-            Some((_, note)) => describe_note(note, &scenario.cluster, lang),
+            Some(note) => describe_note(note, &scenario.cluster, lang),
             None => remark.describe(lang),
         };
         // A command reports its own objects.

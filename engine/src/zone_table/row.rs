@@ -324,7 +324,7 @@ fn add_rules(rows: &mut [Row], world: &World, scenario: &Scenario) {
     let autoscalers = Autoscaler::all(world, scenario.epoch);
     let notes = scenario.notes.iter().filter_map(Note::imported);
     let assumptions = Vec::from_iter(notes.filter_map(|note| match note {
-        ImportNote::Assumed(assumption) if assumption.enabled => Some(assumption),
+        ImportNote::Assumed(assumption) if assumption.enabled => Some(assumption.clone()),
         _ => None,
     }));
     for row in rows.iter_mut() {

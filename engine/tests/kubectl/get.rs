@@ -40,13 +40,10 @@ fn yaml_and_json_dumps_keep_the_same_pod_fields() {
     let fields = |text: &str| {
         let mut cluster = read(&json!({ "kubeloupe": "v1" }), &[]).cluster;
         let dump = read_dump(&[source(text)], &mut cluster, &Default::default()).unwrap();
-        let fields = dump.objects.iter().map(|pod| {
-            cluster
-                .fields(pod.meta.uid)
-                .unwrap()
-                .parse::<Value>()
-                .unwrap()
-        });
+        let fields = dump
+            .objects
+            .iter()
+            .map(|pod| cluster.fields(pod.meta.uid).unwrap().parse::<Value>().unwrap());
         Vec::from_iter(fields)
     };
     let from_json = fields(&list.to_string());

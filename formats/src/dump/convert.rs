@@ -1,9 +1,9 @@
 //! Converts a single [`Draft`], which is the parsed form of an object, to an [`Object`] once its kind is resolved.
 
-use kubeloupe_core::object::Contents;
 use crate::dump::allow_list::Filter;
 use crate::dump::draft::{Draft, DraftFacts, DraftFields, DraftNamespace};
 use crate::epoch::Epoch;
+use kubeloupe_core::object::Contents;
 use kubeloupe_core::object::{
     CrdFacts, Facts, IpAddressFacts, KindId, Kinds, LeaseFacts, List, Name, Names, NamespaceCondition,
     NamespaceFacts, NamespacePhase, Object, PodFacts, Time,
@@ -35,7 +35,7 @@ pub(crate) fn draft_to_object(
     epoch: Epoch,
     names: &mut Names,
     kinds: &Kinds,
- contents: &mut Contents,
+    contents: &mut Contents,
 ) -> Object {
     let Draft {
         mut meta,
@@ -85,7 +85,9 @@ pub(crate) fn draft_to_object(
         _ => Facts::None,
     };
     let facts = match &full_json {
-        Some(full_json) => crate::wire::workload_facts(names, kinds, kind, epoch, full_json).inspect(|facts| crate::wire::keep_template(contents, facts, full_json)).unwrap_or(facts),
+        Some(full_json) => crate::wire::workload_facts(names, kinds, kind, epoch, full_json)
+            .inspect(|facts| crate::wire::keep_template(contents, facts, full_json))
+            .unwrap_or(facts),
         None => facts,
     };
     Object { kind, meta, facts }

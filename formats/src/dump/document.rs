@@ -7,7 +7,7 @@ use super::draft::{Draft, DraftFacts, DraftFields, Origin, TypeMeta};
 use super::metadata::Metadata;
 use super::note::Skipped;
 use super::watch::WatchEvent;
-use crate::error::Issue;
+use crate::error::WarningKind;
 use crate::error::{LoadError, Problem};
 use crate::input::source::FileSkipReason;
 use crate::input::{
@@ -576,9 +576,9 @@ impl PartialDocument {
             // A cut-off list is an error in a dump, and `repairs_uids` is set only while a dump is read. In a file that
             // a scenario lists, it is only a warning, because a hand-written list may omit its kind.
             if accumulator.repairs_uids {
-                return Err(context.fail(Issue::ListTruncated.into()));
+                return Err(context.fail(Problem::ListTruncated));
             }
-            accumulator.report(0, SourceDiagnostic::Issue(Issue::ListMayBeTruncated));
+            accumulator.report(0, SourceDiagnostic::Warning(WarningKind::ListMayBeTruncated));
         }
         let is_list = !has_name && (kind.ends_with("List") || (kind.is_empty() && self.has_items));
         if is_list {
@@ -632,7 +632,7 @@ impl PartialDocument {
             _ => accumulator.repairs_uids && self.metadata.has_snake_case_key,
         };
         if is_snake_case {
-            return Err(context.fail(Issue::SnakeCaseKeys.into()));
+            return Err(context.fail(Problem::SnakeCaseKeys));
         }
         if self.list_type.is_none() {
             TypeMeta {

@@ -32,7 +32,6 @@ mod watch;
 pub use crate::epoch::Epoch;
 pub use crate::input::source::FileSkipReason;
 pub use accumulator::Graph;
-pub(crate) use note::NoteKind;
 pub use note::{Note, Skipped};
 pub use reader::{DumpReader, Progress, are_manifests};
 

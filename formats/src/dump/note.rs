@@ -1,5 +1,6 @@
-use crate::error::{Issue, ProblemKind};
 use crate::error::{LoadError, Place, Problem};
+use crate::error::{Warning, WarningKind};
+use crate::imported::ImportNote;
 use crate::input::source::FileSkipReason;
 use kubeloupe_core::object::{KindId, Name, ObjectKey};
 use kubeloupe_core::versions::{Gate, Switch};
@@ -45,9 +46,11 @@ pub enum Note {
     MoreSkipped(u64),
     /// A file in a folder or an archive was skipped, because it is invalid or has no Kubernetes objects. The error has
     /// the file's name and the position.
-    ///
-    /// If [`Note::is_warning`] is true, the file was read, and this is a warning about it.
     FileSkipped(LoadError),
+    /// The input was read despite this.
+    Warning(Warning),
+    /// Something was skipped or assumed when manifests were opened.
+    Import(Box<ImportNote>),
     /// Files in a folder or an archive were skipped without being opened.
     FilesPassedOver {
         /// The reason why the files were skipped.
@@ -145,18 +148,24 @@ pub enum Note {
 }
 
 impl Note {
-    /// Whether this is a [`Note::FileSkipped`] about a file that was read, for example one with a duplicate key.
+    /// Whether this is a warning about a file that was read, for example one with a duplicate key.
     pub fn is_warning(&self) -> bool {
-        matches!(self.kind(), NoteKind::Warning(_))
+        matches!(self, Note::Warning(_) | Note::Import(_))
     }
 
     /// Whether objects may be missing because input is truncated, damaged, paged or forbidden, or lacks a `kind`.
     pub fn is_missing_input(&self) -> bool {
         match self {
-            Note::FileSkipped(error) => match error.problem.kind() {
-                ProblemKind::Issue(issue) => issue.is_missing_input(),
-                _ => !matches!(error.problem, Problem::NothingFound | Problem::NoTemplate),
-            },
+            Note::FileSkipped(error) => !matches!(
+                error.problem,
+                Problem::NothingFound
+                    | Problem::NoTemplate
+                    | Problem::DescribeOutput
+                    | Problem::Table
+                    | Problem::NoResources
+            ),
+            Note::Warning(warning) => warning.kind.is_missing_input(),
+            Note::Import(note) => note.is_missing_input(),
             Note::FilesPassedOver { why: reason, .. } => *reason == FileSkipReason::Unreadable,
             Note::NotRead { .. } | Note::IncompleteDiscovery { .. } => true,
             Note::Skipped { why: reason, .. } => *reason == Skipped::NoKind,
@@ -165,13 +174,41 @@ impl Note {
     }
 }
 
-/// How to interpret a [`Note`]; see [`Note::kind`]. `Note` cannot gain variants without breaking callers, so some
-/// notes are encoded in a variant that has another purpose.
-pub(crate) enum NoteKind {
-    /// The note means what its variant says. Match on the variant directly.
-    Basic,
-    /// A file was read despite this issue.
-    Warning(Issue),
+#[doc(hidden)]
+impl Note {
+    /// The cause, if this is a [`Note::Warning`].
+    pub fn warning(&self) -> Option<&WarningKind> {
+        match self {
+            Note::Warning(warning) => Some(&warning.kind),
+            _ => None,
+        }
+    }
+
+    /// What the note says about opened manifests, if it is about them.
+    pub fn imported(&self) -> Option<&ImportNote> {
+        match self {
+            Note::Import(note) => Some(note),
+            _ => None,
+        }
+    }
+
+    /// If the note is about an object that no controller acts on, returns it as `Kind namespace/name`.
+    pub fn idle_object(&self) -> Option<&str> {
+        self.warning()?.idle_object()
+    }
+
+    /// Whether the note recommends `authored: true`.
+    pub fn is_about_long_form(&self) -> bool {
+        matches!(
+            self.warning(),
+            Some(WarningKind::LongFormFields { .. } | WarningKind::LongFormRecovery)
+        )
+    }
+
+    /// Whether the note says which Pod is taken for a name from an earlier release.
+    pub fn is_approximated_name(&self) -> bool {
+        matches!(self.warning(), Some(WarningKind::ApproximatedName { .. }))
+    }
 }
 
 /// Why a value is not a Kubernetes object.

@@ -185,7 +185,7 @@ impl<'a> DumpReader<'a> {
         read.stored_object
             .as_ref()
             .or(by_uids.as_ref())
-            .map(Note::of_import)
+            .map(|note| Note::Import(Box::new(note.clone())))
     }
 
     /// Infers the Kubernetes version from the Nodes and ReplicaSets. If they indicate a version, the cluster's minor
@@ -242,7 +242,15 @@ impl<'a> DumpReader<'a> {
             graphs,
             unresponsive_nodes: silent_nodes,
             guessed_owners,
-        } = assemble_in_slices(names, kinds, Arc::make_mut(&mut self.cluster.contents), self.accumulator, self.options.epoch, work_budget).await;
+        } = assemble_in_slices(
+            names,
+            kinds,
+            Arc::make_mut(&mut self.cluster.contents),
+            self.accumulator,
+            self.options.epoch,
+            work_budget,
+        )
+        .await;
         self.cluster.discovery_failure = discovery_failure;
         let dump = Dump {
             objects,

@@ -4,7 +4,8 @@ use super::accumulator::Accumulator;
 use super::note::{NotListed, Note};
 use super::pages::{self, Page};
 use super::watch::WatchEvent;
-use crate::error::Issue;
+use crate::error::Warning;
+use crate::error::WarningKind;
 use crate::error::{LoadError, Place, Problem};
 use crate::input::{Checkpoint, KubectlMessage, SourceDiagnostic, excerpt_with_length};
 use std::collections::BTreeMap;
@@ -55,13 +56,14 @@ impl Accumulator {
                     self.notes.push(Note::StrayText { place, count: 1 });
                 }
             },
-            SourceDiagnostic::Unusable(issue) => {
-                self.source_notes.no_objects_problem.get_or_insert(issue.into());
+            SourceDiagnostic::Unusable(problem) => {
+                self.source_notes.no_objects_problem.get_or_insert(problem);
             }
-            SourceDiagnostic::Issue(Issue::DuplicateKey(_)) if self.source_notes.has_duplicate_key => {}
-            SourceDiagnostic::Issue(issue) => {
-                self.source_notes.has_duplicate_key |= matches!(issue, Issue::DuplicateKey(_));
-                self.warn(self.place_at_line(line), issue.into());
+            SourceDiagnostic::Warning(WarningKind::DuplicateKey(_))
+                if self.source_notes.has_duplicate_key => {}
+            SourceDiagnostic::Warning(kind) => {
+                self.source_notes.has_duplicate_key |= matches!(kind, WarningKind::DuplicateKey(_));
+                self.warn(self.place_at_line(line), kind);
             }
         }
     }
@@ -80,7 +82,7 @@ impl Accumulator {
                 document: 0,
                 ..self.place_at_line(0)
             };
-            self.warn(place, Issue::WatchEvents.into());
+            self.warn(place, WarningKind::WatchEvents);
         }
         self.watch_events.extend(index.map(|index| (index, event)));
     }
@@ -108,7 +110,10 @@ impl Accumulator {
     pub(crate) fn note_missing_pages(&mut self) {
         let pages = std::mem::take(&mut self.pages);
         for (page, missing_count) in pages::incomplete_lists(&pages) {
-            self.warn(page.place.clone(), Issue::PagesMissing(missing_count).into());
+            self.warn(
+                page.place.clone(),
+                WarningKind::PagesMissing(Some(missing_count).filter(|count| *count > 0)),
+            );
         }
     }
 
@@ -124,7 +129,7 @@ impl Accumulator {
             && self.checkpoint().skipped > start.skipped;
         Err(match self.source_notes.no_objects_problem.take() {
             Some(problem) => problem,
-            None if is_support_bundle_error_list => Issue::SupportBundleErrors.into(),
+            None if is_support_bundle_error_list => Problem::SupportBundleErrors,
             None => Problem::NothingFound,
         })
     }
@@ -148,6 +153,9 @@ impl Accumulator {
             .skip(first_note_index)
             .find_map(|note| match note {
                 Note::FileSkipped(error) if note.is_missing_input() => Some(error.clone()),
+                Note::Warning(Warning { place, kind }) if note.is_missing_input() => Some(
+                    LoadError::for_document(place.clone(), Problem::Incomplete(Box::new(kind.clone()))),
+                ),
                 _ => None,
             })
     }
@@ -159,15 +167,15 @@ impl Accumulator {
             KubectlMessage::Failure { message, .. } | KubectlMessage::NotFound(message) => {
                 source_notes
                     .no_objects_problem
-                    .take_if(|problem| *problem == Issue::NoResources.into());
+                    .take_if(|problem| *problem == Problem::NoResources);
                 source_notes
                     .no_objects_problem
-                    .get_or_insert(Issue::ErrorMessage(excerpt_with_length(message, 200)).into());
+                    .get_or_insert(Problem::ErrorMessage(excerpt_with_length(message, 200)));
             }
             KubectlMessage::NoResources => {
                 source_notes
                     .no_objects_problem
-                    .get_or_insert(Issue::NoResources.into());
+                    .get_or_insert(Problem::NoResources);
             }
             KubectlMessage::Other | KubectlMessage::LogsBegin | KubectlMessage::IncompleteDiscovery(_) => {}
         }
@@ -195,7 +203,7 @@ impl Accumulator {
                 KubectlMessage::Failure { message, .. } => {
                     self.warn(
                         place,
-                        Issue::RequestFailed(excerpt_with_length(&message, 200)).into(),
+                        WarningKind::RequestFailed(excerpt_with_length(&message, 200)),
                     );
                 }
                 _ => {}
@@ -214,11 +222,9 @@ impl Accumulator {
         }
     }
 
-    /// Adds a warning about a file that was read. Warnings are stored as [`Note::FileSkipped`]; see
-    /// [`Note::is_warning`].
-    fn warn(&mut self, place: Place, problem: Problem) {
-        self.notes
-            .push(Note::FileSkipped(LoadError::for_document(place, problem)));
+    /// Adds a warning about a file that was read.
+    fn warn(&mut self, place: Place, kind: WarningKind) {
+        self.notes.push(Note::Warning(Warning { place, kind }));
     }
 
     fn place_at_line(&self, line: u64) -> Place {

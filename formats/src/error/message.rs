@@ -1,17 +1,28 @@
 //! Formats a [`LoadError`] in English or Simplified Chinese.
 
 use crate::catalogue::Lang;
-use crate::error::ProblemKind;
 use crate::error::{Expected, Found, LoadError, Place, Problem, Vocabulary};
+use crate::error::{MAX_TREE_DEPTH, MAX_TREE_LINES, MAX_TREE_OBJECTS};
+use crate::imported::MAX_MANIFEST_BYTES;
 use crate::limits::Limit;
 use kubeloupe_core::versions::{Gate, GateError, GateState};
 
 /// Formats an error as `location: field: cause. Remedy.`
 pub fn describe_error(error: &LoadError, lang: Lang) -> String {
-    [&error.field, &describe_place(&error.place, lang)]
+    with_place(
+        describe_problem(&error.problem, lang),
+        &error.field,
+        &error.place,
+        lang,
+    )
+}
+
+/// Puts the field and the location before a text, if they are known.
+pub(super) fn with_place(text: String, field: &str, place: &Place, lang: Lang) -> String {
+    [field, &describe_place(place, lang)]
         .into_iter()
         .filter(|label| !label.is_empty())
-        .fold(describe_problem(&error.problem, lang), |text, label| {
+        .fold(text, |text, label| {
             tr!(lang, common_labelled, label = label, text = text)
         })
 }
@@ -38,22 +49,6 @@ pub(crate) fn describe_place(place: &Place, lang: Lang) -> String {
     parts.join(lang.comma())
 }
 
-/// Formats the cause and the remedy.
-fn describe_problem(problem: &Problem, lang: Lang) -> String {
-    match problem.kind() {
-        ProblemKind::Issue(issue) => issue.describe(lang),
-        ProblemKind::NotScalable { kind, scalable } => {
-            tr!(
-                lang,
-                error_not_scalable,
-                kind = kind,
-                scalable_kinds = scalable.join(", ")
-            )
-        }
-        ProblemKind::Basic => describe_basic_problem(problem, lang),
-    }
-}
-
 /// What to use instead of a flag for evictions that kube-controller-manager does not have.
 fn other_flag_hint(flag: &str, lang: Lang) -> Option<&'static str> {
     Some(match flag.trim_start_matches('-') {
@@ -66,7 +61,8 @@ fn other_flag_hint(flag: &str, lang: Lang) -> Option<&'static str> {
     })
 }
 
-fn describe_basic_problem(problem: &Problem, lang: Lang) -> String {
+/// Formats the cause and the remedy.
+fn describe_problem(problem: &Problem, lang: Lang) -> String {
     match problem {
         Problem::Syntax(detail) if detail.starts_with("mapping values are not allowed") => {
             tr!(lang, error_unquoted_colon).to_owned()
@@ -118,6 +114,19 @@ fn describe_basic_problem(problem: &Problem, lang: Lang) -> String {
             hint = valid_names_hint(*nearest, known, lang)
         ),
         Problem::UnknownWord {
+            vocabulary: Vocabulary::ScalableKind,
+            word,
+            known,
+            ..
+        } => {
+            tr!(
+                lang,
+                error_not_scalable,
+                kind = word,
+                scalable_kinds = known.join(", ")
+            )
+        }
+        Problem::UnknownWord {
             vocabulary,
             word: value,
             nearest,
@@ -160,6 +169,52 @@ fn describe_basic_problem(problem: &Problem, lang: Lang) -> String {
         Problem::NamespaceNotAllowed { kind } => tr!(lang, error_namespace_not_allowed, kind = kind),
         Problem::NotAnObject => tr!(lang, error_not_an_object).to_owned(),
         Problem::File { name, reason } => tr!(lang, error_cannot_read_file, name = name, reason = reason),
+        Problem::DescribeOutput => tr!(lang, error_describe_output).to_owned(),
+        Problem::Table => tr!(lang, error_table).to_owned(),
+        Problem::ErrorMessage(message) => tr!(lang, error_file_is_error_message, message = message),
+        Problem::NoResources => tr!(lang, error_no_resources).to_owned(),
+        Problem::SupportBundleErrors => tr!(lang, error_support_bundle_errors).to_owned(),
+        Problem::EmptyFile => tr!(lang, error_empty_file).to_owned(),
+        Problem::NoBreakSpace => tr!(lang, error_no_break_space).to_owned(),
+        Problem::TerminalColours => tr!(lang, error_terminal_colours).to_owned(),
+        Problem::SnakeCaseKeys => tr!(lang, error_snake_case_keys).to_owned(),
+        Problem::ListTruncated => tr!(lang, error_list_truncated).to_owned(),
+        Problem::RepeatedKey(key) => tr!(lang, error_repeated_key, key = key),
+        Problem::DocumentTooLarge(max_mib) => tr!(lang, error_document_too_large, max = max_mib),
+        Problem::ZipTooLarge(max_mib) => tr!(lang, error_zip_too_large, max = max_mib),
+        Problem::TooManyLayers(max) => tr!(lang, error_too_many_layers, max = max),
+        Problem::UnexpectedArchive => tr!(lang, error_unexpected_archive).to_owned(),
+        Problem::TreeNotText => tr!(lang, error_tree_not_text).to_owned(),
+        Problem::TreeLine(word) => tr!(lang, error_tree_line, word = word),
+        Problem::TreeIndentation => tr!(lang, error_tree_indentation).to_owned(),
+        Problem::TreeMark(mark) => tr!(lang, error_tree_mark, mark = mark),
+        Problem::TreeKind(kind) => tr!(lang, error_tree_kind, kind = kind),
+        Problem::TreeUnknownObject(object) => tr!(lang, error_tree_unknown_object, object = object),
+        Problem::TreeRepeated(object) => tr!(lang, error_tree_repeated, object = object),
+        Problem::TreeTooLarge => tr!(
+            lang,
+            error_tree_too_large,
+            lines = MAX_TREE_LINES,
+            levels = MAX_TREE_DEPTH,
+            objects = MAX_TREE_OBJECTS
+        ),
+        Problem::TreeCustomKind(kind) => tr!(lang, error_tree_custom_kind, kind = kind),
+        Problem::TreeFinalizerTimes(name) => tr!(lang, error_tree_finalizer_times, name = name),
+        Problem::TreeExistingObject(object) => tr!(lang, error_tree_existing_object, object = object),
+        Problem::TreeNothingNew => tr!(lang, error_tree_nothing_new).to_owned(),
+        Problem::CountWithoutZone => tr!(lang, error_count_without_zone).to_owned(),
+        Problem::PatchBody => tr!(lang, error_patch_body).to_owned(),
+        Problem::FixedSwitch(name) => tr!(lang, error_fixed_switch, name = name),
+        Problem::InvalidZones => tr!(lang, error_invalid_zones).to_owned(),
+        Problem::InvalidZone(name) => tr!(lang, error_invalid_zone, name = name),
+        Problem::ZonesNotAuthored => tr!(lang, error_zones_not_authored).to_owned(),
+        Problem::AuthoredSnapshot => tr!(lang, error_authored_snapshot).to_owned(),
+        Problem::AssumeNotAuthored => tr!(lang, import_not_authored).to_owned(),
+        Problem::Manifests => tr!(lang, error_manifests, advice = tr!(lang, note_manifests_advice)),
+        Problem::ManifestsTooLarge => tr!(lang, import_too_large, max = MAX_MANIFEST_BYTES >> 20),
+        Problem::InvalidImported => tr!(lang, import_invalid_record).to_owned(),
+        Problem::Incomplete(warning) => warning.describe(lang),
+        Problem::ImportFailed(note) => note.describe(true, lang),
         Problem::NotText => tr!(lang, error_not_text).to_owned(),
         Problem::Compressed => tr!(lang, error_unsupported_archive).to_owned(),
         Problem::Damaged => tr!(lang, error_damaged_archive).to_owned(),
@@ -275,6 +330,7 @@ fn value_category_text(vocabulary: Vocabulary, lang: Lang) -> &'static str {
         Vocabulary::Policy => tr!(lang, error_vocabulary_policy),
         Vocabulary::Fault => tr!(lang, error_vocabulary_fault),
         Vocabulary::PatchType => tr!(lang, error_vocabulary_patch_type),
+        Vocabulary::ScalableKind => "kind",
         Vocabulary::Subresource => tr!(lang, error_vocabulary_subresource),
         Vocabulary::Switch => tr!(lang, error_vocabulary_switch),
         Vocabulary::Gate => tr!(lang, error_vocabulary_gate),

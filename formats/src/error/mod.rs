@@ -1,16 +1,17 @@
-//! Errors in the input.
+//! Errors in the input, and warnings about it.
 
-mod issue;
 pub(crate) mod message;
+mod problem;
+mod warning;
 
 use crate::catalogue::Lang;
 use crate::limits::{Limit, Limits};
-use kubeloupe_core::versions::{Gate, GateError};
 use message::describe_error;
 use std::fmt;
 
-pub use issue::{Issue, ProblemKind};
-pub(crate) use issue::{MAX_TREE_DEPTH, MAX_TREE_LINES, MAX_TREE_OBJECTS};
+pub use problem::{Expected, Found, Problem, Vocabulary};
+pub(crate) use problem::{MAX_TREE_DEPTH, MAX_TREE_LINES, MAX_TREE_OBJECTS};
+pub use warning::{Warning, WarningKind};
 
 /// An error that prevented an input from being loaded. No part of that input was loaded.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -59,183 +60,6 @@ pub struct Place {
     pub line: u64,
     /// The column, in bytes.
     pub column: u64,
-}
-
-/// The cause of a [`LoadError`]. Match on [`Problem::kind`] first, because some variants also encode problems that have
-/// no variant of their own.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Problem {
-    /// A scenario injects a node fault, but runs no node controller. `fault` is the name of the fault.
-    NodesNotSimulated { fault: &'static str },
-    /// A fault names a node that the scenario neither lists nor creates.
-    NoSuchNode { name: String },
-    /// A fault names a zone in which the scenario neither lists nor creates a node.
-    NoSuchZone { name: String },
-    /// The input is neither JSON nor YAML. Holds the parser's message.
-    Syntax(String),
-    /// The input ends in the middle of a document.
-    Truncated,
-    /// A field has the wrong type.
-    WrongType { expected: Expected, found: Found },
-    /// A string does not have the expected format.
-    Unreadable {
-        expected: Expected,
-        /// The string, truncated if it is long.
-        text: String,
-    },
-    /// A limit is exceeded.
-    Limit {
-        limit: Limit,
-        /// The value of the limit.
-        value: u64,
-    },
-    /// A field name is not recognised.
-    UnknownField {
-        name: String,
-        /// The most similar valid name, if there is one.
-        nearest: Option<&'static str>,
-        /// All valid names.
-        known: &'static [&'static str],
-    },
-    /// A value is not one of the allowed values.
-    UnknownWord {
-        /// The set of values that are allowed here.
-        vocabulary: Vocabulary,
-        /// The invalid value.
-        word: String,
-        /// The most similar allowed value, if there is one.
-        nearest: Option<&'static str>,
-        /// All allowed values.
-        known: &'static [&'static str],
-    },
-    /// A required field is missing.
-    MissingField(&'static str),
-    /// A scenario action has no verb, such as `create` or `delete`, or more than one.
-    OneVerb,
-    /// The API server could not parse this patch. Holds the reason.
-    Patch(String),
-    /// The input has several documents where only one is allowed.
-    SecondDocument,
-    /// A kind appears neither in discovery nor among the objects.
-    UnknownKind {
-        /// Empty if none was given.
-        api_version: String,
-        kind: String,
-    },
-    /// Several API groups have this kind, and no apiVersion was given.
-    AmbiguousKind {
-        kind: String,
-        /// The apiVersions that have the kind.
-        candidates: Vec<String>,
-    },
-    /// An object of a namespaced kind is named without a namespace.
-    NamespaceMissing { kind: String },
-    /// An object of a cluster-scoped kind is named with a namespace.
-    NamespaceNotAllowed { kind: String },
-    /// An object has no kind or no name.
-    NotAnObject,
-    /// A file that a scenario lists cannot be read. This variant also encodes an [`Issue`]; see
-    /// [`Problem::kind`].
-    File { name: String, reason: String },
-    /// The input is neither UTF-8 nor UTF-16.
-    NotText,
-    /// The input uses an unsupported compression format, such as xz, or is an encrypted zip archive.
-    Compressed,
-    /// A gzip file or an archive is corrupt or truncated.
-    Damaged,
-    /// An integer is out of range.
-    OutOfRange {
-        /// The minimum.
-        least: u64,
-        /// The maximum.
-        most: u64,
-        found: String,
-    },
-    /// The input has text that is neither a document nor a known kubectl message.
-    StrayText,
-    /// The input is YAML, but this build has no YAML parser.
-    YamlNotBuiltIn,
-    /// The input is well-formed, but contains no Kubernetes object or list.
-    NothingFound,
-    /// The input is well-formed, but contains no pod template.
-    NoTemplate,
-    /// The Kubernetes version is not supported.
-    MinorNotKnown {
-        /// For example, 38 for 1.38.
-        minor: u32,
-        /// The nearest supported minor version.
-        nearest: u32,
-    },
-    /// A feature gate cannot be set to the requested value.
-    Gate {
-        gate: Gate,
-        /// The simulated minor version.
-        minor: u32,
-        /// The reason why the gate cannot be set.
-        why: GateError,
-    },
-}
-
-/// The type or format that a field must have.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum Expected {
-    /// A string.
-    Text,
-    Bool,
-    Integer,
-    List,
-    Mapping,
-    /// A timestamp such as `2026-01-31T12:00:00Z`.
-    Timestamp,
-    /// A number of requests per second.
-    Rate,
-    /// A duration such as `30s`, `5ms` or `1m`.
-    Duration,
-    /// An object reference: `Kind namespace/name`.
-    Reference,
-    /// A comparison with a time: `<= 40s`.
-    Comparison,
-    /// `finalizer NAME`, `kubelet`, or an object reference.
-    WaitsFor,
-    /// A minor version of Kubernetes: `1.37`.
-    Version,
-    /// The version of the scenario file's format: `v1`.
-    FormatVersion,
-    Number,
-    /// A switch (a setting for behaviour that differs between Kubernetes versions) with its value: `NAME=on`.
-    Setting,
-}
-
-/// The type that a field actually has.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum Found {
-    Null,
-    Bool,
-    Number,
-    /// A string.
-    Text,
-    List,
-    Mapping,
-}
-
-/// The set of allowed values in a [`Problem::UnknownWord`].
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum Vocabulary {
-    Controller,
-    /// Flags of kube-controller-manager.
-    Flag,
-    /// Outcomes of an object, such as `deleted` or `stuck`.
-    Fate,
-    Schedule,
-    /// Deletion propagation policies.
-    Policy,
-    Fault,
-    PatchType,
-    Subresource,
-    /// Switches for behaviour that differs between Kubernetes versions.
-    Switch,
-    /// Feature gates.
-    Gate,
 }
 
 impl fmt::Display for LoadError {

@@ -34,7 +34,7 @@ impl DeletionAnalysis {
         namespace: Option<&str>,
         cascades: &[Cascade],
     ) -> Result<Self, TargetError> {
-        let mut run = DeletionAnalysisRun::new(forecaster, targets, namespace, cascades)?;
+        let mut run = Asking::new(forecaster, targets, namespace, cascades)?;
         while !run.advance(forecaster, u64::MAX) {}
         Ok(run.finish(forecaster))
     }
@@ -192,7 +192,7 @@ impl DeletionAnalysis {
 
 /// Computes a [`DeletionAnalysis`] a few steps at a time, so that the caller can show progress.
 #[derive(Clone, Debug)]
-pub struct DeletionAnalysisRun {
+pub struct Asking {
     targets: Vec<ObjectKey>,
     /// The policies that remain to be simulated, in reverse order.
     remaining_cascades: Vec<Cascade>,
@@ -206,7 +206,7 @@ pub struct DeletionAnalysisRun {
     impacts: Vec<Impact>,
 }
 
-impl DeletionAnalysisRun {
+impl Asking {
     /// Takes the same arguments as [`DeletionAnalysis::new`].
     pub fn new(
         forecaster: &Forecaster,
@@ -222,7 +222,7 @@ impl DeletionAnalysisRun {
 
     /// Like [`Self::new`], for targets that are already resolved.
     pub fn of_keys(keys: Vec<ObjectKey>, cascades: &[Cascade]) -> Self {
-        DeletionAnalysisRun {
+        Asking {
             targets: keys,
             remaining_cascades: cascades.iter().rev().copied().collect(),
             drained_nodes: Vec::new(),

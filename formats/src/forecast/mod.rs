@@ -27,7 +27,7 @@ mod unread;
 mod verdict;
 
 pub use crate::selector::Selector;
-pub use analysis::{DeletionAnalysis, DeletionAnalysisRun, impact_markdown, parse_cascade};
+pub use analysis::{Asking, DeletionAnalysis, impact_markdown, parse_cascade};
 pub use drains::describe_drains;
 pub(crate) use drains::{DrainReport, drain_reports};
 pub use dump_command::dump_command;

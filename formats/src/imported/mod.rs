@@ -24,14 +24,14 @@ pub(crate) fn hook_events(manifest: &Value) -> &str {
         .unwrap_or_default()
 }
 
-#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct FileLine {
     pub file: String,
     pub line: u64,
 }
 
 /// An entry of `imported`. An object is named as `Kind namespace/name`.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", rename_all_fields = "camelCase")]
 pub enum ImportNote {
     /// The files are the input of a tool, which these commands run.
@@ -96,7 +96,7 @@ pub enum ImportNote {
     Assumed(Assumption),
 }
 
-#[derive(Clone, Copy, PartialEq, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Tool {
     Helm,
@@ -119,7 +119,7 @@ pub enum Defect {
     UnknownKind(Option<String>),
 }
 
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Assumption {
     pub subject: Subject,
@@ -128,7 +128,7 @@ pub struct Assumption {
 }
 
 /// What is assumed, with the data that turns it on and off.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Subject {
     Object(Value),

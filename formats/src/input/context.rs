@@ -1,6 +1,6 @@
 use super::source::FileSkipReason;
 use super::{Input, KubectlMessage, MapReader, ReadError, SingleValueMap};
-use crate::error::Issue;
+use crate::error::WarningKind;
 use crate::error::{Expected, Found, LoadError, Place, Problem, Vocabulary};
 use crate::limits::{Limit, Limits};
 use kubeloupe_core::object::Names;
@@ -42,9 +42,9 @@ pub(crate) enum SourceDiagnostic {
     /// A line that is neither part of a document nor a kubectl message.
     UnrecognizedLine,
     /// Unsupported content, such as a table. It is reported as the error if the source turns out to have no objects.
-    Unusable(Issue),
+    Unusable(Problem),
     /// A warning about the source.
-    Issue(Issue),
+    Warning(WarningKind),
 }
 
 /// How much a [`DocumentSink`] has read, so that it can return to that state. Except for `newest_timestamp`, the

@@ -3,7 +3,7 @@
 use super::{
     DocumentSink, MapReader, ReadError, SourceDiagnostic, excerpt, parser::yaml_parser, source_error,
 };
-use crate::error::Issue;
+use crate::error::WarningKind;
 use crate::error::{Expected, Found, LoadError, Place, Problem};
 use crate::limits::{Limit, Limits};
 use kubeloupe_yaml::{Bounds, DecodeError, Event, Events, Fault, RejectedNode, Request};
@@ -86,12 +86,12 @@ fn read_parsed(
                 column: 0,
                 ..place
             };
-            return Err(LoadError::for_document(
-                place,
-                Issue::RepeatedKey(excerpt(key)).into(),
-            ));
+            return Err(LoadError::for_document(place, Problem::RepeatedKey(excerpt(key))));
         }
-        documents.report(line, SourceDiagnostic::Issue(Issue::DuplicateKey(excerpt(key))));
+        documents.report(
+            line,
+            SourceDiagnostic::Warning(WarningKind::DuplicateKey(excerpt(key))),
+        );
         return Ok(());
     };
     let (line, column, problem) = match reader.stop_reason {

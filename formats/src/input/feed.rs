@@ -4,7 +4,7 @@ use super::buffer::Buffer;
 use super::stream::Stream;
 use super::unpack::{CHUNK_BYTES, UnpackStep, Unpacker};
 use super::{Checkpoint, DocumentSink, Source, SourceDiagnostic, source_error, zip};
-use crate::error::Issue;
+use crate::error::WarningKind;
 use crate::error::{LoadError, Problem};
 use crate::limits::Limit;
 use std::borrow::Cow;
@@ -253,7 +253,7 @@ impl<'a> Feed<'a> {
                         && layer.input.received() == 0
                         && !layer.name.ends_with("-errors.json");
                     let result = if is_unexpectedly_empty {
-                        Err(Issue::EmptyFile.into())
+                        Err(Problem::EmptyFile)
                     } else {
                         documents.end_source(&layer.start)
                     };
@@ -293,13 +293,10 @@ impl<'a> Feed<'a> {
         let is_archive = unpacker.is_archive();
         let max_layer_index = MAX_NESTING + usize::from(matches!(unpacker, Unpacker::Utf16(_)));
         if layer_index >= max_layer_index {
-            return Err(source_error(
-                &layer.name,
-                Issue::TooManyLayers(MAX_NESTING).into(),
-            ));
+            return Err(source_error(&layer.name, Problem::TooManyLayers(MAX_NESTING)));
         }
         if is_archive && self.single_file {
-            return Err(source_error(&layer.name, Issue::UnexpectedArchive.into()));
+            return Err(source_error(&layer.name, Problem::UnexpectedArchive));
         }
         if matches!(unpacker, Unpacker::Zip(_)) {
             zip::check_size(layer.size).map_err(|problem| source_error(&layer.name, problem))?;
@@ -364,7 +361,7 @@ impl<'a> Feed<'a> {
                 }
                 if matches!(unpacker, Unpacker::Tar(tar) if !tar.has_ended()) {
                     documents.begin_source(&layer.name);
-                    documents.report(0, SourceDiagnostic::Issue(Issue::ArchiveEndMissing));
+                    documents.report(0, SourceDiagnostic::Warning(WarningKind::ArchiveEndMissing));
                 }
                 layer.stage = Stage::Done;
             }

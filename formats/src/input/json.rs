@@ -4,7 +4,6 @@ use super::indentation::Unindenter;
 use super::lines::count_newlines;
 use super::seed::KeySeed;
 use super::{DocumentSink, Input, Segment, SingleValueMap};
-use crate::error::Issue;
 use crate::error::Problem;
 use crate::limits::Limit;
 use serde::de::{Deserialize, DeserializeSeed, Error, IgnoredAny};
@@ -255,8 +254,8 @@ impl<'a> Cursor<'a> {
 
     fn syntax_error_at(&self, offset: usize, message: &str) -> ParseError {
         let problem = match self.bytes[offset..] {
-            [0xc2, 0xa0, ..] => Issue::NoBreakSpace.into(),
-            [0x1b, ..] => Issue::TerminalColours.into(),
+            [0xc2, 0xa0, ..] => Problem::NoBreakSpace,
+            [0x1b, ..] => Problem::TerminalColours,
             _ => Problem::Syntax(message.to_owned()),
         };
         ParseError { offset, problem }

@@ -1,7 +1,7 @@
 //! Recognizes the text that surrounds objects in a terminal, a chat message or Helm's output.
 
 use super::lines::starts_with_marker;
-use crate::error::Issue;
+use crate::error::Problem;
 
 /// A block of lines that is not YAML, although it may look like it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -50,10 +50,10 @@ impl NonYamlBlock {
     }
 
     /// Why a file with only this block cannot be used.
-    pub(super) fn issue(self) -> Option<Issue> {
+    pub(super) fn problem(self) -> Option<Problem> {
         match self {
-            NonYamlBlock::DescribeOutput => Some(Issue::DescribeOutput),
-            NonYamlBlock::Table => Some(Issue::Table),
+            NonYamlBlock::DescribeOutput => Some(Problem::DescribeOutput),
+            NonYamlBlock::Table => Some(Problem::Table),
             NonYamlBlock::Prose | NonYamlBlock::HelmHeader | NonYamlBlock::HelmNotes => None,
         }
     }

@@ -7,7 +7,7 @@ use super::pasted::{
 };
 use super::yaml::{LineKind, YamlDocument};
 use super::{DocumentSink, SourceDiagnostic, parser::yaml_parser};
-use crate::error::Issue;
+use crate::error::WarningKind;
 use crate::error::{LoadError, Place, Problem};
 use crate::limits::Limit;
 
@@ -176,8 +176,8 @@ impl Stream {
         } else if let Some(block) = NonYamlBlock::starting_at(line) {
             self.state = State::NonYamlBlock(block);
             documents.report(line_number, SourceDiagnostic::UnrecognizedLine);
-            if let Some(issue) = block.issue() {
-                documents.report(line_number, SourceDiagnostic::Unusable(issue));
+            if let Some(problem) = block.problem() {
+                documents.report(line_number, SourceDiagnostic::Unusable(problem));
             }
         } else if is_command_line(uncoloured.as_deref().unwrap_or(line)) {
             self.after_json = false;
@@ -185,7 +185,7 @@ impl Stream {
         } else if uncoloured
             .is_some_and(|uncoloured| may_be_yaml(&uncoloured) || json::starts_document(&uncoloured))
         {
-            return Err(self.error(input, Issue::TerminalColours.into()));
+            return Err(self.error(input, Problem::TerminalColours));
         } else if self.json_seen && !may_be_yaml(line) {
             if matches!(line[0], b'}' | b']' | b',' | b':' | b'"') {
                 return Err(self.error(input, Problem::StrayText));
@@ -242,7 +242,7 @@ impl Stream {
         if line.is_empty() {
             documents.report(
                 self.lines.line(input),
-                SourceDiagnostic::Issue(Issue::LogsEndMissing),
+                SourceDiagnostic::Warning(WarningKind::LogsEndMissing),
             );
         }
         self.log_start_marker.take_if(|start_marker| {
@@ -439,7 +439,7 @@ impl Stream {
                         self.interrupting_line = is_plain_text(content).then_some(line_number);
                         return self.end_yaml(is_fence(content), documents);
                     }
-                    LineKind::NoBreakSpace => return Err(self.error(input, Issue::NoBreakSpace.into())),
+                    LineKind::NoBreakSpace => return Err(self.error(input, Problem::NoBreakSpace)),
                 }
             }
             self.lines.consume_line(input, length);
@@ -487,7 +487,7 @@ pub(crate) fn source_error(name: &str, problem: Problem) -> LoadError {
 }
 
 fn document_too_large() -> Problem {
-    Issue::DocumentTooLarge(MAX_PIECE_BYTES as u64 >> 20).into()
+    Problem::DocumentTooLarge(MAX_PIECE_BYTES as u64 >> 20)
 }
 
 /// The next line with its line break, or `None` if it has not arrived completely. It is empty at the end of the text.

@@ -4,7 +4,6 @@ use super::lines::{count_newlines, starts_with_marker};
 use super::pasted::{NonYamlBlock, is_command_line, is_fence, is_plain_text, may_be_yaml};
 use super::prune::prune;
 use super::{DocumentSink, Input, Segment, SingleValueMap, events, json};
-use crate::error::Issue;
 use crate::error::{LoadError, Place, Problem};
 use std::collections::VecDeque;
 
@@ -242,11 +241,11 @@ impl YamlDocument {
         let last_line = self.next_line - 1;
         self.read_rest(documents).map_err(|mut error| {
             let is_limit_error = matches!(error.problem, Problem::Limit { .. });
-            if error.problem == Issue::ListTruncated.into()
+            if error.problem == Problem::ListTruncated
                 || lacks_kind && !is_limit_error && error.place.line >= last_line
             {
                 (error.place.line, error.place.column) = (last_line, 0);
-                return LoadError::for_document(*error.place, Issue::ListTruncated.into());
+                return LoadError::for_document(*error.place, Problem::ListTruncated);
             }
             error
         })

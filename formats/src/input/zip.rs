@@ -1,7 +1,6 @@
 use super::buffer::Buffer;
 use super::source::FileSkipReason;
 use super::unpack::{CHUNK_BYTES, UnpackStep, should_read_entry};
-use crate::error::Issue;
 use crate::error::Problem;
 use crate::limits::{Limit, Limits};
 use flate2::{Crc, Decompress, FlushDecompress, Status};
@@ -14,7 +13,7 @@ pub const MAX_ZIP_BYTES: usize = 512 << 20;
 
 pub(super) fn check_size(bytes: u64) -> Result<(), Problem> {
     if bytes > MAX_ZIP_BYTES as u64 {
-        return Err(Issue::ZipTooLarge(MAX_ZIP_BYTES as u64 >> 20).into());
+        return Err(Problem::ZipTooLarge(MAX_ZIP_BYTES as u64 >> 20));
     }
     Ok(())
 }

@@ -161,8 +161,8 @@ fn current_replica_set<'w>(
     template: &PodTemplate,
 ) -> Option<&'w Object> {
     let (names, manifest) = (&world.cluster().names, world.manifest(deployment)?);
-    let is_initial =
-        (world.cluster().contents.manifest(deployment.meta.uid)).is_some_and(|initial| initial.json == manifest.json);
+    let is_initial = (world.cluster().contents.manifest(deployment.meta.uid))
+        .is_some_and(|initial| initial.json == manifest.json);
     let hash_label = names
         .find(HASH_LABEL)
         .filter(|_| !is_initial && !manifest.is_inherited)?;

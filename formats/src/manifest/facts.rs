@@ -3,7 +3,6 @@
 //! A manifest does not show everything that the facts hold. So both manifests are read, and only the parts that differ
 //! replace the stored ones.
 
-use kubeloupe_core::object::Contents;
 use super::current::{CONTAINER_LISTS, pod_template};
 use super::diff::{at, items, merge_patch};
 use super::patch::apply_patch;
@@ -17,6 +16,7 @@ use kubeloupe_core::controllers::kinds::REPLICA_SET;
 use kubeloupe_core::hash::{
     HASH_LABEL, HashError, Template, default_pull_policy, form_of, prepare, safe_decode,
 };
+use kubeloupe_core::object::Contents;
 use kubeloupe_core::object::{Facts, Name, Names, Object, PodTemplate};
 use kubeloupe_core::sim::World;
 use serde_json::{Value, json};
@@ -57,14 +57,24 @@ impl Edit<'_> {
                 take_changed!(facts.spec, old.spec, new.spec;
                     replicas min_ready_seconds selector strategy revision_history_limit paused progress_deadline_seconds);
                 let templates = [&*old.spec.template, &new.spec.template];
-                self.update_template(&mut cluster.contents, cluster.minor, &mut facts.spec.template, templates)?;
+                self.update_template(
+                    &mut cluster.contents,
+                    cluster.minor,
+                    &mut facts.spec.template,
+                    templates,
+                )?;
             }
             Facts::ReplicaSet(facts) => {
                 let ([old, new], facts) = (self.read_both(names, read_replica_set)?, Arc::make_mut(facts));
                 take_changed!(facts, old, new; annotations);
                 take_changed!(facts.spec, old.spec, new.spec; replicas min_ready_seconds selector);
                 let templates = [&*old.spec.template, &new.spec.template];
-                self.update_template(&mut cluster.contents, cluster.minor, &mut facts.spec.template, templates)?;
+                self.update_template(
+                    &mut cluster.contents,
+                    cluster.minor,
+                    &mut facts.spec.template,
+                    templates,
+                )?;
             }
             Facts::RevisedSet(facts) => {
                 let [old, new] = [self.old, self.new].map(|json| {
@@ -199,10 +209,16 @@ pub(super) fn recognise_template(world: &mut World, facts: &mut Facts, namespace
     let set = world.api().of_kind(kind).find(|set| {
         set.meta.namespace == namespace && world.is_filtered(set) && set.meta.labels.iter().any(has_hash)
     })?;
-    let (content, json) = (pod_template(set)?.content, world.cluster().contents.template_json(own)?);
+    let (content, json) = (
+        pod_template(set)?.content,
+        world.cluster().contents.template_json(own)?,
+    );
     let template = Arc::make_mut(&mut Arc::make_mut(deployment).spec.template);
     template.content = content;
-    world.cluster_mut().contents_mut().set_template_json(template, &json);
+    world
+        .cluster_mut()
+        .contents_mut()
+        .set_template_json(template, &json);
     Some(())
 }
 

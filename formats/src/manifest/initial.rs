@@ -60,7 +60,13 @@ impl ListedManifest {
 /// Gives objects that were read as a dump their whole manifests. `documents` is the JSON that they were read from.
 pub fn keep<'o>(cluster: &mut Cluster, objects: impl IntoIterator<Item = &'o Object>, documents: Value) {
     let contents = Arc::make_mut(&mut cluster.contents);
-    keep_listed(contents, &cluster.names, &cluster.kinds, objects, &ListedManifest::all_in(documents));
+    keep_listed(
+        contents,
+        &cluster.names,
+        &cluster.kinds,
+        objects,
+        &ListedManifest::all_in(documents),
+    );
 }
 
 pub(crate) fn keep_listed<'o>(
@@ -148,11 +154,16 @@ pub fn keep_current(cluster: &mut Cluster, world: &World, epoch: Epoch, object: 
 pub fn has_unread_fields(cluster: &Cluster, epoch: Epoch, object: &Object) -> bool {
     let uid = object.meta.uid;
     let parse = |text| serde_json::from_str::<Value>(text).ok();
-    let Some(mut manifest) = cluster.contents.manifest(uid).and_then(|manifest| parse(&manifest.json)) else {
+    let Some(mut manifest) = cluster
+        .contents
+        .manifest(uid)
+        .and_then(|manifest| parse(&manifest.json))
+    else {
         return false;
     };
     let mut read = core_json(cluster, epoch, &[], object);
-    cluster.fields(uid)
+    cluster
+        .fields(uid)
         .and_then(parse)
         .inspect(|fields| merge_fields(&mut read, fields));
     omit_empty(&mut manifest);
@@ -215,7 +226,15 @@ pub(crate) fn read_with(
     };
     let fields_json = intern_draft_fields(&draft, kind, names, kinds);
     Ok((
-        draft_to_object(draft, kind, defined_kind, epoch, names, kinds, Arc::make_mut(&mut cluster.contents)),
+        draft_to_object(
+            draft,
+            kind,
+            defined_kind,
+            epoch,
+            names,
+            kinds,
+            Arc::make_mut(&mut cluster.contents),
+        ),
         fields_json,
     ))
 }

@@ -3,7 +3,7 @@
 pub use super::coverage::{Lookup, uncovered_fields};
 pub use super::faults::{FaultKind, FieldFault, field_faults};
 use crate::catalogue::Lang;
-use crate::error::Issue;
+use crate::error::WarningKind;
 use crate::imported::is_assumed;
 use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::sim::Config;
@@ -19,7 +19,7 @@ const MAX_FIELDS: usize = 3;
 pub struct Remark {
     /// The first field that it names.
     pub path: String,
-    pub issue: Issue,
+    pub warning: WarningKind,
 }
 
 impl Remark {
@@ -31,7 +31,10 @@ impl Remark {
     pub fn of_refusal(manifest: &Value, path: &str, messages: &[String]) -> Self {
         Remark {
             path: path.to_owned(),
-            issue: Issue::InvalidFields(text(manifest, messages)),
+            warning: WarningKind::InvalidFields {
+                object: kind_and_name(manifest),
+                cause: first_few(messages),
+            },
         }
     }
 
@@ -43,7 +46,10 @@ impl Remark {
         );
         Some(Remark {
             path: paths.first()?.clone(),
-            issue: Issue::UncoveredFields(text(manifest, &short_paths)),
+            warning: WarningKind::UncoveredFields {
+                object: kind_and_name(manifest),
+                fields: first_few(&short_paths),
+            },
         })
     }
 
@@ -51,7 +57,10 @@ impl Remark {
     pub fn of_long_form(manifest: &Value, paths: &[String]) -> Option<Self> {
         Some(Remark {
             path: paths.first()?.clone(),
-            issue: Issue::LongFormFields(text(manifest, paths)),
+            warning: WarningKind::LongFormFields {
+                object: kind_and_name(manifest),
+                fields: first_few(paths),
+            },
         })
     }
 
@@ -60,16 +69,19 @@ impl Remark {
         let controller = manifest["kind"].as_str().unwrap_or_default().to_lowercase();
         Remark {
             path: "spec".to_owned(),
-            issue: Issue::UnselectedController(text(manifest, &[controller])),
+            warning: WarningKind::UnselectedController {
+                object: kind_and_name(manifest),
+                controller,
+            },
         }
     }
 
     pub fn describe(&self, lang: Lang) -> String {
-        self.issue.clone().describe(lang)
+        self.warning.describe(lang)
     }
 }
 
-fn text(manifest: &Value, details: &[String]) -> String {
+fn kind_and_name(manifest: &Value) -> String {
     let [kind, name] = [
         &manifest["kind"],
         manifest["metadata"]
@@ -77,11 +89,12 @@ fn text(manifest: &Value, details: &[String]) -> String {
             .unwrap_or(&manifest["metadata"]["generateName"]),
     ]
     .map(|text| text.as_str().unwrap_or_default());
+    format!("{kind} {name}")
+}
+
+fn first_few(details: &[String]) -> String {
     let more = if details.len() > MAX_FIELDS { ", …" } else { "" };
-    format!(
-        "{kind} {name}: {}{more}",
-        details[..details.len().min(MAX_FIELDS)].join(", ")
-    )
+    details[..details.len().min(MAX_FIELDS)].join(", ") + more
 }
 
 /// Whether an object is only drawn: it has none of the fields that would make it a manifest for a real cluster.
@@ -146,7 +159,10 @@ impl<'m> Listing<'m> {
             let version = manifest["apiVersion"].as_str()?;
             return Some(Remark {
                 path: "apiVersion".into(),
-                issue: Issue::RemovedApiVersion(text(manifest, &[version.into()])),
+                warning: WarningKind::RemovedApiVersion {
+                    object: kind_and_name(manifest),
+                    version: version.into(),
+                },
             });
         }
         let (mut faults, is_sketch) = (field_faults(manifest, minor), is_sketch(&manifest["spec"]));

@@ -87,7 +87,8 @@ impl Filter {
 
 fn templates_in(cluster: &Cluster) -> impl Iterator<Item = Value> {
     cluster
-        .contents.template_texts()
+        .contents
+        .template_texts()
         .filter_map(|text| text.parse().ok())
 }
 

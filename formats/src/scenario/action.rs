@@ -8,7 +8,7 @@ use super::fields::{
     first_empty_field, invalid_value, read_bounded_integer, read_one_of, read_variant,
 };
 use crate::dump::{Accumulator, Document, Draft};
-use crate::error::{Expected, Issue, Problem, Vocabulary};
+use crate::error::{Expected, Problem, Vocabulary};
 use crate::input::{ReadError, Seed, Token};
 use kubeloupe_core::apiserver::{DeleteOptions, PatchForm, Policy};
 use kubeloupe_core::object::{Duration, Name, Time};
@@ -134,7 +134,7 @@ readers! {
     IsStatus(input) -> bool { Ok(read_one_of(input, Vocabulary::Subresource, SUBRESOURCES)? == "status") }
     Replicas(input) -> Option<i32> { Ok(read_bounded_integer(input, 0, i32::MAX as u64)?.map(|count| count as i32)) }
     ScalableKind(input) -> Name {
-        let kind = read_one_of(input, Vocabulary::SCALABLE_KIND, &["ReplicaSet", "Deployment", "StatefulSet"])?;
+        let kind = read_one_of(input, Vocabulary::ScalableKind, &["ReplicaSet", "Deployment", "StatefulSet"])?;
         with_context(|context| Ok(context.names.intern(kind)))
     }
     Revision(input) -> i64 { Ok(read_bounded_integer(input, 0, i64::MAX as u64)?.unwrap_or(0) as i64) }
@@ -375,7 +375,7 @@ impl Patch {
         ) {
             (Value::Object(body), false) => body.into_iter().chain(fields).collect(),
             (operations @ Value::Array(_), true) if fields.is_empty() => operations,
-            _ => return Err(fail(Issue::PatchBody.into())),
+            _ => return Err(fail(Problem::PatchBody)),
         };
         let patch = DraftPatch {
             form: match self.patch_type {

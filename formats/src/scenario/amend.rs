@@ -24,7 +24,6 @@ pub fn with_actions(source: Source<'_>, actions: Vec<Value>) -> Option<Value> {
     Some(scenario)
 }
 
-
 impl Scenario {
     /// Reads one entry of `actions` for a run of this scenario, and interns its names in the run's `world`. A fault of
     /// a zone becomes one action for each node.
@@ -38,6 +37,4 @@ impl Scenario {
         let (draft, place) = super::file::read_draft_action(source, world, Limits::default())?;
         super::resolve::resolve_entry(draft, self, world, place)
     }
-
-
 }

@@ -6,7 +6,7 @@
 //! and `null` as an empty collection.
 
 use crate::dump::Accumulator;
-use crate::error::{Expected, Issue, LoadError, Place, Problem, Vocabulary, closest_match};
+use crate::error::{Expected, LoadError, Place, Problem, Vocabulary, closest_match};
 use crate::input::{
     Context, DocumentSink, Input, MapReader, PendingError, ReadError, Seed, Segment, SeqReader, Source,
     Token, excerpt, read_source,
@@ -108,7 +108,7 @@ pub(super) fn read_document(
             line,
             ..Place::default()
         };
-        return Err(LoadError::for_document(place, Issue::NoBreakSpace.into()));
+        return Err(LoadError::for_document(place, Problem::NoBreakSpace));
     }
     result.map(|()| reader.objects.accumulator)
 }

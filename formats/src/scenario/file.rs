@@ -1,6 +1,5 @@
 //! Reads a scenario file and the dumps that it lists.
 
-use kubeloupe_core::object::Contents;
 use super::action::{DraftAction, OneAction};
 use super::application::{DumpPolicy, read_listed};
 use super::derive::{Variants, check_limit, fail, read_document};
@@ -12,13 +11,15 @@ use super::schema::{DeclaredKind, ScenarioField};
 use super::tree::{has_section, read_tree};
 use super::{Expectation, Loader, Scenario, Until, pod_names};
 use crate::dump::{Accumulator, Note, are_manifests, read_listed_file};
-use crate::error::{Issue, LoadError, Place, Problem, ProblemKind};
+use crate::error::WarningKind;
+use crate::error::{LoadError, Place, Problem};
 use crate::imported::ImportNote;
 use crate::input::{Context, ReadError, Seed, Source, source_error};
 use crate::limits::{Limit, Limits};
 use crate::manifest::ListedManifest;
 use crate::version_choice::VersionChoice;
 use kubeloupe_core::controllers::ControllerSet;
+use kubeloupe_core::object::Contents;
 use kubeloupe_core::object::{Name, Names};
 use kubeloupe_core::sim::Knowledge;
 use kubeloupe_core::sim::{Config, Schedule, World};
@@ -125,7 +126,7 @@ fn read_as_written(
             return Err(LoadError::for_field(
                 place,
                 "assume".to_owned(),
-                Issue::AssumeNotAuthored.into(),
+                Problem::AssumeNotAuthored,
             ));
         }
         return read_rewritten(read_with_assumptions(source, loader, limits)?, loader);
@@ -159,14 +160,14 @@ fn read_as_written(
         return Err(LoadError::for_field(
             place,
             "authored".to_owned(),
-            Issue::AuthoredSnapshot.into(),
+            Problem::AuthoredSnapshot,
         ));
     }
     if !file.is_authored && !file.zones.is_empty() {
         return Err(LoadError::for_field(
             place,
             "zones".to_owned(),
-            Issue::ZonesNotAuthored.into(),
+            Problem::ZonesNotAuthored,
         ));
     }
     file.config.has_zones = !file.zones.is_empty();
@@ -323,20 +324,21 @@ fn add_import_notes(notes: &mut Vec<Note>, imported: &[ImportNote]) {
                 places.entry(object.as_str()).or_default().push_back(place)
             }
             ImportNote::WrittenZones(_) => {}
-            _ => added.push(Note::of_import(entry)),
+            _ => added.push(Note::Import(Box::new(entry.clone()))),
         }
     }
     for note in notes.iter_mut() {
-        if let Note::FileSkipped(error) = note
-            && let ProblemKind::Issue(issue) = error.problem.kind()
-            && let Issue::InvalidFields(_) | Issue::RemovedApiVersion(_) | Issue::ObjectRefused(_) = issue
-            && let Some((kind, path)) = issue.idle_object().and_then(|object| object.split_once(' '))
+        if let Note::Warning(warning) = note
+            && let WarningKind::InvalidFields { object, .. }
+            | WarningKind::RemovedApiVersion { object, .. }
+            | WarningKind::ObjectRefused { object, .. } = &warning.kind
+            && let Some((kind, path)) = object.split_once(' ')
             && let Some(name) = path.rsplit('/').next()
             && let Some(place) = places
                 .get_mut(&*format!("{kind} {name}"))
                 .and_then(VecDeque::pop_front)
         {
-            (error.place.source, error.place.line) = (place.file.clone(), place.line);
+            (warning.place.source, warning.place.line) = (place.file.clone(), place.line);
         }
     }
     notes.splice(0..0, added);
@@ -348,7 +350,7 @@ impl ScenarioFile {
         Self::read_rejecting_duplicate_keys(source, context).or_else(|error| {
             if are_manifests(&[source]) && !has_section(source, "kubeloupe") && !super::is_short_form(source)
             {
-                return Err(source_error(source.name, Issue::Manifests.into()));
+                return Err(source_error(source.name, Problem::Manifests));
             }
             let has_duplicate_key =
                 matches!(&error.problem, Problem::Syntax(text) if text.starts_with("duplicate field"));
@@ -415,15 +417,12 @@ impl ScenarioFile {
             // `read_document` collects the objects.
             ScenarioField::Objects(()) => {}
             ScenarioField::Generate(topology) => self.generated_topology = Some(topology),
-            ScenarioField::Zones(zones) => {
-                self.zones = super::zones::read(&zones).map_err(|issue| fail(issue.into()))?
-            }
+            ScenarioField::Zones(zones) => self.zones = super::zones::read(&zones).map_err(fail)?,
             ScenarioField::Nodes(settings) => settings.apply(&mut self.config),
             ScenarioField::Files(names) => self.files.extend(names),
             ScenarioField::Assume(assume) => self.should_assume = assume == Some(true),
             ScenarioField::Imported(notes) => {
-                self.imported =
-                    serde_json::from_value(notes).map_err(|_| fail(Issue::InvalidImported.into()))?
+                self.imported = serde_json::from_value(notes).map_err(|_| fail(Problem::InvalidImported))?
             }
             ScenarioField::Actions(actions) => self.actions.extend(actions),
             ScenarioField::Until(until) => self.until = Some(until),

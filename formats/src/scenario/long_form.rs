@@ -2,7 +2,7 @@
 
 use super::Scenario;
 use crate::dump::Note;
-use crate::error::{Issue, LoadError, Place};
+use crate::error::WarningKind;
 use crate::manifest::review::{Listing, Remark, needs_authored};
 use crate::wire::object_json;
 use kubeloupe_core::apiserver::Verb;
@@ -48,11 +48,8 @@ pub fn long_form_note(scenario: &Scenario) -> Option<Note> {
             Facts::Pod(_) | Facts::ReplicaSet(_) | Facts::Deployment(_) | Facts::RevisedSet(_)
         )
     });
-    let issue = remark
-        .map(|remark| remark.issue)
-        .or(has_recovery.then_some(Issue::LongFormRecovery))?;
-    Some(Note::FileSkipped(LoadError::for_document(
-        Place::default(),
-        issue.into(),
-    )))
+    let warning = remark
+        .map(|remark| remark.warning)
+        .or(has_recovery.then_some(WarningKind::LongFormRecovery))?;
+    Some(Note::Warning(warning.into()))
 }

@@ -34,7 +34,7 @@ mod tree;
 pub mod zones;
 
 pub use crate::result::run::{RunOptions, ScenarioRun, run_scenario};
-pub use amend::{ with_actions};
+pub use amend::with_actions;
 pub use duration::parse_duration;
 pub use expectation::{Comparison, Expectation, ExpectedWait, Operator};
 pub use file::read_with_assumptions;

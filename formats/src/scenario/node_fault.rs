@@ -2,7 +2,7 @@
 
 use super::derive::{Record, fail, readers};
 use super::fields::{GoDuration, Interned, Keyword, PlainString, read_integer, read_one_of, read_variant};
-use crate::error::{Issue, Problem, Vocabulary};
+use crate::error::{Problem, Vocabulary};
 use crate::input::ReadError;
 use kubeloupe_core::apiserver::Reason;
 use kubeloupe_core::nodes::RefusedVerb;
@@ -88,7 +88,7 @@ impl DraftNodeFault {
             return Err(fail(Problem::MissingField(field)));
         }
         if self.count.is_some() && self.zone_to_expand().is_none() {
-            return Err(fail(Issue::CountWithoutZone.into()));
+            return Err(fail(Problem::CountWithoutZone));
         }
         Ok(())
     }

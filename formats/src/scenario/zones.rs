@@ -1,6 +1,6 @@
 //! The `zones` field, which provides an authored cluster with Nodes.
 
-use crate::error::Issue;
+use crate::error::Problem;
 use kubeloupe_core::apiserver::NameForm;
 use kubeloupe_core::hash::Quantity;
 use serde_json::{Value, json};
@@ -85,20 +85,20 @@ pub(super) fn default_zones(count: usize) -> Vec<Zone> {
 }
 
 /// Reads the value of `zones`. `null` gives no zones.
-pub fn read(value: &Value) -> Result<Vec<Zone>, Issue> {
+pub fn read(value: &Value) -> Result<Vec<Zone>, Problem> {
     let zones = match (value, value.as_u64()) {
         (Value::Null, _) => Vec::new(),
         (_, Some(count)) if (1..=MAX_ZONES as u64).contains(&count) => default_zones(count as usize),
         (Value::Object(zones), _) if (1..=MAX_ZONES).contains(&zones.len()) => zones
             .iter()
-            .map(|(name, value)| Zone::read(name, value).ok_or_else(|| Issue::InvalidZone(name.clone())))
+            .map(|(name, value)| Zone::read(name, value).ok_or_else(|| Problem::InvalidZone(name.clone())))
             .collect::<Result<_, _>>()?,
-        _ => return Err(Issue::InvalidZones),
+        _ => return Err(Problem::InvalidZones),
     };
     let node_count = zones.iter().map(|zone| zone.nodes).fold(0, u32::saturating_add);
     (node_count <= MAX_NODES)
         .then_some(zones)
-        .ok_or(Issue::InvalidZones)
+        .ok_or(Problem::InvalidZones)
 }
 
 /// The shortest value of `zones` for these zones.

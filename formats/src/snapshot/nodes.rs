@@ -1,13 +1,13 @@
 //! Converts the fields that were kept from a dump ([`Cluster::fields`]) into the data that the node controllers read.
 
-use kubeloupe_core::apiserver::Cluster;
 use super::view::{array_items, manifest_fields, str_or_empty};
 use super::workloads::workload_reader;
 use crate::epoch::{Epoch, parse_timestamp};
 use crate::wire::read_pod;
+use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{
-    ConditionStatus, Facts,  LeaseFacts, Name, Names, NodeCondition, NodeFacts, Object, PodDetail,
-    PodFacts, Taint, Time,
+    ConditionStatus, Facts, LeaseFacts, Name, Names, NodeCondition, NodeFacts, Object, PodDetail, PodFacts,
+    Taint, Time,
 };
 use kubeloupe_core::sim::{Config, World};
 use kubeloupe_core::{Map, Set};
@@ -55,7 +55,11 @@ impl NodeSnapshot {
     /// The new typed `spec` and `status` fields ([`Facts`]) of an object, or `None` if it needs no change.
     pub fn facts(&mut self, cluster: &mut Cluster, object: &Object) -> Option<Facts> {
         let kind = cluster.kinds.get(object.kind);
-        match (cluster.names.text(kind.group), cluster.names.text(kind.kind), &object.facts) {
+        match (
+            cluster.names.text(kind.group),
+            cluster.names.text(kind.kind),
+            &object.facts,
+        ) {
             _ if is_prepared(object) => None,
             (.., Facts::Pod(pod)) => {
                 let detail = self
@@ -76,7 +80,10 @@ impl NodeSnapshot {
                 }))
             }
             ("", "Node", _) if self.assumes_ready => Some(ready_node_facts()),
-            ("", "Node", _) => Some(self.read_node_facts(&manifest_fields(cluster, object), Arc::make_mut(&mut cluster.names))),
+            ("", "Node", _) => Some(self.read_node_facts(
+                &manifest_fields(cluster, object),
+                Arc::make_mut(&mut cluster.names),
+            )),
             ("coordination.k8s.io", "Lease", Facts::None) => Some(Facts::Lease(LeaseFacts {
                 renew_time: self.parse_time(&manifest_fields(cluster, object)["spec"]["renewTime"]),
             })),

@@ -2,7 +2,7 @@
 
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::controllers::GroupKind;
-use kubeloupe_core::object::{KindId, Name,  Object, ObjectKey};
+use kubeloupe_core::object::{KindId, Name, Object, ObjectKey};
 use kubeloupe_core::{Map, Set};
 use serde_json::Value;
 use std::iter::Copied;

@@ -95,7 +95,13 @@ pub(super) async fn prepare_workloads(
         }
         if Some(object.kind) == replica_set_kind {
             let facts = is_complete
-                .then(|| read_replica_set(&mut workload_reader(Arc::make_mut(&mut cluster.names), uid), &fields).ok())
+                .then(|| {
+                    read_replica_set(
+                        &mut workload_reader(Arc::make_mut(&mut cluster.names), uid),
+                        &fields,
+                    )
+                    .ok()
+                })
                 .flatten();
             let facts = facts
                 .filter(|facts| {
@@ -175,16 +181,21 @@ async fn prepare_pods(
         let count = counts.entry(controller_uid).or_default();
         *count += 1;
         if *count == 1 {
-            cluster.contents_mut().set_sample_pod(controller_uid, pod.meta.uid);
+            cluster
+                .contents_mut()
+                .set_sample_pod(controller_uid, pod.meta.uid);
         }
         let cached_count = details.len();
         let detail = details
             .entry(cluster.contents.fields_json(pod.meta.uid))
             .or_insert_with(|| {
                 let fields = manifest_fields(cluster, pod);
-                let detail = read_pod(&mut workload_reader(Arc::make_mut(&mut cluster.names), Name::EMPTY), &fields)
-                    .ok()?
-                    .detail?;
+                let detail = read_pod(
+                    &mut workload_reader(Arc::make_mut(&mut cluster.names), Name::EMPTY),
+                    &fields,
+                )
+                .ok()?
+                .detail?;
                 Some(Arc::new(PodDetail {
                     conditions: List::from_iter(detail.condition(Name::READY).copied()),
                     ..PodDetail::clone(&detail)

@@ -130,12 +130,12 @@ impl Unknown {
     pub fn of_notes(notes: &[Note]) -> Vec<Self> {
         let unknowns = notes.iter().filter_map(|note| match note.imported() {
             Some(ImportNote::Skipped { object, cause, .. }) => {
-                let kind = match &cause {
+                let kind = match cause {
                     Defect::UnknownKind(Some(meant)) => meant.rsplit(' ').next(),
                     _ => object.split(' ').next(),
                 }?;
                 let has_pods = SIMULATED_KINDS.iter().chain([&POD]).any(|known| known.1 == kind);
-                (has_pods || built_in_effect(kind).is_none()).then(|| match ObjectRef::parse(&object) {
+                (has_pods || built_in_effect(kind).is_none()).then(|| match ObjectRef::parse(object) {
                     Some(object) => Unknown::new(object, UnknownReason::Skipped),
                     None => Unknown::new(ObjectRef::default(), UnknownReason::Unreadable),
                 })
@@ -278,7 +278,12 @@ fn unknown_storage(world: &World, pod: &Object) -> Option<UnknownReason> {
                 .then(|| UnknownReason::MissingClaim(name.into()));
         };
         let kind = cluster.kinds.get(claim.kind).kind;
-        if cluster.contents.authorship.as_ref().is_some_and(|user| user.assumed.contains(&(kind, claim.meta.name))) {
+        if cluster
+            .contents
+            .authorship
+            .as_ref()
+            .is_some_and(|user| user.assumed.contains(&(kind, claim.meta.name)))
+        {
             return Some(UnknownReason::AssumedClaim(name.into()));
         }
         let fields = world.fields(claim);

@@ -5,7 +5,6 @@ use super::values::{PathSeed, ValueSeed};
 use crate::dump::{
     Accumulator, FileSkipReason, SNAKE_CASE_KEYS, WatchEvent, is_truncated_list, resource_from_bundle_path,
 };
-use crate::error::Issue;
 use crate::error::{LoadError, Problem};
 use crate::input::{
     Checkpoint, Context, DocumentSink, Input, MapReader, ReadError, Seed, Segment, SeqReader, SingleValueMap,
@@ -241,11 +240,11 @@ impl PartialDocument {
             && (api_version.is_empty() && self.get("api_version").is_some()
                 || SNAKE_CASE_KEYS.into_iter().any(has_metadata_key))
         {
-            return Err(context.fail(Issue::SnakeCaseKeys.into()));
+            return Err(context.fail(Problem::SnakeCaseKeys));
         }
         if let Some(item_count) = self.item_count {
             if context.is_yaml && assumed_kind.is_none() && is_truncated_list(api_version, kind) {
-                return Err(context.fail(Issue::ListTruncated.into()));
+                return Err(context.fail(Problem::ListTruncated));
             }
             self.finish_list(state, item_count);
         } else if kind == "Status" && self.text_field("status") == "Failure" {

@@ -1,10 +1,9 @@
 //! Describes each [`Note`], which reports what was skipped, assumed or ignored in an input.
 
 use super::Lang;
-use crate::dump::NoteKind;
 use crate::dump::note::NotListed;
 use crate::dump::{Note, Skipped};
-use crate::error::Issue;
+use crate::error::WarningKind;
 use crate::error::message::{describe_error, describe_place};
 use crate::input::source::FileSkipReason;
 use kubeloupe_core::apiserver::Cluster;
@@ -162,7 +161,8 @@ pub fn describe_note(note: &Note, cluster: &Cluster, lang: Lang) -> String {
             )
         }
         Note::MoreSkipped(count) => tr!(lang, note_more_skipped, count = count),
-        Note::FileSkipped(error) if note.is_warning() => describe_error(error, lang),
+        Note::Warning(warning) => warning.describe(lang),
+        Note::Import(note) => note.describe(false, lang),
         Note::FileSkipped(error) => tr!(lang, note_file_skipped, error = describe_error(error, lang)),
         Note::FilesPassedOver {
             why: reason,
@@ -318,7 +318,7 @@ pub fn describe_notes(notes: &[Note], cluster: &Cluster, lang: Lang) -> Vec<Stri
     let mut duplicate_key_count = 0;
     for note in missing_input_notes.into_iter().chain(other_notes) {
         match note {
-            Note::FileSkipped(_) if matches!(note.kind(), NoteKind::Warning(Issue::DuplicateKey(_))) => {
+            _ if matches!(note.warning(), Some(WarningKind::DuplicateKey(_))) => {
                 duplicate_key_count += 1;
                 if duplicate_key_count <= MAX_NAMED {
                     lines.push(describe_note(note, cluster, lang));
@@ -343,7 +343,7 @@ pub fn describe_notes(notes: &[Note], cluster: &Cluster, lang: Lang) -> Vec<Stri
                     ));
                 }
             }
-            Note::FileSkipped(_) if !note.is_warning() => {
+            Note::FileSkipped(_) => {
                 skipped_file_count += 1;
                 if skipped_file_count <= MAX_NAMED {
                     lines.push(describe_note(note, cluster, lang));

@@ -32,6 +32,6 @@ pub(crate) use template::without_hash_label;
 pub use template::{HashedTemplate, TemplateHasher, hash_template, read_template, to_hashable_value};
 pub(crate) use workload::{MINOR_KEY, selector_matches, with_deployment_defaults};
 pub use workload::{
-    WorkloadReader, check_workload, conditions, is_workload_annotation, read_deployment, read_pod,
-    read_replica_set, selector, keep_template, workload_facts,
+    WorkloadReader, check_workload, conditions, is_workload_annotation, keep_template, read_deployment,
+    read_pod, read_replica_set, selector, workload_facts,
 };

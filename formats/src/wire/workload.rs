@@ -1,7 +1,6 @@
 //! Reads and serializes the fields of ReplicaSets, Deployments and pods that the workload controllers use. The
 //! simulation stores them as [`Facts`].
 
-use kubeloupe_core::object::Contents;
 use super::json_field::JsonField;
 use super::metadata::string_array;
 use super::revision_history::{read_revision, read_revision_owner};
@@ -14,6 +13,7 @@ use super::{WireError, WireProblem};
 use crate::epoch::Epoch;
 use crate::wire::workload_message::condition_message;
 use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_core::object::Contents;
 use kubeloupe_core::object::{
     ConditionStatus, DeploymentFacts, DeploymentSpec, DeploymentStatus, Expression, IntOrPercent,
     LabelSelector, List, Message, Name, Names, Operator, PodCondition, PodDetail, PodFacts, ReplicaSetFacts,
@@ -328,7 +328,7 @@ pub fn workload_facts(
 }
 
 /// Keeps the whole template of a workload whose manifest is `object`.
-pub(crate) fn keep_template(contents: &mut Contents, facts: &Facts, object: &Value) {
+pub fn keep_template(contents: &mut Contents, facts: &Facts, object: &Value) {
     let template = match facts {
         Facts::Deployment(deployment) => Some(&deployment.spec.template),
         Facts::ReplicaSet(replica_set) => Some(&replica_set.spec.template),

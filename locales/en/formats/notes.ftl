@@ -121,7 +121,6 @@ note_flag_without_effect = The flag { $name } has no effect, because its control
 note_older_minor = Kubernetes 1.{ $minor } is older than the verified versions (1.29 and later). It is simulated as 1.29, with a few of its own behaviours, so results may be inaccurate.
 note_switch_without_effect = The switch { $name } has no effect, because that behaviour is not simulated.
 note_gate_without_effect = The feature gate { $name } has no effect on the simulation.
-note_field_not_applied = this action does not apply { $field }.
 note_field_not_simulated = The change of { $field } in a { $kind } is stored, but no controller in this simulation reacts to it. A real cluster can.
 note_field_ignored = The API server ignores { $field } of a { $kind } in this request. It changes only through the { $subresource } subresource.
 note_field_outside_status = The API server ignores { $field } of a { $kind } in a patch of its status subresource.

@@ -69,7 +69,6 @@ note_flag_without_effect = 参数 { $name } 不起作用，因为未模拟其控
 note_older_minor = Kubernetes 1.{ $minor } 早于已验证的版本（1.29 及更高版本）。它按 1.29 模拟，只保留少数自身的行为，因此结果可能不准确。
 note_switch_without_effect = 开关 { $name } 不起作用，因为未模拟该行为。
 note_gate_without_effect = 特性门控 { $name } 对模拟没有影响。
-note_field_not_applied = 此操作不会应用 { $field }。
 note_field_not_simulated = 对 { $kind } 的 { $field } 所做的更改已保存，但此模拟中没有控制器对其作出反应。真实集群可能会作出反应。
 note_field_ignored = API 服务器会忽略此请求中 { $kind } 的 { $field }。该字段只能通过 { $subresource } 子资源更改。
 note_field_outside_status = 对 { $kind } 的 status 子资源执行 patch 时，API 服务器会忽略 { $field }。

@@ -60,9 +60,10 @@ impl Harness {
             "monitors" => {
                 let resources = self.parse_resources(args)?;
                 let unmapped_resources = &self.unmapped_resources;
-                self.manual_monitors.sync(&self.names, &resources, |resource| {
-                    !unmapped_resources.contains(&resource)
-                });
+                self.manual_monitors
+                    .sync(&self.names, &[], &resources, |resource| {
+                        !unmapped_resources.contains(&resource)
+                    });
             }
             "run" => self.run_for(parse_duration_ns(args)?),
             "assert" => return self.assert(args),

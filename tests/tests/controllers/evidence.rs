@@ -24,8 +24,7 @@ fn analyse(dump: &Forecaster, command: &str) -> DeletionAnalysis {
     let skip_wait_s = flag
         .strip_prefix("skip-wait-for-delete-timeout=")
         .map_or(0, |text| text.parse().unwrap());
-    let run =
-        DeletionAnalysisRun::of_drains(dump, &Vec::from_iter(nodes.split(' ').map(String::from))).unwrap();
+    let run = Asking::of_drains(dump, &Vec::from_iter(nodes.split(' ').map(String::from))).unwrap();
     let mut run = run
         .with_drain_options(options, None)
         .skipping_wait_after(skip_wait_s);
@@ -236,7 +235,7 @@ fn the_verdict_names_an_operator_that_is_deleted_with_its_objects() {
     }];
     let mut selection = Selection::default();
     (selection.manifests, selection.helm_uninstall) = (&manifests, true);
-    let mut run = DeletionAnalysisRun::of_keys(selection.resolve(&dump).unwrap(), &[Cascade::Background]);
+    let mut run = Asking::of_keys(selection.resolve(&dump).unwrap(), &[Cascade::Background]);
     while !run.advance(&dump, u64::MAX) {}
     let report = opening(&run.finish(&dump));
     assert!(
@@ -381,7 +380,7 @@ fn a_pod_selector_that_matches_nothing_is_pointed_out() {
     let dump = recorded("disable-eviction");
     let is_pointed_out = |selector| {
         let selector = kubeloupe_formats::forecast::Selector::parse(selector).unwrap();
-        let run = DeletionAnalysisRun::of_drains(&dump, &["d29-1".into()]).unwrap();
+        let run = Asking::of_drains(&dump, &["d29-1".into()]).unwrap();
         let mut run = run.with_drain_options(DrainOptions::FORECAST, Some(&selector));
         while !run.advance(&dump, u64::MAX) {}
         opening(&run.finish(&dump)).contains("matches --pod-selector")

@@ -1,7 +1,7 @@
 //! Forecasts whose targets come from a Helm release's manifest or from the dry run of a prune.
 
 use super::*;
-use kubeloupe_formats::forecast::{DeletionAnalysisRun, Selection};
+use kubeloupe_formats::forecast::{Asking, Selection};
 use kubeloupe_formats::text::Lang;
 
 const CLAIM: &str = "PersistentVolumeClaim docs/wiki-pages";
@@ -25,7 +25,7 @@ fn forecast_from_file(
     let (keys, caveats) = selection
         .resolve_with_caveats(dump)
         .map_err(|error| error.describe(Lang::En))?;
-    let mut run = DeletionAnalysisRun::of_keys(keys, &[Cascade::Background]);
+    let mut run = Asking::of_keys(keys, &[Cascade::Background]);
     while !run.advance(dump, u64::MAX) {}
     Ok(serde_json::from_str(&run.finish(dump).with_caveats(&caveats).json()).expect("JSON"))
 }

@@ -29,7 +29,7 @@ use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::sim::Config;
 use kubeloupe_formats::Source;
 use kubeloupe_formats::dump::Options;
-use kubeloupe_formats::forecast::{DeletionAnalysis, DeletionAnalysisRun, Forecaster};
+use kubeloupe_formats::forecast::{Asking, DeletionAnalysis, Forecaster};
 use serde_json::{Value, json};
 
 /// Reads a compressed JSON file of `tests/dumps/full-cluster`.
@@ -135,7 +135,7 @@ fn analyse_deletion(dump: &Forecaster, targets: &str, cascades: &[Cascade]) -> D
 /// Forecasts the drains of the space-separated `nodes`.
 fn analyse_drain(dump: &Forecaster, nodes: &str) -> DeletionAnalysis {
     let nodes = Vec::from_iter(nodes.split(' ').map(String::from));
-    let mut run = DeletionAnalysisRun::of_drains(dump, &nodes).expect("the nodes exist");
+    let mut run = Asking::of_drains(dump, &nodes).expect("the nodes exist");
     while !run.advance(dump, u64::MAX) {}
     run.finish(dump)
 }

@@ -51,8 +51,8 @@ impl Recording {
 fn summary(dump: &Forecaster, case: &str) -> Option<Value> {
     let words = Vec::from_iter(case.split(' ').map(String::from));
     let mut run = match &words[0][..] {
-        "drain" => DeletionAnalysisRun::of_drains(dump, &words[1..]),
-        _ => DeletionAnalysisRun::new(dump, &words, None, &[Cascade::Background]),
+        "drain" => Asking::of_drains(dump, &words[1..]),
+        _ => Asking::new(dump, &words, None, &[Cascade::Background]),
     }
     .ok()?;
     while !run.advance(dump, u64::MAX) {}

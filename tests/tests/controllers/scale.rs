@@ -10,7 +10,7 @@ use kubeloupe_core::sim::Config;
 use kubeloupe_formats::Source;
 use kubeloupe_formats::diagnosis::Findings;
 use kubeloupe_formats::dump::{Options, read_dump};
-use kubeloupe_formats::forecast::{DeletionAnalysisRun, Forecaster, Preparation, built_in_cluster};
+use kubeloupe_formats::forecast::{Asking, Forecaster, Preparation, built_in_cluster};
 use serde_json::{Value, json};
 
 fn object(kind: &str, namespace: &str, name: &str) -> Value {
@@ -178,8 +178,8 @@ fn large_inputs_run_in_slices_and_a_cloned_run_gives_the_same_result() {
 
     let initial_digest = forecaster.world().digest();
     let targets = ["cm/shop/root".to_owned()];
-    let mut run = DeletionAnalysisRun::new(&forecaster, &targets, None, &[Cascade::Background])
-        .expect("the object exists");
+    let mut run =
+        Asking::new(&forecaster, &targets, None, &[Cascade::Background]).expect("the object exists");
     let mut last_clone = None;
     loop {
         let clone = run.clone();

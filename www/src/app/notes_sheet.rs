@@ -42,20 +42,20 @@ pub fn NotesSheet() -> Html {
 
 fn is_skipped(note: &Note) -> bool {
     note.is_missing_input()
-        || note.imported().is_none()
-            && matches!(
-                note,
-                Note::Skipped { .. }
-                    | Note::MoreSkipped(_)
-                    | Note::FileSkipped(_)
-                    | Note::FilesPassedOver { .. }
-                    | Note::StrayText { .. }
-                    | Note::TextPassedOver { .. }
-                    | Note::IncompleteDiscovery { .. }
-                    | Note::NotRead { .. }
-                    | Note::OneNamespaceRead { .. }
-                    | Note::EventsNotRead
-                    | Note::Duplicates(_)
-                    | Note::Recreated(_)
-            )
+        || matches!(
+            note,
+            Note::Skipped { .. }
+                | Note::MoreSkipped(_)
+                | Note::FileSkipped(_)
+                | Note::Warning(_)
+                | Note::FilesPassedOver { .. }
+                | Note::StrayText { .. }
+                | Note::TextPassedOver { .. }
+                | Note::IncompleteDiscovery { .. }
+                | Note::NotRead { .. }
+                | Note::OneNamespaceRead { .. }
+                | Note::EventsNotRead
+                | Note::Duplicates(_)
+                | Note::Recreated(_)
+        )
 }

@@ -1,11 +1,11 @@
 //! The objects of a cluster with their owners and dependents.
 
-use kubeloupe_core::object::Contents;
 use super::natural::natural;
 use kubeloupe_core::Map;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::gc::Identity;
 use kubeloupe_core::job::WorkBudget;
+use kubeloupe_core::object::Contents;
 use kubeloupe_core::object::{Kinds, Name, Names, Object, ObjectKey, OwnerReference};
 use std::sync::Arc;
 
@@ -53,11 +53,7 @@ pub struct Catalog {
 }
 
 impl Catalog {
-    pub async fn new(
-        objects: &[Arc<Object>],
-        cluster: &Cluster,
-        work_budget: &mut WorkBudget,
-    ) -> Self {
+    pub async fn new(objects: &[Arc<Object>], cluster: &Cluster, work_budget: &mut WorkBudget) -> Self {
         let mut entries: Vec<ObjectEntry> = Vec::with_capacity(objects.len());
         let mut by_uid: Map<Name, ObjectId> = Map::default();
         let mut duplicates: Map<Name, Vec<ObjectId>> = Map::default();
@@ -109,9 +105,9 @@ impl Catalog {
             by_uid,
             duplicates,
             by_key,
-names: cluster.names.clone(),
-contents: cluster.contents.clone(),
-kinds: cluster.kinds.clone(),
+            names: cluster.names.clone(),
+            contents: cluster.contents.clone(),
+            kinds: cluster.kinds.clone(),
         }
     }
 
@@ -142,8 +138,8 @@ kinds: cluster.kinds.clone(),
     }
 
     pub fn contents(&self) -> &Arc<Contents> {
- &self.contents
-}
+        &self.contents
+    }
 
     /// Adopts the names, contents and kinds of a world that started from this catalog.
     pub fn extend_names(&mut self, cluster: &Cluster) {

@@ -166,7 +166,7 @@ impl Source {
             title: self.name.clone(),
             cluster: Cluster {
                 names: catalog.names().clone(),
- contents: catalog.contents().clone(),
+                contents: catalog.contents().clone(),
                 ..self.cluster.clone()
             },
             objects: catalog

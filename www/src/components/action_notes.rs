@@ -45,7 +45,7 @@ pub fn ActionNotes(Props { problem, skipped }: &Props) -> Html {
         let notes = source
             .notes
             .iter()
-            .filter(|note| note.imported().is_none_or(|note| !has_own_notice(&note)));
+            .filter(|note| note.imported().is_none_or(|note| !has_own_notice(note)));
         let (urgent, others): (Vec<_>, Vec<_>) = notes.partition(|note| affects_run(note, source));
         let is_shown = *has_problem || !urgent.is_empty();
         Rc::<[Note]>::from_iter(urgent.into_iter().chain(others).filter(|_| is_shown).cloned())
@@ -95,7 +95,7 @@ fn affects_run(note: &Note, source: &Source) -> bool {
         Some(ImportNote::ReadAsDump { .. }) => {
             !has(&["Pod", "ReplicaSet"]) && has(&["Deployment", "StatefulSet", "DaemonSet"])
         }
-        Some(ImportNote::Duplicate { differs, .. }) => differs,
+        Some(ImportNote::Duplicate { differs, .. }) => *differs,
         Some(_) => true,
         None => note.idle_object().is_some() || note.is_missing_input(),
     }

@@ -28,7 +28,8 @@ pub fn ImportNotices() -> Html {
             source
                 .iter()
                 .flat_map(|source| &source.notes)
-                .filter_map(Note::imported),
+                .filter_map(Note::imported)
+                .cloned(),
         )
     });
     let unrendered = notes.iter().filter_map(|note| match note {

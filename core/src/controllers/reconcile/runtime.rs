@@ -440,7 +440,8 @@ impl Reconcilers {
         for entry in self.cache.entries.values() {
             work_budget.record_work(1).await;
             if cluster
-                .contents.fields_json(entry.object.meta.uid)
+                .contents
+                .fields_json(entry.object.meta.uid)
                 .unwrap_or_default()
                 != entry.fields_json
             {

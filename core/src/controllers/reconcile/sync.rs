@@ -375,7 +375,8 @@ impl<'a> ReconcileContext<'a> {
     pub(crate) fn initial_fields(&mut self, object: &Object) -> Arc<Value> {
         self.parse_fields(
             self.cluster
-                .contents.fields_json(object.meta.uid)
+                .contents
+                .fields_json(object.meta.uid)
                 .unwrap_or_default(),
         )
     }

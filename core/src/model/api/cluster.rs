@@ -57,7 +57,10 @@ impl Cluster {
 
     /// The text of [`Contents::sample_pod_fields_json`].
     pub fn sample_pod_fields(&self, controller_uid: Name) -> Option<&str> {
-        Some(self.names.text(self.contents.sample_pod_fields_json(controller_uid)?))
+        Some(
+            self.names
+                .text(self.contents.sample_pod_fields_json(controller_uid)?),
+        )
     }
 
     /// Whether pictures and steps omit an object: it is implied, or it is a controller's record that the user has not

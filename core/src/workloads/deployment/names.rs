@@ -1,6 +1,6 @@
-use crate::model::Cluster;
 use crate::hash::{Fnv1a, with_collision_count};
-use crate::object::{DeploymentFacts, };
+use crate::model::Cluster;
+use crate::object::DeploymentFacts;
 use alloc::string::String;
 
 pub use crate::hash::replica_set_name;
@@ -17,7 +17,8 @@ pub(super) fn new_hash(cluster: &Cluster, deployment: &DeploymentFacts) -> Strin
         deployment.spec.template.hash_state,
         deployment.status.collision_count,
     );
-    let kept = cluster.names
+    let kept = cluster
+        .names
         .find(&hash)
         .and_then(|hash| cluster.contents.generated.replacements.get(&hash));
     kept.map_or(hash, |&kept| cluster.names.text(kept).into())

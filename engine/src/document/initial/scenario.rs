@@ -61,7 +61,8 @@ impl InitialState {
     /// A scenario without actions that starts from this state.
     pub fn into_runnable(mut self) -> Scenario {
         let kinds = self.listed.iter().map(|&kind| self.cluster.kinds.get(kind));
-        Arc::make_mut(&mut self.cluster.contents).empty_lists
+        Arc::make_mut(&mut self.cluster.contents)
+            .empty_lists
             .extend(kinds.map(|kind| (kind.preferred_api_version(), kind.kind)));
         Scenario {
             title: self.title,

@@ -278,16 +278,21 @@ impl KeySteps {
         let mut events = extract::step_events(step, &self.ephemeral_claims, &self.pod_counts);
         events.retain(|event| !self.is_routine(event, step.world));
         // The loss of a volume's data is counted even if the volume is not shown.
-        let names = &step.world.cluster().names;
         for event in events.extract_if(.., |event| {
-            step.world.cluster().is_implied_name(event.subject.kind, event.subject.name)
+            step.world
+                .cluster()
+                .is_implied_name(event.subject.kind, event.subject.name)
         }) {
             let loss = end_event::Change::of(&event)
                 .filter(|change| matches!(change, end_event::Change::VolumeDeleted));
             self.changes
                 .extend(loss.map(|loss| (step.position, loss, event.subject.uid)));
         }
-        let is_bookkeeping = |event: &Event| step.world.cluster().is_bookkeeping_name(event.subject.kind, event.subject.name);
+        let is_bookkeeping = |event: &Event| {
+            step.world
+                .cluster()
+                .is_bookkeeping_name(event.subject.kind, event.subject.name)
+        };
         let is_caused_by_user =
             !self.ignores_earlier_work || events.iter().any(|event| self.is_caused_by_user(event));
         let (mut best_rank_and_index, mut ranked_indexes) = (None::<(u8, usize)>, Vec::new());
@@ -400,9 +405,12 @@ impl KeySteps {
         let event = own
             .copied()
             .unwrap_or(Event::new(EventKind::Request(""), Identity::default()));
-        let names = &step.world.cluster().names;
         let others = events.iter().filter(|other| {
-            !other.is_told_by(action) && !step.world.cluster().is_bookkeeping_name(other.subject.kind, other.subject.name)
+            !other.is_told_by(action)
+                && !step
+                    .world
+                    .cluster()
+                    .is_bookkeeping_name(other.subject.kind, other.subject.name)
         });
         let (position, time, rows) = (
             step.position,

@@ -519,7 +519,8 @@ impl Model {
             {
                 let template = world
                     .cluster()
-                    .contents.template_json(&facts.spec.template)
+                    .contents
+                    .template_json(&facts.spec.template)
                     .unwrap_or_default();
                 templates.push((index, template["spec"]["containers"].clone()));
             }

@@ -4,7 +4,6 @@
 mod identifiers;
 mod kinds;
 
-use kubeloupe_core::object::Contents;
 use self::kinds::{crd_short_names, register_crd_kinds};
 use crate::dump::accumulator::{Accumulator, Graph};
 use crate::dump::convert::{draft_to_object, intern_draft_fields};
@@ -14,6 +13,7 @@ use crate::dump::leases::Leases;
 use crate::dump::note::Note;
 use crate::epoch::Epoch;
 use kubeloupe_core::job::{WorkBudget, run_to_completion};
+use kubeloupe_core::object::Contents;
 use kubeloupe_core::object::{
     ConditionMessage, DiscoveryFailure, Facts, GroupError, GroupFailure, KindId, Kinds, Name, Names, Object,
     ObjectKey, Time,
@@ -47,7 +47,7 @@ pub(crate) fn assemble(
     run_to_completion(assemble_in_slices(
         names,
         kinds,
- contents,
+        contents,
         accumulator,
         epoch,
         &mut WorkBudget::default(),
@@ -72,7 +72,7 @@ pub(super) async fn assemble_in_slices(
     let drafts = std::mem::take(&mut accumulator.drafts);
     contents.empty_lists.append(&mut accumulator.empty_lists);
     let mut assembly = Assembly {
- contents,
+        contents,
         names,
         kinds,
         epoch,
@@ -277,7 +277,15 @@ impl Assembly<'_> {
             _ => None,
         };
         let fields_json = intern_draft_fields(&draft, kind, self.names, self.kinds);
-        let mut object = draft_to_object(draft, kind, defined_kind, self.epoch, self.names, self.kinds, self.contents);
+        let mut object = draft_to_object(
+            draft,
+            kind,
+            defined_kind,
+            self.epoch,
+            self.names,
+            self.kinds,
+            self.contents,
+        );
         if let Some(renew_time) = renew_time.filter(|_| self.names.text(self.kinds.get(kind).kind) == "Lease")
         {
             self.leases.add(self.names, &object, renew_time);

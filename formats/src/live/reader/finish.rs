@@ -1,12 +1,12 @@
 //! Assembles the listed objects and the discovered kinds into a [`LiveSnapshot`].
 
-use kubeloupe_core::object::Contents;
 use super::{DiscoveryRoot, LiveReader};
 use crate::dump::note::NotListed;
 use crate::dump::{Accumulator, AssembledObjects, Dump, Note, assemble};
 use crate::epoch::Epoch;
 use crate::live::resource::register_kinds;
 use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_core::object::Contents;
 use kubeloupe_core::object::{
     CrdFacts, DiscoveryFailure, Facts, GroupError, GroupFailure, KindId, KindSource, Kinds, Name, Names,
     PodPhase, builtin_kinds,
@@ -81,7 +81,7 @@ impl LiveReader {
         } = assemble(
             &mut self.names,
             &mut kinds,
- &mut contents,
+            &mut contents,
             accumulator,
             self.options.now.max(newest_epoch),
         );
@@ -107,7 +107,7 @@ impl LiveReader {
             cluster: Cluster {
                 names: Arc::new(self.names),
                 kinds: Arc::new(kinds),
- contents: Arc::new(contents),
+                contents: Arc::new(contents),
                 minor: self.simulated_minor,
                 discovery_failure,
                 ..Cluster::default()

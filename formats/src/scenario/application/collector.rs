@@ -3,7 +3,8 @@
 use super::entry::{Entry, Fault, drop_unread_fields, is_exported, is_running_state, pod_template};
 use super::rendering::ToolFiles;
 use crate::dump::{Accumulator, FileSkipReason, is_truncated_list};
-use crate::error::{Issue, LoadError, Problem};
+use crate::error::WarningKind;
+use crate::error::{LoadError, Problem};
 use crate::imported::FileLine;
 use crate::input::{
     Checkpoint, Context, DocumentSink, Input, MapReader, ReadError, SingleValueMap, Source, SourceDiagnostic,
@@ -82,7 +83,10 @@ impl Collector<'_, '_> {
         } else if is_list {
             self.found.sources.increment_list_count();
             if is_truncated_list(text("apiVersion"), text("kind")) {
-                self.report(line_of(""), SourceDiagnostic::Issue(Issue::ListMayBeTruncated));
+                self.report(
+                    line_of(""),
+                    SourceDiagnostic::Warning(WarningKind::ListMayBeTruncated),
+                );
             }
         }
         let (key, list) = if is_list {

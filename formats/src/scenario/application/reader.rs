@@ -5,7 +5,7 @@ use super::entry::{Entry, drop_server_fields, is_exported, pod_template, ready_n
 use super::namespaces::{Scopes, name_of, namespace_of, text};
 use crate::catalogue::Lang;
 use crate::dump::{FileSkipReason, Note, Progress};
-use crate::error::{Issue, LoadError, Problem};
+use crate::error::{LoadError, Problem};
 use crate::imported::{Defect, FileLine, ImportNote, MAX_MANIFEST_BYTES, Tool, object_name};
 use crate::input::{Context, Feed, source_error};
 use crate::limits::Limits;
@@ -106,7 +106,7 @@ impl<'a> ManifestReader<'a> {
         if self.found.whole_bytes() > MAX_MANIFEST_BYTES && !self.is_dump() {
             return Err(source_error(
                 self.found.sources.source_name(),
-                Issue::ManifestsTooLarge.into(),
+                Problem::ManifestsTooLarge,
             ));
         }
         let (read, added) = self.feed.progress();
@@ -163,9 +163,11 @@ impl<'a> ManifestReader<'a> {
         found
             .entries
             .retain(|entry| !found.tools.is_in_chart(&entry.place.file));
-        found.sources.notes.retain(
-            |note| !matches!(note, Note::FileSkipped(error) if found.tools.is_in_chart(&error.place.source)),
-        );
+        found.sources.notes.retain(|note| match note {
+            Note::FileSkipped(error) => !found.tools.is_in_chart(&error.place.source),
+            Note::Warning(warning) => !found.tools.is_in_chart(&warning.place.source),
+            _ => true,
+        });
         // A chart can be left out, but the patches and templates of other tools change the remaining objects.
         let has_workload = found
             .entries
@@ -249,7 +251,7 @@ impl<'a> ManifestReader<'a> {
 }
 
 fn failure(note: &ImportNote) -> LoadError {
-    source_error("", Issue::ImportFailed(json!(note).to_string()).into())
+    source_error("", Problem::ImportFailed(Box::new(note.clone())))
 }
 
 /// Applies [`DumpPolicy::UseNodes`] to the `count` exported objects of the input.

@@ -4,7 +4,7 @@
 //! that the user left out. A workload whose controller would replace or disown its dependents stays idle instead.
 
 use super::objects::{Objects, merge};
-use crate::error::Issue;
+use crate::error::WarningKind;
 use crate::manifest::node::{MAX_LABEL_LENGTH, ready_conditions};
 use kubeloupe_core::Set;
 use kubeloupe_core::controllers::kinds::{
@@ -25,7 +25,7 @@ const TRACKING_FINALIZER: &str = "batch.kubernetes.io/job-tracking";
 const POD_OWNERS: [(&str, &str); 5] = [REPLICA_SET, REPLICATION_CONTROLLER, STATEFUL_SET, DAEMON_SET, JOB];
 
 /// Why a workload is idle, given its subject.
-type IdleReason = fn(String) -> Issue;
+type IdleReason = fn(String) -> WarningKind;
 
 pub(super) fn is_workload(objects: &Objects<'_>, index: usize) -> bool {
     POD_OWNERS
@@ -147,9 +147,9 @@ fn complete_deployment(objects: &mut Objects<'_>, index: usize) -> Result<(), Id
     let current = active_sets.last().or(sets.last()).copied();
     if let Some(mut manifest) = drawn {
         if manifest["spec"]["replicas"].is_null() && !objects.dependents(index, POD).is_empty() {
-            return Err(Issue::IdleDeploymentWithPods);
+            return Err(WarningKind::IdleDeploymentWithPods);
         } else if active_sets.len() > 1 {
-            return Err(Issue::IdleSeveralReplicaSets);
+            return Err(WarningKind::IdleSeveralReplicaSets);
         }
         let pods = current.map_or(Vec::new(), |set| objects.dependents(set, POD));
         let mut spec = default_spec(objects, index, &pods);
@@ -214,13 +214,13 @@ fn complete_pod_owner(objects: &mut Objects<'_>, index: usize, kind: (&str, &str
         match kind {
             STATEFUL_SET => {
                 let start =
-                    first_ordinal(objects, index, &active).ok_or(Issue::IdlePodNames as IdleReason)?;
+                    first_ordinal(objects, index, &active).ok_or(WarningKind::IdlePodNames as IdleReason)?;
                 merge(
                     &mut spec,
                     &json!({ "replicas": active.len(), "serviceName": objects.name(index), "ordinals": { "start": (start > 0).then_some(start) } }),
                 );
             }
-            DAEMON_SET => assign_nodes(objects, &active).ok_or(Issue::IdleDaemonSet as IdleReason)?,
+            DAEMON_SET => assign_nodes(objects, &active).ok_or(WarningKind::IdleDaemonSet as IdleReason)?,
             JOB => {
                 let has_marks = manifest["spec"]["template"]["metadata"]["annotations"].is_object();
                 if !has_marks {
@@ -266,7 +266,7 @@ fn complete_pod_owner(objects: &mut Objects<'_>, index: usize, kind: (&str, &str
             .all(|(key, value)| objects.label(pod, key).as_deref() == value.as_str())
     };
     if !pods.iter().all(has_labels) {
-        return Err(Issue::IdlePodLabels);
+        return Err(WarningKind::IdlePodLabels);
     }
     active
         .iter()

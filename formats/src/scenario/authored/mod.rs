@@ -5,7 +5,8 @@ mod objects;
 
 use super::Scenario;
 use super::settle::settle;
-use crate::error::Issue;
+use crate::dump::Note;
+use crate::error::WarningKind;
 use crate::imported::{Defect, ImportNote, MAX_REPLICAS, is_assumed};
 use crate::manifest::new_world;
 use crate::manifest::review::Listing;
@@ -129,12 +130,12 @@ fn review(objects: &mut Objects<'_>) -> Set<usize> {
             (is_too_large && is_workload(objects, index)).then_some(Defect::TooManyReplicas)
         };
         if let Some(cause) = cause {
-            objects.add_note(Issue::of_import(&ImportNote::Idle {
+            objects.add_note(Note::Import(Box::new(ImportNote::Idle {
                 object: objects.subject(index),
                 cause,
-            }));
+            })));
         } else if let Some(remark) = listing.review(written, objects.scenario().config.minor, true) {
-            objects.add_note(remark.issue);
+            objects.add_note(Note::Warning(remark.warning.into()));
         }
     }
     assumed
@@ -237,8 +238,11 @@ fn admit(objects: &mut Objects<'_>) {
     }
     objects.take_names_of(world.cluster());
     for (index, cause) in refusals {
-        let issue = Issue::ObjectRefused(format!("{}: {cause}", objects.subject(index)));
-        objects.keep_idle(index, issue);
+        let warning = WarningKind::ObjectRefused {
+            object: objects.subject(index),
+            cause,
+        };
+        objects.keep_idle(index, warning);
     }
 }
 

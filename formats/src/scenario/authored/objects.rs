@@ -1,13 +1,13 @@
 //! Changes the initial objects of a scenario through their manifests.
 
-use kubeloupe_core::apiserver::Cluster;
 use crate::dump::Note;
-use crate::error::{Issue, LoadError, Place};
+use crate::error::WarningKind;
 use crate::manifest;
 use crate::reference::ObjectRef;
 use crate::scenario::{Scenario, read_initial_object};
 use crate::wire::object_json;
-use kubeloupe_core::object::{Facts, Name,  Object, merge_fields};
+use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_core::object::{Facts, Name, Object, merge_fields};
 use kubeloupe_core::workloads::controller_of;
 use kubeloupe_core::{Map, Set};
 use serde_json::{Value, json};
@@ -157,21 +157,23 @@ impl<'s> Objects<'s> {
         self.scenario.cluster.take_names_of(later);
     }
 
-    pub(super) fn add_note(&mut self, issue: Issue) {
-        let note = Note::FileSkipped(LoadError::for_document(Place::default(), issue.into()));
+    pub(super) fn add_note(&mut self, note: Note) {
         self.scenario.notes.push(note);
     }
 
     /// Adds a note about an object. If it is a workload, its controller then sees no pod template, and ignores it.
-    pub(super) fn keep_idle(&mut self, index: usize, issue: Issue) {
-        self.add_note(issue);
+    pub(super) fn keep_idle(&mut self, index: usize, warning: WarningKind) {
+        self.add_note(Note::Warning(warning.into()));
         let manifest = self.manifest(index);
         if manifest["spec"]["template"].is_null() && manifest["spec"]["replicas"].is_null() {
             return;
         }
         self.get_mut(index).facts = Facts::None;
         let (object, no_fields) = (self.scenario.objects[index].clone(), self.intern("{}"));
-        self.scenario.cluster.contents_mut().set_fields(object.meta.uid, no_fields);
+        self.scenario
+            .cluster
+            .contents_mut()
+            .set_fields(object.meta.uid, no_fields);
         manifest::keep(&mut self.scenario.cluster, [&*object], manifest);
     }
 }

@@ -14,7 +14,7 @@ pub use released::ApproximatedName;
 
 use super::{ExpectedWait, NextStep, Scenario, ScenarioProgress, next_step};
 use crate::dump::Note;
-use crate::error::{Issue, LoadError, Place};
+use crate::error::WarningKind;
 use released::{Binding, Release, ReleasedNames, is_released_name};
 use serde_json::{Value, json};
 use std::cmp::{Ordering, Reverse};
@@ -179,10 +179,13 @@ pub fn resolve_scenario<E>(
         }
     });
     let mut scenario = scenario?;
-    scenario.notes.extend(approximated.into_iter().map(|name| {
-        let issue = Issue::ApproximatedName(format!("{} {}", name.name, name.reference));
-        Note::FileSkipped(LoadError::for_document(Place::default(), issue.into()))
-    }));
+    scenario.notes.extend(
+        approximated
+            .into_iter()
+            .map(|ApproximatedName { name, reference, .. }| {
+                Note::Warning(WarningKind::ApproximatedName { name, reference }.into())
+            }),
+    );
     Ok(scenario)
 }
 

@@ -147,7 +147,15 @@ impl Resolver<'_> {
             full_json["spec"]["tolerations"] = crate::snapshot::nodes::default_tolerations(300);
         }
         let interned_json = intern_draft_fields(&draft, kind, self.names, self.kinds);
-        let mut object = draft_to_object(draft, kind, defined_kind, self.epoch, self.names, self.kinds, self.contents);
+        let mut object = draft_to_object(
+            draft,
+            kind,
+            defined_kind,
+            self.epoch,
+            self.names,
+            self.kinds,
+            self.contents,
+        );
         // An update clears the stored JSON fields if its body has none of the fields that controllers read.
         let fields_json = interned_json.or_else(|| is_update.then(|| self.names.intern("{}")));
         if self.known_nodes.is_none() {

@@ -14,7 +14,7 @@ use crate::scenario::fault::DraftFault;
 use crate::scenario::file::ScenarioFile;
 use crate::scenario::schema::DeclaredKind;
 use crate::scenario::zones::Zone;
-use crate::scenario::{ Scenario, TimedAction, Until, read_initial_object};
+use crate::scenario::{Scenario, TimedAction, Until, read_initial_object};
 use crate::snapshot::NodeSnapshot;
 use crate::wire::MINOR_KEY;
 use kubeloupe_core::apiserver::{Cluster, Verb};
@@ -134,8 +134,8 @@ pub(super) fn resolve(
     }
     let mut resolver = Resolver {
         names: Arc::make_mut(&mut cluster.names),
- kinds: Arc::make_mut(&mut cluster.kinds),
- contents: Arc::make_mut(&mut cluster.contents),
+        kinds: Arc::make_mut(&mut cluster.kinds),
+        contents: Arc::make_mut(&mut cluster.contents),
         epoch,
         place,
         known_nodes: config
@@ -289,7 +289,7 @@ fn resolver_in<'w>(
     Resolver {
         names: Arc::make_mut(&mut cluster.names),
         kinds: Arc::make_mut(&mut cluster.kinds),
- contents: Arc::make_mut(&mut cluster.contents),
+        contents: Arc::make_mut(&mut cluster.contents),
         epoch,
         place,
         runs_reconcilers,
@@ -427,7 +427,11 @@ impl Resolver<'_> {
             vec![self.resolve_verb(path_prefix, draft.verb, defined_kind)?]
         };
         let steps = [draft.after_steps].into_iter().chain(std::iter::repeat(0));
-        let timed = |(action, after_steps)| TimedAction { at: draft.at, after_steps, action };
+        let timed = |(action, after_steps)| TimedAction {
+            at: draft.at,
+            after_steps,
+            action,
+        };
         Ok(actions.into_iter().zip(steps).map(timed).collect())
     }
 

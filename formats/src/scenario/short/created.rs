@@ -2,7 +2,8 @@
 
 use super::Expansion;
 use super::lines::{self, LineError};
-use crate::error::{Issue, LoadError, Place};
+use crate::error::Problem;
+use crate::error::{LoadError, Place};
 use crate::scenario::parse_duration;
 use serde_json::{Value, json};
 
@@ -33,16 +34,12 @@ pub fn expand_created(
     let mut objects = expansion.objects.split_off(expansion.listed_count);
     let adopted = expansion.objects.into_iter().take(existing_count);
     objects.extend(adopted.filter(|object| object["metadata"]["ownerReferences"].is_array()));
-    let issue = match added {
-        Err((_, issue)) => issue,
-        Ok(()) if objects.is_empty() => Issue::TreeNothingNew,
+    let problem = match added {
+        Err((_, problem)) => problem,
+        Ok(()) if objects.is_empty() => Problem::TreeNothingNew,
         Ok(()) => return Ok((objects, expansion.links)),
     };
-    Err(LoadError::for_field(
-        Place::default(),
-        String::new(),
-        issue.into(),
-    ))
+    Err(LoadError::for_field(Place::default(), String::new(), problem))
 }
 
 impl Expansion {

@@ -4,7 +4,7 @@ use super::lines::{Line, LineError, split_object};
 use super::manifests::ZONE;
 use super::{Expansion, push};
 use crate::dump::guess_plural;
-use crate::error::Issue;
+use crate::error::Problem;
 use crate::forecast::kinds_named;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{Kind, KindId, Kinds, ServedVersion};
@@ -25,7 +25,7 @@ impl Expansion {
                 || self.objects.iter().any(|object| !object["spec"][field].is_null());
             if let Some(line) = own.next().filter(|_| !is_built_in) {
                 // This declares it.
-                self.kind(kind).map_err(|issue| (line.number, issue))?;
+                self.kind(kind).map_err(|problem| (line.number, problem))?;
             }
         }
         // A custom kind takes its spelling from a line that has a capital letter.
@@ -34,7 +34,7 @@ impl Expansion {
                 if line.kind.starts_with(|c: char| c.is_ascii_uppercase()) == is_capitalised {
                     line.kind = self
                         .resolve_kind(&line.kind)
-                        .map_err(|issue| (line.number, issue))?;
+                        .map_err(|problem| (line.number, problem))?;
                 }
             }
         }
@@ -42,7 +42,7 @@ impl Expansion {
     }
 
     /// The kind that kubectl would find for a name such as `deploy` or `Certificate.cert-manager.io`.
-    pub(super) fn resolve_kind(&mut self, typed: &str) -> Result<String, Issue> {
+    pub(super) fn resolve_kind(&mut self, typed: &str) -> Result<String, Problem> {
         let is_declared = self.declared().any(|kind| kind["kind"] == typed);
         if is_declared || typed == ZONE {
             return Ok(typed.into());
@@ -65,7 +65,7 @@ impl Expansion {
         // The group of a custom resource has a dot.
         let is_new_group = group.contains('.') && self.declared().all(|other| other["kind"] != kind);
         if !is_capitalised || !group.is_empty() && !is_new_group {
-            return Err(Issue::TreeCustomKind(typed.into()));
+            return Err(Problem::TreeCustomKind(typed.into()));
         }
         if is_new_group {
             push(
@@ -170,7 +170,7 @@ impl Expansion {
     }
 
     /// The API version of a kind, and whether it is namespaced. An unknown kind is declared, unless it looks misspelled.
-    pub(super) fn kind(&mut self, name: &str) -> Result<(Value, bool), Issue> {
+    pub(super) fn kind(&mut self, name: &str) -> Result<(Value, bool), Problem> {
         if let Some(declared) = self
             .declared_kinds
             .as_array()
@@ -210,7 +210,7 @@ impl Expansion {
         if let Some(similar) =
             built_in().find(|kind| listed.is_none() && is_similar(self.built_in.names.text(kind.kind)))
         {
-            return Err(Issue::TreeKind(self.built_in.names.text(similar.kind).into()));
+            return Err(Problem::TreeKind(self.built_in.names.text(similar.kind).into()));
         }
         let api_version = listed.map_or(json!("example.com/v1"), |object| object["apiVersion"].clone());
         push(

@@ -1,9 +1,10 @@
 //! Parses the lines of `tree`.
 
-use crate::error::{Issue, MAX_TREE_DEPTH, MAX_TREE_LINES};
+use crate::error::Problem;
+use crate::error::{MAX_TREE_DEPTH, MAX_TREE_LINES};
 
 /// A mistake, and the index of its line in `tree`.
-pub(super) type LineError = (usize, Issue);
+pub(super) type LineError = (usize, Problem);
 
 const TAB_WIDTH: usize = 8;
 /// The marks whose value names another object.
@@ -36,13 +37,13 @@ pub(super) fn parse(tree: &str) -> Result<Vec<Line<'_>>, LineError> {
             closed_indent = Some(other);
         }
         if closed_indent.is_some_and(|other| other != indent) {
-            return Err((number, Issue::TreeIndentation));
+            return Err((number, Problem::TreeIndentation));
         }
         if lines.len() == MAX_TREE_LINES || open.len() == MAX_TREE_DEPTH {
-            return Err((number, Issue::TreeTooLarge));
+            return Err((number, Problem::TreeTooLarge));
         }
         let (kind, name) = split_object(first.strip_suffix(':').unwrap_or(first))
-            .ok_or_else(|| (number, Issue::TreeLine(first.into())))?;
+            .ok_or_else(|| (number, Problem::TreeLine(first.into())))?;
         lines.push(Line {
             number,
             kind: kind.into(),

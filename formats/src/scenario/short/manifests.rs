@@ -2,7 +2,8 @@
 
 use super::lines::{Line, LineError, OBJECT_MARKS, split_object};
 use super::{Expansion, push, set_default};
-use crate::error::{Issue, MAX_TREE_OBJECTS};
+use crate::error::MAX_TREE_OBJECTS;
+use crate::error::Problem;
 use crate::scenario::parse_duration;
 use crate::snapshot::nodes::default_tolerations;
 use kubeloupe_core::controllers::program::{
@@ -38,11 +39,11 @@ impl Expansion {
                 .map_or_else(Scope::default, |parent| scopes[parent].clone());
             let index = self
                 .add_line(line, &mut scope)
-                .map_err(|issue| (line.number, issue))?;
+                .map_err(|problem| (line.number, problem))?;
             if index.is_some() && indexes.contains(&index) {
                 return Err((
                     line.number,
-                    Issue::TreeRepeated(format!("{}/{}", line.kind, line.name)),
+                    Problem::TreeRepeated(format!("{}/{}", line.kind, line.name)),
                 ));
             }
             scopes.push(scope);
@@ -52,7 +53,7 @@ impl Expansion {
         for ((line, scope), index) in lines.iter().zip(&scopes).zip(indexes) {
             for &(key, value) in &line.marks {
                 let result = self.apply_mark(line, index, scope, key, value);
-                result.map_err(|issue| (line.number, issue))?;
+                result.map_err(|problem| (line.number, problem))?;
             }
         }
         if self.is_authored && !self.is_requested {
@@ -90,7 +91,7 @@ impl Expansion {
     }
 
     /// Returns the index of the line's object, and makes `scope` that of its dependents. A zone has no object.
-    fn add_line(&mut self, line: &Line<'_>, scope: &mut Scope) -> Result<Option<usize>, Issue> {
+    fn add_line(&mut self, line: &Line<'_>, scope: &mut Scope) -> Result<Option<usize>, Problem> {
         let (kind, name) = (line.kind.as_str(), line.name);
         if kind == ZONE {
             (scope.zone, self.has_zones) = (name.into(), true);
@@ -149,9 +150,9 @@ impl Expansion {
         })
     }
 
-    fn add_object(&mut self, kind: &str, name: &str, scope: &Scope) -> Result<usize, Issue> {
+    fn add_object(&mut self, kind: &str, name: &str, scope: &Scope) -> Result<usize, Problem> {
         if self.objects.len() >= self.listed_count + MAX_TREE_OBJECTS {
-            return Err(Issue::TreeTooLarge);
+            return Err(Problem::TreeTooLarge);
         }
         let (api_version, is_namespaced) = self.kind(kind)?;
         let app = if scope.app.is_empty() { name } else { &scope.app };
@@ -276,8 +277,8 @@ impl Expansion {
         scope: &Scope,
         key: &str,
         text: &str,
-    ) -> Result<(), Issue> {
-        let invalid = || Issue::TreeMark([key, text].join("=").trim_end_matches('=').into());
+    ) -> Result<(), Problem> {
+        let invalid = || Problem::TreeMark([key, text].join("=").trim_end_matches('=').into());
         let count = || text.parse::<usize>().map_err(|_| invalid());
         let pod_count = line
             .marks
@@ -303,7 +304,10 @@ impl Expansion {
             return Ok(());
         };
         if self.exists_already(index) && !OBJECT_MARKS.contains(&key) {
-            return Err(Issue::TreeExistingObject(format!("{}/{}", line.kind, line.name)));
+            return Err(Problem::TreeExistingObject(format!(
+                "{}/{}",
+                line.kind, line.name
+            )));
         }
         let other = match split_object(text).filter(|_| OBJECT_MARKS.contains(&key)) {
             Some((kind, name)) => Some((self.resolve_kind(kind)?, name)),
@@ -315,7 +319,7 @@ impl Expansion {
                     .iter()
                     .position(|object| object["kind"] == kind && object["metadata"]["name"] == name)
             });
-            found.ok_or_else(|| Issue::TreeUnknownObject(format!("{kind}/{name}")))
+            found.ok_or_else(|| Problem::TreeUnknownObject(format!("{kind}/{name}")))
         };
         // The optional duration of a finalizer or a toleration.
         let (name, duration) = text
@@ -338,7 +342,7 @@ impl Expansion {
         let (path, value, is_item) = match (key, line.kind.as_str(), pod_spec) {
             ("nonblocking", ..) if text.is_empty() && line.parent.is_some() => return Ok(()),
             // Without `|`, YAML joins the lines.
-            _ if split_object(key).is_some() => return Err(Issue::TreeNotText),
+            _ if split_object(key).is_some() => return Err(Problem::TreeNotText),
             _ if text.is_empty() => return Err(invalid()),
             ("app", "Service" | "PodDisruptionBudget", _) | ("app", _, Some(_)) => return Ok(()),
             ("pods", "Node", _) => return self.add_pods(scope.clone(), count()?),
@@ -430,7 +434,7 @@ impl Expansion {
             ("maxUnavailable" | "minAvailable", "PodDisruptionBudget", _) => {
                 (format!("spec.{key}"), parsed(), false)
             }
-            ("replicas", ..) if count()? > MAX_TREE_OBJECTS => return Err(Issue::TreeTooLarge),
+            ("replicas", ..) if count()? > MAX_TREE_OBJECTS => return Err(Problem::TreeTooLarge),
             ("replicas", "Deployment" | "ReplicaSet" | "StatefulSet", _)
             | ("ttlSecondsAfterFinished", "Job", _) => (format!("spec.{key}"), json!(count()?), false),
             _ if key.starts_with("spec.") || key.starts_with("status.") => (key.to_owned(), parsed(), false),
@@ -498,7 +502,7 @@ impl Expansion {
         Some(())
     }
 
-    fn add_pods(&mut self, scope: Scope, count: usize) -> Result<(), Issue> {
+    fn add_pods(&mut self, scope: Scope, count: usize) -> Result<(), Problem> {
         (1..=count).try_for_each(|number| {
             self.add_object("Pod", &format!("{}-pod-{number}", scope.node), &scope)
                 .map(drop)
@@ -506,13 +510,13 @@ impl Expansion {
     }
 
     /// Binds a claim to a new volume.
-    fn add_volume(&mut self, claim: usize, claim_name: &str, reclaim_policy: &str) -> Result<(), Issue> {
+    fn add_volume(&mut self, claim: usize, claim_name: &str, reclaim_policy: &str) -> Result<(), Problem> {
         let (name, uid) = (format!("pv-{claim_name}"), self.uid(claim));
         let volume = self.add_object("PersistentVolume", &name, &Scope::default())?;
         let reference = json!({ "namespace": self.objects[claim]["metadata"]["namespace"], "name": claim_name, "uid": uid });
         self.objects[volume]["spec"] =
             json!({ "persistentVolumeReclaimPolicy": reclaim_policy, "claimRef": reference });
-        *field(&mut self.objects[claim], "spec.volumeName").ok_or(Issue::TreeMark("volume".into()))? =
+        *field(&mut self.objects[claim], "spec.volumeName").ok_or(Problem::TreeMark("volume".into()))? =
             json!(name);
         for index in [claim, volume] {
             self.objects[index]["status"] = json!({ "phase": "Bound" });

@@ -10,7 +10,7 @@ pub use created::expand_created;
 
 use super::application::{assume, place_in_namespaces};
 use super::tree::{has_section, locate, read_tree};
-use crate::error::{Issue, LoadError, Problem};
+use crate::error::{LoadError, Problem};
 use crate::input::{Source, decode_text};
 use crate::limits::Limits;
 use kubeloupe_core::apiserver::Cluster;
@@ -93,10 +93,10 @@ fn expand_short_form(mut file: Value, source: Source<'_>) -> Result<Value, LoadE
         LoadError::for_field(locate(source, field), field.to_owned(), problem)
     };
     if !(tree.is_string() || tree.is_null()) {
-        return Err(error("tree", Issue::TreeNotText.into()));
+        return Err(error("tree", Problem::TreeNotText));
     }
     if steps.is_some() && !file["lesson"]["steps"].is_null() {
-        return Err(error("steps", Issue::RepeatedKey("steps".into()).into()));
+        return Err(error("steps", Problem::RepeatedKey("steps".into())));
     }
     let mut expansion = Expansion::new(&mut file);
     let created = steps::created_trees(steps.as_ref().unwrap_or(&file["lesson"]["steps"]));
@@ -106,8 +106,8 @@ fn expand_short_form(mut file: Value, source: Source<'_>) -> Result<Value, LoadE
         expansion.infer_scopes(&lines);
         expansion.add_lines(&lines)
     });
-    if let Err((index, issue)) = added {
-        let mut error = error("tree", issue.into());
+    if let Err((index, problem)) = added {
+        let mut error = error("tree", problem);
         error.place.line = line_in_file(source, index);
         return Err(error);
     }
@@ -137,7 +137,7 @@ pub fn conflicting_finalizer(source: Source<'_>) -> Option<LoadError> {
             let mut error = LoadError::for_field(
                 locate(source, "tree"),
                 "tree".into(),
-                Issue::TreeFinalizerTimes(name.into()).into(),
+                Problem::TreeFinalizerTimes(name.into()),
             );
             error.place.line = line_in_file(source, line.number);
             Some(error)

@@ -4,8 +4,7 @@ use super::fields::{meta, remove_fields};
 use super::{EditableStart, yaml};
 use kubeloupe_engine::document::Operation;
 use kubeloupe_formats::Source;
-use kubeloupe_formats::dump::Note;
-use kubeloupe_formats::error::{Issue, ProblemKind};
+use kubeloupe_formats::error::WarningKind;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::reference::ObjectRef;
 use kubeloupe_formats::scenario::{Scenario, read_scenario, read_trees};
@@ -215,11 +214,15 @@ fn read_manifest(workload: &ObjectRef, text: &str, minor: u32, lang: Lang) -> Re
         describe_error(&error, lang)
     })?;
     for note in &scenario.notes {
-        if let Note::FileSkipped(error) = note
-            && let ProblemKind::Issue(Issue::ObjectRefused(cause) | Issue::InvalidFields(cause)) =
-                error.problem.kind()
+        if let Some(
+            WarningKind::ObjectRefused { object, cause } | WarningKind::InvalidFields { object, cause },
+        ) = note.warning()
         {
-            return Err(tr!(lang, nodes_manifest_refused, cause = cause));
+            return Err(tr!(
+                lang,
+                nodes_manifest_refused,
+                cause = format!("{object}: {cause}")
+            ));
         }
     }
     Ok(manifest)

@@ -1,11 +1,11 @@
 //! Runs a scenario once before it is shown, so that its outcome is known and the objects that it creates have ids.
 
-use kubeloupe_core::object::Contents;
 use super::ScenarioSource;
 use crate::cluster::{Catalog, Outcomes};
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::{Forecast, Impact};
 use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_core::object::Contents;
 use kubeloupe_core::object::{KindId, Name, Names, Object};
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::result::ExpectationResult;
@@ -57,7 +57,7 @@ impl ScenarioPreview {
         PreviewedScenario {
             created: created.collect(),
             names: run.world().cluster().names.clone(),
-contents: run.world().cluster().contents.clone(),
+            contents: run.world().cluster().contents.clone(),
             expectations: run.finish().expectations,
             forecast,
             scenario,
@@ -86,7 +86,7 @@ impl PreviewedScenario {
     pub fn cluster(&self) -> Cluster {
         Cluster {
             names: self.names.clone(),
-contents: self.contents.clone(),
+            contents: self.contents.clone(),
             ..self.scenario.cluster.clone()
         }
     }

@@ -128,7 +128,10 @@ impl<'a> DumpParser<'a> {
             let omitted = dump.notes.iter().find(|note| {
                 matches!(
                     note,
-                    Note::FileSkipped(_) | Note::FilesPassedOver { .. } | Note::Skipped { .. }
+                    Note::FileSkipped(_)
+                        | Note::Warning(_)
+                        | Note::FilesPassedOver { .. }
+                        | Note::Skipped { .. }
                 )
             });
             let why = omitted.map(|note| describe_note(note, &cluster, language));

@@ -6,7 +6,6 @@ use kubeloupe_core::analyse::Cascade;
 use kubeloupe_formats::limits::Limit;
 use kubeloupe_formats::scenario::Until;
 use serde_json::{Value, json};
-use std::sync::Arc;
 
 /// The scenario that the lens simulates for a part of a dump, without its objects.
 pub(super) fn observed_file(state: &NodesState) -> Value {

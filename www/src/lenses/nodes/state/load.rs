@@ -127,14 +127,11 @@ async fn from_cluster(
                 .filter(|object| matches!(object.facts, Facts::ReplicaSet(_))),
         );
     }
-    let mut snapshot = NodeSnapshot::new(&cluster,
-        source.epoch,
-        objects.iter().map(Arc::<Object>::as_ref),
-    );
+    let mut snapshot = NodeSnapshot::new(cluster, source.epoch, objects.iter().map(Arc::<Object>::as_ref));
     for batch in objects.chunks_mut(BATCH) {
         job.checkpoint().await.ok_or("")?;
         for object in batch {
-            if let Some(facts) = snapshot.facts(&mut cluster, object) {
+            if let Some(facts) = snapshot.facts(cluster, object) {
                 Arc::make_mut(object).facts = facts;
             }
         }

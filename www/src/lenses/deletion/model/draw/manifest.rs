@@ -205,7 +205,8 @@ fn shown(document: &InitialState, object: &Object) -> Value {
         }
     }
     let written = cluster
-        .contents.manifest(object.meta.uid)
+        .contents
+        .manifest(object.meta.uid)
         .filter(|manifest| manifest.is_whole);
     if let Some(Value::Object(mut fields)) =
         written.and_then(|manifest| serde_json::from_str(&manifest.json).ok())
