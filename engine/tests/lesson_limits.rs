@@ -119,7 +119,11 @@ fn a_section_is_found_however_it_is_written() {
     assert!(!is_lesson(source(
         "kubeloupe: v1\ntitle: lesson\nexpect: { lesson: 1 }\n"
     )));
-    let bytes = Vec::from_iter(job_lesson("  title: a").encode_utf16().flat_map(u16::to_le_bytes));
+    let bytes = Vec::from_iter(
+        format!("\u{feff}{}", job_lesson("  title: a"))
+            .encode_utf16()
+            .flat_map(u16::to_le_bytes),
+    );
     let utf16 = Source {
         name: "a.yaml",
         bytes: &bytes,

@@ -58,18 +58,6 @@ impl Write for ChunkWriter<'_> {
     }
 }
 
-/// Appends `text` as a quoted JSON string.
-pub fn write_text(json: &mut String, text: &str) {
-    if text.bytes().any(|byte| matches!(byte, b'"' | b'\\' | 0..0x20)) {
-        json.push_str(&to_json(text));
-    } else {
-        // Most strings need no escaping, and so no temporary buffer.
-        json.push('"');
-        json.push_str(text);
-        json.push('"');
-    }
-}
-
 /// Formats floats as `{:?}` does: reports contain `1e16` and `1e-5` where serde_json's default is `1e+16` and `0.00001`.
 struct ReportFormatter;
 
@@ -104,7 +92,7 @@ pub(crate) fn serialize_sorted_map<K: Serialize, V: Serialize, S: serde::Seriali
 
 #[cfg(test)]
 mod tests {
-    use super::{parse_decimal, to_json, to_json_chunks, write_text};
+    use super::{parse_decimal, to_json, to_json_chunks};
 
     #[test]
     fn numbers_are_read_in_decimal() {
@@ -138,15 +126,5 @@ mod tests {
             "[100.0,0.001,1e-5,1e16,-0.0,null]"
         );
         assert_eq!(to_json(&[0.1, 1e16, f32::INFINITY]), "[0.1,1e16,null]");
-    }
-
-    #[test]
-    fn write_text_escapes_as_serde_json_does() {
-        for text in ('\0'..='\u{a0}').chain(['\u{2028}', '😀']).map(String::from) {
-            let mut json = String::new();
-            write_text(&mut json, &text);
-            assert_eq!(json, serde_json::to_string(&text).unwrap());
-        }
-        assert_eq!(to_json("\n\u{8}\u{1b}/"), r#""\n\b\u001b/""#);
     }
 }

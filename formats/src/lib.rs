@@ -99,5 +99,3 @@ mod messages {
 
 pub use error::{Expected, Found, LoadError, Place, Problem, Vocabulary};
 pub use input::Source;
-#[doc(hidden)]
-pub use json::write_text;

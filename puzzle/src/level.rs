@@ -259,7 +259,7 @@ fn locate_error(error: LessonError, source: Source<'_>) -> LessonError {
         && let Ok(index) = index.parse::<u64>()
     {
         let field_line = locate(source, program_field).line;
-        let text = String::from_utf8_lossy(source.bytes).replace("\r\n", "\n");
+        let text = source.text().unwrap_or_default().replace("\r\n", "\n");
         let is_block_scalar_header = |line: u64| {
             let line = text
                 .split(['\n', '\r'])

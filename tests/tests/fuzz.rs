@@ -231,8 +231,7 @@ fn mutated_archives_give_the_same_result_for_any_slice_size() {
     archive[148..156].copy_from_slice(format!("{sum:06o}\0 ").as_bytes());
     archive.extend_from_slice(&text);
     archive.resize(archive.len().next_multiple_of(512) + 1024, 0);
-    let utf16: Vec<u8> = String::from_utf8(text.clone())
-        .expect("the case is text")
+    let utf16: Vec<u8> = format!("\u{feff}{}", str::from_utf8(&text).expect("the case is text"))
         .encode_utf16()
         .flat_map(u16::to_le_bytes)
         .collect();

@@ -229,7 +229,7 @@ impl Collection {
         digester.number(self.last_seen_version);
         // The namespaces are in interning order, which must not affect the digest, so the entries are summed.
         let mut sum: u128 = 0;
-        for (_, object) in &self.objects {
+        for object in self.objects.values() {
             work_budget.record_work(1).await;
             let mut entry_digest = Digester::default();
             entry_digest.object(cluster, object);

@@ -34,13 +34,8 @@ pub fn names() -> impl Iterator<Item = &'static str> {
 /// Whether an event's subject or detail matches a pattern, in which `*` stands for any characters. An empty pattern
 /// matches any text.
 pub(crate) fn matches_wildcard(pattern: &str, text: &str) -> bool {
-    let mut parts = pattern.split('*');
-    let (Some(first), Some(last)) = (parts.next(), parts.next_back()) else {
-        return pattern.is_empty() || pattern == text;
-    };
-    text.strip_prefix(first)
-        .and_then(|rest| parts.try_fold(rest, |rest, part| Some(rest.split_once(part)?.1)))
-        .is_some_and(|rest| rest.ends_with(last))
+    // No character stands for exactly one other.
+    pattern.is_empty() || wildmatch::WildMatchPattern::<'*', '\0'>::new(pattern).matches(text)
 }
 
 /// The consequence of a request that the API server has refused with this status code. It is empty without one.

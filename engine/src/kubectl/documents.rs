@@ -8,10 +8,7 @@ use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::scenario::{locate, read_tree};
 use kubeloupe_formats::text::describe_error;
-use kubeloupe_formats::wire::to_hashable_value;
-use regex_lite::Regex;
 use serde_json::Value;
-use std::sync::LazyLock;
 
 /// A file of a lesson that `-f` and `cat` can read.
 #[derive(Clone, Debug)]
@@ -75,15 +72,6 @@ impl Document {
             ));
         }
     }
-}
-
-pub(super) fn to_yaml(manifest: &Value) -> String {
-    // kubectl does not quote quantities, and tutorials search for them.
-    static QUANTITY: LazyLock<Regex> =
-        LazyLock::new(|| Regex::new(r#"(?m): "(\d+(?:m|[KMGT]i|%))"$"#).expect("the pattern is valid"));
-    QUANTITY
-        .replace_all(&crate::yaml::document(&to_hashable_value(manifest)), ": $1")
-        .into_owned()
 }
 
 /// The objects of each `-f`.

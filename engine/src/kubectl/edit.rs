@@ -2,10 +2,11 @@
 
 use super::args::Args;
 use super::client::Client;
-use super::documents::{parse, to_yaml};
+use super::documents::parse;
 use super::manifest::manifest;
 use super::select::select;
 use super::{Error, Result, usage_error};
+use crate::yaml::to_yaml;
 use kubeloupe_formats::manifest::merge_patch;
 use serde_json::json;
 

@@ -1,9 +1,9 @@
 //! The files of a prompt. They exist only in memory, and nothing is fetched.
 
 use super::client::Client;
-use super::documents::to_yaml;
 use super::shell::MAX_TEXT_BYTES;
 use super::{Error, Result, Venue};
+use crate::yaml::to_yaml;
 use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::manifest::{kinds, redact_secrets_in};

@@ -3,12 +3,12 @@
 use super::args::{Args, template_error, unsupported_error};
 use super::client::Client;
 use super::columns::{cells, comma_list};
-use super::documents::to_yaml;
 use super::jsonpath::{Template, find, plain_text};
 use super::manifest::{is_whole, manifest};
 use super::select::{Selection, label_value, namespace, select};
 use super::table::{Row, format_table};
 use super::{Error, Result, Venue, events, storage, usage_error, watch};
+use crate::yaml::to_yaml;
 use kubeloupe_core::object::{Name, Object};
 use serde_json::{Value, json};
 

@@ -117,7 +117,7 @@ fn commands(path: String, value: &Value, is_command: bool) -> Vec<(String, &str)
 
 /// Writes `file` as a change of the source in which errors keep their lines, if that is possible.
 pub(super) fn with_same_lines(source: Source<'_>, original: &Value, file: &Value) -> Option<String> {
-    let (text, mut is_in_files) = (String::from_utf8_lossy(source.bytes), false);
+    let (text, mut is_in_files) = (source.text().ok()?, false);
     let mut text = String::from_iter(text.lines().map(|line| {
         is_in_files = line.starts_with("files:") || is_in_files && !line.starts_with(char::is_alphabetic);
         match line.starts_with("files:") {

@@ -36,7 +36,7 @@ pub fn publish(
         read_tree(Source { bytes, ..source }, Limits::default())
             .map_err(|cause| LessonError::new("", |lang| describe_error(&cause, lang)))
     };
-    let mut text = String::from_utf8_lossy(source.bytes).into_owned();
+    let mut text = source.text()?.into_owned();
     let mut own = read(&text)?;
     let is_for_publication = ["steps", "lesson", "puzzle"]
         .iter()
@@ -123,8 +123,10 @@ fn read_listed(file: &Value, load: Loader<'_>) -> Result<BTreeMap<String, Value>
                 tr!(lang, lesson_file_unreadable, name = name, reason = &reason)
             })
         })?;
-        if bytes.trim_ascii_start().starts_with(b"strict digraph") {
-            return Ok((name.to_owned(), String::from_utf8_lossy(&bytes).into()));
+        if let Ok(text) = (Source { name, bytes: &bytes }).text()
+            && text.trim_start().starts_with("strict digraph")
+        {
+            return Ok((name.to_owned(), text.into_owned().into()));
         }
         let mut documents = read_trees(Source { name, bytes: &bytes }, Limits::default())
             .map_err(|cause| LessonError::new("files", |lang| describe_error(&cause, lang)))?;

@@ -16,7 +16,6 @@ use crate::{Lens, ScenarioFile, budget};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_formats::Source;
 use kubeloupe_formats::imported::MAX_MANIFEST_BYTES;
-use kubeloupe_formats::input::decode_text;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::scenario::pod_names::{self, Trial};
 use kubeloupe_formats::scenario::{
@@ -24,6 +23,7 @@ use kubeloupe_formats::scenario::{
 };
 use kubeloupe_formats::text::Lang;
 use serde_json::Value;
+use std::borrow::Cow;
 use std::rc::Rc;
 
 const MAX_BYTES: usize = 256 * 1024;
@@ -72,12 +72,14 @@ pub struct Script {
 
 /// Whether a file has a `lesson` section, or is in the short form, which implies one. The file can still be invalid.
 pub fn is_lesson(source: Source<'_>) -> bool {
+    let Ok(text) = source.text() else {
+        // The file can be compressed.
+        return is_short_form(source) || has_section(source, "lesson");
+    };
     // The first test also finds a section after a syntax error.
-    let mut lines = source.bytes.split(|byte| matches!(byte, b'\n' | b'\r'));
-    lines.any(|line| line.starts_with(b"lesson:"))
+    text.split(['\n', '\r']).any(|line| line.starts_with("lesson:"))
         || is_short_form(source)
-        || (is_packed(source) || source.bytes.windows(6).any(|window| window == b"lesson"))
-            && has_section(source, "lesson")
+        || text.contains("lesson") && has_section(source, "lesson")
 }
 
 /// Runs `work` on a file for `kubeloupe run`. The limits of a figure then apply only to a file that is written as a
@@ -98,16 +100,11 @@ pub fn for_run<T>(source: Source<'_>, work: impl FnOnce() -> T) -> T {
     budget::with_undrawn(is_plain, work)
 }
 
-/// Whether a file is gzip or UTF-16.
-fn is_packed(source: Source<'_>) -> bool {
-    matches!(source.bytes, [0x1f | 0xfe | 0xff | 0, ..] | [_, 0, ..])
-}
-
 impl Script {
     /// Reads and simulates a lesson, but not the challenge's solutions. `view` is used if the file names no view.
     pub fn read(source: Source<'_>, view: Option<Lens>) -> Result<Self, LessonError> {
-        let text = decode_text(source.bytes).filter(|_| is_packed(source));
-        let bytes = text.as_deref().map_or(source.bytes, str::as_bytes);
+        let text = lesson_text(source)?;
+        let bytes = text.as_bytes();
         let source = Source { bytes, ..source };
         let script = read_file(source).and_then(|file| match pod_names::needs_resolving(&file) {
             true => Self::resolve(source, &file, view)
@@ -325,7 +322,7 @@ impl Script {
             resolved_steps.notes.extend(view_note(last, is_guessed));
         }
         Ok(Script {
-            source: ScenarioFile::new(source.name, String::from_utf8_lossy(source.bytes)),
+            source: ScenarioFile::new(source.name, source.text()?),
             title: spec.title,
             question: spec.question,
             lang: normalize_tag(&spec.lang),
@@ -347,13 +344,20 @@ impl Script {
     }
 }
 
+/// The text of a lesson, which cannot be compressed.
+pub(super) fn lesson_text(source: Source<'_>) -> Result<Cow<'_, str>, LessonError> {
+    source.text().map_err(|error| {
+        if has_section(source, "lesson") {
+            LessonError::new("", |lang| tr!(lang, lesson_file_packed).to_owned())
+        } else {
+            error.into()
+        }
+    })
+}
+
 /// Reads a lesson file in the long form.
 pub(super) fn read_file(source: Source<'_>) -> Result<Value, LessonError> {
-    if is_packed(source) && has_section(source, "lesson") {
-        return Err(LessonError::new("", |lang| {
-            tr!(lang, lesson_file_packed).to_owned()
-        }));
-    }
+    let text = lesson_text(source)?;
     let max_bytes = if budget::is_undrawn() {
         MAX_RUN_BYTES
     } else {
@@ -371,7 +375,7 @@ pub(super) fn read_file(source: Source<'_>) -> Result<Value, LessonError> {
     let file = read_expanded(source, Limits::default())?;
     if file["kubeloupe"].is_null() {
         // Parse the original text, whose error can explain why `kubeloupe` is missing.
-        ScenarioFile::new(source.name, String::from_utf8_lossy(source.bytes)).read()?;
+        ScenarioFile::new(source.name, text).read()?;
     }
     Ok(file)
 }

@@ -8,7 +8,6 @@ use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::manifest::{for_each_secret, redact_secret};
 use kubeloupe_formats::scenario::{locate, read_tree};
-use kubeloupe_formats::wire::to_hashable_value;
 use regex_lite::{Captures, Regex};
 use serde_json::Value;
 use std::sync::LazyLock;
@@ -174,7 +173,7 @@ fn rewritten(text: &str, old: &Value, new: &Value) -> String {
     if parse(&edited).as_ref() == Some(new) {
         edited
     } else {
-        format!("{}\n", yaml::document(&to_hashable_value(new)).trim_end())
+        yaml::to_yaml(new)
     }
 }
 

@@ -1,6 +1,5 @@
 //! Shows the fields that a patch changes, as lines of YAML that start with `+`, `-` or a space.
 
-use kubeloupe_formats::wire::to_hashable_value;
 use serde_json::{Value, json};
 
 /// The fields of a constraint, in the order of the Kubernetes documentation.
@@ -34,7 +33,7 @@ pub(super) fn constraints(old: &[Value], new: &[Value]) -> Vec<String> {
                 false => vec![('-', &old[field]), ('+', &new[field])],
             };
             for (sign, value) in versions.into_iter().filter(|version| !version.1.is_null()) {
-                let text = crate::yaml::document(&to_hashable_value(&json!({ field: value })));
+                let text = crate::yaml::to_yaml(&json!({ field: value }));
                 let dash = if field == FIELDS[0] { '-' } else { ' ' };
                 lines.extend(text.lines().map(|line| format!("{sign} {dash} {line}")));
             }

@@ -6,7 +6,6 @@ use expect_test::expect;
 use kubeloupe_core::sim::Schedule;
 use kubeloupe_engine::kubectl::run;
 use kubeloupe_formats::dump::read_dump;
-use kubeloupe_formats::wire::to_hashable_value;
 use serde_json::{Value, json};
 
 #[test]
@@ -48,10 +47,7 @@ fn yaml_and_json_dumps_keep_the_same_pod_fields() {
     };
     let from_json = fields(&list.to_string());
     assert!(json!(from_json).to_string().contains("CrashLoopBackOff"));
-    assert_eq!(
-        fields(&kubeloupe_engine::yaml::document(&to_hashable_value(&list))),
-        from_json
-    );
+    assert_eq!(fields(&kubeloupe_engine::yaml::to_yaml(&list)), from_json);
 }
 
 #[test]

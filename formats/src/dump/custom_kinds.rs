@@ -64,7 +64,7 @@ pub(crate) fn register_crd_kind(crd: &DraftCrd, names: &mut Names, kinds: &mut K
         })
         .collect();
     let resource = if plural == Name::EMPTY {
-        guess_plural(names, kind)
+        names.intern(&guess_plural(names.text(kind)))
     } else {
         plural
     };
@@ -105,19 +105,17 @@ pub(crate) fn group_of(names: &mut Names, api_version: Name) -> Name {
 }
 
 /// Guesses the resource name of a kind with English plural rules.
-pub(crate) fn guess_plural(names: &mut Names, kind: Name) -> Name {
-    let singular = names.text(kind).to_ascii_lowercase();
-    let plural =
-        if singular.ends_with(['s', 'x', 'z']) || singular.ends_with("ch") || singular.ends_with("sh") {
-            format!("{singular}es")
-        } else if let Some(stem) = singular.strip_suffix('y')
-            && !stem.ends_with(['a', 'e', 'i', 'o', 'u'])
-        {
-            format!("{stem}ies")
-        } else {
-            format!("{singular}s")
-        };
-    names.intern(&plural)
+pub fn guess_plural(kind: &str) -> String {
+    let singular = kind.to_ascii_lowercase();
+    if singular.ends_with(['s', 'x', 'z']) || singular.ends_with("ch") || singular.ends_with("sh") {
+        format!("{singular}es")
+    } else if let Some(stem) = singular.strip_suffix('y')
+        && !stem.ends_with(['a', 'e', 'i', 'o', 'u'])
+    {
+        format!("{stem}ies")
+    } else {
+        format!("{singular}s")
+    }
 }
 
 /// Orders versions as discovery does: stable, beta, then alpha, each newest first. Other strings come last, in
@@ -201,7 +199,7 @@ mod tests {
             ("Switch", "switches"),
         ] {
             let kind = names.intern(kind);
-            let guessed_plural = guess_plural(names, kind);
+            let guessed_plural = names.intern(&guess_plural(names.text(kind)));
             assert_eq!(names.text(guessed_plural), plural);
         }
     }

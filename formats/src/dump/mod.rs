@@ -32,6 +32,7 @@ mod watch;
 pub use crate::epoch::Epoch;
 pub use crate::input::source::FileSkipReason;
 pub use accumulator::Graph;
+pub use custom_kinds::guess_plural;
 pub use note::{Note, Skipped};
 pub use reader::{DumpReader, Progress, are_manifests};
 
@@ -41,7 +42,7 @@ pub(crate) use allow_list::is_custom_group;
 pub(crate) use assemble::{AssembledObjects, assemble};
 pub(crate) use bundle::resource_from_bundle_path;
 pub(crate) use convert::{draft_to_object, intern_draft_fields};
-pub(crate) use custom_kinds::{CustomKind, group_of, guess_plural, register_crd_kind};
+pub(crate) use custom_kinds::{CustomKind, group_of, register_crd_kind};
 pub(crate) use custom_references::references_in;
 pub(crate) use document::{Document, is_truncated_list};
 pub(crate) use draft::{Draft, DraftFacts};

@@ -85,7 +85,7 @@ pub enum Problem {
     NotAnObject,
     /// A file that a scenario lists cannot be read.
     File { name: String, reason: String },
-    /// The input is neither UTF-8 nor UTF-16.
+    /// The input is neither UTF-8 nor UTF-16 with a byte order mark.
     NotText,
     /// The input uses an unsupported compression format, such as xz, or is an encrypted zip archive.
     Compressed,

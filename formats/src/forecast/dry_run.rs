@@ -15,7 +15,7 @@ const APPLY_OPERATIONS: [&str; 5] = [
 
 /// Returns the pruned objects in file order, or `None` if `source` is not the output of `kubectl apply`.
 pub(super) fn read_pruned_objects(source: Source<'_>) -> Option<Result<Vec<ManifestEntry>, SelectionError>> {
-    let text = str::from_utf8(source.bytes).ok()?.trim_start_matches('\u{feff}');
+    let text = source.text().ok()?;
     text.lines().find_map(parse_line)?;
     // kubectl stops before it prunes if anything fails, so the output does not show what a later run would prune.
     let is_error = |line: &&str| {

@@ -38,11 +38,8 @@ pub fn shell_word(text: &str) -> String {
 
 /// Quotes `text` for a POSIX shell unless it has only safe characters.
 pub fn shell_quote(text: &str) -> String {
-    let is_safe = |c: char| c.is_ascii_alphanumeric() || "-_./:@%+=,".contains(c);
-    if !text.is_empty() && !text.starts_with('-') && text.chars().all(is_safe) {
-        return text.to_owned();
-    }
-    format!("'{}'", text.replace('\'', "'\\''"))
+    let quoted = shlex::Quoter::new().allow_nul(true).quote(text);
+    quoted.expect("only a zero byte can be refused").into_owned()
 }
 
 #[cfg(test)]

@@ -33,7 +33,6 @@ pub(crate) use context::{
     Checkpoint, Context, DocumentSink, PendingError, Segment, SourceDiagnostic, excerpt, excerpt_with_length,
 };
 pub(crate) use deserializer::Input;
-pub use encoding::decode_text;
 pub(crate) use feed::{Feed, read_source};
 pub(crate) use kubectl_message::KubectlMessage;
 pub use parser::{YamlParser, use_yaml_parser};

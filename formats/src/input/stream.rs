@@ -137,6 +137,10 @@ impl Stream {
         if rest.is_empty() {
             return Ok(Step::End);
         }
+        // No text has a zero byte, but UTF-16 that lacks its mark or was appended to UTF-8 has one at once.
+        if rest.iter().take(4).any(|byte| *byte == 0) {
+            return Err(self.error(input, Problem::NotText));
+        }
         if json::starts_document(rest) {
             return self.begin_json(input, documents);
         }
@@ -147,10 +151,6 @@ impl Stream {
         // break.
         if self.after_json && !is_fence(line) && !is_command_line(line) {
             return Err(self.error(input, Problem::StrayText));
-        }
-        // A zero byte indicates UTF-16 that was appended to UTF-8.
-        if line.iter().take(4).any(|byte| *byte == 0) {
-            return Err(self.error(input, Problem::NotText));
         }
         let uncoloured = without_colours(line);
         let after_marker = std::mem::replace(&mut self.after_marker, is_bare_marker(line));

@@ -63,7 +63,7 @@ impl Unpacker {
             // The compression format is not supported.
             return Err(Problem::Compressed);
         } else {
-            Utf16::detect(bytes)?.map(Unpacker::Utf16)
+            Utf16::for_start(bytes).map(Unpacker::Utf16)
         })
     }
 

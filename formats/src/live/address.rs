@@ -1,6 +1,7 @@
 //! Builds the paths of API requests.
 
 use crate::catalogue::Lang;
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use std::fmt::{self, Write as _};
 
 /// The path prefix of the API. A browser resolves it against the origin of the web page. It has no trailing slash, and
@@ -95,7 +96,11 @@ impl Base {
         } else {
             "api"
         };
-        format!("{}/{root}/{}", self.0, percent_encode(group_version, "/"))
+        format!(
+            "{}/{root}/{}",
+            self.0,
+            utf8_percent_encode(group_version, RESERVED_IN_PATH)
+        )
     }
 
     /// The path of one page of a list, in `namespace` or in all namespaces.
@@ -111,30 +116,23 @@ impl Base {
         let mut path = format!(
             "{}/{scope}{}?limit={limit}",
             self.group_version_path(group_version),
-            percent_encode(resource, "")
+            utf8_percent_encode(resource, RESERVED)
         );
         if let Some(token) = continue_token {
             path.push_str("&continue=");
-            path.push_str(&percent_encode(token, ""));
+            path.extend(utf8_percent_encode(token, RESERVED));
         }
         path
     }
 }
 
-/// Percent-encodes all bytes except RFC 3986's unreserved characters and those in `allowed`.
-fn percent_encode(text: &str, allowed: &str) -> String {
-    let mut encoded = String::with_capacity(text.len());
-    for byte in text.bytes() {
-        let c = char::from(byte);
-        if c.is_ascii_alphanumeric() || "-._~".contains(c) || allowed.contains(c) {
-            encoded.push(c);
-        } else {
-            // Writing into a string cannot fail.
-            let _ = write!(encoded, "%{byte:02X}");
-        }
-    }
-    encoded
-}
+/// Everything except RFC 3986's unreserved characters.
+const RESERVED: &AsciiSet = &NON_ALPHANUMERIC
+    .remove(b'-')
+    .remove(b'.')
+    .remove(b'_')
+    .remove(b'~');
+const RESERVED_IN_PATH: &AsciiSet = &RESERVED.remove(b'/');
 
 #[cfg(test)]
 mod tests {

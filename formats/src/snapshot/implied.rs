@@ -76,7 +76,7 @@ pub(super) fn assume_owner_kinds_are_served(cluster: &mut Cluster, objects: &[Ar
                 None => CustomKind {
                     group,
                     kind,
-                    resource: guess_plural(names, kind),
+                    resource: names.intern(&guess_plural(names.text(kind))),
                     scope,
                     versions: Vec::new(),
                     known_from: KindSource::Objects,

@@ -107,7 +107,7 @@ class_solution = Revealed a solution
 site_figures = Your figures
 site_edit_lesson = Edit a copy
 site_gallery = Figure gallery
-site_not_text = { $name } is neither UTF-8 nor UTF-16. Save it as UTF-8, and open it again.
+site_not_text = { $name } is neither UTF-8 nor UTF-16 with a byte order mark. Save it as UTF-8, and open it again.
 class_unsolved = Not solved after { $count ->
     [one] 1 move
    *[other] { $count } moves

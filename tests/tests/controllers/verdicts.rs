@@ -220,7 +220,7 @@ fn a_custom_resource_keeps_only_the_names_in_its_references() {
          {password: hunter2, clientSecret: hunter2, secretRef: {name: key, value: hunter2}, secretName: 'Hunter 2'}}",
     );
     let names = &dump.cluster().names;
-    let fields = names.text(names.interned_fields(names.find("a").unwrap()).unwrap());
+    let fields = dump.cluster().fields(names.find("a").unwrap()).unwrap();
     assert_eq!(fields, r#"{"spec":{"secretRef":{"name":"key"}}}"#);
 }
 

@@ -334,8 +334,8 @@ fn play(
     let mut load = |name: &str| {
         let bytes = load(name)?;
         // A published figure has the filtered objects as text, also those of an archive.
-        file.files
-            .insert(name.to_owned(), String::from_utf8_lossy(&bytes).into_owned());
+        let text = Source { name, bytes: &bytes }.text().unwrap_or_default();
+        file.files.insert(name.to_owned(), text.into_owned());
         Ok(bytes)
     };
     read_scenario(source, &mut load, Limits::default())

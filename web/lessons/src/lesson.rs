@@ -60,8 +60,11 @@ pub fn explore_challenge(
 /// The warnings for a scenario without a `lesson` section, as JSON. There are none if it needs other files.
 #[wasm_bindgen(js_name = scenarioWarnings)]
 pub fn scenario_warnings(name: &str, bytes: &[u8], lang: &str) -> String {
-    let scenario = ScenarioFile::new(name, String::from_utf8_lossy(bytes)).read();
-    let find = |scenario| lesson::scenario_warnings(Source { name, bytes }, &scenario, Lang::of_tag(lang));
+    let source = Source { name, bytes };
+    let scenario = source
+        .text()
+        .and_then(|text| ScenarioFile::new(name, text).read());
+    let find = |scenario| lesson::scenario_warnings(source, &scenario, Lang::of_tag(lang));
     serde_json::to_string(&scenario.map(find).unwrap_or_default()).unwrap_or_default()
 }
 

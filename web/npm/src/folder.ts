@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync, realpathSync, statSync } from "node:fs";
 import { isAbsolute, join, relative, resolve, sep } from "node:path";
 import * as messages from "../dist/locales/messages.js";
+import { decodeText } from "./lesson/text-file.js";
 
 /** Whether `name` is a relative path inside `folder`, also after following links. Throws if no such file exists. */
 export function isInside(folder: string, name: string): boolean {
@@ -19,7 +20,7 @@ type FolderFiles = [path: string, bytes: Uint8Array][];
 const MANIFEST_NAME = /\.(ya?ml|json|jsonl|ndjson)(\.gz)?$/i;
 const ARCHIVE_NAME = /\.(zip|tar|tgz|gz)$/i;
 
-/** Reads an entry of `files`: a text, an archive or a folder. Windows PowerShell saves a command's output as UTF-16. */
+/** Reads an entry of `files`: a text, an archive or a folder. */
 export function readListedFile(path: string, lang: string): string | Uint8Array | FolderFiles {
   if (statSync(path).isDirectory()) {
     return readFolder(path, lang);
@@ -31,12 +32,9 @@ export function readListedFile(path: string, lang: string): string | Uint8Array 
   if (ARCHIVE_NAME.test(path)) {
     return bytes;
   }
-  const encoding = bytes[0] === 0xff && bytes[1] === 0xfe ? "utf-16le" : "utf-8";
-  try {
-    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
-  } catch {
-    throw new Error(messages.figure_file_not_text(lang));
-  }
+  const text = decodeText(bytes);
+  if (text === undefined) throw new Error(messages.figure_file_not_text(lang));
+  return text;
 }
 
 /** Reads the JSON and YAML files in a folder and below it, except hidden ones. A link could lead outside, so it is refused. */

@@ -82,9 +82,12 @@ test("a scenario reads files only from its folder", async () => {
 test("a listed file is UTF-8 or UTF-16 text", async () => {
   const text = "{apiVersion: v1, kind: ConfigMap, metadata: {name: saved, namespace: default}} # é";
   const build = () => figure(`${OWNER}files: [saved.yaml]\n`, { folder });
-  await writeFile(join(folder, "saved.yaml"), `\ufeff${text}`, "utf16le");
-  const published = JSON.parse(JSON.parse(build().frames).source.files["saved.yaml"]);
-  assert.deepEqual(published.metadata, { name: "saved", namespace: "default" });
+  const utf16 = () => Buffer.from(`\ufeff${text}`, "utf16le");
+  for (const bytes of [utf16(), utf16().swap16()]) {
+    await writeFile(join(folder, "saved.yaml"), bytes);
+    const published = JSON.parse(JSON.parse(build().frames).source.files["saved.yaml"]);
+    assert.deepEqual(published.metadata, { name: "saved", namespace: "default" });
+  }
   await writeFile(join(folder, "saved.yaml"), text, "latin1");
   assert.throws(build, /scenario.yaml:17: .*save it as UTF-8/);
 });

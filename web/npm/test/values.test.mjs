@@ -59,10 +59,13 @@ test("a step reports a lost event under the name of its fault", async () => {
 
 test("a step reports a controller's sync with the controller's name", async () => {
   const actions = await actionsOf({ delete: { kind: "PersistentVolumeClaim", namespace: "shop", name: "data" } });
-  assert.deepEqual(actions.find(({ type }) => type === "sync"), {
-    type: "sync",
-    controller: "pvc-protection",
-    ref: "PersistentVolumeClaim shop/data",
-    id: "sync pvc-protection persistentvolumeclaims shop data",
-  });
+  assert.deepEqual(
+    actions.find(({ type }) => type === "sync"),
+    {
+      type: "sync",
+      controller: "pvc-protection",
+      ref: "PersistentVolumeClaim shop/data",
+      id: "sync pvc-protection persistentvolumeclaims shop data",
+    },
+  );
 });

@@ -114,7 +114,7 @@ async fn load(input: &mut Input) {
         && blob.size() <= Limits::default().get(Limit::SourceBytes) as f64
         && let Some(bytes) = read_range(blob, 0.0, blob.size()).await
     {
-        (input.bytes, input.blob) = (bytes.into(), None);
+        input.set_bytes(bytes.into());
     }
 }
 

@@ -1,6 +1,5 @@
 //! The objects of a cluster with their owners and dependents.
 
-use super::natural::natural;
 use kubeloupe_core::Map;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::gc::Identity;
@@ -347,7 +346,7 @@ impl Catalog {
         let (one, other) = (&self.get(left).identity, &self.get(right).identity);
         self.names
             .compare(one.kind, other.kind)
-            .then_with(|| natural(self.text(one.name), self.text(other.name)))
+            .then_with(|| alphanumeric_sort::compare_str(self.text(one.name), self.text(other.name)))
             .then_with(|| left.cmp(&right))
     }
 }

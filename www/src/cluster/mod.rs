@@ -3,7 +3,6 @@
 mod catalog;
 mod forest;
 mod log;
-mod natural;
 mod outcomes;
 mod ownership;
 mod source;

@@ -5,7 +5,6 @@ use crate::state::{ClusterDocument, Settings, Setup, Start};
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_engine::document::{ChangeName, Document, Editor, RunMoment};
 use kubeloupe_engine::kubectl::{Context, Environment, Input, Reply, Shell, TypedCommand};
-use kubeloupe_formats::input::decode_text;
 use serde_json::Value;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -197,7 +196,9 @@ impl DocumentStore {
     /// Lets the prompt read these files, until the page is closed.
     pub fn add_opened_files(&self, files: &[(String, Vec<u8>)]) {
         for (name, bytes) in files {
-            decode_text(bytes).inspect(|text| self.shell.borrow_mut().files.add_opened(name, text));
+            if let Ok(text) = (kubeloupe_formats::Source { name, bytes }).text() {
+                self.shell.borrow_mut().files.add_opened(name, &text);
+            }
         }
     }
 

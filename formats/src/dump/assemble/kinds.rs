@@ -133,7 +133,7 @@ impl Assembly<'_> {
         let custom_kind = CustomKind {
             group,
             kind,
-            resource: guess_plural(self.names, kind),
+            resource: self.names.intern(&guess_plural(self.names.text(kind))),
             scope: Scope::Cluster,
             versions: vec![served_version],
             known_from: KindSource::Objects,

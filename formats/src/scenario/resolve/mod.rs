@@ -343,7 +343,7 @@ fn declare_kind(declaration: DeclaredKind, names: &mut Names, kinds: &mut Kinds)
     let version = ServedVersion { api_version, served };
     let Some(existing_id) = kinds.find_by_group(group, kind) else {
         let resource = if resource == Name::EMPTY {
-            guess_plural(names, kind)
+            names.intern(&guess_plural(names.text(kind)))
         } else {
             resource
         };

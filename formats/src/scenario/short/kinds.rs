@@ -114,7 +114,7 @@ impl Expansion {
                 kind,
                 resource: match plural.as_str() {
                     Some(plural) => names.intern(plural),
-                    None => guess_plural(names, kind),
+                    None => names.intern(&guess_plural(names.text(kind))),
                 },
                 versions: vec![ServedVersion {
                     api_version: names.intern(&api_version),

@@ -11,7 +11,7 @@ pub use created::expand_created;
 use super::application::{assume, place_in_namespaces};
 use super::tree::{has_section, locate, read_tree};
 use crate::error::{LoadError, Problem};
-use crate::input::{Source, decode_text};
+use crate::input::Source;
 use crate::limits::Limits;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{Names, builtin_kinds};
@@ -22,8 +22,8 @@ pub use steps::is_command;
 /// Whether a file is a scenario in the short form. It can still be invalid.
 #[doc(hidden)]
 pub fn is_short_form(source: Source<'_>) -> bool {
-    let text =
-        decode_text(source.bytes).filter(|_| matches!(source.bytes, [0xfe | 0xff | 0, ..] | [_, 0, ..]));
+    // A compressed file is searched as it is.
+    let text = source.text();
     let source = Source {
         bytes: text.as_deref().map_or(source.bytes, str::as_bytes),
         ..source

@@ -1,9 +1,10 @@
 // Turns a Markdown page into the scenarios that `kubeloupe run` checks.
 import { describeProblem } from "../figure-error.js";
+import { decodeText } from "../lesson/text-file.js";
 import type { Block } from "../page.js";
 import { describe, Failure } from "./failure.js";
 import { lang, tr } from "./language.js";
-import type { Source } from "./sources.js";
+import { type Source, textOf } from "./sources.js";
 
 /** A scenario file, or a block of the page `name`. */
 export interface Scenario extends Source {
@@ -12,10 +13,14 @@ export interface Scenario extends Source {
 
 /** The blocks of a Markdown page. Any other file is one scenario. */
 export async function scenariosIn(file: Source): Promise<Scenario[]> {
-  const { name, bytes } = file;
-  if (!/\.(md|mdx|markdown)$/i.test(name)) return [file];
+  const { name } = file;
+  if (!/\.(md|mdx|markdown)$/i.test(name)) {
+    // The engine unpacks a compressed file, and refuses any other that is not text.
+    const text = decodeText(file.bytes);
+    return [text === undefined ? file : { ...file, bytes: Buffer.from(text) }];
+  }
   const { findBlocks } = await import("../page.js");
-  const text = new TextDecoder().decode(bytes);
+  const text = textOf(file);
   const blocks = findBlocks(name, text, lang);
   if (blocks.length > 0) return blocks.map((block) => ({ ...file, bytes: Buffer.from(block.text), block }));
   // The scenario reader also finds a pasted scenario in a block of another language.

@@ -5,7 +5,6 @@ import { isFigureName } from "../built-in-figures.js";
 import { figure as draw, type Figure, FigureError, type FigureOptions } from "../figure.js";
 import { describeProblem } from "../figure-error.js";
 import { sourceOfSvg } from "../image/source.js";
-import { decodeText } from "../lesson/text-file.js";
 import type { FrameFile } from "../lesson/types.js";
 import { withoutValues } from "../lesson/values.js";
 import { startTag } from "../markup.js";
@@ -15,7 +14,7 @@ import { BUILD_OPTIONS, buildOptions } from "./build-options.js";
 import type { Command } from "./command.js";
 import { Failure } from "./failure.js";
 import { lang, tr } from "./language.js";
-import { readSource } from "./sources.js";
+import { readSource, textOf } from "./sources.js";
 
 /** `kubeloupe figure` */
 export const figure: Command = {
@@ -42,7 +41,7 @@ export const figure: Command = {
     const word = (["all", "auto"] as const).find((word) => word === given.value("step"));
     const step = word ?? given.integer("step", 32n) ?? defaultStep;
     const { name, bytes } = isBuiltIn ? { name: input, bytes: Buffer.from(input) } : await readSource(input);
-    const text = decodeText(bytes) ?? new TextDecoder().decode(bytes);
+    const text = textOf({ name, bytes });
     let result: Figure;
     try {
       result = draw(sourceOfSvg(text) ?? text, {

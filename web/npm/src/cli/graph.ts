@@ -8,7 +8,7 @@ import { DUMP_COMMAND } from "./dump.js";
 import { Failure } from "./failure.js";
 import { lang, tr } from "./language.js";
 import { followed } from "./progress.js";
-import { findFiles, readSource } from "./sources.js";
+import { findFiles, readSource, textOf } from "./sources.js";
 import { VERSION_OPTIONS, versionWords } from "./version.js";
 
 /** `kubeloupe graph` */
@@ -55,7 +55,7 @@ export const graph: Command = {
         if (real === undefined) {
           return { text: report.dot(), remarks, same: true };
         }
-        const comparison = report.compare(real.name, new TextDecoder().decode(real.bytes), lang);
+        const comparison = report.compare(real.name, textOf(real), lang);
         try {
           const text = given.has("json") ? comparison.json() : comparison.text(lang);
           return { text, remarks, same: comparison.same() };

@@ -38,10 +38,10 @@ export function exploreChallenge({ name, bytes, block }: Scenario, maxMoves: num
   return JSON.parse(withFailure(() => loadPlayer().exploreChallenge(name, bytes, lang, maxMoves, block?.lens)));
 }
 
-/** Plain scenarios do not need the player's module, which parses the others. No key shows in gzip or UTF-16. */
+/** Plain scenarios do not need the player's module, which parses the others. No key shows in gzip. */
 function mayBeLesson({ bytes }: Scenario): boolean {
   const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-  const isPacked = buffer[0] === GZIP_FIRST_BYTE || buffer.subarray(0, 4).includes(0);
+  const isPacked = buffer[0] === GZIP_FIRST_BYTE;
   return isPacked || ["lesson", "tree", "steps"].some((field) => buffer.includes(field));
 }
 

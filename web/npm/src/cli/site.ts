@@ -10,6 +10,7 @@ import { complaint, Failure } from "./failure.js";
 import { tr } from "./language.js";
 import { diskStore } from "./site-cache.js";
 import { packaged, SiteFolder, sha256, writeIfChanged } from "./site-folder.js";
+import { textOf } from "./sources.js";
 import type { Terminal } from "./terminal.js";
 
 const HUGO_HOOK = "render-codeblock-kubeloupe.html";
@@ -122,7 +123,8 @@ async function prepareHugo({ folder = ".", hasBuiltIns, ...options }: Options): 
   const figures: Record<string, { path: string; options: string; html: string }[]> = {};
   const files = readdirSync(content, { recursive: true, encoding: "utf8" }).sort();
   for (const file of files.filter((name) => /\.(md|markdown)$/.test(name))) {
-    const [path, text] = [join(content, file), readFileSync(join(content, file), "utf8")];
+    const path = join(content, file);
+    const text = textOf({ name: path, bytes: readFileSync(path) });
     hasBuiltIns ||= hasElement(text);
     for (const fence of findFences(path, text)) {
       const key = sha256(fence.text.trim());

@@ -14,6 +14,7 @@ import { join } from "node:path";
 import { CHUNK_BYTES, type ChunkedSource, readWhole } from "../chunks.js";
 import { host } from "../engines.js";
 import type { PassedOver, Source } from "../input.js";
+import { decodeText } from "../lesson/text-file.js";
 import { Failure } from "./failure.js";
 import { tr } from "./language.js";
 
@@ -234,4 +235,11 @@ function attempt<T>(name: string, work: () => T): T {
 
 function codeOf(error: unknown): unknown {
   return error instanceof Error && "code" in error ? error.code : undefined;
+}
+
+/** The text of a file that cannot be compressed. */
+export function textOf({ name, bytes }: Pick<Source, "name" | "bytes">): string {
+  const text = decodeText(bytes);
+  if (text === undefined) throw new Failure(tr("cli_not_text", { name }));
+  return text;
 }

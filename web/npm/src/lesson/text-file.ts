@@ -1,9 +1,11 @@
-/** Decodes a file as the reader of dumps does: UTF-8, or UTF-16 as PowerShell writes it. `undefined` if it is neither. */
+const ENCODING_BY_MARK: Readonly<Record<string, string>> = { "255,254": "utf-16le", "254,255": "utf-16be" };
+
+/** Decodes UTF-8, or UTF-16 that starts with a byte order mark. `undefined` if the bytes are not such a text. */
 export function decodeText(content: ArrayBuffer | Uint8Array): string | undefined {
-  const [first, second] = new Uint8Array(content);
-  const encoding = first === 0xff || second === 0 ? "utf-16le" : first === 0xfe || first === 0 ? "utf-16be" : "utf-8";
+  const encoding = ENCODING_BY_MARK[new Uint8Array(content.slice(0, 2)).join()];
   try {
-    return new TextDecoder(encoding, { fatal: true }).decode(content);
+    const text = new TextDecoder(encoding, { fatal: true }).decode(content);
+    return text.includes("\0") ? undefined : text;
   } catch {
     return undefined;
   }

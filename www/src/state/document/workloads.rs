@@ -77,11 +77,9 @@ impl EditableStart {
         complete_drawn(&mut manifest, workload, started);
         remove_fields(&mut manifest, "", &["status"]);
         remove_fields(&mut manifest, "/metadata", &SERVER_FIELDS);
-        let mut text = String::new();
-        yaml::emit(&manifest, 0, &mut text);
         let replicas = manifest["spec"]["replicas"].as_u64().unwrap_or(1).try_into().ok();
         Some(WrittenWorkload {
-            yaml: text,
+            yaml: yaml::manifest_yaml(&manifest),
             replicas: replicas.filter(|_| SCALABLE_KINDS.contains(&&*workload.kind)),
             budget: self.budget_mut(&manifest).map(|budget| budget["spec"].clone()),
             manifest,

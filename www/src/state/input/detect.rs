@@ -102,7 +102,6 @@ pub(super) fn is_scenario_text(name: &str, text: &str) -> bool {
     if bytes.len() <= MAX_SHORT_FORM_BYTES && is_short_form(kubeloupe_formats::Source { name, bytes }) {
         return true;
     }
-    let text = text.trim_start_matches('\u{feff}');
     let says = |line: &str| {
         let key = line
             .trim_start_matches(['{', ' ', '"', '\''])

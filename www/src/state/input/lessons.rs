@@ -3,7 +3,7 @@
 use super::detect::is_scenario_text;
 use super::{Input, Inputs};
 use kubeloupe_engine::lesson;
-use kubeloupe_formats::input::{Source, decode_text};
+use kubeloupe_formats::input::Source;
 use kubeloupe_formats::scenario::is_short_form;
 use kubeloupe_puzzle::is_puzzle;
 use serde::Serialize;
@@ -103,17 +103,15 @@ fn has_json_key(text: &str, key: &str) -> bool {
         && first_value().is_some_and(|json| json.map_or(true, |json| json.get(key).is_some()))
 }
 
-/// A file's text, and whether its encoding is supported.
+/// A file's text, and whether its bytes could be decoded. If not, the rest of it still tells what the file was meant to be.
 fn text(file: &Input) -> (Cow<'_, str>, bool) {
-    /// A larger file that is not UTF-8 can only be a dump.
-    const MAX_CONVERTED_BYTES: usize = 4 << 20;
-    if file.bytes.len() > MAX_CONVERTED_BYTES {
-        return (str::from_utf8(&file.bytes).unwrap_or_default().into(), true);
+    /// A larger file that is not text can only be a compressed dump.
+    const MAX_DAMAGED_BYTES: usize = 4 << 20;
+    match str::from_utf8(&file.bytes) {
+        Ok(text) => (text.into(), true),
+        Err(_) if file.bytes.len() > MAX_DAMAGED_BYTES => (Cow::default(), false),
+        Err(_) => (String::from_utf8_lossy(&file.bytes), false),
     }
-    decode_text(&file.bytes).map_or_else(
-        || (String::from_utf8_lossy(&file.bytes), false),
-        |text| (text, true),
-    )
 }
 
 #[cfg(test)]

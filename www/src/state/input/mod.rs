@@ -56,12 +56,27 @@ pub struct Input {
 
 impl Input {
     pub fn new(name: impl Into<String>, bytes: impl Into<Cow<'static, [u8]>>) -> Self {
-        Input {
+        let mut input = Input {
             name: name.into(),
-            bytes: bytes.into(),
+            bytes: Cow::default(),
             found: false,
             blob: None,
-        }
+        };
+        input.set_bytes(bytes.into());
+        input
+    }
+
+    /// Text becomes UTF-8 without a byte order mark. The readers unpack other bytes, or refuse them.
+    pub fn set_bytes(&mut self, bytes: Cow<'static, [u8]>) {
+        let source = kubeloupe_formats::Source {
+            name: "",
+            bytes: &bytes,
+        };
+        self.bytes = match source.text() {
+            Ok(text) if *text.as_bytes() != *bytes => text.into_owned().into_bytes().into(),
+            _ => bytes,
+        };
+        self.blob = None;
     }
 }
 

@@ -100,27 +100,3 @@ pub fn name(catalog: &Catalog, kind: &str, namespace: &str, owner: Option<Object
         .find(|name| catalog.find(kind, namespace, name).is_none())
         .unwrap_or_default()
 }
-
-/// The usual resource name of a kind, such as `policies` for `Policy`.
-pub fn plural(kind: &str) -> String {
-    let word = kind.to_lowercase();
-    match word.strip_suffix('y') {
-        Some(stem) if !stem.ends_with(['a', 'e', 'i', 'o', 'u']) => format!("{stem}ies"),
-        _ if ["s", "x", "z", "ch", "sh"]
-            .iter()
-            .any(|ending| word.ends_with(ending)) =>
-        {
-            format!("{word}es")
-        }
-        _ => format!("{word}s"),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    #[test]
-    fn plurals_follow_english_spelling() {
-        let plurals = ["Database", "Policy", "Gateway", "Mesh"].map(super::plural);
-        assert_eq!(plurals, ["databases", "policies", "gateways", "meshes"]);
-    }
-}

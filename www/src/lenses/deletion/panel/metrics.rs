@@ -6,6 +6,7 @@ use crate::text::format_duration;
 use crate::ui::use_lang;
 use kubeloupe_core::gc::{DotForm, dot_nodes, write_dot};
 use kubeloupe_core::sim::{Metrics, World};
+use kubeloupe_formats::LoadError;
 use kubeloupe_formats::dot::{DotGraph, diff, read};
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::text::{Lang, describe_error};
@@ -42,7 +43,7 @@ pub fn CollectorMetrics() -> Html {
                 let text = read_text(&file).await;
                 let report = stores
                     .workspace
-                    .with_world(|world| compare(world, &file.name(), &text, lang));
+                    .with_world(|world| compare(world, &file.name(), text, lang));
                 let report = report.unwrap_or_default();
                 differences.set(
                     report
@@ -139,8 +140,8 @@ fn dot(world: &World, form: DotForm) -> String {
 }
 
 /// The differences between a cluster's graph and the simulated one, or why the file is invalid.
-fn compare(world: &World, name: &str, text: &str, lang: Lang) -> String {
-    match read(name, text, &Limits::default()) {
+fn compare(world: &World, name: &str, text: Result<String, LoadError>, lang: Lang) -> String {
+    match text.and_then(|text| read(name, &text, &Limits::default())) {
         Ok(real) => {
             let simulated = DotGraph::from_nodes(&world.cluster().names, &dot_nodes(world.gc().graph()));
             diff(&real, &simulated).text(lang)

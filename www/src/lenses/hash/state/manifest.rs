@@ -1,8 +1,14 @@
 use kubeloupe_core::hash::{HASH_LABEL, Template, Value};
+use kubeloupe_core::hash::{IntegerFormat, go_json};
 use kubeloupe_formats::template::TemplateObject;
 
 /// The smallest manifest that has this object's identity and this template.
-pub(super) fn manifest(object: &TemplateObject, template: &Template) -> Value {
+pub(super) fn manifest(object: &TemplateObject, template: &Template) -> serde_json::Value {
+    let text = go_json(&wrapped_template(object, template), IntegerFormat::Exact);
+    serde_json::from_str(&text).unwrap_or_default()
+}
+
+fn wrapped_template(object: &TemplateObject, template: &Template) -> Value {
     let template = template.value().clone();
     if object.kind.is_empty() {
         return template;

@@ -3,8 +3,8 @@
 use super::manifest::manifest;
 use super::{CompareWith, HashState, Panel, Search, Workload};
 use crate::state::{LensSource, LensState, ScenarioSource};
+use kubeloupe_core::hash::Form;
 use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
-use kubeloupe_core::hash::{Form, IntegerFormat, go_json};
 use kubeloupe_core::object::merge_fields;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
@@ -184,11 +184,7 @@ impl HashState {
 }
 
 pub(super) fn manifest_json(workload: &Workload) -> Value {
-    let text = go_json(
-        &manifest(&workload.object, &workload.template),
-        IntegerFormat::Exact,
-    );
-    let mut object = serde_json::from_str(&text).unwrap_or_default();
+    let mut object = manifest(&workload.object, &workload.template);
     if !workload.object.kind.is_empty() {
         merge_fields(
             &mut object,

@@ -146,7 +146,7 @@ impl Workload {
 }
 
 fn editable_yaml(object: &TemplateObject, template: &Template) -> Option<Rc<str>> {
-    let text = yaml::document(&manifest(object, template));
+    let text = yaml::to_yaml(&manifest(object, template));
     (text.len() <= MAX_EDITED_BYTES).then(|| text.into())
 }
 

@@ -1,6 +1,6 @@
 //! Exports a document as manifests.
 
-use crate::state::yaml::emit;
+use crate::state::yaml::manifest_yaml;
 use kubeloupe_core::object::{Facts, Kind, KindSource, Name, Object, Scope, merge_fields};
 use kubeloupe_core::{Map, Set};
 use kubeloupe_engine::document::initial::{InitialState, required_fields};
@@ -29,7 +29,7 @@ pub fn manifest(document: &InitialState, about: &str) -> String {
     }
     for kind in drawn_kinds(document) {
         text.push_str("---\n");
-        emit(&definition(document, kind), 0, &mut text);
+        text.push_str(&manifest_yaml(&definition(document, kind)));
     }
     for object in order {
         text.push_str("---\n");
@@ -48,7 +48,7 @@ pub fn manifest(document: &InitialState, about: &str) -> String {
                 ),
             );
         }
-        emit(&shown(document, object), 0, &mut text);
+        text.push_str(&manifest_yaml(&shown(document, object)));
     }
     text
 }
