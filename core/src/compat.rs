@@ -20,7 +20,8 @@ impl Config {
 
     /// The controllers that the input lists. A file without `controllers` and a `#v1/` link list none.
     pub fn listed_controllers(&self) -> Option<ControllerSet> {
-        (!self.start.without_reconcilers).then_some(self.controllers)
+        let is_listed = self.start.lists_controllers || self.controllers != ControllerSet::BASIC;
+        (is_listed && !self.start.without_reconcilers).then_some(self.controllers)
     }
 
     /// Disables the reconcilers. Also unsets the delay of a pod's start if it has its default value and no other

@@ -61,7 +61,7 @@
 //! # Where to go next
 //!
 //! - [`sim::History`] adds rewinding and branching.
-//! - [`analyse`] forecasts deletions and finds stuck objects.
+//! - [`analyse`] forecasts deletions and finds stuck objects. `kubeloupe-formats` reports its results.
 //! - [`hash`] computes the `pod-template-hash`.
 //! - [`versions`] lists the differences between Kubernetes versions.
 #![no_std]
@@ -69,23 +69,31 @@
 
 extern crate alloc;
 
+#[doc(hidden)]
 pub mod agents;
 pub mod analyse;
 pub mod apiserver;
 mod compat;
 pub mod controllers;
+#[doc(hidden)]
 pub mod gc;
 pub mod hash;
+#[doc(hidden)]
 pub mod informer;
 mod interface;
+#[doc(hidden)]
 pub mod job;
-pub mod model;
+mod model;
+#[doc(hidden)]
 pub mod namespace;
+#[doc(hidden)]
 pub mod nodes;
 pub mod object;
+#[doc(hidden)]
 pub mod queue;
 pub mod sim;
 pub mod versions;
+#[doc(hidden)]
 pub mod workloads;
 
 /// A hash map that iterates in the order of insertion, so that hashes never affect a result.

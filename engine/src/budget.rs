@@ -3,10 +3,10 @@
 //! A unit is roughly a microsecond in the optimised WebAssembly build. `cargo xtask limits "Lesson work"` times the
 //! shapes that the weights are fitted to. Outside [`limited`], nothing is counted.
 
-use crate::{Lens, Run};
+use crate::{Run, lens::Lens};
 use kubeloupe_core::object::{Facts, Time};
 use kubeloupe_core::sim::World;
-use kubeloupe_formats::scenario::ScenarioRun;
+use kubeloupe_formats::scenario::internal::ScenarioRun;
 use std::cell::Cell;
 
 /// The units for all runs of a lesson.

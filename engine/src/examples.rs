@@ -45,7 +45,6 @@ impl Example {
     pub const ALL: &[Example] = examples!("compat/samples");
 
     /// The current form of this example, in which all controllers run.
-    #[doc(hidden)]
     pub fn authored(self) -> Self {
         let current = AUTHORED.iter().find(|example| example.name == self.name);
         current.copied().unwrap_or(self)

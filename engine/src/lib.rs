@@ -4,8 +4,7 @@
 //! timeline. Each of the app's views supplies a [`Recorder`], which collects the data that the view draws.
 //!
 //! [`kubectl`] turns a command into scenario actions. The modules that are hidden from this documentation exist for the
-//! app and the npm package. Items in them that have been released stay compatible, but items added since then can
-//! change at any time.
+//! app and the npm package, and can change at any time.
 //!
 //! Nothing here reads a clock or blocks: the caller advances a session a few steps at a time, and cancels it by
 //! dropping it.
@@ -44,7 +43,8 @@ pub mod figure;
 #[doc(hidden)]
 pub mod glossary;
 pub mod kubectl;
-mod lens;
+#[doc(hidden)]
+pub mod lens;
 #[doc(hidden)]
 pub mod lesson;
 #[doc(hidden)]
@@ -53,7 +53,8 @@ pub mod nodes;
 pub mod picture;
 mod recorder;
 mod run;
-mod scenario_file;
+#[doc(hidden)]
+pub mod scenario_file;
 mod session;
 #[doc(hidden)]
 pub mod text;
@@ -72,9 +73,11 @@ mod messages {
     include!(concat!(env!("OUT_DIR"), "/messages.rs"));
 }
 
-#[doc(hidden)]
-pub use lens::Lens;
 pub use recorder::{RecordedStep, Recorder};
-pub use run::{Branch, Run};
-pub use scenario_file::ScenarioFile;
+pub use run::Run;
 pub use session::Session;
+
+/// The examples of the manual.
+#[cfg(doctest)]
+#[doc = include_str!("../../docs/rust.md")]
+mod manual {}

@@ -25,27 +25,9 @@ impl<R: Recorder> Session<R> {
         }
     }
 
-    /// Adds a run for comparison. Call this before seeking.
-    #[must_use]
-    pub fn with(mut self, run: Run<R>) -> Self {
-        self.runs.push(run);
-        self.timeline = vec![vec![0]; self.runs.len()];
-        self
-    }
-
     /// The first run.
     pub fn primary(&self) -> &Run<R> {
         &self.runs[0]
-    }
-
-    /// All runs.
-    pub fn runs(&self) -> &[Run<R>] {
-        &self.runs
-    }
-
-    /// All runs. If there are several, call [`truncate`](Session::truncate) before changing their steps.
-    pub fn runs_mut(&mut self) -> &mut [Run<R>] {
-        &mut self.runs
     }
 
     /// Simulates up to `steps` further steps of the run that is furthest behind. Returns whether all runs have ended.
@@ -73,6 +55,58 @@ impl<R: Recorder> Session<R> {
         Ok(())
     }
 
+    /// Whether all runs have been simulated to their ends.
+    pub fn is_complete(&self) -> bool {
+        self.runs.iter().all(Run::is_complete)
+    }
+
+    /// The position that the user sees.
+    pub fn position(&self) -> usize {
+        if self.timeline.is_empty() {
+            self.primary().position()
+        } else {
+            self.position
+        }
+    }
+
+    /// The last position of the timeline that has been simulated.
+    pub fn length(&self) -> usize {
+        self.timeline
+            .first()
+            .map_or(self.primary().length(), |positions| positions.len() - 1)
+    }
+
+    /// The virtual time at a position.
+    pub fn time(&self, position: usize) -> Time {
+        let times = self
+            .runs
+            .iter()
+            .enumerate()
+            .map(|(index, run)| run.times()[self.run_position(index, position)]);
+        times.max().unwrap_or_default()
+    }
+}
+
+#[doc(hidden)]
+impl<R: Recorder> Session<R> {
+    /// Adds a run for comparison. Call this before seeking.
+    #[must_use]
+    pub fn with(mut self, run: Run<R>) -> Self {
+        self.runs.push(run);
+        self.timeline = vec![vec![0]; self.runs.len()];
+        self
+    }
+
+    /// All runs.
+    pub fn runs(&self) -> &[Run<R>] {
+        &self.runs
+    }
+
+    /// All runs. If there are several, call [`truncate`](Session::truncate) before changing their steps.
+    pub fn runs_mut(&mut self) -> &mut [Run<R>] {
+        &mut self.runs
+    }
+
     /// Discards the steps after the current position.
     pub fn truncate(&mut self) -> Result<(), HistoryError> {
         for positions in &mut self.timeline {
@@ -96,43 +130,12 @@ impl<R: Recorder> Session<R> {
         }
     }
 
-    /// Whether all runs have been simulated to their ends.
-    pub fn is_complete(&self) -> bool {
-        self.runs.iter().all(Run::is_complete)
-    }
-
-    /// The position that the user sees.
-    pub fn position(&self) -> usize {
-        if self.timeline.is_empty() {
-            self.primary().position()
-        } else {
-            self.position
-        }
-    }
-
-    /// The last position of the timeline that has been simulated.
-    pub fn length(&self) -> usize {
-        self.timeline
-            .first()
-            .map_or(self.primary().length(), |positions| positions.len() - 1)
-    }
-
     /// How many steps the run at `index` has taken at a position of the timeline.
     pub fn run_position(&self, index: usize, position: usize) -> usize {
         let position = position.min(self.length());
         self.timeline
             .get(index)
             .map_or(position, |positions| positions[position])
-    }
-
-    /// The virtual time at a position.
-    pub fn time(&self, position: usize) -> Time {
-        let times = self
-            .runs
-            .iter()
-            .enumerate()
-            .map(|(index, run)| run.times()[self.run_position(index, position)]);
-        times.max().unwrap_or_default()
     }
 
     /// The first simulated position for which `predicate` returns true. `predicate` must also return true for all later

@@ -13,7 +13,7 @@ mod tests {
     use super::*;
     use kubeloupe_formats::Source;
     use kubeloupe_formats::limits::Limits;
-    use kubeloupe_formats::scenario::read_tree;
+    use kubeloupe_formats::scenario::internal::read_tree;
     use serde_json::json;
 
     #[test]

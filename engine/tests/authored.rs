@@ -2,13 +2,15 @@
 
 use crate::common::source;
 use expect_test::expect;
-use kubeloupe_engine::ScenarioFile;
 use kubeloupe_engine::figure::Width;
 use kubeloupe_engine::kubectl::{self, Context};
 use kubeloupe_engine::lesson::{Lesson, Script};
+use kubeloupe_engine::scenario_file::ScenarioFile;
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::scenario::{RunOptions, ScenarioRun, read_scenario, run_scenario};
-use kubeloupe_formats::text::{Lang, describe_note};
+use kubeloupe_formats::scenario::internal::ScenarioRun;
+use kubeloupe_formats::scenario::{RunOptions, read_scenario, run_scenario};
+use kubeloupe_formats::text::Lang;
+use kubeloupe_formats::text::internal::describe_note;
 
 /// A figure of a tree, whose lines are separated by `;`.
 fn figure(tree: &str, commands: &[&str]) -> String {

@@ -4,7 +4,7 @@ use crate::challenge_routes::start_built_in;
 use crate::common::source;
 use crate::lesson_challenges::play;
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::scenario::read_expanded;
+use kubeloupe_formats::scenario::internal::read_expanded;
 use serde_json::Value;
 use std::fs;
 use std::path::Path;

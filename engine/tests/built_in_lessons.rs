@@ -4,7 +4,7 @@ use crate::common::source;
 use crate::lesson_scenes::{array_items, plain_text, read_script};
 use kubeloupe_engine::lesson::Script;
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::scenario::read_tree;
+use kubeloupe_formats::scenario::internal::read_tree;
 use kubeloupe_formats::text::Lang::En;
 use serde_json::{Value, json};
 use std::fs;

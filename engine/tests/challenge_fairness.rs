@@ -6,7 +6,7 @@ use crate::lesson_challenges::{play, start_exercise, tone_and_message};
 use crate::lesson_scenes::{array_items, job_lesson, plain_text};
 use crate::lesson_search::outlook;
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::scenario::read_tree;
+use kubeloupe_formats::scenario::internal::read_tree;
 use serde_json::{Value, json};
 use std::fs;
 

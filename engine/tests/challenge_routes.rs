@@ -5,7 +5,7 @@ use crate::lesson_challenges::{play, start_exercise};
 use crate::lesson_scenes::{array_items, plain_text};
 use kubeloupe_engine::lesson::Exercise;
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::scenario::read_tree;
+use kubeloupe_formats::scenario::internal::read_tree;
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::fs;

@@ -8,6 +8,7 @@ mod steps;
 use crate::common::{example_story, run_to_end};
 use crate::pictures::legibility::{assert_legible, boxes, texts};
 use kubeloupe_core::object::{Name, Time};
+use kubeloupe_engine::Run;
 use kubeloupe_engine::events::KeySteps;
 use kubeloupe_engine::examples::Example;
 use kubeloupe_engine::figure::{
@@ -15,7 +16,7 @@ use kubeloupe_engine::figure::{
 };
 use kubeloupe_engine::lesson::Lesson;
 use kubeloupe_engine::picture::Clip;
-use kubeloupe_engine::{Lens, Run, ScenarioFile};
+use kubeloupe_engine::{lens::Lens, scenario_file::ScenarioFile};
 use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;

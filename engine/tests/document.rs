@@ -2,12 +2,15 @@
 
 use crate::common::{sample, source};
 use kubeloupe_core::object::{Duration, Time};
-use kubeloupe_core::sim::{Action, Random, Schedule, World};
+use kubeloupe_core::sim::internal::Random;
+use kubeloupe_core::sim::{Action, Schedule, World};
 use kubeloupe_engine::document::{Document, Editor, Operation, Performance, RunMoment};
 use kubeloupe_engine::kubectl::{self, Context};
-use kubeloupe_engine::{RecordedStep, Recorder, Run, ScenarioFile, Session};
+use kubeloupe_engine::scenario_file::ScenarioFile;
+use kubeloupe_engine::{RecordedStep, Recorder, Run, Session};
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::scenario::{RunOptions, Scenario, ScenarioRun, read_expanded};
+use kubeloupe_formats::scenario::internal::{ScenarioRun, read_expanded};
+use kubeloupe_formats::scenario::{RunOptions, Scenario};
 use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};
 

@@ -15,7 +15,8 @@ use kubeloupe_core::sim::{Action, Fault, Schedule, World};
 use kubeloupe_engine::kubectl::{Context, Outcome, run};
 use kubeloupe_formats::dump::Epoch;
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::scenario::{Scenario, read_action, read_scenario};
+use kubeloupe_formats::scenario::internal::read_action;
+use kubeloupe_formats::scenario::{Scenario, read_scenario};
 use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};
 

@@ -3,9 +3,9 @@
 use crate::common::{docs_example, source};
 use crate::lesson_scenes::{array_items, compile, job_lesson, read_script, warnings};
 use expect_test::expect;
-use kubeloupe_engine::ScenarioFile;
 use kubeloupe_engine::figure::Story;
 use kubeloupe_engine::lesson::Script;
+use kubeloupe_engine::scenario_file::ScenarioFile;
 use kubeloupe_formats::text::Lang::En;
 use serde_json::{Value, json};
 
@@ -68,7 +68,7 @@ lesson: {{ view: nodes, steps: [{{ say: a }}] }}"
         );
         let story = Story::open(
             ScenarioFile::new("a.yaml", &text),
-            kubeloupe_engine::Lens::Nodes.into(),
+            kubeloupe_engine::lens::Lens::Nodes.into(),
         )
         .unwrap();
         let (caption, warnings) = (story.events().last().unwrap().caption(En), warnings(&text));

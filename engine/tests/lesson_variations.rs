@@ -6,7 +6,7 @@ use crate::lesson_scenes::{array_items, plain_text};
 use kubeloupe_core::object::Duration;
 use kubeloupe_engine::lesson::Script;
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::scenario::{parse_duration, read_expanded};
+use kubeloupe_formats::scenario::internal::{parse_duration, read_expanded};
 use kubeloupe_formats::text::Lang::En;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;

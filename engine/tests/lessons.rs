@@ -2,8 +2,8 @@
 
 use crate::common::{docs_example, source};
 use expect_test::expect;
-use kubeloupe_engine::ScenarioFile;
 use kubeloupe_engine::lesson::{Lesson, Player, check, is_lesson, list_events};
+use kubeloupe_engine::scenario_file::ScenarioFile;
 use kubeloupe_formats::text::Lang::{En, Zh};
 
 fn read_lesson(text: &str) -> Lesson {
@@ -86,7 +86,14 @@ fn the_player_checks_each_prediction_once() {
     assert!(player.is_asking() && player.feedback(En).is_none());
     let submit_answer = |subjects: &[&str]| {
         let mut player = player.clone();
-        subjects.iter().for_each(|subject| player.toggle_subject(subject));
+        for subject in subjects {
+            let mut choices = player.step().unwrap().prediction.as_ref().unwrap().choices.iter();
+            player.toggle(
+                choices
+                    .position(|choice| choice.subject.as_deref() == Some(subject))
+                    .unwrap(),
+            );
+        }
         player.forward();
         player
     };
@@ -199,7 +206,7 @@ fn missing_event_error_lists_the_actual_events() {
 
 #[test]
 fn a_json_lesson_above_the_size_limit_is_rejected() {
-    let json = kubeloupe_formats::scenario::read_tree(source(example()), Default::default())
+    let json = kubeloupe_formats::scenario::internal::read_tree(source(example()), Default::default())
         .unwrap()
         .to_string();
     let json_at_limit = json.clone() + &" ".repeat(256 * 1024 - json.len());

@@ -3,11 +3,13 @@
 use kubeloupe_core::apiserver::Change;
 use kubeloupe_core::nodes::Limiter;
 use kubeloupe_core::object::{Duration, Facts, Name, Object, Time};
-use kubeloupe_core::sim::{Actor, Effect, Random};
+use kubeloupe_core::sim::internal::Random;
+use kubeloupe_core::sim::{Actor, Effect};
 use kubeloupe_engine::figure::{Viewport, ZonePicture};
 use kubeloupe_engine::nodes::{NodeRecorder, NodeReport, Roster};
+use kubeloupe_engine::scenario_file::ScenarioFile;
 use kubeloupe_engine::text::format_time;
-use kubeloupe_engine::{RecordedStep, Recorder, Run, ScenarioFile};
+use kubeloupe_engine::{RecordedStep, Recorder, Run};
 use kubeloupe_formats::scenario::Scenario;
 use kubeloupe_formats::text::Lang::En;
 use serde_json::{Value, json};

@@ -2,13 +2,14 @@
 
 use crate::common::{sample, source};
 use kubeloupe_core::object::{Duration, Time};
-use kubeloupe_core::sim::Random;
-use kubeloupe_engine::ScenarioFile;
+use kubeloupe_core::sim::internal::Random;
 use kubeloupe_engine::examples::Example;
 use kubeloupe_engine::lesson::{Lesson, Script};
+use kubeloupe_engine::scenario_file::ScenarioFile;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::result::StepResult;
-use kubeloupe_formats::scenario::{RunOptions, ScenarioRun, read_expanded};
+use kubeloupe_formats::scenario::RunOptions;
+use kubeloupe_formats::scenario::internal::{ScenarioRun, read_expanded};
 use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};
 use std::fs;

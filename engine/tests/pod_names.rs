@@ -1,12 +1,13 @@
 //! Generated names are stable, and a figure can name their Pods in every field.
 
 use crate::upgrade::read_strictly;
-use kubeloupe_core::sim::Random;
-use kubeloupe_engine::ScenarioFile;
+use kubeloupe_core::sim::internal::Random;
 use kubeloupe_engine::figure::Width;
 use kubeloupe_engine::lesson::Script;
+use kubeloupe_engine::scenario_file::ScenarioFile;
+use kubeloupe_formats::scenario::RunOptions;
+use kubeloupe_formats::scenario::internal::ScenarioRun;
 use kubeloupe_formats::scenario::pod_names::CreatedPod;
-use kubeloupe_formats::scenario::{RunOptions, ScenarioRun};
 use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;

@@ -1,8 +1,9 @@
 //! The scheduler's rules that the recordings do not isolate, and the field `zones`.
 
 use crate::zone_recordings::{manifests, pods_by_app};
-use kubeloupe_engine::ScenarioFile;
-use kubeloupe_formats::scenario::{RunOptions, Scenario, ScenarioRun};
+use kubeloupe_engine::scenario_file::ScenarioFile;
+use kubeloupe_formats::scenario::internal::ScenarioRun;
+use kubeloupe_formats::scenario::{RunOptions, Scenario};
 use serde_json::{Value, json};
 
 pub(crate) const ZONE: &str = "topology.kubernetes.io/zone";
@@ -32,7 +33,7 @@ pub(crate) fn workload(kind: &str, name: &str, replicas: u32, spec: &str) -> Val
 /// An authored cluster with three zones, unless `fields` replace them.
 pub(crate) fn cluster(objects: &[Value], fields: &str) -> Scenario {
     let mut file = json!({ "kubeloupe": "v1", "authored": true, "zones": 3, "objects": objects });
-    kubeloupe_core::object::merge_fields(&mut file, &yaml(&format!("{{{fields}}}")));
+    kubeloupe_core::object::internal::merge_fields(&mut file, &yaml(&format!("{{{fields}}}")));
     ScenarioFile::new("a.json", file.to_string()).read().unwrap()
 }
 

@@ -5,7 +5,8 @@ use crate::common::{run_to_end, source};
 use kubeloupe_core::sim::{Action, BranchId, Fault, Schedule};
 use kubeloupe_engine::{RecordedStep, Recorder, Run, Session};
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::scenario::{RunOptions, Scenario, ScenarioRun, read_scenario};
+use kubeloupe_formats::scenario::internal::ScenarioRun;
+use kubeloupe_formats::scenario::{RunOptions, Scenario, read_scenario};
 use std::sync::Arc;
 
 /// Deletes an owner with one dependent at the given time.

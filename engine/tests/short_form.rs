@@ -1,8 +1,8 @@
 //! Scenarios with `tree` and `steps`.
 
 use expect_test::expect;
-use kubeloupe_engine::ScenarioFile;
 use kubeloupe_engine::lesson::{Lesson, LessonError, Script};
+use kubeloupe_engine::scenario_file::ScenarioFile;
 use kubeloupe_formats::Source;
 use kubeloupe_formats::text::Lang;
 use std::fs;

@@ -8,7 +8,7 @@ use crate::upgrade::read_strictly;
 use kubeloupe_core::object::Time;
 use kubeloupe_engine::figure::{Viewport, ZonePicture};
 use kubeloupe_engine::lesson::inline_files;
-use kubeloupe_formats::scenario::parse_duration;
+use kubeloupe_formats::scenario::internal::parse_duration;
 use kubeloupe_formats::text::Lang::{self, En};
 use serde_json::Value;
 

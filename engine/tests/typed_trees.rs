@@ -2,7 +2,7 @@
 
 use crate::common::source;
 use crate::scripted_actors::error;
-use kubeloupe_formats::scenario::read_expanded;
+use kubeloupe_formats::scenario::internal::read_expanded;
 use serde_json::Value;
 
 fn expand(tree: &str) -> Value {

@@ -1,11 +1,13 @@
 //! Compares applications during a failure or a drain with the recordings in `tests/recordings/zones`.
 
 use crate::common::source;
-use kubeloupe_core::controllers::is_healthy;
+use kubeloupe_core::controllers::internal::is_healthy;
 use kubeloupe_core::object::{Facts, Time};
 use kubeloupe_core::sim::World;
-use kubeloupe_engine::{Run, ScenarioFile, kubectl};
-use kubeloupe_formats::scenario::{Scenario, read_scenario, read_trees};
+use kubeloupe_engine::scenario_file::ScenarioFile;
+use kubeloupe_engine::{Run, kubectl};
+use kubeloupe_formats::scenario::internal::read_trees;
+use kubeloupe_formats::scenario::{Scenario, read_scenario};
 use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;

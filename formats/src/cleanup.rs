@@ -4,7 +4,7 @@ pub(crate) use crate::finalizer::Cleanup;
 
 use crate::finalizer::{CleanupRule, KnownFinalizer, known_finalizer};
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::controllers::is_operator_finalizer;
+use kubeloupe_core::controllers::internal::is_operator_finalizer;
 use kubeloupe_core::object::{Name, Object};
 use serde_json::Value;
 
@@ -67,7 +67,7 @@ mod tests {
     fn read_cleanup(finalizers: &[&str], fields: &Value) -> Cleanup {
         let metadata = json!({"name": "db", "uid": "1", "finalizers": finalizers});
         let mut object = json!({"apiVersion": "example.com/v1", "kind": "Database", "metadata": metadata});
-        kubeloupe_core::object::merge_fields(&mut object, fields);
+        kubeloupe_core::object::internal::merge_fields(&mut object, fields);
         let text = object.to_string();
         let source = Source {
             name: "dump",

@@ -1,9 +1,11 @@
 //! Formats and parses the messages of a Namespace's status conditions (NS-15).
 
 use kubeloupe_core::apiserver::Reason;
+use kubeloupe_core::object::internal::{
+    ConditionMessage, ContentFailure, ContentFault, FinalizerCount, ResourceCount,
+};
 use kubeloupe_core::object::{
-    ConditionMessage, ContentFailure, ContentFault, DiscoveryFailure, FinalizerCount, GroupError,
-    GroupFailure, List, Name, Names, NamespaceCondition, ResourceCount,
+    DiscoveryFailure, GroupError, GroupFailure, List, Name, Names, NamespaceCondition,
 };
 
 const DISCOVERY_PREFIX: &str = "unable to retrieve the complete list of server APIs: ";
@@ -21,7 +23,7 @@ pub fn message(names: &Names, namespace: &str, condition: &NamespaceCondition) -
 
 /// Replaces a condition's raw message with its structured form. The message stays raw unless formatting the parsed
 /// form reproduces it exactly.
-pub fn parse_raw_message(names: &mut Names, condition: &mut NamespaceCondition) {
+pub(crate) fn parse_raw_message(names: &mut Names, condition: &mut NamespaceCondition) {
     let ConditionMessage::Text(text) = condition.message else {
         return;
     };

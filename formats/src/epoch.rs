@@ -1,6 +1,7 @@
 //! Converts between API timestamps and simulated time.
 
-use kubeloupe_core::object::{Time, Timestamp, format_api_time};
+use kubeloupe_core::object::Time;
+use kubeloupe_core::object::internal::{Timestamp, format_api_time};
 
 /// The wall-clock time that corresponds to [`Time::START`].
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -18,11 +19,6 @@ const NANOS_PER_SECOND: i64 = 1_000_000_000;
 const SECONDS_PER_DAY: i64 = 86_400;
 
 impl Epoch {
-    /// 2026-01-01T00:00:00Z, the start of a scenario that has no timestamps.
-    pub const DEFAULT: Epoch = Epoch {
-        unix_s: 20_454 * SECONDS_PER_DAY,
-    };
-
     /// Parses an RFC 3339 timestamp and rounds it up to a whole second.
     pub fn parse(text: &str) -> Option<Epoch> {
         parse_timestamp(text)
@@ -30,6 +26,14 @@ impl Epoch {
             .flatten()
             .map(Epoch::from_unix_ns_rounded_up)
     }
+}
+
+#[doc(hidden)]
+impl Epoch {
+    /// 2026-01-01T00:00:00Z, the start of a scenario that has no timestamps.
+    pub const DEFAULT: Epoch = Epoch {
+        unix_s: 20_454 * SECONDS_PER_DAY,
+    };
 
     /// Rounds a Unix time in nanoseconds up to a whole second.
     pub fn from_unix_ns_rounded_up(unix_ns: i64) -> Epoch {

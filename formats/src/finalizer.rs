@@ -10,7 +10,7 @@ const FINALIZERS_JSON: &str = include_str!("../data/finalizers.json");
 ///
 /// Each text consists of complete sentences, in English and Simplified Chinese.
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
-pub struct KnownFinalizer {
+pub(crate) struct KnownFinalizer {
     /// The finalizer name. A leading or trailing `*` matches any text.
     #[serde(rename = "match")]
     pub pattern: String,
@@ -67,18 +67,18 @@ pub(crate) enum Cleanup {
 
 impl KnownFinalizer {
     /// The component that removes the finalizer.
-    pub fn removed_by(&self, lang: Lang) -> &str {
+    pub(crate) fn removed_by(&self, lang: Lang) -> &str {
         in_language(&self.removed_by, lang)
     }
 
     /// The condition for removal.
-    pub fn removal_condition(&self, lang: Lang) -> &str {
+    pub(crate) fn removal_condition(&self, lang: Lang) -> &str {
         in_language(&self.removal_condition, lang)
     }
 
     /// What can prevent removal. Empty if the project's code shows no obstacle other than the
     /// [removal condition](Self::removal_condition).
-    pub fn obstacle(&self, lang: Lang) -> &str {
+    pub(crate) fn obstacle(&self, lang: Lang) -> &str {
         in_language(&self.obstacle, lang)
     }
 
@@ -106,13 +106,13 @@ fn in_language(texts: &[String; 2], lang: Lang) -> &str {
 }
 
 /// All entries of the table.
-pub fn known_finalizers() -> &'static [KnownFinalizer] {
+pub(crate) fn known_finalizers() -> &'static [KnownFinalizer] {
     static ENTRIES: OnceLock<Vec<KnownFinalizer>> = OnceLock::new();
     ENTRIES.get_or_init(|| serde_json::from_str(FINALIZERS_JSON).expect("data/finalizers.json is valid"))
 }
 
 /// Returns the first entry that matches `finalizer`.
-pub fn known_finalizer(finalizer: &str) -> Option<&'static KnownFinalizer> {
+pub(crate) fn known_finalizer(finalizer: &str) -> Option<&'static KnownFinalizer> {
     known_finalizers().iter().find(|entry| entry.matches(finalizer))
 }
 

@@ -6,7 +6,7 @@
 //! | [`scenario`] | Reads and runs scenario files. |
 //! | [`forecast`] | Reports what a deletion would do. |
 //! | [`diagnosis`] | Reports why objects are stuck, and how to fix them. |
-//! | [`template`] | Reports pod template hashes. |
+//! | [`template`] | Reads the pod templates in files. |
 //! | [`text`] | Formats messages in English and Simplified Chinese. |
 //!
 //! The crate opens no files or connections. You pass bytes in a [`Source`]. Invalid input, or input that exceeds the
@@ -53,17 +53,21 @@ mod cleanup;
 #[doc(hidden)]
 pub mod condition;
 pub mod diagnosis;
+#[doc(hidden)]
 pub mod dot;
 pub mod dump;
 mod epoch;
+#[doc(hidden)]
 pub mod error;
 mod finalizer;
 pub mod forecast;
 #[doc(hidden)]
 pub mod imported;
+#[doc(hidden)]
 pub mod input;
 mod json;
 pub mod limits;
+#[doc(hidden)]
 pub mod live;
 #[doc(hidden)]
 pub mod manifest;
@@ -72,7 +76,9 @@ mod minor;
 pub mod privacy;
 #[doc(hidden)]
 pub mod provenance;
+#[doc(hidden)]
 pub mod reference;
+#[doc(hidden)]
 pub mod result;
 pub mod scenario;
 mod selector;
@@ -88,7 +94,9 @@ pub mod title;
 #[cfg(test)]
 mod typescript;
 mod version_choice;
+#[doc(hidden)]
 pub mod versions;
+#[doc(hidden)]
 pub mod wire;
 
 /// The ids and variables of this crate's messages in `locales`.
@@ -97,5 +105,5 @@ mod messages {
     include!(concat!(env!("OUT_DIR"), "/messages.rs"));
 }
 
-pub use error::{Expected, Found, LoadError, Place, Problem, Vocabulary};
+pub use error::{Expected, Found, LoadError, Place, Problem, Vocabulary, Warning, WarningKind};
 pub use input::Source;

@@ -53,6 +53,7 @@ pub enum Limit {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Limits([u64; Limit::ALL.len()]);
 
+#[doc(hidden)]
 impl Limit {
     pub const ALL: [Limit; 22] = [
         Limit::InputBytes,

@@ -9,7 +9,6 @@ use serde::Serialize;
 /// How the input of a report was obtained.
 #[derive(Clone, Debug, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Provenance {
     /// Present when no version was given and the input indicates one.
@@ -23,7 +22,6 @@ pub struct Provenance {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub incomplete: bool,
     /// The input has manifests in place of a dump.
-    #[doc(hidden)]
     #[serde(skip)]
     pub has_only_manifests: bool,
 }

@@ -6,9 +6,8 @@ use crate::error::{LoadError, Place, Problem, Vocabulary, closest_match};
 use crate::input::excerpt;
 use crate::minor::parse_minor;
 use kubeloupe_core::sim::Config;
-use kubeloupe_core::versions::{
-    DEFAULT_MINOR, Evidence, FIXED_SWITCHES, Gate, Overrides, SUPPORTED_MINORS, Switch,
-};
+use kubeloupe_core::versions::internal::{Evidence, FIXED_SWITCHES};
+use kubeloupe_core::versions::{DEFAULT_MINOR, Gate, Overrides, SUPPORTED_MINORS, Switch};
 
 /// A Kubernetes version, with overrides of its default behaviour.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -58,7 +57,7 @@ impl VersionChoice {
 
     /// Merges `other` into this choice. Its version and settings take precedence.
     #[must_use]
-    pub fn merged_with(mut self, other: &VersionChoice) -> Self {
+    pub(crate) fn merged_with(mut self, other: &VersionChoice) -> Self {
         self.minor = other.minor.or(self.minor);
         self.switches.extend(&other.switches);
         self.gates.extend(&other.gates);

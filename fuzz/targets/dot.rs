@@ -5,7 +5,7 @@ use kubeloupe_core::gc::DotForm;
 use kubeloupe_core::sim::Config;
 use kubeloupe_formats::dot::{self, SimulatedGraph};
 use kubeloupe_formats::dump::{Options, read_dump};
-use kubeloupe_formats::forecast::built_in_cluster;
+use kubeloupe_formats::forecast::internal::built_in_cluster;
 use kubeloupe_formats::text::Lang;
 use kubeloupe_fuzz::{check_error, seeds, small_limits, source};
 

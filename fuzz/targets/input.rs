@@ -1,9 +1,11 @@
 //! Reads a file as a dump and as templates. Streaming it in chunks must give the same result as passing it whole.
 #![no_main]
 
-use kubeloupe_formats::dump::{DumpReader, Options};
-use kubeloupe_formats::forecast::built_in_cluster;
-use kubeloupe_formats::template::{TemplateReader, Templates};
+use kubeloupe_formats::dump::internal::DumpReader;
+use kubeloupe_formats::dump::Options;
+use kubeloupe_formats::forecast::internal::built_in_cluster;
+use kubeloupe_formats::template::TemplateReader;
+use kubeloupe_formats::template::internal::Templates;
 use kubeloupe_formats::text::{Lang, describe_notes};
 use kubeloupe_formats::wire::object_json;
 use kubeloupe_fuzz::{seeds, small_limits};
@@ -83,7 +85,7 @@ fn read_as_dump(file: &[u8], chunk_size: Option<usize>) -> Result<String, String
         reader,
         file,
         chunk_size,
-        |progress: kubeloupe_formats::dump::Progress| progress.done
+        |progress: kubeloupe_formats::dump::internal::Progress| progress.done
     );
     let (cluster, dump) = reader.finish();
     let dump = dump.map_err(|error| error.to_string())?;

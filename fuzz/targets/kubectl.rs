@@ -3,10 +3,13 @@
 #![no_main]
 
 use kubeloupe_core::sim::{Schedule, World};
-use kubeloupe_engine::kubectl::{self, Context, Environment, Input, Shell};
+use kubeloupe_engine::kubectl::{self, Context};
+use kubeloupe_engine::kubectl::internal::Environment;
+use kubeloupe_engine::kubectl::internal::{Input, Shell};
 use kubeloupe_formats::dump::Epoch;
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::scenario::{read_action, read_scenario};
+use kubeloupe_formats::scenario::internal::read_action;
+use kubeloupe_formats::scenario::read_scenario;
 use kubeloupe_formats::text::Lang;
 use kubeloupe_fuzz::{seeds, source};
 
@@ -25,7 +28,7 @@ fn check(world: &World, epoch: Epoch, line: &str) {
         namespace: "shop",
         lang: Lang::En,
     };
-    kubectl::complete(context, line);
+    kubectl::internal::complete(context, line);
     let (mut shell, environment) = (Shell::default(), Environment::of_workbench::<()>(None));
     let (block, answer) = line.split_once('\0').unwrap_or((line, ""));
     for input in [Input::Pasted(block), Input::Saved(answer), Input::Cancelled, Input::Offer(0)] {

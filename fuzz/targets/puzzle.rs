@@ -2,7 +2,7 @@
 #![no_main]
 
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::scenario::read_tree;
+use kubeloupe_formats::scenario::internal::read_tree;
 use kubeloupe_formats::text::Lang;
 use kubeloupe_fuzz::{seeds, source};
 use kubeloupe_puzzle::{Move, Puzzle};

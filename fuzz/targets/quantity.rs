@@ -1,7 +1,7 @@
 //! Parses and compares two quantities, one per line.
 #![no_main]
 
-use kubeloupe_core::hash::Quantity;
+use kubeloupe_core::hash::internal::Quantity;
 use kubeloupe_fuzz::seeds;
 
 libfuzzer_sys::fuzz_target!(init: seeds::write(recorded_pairs), |bytes: &[u8]| {

@@ -4,7 +4,8 @@
 use kubeloupe_engine::figure::Width;
 use kubeloupe_engine::lesson::{Lesson, inline_files, is_lesson};
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::scenario::{RunOptions, ScenarioRun, read_scenario, read_tree};
+use kubeloupe_formats::scenario::{RunOptions, read_scenario};
+use kubeloupe_formats::scenario::internal::{ScenarioRun, read_tree};
 use kubeloupe_formats::text::Lang;
 use kubeloupe_fuzz::{check_error, seeds, small_limits, source};
 

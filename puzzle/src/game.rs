@@ -9,7 +9,8 @@ use crate::program::{Program, Statement};
 use crate::report::{Call, MoveEvent, MoveReport};
 use crate::state::{Reconcile, State, sort_by_creation, triggers_reconcile};
 use crate::{actions, operator};
-use kubeloupe_core::sim::{Actor, Change};
+use kubeloupe_core::apiserver::Change;
+use kubeloupe_core::sim::Actor;
 
 /// Once this many watch events are in transit, the next move must deliver one.
 pub(crate) const MAX_PENDING_EVENTS: usize = 4;

@@ -11,7 +11,9 @@ use kubeloupe_core::object::{Object, ObjectMeta};
 use kubeloupe_engine::lesson::{LessonError, parse_at};
 use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::scenario::{has_section, locate, read_scenario_without_reconcilers, read_tree};
+use kubeloupe_formats::scenario::internal::{
+    has_section, locate, read_scenario_without_reconcilers, read_tree,
+};
 use kubeloupe_formats::text::Lang;
 use serde_json::Value;
 

@@ -3,8 +3,8 @@
 use crate::format::Action;
 use crate::program::Exit;
 use crate::state::ObjectSnapshot;
+use kubeloupe_core::apiserver::Change;
 use kubeloupe_core::apiserver::{Request, Response};
-use kubeloupe_core::sim::Change;
 
 pub(crate) struct MoveReport {
     pub event: MoveEvent,

@@ -13,7 +13,7 @@ use crate::syntax::is_same_variant;
 use crate::trace::trace;
 use kubeloupe_engine::lesson::{Check, LessonError};
 use kubeloupe_formats::Source;
-use kubeloupe_formats::scenario::locate;
+use kubeloupe_formats::scenario::internal::locate;
 use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};
 use std::rc::Rc;

@@ -1,7 +1,8 @@
 //! Edge cases of forecasts: shared uids, deletions without effect, the time limit and guessed owners.
 
 use crate::support::notation::build_dump;
-use kubeloupe_core::analyse::{Cascade, Forecast, ObjectOutcome, WaitsFor};
+use kubeloupe_core::analyse::Cascade;
+use kubeloupe_core::analyse::internal::{Forecast, ObjectOutcome, WaitsFor};
 use kubeloupe_core::sim::Config;
 use kubeloupe_formats::Source;
 use kubeloupe_formats::dump::Options;

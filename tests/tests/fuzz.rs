@@ -1,12 +1,15 @@
 //! Fuzz tests: no input makes a reader panic, hang or allocate without bounds.
 
 use crate::support::{gzip, read_data, sample};
-use kubeloupe_formats::dump::{DumpReader, Options, read_dump};
-use kubeloupe_formats::forecast::built_in_cluster;
+use kubeloupe_formats::dump::internal::DumpReader;
+use kubeloupe_formats::dump::{Options, read_dump};
+use kubeloupe_formats::forecast::internal::built_in_cluster;
 use kubeloupe_formats::input::Source;
 use kubeloupe_formats::limits::{Limit, Limits};
-use kubeloupe_formats::scenario::{RunOptions, Until, parse_duration, read_scenario, run_scenario};
-use kubeloupe_formats::text::{Lang, describe_error, describe_note};
+use kubeloupe_formats::scenario::internal::parse_duration;
+use kubeloupe_formats::scenario::{RunOptions, Until, read_scenario, run_scenario};
+use kubeloupe_formats::text::internal::describe_note;
+use kubeloupe_formats::text::{Lang, describe_error};
 
 /// A deterministic pseudo-random generator (SplitMix64).
 struct Random(u64);

@@ -9,7 +9,8 @@ use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::object::{Facts, KindId, List, Name, Object, ObjectMeta, OwnerReference};
 use kubeloupe_core::sim::Flags;
-use kubeloupe_core::sim::{Action, Config, InformerId, InjectedError, Random, Schedule, World};
+use kubeloupe_core::sim::internal::Random;
+use kubeloupe_core::sim::{Action, Config, InformerId, InjectedError, Schedule, World};
 use kubeloupe_tests::recording_cluster;
 use std::sync::Arc;
 

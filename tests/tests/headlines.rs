@@ -7,13 +7,16 @@ use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::sim::Config;
 use kubeloupe_formats::Source;
 use kubeloupe_formats::diagnosis::Findings;
-use kubeloupe_formats::dump::{Options, are_manifests};
+use kubeloupe_formats::dump::Options;
+use kubeloupe_formats::dump::internal::are_manifests;
 use kubeloupe_formats::forecast::Forecaster;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::manifest::three_way_patch;
 use kubeloupe_formats::provenance::Provenance;
-use kubeloupe_formats::scenario::{RunOptions, ScenarioRun, read_scenario};
-use kubeloupe_formats::template::{HashOptions, HashReport, TemplateReader, Templates};
+use kubeloupe_formats::scenario::internal::ScenarioRun;
+use kubeloupe_formats::scenario::{RunOptions, read_scenario};
+use kubeloupe_formats::template::TemplateReader;
+use kubeloupe_formats::template::internal::{HashOptions, HashReport, Templates};
 use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};
 
@@ -500,8 +503,10 @@ fn manifest_is_called_a_manifest() {
             is_manifest,
             "{error}"
         );
-        let mut provenance = Provenance::default();
-        provenance.has_only_manifests = are_manifests(&[source]);
+        let provenance = Provenance {
+            has_only_manifests: are_manifests(&[source]),
+            ..Provenance::default()
+        };
         let report = provenance.annotate_text("Report".to_owned(), Lang::En);
         assert_eq!(
             report.starts_with("Warning: the input is a manifest"),

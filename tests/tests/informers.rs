@@ -6,7 +6,7 @@ use kubeloupe_core::sim::{Action, Effect, Fault, InformerId, Rejected, Schedule,
 use kubeloupe_formats::input::Source;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::manifest::new_world;
-use kubeloupe_formats::scenario::read_scenario_as;
+use kubeloupe_formats::scenario::internal::read_scenario_as;
 use kubeloupe_formats::versions::VersionChoice;
 
 const SCENARIO: &str = "

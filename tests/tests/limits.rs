@@ -3,7 +3,7 @@
 
 use crate::support::gzip;
 use kubeloupe_formats::dump::{Options, read_dump};
-use kubeloupe_formats::forecast::built_in_cluster;
+use kubeloupe_formats::forecast::internal::built_in_cluster;
 use kubeloupe_formats::limits::{Limit, Limits};
 use kubeloupe_formats::scenario::{RunOptions, read_scenario, run_scenario};
 use kubeloupe_formats::template::read_templates;
@@ -162,7 +162,7 @@ fn inputs(limit: Limit) -> Vec<(u64, Input)> {
 fn object(kind: &str, fields: Value) -> Value {
     let mut object =
         json!({"apiVersion": "v1", "kind": kind, "metadata": {"name": "a", "namespace": "shop"}});
-    kubeloupe_core::object::merge_fields(&mut object, &fields);
+    kubeloupe_core::object::internal::merge_fields(&mut object, &fields);
     object
 }
 

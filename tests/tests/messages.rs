@@ -3,12 +3,14 @@
 use crate::support::data_path;
 use kubeloupe_core::apiserver::{ApiServer, Body, Cluster};
 use kubeloupe_core::object::Time;
-use kubeloupe_core::sim::{Action, Actor, Effect, Effects, Schedule};
+use kubeloupe_core::sim::internal::Effects;
+use kubeloupe_core::sim::{Action, Actor, Effect, Schedule};
 use kubeloupe_formats::input::Source;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::manifest::new_world;
 use kubeloupe_formats::scenario::read_scenario;
-use kubeloupe_formats::text::{Lang, join, rule, sentence, sentence_parts, status_message};
+use kubeloupe_formats::text::Lang;
+use kubeloupe_formats::text::internal::{join, rule, sentence, sentence_parts, status_message};
 use kubeloupe_formats::wire;
 use kubeloupe_tests::recording_cluster;
 use kubeloupe_tests::replay::read_recordings;

@@ -5,14 +5,13 @@ use crate::support::data_path;
 use kubeloupe_core::apiserver::{Reason, Verb};
 use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::controllers::ControllerSet;
-use kubeloupe_core::object::{
-    ConditionMessage, Facts, KindId, Name, NamespaceFacts, Object, ObjectKey, Time,
-};
+use kubeloupe_core::object::internal::ConditionMessage;
+use kubeloupe_core::object::{Facts, KindId, Name, NamespaceFacts, Object, ObjectKey, Time};
 use kubeloupe_core::sim::{
     Action, Actor, Config, Effect, Fault, InjectedError, QueueName, Schedule, WorkerId, World,
 };
 use kubeloupe_formats::dump::{Options, read_dump};
-use kubeloupe_formats::forecast::built_in_cluster;
+use kubeloupe_formats::forecast::internal::built_in_cluster;
 use kubeloupe_formats::{Source, condition, wire};
 use kubeloupe_tests::replay::check_recordings;
 use std::sync::Arc;

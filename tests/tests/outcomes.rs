@@ -2,7 +2,8 @@
 //! other object may be affected.
 
 use crate::support::read_data;
-use kubeloupe_core::analyse::{Cascade, Forecast, ForecastRun, ObjectOutcome, Verdict};
+use kubeloupe_core::analyse::Cascade;
+use kubeloupe_core::analyse::internal::{Forecast, ForecastRun, ObjectOutcome, Verdict};
 use kubeloupe_core::object::Object;
 use kubeloupe_core::sim::Config;
 use kubeloupe_formats::Source;

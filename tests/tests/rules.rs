@@ -2,7 +2,8 @@
 
 use crate::support::repo_root;
 use expect_test::expect_file;
-use kubeloupe_formats::text::{Lang, RULES, rule, rule_entry};
+use kubeloupe_formats::text::Lang;
+use kubeloupe_formats::text::internal::{RULES, rule, rule_entry};
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::fs;

@@ -1,7 +1,7 @@
 //! The manual documents every keyword of the scenario format.
 
 use crate::support::data_path;
-use kubeloupe_formats::scenario::keywords;
+use kubeloupe_formats::scenario::internal::keywords;
 use std::fs;
 
 #[test]

@@ -14,14 +14,17 @@
 //! - `before: delete`: the scenario's actions run just before the garbage collector's first DELETE.
 
 use crate::support::data_path;
-use kubeloupe_core::analyse::Observer;
+use kubeloupe_core::analyse::internal::Observer;
 use kubeloupe_core::apiserver::Verb;
-use kubeloupe_core::sim::{Action, Effect, Effects, Schedule};
-use kubeloupe_core::versions::{Part, Priority, Switch};
+use kubeloupe_core::sim::internal::Effects;
+use kubeloupe_core::sim::{Action, Effect, Schedule};
+use kubeloupe_core::versions::Switch;
+use kubeloupe_core::versions::internal::{Part, Priority};
 use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::manifest::new_world;
-use kubeloupe_formats::scenario::{RunOptions, Scenario, read_scenario_as, run_scenario};
+use kubeloupe_formats::scenario::internal::read_scenario_as;
+use kubeloupe_formats::scenario::{RunOptions, Scenario, run_scenario};
 use kubeloupe_formats::versions::VersionChoice;
 use serde_json::{Map, Value, json};
 use std::fs;

@@ -2,9 +2,11 @@
 //! [`Switch`] is one behavior that differs between Kubernetes versions.
 
 use crate::support::repo_root;
-use kubeloupe_core::versions::{COMPARED_MINORS, Gate, GateState, Switch};
+use kubeloupe_core::versions::internal::{COMPARED_MINORS, GateState};
+use kubeloupe_core::versions::{Gate, Switch};
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::scenario::{RunOptions, Scenario, read_scenario_as, run_scenario};
+use kubeloupe_formats::scenario::internal::read_scenario_as;
+use kubeloupe_formats::scenario::{RunOptions, Scenario, run_scenario};
 use kubeloupe_formats::text::Lang;
 use kubeloupe_formats::versions::{VersionChoice, switch_table};
 use kubeloupe_formats::{LoadError, Source};
@@ -98,7 +100,10 @@ fn core_does_not_compare_minor_versions_outside_the_tables() {
 
 #[test]
 fn every_rule_id_of_a_switch_exists() {
-    let rule_ids: Vec<&str> = kubeloupe_formats::text::RULES.iter().map(|(id, _)| *id).collect();
+    let rule_ids: Vec<&str> = kubeloupe_formats::text::internal::RULES
+        .iter()
+        .map(|(id, _)| *id)
+        .collect();
     for &switch in Switch::ALL {
         for rule in switch.rules() {
             assert!(

@@ -3,8 +3,10 @@
 use crate::error::internal_error;
 use crate::memory::reserve_headroom;
 use crate::value::report_to_js;
-use kubeloupe_formats::diagnosis::{DiagnosisRun, Findings, FullReport};
-use kubeloupe_formats::forecast::{Forecaster, with_skipped_input};
+use kubeloupe_formats::diagnosis::Findings;
+use kubeloupe_formats::diagnosis::internal::{DiagnosisRun, FullReport};
+use kubeloupe_formats::forecast::Forecaster;
+use kubeloupe_formats::forecast::internal::with_skipped_input;
 use kubeloupe_formats::provenance::Provenance;
 use kubeloupe_formats::result::SkippedInput;
 use kubeloupe_formats::text::Lang;

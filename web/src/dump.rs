@@ -8,18 +8,18 @@ use crate::memory::reserve_headroom;
 use crate::options::CommandOptions;
 use crate::sources::budget_bytes;
 use crate::value::to_js;
-use kubeloupe_core::analyse::Caveat;
 use kubeloupe_core::analyse::diagnosis::Coverage;
+use kubeloupe_core::analyse::internal::Caveat;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::job::{Job, WorkBudget};
 use kubeloupe_core::sim::Config;
 use kubeloupe_formats::LoadError;
-use kubeloupe_formats::diagnosis::{DiagnosisOptions, DiagnosisRun};
-use kubeloupe_formats::dump::{Dump, DumpReader, Note};
-use kubeloupe_formats::forecast::SelectionError;
-use kubeloupe_formats::forecast::{
-    Asking, Forecaster, Preparation, Selection, built_in_cluster, parse_cascade,
-};
+use kubeloupe_formats::diagnosis::internal::{DiagnosisOptions, DiagnosisRun};
+use kubeloupe_formats::dump::internal::DumpReader;
+use kubeloupe_formats::dump::{Dump, Note};
+use kubeloupe_formats::forecast::internal::SelectionError;
+use kubeloupe_formats::forecast::internal::{Selection, built_in_cluster, parse_cascade};
+use kubeloupe_formats::forecast::{Asking, Forecaster, Preparation};
 use kubeloupe_formats::live::{Access, LiveSnapshot};
 use kubeloupe_formats::provenance::Provenance;
 use kubeloupe_formats::result::SkippedInput;
@@ -242,12 +242,14 @@ impl DumpHandle {
         ignore_not_found: bool,
     ) -> Result<ForecastHandle, JsValue> {
         let manifests = manifests.as_sources();
-        let mut selection = Selection::default();
-        selection.targets = &targets;
-        selection.namespace = namespace.as_deref();
-        selection.selector = selector.as_deref();
-        selection.manifests = &manifests;
-        selection.ignore_not_found = ignore_not_found;
+        let selection = Selection {
+            targets: &targets,
+            namespace: namespace.as_deref(),
+            selector: selector.as_deref(),
+            manifests: &manifests,
+            ignore_not_found,
+            ..Selection::default()
+        };
         self.start_forecast(selection, cascade)
     }
 
@@ -261,11 +263,13 @@ impl DumpHandle {
         ignore_not_found: bool,
     ) -> Result<ForecastHandle, JsValue> {
         let manifests = manifests.as_sources();
-        let mut selection = Selection::default();
-        selection.namespace = namespace.as_deref();
-        selection.manifests = &manifests;
-        selection.helm_uninstall = true;
-        selection.ignore_not_found = ignore_not_found;
+        let selection = Selection {
+            namespace: namespace.as_deref(),
+            manifests: &manifests,
+            helm_uninstall: true,
+            ignore_not_found,
+            ..Selection::default()
+        };
         self.start_forecast(selection, cascade)
     }
 
@@ -323,8 +327,10 @@ impl DumpHandle {
         options: &CommandOptions,
     ) -> Result<Self, JsValue> {
         let config = snapshot_config(options, snapshot.cluster.minor)?;
-        let mut provenance = Provenance::default();
-        provenance.access = Some(access);
+        let provenance = Provenance {
+            access: Some(access),
+            ..Provenance::default()
+        };
         let listed_kinds = snapshot.listed.into_iter().collect();
         Ok(DumpHandle {
             bytes_read: 0,

@@ -2,7 +2,7 @@
 
 use js_sys::{Error, JsString, Object, Reflect};
 use kubeloupe_formats::dump::Note;
-use kubeloupe_formats::forecast::SelectionError;
+use kubeloupe_formats::forecast::internal::SelectionError;
 use kubeloupe_formats::text::{Lang, describe_error};
 use kubeloupe_formats::{LoadError, Problem, tr};
 use wasm_bindgen::JsValue;

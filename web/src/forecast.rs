@@ -3,12 +3,13 @@
 use crate::error::{internal_error, js_error};
 use crate::memory::reserve_headroom;
 use crate::value::report_to_js;
-use kubeloupe_core::analyse::Caveat;
+use kubeloupe_core::analyse::internal::Caveat;
 use kubeloupe_core::sim::DrainOptions;
 use kubeloupe_formats::dump::Note;
-use kubeloupe_formats::forecast::{Asking, DeletionAnalysis, Forecaster, Selector};
+use kubeloupe_formats::forecast::internal::Selector;
+use kubeloupe_formats::forecast::{Asking, DeletionAnalysis, Forecaster};
 use kubeloupe_formats::provenance::Provenance;
-use kubeloupe_formats::scenario::parse_duration;
+use kubeloupe_formats::scenario::internal::parse_duration;
 use kubeloupe_formats::text::{Lang, describe_notes};
 use kubeloupe_formats::tr;
 use std::rc::Rc;

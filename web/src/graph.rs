@@ -7,8 +7,8 @@ use crate::versions::parse_version_choice;
 use kubeloupe_core::gc::DotForm;
 use kubeloupe_core::sim::Config;
 use kubeloupe_formats::dot::{GraphDiff, SimulatedGraph, read};
-use kubeloupe_formats::dump::DumpReader;
-use kubeloupe_formats::forecast::built_in_cluster;
+use kubeloupe_formats::dump::internal::DumpReader;
+use kubeloupe_formats::forecast::internal::built_in_cluster;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::provenance::Provenance;
 use kubeloupe_formats::text::{Lang, describe_notes};
@@ -144,8 +144,10 @@ impl GraphHandle {
 
     /// Builds the graph, once everything is read.
     pub fn finish(self) -> Result<GraphReport, JsValue> {
-        let mut provenance = Provenance::default();
-        provenance.has_only_manifests = self.reader.has_only_manifests();
+        let provenance = Provenance {
+            has_only_manifests: self.reader.has_only_manifests(),
+            ..Provenance::default()
+        };
         let (cluster, dump) = self.reader.finish();
         let dump = dump.map_err(|error| input_error(&error, self.lang))?;
         Ok(GraphReport {

@@ -6,13 +6,14 @@ use crate::sources::budget_bytes;
 use crate::value::report_to_js;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::hash::analyse::DEFAULT_MAX_COLLISION_COUNT;
+use kubeloupe_core::hash::internal::{safe_decode, safe_encode};
 use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
-use kubeloupe_core::hash::{safe_decode, safe_encode};
 use kubeloupe_formats::dump::Note;
-use kubeloupe_formats::forecast::with_skipped_input;
+use kubeloupe_formats::forecast::internal::with_skipped_input;
 use kubeloupe_formats::provenance::Provenance;
-use kubeloupe_formats::template::{
-    CollisionReport, HashOptions, HashReport, TemplateReader, Templates, describe_hash_error, parse_minors,
+use kubeloupe_formats::template::TemplateReader;
+use kubeloupe_formats::template::internal::{
+    CollisionReport, HashOptions, HashReport, Templates, describe_hash_error, parse_minors,
 };
 use kubeloupe_formats::text::{Lang, describe_notes};
 use kubeloupe_formats::tr;
@@ -189,12 +190,11 @@ fn invalid_version_error(version: Option<&str>, other_choices: &[&str], lang: La
 
 /// Records whether part of the input is missing. If `kubernetes` is `None`, also infers the version from the input.
 fn provenance_of(templates: &Templates, kubernetes: Option<&str>) -> Provenance {
-    let mut provenance = Provenance::default();
-    provenance.incomplete = templates.notes().iter().any(Note::is_missing_input);
-    if kubernetes.is_none() {
-        provenance.inferred_version = templates.infer_version();
+    Provenance {
+        incomplete: templates.notes().iter().any(Note::is_missing_input),
+        inferred_version: kubernetes.map_or_else(|| templates.infer_version(), |_| None),
+        ..Provenance::default()
     }
-    provenance
 }
 
 /// The result of a collision search: a template with the same hash as the given template.

@@ -34,7 +34,6 @@ pub use hash::{
 };
 pub use live::{LiveHandle, LiveRequest};
 pub use options::CommandOptions;
-#[doc(hidden)]
 pub use scenario::has_commands;
 pub use scenario::{RunHandle, files_needed};
 pub use simulation::SimulationHandle;

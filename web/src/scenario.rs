@@ -5,7 +5,8 @@ use crate::error::input_error;
 use crate::options::CommandOptions;
 use crate::value::report_to_js;
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::scenario::{self, RunOptions, Scenario, ScenarioRun, read_scenario_as};
+use kubeloupe_formats::scenario::internal::{ScenarioRun, read_scenario_as};
+use kubeloupe_formats::scenario::{self, RunOptions, Scenario};
 use kubeloupe_formats::text::Lang;
 use kubeloupe_formats::tr;
 use kubeloupe_formats::{Problem, Source};
@@ -30,7 +31,7 @@ pub fn has_commands(name: &str, scenario: &[u8]) -> Result<bool, JsValue> {
         name,
         bytes: scenario,
     };
-    match scenario::has_commands(source) {
+    match scenario::internal::has_commands(source) {
         // The caller loads the parser, and tries again.
         Err(error) if error.problem == Problem::YamlNotBuiltIn => Err(input_error(&error, Lang::En)),
         result => Ok(result.unwrap_or(false)),

@@ -3,7 +3,8 @@
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_engine::zone_table::InputFile;
 use kubeloupe_formats::Source;
-use kubeloupe_formats::dump::{DumpReader, Epoch, FileSkipReason, Options};
+use kubeloupe_formats::dump::internal::{DumpReader, FileSkipReason};
+use kubeloupe_formats::dump::{Epoch, Options};
 use kubeloupe_formats::limits::{Limit, Limits};
 use kubeloupe_formats::template::TemplateReader;
 use wasm_bindgen::prelude::wasm_bindgen;

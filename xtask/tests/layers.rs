@@ -1,8 +1,7 @@
 //! Checks that the top-level modules of each workspace crate form no import cycle.
 //!
 //! Every path counts, including those in macro arguments. Test code and exported macros do not.
-//! A `pub use` counts only if the crate itself uses the re-exported path, so an item that moves can
-//! keep its released path. The deprecated aliases in `compat::renamed` do not count either.
+//! A `pub use` counts only if the crate itself uses the re-exported path.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -110,9 +109,6 @@ impl Scanner<'_> {
                 {
                     item_length(rest)
                 }
-                [Ident(keyword), Ident(name), ..] if keyword == "mod" && name == "renamed" => {
-                    item_length(rest)
-                }
                 [Ident(keyword), Ident(name), body, ..] if keyword == "mod" => {
                     let module = join_path(module, &name.to_string());
                     let path = PathBuf::from_iter(&module);
@@ -128,9 +124,6 @@ impl Scanner<'_> {
                         .take_while(|token| !is_token(Some(token), ";"))
                         .count();
                     for (name, target) in flatten_use_tree(&tree[..length], module) {
-                        if target.iter().any(|segment| segment == "renamed") {
-                            continue;
-                        }
                         if !is_token(previous, "pub") || name == "*" {
                             self.references.push(reference(target.clone()));
                         }
@@ -288,7 +281,7 @@ fn every_form_of_import_is_detected() {
 }
 
 #[test]
-fn tests_comments_and_compatibility_exports_are_ignored() {
+fn tests_comments_and_unused_exports_are_ignored() {
     for source in [
         "#[cfg(test)] mod tests { use crate::a::A; }",
         "/// See [`crate::a::A`].\nstruct C;",

@@ -12,5 +12,5 @@ mod scheduler;
 mod timers;
 
 pub(crate) use scheduler::PLACEHOLDER_NODE;
-pub(crate) use timers::{AWAITS_PODS, AWAITS_RELEASE, StartConstraints};
-pub use timers::{Agents, SendRequest};
+pub(crate) use timers::{Agents, SendRequest};
+pub(crate) use timers::{Awaited, StartConstraints};

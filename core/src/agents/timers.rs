@@ -9,12 +9,20 @@ use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 
 /// A callback that sends a request to the API server and returns the response.
-pub type SendRequest<'a> = &'a mut dyn FnMut(Request) -> Response;
+pub(crate) type SendRequest<'a> = &'a mut dyn FnMut(Request) -> Response;
 
-/// The key of the suspended pods that wait for room on a node, or for a volume to be detached. It is no node's name.
-pub(crate) const AWAITS_RELEASE: Name = Name::POD;
-/// Like [`AWAITS_RELEASE`], for the pods that any change of another pod can help, such as its binding.
-pub(crate) const AWAITS_PODS: Name = Name::NODE;
+/// What a suspended agent waits for.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(crate) enum Awaited {
+    /// A change of a Node, or of an object that the pod needs before it can be bound, such as a claim.
+    Schedulable,
+    /// Room on a node, or the detach of a volume.
+    Release,
+    /// Any change of another pod, such as its binding.
+    Pods,
+    /// The return of this node's kubelet.
+    Node(Name),
+}
 
 /// What other pods and volumes mean for the start of a pod.
 #[derive(Clone, Copy, Default)]
@@ -39,9 +47,8 @@ pub struct Agents {
     /// For each kind whose CRD is being cleaned up, the key of that CRD.
     terminating_crds: BTreeMap<KindId, ObjectKey>,
     pub(crate) scheduler: Scheduler,
-    /// Suspended agents and the UIDs of their objects, keyed by the node that they wait for. The agents of
-    /// unschedulable pods are under the empty name.
-    suspended: BTreeMap<Name, Vec<(Agent, Name)>>,
+    /// Suspended agents and the UIDs of their objects, keyed by what they wait for.
+    suspended: BTreeMap<Awaited, Vec<(Agent, Name)>>,
     /// The number of timers set so far. It orders timers that are due at the same time.
     sequence: u64,
 }
@@ -61,19 +68,19 @@ impl Agents {
         let object = &event.object;
         if config.latency.pod_start.is_some() && is_node(cluster, object) {
             self.scheduler.observe(event.change, object);
-            self.resume(Name::EMPTY, arrival_time);
+            self.resume(Awaited::Schedulable, arrival_time);
         }
-        if self.suspended.contains_key(&AWAITS_RELEASE) {
+        if self.suspended.contains_key(&Awaited::Release) {
             let has_finished = matches!(&object.facts, Facts::Pod(pod) if pod.phase.is_finished());
             if event.change == Change::Deleted || has_finished || is_node(cluster, object) {
-                self.resume(AWAITS_RELEASE, arrival_time);
+                self.resume(Awaited::Release, arrival_time);
             }
         }
-        if self.suspended.contains_key(&AWAITS_PODS)
+        if self.suspended.contains_key(&Awaited::Pods)
             && (matches!(&object.facts, Facts::Pod(pod) if pod.node != Name::EMPTY)
                 || is_node(cluster, object))
         {
-            self.resume(AWAITS_PODS, arrival_time);
+            self.resume(Awaited::Pods, arrival_time);
         }
         if event.change == Change::Deleted {
             if let Some(&crd_key) = self.terminating_crds.get(&object.kind) {
@@ -151,36 +158,40 @@ impl Agents {
         self.timers.insert(agent, (due, self.sequence, uid));
     }
 
-    /// Suspends an agent until [`resume`](Self::resume) is called for `node`.
-    pub fn suspend(&mut self, agent: Agent, node: Name) {
+    /// Suspends an agent until [`resume`](Self::resume) is called for `awaited`.
+    pub(crate) fn suspend(&mut self, agent: Agent, awaited: Awaited) {
         if let Some((due, sequence, uid)) = self.timers.swap_remove(&agent) {
             self.queue.remove(&(due, sequence));
-            self.suspended.entry(node).or_default().push((agent, uid));
+            self.suspended.entry(awaited).or_default().push((agent, uid));
         }
     }
 
-    /// Makes the agents that were suspended for `node` due at `now`.
-    pub fn resume(&mut self, node: Name, now: Time) {
-        for (agent, uid) in self.suspended.remove(&node).unwrap_or_default() {
+    /// Makes the agents that were suspended for `awaited` due at `now`.
+    pub(crate) fn resume(&mut self, awaited: Awaited, now: Time) {
+        for (agent, uid) in self.suspended.remove(&awaited).unwrap_or_default() {
             self.set_timer(agent, now, uid);
         }
     }
 
     /// Retries the start of the pods that have a node but are not ready.
     pub(crate) fn resume_bound_pods(&mut self, names: &Names, now: Time) {
-        for node in self.awaited_nodes(names) {
-            let mut agents = self.suspended[&node].iter();
-            if node != Name::EMPTY && agents.all(|(agent, _)| matches!(agent, Agent::PodStart(_))) {
-                self.resume(node, now);
+        for awaited in self.awaited(names) {
+            let mut agents = self.suspended[&awaited].iter();
+            if awaited != Awaited::Schedulable && agents.all(|(agent, _)| matches!(agent, Agent::PodStart(_)))
+            {
+                self.resume(awaited, now);
             }
         }
     }
 
     /// The keys of `suspended`, in an order that does not depend on interning.
-    fn awaited_nodes(&self, names: &Names) -> Vec<Name> {
-        let mut nodes = Vec::from_iter(self.suspended.keys().copied());
-        nodes.sort_by_key(|&node| (node != Name::EMPTY, node != AWAITS_RELEASE, names.text(node)));
-        nodes
+    fn awaited(&self, names: &Names) -> Vec<Awaited> {
+        let mut keys = Vec::from_iter(self.suspended.keys().copied());
+        keys.sort_by_key(|&awaited| match awaited {
+            Awaited::Node(node) => names.text(node),
+            _ => "",
+        });
+        keys
     }
 
     /// The earliest timer and its agent.
@@ -191,7 +202,7 @@ impl Agents {
     }
 
     /// The first time after `now` at which an agent is due.
-    pub fn next_due_after(&self, now: Time) -> Option<Time> {
+    pub(crate) fn next_due_after(&self, now: Time) -> Option<Time> {
         self.queue
             .range((Time(now.0.saturating_add(1)), 0)..)
             .next()
@@ -260,17 +271,17 @@ impl Agents {
                     },
                     is_unresponsive,
                 };
-                let awaited_node = match pod_start::start(cluster, key, uid, node_hooks, now, send) {
+                let awaited = match pod_start::start(cluster, key, uid, node_hooks, now, send) {
                     StartOutcome::Done => return true,
-                    StartOutcome::Unschedulable => Name::EMPTY,
+                    StartOutcome::Unschedulable => Awaited::Schedulable,
                     StartOutcome::NodeDown(_) if let Some(time) = constraints.delayed_start => {
                         self.set_timer(agent, time, uid);
                         return true;
                     }
-                    StartOutcome::NodeDown(_) if constraints.awaits_volume => AWAITS_RELEASE,
-                    StartOutcome::NodeDown(node) => node,
+                    StartOutcome::NodeDown(_) if constraints.awaits_volume => Awaited::Release,
+                    StartOutcome::NodeDown(node) => Awaited::Node(node),
                 };
-                self.suspended.entry(awaited_node).or_default().push((agent, uid));
+                self.suspended.entry(awaited).or_default().push((agent, uid));
             }
         }
         true
@@ -282,8 +293,8 @@ impl Agents {
         if self.scheduler.cursor() > 0 {
             digester.number(self.scheduler.cursor());
         }
-        for node in self.awaited_nodes(&cluster.names) {
-            digester.number(self.suspended[&node].len() as u64);
+        for awaited in self.awaited(&cluster.names) {
+            digester.number(self.suspended[&awaited].len() as u64);
         }
         for (&(due, _), agent) in &self.queue {
             digester.signed(due.0);

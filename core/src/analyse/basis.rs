@@ -79,7 +79,6 @@ fn basis_of_caveat(caveat: &Caveat) -> Basis {
 
 impl Impact {
     /// The outages for which there is evidence.
-    #[doc(hidden)]
     pub fn certain_outages(&self) -> impl Iterator<Item = &Outage> {
         self.outages
             .iter()
@@ -87,7 +86,6 @@ impl Impact {
     }
 
     /// Whether there is evidence that a claim's data will be lost, although no volume is destroyed in the run.
-    #[doc(hidden)]
     pub fn has_certain_risk_to_data(&self) -> bool {
         self.caveats
             .iter()
@@ -95,7 +93,6 @@ impl Impact {
     }
 
     /// The number of objects for which there is evidence that they stay stuck after operators have acted.
-    #[doc(hidden)]
     pub fn certain_stuck_count(&self) -> usize {
         let assumes_pods = self.claims_with_assumed_users().next().is_some();
         let last_verdicts = Map::from_iter(
@@ -110,7 +107,6 @@ impl Impact {
     }
 
     /// The limits that stand for the findings without evidence.
-    #[doc(hidden)]
     pub fn guessed_harm(&self) -> [(&'static str, Vec<ObjectKey>); 3] {
         let outages = self
             .outages

@@ -22,7 +22,6 @@ use alloc::vec::Vec;
 
 /// A warning about a deletion, or an assumption about something that the snapshot does not show.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Caveat {
     /// The deletion removes the operator that must remove a finalizer.
     OperatorRemoved {
@@ -35,7 +34,6 @@ pub enum Caveat {
     },
     /// Argo CD or Flux leaves objects in place. Holds the reason, the object being finalized, and the objects that
     /// remain.
-    #[doc(hidden)]
     Retained(RetentionReason, ObjectKey, Vec<ObjectKey>),
     /// A fact about one object.
     About(Concern, ObjectKey),
@@ -45,7 +43,6 @@ pub enum Caveat {
 
 /// What a [`Caveat::About`] reports about its object.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 pub enum Concern {
     /// The APIService loses its backend, which blocks the deletion of every namespace.
     DiscoveryBroken,
@@ -160,7 +157,6 @@ impl Caveat {
     }
 
     /// If this caveat is about a new pod that does not become ready, that pod.
-    #[doc(hidden)]
     pub fn unready_pod(&self) -> Option<ObjectKey> {
         match *self {
             Caveat::About(

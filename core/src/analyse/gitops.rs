@@ -48,7 +48,6 @@ pub(super) fn caveats(world: &mut World, impact: &Impact) -> Vec<Caveat> {
 
 impl ForecastRun {
     /// A [`Caveat::Retained`] for each terminating object that Argo CD refuses to finalize.
-    #[doc(hidden)]
     pub fn blocked_finalization_caveats(&self) -> Vec<Caveat> {
         self.world().clone().with_reconcile_context(|cx| {
             let terminating_objects = cx.objects().filter(|object| object.meta.is_deleting());

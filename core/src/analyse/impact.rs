@@ -16,7 +16,6 @@ use alloc::vec::Vec;
 
 /// What a deletion does.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Impact {
     /// Names and kinds, including the names of created objects, and the state of discovery at the end.
     pub cluster: Cluster,
@@ -27,53 +26,37 @@ pub struct Impact {
     /// Warnings, and assumptions about what the snapshot does not show.
     pub caveats: Vec<Caveat>,
     /// What stops working.
-    #[doc(hidden)]
     pub outages: Vec<Outage>,
     /// The id of each [limit of the simulation](crate::controllers::LIMITS) that affects the result, with the objects
     /// involved.
-    #[doc(hidden)]
     pub simulation_limits: Vec<(&'static str, Vec<ObjectKey>)>,
     /// Whether outages and limits were looked for, which is done only on a snapshot.
-    #[doc(hidden)]
     pub is_assessed: bool,
     /// The requests that a webhook or a policy may refuse.
-    #[doc(hidden)]
     pub admission_risks: Vec<crate::controllers::AdmissionRisk>,
     /// The claims of the deleted pods' generic ephemeral volumes.
-    #[doc(hidden)]
     pub ephemeral_claims: crate::Set<ObjectKey>,
     /// The custom kinds whose deletion the user has declared harmless.
-    #[doc(hidden)]
     pub harmless_kinds: Vec<crate::object::KindId>,
     /// The names that the user has declared harmless, but that match no kind.
-    #[doc(hidden)]
     pub unknown_harmless_kinds: Vec<alloc::string::String>,
     /// The outcome of each drain, if the forecast is of drains instead of a deletion.
-    #[doc(hidden)]
     pub drains: Vec<super::drains::DrainOutcome>,
     /// The new pods that get no node.
-    #[doc(hidden)]
     pub unscheduled_pods: Vec<ObjectKey>,
     /// The Services that are down, interrupted or removed.
-    #[doc(hidden)]
     pub services: Vec<crate::controllers::ServiceImpact>,
     /// Each deleted Secret that a known operator creates again, with the object that makes it do so.
-    #[doc(hidden)]
     pub restored_secrets: Vec<(ObjectKey, ObjectKey)>,
     /// The outages that end once one of `restored_secrets` exists again.
-    #[doc(hidden)]
     pub conditional_outages: Vec<Outage>,
     /// The harmless effect of each deleted object of a [known add-on](crate::controllers::ADD_ON_KINDS).
-    #[doc(hidden)]
     pub known_effects: Vec<(&'static str, ObjectKey)>,
     /// The limits that the user has accepted, each as `LIMIT:OBJECT`.
-    #[doc(hidden)]
     pub accepted_limits: Vec<alloc::string::String>,
     /// The flags of the drains.
-    #[doc(hidden)]
     pub drain_options: DrainOptions,
     /// Their flag `--skip-wait-for-delete-timeout`, or zero.
-    #[doc(hidden)]
     pub drain_skip_wait_s: u32,
 }
 
@@ -105,7 +88,6 @@ impl Impact {
     }
 
     /// The objects that are deleted, or the nodes that are drained.
-    #[doc(hidden)]
     pub fn targets(&self) -> Vec<ObjectKey> {
         let nodes = self.drains.iter().map(|drain| drain.node);
         self.forecast
@@ -172,7 +154,6 @@ impl Verdict {
     }
 
     /// Whether the outcome is [`ObjectOutcome::Orphaned`], but the object still has one of its owners.
-    #[doc(hidden)]
     pub fn keeps_an_owner(&self) -> bool {
         if self.fate != ObjectOutcome::Orphaned {
             return false;
@@ -212,7 +193,6 @@ pub struct ImpactRun {
 
 impl ForecastRun {
     /// Adds what stops working in this finished run of a snapshot to its `impact`, with the caveats.
-    #[doc(hidden)]
     pub fn assess(&mut self, impact: &mut Impact) {
         if self.world().config().is_snapshot() {
             let timeline = self.readiness_changes().to_vec();

@@ -7,6 +7,7 @@ mod assumptions;
 mod basis;
 mod caveats;
 mod derive_verdicts;
+#[doc(hidden)]
 pub mod diagnosis;
 #[doc(hidden)]
 pub mod drains;
@@ -23,13 +24,22 @@ mod run;
 mod run_log;
 mod verdict;
 
-pub use assumptions::{assumed_owners, unconfirmed_pods};
-pub use caveats::{Caveat, Concern};
-pub use impact::{Impact, ImpactRun};
-pub use observer::Observer;
-pub use outages::Outage;
-pub use run::{Baseline, ForecastLimits, ForecastRun, baseline, delete_request, forecast, warm_up};
-pub use verdict::{
-    Assumption, Cascade, ExplanationStep, Forecast, ForecastQuery, ObjectOutcome, Reason, RejectedPatch,
-    Verdict, WaitsFor,
-};
+pub use verdict::Cascade;
+pub(crate) use verdict::RejectedPatch;
+
+pub(crate) use internal::*;
+
+#[doc(hidden)]
+pub mod internal {
+    pub use super::assumptions::{assumed_owners, unconfirmed_pods};
+    pub use super::caveats::{Caveat, Concern};
+    pub use super::impact::{Impact, ImpactRun};
+    pub use super::observer::Observer;
+    pub use super::outages::Outage;
+    pub use super::run::{
+        Baseline, ForecastLimits, ForecastRun, baseline, delete_request, forecast, warm_up,
+    };
+    pub use super::verdict::{
+        Assumption, ExplanationStep, Forecast, ForecastQuery, ObjectOutcome, Reason, Verdict, WaitsFor,
+    };
+}

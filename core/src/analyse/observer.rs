@@ -55,7 +55,6 @@ impl Observer {
     }
 
     /// When the object was last written during the run.
-    #[doc(hidden)]
     pub fn last_write(&self, object: &Object) -> Option<Time> {
         self.log.get(ObjectId::from_object(object))?.written_at
     }

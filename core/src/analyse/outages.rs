@@ -17,9 +17,7 @@ use alloc::vec::Vec;
 use serde_json::Value;
 
 /// An object that stops working, although it or its pods remain.
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Outage {
     /// A workload, a pod without one, a Service, a route, or a claim that refers to a StorageClass.
     pub object: ObjectKey,

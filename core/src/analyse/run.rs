@@ -208,7 +208,6 @@ impl ForecastRun {
 
     /// Makes the run drain these nodes with `--ignore-daemonsets --delete-emptydir-data`, each once the previous drain
     /// has succeeded.
-    #[doc(hidden)]
     #[must_use]
     pub fn draining(mut self, nodes: &[ObjectKey]) -> Self {
         self.drained_nodes = nodes.to_vec();
@@ -216,7 +215,6 @@ impl ForecastRun {
     }
 
     /// Sets the flags of the drains. `pod_selector` is the JSON of a label selector.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_drain_options(mut self, options: DrainOptions, pod_selector: &str) -> Self {
         self.drain_options = options;
@@ -228,7 +226,6 @@ impl ForecastRun {
     }
 
     /// Sets the flag `--skip-wait-for-delete-timeout` of the drains.
-    #[doc(hidden)]
     #[must_use]
     pub fn skipping_wait_after(mut self, seconds: u32) -> Self {
         self.world.set_drain_skip_wait(seconds);
@@ -389,7 +386,7 @@ impl ForecastRun {
     }
 
     /// Takes all remaining steps, pausing between time slices, for use in a [`Job`](crate::job::Job).
-    pub async fn run_in_slices(&mut self, work_budget: &mut WorkBudget) {
+    pub(crate) async fn run_in_slices(&mut self, work_budget: &mut WorkBudget) {
         while self.unshare() || !self.advance(SLICE_STEPS) {
             work_budget.end_slice().await;
         }

@@ -71,7 +71,7 @@ pub enum Reason {
     NamespaceDeleted,
     /// The object's CRD is being deleted.
     DefinitionDeleted,
-    /// The object's Service was removed. This variant is also the value of [`Reason::RECONCILED`].
+    /// The object's Service was removed. This variant is also the value of `Reason::RECONCILED`.
     ServiceRemoved,
     /// The pod's node has a taint that the pod does not tolerate, or the pod's toleration expired.
     Evicted,
@@ -94,7 +94,7 @@ pub enum Reason {
 impl Reason {
     /// A [reconciler](crate::controllers) acted on the object. The accompanying rule says why: see
     /// [`Rule::is_reconciler_rule`].
-    pub const RECONCILED: Reason = Reason::ServiceRemoved;
+    pub(crate) const RECONCILED: Reason = Reason::ServiceRemoved;
 }
 
 /// What a terminating object waits for.
@@ -126,7 +126,7 @@ pub enum WaitsFor {
 
 /// A patch that the API server rejected as invalid (422), which prevents an owner from orphaning a dependent.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct RejectedPatch {
+pub(crate) struct RejectedPatch {
     pub dependent: Identity,
     /// The validation errors in the response (API-8).
     pub causes: Vec<Cause>,
@@ -197,6 +197,7 @@ pub enum Cascade {
     ApiDefault,
 }
 
+#[doc(hidden)]
 impl Cascade {
     /// All policies, in display order.
     pub const ALL: [Cascade; 4] = [

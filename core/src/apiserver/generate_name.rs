@@ -17,8 +17,8 @@ pub(super) struct ChosenName {
     index: u64,
 }
 
+#[doc(hidden)]
 impl ApiServer {
-    #[doc(hidden)]
     pub fn generated_names(&self) -> &Arc<GeneratedNames> {
         &self.generated_names
     }

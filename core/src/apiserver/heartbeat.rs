@@ -11,7 +11,7 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 /// The context for writing one kubelet heartbeat.
-pub struct Heartbeat<'a> {
+pub(crate) struct Heartbeat<'a> {
     pub cluster: &'a mut Cluster,
     /// The current simulated time.
     pub now: Time,
@@ -23,7 +23,7 @@ pub struct Heartbeat<'a> {
 
 impl ApiServer {
     /// Renews or creates the node's Lease. The Lease namespace is assumed to exist (KL-1).
-    pub fn renew_lease(&mut self, heartbeat: &mut Heartbeat<'_>, kind: KindId, node: &Object) {
+    pub(crate) fn renew_lease(&mut self, heartbeat: &mut Heartbeat<'_>, kind: KindId, node: &Object) {
         let key = ObjectKey {
             kind,
             namespace: Name::NODE_LEASE_NAMESPACE,
@@ -66,7 +66,7 @@ impl ApiServer {
         self.write_heartbeat(heartbeat, lease);
     }
 
-    /// Like [`Self::post_status`]. With `keeps_memory_pressure`, the `MemoryPressure` condition stays as it is.
+    /// Posts the node's status, as its kubelet does. With `keeps_memory_pressure`, the `MemoryPressure` condition stays as it is.
     pub(crate) fn post_status_with_pressure(
         &mut self,
         heartbeat: &mut Heartbeat<'_>,

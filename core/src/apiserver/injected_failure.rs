@@ -7,7 +7,6 @@ use crate::object::{Name, ObjectKey};
 
 /// The type of request that an injected failure applies to.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum FailingRequest {
     /// Any update of the object's metadata.
     Update,

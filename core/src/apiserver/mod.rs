@@ -25,15 +25,22 @@ use crate::object::Name;
 use alloc::sync::Arc;
 
 pub use crate::model::{
-    Body, Change, Cluster, Create, DeleteOptions, Finalize, JsonBody, NamespaceStatus, OwnerDirective,
-    OwnerPatch, Patch, PatchForm, Policy, Request, Response, Target, Update, Verb, WatchEvent,
+    Body, Change, Cluster, Create, DeleteOptions, Finalize, NamespaceStatus, OwnerDirective, OwnerPatch,
+    Patch, PatchForm, Policy, Request, Response, Target, Update, Verb, WatchEvent,
 };
-pub use crate::object::{Cause, CauseReason, Field, Reason, Status};
-pub use heartbeat::Heartbeat;
-pub use injected_failure::FailingRequest;
+pub use crate::object::internal::{Cause, CauseReason, Field, Reason, Status};
+pub(crate) use heartbeat::Heartbeat;
 pub(crate) use injected_failure::InjectedFailure;
 pub use server::ApiServer;
-pub use validation::NameForm;
+
+pub(crate) use internal::*;
+
+#[doc(hidden)]
+pub mod internal {
+    pub use super::injected_failure::FailingRequest;
+    pub use super::validation::NameForm;
+    pub use crate::model::JsonBody;
+}
 
 /// Interns a string. The string table is shared between clones of a simulation, so it is copied only if the string is
 /// new.

@@ -5,9 +5,10 @@ use super::server::{ApiResult, Context};
 use crate::model::Response;
 use crate::object::{Facts, Name, Object, Reason};
 
+#[doc(hidden)]
 impl ApiServer {
     /// Sets the maximum number of unfinished pods in a namespace. `None` removes the limit.
-    pub fn set_quota(&mut self, namespace: Name, max_pods: Option<u32>) {
+    pub(crate) fn set_quota(&mut self, namespace: Name, max_pods: Option<u32>) {
         match max_pods {
             Some(max_pods) => drop(self.quotas.insert(namespace, max_pods)),
             None => drop(self.quotas.remove(&namespace)),

@@ -42,6 +42,32 @@ pub(super) struct Context<'a> {
 pub(super) type ApiResult<T> = Result<T, Response>;
 
 impl ApiServer {
+    pub fn get(&self, key: &ObjectKey) -> Option<&Arc<Object>> {
+        self.store.get(key)
+    }
+
+    /// All stored objects, in an order that depends only on the history of writes.
+    pub fn objects(&self) -> impl Iterator<Item = &Arc<Object>> {
+        self.store.objects()
+    }
+
+    /// The stored objects of one kind, in an order that depends only on the history of writes.
+    pub fn of_kind(&self, kind: KindId) -> impl Iterator<Item = &Arc<Object>> {
+        self.store.objects_of_kind(kind)
+    }
+
+    /// The number of stored objects.
+    pub fn len(&self) -> usize {
+        self.store.len()
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.len() == 0
+    }
+}
+
+#[doc(hidden)]
+impl ApiServer {
     /// Handles a request from `actor`. Each write queues a watch event, and is reported in `effects`.
     pub fn handle(
         &mut self,
@@ -100,6 +126,7 @@ impl ApiServer {
             Verb::UpdateStatus(object) => self.put(cx, target, object, true),
             Verb::UpdateNamespaceStatus(status) => self.update_namespace_status(cx, target, status),
             Verb::Finalize(finalize) => self.finalize_namespace(cx, target, finalize),
+            Verb::Evict => Err(Response::no_such_path()),
             Verb::Delete(options) => self.delete(cx, target.key(), options),
             Verb::DeleteCollection(options) => self.delete_collection(cx, target, options),
         }
@@ -110,10 +137,6 @@ impl ApiServer {
     pub fn insert(&mut self, object: Arc<Object>) {
         self.last_version = self.last_version.max(object.meta.resource_version);
         self.store_mut().insert(object);
-    }
-
-    pub fn get(&self, key: &ObjectKey) -> Option<&Arc<Object>> {
-        self.store.get(key)
     }
 
     /// Drops up to `limit` objects, to free a large store incrementally. Returns the number dropped. Lookups fail after
@@ -134,29 +157,10 @@ impl ApiServer {
         crate::job::unshare_if_large(self.len(), &mut self.store)
     }
 
-    /// All stored objects, in an order that depends only on the history of writes.
-    pub fn objects(&self) -> impl Iterator<Item = &Arc<Object>> {
-        self.store.objects()
-    }
-
-    /// The stored objects of one kind, in an order that depends only on the history of writes.
-    pub fn of_kind(&self, kind: KindId) -> impl Iterator<Item = &Arc<Object>> {
-        self.store.objects_of_kind(kind)
-    }
-
     /// The objects of one kind in `namespace`, or in all namespaces if `namespace` is the empty name, in etcd key
     /// order.
     pub fn list(&self, names: &Names, kind: KindId, namespace: Name) -> Vec<Arc<Object>> {
         self.store.list(names, kind, namespace)
-    }
-
-    /// The number of stored objects.
-    pub fn len(&self) -> usize {
-        self.store.len()
-    }
-
-    pub fn is_empty(&self) -> bool {
-        self.len() == 0
     }
 
     /// The latest resourceVersion.
@@ -269,9 +273,12 @@ fn check_route(cluster: &Cluster, request: &Request) -> ApiResult<()> {
     let path_exists = match request.verb {
         Verb::List | Verb::Create(_) | Verb::DeleteCollection(_) => namespaced || !in_namespace,
         Verb::UpdateNamespaceStatus(_) | Verb::Finalize(_) => is_namespace && !in_namespace,
-        Verb::Get | Verb::Patch(_) | Verb::Update(_) | Verb::UpdateStatus(_) | Verb::Delete(_) => {
-            namespaced == in_namespace
-        }
+        Verb::Get
+        | Verb::Patch(_)
+        | Verb::Update(_)
+        | Verb::UpdateStatus(_)
+        | Verb::Evict
+        | Verb::Delete(_) => namespaced == in_namespace,
     };
     if !(served && path_exists) {
         return Err(Response::no_such_path());

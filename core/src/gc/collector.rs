@@ -32,10 +32,10 @@ pub struct GcContext<'a> {
 /// The caller drives it one step at a time, in any order in which upstream's goroutines could run:
 ///
 /// * [`observe`](Self::observe) puts a monitor's event on the `graphChanges` queue.
-/// * [`graph_step`](Self::graph_step) applies one queued change to the graph.
+/// * `graph_step` applies one queued change to the graph.
 /// * [`take`](Self::take) starts a worker on the head of its queue. While [`request`](Self::request) returns a
 ///   request, send it and pass the result to [`handle_response`](Self::handle_response). Do not send it before
-///   [`backoff_until`](Self::backoff_until) (C-9). When the attempt ends, the item is forgotten or requeued, and
+///   `backoff_until` (C-9). When the attempt ends, the item is forgotten or requeued, and
 ///   marked done (WQ-5).
 /// * [`advance`](Self::advance) queues delayed items once the clock reaches [`next_due`](Self::next_due).
 #[derive(Clone, Debug)]
@@ -89,7 +89,7 @@ impl GarbageCollector {
     }
 
     /// Applies the next queued change to the graph, if there is one.
-    pub fn graph_step(&mut self, cx: &mut GcContext) {
+    pub(crate) fn graph_step(&mut self, cx: &mut GcContext) {
         if let Some(change) = self.shared.graph_changes.pop_front() {
             self.shared.changes_taken += 1;
             self.shared.process_change(&change, cx);
@@ -157,7 +157,7 @@ impl GarbageCollector {
     }
 
     /// The earliest time at which the worker may send its pending request, if it is backing off.
-    pub fn backoff_until(&self, worker: WorkerId) -> Option<Time> {
+    pub(crate) fn backoff_until(&self, worker: WorkerId) -> Option<Time> {
         let worker_index = worker.number as usize;
         match worker.queue {
             QueueName::AttemptToDelete => self.delete_workers.get(worker_index)?.backoff_until(),
@@ -275,12 +275,12 @@ impl GarbageCollector {
     }
 
     /// The numbers of hits and misses in the absent owner cache.
-    pub fn cache_hits_and_misses(&self) -> (u64, u64) {
+    pub(crate) fn cache_hits_and_misses(&self) -> (u64, u64) {
         (self.shared.cache_hits, self.shared.cache_misses)
     }
 
     /// The counters behind a queue's `workqueue_*` metrics.
-    pub fn queue_counts(&self, queue: QueueName) -> QueueCounts {
+    pub(crate) fn queue_counts(&self, queue: QueueName) -> QueueCounts {
         match queue {
             QueueName::GraphChanges => QueueCounts {
                 adds: self.shared.changes_added,

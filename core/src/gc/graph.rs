@@ -69,7 +69,7 @@ impl Graph {
     }
 
     /// The nodes in creation order, including detached ones.
-    pub fn allocated_nodes(&self) -> impl Iterator<Item = (NodeId, &Node)> {
+    pub(crate) fn allocated_nodes(&self) -> impl Iterator<Item = (NodeId, &Node)> {
         self.nodes.iter()
     }
 

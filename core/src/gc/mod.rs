@@ -21,10 +21,10 @@ mod shared;
 mod slab;
 mod uid_index;
 
-pub use crate::informer::MonitorStores;
-pub use crate::model::{GraphChange, GraphChangeKind, Identity, NodeId, RestMapper, ResyncOutcome};
+pub use crate::model::{GraphChange, GraphChangeKind, Identity, NodeId, ResyncOutcome};
 pub use absent_owner_cache::AbsentOwnerCache;
-pub use collector::{GarbageCollector, GcContext};
+pub use collector::GarbageCollector;
+pub(crate) use collector::GcContext;
 pub use discovery::{
     DeletableResources, Discovery, DiscoveryError, Resource, ResourceList, deletable_resources,
 };
@@ -32,4 +32,5 @@ pub use dot::{DotForm, DotNode, connected_nodes, dot_nodes, write_dot};
 pub use graph::{Graph, GraphViolation};
 pub use monitors::Monitors;
 pub use node::Node;
-pub use resource_sync::{ResourceSync, SYNC_PERIOD, StartGate};
+pub(crate) use resource_sync::SYNC_PERIOD;
+pub use resource_sync::{ResourceSync, StartGate};

@@ -52,7 +52,7 @@ impl Monitors {
     }
 
     /// Returns whether the resource has a monitor that has synced.
-    pub fn is_resource_synced(&self, resource: Resource) -> bool {
+    pub(crate) fn is_resource_synced(&self, resource: Resource) -> bool {
         self.synced.get(&resource) == Some(&true)
     }
 

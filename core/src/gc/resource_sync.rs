@@ -8,7 +8,7 @@ use crate::versions::{Switch, Switches};
 use alloc::collections::BTreeSet;
 
 /// The interval between rounds (iterations) of the discovery loop, and the timeout for monitors to sync (C-3, C-4).
-pub const SYNC_PERIOD: Duration = Duration::from_secs(30);
+pub(crate) const SYNC_PERIOD: Duration = Duration::from_secs(30);
 /// The delay before a failed round is retried in 1.31 and earlier (GC-71).
 const RETRY_PERIOD: Duration = Duration::from_millis(100);
 
@@ -158,7 +158,7 @@ impl ResourceSync {
 
     /// The start of the first round at or after `now`. This lets the caller skip rounds that would repeat the last
     /// result.
-    pub fn round_at_or_after(&self, now: Time) -> Time {
+    pub(crate) fn round_at_or_after(&self, now: Time) -> Time {
         let overdue = (now - self.next_round_at).0.max(0);
         let interval = self
             .repeating_failure
@@ -170,12 +170,12 @@ impl ResourceSync {
     }
 
     /// The time at which the current wait for monitors times out, or `None` if the loop is not waiting.
-    pub fn monitor_wait_deadline(&self) -> Option<Time> {
+    pub(crate) fn monitor_wait_deadline(&self) -> Option<Time> {
         self.monitor_wait.as_ref().map(|wait| wait.deadline)
     }
 
     /// Returns whether a resync is in progress or awaiting a retry. Always `false` in 1.32 and later.
-    pub fn is_resyncing(&self) -> bool {
+    pub(crate) fn is_resyncing(&self) -> bool {
         self.resyncing
     }
 
@@ -204,7 +204,7 @@ impl ResourceSync {
     }
 
     /// Like [`errors`](Self::errors), but includes the rounds skipped until `now`, which would have failed again.
-    pub fn errors_at(&self, now: Time) -> u64 {
+    pub(crate) fn errors_at(&self, now: Time) -> u64 {
         let repeat_count =
             |failure: RepeatingFailure| (now - failure.since).0.max(0) / failure.interval.0.max(1);
         self.error_count + self.repeating_failure.map_or(0, repeat_count).cast_unsigned()
@@ -233,7 +233,7 @@ impl StartGate {
     }
 
     /// Opens the gate because all monitors have synced. It never closes again.
-    pub fn monitors_synced(&mut self, now: Time) {
+    pub(crate) fn monitors_synced(&mut self, now: Time) {
         self.opens_at = Some(self.opens_at.map_or(now, |opens_at| opens_at.min(now)));
     }
 
@@ -243,7 +243,7 @@ impl StartGate {
     }
 
     /// The time at which the gate will open by timeout, if that is after `now`.
-    pub fn opens_after(&self, now: Time) -> Option<Time> {
+    pub(crate) fn opens_after(&self, now: Time) -> Option<Time> {
         self.opens_at.filter(|&opens_at| opens_at > now)
     }
 }

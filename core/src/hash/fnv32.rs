@@ -11,7 +11,7 @@ pub struct Fnv1a(pub u32);
 
 /// FNV-1: each byte is mixed in after the multiplication.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Fnv1(pub u32);
+pub(crate) struct Fnv1(pub u32);
 
 impl Default for Fnv1a {
     fn default() -> Self {
@@ -45,7 +45,7 @@ impl Fnv1a {
 }
 
 impl Fnv1 {
-    pub fn write(&mut self, bytes: &[u8]) {
+    pub(crate) fn write(&mut self, bytes: &[u8]) {
         let mut state = self.0;
         for &byte in bytes {
             state = state.wrapping_mul(PRIME) ^ u32::from(byte);

@@ -12,6 +12,7 @@
 //!
 //! A controller needs only [`pod_template_hash()`] and [`replica_set_name`].
 
+#[doc(hidden)]
 pub mod analyse;
 mod collision;
 mod decode;
@@ -32,27 +33,39 @@ mod prepare;
 mod quantity;
 mod revision;
 mod safe_encode;
+#[doc(hidden)]
 pub mod schema;
 mod template;
 mod value;
 
-pub use collision::{
-    DaemonSetCollision, DeploymentCollision, ExistingReplicaSet, StatefulSetCollision, daemon_set_collision,
-    deployment_collision, stateful_set_collision,
-};
-pub use encode::{IntegerFormat, go_json};
-pub use error::{ExpectedType, HashError, TemplateLimit};
-pub use fnv32::{Fnv1, Fnv1a};
+pub use error::HashError;
+pub use names::replica_set_name;
+pub use pod_template_hash::{PodTemplateHash, pod_template_hash};
+pub(crate) use revision::hash_labels_differ;
+pub use template::Template;
+pub(crate) use value::ValueMap;
+
+pub(crate) use internal::*;
+
 #[doc(hidden)]
-pub use image::default_pull_policy;
-pub use leaf::LocalTimeZone;
-pub use names::{controller_revision_name, pod_generate_name, replica_set_name, truncates_replica_set_names};
-pub use pod_template_hash::{HASH_LABEL, PodTemplateHash, pod_template_hash, with_collision_count};
-pub use prepare::{Certainty, Form, PreparedTemplate, form_of, prepare, unknown_fields};
-pub use quantity::{Format, MAX_QUANTITY_BYTES, MAX_QUANTITY_EXPONENT, Quantity, QuantityError};
-pub use revision::{
-    CONTROLLER_REVISION_HASH_LABEL, REVISION_HASH_LABEL, hash_labels_differ, revision_data, revision_hash,
-};
-pub use safe_encode::{safe_decode, safe_encode};
-pub use template::{MAX_DEPTH, MAX_TEXT_BYTES, MAX_VALUES, Template};
-pub use value::{Shape, Value, ValueMap};
+pub mod internal {
+    pub use super::collision::{
+        DaemonSetCollision, DeploymentCollision, ExistingReplicaSet, StatefulSetCollision,
+        daemon_set_collision, deployment_collision, stateful_set_collision,
+    };
+    pub use super::encode::{IntegerFormat, go_json};
+    pub use super::error::{ExpectedType, TemplateLimit};
+    pub use super::fnv32::Fnv1a;
+    pub use super::image::default_pull_policy;
+    pub use super::leaf::LocalTimeZone;
+    pub use super::names::{controller_revision_name, pod_generate_name, truncates_replica_set_names};
+    pub use super::pod_template_hash::{HASH_LABEL, with_collision_count};
+    pub use super::prepare::{Certainty, Form, PreparedTemplate, form_of, prepare, unknown_fields};
+    pub use super::quantity::{Format, MAX_QUANTITY_BYTES, MAX_QUANTITY_EXPONENT, Quantity, QuantityError};
+    pub use super::revision::{
+        CONTROLLER_REVISION_HASH_LABEL, REVISION_HASH_LABEL, revision_data, revision_hash,
+    };
+    pub use super::safe_encode::{safe_decode, safe_encode};
+    pub use super::template::{MAX_DEPTH, MAX_TEXT_BYTES, MAX_VALUES};
+    pub use super::value::{Shape, Value};
+}

@@ -34,7 +34,7 @@ pub fn revision_hash(data: &str, collision_count: Option<i32>) -> String {
 
 /// Whether two hash labels both parse as `i32` and differ. Some versions treat such revisions as unequal even if their
 /// data is the same (HS-23, [`crate::versions::Switch::RevisionEqualityIgnoresLabels`]).
-pub fn hash_labels_differ(left: &str, right: &str) -> bool {
+pub(crate) fn hash_labels_differ(left: &str, right: &str) -> bool {
     let parse_label = |label: &str| label.parse::<i32>().ok();
     match (parse_label(left), parse_label(right)) {
         (Some(left), Some(right)) => left != right,

@@ -28,7 +28,10 @@ impl Template {
         budget.spend(&value, MAX_DEPTH).map_err(HashError::Limit)?;
         Ok(Template(Arc::new(value)))
     }
+}
 
+#[doc(hidden)]
+impl Template {
     pub fn value(&self) -> &Value {
         &self.0
     }

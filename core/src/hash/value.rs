@@ -39,7 +39,6 @@ impl Value {
     }
 
     /// Converts JSON. `format_float` gives the text of a number that is not an integer.
-    #[doc(hidden)]
     pub fn from_json(json: &serde_json::Value, format_float: fn(f64) -> alloc::string::String) -> Value {
         use serde_json::Value as Json;
         let convert = |json| Value::from_json(json, format_float);

@@ -43,7 +43,7 @@ impl Informers {
     }
 
     /// Sends one object of the initial list to every informer that watches the object's kind.
-    pub fn send_listed_object(&mut self, event: &WatchEvent, due: Time) {
+    pub(crate) fn send_listed_object(&mut self, event: &WatchEvent, due: Time) {
         self.send(event, due);
         for &position in self.by_kind.get(&event.object.kind).into_iter().flatten() {
             self.informers[position].mark_initial_list();
@@ -83,7 +83,13 @@ impl Informers {
     }
 
     /// Sends the initial list to one newly started informer.
-    pub fn send_initial_list(&mut self, id: InformerId, objects: Vec<Arc<Object>>, now: Time, due: Time) {
+    pub(crate) fn send_initial_list(
+        &mut self,
+        id: InformerId,
+        objects: Vec<Arc<Object>>,
+        now: Time,
+        due: Time,
+    ) {
         for object in objects {
             let event = WatchEvent {
                 change: Change::Added,
@@ -98,7 +104,7 @@ impl Informers {
     }
 
     /// Makes an informer's lists and watches fail. Pending events are still delivered, but no new ones are queued.
-    pub fn fail_watch(&mut self, id: InformerId) {
+    pub(crate) fn fail_watch(&mut self, id: InformerId) {
         if let Some(&position) = self.index.get(&id) {
             self.informers[position].set_broken(true);
         }
@@ -122,7 +128,7 @@ impl Informers {
     }
 
     /// Returns whether the controller `watcher` has at least one informer, and all of them have synced.
-    pub fn are_synced(&self, watcher: Watcher) -> bool {
+    pub(crate) fn are_synced(&self, watcher: Watcher) -> bool {
         let mut informers = self
             .informers
             .iter()
@@ -150,7 +156,7 @@ impl Informers {
     }
 
     /// Sends an event to one informer.
-    pub fn send_to(&mut self, id: InformerId, event: WatchEvent, due: Time) {
+    pub(crate) fn send_to(&mut self, id: InformerId, event: WatchEvent, due: Time) {
         self.sequence += 1;
         let sequence = self.sequence;
         if let Some(&position) = self.index.get(&id) {
@@ -241,7 +247,7 @@ impl Informers {
     }
 
     /// Delivers an informer's next event, if it has arrived by `now`.
-    pub fn deliver_due(&mut self, id: InformerId, now: Time) -> Option<Delivery> {
+    pub(crate) fn deliver_due(&mut self, id: InformerId, now: Time) -> Option<Delivery> {
         let informer = self.get(id)?;
         let has_arrived = informer.head().is_some_and(|head| head.due <= now);
         if !has_arrived || informer.is_paused() {
@@ -264,7 +270,7 @@ impl Informers {
     }
 
     /// Delays all future events of an informer by `lag`.
-    pub fn set_lag(&mut self, id: InformerId, lag: Duration) {
+    pub(crate) fn set_lag(&mut self, id: InformerId, lag: Duration) {
         if let Some(&position) = self.index.get(&id) {
             self.informers[position].lag = lag;
         }
@@ -286,7 +292,7 @@ impl Informers {
 
     /// Returns whether the informer must lose its next event, and if so decrements its
     /// [`events_to_drop`](Informer::events_to_drop).
-    pub fn consume_event_drop(&mut self, id: InformerId) -> bool {
+    pub(crate) fn consume_event_drop(&mut self, id: InformerId) -> bool {
         let Some(&position) = self.index.get(&id) else {
             return false;
         };
@@ -297,7 +303,7 @@ impl Informers {
     }
 
     /// Returns whether an informer's next event came from a relist.
-    pub fn is_next_event_relisted(&self, id: InformerId) -> bool {
+    pub(crate) fn is_next_event_relisted(&self, id: InformerId) -> bool {
         let head = self.get(id).and_then(Informer::head);
         head.is_some_and(|pending| pending.relisted)
     }
@@ -333,7 +339,7 @@ impl Informers {
     /// Applies an informer's next event, or batch of events, to its store.
     ///
     /// Returns the applied events in order. Applies nothing until the previous batch has been delivered.
-    pub fn update_store(&mut self, id: InformerId, now: Time) -> impl Iterator<Item = &Delivery> {
+    pub(crate) fn update_store(&mut self, id: InformerId, now: Time) -> impl Iterator<Item = &Delivery> {
         let position = self.index.get(&id).copied();
         let applied = position.is_some_and(|position| self.informers[position].update_store(now));
         let informer = position
@@ -354,7 +360,7 @@ impl Informers {
     }
 
     /// Discards an informer's next event, and returns it.
-    pub fn drop_next(&mut self, id: InformerId) -> Option<WatchEvent> {
+    pub(crate) fn drop_next(&mut self, id: InformerId) -> Option<WatchEvent> {
         let position = *self.index.get(&id)?;
         let old_head = self.informers[position]
             .head()
@@ -383,7 +389,7 @@ impl Informers {
     }
 
     /// The first time after `now` at which an informer's next event arrives.
-    pub fn next_due_after(&self, now: Time) -> Option<Time> {
+    pub(crate) fn next_due_after(&self, now: Time) -> Option<Time> {
         self.heads
             .range((Time(now.0.saturating_add(1)), 0, 0)..)
             .next()

@@ -6,5 +6,6 @@ mod monitor_stores;
 mod reflector;
 
 pub use informers::Informers;
-pub use monitor_stores::MonitorStores;
-pub use reflector::{Delivery, DeliveryMode, Informer};
+pub(crate) use monitor_stores::MonitorStores;
+pub use reflector::Informer;
+pub(crate) use reflector::{Delivery, DeliveryMode};

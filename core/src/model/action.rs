@@ -89,7 +89,7 @@ pub enum Watcher {
 impl Watcher {
     /// Whether this is the node lifecycle or the taint eviction controller. For these two, one step delivers all the
     /// events that have arrived.
-    pub fn is_node_controller(self) -> bool {
+    pub(crate) fn is_node_controller(self) -> bool {
         matches!(self, Watcher::NodeLifecycle | Watcher::TaintEviction)
     }
 }

@@ -44,6 +44,7 @@ pub struct DrainOptions {
     pub pod_selector: Name,
 }
 
+#[doc(hidden)]
 impl DrainOptions {
     /// What a forecast assumes: `--ignore-daemonsets --delete-emptydir-data`.
     pub const FORECAST: Self = DrainOptions {

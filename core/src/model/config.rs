@@ -103,7 +103,9 @@ pub struct Start {
     pub is_authored: bool,
     /// Whether the run prepares the first state of an authored cluster. Its containers start, but none exits.
     pub is_settling: bool,
-    /// Whether no reconciler runs, as in a file that lists no controllers and in a `#v1/` link.
+    /// Whether [`Config::select`] has chosen the controllers, as it does for a file that lists them.
+    pub lists_controllers: bool,
+    /// Whether no reconciler runs, as in a `#v1/` link.
     pub without_reconcilers: bool,
     /// Whether a snapshot resumes at its first action, so that an unrelated change cannot alter what later ones do.
     pub resumes_at_once: bool,
@@ -169,9 +171,6 @@ impl Default for Latency {
 }
 
 impl Config {
-    /// The value that [`Config::select`] gives to an unset [`Latency::pod_start`].
-    pub(crate) const DEFAULT_POD_START: Duration = Duration::from_secs(2);
-
     /// The configuration for a snapshot (a dump) of a running cluster; see [`Knowledge::Partial`].
     pub fn for_snapshot(controllers: ControllerSet) -> Self {
         let mut config = Config {
@@ -186,6 +185,7 @@ impl Config {
     /// [`Latency::pod_start`] becomes two seconds.
     pub fn select(&mut self, controllers: ControllerSet) {
         self.controllers = controllers;
+        self.start.lists_controllers = true;
         self.start.without_reconcilers = false;
         self.set_default_pod_start();
     }
@@ -207,14 +207,20 @@ impl Config {
             }
     }
 
-    /// Whether a provisioned ReadWriteOnce volume belongs to the zone of its first pod.
-    pub fn has_zonal_volumes(&self) -> bool {
-        self.zonal_volumes.unwrap_or(self.has_zones)
-    }
-
     /// The effective version-dependent behaviours: the defaults of the version, with the overrides applied.
     pub fn switches(&self) -> Switches {
         self.overrides.effective_switches(self.minor)
+    }
+}
+
+#[doc(hidden)]
+impl Config {
+    /// The value that [`Config::select`] gives to an unset [`Latency::pod_start`].
+    pub(crate) const DEFAULT_POD_START: Duration = Duration::from_secs(2);
+
+    /// Whether a provisioned ReadWriteOnce volume belongs to the zone of its first pod.
+    pub fn has_zonal_volumes(&self) -> bool {
+        self.zonal_volumes.unwrap_or(self.has_zones)
     }
 }
 

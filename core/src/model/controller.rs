@@ -4,7 +4,6 @@ macro_rules! controller_ids {
     ($($(#[$doc:meta])* $id:ident $name:literal,)+) => {
         /// A controller, or another actor whose steps are syncs of one object.
         #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-        #[non_exhaustive]
         pub enum ControllerId {
             $($(#[$doc])* $id,)+
         }
@@ -98,11 +97,6 @@ impl ControllerSet {
         }
     }
 
-    /// The names that [`ControllerSet::from_names`] accepts, starting with `*`.
-    pub fn known_names() -> &'static [&'static str] {
-        &NAMES[..=SELECTABLE_COUNT]
-    }
-
     /// The named controllers. `*` selects all of them.
     ///
     /// # Errors
@@ -138,6 +132,14 @@ impl ControllerSet {
     /// The names of the selected controllers.
     pub fn names(self) -> impl Iterator<Item = &'static str> {
         self.iter().map(ControllerId::name)
+    }
+}
+
+#[doc(hidden)]
+impl ControllerSet {
+    /// The names that [`ControllerSet::from_names`] accepts, starting with `*`.
+    pub fn known_names() -> &'static [&'static str] {
+        &NAMES[..=SELECTABLE_COUNT]
     }
 
     pub(crate) fn has_reconciler(self) -> bool {

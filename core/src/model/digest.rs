@@ -29,7 +29,7 @@ impl Digester {
     }
 
     /// Adds a signed number.
-    pub fn signed(&mut self, value: i64) {
+    pub(crate) fn signed(&mut self, value: i64) {
         self.number(value.cast_unsigned());
     }
 

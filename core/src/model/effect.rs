@@ -13,6 +13,7 @@ use alloc::vec::Vec;
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Rule(pub &'static str);
 
+#[doc(hidden)]
 impl Rule {
     /// Whether this rule describes a [reconciler](crate::controllers) (`CTL-`). The text of such a rule explains the
     /// reconciler's write.

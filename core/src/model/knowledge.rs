@@ -13,6 +13,7 @@ pub enum Knowledge {
     Partial(Arc<Gaps>),
 }
 
+#[doc(hidden)]
 impl Knowledge {
     /// What a snapshot leaves unknown.
     pub fn gaps(&self) -> Option<&Gaps> {

@@ -28,10 +28,11 @@ pub use command::{Command, DrainOptions};
 pub use config::{Config, Flags, Latency, Start};
 pub use controller::{ControllerId, ControllerSet};
 pub use decision::{Decision, NamespaceDecision, ReferenceClass, ReferenceClassReason};
-pub use digest::Digester;
+pub(crate) use digest::Digester;
 pub use due_reason::DueReason;
 pub use effect::{Actor, Call, Effect, Effects, EventReason, EventRecord, Rule};
-pub use gc::{GraphChange, GraphChangeKind, Identity, NodeId, RestMapper, ResyncOutcome};
+pub(crate) use gc::RestMapper;
+pub use gc::{GraphChange, GraphChangeKind, Identity, NodeId, ResyncOutcome};
 pub use knowledge::{Gaps, Knowledge};
 pub use nodes::{
     NodeAction, NodeChoice, NodeEffect, NodeFault, NodeFlags, NodeSwitches, NodesConfig, PodId, Rate,

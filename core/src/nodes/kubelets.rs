@@ -129,7 +129,7 @@ impl Kubelets {
     }
 
     /// The time of the first heartbeat after `now`, ignoring those that are already due.
-    pub fn next_due_after(&self, now: Time) -> Option<Time> {
+    pub(crate) fn next_due_after(&self, now: Time) -> Option<Time> {
         let from = Time(now.0.saturating_add(1));
         self.nodes_by_due_time
             .range(from..)

@@ -36,7 +36,7 @@ impl Limiter {
     }
 
     /// Takes a token if one is available (upstream: `TryAccept`).
-    pub fn try_accept(&mut self, now: Time) -> bool {
+    pub(crate) fn try_accept(&mut self, now: Time) -> bool {
         match self {
             Limiter::Bucket { bucket, .. } => bucket.try_take(now),
             Limiter::Never => false,

@@ -23,14 +23,16 @@ mod tolerations;
 mod zone;
 
 pub use crate::model::{
-    NodeAction, NodeChoice, NodeEffect, NodeFault, NodeFlags, NodeSwitches, NodesConfig, PodId, Rate,
-    RefusedCalls, RefusedVerb, SkipReason, ZoneKey, ZoneOrder, ZoneState,
+    NodeAction, NodeChoice, NodeEffect, NodeFault, NodeFlags, NodeSwitches, PodId, Rate, RefusedCalls,
+    RefusedVerb, SkipReason, ZoneKey, ZoneOrder, ZoneState,
 };
 pub use consistency::{ConsistencyStore, Owner};
 pub use context::{NodeClient, NodeContext, NodeKinds, NodeStores};
-pub use driver::{NodeEnvironment, NodeWrites, Nodes};
+pub use driver::Nodes;
+pub(crate) use driver::{NodeEnvironment, NodeWrites};
 pub use health::Health;
-pub use kubelets::{Kubelet, Kubelets};
+pub use kubelets::Kubelet;
+pub(crate) use kubelets::Kubelets;
 pub use lifecycle::{Crash, NodeLifecycle};
 pub use limiter::Limiter;
 pub use rate_limited_queue::{QueueEntry, RateLimitedQueue, TryOutcome, UniqueQueue};

@@ -139,7 +139,7 @@ impl NodeLifecycle {
     }
 
     /// The nodes of the current pass that workers have claimed but not yet evaluated, in order.
-    pub fn claimed_nodes(&self) -> impl ExactSizeIterator<Item = &Arc<Object>> {
+    pub(crate) fn claimed_nodes(&self) -> impl ExactSizeIterator<Item = &Arc<Object>> {
         let claimed_nodes = self.pass.as_ref().map_or(&[][..], |pass| &pass.claimed_nodes);
         claimed_nodes.iter().map(|(node, _)| node)
     }
@@ -205,7 +205,7 @@ impl NodeLifecycle {
     }
 
     /// Whether a monitor pass has begun and not yet ended.
-    pub fn is_pass_in_progress(&self) -> bool {
+    pub(crate) fn is_pass_in_progress(&self) -> bool {
         self.pass.is_some()
     }
 }

@@ -28,7 +28,7 @@ impl NodeLifecycle {
     }
 
     /// Runs the taint loop for one zone only.
-    pub fn taint_zone(&mut self, cx: &mut NodeContext<'_>, zone: ZoneKey) {
+    pub(crate) fn taint_zone(&mut self, cx: &mut NodeContext<'_>, zone: ZoneKey) {
         if let Some(index) = self.zones().iter().position(|other| other.key == zone) {
             self.process_zone_queue(cx, index);
         }

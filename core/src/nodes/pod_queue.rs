@@ -91,12 +91,12 @@ impl NodeLifecycle {
     }
 
     /// Queues the pods whose back-off has ended. Call it after the clock has advanced.
-    pub fn add_due_pods(&mut self, now: Time) {
+    pub(crate) fn add_due_pods(&mut self, now: Time) {
         while self.pod_queue.work_queue.add_due(now).is_some() {}
     }
 
     /// When the next back-off of a requeued pod ends.
-    pub fn next_pod_retry_time(&self) -> Option<Time> {
+    pub(crate) fn next_pod_retry_time(&self) -> Option<Time> {
         self.pod_queue.work_queue.next_due()
     }
 
@@ -106,7 +106,7 @@ impl NodeLifecycle {
     }
 
     /// The queued pods, in order.
-    pub fn pod_queue(&self) -> impl Iterator<Item = PodId> {
+    pub(crate) fn pod_queue(&self) -> impl Iterator<Item = PodId> {
         self.pod_queue
             .work_queue
             .queued()

@@ -71,7 +71,7 @@ pub struct TaintEviction {
 
 impl TaintEviction {
     /// The number of workers. Each node is assigned to one of them (K-14).
-    pub const WORKERS: u32 = 8;
+    pub(crate) const WORKERS: u32 = 8;
 
     /// Creates a controller with empty caches and no timers.
     pub fn new(switches: NodeSwitches) -> Self {
@@ -343,7 +343,7 @@ impl TaintEviction {
     }
 
     /// When the first timer after `now` fires, ignoring those that are already due.
-    pub fn next_due_after(&self, now: Time) -> Option<Time> {
+    pub(crate) fn next_due_after(&self, now: Time) -> Option<Time> {
         let from = (Time(now.0.saturating_add(1)), 0);
         self.timers.range(from..).next().map(|(&(fire_at, _), _)| fire_at)
     }
@@ -359,7 +359,7 @@ impl TaintEviction {
     }
 
     /// The pods to evict without delay, whose deletion has been started but has sent no request yet, in order.
-    pub fn started_deletions(&self) -> impl ExactSizeIterator<Item = PodId> {
+    pub(crate) fn started_deletions(&self) -> impl ExactSizeIterator<Item = PodId> {
         self.started_deletions.iter().copied()
     }
 

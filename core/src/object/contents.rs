@@ -58,7 +58,7 @@ impl Contents {
 
     /// The fields of one pod that the workload with this UID had in a snapshot. Unlike the workload's own fields, they
     /// show how many containers its pods have.
-    pub fn sample_pod_fields_json(&self, controller_uid: Name) -> Option<Name> {
+    pub(crate) fn sample_pod_fields_json(&self, controller_uid: Name) -> Option<Name> {
         self.sample_pod_fields.get(&controller_uid).copied()
     }
 

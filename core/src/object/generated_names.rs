@@ -62,7 +62,6 @@ impl Suffix {
 
 /// How a cluster generates names, and which Pods have got one.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct GeneratedNames {
     /// Whether suffixes are stable. Otherwise a suffix encodes the object's first resourceVersion.
     pub are_stable: bool,
@@ -77,7 +76,6 @@ pub struct GeneratedNames {
 }
 
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct GeneratedPod {
     pub namespace: Name,
     /// The generated name, before any of the [`GeneratedNames::replacements`].

@@ -84,6 +84,36 @@ pub struct Kinds {
 }
 
 impl Kinds {
+    pub fn get(&self, id: KindId) -> &Kind {
+        &self.table[id.0 as usize]
+    }
+
+    /// Looks up a kind by API version, whether or not that version is served.
+    pub fn find_by_api_version(&self, api_version: Name, kind: Name) -> Option<KindId> {
+        self.by_version.get(&(api_version, kind)).copied()
+    }
+
+    /// Looks up a kind by API group, in any version.
+    pub fn find_by_group(&self, group: Name, kind: Name) -> Option<KindId> {
+        self.by_group.get(&(group, kind)).copied()
+    }
+
+    /// Returns all IDs in insertion order.
+    pub fn ids(&self) -> impl DoubleEndedIterator<Item = KindId> + use<> {
+        (0..u32::try_from(self.table.len()).expect("the number of kinds fits in u32")).map(KindId)
+    }
+
+    pub fn len(&self) -> usize {
+        self.table.len()
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.table.is_empty()
+    }
+}
+
+#[doc(hidden)]
+impl Kinds {
     /// Adds `kind`, or replaces the entry with the same group and kind. Returns its ID.
     pub fn add(&mut self, kind: Kind) -> KindId {
         self.revision += 1;
@@ -127,10 +157,6 @@ impl Kinds {
         }
     }
 
-    pub fn get(&self, id: KindId) -> &Kind {
-        &self.table[id.0 as usize]
-    }
-
     /// Returns a kind for modification, for example to stop serving a version. Increments the revision.
     pub fn get_mut(&mut self, id: KindId) -> &mut Kind {
         self.revision += 1;
@@ -146,21 +172,6 @@ impl Kinds {
             .iter()
             .any(|version| version.api_version == api_version && version.served);
         is_served.then_some(id)
-    }
-
-    /// Looks up a kind by API version, whether or not that version is served.
-    pub fn find_by_api_version(&self, api_version: Name, kind: Name) -> Option<KindId> {
-        self.by_version.get(&(api_version, kind)).copied()
-    }
-
-    /// Looks up a kind by API group, in any version.
-    pub fn find_by_group(&self, group: Name, kind: Name) -> Option<KindId> {
-        self.by_group.get(&(group, kind)).copied()
-    }
-
-    /// Returns all IDs in insertion order.
-    pub fn ids(&self) -> impl DoubleEndedIterator<Item = KindId> + use<> {
-        (0..u32::try_from(self.table.len()).expect("the number of kinds fits in u32")).map(KindId)
     }
 
     /// Returns all IDs sorted by group, version and resource. This order is used where upstream iterates over a map.
@@ -179,14 +190,6 @@ impl Kinds {
     /// Returns a counter that increases with each change, for invalidating cached lookups.
     pub fn revision(&self) -> u64 {
         self.revision
-    }
-
-    pub fn len(&self) -> usize {
-        self.table.len()
-    }
-
-    pub fn is_empty(&self) -> bool {
-        self.table.is_empty()
     }
 }
 

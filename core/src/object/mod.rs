@@ -28,37 +28,43 @@ mod time;
 mod timestamp;
 mod workload_condition;
 
-pub use api_status::{Cause, CauseReason, Field, Reason, Status};
-#[doc(hidden)]
-pub use authorship::Authorship;
 pub use builtin::builtin_kinds;
 pub use condition_status::ConditionStatus;
-#[doc(hidden)]
-pub use contents::{Contents, Manifest};
 pub use deployment::{
     DeploymentFacts, DeploymentSpec, DeploymentStatus, IntOrPercent, Strategy, StrategyKind,
 };
 pub use discovery::{DiscoveryFailure, GroupError, GroupFailure};
 pub use facts::{CrdFacts, Facts, IpAddressFacts, NamespaceFacts, NamespacePhase, PodFacts, PodPhase};
-pub use fields::merge_fields;
-#[doc(hidden)]
-pub use generated_names::{GeneratedNames, GeneratedPod, Suffix};
+pub(crate) use generated_names::GeneratedPod;
 pub use kind::{DefaultPolicy, Kind, KindId, KindSource, Kinds, Scope, ServedVersion};
 pub use lease::LeaseFacts;
 pub use list::List;
 pub use meta::{Object, ObjectKey, ObjectMeta, OwnerReference};
 pub use name::{Name, Names};
-pub use namespace_condition::{
-    ConditionMessage, ContentFailure, ContentFault, FinalizerCount, NamespaceCondition, ResourceCount,
-};
+pub use namespace_condition::NamespaceCondition;
 pub use node::{NodeCondition, NodeFacts, Taint};
 pub use pod_detail::{PodCondition, PodDetail, Toleration, TolerationOperator};
 pub use pod_template::PodTemplate;
 pub use replica_set::{ReplicaSetFacts, ReplicaSetSpec, ReplicaSetStatus};
 pub use revision::{RevisionFacts, RevisionOwnerFacts, RevisionOwnerSpec, RevisionOwnerStatus};
 pub use selector::{Expression, LabelSelector, Operator};
-pub use sync_error::{ApiError, CannotAdopt, Stale, SyncError};
 pub use time::{Duration, Time};
 pub(crate) use timestamp::parse_api_time;
-pub use timestamp::{Timestamp, format_api_time};
-pub use workload_condition::{Message, Subject, WorkloadCondition};
+pub use workload_condition::WorkloadCondition;
+
+pub(crate) use internal::*;
+
+#[doc(hidden)]
+pub mod internal {
+    pub use super::api_status::{Cause, CauseReason, Field, Reason, Status};
+    pub use super::authorship::Authorship;
+    pub use super::contents::{Contents, Manifest};
+    pub use super::fields::merge_fields;
+    pub use super::generated_names::{GeneratedNames, Suffix};
+    pub use super::namespace_condition::{
+        ConditionMessage, ContentFailure, ContentFault, FinalizerCount, ResourceCount,
+    };
+    pub use super::sync_error::{ApiError, CannotAdopt, Stale, SyncError};
+    pub use super::timestamp::{Timestamp, format_api_time};
+    pub use super::workload_condition::{Message, Subject};
+}

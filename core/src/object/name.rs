@@ -215,14 +215,26 @@ impl Names {
         self.find_hashed(text, table_hash(text))
     }
 
+    pub fn text(&self, name: Name) -> &str {
+        &self.text[span(&self.ends, name)]
+    }
+
+    /// Compares two names by their text.
+    pub fn compare(&self, left: Name, right: Name) -> Ordering {
+        if left == right {
+            Ordering::Equal
+        } else {
+            self.text(left).cmp(self.text(right))
+        }
+    }
+}
+
+#[doc(hidden)]
+impl Names {
     fn find_hashed(&self, text: &str, text_hash: u64) -> Option<Name> {
         self.table
             .find(text_hash, |name| self.text_equals(*name, text))
             .copied()
-    }
-
-    pub fn text(&self, name: Name) -> &str {
-        &self.text[span(&self.ends, name)]
     }
 
     /// Whether `name` resolves to `text`. Most strings differ in length, which is checked first.
@@ -235,15 +247,6 @@ impl Names {
     /// The FNV-1a hash of the name's text. Unlike the name's index, it does not depend on the order of interning.
     pub fn hash_of(&self, name: Name) -> u64 {
         self.hashes[name.0 as usize]
-    }
-
-    /// Compares two names by their text.
-    pub fn compare(&self, left: Name, right: Name) -> Ordering {
-        if left == right {
-            Ordering::Equal
-        } else {
-            self.text(left).cmp(self.text(right))
-        }
     }
 
     /// Iterates over all names and their strings, in interning order.

@@ -17,6 +17,7 @@ pub struct PodTemplate {
     pub hash_state: u32,
 }
 
+#[doc(hidden)]
 impl PodTemplate {
     /// Whether the templates are equal apart from `ignored_label` (upstream: `EqualIgnoreHash`, HS-6).
     pub fn equals_ignoring(&self, other: &PodTemplate, ignored_label: Name) -> bool {

@@ -12,7 +12,6 @@ const UNIX_EPOCH: DateTime = datetime(1970, 1, 1, 0, 0, 0, 0);
 
 /// A parsed RFC 3339 timestamp.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Timestamp {
     /// Whole seconds since the Unix epoch.
     pub unix_s: i64,

@@ -7,4 +7,5 @@ mod work_queue;
 pub(crate) use key::BitSet;
 pub use key::QueueKey;
 pub use token_bucket::TokenBucket;
-pub use work_queue::{Added, Delayed, QueueConfig, QueueCounts, RateLimited, WorkQueue};
+pub use work_queue::{Added, QueueConfig, WorkQueue};
+pub(crate) use work_queue::{Delayed, QueueCounts, RateLimited};

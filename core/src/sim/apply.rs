@@ -3,6 +3,7 @@
 use super::{
     Action, Actor, Agent, Call, Effect, Effects, Fault, InformerId, Rejected, Rule, Step, Watcher, World,
 };
+use crate::agents::Awaited;
 use crate::agents::StartConstraints;
 use crate::controllers::startup::StartupBlocker;
 use crate::model::{ControllerId, GraphChange, NodeEffect, Request, Response};
@@ -23,7 +24,10 @@ impl World {
             effects: effects.take(),
         })
     }
+}
 
+#[doc(hidden)]
+impl World {
     /// Like [`World::apply`], but does not collect effects.
     pub fn apply_silently(&mut self, action: &Action) -> Result<(), Rejected> {
         let mut effects = self.new_effects(false);
@@ -54,7 +58,6 @@ impl World {
     }
 
     /// The number of steps since the last client request, fault or advance of the clock.
-    #[doc(hidden)]
     pub fn steps_since_input(&self) -> u32 {
         self.steps_since_input
     }
@@ -235,7 +238,7 @@ impl World {
         if let Agent::Kubelet(pod) = agent
             && let Some(node) = self.unresponsive_node_of(&pod)
         {
-            self.controllers.agents.suspend(agent, node);
+            self.controllers.agents.suspend(agent, Awaited::Node(node));
             effects.push(|| Effect::Nodes {
                 effect: NodeEffect::KubeletSilent {
                     node,
@@ -260,9 +263,7 @@ impl World {
         let is_only_bound = startup_blocker.is_some()
             || matches!(agent, Agent::PodStart(pod) if controllers.reconcilers.runs_containers_of(pod, &mut cx));
         let placement = match startup_blocker {
-            // Suspended agents are grouped by the node that they wait for. This pod has no node, so use the empty
-            // name. That group resumes when a PersistentVolumeClaim is written.
-            Some(blocker) if !blocker.allows_binding() => Err(Name::EMPTY),
+            Some(blocker) if !blocker.allows_binding() => Err(Awaited::Schedulable),
             _ => self.place(agent),
         };
         let delayed_start = self.record_placement(agent, &placement);

@@ -1,6 +1,7 @@
 //! Sends the requests of clients, and keeps the [`Manifest`]s that they write.
 
 use super::{Actor, Effects, World};
+use crate::agents::Awaited;
 use crate::apiserver::intern;
 use crate::controllers::kinds::{POD, REPLICA_SET, REVISION};
 use crate::controllers::stateful_set::earlier_template;
@@ -13,8 +14,8 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 use serde_json::Value;
 
-/// No further [`FieldNote`]s are recorded.
-const MAX_FIELD_NOTES: usize = 100;
+/// No further [`RunNote`]s are recorded.
+const MAX_RUN_NOTES: usize = 100;
 
 /// Completes a request from its body, or refuses it with a message. It may change only the world's names and contents.
 pub type BodyReader = fn(&mut World, &mut Request, &JsonBody) -> Result<Write, Refusal>;
@@ -31,43 +32,45 @@ pub struct Write {
     pub changed_fields: Option<Name>,
     /// For a PATCH, the new facts.
     pub facts: Option<Facts>,
-    pub notes: Vec<FieldNote>,
+    pub notes: Vec<RunNote>,
 }
 
-/// A field that a client has changed without any effect on the simulation.
+/// Something about a kind that the simulation leaves out.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct FieldNote {
+pub struct RunNote {
     pub kind: KindId,
-    pub field: String,
-    /// Whether the API server ignores the change. Otherwise it is stored, and a real cluster can react to it.
-    pub is_ignored: bool,
+    pub subject: Unsimulated,
 }
 
-impl FieldNote {
-    /// The field of the note that a pod lacks room, and could preempt another in a real cluster.
-    pub const PRIORITY: &str = "spec.priority";
-    /// Starts the field of a note about something that a snapshot cannot decide. The name of the gap follows.
-    pub const GAP_PREFIX: &str = "gap:";
+/// What a [`RunNote`] is about.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Unsimulated {
+    /// A client has changed this field, and the API server ignores the change.
+    IgnoredField(String),
+    /// A client has changed this field. A real cluster can react to it, but no simulated controller does.
+    StoredField(String),
+    /// A pod lacks room, and could preempt another in a real cluster.
+    Preemption,
+    /// A snapshot cannot decide what follows from a write. The text is the id of the gap in the catalogue.
+    Gap(&'static str),
 }
 
+#[doc(hidden)]
 impl World {
     /// Lets the world read the [`JsonBody`] of a request. The readers are not in this crate, so the caller provides one.
-    #[doc(hidden)]
     pub fn set_body_reader(&mut self, read: BodyReader) {
         self.body_reader = Some(read);
     }
 
     /// The manifest of a stored object. An object from a dump has none until a client writes it.
-    #[doc(hidden)]
     pub fn manifest(&self, object: &Object) -> Option<&Manifest> {
         let uid = object.meta.uid;
         self.manifests.get(&uid).or(self.cluster.contents.manifest(uid))
     }
 
-    /// The changes so far that had no effect on the simulation, once for each kind and field.
-    #[doc(hidden)]
-    pub fn field_notes(&self) -> &[FieldNote] {
-        &self.field_notes
+    /// What the run has left out so far, once for each kind and subject.
+    pub fn run_notes(&self) -> &[RunNote] {
+        &self.run_notes
     }
 
     /// Sends a client's request, and updates the [`World::fields`] and the manifest of the object that it writes.
@@ -123,7 +126,7 @@ impl World {
         }
         if !self.config.is_legacy() {
             // The request may have removed a scheduling gate, or added a StorageClass or a ConfigMap.
-            self.controllers.agents.resume(Name::EMPTY, self.now);
+            self.controllers.agents.resume(Awaited::Schedulable, self.now);
             self.controllers
                 .agents
                 .resume_bound_pods(&self.cluster.names, self.now);
@@ -223,12 +226,16 @@ impl World {
             };
             Arc::make_mut(&mut self.manifests).insert(object.meta.uid, manifest);
         }
-        write.notes.into_iter().for_each(|note| self.add_field_note(note));
+        write
+            .notes
+            .into_iter()
+            .for_each(|note| self.add_note(note.kind, note.subject));
     }
 
-    pub(super) fn add_field_note(&mut self, note: FieldNote) {
-        if self.field_notes.len() < MAX_FIELD_NOTES && !self.field_notes.contains(&note) {
-            Arc::make_mut(&mut self.field_notes).push(note);
+    pub(super) fn add_note(&mut self, kind: KindId, subject: Unsimulated) {
+        let note = RunNote { kind, subject };
+        if self.run_notes.len() < MAX_RUN_NOTES && !self.run_notes.contains(&note) {
+            Arc::make_mut(&mut self.run_notes).push(note);
         }
     }
 }

@@ -31,6 +31,7 @@ fn deletable_resources(cluster: &Cluster) -> DeletableResources {
     deletable
 }
 
+#[doc(hidden)]
 impl World {
     /// Runs the collector's first discovery round. The caller sends the initial lists of all monitors, in
     /// storage order.

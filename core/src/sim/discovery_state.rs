@@ -58,7 +58,7 @@ impl DiscoveryState {
     }
 
     /// When the next round that can find a change is due, or else when the wait for the monitors times out.
-    pub fn next_round(&self) -> Option<Time> {
+    pub(crate) fn next_round(&self) -> Option<Time> {
         self.next_round_due.or(self.resource_sync.monitor_wait_deadline())
     }
 

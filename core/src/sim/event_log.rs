@@ -26,15 +26,14 @@ impl EventLog {
     }
 }
 
+#[doc(hidden)]
 impl World {
     /// The latest Events, oldest first. Each is an [`Effect::EventRecorded`] or an [`Effect::Workload`].
-    #[doc(hidden)]
     pub fn recorded_events(&self) -> impl Iterator<Item = &(Time, Effect)> {
         self.event_log.events.iter().map(|entry| &**entry)
     }
 
     /// The number of earlier Events that [`World::recorded_events`] no longer has.
-    #[doc(hidden)]
     pub fn dropped_event_count(&self) -> u64 {
         self.event_log.dropped_count
     }

@@ -1,19 +1,18 @@
 //! Connects drains and the kubelets' eviction managers to the world.
 
 use super::World;
-use crate::apiserver::{Body, Create, Request, Response, Target, Verb, intern};
+use crate::apiserver::{Body, Request, Response, Target, Verb, intern};
 use crate::controllers::eviction::{
     Answer, BUDGET, Budget, Drain, EvictionOutcome, Hold, MemoryUse, budget, drain,
 };
 use crate::model::{Actor, Call, DrainOptions, Effect, Effects};
-use crate::object::{Facts, Name, Object, ObjectKey, ObjectMeta, Reason};
+use crate::object::{Name, Object, ObjectKey, Reason};
 use alloc::boxed::Box;
-use alloc::format;
 use alloc::vec::Vec;
 
+#[doc(hidden)]
 impl World {
     /// Every drain so far, in the order of the commands.
-    #[doc(hidden)]
     pub fn drains(&self) -> &[Drain] {
         &self.controllers.drains.all
     }
@@ -28,7 +27,6 @@ impl World {
     }
 
     /// The pods that the drain with this index could not remove, each with the reason. Takes no step.
-    #[doc(hidden)]
     pub fn drain_holds(&mut self, index: usize) -> Vec<(ObjectKey, Hold)> {
         let pods = self.drains()[index].pods.clone();
         self.with_reconcile_context(|cx| {
@@ -39,14 +37,12 @@ impl World {
     }
 
     /// The pods of a node whose eviction would be refused now because of a budget. Takes no step.
-    #[doc(hidden)]
     pub fn refused_evictions(&mut self, node: &Object) -> Vec<(ObjectKey, Hold)> {
         self.fill_reconciler_cache();
         self.with_reconcile_context(|cx| drain::refused_evictions(cx, node))
     }
 
     /// The state of the PodDisruptionBudgets in a namespace, or in all. Takes no step.
-    #[doc(hidden)]
     pub fn budgets(&mut self, namespace: Option<Name>) -> Vec<Budget> {
         self.fill_reconciler_cache();
         self.with_reconcile_context(|cx| {
@@ -57,7 +53,6 @@ impl World {
     }
 
     /// The running pods of a node, in the order in which its kubelet would evict them. Takes no step.
-    #[doc(hidden)]
     pub fn memory_ranking(&mut self, node: &Object) -> Vec<MemoryUse> {
         self.fill_reconciler_cache();
         let managers = self.controllers.memory_managers.clone();
@@ -135,17 +130,6 @@ impl World {
     }
 
     fn eviction_call(&mut self, pod: ObjectKey, answer: Answer) -> Call {
-        let path = format!("{}/eviction", self.cluster.names.text(pod.name));
-        let meta = ObjectMeta {
-            name: pod.name,
-            namespace: pod.namespace,
-            ..ObjectMeta::default()
-        };
-        let body = Object {
-            kind: pod.kind,
-            meta,
-            facts: Facts::None,
-        };
         let mut response = match answer.outcome {
             EvictionOutcome::Refused => Response::failure(Reason::TooManyRequests),
             EvictionOutcome::SeveralBudgets => Response::failure(Reason::InternalError),
@@ -157,13 +141,9 @@ impl World {
             status.code = response.code;
             status.message = intern(&mut self.cluster, answer.outcome.message());
         }
-        let target = Target {
-            name: intern(&mut self.cluster, &path),
-            ..Target::object(pod, Name::V1)
-        };
         let request = Request {
-            target,
-            verb: Verb::Create(Box::new(Create::new(body))),
+            target: Target::object(pod, Name::V1),
+            verb: Verb::Evict,
         };
         Call {
             by: Actor::Client,

@@ -1,7 +1,7 @@
 //! Notes where a snapshot cannot decide what follows from a client's write.
 
 use super::World;
-use super::client::FieldNote;
+use super::client::Unsimulated;
 use super::quota::QUOTA;
 use crate::controllers::kinds::{CLAIM, JOB, NAMESPACE, NODE, POD, REPLICA_SET, REVISION};
 use crate::controllers::limits::counts_only_pods;
@@ -10,7 +10,6 @@ use crate::controllers::volume_matching::STORAGE_CLASS;
 use crate::controllers::{GroupKind, ReconcileContext, pods, volumes};
 use crate::object::{Facts, KindId, Name, Object, PodPhase};
 use crate::workloads::controller_of;
-use alloc::format;
 use alloc::vec::Vec;
 
 const ADMISSION_GROUP: &str = "admissionregistration.k8s.io";
@@ -44,12 +43,7 @@ impl World {
             }
         });
         for (gap, kind) in gaps {
-            let field = format!("{}{gap}", FieldNote::GAP_PREFIX);
-            self.add_field_note(FieldNote {
-                kind,
-                field,
-                is_ignored: false,
-            });
+            self.add_note(kind, Unsimulated::Gap(gap));
         }
     }
 }

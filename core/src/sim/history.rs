@@ -72,6 +72,108 @@ impl History {
         Self::with_limits(world, HistoryLimits::default())
     }
 
+    /// The world at the current position.
+    pub fn world(&self) -> &World {
+        &self.world
+    }
+
+    /// The number of steps from the start to the current state.
+    pub fn position(&self) -> usize {
+        self.position
+    }
+
+    /// The number of steps in the current branch, including those inherited from its ancestors.
+    pub fn len(&self) -> usize {
+        self.fork_position_of(self.current) + self.branches[self.current.0].actions.len()
+    }
+
+    /// Whether the current branch has no steps.
+    pub fn is_empty(&self) -> bool {
+        self.len() == 0
+    }
+
+    /// The current branch.
+    pub fn branch(&self) -> BranchId {
+        self.current
+    }
+
+    /// Applies an action at the current position.
+    ///
+    /// If the position is before the end of the current branch, this switches to the branch that already has this
+    /// action at that position, or else starts a new branch.
+    pub fn apply(&mut self, action: &Action) -> Result<Step, HistoryError> {
+        let is_replay = self.position < self.len();
+        if is_replay && self.action(self.position) != Some(action) {
+            let Some(existing_branch) = self.branch_with_action(action) else {
+                return self.apply_on_new_branch(action);
+            };
+            let step = self.world.apply(action).map_err(HistoryError::Rejected)?;
+            self.current = existing_branch;
+            self.position += 1;
+            return Ok(step);
+        }
+        if !is_replay && self.branches[self.current.0].actions.len() >= self.limits.steps {
+            return Err(HistoryError::TooManySteps);
+        }
+        let step = self.world.apply(action).map_err(HistoryError::Rejected)?;
+        if !is_replay {
+            self.branches[self.current.0].actions.push(action.clone());
+        }
+        self.position += 1;
+        if !is_replay {
+            self.save_checkpoint_if_due();
+        }
+        Ok(step)
+    }
+
+    /// Moves to the state after `position` steps of the current branch.
+    pub fn seek(&mut self, position: usize) -> Result<(), HistoryError> {
+        if position > self.len() {
+            return Err(HistoryError::NoSuchStep);
+        }
+        let (checkpoint_position, world) = self.nearest_checkpoint(position);
+        let can_replay_from_current = self.position <= position && self.position >= checkpoint_position;
+        if !can_replay_from_current {
+            // Names and kinds are only ever added, so the newest tables are valid for every earlier state. Whether a
+            // kind is served does depend on the state.
+            let newest_cluster = self.world.cluster().clone();
+            self.world = world.clone();
+            let cluster = self.world.cluster_mut();
+            cluster.take_names_of(&newest_cluster);
+            if cluster.kinds.len() < newest_cluster.kinds.len() {
+                Arc::make_mut(&mut cluster.kinds).declare_missing_from(&newest_cluster.kinds);
+            }
+            self.position = checkpoint_position;
+        }
+        while self.position < position {
+            let action = self
+                .action(self.position)
+                .cloned()
+                .ok_or(HistoryError::NoSuchStep)?;
+            self.world
+                .apply_silently(&action)
+                .map_err(HistoryError::Rejected)?;
+            self.position += 1;
+        }
+        Ok(())
+    }
+
+    /// Moves to `position` in `branch`, or to the end of the branch if it is shorter.
+    pub fn switch(&mut self, branch: BranchId, position: usize) -> Result<(), HistoryError> {
+        if branch.0 >= self.branches.len() {
+            return Err(HistoryError::NoSuchStep);
+        }
+        let prefix_len = self.common_prefix_len(branch);
+        if self.position > prefix_len {
+            self.seek(prefix_len)?;
+        }
+        self.current = branch;
+        self.seek(position.min(self.len()))
+    }
+}
+
+#[doc(hidden)]
+impl History {
     /// Creates a history that starts at `world`.
     pub fn with_limits(world: World, limits: HistoryLimits) -> Self {
         let root = Branch {
@@ -89,44 +191,13 @@ impl History {
         }
     }
 
-    /// The world at the current position.
-    pub fn world(&self) -> &World {
-        &self.world
-    }
-
     /// The world at the current position, for interning names. Change its state only through [`History::apply`].
     pub fn world_mut(&mut self) -> &mut World {
         &mut self.world
     }
 
-    /// The number of steps from the start to the current state.
-    pub fn position(&self) -> usize {
-        self.position
-    }
-
-    /// The number of steps in the current branch, including those inherited from its ancestors.
-    pub fn len(&self) -> usize {
-        self.fork_position_of(self.current) + self.branches[self.current.0].actions.len()
-    }
-
-    /// The number of steps in `branch`, including those inherited from its ancestors.
-    pub fn len_of(&self, branch: BranchId) -> Option<usize> {
-        let branch_data = self.branches.get(branch.0)?;
-        Some(self.fork_position_of(branch) + branch_data.actions.len())
-    }
-
     pub fn limits(&self) -> HistoryLimits {
         self.limits
-    }
-
-    /// Whether the current branch has no steps.
-    pub fn is_empty(&self) -> bool {
-        self.len() == 0
-    }
-
-    /// The current branch.
-    pub fn branch(&self) -> BranchId {
-        self.current
     }
 
     /// Every branch, with its parent and the position at which it forks. The root branch has no parent.
@@ -161,35 +232,6 @@ impl History {
         self.branches[branch.0]
             .parent
             .map_or(0, |(_, fork_position)| fork_position)
-    }
-
-    /// Applies an action at the current position.
-    ///
-    /// If the position is before the end of the current branch, this switches to the branch that already has this
-    /// action at that position, or else starts a new branch.
-    pub fn apply(&mut self, action: &Action) -> Result<Step, HistoryError> {
-        let is_replay = self.position < self.len();
-        if is_replay && self.action(self.position) != Some(action) {
-            let Some(existing_branch) = self.branch_with_action(action) else {
-                return self.apply_on_new_branch(action);
-            };
-            let step = self.world.apply(action).map_err(HistoryError::Rejected)?;
-            self.current = existing_branch;
-            self.position += 1;
-            return Ok(step);
-        }
-        if !is_replay && self.branches[self.current.0].actions.len() >= self.limits.steps {
-            return Err(HistoryError::TooManySteps);
-        }
-        let step = self.world.apply(action).map_err(HistoryError::Rejected)?;
-        if !is_replay {
-            self.branches[self.current.0].actions.push(action.clone());
-        }
-        self.position += 1;
-        if !is_replay {
-            self.save_checkpoint_if_due();
-        }
-        Ok(step)
     }
 
     /// The branch that has `action` at the current position.
@@ -315,38 +357,6 @@ impl History {
         }
     }
 
-    /// Moves to the state after `position` steps of the current branch.
-    pub fn seek(&mut self, position: usize) -> Result<(), HistoryError> {
-        if position > self.len() {
-            return Err(HistoryError::NoSuchStep);
-        }
-        let (checkpoint_position, world) = self.nearest_checkpoint(position);
-        let can_replay_from_current = self.position <= position && self.position >= checkpoint_position;
-        if !can_replay_from_current {
-            // Names and kinds are only ever added, so the newest tables are valid for every earlier state. Whether a
-            // kind is served does depend on the state.
-            let newest_cluster = self.world.cluster().clone();
-            self.world = world.clone();
-            let cluster = self.world.cluster_mut();
-            cluster.take_names_of(&newest_cluster);
-            if cluster.kinds.len() < newest_cluster.kinds.len() {
-                Arc::make_mut(&mut cluster.kinds).declare_missing_from(&newest_cluster.kinds);
-            }
-            self.position = checkpoint_position;
-        }
-        while self.position < position {
-            let action = self
-                .action(self.position)
-                .cloned()
-                .ok_or(HistoryError::NoSuchStep)?;
-            self.world
-                .apply_silently(&action)
-                .map_err(HistoryError::Rejected)?;
-            self.position += 1;
-        }
-        Ok(())
-    }
-
     /// The latest checkpoint of the current branch at or before `position`, with its position.
     fn nearest_checkpoint(&self, position: usize) -> (usize, &World) {
         let mut branch = self.current;
@@ -363,19 +373,6 @@ impl History {
                 None => return (0, &self.start),
             }
         }
-    }
-
-    /// Moves to `position` in `branch`, or to the end of the branch if it is shorter.
-    pub fn switch(&mut self, branch: BranchId, position: usize) -> Result<(), HistoryError> {
-        if branch.0 >= self.branches.len() {
-            return Err(HistoryError::NoSuchStep);
-        }
-        let prefix_len = self.common_prefix_len(branch);
-        if self.position > prefix_len {
-            self.seek(prefix_len)?;
-        }
-        self.current = branch;
-        self.seek(position.min(self.len()))
     }
 
     /// The number of initial steps that the current branch shares with `other`.
@@ -577,18 +574,17 @@ mod tests {
         let nested = sleep_from(&mut history, 2, 5);
         let sibling = sleep_from(&mut history, 1, 6);
         assert_eq!((root, child, nested, sibling), ([0, 0], [1, 1], 2, 3));
-        assert_eq!(history.len_of(BranchId(2)), Some(3));
         history.switch(BranchId(2), 3).expect("the branch exists");
+        assert_eq!(history.len(), 3);
         let removed = history.remove(BranchId(1)).expect("the branch is not the root");
         assert_eq!(removed, [BranchId(1), BranchId(2)]);
         // The current branch was removed, so the history moves to the fork point.
         assert_eq!((history.branch(), history.position()), (BranchId(0), 1));
         assert_eq!(history.branches().len(), 2);
-        assert_eq!(history.len_of(BranchId(1)), Some(2));
-        assert_eq!(history.len_of(BranchId(2)), None);
         history
             .switch(BranchId(1), 2)
             .expect("the sibling branch remains");
+        assert_eq!(history.len(), 2);
         assert_eq!(history.action(1), Some(&sleep(6)));
         assert_eq!(history.world().now(), Time::from_secs(6));
         // The current branch stays current when it is renumbered.

@@ -6,6 +6,7 @@ use crate::model::{Change, WatchEvent};
 use crate::object::ObjectKey;
 use alloc::sync::Arc;
 
+#[doc(hidden)]
 impl World {
     /// Makes `requests` for `object` fail with an internal error. If `source` names an object, the requests stop
     /// failing once that object is deleted.

@@ -56,6 +56,7 @@ impl QueueName {
     }
 }
 
+#[doc(hidden)]
 impl World {
     /// The current metrics. A restart of the controllers resets the counters.
     pub fn metrics(&self) -> Metrics {

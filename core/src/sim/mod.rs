@@ -1,4 +1,4 @@
-//! The simulation driver: the [`World`], its schedules and its [`History`]. Also re-exports [`crate::model`].
+//! The simulation driver: the [`World`], its schedules and its [`History`].
 
 mod apply;
 #[doc(hidden)]
@@ -29,10 +29,28 @@ mod workers;
 mod workloads;
 mod world;
 
-pub use crate::model::*;
-pub use discovery_state::DiscoveryState;
-pub use history::{BranchId, History, HistoryError, HistoryLimits};
-pub use metrics::{Metrics, QueueMetrics};
+pub(crate) use crate::model::*;
+pub use crate::model::{
+    Action, Actor, Agent, Call, Command, Config, Decision, DrainOptions, Effect, EventLoss, EventReason,
+    EventRecord, Fault, Flags, Identity, InformerId, InjectedError, Item, Knowledge, Latency, NodeFault,
+    NodeFlags, NodesConfig, QueueName, QueueReason, ReferenceClass, Rejected, Rule, Step, Watcher, WorkerId,
+    ZoneKey,
+};
+pub(crate) use discovery_state::DiscoveryState;
+pub use history::{BranchId, History, HistoryError};
 pub use schedule::Schedule;
-pub use throttle::Throttle;
+pub(crate) use throttle::Throttle;
 pub use world::World;
+
+#[doc(hidden)]
+pub mod internal {
+    pub use super::history::HistoryLimits;
+    pub use super::metrics::{Metrics, QueueMetrics};
+    pub use crate::model::{
+        ControlleeExpectations, DeploymentEvent, DueReason, EXPECTATIONS_TIMEOUT, Effects, ExpectationsCheck,
+        Gaps, GraphChange, GraphChangeKind, NamespaceDecision, NodeAction, NodeChoice, NodeEffect, NodeId,
+        NodeSwitches, PodEvent, PodId, PodKey, Random, Rate, ReferenceClassReason, RefusedCalls, RefusedVerb,
+        ResyncOutcome, SkipReason, Start, WorkloadEffect, WorkloadEffectKind, WorkloadEvent, ZoneOrder,
+        ZoneState,
+    };
+}

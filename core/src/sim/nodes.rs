@@ -1,11 +1,13 @@
 //! Connects the node controllers and kubelets to the world.
 
 use super::{Action, Config, Effects, InformerId, Rejected, World};
+use crate::agents::Awaited;
 use crate::model::{NodeAction, NodeFault};
 use crate::nodes::{NodeEnvironment, NodeWrites, Nodes};
 use crate::object::{Facts, Name, ObjectKey};
 use alloc::vec::Vec;
 
+#[doc(hidden)]
 impl World {
     /// The node controllers and kubelets, or `None` if no node controller is enabled.
     pub fn nodes(&self) -> Option<&Nodes> {
@@ -41,7 +43,7 @@ impl World {
         for node in recovered_nodes {
             // Resume the work on pods that was suspended while this node's kubelet was down.
             let (controllers, mut cx) = self.controllers_and_context(effects);
-            controllers.agents.resume(node, cx.now);
+            controllers.agents.resume(Awaited::Node(node), cx.now);
             controllers.reconcilers.requeue_rejected_workloads(&mut cx);
         }
         Ok(())

@@ -11,9 +11,9 @@ use serde_json::Value;
 
 pub(super) const QUOTA: (&str, &str) = ("", "ResourceQuota");
 
+#[doc(hidden)]
 impl World {
     /// How much of a quota's resource is in use in a namespace. `None` unless the resource counts pods.
-    #[doc(hidden)]
     pub fn quota_usage(&self, namespace: Name, resource: &str) -> Option<usize> {
         let all = self.api.of_kind(self.cluster.kind_named(("", "Pod"))?);
         let own = all.filter(|pod| pod.meta.namespace == namespace);
@@ -63,7 +63,6 @@ impl World {
     }
 
     /// The `hard` limits of a quota, unless it has scopes or the run is a forecast, which has its own check.
-    #[doc(hidden)]
     pub fn enforced_limits(&self, quota: &Object) -> Option<Value> {
         let json = match self.is_filtered(quota) {
             true => (!self.config.is_legacy()).then(|| self.fields(quota))?,

@@ -3,7 +3,7 @@
 
 use super::{Actor, ControllerId, Effect, Effects, Gaps, World};
 use crate::Set;
-use crate::agents::{AWAITS_PODS, AWAITS_RELEASE};
+use crate::agents::Awaited;
 use crate::controllers::Plan;
 use crate::controllers::{ReconcileContext, kinds};
 use crate::interface::Controller;
@@ -13,6 +13,7 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 use serde_json::Value;
 
+#[doc(hidden)]
 impl World {
     /// What the snapshot leaves unknown, or `None` if the world did not start from a snapshot.
     pub fn gaps(&self) -> Option<&Gaps> {
@@ -20,13 +21,11 @@ impl World {
     }
 
     /// Whether a stored object has every field that a controller reads.
-    #[doc(hidden)]
     pub fn is_whole(&self, object: &Object) -> bool {
         !self.config.is_legacy() && !self.is_filtered(object)
     }
 
     /// Whether a stored object lacks the fields that a dump does not keep.
-    #[doc(hidden)]
     pub fn is_filtered(&self, object: &Object) -> bool {
         self.controllers.reconcilers.is_filtered(object.key())
     }
@@ -94,7 +93,6 @@ impl World {
     }
 
     /// Sets the Unix time at which the simulation starts, to which timestamps in [`World::fields`] are related.
-    #[doc(hidden)]
     pub fn set_epoch(&mut self, unix_s: i64) {
         self.controllers.reconcilers.epoch_unix_s = Some(unix_s);
     }
@@ -104,14 +102,14 @@ impl World {
         let is_kind = |kind| self.cluster.is_kind(event.object.kind, ("", kind));
         event.change == Change::Deleted
             && self.config.latency.pod_start.is_some()
-            && !self.config.start.without_reconcilers
+            && self.config.listed_controllers().is_some()
             && (is_kind("ConfigMap") || is_kind("Secret"))
     }
 
     /// Whether a pod's node can depend on other pods. `#v1/` permalinks select no controllers, and keep their steps.
     pub(super) fn has_placement_fields(&self, object: &Object) -> bool {
         let fields = self.cluster.fields(object.meta.uid).unwrap_or_default();
-        !self.config.start.without_reconcilers
+        self.config.listed_controllers().is_some()
             && (fields.contains("\"allocatable\"") || fields.contains("podAntiAffinity"))
     }
 
@@ -164,7 +162,7 @@ impl World {
             if cx.cluster.is_kind(object.kind, kinds::CLAIM) {
                 // A new PersistentVolumeClaim can make pending pods schedulable, so retry starting them. They have no
                 // node, so their starts were suspended under the empty node name.
-                controllers.agents.resume(Name::EMPTY, cx.now);
+                controllers.agents.resume(Awaited::Schedulable, cx.now);
             }
         }
     }
@@ -202,13 +200,13 @@ impl World {
                     .iter()
                     .any(|&kind| cx.cluster.is_kind(key.kind, kind))
             {
-                controllers.agents.resume(Name::EMPTY, cx.now);
+                controllers.agents.resume(Awaited::Schedulable, cx.now);
                 // A pod may have found volumes only on nodes that other filters reject.
                 let fields: Value =
                     serde_json::from_str(cx.cluster.names.text(fields_json)).unwrap_or_default();
                 if fields["status"]["phase"] == "Available" {
-                    controllers.agents.resume(AWAITS_RELEASE, cx.now);
-                    controllers.agents.resume(AWAITS_PODS, cx.now);
+                    controllers.agents.resume(Awaited::Release, cx.now);
+                    controllers.agents.resume(Awaited::Pods, cx.now);
                 }
             }
         }

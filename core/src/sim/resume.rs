@@ -26,9 +26,9 @@ pub(super) struct Resumption {
     epoch_unix_s: i64,
 }
 
+#[doc(hidden)]
 impl World {
     /// Sets [`Start::resumes_at_once`](super::Start::resumes_at_once), for a world from which both forecasts and runs start.
-    #[doc(hidden)]
     pub fn set_resumes_at_once(&mut self, resumes: bool) {
         Arc::make_mut(&mut self.config).start.resumes_at_once = resumes;
     }
@@ -44,7 +44,6 @@ impl World {
     }
 
     /// Lets a snapshot be resumed. The readers are not in this crate, so the caller provides one.
-    #[doc(hidden)]
     pub fn allow_resuming(&mut self, read_nodes: NodeReader, epoch_unix_s: i64) {
         self.resumption = self.config.is_snapshot().then_some(Resumption {
             read_nodes,

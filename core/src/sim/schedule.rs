@@ -82,6 +82,22 @@ impl World {
         }
     }
 
+    /// Whether nothing will change any more: no work is in progress, no timer is pending, and every requeued item has
+    /// been retried without effect since the last change.
+    pub fn is_quiescent(&self) -> bool {
+        let is_futile = |item: &Item| self.futile_attempts.contains(&self.attempt_key(item));
+        self.is_settled()
+            && !self.awaits_discovery()
+            && self
+                .controllers
+                .all()
+                .iter()
+                .all(|controller| controller.is_quiescent(self.now, &is_futile))
+    }
+}
+
+#[doc(hidden)]
+impl World {
     /// The next due delivery or graph change. Applying these until none is left fills the caches and the garbage
     /// collector's graph without running any worker.
     pub fn next_startup_action(&self) -> Option<Action> {
@@ -231,19 +247,6 @@ impl World {
             .filter(|(worker, free_time)| **free_time > self.now && has_queued_work(worker))
             .map(|(_, free_time)| *free_time)
             .min()
-    }
-
-    /// Whether nothing will change any more: no work is in progress, no timer is pending, and every requeued item has
-    /// been retried without effect since the last change.
-    pub fn is_quiescent(&self) -> bool {
-        let is_futile = |item: &Item| self.futile_attempts.contains(&self.attempt_key(item));
-        self.is_settled()
-            && !self.awaits_discovery()
-            && self
-                .controllers
-                .all()
-                .iter()
-                .all(|controller| controller.is_quiescent(self.now, &is_futile))
     }
 
     /// Whether the controllers have caught up: no watch event is in transit, and no item is ready for a worker. Unlike

@@ -1,8 +1,8 @@
 //! Asks the scheduler's rules for a pod's node, and for the reasons why it has none.
 
-use super::client::FieldNote;
+use super::client::Unsimulated;
 use super::{Effects, World};
-use crate::agents::{AWAITS_PODS, AWAITS_RELEASE, StartConstraints};
+use crate::agents::{Awaited, StartConstraints};
 use crate::controllers::kinds::NODE;
 use crate::controllers::scheduling::{
     Cycle, Demand, FilterFailure, MissingRequirement, ZoneSpread, has_volume_in_one_zone, volume_binding,
@@ -17,9 +17,10 @@ use crate::object::{Facts, Name, Object, ObjectKey, Time};
 use alloc::vec::Vec;
 use serde_json::Value;
 
+#[doc(hidden)]
 impl World {
-    /// Finds a node if the agent starts a pod that has none. The error is the key under which the pod must wait.
-    pub(super) fn place(&mut self, agent: Agent) -> Result<StartConstraints, Name> {
+    /// Finds a node if the agent starts a pod that has none. The error is what the pod must wait for.
+    pub(super) fn place(&mut self, agent: Agent) -> Result<StartConstraints, Awaited> {
         let (effects, mut placed) = (&mut Effects::off(), StartConstraints::default());
         let (controllers, mut context) = self.controllers_and_context(effects);
         let (cx, scheduler) = (
@@ -47,14 +48,14 @@ impl World {
                 let node = cx
                     .key(NODE, Name::EMPTY, name)
                     .and_then(|key| cx.get(key))
-                    .ok_or(AWAITS_RELEASE)?;
+                    .ok_or(Awaited::Release)?;
                 if demand.matches(cx, node, &[]) && demand.shortage_on(cx, node).is_none() {
                     placed.skipped_node_count = offset;
                     return Ok(placed);
                 }
                 skipped_count = offset + 1;
             }
-            return (skipped_count == 0).then_some(placed).ok_or(AWAITS_RELEASE);
+            return (skipped_count == 0).then_some(placed).ok_or(Awaited::Release);
         }
 
         let node_key = cx.key(NODE, Name::EMPTY, Name::EMPTY);
@@ -88,16 +89,12 @@ impl World {
             .any(|failure| matches!(failure, FilterFailure::Spread(_) | FilterFailure::PodAffinity));
         if cycle.could_preempt(cx) {
             let kind = pod.kind;
-            self.add_field_note(FieldNote {
-                kind,
-                field: FieldNote::PRIORITY.into(),
-                is_ignored: false,
-            });
+            self.add_note(kind, Unsimulated::Preemption);
         }
         Err(if depends_on_bindings {
-            AWAITS_PODS
+            Awaited::Pods
         } else {
-            AWAITS_RELEASE
+            Awaited::Release
         })
     }
 
@@ -108,7 +105,7 @@ impl World {
     pub(super) fn record_placement(
         &mut self,
         agent: Agent,
-        placement: &Result<StartConstraints, Name>,
+        placement: &Result<StartConstraints, Awaited>,
     ) -> Option<Time> {
         let Agent::PodStart(key) = agent else { return None };
         let pod = self
@@ -131,7 +128,6 @@ impl World {
     }
 
     /// For each of these pods and each node, why the scheduler rejects the node. Takes no step.
-    #[doc(hidden)]
     pub fn filter_failures(&self, pods: &[&Object]) -> Vec<Vec<Vec<FilterFailure>>> {
         if pods.is_empty() {
             return Vec::new();
@@ -149,7 +145,6 @@ impl World {
 
     /// For each workload, whether its pods must be in more than one zone. A workload is given as its active pods, the
     /// least number of pods that it can have, and the `maxSurge` of its rolling update or null. Takes no step.
-    #[doc(hidden)]
     pub fn zone_spreads(&self, workloads: &[(Vec<ObjectKey>, usize, Value)]) -> Vec<ZoneSpread> {
         let mut world = self.clone();
         world.resume();
@@ -162,7 +157,6 @@ impl World {
     }
 
     /// Whether one of the pod's volumes can be reached from only one zone. Takes no step.
-    #[doc(hidden)]
     pub fn has_volume_in_one_zone(&self, pod: &Object) -> bool {
         self.cluster
             .names
@@ -174,7 +168,6 @@ impl World {
     }
 
     /// Whether the pod would become ready by itself if its node were up. Takes no step.
-    #[doc(hidden)]
     pub fn is_starting(&self, pod: &Object) -> bool {
         self.clone().with_reconcile_context(|cx| {
             startup::startup_blocker(cx, pod).is_none() && containers::becomes_ready(cx, pod)
@@ -182,13 +175,11 @@ impl World {
     }
 
     /// Whether the scheduler or a kubelet has tried and failed to start the pod.
-    #[doc(hidden)]
     pub fn is_start_blocked(&self, pod: &Object) -> bool {
         self.agents().is_suspended(Agent::PodStart(pod.key()))
     }
 
     /// Whether the pod's kubelet will report a change by itself, as it does when a probe's initial delay ends.
-    #[doc(hidden)]
     pub fn awaits_containers(&self, pod: &Object) -> bool {
         self.controllers
             .reconcilers
@@ -196,7 +187,6 @@ impl World {
     }
 
     /// For each of these pods, the first thing that it needs and the cluster lacks. Takes no step.
-    #[doc(hidden)]
     pub fn missing_requirements(&self, pods: &[ObjectKey]) -> Vec<Option<MissingRequirement>> {
         if pods.is_empty() {
             return Vec::new();
@@ -210,7 +200,6 @@ impl World {
     }
 
     /// The ServiceAccount, PriorityClass or RuntimeClass without which admission refuses a workload's pods. Takes no step.
-    #[doc(hidden)]
     pub fn missing_for_admission(&self, workload: &Object) -> Option<ObjectKey> {
         self.gaps()
             .filter(|_| !self.controllers.reconcilers.rejected_workloads.is_empty())?;
@@ -222,7 +211,6 @@ impl World {
     }
 
     /// The first ConfigMap or Secret that the pod needs in order to start, and that does not exist. Takes no step.
-    #[doc(hidden)]
     pub fn missing_configuration(&self, pod: &Object) -> Option<ObjectKey> {
         self.clone().with_reconcile_context(|cx| {
             let required = references::required_objects(cx, pod, Some(references::Purpose::Startup));
@@ -240,7 +228,6 @@ impl World {
 
     /// Whether the pod has a volume that is assumed to belong to one zone, and whether a pod on another node uses
     /// one of its provisioned ReadWriteOnce volumes too. Takes no step.
-    #[doc(hidden)]
     pub fn zonal_volume_use(&self, pod: &Object) -> [bool; 2] {
         let fields = self.cluster.names.text(self.fields_json(pod));
         if !fields.contains("claimName") {

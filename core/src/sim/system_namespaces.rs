@@ -14,9 +14,9 @@ use alloc::sync::Arc;
 
 const NAMES: [&str; 3] = ["kube-node-lease", "kube-public", "kube-system"];
 
+#[doc(hidden)]
 impl World {
     /// The world as a client sees it, if that differs.
-    #[doc(hidden)]
     pub fn with_system_namespaces(&self) -> Option<World> {
         let mut world = self.lists_namespaces().then(|| self.clone())?;
         for index in 0..NAMES.len() {

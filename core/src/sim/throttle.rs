@@ -72,7 +72,7 @@ impl Throttle {
     }
 
     /// When the worker may send its next request, or `None` if that request is not throttled.
-    pub fn waits_until(&self, worker: WorkerId) -> Option<Time> {
+    pub(crate) fn waits_until(&self, worker: WorkerId) -> Option<Time> {
         *self.send_times[queue_index(worker.queue)?].get(worker.number as usize)?
     }
 

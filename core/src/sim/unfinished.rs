@@ -61,9 +61,9 @@ pub enum PendingReason {
     Other,
 }
 
+#[doc(hidden)]
 impl World {
     /// The unfinished rollouts of the Deployments, StatefulSets and DaemonSets whose controllers run. Takes no step.
-    #[doc(hidden)]
     pub fn unfinished_rollouts(&self) -> Vec<UnfinishedRollout> {
         let config = self.config();
         let mut dependents: Map<Name, Vec<&Object>> = Map::default();
@@ -105,7 +105,6 @@ impl World {
     }
 
     /// The pods that the scheduler or a kubelet has tried and failed to start. Takes no step.
-    #[doc(hidden)]
     pub fn pending_pods(&self) -> Vec<(ObjectKey, PendingReason)> {
         let blocked_pods = self.api().objects().filter(|pod| {
             pods::phase(pod) == PodPhase::Pending && !pod.meta.is_deleting() && self.is_start_blocked(pod)
@@ -118,14 +117,12 @@ impl World {
     }
 
     /// The number of nodes that should run a pod of a DaemonSet. Takes no step.
-    #[doc(hidden)]
     pub fn desired_daemon_count(&self, set: &Object) -> usize {
         self.clone()
             .with_reconcile_context(|cx| daemon_set::eligible_nodes(cx, set).len())
     }
 
     /// Keeps those of a DaemonSet's pods that its status counts. Takes no step.
-    #[doc(hidden)]
     pub fn retain_counted_daemons(&self, set: &Object, pods: &mut Vec<&Object>) {
         self.clone()
             .with_reconcile_context(|cx| daemon_set::retain_counted(cx, set, pods));

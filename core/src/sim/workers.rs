@@ -6,6 +6,7 @@ use crate::model::{Request, Response};
 use crate::object::{Duration, Time};
 use alloc::boxed::Box;
 
+#[doc(hidden)]
 impl World {
     /// Applies `Action::Take`.
     pub(super) fn apply_take(&mut self, worker: WorkerId, effects: &mut Effects) -> Result<(), Rejected> {

@@ -55,7 +55,7 @@ pub struct World {
     pub(super) event_log: EventLog,
     /// The manifests that were written or inherited during the run, by UID.
     pub(super) manifests: Arc<crate::Map<Name, crate::object::Manifest>>,
-    pub(super) field_notes: Arc<Vec<super::client::FieldNote>>,
+    pub(super) run_notes: Arc<Vec<super::client::RunNote>>,
     /// See [`World::allow_resuming`].
     pub(super) resumption: Option<super::resume::Resumption>,
 }
@@ -107,7 +107,7 @@ impl World {
             body_reader: None,
             event_log: EventLog::default(),
             manifests: Arc::default(),
-            field_notes: Arc::default(),
+            run_notes: Arc::default(),
             resumption: None,
             busy_until: BTreeMap::new(),
             futile_attempts: Set::default(),
@@ -124,6 +124,53 @@ impl World {
         world
     }
 
+    /// Stores objects as they are, keeping their UIDs, resourceVersions and deletionTimestamps. The controllers receive
+    /// them in their informers' initial lists.
+    pub fn load(&mut self, objects: impl IntoIterator<Item = Arc<Object>>) {
+        run_to_completion(self.load_in_slices(objects, &mut WorkBudget::default()));
+    }
+
+    /// Treats namespaces that are not stored as existing, because input files often omit them.
+    pub fn assume_namespaces(&mut self) {
+        self.api.namespaces_assumed = true;
+    }
+
+    /// The current virtual time.
+    pub fn now(&self) -> Time {
+        self.now
+    }
+
+    /// The number of actions applied so far.
+    pub fn steps(&self) -> u64 {
+        self.steps
+    }
+
+    pub fn cluster(&self) -> &Cluster {
+        &self.cluster
+    }
+
+    /// Mutable access to the strings and kinds, for interning the names in a request.
+    pub fn cluster_mut(&mut self) -> &mut Cluster {
+        &mut self.cluster
+    }
+
+    pub fn config(&self) -> &Config {
+        &self.config
+    }
+
+    /// The API server and its storage.
+    pub fn api(&self) -> &ApiServer {
+        &self.api
+    }
+
+    /// A hash of the whole state. Equal states have equal digests on every platform.
+    pub fn digest(&self) -> u128 {
+        run_to_completion(self.digest_in_slices(&mut WorkBudget::default()))
+    }
+}
+
+#[doc(hidden)]
+impl World {
     /// An empty world with this world's settings and time.
     pub(crate) fn empty_copy(&self, cluster: Cluster) -> Self {
         let mut world = World::new(Config::clone(&self.config), cluster, self.seed);
@@ -133,12 +180,6 @@ impl World {
         world.failure_sources.clone_from(&self.failure_sources);
         world.body_reader = self.body_reader;
         world
-    }
-
-    /// Stores objects as they are, keeping their UIDs, resourceVersions and deletionTimestamps. The controllers receive
-    /// them in their informers' initial lists.
-    pub fn load(&mut self, objects: impl IntoIterator<Item = Arc<Object>>) {
-        run_to_completion(self.load_in_slices(objects, &mut WorkBudget::default()));
     }
 
     /// Like [`World::load`], but pauses each time `work_budget` is used up, so that it can run in a
@@ -181,11 +222,6 @@ impl World {
         if self.informers.next_arrival().is_none() {
             self.schedule_reconcilers(&mut Effects::off());
         }
-    }
-
-    /// Treats namespaces that are not stored as existing, because input files often omit them.
-    pub fn assume_namespaces(&mut self) {
-        self.api.namespaces_assumed = true;
     }
 
     fn start_controllers(&mut self, effects: &mut Effects) {
@@ -237,37 +273,9 @@ impl World {
         });
     }
 
-    /// The current virtual time.
-    pub fn now(&self) -> Time {
-        self.now
-    }
-
-    /// The number of actions applied so far.
-    pub fn steps(&self) -> u64 {
-        self.steps
-    }
-
     /// The time of the last write to storage, excluding heartbeats.
     pub fn last_write(&self) -> Time {
         self.last_write
-    }
-
-    pub fn cluster(&self) -> &Cluster {
-        &self.cluster
-    }
-
-    /// Mutable access to the strings and kinds, for interning the names in a request.
-    pub fn cluster_mut(&mut self) -> &mut Cluster {
-        &mut self.cluster
-    }
-
-    pub fn config(&self) -> &Config {
-        &self.config
-    }
-
-    /// The API server and its storage.
-    pub fn api(&self) -> &ApiServer {
-        &self.api
     }
 
     pub fn informers(&self) -> &Informers {
@@ -305,11 +313,6 @@ impl World {
     /// The timer-driven actors, such as kubelets that terminate pods.
     pub fn agents(&self) -> &Agents {
         &self.controllers.agents
-    }
-
-    /// A hash of the whole state. Equal states have equal digests on every platform.
-    pub fn digest(&self) -> u128 {
-        run_to_completion(self.digest_in_slices(&mut WorkBudget::default()))
     }
 
     /// Like [`World::digest`], but pauses each time `work_budget` is used up.

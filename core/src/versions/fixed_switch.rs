@@ -5,7 +5,6 @@ use super::{Part, Priority};
 /// A behaviour that differs between minor versions. Unlike a [`Switch`](super::Switch), it cannot be overridden. It is
 /// a separate type because `Switch` is exhaustive and cannot gain variants.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum FixedSwitch {
     /// The node lifecycle controller deletes the health entry of a removed node.
     NodeHealthForgotten,
@@ -26,7 +25,6 @@ pub enum FixedSwitch {
 
 /// One row of the table of fixed switches.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct FixedSwitchRow {
     pub switch: FixedSwitch,
     pub name: &'static str,

@@ -31,7 +31,7 @@ impl GateState {
     }
 
     /// Returns whether `--feature-gates` can change the gate.
-    pub fn is_settable(self) -> bool {
+    pub(crate) fn is_settable(self) -> bool {
         match self {
             GateState::AlphaOff | GateState::BetaOff | GateState::BetaOn | GateState::DeprecatedOff => true,
             GateState::Locked | GateState::GoneOn | GateState::GoneOff => false,
@@ -107,10 +107,6 @@ gates! {
 }
 
 impl Gate {
-    fn row(self) -> &'static Row {
-        &TABLE[self as usize]
-    }
-
     /// The name used in `--feature-gates`.
     pub fn name(self) -> &'static str {
         self.row().name
@@ -119,6 +115,13 @@ impl Gate {
     /// Looks up a gate by name.
     pub fn named(name: &str) -> Option<Gate> {
         Gate::ALL.iter().copied().find(|gate| gate.name() == name)
+    }
+}
+
+#[doc(hidden)]
+impl Gate {
+    fn row(self) -> &'static Row {
+        &TABLE[self as usize]
     }
 
     /// The gate's state in 1.`minor`. Returns `None` if it did not exist yet, or if the version is outside

@@ -12,7 +12,6 @@ pub const SUPPORTED_MINORS: RangeInclusive<u32> = 16..=38;
 pub const DEFAULT_MINOR: u32 = 37;
 
 /// A minor version that was checked only against the source of a release candidate, and that candidate's version.
-#[doc(hidden)]
 pub const RELEASE_CANDIDATE: Option<(u32, &str)> = Some((38, "1.38.0-rc.0"));
 
 /// How thoroughly a minor version's behaviour was checked against the upstream source.

@@ -10,10 +10,19 @@ mod setting;
 mod switch;
 mod switches;
 
+pub use gate::Gate;
+pub use minor::{DEFAULT_MINOR, SUPPORTED_MINORS};
+pub use setting::{GateError, Overrides};
+pub use switch::Switch;
+pub use switches::Switches;
+
+pub(crate) use internal::*;
+
 #[doc(hidden)]
-pub use fixed_switch::{FIXED_SWITCHES, FixedSwitch, FixedSwitchRow};
-pub use gate::{Gate, GateState};
-pub use minor::{COMPARED_MINORS, DEFAULT_MINOR, Evidence, RELEASE_CANDIDATE, SUPPORTED_MINORS};
-pub use setting::{GateError, Overrides, SwitchSetting};
-pub use switch::{EnabledVersions, Part, Priority, Switch};
-pub use switches::{SwitchChange, Switches, changes_between};
+pub mod internal {
+    pub use super::fixed_switch::{FIXED_SWITCHES, FixedSwitch};
+    pub use super::gate::GateState;
+    pub use super::minor::{COMPARED_MINORS, Evidence, RELEASE_CANDIDATE};
+    pub use super::switch::{EnabledVersions, Part, Priority};
+    pub use super::switches::changes_between;
+}

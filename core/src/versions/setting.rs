@@ -44,22 +44,6 @@ impl Overrides {
         self.on.has(switch) || !self.off.has(switch) && switch.is_on_in(minor)
     }
 
-    /// The switches that are on in 1.`minor` with these overrides.
-    pub fn effective_switches(self, minor: u32) -> Switches {
-        Switch::ALL
-            .iter()
-            .filter(|switch| self.is_on(**switch, minor))
-            .fold(Switches::NONE, |switches, &switch| switches.with(switch, true))
-    }
-
-    /// The switches that differ from the defaults of 1.`minor`, in declaration order.
-    pub fn differences(self, minor: u32) -> impl Iterator<Item = SwitchSetting> {
-        Switch::ALL.iter().copied().filter_map(move |switch| {
-            let on = self.is_on(switch, minor);
-            (on != switch.is_on_in(minor)).then_some(SwitchSetting { switch, on })
-        })
-    }
-
     /// Applies feature gates as `--feature-gates` would in 1.`minor`, by setting the switches that they control.
     ///
     /// # Errors
@@ -89,6 +73,25 @@ impl Overrides {
             }
         }
         Ok(())
+    }
+}
+
+#[doc(hidden)]
+impl Overrides {
+    /// The switches that are on in 1.`minor` with these overrides.
+    pub(crate) fn effective_switches(self, minor: u32) -> Switches {
+        Switch::ALL
+            .iter()
+            .filter(|switch| self.is_on(**switch, minor))
+            .fold(Switches::NONE, |switches, &switch| switches.with(switch, true))
+    }
+
+    /// The switches that differ from the defaults of 1.`minor`, in declaration order.
+    pub fn differences(self, minor: u32) -> impl Iterator<Item = SwitchSetting> {
+        Switch::ALL.iter().copied().filter_map(move |switch| {
+            let on = self.is_on(switch, minor);
+            (on != switch.is_on_in(minor)).then_some(SwitchSetting { switch, on })
+        })
     }
 }
 

@@ -326,10 +326,6 @@ switches! {
 }
 
 impl Switch {
-    fn row(self) -> &'static Row {
-        &TABLE[self as usize]
-    }
-
     /// The name used in scenario files and on the command line.
     pub fn name(self) -> &'static str {
         self.row().name
@@ -340,11 +336,6 @@ impl Switch {
         Switch::ALL.iter().copied().find(|switch| switch.name() == name)
     }
 
-    /// The minor versions in which the switch is on, with default feature gates.
-    pub fn enabled_versions(self) -> EnabledVersions {
-        self.row().on_in
-    }
-
     /// Returns whether the switch is on in 1.`minor`, with default feature gates.
     pub fn is_on_in(self, minor: u32) -> bool {
         match self.row().on_in {
@@ -352,6 +343,18 @@ impl Switch {
             Until(last) => minor <= last,
             EnabledVersions::None => false,
         }
+    }
+}
+
+#[doc(hidden)]
+impl Switch {
+    fn row(self) -> &'static Row {
+        &TABLE[self as usize]
+    }
+
+    /// The minor versions in which the switch is on, with default feature gates.
+    pub fn enabled_versions(self) -> EnabledVersions {
+        self.row().on_in
     }
 
     /// The feature gate that controls the switch.

@@ -8,7 +8,15 @@ pub struct Switches(u128);
 const _: () = assert!(Switch::ALL.len() <= 128, "every switch must fit in a u128");
 
 impl Switches {
-    pub const NONE: Switches = Switches(0);
+    /// Returns whether the switch is on.
+    pub fn has(self, switch: Switch) -> bool {
+        self.0 & bit(switch) != 0
+    }
+}
+
+#[doc(hidden)]
+impl Switches {
+    pub(crate) const NONE: Switches = Switches(0);
 
     /// The switches that are on in 1.`minor`, with default feature gates.
     pub fn of_minor(minor: u32) -> Self {
@@ -16,11 +24,6 @@ impl Switches {
             .iter()
             .filter(|switch| switch.is_on_in(minor))
             .fold(Switches::NONE, |switches, &switch| switches.with(switch, true))
-    }
-
-    /// Returns whether the switch is on.
-    pub fn has(self, switch: Switch) -> bool {
-        self.0 & bit(switch) != 0
     }
 
     /// Returns a copy with one switch turned on or off.

@@ -206,7 +206,7 @@ impl Collection {
     }
 
     /// The resource version of the last event, bookmark or relist (RS-30).
-    pub fn last_seen_version(&self) -> u64 {
+    pub(crate) fn last_seen_version(&self) -> u64 {
         self.last_seen_version
     }
 

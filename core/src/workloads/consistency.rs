@@ -99,7 +99,12 @@ impl ConsistencyStore {
 
 impl WorkloadCache {
     /// The last resource version seen for `kind`. Returns `None` for kinds other than pods and ReplicaSets.
-    pub fn last_seen_version(&self, kind: KindId, pod_kind: KindId, replica_set_kind: KindId) -> Option<u64> {
+    pub(crate) fn last_seen_version(
+        &self,
+        kind: KindId,
+        pod_kind: KindId,
+        replica_set_kind: KindId,
+    ) -> Option<u64> {
         if kind == pod_kind {
             Some(self.pods.last_seen_version())
         } else if kind == replica_set_kind {

@@ -13,7 +13,7 @@ pub fn key_of(cluster: &mut Cluster, namespace: Name, name: Name) -> Name {
 }
 
 /// Splits a key into namespace and name. Returns `None` if it contains more than one `/` (RS-11).
-pub fn split_key(cluster: &mut Cluster, key: Name) -> Option<(Name, Name)> {
+pub(crate) fn split_key(cluster: &mut Cluster, key: Name) -> Option<(Name, Name)> {
     let names = cluster.names.clone();
     let text = names.text(key);
     let mut parts = text.split('/');

@@ -82,7 +82,7 @@ impl Workloads {
     }
 
     /// Sets whether ReplicaSet syncs wait for expectations.
-    pub fn set_expectations(&mut self, is_enabled: bool) {
+    pub(crate) fn set_expectations(&mut self, is_enabled: bool) {
         if let Some(controller) = &mut self.replica_sets {
             controller.config.expectations = is_enabled;
         }
@@ -215,7 +215,7 @@ impl Workloads {
     }
 
     /// Whether the worker's next request is the first of a concurrent batch.
-    pub fn is_first_in_batch(&self, worker: WorkerId) -> bool {
+    pub(crate) fn is_first_in_batch(&self, worker: WorkerId) -> bool {
         let controller = self
             .replica_sets
             .as_ref()
@@ -242,7 +242,7 @@ impl Workloads {
     }
 
     /// Adds the delayed keys that are due to their queues.
-    pub fn enqueue_due_keys(&mut self, cx: &mut WorkloadContext<'_>) {
+    pub(crate) fn enqueue_due_keys(&mut self, cx: &mut WorkloadContext<'_>) {
         for queue in QUEUES {
             let Some((driver, cx)) = self.driver_mut(queue, cx) else {
                 continue;

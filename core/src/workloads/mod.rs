@@ -23,14 +23,17 @@ pub use crate::model::{
     ControlleeExpectations, EXPECTATIONS_TIMEOUT, ExpectationsCheck, PodKey, WorkloadEffect,
     WorkloadEffectKind, WorkloadEvent,
 };
-pub use crate::object::{ApiError, CannotAdopt, Stale, SyncError};
+pub use crate::object::internal::{ApiError, CannotAdopt, Stale, SyncError};
 pub use cache::{Collection, WorkloadCache};
-pub use claim::{Claim, Claimed, Claimer, controller_of, controller_reference, release_patch};
-pub use consistency::{ConsistencyStore, WriteRecord};
+pub use claim::{Claim, Claimer, controller_of, controller_reference, release_patch};
+pub use consistency::ConsistencyStore;
 pub use expectations::{Expectations, TrackingExpectations};
-pub use key::{key_of, split_key};
-pub use manager::{QUEUES, WorkloadContext, Workloads};
+pub use key::key_of;
+pub(crate) use key::split_key;
+pub(crate) use manager::WorkloadContext;
+pub use manager::{QUEUES, Workloads};
 pub use payload::Payload;
-pub use ranking::{RankedPod, Ranking, age_bucket, is_active, is_terminating, ranks, ready_since, sort};
-pub use slow_start::{SLOW_START_INITIAL_BATCH, SlowStart};
-pub use sync_context::{Pending, ResponseBatch, Stop, SyncContext, SyncOutput};
+pub use ranking::{RankedPod, Ranking, is_active, is_terminating, ranks, ready_since, sort};
+pub(crate) use slow_start::SLOW_START_INITIAL_BATCH;
+pub use slow_start::SlowStart;
+pub use sync_context::{Pending, ResponseBatch, Stop, SyncContext};

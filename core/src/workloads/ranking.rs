@@ -19,7 +19,7 @@ pub struct RankedPod {
 #[derive(Clone, Copy, Debug)]
 pub struct Ranking<'a> {
     pub names: &'a Names,
-    /// The time from which ages are measured. If `None`, timestamps are compared exactly instead of by [`age_bucket`].
+    /// The time from which ages are measured. If `None`, timestamps are compared exactly instead of by `age_bucket`.
     pub now: Option<Time>,
     /// The `PodDeletionCost` feature gate.
     pub deletion_cost: bool,
@@ -150,7 +150,7 @@ impl Ranking<'_> {
         })
     }
 
-    /// Orders a missing time first, then the more recent one. Ages in the same [`age_bucket`] are ordered by UID.
+    /// Orders a missing time first, then the more recent one. Ages in the same `age_bucket` are ordered by UID.
     fn compare_age(
         &self,
         left: Option<Time>,
@@ -184,7 +184,7 @@ fn phase_ordinal(phase: PodPhase) -> u8 {
 /// Returns `log2` of the age in nanoseconds, rounded down, or -1 if the age is not positive.
 ///
 /// Reproduces upstream's `float64` rounding, which gives 2^50 - 1 the same result as 2^50.
-pub fn age_bucket(now: Time, timestamp: Time) -> i32 {
+pub(crate) fn age_bucket(now: Time, timestamp: Time) -> i32 {
     let age = (now - timestamp).0;
     if age <= 0 {
         return -1;

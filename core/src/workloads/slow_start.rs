@@ -1,5 +1,5 @@
 /// Size of the first batch (`SlowStartInitialBatchSize`).
-pub const SLOW_START_INITIAL_BATCH: u32 = 1;
+pub(crate) const SLOW_START_INITIAL_BATCH: u32 = 1;
 
 /// `slowStartBatch` (RS-18): the batch size doubles until a call fails, so that an exhausted quota or an invalid
 /// template causes only a few failed calls.

@@ -102,7 +102,7 @@ impl<'a, A> SyncContext<'a, A> {
     }
 
     /// Sends a batch of concurrent requests. `build` is called only if the batch has no responses yet.
-    pub fn call_all(
+    pub(crate) fn call_all(
         &mut self,
         build: impl FnOnce(&Cluster) -> Vec<Request>,
     ) -> Result<&'a [Response], Pending> {
@@ -152,7 +152,7 @@ impl<'a, A> SyncContext<'a, A> {
     }
 
     /// Like [`Self::call`], but returns the object in the response.
-    pub fn call_for_object(
+    pub(crate) fn call_for_object(
         &mut self,
         kind: KindId,
         namespace: Name,

@@ -164,7 +164,6 @@ impl UserAction {
     }
 
     /// An entry of a scenario's `actions`.
-    #[doc(hidden)]
     pub fn of_entry(mut entry: Value) -> Self {
         let time = super::time_of(&entry);
         entry.as_object_mut().and_then(|fields| fields.remove("at"));

@@ -59,7 +59,6 @@ impl<S: Clone> Editor<S> {
 
     /// The moment for an action in a view that shows `step`. That step is earlier than [`Editor::moment`] if nothing has
     /// happened in the view since.
-    #[doc(hidden)]
     pub fn moment_from(&self, step: RunMoment) -> RunMoment {
         match self.moment.time > step.time {
             true => RunMoment::after(self.moment.time),
@@ -107,7 +106,6 @@ impl<S: Clone> Editor<S> {
     ///
     /// An action plays from its first change if the run `is_playing` or `may_start` to. An input that changes nothing does
     /// not interrupt playback. Any other jump, such as Undo, pauses it.
-    #[doc(hidden)]
     pub fn resume(&mut self, shown: RunMoment, is_playing: bool, may_start: bool) -> bool {
         self.moment = match self.input.take() {
             Some(Input::Change(first)) if is_playing || may_start => first,
@@ -118,7 +116,6 @@ impl<S: Clone> Editor<S> {
     }
 
     /// Lets the latest action replace the one before it, if both are requests at one time. They are undone together.
-    #[doc(hidden)]
     pub fn join_latest_actions(&mut self) {
         let (count, actions) = (self.repeated_from.unwrap_or(0), &mut self.document.actions);
         if let [.., earlier, latest] = &mut actions[..count]

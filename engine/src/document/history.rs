@@ -32,7 +32,7 @@ impl<D: Clone, P: Clone> UndoHistory<D, P> {
 
     /// Like [`UndoHistory::push`], for a document that can be large. `weight` is its number of objects and names that
     /// the next version does not share.
-    pub fn push_weighted(&mut self, name: ChangeName, document: D, position: P, weight: usize) {
+    pub(crate) fn push_weighted(&mut self, name: ChangeName, document: D, position: P, weight: usize) {
         let continues = matches!(name, ChangeName::Setting(_)) && self.next_undo() == Some(&name);
         if !continues || !self.undone.is_empty() {
             self.done.push(Rc::new(Version {

@@ -15,12 +15,12 @@ mod skipped;
 pub use action::{ACTOR_KEY, Operation, RunMoment, UserAction};
 pub use change_name::ChangeName;
 pub use editor::Editor;
-pub use history::UndoHistory;
+pub(crate) use history::UndoHistory;
 pub use performance::{ActionSource, Performance};
 pub use skipped::SkippedAction;
 
 use kubeloupe_core::object::{Duration, Time};
-use kubeloupe_formats::scenario::parse_duration;
+use kubeloupe_formats::scenario::internal::parse_duration;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::ops::Range;

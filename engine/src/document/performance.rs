@@ -204,7 +204,6 @@ impl<R: Recorder> Performance<R> {
 
 impl Performance<NodeRecorder> {
     /// Records no results for workloads, so that they get no lanes. Call it before the first step.
-    #[doc(hidden)]
     pub fn ignore_workloads(&mut self) {
         for run in self.session.runs_mut() {
             run.recorder.follows_workloads = false;

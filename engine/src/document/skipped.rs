@@ -6,7 +6,6 @@ use kubeloupe_formats::error::{LoadError, Problem};
 use kubeloupe_formats::text::{Lang, describe_error};
 
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct SkippedAction {
     /// Its index among the document's actions.
     pub index: usize,

@@ -28,7 +28,7 @@ use kubeloupe_formats::title::ActionTitle;
 
 /// The names of all events. A name is repeated for each view that has it.
 pub fn names() -> impl Iterator<Item = &'static str> {
-    crate::Lens::ALL.into_iter().flat_map(names_in)
+    crate::lens::Lens::ALL.into_iter().flat_map(names_in)
 }
 
 /// Whether an event's subject or detail matches a pattern, in which `*` stands for any characters. An empty pattern
@@ -39,7 +39,6 @@ pub(crate) fn matches_wildcard(pattern: &str, text: &str) -> bool {
 }
 
 /// The consequence of a request that the API server has refused with this status code. It is empty without one.
-#[doc(hidden)]
 pub fn describe_refusal(code: Option<u16>, lang: Lang) -> String {
     code.map(|code| tr!(lang, event_rejected, code = code.to_string()))
         .unwrap_or_default()
@@ -61,7 +60,6 @@ pub(crate) fn subject_of(cluster: &Cluster, object: &Object) -> String {
 
 /// An event in one step of a run.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct KeyEvent {
     /// The number of steps up to and including this one.
     pub position: usize,

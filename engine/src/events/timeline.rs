@@ -185,7 +185,6 @@ impl Timeline {
     }
 
     /// The position, name and caption of each important event. An action's caption lacks its title.
-    #[doc(hidden)]
     pub fn important_events(&self, lang: Lang) -> impl Iterator<Item = (usize, &'static str, String)> {
         let important = self.with_importance().filter(|(_, (_, important))| *important);
         important.map(move |(entry, (subject_count, _))| {

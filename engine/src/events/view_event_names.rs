@@ -1,7 +1,7 @@
 //! The event names that each view can emit.
 
 use super::deletion;
-use crate::Lens;
+use crate::lens::Lens;
 
 /// The events about nodes that the deletion view shares with the nodes view.
 #[rustfmt::skip]

@@ -5,7 +5,7 @@ use crate::events::KeySteps;
 use kubeloupe_core::object::Names;
 use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::scenario::read_expanded;
+use kubeloupe_formats::scenario::internal::read_expanded;
 use serde_json::Value;
 
 /// A lesson's `hide` and `queues` fields. They affect only pictures, never the simulation. The default omits nothing.

@@ -5,7 +5,7 @@ use super::args::{Args, parse_bool, unsupported_error};
 use super::client::Client;
 use super::table::format_table;
 use kubeloupe_core::object::{DiscoveryFailure, Kind};
-use kubeloupe_formats::forecast::SHORT_NAMES;
+use kubeloupe_formats::forecast::internal::SHORT_NAMES;
 use kubeloupe_formats::reference::qualified_name;
 
 pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {

@@ -6,7 +6,7 @@ use super::manifest::{array_items, manifest};
 use super::rollout::CHANGE_CAUSE;
 use super::{Context, Error, Result, documents, get, review, select, usage_error};
 use kubeloupe_core::apiserver::PatchForm;
-use kubeloupe_core::controllers::kinds::DEPLOYMENT;
+use kubeloupe_core::controllers::internal::kinds::DEPLOYMENT;
 use kubeloupe_core::object::{KindId, Object};
 use kubeloupe_formats::manifest::{
     check_job_selector, check_new_spec, current, redact_secret, three_way_patch,

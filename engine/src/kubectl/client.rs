@@ -8,19 +8,21 @@ use super::{Context, Environment, Error, Files, Outcome, Result, Venue, get, pen
 use kubeloupe_core::Map;
 use kubeloupe_core::apiserver::{Cluster, PatchForm, Reason, Request, Status, Verb};
 use kubeloupe_core::controllers::eviction::{Budget, BudgetStatus};
-use kubeloupe_core::controllers::kinds::{JOB, POD};
-use kubeloupe_core::object::{Duration, Facts, KindId, Name, Object, merge_fields};
+use kubeloupe_core::controllers::internal::kinds::{JOB, POD};
+use kubeloupe_core::object::internal::merge_fields;
+use kubeloupe_core::object::{Duration, Facts, KindId, Name, Object};
 use kubeloupe_core::sim::{Effect, World};
 use kubeloupe_core::workloads::{controller_of, is_active};
-use kubeloupe_formats::forecast::sanitize;
+use kubeloupe_formats::forecast::internal::sanitize;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::manifest::review::Remark;
 use kubeloupe_formats::manifest::{
-    as_metadata_patch, changed_paths, current, describe_field_note, redact_secret,
+    as_metadata_patch, changed_paths, current, describe_run_note, redact_secret,
 };
 use kubeloupe_formats::reference::qualified_name;
-use kubeloupe_formats::scenario::read_action;
-use kubeloupe_formats::text::{describe_error, status_message};
+use kubeloupe_formats::scenario::internal::read_action;
+use kubeloupe_formats::text::describe_error;
+use kubeloupe_formats::text::internal::status_message;
 use kubeloupe_formats::{Source, wire};
 use serde_json::{Value, json};
 use std::borrow::Cow;
@@ -502,10 +504,10 @@ impl<'a> Client<'a> {
     }
 
     pub(super) fn finish(&mut self) -> Outcome {
-        let (world, old_count) = (&self.updated_world, self.context.world.field_notes().len());
-        let notes = world.field_notes()[old_count..].iter();
+        let (world, old_count) = (&self.updated_world, self.context.world.run_notes().len());
+        let notes = world.run_notes()[old_count..].iter();
         for note in
-            Vec::from_iter(notes.map(|note| describe_field_note(note, world.cluster(), self.context.lang)))
+            Vec::from_iter(notes.map(|note| describe_run_note(note, world.cluster(), self.context.lang)))
         {
             self.add_note(&note);
         }

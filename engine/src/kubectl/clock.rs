@@ -5,7 +5,8 @@ use super::client::Client;
 use super::{Context, Environment, Result, usage_error};
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_core::sim::{Action, Fault, Schedule, World};
-use kubeloupe_formats::scenario::{NextStep, Scenario, ScenarioProgress, Until, next_step, parse_duration};
+use kubeloupe_formats::scenario::internal::{NextStep, ScenarioProgress, next_step, parse_duration};
+use kubeloupe_formats::scenario::{Scenario, Until};
 
 const MAX_STEPS: u64 = 20_000;
 const STEPS_PER_CHECK: u64 = 50;

@@ -4,7 +4,7 @@ use super::client::Client;
 use super::jsonpath::plain_text;
 use super::manifest::{array_items, is_whole, manifest};
 use super::{endpoints, job_status, pod_status, storage};
-use kubeloupe_core::controllers::kinds::{
+use kubeloupe_core::controllers::internal::kinds::{
     API_SERVICE, CLAIM, CRD, DAEMON_SET, DEPLOYMENT, JOB, NAMESPACE, NODE, REPLICA_SET,
     REPLICATION_CONTROLLER, REVISION, SERVICE, STATEFUL_SET, VOLUME,
 };

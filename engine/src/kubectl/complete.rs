@@ -7,7 +7,7 @@ use super::shell::MAX_LINE_BYTES;
 use super::{Context, create, events_command, field_selector, get, patch, select, taint, template};
 use kubeloupe_core::Set;
 use kubeloupe_core::object::{Name, Object};
-use kubeloupe_formats::diagnosis::shell_word;
+use kubeloupe_formats::diagnosis::internal::shell_word;
 use std::collections::BTreeSet;
 
 /// The resource types that are listed first among the completions.

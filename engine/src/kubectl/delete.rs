@@ -5,7 +5,7 @@ use super::client::{Client, type_name};
 use super::manifest::array_items;
 use super::select::select;
 use super::{Result, clock, usage_error, wait};
-use kubeloupe_core::controllers::kinds::{CLAIM, POD};
+use kubeloupe_core::controllers::internal::kinds::{CLAIM, POD};
 use kubeloupe_core::object::{Facts, Name, Object};
 use kubeloupe_core::workloads::controller_of;
 use serde_json::{Value, json};

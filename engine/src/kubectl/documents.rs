@@ -6,7 +6,7 @@ use super::select::MAX_CHANGED_OBJECTS;
 use super::{Error, Result, files, usage_error};
 use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::scenario::{locate, read_tree};
+use kubeloupe_formats::scenario::internal::{locate, read_tree};
 use kubeloupe_formats::text::describe_error;
 use serde_json::Value;
 

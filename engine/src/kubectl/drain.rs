@@ -9,10 +9,10 @@ use super::{Error, Result, usage_error};
 use kubeloupe_core::controllers::eviction::{
     Drain, DrainEnd, DrainedPod, EvictionOutcome, PodFilter, PodState,
 };
-use kubeloupe_core::controllers::kinds::NODE;
+use kubeloupe_core::controllers::internal::kinds::NODE;
 use kubeloupe_core::object::{Facts, Names, Object};
 use kubeloupe_core::sim::Schedule;
-use kubeloupe_formats::text::describe_holds;
+use kubeloupe_formats::text::internal::describe_holds;
 use serde_json::json;
 
 /// The steps that are simulated for the output of one command.

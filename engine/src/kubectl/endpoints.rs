@@ -6,7 +6,7 @@ use super::columns::{Cell, comma_list, pairs_text, scalar_text};
 use super::jsonpath::find;
 use super::manifest::{array_items, is_whole, manifest};
 use super::{pod_status, select, template};
-use kubeloupe_core::controllers::kinds::{POD, SERVICE};
+use kubeloupe_core::controllers::internal::kinds::{POD, SERVICE};
 use kubeloupe_core::object::{Facts, Name, Object};
 use serde_json::{Value, json};
 

@@ -4,7 +4,7 @@ use super::select;
 use kubeloupe_core::apiserver::{Cluster, PatchForm, Policy, Request, Verb};
 use kubeloupe_core::object::{DefaultPolicy, Name, Names, Object, ObjectKey};
 use kubeloupe_core::sim::{Action, World};
-use kubeloupe_formats::diagnosis::shell_word;
+use kubeloupe_formats::diagnosis::internal::shell_word;
 use kubeloupe_formats::manifest::taints_json;
 use kubeloupe_formats::wire;
 use serde_json::{Value, json};
@@ -24,7 +24,7 @@ pub fn delete_command(cluster: &Cluster, key: ObjectKey, policy: Option<Policy>)
 }
 
 /// The command that removes one finalizer and keeps the others.
-pub fn remove_finalizer_command(cluster: &Cluster, object: &Object, finalizer: Name) -> String {
+pub(crate) fn remove_finalizer_command(cluster: &Cluster, object: &Object, finalizer: Name) -> String {
     let remaining_finalizers = object.meta.finalizers.iter().filter(|name| **name != finalizer);
     let remaining_finalizers: Value = remaining_finalizers
         .map(|name| cluster.names.text(*name))

@@ -7,7 +7,7 @@ use super::manifest::{omit_empty, sort_by_fields};
 use super::pending::back_off_message;
 use super::storage;
 use crate::events::workload_status;
-use kubeloupe_core::controllers::kinds::CLAIM;
+use kubeloupe_core::controllers::internal::kinds::CLAIM;
 use kubeloupe_core::object::{Duration, Name, Object, Time};
 use kubeloupe_core::sim::{Effect, EventReason, QueueName};
 use kubeloupe_formats::result::EventResult;

@@ -6,7 +6,9 @@ use super::create::{int_or_string, pairs};
 use super::jsonpath::find;
 use super::manifest::{manifest, omit_empty};
 use super::{Result, apply, select, usage_error};
-use kubeloupe_core::controllers::kinds::{DEPLOYMENT, POD, REPLICA_SET, REPLICATION_CONTROLLER, SERVICE};
+use kubeloupe_core::controllers::internal::kinds::{
+    DEPLOYMENT, POD, REPLICA_SET, REPLICATION_CONTROLLER, SERVICE,
+};
 use serde_json::{Value, json};
 
 pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {

@@ -5,7 +5,7 @@ use super::client::Client;
 use super::jsonpath::{find, plain_text};
 use super::manifest::{is_whole, manifest};
 use super::{Error, Result};
-use kubeloupe_core::controllers::kinds::{NAMESPACE, NODE, POD};
+use kubeloupe_core::controllers::internal::kinds::{NAMESPACE, NODE, POD};
 use kubeloupe_core::object::{Facts, KindId, Name, Object};
 use serde_json::Value;
 

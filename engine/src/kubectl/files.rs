@@ -7,7 +7,7 @@ use crate::yaml::to_yaml;
 use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::manifest::{kinds, redact_secrets_in};
-use kubeloupe_formats::scenario::read_trees;
+use kubeloupe_formats::scenario::internal::read_trees;
 use kubeloupe_formats::text::Lang;
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -16,7 +16,6 @@ use std::sync::Arc;
 const MAX_WRITTEN_FILES: usize = 50;
 
 /// Texts by their file names or URLs.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Files {
     opened: BTreeMap<String, Arc<str>>,

@@ -4,9 +4,10 @@ use super::client::Client;
 use super::{Context, endpoints, job_status, pod_status, replicas, select, storage, template};
 use kubeloupe_core::apiserver::tolerations::add_default_tolerations;
 use kubeloupe_core::controllers::eviction::BUDGET;
-use kubeloupe_core::controllers::kinds::{API_SERVICE, CLAIM, JOB, POD, REPLICA_SET, SERVICE};
-use kubeloupe_core::hash::HASH_LABEL;
-use kubeloupe_core::object::{Facts, Name, Object, PodFacts, PodPhase, merge_fields};
+use kubeloupe_core::controllers::internal::kinds::{API_SERVICE, CLAIM, JOB, POD, REPLICA_SET, SERVICE};
+use kubeloupe_core::hash::internal::HASH_LABEL;
+use kubeloupe_core::object::internal::merge_fields;
+use kubeloupe_core::object::{Facts, Name, Object, PodFacts, PodPhase};
 use kubeloupe_formats::manifest::current;
 use serde_json::{Value, json};
 

@@ -21,6 +21,7 @@ mod documents;
 mod drain;
 mod edit;
 mod endpoints;
+mod environment;
 mod equivalent;
 mod events;
 mod events_command;
@@ -57,31 +58,32 @@ mod text_filters;
 mod wait;
 mod watch;
 
-pub use complete::{Completion, complete};
-#[doc(hidden)]
-pub use documents::ManifestFile;
-pub use equivalent::{delete_command, equivalent_command, patch_body, remove_finalizer_command};
+pub(crate) use equivalent::remove_finalizer_command;
 pub(crate) use equivalent::{patch_command, target_args};
 pub(crate) use {
     describe::selector_text, files::shareable_objects, jsonpath::find as find_path, shell::files_read,
 };
-#[doc(hidden)]
-pub use {
-    files::Files,
-    reply::{Editor, LogEntry, Reply, TypedCommand},
-    shell::{Input, Shell},
-};
 
-use crate::{Recorder, Run};
 use args::{Args, Verb};
 use client::Client;
-use kubeloupe_core::Map;
-use kubeloupe_core::object::{Duration, Name};
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::dump::Epoch;
-use kubeloupe_formats::scenario::Scenario;
 use kubeloupe_formats::text::Lang;
 use serde_json::Value;
+
+pub(crate) use environment::{Pace, Venue};
+pub(crate) use internal::*;
+
+#[doc(hidden)]
+pub mod internal {
+    pub use super::complete::{Completion, complete};
+    pub use super::documents::ManifestFile;
+    pub use super::environment::{Environment, default_namespace, reply};
+    pub use super::equivalent::{delete_command, equivalent_command, patch_body};
+    pub use super::files::Files;
+    pub use super::reply::{Editor, LogEntry, Reply, TypedCommand};
+    pub use super::shell::{Input, Shell};
+}
 
 /// The cluster and settings that a command runs with.
 #[derive(Clone, Copy)]
@@ -108,66 +110,6 @@ pub struct Outcome {
     pub actions: Vec<Value>,
 }
 
-/// What a lesson or the workbench adds to a command's [`Context`].
-#[doc(hidden)]
-#[derive(Clone, Copy, Default)]
-pub struct Environment<'a> {
-    pub(crate) files: &'a [ManifestFile],
-    pub(crate) venue: Venue,
-    pub(crate) pace: Pace,
-    /// The scenario that the world runs.
-    pub(crate) scenario: Option<&'a Scenario>,
-    /// The number of its actions that have been performed. The default is all up to the world's time.
-    pub(crate) done_actions: Option<usize>,
-    /// Whether `delete` and `drain` wait as in a terminal, because another command can follow.
-    pub(crate) blocks: bool,
-    /// Whether `delete` waits until its objects are gone.
-    pub(crate) waits_for_deletion: bool,
-    /// How long `--watch` runs.
-    pub(crate) watch_time: Option<Duration>,
-    /// Whether a field that the API server would refuse only gets a note. Released files have such commands.
-    pub(crate) accepts_invalid_fields: bool,
-}
-
-/// Where commands are entered.
-#[derive(Clone, Copy, PartialEq, Default)]
-pub(crate) enum Venue {
-    #[default]
-    Library,
-    Workbench,
-    Challenge,
-    Figure,
-}
-
-/// How much time the controllers get between a change and the next line.
-#[derive(Clone, Copy, PartialEq, Default)]
-pub(crate) enum Pace {
-    #[default]
-    Stopped,
-    OneSecond,
-    UntilQuiet,
-}
-
-impl<'a> Environment<'a> {
-    /// For the workbench's prompt at the position of a run, if there is one.
-    pub fn of_workbench<R: Recorder>(run: Option<&'a Run<R>>) -> Self {
-        Environment {
-            venue: Venue::Workbench,
-            pace: Pace::UntilQuiet,
-            scenario: run.and_then(Run::scenario).map(|scenario| &**scenario),
-            done_actions: run.map(|run| run.actions_done(run.position())),
-            ..Self::default()
-        }
-    }
-
-    pub fn with_files(files: &'a [ManifestFile]) -> Self {
-        Environment {
-            files,
-            ..Self::default()
-        }
-    }
-}
-
 enum Error {
     /// The command needs the text of this file, or else of its standard input. The text box starts with the second field.
     NeedsText(Option<String>, String),
@@ -190,12 +132,6 @@ pub fn run(context: Context<'_>, line: &str) -> Outcome {
     reply(context, Environment::default(), line)
         .without_question(context.lang)
         .outcome
-}
-
-/// Like [`run`], for a prompt that has an editor.
-#[doc(hidden)]
-pub fn reply(context: Context<'_>, environment: Environment<'_>, input: &str) -> Reply {
-    Shell::default().run(context, environment, Input::Typed(input))
 }
 
 /// What `kubectl get -o jsonpath={.PATH}` prints for an object. It is empty if the path selects nothing.
@@ -303,23 +239,4 @@ fn dispatch(client: &mut Client<'_>, args: &Args) -> Result {
         Verb::Wait => wait::run(client, args),
         Verb::ApiResources => api_resources::run(client, args),
     }
-}
-
-/// The namespace with the most objects, ignoring the `kube-*` namespaces; `default` if there is none.
-pub fn default_namespace(world: &World) -> String {
-    let mut counts: Map<Name, usize> = Map::default();
-    for object in world
-        .api()
-        .objects()
-        .filter(|object| !world.cluster().is_bookkeeping(object))
-    {
-        *counts.entry(object.meta.namespace).or_default() += 1;
-    }
-    let counts = counts
-        .iter()
-        .map(|(name, count)| (*count, world.cluster().names.text(*name)));
-    let largest = counts
-        .filter(|(_, name)| !name.is_empty() && !name.starts_with("kube-"))
-        .max();
-    largest.map_or("default", |(_, name)| name).to_owned()
 }

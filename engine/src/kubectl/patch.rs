@@ -4,7 +4,7 @@ use super::args::{Args, unsupported_error};
 use super::client::Client;
 use super::select::select;
 use super::{Error, Result, documents, files, usage_error};
-use kubeloupe_core::controllers::kinds::VOLUME;
+use kubeloupe_core::controllers::internal::kinds::VOLUME;
 use kubeloupe_core::object::Object;
 use kubeloupe_core::sim::World;
 use serde_json::Value;

@@ -4,7 +4,7 @@
 use super::client::Client;
 use super::jsonpath::{find, plain_text};
 use super::{select, storage};
-use kubeloupe_core::controllers::kinds::CLAIM;
+use kubeloupe_core::controllers::internal::kinds::CLAIM;
 use kubeloupe_core::object::{Facts, Name, Object};
 use kubeloupe_core::sim::unfinished::{FilterFailure, PendingReason};
 use kubeloupe_formats::manifest::current;

@@ -7,7 +7,7 @@ use super::client::Client;
 use super::columns::{Cell, age_since};
 use super::manifest::{array_items, is_whole};
 use super::template;
-use kubeloupe_core::controllers::milli_value;
+use kubeloupe_core::controllers::internal::milli_value;
 use kubeloupe_core::object::{ConditionStatus, Name, Object, PodFacts, PodPhase};
 use serde_json::Value;
 

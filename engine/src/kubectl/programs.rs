@@ -7,7 +7,7 @@ use super::text_filters::{count_flag, grep, sed, select_lines};
 use super::{Error, Result};
 use super::{clock, files};
 use kubeloupe_core::object::Duration;
-use kubeloupe_formats::scenario::parse_duration;
+use kubeloupe_formats::scenario::internal::parse_duration;
 
 /// The most commands that `xargs` runs.
 const MAX_INVOCATIONS: usize = 200;

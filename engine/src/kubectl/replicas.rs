@@ -8,10 +8,10 @@ use super::client::Client;
 use super::pod_status::counts_as_ready;
 use super::revisions;
 use kubeloupe_core::controllers::ControllerId;
-use kubeloupe_core::controllers::kinds::{
+use kubeloupe_core::controllers::internal::kinds::{
     DAEMON_SET, DEPLOYMENT, REPLICA_SET, REPLICATION_CONTROLLER, STATEFUL_SET,
 };
-use kubeloupe_core::hash::HASH_LABEL;
+use kubeloupe_core::hash::internal::HASH_LABEL;
 use kubeloupe_core::object::{Facts, Name, Object};
 use kubeloupe_core::workloads::is_active;
 use serde_json::{Value, json};

@@ -11,7 +11,6 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 /// An [`Outcome`], with what a prompt does next.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Reply {
     /// The result of all lines together.
@@ -36,7 +35,6 @@ pub struct Reply {
 }
 
 /// A command that has sent requests. Its words can have values that the requests lack, such as those of a Secret.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct TypedCommand {
     /// The words after the shell has expanded them.
@@ -46,7 +44,7 @@ pub struct TypedCommand {
 
 impl TypedCommand {
     /// The files that it reads.
-    pub fn file_names(&self) -> impl Iterator<Item = &str> {
+    pub(crate) fn file_names(&self) -> impl Iterator<Item = &str> {
         const FLAGS: [&str; 5] = [
             "-f",
             "--filename",
@@ -68,7 +66,6 @@ impl TypedCommand {
 }
 
 /// A line of input with its result.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Debug, Default, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct LogEntry {
@@ -92,7 +89,6 @@ pub(super) struct Offer {
 }
 
 /// The text for a command that reads one.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Editor {

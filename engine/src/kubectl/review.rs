@@ -3,8 +3,8 @@
 use super::client::Client;
 use super::manifest::{array_items, is_whole};
 use super::{Error, Result, Venue, select};
-use kubeloupe_core::controllers::kinds::{NAMESPACE, NODE};
-use kubeloupe_core::controllers::program::{EXIT_CODE_ANNOTATION, Program, RUN_TIME_ANNOTATION};
+use kubeloupe_core::controllers::internal::kinds::{NAMESPACE, NODE};
+use kubeloupe_core::controllers::internal::program::{EXIT_CODE_ANNOTATION, Program, RUN_TIME_ANNOTATION};
 use kubeloupe_core::object::Object;
 use kubeloupe_formats::manifest::current;
 use kubeloupe_formats::manifest::review::{

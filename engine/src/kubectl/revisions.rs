@@ -4,9 +4,9 @@ use super::client::Client;
 use super::manifest::{is_whole, manifest};
 use super::{Result, usage_error};
 use kubeloupe_core::controllers::ControllerId;
-use kubeloupe_core::controllers::has_generation_of;
-use kubeloupe_core::controllers::kinds::{DAEMON_SET, POD, REVISION};
-use kubeloupe_core::hash::CONTROLLER_REVISION_HASH_LABEL;
+use kubeloupe_core::controllers::internal::has_generation_of;
+use kubeloupe_core::controllers::internal::kinds::{DAEMON_SET, POD, REVISION};
+use kubeloupe_core::hash::internal::CONTROLLER_REVISION_HASH_LABEL;
 use kubeloupe_core::object::{Facts, Object, RevisionFacts, RevisionOwnerFacts};
 use serde_json::Value;
 

@@ -5,7 +5,7 @@ use super::client::Client;
 use super::manifest::manifest;
 use super::select::{namespace, select};
 use super::{Result, clock, describe, revisions, template, usage_error};
-use kubeloupe_core::controllers::kinds::{DEPLOYMENT, REPLICA_SET};
+use kubeloupe_core::controllers::internal::kinds::{DEPLOYMENT, REPLICA_SET};
 use kubeloupe_core::object::{Facts, Object};
 use serde_json::json;
 

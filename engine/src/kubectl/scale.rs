@@ -5,7 +5,9 @@ use super::client::{Client, MAX_REPLICAS};
 use super::manifest::manifest;
 use super::select::select;
 use super::{Error, Result, usage_error};
-use kubeloupe_core::controllers::kinds::{DEPLOYMENT, REPLICA_SET, REPLICATION_CONTROLLER, STATEFUL_SET};
+use kubeloupe_core::controllers::internal::kinds::{
+    DEPLOYMENT, REPLICA_SET, REPLICATION_CONTROLLER, STATEFUL_SET,
+};
 use kubeloupe_core::object::Facts;
 use serde_json::json;
 

@@ -5,11 +5,11 @@ use super::client::{Client, type_name};
 use super::field_selector::FieldSelector;
 use super::{Context, Error, Result, apply, documents, events, usage_error};
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::controllers::kinds::CRD;
-use kubeloupe_core::controllers::kinds::NAMESPACE;
+use kubeloupe_core::controllers::internal::kinds::CRD;
+use kubeloupe_core::controllers::internal::kinds::NAMESPACE;
 use kubeloupe_core::object::{KindId, Name, Object, ObjectKey};
 use kubeloupe_core::sim::World;
-use kubeloupe_formats::forecast::{Selector, kinds_named};
+use kubeloupe_formats::forecast::internal::{Selector, kinds_named};
 use kubeloupe_formats::reference::qualified_name;
 use serde_json::Value;
 

@@ -4,7 +4,7 @@ use super::client::Client;
 use super::columns::{Cell, scalar_text};
 use super::manifest::{array_items, manifest};
 use super::select;
-use kubeloupe_core::controllers::kinds::VOLUME;
+use kubeloupe_core::controllers::internal::kinds::VOLUME;
 use kubeloupe_core::object::Object;
 use serde_json::Value;
 

@@ -5,9 +5,9 @@ use super::client::Client;
 use super::manifest::{array_items, manifest, omit_empty};
 use super::select::{resolve_kind, select};
 use super::{Error, Result, usage_error};
-use kubeloupe_core::controllers::kinds::NODE;
+use kubeloupe_core::controllers::internal::kinds::NODE;
 use kubeloupe_core::object::Object;
-use kubeloupe_formats::text::{label_key_errors, label_value_errors};
+use kubeloupe_formats::text::internal::{label_key_errors, label_value_errors};
 use serde_json::{Value, json};
 
 pub(super) const EFFECTS: [&str; 3] = ["NoExecute", "NoSchedule", "PreferNoSchedule"];

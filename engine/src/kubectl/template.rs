@@ -3,7 +3,7 @@
 use super::client::Client;
 use super::{Context, Error, Result};
 use kubeloupe_core::controllers::ControllerId;
-use kubeloupe_core::controllers::kinds::{DEPLOYMENT, GroupKind, REPLICA_SET};
+use kubeloupe_core::controllers::internal::kinds::{DEPLOYMENT, GroupKind, REPLICA_SET};
 use kubeloupe_core::object::{DeploymentFacts, Facts, Object, ObjectKey};
 use kubeloupe_core::workloads::controller_of;
 use kubeloupe_formats::manifest::current;

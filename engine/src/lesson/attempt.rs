@@ -404,7 +404,7 @@ impl Attempt {
     }
 
     /// The chosen option of each setting.
-    pub fn chosen_options(&self) -> &[usize] {
+    pub(crate) fn chosen_options(&self) -> &[usize] {
         &self.origin.chosen_options
     }
 

@@ -2,8 +2,8 @@
 
 use super::Attempt;
 use super::object_check::is_cached;
-use crate::Lens;
 use crate::events::{KeyEvent, subject_of};
+use crate::lens::Lens;
 use kubeloupe_core::object::{Facts, Name, Object, PodTemplate};
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::dump::Epoch;
@@ -15,7 +15,6 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 
 /// The objects that differ between two states, as `Kind namespace/name`. A replaced object is both removed and created.
 #[derive(Clone, PartialEq, Eq, Default, Debug, Serialize)]
-#[non_exhaustive]
 pub struct Changes {
     pub removed: Vec<String>,
     pub terminating: Vec<String>,

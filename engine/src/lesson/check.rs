@@ -13,10 +13,11 @@ use super::text::ReaderLanguage;
 use super::warnings::KnownNames;
 use super::{Attempt, LessonError, Script, Warning};
 use crate::figure::Story;
-use crate::{Lens, budget};
+use crate::{budget, lens::Lens};
 use kubeloupe_formats::Source;
 use kubeloupe_formats::imported::ImportNote;
-use kubeloupe_formats::scenario::{Expectation, Scenario, conflicting_finalizer};
+use kubeloupe_formats::scenario::Scenario;
+use kubeloupe_formats::scenario::internal::{Expectation, conflicting_finalizer};
 use kubeloupe_formats::text::Lang;
 use serde::Serialize;
 
@@ -42,7 +43,6 @@ pub struct Check {
 
 /// A [`Report`] with warnings, and with the runs that were checked.
 #[derive(Serialize)]
-#[non_exhaustive]
 pub struct Review {
     pub title: String,
     pub checks: Vec<Check>,
@@ -54,7 +54,6 @@ pub struct Review {
 
 /// The run of an option or a solution.
 #[derive(Serialize)]
-#[non_exhaustive]
 pub struct CheckedRun {
     /// The path of the option or solution.
     pub field: String,
@@ -286,14 +285,13 @@ impl Script {
     }
 
     /// See [`Review::notes`].
-    #[doc(hidden)]
     pub fn notes(&self, lang: Lang) -> Vec<Warning> {
         let mut cursors = self.scenes.iter().rev().flat_map(|scene| &scene.cursors);
         let long_form = cursors.find_map(|cursor| {
             let scenario = cursor.story.scenario();
-            let note = kubeloupe_formats::scenario::long_form_note(scenario)?;
+            let note = kubeloupe_formats::scenario::internal::long_form_note(scenario)?;
             Some(LessonError::new("kubeloupe", |lang| {
-                kubeloupe_formats::text::describe_note(&note, &scenario.cluster, lang)
+                kubeloupe_formats::text::internal::describe_note(&note, &scenario.cluster, lang)
             }))
         });
         let scenario = self.scenes[0].cursor().story.scenario();
@@ -305,7 +303,7 @@ impl Script {
             .filter(|note| note.imported().is_some_and(is_shown));
         let imported = imported.map(|note| {
             LessonError::new("objects", |lang| {
-                kubeloupe_formats::text::describe_note(note, &scenario.cluster, lang)
+                kubeloupe_formats::text::internal::describe_note(note, &scenario.cluster, lang)
             })
         });
         Warning::from_errors(
@@ -322,7 +320,6 @@ impl Script {
 
     /// The warnings that fail a strict build, because the run differs from what the author wrote: requests that the API
     /// server rejects although no step shows that, and a finalizer with two durations.
-    #[doc(hidden)]
     pub fn contradictions(&self, lang: Lang) -> Result<Vec<Warning>, LessonError> {
         let (warnings, _) = self.within_budget(|| Ok(self.contradiction_warnings()))?;
         Ok(Warning::from_errors(warnings, self.source(), lang))

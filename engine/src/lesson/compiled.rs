@@ -1,9 +1,9 @@
 //! The JSON that the lesson player in the npm package receives. `web/npm/src/lesson-types.ts` is generated from these
 //! types.
 
-use crate::ScenarioFile;
 use crate::figure::Frame;
 use crate::picture::{Clip, Group, Keyframe, is_default};
+use crate::scenario_file::ScenarioFile;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
@@ -11,7 +11,6 @@ use std::collections::BTreeMap;
 #[derive(Clone, Copy, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Layout {
     pub(super) width: f64,
     /// The picture grows to this height, and exceeds it only if its content needs more.
@@ -23,7 +22,6 @@ pub struct Layout {
 #[derive(Clone, Copy, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Layouts {
     #[cfg_attr(test, ts(optional))]
     pub(super) narrow: Option<Layout>,

@@ -10,7 +10,7 @@ use crate::events::KeyEvent;
 use crate::figure::{Moment, Staging, Story, Viewport, Width};
 use crate::kubectl::{Environment, Pace};
 use crate::picture::Clip;
-use crate::{Lens, budget};
+use crate::{budget, lens::Lens};
 use kubeloupe_core::object::Time;
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;

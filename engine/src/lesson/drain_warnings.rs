@@ -10,7 +10,7 @@ use kubeloupe_core::object::Facts;
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::dump::Epoch;
-use kubeloupe_formats::forecast::Selector;
+use kubeloupe_formats::forecast::internal::Selector;
 use kubeloupe_formats::manifest::current;
 use std::cell::LazyCell;
 

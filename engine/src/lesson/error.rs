@@ -1,7 +1,7 @@
 //! Errors in lesson files.
 
 use kubeloupe_formats::error::closest_match;
-use kubeloupe_formats::scenario::{has_section, locate, locate_in_tree};
+use kubeloupe_formats::scenario::internal::{has_section, locate, locate_in_tree};
 use kubeloupe_formats::text::{Lang, describe_error};
 use kubeloupe_formats::{LoadError, Source};
 use std::collections::BTreeSet;

@@ -6,7 +6,7 @@ use super::format::GoalSpec;
 use super::pattern::Pattern;
 use crate::events::KeyEvent;
 use kubeloupe_core::object::Time;
-use kubeloupe_formats::scenario::{Comparison, Operator, parse_duration};
+use kubeloupe_formats::scenario::internal::{Comparison, Operator, parse_duration};
 use std::ops::RangeInclusive;
 
 const FOREVER: Time = Time(i64::MAX);

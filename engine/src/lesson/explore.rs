@@ -18,7 +18,6 @@ const MAX_RUNS: usize = 50_000;
 /// The result of searching a challenge.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct Exploration {
     pub title: String,
     /// Whether a move is the choice of a setting.
@@ -37,7 +36,6 @@ pub struct Exploration {
 
 /// The shortest of several sequences that end alike.
 #[derive(Serialize)]
-#[non_exhaustive]
 pub struct Route {
     /// The inputs, as in a solution.
     #[serde(rename = "do")]
@@ -61,7 +59,7 @@ pub fn explore(source: Source<'_>, max_moves: Option<usize>, lang: Lang) -> Resu
 /// Like [`explore`]. `view` is used if the file names no view.
 pub fn explore_in(
     source: Source<'_>,
-    view: Option<crate::Lens>,
+    view: Option<crate::lens::Lens>,
     max_moves: Option<usize>,
     lang: Lang,
 ) -> Result<Exploration, LessonError> {

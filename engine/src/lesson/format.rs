@@ -5,8 +5,8 @@ use super::pattern::{EventOrTime, Pattern};
 #[cfg(test)]
 use super::schema::{self, Either};
 use super::{LessonError, Text};
-use crate::Lens;
 use crate::figure::{Detail, Link};
+use crate::lens::Lens;
 use serde::Deserialize;
 use serde::de::{DeserializeOwned, Deserializer, Error};
 use serde_json::{Map, Value, json};

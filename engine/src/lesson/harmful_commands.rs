@@ -12,7 +12,6 @@ const MAX_ROUTES: usize = 2_000;
 
 /// The result of inserting one harmful command at each position of each right solution.
 #[derive(Default, Serialize)]
-#[non_exhaustive]
 pub struct HarmfulCommands {
     pub tried: usize,
     /// For each command that a solution survives, the first such route.
@@ -20,7 +19,6 @@ pub struct HarmfulCommands {
 }
 
 #[derive(Serialize)]
-#[non_exhaustive]
 pub struct HarmfulWin {
     pub command: String,
     /// The inputs, as in a solution.

@@ -1,8 +1,8 @@
 //! A lesson as a flat list of its top-level steps, without sliders and the steps nested in options.
 
 use super::{Challenge, LessonError, Prediction, Script, Text};
-use crate::Lens;
 use crate::figure::Story;
+use crate::lens::Lens;
 use kubeloupe_formats::Source;
 
 /// A simulated lesson. Use [`Script`] to include the options of its steps.
@@ -21,7 +21,6 @@ pub struct Lesson {
 }
 
 /// One run of a lesson's scenario.
-#[non_exhaustive]
 pub struct Variant {
     /// The heading above its picture, if the lesson declares variants.
     pub label: Option<Text>,

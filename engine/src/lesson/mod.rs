@@ -65,27 +65,24 @@ mod warnings;
 mod writer;
 
 pub use attempt::Attempt;
-pub use challenge::{Challenge, Setting, SettingOption};
-pub use check::{Check, CheckedRun, Report, Review, check, list_events, list_events_in, review};
+pub use challenge::{Challenge, Setting};
+pub use check::{Check, Report, check, list_events, list_events_in, review};
 #[cfg(test)]
 pub(crate) use compiled::{DrawnValue, LessonFile, Turn};
 pub use compiled::{Layout, Layouts, RichText};
 pub use error::LessonError;
 pub use exercise::Exercise;
-pub use explore::{Exploration, Route, explore, explore_in};
-#[doc(hidden)]
+pub use explore::{explore, explore_in};
 pub use files::inline_files;
 pub use format::parse_at;
-pub use goal::GoalStatus;
-pub use harmful_commands::{HarmfulCommands, HarmfulWin};
-pub use linear::{Lesson, Step, Variant};
-pub use player::{Feedback, Player};
-pub use prediction::{Choice, Prediction};
-#[doc(hidden)]
-pub use publication::{Publication, publish};
-#[doc(hidden)]
+pub(crate) use goal::GoalStatus;
+pub use linear::{Lesson, Step};
+pub use player::Player;
+pub use prediction::Choice;
+pub(crate) use prediction::Prediction;
+pub use publication::publish;
 pub use script::for_run;
 pub use script::{Script, is_lesson};
-pub use text::{ReaderLanguage, Span, Text};
+pub use text::{ReaderLanguage, Text};
 pub use warnings::{Warning, scenario_warnings};
 pub use writer::{FigureRequest, FigureWarning, FigureWriter, WrittenFigure};

@@ -7,7 +7,7 @@ use super::pattern::Pattern;
 use super::scenario_draft::ScenarioDraft;
 use crate::events::{EventLog, KeyEvent, UnfinishedDrain};
 use crate::figure::Story;
-use crate::{Lens, Run, budget};
+use crate::{Run, budget, lens::Lens};
 
 /// The most events that a message offers.
 const MAX_OFFERED: usize = 3;

@@ -4,7 +4,7 @@ use super::LessonError;
 use super::error::{check_length, sentence_separator, suggestion};
 use super::format::StepSpec;
 use super::scenario_draft::ScenarioDraft;
-use kubeloupe_core::controllers::kinds::NODE;
+use kubeloupe_core::controllers::internal::kinds::NODE;
 use kubeloupe_core::nodes::ZoneKey;
 use kubeloupe_core::object::Time;
 use serde_json::json;

@@ -3,8 +3,8 @@
 
 use super::compile::compile_answers;
 use super::{Layout, Script};
-use crate::Lens;
 use crate::figure::{Moment, Story};
+use crate::lens::Lens;
 use crate::picture::Clip;
 use kubeloupe_formats::scenario::pod_names::CreatedPod;
 use serde_json::{Value, json};

@@ -95,7 +95,7 @@ impl Pattern {
     }
 
     /// Whether a view can have events with this name.
-    pub(super) fn is_named_in(&self, view: crate::Lens) -> bool {
+    pub(super) fn is_named_in(&self, view: crate::lens::Lens) -> bool {
         events::names_in(view).any(|name| name == self.name)
     }
 

@@ -2,10 +2,11 @@
 
 use super::cursor::Cursor;
 use super::{LessonError, Text};
-use crate::Lens;
 use crate::figure::{Moment, Story, Width};
+use crate::lens::Lens;
 use kubeloupe_formats::reference::ObjectRef;
-use kubeloupe_formats::scenario::{RunOptions, ScenarioRun};
+use kubeloupe_formats::scenario::RunOptions;
+use kubeloupe_formats::scenario::internal::ScenarioRun;
 use kubeloupe_formats::text::Lang;
 
 /// Warns if the requests that a step has added to the `earlier_count` actions leave the picture as it was.

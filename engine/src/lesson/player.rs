@@ -111,19 +111,6 @@ impl Player {
         }
     }
 
-    /// Toggles the choice that stands for `subject`, such as `Pod shop/web-1`, if there is one.
-    pub fn toggle_subject(&mut self, subject: &str) {
-        let choices = self
-            .prediction()
-            .map_or(&[][..], |prediction| &prediction.choices);
-        if let Some(choice) = choices
-            .iter()
-            .position(|choice| choice.subject.as_deref() == Some(subject))
-        {
-            self.toggle(choice);
-        }
-    }
-
     /// Whether a choice on this page is selected.
     pub fn is_selected(&self, choice: usize) -> bool {
         self.answers[self.page].selected.contains(&choice)

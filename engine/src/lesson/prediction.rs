@@ -10,7 +10,7 @@ use super::{LessonError, Text};
 use crate::events::KeyEvent;
 use crate::text::format_duration;
 use kubeloupe_core::object::{Duration, Time};
-use kubeloupe_formats::scenario::parse_duration;
+use kubeloupe_formats::scenario::internal::parse_duration;
 use std::collections::BTreeSet;
 
 const MAX_CHOICES: usize = 30;

@@ -4,12 +4,12 @@
 use super::harm::Harm;
 use crate::events::{matches_wildcard, subject_of};
 use crate::kubectl::selector_text;
-use kubeloupe_core::controllers::is_healthy;
+use kubeloupe_core::controllers::internal::is_healthy;
 use kubeloupe_core::object::{Facts, Name, Object};
 use kubeloupe_core::sim::World;
 use kubeloupe_core::workloads::controller_of;
 use kubeloupe_formats::dump::Epoch;
-use kubeloupe_formats::forecast::Selector;
+use kubeloupe_formats::forecast::internal::Selector;
 use kubeloupe_formats::manifest::current;
 use std::collections::BTreeMap;
 

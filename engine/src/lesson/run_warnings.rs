@@ -12,8 +12,9 @@ use kubeloupe_core::workloads::controller_of;
 use kubeloupe_formats::dump::Note;
 use kubeloupe_formats::error::WarningKind;
 use kubeloupe_formats::manifest::review::Listing;
-use kubeloupe_formats::scenario::{RunOptions, Scenario, ScenarioRun};
-use kubeloupe_formats::text::describe_note;
+use kubeloupe_formats::scenario::internal::ScenarioRun;
+use kubeloupe_formats::scenario::{RunOptions, Scenario};
+use kubeloupe_formats::text::internal::describe_note;
 
 const METADATA_FIELDS: &str = "name generateName namespace selfLink uid resourceVersion generation creationTimestamp \
     deletionTimestamp deletionGracePeriodSeconds labels annotations ownerReferences finalizers managedFields";

@@ -6,7 +6,7 @@ use super::format::Overrides;
 use super::{LessonError, pod_log, story_cache};
 use crate::document::{Document, Operation, Performance, RunMoment, UserAction, read_duration, time_of};
 use crate::figure::{Appearance, FigureError, Outage, OutageCause, Story, StoryOptions};
-use crate::{Run, ScenarioFile, Session, budget, kubectl};
+use crate::{Run, Session, budget, kubectl, scenario_file::ScenarioFile};
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::scenario::{Scenario, Until};

@@ -12,15 +12,16 @@ use super::steps::{self, Branch, ResolvedSteps, Scene};
 use super::text::{is_language_tag, normalize_tag};
 use super::{Challenge, LessonError, Text, pod_log};
 use crate::figure::{Appearance, StoryOptions};
-use crate::{Lens, ScenarioFile, budget};
+use crate::{budget, lens::Lens, scenario_file::ScenarioFile};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_formats::Source;
 use kubeloupe_formats::imported::MAX_MANIFEST_BYTES;
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::scenario::pod_names::{self, Trial};
-use kubeloupe_formats::scenario::{
-    files_needed, has_section, is_command, is_short_form, read_expanded, read_tree,
+use kubeloupe_formats::scenario::files_needed;
+use kubeloupe_formats::scenario::internal::{
+    has_section, is_command, is_short_form, read_expanded, read_tree,
 };
+use kubeloupe_formats::scenario::pod_names::{self, Trial};
 use kubeloupe_formats::text::Lang;
 use serde_json::Value;
 use std::borrow::Cow;
@@ -84,7 +85,6 @@ pub fn is_lesson(source: Source<'_>) -> bool {
 
 /// Runs `work` on a file for `kubeloupe run`. The limits of a figure then apply only to a file that is written as a
 /// lesson: in the long form, or with variants, a challenge or a step that asks its reader something.
-#[doc(hidden)]
 pub fn for_run<T>(source: Source<'_>, work: impl FnOnce() -> T) -> T {
     let file = (source.bytes.len() <= MAX_RUN_BYTES)
         .then(|| read_tree(source, Limits::default()).ok())
@@ -240,19 +240,16 @@ impl Script {
     }
 
     /// The JSON of the scenario that `kubeloupe run` runs instead of the file, if its steps have commands.
-    #[doc(hidden)]
     pub fn scenario_with_commands(&self) -> Option<String> {
         self.has_commands.then(|| self.played_scenario().file().text)
     }
 
     /// The file that it was read from.
-    #[doc(hidden)]
     pub fn file(&self) -> &ScenarioFile {
         &self.source
     }
 
     /// The cluster at the end of each run that a scene shows.
-    #[doc(hidden)]
     pub fn clusters(&self) -> Vec<&Cluster> {
         let cursors = self.scenes.iter().flat_map(|scene| &scene.cursors);
         let mut stories = Vec::from_iter(cursors.map(|cursor| &cursor.story));

@@ -4,14 +4,14 @@ use super::LessonError;
 use super::error::{check_length, requires_error, suggestion};
 use super::format::{StepSpec, parse_at};
 use super::scenario_draft::ScenarioDraft;
-use crate::Lens;
 use crate::events::subject_of;
 use crate::figure::{Link, Pin, ScriptedRequest, Wording};
+use crate::lens::Lens;
 use kubeloupe_core::object::{Object, Time};
 use kubeloupe_core::sim::World;
-use kubeloupe_formats::forecast::kinds_named;
+use kubeloupe_formats::forecast::internal::kinds_named;
 use kubeloupe_formats::reference::ObjectRef;
-use kubeloupe_formats::scenario::expand_created;
+use kubeloupe_formats::scenario::internal::expand_created;
 use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};
 

@@ -3,13 +3,12 @@
 use super::attempt::{Checkpoint, wait_argument};
 use super::text::ReaderLanguage;
 use super::{Attempt, Challenge};
-use kubeloupe_formats::scenario::parse_duration;
+use kubeloupe_formats::scenario::internal::parse_duration;
 use serde::Serialize;
 use std::collections::{BTreeMap, VecDeque};
 
 /// Limits a search.
 #[derive(Clone, Copy, Debug, Serialize)]
-#[non_exhaustive]
 pub struct Bounds {
     /// The most moves in a sequence, not counting waits.
     pub moves: usize,

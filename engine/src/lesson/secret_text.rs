@@ -7,7 +7,7 @@ use crate::yaml;
 use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::manifest::{for_each_secret, redact_secret};
-use kubeloupe_formats::scenario::{locate, read_tree};
+use kubeloupe_formats::scenario::internal::{locate, read_tree};
 use regex_lite::{Captures, Regex};
 use serde_json::Value;
 use std::sync::LazyLock;

@@ -2,8 +2,8 @@
 //! simulating them again.
 
 use super::LessonError;
-use crate::ScenarioFile;
 use crate::figure::Story;
+use crate::scenario_file::ScenarioFile;
 use std::cell::RefCell;
 
 thread_local! {

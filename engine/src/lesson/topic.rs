@@ -2,8 +2,8 @@
 
 use super::pattern::Pattern;
 use super::steps::Scene;
-use crate::Lens;
 use crate::figure::Staging;
+use crate::lens::Lens;
 use crate::picture::{Group, Keyframe};
 
 const MAX_KEYS: usize = 8;

@@ -9,12 +9,13 @@ use super::pattern::{EventOrTime, Pattern};
 use super::run_warnings::{idle_object_warnings, run_warnings};
 use super::scenario_draft::ScenarioDraft;
 use super::{LessonError, Script};
-use crate::Lens;
 use crate::events::{matches_wildcard, subject_of};
 use crate::figure::{Appearance, Story, Width};
+use crate::lens::Lens;
 use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::scenario::{Scenario, read_expanded};
+use kubeloupe_formats::scenario::Scenario;
+use kubeloupe_formats::scenario::internal::read_expanded;
 use kubeloupe_formats::text::Lang;
 use serde::Serialize;
 use std::collections::BTreeSet;
@@ -27,7 +28,6 @@ const MAX_WARNINGS: usize = 20;
 
 /// A field that is probably not what its author meant.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[non_exhaustive]
 pub struct Warning {
     /// The path of the field.
     pub field: String,

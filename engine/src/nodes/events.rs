@@ -16,8 +16,9 @@ use kubeloupe_core::object::{Facts, Name, Object, ObjectKey};
 use kubeloupe_core::sim::{Action, Actor, Effect, Fault};
 use kubeloupe_core::workloads::controller_of;
 use kubeloupe_core::workloads::ready_since;
+use kubeloupe_formats::text::Lang;
+use kubeloupe_formats::text::internal::zone_name;
 use kubeloupe_formats::text::surprise::KeptDeadline;
-use kubeloupe_formats::text::{Lang, zone_name};
 use std::rc::Rc;
 
 /// Formats a caption from the language, a Pod's name, and the number of Pods that the event has happened to.

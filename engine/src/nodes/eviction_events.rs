@@ -13,7 +13,8 @@ use kubeloupe_core::object::{Facts, Name, Object, ObjectKey, PodPhase};
 use kubeloupe_core::sim::Action;
 use kubeloupe_core::sim::{Command, Effect};
 use kubeloupe_core::workloads::ready_since;
-use kubeloupe_formats::text::{Lang, describe_holds};
+use kubeloupe_formats::text::Lang;
+use kubeloupe_formats::text::internal::describe_holds;
 
 #[derive(Clone, Default)]
 pub(super) struct EvictionEvents {

@@ -230,7 +230,6 @@ impl NodeHistory {
     }
 
     /// Whether `kubectl drain` is running for a node.
-    #[doc(hidden)]
     pub fn is_draining(&self, node: usize, time: Time) -> bool {
         let sample = self.evictions_at(self.moment_at(time));
         sample.is_some_and(|sample| {
@@ -242,7 +241,6 @@ impl NodeHistory {
     }
 
     /// How the last drain or shortage of memory ends, if the run has one.
-    #[doc(hidden)]
     pub fn eviction_outcome(&self, lang: Lang) -> Option<&str> {
         Some(&self.eviction_outcome.as_ref()?[lang as usize])
     }

@@ -16,7 +16,6 @@ pub struct NodeHistory {
     /// The width that a figure's pinned fields need, and their heights at a Pod and at a node.
     pub(crate) pin_room: [f64; 3],
     /// The whole actions, in order.
-    #[doc(hidden)]
     pub actions: Vec<Arc<ActionTitle>>,
     /// The list of zones and nodes. The other fields use its indexes.
     pub roster: Rc<Roster>,
@@ -90,7 +89,6 @@ pub(crate) mod layer {
 pub(crate) struct TimeSeries<T>(Vec<(usize, T)>);
 
 #[derive(Clone, PartialEq, Debug, Default)]
-#[non_exhaustive]
 pub struct ZoneSample {
     /// `None` while the controller has no state for the zone.
     pub state: Option<ZoneState>,
@@ -108,7 +106,6 @@ pub struct ZoneSample {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct NodeCounts {
     pub total: usize,
     pub ready: usize,
@@ -212,7 +209,6 @@ impl NodeHistory {
     }
 
     /// The index of a node's zone after all steps up to `time`.
-    #[doc(hidden)]
     pub fn zone_at(&self, node: usize, time: Time) -> usize {
         self.zone_of(node, self.moment_at(time).position)
     }

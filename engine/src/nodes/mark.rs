@@ -67,17 +67,16 @@ impl NodeStateFlags {
     /// The node has the `unreachable` or `not-ready` taint with the effect `NoExecute`.
     pub const TAINTED: u16 = 1 << 3;
     /// Pods were evicted from the node.
-    pub const DRAINING: u16 = 1 << 4;
+    pub(crate) const DRAINING: u16 = 1 << 4;
     /// The node is excluded from its zone's health.
-    pub const EXCLUDED: u16 = 1 << 5;
+    pub(crate) const EXCLUDED: u16 = 1 << 5;
     /// The last health check skipped the node.
-    pub const SKIPPED: u16 = 1 << 6;
+    pub(crate) const SKIPPED: u16 = 1 << 6;
     /// The kubelet does not renew its Lease or does not update its status, or its clock is behind.
-    pub const DEGRADED: u16 = 1 << 7;
+    pub(crate) const DEGRADED: u16 = 1 << 7;
     /// The Node does not exist.
     pub const ABSENT: u16 = 1 << 8;
     /// The node is unschedulable.
-    #[doc(hidden)]
     pub const CORDONED: u16 = 1 << 9;
     pub(crate) const MEMORY_PRESSURE: u16 = 1 << 10;
 
@@ -166,7 +165,7 @@ impl NodeStateFlags {
     }
 
     /// Returns flags that hold only this Ready status.
-    pub fn of_status(status: Option<ConditionStatus>) -> Self {
+    pub(crate) fn of_status(status: Option<ConditionStatus>) -> Self {
         NodeStateFlags(match status {
             Some(ConditionStatus::True) => 0,
             Some(ConditionStatus::False) => 1,

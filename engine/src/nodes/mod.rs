@@ -15,7 +15,6 @@ mod pods;
 mod recorder;
 mod report;
 mod roster;
-#[doc(hidden)]
 pub mod run_end;
 mod steps;
 mod turning_points;
@@ -23,15 +22,15 @@ mod workloads;
 
 pub(crate) use events::NodeEvents;
 pub(crate) use eviction_events::format_bytes;
-pub use history::{NodeCounts, NodeHistory, ZoneSample};
+pub use history::{NodeHistory, ZoneSample};
 pub use mark::{Mark, NodeStateFlags};
 pub use pod_changes::PodFate;
 pub use recorder::NodeRecorder;
 pub(crate) use report::KEY_STEP_WINDOW;
 pub use report::NodeReport;
-pub use roster::{Roster, RosterNode, RosterZone};
-pub use steps::NodeStep;
-#[doc(hidden)]
+pub use roster::Roster;
+pub(crate) use roster::RosterNode;
+pub(crate) use steps::NodeStep;
 pub use workloads::WorkloadResult;
 
 use kubeloupe_core::apiserver::Change;
@@ -41,7 +40,7 @@ use kubeloupe_core::sim::{Actor, Effect, World};
 use kubeloupe_formats::text::Lang;
 
 /// If the effect is the eviction of a pod, that pod's node.
-pub fn evicted_pod_node(effect: &Effect) -> Option<Name> {
+pub(crate) fn evicted_pod_node(effect: &Effect) -> Option<Name> {
     let Effect::Written {
         change,
         before: Some(before),

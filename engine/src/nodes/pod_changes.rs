@@ -246,7 +246,6 @@ impl PodChange {
 
 /// A Pod, and what becomes of it in the run.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct PodFate {
     /// The id of its control in a drawing.
     pub control: String,

@@ -173,13 +173,11 @@ impl NodeRecorder {
     }
 
     /// What has happened to the workloads so far.
-    #[doc(hidden)]
     pub fn survival(&self) -> &Survival {
         &self.history.survival
     }
 
     /// Lets the results name the workloads that were skipped while the input was read.
-    #[doc(hidden)]
     pub fn note_skipped_input(&mut self, notes: &[kubeloupe_formats::dump::Note]) {
         self.history.survival.note_skipped_input(notes);
     }

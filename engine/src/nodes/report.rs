@@ -18,7 +18,6 @@ const MAX_CAPTION_STEPS: usize = 3;
 
 /// A copy of what a [`NodeRecorder`] has recorded so far.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct NodeReport {
     pub history: NodeHistory,
     /// The key events. Of simultaneous events with the same name and detail, only the last is kept.

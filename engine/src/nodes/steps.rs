@@ -59,7 +59,6 @@ impl Order {
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct NodeStep {
     /// The time at which playback stops for it. Several steps can have the same time.
     pub time: Time,
@@ -106,7 +105,6 @@ impl NodeStep {
     }
 
     /// Whether every figure of the run must show it: an action, a change of a zone's rate, or a blocked drain.
-    #[doc(hidden)]
     pub fn is_essential(&self) -> bool {
         !self.order.is_effect || matches!(self.kind, Kind::Rate | Kind::Blocked)
     }

@@ -9,7 +9,6 @@ use kubeloupe_formats::text::Lang;
 
 /// What has become of a workload at the end of a run.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct WorkloadResult {
     pub kind: String,
     pub namespace: String,
@@ -26,7 +25,6 @@ pub struct WorkloadResult {
 
 impl NodeHistory {
     /// The worst comes first. The list is empty unless something happens to a node.
-    #[doc(hidden)]
     pub fn workload_results(&self, lang: Lang) -> Vec<WorkloadResult> {
         let result = |verdict: Verdict<'_>| WorkloadResult {
             kind: verdict.workload.kind.clone(),
@@ -47,19 +45,16 @@ impl NodeHistory {
     }
 
     /// The worst results in one line, such as "db stays down, web recovers".
-    #[doc(hidden)]
     pub fn workload_summary(&self, lang: Lang) -> Option<String> {
         self.survival.summary(self.end(), lang)
     }
 
     /// How many workloads have each result, such as "1 workload is down, 2 recovered".
-    #[doc(hidden)]
     pub fn workload_counts(&self, lang: Lang) -> Option<String> {
         self.survival.counts(self.end(), lang)
     }
 
     /// A workload's result at the end of the run.
-    #[doc(hidden)]
     pub fn verdict_of(&self, workload: &ObjectRef) -> Option<Verdict<'_>> {
         let index = self
             .survival
@@ -70,7 +65,6 @@ impl NodeHistory {
     }
 
     /// The controls of a workload's Pods in the picture.
-    #[doc(hidden)]
     pub fn pod_controls(&self, workload: &ObjectRef) -> Vec<String> {
         let verdict = self.verdict_of(workload);
         verdict
@@ -79,7 +73,6 @@ impl NodeHistory {
     }
 
     /// The workload of the Pod with this control.
-    #[doc(hidden)]
     pub fn workload_of(&self, control: &str) -> Option<ObjectRef> {
         let pod = self
             .pods
@@ -99,7 +92,6 @@ impl NodeHistory {
     }
 
     /// What the results assume.
-    #[doc(hidden)]
     pub fn workload_notes(&self, lang: Lang) -> Vec<String> {
         self.survival.notes(lang)
     }

@@ -67,7 +67,7 @@ pub struct Group {
 /// A circular gauge: an arc that starts at the top of a circle and runs clockwise.
 #[derive(Clone, Copy, PartialEq, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
-pub struct Dial {
+pub(crate) struct Dial {
     pub x: f64,
     pub y: f64,
     pub radius: f64,
@@ -165,7 +165,13 @@ impl Group {
     }
 
     /// Adds a circular gauge in front of the shapes.
-    pub fn add_dial(&mut self, centre: Point, radius: f64, fraction: f64, stroke: Stroke) -> &mut Self {
+    pub(crate) fn add_dial(
+        &mut self,
+        centre: Point,
+        radius: f64,
+        fraction: f64,
+        stroke: Stroke,
+    ) -> &mut Self {
         self.dials.push(Dial {
             x: round_to_half_pixel(centre.x),
             y: round_to_half_pixel(centre.y),
@@ -177,7 +183,7 @@ impl Group {
     }
 
     /// The circular gauges.
-    pub fn dials(&self) -> &[Dial] {
+    pub(crate) fn dials(&self) -> &[Dial] {
         &self.dials
     }
 
@@ -195,13 +201,13 @@ impl Group {
 
     /// Makes the group move to its position along a quadratic curve. The control point is in the drawing's
     /// coordinates.
-    pub fn curve_via(&mut self, point: Point) -> &mut Self {
+    pub(crate) fn curve_via(&mut self, point: Point) -> &mut Self {
         self.via = Some([round_to_half_pixel(point.x), round_to_half_pixel(point.y)]);
         self
     }
 
     /// Makes the group a button, which the app identifies by `id`. The group's label is the button's accessible name.
-    pub fn make_button(&mut self, id: impl Into<String>) -> &mut Self {
+    pub(crate) fn make_button(&mut self, id: impl Into<String>) -> &mut Self {
         self.control = Some(id.into());
         self
     }
@@ -212,7 +218,7 @@ impl Group {
     }
 
     /// Lets the user drag a line between this button and another that has a drag handle.
-    pub fn add_drag_handle(&mut self) -> &mut Self {
+    pub(crate) fn add_drag_handle(&mut self) -> &mut Self {
         self.handle = true;
         self
     }

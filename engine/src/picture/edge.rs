@@ -56,7 +56,7 @@ impl EdgeStyle {
     }
 
     /// The label's rectangle, centred on `centre`.
-    pub fn label_rect(&self, centre: Point) -> Rect {
+    pub(crate) fn label_rect(&self, centre: Point) -> Rect {
         let width = self.label.map_or(0.0, |(text, _)| text_width(text, 12.0)) + 4.0;
         Rect::new(centre.x - width / 2.0, centre.y - 7.0, width, 14.0)
     }

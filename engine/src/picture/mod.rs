@@ -17,18 +17,19 @@ mod positions;
 mod route;
 mod status;
 mod svg;
-#[doc(hidden)]
 pub mod symbols;
 mod synchronize;
 mod tidy;
 mod tone;
 
+pub(crate) use drawing::Dial;
 pub(crate) use drawing::is_default;
-pub use drawing::{Dial, Drawing, Group, Shape};
+pub use drawing::{Drawing, Group, Shape};
 pub use edge::{EdgeStyle, label_point};
 pub use ink::Ink;
 pub use layered::Layered;
-pub use layout::{Layout, Placement, Point, Rect, Size};
+pub(crate) use layout::Placement;
+pub use layout::{Layout, Point, Rect, Size};
 pub use measure::{fit, text_width, wrap};
 pub(crate) use measure::{fit_among, fit_phrase};
 pub(crate) use motion::Keyframe;

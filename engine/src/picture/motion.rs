@@ -66,7 +66,7 @@ impl Transition {
 
     /// The transition for an idle period of virtual time. It plays 1 s of virtual time in 0.7 s of real time, 30 s in
     /// 2.1 s, and 5 minutes in 3.3 s.
-    pub fn for_idle_period(duration: Duration) -> Self {
+    pub(crate) fn for_idle_period(duration: Duration) -> Self {
         let seconds = duration.0.max(0) as f64 / 1e9;
         Self::Elapse((300.0 + 520.0 * seconds.ln_1p()).min(4000.0) as u32)
     }
@@ -117,7 +117,7 @@ impl Clip {
     }
 
     /// The groups of all drawings, for editing.
-    pub fn groups_mut(&mut self) -> &mut [Group] {
+    pub(crate) fn groups_mut(&mut self) -> &mut [Group] {
         &mut self.groups
     }
 

@@ -109,7 +109,6 @@ impl NodeStyle {
     }
 
     /// Like [`Self::draw`], with the state of a Pod. Without it, a Pod is drawn as its `tone` suggests.
-    #[doc(hidden)]
     pub fn draw_with_pod(
         &self,
         label: &Label,

@@ -29,7 +29,7 @@ impl Positions {
     }
 
     /// Keeps an object in place when its UID changes.
-    pub fn change_uid(&mut self, old: &str, new: &str) {
+    pub(crate) fn change_uid(&mut self, old: &str, new: &str) {
         self.remove(new);
         for (uid, ..) in self.0.iter_mut().filter(|(uid, ..)| uid == old) {
             new.clone_into(uid);

@@ -7,7 +7,6 @@ use kubeloupe_core::sim::{BranchId, HistoryError};
 
 /// A summary of one branch.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Branch {
     pub id: BranchId,
     /// The parent branch, and the number of steps shared with it.
@@ -20,6 +19,7 @@ pub struct Branch {
     pub end: Time,
 }
 
+#[doc(hidden)]
 impl<R: Recorder> Run<R> {
     /// The current branch.
     pub fn branch(&self) -> BranchId {

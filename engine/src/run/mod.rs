@@ -4,16 +4,15 @@ mod branches;
 mod navigation;
 mod user_entries;
 
-pub use branches::Branch;
 pub(crate) use user_entries::UserEntry;
 
 use crate::recorder::{RecordedStep, Recorder};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::Time;
-use kubeloupe_core::sim::{
-    Action, Config, Effect, Fault, History, HistoryError, HistoryLimits, Schedule, World,
-};
-use kubeloupe_formats::scenario::{NextStep, Scenario, ScenarioProgress, Until, next_step, resolve_action};
+use kubeloupe_core::sim::internal::HistoryLimits;
+use kubeloupe_core::sim::{Action, Config, Effect, Fault, History, HistoryError, Schedule, World};
+use kubeloupe_formats::scenario::internal::{NextStep, ScenarioProgress, next_step, resolve_action};
+use kubeloupe_formats::scenario::{Scenario, Until};
 use kubeloupe_formats::title::{ActionLog, PendingTitle};
 use std::sync::Arc;
 
@@ -60,9 +59,6 @@ struct BranchData {
 }
 
 impl<R: Recorder> Run<R> {
-    /// The maximum number of branches.
-    pub const MAX_BRANCHES: usize = 64;
-
     /// A run that starts with `world` and ends when it is quiescent.
     pub fn new(world: World, recorder: R) -> Self {
         let limits = HistoryLimits {
@@ -89,33 +85,9 @@ impl<R: Recorder> Run<R> {
         }
     }
 
-    /// A run that never copies its world, for large clusters whose view needs only the recorder's samples.
-    ///
-    /// Its length stays 0, and [`world`](Run::world) is always the latest state.
-    pub fn without_history(world: World, recorder: R) -> Self {
-        let mut run = Run::new(World::new(Config::default(), Cluster::default(), 0), recorder);
-        run.keeps_history = false;
-        run.branch_data[0].times[0] = world.now();
-        *run.history.world_mut() = world;
-        run
-    }
-
     /// A run of a scenario from its initial state.
     pub fn from_scenario(scenario: Arc<Scenario>, recorder: R) -> Self {
         Run::new(scenario.world(scenario.seed), recorder).with_scenario(scenario)
-    }
-
-    /// Takes the actions, schedule and end from `scenario`. The scenario's names must already be interned in the run's
-    /// world.
-    #[must_use]
-    pub fn with_scenario(mut self, scenario: Arc<Scenario>) -> Self {
-        self.schedule = scenario.schedule;
-        self.max_steps = scenario.max_steps;
-        // `started` is whether the controllers have finished their initial sync.
-        self.branch_data[0].progress_at[0].started =
-            self.keeps_history && self.world().next_startup_action().is_none();
-        self.scenario = Some(scenario);
-        self
     }
 
     /// Simulates up to `steps` further steps without moving the position. Returns `true` if the schedule has no further
@@ -160,6 +132,79 @@ impl<R: Recorder> Run<R> {
         };
         let Some(action) = action else { return Ok(false) };
         self.apply_and_move(&action, progress).map(|()| true)
+    }
+
+    /// Moves to the state after `position` steps, or after the last recorded step if there are fewer.
+    pub fn seek(&mut self, position: usize) -> Result<(), HistoryError> {
+        let position = position.min(self.length());
+        self.history.seek(position.saturating_sub(1))?;
+        // Effects are not stored, so apply the last step again to get its effects.
+        self.effects = match self
+            .history
+            .action(self.history.position())
+            .filter(|_| position > 0)
+            .cloned()
+        {
+            Some(action) => self.history.apply(&action)?.effects,
+            None => Vec::new(),
+        };
+        self.update_position();
+        Ok(())
+    }
+
+    /// The world at the position.
+    pub fn world(&self) -> &World {
+        self.history.world()
+    }
+
+    /// The effects of the step that led to the position.
+    pub fn effects(&self) -> &[Effect] {
+        &self.effects
+    }
+
+    /// The number of steps up to the state that the user sees.
+    pub fn position(&self) -> usize {
+        self.position
+    }
+
+    /// The number of steps that have been simulated on the current branch.
+    pub fn length(&self) -> usize {
+        self.history.len()
+    }
+
+    /// Whether the current branch has been simulated to its end.
+    pub fn is_complete(&self) -> bool {
+        self.current_branch_data().complete
+    }
+}
+
+#[doc(hidden)]
+impl<R: Recorder> Run<R> {
+    /// The maximum number of branches.
+    pub(crate) const MAX_BRANCHES: usize = 64;
+
+    /// A run that never copies its world, for large clusters whose view needs only the recorder's samples.
+    ///
+    /// Its length stays 0, and [`world`](Run::world) is always the latest state.
+    pub fn without_history(world: World, recorder: R) -> Self {
+        let mut run = Run::new(World::new(Config::default(), Cluster::default(), 0), recorder);
+        run.keeps_history = false;
+        run.branch_data[0].times[0] = world.now();
+        *run.history.world_mut() = world;
+        run
+    }
+
+    /// Takes the actions, schedule and end from `scenario`. The scenario's names must already be interned in the run's
+    /// world.
+    #[must_use]
+    pub fn with_scenario(mut self, scenario: Arc<Scenario>) -> Self {
+        self.schedule = scenario.schedule;
+        self.max_steps = scenario.max_steps;
+        // `started` is whether the controllers have finished their initial sync.
+        self.branch_data[0].progress_at[0].started =
+            self.keeps_history && self.world().next_startup_action().is_none();
+        self.scenario = Some(scenario);
+        self
     }
 
     /// Takes a step that the user chose at the position. If a different step is already recorded there, this starts a
@@ -214,65 +259,11 @@ impl<R: Recorder> Run<R> {
         )
     }
 
-    /// Discards the steps after the position and continues with `scenario`, which must match the current scenario in
-    /// the actions performed so far.
-    pub fn amend(&mut self, scenario: Arc<Scenario>) -> Result<(), HistoryError> {
-        self.truncate()?;
-        self.scenario = Some(scenario);
-        let position = self.position;
-        self.current_branch_data_mut().progress_at[position].ended = false;
-        self.current_branch_data_mut().complete = false;
-        Ok(())
-    }
-
-    /// Moves to the state after `position` steps, or after the last recorded step if there are fewer.
-    pub fn seek(&mut self, position: usize) -> Result<(), HistoryError> {
-        let position = position.min(self.length());
-        self.history.seek(position.saturating_sub(1))?;
-        // Effects are not stored, so apply the last step again to get its effects.
-        self.effects = match self
-            .history
-            .action(self.history.position())
-            .filter(|_| position > 0)
-            .cloned()
-        {
-            Some(action) => self.history.apply(&action)?.effects,
-            None => Vec::new(),
-        };
-        self.update_position();
-        Ok(())
-    }
-
     /// The world at the position, mutable so that the names in a new request can be interned. Callers may change the
     /// simulated state only if the run keeps no history.
     pub fn world_mut(&mut self) -> Result<&mut World, HistoryError> {
         self.history.seek(self.position)?;
         Ok(self.history.world_mut())
-    }
-
-    /// The world at the position.
-    pub fn world(&self) -> &World {
-        self.history.world()
-    }
-
-    /// The effects of the step that led to the position.
-    pub fn effects(&self) -> &[Effect] {
-        &self.effects
-    }
-
-    /// The number of steps up to the state that the user sees.
-    pub fn position(&self) -> usize {
-        self.position
-    }
-
-    /// The number of steps that have been simulated on the current branch.
-    pub fn length(&self) -> usize {
-        self.history.len()
-    }
-
-    /// Whether the current branch has been simulated to its end.
-    pub fn is_complete(&self) -> bool {
-        self.current_branch_data().complete
     }
 
     /// The time at each position.
@@ -281,7 +272,6 @@ impl<R: Recorder> Run<R> {
     }
 
     /// The titles of the actions on the current branch.
-    #[doc(hidden)]
     pub fn titles(&self) -> &ActionLog {
         &self.current_branch_data().titles
     }

@@ -3,8 +3,9 @@
 use super::Run;
 use crate::recorder::Recorder;
 use kubeloupe_core::sim::{Action, Fault, HistoryError, Schedule};
-use kubeloupe_formats::scenario::{ScenarioProgress, resolve_action};
+use kubeloupe_formats::scenario::internal::{ScenarioProgress, resolve_action};
 
+#[doc(hidden)]
 impl<R: Recorder> Run<R> {
     /// The action that follows `position`.
     pub fn action(&self, position: usize) -> Option<&Action> {

@@ -6,7 +6,8 @@ use kubeloupe_core::Map;
 use kubeloupe_core::object::{Name, Time};
 use kubeloupe_core::sim::{Action, Fault, HistoryError, Schedule, World};
 use kubeloupe_formats::result::StepResult;
-use kubeloupe_formats::scenario::{Scenario, ScenarioProgress, Until, resolve_action};
+use kubeloupe_formats::scenario::internal::{ScenarioProgress, resolve_action};
+use kubeloupe_formats::scenario::{Scenario, Until};
 use std::sync::Arc;
 
 /// What happens when one of the user's entries in a scenario's actions is due.
@@ -21,9 +22,9 @@ pub(crate) enum UserEntry {
     Nothing,
 }
 
+#[doc(hidden)]
 impl<R: Recorder> Run<R> {
     /// Pairs each action with the id by which a link names it. Repeats of an id get the suffixes ` #2`, ` #3` and so on.
-    #[doc(hidden)]
     pub fn identify(&self, actions: Vec<Action>) -> impl Iterator<Item = (String, Action)> {
         let (world, mut counts) = (self.world(), Map::<String, usize>::default());
         actions.into_iter().map(move |action| {
@@ -36,7 +37,6 @@ impl<R: Recorder> Run<R> {
 
     /// Simulates up to `steps` further steps, as if the user were about to act after everything that happens up to
     /// `time`. Returns whether no such step is left.
-    #[doc(hidden)]
     pub fn advance_to(&mut self, time: Time, steps: u32) -> Result<bool, HistoryError> {
         if self.keeps_history {
             self.history.seek(self.resume_position)?;
@@ -65,7 +65,6 @@ impl<R: Recorder> Run<R> {
     }
 
     /// A copy of the latest world whose clock shows `time`. Call [`Run::advance_to`] first.
-    #[doc(hidden)]
     pub fn world_at(&self, time: Time) -> World {
         let mut world = self.world().clone();
         if world.now() < time {
@@ -76,8 +75,7 @@ impl<R: Recorder> Run<R> {
     }
 
     /// The schedule that chooses the step after `position`.
-    #[doc(hidden)]
-    pub fn schedule_at(&self, position: usize) -> Schedule {
+    pub(crate) fn schedule_at(&self, position: usize) -> Schedule {
         self.schedule_after(self.current_branch_data().progress_at[position.min(self.length())])
     }
 

@@ -6,7 +6,7 @@ use kubeloupe_core::nodes::NodeAction;
 use kubeloupe_core::object::DiscoveryFailure;
 use kubeloupe_core::sim;
 use kubeloupe_formats::result::choice_subject;
-use kubeloupe_formats::text::describe_request;
+use kubeloupe_formats::text::internal::describe_request;
 use kubeloupe_formats::wire;
 
 struct_view! {

@@ -6,7 +6,7 @@ use kubeloupe_core::nodes::{NodeAction, NodeChoice};
 use kubeloupe_core::object::{Name, ObjectKey};
 use kubeloupe_core::sim::{Action, Agent, InformerId, InjectedError, WorkerId};
 use kubeloupe_formats::result::choice_subject;
-use kubeloupe_formats::text::describe_request;
+use kubeloupe_formats::text::internal::describe_request;
 use kubeloupe_formats::wire;
 use serde::Serialize;
 

@@ -6,7 +6,7 @@ use super::{
     WorkloadWhat,
 };
 use kubeloupe_core::sim;
-use kubeloupe_formats::text::{sentence, workload_key};
+use kubeloupe_formats::text::internal::{sentence, workload_key};
 use kubeloupe_formats::wire;
 
 derive_view! {
@@ -157,7 +157,7 @@ enum_view! {
 
 enum_view! {
     /// The result of one sync of a terminating namespace (NS-11, NS-12).
-    NamespaceDecision(sim::NamespaceDecision, cx) {
+    NamespaceDecision(sim::internal::NamespaceDecision, cx) {
         /// Pods remain, so other resources are not deleted yet.
         PodsFirst { pods } => "podsFirst" { pods: u32 }
         /// Objects remain and are expected to be deleted.

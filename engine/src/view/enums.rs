@@ -41,7 +41,7 @@ string_views! {
     /// Whether the owner in a reference exists, is absent, or is waiting for its dependents to be deleted (GC-40).
     ReferenceClass(sim::ReferenceClass, "camelCase") { Solid, Dangling, Waiting }
     /// The reason for the class of an owner reference. `lives` means that the owner exists and is not being deleted.
-    ClassReason(sim::ReferenceClassReason, "camelCase") {
+    ClassReason(sim::internal::ReferenceClassReason, "camelCase") {
         CachedAbsent, NotFound, OtherUid, Lives, DeletingWithoutForeground, DeletingInForeground,
     }
     /// The result of the garbage collector's discovery sync (GC-71). `waiting` means that some monitors have not synced,
@@ -51,7 +51,7 @@ string_views! {
     }
     /// The source of a timer. `agent` is a timer-driven actor such as a kubelet, `client` is the garbage collector's
     /// client-side rate limiter, and `startGate` is the timeout after which its workers start (GC-73).
-    DueReason(sim::DueReason, "camelCase") {
+    DueReason(sim::internal::DueReason, "camelCase") {
         WatchEvent, Collector, Namespace, Workloads, Agent, Worker, StartGate, Discovery, Client, Nodes,
     }
     /// Why an action is not possible in the current state. `agentIdle` means that a timer-driven actor such as a kubelet

@@ -8,7 +8,6 @@ macro_rules! derive_view {
     ($item:item) => {
         #[derive(Debug, serde::Serialize)]
         #[cfg_attr(test, derive(ts_rs::TS))]
-        #[non_exhaustive]
         #[allow(clippy::large_enum_variant, reason = "views mirror the core's types")]
         $item
     };

@@ -6,14 +6,14 @@ use super::{
 };
 use kubeloupe_core::apiserver::WatchEvent;
 use kubeloupe_core::controllers::ControllerId;
-use kubeloupe_core::controllers::kinds::{CLAIM, VOLUME};
+use kubeloupe_core::controllers::internal::kinds::{CLAIM, VOLUME};
 use kubeloupe_core::gc::{Identity, Node, NodeId};
 use kubeloupe_core::object::{Facts, Name, Time};
 use kubeloupe_core::queue::{QueueKey, WorkQueue};
 use kubeloupe_core::sim::{self, Item};
 use kubeloupe_core::{informer, workloads};
 use kubeloupe_formats::reference::ObjectRef;
-use kubeloupe_formats::text::workload_key;
+use kubeloupe_formats::text::internal::workload_key;
 use serde_json::Value;
 
 impl Context<'_> {
@@ -170,7 +170,7 @@ enum_view! {
 
 struct_view! {
     /// The next timer to fire. `why` is its source.
-    NextDue((at, why): (Time, sim::DueReason), cx) { at: String = at, why: DueReason = why }
+    NextDue((at, why): (Time, sim::internal::DueReason), cx) { at: String = at, why: DueReason = why }
 }
 
 struct_view! {

@@ -4,7 +4,7 @@ use super::{Context, EventResult, ExpectationsVerdict, ToView};
 use kubeloupe_core::sim::QueueName;
 use kubeloupe_core::workloads::{self, WorkloadEffect};
 use kubeloupe_formats::result;
-use kubeloupe_formats::text::{sync_error_message, workload_key};
+use kubeloupe_formats::text::internal::{sync_error_message, workload_key};
 
 struct_view! {
     /// The creations and deletions that a controller has yet to observe (EX-1).

@@ -14,7 +14,6 @@ use kubeloupe_formats::text::Lang;
 const DECISIONS: [&str; 2] = ["expectsCreations", "expectsDeletions"];
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct ComparisonStep {
     /// The position on the session's timeline.
     pub position: usize,
@@ -62,14 +61,12 @@ impl ComparisonStep {
 
 /// What the second run lacks: `expectations`, or `both` those and the stale cache check of the first run. With that
 /// check, a controller creates no extra Pods even without expectations. Every text about the second run says which.
-#[doc(hidden)]
 pub fn omitted_safeguards(session: &Session<Recording>) -> &'static str {
     let [first, last] = [0, session.runs().len() - 1].map(|run| Safeguards::of(session.runs()[run].world()));
     first.omitted_in(last)
 }
 
 /// Whether the runs have created different numbers of Pods.
-#[doc(hidden)]
 pub fn have_different_totals(session: &Session<Recording>) -> bool {
     let counts = Vec::from_iter(
         session
@@ -140,7 +137,6 @@ pub fn comparison_steps(session: &Session<Recording>) -> Vec<ComparisonStep> {
 const RUNAWAY_CYCLES: usize = 3;
 
 /// The position of the second run at which it starts a further cycle, although the first has come to rest.
-#[doc(hidden)]
 pub fn runaway_position(session: &Session<Recording>) -> Option<usize> {
     let [first, second] = session.runs() else {
         return None;

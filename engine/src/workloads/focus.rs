@@ -74,7 +74,6 @@ fn subject<'s>(step: &RecordedStep<'s>) -> Option<(&'s Arc<Object>, bool)> {
 
 impl Recording {
     /// The `namespace/name` of the ReplicaSet that is drawn at a position.
-    #[doc(hidden)]
     pub fn focus_at(&self, position: usize) -> &str {
         let change = self
             .focus_changes
@@ -87,13 +86,11 @@ impl Recording {
     }
 
     /// That ReplicaSet in `world`, which is the state at `position`.
-    #[doc(hidden)]
     pub fn focused_at<'w>(&self, world: &'w World, position: usize) -> Option<&'w Arc<Object>> {
         find(world, self.focus_at(position))
     }
 
     /// The number of steps of actions up to a position.
-    #[doc(hidden)]
     pub fn action_count_at(&self, position: usize) -> usize {
         self.focus_changes
             .iter()
@@ -102,7 +99,6 @@ impl Recording {
     }
 
     /// Keeps the focus on [`Recording::focus`] after this many steps of actions, because the user has chosen it then.
-    #[doc(hidden)]
     #[must_use]
     pub fn chosen_after(self, action_count: usize) -> Self {
         Recording {

@@ -11,14 +11,15 @@ mod scene;
 
 pub(crate) use playback::select_waypoints;
 
-pub use comparison::{
-    ComparisonStep, comparison_steps, have_different_totals, omitted_safeguards, runaway_position,
-};
+pub use comparison::{comparison_steps, have_different_totals, omitted_safeguards, runaway_position};
 pub use playback::{caption, conclusion, key_positions, outcome, timeline_position, wait_caption, waypoints};
-pub use recording::{Batch, Recording, RequestKind, Sample, SyncRecord, queue_key};
-pub use run_view::{PodState, PodView, ReplicaSetView, RunView};
+pub(crate) use recording::Batch;
+pub use recording::{Recording, RequestKind, Sample, SyncRecord, queue_key};
+pub use run_view::RunView;
+pub(crate) use run_view::{PodState, ReplicaSetView};
+pub use scene::Scene;
+pub(crate) use scene::ScenePod;
 pub(crate) use scene::{Decision, PodCopy, PodEvent, Requests, SYNC_HIGHLIGHT_TIME};
-pub use scene::{Scene, ScenePod};
 
 use kubeloupe_core::workloads::ExpectationsCheck;
 use kubeloupe_formats::text::Lang;
@@ -31,7 +32,7 @@ pub fn counter_labels(lang: Lang) -> [&'static str; 2] {
     ]
 }
 
-/// The id and label of [`ReplicaSetView::verdict`].
+/// The id and label of `ReplicaSetView::verdict`.
 pub fn verdict_label(lang: Lang, verdict: Option<ExpectationsCheck>) -> (&'static str, String) {
     let id = match verdict {
         None => "ignored",

@@ -6,7 +6,7 @@ use crate::events::UnfinishedDrain;
 use crate::recorder::{RecordedStep, Recorder};
 use kubeloupe_core::Map;
 use kubeloupe_core::apiserver::{Change, Verb};
-use kubeloupe_core::controllers::kinds::{POD, REPLICA_SET};
+use kubeloupe_core::controllers::internal::kinds::{POD, REPLICA_SET};
 use kubeloupe_core::object::{Duration, Facts, Name, Names, Object, Time};
 use kubeloupe_core::sim::{Action, Actor, BranchId, Effect, Item, QueueName, Watcher, WorkerId, World};
 use kubeloupe_core::workloads::{
@@ -112,7 +112,7 @@ pub enum RequestKind {
 
 /// A slow start batch.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Batch {
+pub(crate) struct Batch {
     /// The number of create requests in the batch.
     pub size: usize,
     /// How many of its requests have succeeded.
@@ -134,7 +134,7 @@ impl SyncRecord {
     }
 
     /// The batches that have started up to `position`.
-    pub fn batches_at(&self, position: usize) -> Vec<Batch> {
+    pub(crate) fn batches_at(&self, position: usize) -> Vec<Batch> {
         let mut results = self.results(RequestKind::Create, position);
         let started_batches = self.batches.iter().filter(|batch| batch.0 <= position);
         let batches = started_batches.map(|&(_, size)| {

@@ -6,13 +6,13 @@ use super::recording::{
 use crate::run::Run;
 use kubeloupe_core::Map;
 use kubeloupe_core::apiserver::{Change, WatchEvent};
-use kubeloupe_core::controllers::kinds::{POD, REPLICA_SET};
+use kubeloupe_core::controllers::internal::kinds::{POD, REPLICA_SET};
 use kubeloupe_core::informer::Informer;
 use kubeloupe_core::object::{Duration, Facts, Name, Object, PodPhase, Time};
 use kubeloupe_core::sim::EventLoss;
 use kubeloupe_core::sim::{Effect, InformerId, QueueName, Watcher, World};
 use kubeloupe_core::workloads::{ControlleeExpectations, ExpectationsCheck, controller_of, ready_since};
-use kubeloupe_formats::scenario::active_pods;
+use kubeloupe_formats::scenario::internal::active_pods;
 use kubeloupe_formats::text::Lang;
 
 /// One run at one position.
@@ -106,7 +106,7 @@ impl PodState {
     ];
 
     /// The id of each variant. It is used as a CSS class, and selects the text of [`Self::label`].
-    pub const IDS: [&str; 8] = [
+    pub(crate) const IDS: [&str; 8] = [
         "pending",
         "ready",
         "terminating",

@@ -7,7 +7,7 @@ use crate::events::stored_owner;
 use crate::picture::symbols::PodSymbol;
 use crate::run::Run;
 use kubeloupe_core::Map;
-use kubeloupe_core::controllers::kinds::POD;
+use kubeloupe_core::controllers::internal::kinds::POD;
 use kubeloupe_core::informer::Informer;
 use kubeloupe_core::object::{Duration, Facts, Name, Object, Time};
 use kubeloupe_core::sim::EventLoss;
@@ -172,7 +172,6 @@ impl Scene {
     }
 
     /// The name and the replicas of the Deployment that scales one of [`Scene::replica_sets`].
-    #[doc(hidden)]
     pub fn deployment(&self, index: usize) -> Option<(&str, i64)> {
         let deployment = self.deployments.get(index)?.as_ref()?;
         Some((&deployment.name, deployment.replicas))

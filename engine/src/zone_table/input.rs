@@ -4,11 +4,13 @@ use super::TableError;
 use crate::document::initial::InitialState;
 use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::sim::Config;
-use kubeloupe_formats::dump::{DumpReader, FileSkipReason, Options};
-use kubeloupe_formats::forecast::built_in_cluster;
+use kubeloupe_formats::dump::Options;
+use kubeloupe_formats::dump::internal::{DumpReader, FileSkipReason};
+use kubeloupe_formats::forecast::internal::built_in_cluster;
 use kubeloupe_formats::limits::Limits;
+use kubeloupe_formats::scenario::Scenario;
 use kubeloupe_formats::scenario::application::{Application, DumpPolicy, ManifestReader, assume};
-use kubeloupe_formats::scenario::{Scenario, read_scenario_as};
+use kubeloupe_formats::scenario::internal::read_scenario_as;
 use kubeloupe_formats::versions::VersionChoice;
 use kubeloupe_formats::{LoadError, Source};
 use serde_json::{Value, json};
@@ -17,7 +19,6 @@ use std::sync::Arc;
 const DEFAULT_ZONE_COUNT: u32 = 3;
 
 #[derive(Clone, Copy)]
-#[non_exhaustive]
 pub enum InputFile<'a> {
     Named(Source<'a>),
     /// It was found in a folder, so it need not have Kubernetes objects.
@@ -26,7 +27,6 @@ pub enum InputFile<'a> {
 }
 
 #[derive(Clone, Default)]
-#[non_exhaustive]
 pub struct InputOptions {
     /// The value of a scenario's `zones`, or null.
     pub zones: Value,

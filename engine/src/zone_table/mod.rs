@@ -17,12 +17,13 @@ mod text;
 pub use disruption::{is_disruption, remove_disruptions};
 pub use input::{InputFile, InputOptions, read_input};
 pub use patch::{NoPatch, Patch};
-pub use report::{Offers, ZoneReport};
+#[cfg(test)]
+pub(crate) use report::ZoneReport;
 pub use row::{Outcome, Row};
 pub use text::{Group, Tone};
 
 use crate::document::UserAction;
-use kubeloupe_core::controllers::kinds::POD;
+use kubeloupe_core::controllers::internal::kinds::POD;
 use kubeloupe_core::job::WorkBudget;
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::World;
@@ -31,7 +32,6 @@ use kubeloupe_formats::scenario::Scenario;
 use kubeloupe_formats::survival::{MAX_PODS, describe_too_large};
 use kubeloupe_formats::text::{Lang, describe_error};
 
-#[non_exhaustive]
 pub struct ZoneTable {
     /// The worst comes first.
     pub rows: Vec<Row>,
@@ -47,7 +47,6 @@ pub struct ZoneTable {
 
 /// Why there is no table.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub enum TableError {
     Input(LoadError),
     /// Zones were asked for, but the input has its own Nodes.

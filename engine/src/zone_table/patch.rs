@@ -2,19 +2,19 @@
 
 use super::row::{Outcome, Row, judge_all};
 use super::{ZoneTable, diff, runs};
-use kubeloupe_core::controllers::ZoneSpread;
-use kubeloupe_core::controllers::kinds::DEPLOYMENT;
-use kubeloupe_core::hash::HASH_LABEL;
+use kubeloupe_core::controllers::internal::ZoneSpread;
+use kubeloupe_core::controllers::internal::kinds::DEPLOYMENT;
+use kubeloupe_core::hash::internal::HASH_LABEL;
 use kubeloupe_core::job::WorkBudget;
 use kubeloupe_core::object::{Facts, Object, ObjectKey, StrategyKind};
 use kubeloupe_core::sim::World;
 use kubeloupe_core::workloads::controller_of;
-use kubeloupe_formats::diagnosis::shell_word;
+use kubeloupe_formats::diagnosis::internal::shell_word;
 use kubeloupe_formats::dump::Epoch;
-use kubeloupe_formats::forecast::shell_quote;
+use kubeloupe_formats::forecast::internal::shell_quote;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::reference::ObjectRef;
-use kubeloupe_formats::scenario::read_action;
+use kubeloupe_formats::scenario::internal::read_action;
 use kubeloupe_formats::survival::UnknownReason;
 use kubeloupe_formats::{Source, manifest};
 use serde_json::{Value, json};
@@ -28,7 +28,6 @@ const FIRST_MINOR: u32 = 27;
 
 /// Why a workload gets no patch.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum NoPatch {
     NotNeeded,
     OtherKind,
@@ -47,7 +46,6 @@ pub enum NoPatch {
 
 /// A change that improves a workload's result.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Patch {
     /// The kubectl commands that make it.
     pub commands: Vec<String>,

@@ -5,14 +5,15 @@ use super::patch::{NoPatch, Patch};
 use super::row::{Outcome, Row};
 use crate::events::join_sentences;
 use kubeloupe_formats::dump::Note;
-use kubeloupe_formats::forecast::{escape_markdown, sanitize};
+use kubeloupe_formats::forecast::internal::{escape_markdown, sanitize};
 use kubeloupe_formats::imported::ImportNote;
 use kubeloupe_formats::reference::ObjectRef;
-use kubeloupe_formats::text::{Lang, describe_note, describe_notes};
+use kubeloupe_formats::text::internal::describe_note;
+use kubeloupe_formats::text::{Lang, describe_notes};
 use serde::Serialize;
 
 /// For each row, the result of [`ZoneTable::offer`]. It is empty if no patches were asked for.
-pub type Offers = [Result<Patch, NoPatch>];
+pub(super) type Offers = [Result<Patch, NoPatch>];
 
 /// The worst that the failure of any one zone does to each workload.
 #[derive(Clone, PartialEq, Debug, Serialize)]

@@ -3,8 +3,8 @@
 use super::autoscaler::Autoscaler;
 use super::patch::{self, NoPatch};
 use super::{TableError, runs};
-use kubeloupe_core::controllers::ZoneSpread;
-use kubeloupe_core::controllers::kinds::{NODE, POD};
+use kubeloupe_core::controllers::internal::ZoneSpread;
+use kubeloupe_core::controllers::internal::kinds::{NODE, POD};
 use kubeloupe_core::job::WorkBudget;
 use kubeloupe_core::nodes::ZoneKey;
 use kubeloupe_core::object::{Duration, Facts, Name, Object, ObjectKey};
@@ -38,7 +38,6 @@ pub enum Outcome {
 }
 
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Row {
     /// It is empty for a part of the input that could not be read.
     pub object: ObjectRef,
@@ -129,7 +128,7 @@ impl Row {
 
     /// Whether it is a Job, or runs on each node as a DaemonSet or a static Pod does. Such a row is not counted,
     /// unless it is a DaemonSet that runs in only one zone.
-    pub fn is_auxiliary(&self) -> bool {
+    pub(crate) fn is_auxiliary(&self) -> bool {
         let kind = self.object.kind.as_str();
         matches!(kind, "Job" | "Node") || kind == "DaemonSet" && !self.loses_all_pods()
     }

@@ -3,11 +3,12 @@
 use crate::document::{Performance, UserAction};
 use crate::nodes::run_end;
 use crate::{Run, Session};
-use kubeloupe_core::controllers::kinds::NODE;
+use kubeloupe_core::controllers::internal::kinds::NODE;
 use kubeloupe_core::job::WorkBudget;
 use kubeloupe_core::nodes::{NodeFault, ZoneKey};
 use kubeloupe_core::object::{Duration, Name, Time};
-use kubeloupe_core::sim::{Action, Effects, Fault, Schedule, World};
+use kubeloupe_core::sim::internal::Effects;
+use kubeloupe_core::sim::{Action, Fault, Schedule, World};
 use kubeloupe_formats::scenario::{Scenario, Until};
 use kubeloupe_formats::survival::Survival;
 use std::collections::BTreeMap;

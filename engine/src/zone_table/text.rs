@@ -4,8 +4,8 @@ use super::ZoneTable;
 use super::patch::{NoPatch, Patch};
 use super::row::{Outcome, Row};
 use crate::events::join_sentences;
-use kubeloupe_core::controllers::ZoneSpread;
-use kubeloupe_core::controllers::kinds::{DEPLOYMENT, STATEFUL_SET};
+use kubeloupe_core::controllers::internal::ZoneSpread;
+use kubeloupe_core::controllers::internal::kinds::{DEPLOYMENT, STATEFUL_SET};
 use kubeloupe_formats::reference::ObjectRef;
 use kubeloupe_formats::survival::{
     Cause, Severity, UnknownReason, Wait, describe_kept_nodes, format_rounded_wait, format_wait,
@@ -17,7 +17,6 @@ const MAX_NAMES: usize = 5;
 
 /// How a result is marked.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Tone {
     Bad,
     /// It is down for some time.
@@ -29,7 +28,6 @@ pub enum Tone {
 
 /// The rows that are shown as one.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Group {
     /// The index and the name of each.
     pub rows: Vec<(usize, String)>,

@@ -3,10 +3,11 @@
 use super::{REPORTS, assert_says, case};
 use crate::common::source;
 use crate::scheduler::workload;
-use kubeloupe_engine::ScenarioFile;
 use kubeloupe_engine::lesson::{Script, for_run, inline_files};
+use kubeloupe_engine::scenario_file::ScenarioFile;
 use kubeloupe_formats::scenario::application::pack_folder;
-use kubeloupe_formats::scenario::{RunOptions, ScenarioRun, read_scenario};
+use kubeloupe_formats::scenario::internal::ScenarioRun;
+use kubeloupe_formats::scenario::{RunOptions, read_scenario};
 use kubeloupe_formats::text::Lang;
 
 fn load(name: &str) -> Result<Vec<u8>, String> {

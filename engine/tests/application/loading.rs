@@ -93,7 +93,7 @@ fn unrendered_files_give_the_command_that_renders_them() {
     ]);
     let text = notes(&file.unwrap().unwrap());
     assert!(
-        text.ends_with(r": `kubectl kustomize './shop/it'\''s prod' > rendered.yaml`"),
+        text.ends_with(r#": `kubectl kustomize "./shop/it's prod" > rendered.yaml`"#),
         "{text}"
     );
     let template = (

@@ -5,7 +5,7 @@ mod listed;
 mod loading;
 mod secrets;
 
-use kubeloupe_engine::ScenarioFile;
+use kubeloupe_engine::scenario_file::ScenarioFile;
 use kubeloupe_formats::scenario::Scenario;
 use kubeloupe_formats::scenario::application::{DumpPolicy, ManifestReader, assume};
 use kubeloupe_formats::text::{Lang, describe_notes};

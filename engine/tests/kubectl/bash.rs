@@ -2,8 +2,9 @@
 
 use super::Shell;
 use crate::common::sample;
-use kubeloupe_core::sim::Random;
-use kubeloupe_engine::kubectl::{Environment, Reply, reply};
+use kubeloupe_core::sim::internal::Random;
+use kubeloupe_engine::kubectl::internal::Reply;
+use kubeloupe_engine::kubectl::internal::{Environment, reply};
 use std::process::Command;
 
 const PRINT: &str = "kubectl run a --image=a --dry-run=client -o=jsonpath='{range .spec.containers[0].args[*]}<{@}>{end}{\"\\n\"}' -- first";

@@ -4,7 +4,9 @@ use super::Shell;
 use crate::challenge_routes::start_built_in;
 use crate::common::source;
 use crate::lesson_challenges::play;
-use kubeloupe_engine::kubectl::{self, Environment, Input};
+use kubeloupe_engine::kubectl::internal::Environment;
+use kubeloupe_engine::kubectl::internal::Input;
+use kubeloupe_engine::kubectl::{self};
 use kubeloupe_engine::lesson::{Script, inline_files};
 use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};
@@ -143,7 +145,7 @@ fn a_figure_runs_blocks() {
         "kubectl label $POD a=b\nsleep 30\nkubectl delete $POD\n",
     ]));
     let time = |index: usize| {
-        kubeloupe_formats::scenario::parse_duration(actions[index]["at"].as_str().unwrap())
+        kubeloupe_formats::scenario::internal::parse_duration(actions[index]["at"].as_str().unwrap())
             .unwrap()
             .0
     };
@@ -207,7 +209,7 @@ fn differences_from_a_real_terminal_are_noted() {
         ("create serviceaccount x\nget sa x", "only the name and the age"),
         ("get cm", "does not keep"),
     ] {
-        let reply = kubectl::Shell::default().run(
+        let reply = kubectl::internal::Shell::default().run(
             cluster.context(),
             Environment::of_workbench::<()>(None),
             Input::Pasted(block),

@@ -1,7 +1,9 @@
 //! What the commands that change objects do to the simulation.
 
 use super::{Shell, rollout_scenario};
-use kubeloupe_engine::kubectl::{Environment, ManifestFile, equivalent_command, reply, run};
+use kubeloupe_engine::kubectl::internal::{Environment, reply};
+use kubeloupe_engine::kubectl::internal::{ManifestFile, equivalent_command};
+use kubeloupe_engine::kubectl::run;
 use kubeloupe_formats::scenario::{RunOptions, run_scenario};
 use serde_json::{Value, json};
 

@@ -4,7 +4,8 @@ use super::{
     INSPECTION_TRANSCRIPT, REPAIR_TRANSCRIPT, ROLLOUT_TRANSCRIPT, Shell, TRANSCRIPT, recorded_commands,
 };
 use crate::common::sample;
-use kubeloupe_engine::kubectl::{complete, run};
+use kubeloupe_engine::kubectl::internal::complete;
+use kubeloupe_engine::kubectl::run;
 
 #[test]
 fn unsupported_commands_are_reported_and_change_nothing() {

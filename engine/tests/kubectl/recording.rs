@@ -5,7 +5,8 @@ use super::{
     recorded_commands,
 };
 use crate::common::with_edited_text;
-use kubeloupe_engine::kubectl::{Environment, Outcome, default_namespace, reply};
+use kubeloupe_engine::kubectl::Outcome;
+use kubeloupe_engine::kubectl::internal::{Environment, default_namespace, reply};
 use serde_json::Value;
 
 /// Keeps only the `selected` columns of a table, with their padding. Those that depend on the time of recording are

@@ -1,10 +1,12 @@
 //! A seeded random cluster, and random actions on it.
 
 use kubeloupe_core::object::{Duration, Time};
-use kubeloupe_core::sim::{Random, World};
+use kubeloupe_core::sim::World;
+use kubeloupe_core::sim::internal::Random;
 use kubeloupe_engine::document::{Operation, Performance, UserAction};
 use kubeloupe_engine::kubectl::{self, Context};
-use kubeloupe_engine::{Recorder, Run, ScenarioFile, Session};
+use kubeloupe_engine::scenario_file::ScenarioFile;
+use kubeloupe_engine::{Recorder, Run, Session};
 use kubeloupe_formats::scenario::Scenario;
 use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};

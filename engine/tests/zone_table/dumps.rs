@@ -3,7 +3,7 @@
 use super::*;
 use crate::scheduler::{finish, yaml};
 use crate::zone_recordings::pods_by_app;
-use kubeloupe_engine::ScenarioFile;
+use kubeloupe_engine::scenario_file::ScenarioFile;
 use serde_json::json;
 
 const SPREAD: &str = include_str!("spread-dump.json");

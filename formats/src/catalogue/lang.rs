@@ -8,8 +8,6 @@ pub enum Lang {
 }
 
 impl Lang {
-    pub const ALL: [Lang; 2] = [Lang::En, Lang::Zh];
-
     /// Returns the language for a tag such as `en-GB` or `zh-CN`. Unsupported tags give English.
     pub fn of_tag(tag: &str) -> Lang {
         let tag = tag.to_ascii_lowercase();
@@ -27,6 +25,11 @@ impl Lang {
             Lang::Zh => "zh-Hans",
         }
     }
+}
+
+#[doc(hidden)]
+impl Lang {
+    pub const ALL: [Lang; 2] = [Lang::En, Lang::Zh];
 
     /// The separator between the items of a list.
     pub fn comma(self) -> &'static str {

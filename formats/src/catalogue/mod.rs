@@ -3,7 +3,6 @@
 //! A crate uses `locales/build.rs` as its build script, includes the output as its `messages` module, and formats
 //! messages with [`tr!`](crate::tr) and [`tr_parts!`](crate::tr_parts).
 
-#[doc(hidden)]
 pub mod chinese;
 mod lang;
 
@@ -65,7 +64,6 @@ macro_rules! tr_parts {
 
 /// The value of a variable in a message.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub enum Variable<'a> {
     /// Inserted as it is.
     Text(&'a str),

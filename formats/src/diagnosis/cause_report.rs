@@ -17,7 +17,6 @@ const MAX_LISTED_OBJECTS: usize = 12;
 
 /// The root cause of one or more findings.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[non_exhaustive]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "RootCause"))]
 pub struct CauseReport {
     /// The kind of cause, such as `finalizer`, `node-down` or `claim-in-use`.
@@ -59,7 +58,6 @@ fn lesson_for(cause_id: &str) -> Option<&'static str> {
 
 /// One step towards removing a cause.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[non_exhaustive]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "AdviceStep"))]
 pub struct StepReport {
     /// `confirm` only reads, `fix` removes the cause, and `force` bypasses it.
@@ -82,7 +80,6 @@ pub struct StepReport {
 /// What a step does in the simulation, beyond what happens without it.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "AdviceEffects"))]
 pub struct EffectsReport {
     /// The stuck objects that this step alone removes.
@@ -116,6 +113,7 @@ impl StepReport {
     }
 }
 
+#[doc(hidden)]
 impl Findings {
     /// The root causes: first those that block deletions, ordered by the number of findings.
     pub fn causes(&self, lang: Lang) -> impl ExactSizeIterator<Item = CauseReport> {

@@ -1,7 +1,7 @@
 //! The stable ids and symbols that diagnosis reports use for the enums of `kubeloupe_core`.
 
-use kubeloupe_core::analyse::Reason;
 use kubeloupe_core::analyse::diagnosis::{Blocker, Edit, FixGoal, Outcome, Problem, ReferenceFault};
+use kubeloupe_core::analyse::internal::Reason;
 
 /// The id of a problem. An id never changes its meaning.
 pub(super) fn problem_id(problem: &Problem) -> &'static str {

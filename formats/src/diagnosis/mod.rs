@@ -23,22 +23,30 @@ mod summary;
 mod unfinished;
 mod vetting;
 
-pub use crate::finalizer::{KnownFinalizer, known_finalizer, known_finalizers};
-pub use crate::forecast::escape::shell_word;
-pub use cause_report::{CauseReport, EffectsReport, StepReport};
-pub use report::{AdvisedFix, FullReport};
-pub use report::{EditReport, FinalizerReport, FindingReport, FixReport, LinkReport, OwnerReport, Report};
-pub use run::{DiagnosisOptions, DiagnosisRun};
+pub(crate) use crate::finalizer::known_finalizer;
+#[cfg(test)]
+pub(crate) use report::{AdvisedFix, FinalizerReport, FixReport};
 pub(crate) use unfinished::{UnfinishedRollout, describe_remaining_objects};
 
 use crate::forecast::Forecaster;
 use crate::text::Lang;
 use kubeloupe_core::Set;
+use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::analyse::diagnosis::{Coverage, Diagnosis, Edit, Finding, Fix};
-use kubeloupe_core::analyse::{Cascade, ForecastLimits, ForecastQuery, ForecastRun};
+use kubeloupe_core::analyse::internal::{ForecastLimits, ForecastQuery, ForecastRun};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::World;
+
+pub(crate) use internal::*;
+
+#[doc(hidden)]
+pub mod internal {
+    pub use super::cause_report::{CauseReport, StepReport};
+    pub use super::report::{FindingReport, FullReport, Report};
+    pub use super::run::{DiagnosisOptions, DiagnosisRun};
+    pub use crate::forecast::escape::shell_word;
+}
 
 /// The result of a diagnosis, with its root causes and advice.
 #[derive(Clone, Debug)]
@@ -68,6 +76,24 @@ impl Findings {
         .finish()
     }
 
+    /// Whether any finding is a problem, as opposed to one that cannot be verified.
+    pub fn is_anything_wrong(&self) -> bool {
+        self.diagnosis.findings.iter().any(Finding::is_confirmed)
+    }
+
+    /// The report as plain text, grouped by root cause.
+    pub fn text(&self, lang: Lang) -> String {
+        render::render(self, false, lang)
+    }
+
+    /// The report as Markdown, grouped by root cause.
+    pub fn markdown(&self, lang: Lang) -> String {
+        render::render(self, true, lang)
+    }
+}
+
+#[doc(hidden)]
+impl Findings {
     /// Diagnoses the current state of a simulated cluster.
     pub fn of_world(world: &World) -> Self {
         let empty_query = ForecastQuery {
@@ -91,21 +117,6 @@ impl Findings {
 
     pub fn diagnosis(&self) -> &Diagnosis {
         &self.diagnosis
-    }
-
-    /// Whether any finding is a problem, as opposed to one that cannot be verified.
-    pub fn is_anything_wrong(&self) -> bool {
-        self.diagnosis.findings.iter().any(Finding::is_confirmed)
-    }
-
-    /// The report as plain text, grouped by root cause.
-    pub fn text(&self, lang: Lang) -> String {
-        render::render(self, false, lang)
-    }
-
-    /// The report as Markdown, grouped by root cause.
-    pub fn markdown(&self, lang: Lang) -> String {
-        render::render(self, true, lang)
     }
 
     /// Describes a finding's problem in one sentence.

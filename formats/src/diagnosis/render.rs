@@ -9,8 +9,8 @@ use crate::forecast::sanitize;
 use crate::reference::object_display_name;
 use crate::text::{Lang, assumption, outcome};
 use kubeloupe_core::Set;
-use kubeloupe_core::analyse::Assumption;
 use kubeloupe_core::analyse::diagnosis::Problem;
+use kubeloupe_core::analyse::internal::Assumption;
 use kubeloupe_core::object::{Duration, Time};
 
 // How many entries of each list are printed. The JSON report has all of them.

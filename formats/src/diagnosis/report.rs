@@ -168,7 +168,6 @@ pub struct FinalizerReport {
 
 /// A fix, together with the checks to make before running it.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[non_exhaustive]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct AdvisedFix {
     /// Read-only commands to run first.
@@ -183,7 +182,6 @@ pub struct AdvisedFix {
 
 /// A diagnosis with its root causes.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[non_exhaustive]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Diagnosis"))]
 pub struct FullReport {
     #[serde(flatten)]
@@ -206,6 +204,7 @@ impl FullReport {
     }
 }
 
+#[doc(hidden)]
 impl Findings {
     /// The findings without their root causes.
     pub fn report(&self, lang: Lang) -> Report {

@@ -11,9 +11,9 @@ use crate::snapshot::obstacles::{
     JOB_TRACKING_FINALIZER, ObstacleKind, STUCK_THRESHOLD, deletion_age, retrying_job, true_conditions,
 };
 use kubeloupe_core::analyse::diagnosis::{Blocker, Wait};
-use kubeloupe_core::apiserver::FailingRequest;
-use kubeloupe_core::controllers::is_operator_finalizer;
-use kubeloupe_core::controllers::kinds::{CLAIM, NODE, POD, RESOURCE_CLAIM, VOLUME};
+use kubeloupe_core::apiserver::internal::FailingRequest;
+use kubeloupe_core::controllers::internal::is_operator_finalizer;
+use kubeloupe_core::controllers::internal::kinds::{CLAIM, NODE, POD, RESOURCE_CLAIM, VOLUME};
 use kubeloupe_core::object::{GroupFailure, KindSource, Name, ObjectKey};
 use kubeloupe_core::{Map, Set};
 

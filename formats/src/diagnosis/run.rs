@@ -13,14 +13,13 @@ use crate::snapshot::obstacles::{self, Obstacle};
 use crate::snapshot::view::SnapshotView;
 use crate::text::Lang;
 use kubeloupe_core::Set;
-use kubeloupe_core::analyse::ForecastRun;
 use kubeloupe_core::analyse::diagnosis::{Coverage, Edit, Finding, trial};
+use kubeloupe_core::analyse::internal::ForecastRun;
 use kubeloupe_core::job::{Job, RestartableJob, SLICE_STEPS, WorkBudget};
 use kubeloupe_core::object::{Duration, Name, Time};
 
 /// What is known about the input of a diagnosis.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct DiagnosisOptions {
     /// Whether the input is the whole cluster.
     pub coverage: Coverage,
@@ -97,7 +96,6 @@ impl DiagnosisRun {
     }
 
     /// Omits the findings about the objects with these UIDs.
-    #[doc(hidden)]
     #[must_use]
     pub fn without_objects(mut self, uids: Set<Name>) -> Self {
         self.options.ignored_uids = uids;

@@ -2,11 +2,11 @@
 
 use super::cause::{Remedy, SideEffects};
 use crate::snapshot::view::manifest_fields;
-use kubeloupe_core::analyse::ForecastRun;
 use kubeloupe_core::analyse::diagnosis::{Edit, Fix, FixGoal, TrialResult, trial};
+use kubeloupe_core::analyse::internal::ForecastRun;
 use kubeloupe_core::apiserver::{Cluster, Policy};
-use kubeloupe_core::controllers::is_healthy;
-use kubeloupe_core::controllers::kinds::{DAEMON_SET, DEPLOYMENT, REPLICA_SET, STATEFUL_SET};
+use kubeloupe_core::controllers::internal::is_healthy;
+use kubeloupe_core::controllers::internal::kinds::{DAEMON_SET, DEPLOYMENT, REPLICA_SET, STATEFUL_SET};
 use kubeloupe_core::job::WorkBudget;
 use kubeloupe_core::object::{Facts, Name, Object, ObjectKey};
 use kubeloupe_core::{Map, Set};

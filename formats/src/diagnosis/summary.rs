@@ -6,8 +6,9 @@ use super::report::awaited_resources;
 use crate::text::Lang;
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::diagnosis::{Finding, Outcome, Problem};
-use kubeloupe_core::versions::COMPARED_MINORS;
+use kubeloupe_core::versions::internal::COMPARED_MINORS;
 
+#[doc(hidden)]
 impl Findings {
     /// What should have happened by now and has not.
     fn answer(&self, lang: Lang) -> String {

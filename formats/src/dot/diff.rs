@@ -11,7 +11,7 @@ pub struct GraphDiff {
     /// Node differences sorted by uid, followed by edge differences.
     pub differences: Vec<Difference>,
     /// The number of real edges that matched a simulated edge only after correcting for the upstream bug described at
-    /// [`DotEdge::is_doubtful`](super::DotEdge).
+    /// `DotEdge::is_doubtful`.
     pub edges_put_right: usize,
     /// The number of nodes in the real graph.
     pub nodes: usize,

@@ -7,5 +7,6 @@ mod token;
 
 pub use crate::snapshot::simulated_graph::SimulatedGraph;
 pub use diff::{Difference, Flag, GraphDiff, diff};
-pub use graph::{DotEdge, DotGraph, DotVertex};
+pub use graph::DotGraph;
+pub(crate) use graph::{DotEdge, DotVertex};
 pub use read::read;

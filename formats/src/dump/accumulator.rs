@@ -15,14 +15,15 @@ use crate::imported::ImportNote;
 use crate::input::Checkpoint;
 use crate::input::source::FileSkipReason;
 use crate::limits::Limits;
-use kubeloupe_core::object::{Kinds, Name, Names, ObjectMeta, Suffix};
+use kubeloupe_core::object::internal::Suffix;
+use kubeloupe_core::object::{Kinds, Name, Names, ObjectMeta};
 
 /// The drafts, notes and other data that have been read from the sources so far.
 #[derive(Default)]
 pub(crate) struct Accumulator {
     pub(crate) drafts: Vec<Draft>,
     pub(crate) notes: Vec<Note>,
-    /// See [`Contents::empty_lists`](kubeloupe_core::object::Contents::empty_lists).
+    /// See [`Contents::empty_lists`](kubeloupe_core::object::internal::Contents::empty_lists).
     pub(super) empty_lists: Vec<(Name, Name)>,
     pub(super) name_generator: NameGenerator,
     /// If true, shared uids are repaired: an object that several API groups serve is kept once, and different objects

@@ -5,7 +5,7 @@
 use super::custom_references::references_in;
 use super::json_buffer::JsonBuffer;
 use crate::input::{MapReader, ReadError, Seed, SeqReader, Token};
-use kubeloupe_core::controllers::{
+use kubeloupe_core::controllers::internal::{
     CUSTOM_RESOURCE_FIELDS, HELM_POLICY_ANNOTATION, annotations_read, fields_read,
 };
 use std::sync::LazyLock;

@@ -3,7 +3,7 @@
 use crate::dump::allow_list::Filter;
 use crate::dump::draft::{Draft, DraftFacts, DraftFields, DraftNamespace};
 use crate::epoch::Epoch;
-use kubeloupe_core::object::Contents;
+use kubeloupe_core::object::internal::Contents;
 use kubeloupe_core::object::{
     CrdFacts, Facts, IpAddressFacts, KindId, Kinds, LeaseFacts, List, Name, Names, NamespaceCondition,
     NamespaceFacts, NamespacePhase, Object, PodFacts, Time,

@@ -2,7 +2,7 @@
 //!
 //! The result can enter a link, so a string is kept only if both its field and its form show that it is a name.
 
-use kubeloupe_core::controllers::is_reference_field;
+use kubeloupe_core::controllers::internal::is_reference_field;
 use serde_json::{Map, Value};
 
 const MAX_NAME_LENGTH: usize = 253;

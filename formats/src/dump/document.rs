@@ -15,7 +15,7 @@ use crate::input::{
     SeqReader, SingleValueMap, SourceDiagnostic, Text, TextPrefix, Token,
 };
 use crate::limits::Limit;
-use kubeloupe_core::controllers::HELM_POLICY_ANNOTATION;
+use kubeloupe_core::controllers::internal::HELM_POLICY_ANNOTATION;
 use kubeloupe_core::object::{Name, Names};
 
 /// Passes whole documents to [`Document`], and those that arrive field by field to [`PartialDocument`].

@@ -1,8 +1,9 @@
 //! Infers the Kubernetes version of a cluster from its objects.
 
 use crate::catalogue::Lang;
+use kubeloupe_core::hash::Template;
 use kubeloupe_core::hash::analyse::{DEFAULT_MAX_COLLISION_COUNT, find_hash_sources};
-use kubeloupe_core::hash::{Form, Template};
+use kubeloupe_core::hash::internal::Form;
 use serde::Serialize;
 use std::ops::RangeInclusive;
 
@@ -11,7 +12,6 @@ pub(super) const REPLICA_SETS_EXAMINED: usize = 3;
 
 /// A Kubernetes version that was inferred from a cluster's objects. The control plane may run a newer version.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[non_exhaustive]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct InferredVersion {
     /// The version that the objects indicate, such as `1.31`. The nearest supported version is simulated.

@@ -1,7 +1,7 @@
 //! Finds the clients that set the annotation `helm.sh/resource-policy` on an object. Nothing else in `managedFields` is
 //! kept.
 
-use kubeloupe_core::controllers::HELM_POLICY_ANNOTATION;
+use kubeloupe_core::controllers::internal::HELM_POLICY_ANNOTATION;
 use serde_json::{Value, json};
 
 /// Returns, as JSON, the entries of `managed_fields` whose manager owns the annotation. Each keeps only its manager and

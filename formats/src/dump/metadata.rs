@@ -5,7 +5,7 @@ use crate::input::{
     ReadError, Seed, Text, TextPrefix, Timestamp, Token,
 };
 use crate::limits::Limit;
-use kubeloupe_core::controllers::HELM_POLICY_ANNOTATION;
+use kubeloupe_core::controllers::internal::HELM_POLICY_ANNOTATION;
 use kubeloupe_core::object::{Name, ObjectMeta, OwnerReference, Time};
 use serde::Deserializer;
 

@@ -30,11 +30,7 @@ mod template_sample;
 mod watch;
 
 pub use crate::epoch::Epoch;
-pub use crate::input::source::FileSkipReason;
-pub use accumulator::Graph;
-pub use custom_kinds::guess_plural;
-pub use note::{Note, Skipped};
-pub use reader::{DumpReader, Progress, are_manifests};
+pub use note::Note;
 
 pub(crate) use accumulator::Accumulator;
 pub(crate) use accumulator::NameGenerator;
@@ -53,10 +49,21 @@ pub(crate) use watch::{WatchEvent, keep_flags_after_events};
 use crate::error::LoadError;
 use crate::input::{Context, Feed, Source};
 use crate::limits::Limits;
-use kubeloupe_core::analyse::unconfirmed_pods;
+use kubeloupe_core::analyse::internal::unconfirmed_pods;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{KindId, Name, Object};
 use kubeloupe_core::sim::Config;
+
+pub(crate) use internal::*;
+
+#[doc(hidden)]
+pub mod internal {
+    pub use super::accumulator::Graph;
+    pub use super::custom_kinds::guess_plural;
+    pub use super::note::Skipped;
+    pub use super::reader::{DumpReader, Progress, are_manifests};
+    pub use crate::input::source::FileSkipReason;
+}
 
 /// The objects of one or more dumps.
 #[derive(Clone, Debug)]

@@ -130,7 +130,7 @@ pub enum Note {
         objects: usize,
         /// The number of virtual or missing vertices, which did not become objects.
         unobserved: usize,
-        /// The number of edges that may point to the wrong owner. See [`DotEdge::is_doubtful`](crate::dot::DotEdge).
+        /// The number of edges that may point to the wrong owner. See `DotEdge::is_doubtful`.
         doubtful_edges: usize,
     },
     /// The scenario enables this controller, which manages revision history but creates no pods in the simulation.

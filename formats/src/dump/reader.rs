@@ -18,8 +18,8 @@ use std::sync::Arc;
 /// A streamed source is never held in memory as a whole, unless it is a zip archive:
 ///
 /// ```
-/// use kubeloupe_formats::dump::{DumpReader, Options};
-/// use kubeloupe_formats::forecast::built_in_cluster;
+/// use kubeloupe_formats::dump::{Options, internal::DumpReader};
+/// use kubeloupe_formats::forecast::internal::built_in_cluster;
 ///
 /// let file = br#"{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop"}}"#;
 /// let mut chunks = file.chunks(16);
@@ -158,14 +158,12 @@ impl<'a> DumpReader<'a> {
 
     /// Whether the objects read so far are manifests that someone wrote: none comes from an API server, and not all have
     /// UIDs.
-    #[doc(hidden)]
     pub fn has_only_manifests(&self) -> bool {
         self.accumulator.stored_object.is_none() && self.accumulator.has_object_without_uid
     }
 
     /// Whether the input may be an application's files, which only a
     /// [`ManifestReader`](crate::scenario::application::ManifestReader) can decide. A plain dump is thus read only once.
-    #[doc(hidden)]
     pub fn may_have_manifests(&self, is_done: bool) -> bool {
         let read = &self.accumulator;
         read.has_written_object
@@ -173,7 +171,6 @@ impl<'a> DumpReader<'a> {
     }
 
     /// The note that says why the objects are not manifests.
-    #[doc(hidden)]
     pub fn dump_reason(&self) -> Option<Note> {
         let read = &self.accumulator;
         let by_uids =
@@ -266,7 +263,6 @@ impl<'a> DumpReader<'a> {
 }
 
 /// Whether the readable sources [have only manifests](DumpReader::has_only_manifests). Reads only the start of a dump.
-#[doc(hidden)]
 pub fn are_manifests(sources: &[Source<'_>]) -> bool {
     let mut reader = DumpReader::new(Cluster::default(), Options::default());
     for source in sources {

@@ -3,7 +3,8 @@
 
 use super::inference::REPLICA_SETS_EXAMINED;
 use crate::epoch::parse_timestamp;
-use kubeloupe_core::hash::{HASH_LABEL, Template};
+use kubeloupe_core::hash::Template;
+use kubeloupe_core::hash::internal::HASH_LABEL;
 use kubeloupe_core::object::{Name, Names, ObjectMeta};
 use serde_json::Value;
 

@@ -5,7 +5,8 @@ use crate::error::{Expected, Found, LoadError, Place, Problem, Vocabulary};
 use crate::error::{MAX_TREE_DEPTH, MAX_TREE_LINES, MAX_TREE_OBJECTS};
 use crate::imported::MAX_MANIFEST_BYTES;
 use crate::limits::Limit;
-use kubeloupe_core::versions::{Gate, GateError, GateState};
+use kubeloupe_core::versions::internal::GateState;
+use kubeloupe_core::versions::{Gate, GateError};
 
 /// Formats an error as `location: field: cause. Remedy.`
 pub fn describe_error(error: &LoadError, lang: Lang) -> String {

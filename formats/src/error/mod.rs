@@ -71,7 +71,6 @@ impl fmt::Display for LoadError {
 impl std::error::Error for LoadError {}
 
 /// Returns the entry of `known` with the smallest edit distance from `word`, if `word` could be a typo of it.
-#[doc(hidden)]
 pub fn closest_match<'k>(word: &str, known: &[&'k str]) -> Option<&'k str> {
     // Input this long is not a typo, and the cost of the edit distance grows with its length.
     if word.len() > 64 {

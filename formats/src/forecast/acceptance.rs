@@ -3,7 +3,7 @@
 use super::escape::shell_word;
 use super::limits::{all_limits, open_limits};
 use crate::text::Lang;
-use kubeloupe_core::analyse::Impact;
+use kubeloupe_core::analyse::internal::Impact;
 use kubeloupe_core::object::{Name, ObjectKey};
 use kubeloupe_core::{Map, Set};
 

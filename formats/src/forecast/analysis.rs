@@ -6,7 +6,8 @@ use super::report::{Report, build_report, cascade_id};
 use super::{Forecaster, HarmVerdict, Selector, Summary, TargetError};
 use crate::dump::Note;
 use crate::text::Lang;
-use kubeloupe_core::analyse::{Cascade, Caveat, Forecast, Impact, ImpactRun, ObjectOutcome};
+use kubeloupe_core::analyse::Cascade;
+use kubeloupe_core::analyse::internal::{Caveat, Forecast, Impact, ImpactRun, ObjectOutcome};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{Object, ObjectKey};
 use kubeloupe_core::sim::DrainOptions;
@@ -39,6 +40,46 @@ impl DeletionAnalysis {
         Ok(run.finish(forecaster))
     }
 
+    /// Whether data is or may be destroyed under any of the policies; see [`Summary::loses_data`].
+    pub fn loses_data(&self) -> bool {
+        self.impacts.iter().any(|impact| Summary::of(impact).loses_data())
+    }
+
+    /// Whether something stops working under any of the policies: a workload is left without a ready pod, a Job fails,
+    /// or a workload still refers to a deleted object.
+    pub fn causes_outage(&self) -> bool {
+        self.impacts.iter().any(|impact| !impact.outages.is_empty())
+    }
+
+    /// Whether a target, or an object that the deletion reaches, is stuck under any of the policies, either before or
+    /// after operators remove their finalizers.
+    pub fn leaves_stuck(&self) -> bool {
+        !self.policies_meeting_condition("stuck").is_empty()
+    }
+
+    /// [`DeletionAnalysis::report`] as JSON, with `summary`, `ifFinalized`, `warnings` and `assumptions` in each
+    /// forecast.
+    pub fn json(&self) -> String {
+        let mut json = String::new();
+        let last_chunk = self.json_chunks(&mut |chunk| json.push_str(chunk));
+        json + &last_chunk
+    }
+
+    /// The report as plain text.
+    pub fn text(&self, lang: Lang) -> String {
+        let report = render(&self.targets, &self.impacts, lang, false);
+        with_skipped_input(report, &self.notes, &self.cluster, lang, false)
+    }
+
+    /// The report as Markdown.
+    pub fn markdown(&self, lang: Lang) -> String {
+        let report = impact_markdown(&self.targets, &self.impacts, lang);
+        with_skipped_input(report, &self.notes, &self.cluster, lang, true)
+    }
+}
+
+#[doc(hidden)]
+impl DeletionAnalysis {
     /// The interned strings, kinds and version that the forecasts refer to.
     pub fn cluster(&self) -> &Cluster {
         &self.cluster
@@ -60,26 +101,8 @@ impl DeletionAnalysis {
         &self.impacts
     }
 
-    /// Whether data is or may be destroyed under any of the policies; see [`Summary::loses_data`].
-    pub fn loses_data(&self) -> bool {
-        self.impacts.iter().any(|impact| Summary::of(impact).loses_data())
-    }
-
-    /// Whether something stops working under any of the policies: a workload is left without a ready pod, a Job fails,
-    /// or a workload still refers to a deleted object.
-    pub fn causes_outage(&self) -> bool {
-        self.impacts.iter().any(|impact| !impact.outages.is_empty())
-    }
-
-    /// Whether a target, or an object that the deletion reaches, is stuck under any of the policies, either before or
-    /// after operators remove their finalizers.
-    pub fn leaves_stuck(&self) -> bool {
-        !self.policies_meeting_condition("stuck").is_empty()
-    }
-
     /// The cascading policies under which `condition` is met. `condition` is a value of the CLI's `--fail-on` option:
     /// `data-loss`, `stuck`, `outage`, `interruption`, `not-simulated` or `unsafe`.
-    #[doc(hidden)]
     pub fn policies_meeting_condition(&self, condition: &str) -> Vec<&'static str> {
         let meets_condition = |impact: &&Impact| match condition {
             "data-loss" => Summary::of(impact).loses_data(),
@@ -102,14 +125,6 @@ impl DeletionAnalysis {
             .collect()
     }
 
-    /// [`DeletionAnalysis::report`] as JSON, with `summary`, `ifFinalized`, `warnings` and `assumptions` in each
-    /// forecast.
-    pub fn json(&self) -> String {
-        let mut json = String::new();
-        let last_chunk = self.json_chunks(&mut |chunk| json.push_str(chunk));
-        json + &last_chunk
-    }
-
     /// Streams [`DeletionAnalysis::json`] without holding it in memory. `on_chunk` is called with each chunk but the
     /// last, which is returned.
     pub fn json_chunks(&self, on_chunk: &mut dyn FnMut(&str)) -> String {
@@ -130,7 +145,6 @@ impl DeletionAnalysis {
     }
 
     /// Adds warnings and assumptions ([`Caveat`]s) that hold under every policy.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_caveats(mut self, caveats: &[Caveat]) -> Self {
         for impact in &mut self.impacts {
@@ -140,7 +154,6 @@ impl DeletionAnalysis {
     }
 
     /// Treats the deletion of these custom kinds as harmless, unless it is known to destroy data.
-    #[doc(hidden)]
     #[must_use]
     pub fn assuming_harmless(mut self, forecaster: &Forecaster, names: &[String]) -> Self {
         let cluster = forecaster.cluster();
@@ -158,7 +171,6 @@ impl DeletionAnalysis {
     }
 
     /// Accepts limits, each given as `LIMIT:KIND/NAMESPACE/NAME`. A final `*` matches any text.
-    #[doc(hidden)]
     #[must_use]
     pub fn accepting(mut self, patterns: &[String]) -> Self {
         for impact in &mut self.impacts {
@@ -175,18 +187,6 @@ impl DeletionAnalysis {
     /// The structured report.
     pub fn report(&self) -> Report {
         build_report(&self.cluster, &self.targets, &self.impacts, &self.notes)
-    }
-
-    /// The report as plain text.
-    pub fn text(&self, lang: Lang) -> String {
-        let report = render(&self.targets, &self.impacts, lang, false);
-        with_skipped_input(report, &self.notes, &self.cluster, lang, false)
-    }
-
-    /// The report as Markdown.
-    pub fn markdown(&self, lang: Lang) -> String {
-        let report = impact_markdown(&self.targets, &self.impacts, lang);
-        with_skipped_input(report, &self.notes, &self.cluster, lang, true)
     }
 }
 
@@ -220,6 +220,61 @@ impl Asking {
         Ok(Self::of_keys(keys.collect::<Result<_, _>>()?, cascades))
     }
 
+    /// Takes up to `steps` steps. Returns whether every policy has been simulated.
+    pub fn advance(&mut self, forecaster: &Forecaster, steps: u64) -> bool {
+        if let Some(run) = &mut self.current_run {
+            if let Some(impact) = run.advance(steps, Some(forecaster.baseline())) {
+                self.impacts.push(impact);
+                self.current_run = None;
+            }
+        } else if let Some(cascade) = self.remaining_cascades.pop() {
+            if let Some(impact) = self.reuse_background_forecast(forecaster, cascade) {
+                self.impacts.push(impact);
+                return self.remaining_cascades.is_empty();
+            }
+            let mut run = forecaster
+                .start_run(&self.targets, cascade)
+                .draining(&self.drained_nodes);
+            if let Some(previous) = self.impacts.last() {
+                run = run.with_names(previous.cluster.names.clone());
+            }
+            let run = run
+                .with_drain_options(self.drain_options, &self.pod_selector)
+                .skipping_wait_after(self.skip_wait_s);
+            self.current_run = Some(ImpactRun::new(run));
+        }
+        self.current_run.is_none() && self.remaining_cascades.is_empty()
+    }
+
+    /// Returns the forecasts of the policies that have been simulated.
+    pub fn finish(mut self, forecaster: &Forecaster) -> DeletionAnalysis {
+        for impact in &mut self.impacts {
+            super::operators::add_removed_operators(impact);
+            super::unread::mark_forbidden_volumes(&mut impact.caveats, forecaster.notes());
+            if forecaster.notes().iter().any(Note::is_missing_input) {
+                impact.simulation_limits.push((
+                    "incomplete-input",
+                    [&self.targets[..], &self.drained_nodes].concat(),
+                ));
+            }
+        }
+        let stored_object = |key: &ObjectKey| forecaster.world().api().get(key).cloned();
+        DeletionAnalysis {
+            targets: self.targets.iter().filter_map(stored_object).collect(),
+            cluster: self
+                .impacts
+                .last()
+                .map_or(forecaster.cluster(), |impact| &impact.cluster)
+                .clone(),
+            impacts: self.impacts,
+            forecasts: OnceLock::new(),
+            notes: forecaster.notes().to_vec(),
+        }
+    }
+}
+
+#[doc(hidden)]
+impl Asking {
     /// Like [`Self::new`], for targets that are already resolved.
     pub fn of_keys(keys: Vec<ObjectKey>, cascades: &[Cascade]) -> Self {
         Asking {
@@ -251,7 +306,6 @@ impl Asking {
     }
 
     /// Replaces the flags of the drains.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_drain_options(mut self, options: DrainOptions, pod_selector: Option<&Selector<'_>>) -> Self {
         self.drain_options = options;
@@ -261,37 +315,10 @@ impl Asking {
     }
 
     /// Sets the flag `--skip-wait-for-delete-timeout` of the drains.
-    #[doc(hidden)]
     #[must_use]
     pub fn skipping_wait_after(mut self, seconds: u32) -> Self {
         self.skip_wait_s = seconds;
         self
-    }
-
-    /// Takes up to `steps` steps. Returns whether every policy has been simulated.
-    pub fn advance(&mut self, forecaster: &Forecaster, steps: u64) -> bool {
-        if let Some(run) = &mut self.current_run {
-            if let Some(impact) = run.advance(steps, Some(forecaster.baseline())) {
-                self.impacts.push(impact);
-                self.current_run = None;
-            }
-        } else if let Some(cascade) = self.remaining_cascades.pop() {
-            if let Some(impact) = self.reuse_background_forecast(forecaster, cascade) {
-                self.impacts.push(impact);
-                return self.remaining_cascades.is_empty();
-            }
-            let mut run = forecaster
-                .start_run(&self.targets, cascade)
-                .draining(&self.drained_nodes);
-            if let Some(previous) = self.impacts.last() {
-                run = run.with_names(previous.cluster.names.clone());
-            }
-            let run = run
-                .with_drain_options(self.drain_options, &self.pod_selector)
-                .skipping_wait_after(self.skip_wait_s);
-            self.current_run = Some(ImpactRun::new(run));
-        }
-        self.current_run.is_none() && self.remaining_cascades.is_empty()
     }
 
     /// Copies the forecast for background deletion as the forecast for the API's default policy, if every target
@@ -318,35 +345,9 @@ impl Asking {
         let finished_steps: u64 = self.impacts.iter().map(|impact| impact.forecast.steps).sum();
         finished_steps + self.current_run.as_ref().map_or(0, ImpactRun::steps)
     }
-
-    /// Returns the forecasts of the policies that have been simulated.
-    pub fn finish(mut self, forecaster: &Forecaster) -> DeletionAnalysis {
-        for impact in &mut self.impacts {
-            super::operators::add_removed_operators(impact);
-            super::unread::mark_forbidden_volumes(&mut impact.caveats, forecaster.notes());
-            if forecaster.notes().iter().any(Note::is_missing_input) {
-                impact.simulation_limits.push((
-                    "incomplete-input",
-                    [&self.targets[..], &self.drained_nodes].concat(),
-                ));
-            }
-        }
-        let stored_object = |key: &ObjectKey| forecaster.world().api().get(key).cloned();
-        DeletionAnalysis {
-            targets: self.targets.iter().filter_map(stored_object).collect(),
-            cluster: self
-                .impacts
-                .last()
-                .map_or(forecaster.cluster(), |impact| &impact.cluster)
-                .clone(),
-            impacts: self.impacts,
-            forecasts: OnceLock::new(),
-            notes: forecaster.notes().to_vec(),
-        }
-    }
 }
 
-/// Like [`forecast_markdown`], with the warnings and assumptions, and the outcomes once operators remove their
+/// The forecasts as Markdown, with the warnings and assumptions, and the outcomes once operators remove their
 /// finalizers.
 pub fn impact_markdown(targets: &[Arc<Object>], impacts: &[Impact], lang: Lang) -> String {
     render(targets, impacts, lang, true)

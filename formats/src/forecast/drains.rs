@@ -5,8 +5,8 @@ use super::tree::format_rounded_time;
 use crate::reference::key_display_name;
 use crate::selector::selector_text;
 use crate::text::{Lang, describe_holds};
-use kubeloupe_core::analyse::Impact;
 use kubeloupe_core::analyse::drains::DrainResult;
+use kubeloupe_core::analyse::internal::Impact;
 use kubeloupe_core::controllers::eviction::{Hold, PodFilter};
 use kubeloupe_core::object::{Duration, Name, ObjectKey, Time};
 use serde::Serialize;
@@ -139,7 +139,6 @@ pub(super) fn drain_flags(impact: &Impact) -> String {
 }
 
 /// For each drain, a sentence on how it ends, followed by what holds it and what it discards.
-#[doc(hidden)]
 pub fn describe_drains(impact: &Impact, lang: Lang) -> Vec<String> {
     let mut sentences = Vec::new();
     for drain in &impact.drains {

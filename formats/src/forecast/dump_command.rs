@@ -1,8 +1,8 @@
 //! The recommended command for a dump.
 
-use kubeloupe_core::controllers::fields_read;
+use kubeloupe_core::controllers::internal::fields_read;
 use kubeloupe_core::object::{Names, builtin_kinds};
-use kubeloupe_core::versions::COMPARED_MINORS;
+use kubeloupe_core::versions::internal::COMPARED_MINORS;
 
 /// The kinds that `kubectl get all` lists.
 const ALL: &str = "Pod Service ReplicationController Deployment ReplicaSet StatefulSet DaemonSet Job CronJob HorizontalPodAutoscaler";
@@ -10,7 +10,6 @@ const ALL: &str = "Pod Service ReplicationController Deployment ReplicaSet State
 const WITHOUT_FIELDS: &str = "ConfigMap Secret Endpoints EndpointSlice ControllerRevision Namespace Lease PriorityClass RuntimeClass CSIDriver ResourceClaimTemplate";
 
 /// The `kubectl get` command that lists every built-in kind that a forecast or a diagnosis reads.
-#[doc(hidden)]
 pub fn dump_command() -> String {
     let mut names = Names::default();
     let kinds = builtin_kinds(&mut names, *COMPARED_MINORS.end());

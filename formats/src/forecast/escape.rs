@@ -38,6 +38,14 @@ pub fn shell_word(text: &str) -> String {
 
 /// Quotes `text` for a POSIX shell unless it has only safe characters.
 pub fn shell_quote(text: &str) -> String {
+    // shlex would also quote the `=`, `,` and `%` of ordinary kubectl arguments.
+    if !text.is_empty()
+        && text
+            .chars()
+            .all(|c| c.is_ascii_alphanumeric() || "-_./:@%+=,".contains(c))
+    {
+        return text.to_owned();
+    }
     let quoted = shlex::Quoter::new().allow_nul(true).quote(text);
     quoted.expect("only a zero byte can be refused").into_owned()
 }

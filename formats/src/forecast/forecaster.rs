@@ -8,7 +8,8 @@ use crate::epoch::Epoch;
 use crate::snapshot::Snapshot;
 use crate::version_choice::older_minor_note;
 use kubeloupe_core::Set;
-use kubeloupe_core::analyse::{Baseline, Cascade, Forecast, ForecastLimits, ForecastQuery, ForecastRun};
+use kubeloupe_core::analyse::Cascade;
+use kubeloupe_core::analyse::internal::{Baseline, Forecast, ForecastLimits, ForecastQuery, ForecastRun};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::job::{Job, SLICE_STEPS, WorkBudget, run_to_completion};
 use kubeloupe_core::object::{DefaultPolicy, KindId, Name, Object, ObjectKey, builtin_kinds};
@@ -40,6 +41,19 @@ impl Forecaster {
         Ok(Self::of_dump(cluster, dump, config))
     }
 
+    /// The interned strings, kinds and version of the dump.
+    pub fn cluster(&self) -> &Cluster {
+        self.initial_world.cluster()
+    }
+
+    /// What was assumed, generated or skipped while the input was read.
+    pub fn notes(&self) -> &[Note] {
+        &self.notes
+    }
+}
+
+#[doc(hidden)]
+impl Forecaster {
     /// Like [`Self::read`], for a dump that was already read into `cluster`.
     pub fn of_dump(cluster: Cluster, dump: Dump, config: Config) -> Self {
         Preparation::new(cluster, dump, config).finish()
@@ -57,7 +71,6 @@ impl Forecaster {
     }
 
     /// The first of `names` that refers only to built-in kinds.
-    #[doc(hidden)]
     pub fn first_built_in_kind<'n>(&self, names: &'n [String]) -> Option<&'n String> {
         names.iter().find(|name| {
             let kinds = super::kinds_named(self.cluster(), self.short_names(), name);
@@ -135,16 +148,6 @@ impl Forecaster {
             .filter(|object| !self.placeholders.contains(&object.meta.uid))
     }
 
-    /// The interned strings, kinds and version of the dump.
-    pub fn cluster(&self) -> &Cluster {
-        self.initial_world.cluster()
-    }
-
-    /// What was assumed, generated or skipped while the input was read.
-    pub fn notes(&self) -> &[Note] {
-        &self.notes
-    }
-
     /// The wall-clock time at which the simulation starts.
     pub fn epoch(&self) -> Epoch {
         self.epoch
@@ -173,6 +176,31 @@ impl Preparation {
         Self::with_listed_kinds(cluster, dump, &Set::default(), config)
     }
 
+    /// Does a few milliseconds of work, or none if `steps` is 0. Returns whether the [`Forecaster`] is ready.
+    pub fn advance(&mut self, steps: u64) -> bool {
+        let mut state = self.state();
+        if let State::Running(job) = &mut *state
+            && steps > 0
+            && let Some(forecaster) = job.advance()
+        {
+            *state = State::Ready(Box::new(forecaster));
+        }
+        matches!(*state, State::Ready(_))
+    }
+
+    /// Does all remaining work.
+    pub fn finish(mut self) -> Forecaster {
+        loop {
+            if let State::Ready(forecaster) = &*self.state() {
+                return Forecaster::clone(forecaster);
+            }
+            self.advance(u64::MAX);
+        }
+    }
+}
+
+#[doc(hidden)]
+impl Preparation {
     /// Like [`Self::new`], for a dump that is known to contain every object of the kinds in `listed_kinds`.
     pub fn with_listed_kinds(
         cluster: Cluster,
@@ -204,31 +232,9 @@ impl Preparation {
         }
     }
 
-    /// Does a few milliseconds of work, or none if `steps` is 0. Returns whether the [`Forecaster`] is ready.
-    pub fn advance(&mut self, steps: u64) -> bool {
-        let mut state = self.state();
-        if let State::Running(job) = &mut *state
-            && steps > 0
-            && let Some(forecaster) = job.advance()
-        {
-            *state = State::Ready(Box::new(forecaster));
-        }
-        matches!(*state, State::Ready(_))
-    }
-
     /// The number of steps taken so far.
     pub fn steps(&self) -> u64 {
         self.step_count.load(Ordering::Relaxed)
-    }
-
-    /// Does all remaining work.
-    pub fn finish(mut self) -> Forecaster {
-        loop {
-            if let State::Ready(forecaster) = &*self.state() {
-                return Forecaster::clone(forecaster);
-            }
-            self.advance(u64::MAX);
-        }
     }
 
     fn state(&self) -> MutexGuard<'_, State> {

@@ -3,9 +3,9 @@
 use super::summary::abbreviated_list;
 use crate::reference::key_display_name;
 use crate::text::Lang;
-use kubeloupe_core::analyse::{Caveat, Concern};
+use kubeloupe_core::analyse::internal::{Caveat, Concern};
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::controllers::RetentionReason;
+use kubeloupe_core::controllers::internal::RetentionReason;
 
 /// Formats a caveat as a sentence. Returns `None` if it does not concern Argo CD, Flux or Helm.
 pub(crate) fn describe_caveat(cluster: &Cluster, caveat: &Caveat, lang: Lang) -> Option<String> {

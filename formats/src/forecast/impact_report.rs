@@ -8,7 +8,7 @@ use crate::json::serialize_sorted_map;
 use crate::json::to_json;
 use crate::skipped_input::SkippedInput;
 use crate::text::Lang;
-use kubeloupe_core::analyse::{Impact, Verdict};
+use kubeloupe_core::analyse::internal::{Impact, Verdict};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::Object;
 use serde::{Serialize, Serializer};

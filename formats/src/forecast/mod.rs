@@ -26,30 +26,35 @@ mod tree;
 mod unread;
 mod verdict;
 
-pub use crate::selector::Selector;
-pub use analysis::{Asking, DeletionAnalysis, impact_markdown, parse_cascade};
-pub use drains::describe_drains;
+pub use analysis::{Asking, DeletionAnalysis};
 pub(crate) use drains::{DrainReport, drain_reports};
-pub use dump_command::dump_command;
-pub use escape::sanitize;
-#[doc(hidden)]
-pub use escape::{escape_markdown, shell_quote};
-pub use forecaster::{Forecaster, Preparation, built_in_cluster};
+pub use forecaster::{Forecaster, Preparation};
 pub(crate) use gitops::describe_caveat as describe_gitops;
-pub use impact_report::impact_json;
-pub use kind_lookup::kinds_named;
-#[doc(hidden)]
-pub use limits::limit_headline;
-pub use outages::{describe_outages, objects_with_outage, outage_headline, outage_title};
-pub use render::with_skipped_input;
-pub use report::{ExplanationStepReport, ForecastReport, ObjectReport, Report, forecast_report};
+#[cfg(test)]
+pub(crate) use report::ForecastReport;
+pub(crate) use report::{ExplanationStepReport, ObjectReport, forecast_report};
 pub(crate) use report::{explanation_step_report, outcome_id};
-pub use selection::{Selection, SelectionError};
-#[doc(hidden)]
-pub use short_names::SHORT_NAMES;
-#[doc(hidden)]
-pub use summary::warnings as warnings_without_flags;
-pub use summary::{Summary, Totals, assumptions, external_data_headline, headline, is_ephemeral, warnings};
 pub use target::{TargetError, describe_target_error};
-pub use tree::format_rounded_time;
-pub use verdict::{HarmVerdict, explain_verdict, verdict_label};
+
+pub(crate) use internal::*;
+
+#[doc(hidden)]
+pub mod internal {
+    pub use super::analysis::{impact_markdown, parse_cascade};
+    pub use super::drains::describe_drains;
+    pub use super::dump_command::dump_command;
+    pub use super::escape::{escape_markdown, sanitize, shell_quote};
+    pub use super::forecaster::built_in_cluster;
+    pub use super::impact_report::impact_json;
+    pub use super::kind_lookup::kinds_named;
+    pub use super::outages::{describe_outages, objects_with_outage, outage_headline, outage_title};
+    pub use super::render::with_skipped_input;
+    pub use super::report::Report;
+    pub use super::selection::{Selection, SelectionError};
+    pub use super::short_names::SHORT_NAMES;
+    pub use super::summary::{
+        Summary, Totals, assumptions, external_data_headline, headline, is_ephemeral, warnings,
+    };
+    pub use super::verdict::{HarmVerdict, explain_verdict, verdict_label};
+    pub use crate::selector::Selector;
+}

@@ -2,9 +2,9 @@
 
 use crate::finalizer::known_finalizer;
 use crate::reference::object_display_name;
-use kubeloupe_core::analyse::{Caveat, Impact, ObjectOutcome};
-use kubeloupe_core::controllers::is_operator_finalizer;
-use kubeloupe_core::controllers::kinds::{DAEMON_SET, DEPLOYMENT, STATEFUL_SET};
+use kubeloupe_core::analyse::internal::{Caveat, Impact, ObjectOutcome};
+use kubeloupe_core::controllers::internal::is_operator_finalizer;
+use kubeloupe_core::controllers::internal::kinds::{DAEMON_SET, DEPLOYMENT, STATEFUL_SET};
 use kubeloupe_core::{Map, Set};
 
 /// Whether a workload's name is that of a project, or its initials, alone or with a word such as `operator`.

@@ -3,7 +3,7 @@
 use super::services::{Section, describe_services, section};
 use crate::reference::key_display_name;
 use crate::text::Lang;
-use kubeloupe_core::analyse::{Impact, Outage};
+use kubeloupe_core::analyse::internal::{Impact, Outage};
 use kubeloupe_core::object::ObjectKey;
 use kubeloupe_core::{Map, Set};
 use serde::Serialize;
@@ -76,7 +76,6 @@ pub(super) fn outage_reports(impact: &Impact) -> (Vec<OutageReport>, Vec<BrokenR
 }
 
 /// The objects that stop working, each as `Kind namespace/name`.
-#[doc(hidden)]
 pub fn objects_with_outage(impact: &Impact) -> Vec<String> {
     let keys: Set<ObjectKey> = impact.outages.iter().map(|outage| outage.object).collect();
     keys.iter()
@@ -85,7 +84,6 @@ pub fn objects_with_outage(impact: &Impact) -> Vec<String> {
 }
 
 /// The label and value of the line that counts the outages at the top of a report. Returns `None` if there are none.
-#[doc(hidden)]
 pub fn outage_headline(impact: &Impact, lang: Lang) -> Option<(&'static str, String)> {
     let objects = Some(objects_with_outage(impact)).filter(|objects| !objects.is_empty())?;
     let (count, names) = (objects.len().to_string(), objects.join(lang.comma()));
@@ -96,13 +94,11 @@ pub fn outage_headline(impact: &Impact, lang: Lang) -> Option<(&'static str, Str
 }
 
 /// The title of the section about outages.
-#[doc(hidden)]
 pub fn outage_title(lang: Lang) -> &'static str {
     tr!(lang, outage_title)
 }
 
 /// Describes what stops working, in sentences. Objects that refer to the same missing object share one sentence.
-#[doc(hidden)]
 pub fn describe_outages(impact: &Impact, lang: Lang) -> Vec<String> {
     let mut outages = impact.outages.clone();
     for service in impact

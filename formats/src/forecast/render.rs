@@ -14,7 +14,7 @@ use crate::reference::object_display_name;
 use crate::skipped_input::SkippedInput;
 use crate::text::{Lang, describe_notes};
 use kubeloupe_core::Set;
-use kubeloupe_core::analyse::{Impact, ObjectOutcome};
+use kubeloupe_core::analyse::internal::{Impact, ObjectOutcome};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::Object;
 use std::sync::Arc;
@@ -177,7 +177,6 @@ pub(super) fn render(targets: &[Arc<Object>], impacts: &[Impact], lang: Lang, ma
 
 /// Appends to a text or Markdown report the notes about input that was skipped. Forbidden resources are omitted,
 /// because [`Provenance`](crate::provenance::Provenance) reports them.
-#[doc(hidden)]
 pub fn with_skipped_input(
     report: String,
     notes: &[Note],

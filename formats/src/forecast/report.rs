@@ -8,7 +8,8 @@ use crate::skipped_input::SkippedInput;
 use crate::text::{Lang, assumption, blocker_text, describe_note, explanation};
 use crate::versions::overridden_switches;
 use kubeloupe_core::Map;
-use kubeloupe_core::analyse::{Cascade, ExplanationStep, Forecast, ObjectOutcome, Verdict, WaitsFor};
+use kubeloupe_core::analyse::Cascade;
+use kubeloupe_core::analyse::internal::{ExplanationStep, Forecast, ObjectOutcome, Verdict, WaitsFor};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{DiscoveryFailure, Object};
 use serde::Serialize;
@@ -126,7 +127,7 @@ impl Report {
 pub(super) fn build_report(
     cluster: &Cluster,
     targets: &[Arc<Object>],
-    impacts: &[kubeloupe_core::analyse::Impact],
+    impacts: &[kubeloupe_core::analyse::internal::Impact],
     notes: &[Note],
 ) -> Report {
     Report {
@@ -170,7 +171,7 @@ pub(super) fn rejected_targets<'a>(
 }
 
 /// Builds the structured report of a forecast.
-pub fn forecast_report(cluster: &Cluster, forecast: &Forecast) -> ForecastReport {
+pub(crate) fn forecast_report(cluster: &Cluster, forecast: &Forecast) -> ForecastReport {
     policy_report(
         cluster,
         &[],

@@ -12,8 +12,8 @@ use crate::snapshot::view::manifest_fields;
 use crate::text::Lang;
 use crate::{LoadError, Source};
 use kubeloupe_core::Set;
-use kubeloupe_core::analyse::{Caveat, Concern};
-use kubeloupe_core::controllers::HELM_POLICY_ANNOTATION;
+use kubeloupe_core::analyse::internal::{Caveat, Concern};
+use kubeloupe_core::controllers::internal::HELM_POLICY_ANNOTATION;
 use kubeloupe_core::object::{KindSource, Name, Object, ObjectKey};
 
 /// The built-in resources of the category `all`, in discovery order.
@@ -21,7 +21,6 @@ const CATEGORY_ALL: &str = "po,rc,svc,ds,deploy,rs,sts,hpa,cj,jobs";
 
 /// The arguments of a deletion.
 #[derive(Clone, Default)]
-#[non_exhaustive]
 pub struct Selection<'a> {
     /// Objects as [`Forecaster::resolve_target`] accepts them. With a selector: kinds, such as `deploy,svc` or `all`.
     pub targets: &'a [String],
@@ -42,7 +41,6 @@ pub struct Selection<'a> {
 
 /// Why a [`Selection`] cannot be resolved.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub enum SelectionError {
     /// A target matches no object, or several.
     Target(TargetError),
@@ -71,7 +69,6 @@ pub enum SelectionError {
         object: String,
     },
     /// The output of `kubectl apply` has an error.
-    #[non_exhaustive]
     DryRunFailed {
         /// The file name.
         source: String,
@@ -93,7 +90,6 @@ impl Selection<'_> {
     }
 
     /// Like [`Self::resolve`], and also returns the warnings about what Helm keeps.
-    #[doc(hidden)]
     pub fn resolve_with_caveats(
         &self,
         forecaster: &Forecaster,
@@ -259,7 +255,6 @@ impl Selection<'_> {
 impl SelectionError {
     /// Like [`Self::describe`], but if a target was not found and `notes` report objects that were skipped for lacking
     /// a `kind`, adds that the target may be one of those objects.
-    #[doc(hidden)]
     pub fn describe_with_notes(&self, notes: &[Note], lang: Lang) -> String {
         let lacks_kind = |note: &Note| {
             matches!(

@@ -18,8 +18,8 @@ use crate::cleanup::{Cleanup, finalizer_cleanups};
 use crate::reference::{identity_display_name, key_display_name, object_display_name};
 use crate::text::surprise::describe_abandoned_storage;
 use crate::text::{Lang, assumption};
-use kubeloupe_core::analyse::{Assumption, Caveat, Concern, Impact, ObjectOutcome, Verdict};
-use kubeloupe_core::controllers::kinds::CLAIM;
+use kubeloupe_core::analyse::internal::{Assumption, Caveat, Concern, Impact, ObjectOutcome, Verdict};
+use kubeloupe_core::controllers::internal::kinds::CLAIM;
 use kubeloupe_core::object::ObjectKey;
 use kubeloupe_core::sim::Identity;
 use kubeloupe_core::{Map, Set};
@@ -32,7 +32,6 @@ const MAX_LISTED_NAMES: usize = 3;
 /// is unrelated to the deletion.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ForecastTotals"))]
 pub struct Totals {
     /// PersistentVolumes whose data is destroyed.
@@ -124,7 +123,6 @@ impl Totals {
 /// The totals at the top of a forecast.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ForecastSummary"))]
 pub struct Summary {
     /// Whether the deletion does harm.
@@ -229,7 +227,6 @@ fn claim_of(verdict: &Verdict) -> Option<&Identity> {
 }
 
 /// Whether a volume belongs to a generic ephemeral volume of a deleted pod.
-#[doc(hidden)]
 pub fn is_ephemeral(impact: &Impact, volume: &Verdict) -> bool {
     let kind = impact.cluster.kind_named(CLAIM);
     claim_of(volume).zip(kind).is_some_and(|(claim, kind)| {
@@ -256,7 +253,6 @@ fn destroyed_external_data(impact: &Impact) -> Vec<String> {
 }
 
 /// The label and value of the line about data outside the cluster, if any is destroyed.
-#[doc(hidden)]
 pub fn external_data_headline(impact: &Impact, lang: Lang) -> Option<(&'static str, String)> {
     let objects = Some(destroyed_external_data(impact)).filter(|objects| !objects.is_empty())?;
     let (count, names) = (objects.len().to_string(), objects.join(lang.comma()));

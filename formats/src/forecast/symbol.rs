@@ -1,4 +1,4 @@
-use kubeloupe_core::analyse::ObjectOutcome;
+use kubeloupe_core::analyse::internal::ObjectOutcome;
 
 /// The symbol for an object's outcome. Symbols differ in shape, so that they work without colour.
 pub(super) fn outcome_symbol(outcome: ObjectOutcome) -> &'static str {

@@ -4,7 +4,7 @@ use super::kind_lookup::{kind_names, kinds_named};
 use crate::error::closest_match;
 use crate::text::Lang;
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::controllers::kinds::NODE;
+use kubeloupe_core::controllers::internal::kinds::NODE;
 use kubeloupe_core::object::{KindId, KindSource, Name, Object, ObjectKey};
 use kubeloupe_core::sim::World;
 

@@ -5,7 +5,7 @@ use super::summary::abbreviated_list;
 use crate::reference::{identity_display_name, object_display_name};
 use crate::text::{Lang, explanation, object_outcome_text};
 use kubeloupe_core::Map;
-use kubeloupe_core::analyse::{Impact, ObjectOutcome, Reason, Verdict};
+use kubeloupe_core::analyse::internal::{Impact, ObjectOutcome, Reason, Verdict};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{CrdFacts, Facts, Name, Time};
 use kubeloupe_core::workloads::controller_of;
@@ -255,7 +255,7 @@ fn row_explanation(cluster: &Cluster, verdict: &Verdict, is_nested: bool, lang: 
 }
 
 /// Formats a time rounded to the second, and omits the seconds if it is an hour or more: `30s`, `1m2s`, `2h5m`.
-pub fn format_rounded_time(time: Time) -> String {
+pub(crate) fn format_rounded_time(time: Time) -> String {
     match time.0.saturating_add(500_000_000) / 1_000_000_000 {
         ..=0 => "<1s".to_owned(),
         seconds @ 1..60 => format!("{seconds}s"),

@@ -1,6 +1,6 @@
 //! The verdict that opens a forecast.
 //!
-//! "No harm found" is not the default. It requires that no [limit](kubeloupe_core::controllers::LIMITS) applies, and the
+//! "No harm found" is not the default. It requires that no [limit](kubeloupe_core::controllers::internal::LIMITS) applies, and the
 //! limits include every object whose kind or finalizer is not known to be modelled or harmless. "Harmful" requires
 //! evidence, and harm that is only guessed is a limit too.
 
@@ -12,7 +12,7 @@ use super::services::{Section, describe_services, has_interruption, longest_inte
 use super::summary::Summary;
 use crate::text::Lang;
 use kubeloupe_core::Set;
-use kubeloupe_core::analyse::Impact;
+use kubeloupe_core::analyse::internal::Impact;
 use serde::Serialize;
 
 /// The limits that the verdict states in a sentence of their own.
@@ -26,11 +26,9 @@ const LIMITS_WITH_SENTENCE: [&str; 6] = [
 ];
 
 /// Whether a deletion does harm.
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "kebab-case")]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ForecastVerdict"))]
-#[non_exhaustive]
 pub enum HarmVerdict {
     /// There is evidence that data is lost, something stops working, a drain does not succeed, or an object is stuck even after operators have acted.
     Harmful,
@@ -68,7 +66,6 @@ impl HarmVerdict {
 
 /// The name of a forecast's verdict. It does not say "no harm found" if a Service is interrupted, or if another version
 /// of Kubernetes was simulated.
-#[doc(hidden)]
 pub fn verdict_label(verdict: HarmVerdict, impact: &Impact, lang: Lang) -> &'static str {
     match verdict {
         HarmVerdict::NoHarmFound if is_approximated(impact) => tr!(lang, harm_none_in_simulated_version),
@@ -78,7 +75,6 @@ pub fn verdict_label(verdict: HarmVerdict, impact: &Impact, lang: Lang) -> &'sta
 }
 
 /// The verdict, and its reasons as sentences.
-#[doc(hidden)]
 pub fn explain_verdict(impact: &Impact, lang: Lang) -> (HarmVerdict, String) {
     let summary = Summary::of(impact);
     let outage_count = Set::from_iter(impact.certain_outages().map(|outage| outage.object)).len();

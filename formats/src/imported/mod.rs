@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 /// The annotation of an object that the user's files do not have.
-pub const ASSUMED_ANNOTATION: &str = "kubeloupe/assumed";
+pub(crate) const ASSUMED_ANNOTATION: &str = "kubeloupe/assumed";
 /// The size limit of manifests, unpacked.
 pub const MAX_MANIFEST_BYTES: u64 = 32 << 20;
 /// The controllers cannot start more Pods of one workload before a run begins.

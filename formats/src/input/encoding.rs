@@ -1,11 +1,14 @@
 //! Turns bytes into text. A file is UTF-8, unless it starts with the byte order mark of UTF-16, as the files that
 //! PowerShell's `>` writes do.
+//!
+//! `encoding_rs` reads the mark, and the standard library decodes. A `Decoder` of `encoding_rs` would add the tables of
+//! all legacy encodings, about 130 kB after gzip, to each WebAssembly module.
 
 use super::Source;
 use super::buffer::Buffer;
 use super::unpack::{CHUNK_BYTES, UnpackStep};
 use crate::error::{LoadError, Problem};
-use encoding_rs::{Decoder, DecoderResult, Encoding, UTF_8};
+use encoding_rs::{Encoding, UTF_8, UTF_16BE};
 use std::borrow::Cow;
 
 impl<'a> Source<'a> {
@@ -15,47 +18,65 @@ impl<'a> Source<'a> {
     ///
     /// Returns [`Problem::NotText`] if the bytes cannot be decoded, or if they include a zero, which no text has.
     pub fn text(self) -> Result<Cow<'a, str>, LoadError> {
-        let (text, _, has_errors) = UTF_8.decode(self.bytes);
-        if has_errors || text.contains('\0') {
-            return Err(super::source_error(self.name, Problem::NotText));
-        }
-        Ok(text)
+        let (encoding, mark_length) = Encoding::for_bom(self.bytes).unwrap_or((UTF_8, 0));
+        let bytes = &self.bytes[mark_length..];
+        let text = match Utf16::of(encoding) {
+            Some(utf16) => utf16.decode(bytes).map(Cow::Owned),
+            None => str::from_utf8(bytes).ok().map(Cow::Borrowed),
+        };
+        text.filter(|text| !text.contains('\0'))
+            .ok_or_else(|| super::source_error(self.name, Problem::NotText))
     }
 }
 
-/// Converts UTF-16 that arrives in chunks.
+/// UTF-16 in one byte order, given as the function that reads a code unit.
 #[derive(Debug)]
-pub(super) struct Utf16(Decoder);
+pub(super) struct Utf16(fn([u8; 2]) -> u16);
 
 impl Utf16 {
     /// The converter for text that starts with `bytes`, or `None` for UTF-8, which the parsers read as it is.
     pub(super) fn for_start(bytes: &[u8]) -> Option<Self> {
-        let (encoding, _) = Encoding::for_bom(bytes)?;
-        (encoding != UTF_8).then(|| Utf16(encoding.new_decoder()))
+        Self::of(Encoding::for_bom(bytes)?.0)
     }
 
-    /// Converts the next chunk of `input`, and appends it to `output`.
+    fn of(encoding: &Encoding) -> Option<Self> {
+        let read_unit = if encoding == UTF_16BE {
+            u16::from_be_bytes
+        } else {
+            u16::from_le_bytes
+        };
+        (encoding != UTF_8).then_some(Utf16(read_unit))
+    }
+
+    fn decode(&self, bytes: &[u8]) -> Option<String> {
+        let (units, []) = bytes.as_chunks() else {
+            return None;
+        };
+        char::decode_utf16(units.iter().copied().map(self.0))
+            .map(Result::ok)
+            .collect()
+    }
+
+    /// Converts the next chunk of `input`, and appends it to `output`. The byte order mark becomes that of UTF-8.
     pub(super) fn step(
-        &mut self,
+        &self,
         input: &mut Buffer<'_>,
         output: &mut Buffer<'_>,
     ) -> Result<UnpackStep, Problem> {
-        if !input.ensure_available(1) {
+        if !input.ensure_available(4) {
             return Ok(UnpackStep::More);
         }
-        let chunk = &input.unread()[..input.unread().len().min(CHUNK_BYTES)];
-        let is_end = chunk.is_empty();
-        let mut text = String::with_capacity(2 * chunk.len() + 8);
-        let (result, length) = self
-            .0
-            .decode_to_string_without_replacement(chunk, &mut text, is_end);
-        input.consume(length);
-        output.append(text.as_bytes());
-        match result {
-            DecoderResult::Malformed(..) => Err(Problem::NotText),
-            _ if is_end => Ok(UnpackStep::End),
-            _ => Ok(UnpackStep::More),
+        let mut chunk = &input.unread()[..input.unread().len().min(CHUNK_BYTES)];
+        let is_end = chunk.len() < 4;
+        if !is_end {
+            // Half of a code unit, or the first unit of a surrogate pair, waits for the next chunk.
+            let units = chunk.as_chunks().0;
+            let is_split = (0xd800..0xdc00).contains(&self.0(units[units.len() - 1]));
+            chunk = units[..units.len() - usize::from(is_split)].as_flattened();
         }
+        output.append(self.decode(chunk).ok_or(Problem::NotText)?.as_bytes());
+        input.consume(chunk.len());
+        Ok(if is_end { UnpackStep::End } else { UnpackStep::More })
     }
 }
 
@@ -76,7 +97,7 @@ mod tests {
 
     /// Converts `bytes`, which arrive one at a time.
     fn convert(bytes: &[u8]) -> Result<String, Problem> {
-        let mut converter = Utf16::for_start(bytes).expect("the input is UTF-16");
+        let converter = Utf16::for_start(bytes).expect("the input is UTF-16");
         let (mut input, mut output) = (Buffer::default(), Buffer::default());
         for byte in bytes {
             input.append(&[*byte]);
@@ -93,7 +114,7 @@ mod tests {
         assert_eq!(decode(marked.as_bytes()).as_deref(), Ok(TEXT));
         for bytes in [u16::to_le_bytes, u16::to_be_bytes].map(|order| utf16(&marked, order)) {
             assert_eq!(decode(&bytes).as_deref(), Ok(TEXT));
-            assert_eq!(convert(&bytes).as_deref(), Ok(TEXT));
+            assert_eq!(convert(&bytes).as_ref(), Ok(&marked));
         }
     }
 

@@ -35,7 +35,7 @@ pub(crate) use context::{
 pub(crate) use deserializer::Input;
 pub(crate) use feed::{Feed, read_source};
 pub(crate) use kubectl_message::KubectlMessage;
-pub use parser::{YamlParser, use_yaml_parser};
+pub use parser::use_yaml_parser;
 #[cfg(test)]
 pub(crate) use prune::{kept_keys, markers};
 pub(crate) use scalar::{
@@ -46,5 +46,4 @@ pub(crate) use seed::{MapReader, ReadError, Seed, SeqReader, SerdeAdapter, Singl
 pub use source::Source;
 pub(crate) use stream::source_error;
 pub use unpack::is_dump_file;
-#[doc(hidden)]
 pub use zip::MAX_ZIP_BYTES;

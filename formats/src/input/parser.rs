@@ -2,7 +2,7 @@ use kubeloupe_yaml::Request;
 use std::sync::OnceLock;
 
 /// Parses YAML text into the event stream that `kubeloupe_yaml` defines.
-pub type YamlParser = fn(&str, Request) -> Vec<u8>;
+pub(super) type YamlParser = fn(&str, Request) -> Vec<u8>;
 
 /// The parser in use. It never changes once it is set, so the same text always gives the same result.
 static PARSER: OnceLock<YamlParser> = OnceLock::new();

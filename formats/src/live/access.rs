@@ -6,7 +6,6 @@ use serde::Serialize;
 /// The resources of a live cluster that were not read, or were read only in one namespace.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Access {
     /// Resources that the user may not list.

@@ -2,7 +2,7 @@
 
 use crate::catalogue::Lang;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
-use std::fmt::{self, Write as _};
+use std::fmt;
 
 /// The path prefix of the API. A browser resolves it against the origin of the web page. It has no trailing slash, and
 /// is empty for the root.

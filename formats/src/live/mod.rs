@@ -15,9 +15,8 @@ mod request;
 mod resource;
 mod retry;
 
-pub use crate::dump::note::NotListed;
 pub use access::Access;
-pub use address::{Base, InvalidBase, InvalidNamespace, Namespace};
+pub use address::{Base, InvalidNamespace, Namespace};
 pub use error::LiveError;
 pub use options::LiveOptions;
 pub use reader::{LiveReader, LiveSnapshot, Progress};

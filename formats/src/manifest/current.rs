@@ -4,11 +4,12 @@ use super::diff::{at, items, set};
 use super::stored::stored_json;
 use crate::epoch::Epoch;
 use crate::wire::{conditions, core_json, selector};
-use kubeloupe_core::controllers::kinds::REPLICA_SET;
-use kubeloupe_core::hash::HASH_LABEL;
+use kubeloupe_core::controllers::internal::kinds::REPLICA_SET;
+use kubeloupe_core::hash::internal::HASH_LABEL;
+use kubeloupe_core::object::internal::merge_fields;
 use kubeloupe_core::object::{
     Facts, IntOrPercent, Name, Names, Object, PodTemplate, Strategy, StrategyKind, Taint, Time, Toleration,
-    TolerationOperator, merge_fields,
+    TolerationOperator,
 };
 use kubeloupe_core::sim::World;
 use kubeloupe_core::workloads::controller_of;
@@ -25,7 +26,6 @@ pub fn current(world: &World, epoch: Epoch, object: &Object) -> Value {
 }
 
 /// Like [`current`], without the defaults that no client has written yet.
-#[doc(hidden)]
 pub fn without_defaults(world: &World, epoch: Epoch, object: &Object) -> Value {
     let is_whole = world.manifest(object).is_some_and(|manifest| manifest.is_whole);
     let core_fields = core_json(world.cluster(), epoch, &[], object);

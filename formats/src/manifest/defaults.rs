@@ -4,8 +4,9 @@
 use super::diff::items;
 use super::stored::stored_json;
 use crate::wire::to_hashable_value;
-use kubeloupe_core::controllers::kinds::STATEFUL_SET;
-use kubeloupe_core::hash::{Form, IntegerFormat, Template, go_json, prepare};
+use kubeloupe_core::controllers::internal::kinds::STATEFUL_SET;
+use kubeloupe_core::hash::Template;
+use kubeloupe_core::hash::internal::{Form, IntegerFormat, go_json, prepare};
 use kubeloupe_core::object::Object;
 use kubeloupe_core::sim::World;
 use kubeloupe_core::workloads::controller_of;

@@ -54,7 +54,6 @@ fn add_changes<'v>(path: String, old: &'v Value, new: &'v Value, found: &mut Vec
 }
 
 /// The merge patch that turns `old` into `new`.
-#[doc(hidden)]
 pub fn merge_patch(old: &Value, new: &Value) -> Value {
     if !new.is_object() || !old.is_object() {
         return new.clone();

@@ -12,11 +12,10 @@ use crate::wire::{
     read_replica_set, to_hashable_value, with_deployment_defaults, without_hash_label, workload_facts,
 };
 use kubeloupe_core::apiserver::{Cluster, PatchForm};
-use kubeloupe_core::controllers::kinds::REPLICA_SET;
-use kubeloupe_core::hash::{
-    HASH_LABEL, HashError, Template, default_pull_policy, form_of, prepare, safe_decode,
-};
-use kubeloupe_core::object::Contents;
+use kubeloupe_core::controllers::internal::kinds::REPLICA_SET;
+use kubeloupe_core::hash::internal::{HASH_LABEL, default_pull_policy, form_of, prepare, safe_decode};
+use kubeloupe_core::hash::{HashError, Template};
+use kubeloupe_core::object::internal::Contents;
 use kubeloupe_core::object::{Facts, Name, Names, Object, PodTemplate};
 use kubeloupe_core::sim::World;
 use serde_json::{Value, json};

@@ -6,8 +6,8 @@ use crate::imported::Defect;
 use crate::text::label_error;
 use base64::DecodeError;
 use base64::prelude::{BASE64_STANDARD, Engine};
-use kubeloupe_core::apiserver::NameForm;
-use kubeloupe_core::hash::Quantity;
+use kubeloupe_core::apiserver::internal::NameForm;
+use kubeloupe_core::hash::internal::Quantity;
 use serde_json::Value;
 use std::collections::BTreeSet;
 
@@ -15,7 +15,6 @@ const MAX_FAULTS: usize = 20;
 
 /// The order is that in which the API server finds them.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-#[non_exhaustive]
 pub enum FaultKind {
     WrongType,
     Unknown,
@@ -24,7 +23,6 @@ pub enum FaultKind {
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct FieldFault {
     pub kind: FaultKind,
     pub path: String,

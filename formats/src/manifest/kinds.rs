@@ -1,7 +1,7 @@
 //! Compares the kind of a manifest with those that Kubernetes has.
 
 use crate::error::closest_match;
-use kubeloupe_core::apiserver::NameForm;
+use kubeloupe_core::apiserver::internal::NameForm;
 use kubeloupe_core::object::{Names, builtin_kinds};
 use kubeloupe_core::versions::DEFAULT_MINOR;
 use serde_json::Value;

@@ -14,13 +14,11 @@ mod facts;
 mod faults;
 mod immutable;
 mod initial;
-#[doc(hidden)]
 pub mod kinds;
 pub(crate) mod node;
 mod notes;
 mod patch;
 mod placement;
-#[doc(hidden)]
 pub mod review;
 pub(crate) mod schema;
 mod secret;
@@ -32,12 +30,10 @@ mod write;
 pub use current::{current, omit_empty, taints_json, without_defaults};
 pub(crate) use initial::{ListedManifest, keep_conditions, keep_listed, read_with};
 pub use initial::{has_unread_fields, keep, keep_current};
-pub use notes::describe_field_note;
+pub use notes::describe_run_note;
 pub use patch::apply_patch;
 pub use secret::{for_each_secret, redact_secret, redact_secrets_in};
-#[doc(hidden)]
 pub use validation::{check_job_selector, check_new_spec};
 pub use write::{as_metadata_patch, new_world};
 pub(crate) use write::{is_typed_patch, json_body, typed_patch};
-#[doc(hidden)]
 pub use {diff::changed_paths, diff::merge_patch, patch::three_way_patch};

@@ -3,7 +3,8 @@
 use super::{initial, omit_empty};
 use crate::epoch::Epoch;
 use kubeloupe_core::nodes::ZoneKey;
-use kubeloupe_core::object::{Name, Object, merge_fields};
+use kubeloupe_core::object::internal::merge_fields;
+use kubeloupe_core::object::{Name, Object};
 use kubeloupe_core::sim::World;
 use serde_json::{Value, json};
 

@@ -8,22 +8,27 @@ use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::controllers::eviction::BUDGET;
 use kubeloupe_core::object::{Facts, Object};
 use kubeloupe_core::sim::World;
-use kubeloupe_core::sim::client::FieldNote;
+use kubeloupe_core::sim::client::{RunNote, Unsimulated};
 
 const ANNOTATIONS: &str = "metadata.annotations.";
 
 /// Describes a note in whole sentences.
-pub fn describe_field_note(note: &FieldNote, cluster: &Cluster, lang: Lang) -> String {
-    let (kind, field) = (
-        cluster.names.text(cluster.kinds.get(note.kind).kind),
-        note.field.as_str(),
-    );
-    let subresource = match field {
-        FieldNote::PRIORITY if kind == "Pod" => return tr!(lang, note_preemption).to_owned(),
-        _ if let Some(gap) = field.strip_prefix(FieldNote::GAP_PREFIX) => {
-            return tr!(lang, note_gap, gap = gap, kind = kind);
+pub fn describe_run_note(note: &RunNote, cluster: &Cluster, lang: Lang) -> String {
+    let kind = cluster.names.text(cluster.kinds.get(note.kind).kind);
+    let field = match &note.subject {
+        Unsimulated::Preemption => return tr!(lang, note_preemption).to_owned(),
+        Unsimulated::Gap(gap) => return tr!(lang, note_gap, gap = *gap, kind = kind),
+        Unsimulated::StoredField(field) => {
+            return tr!(
+                lang,
+                note_field_not_simulated,
+                kind = kind,
+                field = field.as_str()
+            );
         }
-        _ if !note.is_ignored => return tr!(lang, note_field_not_simulated, kind = kind, field = field),
+        Unsimulated::IgnoredField(field) => field.as_str(),
+    };
+    let subresource = match field {
         "status" => "status",
         "spec.finalizers" => "finalize",
         _ => return tr!(lang, note_field_outside_status, kind = kind, field = field),

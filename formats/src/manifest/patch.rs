@@ -24,7 +24,6 @@ pub fn apply_patch(manifest: &mut Value, form: PatchForm, patch: &Value) -> Resu
 
 /// The merge patch with which `kubectl apply` turns `live` into `applied`. It removes only what `last_applied` had
 /// (upstream: `CreateThreeWayMergePatch`).
-#[doc(hidden)]
 pub fn three_way_patch(
     live: &Value,
     last_applied: &Value,

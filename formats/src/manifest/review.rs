@@ -15,7 +15,6 @@ const MAX_FIELDS: usize = 3;
 
 /// A note about an object.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Remark {
     /// The first field that it names.
     pub path: String,

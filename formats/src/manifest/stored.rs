@@ -2,7 +2,8 @@
 
 use super::diff::{items, merge_patch, set};
 use super::secret::redact_secret;
-use kubeloupe_core::object::{Facts, Object, merge_fields};
+use kubeloupe_core::object::internal::merge_fields;
+use kubeloupe_core::object::{Facts, Object};
 use kubeloupe_core::sim::World;
 use serde_json::{Value, json};
 use std::sync::Arc;

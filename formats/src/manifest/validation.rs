@@ -4,7 +4,8 @@ use super::current::CONTAINER_LISTS;
 use super::diff::{Change, at, changes, items};
 use crate::text::label_key_errors;
 use crate::wire::selector_matches;
-use kubeloupe_core::object::{Names, merge_fields};
+use kubeloupe_core::object::Names;
+use kubeloupe_core::object::internal::merge_fields;
 use serde_json::{Map, Value, json};
 
 /// The keys of `spec` whose values are counts.

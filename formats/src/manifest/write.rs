@@ -11,10 +11,11 @@ use crate::epoch::Epoch;
 use crate::reference::qualified_name;
 use crate::text::{Lang, describe_error};
 use crate::wire::{WireError, read_patch};
-use kubeloupe_core::apiserver::{Cluster, JsonBody, Patch, PatchForm, Reason, Request, Verb};
-use kubeloupe_core::controllers::kinds::NODE;
+use kubeloupe_core::apiserver::internal::JsonBody;
+use kubeloupe_core::apiserver::{Cluster, Patch, PatchForm, Reason, Request, Verb};
+use kubeloupe_core::controllers::internal::kinds::NODE;
 use kubeloupe_core::object::{Facts, KindId, Names, Object};
-use kubeloupe_core::sim::client::{FieldNote, Refusal, Write};
+use kubeloupe_core::sim::client::{Refusal, RunNote, Unsimulated, Write};
 use kubeloupe_core::sim::{Config, World};
 use serde_json::{Value, json};
 use std::sync::Arc;
@@ -148,11 +149,10 @@ fn has_simulated_status(world: &World, kind: KindId) -> bool {
     )
 }
 
-fn ignored(kind: KindId, field: &str) -> FieldNote {
-    FieldNote {
+fn ignored(kind: KindId, field: &str) -> RunNote {
+    RunNote {
         kind,
-        field: field.to_owned(),
-        is_ignored: true,
+        subject: Unsimulated::IgnoredField(field.to_owned()),
     }
 }
 
@@ -164,7 +164,7 @@ struct Writer<'a> {
     /// The [`current`] manifest.
     shown: Value,
     is_whole: bool,
-    notes: Vec<FieldNote>,
+    notes: Vec<RunNote>,
 }
 
 impl Writer<'_> {
@@ -364,9 +364,9 @@ impl Writer<'_> {
                 .map_err(|cause| self.invalid(&cause))?;
         }
         let fields = notes::unsimulated_fields(self.world, self.stored, &all_changes, &read_changes);
-        self.notes.extend(fields.iter().map(|field| FieldNote {
-            is_ignored: false,
-            ..ignored(self.stored.kind, field)
+        self.notes.extend(fields.into_iter().map(|field| RunNote {
+            kind: self.stored.kind,
+            subject: Unsimulated::StoredField(field),
         }));
         // The stored fields lack defaults. Controllers cannot derive these two once the first field has changed.
         for (changed, field) in [("spec.parallelism", "spec.completions"), (VOLUMES, VOLUMES)] {

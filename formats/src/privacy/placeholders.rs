@@ -1,7 +1,8 @@
 //! Placeholders such as `omitted-3`. They count the distinct private values, so they say nothing about them.
 
 use crate::catalogue::Lang;
-use kubeloupe_core::hash::{IntegerFormat, Template, go_json};
+use kubeloupe_core::hash::Template;
+use kubeloupe_core::hash::internal::{IntegerFormat, go_json};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,7 +1,7 @@
 use crate::forecast::outcome_id;
 use crate::scenario::Expectation;
 use crate::text::{Lang, blocker_text};
-use kubeloupe_core::analyse::{ObjectOutcome, Observer, Verdict};
+use kubeloupe_core::analyse::internal::{ObjectOutcome, Observer, Verdict};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::Time;
 use serde::Serialize;

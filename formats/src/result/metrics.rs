@@ -2,7 +2,8 @@ use super::nodes::zone_text;
 use crate::json::to_json;
 use kubeloupe_core::nodes::Nodes;
 use kubeloupe_core::object::Names;
-use kubeloupe_core::sim::{Metrics, QueueMetrics, World};
+use kubeloupe_core::sim::World;
+use kubeloupe_core::sim::internal::{Metrics, QueueMetrics};
 use serde::Serialize;
 
 /// Controller metrics (GC-61). Keys in snake_case are the names of the real metrics.

@@ -14,7 +14,6 @@ mod rejection;
 pub(crate) mod run;
 mod scenario;
 mod step;
-#[doc(hidden)]
 pub mod unfinished;
 mod unfinished_text;
 
@@ -23,15 +22,16 @@ pub use action::choice_subject;
 pub use call::{CallResult, Preconditions, actor_id};
 pub use event::EventResult;
 pub use expectation::ExpectationResult;
-pub use metrics::{CacheResult, ClientResult, GraphResult, MetricsResult, QueueResult, ZoneMetricsResult};
-pub use namespace::{ConditionResult, NamespaceResult, PassResult};
-pub use rejection::RejectionResult;
+pub use metrics::MetricsResult;
+pub(crate) use namespace::NamespaceResult;
+pub(crate) use rejection::RejectionResult;
 
 pub(crate) use namespace::NamespaceSyncRecorder;
-pub use nodes::{NodeResult, ZoneResult};
-pub use object::{ObjectResult, ReasonResult};
+pub(crate) use nodes::NodeResult;
+pub use nodes::ZoneResult;
+pub(crate) use object::ObjectResult;
 pub use scenario::ScenarioResult;
-pub use step::{EffectResult, StepResult};
+pub use step::StepResult;
 
 pub(crate) use nodes::{node_results, zone_result};
 pub(crate) use scenario::scenario_result;

@@ -2,7 +2,8 @@ use crate::condition::message;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::gc::Identity;
 use kubeloupe_core::object::{Facts, Name, NamespacePhase, Object, Time};
-use kubeloupe_core::sim::{Decision, Effect, Item, NamespaceDecision, QueueName, World};
+use kubeloupe_core::sim::internal::NamespaceDecision;
+use kubeloupe_core::sim::{Decision, Effect, Item, QueueName, World};
 use serde::Serialize;
 
 /// The progress of a namespace deletion (NS-11 to NS-15).

@@ -9,15 +9,18 @@ use super::{
 };
 use crate::dump::Note;
 use crate::limits::{Limit, Limits};
-use crate::manifest::describe_field_note;
+use crate::manifest::describe_run_note;
 use crate::scenario::{NextStep, Scenario, ScenarioProgress, next_step};
 use crate::survival::{Survival, Verdict};
 use crate::text::{Lang, describe_note, zone_name};
 use crate::title::PendingTitle;
-use kubeloupe_core::analyse::{Cascade, Forecast, ForecastQuery, Observer};
+use kubeloupe_core::analyse::Cascade;
+use kubeloupe_core::analyse::internal::{Forecast, ForecastQuery, Observer};
+use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::object::Time;
-use kubeloupe_core::sim::{Action, Actor, Effect, Effects, Fault, Schedule, World};
-use kubeloupe_core::sim::{Command, ControllerId};
+use kubeloupe_core::sim::Command;
+use kubeloupe_core::sim::internal::Effects;
+use kubeloupe_core::sim::{Action, Actor, Effect, Fault, Schedule, World};
 use std::borrow::Cow;
 
 /// Options for running a scenario.
@@ -167,10 +170,10 @@ impl<'s> ScenarioRun<'s> {
         result
             .notes
             .extend(rejections.map(|rejection| rejection.note(Lang::En)));
-        let (field_notes, cluster) = (self.world.field_notes().iter(), self.world.cluster());
+        let (run_notes, cluster) = (self.world.run_notes().iter(), self.world.cluster());
         result
             .notes
-            .extend(field_notes.map(|note| describe_field_note(note, cluster, Lang::En)));
+            .extend(run_notes.map(|note| describe_run_note(note, cluster, Lang::En)));
         result.notes.extend(self.avoided_taint_note());
         result.refused.clone_from(&self.rejections.entries);
         result.namespaces = self.namespace_syncs.finish(&self.world);
@@ -201,7 +204,6 @@ impl<'s> ScenarioRun<'s> {
     }
 
     /// Like [`Self::finish`], with the unfinished rollouts and the pods that cannot start.
-    #[doc(hidden)]
     pub fn report(&self) -> RunReport {
         let mut unfinished =
             UnfinishedWork::of(&self.world, &self.owner_changes.entries, self.is_quiescent());
@@ -224,7 +226,6 @@ impl<'s> ScenarioRun<'s> {
     }
 
     /// How each drain ends, the result of each workload, the reasons for surprising outcomes, and what else is unfinished.
-    #[doc(hidden)]
     pub fn describe_unfinished(&self, lang: Lang) -> Vec<String> {
         let (world, is_quiescent) = (&self.world, self.is_quiescent());
         let work = UnfinishedWork::of(world, &[], is_quiescent);
@@ -245,13 +246,11 @@ impl<'s> ScenarioRun<'s> {
     }
 
     /// The titles of the actions, and the collector's decisions that an action has overtaken, as a JSON list.
-    #[doc(hidden)]
     pub fn describe_actions(&self, lang: Lang) -> String {
         self.narration.to_json(lang)
     }
 
     /// How each drain ends and what holds it, in the words of a forecast.
-    #[doc(hidden)]
     pub fn describe_drains(&self, lang: Lang) -> Vec<String> {
         crate::forecast::describe_drains(&drain_impact(&self.world, self.is_quiescent()), lang)
     }

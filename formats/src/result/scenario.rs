@@ -11,7 +11,7 @@ use crate::skipped_input::SkippedInput;
 use crate::text::{Lang, describe_note};
 use crate::versions::overridden_switches;
 use crate::wire;
-use kubeloupe_core::analyse::{Forecast, Observer};
+use kubeloupe_core::analyse::internal::{Forecast, Observer};
 use kubeloupe_core::sim::World;
 use serde::Serialize;
 use serde_json::Value;

@@ -24,10 +24,10 @@ pub fn with_actions(source: Source<'_>, actions: Vec<Value>) -> Option<Value> {
     Some(scenario)
 }
 
+#[doc(hidden)]
 impl Scenario {
     /// Reads one entry of `actions` for a run of this scenario, and interns its names in the run's `world`. A fault of
     /// a zone becomes one action for each node.
-    #[doc(hidden)]
     pub fn read_entry(&self, entry: &Value, world: &mut World) -> Result<Vec<TimedAction>, LoadError> {
         let text = entry.to_string();
         let source = Source {

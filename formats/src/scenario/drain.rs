@@ -10,7 +10,7 @@ use super::fields::{
 use crate::error::Expected;
 use crate::input::{ReadError, Seed, Token};
 use crate::selector::Selector;
-use kubeloupe_core::hash::Quantity;
+use kubeloupe_core::hash::internal::Quantity;
 use kubeloupe_core::object::{Duration, Name};
 use kubeloupe_core::sim::Command;
 use kubeloupe_core::sim::DrainOptions;

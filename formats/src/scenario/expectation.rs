@@ -7,7 +7,7 @@ use crate::error::{Expected, Problem, Vocabulary};
 use crate::input::{ReadError, Seed, SeqReader, Token};
 use crate::limits::Limit;
 use crate::reference::ObjectRef;
-use kubeloupe_core::analyse::{ObjectOutcome, WaitsFor};
+use kubeloupe_core::analyse::internal::{ObjectOutcome, WaitsFor};
 use kubeloupe_core::gc::Identity;
 use kubeloupe_core::object::{Name, Names, Time};
 use serde::Deserialize;

@@ -19,7 +19,7 @@ use crate::limits::{Limit, Limits};
 use crate::manifest::ListedManifest;
 use crate::version_choice::VersionChoice;
 use kubeloupe_core::controllers::ControllerSet;
-use kubeloupe_core::object::Contents;
+use kubeloupe_core::object::internal::Contents;
 use kubeloupe_core::object::{Name, Names};
 use kubeloupe_core::sim::Knowledge;
 use kubeloupe_core::sim::{Config, Schedule, World};
@@ -144,7 +144,8 @@ fn read_as_written(
         Some(names) => file
             .config
             .select(ControllerSet::from_names(names.iter().copied()).unwrap_or_default()),
-        None => file.config.start.without_reconcilers = !file.is_snapshot,
+        None if file.is_snapshot => file.config.select(ControllerSet::BASIC),
+        None => {}
     }
     if !allow_reconcilers {
         file.config.disable_reconcilers();
@@ -237,7 +238,6 @@ pub(super) fn files_needed(source: Source<'_>, limits: Limits) -> Result<Vec<Str
 }
 
 /// A scenario that has `assume`, in the long form, with the objects of its files and with its assumptions.
-#[doc(hidden)]
 pub fn read_with_assumptions(
     source: Source<'_>,
     loader: Loader<'_>,

@@ -14,7 +14,6 @@ use serde_json::json;
 /// The size of a generated cluster. It serializes as the value of `generate`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct Topology {
     /// The number of zones, at most 26.
     pub zones: u32,

@@ -10,7 +10,6 @@ use kubeloupe_core::sim::Config;
 use serde_json::Value;
 
 /// Reads a manifest as a scenario with this configuration would. Only the fields that controllers read are kept.
-#[doc(hidden)]
 pub fn read_initial_object(
     cluster: &mut Cluster,
     config: &Config,

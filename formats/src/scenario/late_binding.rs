@@ -5,7 +5,7 @@
 //! recently deleted Pod whose deletion the workload controllers have not yet observed.
 
 use kubeloupe_core::apiserver::{Change, Request, Target, Verb};
-use kubeloupe_core::controllers::kinds::{POD, REPLICA_SET};
+use kubeloupe_core::controllers::internal::kinds::{POD, REPLICA_SET};
 use kubeloupe_core::object::{Name, Object, ObjectKey};
 use kubeloupe_core::sim::{Action, InformerId, Watcher, World};
 use kubeloupe_core::workloads::{controller_of, is_active};

@@ -15,7 +15,6 @@ use serde_json::Value;
 const MAX_EXAMINED_OBJECTS: usize = 500;
 
 /// The note for the first difference. One is enough, because all have the same remedy.
-#[doc(hidden)]
 pub fn long_form_note(scenario: &Scenario) -> Option<Note> {
     let (cluster, config) = (&scenario.cluster, &scenario.config);
     config.is_long_form().then_some(())?;

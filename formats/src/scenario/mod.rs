@@ -23,6 +23,7 @@ mod node_fault;
 mod node_settings;
 #[doc(hidden)]
 pub mod pod_names;
+mod read;
 mod repeated_keys;
 mod resolve;
 mod schema;
@@ -33,24 +34,9 @@ mod tree;
 #[doc(hidden)]
 pub mod zones;
 
-pub use crate::result::run::{RunOptions, ScenarioRun, run_scenario};
-pub use amend::with_actions;
-pub use duration::parse_duration;
-pub use expectation::{Comparison, Expectation, ExpectedWait, Operator};
-pub use file::read_with_assumptions;
-pub use generate::Topology;
-pub use initial_object::read_initial_object;
-pub use keywords::keywords;
-pub use late_binding::{active_pods, resolve_action};
-pub use long_form::long_form_note;
-pub use short::{
-    conflicting_finalizer, expand_created, has_commands, is_command, is_short_form, locate_in_tree,
-    read_expanded,
-};
-pub use step::{NextStep, ScenarioProgress, next_step};
-#[doc(hidden)]
-pub use tree::{has_section, read_trees};
-pub use tree::{locate, read_tree};
+pub use crate::result::run::{RunOptions, run_scenario};
+pub use crate::result::{ExpectationResult, ScenarioResult};
+pub(crate) use expectation::ExpectedWait;
 
 use crate::dump::Note;
 use crate::epoch::Epoch;
@@ -65,6 +51,32 @@ use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{Object, Time};
 use kubeloupe_core::sim::{Action, Config, Schedule, World};
 use std::sync::Arc;
+
+pub(crate) use internal::*;
+
+#[doc(hidden)]
+pub mod internal {
+    pub use super::amend::with_actions;
+    pub use super::duration::parse_duration;
+    pub use super::expectation::{Comparison, Expectation, Operator};
+    pub use super::file::read_with_assumptions;
+    pub use super::generate::Topology;
+    pub use super::initial_object::read_initial_object;
+    pub use super::keywords::keywords;
+    pub use super::late_binding::{active_pods, resolve_action};
+    pub use super::long_form::long_form_note;
+    pub use super::read::{
+        read_action, read_actions, read_scenario_as, read_scenario_without_reconcilers,
+        read_unresolved_action,
+    };
+    pub use super::short::{
+        conflicting_finalizer, expand_created, has_commands, is_command, is_short_form, locate_in_tree,
+        read_expanded,
+    };
+    pub use super::step::{NextStep, ScenarioProgress, next_step};
+    pub use super::tree::{has_section, locate, read_tree, read_trees};
+    pub use crate::result::run::ScenarioRun;
+}
 
 /// A scenario that is ready to run.
 #[derive(Clone, Debug)]
@@ -100,9 +112,11 @@ impl Scenario {
     pub fn world(&self, seed: u64) -> World {
         self.world_with_config(self.config.clone(), seed)
     }
+}
 
+#[doc(hidden)]
+impl Scenario {
     /// Like [`Self::world`], for a run that may override the scenario's schedule.
-    #[doc(hidden)]
     pub fn world_with_schedule(&self, schedule: Option<Schedule>, seed: u64) -> World {
         let mut config = self.config.clone();
         if let Some(schedule) = schedule {
@@ -119,7 +133,6 @@ impl Scenario {
     }
 
     /// An empty world, and `objects` in the form in which it must load them.
-    #[doc(hidden)]
     pub fn unloaded_world(
         &self,
         config: Config,
@@ -169,63 +182,6 @@ pub type Loader<'l> = &'l mut dyn FnMut(&str) -> Result<Vec<u8>, String>;
 /// Reads a scenario file and the files that it lists.
 pub fn read_scenario(source: Source<'_>, loader: Loader<'_>, limits: Limits) -> Result<Scenario, LoadError> {
     file::read(source, loader, limits, &VersionChoice::default(), true)
-}
-
-/// Like [`read_scenario`], but `version` overrides the file's Kubernetes version, switches and feature gates.
-pub fn read_scenario_as(
-    source: Source<'_>,
-    loader: Loader<'_>,
-    limits: Limits,
-    version: &VersionChoice,
-) -> Result<Scenario, LoadError> {
-    file::read(source, loader, limits, version, true)
-}
-
-/// Like [`read_scenario_as`], but disables the reconcilers (see [`Config::disable_reconcilers`]): all controllers except
-/// the garbage collector, the kubelet, and the namespace, node, ReplicaSet and Deployment controllers. Objects then
-/// keep only the fields that release 0.1.0 kept, so a run takes the same steps and reaches the same state as in that
-/// release.
-pub fn read_scenario_without_reconcilers(
-    source: Source<'_>,
-    loader: Loader<'_>,
-    limits: Limits,
-    version: &VersionChoice,
-) -> Result<Scenario, LoadError> {
-    file::read(source, loader, limits, version, false)
-}
-
-/// Reads one action in the scenario format, for a running world. Its time is ignored, and its kinds, nodes and zones
-/// must exist in `world`.
-pub fn read_action(
-    source: Source<'_>,
-    world: &mut World,
-    epoch: Epoch,
-    limits: Limits,
-) -> Result<Action, LoadError> {
-    read_unresolved_action(source, world, epoch, limits).map(|action| resolve_action(world, &action))
-}
-
-/// Like [`read_action`] without [`resolve_action`], for an action that is added to a scenario and runs later.
-pub fn read_unresolved_action(
-    source: Source<'_>,
-    world: &mut World,
-    epoch: Epoch,
-    limits: Limits,
-) -> Result<Action, LoadError> {
-    let (draft, place) = file::read_draft_action(source, world, limits)?;
-    resolve::resolve_draft_action(draft, world, epoch, place)
-}
-
-/// Like [`read_unresolved_action`], with everything that an entry of `actions` can do: a fault of a zone becomes one
-/// action for each node that the zone has now, and a CustomResourceDefinition declares its kind.
-#[doc(hidden)]
-pub fn read_actions(
-    source: Source<'_>,
-    world: &mut World,
-    epoch: Epoch,
-) -> Result<Vec<TimedAction>, LoadError> {
-    let (draft, place) = file::read_draft_action(source, world, Limits::default())?;
-    resolve::resolve_current_entry(draft, world, epoch, place)
 }
 
 /// The files that a scenario lists, for a caller that must fetch them before reading it.

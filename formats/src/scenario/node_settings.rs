@@ -20,7 +20,7 @@ pub(super) struct NodeSettings {
     #[serde(with = "OptionalBool")]
     from_dump: Option<bool>,
     /// Whether one node is still tainted when the periodic health check stops its zone's evictions. See
-    /// [`Config::taint_during_pass`].
+    /// `NodesConfig::taint_during_pass`.
     #[serde(with = "OptionalBool")]
     taint_during_pass: Option<bool>,
     /// Whether a provisioned ReadWriteOnce volume belongs to the zone of its first Pod.

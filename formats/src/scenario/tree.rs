@@ -21,7 +21,6 @@ pub fn read_tree(source: Source<'_>, limits: Limits) -> Result<Value, LoadError>
 }
 
 /// Reads every JSON or YAML document of a source without checking its fields.
-#[doc(hidden)]
 pub fn read_trees(source: Source<'_>, limits: Limits) -> Result<Vec<Value>, LoadError> {
     let mut names = Names::default();
     let mut trees = Trees(Context::new(&mut names, limits), Vec::new());
@@ -53,7 +52,6 @@ pub fn locate(source: Source<'_>, field: &str) -> Place {
 }
 
 /// Whether a document has a top-level key. Its value, and anything after it, can be invalid.
-#[doc(hidden)]
 pub fn has_section(source: Source<'_>, key: &str) -> bool {
     let (mut names, mut is_found) = (Names::default(), false);
     let mut context = Context::new(&mut names, Limits::default());

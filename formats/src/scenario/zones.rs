@@ -1,8 +1,8 @@
 //! The `zones` field, which provides an authored cluster with Nodes.
 
 use crate::error::Problem;
-use kubeloupe_core::apiserver::NameForm;
-use kubeloupe_core::hash::Quantity;
+use kubeloupe_core::apiserver::internal::NameForm;
+use kubeloupe_core::hash::internal::Quantity;
 use serde_json::{Value, json};
 
 pub const MAX_ZONES: usize = 26;
@@ -13,7 +13,6 @@ const MAX_NAME_LENGTH: usize = 58;
 
 /// A zone of identical Nodes.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Zone {
     pub name: String,
     pub nodes: u32,
@@ -33,7 +32,7 @@ impl Zone {
         }
     }
 
-    pub fn node_manifests(&self) -> impl Iterator<Item = Value> {
+    pub(crate) fn node_manifests(&self) -> impl Iterator<Item = Value> {
         let room =
             json!({ "cpu": self.cpu, "memory": self.memory, "pods": "110", "ephemeral-storage": "100Gi" });
         (1..=self.nodes).map(move |number| {

@@ -15,19 +15,19 @@ pub use nodes::{NodeSnapshot, allow_resuming, assume_recent_heartbeats};
 
 use crate::manifest::new_world;
 use kubeloupe_core::Set;
-use kubeloupe_core::analyse::assumed_owners;
-use kubeloupe_core::apiserver::{Cluster, FailingRequest};
-use kubeloupe_core::controllers::kinds::NODE;
+use kubeloupe_core::analyse::internal::assumed_owners;
+use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_core::apiserver::internal::FailingRequest;
+use kubeloupe_core::controllers::internal::kinds::NODE;
 use kubeloupe_core::job::{WorkBudget, run_to_completion};
 use kubeloupe_core::object::{KindId, Name, Object};
-use kubeloupe_core::sim::Gaps;
 use kubeloupe_core::sim::Knowledge;
+use kubeloupe_core::sim::internal::Gaps;
 use kubeloupe_core::sim::{Config, World};
 use std::sync::Arc;
 
 /// An empty world and the objects to load into it.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Snapshot {
     /// The world. Its names and kinds extend those that were passed in.
     pub world: World,

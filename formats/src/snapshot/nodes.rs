@@ -16,7 +16,6 @@ use std::sync::Arc;
 
 /// Prepares the Nodes, Leases and pods of a dump for the node controllers, one object at a time.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct NodeSnapshot {
     /// Whether all Nodes are assumed to be ready, because none in the dump has conditions.
     pub assumes_ready: bool,
@@ -122,7 +121,6 @@ impl NodeSnapshot {
 }
 
 /// Lets the world of a snapshot follow the changes that no forecast covers. Any other world stays as it is.
-#[doc(hidden)]
 pub fn allow_resuming(world: &mut World, epoch: Epoch) {
     world.allow_resuming(read_nodes, epoch.unix_s);
 }
@@ -171,7 +169,6 @@ pub(crate) fn read_nodes(world: &mut World, objects: &mut [Arc<Object>], unix_s:
 
 /// Gives each node that is up a heartbeat within one renewal interval before the start. A dump can lack Leases, or
 /// list them long before its last object, and a Node's status is posted only every few minutes.
-#[doc(hidden)]
 pub fn assume_recent_heartbeats(objects: &mut [Arc<Object>], config: &Config) {
     if !config.has_kubelets() {
         return;

@@ -6,12 +6,10 @@ use super::policies::{DenyBinding, find_policy_obstacles};
 use super::view::{SnapshotView, array_items, str_or_empty};
 pub(crate) use super::webhooks::{BackendFailure, Webhook, find_unverified_webhooks};
 use kubeloupe_core::Set;
-use kubeloupe_core::apiserver::FailingRequest;
-use kubeloupe_core::controllers::kinds::{JOB, NAMESPACE, POD, VOLUME, VOLUME_ATTACHMENT};
-use kubeloupe_core::object::{
-    ConditionMessage, Duration, Facts, KindId, KindSource, Name, NamespaceCondition, Object, ResourceCount,
-    Time,
-};
+use kubeloupe_core::apiserver::internal::FailingRequest;
+use kubeloupe_core::controllers::internal::kinds::{JOB, NAMESPACE, POD, VOLUME, VOLUME_ATTACHMENT};
+use kubeloupe_core::object::internal::{ConditionMessage, ResourceCount};
+use kubeloupe_core::object::{Duration, Facts, KindId, KindSource, Name, NamespaceCondition, Object, Time};
 use kubeloupe_core::workloads::controller_of;
 use std::sync::Arc;
 

@@ -1,6 +1,6 @@
 use crate::dot::{DotGraph, GraphDiff, diff};
 use crate::dump::{Dump, Note};
-use kubeloupe_core::analyse::warm_up;
+use kubeloupe_core::analyse::internal::warm_up;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::gc::{DotForm, DotNode, dot_nodes, write_dot};
 use kubeloupe_core::sim::{Config, World};

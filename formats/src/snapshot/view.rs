@@ -1,7 +1,7 @@
 //! Looks up the objects of a snapshot and the fields that were kept from their manifests ([`Cluster::fields`]).
 
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::controllers::GroupKind;
+use kubeloupe_core::controllers::internal::GroupKind;
 use kubeloupe_core::object::{KindId, Name, Object, ObjectKey};
 use kubeloupe_core::{Map, Set};
 use serde_json::Value;

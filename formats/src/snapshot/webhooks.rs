@@ -4,9 +4,9 @@
 use super::obstacles::{Obstacle, ObstacleKind, content_error};
 use super::view::{SnapshotView, array_items, str_or_empty};
 use crate::wire::selector_matches;
-use kubeloupe_core::apiserver::FailingRequest;
-use kubeloupe_core::controllers::kinds::{NAMESPACE, POD, SERVICE};
-use kubeloupe_core::controllers::{GroupKind, rule_matches};
+use kubeloupe_core::apiserver::internal::FailingRequest;
+use kubeloupe_core::controllers::internal::kinds::{NAMESPACE, POD, SERVICE};
+use kubeloupe_core::controllers::internal::{GroupKind, rule_matches};
 use kubeloupe_core::object::{Name, Object};
 use kubeloupe_core::{Map, Set};
 use serde_json::{Value, json};

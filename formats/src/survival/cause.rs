@@ -11,7 +11,6 @@ use kubeloupe_core::workloads::is_active;
 
 /// If the Pods of a workload have several causes, the one that comes last here stands for all.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
-#[non_exhaustive]
 pub enum Cause {
     /// The workload has lost no Pod.
     Untouched,
@@ -176,7 +175,6 @@ impl Cause {
             MissingRequirement::VolumeLabel(label) => Cause::Pending("missing-volume-label", label),
             MissingRequirement::SpreadKey(key) => Cause::Pending("missing-spread-key", key),
             MissingRequirement::AffinityKey(key) => Cause::Pending("missing-affinity-key", key),
-            _ => return None,
         })
     }
 

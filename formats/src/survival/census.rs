@@ -1,7 +1,7 @@
 //! Groups Pods by their workloads.
 
 use kubeloupe_core::Map;
-use kubeloupe_core::controllers::kinds::{
+use kubeloupe_core::controllers::internal::kinds::{
     DAEMON_SET, DEPLOYMENT, JOB, NAMESPACE, POD, REPLICA_SET, REPLICATION_CONTROLLER, STATEFUL_SET,
 };
 use kubeloupe_core::object::{Facts, Name, Object, ObjectKey, PodPhase, StrategyKind};

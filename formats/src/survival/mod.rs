@@ -14,10 +14,11 @@ mod wait;
 
 pub use cause::Cause;
 pub use counts::{format_rounded_wait, round_wait};
-pub use nodes::{Disruption, NodeState};
-pub use text::{Severity, Verdict, WorkloadReport, describe_kept_nodes, describe_too_large, format_wait};
+pub(crate) use nodes::{Disruption, NodeState};
+pub(crate) use text::WorkloadReport;
+pub use text::{Severity, Verdict, describe_kept_nodes, describe_too_large, format_wait};
 pub use unknown::{Unknown, UnknownReason};
-pub use unstarted::{Unstarted, describe_pending_pod, describe_unstarted, find_unstarted};
+pub use unstarted::{describe_pending_pod, describe_unstarted, find_unstarted};
 pub use wait::Wait;
 
 use crate::dump::Note;
@@ -83,7 +84,6 @@ struct Exposure {
 }
 
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Sample {
     pub position: usize,
     pub time: Time,

@@ -2,15 +2,14 @@
 
 use super::census::node_of;
 use kubeloupe_core::Map;
-use kubeloupe_core::controllers::is_healthy;
-use kubeloupe_core::controllers::kinds::NODE;
+use kubeloupe_core::controllers::internal::is_healthy;
+use kubeloupe_core::controllers::internal::kinds::NODE;
 use kubeloupe_core::nodes::ZoneKey;
 use kubeloupe_core::object::{ConditionStatus, Facts, Name, NodeFacts, Object, Time};
 use kubeloupe_core::sim::World;
 use std::sync::Arc;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum NodeState {
     Healthy,
     Cordoned,

@@ -13,7 +13,6 @@ const MAX_UNKNOWNS: usize = 20;
 
 /// The worst comes first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-#[non_exhaustive]
 pub enum Severity {
     Down,
     Degraded,

@@ -6,8 +6,10 @@ use crate::imported::{Defect, ImportNote};
 use crate::reference::ObjectRef;
 use crate::text::Lang;
 use kubeloupe_core::Set;
-use kubeloupe_core::controllers::kinds::{CLAIM, CRD, DAEMON_SET, DEPLOYMENT, POD, STATEFUL_SET, VOLUME};
-use kubeloupe_core::controllers::{ADD_ON_KINDS, ROUTE_KINDS, built_in_effect};
+use kubeloupe_core::controllers::internal::kinds::{
+    CLAIM, CRD, DAEMON_SET, DEPLOYMENT, POD, STATEFUL_SET, VOLUME,
+};
+use kubeloupe_core::controllers::internal::{ADD_ON_KINDS, ROUTE_KINDS, built_in_effect};
 use kubeloupe_core::object::{Facts, Name, Object, ObjectKey};
 use kubeloupe_core::sim::World;
 use kubeloupe_core::workloads::{controller_of, is_active};
@@ -50,7 +52,6 @@ const DISK_SOURCES: &str = "awsElasticBlockStore azureDisk cinder fc flexVolume 
 
 /// An object whose result cannot be told from the input.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Unknown {
     /// It is empty if the input does not even name the object.
     pub object: ObjectRef,
@@ -60,7 +61,6 @@ pub struct Unknown {
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum UnknownReason {
     /// An operator may create Pods for it.
     Operator,

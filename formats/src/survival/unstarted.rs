@@ -5,8 +5,8 @@ use super::census::{self, Members, node_of};
 use super::nodes::NodeStates;
 use crate::catalogue::Lang;
 use crate::reference::ObjectRef;
-use kubeloupe_core::controllers::is_healthy;
-use kubeloupe_core::controllers::kinds::{DAEMON_SET, DEPLOYMENT, STATEFUL_SET};
+use kubeloupe_core::controllers::internal::is_healthy;
+use kubeloupe_core::controllers::internal::kinds::{DAEMON_SET, DEPLOYMENT, STATEFUL_SET};
 use kubeloupe_core::object::{Facts, Name, Object};
 use kubeloupe_core::sim::World;
 
@@ -15,7 +15,6 @@ const MAX_DESCRIBED: usize = 20;
 
 /// A Deployment, StatefulSet or DaemonSet that lacks ready Pods.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Unstarted {
     pub object: ObjectRef,
     pub ready: usize,
@@ -67,7 +66,6 @@ pub fn find_unstarted(world: &World) -> impl Iterator<Item = Unstarted> {
 }
 
 /// Why a Pod without a node cannot start. `None` if it only waits for its turn.
-#[doc(hidden)]
 pub fn describe_pending_pod(world: &World, pod: &Object, lang: Lang) -> Option<String> {
     let cause = Cause::of_pending_pod(world, &NodeStates::default(), pod);
     (cause.id() != "unready").then(|| cause.describe(lang))

@@ -8,7 +8,6 @@ const USUAL_START: Duration = Duration::from_secs(30);
 
 /// Something that delays a replacement.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-#[non_exhaustive]
 pub enum Wait {
     Noticing,
     Gate,

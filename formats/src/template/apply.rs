@@ -6,7 +6,8 @@ use super::revisions::{RevisionComparison, TemplateChange};
 use crate::manifest::three_way_patch;
 use crate::wire::to_hashable_value;
 use kubeloupe_core::apiserver::PatchForm;
-use kubeloupe_core::hash::{self, Form, IntegerFormat, Template, go_json};
+use kubeloupe_core::hash::internal::{Form, IntegerFormat, go_json};
+use kubeloupe_core::hash::{self, Template};
 use serde_json::{Value, json};
 
 /// A workload after `kubectl apply`.
@@ -57,6 +58,6 @@ pub(super) fn apply(
     })
 }
 
-pub(super) fn to_json_value(value: &hash::Value) -> Value {
+pub(super) fn to_json_value(value: &hash::internal::Value) -> Value {
     go_json(value, IntegerFormat::Exact).parse().unwrap_or_default()
 }

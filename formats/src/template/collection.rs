@@ -7,7 +7,7 @@ use super::revisions::same_template;
 use crate::dump::inference::InferredVersion;
 use crate::dump::{Note, WatchEvent, keep_flags_after_events};
 use crate::minor::parse_minor;
-use kubeloupe_core::hash::Value;
+use kubeloupe_core::hash::internal::Value;
 use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
 
 /// The output of [`TemplateReader::finish_into`](super::TemplateReader::finish_into).
@@ -63,7 +63,6 @@ impl Templates {
     }
 
     /// The minor version of the newest kubelet, if it is newer than every supported version.
-    #[doc(hidden)]
     pub fn unsupported_kubelet_minor(&self) -> Option<u32> {
         self.newest_kubelet.filter(|&minor| minor > NEWEST_MINOR)
     }

@@ -4,10 +4,8 @@ use super::object::TemplateObject;
 use super::report::format_version;
 use crate::json::to_json;
 use kubeloupe_core::hash::analyse::{COLLISION_ANNOTATION, CollisionSearch, SearchState};
-use kubeloupe_core::hash::{
-    HashError, IntegerFormat, Template, Value, go_json, prepare, replica_set_name,
-    truncates_replica_set_names,
-};
+use kubeloupe_core::hash::internal::{IntegerFormat, Value, go_json, prepare, truncates_replica_set_names};
+use kubeloupe_core::hash::{HashError, Template, replica_set_name};
 use serde::Serialize;
 
 /// Two templates with the same hash, and the names that a Deployment gives their ReplicaSets. Later releases may add

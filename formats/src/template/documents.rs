@@ -11,7 +11,7 @@ use crate::input::{
     SourceDiagnostic, Token,
 };
 use crate::limits::Limit;
-use kubeloupe_core::hash::Value;
+use kubeloupe_core::hash::internal::Value;
 
 /// The top-level fields that are read: those that can hold a template, its owner or its `pod-template-hash` label, and
 /// those of watch events and `Status` errors. All others are skipped, including the contents of Secrets, except for the

@@ -3,11 +3,12 @@
 use super::report::format_version;
 use super::report_text::truncate_value;
 use crate::text::Lang;
-use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
-use kubeloupe_core::hash::{
-    ExpectedType, HashError, MAX_DEPTH, MAX_QUANTITY_BYTES, MAX_QUANTITY_EXPONENT, MAX_TEXT_BYTES,
-    MAX_VALUES, QuantityError, Shape, TemplateLimit,
+use kubeloupe_core::hash::HashError;
+use kubeloupe_core::hash::internal::{
+    ExpectedType, MAX_DEPTH, MAX_QUANTITY_BYTES, MAX_QUANTITY_EXPONENT, MAX_TEXT_BYTES, MAX_VALUES,
+    QuantityError, Shape, TemplateLimit,
 };
+use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
 
 /// Explains why a template cannot be hashed.
 pub fn describe_hash_error(error: &HashError, lang: Lang) -> String {
@@ -139,7 +140,7 @@ fn shape_name(shape: Shape, lang: Lang) -> &'static str {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use kubeloupe_core::hash::{Form, prepare};
+    use kubeloupe_core::hash::internal::{Form, prepare};
 
     #[test]
     fn errors_name_the_field_and_a_remedy() {

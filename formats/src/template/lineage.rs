@@ -2,7 +2,7 @@
 
 use super::TemplateObject;
 use super::apply::to_json_value;
-use kubeloupe_core::hash::Value;
+use kubeloupe_core::hash::internal::Value;
 use serde_json::json;
 
 const REVISION_ANNOTATION: &str = "deployment.kubernetes.io/revision";

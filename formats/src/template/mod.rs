@@ -15,12 +15,18 @@ mod revisions;
 mod rollouts;
 mod values;
 
-pub use crate::wire::number::go_float;
-pub use collection::Templates;
-pub use collision::{CollisionReport, with_image};
-pub use error_text::describe_hash_error;
-pub use lineage::Lineage;
 pub use object::TemplateObject;
 pub use reader::{TemplateReader, read_templates};
-pub use report::{HashOptions, HashReport, parse_minors};
-pub use revisions::{RevisionComparison, TemplateChange, TemplateRevision};
+#[cfg(test)]
+pub(crate) use report::HashReport;
+
+#[doc(hidden)]
+pub mod internal {
+    pub use super::collection::Templates;
+    pub use super::collision::{CollisionReport, with_image};
+    pub use super::error_text::describe_hash_error;
+    pub use super::lineage::Lineage;
+    pub use super::report::{HashOptions, HashReport, parse_minors};
+    pub use super::revisions::RevisionComparison;
+    pub use crate::wire::number::go_float;
+}

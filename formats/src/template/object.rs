@@ -1,4 +1,5 @@
-use kubeloupe_core::hash::{Form, HASH_LABEL, HashError, Template, Value, form_of};
+use kubeloupe_core::hash::internal::{Form, HASH_LABEL, Value, form_of};
+use kubeloupe_core::hash::{HashError, Template};
 
 pub(super) const CONTROLLER_REVISION: &str = "ControllerRevision";
 
@@ -28,7 +29,6 @@ pub struct TemplateObject {
 impl TemplateObject {
     /// The template that a controller hashes. A `pod-template-hash` label in a workload's own template is hashed like any
     /// other, while that of a ReplicaSet is added afterwards (upstream: `getNewReplicaSet`).
-    #[doc(hidden)]
     pub fn hashed_template(&self) -> Result<Template, HashError> {
         let template = self.template.clone()?;
         Ok(match self.kind.as_str() {
@@ -36,7 +36,10 @@ impl TemplateObject {
             _ => template.without_hash_label(),
         })
     }
+}
 
+#[doc(hidden)]
+impl TemplateObject {
     /// The `pod-template-hash` label in a Deployment's own template.
     pub(super) fn own_hash_label(&self) -> Option<&str> {
         let template = self

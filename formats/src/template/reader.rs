@@ -53,6 +53,28 @@ impl<'a> TemplateReader<'a> {
         Ok(reader)
     }
 
+    /// Reads about `bytes` bytes. Returns whether all input has been read.
+    ///
+    /// # Errors
+    /// Fails if the input is invalid or exceeds a limit. After [`Problem::YamlNotBuiltIn`], reading can continue once a
+    /// parser is loaded.
+    pub fn advance(&mut self, bytes: usize) -> Result<bool, LoadError> {
+        self.read(|feed, sink| feed.advance(sink, bytes))
+    }
+
+    /// Reads to the end and returns the objects.
+    ///
+    /// # Errors
+    /// As [`Self::advance`]. Also fails if there is no template.
+    pub fn finish(self) -> Result<Vec<TemplateObject>, LoadError> {
+        let mut templates = Templates::default();
+        self.finish_into(&mut templates)?;
+        Ok(templates.into_objects())
+    }
+}
+
+#[doc(hidden)]
+impl<'a> TemplateReader<'a> {
     /// Creates a reader without sources.
     pub fn with_limits(limits: Limits) -> Self {
         TemplateReader {
@@ -102,25 +124,6 @@ impl<'a> TemplateReader<'a> {
     /// The number of bytes read so far, and the total.
     pub fn progress(&self) -> (u64, u64) {
         self.feed.progress()
-    }
-
-    /// Reads about `bytes` bytes. Returns whether all input has been read.
-    ///
-    /// # Errors
-    /// Fails if the input is invalid or exceeds a limit. After [`Problem::YamlNotBuiltIn`], reading can continue once a
-    /// parser is loaded.
-    pub fn advance(&mut self, bytes: usize) -> Result<bool, LoadError> {
-        self.read(|feed, sink| feed.advance(sink, bytes))
-    }
-
-    /// Reads to the end and returns the objects.
-    ///
-    /// # Errors
-    /// As [`Self::advance`]. Also fails if there is no template.
-    pub fn finish(self) -> Result<Vec<TemplateObject>, LoadError> {
-        let mut templates = Templates::default();
-        self.finish_into(&mut templates)?;
-        Ok(templates.into_objects())
     }
 
     /// Reads to the end and adds the objects and notes to `templates`.

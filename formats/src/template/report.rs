@@ -11,11 +11,12 @@ use kubeloupe_core::hash::analyse::{
     AnnotatedDump, Difference, DumpedTexts, HashSource, Origin, compare, explain, find_hash_sources,
     find_sources_with_label,
 };
-use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
-use kubeloupe_core::hash::{
-    Certainty, Form, HASH_LABEL, HashError, IntegerFormat, PreparedTemplate, Value, controller_revision_name,
-    prepare, replica_set_name, revision_data, revision_hash, truncates_replica_set_names, unknown_fields,
+use kubeloupe_core::hash::internal::{
+    Certainty, Form, HASH_LABEL, IntegerFormat, PreparedTemplate, Value, controller_revision_name, prepare,
+    revision_data, revision_hash, truncates_replica_set_names, unknown_fields,
 };
+use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
+use kubeloupe_core::hash::{HashError, replica_set_name};
 use kubeloupe_core::versions::DEFAULT_MINOR;
 use serde::Serialize;
 

@@ -59,7 +59,6 @@ impl HashReport {
     }
 
     /// For each manifest of a running workload, whether applying it replaces the pods.
-    #[doc(hidden)]
     pub fn answers(&self, lang: Lang) -> Vec<String> {
         self.rollouts
             .iter()

@@ -3,8 +3,8 @@
 use super::TemplateObject;
 use super::lineage::{Lineage, owner_groups};
 use kubeloupe_core::hash::analyse::{FieldChange, field_changes};
+use kubeloupe_core::hash::internal::{IntegerFormat, Value, go_json, prepare};
 use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
-use kubeloupe_core::hash::{IntegerFormat, Value, go_json, prepare};
 use serde::Serialize;
 
 /// The revisions of one controller of ReplicaSets or ControllerRevisions.
@@ -20,7 +20,6 @@ pub(super) struct RevisionHistory {
 
 /// What changed from one revision to the next.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct RevisionComparison {
     /// The older revision.
@@ -37,7 +36,6 @@ pub struct RevisionComparison {
 
 /// One side of a comparison of revisions.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct TemplateRevision {
     /// `ReplicaSet`, `ControllerRevision`, or the workload's kind for a template that matches no revision.
@@ -51,7 +49,6 @@ pub struct TemplateRevision {
 
 /// A changed field of a pod template.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct TemplateChange {
     /// The JSON path. Indexes refer to the newer template, except the index of a removed element.

@@ -4,7 +4,7 @@ use crate::error::{self, Expected, Problem};
 use crate::input::{Context, MapReader, ReadError, Seed, Segment, SeqReader, SerdeAdapter, Token};
 use crate::limits::Limit;
 use crate::wire::number::go_float;
-use kubeloupe_core::hash::Value;
+use kubeloupe_core::hash::internal::Value;
 use serde::Deserializer;
 use serde::de::Error;
 

@@ -5,8 +5,9 @@ use super::validation_message::{
 };
 use crate::json::to_json;
 use crate::wire;
+use kubeloupe_core::apiserver::internal::NameForm;
 use kubeloupe_core::apiserver::{
-    Cause, CauseReason, Cluster, DeleteOptions, Field, NameForm, OwnerPatch, Reason, Request, Status, Verb,
+    Cause, CauseReason, Cluster, DeleteOptions, Field, OwnerPatch, Reason, Request, Status, Verb,
 };
 use kubeloupe_core::object::{Kind, Name, OwnerReference};
 use kubeloupe_core::versions::Switch;

@@ -281,7 +281,7 @@ impl Changes<'_> {
 }
 
 /// Formats a taint as kubectl does: `key:Effect` or `key=value:Effect`.
-pub fn taint_text(names: &Names, taint: &Taint) -> String {
+pub(crate) fn taint_text(names: &Names, taint: &Taint) -> String {
     let (key, effect) = (names.text(taint.key), names.text(taint.effect));
     match names.text(taint.value) {
         "" => format!("{key}:{effect}"),

@@ -4,7 +4,8 @@ use super::effect::Formatter;
 use super::part::{Part, identifier, owner_part, parts};
 use crate::wire;
 use kubeloupe_core::gc::Identity;
-use kubeloupe_core::sim::{Decision, NamespaceDecision};
+use kubeloupe_core::sim::Decision;
+use kubeloupe_core::sim::internal::NamespaceDecision;
 
 impl Formatter<'_> {
     pub(super) fn decision_parts(&self, item: &Identity, decision: &Decision) -> Vec<Part> {

@@ -3,8 +3,8 @@
 use super::Lang;
 use super::part::{join, object_part};
 use crate::condition;
-use kubeloupe_core::analyse::Reason;
 use kubeloupe_core::analyse::diagnosis::{Blocker, Edit, Finding, Link, Outcome, Problem, ReferenceFault};
+use kubeloupe_core::analyse::internal::Reason;
 use kubeloupe_core::apiserver::{Cause, CauseReason, Cluster};
 use kubeloupe_core::gc::Identity;
 use kubeloupe_core::object::{GroupError, Name};
@@ -154,7 +154,7 @@ fn fault_text(fault: ReferenceFault, owner: &str, related_objects: &str, kind: &
 }
 
 /// Describes one entry in a finding's chain of blockers: what the entry's object waits for.
-pub fn link_text(link: &Link, cluster: &Cluster, lang: Lang) -> String {
+pub(crate) fn link_text(link: &Link, cluster: &Cluster, lang: Lang) -> String {
     let names = &cluster.names;
     match &link.blocker {
         // `link.of` is the object that waits. A claim or a volume waits for the object that uses it, not for a dependent.
@@ -175,7 +175,7 @@ pub fn link_text(link: &Link, cluster: &Cluster, lang: Lang) -> String {
 }
 
 /// Describes what blocks a deletion.
-pub fn finding_blocker_text(blocker: &Blocker, cluster: &Cluster, lang: Lang) -> String {
+pub(crate) fn finding_blocker_text(blocker: &Blocker, cluster: &Cluster, lang: Lang) -> String {
     let names = &cluster.names;
     let name_of = |identity: &Identity| join(&[object_part(names, *identity)]);
     match blocker {
@@ -286,7 +286,7 @@ fn cause_text(cause: &Cause, lang: Lang) -> &'static str {
 }
 
 /// Instructions for an edit that has no kubectl command.
-pub fn edit_without_command(edit: &Edit, lang: Lang) -> Option<&'static str> {
+pub(crate) fn edit_without_command(edit: &Edit, lang: Lang) -> Option<&'static str> {
     match edit {
         Edit::RepairWholeDiscovery => Some(tr!(lang, advice_fix_discovery)),
         Edit::Recreate(_) => Some(tr!(lang, advice_cause_overwritten_uids)),

@@ -10,9 +10,8 @@ use super::surprise::KeptDeadline;
 use kubeloupe_core::apiserver::Change;
 use kubeloupe_core::gc::{GraphChangeKind, Identity, ResyncOutcome};
 use kubeloupe_core::object::{KindId, Kinds, Name, Names, Object};
-use kubeloupe_core::sim::{
-    Actor, Effect, Item, QueueName, QueueReason, ReferenceClass, ReferenceClassReason, Watcher,
-};
+use kubeloupe_core::sim::internal::ReferenceClassReason;
+use kubeloupe_core::sim::{Actor, Effect, Item, QueueName, QueueReason, ReferenceClass, Watcher};
 
 /// Describes an effect in one sentence.
 pub fn sentence(effect: &Effect, names: &Names, kinds: &Kinds, lang: Lang) -> String {

@@ -9,7 +9,7 @@ use kubeloupe_core::workloads::deployment::DeploymentEvent;
 use kubeloupe_core::workloads::replica_set::PodEvent;
 
 /// The message of an Event, exactly as its controller writes it.
-pub fn event_message(names: &Names, record: &EventRecord) -> String {
+pub(crate) fn event_message(names: &Names, record: &EventRecord) -> String {
     match record.reason {
         EventReason::OwnerRefInvalidNamespace { owner } => {
             let text = |name: Name| names.text(name);
@@ -51,7 +51,7 @@ fn pod_description(names: &Names, record: &EventRecord) -> String {
 }
 
 /// The type, reason and message of an Event about the object called `name`, exactly as the controller writes them.
-pub fn workload_event(
+pub(crate) fn workload_event(
     context: MessageContext<'_>,
     name: &str,
     event: &WorkloadEvent,

@@ -49,7 +49,6 @@ fn describe_budget(cluster: &Cluster, budget: &Budget, lang: Lang) -> String {
 }
 
 /// Says why `pods` stay on their node.
-#[doc(hidden)]
 pub fn describe_hold(cluster: &Cluster, pods: &[ObjectKey], hold: &Hold, lang: Lang) -> String {
     let pods = names(cluster, pods, lang);
     match hold {
@@ -73,7 +72,6 @@ pub fn describe_hold(cluster: &Cluster, pods: &[ObjectKey], hold: &Hold, lang: L
 }
 
 /// One sentence for each distinct reason.
-#[doc(hidden)]
 pub fn describe_holds(cluster: &Cluster, holds: &[(ObjectKey, Hold)], lang: Lang) -> Vec<String> {
     let mut sentences = Vec::new();
     for (index, (_, hold)) in holds.iter().enumerate() {

@@ -23,20 +23,31 @@ mod workload_effect;
 #[doc(inline)]
 pub use crate::catalogue::Lang;
 pub use crate::error::message::describe_error;
-pub use crate::wire::workload_message::{MessageContext, condition_message, sync_error_message};
-pub use api_message::status_message;
-pub use changes::taint_text;
-pub use diagnosis::{edit_without_command, finding_blocker_text, link_text, outcome, problem};
-pub use effect::{sentence, sentence_parts};
-pub use event_message::{event_message, workload_event};
-pub use hold::{describe_hold, describe_holds};
-pub use node_effect::{node_effect_id, zone_name};
-pub use note::{describe_note, describe_notes, rejection_note};
-pub use part::{Part, join};
-pub use request::{describe_command, describe_request};
-pub use rule::{RULES, RuleEntry, UpstreamSource, rule, rule_entry};
-pub use switch::describe_switch;
+pub(crate) use changes::taint_text;
+pub(crate) use diagnosis::{edit_without_command, link_text};
+pub(crate) use event_message::{event_message, workload_event};
+pub(crate) use node_effect::node_effect_id;
+pub use note::describe_notes;
+pub(crate) use note::rejection_note;
+pub(crate) use switch::describe_switch;
 pub(crate) use validation_message::label_error;
-pub use validation_message::{label_key_errors, label_value_errors};
-pub use verdict::{assumption, blocker_text, explanation, object_outcome_text, reason};
-pub use workload_effect::workload_key;
+pub(crate) use verdict::{blocker_text, object_outcome_text};
+
+pub(crate) use internal::*;
+
+#[doc(hidden)]
+pub mod internal {
+    pub use super::api_message::status_message;
+    pub use super::diagnosis::{outcome, problem};
+    pub use super::effect::{sentence, sentence_parts};
+    pub use super::hold::{describe_hold, describe_holds};
+    pub use super::node_effect::zone_name;
+    pub use super::note::describe_note;
+    pub use super::part::{Part, join};
+    pub use super::request::{describe_command, describe_request};
+    pub use super::rule::{RULES, UpstreamSource, rule, rule_entry};
+    pub use super::validation_message::{label_key_errors, label_value_errors};
+    pub use super::verdict::{assumption, explanation, reason};
+    pub use super::workload_effect::workload_key;
+    pub use crate::wire::workload_message::sync_error_message;
+}

@@ -196,7 +196,7 @@ fn skip_reason_text(reason: SkipReason, lang: Lang) -> &'static str {
 }
 
 /// The id of an effect's type in traces.
-pub fn node_effect_id(effect: &NodeEffect) -> &'static str {
+pub(crate) fn node_effect_id(effect: &NodeEffect) -> &'static str {
     match effect {
         NodeEffect::Passed { .. } => "nodesPassed",
         NodeEffect::Silent { .. } => "nodeSilent",

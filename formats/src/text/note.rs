@@ -14,7 +14,7 @@ use std::collections::{BTreeMap, BTreeSet};
 const MAX_NAMED: usize = 3;
 
 /// Describes a scenario action that the API server rejected.
-pub fn rejection_note(
+pub(crate) fn rejection_note(
     lang: Lang,
     time: &str,
     request: &str,

@@ -76,7 +76,7 @@ pub(super) fn request_parts(names: &Names, kinds: &Kinds, request: &Request) -> 
             });
             condition.into_iter().chain(uid).chain(version).collect()
         }
-        Verb::Get | Verb::List | Verb::Create(_) | Verb::Update(_) => Vec::new(),
+        Verb::Get | Verb::List | Verb::Create(_) | Verb::Evict | Verb::Update(_) => Vec::new(),
     };
     if !details.is_empty() {
         parts.push(text(format!(" ({})", details.join(", "))));
@@ -88,7 +88,7 @@ fn method(verb: &Verb) -> &'static str {
     match verb {
         Verb::Get => "GET",
         Verb::List => "LIST",
-        Verb::Create(_) => "POST",
+        Verb::Create(_) | Verb::Evict => "POST",
         Verb::Patch(_) => "PATCH",
         Verb::Update(_) | Verb::UpdateStatus(_) | Verb::UpdateNamespaceStatus(_) | Verb::Finalize(_) => "PUT",
         Verb::Delete(_) => "DELETE",

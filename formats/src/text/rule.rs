@@ -15,7 +15,6 @@ static FORECAST_REASONS: Table<[&str; 2]> = include!(concat!(env!("OUT_DIR"), "/
 
 /// A rule's entry in one language.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct RuleEntry {
     /// A short heading.
     pub title: &'static str,
@@ -27,7 +26,6 @@ pub struct RuleEntry {
 
 /// A declaration in the Kubernetes repository.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct UpstreamSource {
     /// The Kubernetes release, such as `1.37.2`.
     pub version: &'static str,

@@ -1,14 +1,13 @@
 //! Right outcomes that look like faults without their reason. Each has one sentence, which reports and steps share.
 
 use super::Lang;
-use kubeloupe_core::controllers::skips_reclaim_policy;
+use kubeloupe_core::controllers::internal::skips_reclaim_policy;
 use kubeloupe_core::nodes::NodeEffect;
 use kubeloupe_core::object::{Name, Names, Object, Time};
 use kubeloupe_core::sim::{Effect, Rule, World};
 
 /// An eviction that keeps its deadline although the pod's toleration time has changed.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct KeptDeadline {
     pub namespace: Name,
     pub name: Name,

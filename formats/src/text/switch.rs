@@ -3,7 +3,7 @@ use kubeloupe_core::versions::Switch;
 
 /// Describes in one sentence how Kubernetes behaves with `switch` on or off. A [`Switch`] is a behaviour that differs
 /// between Kubernetes versions.
-pub fn describe_switch(switch: Switch, on: bool, lang: Lang) -> &'static str {
+pub(crate) fn describe_switch(switch: Switch, on: bool, lang: Lang) -> &'static str {
     match switch {
         Switch::GcDeleteUsesResourceVersion if on => tr!(lang, switch_gc_delete_uses_resource_version_on),
         Switch::GcDeleteUsesResourceVersion => tr!(lang, switch_gc_delete_uses_resource_version_off),

@@ -1,6 +1,6 @@
 //! Reproduces the API server's messages for invalid names and labels.
 
-use kubeloupe_core::apiserver::NameForm;
+use kubeloupe_core::apiserver::internal::NameForm;
 
 pub(super) const DNS_LABEL_PATTERN: &str = "[a-z0-9]([-a-z0-9]*[a-z0-9])?";
 const NAME_PART_PATTERN: &str = "([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]";
@@ -43,7 +43,6 @@ pub(crate) fn label_error(name: &str) -> String {
 }
 
 /// All errors in a label key, in the order in which the API server checks for them.
-#[doc(hidden)]
 pub fn label_key_errors(key: &str) -> Vec<String> {
     let syntax_error = regex_error(
         "must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character",
@@ -84,7 +83,6 @@ pub fn label_key_errors(key: &str) -> Vec<String> {
 }
 
 /// All errors in a label value.
-#[doc(hidden)]
 pub fn label_value_errors(value: &str) -> Vec<String> {
     let mut errors = Vec::new();
     if value.len() > 63 {

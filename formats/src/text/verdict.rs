@@ -2,11 +2,11 @@
 
 use super::Lang;
 use super::part::{join, object_part};
-use kubeloupe_core::analyse::{Assumption, ExplanationStep, ObjectOutcome, Reason, WaitsFor};
+use kubeloupe_core::analyse::internal::{Assumption, ExplanationStep, ObjectOutcome, Reason, WaitsFor};
 use kubeloupe_core::object::{Kinds, Name, Names};
 
 /// The display name of an object's outcome.
-pub fn object_outcome_text(outcome: ObjectOutcome, lang: Lang) -> &'static str {
+pub(crate) fn object_outcome_text(outcome: ObjectOutcome, lang: Lang) -> &'static str {
     match outcome {
         ObjectOutcome::Deleted => tr!(lang, verdict_outcome_deleted),
         ObjectOutcome::Orphaned => tr!(lang, verdict_outcome_orphaned),
@@ -54,7 +54,7 @@ pub fn explanation(step: &ExplanationStep, lang: Lang) -> &'static str {
 }
 
 /// Describes what an object waits for. The English text is also the syntax of scenario files and results.
-pub fn blocker_text(blocker: &WaitsFor, names: &Names, lang: Lang) -> String {
+pub(crate) fn blocker_text(blocker: &WaitsFor, names: &Names, lang: Lang) -> String {
     match blocker {
         WaitsFor::Finalizer(finalizer) => {
             tr!(lang, verdict_waits_finalizer, finalizer = names.text(*finalizer))

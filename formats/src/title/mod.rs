@@ -42,7 +42,6 @@ impl Operation {
 
 /// An action, up to and including one of its steps.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct ActionTitle {
     /// The position after the action's first step.
     pub first_position: usize,

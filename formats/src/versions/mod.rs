@@ -10,8 +10,9 @@ pub use table::{changes_text, table_text};
 use crate::json::to_json;
 use crate::text::{Lang, describe_switch};
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::versions::{
-    EnabledVersions, Evidence, FIXED_SWITCHES, FixedSwitch, Part, RELEASE_CANDIDATE, Switch,
+use kubeloupe_core::versions::Switch;
+use kubeloupe_core::versions::internal::{
+    EnabledVersions, Evidence, FIXED_SWITCHES, FixedSwitch, Part, RELEASE_CANDIDATE,
 };
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -27,7 +28,7 @@ pub struct VersionChange {
     /// 1 if the change affects which objects survive, or what is evicted and when. 2 if it affects only requests,
     /// retries, status codes, Events or messages.
     pub priority: u32,
-    /// The affected component; see [`part_id`].
+    /// The affected component; see `part_id`.
     pub part: &'static str,
     /// The ids of the affected rules, such as `GC-12`.
     pub rules: &'static [&'static str],
@@ -78,7 +79,6 @@ fn is_on_in_version(range: EnabledVersions, minor: u32) -> bool {
 
 /// A note that the simulation of 1.`minor` was compared only with a release candidate. Returns `None` for other
 /// versions.
-#[doc(hidden)]
 pub fn release_candidate_note(minor: u32, lang: Lang) -> Option<String> {
     let (_, candidate) = RELEASE_CANDIDATE.filter(|(candidate_minor, _)| *candidate_minor == minor)?;
     Some(tr!(
@@ -103,7 +103,7 @@ pub struct SwitchReport {
     pub until: Option<String>,
     /// See [`VersionChange::priority`].
     pub priority: u32,
-    /// The affected component; see [`part_id`].
+    /// The affected component; see `part_id`.
     pub part: &'static str,
     /// The ids of the affected rules.
     pub rules: &'static [&'static str],
@@ -204,7 +204,6 @@ fn describe_fixed_switch(switch: FixedSwitch, lang: Lang) -> (&'static str, &'st
             tr!(lang, switch_statefulset_recreate_strategy_off),
             tr!(lang, switch_statefulset_recreate_strategy_on),
         ),
-        _ => ("", ""),
     }
 }
 
@@ -227,7 +226,7 @@ pub(crate) fn overridden_switches(cluster: &Cluster) -> BTreeMap<&'static str, b
 }
 
 /// The id of a component in text and JSON reports.
-pub fn part_id(part: Part) -> &'static str {
+pub(crate) fn part_id(part: Part) -> &'static str {
     match part {
         Part::GarbageCollector => "garbagecollector",
         Part::Namespaces => "namespace",

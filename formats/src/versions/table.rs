@@ -4,7 +4,8 @@ use super::{SwitchReport, is_on_in_version, release_candidate_note, switch_rows}
 use crate::text::{Lang, describe_note};
 use crate::version_choice::older_minor_note;
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::versions::{COMPARED_MINORS, EnabledVersions, SUPPORTED_MINORS};
+use kubeloupe_core::versions::SUPPORTED_MINORS;
+use kubeloupe_core::versions::internal::{COMPARED_MINORS, EnabledVersions};
 
 /// Lists every switch as plain text, the newest first.
 pub fn table_text(lang: Lang) -> String {

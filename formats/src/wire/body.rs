@@ -11,7 +11,7 @@ use serde_json::{Map, Value, json};
 /// contain the namespace controller's messages.
 pub fn body(names: &Names, verb: &Verb) -> Option<Value> {
     match verb {
-        Verb::Get | Verb::List | Verb::UpdateNamespaceStatus(_) | Verb::Finalize(_) => None,
+        Verb::Get | Verb::List | Verb::UpdateNamespaceStatus(_) | Verb::Finalize(_) | Verb::Evict => None,
         // The body is a whole object, which cannot be reproduced from the few fields that are simulated.
         Verb::Update(_) | Verb::UpdateStatus(_) => None,
         Verb::Create(create) => {

@@ -10,7 +10,7 @@ use std::sync::Arc;
 const DEFAULT_GRACE_S: i64 = 30;
 
 /// Reads the body of a POST. `kind_name` is the name of `kind`, such as `Pod`.
-pub fn read_create(
+pub(crate) fn read_create(
     names: &mut Names,
     kind: KindId,
     kind_name: &str,

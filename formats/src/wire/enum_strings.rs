@@ -74,7 +74,7 @@ pub fn verb(verb: &Verb) -> &'static str {
     match verb {
         Verb::Get => "get",
         Verb::List => "list",
-        Verb::Create(_) => "create",
+        Verb::Create(_) | Verb::Evict => "create",
         Verb::Patch(_) => "patch",
         Verb::Update(_) | Verb::UpdateStatus(_) | Verb::UpdateNamespaceStatus(_) | Verb::Finalize(_) => "put",
         Verb::Delete(_) => "delete",

@@ -19,19 +19,18 @@ mod workload;
 pub(crate) mod workload_message;
 
 pub use body::body;
-pub use create::read_create;
+pub(crate) use create::read_create;
 pub use enum_strings::{cause_reason, field_path, policy, reason, verb};
-pub use error::{WireError, WireProblem};
+pub(crate) use error::{WireError, WireProblem};
 pub use metadata::{metadata, owner_reference};
 pub(crate) use object_json::core_json;
 pub use object_json::{kind_declaration, object_json, object_metadata_json};
 pub use patch::read_patch;
 pub use request::{read_delete_options, read_request, resolve_kind};
 pub use status::status;
+pub(crate) use template::TemplateHasher;
 pub(crate) use template::without_hash_label;
-pub use template::{HashedTemplate, TemplateHasher, hash_template, read_template, to_hashable_value};
+pub use template::{HashedTemplate, hash_template, read_template, to_hashable_value};
 pub(crate) use workload::{MINOR_KEY, selector_matches, with_deployment_defaults};
-pub use workload::{
-    WorkloadReader, check_workload, conditions, is_workload_annotation, keep_template, read_deployment,
-    read_pod, read_replica_set, selector, workload_facts,
-};
+pub use workload::{WorkloadReader, conditions, read_deployment, read_pod, read_replica_set, selector};
+pub(crate) use workload::{check_workload, is_workload_annotation, keep_template, workload_facts};

@@ -5,8 +5,9 @@ use super::metadata::read_labels;
 use super::template::to_hashable_value;
 use super::workload::{read_i32, read_selector};
 use super::{WireError, WireProblem};
-use kubeloupe_core::hash::{
-    Form, IntegerFormat, PreparedTemplate, Template, form_of, go_json, prepare, revision_data,
+use kubeloupe_core::hash::Template;
+use kubeloupe_core::hash::internal::{
+    Form, IntegerFormat, PreparedTemplate, form_of, go_json, prepare, revision_data,
 };
 use kubeloupe_core::object::{
     Names, RevisionFacts, RevisionOwnerFacts, RevisionOwnerSpec, RevisionOwnerStatus,

@@ -3,7 +3,8 @@ use super::metadata::{read_interned_strings, read_labels};
 use super::tolerations::read_tolerations;
 use super::{WireError, WireProblem};
 use crate::wire::number::go_float;
-use kubeloupe_core::hash::{self, Form, HashError, Template, form_of, prepare};
+use kubeloupe_core::hash::internal::{Form, form_of, prepare};
+use kubeloupe_core::hash::{self, HashError, Template};
 use kubeloupe_core::object::{Name, Names, PodDetail, PodFacts, PodPhase, PodTemplate};
 use kubeloupe_core::versions::DEFAULT_MINOR;
 use serde_json::Value;
@@ -30,7 +31,6 @@ pub trait TemplateHasher {
     fn hash(&mut self, template: &Value) -> Option<HashedTemplate>;
 
     /// Like [`Self::hash`], for a template that may have the label.
-    #[doc(hidden)]
     fn hash_ignoring_label(&mut self, template: &Value) -> Option<HashedTemplate> {
         self.hash(&without_hash_label(template))
     }
@@ -55,8 +55,8 @@ pub fn hash_template(template: &Value, minor: u32, form: Option<Form>) -> Option
 }
 
 /// Converts a JSON value to the representation that the hashing code uses.
-pub fn to_hashable_value(value: &Value) -> hash::Value {
-    hash::Value::from_json(value, go_float)
+pub fn to_hashable_value(value: &Value) -> hash::internal::Value {
+    hash::internal::Value::from_json(value, go_float)
 }
 
 /// The path of the value that keeps the API server from decoding a template.

@@ -13,10 +13,11 @@ use super::{WireError, WireProblem};
 use crate::epoch::Epoch;
 use crate::wire::workload_message::condition_message;
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::object::Contents;
+use kubeloupe_core::object::internal::Contents;
+use kubeloupe_core::object::internal::Message;
 use kubeloupe_core::object::{
     ConditionStatus, DeploymentFacts, DeploymentSpec, DeploymentStatus, Expression, IntOrPercent,
-    LabelSelector, List, Message, Name, Names, Operator, PodCondition, PodDetail, PodFacts, ReplicaSetFacts,
+    LabelSelector, List, Name, Names, Operator, PodCondition, PodDetail, PodFacts, ReplicaSetFacts,
     ReplicaSetSpec, ReplicaSetStatus, Strategy, StrategyKind, Time, WorkloadCondition,
 };
 use kubeloupe_core::object::{Facts, KindId, Kinds};
@@ -29,7 +30,7 @@ pub struct WorkloadReader<'a, T> {
     pub names: &'a mut Names,
     /// The wall-clock time of simulated time 0.
     pub epoch: Epoch,
-    /// The [`TemplateHasher`] that hashes the workload's pod template.
+    /// The `TemplateHasher` that hashes the workload's pod template.
     pub template: T,
     /// Selects the annotations to keep, by key.
     pub keep_annotation: fn(&str) -> bool,
@@ -300,7 +301,7 @@ pub fn conditions(cluster: &Cluster, epoch: Epoch, conditions: &[WorkloadConditi
 pub(crate) const MINOR_KEY: &str = "minor";
 
 /// Whether a workload controller reads the annotation `key`. Only those annotations are kept.
-pub fn is_workload_annotation(key: &str) -> bool {
+pub(crate) fn is_workload_annotation(key: &str) -> bool {
     matches!(
         key,
         POD_DELETION_COST
@@ -314,7 +315,7 @@ pub fn is_workload_annotation(key: &str) -> bool {
 
 /// Reads the facts of a workload, a revision or a pod. Returns `None` for other kinds, or if a field has the wrong
 /// type.
-pub fn workload_facts(
+pub(crate) fn workload_facts(
     names: &mut Names,
     kinds: &Kinds,
     kind: KindId,
@@ -328,7 +329,7 @@ pub fn workload_facts(
 }
 
 /// Keeps the whole template of a workload whose manifest is `object`.
-pub fn keep_template(contents: &mut Contents, facts: &Facts, object: &Value) {
+pub(crate) fn keep_template(contents: &mut Contents, facts: &Facts, object: &Value) {
     let template = match facts {
         Facts::Deployment(deployment) => Some(&deployment.spec.template),
         Facts::ReplicaSet(replica_set) => Some(&replica_set.spec.template),
@@ -342,7 +343,7 @@ pub fn keep_template(contents: &mut Contents, facts: &Facts, object: &Value) {
 
 /// Checks that the fields of `object` have the right types. It is read as a pod if `is_pod` is true, as a Deployment if
 /// its `kind` says so, and otherwise as a ReplicaSet.
-pub fn check_workload(names: &mut Names, is_pod: bool, object: &Value) -> Result<(), WireError> {
+pub(crate) fn check_workload(names: &mut Names, is_pod: bool, object: &Value) -> Result<(), WireError> {
     let (group, kind) = match object["kind"].as_str() {
         _ if is_pod => ("", "Pod"),
         Some(kind @ "Deployment") => ("apps", kind),

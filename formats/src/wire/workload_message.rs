@@ -2,7 +2,8 @@
 
 use crate::epoch::Epoch;
 use kubeloupe_core::apiserver::{Cluster, Reason};
-use kubeloupe_core::object::{IntOrPercent, KindId, Kinds, Message, Name, Names, Operator, Subject, Time};
+use kubeloupe_core::object::internal::{Message, Subject};
+use kubeloupe_core::object::{IntOrPercent, KindId, Kinds, Name, Names, Operator, Time};
 use kubeloupe_core::workloads::{ApiError, CannotAdopt, SyncError};
 
 /// The tables that resolve the names and kinds in a message.
@@ -22,7 +23,11 @@ impl<'a> From<&'a Cluster> for MessageContext<'a> {
 }
 
 /// The message of a condition.
-pub fn condition_message<'a>(cx: impl Into<MessageContext<'a>>, epoch: Epoch, message: &Message) -> String {
+pub(crate) fn condition_message<'a>(
+    cx: impl Into<MessageContext<'a>>,
+    epoch: Epoch,
+    message: &Message,
+) -> String {
     let cx: MessageContext<'_> = cx.into();
     let text = |name: Name| cx.names.text(name);
     let subject_name = |subject: Subject| match subject {

@@ -14,8 +14,8 @@ use crate::level::Level;
 use crate::moves::Move;
 use crate::program::{Exit, ReadSource, Statement, WriteMethod};
 use crate::state::State;
+use kubeloupe_core::apiserver::Change;
 use kubeloupe_core::apiserver::Response;
-use kubeloupe_core::sim::Change;
 use kubeloupe_formats::text::Lang;
 use kubeloupe_formats::wire;
 

@@ -8,9 +8,9 @@ use crate::level::Level;
 use crate::program::{Condition, ReadSource, Statement};
 use crate::report::{Call, LineResult, MoveEvent, MoveReport};
 use crate::state::{State, triggers_reconcile};
+use kubeloupe_core::apiserver::Change;
 use kubeloupe_core::apiserver::{CauseReason, Field, Reason, Verb};
 use kubeloupe_core::object::ObjectKey;
-use kubeloupe_core::sim::Change;
 use kubeloupe_formats::text::Lang;
 
 /// The sentences that describe a move. `state` is the state after the move.

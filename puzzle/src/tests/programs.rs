@@ -6,7 +6,7 @@ use crate::Puzzle;
 use crate::failure::Failure;
 use crate::search::{Scope, SearchResult, Verdict};
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::scenario::read_tree;
+use kubeloupe_formats::scenario::internal::read_tree;
 use serde::Deserialize;
 
 #[derive(Deserialize)]

@@ -9,7 +9,7 @@ use crate::moves::Move;
 use crate::program::{Line, Program, Statement};
 use crate::search::{Scope, Search, SearchResult, Verdict};
 use crate::state::State;
-use kubeloupe_core::sim::Random;
+use kubeloupe_core::sim::internal::Random;
 use kubeloupe_core::{Map, Set};
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;

@@ -1,6 +1,6 @@
 use super::clusters::{empty_cluster, owner_with_dependents};
 use super::memory::resident_memory;
-use kubeloupe_core::analyse::warm_up;
+use kubeloupe_core::analyse::internal::warm_up;
 use kubeloupe_core::apiserver::{DeleteOptions, Policy, Request, Target, Verb};
 use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::controllers::ControllerSet;

@@ -1,6 +1,7 @@
 use kubeloupe_core::hash::analyse::{CollisionSearch, SearchState, find_hash_sources};
+use kubeloupe_core::hash::internal::{Form, prepare};
 use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
-use kubeloupe_core::hash::{Form, Template, pod_template_hash, prepare};
+use kubeloupe_core::hash::{Template, pod_template_hash};
 use serde_json::Value;
 use std::path::Path;
 use std::time::Instant;

@@ -11,7 +11,8 @@ use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::object::{Duration, Name, Time};
 use kubeloupe_core::sim::Flags;
 use kubeloupe_core::sim::Latency;
-use kubeloupe_core::sim::{Action, Call, Config, Effect, Effects, Fault, Random, Schedule, World};
+use kubeloupe_core::sim::internal::{Effects, Random};
+use kubeloupe_core::sim::{Action, Call, Config, Effect, Fault, Schedule, World};
 use kubeloupe_formats::wire;
 use serde_json::{Value, json};
 

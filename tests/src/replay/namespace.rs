@@ -9,9 +9,8 @@ use kubeloupe_core::namespace::{NamespaceContext, NamespaceController};
 use kubeloupe_core::object::{
     DiscoveryFailure, Duration, Facts, KindId, Name, NamespaceFacts, NamespacePhase, Object, ObjectKey, Time,
 };
-use kubeloupe_core::sim::{
-    Actor, Config, Decision, Effect, Effects, NamespaceDecision, QueueName, QueueReason, WorkerId,
-};
+use kubeloupe_core::sim::internal::{Effects, NamespaceDecision};
+use kubeloupe_core::sim::{Actor, Config, Decision, Effect, QueueName, QueueReason, WorkerId};
 use kubeloupe_formats::{condition, wire};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;

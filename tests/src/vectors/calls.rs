@@ -19,6 +19,7 @@ pub(super) fn format_call(table: &ObjectTable, cluster: &Cluster, call: &Call) -
         Verb::Update(_) => ("UPDATE", Vec::new()),
         Verb::UpdateStatus(_) | Verb::UpdateNamespaceStatus(_) => ("STATUS", Vec::new()),
         Verb::Finalize(_) => ("FINALIZE", Vec::new()),
+        Verb::Evict => ("EVICT", Vec::new()),
         Verb::Delete(options) => ("DELETE", format_options(cluster, options)),
         Verb::DeleteCollection(options) => ("DELETECOLLECTION", format_options(cluster, options)),
     };

@@ -1,7 +1,8 @@
 //! Healthy, partial and anonymized dumps get no false alarm and no mutating command.
 
 use super::*;
-use kubeloupe_core::analyse::{Cascade, ObjectOutcome};
+use kubeloupe_core::analyse::Cascade;
+use kubeloupe_core::analyse::internal::ObjectOutcome;
 use kubeloupe_formats::dump::Note;
 
 #[test]

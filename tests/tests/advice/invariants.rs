@@ -3,7 +3,8 @@
 use kubeloupe_core::analyse::diagnosis::{Edit, Outcome};
 use kubeloupe_core::object::{KindSource, Object};
 use kubeloupe_core::sim::{Schedule, World};
-use kubeloupe_formats::diagnosis::{Findings, StepReport};
+use kubeloupe_formats::diagnosis::Findings;
+use kubeloupe_formats::diagnosis::internal::StepReport;
 use kubeloupe_formats::forecast::Forecaster;
 use kubeloupe_formats::text::Lang;
 use std::collections::BTreeSet;

@@ -1,7 +1,7 @@
 //! Advice for random clusters passes the checks in the `invariants` module.
 
 use super::*;
-use kubeloupe_core::sim::Random;
+use kubeloupe_core::sim::internal::Random;
 use std::collections::BTreeSet;
 
 fn random_cluster(random: &mut Random) -> Vec<Value> {

@@ -7,7 +7,8 @@ mod writes;
 
 use kubeloupe_core::apiserver::{ApiServer, Change, Cluster, Request, Response, Target, WatchEvent};
 use kubeloupe_core::object::{Facts, KindId, Name, Object, ObjectKey, ObjectMeta, Time};
-use kubeloupe_core::sim::{Actor, Effects};
+use kubeloupe_core::sim::Actor;
+use kubeloupe_core::sim::internal::Effects;
 use kubeloupe_formats::wire;
 use kubeloupe_tests::recording_cluster;
 use kubeloupe_tests::replay::render_metadata;

@@ -3,7 +3,7 @@
 use super::{Server, status_causes};
 use kubeloupe_core::apiserver::{Finalize, Reason, Request, Target, Verb};
 use kubeloupe_core::object::{List, Name};
-use kubeloupe_formats::text::status_message;
+use kubeloupe_formats::text::internal::status_message;
 use kubeloupe_formats::wire;
 use kubeloupe_tests::recording_cluster;
 use serde_json::{Value, json};

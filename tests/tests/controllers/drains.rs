@@ -2,7 +2,8 @@
 
 use super::*;
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::scenario::{RunOptions, ScenarioRun, read_scenario};
+use kubeloupe_formats::scenario::internal::ScenarioRun;
+use kubeloupe_formats::scenario::{RunOptions, read_scenario};
 use kubeloupe_formats::text::Lang;
 
 const ATTACHED_VOLUME: &str = "158-replacement-waits-for-an-attached-volume";
@@ -35,7 +36,7 @@ fn cluster(node_count: usize, pods: &str, pod_spec: &Value, budget: Value) -> Ve
     // A pod of a second namespace shows that the dump is not limited to one.
     objects.push(json!({ "apiVersion": "v1", "kind": "Pod", "metadata": { "name": "done", "namespace": "ops" }, "status": { "phase": "Succeeded" } }));
     let mut spec = json!({ "containers": [{ "name": "web", "image": "web" }] });
-    kubeloupe_core::object::merge_fields(&mut spec, pod_spec);
+    kubeloupe_core::object::internal::merge_fields(&mut spec, pod_spec);
     let count = pods.split(' ').count();
     objects.push(json!({
         "apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": { "name": "web", "namespace": "shop", "uid": "web" },
@@ -199,7 +200,7 @@ fn what_may_keep_a_pod_from_moving_leaves_the_drain_open() {
             "apiVersion": "v1", "kind": "PersistentVolume", "metadata": { "name": "data" },
             "spec": { "accessModes": ["ReadWriteOnce"], "claimRef": { "namespace": "shop", "name": "data" } },
         });
-        kubeloupe_core::object::merge_fields(&mut volume, &patch);
+        kubeloupe_core::object::internal::merge_fields(&mut volume, &patch);
         vec![claim.clone(), volume]
     };
     let webhook = |resource: &str| {

@@ -6,8 +6,8 @@ use super::*;
 use expect_test::expect;
 use kubeloupe_core::object::Duration;
 use kubeloupe_core::sim::DrainOptions;
-use kubeloupe_formats::dump::DumpReader;
-use kubeloupe_formats::forecast::{Selection, built_in_cluster};
+use kubeloupe_formats::dump::internal::DumpReader;
+use kubeloupe_formats::forecast::internal::{Selection, built_in_cluster};
 use kubeloupe_formats::text::Lang;
 
 /// `command` is space-separated targets, or `drain`, a node and perhaps one flag.
@@ -379,7 +379,7 @@ fn a_budget_that_loses_all_of_its_pods_is_named_beside_the_interruption() {
 fn a_pod_selector_that_matches_nothing_is_pointed_out() {
     let dump = recorded("disable-eviction");
     let is_pointed_out = |selector| {
-        let selector = kubeloupe_formats::forecast::Selector::parse(selector).unwrap();
+        let selector = kubeloupe_formats::forecast::internal::Selector::parse(selector).unwrap();
         let run = Asking::of_drains(&dump, &["d29-1".into()]).unwrap();
         let mut run = run.with_drain_options(DrainOptions::FORECAST, Some(&selector));
         while !run.advance(&dump, u64::MAX) {}

@@ -1,10 +1,10 @@
 //! Inferring the Kubernetes version from the pod template hashes in a dump.
 
 use super::*;
-use kubeloupe_formats::dump::DumpReader;
-use kubeloupe_formats::forecast::built_in_cluster;
+use kubeloupe_formats::dump::internal::DumpReader;
+use kubeloupe_formats::forecast::internal::built_in_cluster;
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::scenario::read_tree;
+use kubeloupe_formats::scenario::internal::read_tree;
 
 /// A dump without Nodes, so that no kubelet version is available.
 const CASE: &str = "forecasts/102-version-of-a-dump-without-nodes.yaml";

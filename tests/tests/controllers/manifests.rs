@@ -1,7 +1,8 @@
 //! Forecasts whose targets come from a Helm release's manifest or from the dry run of a prune.
 
 use super::*;
-use kubeloupe_formats::forecast::{Asking, Selection};
+use kubeloupe_formats::forecast::Asking;
+use kubeloupe_formats::forecast::internal::Selection;
 use kubeloupe_formats::text::Lang;
 
 const CLAIM: &str = "PersistentVolumeClaim docs/wiki-pages";
@@ -18,10 +19,12 @@ fn forecast_from_file(
         name: "file",
         bytes: text.as_bytes(),
     }];
-    let mut selection = Selection::default();
-    selection.manifests = &manifests;
-    selection.namespace = Some(namespace);
-    selection.helm_uninstall = helm_uninstall;
+    let selection = Selection {
+        manifests: &manifests,
+        namespace: Some(namespace),
+        helm_uninstall,
+        ..Selection::default()
+    };
     let (keys, caveats) = selection
         .resolve_with_caveats(dump)
         .map_err(|error| error.describe(Lang::En))?;
@@ -118,8 +121,10 @@ fn not_found_error_mentions_objects_skipped_for_lack_of_a_kind() {
     );
     assert!(dump.notes().iter().any(|note| note.is_missing_input()));
     let targets = ["deploy/web".to_owned()];
-    let mut selection = Selection::default();
-    selection.targets = &targets;
+    let selection = Selection {
+        targets: &targets,
+        ..Selection::default()
+    };
     let error = selection.resolve(&dump).expect_err("no Deployment");
     let mentions_kind = |notes| {
         error
@@ -131,8 +136,8 @@ fn not_found_error_mentions_objects_skipped_for_lack_of_a_kind() {
 
 #[test]
 fn objects_without_a_namespace_are_read_into_the_default_namespace() {
-    use kubeloupe_formats::dump::DumpReader;
-    use kubeloupe_formats::forecast::built_in_cluster;
+    use kubeloupe_formats::dump::internal::DumpReader;
+    use kubeloupe_formats::forecast::internal::built_in_cluster;
     use kubeloupe_formats::text::{Lang, describe_notes};
 
     let mut reader = DumpReader::new(built_in_cluster(37), Options::default());

@@ -56,7 +56,7 @@ fn summary(dump: &Forecaster, case: &str) -> Option<Value> {
     }
     .ok()?;
     while !run.advance(dump, u64::MAX) {}
-    serde_json::to_value(kubeloupe_formats::forecast::Summary::of(
+    serde_json::to_value(kubeloupe_formats::forecast::internal::Summary::of(
         &run.finish(dump).impacts()[0],
     ))
     .ok()

@@ -1,7 +1,7 @@
 //! Deletions recorded on a real control plane with its default controllers.
 
 use super::*;
-use kubeloupe_formats::forecast::parse_cascade;
+use kubeloupe_formats::forecast::internal::parse_cascade;
 use kubeloupe_formats::wire::object_json;
 
 /// Sorted lines that say what happened to each object: `deleted UID`, `created KIND NAMESPACE` and so on. A recording

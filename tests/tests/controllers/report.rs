@@ -3,7 +3,7 @@
 use super::*;
 use expect_test::expect_file;
 use kubeloupe_core::object::ObjectKey;
-use kubeloupe_formats::forecast::Selection;
+use kubeloupe_formats::forecast::internal::Selection;
 use kubeloupe_formats::text::Lang;
 
 #[test]

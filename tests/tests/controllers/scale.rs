@@ -10,7 +10,8 @@ use kubeloupe_core::sim::Config;
 use kubeloupe_formats::Source;
 use kubeloupe_formats::diagnosis::Findings;
 use kubeloupe_formats::dump::{Options, read_dump};
-use kubeloupe_formats::forecast::{Asking, Forecaster, Preparation, built_in_cluster};
+use kubeloupe_formats::forecast::internal::built_in_cluster;
+use kubeloupe_formats::forecast::{Asking, Forecaster, Preparation};
 use serde_json::{Value, json};
 
 fn object(kind: &str, namespace: &str, name: &str) -> Value {

@@ -103,7 +103,7 @@ fn bound_volume_with_extra(changes: Value) -> String {
         "spec": { "accessModes": ["ReadWriteOnce"], "capacity": { "storage": "10Gi" }, "storageClassName": "nfs" },
         "status": { "phase": "Available" },
     });
-    kubeloupe_core::object::merge_fields(&mut volume, &json!({ "spec": changes }));
+    kubeloupe_core::object::internal::merge_fields(&mut volume, &json!({ "spec": changes }));
     let edits = [
         ("\nitems:\n", &*format!("\nitems:\n- {volume}\n")),
         ("storage: 10Gi\n    nfs:", "storage: 20Gi\n    nfs:"),

@@ -1,9 +1,9 @@
 //! The verdict of a forecast: "no harm found" needs positive knowledge, and ordinary deletions still get it.
 
 use super::*;
-use kubeloupe_core::controllers::built_in_effect;
+use kubeloupe_core::controllers::internal::built_in_effect;
 use kubeloupe_core::object::{Names, builtin_kinds};
-use kubeloupe_core::versions::COMPARED_MINORS;
+use kubeloupe_core::versions::internal::COMPARED_MINORS;
 use kubeloupe_formats::text::Lang;
 
 const EXTERNAL_DATA: &str = "152-external-data-passes-the-gate";

@@ -34,8 +34,11 @@ fn hostile_names_are_escaped_for_terminal_shell_and_markdown() {
     for lang in Lang::ALL {
         for text in [diagnosed.findings.text(lang), diagnosed.findings.markdown(lang)] {
             assert!(!text.contains(['\u{1b}', '\u{202e}']), "{text:?}");
-            // The shell quoting closes before each quote in the name, escapes it, and reopens.
-            assert!(text.contains(r"'configmaps/x'\'';reboot;'\''"), "{text}");
+            // The single quotes of the name are inside double ones, and its backticks inside single ones.
+            assert!(
+                text.contains("\"configmaps/x';reboot;'\u{fffd}[2J\"'`id`'"),
+                "{text}"
+            );
         }
         let markdown = diagnosed.findings.markdown(lang);
         let outside_code: String = markdown.split("```").step_by(2).collect();

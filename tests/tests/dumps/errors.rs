@@ -2,7 +2,7 @@
 
 use super::{read, try_read, try_read_sources};
 use kubeloupe_formats::dump::{Options, read_dump};
-use kubeloupe_formats::forecast::built_in_cluster;
+use kubeloupe_formats::forecast::internal::built_in_cluster;
 use kubeloupe_formats::input::Source;
 use kubeloupe_formats::{Expected, Found, LoadError, Problem};
 

@@ -7,10 +7,12 @@ use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::sim::Config;
 use kubeloupe_formats::Source;
 use kubeloupe_formats::diagnosis::Findings;
-use kubeloupe_formats::dump::{DumpReader, Options};
-use kubeloupe_formats::forecast::{DeletionAnalysis, Forecaster, built_in_cluster};
+use kubeloupe_formats::dump::Options;
+use kubeloupe_formats::dump::internal::DumpReader;
+use kubeloupe_formats::forecast::internal::built_in_cluster;
+use kubeloupe_formats::forecast::{DeletionAnalysis, Forecaster};
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::scenario::read_trees;
+use kubeloupe_formats::scenario::internal::read_trees;
 use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};
 

@@ -5,7 +5,8 @@ use crate::support::{data_path, read_data};
 use kubeloupe_core::object::{Facts, Name};
 use kubeloupe_core::sim::Config;
 use kubeloupe_formats::Problem;
-use kubeloupe_formats::dump::{Epoch, Note, Options, Skipped};
+use kubeloupe_formats::dump::internal::Skipped;
+use kubeloupe_formats::dump::{Epoch, Note, Options};
 use kubeloupe_formats::limits::Limit;
 
 #[test]

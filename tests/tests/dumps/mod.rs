@@ -10,7 +10,7 @@ use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{Facts, Name, Object};
 use kubeloupe_formats::LoadError;
 use kubeloupe_formats::dump::{Dump, Options, read_dump};
-use kubeloupe_formats::forecast::built_in_cluster;
+use kubeloupe_formats::forecast::internal::built_in_cluster;
 use kubeloupe_formats::input::Source;
 use std::collections::BTreeMap;
 

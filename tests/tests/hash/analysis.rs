@@ -1,10 +1,11 @@
 //! Analysis of hashes: the contribution of each field, comparisons, the origin of a label and collision search.
 
+use kubeloupe_core::hash::Template;
 use kubeloupe_core::hash::analyse::{
     CollisionSearch, DumpedTexts, HashSource, Origin, SearchState, compare, explain, find_hash_sources,
 };
+use kubeloupe_core::hash::internal::{Form, prepare};
 use kubeloupe_core::hash::schema::NEWEST_MINOR;
-use kubeloupe_core::hash::{Form, Template, prepare};
 use kubeloupe_tests::replay::template_from_json;
 use serde_json::json;
 

@@ -3,11 +3,11 @@
 
 use crate::support::data_path;
 use kubeloupe_core::hash::analyse::{CollisionSearch, SearchState, find_hash_sources};
-use kubeloupe_core::hash::{
+use kubeloupe_core::hash::internal::{
     CONTROLLER_REVISION_HASH_LABEL, DeploymentCollision, ExistingReplicaSet, Form, HASH_LABEL, IntegerFormat,
-    PreparedTemplate, REVISION_HASH_LABEL, Template, deployment_collision, prepare, replica_set_name,
-    revision_data, revision_hash,
+    PreparedTemplate, REVISION_HASH_LABEL, deployment_collision, prepare, revision_data, revision_hash,
 };
+use kubeloupe_core::hash::{Template, replica_set_name};
 use kubeloupe_core::versions::Switches;
 use kubeloupe_core::workloads::history::{
     Controller, HistoryCall, HistoryContext, HistoryError, HistoryResponse, LabelledPod, Parent, Revision,

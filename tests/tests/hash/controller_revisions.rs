@@ -2,7 +2,8 @@
 
 use crate::support::read_data;
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::template::{HashOptions, HashReport, TemplateReader, Templates};
+use kubeloupe_formats::template::TemplateReader;
+use kubeloupe_formats::template::internal::{HashOptions, HashReport, Templates};
 use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};
 

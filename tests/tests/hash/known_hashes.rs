@@ -2,10 +2,11 @@
 
 use crate::support::data_path;
 use flate2::read::GzDecoder;
-use kubeloupe_core::hash::{
-    Form, HashError, QuantityError, Template, form_of, pod_template_hash, prepare, revision_hash,
-    safe_encode, truncates_replica_set_names, unknown_fields,
+use kubeloupe_core::hash::internal::{
+    Form, QuantityError, form_of, prepare, revision_hash, safe_encode, truncates_replica_set_names,
+    unknown_fields,
 };
+use kubeloupe_core::hash::{HashError, Template, pod_template_hash};
 use kubeloupe_tests::replay::{find_recording_files, replay_file, template_from_json};
 use serde_json::{Value, json};
 
@@ -77,7 +78,10 @@ fn hashes_and_names_match_fixed_examples() {
     .unwrap();
     let data_in_version = |minor| {
         let prepared = prepare(&template, Form::Manifest, minor).unwrap();
-        kubeloupe_core::hash::revision_data(&prepared, kubeloupe_core::hash::IntegerFormat::Float64)
+        kubeloupe_core::hash::internal::revision_data(
+            &prepared,
+            kubeloupe_core::hash::internal::IntegerFormat::Float64,
+        )
     };
     assert!(
         data_in_version(33).contains(r#""creationTimestamp":null,"#)

@@ -3,7 +3,8 @@
 use crate::support::data_path;
 use kubeloupe_core::hash::schema::NEWEST_MINOR;
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::template::{HashOptions, HashReport, TemplateReader, Templates, describe_hash_error};
+use kubeloupe_formats::template::TemplateReader;
+use kubeloupe_formats::template::internal::{HashOptions, HashReport, Templates, describe_hash_error};
 use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};
 

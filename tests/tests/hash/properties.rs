@@ -1,8 +1,9 @@
 //! Properties of the hash for random templates.
 
+use kubeloupe_core::hash::Template;
 use kubeloupe_core::hash::analyse::{Origin, explain};
+use kubeloupe_core::hash::internal::{Form, Value, prepare, safe_decode, safe_encode};
 use kubeloupe_core::hash::schema::{self, Kind, NEWEST_MINOR, OLDEST_MINOR, ROOT, Type, type_at};
-use kubeloupe_core::hash::{Form, Template, Value, prepare, safe_decode, safe_encode};
 use proptest::prelude::*;
 
 /// Generates a value of a Go type. Each decision consumes one byte of `choices`.

@@ -3,9 +3,8 @@
 use expect_test::{Expect, expect};
 use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::{Limit, Limits};
-use kubeloupe_formats::template::{
-    HashOptions, HashReport, describe_hash_error, parse_minors, read_templates,
-};
+use kubeloupe_formats::template::internal::{HashOptions, HashReport, describe_hash_error, parse_minors};
+use kubeloupe_formats::template::read_templates;
 use kubeloupe_formats::text::Lang;
 
 fn report(files: &[(&str, &str)], versions: Option<&str>, explain: bool, lang: Lang) -> HashReport {

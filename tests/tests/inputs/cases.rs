@@ -24,11 +24,13 @@ use crate::support::{data_path, json_list};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{DiscoveryFailure, Name, Object};
 use kubeloupe_formats::LoadError;
-use kubeloupe_formats::dump::{Dump, DumpReader, Note, Options};
-use kubeloupe_formats::forecast::built_in_cluster;
+use kubeloupe_formats::dump::internal::DumpReader;
+use kubeloupe_formats::dump::{Dump, Note, Options};
+use kubeloupe_formats::forecast::internal::built_in_cluster;
 use kubeloupe_formats::limits::{Limit, Limits};
 use kubeloupe_formats::result::SkippedInput;
-use kubeloupe_formats::text::{Lang, describe_note, describe_notes};
+use kubeloupe_formats::text::internal::describe_note;
+use kubeloupe_formats::text::{Lang, describe_notes};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 

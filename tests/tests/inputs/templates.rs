@@ -3,7 +3,8 @@
 use crate::support::{json_list, read_data};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::template::{HashOptions, HashReport, TemplateReader, Templates};
+use kubeloupe_formats::template::TemplateReader;
+use kubeloupe_formats::template::internal::{HashOptions, HashReport, Templates};
 use kubeloupe_formats::text::{Lang, describe_notes};
 use serde_json::Value;
 

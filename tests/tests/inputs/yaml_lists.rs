@@ -2,8 +2,9 @@
 
 use super::SLICE_SIZES;
 use crate::support::data_path;
-use kubeloupe_formats::dump::{DumpReader, Options};
-use kubeloupe_formats::forecast::built_in_cluster;
+use kubeloupe_formats::dump::Options;
+use kubeloupe_formats::dump::internal::DumpReader;
+use kubeloupe_formats::forecast::internal::built_in_cluster;
 use kubeloupe_formats::text::{Lang, describe_notes};
 use kubeloupe_tests::replay::render_metadata;
 
@@ -110,7 +111,7 @@ fn yaml_list_gives_the_same_result_by_element_and_whole() {
         );
         let truncated = &text[..text.len() / 10 * 9];
         assert!(
-            read_by_element_and_whole(truncated)[0].contains("<list-cut-off>"),
+            read_by_element_and_whole(truncated)[0].contains("ListTruncated"),
             "{name}"
         );
         // Both methods report the same error at the same line.

@@ -5,7 +5,8 @@ use kubeloupe_core::object::{Facts, Name, Time};
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::result::ScenarioResult;
-use kubeloupe_formats::scenario::{RunOptions, ScenarioRun};
+use kubeloupe_formats::scenario::RunOptions;
+use kubeloupe_formats::scenario::internal::ScenarioRun;
 
 /// The name of each pod, its node, and whether it is terminating.
 fn pods_of(world: &World) -> Vec<(String, String, bool)> {

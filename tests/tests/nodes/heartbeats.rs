@@ -2,7 +2,8 @@
 
 use super::{CONTROLLERS, change_times, changes, read, read_generated, run, scenario_yaml};
 use kubeloupe_core::object::{Facts, Name, Time};
-use kubeloupe_formats::scenario::{RunOptions, ScenarioRun, run_scenario};
+use kubeloupe_formats::scenario::internal::ScenarioRun;
+use kubeloupe_formats::scenario::{RunOptions, run_scenario};
 
 #[test]
 fn lease_renewals_alone_keep_a_node_ready_but_status_updates_alone_do_not() {

@@ -5,7 +5,8 @@
 use super::{CONTROLLERS, change_times, changes, parse_seconds, read, run, scenario_yaml};
 use kubeloupe_core::object::Time;
 use kubeloupe_formats::result::ScenarioResult;
-use kubeloupe_formats::scenario::{RunOptions, ScenarioRun};
+use kubeloupe_formats::scenario::RunOptions;
+use kubeloupe_formats::scenario::internal::ScenarioRun;
 
 #[test]
 fn node_whose_clock_is_set_back_is_marked_unknown_at_most_once() {

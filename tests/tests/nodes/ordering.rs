@@ -14,7 +14,8 @@ use kubeloupe_core::object::{ConditionStatus, Duration, Facts, Name, ObjectKey, 
 use kubeloupe_core::sim::{Action, Actor, Effect, Fault, InformerId, Schedule, Step, Watcher, World};
 use kubeloupe_formats::input::Source;
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::scenario::{RunOptions, ScenarioRun, read_scenario};
+use kubeloupe_formats::scenario::internal::ScenarioRun;
+use kubeloupe_formats::scenario::{RunOptions, read_scenario};
 
 /// Steps through a world one action at a time.
 #[derive(Clone)]

@@ -6,7 +6,8 @@ use kubeloupe_core::sim::World;
 use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::manifest::{apply_patch, current, keep};
-use kubeloupe_formats::scenario::{RunOptions, Scenario, ScenarioRun, read_scenario};
+use kubeloupe_formats::scenario::internal::ScenarioRun;
+use kubeloupe_formats::scenario::{RunOptions, Scenario, read_scenario};
 use kubeloupe_formats::wire::object_json;
 use serde_json::{Value, json};
 
@@ -240,7 +241,7 @@ fn initial_object_can_be_edited_in_its_immutable_fields() {
         &json!({ "spec": { "volumes": [volume] } }),
     )
     .unwrap();
-    let object = kubeloupe_formats::scenario::read_initial_object(
+    let object = kubeloupe_formats::scenario::internal::read_initial_object(
         &mut scenario.cluster,
         &scenario.config,
         scenario.epoch,

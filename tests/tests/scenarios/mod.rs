@@ -1,5 +1,6 @@
 //! Parsing and running scenario files.
 
+mod actions;
 mod manifests;
 mod node_faults;
 mod parsing;

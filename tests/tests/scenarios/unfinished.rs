@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::support::read_data;
-use kubeloupe_formats::scenario::ScenarioRun;
+use kubeloupe_formats::scenario::internal::ScenarioRun;
 use serde_json::{Value, json};
 
 fn fixture(name: &str) -> String {

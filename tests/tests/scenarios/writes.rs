@@ -1,8 +1,10 @@
 //! `create`, `update` and `patch` either apply each field that a controller reads, or report that they do not.
 
 use super::{read, read_error, run, try_read};
-use kubeloupe_core::controllers::{ControllerSet, annotations_read, fields_read};
-use kubeloupe_core::object::{Facts, Names, builtin_kinds, merge_fields};
+use kubeloupe_core::controllers::ControllerSet;
+use kubeloupe_core::controllers::internal::{annotations_read, fields_read};
+use kubeloupe_core::object::internal::merge_fields;
+use kubeloupe_core::object::{Facts, Names, builtin_kinds};
 use kubeloupe_core::sim::Effect;
 use kubeloupe_formats::scenario::Scenario;
 use serde_json::{Value, json};
@@ -123,7 +125,7 @@ impl Case {
                 false => (Facts::None, world.fields(object)),
             }
         };
-        Some(state_of("a") != state_of("b")).filter(|differ| *differ || world.field_notes().is_empty())
+        Some(state_of("a") != state_of("b")).filter(|differ| *differ || world.run_notes().is_empty())
     }
 
     /// Whether the simulation can tell the two bodies apart when it loads them.

@@ -6,7 +6,8 @@ use kubeloupe_core::object::{Facts, Time};
 use kubeloupe_core::sim::{Effect, Schedule};
 use kubeloupe_formats::manifest::new_world;
 use kubeloupe_formats::result::ScenarioResult;
-use kubeloupe_formats::scenario::{RunOptions, Scenario, ScenarioRun};
+use kubeloupe_formats::scenario::internal::ScenarioRun;
+use kubeloupe_formats::scenario::{RunOptions, Scenario};
 
 /// Parses `tests/cases/NAME.scenario.yaml`.
 fn read_case(name: &str) -> Scenario {
@@ -377,7 +378,8 @@ fn repeated_runs_and_clones_have_the_same_digest() {
 
 #[test]
 fn workload_effects_have_messages_in_both_languages() {
-    use kubeloupe_formats::text::{Lang, sentence};
+    use kubeloupe_formats::text::Lang;
+    use kubeloupe_formats::text::internal::sentence;
     let scenario = parse_scenario(&ROLLOUT_SCENARIO.replace(" &web", ""));
     let mut world = new_world(scenario.config.clone(), scenario.cluster.clone(), 1);
     world.assume_namespaces();

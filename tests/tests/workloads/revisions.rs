@@ -7,7 +7,8 @@ use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::object::Facts;
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::result::ScenarioResult;
-use kubeloupe_formats::scenario::{RunOptions, Scenario, ScenarioRun};
+use kubeloupe_formats::scenario::internal::ScenarioRun;
+use kubeloupe_formats::scenario::{RunOptions, Scenario};
 
 fn parse_scenario(text: &str) -> Scenario {
     let mut scenario = super::parse_scenario(text);

@@ -5,12 +5,14 @@ use kubeloupe_engine::figure::{FigureError, FrameFile, Story};
 use kubeloupe_engine::lesson::{
     Exercise, Layout, Layouts, LessonError, Script, inline_files, is_lesson, publish, scenario_warnings,
 };
-use kubeloupe_engine::{Lens, ScenarioFile};
+use kubeloupe_engine::{lens::Lens, scenario_file::ScenarioFile};
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::privacy::{Disclosure, Filter};
 use kubeloupe_formats::scenario::application::pack_folder;
-use kubeloupe_formats::scenario::{Loader, files_needed, is_short_form, locate, read_scenario};
-use kubeloupe_formats::text::{Lang, describe_error, describe_note};
+use kubeloupe_formats::scenario::internal::{is_short_form, locate};
+use kubeloupe_formats::scenario::{Loader, files_needed, read_scenario};
+use kubeloupe_formats::text::internal::describe_note;
+use kubeloupe_formats::text::{Lang, describe_error};
 use kubeloupe_formats::{Problem, Source};
 use serde_json::{Value, json};
 use std::sync::Arc;

@@ -1,6 +1,7 @@
 //! Lesson checks for `kubeloupe run`.
 
-use kubeloupe_engine::{Lens, ScenarioFile, lesson};
+use kubeloupe_engine::lesson;
+use kubeloupe_engine::{lens::Lens, scenario_file::ScenarioFile};
 use kubeloupe_formats::Source;
 use kubeloupe_formats::text::Lang;
 use wasm_bindgen::prelude::*;

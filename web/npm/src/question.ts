@@ -35,14 +35,15 @@ const words = (settings: Readonly<Record<string, boolean>> | readonly string[] |
  * @internal
  */
 export function asked(engine: Bindings, version: Version, { schedule, seed }: Order = {}) {
+  // The engine stops on a value that is not a string, so an untyped caller's value is converted for it to judge.
   const question = new engine.Question(
-    version.lang ?? "en",
-    version.kubernetes,
+    version.lang?.toString() ?? "en",
+    version.kubernetes?.toString(),
     words(version.switches),
     words(version.featureGates),
   );
   try {
-    question.schedule(schedule, seed === undefined ? undefined : checkSeed(seed, version.lang));
+    question.schedule(schedule?.toString(), seed === undefined ? undefined : checkSeed(seed, version.lang));
   } catch (error) {
     release(question);
     throw error;
@@ -59,10 +60,10 @@ export function askedOfSnapshot(engine: Bindings, options: Version & Pick<Scenar
   try {
     question.controllers([...(options.controllers ?? ["*"])]);
     if (options.now !== undefined) {
-      question.now(options.now);
+      question.now(String(options.now));
     }
     if (options.namespace) {
-      question.defaultNamespace(options.namespace);
+      question.defaultNamespace(String(options.namespace));
     }
   } catch (error) {
     release(question);

@@ -7,6 +7,8 @@ export type Action = ActionData & { readonly id: string };
 /**
  * The action of a step.
  * - `client`: A client sends an API request.
+ * - `command`: A user runs `drain`, `stopDrain` or `useMemory`, or a `rollback` that fails.
+ * - `sync`: A built-in controller syncs the object, or a drain or a kubelet's eviction manager takes a step.
  * - `deliver`: An informer receives its next watch event.
  * - `drop`: An informer loses its next watch event.
  * - `graph`: The graph builder processes one event.
@@ -20,6 +22,8 @@ export type Action = ActionData & { readonly id: string };
  * - `fault`: A fault is injected or cleared.
  */
 export type ActionData = { readonly type: "client", readonly verb: string, readonly request: string, }
+  | { readonly type: "command", readonly command: string, readonly ref: string, }
+  | { readonly type: "sync", readonly controller: Actor, readonly ref: string, }
   | { readonly type: "deliver", readonly informer: Informer, }
   | { readonly type: "drop", readonly informer: Informer, }
   | { readonly type: "graph", }
@@ -32,18 +36,18 @@ export type ActionData = { readonly type: "client", readonly verb: string, reado
   | { readonly type: "nodes", readonly step: NodeStep, readonly informer: Informer | null, readonly about: string | null, }
   | { readonly type: "fault", readonly fault: Fault, };
 
-/** The component that acted. */
-export type Actor = "client" | "garbagecollector" | "namespace" | "kubelet" | "finalizer" | "crdcleanup" | "apiserver" | "nodelifecycle" | "tainteviction" | "replicaset" | "deployment" | "statefulset" | "daemonset";
+/** The component that acted. `finalizer` is a controller that removes a custom finalizer. */
+export type Actor = "client" | "finalizer" | "crdcleanup" | "apiserver" | "operators" | "drain" | "node-pressure" | Exclude<Controller, "*">;
 
 /**
  * A timer-driven actor.
  * - `kubelet`: The kubelet removes a Pod whose grace period has ended.
- * - `finalizer`: A controller syncs the object: the built-in `controller` if set, or else the one that handles `finalizer`.
+ * - `finalizer`: The controller that handles `finalizer` removes it.
  * - `cleanup`: The API server deletes the custom resources of a CRD.
  * - `start`: The scheduler and kubelet start a Pod.
  */
 export type Agent = { readonly type: "kubelet", readonly ref: string, }
-  | { readonly type: "finalizer", readonly ref: string, readonly finalizer: string, readonly controller?: string }
+  | { readonly type: "finalizer", readonly ref: string, readonly finalizer: string, }
   | { readonly type: "cleanup", readonly ref: string, }
   | { readonly type: "start", readonly ref: string, };
 
@@ -217,22 +221,24 @@ export interface Expected {
  * - `discovery`: Discovery fails for these group versions. An empty list means all of them, and `null` means recovery.
  * - `monitor`: The garbage collector's list and watch of a resource fail or recover.
  * - `lag`: The workload controllers receive a resource's watch events with the extra delay `by`.
- * - `loseEvents`: The workload controllers lose `count` watch events or, if `next` is set, the next add or deletion.
+ * - `loseEvents`: The workload controllers lose `count` watch events.
  * - `relist`: The workload controllers' informer relists a resource.
  * - `quota`: Sets or removes a namespace's quota of non-terminal Pods.
  * - `expectations`: Turns the ReplicaSet controller's expectations on (`heeded` is true) or off.
  * - `nodes`: A node fault.
+ * - `loseNextAdd`: The workload controllers lose the next add event or, with `loseNextDeletion`, the events of the next deletion.
  */
 export type Fault = { readonly type: "restartControllers", }
   | { readonly type: "sleep", readonly until: string, }
   | { readonly type: "discovery", readonly fails: ReadonlyArray<string> | null, }
   | { readonly type: "monitor", readonly kind: string, readonly fails: boolean, }
   | { readonly type: "lag", readonly kind: string, readonly by: string, }
-  | { readonly type: "loseEvents", readonly kind: string, readonly count: number, readonly next?: "add" | "deletion" }
+  | { readonly type: "loseEvents", readonly kind: string, readonly count: number, }
   | { readonly type: "relist", readonly kind: string, }
   | { readonly type: "quota", readonly namespace: string, readonly pods: number | null, }
   | { readonly type: "expectations", readonly heeded: boolean, }
-  | { readonly type: "nodes", readonly fault: NodeFault, };
+  | { readonly type: "nodes", readonly fault: NodeFault, }
+  | { readonly type: "loseNextAdd" | "loseNextDeletion", readonly kind: string };
 
 /** The type of an event in the graph builder's queue. */
 export type GraphChangeKind = "add" | "update" | "delete" | "virtualDelete";
@@ -475,7 +481,7 @@ export type RefusedVerb = "get" | "patch" | "update" | "delete";
  * Why an action is not possible in the current state. `agentIdle` means that a timer-driven actor such as a kubelet
  * has no work, and `nodesIdle` that the node controllers have none.
  */
-export type Rejection = "nothingToDeliver" | "noGraphChange" | "queueEmpty" | "noSuchWorker" | "workerBusy" | "noCall" | "nothingDue" | "agentIdle" | "nodesIdle" | "timePassed";
+export type Rejection = "nothingToDeliver" | "noGraphChange" | "queueEmpty" | "noSuchWorker" | "workerBusy" | "noCall" | "nothingDue" | "agentIdle" | "nodesIdle" | "noBodyReader" | "timePassed";
 
 /**
  * Why a health check skipped a node (NL-7). `stale` means that the Lease cache is stale, and `lookup` that the

@@ -306,6 +306,9 @@ test("errors are of this package, with a code and a place", async () => {
   await assert.rejects(dump.forecast({ delete: "cm/owner", cascade: "sideways" }), OptionError);
   await assert.rejects(load(objects, { kubernetes: "1.99" }), InputError);
   await assert.rejects(run(scenario, { schedule: "unfair" }), OptionError);
+  await assert.rejects(load(objects, { now: 5 }), OptionError);
+  await assert.rejects(load(objects, { kubernetes: 1.99 }), InputError);
+  await assert.rejects(run(scenario, { schedule: true }), OptionError);
   for (const seed of [-1, 0.5, 2n ** 64n]) {
     await assert.rejects(run(scenario, { seed }), OptionError);
   }

@@ -5,7 +5,7 @@ use crate::lenses::deletion::state::use_forecast;
 use crate::store::{use_busy, use_cluster, use_hash_request};
 use crate::ui::Timeline;
 use js_sys::{Function, JSON};
-use kubeloupe_formats::forecast::impact_json;
+use kubeloupe_formats::forecast::internal::impact_json;
 use serde_json::{Value, json};
 use std::cell::RefCell;
 use std::rc::Rc;

@@ -2,7 +2,7 @@ use crate::components::SheetFrame;
 use crate::store::use_cluster;
 use crate::ui::use_lang;
 use kubeloupe_formats::dump::Note;
-use kubeloupe_formats::text::describe_note;
+use kubeloupe_formats::text::internal::describe_note;
 use yew::prelude::*;
 
 /// The length of each list. Further notes are only counted.

@@ -28,7 +28,12 @@ pub fn OpenSheet() -> Html {
             None => stores.shell.report(tr!(lang, open_nothing_pasted)),
         }
     };
-    let command = || format!("{} > dump.json", kubeloupe_formats::forecast::dump_command());
+    let command = || {
+        format!(
+            "{} > dump.json",
+            kubeloupe_formats::forecast::internal::dump_command()
+        )
+    };
     html! {
         <SheetFrame title={tr!(lang, open_title)}>
             <p>{tr!(lang, open_lead)}</p>

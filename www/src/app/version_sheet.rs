@@ -5,7 +5,7 @@ use crate::components::{RuleLink, SheetFrame};
 use crate::state::Lens;
 use crate::store::{use_cluster, use_shell};
 use crate::ui::{Segment, Segments, use_lang};
-use kubeloupe_core::versions::COMPARED_MINORS;
+use kubeloupe_core::versions::internal::COMPARED_MINORS;
 use kubeloupe_formats::text::Lang;
 use kubeloupe_formats::versions::{VersionChange, release_candidate_note, version_changes};
 use yew::prelude::*;

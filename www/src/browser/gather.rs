@@ -3,7 +3,7 @@
 use super::blobs::read_range;
 use crate::state::{Input, Inputs, is_course_list};
 use js_sys::{Array, Promise, Reflect};
-use kubeloupe_formats::dump::FileSkipReason;
+use kubeloupe_formats::dump::internal::FileSkipReason;
 use kubeloupe_formats::input::is_dump_file;
 use kubeloupe_formats::limits::{Limit, Limits};
 use wasm_bindgen::{JsCast, JsValue};

@@ -4,7 +4,7 @@ use kubeloupe_core::Map;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::gc::Identity;
 use kubeloupe_core::job::WorkBudget;
-use kubeloupe_core::object::Contents;
+use kubeloupe_core::object::internal::Contents;
 use kubeloupe_core::object::{Kinds, Name, Names, Object, ObjectKey, OwnerReference};
 use std::sync::Arc;
 

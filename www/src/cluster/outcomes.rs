@@ -1,7 +1,7 @@
 //! A forecast, indexed by object.
 
 use super::catalog::{Catalog, ObjectId};
-use kubeloupe_core::analyse::{ExplanationStep, Impact, ObjectOutcome, Verdict};
+use kubeloupe_core::analyse::internal::{ExplanationStep, Impact, ObjectOutcome, Verdict};
 use kubeloupe_core::{Map, Set};
 use kubeloupe_formats::text::Lang;
 
@@ -140,7 +140,7 @@ const NO_VERDICT: u32 = u32::MAX;
 impl Outcomes {
     /// Whether the verdict of a volume is data loss. That of a generic ephemeral volume is not.
     pub fn loses_data(&self, verdict: &Verdict) -> bool {
-        verdict.destroys_data() && !kubeloupe_formats::forecast::is_ephemeral(&self.impact, verdict)
+        verdict.destroys_data() && !kubeloupe_formats::forecast::internal::is_ephemeral(&self.impact, verdict)
     }
 
     pub fn new(catalog: &Catalog, mut impact: Impact) -> Self {

@@ -1,7 +1,7 @@
 //! Counts the effects of a deletion.
 
 use super::outcomes::{Mark, Outcomes};
-use kubeloupe_core::analyse::{ObjectOutcome, Reason};
+use kubeloupe_core::analyse::internal::{ObjectOutcome, Reason};
 use kubeloupe_core::object::Object;
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::text::Lang;

@@ -6,7 +6,7 @@ use crate::ui::now_ms;
 use gloo_timers::callback::Timeout;
 use js_sys::{Array, Function, Promise, Reflect};
 use kubeloupe_core::object::{Duration, Time};
-use kubeloupe_engine::kubectl::{Completion, Input, LogEntry, Reply};
+use kubeloupe_engine::kubectl::internal::{Completion, Input, LogEntry, Reply};
 use serde_json::{Value, json};
 use std::cell::RefCell;
 use std::rc::Rc;

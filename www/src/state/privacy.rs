@@ -7,7 +7,7 @@ use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::Limits;
 pub use kubeloupe_formats::privacy::Disclosure;
 use kubeloupe_formats::privacy::{Filter, has_placeholder, omitted_fields};
-use kubeloupe_formats::scenario::read_trees;
+use kubeloupe_formats::scenario::internal::read_trees;
 use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;

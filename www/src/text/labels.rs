@@ -1,7 +1,9 @@
 //! Labels for the enums of the simulation.
 
-use kubeloupe_core::analyse::{Cascade, ObjectOutcome};
-use kubeloupe_core::sim::{DueReason, ReferenceClass};
+use kubeloupe_core::analyse::Cascade;
+use kubeloupe_core::analyse::internal::ObjectOutcome;
+use kubeloupe_core::sim::ReferenceClass;
+use kubeloupe_core::sim::internal::DueReason;
 use kubeloupe_formats::catalogue::format_thousands;
 use kubeloupe_formats::limits::Limit;
 use kubeloupe_formats::live::LiveError;

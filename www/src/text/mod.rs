@@ -15,7 +15,7 @@ pub use choice::why_possible;
 pub use kubeloupe_engine::text::{
     format_clock, format_duration, format_time, short_kind, short_uid, shorten,
 };
-pub use kubeloupe_formats::text::sentence;
+pub use kubeloupe_formats::text::internal::sentence;
 pub use labels::{
     cluster_error, kind_count, outcome_name, outcome_sentence, policy_description, policy_name,
     reference_class, timer_event,

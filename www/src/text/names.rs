@@ -14,7 +14,7 @@ pub fn call_verb(verb: &Verb) -> &'static str {
     match verb {
         Verb::Get => "GET",
         Verb::List => "LIST",
-        Verb::Create(_) => "POST",
+        Verb::Create(_) | Verb::Evict => "POST",
         Verb::Patch(_) => "PATCH",
         Verb::Delete(_) => "DELETE",
         Verb::DeleteCollection(_) => "DELETE all",
@@ -32,6 +32,7 @@ pub fn call_path(cluster: &Cluster, request: &Request) -> String {
     let subresource = match &request.verb {
         Verb::UpdateNamespaceStatus(_) | Verb::UpdateStatus(_) => "/status",
         Verb::Finalize(_) => "/finalize",
+        Verb::Evict => "/eviction",
         _ => "",
     };
     match (name, namespace) {

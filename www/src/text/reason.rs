@@ -1,9 +1,10 @@
 //! Explains verdicts.
 
 use super::kind_and_name;
-use kubeloupe_core::analyse::{ExplanationStep, Reason};
+use kubeloupe_core::analyse::internal::{ExplanationStep, Reason};
 use kubeloupe_core::object::{Name, Names};
-use kubeloupe_formats::text::{Lang, explanation};
+use kubeloupe_formats::text::Lang;
+use kubeloupe_formats::text::internal::explanation;
 
 /// One reason of a verdict as a sentence, with the objects that it refers to.
 pub fn explain(lang: Lang, names: &Names, step: &ExplanationStep) -> String {

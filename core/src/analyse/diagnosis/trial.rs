@@ -13,7 +13,6 @@ use alloc::vec::Vec;
 /// What a fix changes, compared with the baseline. Each listed object is in the state that it had at the start of the
 /// run.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct TrialResult {
     /// The objects whose edits the API server rejected.
     pub refused: Set<ObjectKey>,

@@ -15,7 +15,6 @@ use alloc::vec::Vec;
 
 /// A direct blocker of a terminating object.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Wait {
     /// The terminating object, at the end of the run.
     pub object: Arc<Object>,

@@ -65,7 +65,6 @@ pub(super) const READS: &[(GroupKind, &[&str])] = &[
 
 /// The fields that are read from every custom resource, in the syntax of [`fields_read`](super::fields_read). They
 /// decide whether an operator's cleanup destroys data.
-#[doc(hidden)]
 pub const CUSTOM_RESOURCE_FIELDS: &[&str] = &[
     "spec.databaseReclaimPolicy",
     "spec.deletionPolicy",

@@ -18,7 +18,6 @@ pub(crate) mod placement;
 mod pod_gc;
 pub(crate) mod pods;
 mod printed_fields;
-#[doc(hidden)]
 pub mod program;
 pub(crate) mod references;
 mod replication_controller;

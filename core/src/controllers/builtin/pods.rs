@@ -160,7 +160,6 @@ pub(super) fn sort_by_progress(pods: &mut [&Object]) {
 
 /// Whether a DaemonSet regards the pod as updated whatever its template is (upstream: `IsPodUpdated`). This happens to
 /// the orphans of a DaemonSet that is created again, because generations start at 1.
-#[doc(hidden)]
 pub fn has_generation_of(cluster: &Cluster, pod: &Object, daemon_set: &Object) -> bool {
     pod.meta.labels.iter().any(|&(key, value)| {
         cluster.names.text_equals(key, GENERATION_LABEL)

@@ -29,7 +29,6 @@ const SHELLS: &str = "sh bash ash";
 const SHELL_KEYWORDS: &str = "while until for if case test [ set trap exec";
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Program {
     Exits {
         seconds: u32,
@@ -196,7 +195,6 @@ fn parse_seconds(text: &str) -> Option<u32> {
 
 /// How a container is simulated.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Behaviour {
     /// The seconds after which the container exits, and its exit code. `None` if it keeps running.
     pub exit: Option<(u32, u8)>,

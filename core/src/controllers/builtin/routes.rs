@@ -132,7 +132,6 @@ fn texts_at(fields: &Value, paths: &[&str]) -> Vec<String> {
 
 /// Whether a field of a custom resource has the shape of a reference: a name such as `secretName`, or an object such as
 /// `issuerRef` that has a `name`.
-#[doc(hidden)]
 pub fn is_reference_field(key: &str) -> bool {
     let key = key.strip_suffix('s').unwrap_or(key);
     let stem = key.strip_suffix("Name").unwrap_or(key);

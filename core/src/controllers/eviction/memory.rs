@@ -33,11 +33,9 @@ pub struct MemoryUse {
     pub requested: i64,
     pub priority: i64,
     /// The sum of the containers' limits, if each has one.
-    #[doc(hidden)]
     pub limit: Option<i64>,
     is_critical: bool,
     /// Whether its last use was above the limit, so that its container was killed.
-    #[doc(hidden)]
     pub was_killed: bool,
 }
 

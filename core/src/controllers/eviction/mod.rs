@@ -6,7 +6,7 @@ pub(crate) mod drain;
 pub(crate) mod memory;
 
 pub use budget::{Answer, Budget, BudgetStatus, EvictionOutcome};
-pub use drain::{Drain, DrainEnd, DrainEntry, DrainedPod, Hold, PodFilter, PodState, RETRY_INTERVAL};
+pub use drain::{Drain, DrainEnd, DrainedPod, Hold, PodFilter, PodState, RETRY_INTERVAL};
 pub use memory::MemoryUse;
 
 use super::reconcile::GroupKind;

@@ -21,9 +21,7 @@ pub(super) const QUOTA: GroupKind = ("", "ResourceQuota");
 pub(crate) const LIMIT_RANGE: GroupKind = ("", "LimitRange");
 
 /// A request of the deletion that a webhook or a policy may refuse.
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 pub struct AdmissionRisk {
     /// The webhook configuration or the policy's binding.
     pub control: ObjectKey,
@@ -36,7 +34,6 @@ pub struct AdmissionRisk {
 }
 
 /// Whether a rule of a webhook or an admission policy matches an operation on a kind.
-#[doc(hidden)]
 pub fn rule_matches(cluster: &Cluster, rule: &Value, operation: &str, kind: KindId) -> bool {
     let (names, kind) = (&cluster.names, cluster.kinds.get(kind));
     let rule_includes = |field_name: &str, expected: &str| {

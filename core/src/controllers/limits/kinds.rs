@@ -10,9 +10,7 @@ use alloc::vec::Vec;
 use serde_json::Value;
 
 /// What the deletion of an object does, apart from the deletion of its dependents.
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum KindEffect {
     /// Controllers, references or a limit for this kind cover it.
     Modelled,
@@ -81,7 +79,6 @@ pub(super) const READS: &[(GroupKind, &[&str])] = &[
 ];
 
 /// The effect of a built-in kind, or `None` if it has not been classified.
-#[doc(hidden)]
 pub fn built_in_effect(kind: &str) -> Option<KindEffect> {
     let row = EFFECTS
         .iter()

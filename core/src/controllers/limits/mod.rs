@@ -26,8 +26,9 @@ mod unread;
 pub(crate) use admission::LIMIT_RANGE;
 pub use admission::{AdmissionRisk, rule_matches};
 pub(crate) use changes::{Changes, DisruptedWorkload, workload_of};
+pub(crate) use kinds::KindEffect;
+pub use kinds::built_in_effect;
 pub(crate) use kinds::destroys_snapshot;
-pub use kinds::{KindEffect, built_in_effect};
 pub(crate) use recreation::has_unsimulated_controller;
 pub(crate) use refusal::counts_only_pods;
 pub(crate) use refusal::{Refusal, refusal};
@@ -44,9 +45,7 @@ pub(super) const AUTO_UPDATE_ANNOTATION: &str = "apf.kubernetes.io/autoupdate-sp
 const RBAC_GROUP: &str = "rbac.authorization.k8s.io";
 
 /// Something that can change the outcome of a deletion but is not simulated.
-#[doc(hidden)]
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct Limit {
     /// Identifies the limit in reports and messages.
     pub id: &'static str,
@@ -96,7 +95,6 @@ const fn limit(
 }
 
 /// Every limit, in the order in which reports list them.
-#[doc(hidden)]
 pub static LIMITS: &[Limit] = &[
     limit(
         "unread-kind",

@@ -7,7 +7,7 @@ pub const POD: GroupKind = ("", "Pod");
 pub const NODE: GroupKind = ("", "Node");
 pub const NAMESPACE: GroupKind = ("", "Namespace");
 pub const SERVICE: GroupKind = ("", "Service");
-pub const SERVICE_ACCOUNT: GroupKind = ("", "ServiceAccount");
+pub(crate) const SERVICE_ACCOUNT: GroupKind = ("", "ServiceAccount");
 pub const CLAIM: GroupKind = ("", "PersistentVolumeClaim");
 pub const VOLUME: GroupKind = ("", "PersistentVolume");
 pub const REPLICATION_CONTROLLER: GroupKind = ("", "ReplicationController");
@@ -17,9 +17,7 @@ pub const STATEFUL_SET: GroupKind = ("apps", "StatefulSet");
 pub const DAEMON_SET: GroupKind = ("apps", "DaemonSet");
 pub const REVISION: GroupKind = ("apps", "ControllerRevision");
 pub const JOB: GroupKind = ("batch", "Job");
-#[doc(hidden)]
 pub const VOLUME_ATTACHMENT: GroupKind = ("storage.k8s.io", "VolumeAttachment");
-#[doc(hidden)]
 pub const RESOURCE_CLAIM: GroupKind = ("resource.k8s.io", "ResourceClaim");
 pub const CRD: GroupKind = ("apiextensions.k8s.io", "CustomResourceDefinition");
 pub const API_SERVICE: GroupKind = ("apiregistration.k8s.io", "APIService");

@@ -13,7 +13,6 @@ use alloc::vec::Vec;
 
 /// A field that was added, removed, changed or reordered.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct FieldChange {
     /// The JSON path. Indexes refer to the newer template, except the index of a removed element.
     pub field: String,

@@ -35,7 +35,6 @@ pub fn find_hash_sources(
 }
 
 /// Like [`find_hash_sources`], but hashes a `pod-template-hash` label in the template too.
-#[doc(hidden)]
 pub fn find_sources_with_label(
     template: &Template,
     form: Form,

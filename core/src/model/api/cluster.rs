@@ -30,7 +30,10 @@ impl Cluster {
         let definition = self.kinds.get(id);
         self.names.text_equals(definition.kind, kind) && self.names.text_equals(definition.group, group)
     }
+}
 
+#[doc(hidden)]
+impl Cluster {
     /// Whether the API server of the simulated version has this behaviour.
     pub fn has(&self, switch: Switch) -> bool {
         self.overrides.is_on(switch, self.minor)

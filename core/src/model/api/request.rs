@@ -46,6 +46,8 @@ pub enum Verb {
     UpdateNamespaceStatus(Box<NamespaceStatus>),
     /// PUT of a namespace's `finalize` subresource, which sets `spec.finalizers` (NS-11).
     Finalize(Box<Finalize>),
+    /// POST to a pod's `eviction` subresource. A drain records it; it cannot be sent as a request of its own.
+    Evict,
     /// DELETE.
     Delete(DeleteOptions),
     /// DELETE of a whole collection (API-19).
@@ -223,7 +225,10 @@ impl Verb {
             json: None,
         }))
     }
+}
 
+#[doc(hidden)]
+impl Verb {
     /// The whole body, if the verb has one.
     pub fn json(&self) -> Option<&JsonBody> {
         match self {

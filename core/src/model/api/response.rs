@@ -105,7 +105,12 @@ impl Response {
 
 impl ApiError {
     /// Converts a failure to an error. Returns `None` for a successful response.
-    pub fn from_response(response: &Response, kind: KindId, namespace: Name, name: Name) -> Option<ApiError> {
+    pub(crate) fn from_response(
+        response: &Response,
+        kind: KindId,
+        namespace: Name,
+        name: Name,
+    ) -> Option<ApiError> {
         if response.is_success() {
             return None;
         }

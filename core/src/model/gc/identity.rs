@@ -19,6 +19,7 @@ pub struct Identity {
     pub uid: Name,
 }
 
+#[doc(hidden)]
 impl Identity {
     /// The identity of an observed object, with the apiVersion and kind of the informer that observed it.
     pub fn of(object: &Object, api_version: Name, kind: Name) -> Self {

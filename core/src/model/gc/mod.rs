@@ -7,5 +7,5 @@ mod resync_outcome;
 
 pub use graph_change::{GraphChange, GraphChangeKind};
 pub use identity::{Identity, NodeId};
-pub use rest_mapper::RestMapper;
+pub(crate) use rest_mapper::RestMapper;
 pub use resync_outcome::ResyncOutcome;

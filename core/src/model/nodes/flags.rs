@@ -58,6 +58,7 @@ pub enum ZoneOrder {
     Late(u64),
 }
 
+#[doc(hidden)]
 impl NodeFlags {
     /// The defaults of the newest version.
     pub const DEFAULT: NodeFlags = NodeFlags {

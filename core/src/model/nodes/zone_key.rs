@@ -15,7 +15,10 @@ impl ZoneKey {
     pub fn of(node: &Object) -> Self {
         Self::of_labels(&node.meta.labels)
     }
+}
 
+#[doc(hidden)]
+impl ZoneKey {
     /// Reads the key from a node's labels. The beta labels take precedence over the stable ones (ZN-1).
     pub fn of_labels(labels: &[(Name, Name)]) -> Self {
         let label_value = |key: Name| {

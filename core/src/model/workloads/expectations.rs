@@ -21,7 +21,7 @@ impl ControlleeExpectations {
     }
 
     /// Whether the expectations are strictly older than [`EXPECTATIONS_TIMEOUT`] (EX-6).
-    pub fn is_expired(&self, now: Time) -> bool {
+    pub(crate) fn is_expired(&self, now: Time) -> bool {
         now - self.set_at > EXPECTATIONS_TIMEOUT
     }
 

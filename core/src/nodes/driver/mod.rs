@@ -6,7 +6,7 @@ mod interface;
 mod pass;
 mod timing;
 
-pub use environment::{NodeEnvironment, NodeWrites};
+pub(crate) use environment::{NodeEnvironment, NodeWrites};
 
 use super::kubelets::HeartbeatSummary;
 use super::lifecycle::node_of;
@@ -181,7 +181,13 @@ impl Nodes {
 
     /// Handles a write to storage. If it creates or deletes a node, adds or removes that node's kubelet.
     /// `is_initial` means that the object was loaded before the simulation started.
-    pub fn observe_write(&mut self, cluster: &Cluster, event: &WatchEvent, now: Time, is_initial: bool) {
+    pub(crate) fn observe_write(
+        &mut self,
+        cluster: &Cluster,
+        event: &WatchEvent,
+        now: Time,
+        is_initial: bool,
+    ) {
         let kind = event.object.kind;
         if kind == self.kinds.node
             && let Some(kubelets) = &mut self.kubelets
@@ -196,7 +202,7 @@ impl Nodes {
     }
 
     /// Returns the pod's node if that node is down.
-    pub fn node_if_down(&self, pod: &Object) -> Option<Name> {
+    pub(crate) fn node_if_down(&self, pod: &Object) -> Option<Name> {
         let node = node_of(pod);
         self.kubelets
             .as_ref()
@@ -430,7 +436,6 @@ impl Nodes {
 
     /// Each time and zone at which a monitor pass stopped evictions just before the taint loop would have tainted a
     /// node. With [`NodesConfig::taint_during_pass`], the taint loop runs first and taints the node.
-    #[doc(hidden)]
     pub fn avoided_taints(&self) -> &[(Time, ZoneKey)] {
         &self.avoided_taints
     }

@@ -37,7 +37,7 @@ impl Nodes {
 
     /// The actions that are possible at `now`, in the default order: heartbeats, queued work, eviction timers, the
     /// taint loop and the monitor pass (ND-4).
-    pub fn ready_actions(&self, now: Time) -> impl Iterator<Item = NodeAction> {
+    pub(crate) fn ready_actions(&self, now: Time) -> impl Iterator<Item = NodeAction> {
         let is_due = |due: Option<Time>| due.is_some_and(|due| due <= now);
         let next_heartbeat = self.kubelets.as_ref().and_then(Kubelets::next_due);
         let eviction = self.eviction.as_ref();
@@ -74,7 +74,7 @@ impl Nodes {
     }
 
     /// The first time after `now` at which an action becomes due.
-    pub fn next_due_after(&self, now: Time) -> Option<Time> {
+    pub(crate) fn next_due_after(&self, now: Time) -> Option<Time> {
         let lifecycle = self.lifecycle.as_ref();
         [
             self.kubelets

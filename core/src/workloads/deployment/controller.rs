@@ -111,7 +111,7 @@ impl DeploymentController {
     }
 
     /// Adds the in-flight syncs to a digest.
-    pub fn digest_attempts(&self, names: &Names, digester: &mut Digester) {
+    pub(crate) fn digest_attempts(&self, names: &Names, digester: &mut Digester) {
         self.syncs
             .digest_in_flight(names, digester, |sync, digester| sync.state.digest(digester));
     }

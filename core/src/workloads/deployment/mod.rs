@@ -20,8 +20,7 @@ mod sync;
 pub use crate::model::DeploymentEvent;
 pub use controller::{ControllerEvent, DeploymentConfig, DeploymentController};
 pub use names::{pod_template_hash, replica_set_name};
-#[doc(hidden)]
 pub use rollout_limits::rolling_update_bounds;
 pub(super) use rollout_state::is_at_rest;
 pub(crate) use rollout_state::{has_finished_rollout, replica_set_with_stale_annotation};
-pub use sync::{SyncAction, SyncInput};
+pub use sync::SyncAction;

@@ -43,7 +43,6 @@ pub(super) fn resolve_rollout_limits(names: &Names, spec: &DeploymentSpec) -> Ro
 }
 
 /// The fewest Pods that a rolling update keeps available, and the most that it runs. `None` for another strategy.
-#[doc(hidden)]
 pub fn rolling_update_bounds(names: &Names, spec: &DeploymentSpec) -> Option<(i32, i32)> {
     let limits = resolve_rollout_limits(names, spec);
     (spec.strategy.kind == StrategyKind::RollingUpdate).then_some((

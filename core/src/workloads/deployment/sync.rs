@@ -14,7 +14,7 @@ use core::cmp::Ordering;
 
 /// The cache contents that a sync captures when it starts.
 #[derive(Clone, Debug)]
-pub struct SyncInput {
+pub(crate) struct SyncInput {
     /// `namespace/name`.
     pub key: Name,
     /// The Deployment, if it is cached.

@@ -16,7 +16,7 @@ use alloc::vec::Vec;
 
 /// Selects the StatefulSet or DaemonSet controller, and its version-dependent behaviour.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct HistoryConfig {
+pub(crate) struct HistoryConfig {
     /// The kind StatefulSet or DaemonSet.
     pub sets: KindId,
     /// The kind ControllerRevision.
@@ -58,7 +58,7 @@ pub enum SyncAction {
 /// The part of the StatefulSet or DaemonSet controller that manages ControllerRevisions. It adopts, creates, renumbers
 /// and deletes them, and updates the related status fields. It does not create pods.
 #[derive(Clone, Debug)]
-pub struct HistoryController {
+pub(crate) struct HistoryController {
     pub config: HistoryConfig,
     syncs: SyncQueue<SyncState>,
 }
@@ -77,7 +77,7 @@ struct SyncState {
 }
 
 impl HistoryController {
-    pub fn new(config: HistoryConfig, queue_config: QueueConfig) -> Self {
+    pub(crate) fn new(config: HistoryConfig, queue_config: QueueConfig) -> Self {
         HistoryController {
             config,
             syncs: SyncQueue::new(queue_config),
@@ -85,22 +85,22 @@ impl HistoryController {
     }
 
     /// The work queue of `namespace/name` keys.
-    pub fn queue(&self) -> &WorkQueue<Name> {
+    pub(crate) fn queue(&self) -> &WorkQueue<Name> {
         &self.syncs.queue
     }
 
     /// The work queue, so that the caller can add delayed keys when they are due.
-    pub fn queue_mut(&mut self) -> &mut WorkQueue<Name> {
+    pub(crate) fn queue_mut(&mut self) -> &mut WorkQueue<Name> {
         &mut self.syncs.queue
     }
 
     /// The worker's next request.
-    pub fn request(&self, worker: u32) -> Option<&Request> {
+    pub(crate) fn request(&self, worker: u32) -> Option<&Request> {
         self.syncs.request(worker)
     }
 
     /// Adds the in-flight syncs to a digest.
-    pub fn digest_attempts(&self, names: &Names, digester: &mut Digester) {
+    pub(crate) fn digest_attempts(&self, names: &Names, digester: &mut Digester) {
         self.syncs.digest_in_flight(names, digester, |sync, digester| {
             digester.number(sync.state.responses.len() as u64);
         });
@@ -116,7 +116,7 @@ impl HistoryController {
     }
 
     /// Takes the head of the queue and starts syncing it. Returns `None` if the queue is empty.
-    pub fn take(
+    pub(crate) fn take(
         &mut self,
         cluster: &mut Cluster,
         cache: &WorkloadCache,
@@ -132,7 +132,7 @@ impl HistoryController {
     }
 
     /// Delivers the response to the worker's request and resumes the sync.
-    pub fn respond(
+    pub(crate) fn respond(
         &mut self,
         cluster: &mut Cluster,
         worker: u32,
@@ -162,7 +162,7 @@ impl HistoryController {
     }
 
     /// Completes the worker's sync: requeues the key with rate limiting after an error, and otherwise forgets it.
-    pub fn finish_sync(
+    pub(crate) fn finish_sync(
         &mut self,
         worker: u32,
         key: Name,
@@ -269,7 +269,7 @@ impl HistoryController {
     }
 
     /// Handles an informer event that has already been applied to `cache`.
-    pub fn observe(
+    pub(crate) fn observe(
         &mut self,
         cluster: &mut Cluster,
         cache: &WorkloadCache,

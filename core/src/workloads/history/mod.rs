@@ -15,8 +15,9 @@ mod sync;
 pub use call::{
     CannotAdopt, FailureReason, HistoryCall, HistoryContext, HistoryError, HistoryResponse, LiveParent,
 };
-pub use controller::{ControllerEvent, HistoryConfig, HistoryController, SyncAction};
-pub use daemon_set::{DaemonSetHistory, clean_up, construct_history};
+pub use controller::{ControllerEvent, SyncAction};
+pub(crate) use controller::{HistoryConfig, HistoryController};
+pub use daemon_set::{clean_up, construct_history};
 pub use revision::{Controller, LabelledPod, Parent, Revision};
 pub use stateful_set::{
     SelectedRevisions, adopt_orphans, completed_revision_names, list_revisions, select_revisions, truncate,

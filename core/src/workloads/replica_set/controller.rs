@@ -149,13 +149,13 @@ impl ReplicaSetController {
     }
 
     /// Whether the worker's next request is the first of a concurrent batch.
-    pub fn is_first_in_batch(&self, worker: u32) -> bool {
+    pub(crate) fn is_first_in_batch(&self, worker: u32) -> bool {
         let sync = self.syncs.in_flight.get(&worker);
         sync.is_none_or(|sync| sync.responses.is_empty())
     }
 
     /// Adds the in-flight syncs to a digest, which is a hash of the simulation's state.
-    pub fn digest_attempts(&self, names: &Names, digester: &mut Digester) {
+    pub(crate) fn digest_attempts(&self, names: &Names, digester: &mut Digester) {
         self.syncs.digest_in_flight(names, digester, |sync, digester| {
             sync.state.digest(digester);
             digester.number(sync.responses.len() as u64);

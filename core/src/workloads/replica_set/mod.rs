@@ -9,4 +9,4 @@ mod sync;
 
 pub use crate::model::PodEvent;
 pub use controller::{ControllerEvent, ReplicaSetConfig, ReplicaSetController};
-pub use sync::{SyncAction, SyncInput};
+pub use sync::SyncAction;

@@ -14,7 +14,7 @@ use alloc::vec::Vec;
 
 /// The cache contents and precondition checks that a sync captures when it starts.
 #[derive(Clone, Debug)]
-pub struct SyncInput {
+pub(crate) struct SyncInput {
     /// `namespace/name`.
     pub key: Name,
     /// Set if the caches lag behind the controller's own writes (RS-30). The fields below are then not filled in.

@@ -5,7 +5,7 @@ use super::{
     Change, Draft, Edit, InitialState, KindDraft, ObjectField, Rejection, RejectionReason, manifest_of_copy,
 };
 use crate::document::ChangeName;
-use kubeloupe_core::controllers::kinds::CLAIM;
+use kubeloupe_core::controllers::internal::kinds::CLAIM;
 use kubeloupe_core::object::{Facts, Name, ObjectKey, PodPhase};
 use kubeloupe_formats::reference::ObjectRef;
 use kubeloupe_formats::wire::object_json;

@@ -9,7 +9,7 @@ use kubeloupe_formats::wire::object_json;
 use serde_json::{Map, Value, json};
 
 /// Finds the UID of an existing object.
-pub type UidLookup<'a> = &'a dyn Fn(&ObjectKey) -> Option<Name>;
+pub(super) type UidLookup<'a> = &'a dyn Fn(&ObjectKey) -> Option<Name>;
 
 impl Change {
     /// The `patch` action that makes this change to `object`.

@@ -16,10 +16,10 @@ mod version;
 
 pub use admission::{read_request, send};
 pub use apply::{Applied, apply};
-pub use change::{UidLookup, manifest_of_copy};
+pub use change::manifest_of_copy;
 
 pub use edit::{Change, CustomDraft, Draft, Edit, KindDraft, Owner, OwnerDraft};
-pub use kinds::{KindChoice, declare_kinds, kind_choices};
+pub use kinds::{declare_kinds, kind_choices};
 pub use limits::{Limit, MAX_FINALIZERS, MAX_LABELS, MAX_OBJECTS, MAX_OWNERS, MAX_TEXT_BYTES};
 pub use rejection::{ObjectField, Rejection, RejectionReason};
 pub use required_fields::required_fields;
@@ -30,7 +30,6 @@ use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{Facts, KindId, Name, Object, ObjectKey, Time, builtin_kinds};
 use kubeloupe_core::sim::Config;
-use kubeloupe_core::sim::Start;
 use kubeloupe_formats::dump::{Epoch, Note};
 use kubeloupe_formats::scenario::Scenario;
 use kubeloupe_formats::versions::InferredVersion;
@@ -75,10 +74,6 @@ impl InitialState {
             listed: Set::default(),
             config: Config {
                 minor,
-                start: Start {
-                    without_reconcilers: true,
-                    ..Start::default()
-                },
                 ..Config::default()
             },
             notes: Vec::new(),

@@ -11,7 +11,7 @@ use kubeloupe_core::sim::Knowledge;
 use kubeloupe_core::sim::Schedule;
 use kubeloupe_formats::limits::Limit;
 use kubeloupe_formats::manifest;
-use kubeloupe_formats::scenario::read_initial_object;
+use kubeloupe_formats::scenario::internal::read_initial_object;
 use kubeloupe_formats::scenario::{Scenario, Until};
 use kubeloupe_formats::text::{Lang, describe_error};
 use kubeloupe_formats::wire::{kind_declaration, object_json};

@@ -7,7 +7,7 @@ use super::status::workload_status;
 use crate::recorder::RecordedStep;
 use kubeloupe_core::Map;
 use kubeloupe_core::apiserver::Change;
-use kubeloupe_core::controllers::kinds::{CLAIM, NODE, POD};
+use kubeloupe_core::controllers::internal::kinds::{CLAIM, NODE, POD};
 use kubeloupe_core::object::{Facts, Name, Object};
 use kubeloupe_core::object::{ObjectKey, OwnerReference, Time};
 use kubeloupe_core::sim::{Effect, World};

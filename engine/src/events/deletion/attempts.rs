@@ -5,9 +5,8 @@ use crate::recorder::RecordedStep;
 use kubeloupe_core::apiserver::{Policy, Verb};
 use kubeloupe_core::gc::Identity;
 use kubeloupe_core::object::{Name, ObjectKey};
-use kubeloupe_core::sim::{
-    Action, Decision, Effect, Item, QueueName, QueueReason, ReferenceClass, ReferenceClassReason, WorkerId,
-};
+use kubeloupe_core::sim::internal::ReferenceClassReason;
+use kubeloupe_core::sim::{Action, Decision, Effect, Item, QueueName, QueueReason, ReferenceClass, WorkerId};
 
 /// The maximum length of the [`AttemptLog`], which bounds its memory in a large run. Once the log is full, attempts
 /// that span several steps are not drawn.
@@ -38,7 +37,7 @@ pub(crate) enum Operation {
 pub(crate) fn http_method(verb: &Verb) -> &'static str {
     match verb {
         Verb::Get | Verb::List => "GET",
-        Verb::Create(_) => "POST",
+        Verb::Create(_) | Verb::Evict => "POST",
         Verb::Patch(_) => "PATCH",
         Verb::Delete(_) | Verb::DeleteCollection(_) => "DELETE",
         _ => "PUT",

@@ -4,7 +4,8 @@ use super::event::{ABANDONED, Consequence, EPHEMERAL, Event, EventKind, short_na
 use crate::events::join_sentences;
 use kubeloupe_core::apiserver::Policy;
 use kubeloupe_core::object::{Name, Names};
-use kubeloupe_core::sim::{Actor, QueueName, QueueReason, ReferenceClassReason};
+use kubeloupe_core::sim::internal::ReferenceClassReason;
+use kubeloupe_core::sim::{Actor, QueueName, QueueReason};
 use kubeloupe_formats::text::Lang;
 use kubeloupe_formats::text::surprise::describe_abandoned_storage;
 

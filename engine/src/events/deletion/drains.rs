@@ -5,7 +5,8 @@ use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::controllers::eviction::{Budget, Drain, DrainEnd, EvictionOutcome, Hold};
 use kubeloupe_core::object::{Facts, Object, ObjectKey};
 use kubeloupe_core::sim::World;
-use kubeloupe_formats::text::{Lang, describe_hold};
+use kubeloupe_formats::text::Lang;
+use kubeloupe_formats::text::internal::describe_hold;
 use std::sync::Arc;
 
 /// Each Pod of a drain whose last eviction was refused, with the budget that has refused it.

@@ -9,7 +9,7 @@ use super::{ObjectRecord, awaited_disabled_controller};
 use crate::events::KeyEvent;
 use crate::events::join_sentences;
 use kubeloupe_core::controllers::ControllerId;
-use kubeloupe_core::controllers::kinds::CLAIM;
+use kubeloupe_core::controllers::internal::kinds::CLAIM;
 use kubeloupe_core::object::{DiscoveryFailure, Facts, Name, Object};
 use kubeloupe_core::sim::World;
 use kubeloupe_core::{Map, Set};

@@ -3,7 +3,7 @@
 
 use crate::recorder::RecordedStep;
 use kubeloupe_core::apiserver::Change;
-use kubeloupe_core::controllers::ephemeral_claim_name;
+use kubeloupe_core::controllers::internal::ephemeral_claim_name;
 use kubeloupe_core::object::{Facts, Object};
 use kubeloupe_core::sim::{Effect, World};
 use std::collections::BTreeSet;

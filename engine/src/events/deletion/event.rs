@@ -5,7 +5,8 @@ use crate::events::causes::Observation;
 use kubeloupe_core::apiserver::{Cluster, Policy};
 use kubeloupe_core::gc::Identity;
 use kubeloupe_core::object::{Name, Names, Object};
-use kubeloupe_core::sim::{Actor, QueueName, QueueReason, ReferenceClassReason};
+use kubeloupe_core::sim::internal::ReferenceClassReason;
+use kubeloupe_core::sim::{Actor, QueueName, QueueReason};
 use kubeloupe_formats::text::Lang;
 use kubeloupe_formats::title::ActionTitle;
 

@@ -153,7 +153,6 @@ impl KeySteps {
     }
 
     /// Like [`Self::summary`], with a further title and cause for each other change of an object's fate in the step.
-    #[doc(hidden)]
     pub fn summaries(
         &self,
         actor: Actor,
@@ -173,7 +172,6 @@ impl KeySteps {
     }
 
     /// Whether the garbage collector has any work in the run.
-    #[doc(hidden)]
     pub fn uses_collector(&self) -> bool {
         self.steps.iter().any(|step| step.is_collectors)
     }
@@ -205,7 +203,6 @@ impl KeySteps {
     }
 
     /// Whether the run destroys the data of a volume.
-    #[doc(hidden)]
     pub fn destroys_any_volume(&self) -> bool {
         (self.changes.iter()).any(|change| matches!(change.1, end_event::Change::VolumeDeleted))
     }

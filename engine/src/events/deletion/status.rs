@@ -2,7 +2,7 @@
 
 use super::event::{Event, EventKind, identity_of};
 use kubeloupe_core::apiserver::Verb;
-use kubeloupe_core::controllers::kinds::JOB;
+use kubeloupe_core::controllers::internal::kinds::JOB;
 use kubeloupe_core::gc::Identity;
 use kubeloupe_core::object::{Facts, Object, PodPhase};
 use kubeloupe_core::sim::{Actor, Effect, Rule, World};

@@ -235,7 +235,7 @@ impl Activity {
     }
 
     fn add_requests(&mut self, model: &Model, step: Step<'_>, call: &Call) {
-        if matches!(call.request.verb, Verb::Get | Verb::List) {
+        if matches!(call.request.verb, Verb::Get | Verb::List | Verb::Evict) {
             return;
         }
         let path_key = call.request.target.key();

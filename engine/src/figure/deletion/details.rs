@@ -5,9 +5,11 @@ use super::Step;
 use super::model::{Model, Relation};
 use super::state::{Countdown, ObjectState, Presence, RECLAIM_POLICY_LABEL, Row, State};
 use crate::text::short_uid;
-use kubeloupe_core::controllers::kinds::SERVICE;
-use kubeloupe_core::object::{ConditionMessage, Facts, Name, Object, PodPhase};
-use kubeloupe_core::sim::{Effect, EventReason, InformerId, PodId, Watcher, World};
+use kubeloupe_core::controllers::internal::kinds::SERVICE;
+use kubeloupe_core::object::internal::ConditionMessage;
+use kubeloupe_core::object::{Facts, Name, Object, PodPhase};
+use kubeloupe_core::sim::internal::PodId;
+use kubeloupe_core::sim::{Effect, EventReason, InformerId, Watcher, World};
 use serde::Deserialize;
 
 /// An entry of a lesson's `show`.

@@ -69,7 +69,6 @@ fn dependents_of_subjects(playback: &dyn Playback, episode: &Episode) -> Vec<Nam
 impl DeletionPicture {
     /// Chooses the objects for the position of `playback`. `scope` is the one that was selected. A narrowed picture also
     /// has the objects in `kept`, and `None` forbids narrowing. After an error, the picture is empty.
-    #[doc(hidden)]
     pub fn follow(
         &mut self,
         playback: &mut dyn Playback,
@@ -174,7 +173,6 @@ impl DeletionPicture {
     }
 
     /// Whether [`Self::follow`] has left out objects that the latest action does not concern.
-    #[doc(hidden)]
     pub fn is_narrowed(&self) -> bool {
         self.followed
             .as_ref()

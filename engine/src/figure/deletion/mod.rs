@@ -216,7 +216,6 @@ impl DeletionPicture {
     }
 
     /// Chooses whether one line stands for the garbage collector. Returns whether that has changed.
-    #[doc(hidden)]
     pub fn fold_collector(&mut self, is_folded: bool) -> bool {
         std::mem::replace(&mut self.folds_collector, is_folded) != is_folded
     }

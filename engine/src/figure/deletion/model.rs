@@ -9,7 +9,7 @@ use crate::picture::symbols::finalizer_width;
 use crate::picture::text_width;
 use crate::text::short_uid;
 use kubeloupe_core::Map;
-use kubeloupe_core::controllers::kinds::{
+use kubeloupe_core::controllers::internal::kinds::{
     API_SERVICE, CLAIM, DEPLOYMENT, NAMESPACE, NODE, POD, REPLICA_SET, SERVICE, STATEFUL_SET, VOLUME,
 };
 use kubeloupe_core::object::{Facts, Name, Object, ObjectKey, StrategyKind};
@@ -582,7 +582,6 @@ pub(super) fn is_scalable(world: &World, object: &Object) -> bool {
 }
 
 /// The `spec.replicas` of a Deployment, ReplicaSet or StatefulSet.
-#[doc(hidden)]
 pub fn desired_replicas(world: &World, object: &Object) -> i64 {
     match &object.facts {
         Facts::Deployment(facts) => facts.spec.replicas.into(),

@@ -3,7 +3,7 @@
 use super::model::{Model, Relation};
 use super::state::State;
 use super::state::{Presence, Row};
-use kubeloupe_core::controllers::kinds::{POD, SERVICE};
+use kubeloupe_core::controllers::internal::kinds::{POD, SERVICE};
 use kubeloupe_core::object::Name;
 use kubeloupe_core::sim::World;
 

@@ -6,7 +6,7 @@ use super::shapes::{Style, add_card};
 use super::steps::{PipelineScene, Progress, RADIUS};
 use crate::picture::symbols::centred_line;
 use crate::picture::{Drawing, Ink, Pen, Rect};
-use kubeloupe_core::hash::safe_encode;
+use kubeloupe_core::hash::internal::safe_encode;
 
 const ALL_DIGITS: &str = "0123456789";
 

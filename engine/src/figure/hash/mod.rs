@@ -15,10 +15,11 @@ use super::FigureError;
 use super::painter::{FinishedRun, Painter};
 use crate::lens::Lens;
 use events::{HashEvents, KnownTemplate};
-use kubeloupe_core::hash::{Template, form_of, prepare};
+use kubeloupe_core::hash::Template;
+use kubeloupe_core::hash::internal::{form_of, prepare};
 use kubeloupe_core::object::Facts;
 use kubeloupe_formats::Source;
-use kubeloupe_formats::scenario::with_actions;
+use kubeloupe_formats::scenario::internal::with_actions;
 use kubeloupe_formats::wire::to_hashable_value;
 use painter::HashPainter;
 

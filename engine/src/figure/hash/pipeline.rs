@@ -4,7 +4,8 @@ use super::layout::Layout;
 use super::steps::{Progress, draw_steps};
 use crate::figure::{Viewport, Width};
 use crate::picture::Drawing;
-use kubeloupe_core::hash::{PreparedTemplate, Template, Value, form_of, prepare};
+use kubeloupe_core::hash::Template;
+use kubeloupe_core::hash::internal::{PreparedTemplate, Value, form_of, prepare};
 use kubeloupe_core::versions::DEFAULT_MINOR;
 use kubeloupe_formats::text::Lang;
 use std::collections::BTreeSet;
@@ -141,7 +142,7 @@ fn excerpt(text: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use kubeloupe_core::hash::Form;
+    use kubeloupe_core::hash::internal::Form;
 
     fn template(image: &str) -> Template {
         let json = serde_json::json!({ "spec": { "containers": [{ "name": "web", "image": image }] } });

@@ -3,9 +3,10 @@
 use crate::kubectl;
 use crate::picture::Ink;
 use crate::picture::symbols::{BAD, Colours, GOOD, NEUTRAL, PodSymbol, WARNING};
-use kubeloupe_core::controllers::kinds::JOB;
+use kubeloupe_core::controllers::internal::kinds::JOB;
 use kubeloupe_core::object::{ConditionStatus, Duration, Facts, Name, Object};
-use kubeloupe_core::sim::{PodId, World};
+use kubeloupe_core::sim::World;
+use kubeloupe_core::sim::internal::PodId;
 use kubeloupe_formats::dump::Epoch;
 use kubeloupe_formats::text::Lang;
 

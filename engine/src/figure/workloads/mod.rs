@@ -31,10 +31,8 @@ const GAP: f64 = 24.0;
 /// Draws one run, or compares two: one in which the controller uses expectations and one in which it does not.
 ///
 /// In an interactive picture, a button's id is the index of its run, a colon, and one of `api-server`, `controller`,
-/// `watch`, `events`, `event:POD` (an index into [`Scene::pods`]), `pod:INDEX` (see [`ScenePod::index`]), and
+/// `watch`, `events`, `event:POD` (an index into [`Scene::pods`]), `pod:INDEX` (see `ScenePod::index`), and
 /// `set:SET`, `fewer:SET` or `more:SET` (an index into [`Scene::replica_sets`]).
-///
-/// [`ScenePod::index`]: crate::workloads::ScenePod::index
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct ExpectationsPicture {
     pub viewport: Viewport,
@@ -45,7 +43,6 @@ pub struct ExpectationsPicture {
 
 impl ExpectationsPicture {
     /// Whether compared runs are drawn one below the other, at equal heights.
-    #[doc(hidden)]
     pub fn is_stacked(viewport: Viewport) -> bool {
         viewport.width < MIN_SIDE_BY_SIDE_WIDTH
     }

@@ -26,7 +26,6 @@ use timing::Clock;
 use words::{Content, Word};
 
 /// What a prompt remembers between its inputs.
-#[doc(hidden)]
 #[derive(Clone, Debug, Default)]
 pub struct Shell {
     pub files: Files,
@@ -55,9 +54,7 @@ struct Question {
 }
 
 /// An input of a prompt.
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Debug)]
-#[non_exhaustive]
 pub enum Input<'a> {
     Typed(&'a str),
     Pasted(&'a str),

@@ -7,7 +7,7 @@ use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_core::sim::{Action, Agent, Effect, Fault, World};
 use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::scenario::read_action;
+use kubeloupe_formats::scenario::internal::read_action;
 use serde_json::Value;
 use std::sync::Arc;
 

@@ -7,7 +7,7 @@ use crate::lesson::error::{check_length, not_allowed_error};
 use crate::lesson::format::OptionSpec;
 use crate::lesson::goal::read_expectations;
 use crate::lesson::{LessonError, Text};
-use kubeloupe_formats::scenario::Expectation;
+use kubeloupe_formats::scenario::internal::Expectation;
 
 const MAX_OPTIONS: usize = 6;
 const MAX_DEPTH: usize = 3;

@@ -5,9 +5,9 @@
 
 use super::outcome;
 use super::reasons::Comparison;
-use crate::Lens;
 use crate::events::{KeyEvent, UnfinishedDrain, join_sentences};
 use crate::figure::Story;
+use crate::lens::Lens;
 use crate::lesson::Text;
 use crate::lesson::cursor::Cursor;
 use crate::nodes::narration::{select, sentences};

@@ -1,13 +1,13 @@
 //! Explains the outcome of a step's commands where no event does: why something waits or remains, and what has moved.
 
 use super::outcome::{list, name};
-use crate::Lens;
 use crate::events::{subject_of, workload_status};
 use crate::figure::{LinkRelation, Story};
 use crate::kubectl::field_text;
+use crate::lens::Lens;
 use crate::lesson::cursor::Cursor;
 use crate::picture::symbols::PodSymbol;
-use kubeloupe_core::controllers::kinds::{NODE, POD, SERVICE, STATEFUL_SET};
+use kubeloupe_core::controllers::internal::kinds::{NODE, POD, SERVICE, STATEFUL_SET};
 use kubeloupe_core::object::{Facts, Name, Object};
 use kubeloupe_core::sim::World;
 use kubeloupe_core::workloads::controller_of;

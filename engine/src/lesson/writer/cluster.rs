@@ -3,8 +3,8 @@
 use super::{
     FigureRequest, FigureWarning, is_empty, items, mentions, remove, retain_objects, surplus, text, tree,
 };
-use crate::Lens;
 use crate::figure::Story;
+use crate::lens::Lens;
 use kubeloupe_core::object::KindSource;
 use kubeloupe_core::versions::DEFAULT_MINOR;
 use serde_json::{Value, json};

@@ -18,7 +18,7 @@ use super::script::{configure, read_file};
 use super::{LessonError, Script, story_cache};
 use crate::figure::Story;
 use crate::kubectl::TypedCommand;
-use crate::{Lens, budget};
+use crate::{budget, lens::Lens};
 use kubeloupe_formats::Source;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};

@@ -1,8 +1,8 @@
 //! Makes a cluster fit into the picture of the deletion view.
 
 use super::{FigureWarning, items, mentions, retain_objects, text};
-use crate::Lens;
 use crate::figure::{MAX_BOXES, MAX_DELETION_OBJECTS, Story};
+use crate::lens::Lens;
 use crate::lesson::LessonError;
 use crate::lesson::scenario_draft::ScenarioDraft;
 use serde_json::Value;

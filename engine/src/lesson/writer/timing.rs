@@ -13,7 +13,7 @@ use crate::lesson::format::{StepSpec, parse_at};
 use crate::lesson::outages::Outages;
 use crate::lesson::script::{configure, read_file};
 use crate::lesson::scripted::Scripted;
-use crate::{Lens, budget};
+use crate::{budget, lens::Lens};
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_formats::scenario::pod_names::CreatedPod;
 use serde_json::{Map, Value, json};

@@ -46,7 +46,6 @@ pub fn draw_server(pen: &mut dyn Pen, rect: Rect) {
 
 /// How far an actor has got with one line of its checklist.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Mark {
     /// Not reached yet.
     Later,

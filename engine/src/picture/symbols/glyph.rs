@@ -14,12 +14,12 @@ impl Glyph {
         "O 0 0 4.6 M 0 -5 L 0 -7.5 M 0 5 L 0 7.5 M -5 0 L -7.5 0 M 5 0 L 7.5 0 \
          M 3.6 3.6 L 5.3 5.3 M -3.6 3.6 L -5.3 5.3 M 3.6 -3.6 L 5.3 -5.3 M -3.6 -3.6 L -5.3 -5.3",
     );
-    pub const CACHE: Self = Glyph("M 0 -6 L 7 -2 L 0 2 L -7 -2 Z M -7 2.5 L 0 6.5 L 7 2.5");
+    pub(crate) const CACHE: Self = Glyph("M 0 -6 L 7 -2 L 0 2 L -7 -2 Z M -7 2.5 L 0 6.5 L 7 2.5");
     pub const QUEUE: Self = Glyph("M -6 -4 L -6 4 M -2 -4 L -2 4 M 2.5 -4 L 6.5 0 L 2.5 4");
     /// kubectl.
-    pub const PROMPT: Self = Glyph("M -6 -4.5 L -1.5 0 L -6 4.5 M 1 5 L 7 5");
+    pub(crate) const PROMPT: Self = Glyph("M -6 -4.5 L -1.5 0 L -6 4.5 M 1 5 L 7 5");
     /// A finalizer.
-    pub const LOCK: Self = Glyph(
+    pub(crate) const LOCK: Self = Glyph(
         "M -5.5 -1.5 L 5.5 -1.5 L 5.5 7 L -5.5 7 F M -3 -1.5 L -3 -3.5 C -3 -7.5 3 -7.5 3 -3.5 L 3 -1.5",
     );
     pub(super) const CHECK: Self = Glyph("M -5.5 0.5 L -1.8 4.2 L 5.5 -4");

@@ -6,7 +6,6 @@ use crate::text::short_kind;
 
 /// The sizes of a box's parts.
 #[derive(Clone, Copy, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct BoxMetrics {
     /// The font size of everything but the object's name.
     pub font_size: f64,
@@ -129,7 +128,6 @@ impl<'a> StateLabel<'a> {
 
 /// A stored object.
 #[derive(Clone, Copy, Debug, Default)]
-#[non_exhaustive]
 pub struct ObjectSymbol<'a> {
     pub kind: &'a str,
     pub name: &'a str,
@@ -176,7 +174,7 @@ impl<'a> ObjectSymbol<'a> {
     }
 
     /// A state that is wider than the space beside the kind shortens the kind, and can leave no room for it.
-    pub fn draw_heading(&self, pen: &mut dyn Pen, rect: Rect, metrics: BoxMetrics) {
+    pub(crate) fn draw_heading(&self, pen: &mut dyn Pen, rect: Rect, metrics: BoxMetrics) {
         let (size, padding, height) = (metrics.font_size, metrics.padding(), metrics.box_height(0));
         let (left, right) = (rect.x + padding, rect.right() - padding);
         let (kind_x, kind_y) = (
@@ -269,7 +267,7 @@ impl<'a> ObjectSymbol<'a> {
 }
 
 /// The name of a kind, or its short name if the full name is wider than `width`.
-pub fn fit_kind(kind: &str, size: f64, width: f64) -> String {
+pub(crate) fn fit_kind(kind: &str, size: f64, width: f64) -> String {
     match text_width(kind, size) <= width {
         true => kind.to_owned(),
         false => fit(&shortest_name(kind), size, width),
@@ -284,7 +282,7 @@ fn shortest_name(kind: &str) -> String {
 }
 
 /// The width of a finalizer's lock that shows its whole name.
-pub fn finalizer_width(name: &str, size: f64) -> f64 {
+pub(crate) fn finalizer_width(name: &str, size: f64) -> f64 {
     text_width(name, size) + size + 9.0
 }
 

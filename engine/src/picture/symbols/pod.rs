@@ -9,7 +9,6 @@ const MIN_MARKED_RADIUS: f64 = 5.0;
 
 /// The state of a Pod.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum PodSymbol {
     Pending,
     NotReady,

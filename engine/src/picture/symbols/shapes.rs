@@ -29,7 +29,7 @@ pub(crate) fn draw_bar(pen: &mut dyn Pen, track: Rect, fraction: f64, (ink, back
 }
 
 /// Draws a horizontal or vertical arrow.
-pub fn draw_arrow(pen: &mut dyn Pen, from: Point, to: Point, ink: Ink) {
+pub(crate) fn draw_arrow(pen: &mut dyn Pen, from: Point, to: Point, ink: Ink) {
     let length = (to.x - from.x).abs() + (to.y - from.y).abs();
     let scale = (length / 14.0).min(0.9) / length;
     let direction = ((to.x - from.x) * scale, (to.y - from.y) * scale);
@@ -85,13 +85,13 @@ impl<'a> Pill<'a> {
     }
 
     /// Draws the pill with its left end at `x`, and returns its width.
-    pub fn draw_from(self, pen: &mut dyn Pen, x: f64, y: f64) -> f64 {
+    pub(crate) fn draw_from(self, pen: &mut dyn Pen, x: f64, y: f64) -> f64 {
         self.draw(pen, Point::new(x + self.width() / 2.0, y));
         self.width()
     }
 
     /// Draws the pill with its right end at `x`, and returns its width.
-    pub fn draw_until(self, pen: &mut dyn Pen, x: f64, y: f64) -> f64 {
+    pub(crate) fn draw_until(self, pen: &mut dyn Pen, x: f64, y: f64) -> f64 {
         self.draw_from(pen, x - self.width(), y)
     }
 

@@ -7,7 +7,7 @@ use crate::snapshot::view::SnapshotView;
 use crate::text::{Lang, describe_holds};
 use kubeloupe_core::analyse::diagnosis::{Blocker, Outcome, Wait};
 use kubeloupe_core::controllers::eviction::{BUDGET, Hold, MACHINE};
-use kubeloupe_core::controllers::kinds::NODE;
+use kubeloupe_core::controllers::internal::kinds::NODE;
 use kubeloupe_core::object::{Facts, Object, ObjectKey};
 use kubeloupe_core::sim::World;
 use std::sync::Arc;

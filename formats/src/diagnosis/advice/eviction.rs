@@ -6,7 +6,7 @@ use super::nodes::LEASE;
 use crate::diagnosis::cause::{Message, message, short_duration};
 use crate::snapshot::view::{FIELD_PARSING_COST, array_items, str_or_empty};
 use kubeloupe_core::Map;
-use kubeloupe_core::controllers::kinds::{NODE, POD};
+use kubeloupe_core::controllers::internal::kinds::{NODE, POD};
 use kubeloupe_core::job::WorkBudget;
 use kubeloupe_core::nodes::{
     NodeFlags, ZoneKey, ZoneState, names_if_comparison_operators_enabled, tolerated_for,

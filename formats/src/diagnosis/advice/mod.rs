@@ -23,7 +23,7 @@ use crate::reference::object_display_name;
 use crate::snapshot::obstacles::{Obstacle, deletion_age, true_conditions};
 use crate::snapshot::view::{SnapshotView, array_items, str_or_empty};
 use kubeloupe_core::analyse::diagnosis::Edit;
-use kubeloupe_core::analyse::{Caveat, ForecastRun};
+use kubeloupe_core::analyse::internal::{Caveat, ForecastRun};
 use kubeloupe_core::apiserver::Policy;
 use kubeloupe_core::object::{Duration, KindSource, Name, Object, ObjectKey};
 use kubeloupe_core::{Map, Set};

@@ -7,8 +7,9 @@ use crate::forecast::escape::shell_word;
 use crate::reference::qualified_name;
 use crate::snapshot::obstacles::{STUCK_THRESHOLD, deletion_age, remaining_finalizers, true_conditions};
 use kubeloupe_core::analyse::diagnosis::{Edit, Outcome};
-use kubeloupe_core::controllers::is_operator_finalizer;
-use kubeloupe_core::object::{Facts, Name, Object, ResourceCount, Time};
+use kubeloupe_core::controllers::internal::is_operator_finalizer;
+use kubeloupe_core::object::internal::ResourceCount;
+use kubeloupe_core::object::{Facts, Name, Object, Time};
 use std::sync::Arc;
 
 /// Explains a Namespace whose conditions report remaining `resources` that the input does not include.

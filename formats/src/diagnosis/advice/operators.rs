@@ -4,8 +4,8 @@ use super::finalizers::abandoned_finalizer_cause;
 use super::{Context, MAX_EXAMPLES};
 use crate::diagnosis::cause::{Message, RootCause, message};
 use crate::text::Lang;
-use kubeloupe_core::analyse::Caveat;
-use kubeloupe_core::controllers::RetentionReason;
+use kubeloupe_core::analyse::internal::Caveat;
+use kubeloupe_core::controllers::internal::RetentionReason;
 use kubeloupe_core::object::{Name, Object};
 use std::sync::Arc;
 

@@ -7,7 +7,7 @@ use crate::forecast::escape::shell_word;
 use kubeloupe_core::analyse::diagnosis::{
     Edit, Finding, FixGoal, Missing, Outcome, Problem, ReferenceChange, ReferenceFault, Wait,
 };
-use kubeloupe_core::controllers::kinds::{
+use kubeloupe_core::controllers::internal::kinds::{
     CLAIM, DAEMON_SET, DEPLOYMENT, GroupKind, JOB, REPLICA_SET, REPLICATION_CONTROLLER, STATEFUL_SET,
 };
 use kubeloupe_core::object::{Duration, Name, Object, ObjectKey, Time};

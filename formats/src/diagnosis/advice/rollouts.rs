@@ -7,8 +7,10 @@ use crate::snapshot::view::{FIELD_PARSING_COST, array_items, str_or_empty};
 use crate::text::Lang;
 use kubeloupe_core::Map;
 use kubeloupe_core::analyse::diagnosis::Outcome;
-use kubeloupe_core::controllers::is_healthy;
-use kubeloupe_core::controllers::kinds::{DAEMON_SET, DEPLOYMENT, NODE, POD, REPLICA_SET, STATEFUL_SET};
+use kubeloupe_core::controllers::internal::is_healthy;
+use kubeloupe_core::controllers::internal::kinds::{
+    DAEMON_SET, DEPLOYMENT, NODE, POD, REPLICA_SET, STATEFUL_SET,
+};
 use kubeloupe_core::job::WorkBudget;
 use kubeloupe_core::object::{Duration, Facts, Name, Object, Time};
 use kubeloupe_core::workloads::controller_of;

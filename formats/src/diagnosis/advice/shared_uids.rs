@@ -8,8 +8,8 @@ use super::{Context, MAX_EXAMPLES};
 use crate::diagnosis::cause::{Remedy, RootCause, message};
 use crate::dump::reused_uid;
 use kubeloupe_core::Map;
-use kubeloupe_core::analyse::Reason;
 use kubeloupe_core::analyse::diagnosis::{Finding, Outcome, Problem};
+use kubeloupe_core::analyse::internal::Reason;
 use kubeloupe_core::object::{Name, Object};
 use std::sync::Arc;
 

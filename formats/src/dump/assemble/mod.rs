@@ -13,10 +13,10 @@ use crate::dump::leases::Leases;
 use crate::dump::note::Note;
 use crate::epoch::Epoch;
 use kubeloupe_core::job::{WorkBudget, run_to_completion};
-use kubeloupe_core::object::Contents;
+use kubeloupe_core::object::internal::ConditionMessage;
+use kubeloupe_core::object::internal::Contents;
 use kubeloupe_core::object::{
-    ConditionMessage, DiscoveryFailure, Facts, GroupError, GroupFailure, KindId, Kinds, Name, Names, Object,
-    ObjectKey, Time,
+    DiscoveryFailure, Facts, GroupError, GroupFailure, KindId, Kinds, Name, Names, Object, ObjectKey, Time,
 };
 use kubeloupe_core::{Map, Set};
 

@@ -6,7 +6,8 @@ use crate::input::{
     ReadError, Seed,
 };
 use crate::limits::Limit;
-use kubeloupe_core::object::{ConditionMessage, Name, NamespaceCondition, Time};
+use kubeloupe_core::object::internal::ConditionMessage;
+use kubeloupe_core::object::{Name, NamespaceCondition, Time};
 use serde::Deserializer;
 
 /// The `spec.parentRef` of an IPAddress.

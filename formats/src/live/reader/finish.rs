@@ -6,7 +6,7 @@ use crate::dump::{Accumulator, AssembledObjects, Dump, Note, assemble};
 use crate::epoch::Epoch;
 use crate::live::resource::register_kinds;
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::object::Contents;
+use kubeloupe_core::object::internal::Contents;
 use kubeloupe_core::object::{
     CrdFacts, DiscoveryFailure, Facts, GroupError, GroupFailure, KindId, KindSource, Kinds, Name, Names,
     PodPhase, builtin_kinds,

@@ -9,7 +9,7 @@ use crate::limits::Limits;
 use crate::manifest::review::{FaultKind, field_faults, has_removed_version};
 use crate::manifest::{check_new_spec, kinds};
 use crate::scenario::tree::{locate, read_tree};
-use kubeloupe_core::apiserver::NameForm;
+use kubeloupe_core::apiserver::internal::NameForm;
 use kubeloupe_core::versions::DEFAULT_MINOR;
 use serde_json::{Value, json};
 

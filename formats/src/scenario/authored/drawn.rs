@@ -7,11 +7,11 @@ use super::objects::{Objects, merge};
 use crate::error::WarningKind;
 use crate::manifest::node::{MAX_LABEL_LENGTH, ready_conditions};
 use kubeloupe_core::Set;
-use kubeloupe_core::controllers::kinds::{
+use kubeloupe_core::controllers::internal::kinds::{
     DAEMON_SET, DEPLOYMENT, JOB, NODE, POD, REPLICA_SET, REPLICATION_CONTROLLER, STATEFUL_SET,
 };
-use kubeloupe_core::controllers::program::RUN_TIME_ANNOTATION;
-use kubeloupe_core::hash::{
+use kubeloupe_core::controllers::internal::program::RUN_TIME_ANNOTATION;
+use kubeloupe_core::hash::internal::{
     CONTROLLER_REVISION_HASH_LABEL, HASH_LABEL, controller_revision_name, revision_hash,
 };
 use kubeloupe_core::object::{Facts, Name};

@@ -17,9 +17,10 @@ use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::{Cluster, Create, Request, Target, Verb};
 use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::controllers::ControllerSet;
-use kubeloupe_core::controllers::kinds::{DEPLOYMENT, NAMESPACE, NODE, POD, REPLICA_SET};
+use kubeloupe_core::controllers::internal::kinds::{DEPLOYMENT, NAMESPACE, NODE, POD, REPLICA_SET};
 use kubeloupe_core::nodes::NodeFault;
-use kubeloupe_core::object::{Authorship, Facts, Name, Names, Object, PodCondition, PodFacts, Time};
+use kubeloupe_core::object::internal::Authorship;
+use kubeloupe_core::object::{Facts, Name, Names, Object, PodCondition, PodFacts, Time};
 use kubeloupe_core::sim::{Action, Config, Effect, Fault, World};
 use kubeloupe_core::workloads::{controller_of, ready_since};
 use objects::Objects;
@@ -152,7 +153,7 @@ fn unbind_drawn_pods(objects: &mut Objects<'_>) {
         {
             continue;
         }
-        if kubeloupe_core::controllers::is_healthy(objects.get(index)) {
+        if kubeloupe_core::controllers::internal::is_healthy(objects.get(index)) {
             pod["spec"].as_object_mut().map(|spec| spec.remove("nodeName"));
             pod["status"] = json!({ "phase": "Pending" });
         } else if !pod["spec"]["nodeName"].is_null() {

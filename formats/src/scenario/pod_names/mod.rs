@@ -10,7 +10,7 @@ mod released;
 mod words;
 
 pub use created::CreatedPod;
-pub use released::ApproximatedName;
+pub(crate) use released::ApproximatedName;
 
 use super::{ExpectedWait, NextStep, Scenario, ScenarioProgress, next_step};
 use crate::dump::Note;

@@ -6,7 +6,7 @@
 use super::created::CreatedPod;
 use super::words::rewrite_words;
 use crate::text::Lang;
-use kubeloupe_core::object::Suffix;
+use kubeloupe_core::object::internal::Suffix;
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 

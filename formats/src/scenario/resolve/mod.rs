@@ -20,8 +20,9 @@ use crate::wire::MINOR_KEY;
 use kubeloupe_core::apiserver::{Cluster, Verb};
 use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::nodes::{NodeFlags, ZoneKey};
+use kubeloupe_core::object::internal::Contents;
 use kubeloupe_core::object::{
-    Contents, Facts, KindId, KindSource, Kinds, Name, Names, Object, Scope, ServedVersion, builtin_kinds,
+    Facts, KindId, KindSource, Kinds, Name, Names, Object, Scope, ServedVersion, builtin_kinds,
 };
 use kubeloupe_core::sim::{Action, Config, Fault, Schedule, World};
 use std::sync::Arc;
@@ -125,7 +126,7 @@ pub(super) fn resolve(
     if config.is_snapshot() {
         config.silent_nodes.extend(silent_nodes);
         // Pods whose grace period ended long ago. Their kubelets are assumed never to confirm the termination.
-        config.unconfirmed_pods = kubeloupe_core::analyse::unconfirmed_pods(objects.iter());
+        config.unconfirmed_pods = kubeloupe_core::analyse::internal::unconfirmed_pods(objects.iter());
     }
     if !simulates_nodes {
         objects

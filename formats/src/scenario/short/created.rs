@@ -11,7 +11,6 @@ use serde_json::{Value, json};
 ///
 /// `existing` has the kind and metadata of each stored object. Each new object has a provisional UID, which the
 /// references to it have too. An existing object that gets owners follows them, with only those references. The error has no place and no field.
-#[doc(hidden)]
 pub fn expand_created(
     tree: &str,
     scenario: &Value,

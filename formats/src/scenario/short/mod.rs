@@ -20,7 +20,6 @@ use serde_json::{Value, json};
 pub use steps::is_command;
 
 /// Whether a file is a scenario in the short form. It can still be invalid.
-#[doc(hidden)]
 pub fn is_short_form(source: Source<'_>) -> bool {
     // A compressed file is searched as it is.
     let text = source.text();
@@ -50,7 +49,6 @@ pub fn is_short_form(source: Source<'_>) -> bool {
 }
 
 /// Whether a file has steps with commands, which only the engine performs.
-#[doc(hidden)]
 pub fn has_commands(source: Source<'_>) -> Result<bool, LoadError> {
     let is_packed = matches!(source.bytes, [0x1f | 0xfe | 0xff | 0, ..] | [_, 0, ..]);
     if !is_packed && memchr::memmem::find(source.bytes, b"steps").is_none() {
@@ -62,7 +60,6 @@ pub fn has_commands(source: Source<'_>) -> Result<bool, LoadError> {
 }
 
 /// Like [`read_tree`], but a scenario in the short form is expanded.
-#[doc(hidden)]
 pub fn read_expanded(source: Source<'_>, limits: Limits) -> Result<Value, LoadError> {
     expand(read_tree(source, limits)?, source)
 }
@@ -117,7 +114,6 @@ fn expand_short_form(mut file: Value, source: Source<'_>) -> Result<Value, LoadE
 
 /// The first line of `tree` that gives a finalizer another duration than an earlier line. One operator removes a
 /// finalizer from all objects, so only one duration has an effect.
-#[doc(hidden)]
 pub fn conflicting_finalizer(source: Source<'_>) -> Option<LoadError> {
     let file = read_tree(source, Limits::default()).ok()?;
     let mut durations = std::collections::BTreeMap::new();
@@ -158,7 +154,6 @@ fn line_in_file(source: Source<'_>, index: usize) -> u64 {
 }
 
 /// For a field of the expanded scenario that belongs to an object of `tree`, its path and line in the file.
-#[doc(hidden)]
 pub fn locate_in_tree(source: Source<'_>, field: &str) -> Option<(String, u64)> {
     let (index, rest) = field.strip_prefix("objects[")?.split_once(']')?;
     let (index, file) = (

@@ -13,7 +13,6 @@ pub(super) fn are_ours(steps: &Value) -> bool {
 }
 
 /// Whether a step changes the cluster, apart from its options and its slider.
-#[doc(hidden)]
 pub fn is_command(step: &Value) -> bool {
     ["kubectl", "actions", "create", "fail", "recover", "release"]
         .iter()

@@ -2,7 +2,7 @@
 
 use super::{check_eq, template_from_json};
 use crate::replay::hash::RECORDED_MINOR;
-use kubeloupe_core::hash::{Form, prepare};
+use kubeloupe_core::hash::internal::{Form, prepare};
 use serde_json::{Value, json};
 
 /// Compares the hash before and after encoding, which caches the string form of some quantities (QT-10).

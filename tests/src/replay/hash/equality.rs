@@ -3,7 +3,7 @@
 use super::{check_eq, template_from_json};
 use crate::replay::hash::RECORDED_MINOR;
 use kubeloupe_core::hash::analyse::field_changes;
-use kubeloupe_core::hash::{Form, LocalTimeZone, prepare};
+use kubeloupe_core::hash::internal::{Form, LocalTimeZone, prepare};
 use serde_json::Value;
 
 /// Compares the hashes and the equality of two templates: as the API server stores them (`stored`), and as decoded

@@ -1,7 +1,8 @@
 //! Replays recordings of generated names.
 
 use super::check_eq;
-use kubeloupe_core::hash::{controller_revision_name, pod_generate_name, replica_set_name, safe_encode};
+use kubeloupe_core::hash::internal::{controller_revision_name, pod_generate_name, safe_encode};
+use kubeloupe_core::hash::replica_set_name;
 use serde_json::Value;
 
 /// Compares the names derived from a parent name and a hash, or the result of `SafeEncodeString`. Returns the number of

@@ -1,7 +1,7 @@
 //! Replays recordings of `resource.Quantity`.
 
 use super::check_eq;
-use kubeloupe_core::hash::Quantity;
+use kubeloupe_core::hash::internal::Quantity;
 use serde_json::Value;
 
 /// Compares a quantity's internal state after parsing, storing and rounding, and its string and numeric values. Returns

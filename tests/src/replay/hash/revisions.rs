@@ -2,11 +2,12 @@
 
 use super::{as_i32, check_eq, template_from_json};
 use crate::replay::hash::RECORDED_MINOR;
-use kubeloupe_core::hash::{
+use kubeloupe_core::hash::internal::{
     DaemonSetCollision, DeploymentCollision, ExistingReplicaSet, Form, IntegerFormat, PreparedTemplate,
     StatefulSetCollision, controller_revision_name, daemon_set_collision, deployment_collision, prepare,
-    replica_set_name, revision_data, revision_hash, stateful_set_collision,
+    revision_data, revision_hash, stateful_set_collision,
 };
+use kubeloupe_core::hash::replica_set_name;
 use serde_json::Value;
 
 fn prepared_template(recording: &Value) -> Result<PreparedTemplate, String> {

@@ -3,7 +3,7 @@
 use super::{check_eq, template_from_json, value_from_json};
 use crate::replay::hash::RECORDED_MINOR;
 use crate::replay::read_recordings;
-use kubeloupe_core::hash::{Form, prepare};
+use kubeloupe_core::hash::internal::{Form, prepare};
 use serde_json::Value;
 use std::io;
 use std::path::{Path, PathBuf};
@@ -24,8 +24,8 @@ pub fn replay_stored(recording: &Value) -> Result<usize, String> {
 }
 
 /// Removes the field at `path`, such as `spec.containers[0].name`.
-fn remove_field(value: &mut kubeloupe_core::hash::Value, path: &str) {
-    use kubeloupe_core::hash::Value;
+fn remove_field(value: &mut kubeloupe_core::hash::internal::Value, path: &str) {
+    use kubeloupe_core::hash::internal::Value;
     let (segment, rest) = match path.split_once('.') {
         Some((segment, rest)) => (segment, Some(rest)),
         None => (path, None),

@@ -1,7 +1,8 @@
 //! Replays recordings of `ComputeHash`, each for one pod template in one Kubernetes version.
 
 use super::{as_i32, check_eq, minor_of, template_from_json, value_from_json};
-use kubeloupe_core::hash::{Form, HashError, PreparedTemplate, form_of, prepare};
+use kubeloupe_core::hash::HashError;
+use kubeloupe_core::hash::internal::{Form, PreparedTemplate, form_of, prepare};
 use serde_json::Value;
 
 /// Compares a template's stored form, the go-spew output that is hashed, and the hashes. Returns the number of

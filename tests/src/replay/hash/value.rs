@@ -1,7 +1,8 @@
 //! Converts JSON to the input types of the hash module.
 
-use kubeloupe_core::hash::{HashError, Template, Value};
-use kubeloupe_formats::template::go_float;
+use kubeloupe_core::hash::internal::Value;
+use kubeloupe_core::hash::{HashError, Template};
+use kubeloupe_formats::template::internal::go_float;
 
 /// Converts a JSON value to a [`Value`].
 pub fn value_from_json(value: &serde_json::Value) -> Value {

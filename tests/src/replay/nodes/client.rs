@@ -4,8 +4,10 @@ use super::compare::require_str;
 use super::model_cluster::ModelCluster;
 use kubeloupe_core::apiserver::{ApiServer, Cluster, Patch, Reason, Request, Response, Verb};
 use kubeloupe_core::nodes::NodeClient;
-use kubeloupe_core::object::{Facts, Name, Names, Object, PodCondition, Taint, Time, format_api_time};
-use kubeloupe_core::sim::{Actor, Effects};
+use kubeloupe_core::object::internal::format_api_time;
+use kubeloupe_core::object::{Facts, Name, Names, Object, PodCondition, Taint, Time};
+use kubeloupe_core::sim::Actor;
+use kubeloupe_core::sim::internal::Effects;
 use serde_json::{Map, Value, json};
 
 /// The Unix time that corresponds to virtual time 0 in the recordings.

@@ -8,7 +8,8 @@ use kubeloupe_core::nodes::{NodeContext, NodeKinds, NodeStores, PodId};
 use kubeloupe_core::object::{
     Facts, KindId, Name, Names, Object, ObjectKey, ObjectMeta, Taint, Time, builtin_kinds,
 };
-use kubeloupe_core::sim::{Actor, Effects};
+use kubeloupe_core::sim::Actor;
+use kubeloupe_core::sim::internal::Effects;
 use serde_json::Value;
 use std::sync::Arc;
 

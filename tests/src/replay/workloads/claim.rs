@@ -7,7 +7,7 @@ use super::{check_eq, strings};
 use kubeloupe_core::apiserver::{Response, Verb};
 use kubeloupe_core::object::{LabelSelector, List, Name, Object, OwnerReference, Time};
 use kubeloupe_core::workloads::{Claimer, ResponseBatch, SyncContext, release_patch};
-use kubeloupe_formats::text::sync_error_message;
+use kubeloupe_formats::text::internal::sync_error_message;
 use serde_json::{Value, json};
 use std::sync::Arc;
 

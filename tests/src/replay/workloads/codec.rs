@@ -1,7 +1,7 @@
 //! Converts between the JSON objects of the workload recordings and the simulation's objects.
 
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::hash::Form;
+use kubeloupe_core::hash::internal::Form;
 use kubeloupe_core::object::{
     Facts, KindId, List, Name, Object, ObjectMeta, OwnerReference, PodTemplate, Time, builtin_kinds,
 };

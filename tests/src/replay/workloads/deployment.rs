@@ -11,7 +11,7 @@ use kubeloupe_core::workloads::deployment::{
     ControllerEvent, DeploymentConfig, DeploymentController, DeploymentEvent, SyncAction,
 };
 use kubeloupe_core::workloads::{SyncError, WorkloadCache};
-use kubeloupe_formats::text::sync_error_message;
+use kubeloupe_formats::text::internal::sync_error_message;
 use serde_json::{Value, json};
 use std::sync::Arc;
 

@@ -11,7 +11,7 @@ use kubeloupe_core::workloads::replica_set::{
     ControllerEvent, PodEvent, ReplicaSetConfig, ReplicaSetController, SyncAction,
 };
 use kubeloupe_core::workloads::{Payload, PodKey, SyncError, WorkloadCache};
-use kubeloupe_formats::text::sync_error_message;
+use kubeloupe_formats::text::internal::sync_error_message;
 use serde_json::{Value, json};
 use std::sync::Arc;
 

@@ -14,7 +14,7 @@ use crate::text::policy_name;
 use crate::ui::{Playhead, Terms, Timeline, use_lang};
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_core::sim::World;
-use kubeloupe_engine::kubectl::Input;
+use kubeloupe_engine::kubectl::internal::Input;
 use kubeloupe_engine::picture::Clip;
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;

@@ -1,7 +1,7 @@
 //! Translates a forecast into the painter's marks.
 
 use crate::cluster::{Catalog, Mark, Outcomes};
-use kubeloupe_core::analyse::{ObjectOutcome, Verdict, WaitsFor};
+use kubeloupe_core::analyse::internal::{ObjectOutcome, Verdict, WaitsFor};
 use kubeloupe_core::object::{Facts, Name};
 use kubeloupe_engine::figure::{DeletionPicture, Forecast};
 

@@ -20,14 +20,14 @@ use crate::ui::{
     Activation, PanelTab, SidePanel, Stage, StepCommand, StepList, StepTarget, Terms, Timeline, paint,
     use_job, use_lang, use_playhead,
 };
-use kubeloupe_core::sim::client::FieldNote;
+use kubeloupe_core::sim::client::Unsimulated;
 use kubeloupe_engine::figure::{ExpectationsPicture, Viewport};
 use kubeloupe_engine::picture::{Clip, Transition};
 use kubeloupe_engine::text::format_clock;
 use kubeloupe_engine::workloads::{
     caption, comparison_steps, conclusion, key_positions, omitted_safeguards, outcome, wait_caption,
 };
-use kubeloupe_formats::manifest::describe_field_note;
+use kubeloupe_formats::manifest::describe_run_note;
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -159,10 +159,10 @@ fn Runs(
         .or_else(|| {
             let world = session.primary().world();
             let note = world
-                .field_notes()
+                .run_notes()
                 .iter()
-                .rfind(|note| note.field.starts_with(FieldNote::GAP_PREFIX))?;
-            Some(describe_field_note(note, world.cluster(), lang))
+                .rfind(|note| matches!(note.subject, Unsimulated::Gap(_)))?;
+            Some(describe_run_note(note, world.cluster(), lang))
         });
     let name = match &*comparison.source.start {
         Start::File(file) => file.name.to_string(),

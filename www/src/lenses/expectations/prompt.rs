@@ -5,7 +5,8 @@ use crate::components::Prompt;
 use crate::state::Lens;
 use crate::store::{Store, use_cluster, use_stores};
 use crate::ui::use_lang;
-use kubeloupe_engine::kubectl::{self, Context, Environment};
+use kubeloupe_engine::kubectl::internal::Environment;
+use kubeloupe_engine::kubectl::{self, Context};
 use yew::prelude::*;
 
 #[hook]
@@ -13,7 +14,7 @@ pub fn use_prompt(state: &Store<ExpectationsState>) -> Html {
     let (lang, comparison, store) = (use_lang(), state.comparison.clone(), state.clone());
     let (document, generation) = (use_stores().document, use_cluster().generation);
     let complete = Callback::from(move |line: String| {
-        let complete = |context: Context<'_>, _: Environment<'_>| kubectl::complete(context, &line);
+        let complete = |context: Context<'_>, _: Environment<'_>| kubectl::internal::complete(context, &line);
         let completions = (!line.is_empty()).then(|| comparison.borrow_mut().with_context(lang, complete));
         completions.flatten().unwrap_or_default()
     });

@@ -7,7 +7,7 @@ use crate::store::{OpenDocument, Store, Stores, use_store, use_stores};
 use crate::ui::{Move, use_job};
 use kubeloupe_core::sim::HistoryError;
 use kubeloupe_engine::document::{Editor, RunMoment};
-use kubeloupe_engine::kubectl::Reply;
+use kubeloupe_engine::kubectl::internal::Reply;
 use kubeloupe_engine::workloads::key_positions;
 use kubeloupe_formats::text::Lang;
 use std::cell::RefCell;

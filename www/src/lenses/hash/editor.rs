@@ -1,7 +1,7 @@
 use super::StateProps;
 use super::state::MAX_EDITED_BYTES;
 use crate::ui::{Segment, Segments, use_lang};
-use kubeloupe_core::hash::Form;
+use kubeloupe_core::hash::internal::Form;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 

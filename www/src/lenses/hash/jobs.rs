@@ -9,7 +9,7 @@ use crate::lenses::deletion::state::use_deletion;
 use crate::state::LensSource;
 use crate::store::{OpenDocument, Store, Stores, use_busy, use_cluster, use_stores};
 use crate::ui::{use_job, use_lang};
-use kubeloupe_formats::template::describe_hash_error;
+use kubeloupe_formats::template::internal::describe_hash_error;
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 use yew::prelude::*;

@@ -1,7 +1,7 @@
 use super::results::Results;
 use super::state::{HashedTemplate, Panel};
 use crate::ui::{Activation, Stage, use_lang};
-use kubeloupe_core::hash::HASH_LABEL;
+use kubeloupe_core::hash::internal::HASH_LABEL;
 use kubeloupe_core::object::Time;
 use kubeloupe_engine::figure::{HashPipeline, Viewport};
 use kubeloupe_engine::picture::{Clip, Transition};

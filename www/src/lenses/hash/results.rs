@@ -1,7 +1,7 @@
 //! The values that are derived from the lens's state while it renders.
 
 use super::state::{CompareWith, Comparison, HashState, HashedTemplate, Panel};
-use kubeloupe_formats::template::RevisionComparison;
+use kubeloupe_formats::template::internal::RevisionComparison;
 use std::rc::Rc;
 use yew::prelude::*;
 

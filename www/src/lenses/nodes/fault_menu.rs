@@ -9,7 +9,7 @@ use kubeloupe_engine::figure::ZoneControl;
 use kubeloupe_engine::nodes::{NodeHistory, NodeStateFlags, PodFate};
 use kubeloupe_engine::picture::Rect;
 use kubeloupe_engine::text::format_time;
-use kubeloupe_formats::diagnosis::shell_word;
+use kubeloupe_formats::diagnosis::internal::shell_word;
 use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
 

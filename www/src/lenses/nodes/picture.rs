@@ -20,7 +20,7 @@ use kubeloupe_engine::nodes::PodFate;
 use kubeloupe_engine::picture::{Clip, Rect, Transition};
 use kubeloupe_formats::reference::ObjectRef;
 use kubeloupe_formats::text::Lang;
-use kubeloupe_formats::text::describe_note;
+use kubeloupe_formats::text::internal::describe_note;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -7,7 +7,9 @@ use crate::store::use_stores;
 use crate::ui::use_lang;
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::World;
-use kubeloupe_engine::kubectl::{self, Context, Environment, Reply};
+use kubeloupe_engine::kubectl::internal::Environment;
+use kubeloupe_engine::kubectl::internal::Reply;
+use kubeloupe_engine::kubectl::{self, Context};
 use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
 
@@ -36,7 +38,7 @@ pub fn NodesPrompt(props: &Props) -> Html {
         world
             .borrow()
             .as_ref()
-            .map(kubectl::default_namespace)
+            .map(kubectl::internal::default_namespace)
             .unwrap_or_default()
     });
     let Some(request) = request else {
@@ -45,7 +47,7 @@ pub fn NodesPrompt(props: &Props) -> Html {
     let complete = {
         let (world, request, namespace) = (world.clone(), request.clone(), namespace.clone());
         move |line: String| match &*world.borrow() {
-            Some(world) => kubectl::complete(context(world, &request, &namespace, lang), &line),
+            Some(world) => kubectl::internal::complete(context(world, &request, &namespace, lang), &line),
             None => Vec::new(),
         }
     };
@@ -107,7 +109,7 @@ fn context<'a>(world: &'a World, request: &RunRequest, namespace: &'a str, lang:
 #[cfg(test)]
 mod tests {
     use super::*;
-    use kubeloupe_engine::kubectl::{Input, Shell};
+    use kubeloupe_engine::kubectl::internal::{Input, Shell};
     use kubeloupe_formats::Source;
     use kubeloupe_formats::limits::Limits;
     use kubeloupe_formats::scenario::read_scenario;

@@ -101,8 +101,8 @@ impl Sitting {
                 name: "",
                 bytes: scenario.as_bytes(),
             };
-            file = kubeloupe_formats::scenario::read_expanded(source, Default::default()).unwrap();
-            kubeloupe_core::object::merge_fields(&mut file, &json!({ "lesson": written.file }));
+            file = kubeloupe_formats::scenario::internal::read_expanded(source, Default::default()).unwrap();
+            kubeloupe_core::object::internal::merge_fields(&mut file, &json!({ "lesson": written.file }));
         }
         let text = file.to_string();
         let fresh = Script::read(

@@ -3,7 +3,8 @@
 use super::*;
 use kubeloupe_core::object::Object;
 use kubeloupe_core::workloads::controller_of;
-use kubeloupe_formats::scenario::{read_scenario, read_trees};
+use kubeloupe_formats::scenario::internal::read_trees;
+use kubeloupe_formats::scenario::read_scenario;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 

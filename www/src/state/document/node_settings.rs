@@ -9,7 +9,7 @@ pub struct NodeSettings {
     pub flags: NodeFlags,
     /// The feature gate `NodeControllerLeaseCircuitBreaker`.
     pub breaker: bool,
-    /// See [`Config::taint_during_pass`].
+    /// See `NodesConfig::taint_during_pass`.
     pub taint_during_pass: Option<bool>,
 }
 

@@ -1,6 +1,6 @@
 //! A generated cluster that the user has edited: its zones, Pods and budgets. Its serialized form is part of the link format.
 
-use kubeloupe_formats::scenario::Topology;
+use kubeloupe_formats::scenario::internal::Topology;
 use kubeloupe_formats::text::Lang;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};

@@ -6,7 +6,8 @@ use crate::state::ScenarioSource;
 use kubeloupe_engine::document::Editor;
 use kubeloupe_formats::scenario::Until;
 use kubeloupe_formats::scenario::pod_names::{needs_resolving, resolve_scenario};
-use kubeloupe_formats::text::{Lang, describe_note};
+use kubeloupe_formats::text::Lang;
+use kubeloupe_formats::text::internal::describe_note;
 use serde_json::{Value, json};
 
 /// Finding the names blocks the page. With more objects than this, it is only done if an action has such a name.

@@ -4,7 +4,7 @@ use super::fields::{meta, remove_fields};
 use super::start::DEFAULT_ZONE_COUNT;
 use super::{EditableStart, MAX_NODES};
 use kubeloupe_core::Set;
-use kubeloupe_core::object::merge_fields;
+use kubeloupe_core::object::internal::merge_fields;
 use kubeloupe_formats::imported::is_assumed;
 use kubeloupe_formats::limits::Limit;
 use kubeloupe_formats::scenario::zones::{self, Zone};

@@ -7,7 +7,8 @@ use crate::state::{ScenarioSource, SharedCluster};
 use kubeloupe_core::versions::SUPPORTED_MINORS;
 use kubeloupe_formats::input::Source as Text;
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::scenario::{files_needed, is_short_form};
+use kubeloupe_formats::scenario::files_needed;
+use kubeloupe_formats::scenario::internal::is_short_form;
 use kubeloupe_formats::versions::parse_minor;
 use serde_json::Value;
 
@@ -182,6 +183,16 @@ mod tests {
         let inputs = Inputs::one("s", text.as_bytes().to_vec());
         let written = inputs.scenario();
         written.map(|written| matches!(written, DetectedScenario::Played(_)))
+    }
+
+    #[test]
+    fn scenario_in_utf16_is_recognized() {
+        let text = "\u{feff}kubeloupe: v1\r\nobjects: []\r\n";
+        let inputs = Inputs::one(
+            "s",
+            Vec::from_iter(text.encode_utf16().flat_map(u16::to_le_bytes)),
+        );
+        assert!(matches!(inputs.scenario(), Some(DetectedScenario::Played(_))));
     }
 
     #[test]

@@ -4,7 +4,7 @@ use super::detect::is_scenario_text;
 use super::{Input, Inputs};
 use kubeloupe_engine::lesson;
 use kubeloupe_formats::input::Source;
-use kubeloupe_formats::scenario::is_short_form;
+use kubeloupe_formats::scenario::internal::is_short_form;
 use kubeloupe_puzzle::is_puzzle;
 use serde::Serialize;
 use serde_json::Value;

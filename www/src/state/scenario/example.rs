@@ -1,7 +1,8 @@
 //! The built-in scenarios of the Deletion lens.
 
 use super::ScenarioSource;
-use kubeloupe_engine::{Lens, examples::Example};
+use kubeloupe_engine::examples::Example;
+use kubeloupe_engine::lens::Lens;
 use kubeloupe_formats::text::Lang;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -1,12 +1,13 @@
 //! The text of a scenario file, with the files that it references.
 
-use kubeloupe_core::versions::COMPARED_MINORS;
+use kubeloupe_core::versions::internal::COMPARED_MINORS;
 use kubeloupe_engine::figure::Framing;
 use kubeloupe_formats::input::Source as Text;
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::scenario::{
-    Scenario, application::pack_folder, read_scenario_as, read_scenario_without_reconcilers,
-    read_with_assumptions, with_actions,
+use kubeloupe_formats::scenario::Scenario;
+use kubeloupe_formats::scenario::application::pack_folder;
+use kubeloupe_formats::scenario::internal::{
+    read_scenario_as, read_scenario_without_reconcilers, read_with_assumptions, with_actions,
 };
 use kubeloupe_formats::text::{Lang, describe_error};
 use kubeloupe_formats::versions::VersionChoice;

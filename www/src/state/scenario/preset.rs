@@ -1,9 +1,9 @@
 //! The built-in scenarios of the Nodes and Expectations lenses. They are JSON, so they open without the YAML module.
 
 use super::ScenarioSource;
-use kubeloupe_engine::Lens;
 use kubeloupe_engine::examples::Example;
-use kubeloupe_formats::scenario::Topology;
+use kubeloupe_engine::lens::Lens;
+use kubeloupe_formats::scenario::internal::Topology;
 use kubeloupe_formats::text::Lang;
 use serde_json::Value;
 

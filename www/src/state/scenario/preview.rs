@@ -3,13 +3,14 @@
 use super::ScenarioSource;
 use crate::cluster::{Catalog, Outcomes};
 use kubeloupe_core::Set;
-use kubeloupe_core::analyse::{Forecast, Impact};
+use kubeloupe_core::analyse::internal::{Forecast, Impact};
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::object::Contents;
+use kubeloupe_core::object::internal::Contents;
 use kubeloupe_core::object::{KindId, Name, Names, Object};
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::result::ExpectationResult;
-use kubeloupe_formats::scenario::{RunOptions, Scenario, ScenarioRun};
+use kubeloupe_formats::scenario::internal::ScenarioRun;
+use kubeloupe_formats::scenario::{RunOptions, Scenario};
 
 use std::rc::Rc;
 use std::sync::Arc;

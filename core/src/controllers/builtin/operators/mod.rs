@@ -17,7 +17,6 @@ use argo_cd::{APPLICATION, APPLICATION_SET};
 use flux::{HELM_RELEASE, KUSTOMIZATION};
 
 /// The annotation with which a Helm chart keeps an object when its release is uninstalled.
-#[doc(hidden)]
 pub const HELM_POLICY_ANNOTATION: &str = "helm.sh/resource-policy";
 
 pub(in crate::controllers) const OPERATORS: Reconciler = Reconciler {
@@ -56,9 +55,7 @@ pub(in crate::controllers) const OPERATORS: Reconciler = Reconciler {
 };
 
 /// Why Argo CD or Flux does not delete an object, or does not finish a deletion.
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum RetentionReason {
     /// The live object has Helm's resource policy, and the release's manifest is assumed to have it too.
     HelmPolicy,

@@ -18,7 +18,6 @@ use serde_json::{Value, json};
 /// Something without which a pod cannot start. Labels are in the syntax of a label selector. The variants hold
 /// text, because the name of a missing thing may not be interned.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum MissingRequirement {
     /// A ConfigMap or a Secret, as `Kind name`.
     Configuration(String),

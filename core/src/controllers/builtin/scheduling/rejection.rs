@@ -6,7 +6,6 @@ use alloc::string::String;
 
 /// Why a filter rejects a node for a pod. The variants are in the order in which the filters run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum FilterFailure {
     /// The pod's node affinity names another node, as that of a DaemonSet's pod does.
     OtherNode,

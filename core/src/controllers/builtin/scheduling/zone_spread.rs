@@ -23,7 +23,6 @@ use serde_json::{Value, json};
 
 /// Whether the pods of a workload must be in more than one zone, or else which of its rules comes closest.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum ZoneSpread {
     Required,
     NoRule,

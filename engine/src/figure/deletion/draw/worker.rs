@@ -8,7 +8,8 @@ use crate::figure::deletion::state::State;
 use crate::picture::symbols::{Glyph, draw_well};
 use crate::picture::{Drawing, Ink, Line, Pen, Point, Rect, fit, text_width};
 use kubeloupe_core::object::Name;
-use kubeloupe_core::sim::{Decision, QueueReason, ReferenceClass, ReferenceClassReason};
+use kubeloupe_core::sim::internal::ReferenceClassReason;
+use kubeloupe_core::sim::{Decision, QueueReason, ReferenceClass};
 
 /// With more workers than this, the picture shows only the one that is at work.
 const MAX_DRAWN_WORKERS: usize = 5;

@@ -4,7 +4,7 @@ use crate::imported::{MAX_REPLICAS, object_name};
 use crate::manifest::diff::items;
 use crate::scenario::application::entry::pod_template;
 use crate::scenario::application::namespaces::text;
-use kubeloupe_core::controllers::{matches_requirement, milli_value};
+use kubeloupe_core::controllers::internal::{matches_requirement, milli_value};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 

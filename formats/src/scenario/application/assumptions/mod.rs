@@ -188,7 +188,6 @@ pub fn set_assumption(file: &mut Value, index: usize, enabled: bool) -> Option<(
 
 /// The scenario with its Nodes as they were planned, before any edit. `None` unless the assumption with this index is
 /// about Nodes, so that [`set_assumption`] plans them again.
-#[doc(hidden)]
 pub fn with_planned_nodes(file: &Value, index: usize) -> Option<Value> {
     let mut notes: Vec<ImportNote> = serde_json::from_value(file["imported"].clone()).ok()?;
     let is_about_nodes = matches!(assumptions(&mut notes).nth(index)?.subject, Subject::Nodes(_));

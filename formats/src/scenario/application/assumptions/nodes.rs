@@ -9,7 +9,7 @@ use crate::manifest::diff::items;
 use crate::scenario::application::namespaces::{name_of, text};
 use crate::scenario::application::reader::append;
 use crate::scenario::zones::{self, MAX_NODES, MAX_ZONES, Zone};
-use kubeloupe_core::controllers::milli_value;
+use kubeloupe_core::controllers::internal::milli_value;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 

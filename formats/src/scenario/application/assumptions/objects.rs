@@ -6,8 +6,8 @@ use crate::imported::{ASSUMED_ANNOTATION, ImportNote, Subject, object_name};
 use crate::manifest::diff::items;
 use crate::scenario::application::entry::pod_template;
 use crate::scenario::application::namespaces::{SYSTEM_NAMESPACES, name_of, namespace_of, text};
-use kubeloupe_core::controllers::references_in;
-use kubeloupe_core::object::merge_fields;
+use kubeloupe_core::controllers::internal::references_in;
+use kubeloupe_core::object::internal::merge_fields;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 

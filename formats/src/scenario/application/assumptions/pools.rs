@@ -3,7 +3,7 @@
 use super::demand::{Level, Term};
 use crate::manifest::diff::items;
 use crate::scenario::application::namespaces::text;
-use kubeloupe_core::controllers::matches_requirement;
+use kubeloupe_core::controllers::internal::matches_requirement;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 

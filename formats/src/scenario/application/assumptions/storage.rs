@@ -6,7 +6,7 @@ use crate::imported::{ImportNote, Subject, object_name};
 use crate::manifest::diff::items;
 use crate::scenario::application::entry::pod_template;
 use crate::scenario::application::namespaces::{name_of, namespace_of, text};
-use kubeloupe_core::object::Authorship;
+use kubeloupe_core::object::internal::Authorship;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 

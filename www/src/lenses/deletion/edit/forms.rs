@@ -45,7 +45,7 @@ impl Fields {
         let initial = [
             String::new(),
             "example.com/v1".to_owned(),
-            kubeloupe_formats::dump::guess_plural(kind),
+            kubeloupe_formats::dump::internal::guess_plural(kind),
             match &known {
                 Some(draft) => draft.name.clone(),
                 None if kind.is_empty() => String::new(),

@@ -4,7 +4,8 @@ use super::{DeletionSession, Frame, IndexedFindings};
 use crate::text::{Narration, describe_action, request_line, rule_of};
 use kubeloupe_core::apiserver::Verb;
 use kubeloupe_core::sim::{Action, Actor, Effect};
-use kubeloupe_formats::text::{Lang, sentence};
+use kubeloupe_formats::text::Lang;
+use kubeloupe_formats::text::internal::sentence;
 
 const MAX_SENTENCES: usize = 3;
 

@@ -4,7 +4,7 @@ use super::DeletionSession;
 use crate::cluster::{Catalog, Mark, ObjectId};
 use kubeloupe_core::Map;
 use kubeloupe_core::analyse::diagnosis::{Blocker, Finding, Link, Outcome};
-use kubeloupe_core::analyse::{Assumption, Impact, ObjectOutcome};
+use kubeloupe_core::analyse::internal::{Assumption, Impact, ObjectOutcome};
 use kubeloupe_core::object::Name;
 use kubeloupe_core::sim::{Action, Fault};
 use kubeloupe_formats::diagnosis::Findings;

@@ -6,7 +6,8 @@
 use kubeloupe_core::analyse::diagnosis::{Edit, Fix};
 use kubeloupe_core::sim::Actor;
 use kubeloupe_engine::document::ACTOR_KEY;
-use kubeloupe_formats::diagnosis::{CauseReport, Findings};
+use kubeloupe_formats::diagnosis::Findings;
+use kubeloupe_formats::diagnosis::internal::CauseReport;
 use serde_json::Value;
 
 const RESTORED_ACTORS: [(Actor, &str); 2] = [

@@ -1,12 +1,13 @@
 //! Reads scenario actions for a running world, and writes the requests of fixes as such actions.
 
 use kubeloupe_core::apiserver::{Request, Verb};
-use kubeloupe_core::object::{DiscoveryFailure, merge_fields};
+use kubeloupe_core::object::DiscoveryFailure;
+use kubeloupe_core::object::internal::merge_fields;
 use kubeloupe_core::sim::{Action, Fault, World};
 use kubeloupe_engine::document::initial::{Rejection, read_request, target};
-use kubeloupe_engine::kubectl::patch_body;
+use kubeloupe_engine::kubectl::internal::patch_body;
 use kubeloupe_formats::dump::Epoch;
-use kubeloupe_formats::scenario::resolve_action;
+use kubeloupe_formats::scenario::internal::resolve_action;
 use kubeloupe_formats::wire::{body, object_json};
 use serde_json::{Value, json};
 

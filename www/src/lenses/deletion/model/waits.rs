@@ -3,7 +3,8 @@
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::object::{Duration, Name, ObjectKey, Time};
-use kubeloupe_core::sim::{Action, Agent, DueReason, Effect, Item, QueueName};
+use kubeloupe_core::sim::internal::DueReason;
+use kubeloupe_core::sim::{Action, Agent, Effect, Item, QueueName};
 use kubeloupe_engine::RecordedStep;
 use kubeloupe_engine::events::KeySteps;
 use kubeloupe_formats::text::Lang;

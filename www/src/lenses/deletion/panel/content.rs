@@ -12,7 +12,7 @@ use crate::cluster::ObjectId;
 use crate::lenses::deletion::state::{use_deletion, use_forecast, use_selection};
 use crate::store::use_cluster;
 use crate::ui::{PanelState, PanelTab, SidePanel, use_lang};
-use kubeloupe_formats::forecast::warnings;
+use kubeloupe_formats::forecast::internal::warnings;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

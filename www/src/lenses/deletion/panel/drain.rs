@@ -5,8 +5,9 @@ use super::verdict::{verdict_badge, verdict_of};
 use crate::lenses::deletion::state::{BATCH_STEPS, use_deletion};
 use crate::store::use_cluster;
 use crate::ui::{use_job, use_lang};
-use kubeloupe_core::analyse::{Cascade, ImpactRun};
-use kubeloupe_formats::forecast::{
+use kubeloupe_core::analyse::Cascade;
+use kubeloupe_core::analyse::internal::ImpactRun;
+use kubeloupe_formats::forecast::internal::{
     assumptions, describe_drains, describe_outages, headline, outage_title, warnings,
 };
 use yew::prelude::*;

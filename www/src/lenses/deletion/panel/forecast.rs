@@ -6,8 +6,9 @@ use crate::components::FateMark;
 use crate::lenses::deletion::state::{use_deletion, use_forecast};
 use crate::text::{format_time, outcome_name, policy_description, policy_name};
 use crate::ui::{Icon, Segment, Segments, Shape, use_lang};
-use kubeloupe_core::analyse::{Cascade, ObjectOutcome};
-use kubeloupe_formats::forecast::{
+use kubeloupe_core::analyse::Cascade;
+use kubeloupe_core::analyse::internal::ObjectOutcome;
+use kubeloupe_formats::forecast::internal::{
     Summary, assumptions, describe_outages, headline, objects_with_outage, outage_title, warnings,
 };
 use kubeloupe_formats::text::Lang;

@@ -4,7 +4,7 @@ use crate::components::ActionNotes;
 use crate::lenses::deletion::state::{use_forecast, use_playback};
 use crate::ui::use_lang;
 
-use kubeloupe_formats::forecast::{Summary, external_data_headline, headline, outage_headline};
+use kubeloupe_formats::forecast::internal::{Summary, external_data_headline, headline, outage_headline};
 use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
 

@@ -3,7 +3,7 @@
 use crate::cluster::{Catalog, Mark, ObjectId, Outcomes, Source, StuckState};
 use crate::text::short_kind;
 use kubeloupe_core::Map;
-use kubeloupe_core::analyse::ObjectOutcome;
+use kubeloupe_core::analyse::internal::ObjectOutcome;
 use kubeloupe_core::object::Name;
 
 /// The number of ways in which a name can match. See [`Query::rank`].

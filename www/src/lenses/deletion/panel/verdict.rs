@@ -5,7 +5,7 @@ use crate::lenses::deletion::state::use_forecast;
 use crate::store::{use_cluster, use_stores};
 use crate::ui::use_lang;
 use kubeloupe_formats::dump::Note;
-use kubeloupe_formats::forecast::{HarmVerdict, explain_verdict, verdict_label};
+use kubeloupe_formats::forecast::internal::{HarmVerdict, explain_verdict, verdict_label};
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 use yew::prelude::*;

@@ -7,8 +7,10 @@ use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::object::Duration;
 use kubeloupe_engine::document::{ChangeName, Operation, RunMoment};
 use kubeloupe_engine::figure::desired_replicas;
-use kubeloupe_engine::kubectl::{self, Completion, Context, Environment, Input, Reply, Shell};
-use kubeloupe_formats::diagnosis::shell_word;
+use kubeloupe_engine::kubectl::internal::Environment;
+use kubeloupe_engine::kubectl::internal::{Completion, Input, Reply, Shell};
+use kubeloupe_engine::kubectl::{self, Context};
+use kubeloupe_formats::diagnosis::internal::shell_word;
 
 impl DeletionStores {
     /// Forecasts the deletion of `targets` in the initial state, without playing it.
@@ -206,13 +208,15 @@ impl DeletionStores {
         let lang = self.shell.language();
         let chosen = self.document.prompt_namespace();
         let namespace = chosen.as_deref().unwrap_or(namespace);
-        let complete = |workspace: &Workspace| kubectl::complete(workspace.kubectl(namespace, lang), line);
+        let complete =
+            |workspace: &Workspace| kubectl::internal::complete(workspace.kubectl(namespace, lang), line);
         self.workspace.read(complete).unwrap_or_default()
     }
 
     /// The namespace of commands without `-n`.
     pub fn default_namespace(&self) -> String {
-        let namespace = |workspace: &Workspace| kubectl::default_namespace(workspace.initial_world());
+        let namespace =
+            |workspace: &Workspace| kubectl::internal::default_namespace(workspace.initial_world());
         self.workspace.read(namespace).unwrap_or_default()
     }
 

@@ -4,7 +4,7 @@ use super::DeletionStores;
 use crate::state::{ClusterDocument, scenario_text};
 use kubeloupe_core::object::Time;
 use kubeloupe_engine::document::{Operation, UserAction};
-use kubeloupe_formats::forecast::{impact_markdown, with_skipped_input};
+use kubeloupe_formats::forecast::internal::{impact_markdown, with_skipped_input};
 use kubeloupe_formats::scenario::Until;
 
 impl DeletionStores {

@@ -6,7 +6,7 @@ use crate::lenses::deletion::model::{DumpParser, InitialState};
 use crate::state::{Busy, Inputs, Start};
 use crate::ui::{Job, paint};
 use kubeloupe_core::job::WorkBudget;
-use kubeloupe_formats::dump::{DumpReader, Progress};
+use kubeloupe_formats::dump::internal::{DumpReader, Progress};
 use kubeloupe_formats::scenario::application::ManifestReader;
 use kubeloupe_formats::{LoadError, Problem};
 

@@ -3,7 +3,7 @@
 use kubeloupe_core::object::{Facts, Name, Object};
 use kubeloupe_core::sim::World;
 use kubeloupe_engine::workloads::Scene;
-use kubeloupe_formats::diagnosis::shell_word;
+use kubeloupe_formats::diagnosis::internal::shell_word;
 use kubeloupe_formats::wire::selector;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};

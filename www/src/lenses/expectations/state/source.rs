@@ -4,7 +4,7 @@ use crate::cluster::Source;
 use crate::state::{ClusterDocument, ExpectationsOptions, Lens, ScenarioSource, Start};
 use crate::store::OpenDocument;
 use kubeloupe_core::controllers::ControllerId;
-use kubeloupe_core::controllers::kinds::{POD, REPLICA_SET};
+use kubeloupe_core::controllers::internal::kinds::{POD, REPLICA_SET};
 use kubeloupe_core::object::Object;
 use kubeloupe_core::workloads::controller_of;
 use kubeloupe_engine::document::UserAction;

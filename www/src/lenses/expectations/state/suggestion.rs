@@ -2,15 +2,16 @@
 
 use super::{Comparison, MAX_REPLICAS, Target};
 use crate::state::{Setup, Start};
-use kubeloupe_core::controllers::kinds::{DEPLOYMENT, REPLICA_SET};
+use kubeloupe_core::controllers::internal::kinds::{DEPLOYMENT, REPLICA_SET};
 use kubeloupe_core::object::{Duration, Facts, Object};
 use kubeloupe_core::sim::{Action, Actor, Effect, HistoryError, Schedule, World};
 use kubeloupe_core::workloads::controller_of;
 use kubeloupe_engine::document::{Editor, Operation, RunMoment, UserAction};
-use kubeloupe_engine::kubectl::Reply;
+use kubeloupe_engine::kubectl::internal::Reply;
 use kubeloupe_engine::text::format_duration;
 use kubeloupe_engine::workloads::have_different_totals;
-use kubeloupe_formats::scenario::{Scenario, resolve_action};
+use kubeloupe_formats::scenario::Scenario;
+use kubeloupe_formats::scenario::internal::resolve_action;
 use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};
 

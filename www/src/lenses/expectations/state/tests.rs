@@ -12,7 +12,8 @@ use kubeloupe_engine::kubectl::{self, Context};
 use kubeloupe_engine::workloads::{
     RequestKind, RunView, SyncRecord, caption, conclusion, key_positions, wait_caption,
 };
-use kubeloupe_formats::scenario::{RunOptions, ScenarioRun};
+use kubeloupe_formats::scenario::RunOptions;
+use kubeloupe_formats::scenario::internal::ScenarioRun;
 use kubeloupe_formats::text::Lang::En;
 use std::ops::{Deref, DerefMut};
 
@@ -140,7 +141,7 @@ fn authored(text: &str) -> Compared {
         name: "web.yaml",
         bytes: text.as_bytes(),
     };
-    let file = kubeloupe_formats::scenario::read_expanded(source, Default::default()).unwrap();
+    let file = kubeloupe_formats::scenario::internal::read_expanded(source, Default::default()).unwrap();
     Compared::new(Editor::new(Document::new(Setup::new(Start::of_authored_file(
         file,
     )))))
@@ -530,7 +531,7 @@ fn released_links_and_stored_states_open_in_the_same_state() {
 #[test]
 fn the_first_difference_has_a_step_and_later_cycles_are_folded() {
     for seed in 0..8 {
-        let mut random = kubeloupe_core::sim::Random::new(seed);
+        let mut random = kubeloupe_core::sim::internal::Random::new(seed);
         let mut lens = play("behind", END);
         lens.seek(random.below(30), false).unwrap();
         run_command(

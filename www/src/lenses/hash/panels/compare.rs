@@ -5,7 +5,7 @@ use super::{MAX_ROWS, more_rows, version_options};
 use crate::store::Store;
 use crate::ui::Select;
 use kubeloupe_core::hash::analyse::{Difference, DumpedTexts};
-use kubeloupe_formats::template::RevisionComparison;
+use kubeloupe_formats::template::internal::RevisionComparison;
 use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
 

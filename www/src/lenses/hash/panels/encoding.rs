@@ -1,6 +1,6 @@
 use super::input_text;
 use crate::ui::use_lang;
-use kubeloupe_core::hash::{safe_decode, safe_encode};
+use kubeloupe_core::hash::internal::{safe_decode, safe_encode};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

@@ -1,7 +1,7 @@
 use crate::cluster::{ObjectId, Source};
 use crate::text::kind_and_name;
 use kubeloupe_core::Map;
-use kubeloupe_core::hash::HASH_LABEL;
+use kubeloupe_core::hash::internal::HASH_LABEL;
 use kubeloupe_formats::template::TemplateObject;
 use std::rc::Rc;
 

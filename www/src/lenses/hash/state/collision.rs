@@ -1,11 +1,11 @@
 use super::Workload;
 use kubeloupe_core::hash::analyse::{CollisionSearch, SearchState};
-use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
-use kubeloupe_core::hash::{
-    DeploymentCollision, ExistingReplicaSet, HashError, deployment_collision, prepare, replica_set_name,
-    truncates_replica_set_names,
+use kubeloupe_core::hash::internal::{
+    DeploymentCollision, ExistingReplicaSet, deployment_collision, prepare, truncates_replica_set_names,
 };
-use kubeloupe_formats::template::with_image;
+use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
+use kubeloupe_core::hash::{HashError, replica_set_name};
+use kubeloupe_formats::template::internal::with_image;
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 

@@ -1,9 +1,10 @@
 use super::{Workload, revision_data};
 use kubeloupe_core::hash::analyse::{AnnotatedDump, explain};
-use kubeloupe_core::hash::{
-    Certainty, HashError, IntegerFormat, PreparedTemplate, controller_revision_name, prepare,
-    replica_set_name, revision_hash, safe_decode, truncates_replica_set_names,
+use kubeloupe_core::hash::internal::{
+    Certainty, IntegerFormat, PreparedTemplate, controller_revision_name, prepare, revision_hash,
+    safe_decode, truncates_replica_set_names,
 };
+use kubeloupe_core::hash::{HashError, replica_set_name};
 use std::rc::Rc;
 
 /// A workload's hash in one Kubernetes version, with the text that is hashed. It is immutable, and compared by address.
@@ -75,7 +76,7 @@ impl VersionHash {
         let (object, minor) = (&workload.object, prepared.minor);
         let (hash, label, sum, name);
         if workload.hashes_revision_data() {
-            let data = kubeloupe_core::hash::revision_data(prepared, IntegerFormat::Float64);
+            let data = kubeloupe_core::hash::internal::revision_data(prepared, IntegerFormat::Float64);
             // A StatefulSet without a count starts with 0 (HS-22).
             hash = revision_hash(&data, Some(collision_count.unwrap_or(0)));
             sum = safe_decode(&hash).unwrap_or_default();

@@ -1,8 +1,8 @@
 //! Finds the Kubernetes versions that can have produced a `pod-template-hash` label (HS-11).
 
 use super::Workload;
-use kubeloupe_core::hash::Form;
 use kubeloupe_core::hash::analyse::{DEFAULT_MAX_COLLISION_COUNT, find_hash_sources};
+use kubeloupe_core::hash::internal::Form;
 use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
 use std::rc::Rc;
 

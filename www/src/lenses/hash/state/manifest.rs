@@ -1,5 +1,6 @@
-use kubeloupe_core::hash::{HASH_LABEL, Template, Value};
-use kubeloupe_core::hash::{IntegerFormat, go_json};
+use kubeloupe_core::hash::Template;
+use kubeloupe_core::hash::internal::{HASH_LABEL, Value};
+use kubeloupe_core::hash::internal::{IntegerFormat, go_json};
 use kubeloupe_formats::template::TemplateObject;
 
 /// The smallest manifest that has this object's identity and this template.

@@ -1,5 +1,6 @@
+use kubeloupe_core::hash::Template;
 use kubeloupe_core::hash::analyse::{AnnotatedDump, Origin, Part};
-use kubeloupe_core::hash::{IntegerFormat, PreparedTemplate, Template, Value, go_json};
+use kubeloupe_core::hash::internal::{IntegerFormat, PreparedTemplate, Value, go_json};
 
 /// The JSON data of a StatefulSet's ControllerRevision, annotated with the field of each byte range (HS-19). JSON omits
 /// unset fields, so no part has [`Origin::Zero`].
@@ -104,7 +105,7 @@ fn is_empty(value: &Value) -> bool {
 mod tests {
     use super::super::reader::sample_workloads;
     use super::*;
-    use kubeloupe_core::hash::{Form, prepare, revision_data};
+    use kubeloupe_core::hash::internal::{Form, prepare, revision_data};
 
     #[test]
     fn explained_text_equals_the_hashed_data() {

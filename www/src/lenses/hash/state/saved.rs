@@ -3,9 +3,9 @@
 use super::manifest::manifest;
 use super::{CompareWith, HashState, Panel, Search, Workload};
 use crate::state::{LensSource, LensState, ScenarioSource};
-use kubeloupe_core::hash::Form;
+use kubeloupe_core::hash::internal::Form;
 use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
-use kubeloupe_core::object::merge_fields;
+use kubeloupe_core::object::internal::merge_fields;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use std::rc::Rc;
@@ -201,7 +201,7 @@ mod tests {
     use super::*;
     use crate::state::{Lens, assert_released_states};
     use kubeloupe_formats::scenario::{RunOptions, run_scenario};
-    use kubeloupe_formats::template::RevisionComparison;
+    use kubeloupe_formats::template::internal::RevisionComparison;
     use kubeloupe_formats::text::Lang::En;
 
     fn reopened(source: LensSource, options: HashOptions) -> HashState {

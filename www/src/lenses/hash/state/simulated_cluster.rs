@@ -12,7 +12,7 @@ use kubeloupe_core::workloads::controller_of;
 use kubeloupe_engine::document::{Editor, Operation, Performance, RunMoment, UserAction};
 use kubeloupe_engine::kubectl::{self, Context};
 use kubeloupe_engine::{Run, Session};
-use kubeloupe_formats::diagnosis::shell_word;
+use kubeloupe_formats::diagnosis::internal::shell_word;
 use kubeloupe_formats::dump::Epoch;
 use kubeloupe_formats::manifest::{apply_patch, current, without_defaults};
 use kubeloupe_formats::text::Lang;

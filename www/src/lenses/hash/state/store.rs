@@ -4,7 +4,7 @@ use super::{
     VersionTable, Workload,
 };
 use crate::state::LensSource;
-use kubeloupe_core::hash::Form;
+use kubeloupe_core::hash::internal::Form;
 use kubeloupe_core::hash::schema::OLDEST_MINOR;
 use kubeloupe_formats::dump::Note;
 use kubeloupe_formats::text::Lang;

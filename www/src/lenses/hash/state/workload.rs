@@ -1,10 +1,12 @@
 use super::manifest::manifest;
+use kubeloupe_core::hash::internal::{Form, prepare, unknown_fields};
 use kubeloupe_core::hash::schema::NEWEST_MINOR;
-use kubeloupe_core::hash::{Form, HashError, Template, prepare, unknown_fields};
+use kubeloupe_core::hash::{HashError, Template};
 use kubeloupe_engine::yaml;
 use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::{Limit, Limits};
-use kubeloupe_formats::template::{Lineage, TemplateObject, describe_hash_error, read_templates};
+use kubeloupe_formats::template::internal::{Lineage, describe_hash_error};
+use kubeloupe_formats::template::{TemplateObject, read_templates};
 use kubeloupe_formats::text::{Lang, describe_error};
 use std::rc::Rc;
 

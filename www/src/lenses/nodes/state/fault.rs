@@ -1,7 +1,8 @@
 //! The faults that the user can add. Their serialized form is part of the link format.
 
 use super::LoadedScenario;
-use kubeloupe_core::object::{Duration, Name, Time, merge_fields};
+use kubeloupe_core::object::internal::merge_fields;
+use kubeloupe_core::object::{Duration, Name, Time};
 use kubeloupe_engine::document::{Operation, UserAction};
 use kubeloupe_engine::nodes::Roster;
 use serde::{Deserialize, Serialize};

@@ -89,7 +89,8 @@ async fn from_cluster(
         ..
     } = &mut scenario;
     let catalog = &source.catalog;
-    (cluster.names, cluster.kinds) = (catalog.names().clone(), catalog.kinds().clone());
+    cluster.take_names_of(&source.current_cluster());
+    cluster.kinds = catalog.kinds().clone();
     config.silent_nodes.extend(source.silent_nodes.iter().copied());
     let of_kind = |kind| {
         let kind = source.cluster.kind_named(kind);

@@ -218,9 +218,9 @@ fn an_image_that_is_made_to_fail_stalls_what_waits_for_it() {
 
 #[test]
 fn a_forgotten_clock_starts_at_the_shown_step() {
-    let (mut sitting, mut shell) = (Sitting::new(Lens::Deletion), kubectl::Shell::default());
+    let (mut sitting, mut shell) = (Sitting::new(Lens::Deletion), kubectl::internal::Shell::default());
     let world = sitting.0.world();
-    let run = |shell: &mut kubectl::Shell, block| {
+    let run = |shell: &mut kubectl::internal::Shell, block| {
         let context = Context {
             world: &world,
             epoch: Epoch::default(),
@@ -228,7 +228,7 @@ fn a_forgotten_clock_starts_at_the_shown_step() {
             lang: Lang::En,
         };
         let environment = Environment::of_workbench::<()>(None);
-        shell.run(context, environment, kubectl::Input::Pasted(block))
+        shell.run(context, environment, kubectl::internal::Input::Pasted(block))
     };
     let start = run(&mut shell, "date +%s").outcome.output;
     run(

@@ -5,7 +5,7 @@ use expect_test::expect_file;
 use kubeloupe_engine::lesson::{Layouts, publish};
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::privacy::Filter;
-use kubeloupe_formats::scenario::read_trees;
+use kubeloupe_formats::scenario::internal::read_trees;
 
 const MISTYPED: &str = include_str!("../../../../../tests/inputs/privacy/mistyped.yaml");
 const SCHEMA: &str = include_str!("../../../../../formats/src/manifest/schema.json");

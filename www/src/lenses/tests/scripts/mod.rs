@@ -7,7 +7,8 @@ mod shell;
 
 use super::*;
 use kubeloupe_core::object::Duration;
-use kubeloupe_formats::scenario::{Scenario, read_trees};
+use kubeloupe_formats::scenario::Scenario;
+use kubeloupe_formats::scenario::internal::read_trees;
 use recording::scripts;
 use shell::Shell;
 

@@ -5,7 +5,8 @@ use crate::lenses::tests::SCRIPTS;
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_core::sim::{Action, Agent, Effect, Fault, Schedule, World};
 use kubeloupe_engine::kubectl::{Context, Outcome, run};
-use kubeloupe_formats::scenario::{Scenario, parse_duration, resolve_action};
+use kubeloupe_formats::scenario::Scenario;
+use kubeloupe_formats::scenario::internal::{parse_duration, resolve_action};
 use kubeloupe_formats::text::Lang;
 
 /// The recorder waits for this long without a write after each change.

@@ -1,7 +1,8 @@
 //! Exports a document as manifests.
 
 use crate::state::yaml::manifest_yaml;
-use kubeloupe_core::object::{Facts, Kind, KindSource, Name, Object, Scope, merge_fields};
+use kubeloupe_core::object::internal::merge_fields;
+use kubeloupe_core::object::{Facts, Kind, KindSource, Name, Object, Scope};
 use kubeloupe_core::{Map, Set};
 use kubeloupe_engine::document::initial::{InitialState, required_fields};
 use kubeloupe_formats::reference::ObjectRef;

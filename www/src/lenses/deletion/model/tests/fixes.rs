@@ -1,8 +1,10 @@
 use super::*;
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::Source as File;
-use kubeloupe_formats::diagnosis::{Findings, StepReport};
-use kubeloupe_formats::scenario::{RunOptions, ScenarioRun, read_scenario};
+use kubeloupe_formats::diagnosis::Findings;
+use kubeloupe_formats::diagnosis::internal::StepReport;
+use kubeloupe_formats::scenario::internal::ScenarioRun;
+use kubeloupe_formats::scenario::{RunOptions, read_scenario};
 
 /// Plays the last step of the cause whose title contains `title`.
 pub(super) fn fix(workspace: &mut Opened, findings: &Findings, title: &str) -> RevisedForecast {

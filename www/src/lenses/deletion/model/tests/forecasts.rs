@@ -38,7 +38,8 @@ fn findings_and_forecasts_equal_those_of_the_cli() {
     use kubeloupe_formats::Source as File;
     use kubeloupe_formats::diagnosis::Findings;
     use kubeloupe_formats::dump::{Options, read_dump};
-    use kubeloupe_formats::forecast::{Forecaster, built_in_cluster, impact_json};
+    use kubeloupe_formats::forecast::Forecaster;
+    use kubeloupe_formats::forecast::internal::{built_in_cluster, impact_json};
     let dumps = concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/dumps/");
     for (name, questions) in [
         (
@@ -104,7 +105,7 @@ fn findings_and_forecasts_equal_those_of_the_cli() {
 
 #[test]
 fn recent_deletion_is_not_stuck() {
-    use kubeloupe_core::analyse::ObjectOutcome;
+    use kubeloupe_core::analyse::internal::ObjectOutcome;
     let dump = include_bytes!("../../../../../../tests/dumps/stuck-states/mid-deletion-8s.json.gz");
     let workspace = open(Inputs::one("dump", &dump[..]));
     let mut run = ImpactRun::new(workspace.forecast(&[], Cascade::Background));

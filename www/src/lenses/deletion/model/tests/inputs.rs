@@ -1,6 +1,6 @@
 use super::*;
-use kubeloupe_formats::dump::FileSkipReason;
-use kubeloupe_formats::text::describe_note;
+use kubeloupe_formats::dump::internal::FileSkipReason;
+use kubeloupe_formats::text::internal::describe_note;
 
 #[test]
 fn error_names_the_invalid_file() {

@@ -2,9 +2,9 @@
 
 use super::*;
 use crate::text::explain;
-use kubeloupe_core::analyse::{Impact, ObjectOutcome};
+use kubeloupe_core::analyse::internal::{Impact, ObjectOutcome};
 use kubeloupe_core::controllers::ControllerSet;
-use kubeloupe_formats::forecast::{Summary, impact_json};
+use kubeloupe_formats::forecast::internal::{Summary, impact_json};
 use std::collections::BTreeSet;
 
 fn fixture(path: &str) -> Vec<u8> {

@@ -1,8 +1,9 @@
 //! The toolbar's counts and the captions agree with the world at every step of random runs.
 
 use super::*;
-use kubeloupe_core::analyse::ObjectOutcome;
-use kubeloupe_core::sim::{Random, World};
+use kubeloupe_core::analyse::internal::ObjectOutcome;
+use kubeloupe_core::sim::World;
+use kubeloupe_core::sim::internal::Random;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 

@@ -2,7 +2,8 @@
 
 use super::*;
 use kubeloupe_core::apiserver::Change as Write;
-use kubeloupe_core::sim::{Actor, Effect, Random};
+use kubeloupe_core::sim::internal::Random;
+use kubeloupe_core::sim::{Actor, Effect};
 use kubeloupe_engine::kubectl;
 use serde_json::json;
 

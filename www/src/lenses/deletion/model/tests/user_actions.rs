@@ -177,7 +177,9 @@ fn export_keeps_a_request_at_each_step_of_a_deletion() {
         simulate(&mut workspace, position);
         workspace.act(Operation::Requests(vec![request.clone()]));
         let text = workspace.export();
-        let scenario = kubeloupe_engine::ScenarioFile::new("", text).read().unwrap();
+        let scenario = kubeloupe_engine::scenario_file::ScenarioFile::new("", text)
+            .read()
+            .unwrap();
         let mut run = kubeloupe_engine::Run::from_scenario(scenario.into(), ());
         while !run.advance(1000).unwrap() {}
         run.seek(run.action_positions()[1]).unwrap();
@@ -252,7 +254,7 @@ fn an_unrelated_action_keeps_the_outage_of_a_deletion() {
 #[test]
 fn the_verdict_covers_all_of_the_users_deletions() {
     use crate::lenses::deletion::panel::revised_verdict;
-    use kubeloupe_formats::forecast::HarmVerdict::{CannotTell, Harmful};
+    use kubeloupe_formats::forecast::internal::HarmVerdict::{CannotTell, Harmful};
 
     let mut workspace = open_full_dump();
     let catalog = &workspace.source().catalog;

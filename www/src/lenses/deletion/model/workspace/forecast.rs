@@ -4,12 +4,14 @@ use super::Workspace;
 use crate::cluster::{ObjectId, Outcomes};
 use crate::lenses::deletion::model::{IndexedFindings, MenuAction};
 use kubeloupe_core::Set;
+use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::analyse::diagnosis::Coverage;
-use kubeloupe_core::analyse::{Cascade, ForecastLimits, ForecastQuery, ForecastRun, ImpactRun};
+use kubeloupe_core::analyse::internal::{ForecastLimits, ForecastQuery, ForecastRun, ImpactRun};
 use kubeloupe_core::job::WorkBudget;
 use kubeloupe_core::object::Name;
 use kubeloupe_core::sim::World;
-use kubeloupe_formats::diagnosis::{DiagnosisOptions, DiagnosisRun, Findings};
+use kubeloupe_formats::diagnosis::Findings;
+use kubeloupe_formats::diagnosis::internal::{DiagnosisOptions, DiagnosisRun};
 use std::rc::Rc;
 
 impl Workspace {

@@ -4,10 +4,12 @@ use super::Workspace;
 use crate::cluster::ObjectId;
 use crate::lenses::deletion::model::scenario_action::read_scenario_action;
 use crate::lenses::deletion::model::{MenuAction, TAINT_KEY};
-use kubeloupe_core::analyse::{Cascade, delete_request};
+use kubeloupe_core::analyse::Cascade;
+use kubeloupe_core::analyse::internal::delete_request;
 use kubeloupe_core::sim::{Action, Actor, Fault};
-use kubeloupe_engine::kubectl::{Context, equivalent_command};
-use kubeloupe_formats::diagnosis::shell_word;
+use kubeloupe_engine::kubectl::Context;
+use kubeloupe_engine::kubectl::internal::equivalent_command;
+use kubeloupe_formats::diagnosis::internal::shell_word;
 use kubeloupe_formats::text::Lang;
 
 impl Workspace {

@@ -15,7 +15,7 @@ use crate::cluster::{Forest, Source};
 use crate::state::PreviewedScenario;
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::diagnosis::Fix;
-use kubeloupe_core::analyse::{Baseline, ForecastRun};
+use kubeloupe_core::analyse::internal::{Baseline, ForecastRun};
 use kubeloupe_formats::manifest::new_world;
 
 use kubeloupe_core::job::WorkBudget;

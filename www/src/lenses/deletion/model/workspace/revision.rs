@@ -6,10 +6,10 @@ use crate::cluster::Outcomes;
 use crate::lenses::deletion::model::{Frame, IndexedFindings};
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::diagnosis::Finding;
-use kubeloupe_core::analyse::{ForecastRun, Impact, ObjectOutcome};
+use kubeloupe_core::analyse::internal::{ForecastRun, Impact, ObjectOutcome};
 use kubeloupe_core::object::{Facts, Name};
 use kubeloupe_core::sim::Action;
-use kubeloupe_formats::diagnosis::DiagnosisRun;
+use kubeloupe_formats::diagnosis::internal::DiagnosisRun;
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 

@@ -7,7 +7,7 @@ use crate::text::format_duration;
 use kubeloupe_core::object::{Duration, Facts, KindSource, Name, Object, Time};
 use kubeloupe_core::sim::World;
 use kubeloupe_engine::kubectl;
-use kubeloupe_formats::diagnosis::shell_word;
+use kubeloupe_formats::diagnosis::internal::shell_word;
 use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
 

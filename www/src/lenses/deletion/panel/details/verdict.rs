@@ -3,12 +3,13 @@ use super::subject::Subject;
 use crate::cluster::{Catalog, Mark, ObjectStatus, Outcomes, StuckState, main_reason};
 use crate::components::{FateMark, RuleLink};
 use crate::text::{explain, format_time, kind_and_name, outcome_sentence};
-use kubeloupe_core::analyse::{ObjectOutcome, Verdict, WaitsFor};
+use kubeloupe_core::analyse::internal::{ObjectOutcome, Verdict, WaitsFor};
 use kubeloupe_core::object::DiscoveryFailure;
 use kubeloupe_core::object::Object;
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::imported;
-use kubeloupe_formats::text::{Lang, assumption};
+use kubeloupe_formats::text::Lang;
+use kubeloupe_formats::text::internal::assumption;
 use std::sync::Arc;
 use yew::prelude::*;
 

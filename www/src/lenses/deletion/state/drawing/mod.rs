@@ -365,7 +365,7 @@ impl DrawingStore {
 
     fn publish(&self) {
         let mut drawings = self.drawings.borrow_mut();
-        drawings.sort_by(|one, other| other.updated.cmp(&one.updated));
+        drawings.sort_by_key(|drawing| std::cmp::Reverse(drawing.updated));
         let current = drawings
             .iter()
             .find(|drawing| Some(drawing.id) == self.current.get());

@@ -1,7 +1,7 @@
 //! Every count in a caption agrees with the nodes at that time, whatever faults the user adds.
 
 use super::*;
-use kubeloupe_core::sim::Random;
+use kubeloupe_core::sim::internal::Random;
 use kubeloupe_engine::nodes::{Mark, NodeStateFlags};
 
 /// The number that follows `prefix` in a caption, if `suffix` follows it.

@@ -16,7 +16,7 @@ use crate::store::{ClusterState, DocumentStore, OpenDocument};
 use kubeloupe_core::job::run_to_completion;
 use kubeloupe_core::object::Time;
 use kubeloupe_engine::document::{Document, Editor};
-use kubeloupe_formats::scenario::Topology;
+use kubeloupe_formats::scenario::internal::Topology;
 use kubeloupe_formats::text::Lang;
 use serde_json::{Value, from_value, json};
 use std::rc::Rc;
