@@ -7,7 +7,7 @@ use std::sync::Arc;
 /// Only views that create branches need the last three methods.
 pub trait Recorder {
     /// Called before a new step. Returns whether the recorder needs the step's effects. If it does not, a run that was
-    /// created with [`Run::without_history`](crate::Run::without_history) skips building them.
+    /// created with `Run::without_history` skips building them.
     fn before(&mut self, _world: &World, _action: &Action) -> bool {
         true
     }

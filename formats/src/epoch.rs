@@ -3,11 +3,11 @@
 use kubeloupe_core::object::Time;
 use kubeloupe_core::object::internal::{Timestamp, format_api_time};
 
-/// The wall-clock time that corresponds to [`Time::START`].
+/// The wall-clock time that corresponds to `Time::START`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct Epoch {
     /// Seconds since the Unix epoch. There is no fraction, so that an API timestamp is always a whole number of seconds
-    /// away from [`Time::START`].
+    /// away from `Time::START`.
     pub unix_s: i64,
 }
 

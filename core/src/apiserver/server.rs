@@ -8,7 +8,7 @@ use alloc::collections::BTreeMap;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// The API server and its storage. Send requests to it with [`ApiServer::handle`].
+/// The API server and its storage. Send requests to it with `ApiServer::handle`.
 #[derive(Clone, Debug, Default)]
 pub struct ApiServer {
     /// Whether to treat missing namespaces as existing. Dumps often omit their Namespace objects.

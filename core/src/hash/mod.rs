@@ -1,13 +1,13 @@
 //! The hashes of pod templates and revisions, as each Kubernetes version computes them (rules HS, SP, QT and DF).
 //!
 //! `ComputeHash` hashes the *dump* of a template: the text that go-spew prints for the Go struct. The hash therefore
-//! depends on the struct layout in the controller manager's version ([`schema`]), on the defaults that the API server
+//! depends on the struct layout in the controller manager's version (`schema`), on the defaults that the API server
 //! applied, and on the internal state of quantities. Hashing has three stages:
 //!
 //! 1. [`Template`] holds the JSON value.
-//! 2. [`prepare()`] decodes it into the types of one version. For a manifest, it also applies defaults and drops
+//! 2. `prepare()` decodes it into the types of one version. For a manifest, it also applies defaults and drops
 //!    feature-gated fields.
-//! 3. [`PreparedTemplate::hash`] streams the dump into the hash. [`PreparedTemplate::dump`] returns the dump as a
+//! 3. `PreparedTemplate::hash` streams the dump into the hash. `PreparedTemplate::dump` returns the dump as a
 //!    string.
 //!
 //! A controller needs only [`pod_template_hash()`] and [`replica_set_name`].

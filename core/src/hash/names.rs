@@ -11,7 +11,7 @@ const MAX_REVISION_PREFIX_BYTES: usize = 223;
 /// Returns the name of a Deployment's ReplicaSet (HS-8).
 ///
 /// With `truncate`, the Deployment's name is shortened to make the result fit, unless nothing of that name would
-/// remain. Without truncation, the result can be too long for the API server. See [`truncates_replica_set_names`].
+/// remain. Without truncation, the result can be too long for the API server. See `truncates_replica_set_names`.
 pub fn replica_set_name(deployment: &str, hash: &str, truncate: bool) -> String {
     let max_parent_bytes = MAX_NAME_BYTES.saturating_sub(1 + hash.len());
     let parent = if truncate && max_parent_bytes > 0 {

@@ -15,7 +15,7 @@ pub struct PodTemplateHash {
 }
 
 impl PodTemplateHash {
-    /// Returns the form used in names and labels: the decimal digits passed through [`safe_encode()`] (HS-3).
+    /// Returns the form used in names and labels: the decimal digits passed through `safe_encode()` (HS-3).
     pub fn encoded(self) -> String {
         safe_encode(&self.sum.to_string())
     }

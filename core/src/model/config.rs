@@ -54,7 +54,7 @@ pub struct Config {
     pub namespace_resources: Option<Vec<KindId>>,
     /// Whether the scenario's field `zones` provides Nodes.
     pub has_zones: bool,
-    /// [`Config::has_zonal_volumes`], if the scenario states it.
+    /// `Config::has_zonal_volumes`, if the scenario states it.
     pub zonal_volumes: Option<bool>,
     /// How the run was started, which its reader decides.
     pub start: Start,

@@ -34,8 +34,16 @@ pub enum Rejected {
     AgentIdle,
     /// The node controllers have no such work, or are disabled.
     NodesIdle,
-    /// The request has a [`JsonBody`](super::JsonBody), which this world cannot read. Use a scenario's world.
+    /// The request has a `JsonBody`, which this world cannot read. Use a scenario's world.
     NoBodyReader,
     /// The requested time is in the past.
     TimePassed,
 }
+
+impl core::fmt::Display for Rejected {
+    fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
+        core::fmt::Debug::fmt(self, f)
+    }
+}
+
+impl core::error::Error for Rejected {}

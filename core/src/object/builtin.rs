@@ -6,7 +6,7 @@ use alloc::format;
 use alloc::vec::Vec;
 
 /// Returns the built-in kinds of Kubernetes `1.minor`, as discovery lists them. `minor` is clamped to
-/// [`COMPARED_MINORS`], the versions that were compared with the upstream source. API versions that are disabled by
+/// `COMPARED_MINORS`, the versions that were compared with the upstream source. API versions that are disabled by
 /// default are included, but marked as not served.
 pub fn builtin_kinds(names: &mut Names, minor: u32) -> Kinds {
     let minor = minor.clamp(*COMPARED_MINORS.start(), *COMPARED_MINORS.end());

@@ -56,13 +56,21 @@ struct Branch {
 pub enum HistoryError {
     /// The world rejected the action.
     Rejected(Rejected),
-    /// The branch has reached [`HistoryLimits::steps`].
+    /// The branch has reached `HistoryLimits::steps`.
     TooManySteps,
-    /// The history has reached [`HistoryLimits::branches`].
+    /// The history has reached `HistoryLimits::branches`.
     TooManyBranches,
     /// There is no such step or branch.
     NoSuchStep,
 }
+
+impl core::fmt::Display for HistoryError {
+    fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
+        core::fmt::Debug::fmt(self, f)
+    }
+}
+
+impl core::error::Error for HistoryError {}
 
 const INITIAL_CHECKPOINT_INTERVAL: usize = 256;
 

@@ -32,9 +32,10 @@ mod world;
 pub(crate) use crate::model::*;
 pub use crate::model::{
     Action, Actor, Agent, Call, Command, Config, Decision, DrainOptions, Effect, EventLoss, EventReason,
-    EventRecord, Fault, Flags, Identity, InformerId, InjectedError, Item, Knowledge, Latency, NodeFault,
-    NodeFlags, NodesConfig, QueueName, QueueReason, ReferenceClass, Rejected, Rule, Step, Watcher, WorkerId,
-    ZoneKey,
+    EventRecord, Fault, Flags, Identity, InformerId, InjectedError, Item, Knowledge, Latency, NodeAction,
+    NodeEffect, NodeFault, NodeFlags, NodesConfig, QueueName, QueueReason, Rate, ReferenceClass,
+    RefusedCalls, Rejected, Rule, Step, Watcher, WorkerId, WorkloadEffect, WorkloadEffectKind, ZoneKey,
+    ZoneState,
 };
 pub(crate) use discovery_state::DiscoveryState;
 pub use history::{BranchId, History, HistoryError};
@@ -48,9 +49,8 @@ pub mod internal {
     pub use super::metrics::{Metrics, QueueMetrics};
     pub use crate::model::{
         ControlleeExpectations, DeploymentEvent, DueReason, EXPECTATIONS_TIMEOUT, Effects, ExpectationsCheck,
-        Gaps, GraphChange, GraphChangeKind, NamespaceDecision, NodeAction, NodeChoice, NodeEffect, NodeId,
-        NodeSwitches, PodEvent, PodId, PodKey, Random, Rate, ReferenceClassReason, RefusedCalls, RefusedVerb,
-        ResyncOutcome, SkipReason, Start, WorkloadEffect, WorkloadEffectKind, WorkloadEvent, ZoneOrder,
-        ZoneState,
+        Gaps, GraphChange, GraphChangeKind, NamespaceDecision, NodeChoice, NodeId, NodeSwitches, PodEvent,
+        PodId, PodKey, Random, ReferenceClassReason, RefusedVerb, ResyncOutcome, SkipReason, Start,
+        WorkloadEvent, ZoneOrder,
     };
 }

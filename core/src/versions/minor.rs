@@ -3,8 +3,8 @@ use core::ops::RangeInclusive;
 /// The minor versions for which the simulation was compared in full with the upstream source.
 pub const COMPARED_MINORS: RangeInclusive<u32> = 29..=38;
 
-/// The minor versions that can be simulated. Those before [`COMPARED_MINORS`] behave like 1.29, except for each
-/// [`Switch`](super::Switch) marked [`Evidence::Older`].
+/// The minor versions that can be simulated. Those before `COMPARED_MINORS` behave like 1.29, except for each
+/// [`Switch`](super::Switch) marked `Evidence::Older`.
 pub const SUPPORTED_MINORS: RangeInclusive<u32> = 16..=38;
 
 /// The version that is used if none is given or inferred. It does not change when a release is added, so that scenario

@@ -19,7 +19,7 @@ pub struct SwitchSetting {
 /// Why a feature gate cannot be set.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum GateError {
-    /// The version is outside [`COMPARED_MINORS`], so its gates are unknown.
+    /// The version is outside `COMPARED_MINORS`, so its gates are unknown.
     MinorNotCompared,
     /// The gate does not exist in this version.
     NotThere {

@@ -117,7 +117,7 @@ impl Row {
 macro_rules! switches {
     ($($(#[$doc:meta])* $id:ident = $row:expr;)*) => {
         /// A behaviour that differs between minor versions. A switch that is on selects the newer behaviour, except
-        /// that a switch with [`EnabledVersions::Until`] selects the older one.
+        /// that a switch with `EnabledVersions::Until` selects the older one.
         #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
         pub enum Switch { $($(#[$doc])* $id),* }
 

@@ -74,8 +74,8 @@ pub struct Script {
 /// Whether a file has a `lesson` section, or is in the short form, which implies one. The file can still be invalid.
 pub fn is_lesson(source: Source<'_>) -> bool {
     let Ok(text) = source.text() else {
-        // The file can be compressed.
-        return is_short_form(source) || has_section(source, "lesson");
+        // A compressed file runs as a plain scenario only if that skips nothing.
+        return has_section(source, "lesson") || has_section(source, "steps") && is_short_form(source);
     };
     // The first test also finds a section after a syntax error.
     text.split(['\n', '\r']).any(|line| line.starts_with("lesson:"))
@@ -344,11 +344,13 @@ impl Script {
 /// The text of a lesson, which cannot be compressed.
 pub(super) fn lesson_text(source: Source<'_>) -> Result<Cow<'_, str>, LessonError> {
     source.text().map_err(|error| {
-        if has_section(source, "lesson") {
-            LessonError::new("", |lang| tr!(lang, lesson_file_packed).to_owned())
-        } else {
-            error.into()
-        }
+        let error = match read_tree(source, Limits::default()) {
+            Ok(_) => LessonError::new("", |lang| tr!(lang, lesson_file_packed).to_owned()),
+            // The parser knows the line.
+            Err(located) if located.problem == error.problem => located.into(),
+            Err(_) => error.into(),
+        };
+        LessonError::locate(error, source)
     })
 }
 

@@ -21,7 +21,13 @@ fn view_types_are_up_to_date() {
     module.visit::<NodeView>();
     module.visit::<Eviction>();
     module.visit::<ExpectationsRecord>();
-    let text = module.render(&["CallResult", "EventResult", "KubernetesObject", "OwnerReference"]);
+    let text = module.render(&[
+        "CallResult",
+        "Controller",
+        "EventResult",
+        "KubernetesObject",
+        "OwnerReference",
+    ]);
     expect_test::expect_file!["../../../web/npm/src/view-types.ts"].assert_eq(&text);
 }
 

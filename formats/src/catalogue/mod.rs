@@ -39,7 +39,7 @@ macro_rules! tr {
     }};
 }
 
-/// Formats a message that contains links or markup, as a list of [`Piece`]s.
+/// Formats a message that contains links or markup, as a list of `Piece`s.
 ///
 /// In `tr_parts!(lang, id, [name = slot, …], name = value, …)`, each slot is a value such as a link, which is returned
 /// unchanged in the position of its variable. All slots must have the same type.

@@ -30,6 +30,7 @@ mod template_sample;
 mod watch;
 
 pub use crate::epoch::Epoch;
+pub use crate::imported::ImportNote;
 pub use note::Note;
 
 pub(crate) use accumulator::Accumulator;

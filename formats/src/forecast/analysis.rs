@@ -27,8 +27,8 @@ pub struct DeletionAnalysis {
 }
 
 impl DeletionAnalysis {
-    /// Forecasts the deletion of `targets`, in this order, under each of `cascades`. See [`Forecaster::resolve_target`]
-    /// for the syntax of a target.
+    /// Forecasts the deletion of `targets`, in this order, under each of `cascades`. A target is
+    /// `KIND[.GROUP]/[NAMESPACE/]NAME`. Without a namespace, it is looked up in `namespace`, or else in all of them.
     pub fn new(
         forecaster: &Forecaster,
         targets: &[String],
@@ -40,7 +40,7 @@ impl DeletionAnalysis {
         Ok(run.finish(forecaster))
     }
 
-    /// Whether data is or may be destroyed under any of the policies; see [`Summary::loses_data`].
+    /// Whether data is or may be destroyed under any of the policies; see `Summary::loses_data`.
     pub fn loses_data(&self) -> bool {
         self.impacts.iter().any(|impact| Summary::of(impact).loses_data())
     }
@@ -57,7 +57,7 @@ impl DeletionAnalysis {
         !self.policies_meeting_condition("stuck").is_empty()
     }
 
-    /// [`DeletionAnalysis::report`] as JSON, with `summary`, `ifFinalized`, `warnings` and `assumptions` in each
+    /// `DeletionAnalysis::report` as JSON, with `summary`, `ifFinalized`, `warnings` and `assumptions` in each
     /// forecast.
     pub fn json(&self) -> String {
         let mut json = String::new();

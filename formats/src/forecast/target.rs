@@ -41,6 +41,14 @@ pub enum TargetError {
     },
 }
 
+impl std::fmt::Display for TargetError {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str(&describe_target_error(self, Lang::En))
+    }
+}
+
+impl std::error::Error for TargetError {}
+
 pub(super) struct Target<'t> {
     pub(super) kind: &'t str,
     pub(super) namespace: Option<&'t str>,

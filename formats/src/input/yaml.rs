@@ -282,9 +282,18 @@ impl YamlDocument {
     fn standalone_piece(&self, from: usize, to: usize) -> Result<String, LoadError> {
         let bytes = &self.text[from..to];
         let text = std::str::from_utf8(bytes).map_err(|error| {
-            let line = self.place.line + count_newlines(&bytes[..error.valid_up_to()]);
+            let valid = &bytes[..error.valid_up_to()];
+            let line = self.place.line + count_newlines(valid);
+            let column = valid.iter().rev().take_while(|byte| **byte != b'\n').count() as u64 + 1;
             let place = self.place.clone();
-            LoadError::for_document(Place { line, ..place }, Problem::NotText)
+            LoadError::for_document(
+                Place {
+                    line,
+                    column,
+                    ..place
+                },
+                Problem::NotText,
+            )
         })?;
         Ok(match self.parsed_item_count {
             Some(_) => [&" ".repeat(self.top_level_indent.unwrap_or(0)), "items:\n", text].concat(),

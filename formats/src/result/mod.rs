@@ -29,7 +29,7 @@ pub(crate) use rejection::RejectionResult;
 pub(crate) use namespace::NamespaceSyncRecorder;
 pub(crate) use nodes::NodeResult;
 pub use nodes::ZoneResult;
-pub(crate) use object::ObjectResult;
+pub use object::ObjectResult;
 pub use scenario::ScenarioResult;
 pub use step::StepResult;
 

@@ -35,7 +35,7 @@ mod tree;
 pub mod zones;
 
 pub use crate::result::run::{RunOptions, run_scenario};
-pub use crate::result::{ExpectationResult, ScenarioResult};
+pub use crate::result::{CallResult, EventResult, ExpectationResult, ObjectResult, ScenarioResult};
 pub(crate) use expectation::ExpectedWait;
 
 use crate::dump::Note;

@@ -17,8 +17,8 @@ pub struct TemplateObject {
     pub uid: String,
     /// The pod template, or the reason why it is invalid.
     pub template: Result<Template, HashError>,
-    /// [`Form::Stored`] if the API server appears to have applied its defaults already: the object has a UID or a
-    /// resourceVersion, or no field needs a default. Otherwise [`Form::Manifest`].
+    /// `Form::Stored` if the API server appears to have applied its defaults already: the object has a UID or a
+    /// resourceVersion, or no field needs a default. Otherwise `Form::Manifest`.
     pub form: Form,
     /// `status.collisionCount`.
     pub collision_count: Option<i32>,

@@ -25,7 +25,7 @@ pub fn read_templates(sources: &[Source<'_>], limits: Limits) -> Result<Vec<Temp
     Ok(objects)
 }
 
-/// Reads pod templates incrementally. It accepts the same input as a [`DumpReader`](crate::dump::DumpReader) and has
+/// Reads pod templates incrementally. It accepts the same input as a `DumpReader` and has
 /// the same methods.
 pub struct TemplateReader<'a> {
     /// The name of the first source.

@@ -116,4 +116,4 @@ cli_fail_on_workloads = { $more ->
     }
 cli_accept_unused = --accept { $value } matches no workload.
 progress_simulating = simulating: { $percent }%
-cli_not_text = { $name } is neither UTF-8 nor UTF-16 with a byte order mark. Save it as UTF-8.
+cli_not_text = { $name } is compressed, or is neither UTF-8 nor UTF-16 with a byte order mark. Save it as uncompressed UTF-8.

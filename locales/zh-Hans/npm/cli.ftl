@@ -116,4 +116,4 @@ cli_fail_on_workloads = { $more ->
     }
 cli_accept_unused = --accept { $value } 没有匹配任何工作负载。
 progress_simulating = 正在模拟：{ $percent }%
-cli_not_text = { $name } 既不是 UTF-8 文本，也不是带字节顺序标记的 UTF-16 文本。请另存为 UTF-8。
+cli_not_text = { $name } 已压缩，或者既不是 UTF-8 文本，也不是带字节顺序标记的 UTF-16 文本。请另存为未压缩的 UTF-8。

@@ -1,5 +1,5 @@
 // Generated from the Rust types by `cargo xtask bless typescript`. Do not edit.
-import type { CallResult, EventResult, KubernetesObject, OwnerReference } from "./types.js";
+import type { CallResult, Controller, EventResult, KubernetesObject, OwnerReference } from "./types.js";
 
 /** An action with the id that `Simulation.apply` accepts. */
 export type Action = ActionData & { readonly id: string };

@@ -380,3 +380,15 @@ test("what is freed is gone, and using frees it", async () => {
   dump.free();
   await assert.rejects(dump.forecast({ delete: "cm/owner" }));
 });
+
+test("a compressed figure is refused, because its steps would not run", async () => {
+  const tree = "tree: ConfigMap/a\n";
+  const figure = gzipSync(`${tree}steps:\n- kubectl: kubectl delete cm a\n`);
+  await assert.rejects(run({ name: "a.yaml.gz", data: figure }), /a\.yaml\.gz: A lesson cannot be compressed/);
+  assert.equal((await run({ name: "b.yaml.gz", data: gzipSync(tree) })).quiescent, true);
+});
+
+test("a figure that is not UTF-8 is refused at its place", async () => {
+  const data = Buffer.from("tree: ConfigMap/a\ntitle: café\nsteps:\n- kubectl: kubectl delete cm a\n", "latin1");
+  await assert.rejects(run({ name: "a.yaml", data }), /a\.yaml:2:11: .*Save it as UTF-8/);
+});

@@ -21,15 +21,13 @@ pub use steps::is_command;
 
 /// Whether a file is a scenario in the short form. It can still be invalid.
 pub fn is_short_form(source: Source<'_>) -> bool {
-    // A compressed file is searched as it is.
     let text = source.text();
     let source = Source {
         bytes: text.as_deref().map_or(source.bytes, str::as_bytes),
         ..source
     };
-    // Searching first avoids parsing most other files.
-    let has =
-        |key: &str| memchr::memmem::find(source.bytes, key.as_bytes()).is_some() && has_section(source, key);
+    // Searching first avoids parsing most other files. No key shows in a compressed one.
+    let has = |key: &str| text.as_ref().map_or(true, |text| text.contains(key)) && has_section(source, key);
     // The parser does not reach a key that follows a syntax error, or that is in a later document.
     let has_line = |key: &str| {
         let mut lines = source.bytes.split(|byte| matches!(byte, b'\n' | b'\r'));
@@ -50,8 +48,7 @@ pub fn is_short_form(source: Source<'_>) -> bool {
 
 /// Whether a file has steps with commands, which only the engine performs.
 pub fn has_commands(source: Source<'_>) -> Result<bool, LoadError> {
-    let is_packed = matches!(source.bytes, [0x1f | 0xfe | 0xff | 0, ..] | [_, 0, ..]);
-    if !is_packed && memchr::memmem::find(source.bytes, b"steps").is_none() {
+    if source.text().is_ok_and(|text| !text.contains("steps")) {
         return Ok(false);
     }
     let file = read_tree(source, Limits::default())?;
