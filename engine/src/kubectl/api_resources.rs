@@ -7,6 +7,7 @@ use super::table::format_table;
 use kubeloupe_core::object::{DiscoveryFailure, Kind};
 use kubeloupe_formats::forecast::internal::SHORT_NAMES;
 use kubeloupe_formats::reference::qualified_name;
+use tiny_sort::stable::sort_by_key;
 
 pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
     let cluster = client.cluster();
@@ -35,7 +36,9 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
             .map(|id| cluster.kinds.get(id))
             .filter(is_listed),
     );
-    kinds.sort_by_key(|kind| (client.text(kind.group), client.text(kind.resource)));
+    sort_by_key(&mut kinds, |kind| {
+        (client.text(kind.group), client.text(kind.resource))
+    });
     let rows = Vec::from_iter(kinds.iter().map(|kind| {
         let (group, resource) = (client.text(kind.group), client.text(kind.resource));
         let short_names = SHORT_NAMES

@@ -9,6 +9,7 @@ use kubeloupe_core::nodes::ZoneKey;
 use kubeloupe_core::object::Time;
 use serde_json::json;
 use std::collections::BTreeSet;
+use tiny_sort::stable::sort;
 
 const MAX_ENTRIES: usize = 24;
 
@@ -48,7 +49,7 @@ impl Outages {
                         world.is_kubelet_down(node.meta.name),
                     ));
                 }
-                nodes.sort();
+                sort(&mut nodes);
                 let known = Vec::from_iter(
                     nodes
                         .iter()

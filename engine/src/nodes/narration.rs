@@ -7,6 +7,7 @@ use crate::events::{KeyEvent, join_sentences};
 use crate::text::format_duration;
 use kubeloupe_core::object::Duration;
 use kubeloupe_formats::text::Lang;
+use tiny_sort::stable::sort_by_key;
 
 /// A figure's caption tells this many steps. It tells more only if they change a gate's rate, or are the
 /// results of further workloads.
@@ -110,7 +111,7 @@ pub(crate) fn select<'s>(
             || !std::mem::replace(&mut has_eviction, true)
             || step.stands_for(own)
     });
-    told.sort_by_key(|step| (priority(step), step.position > own.position));
+    sort_by_key(&mut told, |step| (priority(step), step.position > own.position));
     let further_results = told
         .iter()
         .filter(|step| step.is_result())
@@ -119,7 +120,7 @@ pub(crate) fn select<'s>(
         .count();
     let required = told.partition_point(|step| priority(step) == 0);
     told.truncate(required.max(MAX_TOLD_STEPS + further_results));
-    told.sort_by_key(|step| (step.time, step.order, step.zone));
+    sort_by_key(&mut told, |step| (step.time, step.order, step.zone));
     told
 }
 

@@ -10,6 +10,7 @@ use crate::text::format_countdown;
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::text::Lang;
+use tiny_sort::stable::sort_by_key;
 
 /// An event that follows another within this time belongs to the same key step.
 pub(crate) const KEY_STEP_WINDOW: Duration = Duration::from_millis(50);
@@ -128,7 +129,7 @@ impl NodeReport {
                 .iter()
                 .filter(|step| has_just_happened(step.time, time)),
         );
-        steps.sort_by_key(|step| step.rank());
+        sort_by_key(&mut steps, |step| step.rank());
         steps.truncate(MAX_CAPTION_STEPS);
         steps
     }
@@ -153,7 +154,7 @@ impl NodeReport {
         let main_rank = steps.first().map(|step| step.rank());
         let main_count = steps.iter().filter(|step| Some(step.rank()) == main_rank).count();
         steps.truncate(main_count.max(2));
-        steps.sort_by_key(|step| step.order);
+        sort_by_key(&mut steps, |step| step.order);
         // Only the main steps get their causes.
         let has_cause = |step: &NodeStep| Some(step.rank()) == main_rank && main_count < MAX_CAPTION_STEPS;
         if let Some(caption) = sentences(&steps, has_cause, lang).into_iter().reduce(join) {

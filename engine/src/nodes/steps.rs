@@ -16,6 +16,7 @@ use kubeloupe_formats::text::Lang;
 use kubeloupe_formats::title::ActionTitle;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
+use tiny_sort::stable::sort_by_key;
 
 /// A folded step lists at most this many of its last parts.
 const MAX_PARTS: usize = 100;
@@ -242,7 +243,7 @@ pub(super) fn first_difference<'p, 'a>(
 
 /// Puts the points in order, and gives those that follow each other closely the time of the last.
 fn align(history: &NodeHistory, points: &mut [TurningPoint<'_>]) {
-    points.sort_by_key(|point| (Order::of(history, point), point.zone));
+    sort_by_key(points, |point| (Order::of(history, point), point.zone));
     for burst in points.chunk_by_mut(|earlier, later| later.time - earlier.time <= KEY_STEP_WINDOW) {
         let time = burst[burst.len() - 1].time;
         burst.iter_mut().for_each(|point| point.time = time);
@@ -307,7 +308,7 @@ pub(super) fn fold(history: &NodeHistory, mut points: Vec<TurningPoint<'_>>) -> 
         );
     }
     add_workload_steps(history, &mut steps);
-    steps.sort_by_key(|step| (step.time, step.order, step.zone));
+    sort_by_key(&mut steps, |step| (step.time, step.order, step.zone));
     steps
 }
 
@@ -344,7 +345,7 @@ fn add_workload_steps(history: &NodeHistory, steps: &mut Vec<NodeStep>) {
             _ => others.extend(losses),
         }
         // Workloads that recover together share a step.
-        others.sort_by_key(|verdict| (verdict.severity, &verdict.state.cause));
+        sort_by_key(&mut others, |verdict| (verdict.severity, &verdict.state.cause));
         for group in others.chunk_by(|one, next| {
             !one.state.is_short()
                 && one.state.wanted > 0

@@ -6,6 +6,7 @@ use crate::events::KeyEvent;
 use kubeloupe_formats::reference::ObjectRef;
 use kubeloupe_formats::survival::{Cause, Severity, Survival, Verdict};
 use kubeloupe_formats::text::Lang;
+use tiny_sort::stable::sort_by_key;
 
 /// What has become of a workload at the end of a run.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -149,7 +150,7 @@ impl NodeHistory {
                 changes.extend(is_news.then_some((Moment { position, time }, verdict)));
             }
         }
-        changes.sort_by_key(|change| (change.0.position, change.1.severity));
+        sort_by_key(&mut changes, |change| (change.0.position, change.1.severity));
         changes
     }
 

@@ -14,6 +14,7 @@ use kubeloupe_core::sim::{Effect, InformerId, QueueName, Watcher, World};
 use kubeloupe_core::workloads::{ControlleeExpectations, ExpectationsCheck, controller_of, ready_since};
 use kubeloupe_formats::scenario::internal::active_pods;
 use kubeloupe_formats::text::Lang;
+use tiny_sort::stable::sort_by_key;
 
 /// One run at one position.
 #[derive(PartialEq, Debug, Default)]
@@ -321,6 +322,6 @@ fn pod_views(
         view.events.extend(due);
     }
     let mut views: Vec<_> = views.values().collect();
-    views.sort_by_key(|(sort_key, _)| *sort_key);
+    sort_by_key(&mut views, |(sort_key, _)| *sort_key);
     views.into_iter().map(|(_, view)| view.clone()).collect()
 }

@@ -19,6 +19,7 @@ use kubeloupe_formats::survival::{
 };
 use serde_json::Value;
 use std::cmp::Reverse;
+use tiny_sort::stable::sort_by_key;
 
 /// The worst comes first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -247,7 +248,7 @@ pub(super) async fn judge_all(
         row.no_patch = NoPatch::of(row, world, scenario.epoch);
         row.decide();
     }
-    rows.sort_by_key(|row| {
+    sort_by_key(&mut rows, |row| {
         let outage = row.worst.as_ref().filter(|_| row.outcome == Outcome::Interrupted);
         let outage = outage.map(|worst| round_wait(worst.down_for));
         (

@@ -12,6 +12,7 @@ use kubeloupe_core::sim::{Action, Fault, Schedule, World};
 use kubeloupe_formats::scenario::{Scenario, Until};
 use kubeloupe_formats::survival::Survival;
 use std::collections::BTreeMap;
+use tiny_sort::stable::sort_by_key;
 
 /// The most time that the user's actions get to have their effects, because a cluster need not come to rest.
 const MAX_TIME_FOR_ACTIONS: Duration = Duration::from_secs(2 * 3600);
@@ -25,7 +26,7 @@ pub(super) fn zones(world: &World) -> BTreeMap<String, Vec<Name>> {
     let (cluster, mut zones) = (world.cluster(), BTreeMap::<String, Vec<Name>>::new());
     let nodes = cluster.kind_named(NODE).into_iter();
     let mut nodes = Vec::from_iter(nodes.flat_map(|kind| world.api().of_kind(kind)));
-    nodes.sort_by_key(|node| cluster.names.text(node.meta.name));
+    sort_by_key(&mut nodes, |node| cluster.names.text(node.meta.name));
     for node in nodes {
         let zone = cluster.names.text(ZoneKey::of(node).zone);
         zones.entry(zone.to_owned()).or_default().push(node.meta.name);

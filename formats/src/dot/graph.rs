@@ -1,6 +1,7 @@
 use kubeloupe_core::gc::DotNode;
 use kubeloupe_core::object::Names;
 use std::collections::BTreeMap;
+use tiny_sort::stable::{sort, sort_by};
 
 /// The garbage collector's graph, as its debug endpoint prints it.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -50,7 +51,9 @@ impl DotGraph {
         let mut graph = DotGraph::default();
         // A missing owner takes its kind and name from the reference of its first dependent.
         let mut nodes: Vec<&DotNode> = nodes.iter().collect();
-        nodes.sort_by(|left, right| names.compare(left.identity.uid, right.identity.uid));
+        sort_by(&mut nodes, |left, right| {
+            names.compare(left.identity.uid, right.identity.uid)
+        });
         let text = |name| names.text(name).to_owned();
         for node in &nodes {
             if node.owners.is_empty() && node.dependents.is_empty() {
@@ -88,14 +91,14 @@ impl DotGraph {
                     });
             }
         }
-        graph.edges.sort();
+        sort(&mut graph.edges);
         graph.edges.dedup();
         graph
     }
 
     /// Sorts and deduplicates the edges, and sets [`DotEdge::is_doubtful`].
     pub(super) fn normalize_edges(&mut self) {
-        self.edges.sort();
+        sort(&mut self.edges);
         self.edges.dedup();
         let mut dependent_counts: BTreeMap<&str, u32> = BTreeMap::new();
         for edge in &self.edges {

@@ -5,6 +5,7 @@ use kubeloupe_core::object::{
     DefaultPolicy, Kind, KindId, KindSource, Kinds, Name, Names, Scope, ServedVersion,
 };
 use std::cmp::Ordering;
+use tiny_sort::stable::sort_by;
 
 /// A kind that is not built in.
 pub(crate) struct CustomKind {
@@ -55,7 +56,9 @@ pub(crate) fn register_crd_kind(crd: &DraftCrd, names: &mut Names, kinds: &mut K
         return None;
     }
     let mut sorted_versions = crd.versions.clone();
-    sorted_versions.sort_by(|left, right| compare_versions(names.text(left.0), names.text(right.0)));
+    sort_by(&mut sorted_versions, |left, right| {
+        compare_versions(names.text(left.0), names.text(right.0))
+    });
     let versions = sorted_versions
         .into_iter()
         .map(|(version, served)| ServedVersion {

@@ -7,6 +7,7 @@ use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::controllers::internal::kinds::NODE;
 use kubeloupe_core::object::{KindId, KindSource, Name, Object, ObjectKey};
 use kubeloupe_core::sim::World;
+use tiny_sort::stable::sort;
 
 /// The maximum number of suggestions in an error.
 const MAX_SUGGESTIONS: usize = 3;
@@ -207,7 +208,7 @@ fn similar_objects(world: &World, kinds: &[KindId], name: &str) -> Vec<String> {
 
 fn similar_names<'a>(name: &str, known_names: impl Iterator<Item = &'a str>) -> Vec<String> {
     let mut candidates: Vec<&str> = known_names.collect();
-    candidates.sort();
+    sort(&mut candidates);
     candidates.dedup();
     let mut suggestions = Vec::new();
     while let Some(best) = closest_match(name, &candidates) {

@@ -9,6 +9,7 @@ use crate::dump::{Note, WatchEvent, keep_flags_after_events};
 use crate::minor::parse_minor;
 use kubeloupe_core::hash::internal::Value;
 use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
+use tiny_sort::stable::sort_by_key;
 
 /// The output of [`TemplateReader::finish_into`](super::TemplateReader::finish_into).
 #[derive(Debug, Default)]
@@ -53,7 +54,9 @@ impl Templates {
     /// The version that the Nodes and ReplicaSets of the input indicate.
     pub fn infer_version(&self) -> Option<InferredVersion> {
         let mut indices_oldest_first: Vec<usize> = (0..self.objects.len()).collect();
-        indices_oldest_first.sort_by_key(|&index| self.lineages[index].creation_timestamp.as_str());
+        sort_by_key(&mut indices_oldest_first, |&index| {
+            self.lineages[index].creation_timestamp.as_str()
+        });
         let replica_sets = indices_oldest_first.into_iter().rev().filter_map(|index| {
             let object = &self.objects[index];
             let label = object.hash_label.as_deref()?;
@@ -72,7 +75,7 @@ impl Templates {
     pub(super) fn current_replica_sets(&self) -> Vec<Option<&str>> {
         let mut current = vec![None; self.objects.len()];
         for mut group in owner_groups(&self.with_lineages()) {
-            group.revisions.sort_by_key(|&index| {
+            sort_by_key(&mut group.revisions, |&index| {
                 (
                     &self.lineages[index].creation_timestamp,
                     &self.objects[index].name,

@@ -390,5 +390,5 @@ test("a compressed figure is refused, because its steps would not run", async ()
 
 test("a figure that is not UTF-8 is refused at its place", async () => {
   const data = Buffer.from("tree: ConfigMap/a\ntitle: café\nsteps:\n- kubectl: kubectl delete cm a\n", "latin1");
-  await assert.rejects(run({ name: "a.yaml", data }), /a\.yaml:2:11: .*Save it as UTF-8/);
+  await assert.rejects(run({ name: "a.yaml", data }), /a\.yaml, .*line 2, column 11: .*Save it as UTF-8/);
 });

@@ -3,6 +3,7 @@
 use super::catalog::{Catalog, ObjectId};
 use kubeloupe_core::job::WorkBudget;
 use kubeloupe_core::object::Name;
+use tiny_sort::stable::{sort, sort_by, sort_by_key};
 
 /// An object's parent is its controller, or else its first owner, among the owners in its namespace. One object of
 /// each cycle is a root.
@@ -31,10 +32,10 @@ impl Forest {
             .map(|id| catalog.get(id).identity.namespace)
             .collect();
         work_budget.record_work(count).await;
-        namespaces.sort();
+        sort(&mut namespaces);
         namespaces.dedup();
         // Cluster-scoped objects come last.
-        namespaces.sort_by(|&left, &right| {
+        sort_by(&mut namespaces, |&left, &right| {
             (left == Name::EMPTY)
                 .cmp(&(right == Name::EMPTY))
                 .then_with(|| catalog.names().compare(left, right))
@@ -53,13 +54,13 @@ impl Forest {
             }
         }
         for list in children.iter_mut().chain(roots.iter_mut()) {
-            list.sort_by(|&left, &right| catalog.compare(left, right));
+            sort_by(list, |&left, &right| catalog.compare(left, right));
             work_budget.record_work(4 * list.len()).await;
         }
         let below = count_below(&parents);
         // Owners come before objects without dependents.
         for list in &mut roots {
-            list.sort_by_key(|id| below[id.0 as usize] == 0);
+            sort_by_key(list, |id| below[id.0 as usize] == 0);
         }
         Forest {
             parents,

@@ -5,6 +5,7 @@ use crate::cluster::{Catalog, ObjectId, Outcomes, Source};
 use kubeloupe_core::Map;
 use kubeloupe_core::object::Name;
 use std::collections::{BTreeSet, VecDeque};
+use tiny_sort::stable::sort_by;
 
 /// With more namespaces expanded, no name in them could be read.
 const MAX_QUESTION_NAMESPACES: usize = 3;
@@ -71,7 +72,7 @@ impl<'a> Trees<'a> {
             }
         }
         for list in children.values_mut() {
-            list.sort_by(|&left, &right| catalog.compare(left, right));
+            sort_by(list, |&left, &right| catalog.compare(left, right));
         }
         Trees {
             source,

@@ -9,6 +9,7 @@ use kubeloupe_core::object::{DiscoveryFailure, Facts, Name, Object, Time};
 use kubeloupe_core::sim::{Actor, Effect, World};
 use kubeloupe_core::workloads::controller_of;
 use kubeloupe_core::workloads::deployment::rolling_update_bounds;
+use tiny_sort::stable::sort_by_key;
 
 /// A run that would need more panels draws no operator.
 const MAX_PANELS: usize = 3;
@@ -251,7 +252,7 @@ impl Rollout {
             active_set_count += usize::from(!own_pods.is_empty());
             pods.extend(own_pods);
         }
-        pods.sort_by_key(|&pod| i64::from(pod != PodSymbol::Ready));
+        sort_by_key(&mut pods, |&pod| i64::from(pod != PodSymbol::Ready));
         Some(Rollout {
             pods,
             available_count,

@@ -16,6 +16,7 @@ use kubeloupe_core::object::{Facts, Name, Object, ObjectKey, StrategyKind};
 use kubeloupe_core::sim::World;
 use kubeloupe_core::workloads::controller_of;
 use kubeloupe_formats::reference::ObjectRef;
+use tiny_sort::stable::sort_by_key;
 
 /// The width of a countdown or a status at a font size of 1.
 const STATUS_WIDTH_EM: f64 = 8.6;
@@ -272,7 +273,7 @@ impl Model {
             // Without edges to arrange them, objects of one kind stay together.
             let kinds: Vec<_> = records.iter().map(|record| record.object.kind).collect();
             let rank = |kind| kinds.iter().position(|&other| other == kind).unwrap_or(0);
-            records.sort_by_key(|record| rank(record.object.kind));
+            sort_by_key(&mut records, |record| rank(record.object.kind));
         }
         let mut model = Model::new(world, records, Preview::default(), limit)?;
         // A figure includes a CustomResourceDefinition mostly to declare a kind.
@@ -285,7 +286,7 @@ impl Model {
     /// Orders the objects like `uids`. Others come last.
     pub(super) fn sort_objects_by_uids(&mut self, uids: &[Name]) {
         let rank = |uid| uids.iter().position(|&other| other == uid).unwrap_or(usize::MAX);
-        self.records.sort_by_key(|record| rank(record.object.meta.uid));
+        sort_by_key(&mut self.records, |record| rank(record.object.meta.uid));
     }
 
     pub(super) fn entity_index(&self, uid: Name) -> Option<usize> {

@@ -8,6 +8,7 @@ use kubeloupe_core::object::{DiscoveryFailure, Facts, Name, Object, ObjectKey};
 use kubeloupe_core::sim::World;
 use kubeloupe_core::{Map, Set};
 use std::sync::Arc;
+use tiny_sort::stable::sort_by_key;
 
 /// The objects of a scope, or `None` if they exceed `limit`. The whole cluster includes `subjects`, even if they are
 /// omitted by default.
@@ -40,7 +41,7 @@ pub(super) fn select(world: &World, scope: Scope<'_>, subjects: &[Name], limit: 
     }
     let needed_apis = add_unavailable_apis(world, scope.target, &mut objects);
     if let Some(rank) = scope.rank {
-        objects.sort_by_key(|object| rank(object.meta.uid));
+        sort_by_key(&mut objects, |object| rank(object.meta.uid));
     }
     if let Some(index) = objects
         .iter()

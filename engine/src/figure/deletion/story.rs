@@ -24,6 +24,7 @@ use kubeloupe_core::object::Time;
 use kubeloupe_formats::reference::ObjectRef;
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
+use tiny_sort::stable::sort_by_key;
 
 pub(crate) const MAX_BOXES: usize = 24;
 /// The most objects that a run in this view can have, including hidden ones.
@@ -345,7 +346,7 @@ fn merge_events(events: &mut Vec<KeyEvent>, new_events: Vec<KeyEvent>) {
     events
         .retain(|event| event.name != "fault" || new_events.iter().all(|new| new.position != event.position));
     events.extend(new_events);
-    events.sort_by_key(|event| (event.position, event.name == "end"));
+    sort_by_key(events, |event| (event.position, event.name == "end"));
 }
 
 impl StoryPainter {

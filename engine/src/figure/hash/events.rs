@@ -16,6 +16,7 @@ use kubeloupe_core::sim::{Action, Effect, World};
 use kubeloupe_core::workloads::controller_of;
 use kubeloupe_formats::text::Lang;
 use std::sync::Arc;
+use tiny_sort::stable::sort_by_key;
 
 /// The state that is drawn for one event.
 #[derive(Clone, Default)]
@@ -277,7 +278,9 @@ impl HashEvents {
         let names = &world.cluster().names;
         let hash_label = names.find(HASH_LABEL).unwrap_or(Name::EMPTY);
         let mut owned_objects = Vec::from_iter(dependents_of(world, owner));
-        owned_objects.sort_by_key(|replica_set| replica_set.meta.creation_timestamp);
+        sort_by_key(&mut owned_objects, |replica_set| {
+            replica_set.meta.creation_timestamp
+        });
         let image = |replica_set: &ReplicaSetFacts| {
             let containers = self
                 .find_template(&replica_set.spec.template)?

@@ -8,6 +8,7 @@ use crate::nodes::evictions::BudgetSample;
 use crate::picture::symbols::{BAD, BOLD_WIDTH_FACTOR, GOOD, PodSymbol, draw_bar};
 use crate::picture::{Drawing, Ink, Pen, Point, Rect, Stroke, text_width};
 use kubeloupe_core::object::ObjectKey;
+use tiny_sort::stable::sort_by_key;
 
 /// A narrower row has two lines.
 const ONE_LINE_WIDTH: f64 = 800.0;
@@ -43,7 +44,7 @@ impl BudgetRows {
                 }
             }
         }
-        budgets.sort_by_key(|(key, _)| !refusing.contains(key));
+        sort_by_key(&mut budgets, |(key, _)| !refusing.contains(key));
         let (row_height, pod_pitch) = match budgets.len() {
             _ if width < ONE_LINE_WIDTH => (58.0, 27.0),
             1 if is_enlarged => (104.0, 50.0),

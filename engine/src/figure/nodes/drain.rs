@@ -9,6 +9,7 @@ use crate::picture::symbols::{
 use crate::picture::{Drawing, Ink, Pen, Point, Rect, Stroke, text_width};
 use kubeloupe_core::controllers::eviction::{DrainEnd, EvictionOutcome, PodFilter, PodState, RETRY_INTERVAL};
 use kubeloupe_core::object::Duration;
+use tiny_sort::stable::sort_by_key;
 
 const LINE_HEIGHT: f64 = 23.0;
 const MIN_REQUEST_WIDTH: f64 = 290.0;
@@ -82,7 +83,9 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, row: usize, drain: 
         )
     };
     if pods.len() > columns * rows {
-        pods.sort_by_key(|(_, pod)| (!pod.blocks, pod.progress.state == PodState::Gone));
+        sort_by_key(&mut pods, |(_, pod)| {
+            (!pod.blocks, pod.progress.state == PodState::Gone)
+        });
         pods.truncate(columns * rows - 1);
         let (text, at) = (
             tr!(

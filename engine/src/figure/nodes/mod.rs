@@ -32,6 +32,7 @@ use kubeloupe_formats::text::Lang;
 use layout::Layout;
 use scene::{Frame, Scene};
 use std::rc::Rc;
+use tiny_sort::stable::sort_by_key;
 
 /// Draws the zones of one run in one viewport, at any time of that run.
 pub struct ZonePicture<'a> {
@@ -229,7 +230,7 @@ pub(super) fn painter(
         .sum();
     let tainted_count = timeline.count("tainted");
     let mut events = Vec::from_iter(timeline.events().chain(recorder.history.workload_events()));
-    events.sort_by_key(|event| event.position);
+    sort_by_key(&mut events, |event| event.position);
     let steps = recorder.history.steps(&mut events, finished_run.run.world());
     finished_run.replace_events(
         |lang| recorder.history.start_caption(lang),

@@ -6,6 +6,7 @@ use crate::picture::symbols::{centred_line, draw_circle};
 use crate::picture::{Drawing, Ink, Pen, Point, Rect, fit_phrase, text_width};
 use crate::text::format_time;
 use kubeloupe_core::object::{Duration, Time};
+use tiny_sort::stable::sort_by_key;
 
 /// The parts of one line of text that labels have taken.
 #[derive(Default)]
@@ -31,7 +32,7 @@ impl LabelRow {
 
 impl Canvas {
     pub(super) fn draw_times(&self, drawing: &mut Drawing, mut times: Vec<Time>) {
-        times.sort_by_key(|time| time.0);
+        sort_by_key(&mut times, |time| time.0);
         let (mut row, track) = (LabelRow::default(), self.track);
         drawing.group("timeline:axis", track.x, track.bottom()).rect(
             Rect::new(0.0, 0.0, track.width, 1.0),

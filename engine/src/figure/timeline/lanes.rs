@@ -12,6 +12,7 @@ use kubeloupe_core::workloads::controller_of;
 use kubeloupe_core::workloads::deployment::rolling_update_bounds;
 use kubeloupe_formats::dump::Epoch;
 use kubeloupe_formats::text::Lang;
+use tiny_sort::stable::sort_by_key;
 
 pub(crate) const MAX_LANES: usize = 8;
 
@@ -187,7 +188,7 @@ impl Story {
                 .iter()
                 .any(|sample| !sample.content.states.is_empty())
         });
-        lanes.sort_by_key(|lane| lane.source);
+        sort_by_key(&mut lanes, |lane| lane.source);
         lanes
     }
 }
@@ -290,7 +291,7 @@ fn pods(
             },
         });
     }
-    ranked.sort_by_key(|pod| pod.0);
+    sort_by_key(&mut ranked, |pod| pod.0);
     let mut content = Content {
         ready_count: ranked.partition_point(|pod| pod.0 < usize::MAX - 1),
         states: ranked.into_iter().map(|pod| pod.1).collect(),

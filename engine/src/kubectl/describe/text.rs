@@ -8,6 +8,7 @@ use crate::kubectl::manifest::array_items;
 use kubeloupe_core::object::Time;
 use kubeloupe_formats::dump::Epoch;
 use serde_json::Value;
+use tiny_sort::stable::sort_by;
 
 /// The lines of a [layout](super::layouts), with tabs.
 pub(super) fn fill(client: &Client<'_>, layout: &[&str], document: &Value) -> Vec<String> {
@@ -110,7 +111,7 @@ pub(crate) fn selector_text(selector: &Value) -> String {
     let mut requirements = pairs(&selector["matchLabels"], "=");
     for expression in array_items(&selector["matchExpressions"]) {
         let (key, mut values) = (plain_text(&expression["key"]), texts(&expression["values"]));
-        values.sort_by(String::cmp);
+        sort_by(&mut values, String::cmp);
         requirements.push(match plain_text(&expression["operator"]).as_str() {
             "Exists" => key,
             "DoesNotExist" => format!("!{key}"),
@@ -120,7 +121,7 @@ pub(crate) fn selector_text(selector: &Value) -> String {
     fn key(requirement: &str) -> Option<&str> {
         requirement.trim_start_matches('!').split(['=', ' ']).next()
     }
-    requirements.sort_by(|left, right| key(left).cmp(&key(right)));
+    sort_by(&mut requirements, |left, right| key(left).cmp(&key(right)));
     comma_list(requirements)
 }
 

@@ -15,6 +15,7 @@ use crate::nodes::{KEY_STEP_WINDOW, NodeStep};
 use crate::text::format_countdown;
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_formats::text::Lang;
+use tiny_sort::stable::sort_by_key;
 
 const MAX_ACTIONS: usize = 4;
 /// The most events of the deletion view that a caption tells besides its own.
@@ -123,7 +124,7 @@ impl Passage<'_> {
         parts.extend(own);
         // An action of several requests has effects before its last one.
         let starts = Vec::from_iter(parts.iter().map(|part| (part.time, part.position)));
-        parts.sort_by_key(|part| match part.is_action {
+        sort_by_key(&mut parts, |part| match part.is_action {
             true => (
                 starts
                     .iter()
@@ -307,7 +308,7 @@ impl Passage<'_> {
                 causes.push(event);
             }
         }
-        causes.sort_by_key(|event| rank(event));
+        sort_by_key(&mut causes, |event| rank(event));
         // Substitutes are needed only if there is no cause.
         let cause_count = causes.partition_point(|event| CAUSES.contains(&event.name));
         causes.truncate(if cause_count > 0 {

@@ -8,6 +8,7 @@ use crate::lesson::cursor::Cursor;
 use kubeloupe_core::object::{Duration, Facts, Time};
 use kubeloupe_formats::scenario::pod_names::CreatedPod;
 use std::collections::BTreeMap;
+use tiny_sort::stable::sort;
 
 /// The events that change the fate of an object, a node or a zone.
 #[rustfmt::skip]
@@ -111,7 +112,7 @@ fn effects(cursor: &Cursor) -> Vec<(String, Time)> {
             event.time,
         ));
     }
-    effects.sort();
+    sort(&mut effects);
     effects
 }
 
@@ -122,7 +123,7 @@ pub(super) fn have_other_names(one: &Cursor, other: &Cursor) -> bool {
                 .into_iter()
                 .map(|pod| pod.shown_name),
         );
-        names.sort();
+        sort(&mut names);
         names
     });
     one != other
@@ -144,7 +145,7 @@ pub(super) fn differences_from_forecast(cursor: &Cursor, request: &FigureRequest
         .filter(|subject| !created.contains(subject))
         .cloned();
     let mut subjects = Vec::from_iter(cursor.draft.objects().iter().map(subject_of).chain(assumed));
-    subjects.sort();
+    sort(&mut subjects);
     subjects.dedup();
     subjects.retain(|subject| deleted.contains(subject) != removed.contains(subject));
     subjects

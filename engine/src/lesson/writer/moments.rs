@@ -10,6 +10,7 @@ use crate::lesson::cursor::Cursor;
 use crate::lesson::pattern::Pattern;
 use kubeloupe_core::object::{Duration, Time};
 use serde_json::{Value, json};
+use tiny_sort::stable::sort;
 
 /// The moments that the commands of a figure share, and the fewest that each one gets. Essential ones can exceed both.
 const MAX_MOMENTS: usize = 24;
@@ -143,7 +144,7 @@ fn select(stops: Vec<Stop>, limit: usize) -> Vec<Stop> {
         };
         kept.extend((0..count).map(|rank| indexes[rank * (indexes.len() - 1) / (count - 1).max(1)]));
     }
-    kept.sort();
+    sort(&mut kept);
     kept.into_iter().map(|index| stops[index]).collect()
 }
 
@@ -206,7 +207,7 @@ fn stops_of(cursor: &Cursor) -> Vec<Stop> {
         ),
     };
     positions.extend(story.actions.iter().map(|action| action.position));
-    positions.sort();
+    sort(&mut positions);
     positions.dedup();
     let stops = positions.into_iter().filter_map(|position| {
         let find = |is_wanted: &dyn Fn(&KeyEvent) -> bool| {

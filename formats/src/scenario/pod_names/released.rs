@@ -9,6 +9,7 @@ use crate::text::Lang;
 use kubeloupe_core::object::internal::Suffix;
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
+use tiny_sort::stable::sort_by_key;
 
 /// A name is a mistake if it is further than this many writes from every Pod of its workload. About one in 15,000
 /// mistyped suffixes is as near.
@@ -131,7 +132,7 @@ impl ReleasedNames {
                 .filter(|pod| prefix_of(&pod.name) == prefix_of(name))
                 .filter(is_free);
             let (mut fitting, mut seen) = (Vec::from_iter(fitting), BTreeSet::new());
-            fitting.sort_by_key(distance);
+            sort_by_key(&mut fitting, distance);
             fitting.retain(|pod| distance(pod) <= MAX_DISTANCE && seen.insert(&pod.name));
             let is_first_guess =
                 binding.distance == 0 && fitting.first().is_some_and(|pod| distance(pod) > 0);

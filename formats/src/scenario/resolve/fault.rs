@@ -13,6 +13,7 @@ use kubeloupe_core::object::{
 use kubeloupe_core::sim::EventLoss;
 use kubeloupe_core::sim::{Action, Fault};
 use std::collections::BTreeSet;
+use tiny_sort::stable::sort_by;
 
 /// The nodes and zones that exist or will be created, which node faults can refer to.
 pub(super) struct KnownNodes {
@@ -130,7 +131,7 @@ impl Resolver<'_> {
                 },
             ));
         }
-        nodes.sort_by(|left, right| self.names.compare(*left, *right));
+        sort_by(&mut nodes, |left, right| self.names.compare(*left, *right));
         let fault_name = match draft.key {
             "zoneOutage" => "nodeOutage",
             "zoneRecovers" => "nodeRecovers",

@@ -6,7 +6,8 @@ export function decodeText(content: ArrayBuffer | Uint8Array): string | undefine
   try {
     const text = new TextDecoder(encoding, { fatal: true }).decode(content);
     return text.includes("\0") ? undefined : text;
-  } catch {
-    return undefined;
+  } catch (error) {
+    if (error instanceof TypeError) return undefined;
+    throw error;
   }
 }

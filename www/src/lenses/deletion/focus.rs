@@ -4,6 +4,7 @@ use super::state::View;
 use crate::cluster::{Catalog, ObjectId};
 use kubeloupe_core::object::Name;
 use kubeloupe_engine::figure::DeletionPicture;
+use tiny_sort::stable::sort;
 
 /// A cluster with more objects opens on the objects that are related to the deletion or the selection.
 const MAX_SMALL_CLUSTER: usize = 30;
@@ -90,7 +91,7 @@ impl Focus {
                 roots.extend(catalog.objects().filter(|id| !is_namespace(id)));
             }
         }
-        roots.sort();
+        sort(&mut roots);
         roots.dedup();
         roots
     }

@@ -8,6 +8,7 @@ use crate::store::{Store, Stores, use_stores};
 use crate::ui::{Icon, MenuButton, MenuItem, Shape, use_lang};
 use kubeloupe_engine::document::ChangeName;
 use kubeloupe_formats::text::Lang;
+use tiny_sort::stable::sort;
 use yew::prelude::*;
 
 const MAX_CPUS: u32 = 1_024;
@@ -158,7 +159,7 @@ pub fn BuildMenus(StateProps { state }: &StateProps) -> Html {
             move |plan, ()| {
                 plan.budgets.retain(|budget| budget.0 != app);
                 plan.budgets.extend(limit.map(|limit| (app, limit)));
-                plan.budgets.sort();
+                sort(&mut plan.budgets);
             },
         )
     };

@@ -7,6 +7,7 @@ use crate::cluster::Source;
 use kubeloupe_engine::document::{Document, Operation, UserAction};
 use kubeloupe_formats::scenario::Scenario;
 use serde_json::Value;
+use tiny_sort::stable::sort_by_key;
 
 pub struct EditableStart {
     /// A scenario with `authored: true`, which lists all of its objects and no actions.
@@ -40,7 +41,7 @@ impl EditableStart {
             scenario,
         );
         actions.extend(others);
-        actions.sort_by_key(UserAction::time);
+        sort_by_key(&mut actions, UserAction::time);
         Some(EditableStart { file, actions })
     }
 

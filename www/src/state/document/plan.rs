@@ -4,6 +4,7 @@ use kubeloupe_formats::scenario::internal::Topology;
 use kubeloupe_formats::text::Lang;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
+use tiny_sort::stable::sort;
 
 pub const ZONES: std::ops::RangeInclusive<char> = 'a'..='i';
 pub const MAX_NODES: u32 = 1_000;
@@ -78,7 +79,7 @@ impl Plan {
         );
         self.nodes.retain(|node| node.zone != zone);
         self.nodes.extend(resized);
-        self.nodes.sort();
+        sort(&mut self.nodes);
     }
 
     /// The error is a message for the user.

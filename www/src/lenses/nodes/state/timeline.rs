@@ -4,6 +4,7 @@ use super::NodesState;
 use crate::ui::Move;
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_engine::document::RunMoment;
+use tiny_sort::stable::sort;
 
 /// The virtual time between two positions. The element's `step` event and `seek` method use this unit.
 const TICK: Duration = Duration::from_millis(100);
@@ -34,7 +35,7 @@ impl NodesState {
             .into_iter()
             .flat_map(|report| report.key_times());
         let mut times = Vec::from_iter(own.chain(self.first_difference().map(|(time, _)| *time)));
-        times.sort();
+        sort(&mut times);
         times.dedup();
         times
     }

@@ -17,6 +17,7 @@ use kubeloupe_formats::privacy::with_warning;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use storage::{migrate_legacy_drawing, migrate_node_clusters, set_open_drawing};
+use tiny_sort::stable::sort_by_key;
 
 pub const MAX_TITLE_CHARS: usize = 80;
 
@@ -365,7 +366,7 @@ impl DrawingStore {
 
     fn publish(&self) {
         let mut drawings = self.drawings.borrow_mut();
-        drawings.sort_by_key(|drawing| std::cmp::Reverse(drawing.updated));
+        sort_by_key(&mut drawings, |drawing| std::cmp::Reverse(drawing.updated));
         let current = drawings
             .iter()
             .find(|drawing| Some(drawing.id) == self.current.get());
