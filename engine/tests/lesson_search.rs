@@ -12,6 +12,7 @@ const REFERENCES: &str = include_str!("../../content/lessons/203-references.yaml
 const BROKEN_WATCH: &str = include_str!("broken_watch.yaml");
 const INVALID_REFERENCES: &str = include_str!("../../content/lessons/206-invalid-references.yaml");
 const HEARTBEATS: &str = include_str!("../../content/lessons/301-heartbeats.yaml");
+const DRAIN: &str = include_str!("../../content/lessons/306-drain.yaml");
 
 /// The goal accepts a route that its author did not mean: deleting the Secret directly.
 const LOOSE_LESSON: &str = r#"kubeloupe: v1
@@ -76,6 +77,13 @@ fn exploring_finds_a_right_solution_that_is_longer_than_the_bound() {
         Vec::from_iter(exploration.wins.iter().map(|route| route.inputs.len())),
         [2]
     );
+}
+
+#[test]
+fn a_node_that_is_cordoned_by_hand_is_the_same_state_as_a_drained_one() {
+    let exploration = explore(source(DRAIN), None, En).unwrap();
+    let wins = Vec::from_iter(exploration.wins.iter().map(|route| route.inputs.join("; ")));
+    assert_eq!(wins, ["drain; scale; wait", "scale; wait; bypass; wait"]);
 }
 
 #[test]

@@ -368,6 +368,19 @@ impl Writer<'_> {
             kind: self.stored.kind,
             subject: Unsimulated::StoredField(field),
         }));
+        // The facts hold these. Controllers, drains and rollbacks change only the facts, so a copy would become stale.
+        let facts_only: &[&str] = match self.stored.facts {
+            Facts::Deployment(_) | Facts::ReplicaSet(_) => &[
+                "spec.template.metadata.labels",
+                "spec.template.metadata.annotations",
+            ],
+            Facts::Pod(_) => &["status.phase"],
+            _ if edit.old["kind"] == "Node" => &["spec.taints", "spec.unschedulable"],
+            _ => &[],
+        };
+        for field in facts_only {
+            copy(&old_fields, &mut new_fields, field);
+        }
         // The stored fields lack defaults. Controllers cannot derive these two once the first field has changed.
         for (changed, field) in [("spec.parallelism", "spec.completions"), (VOLUMES, VOLUMES)] {
             if all_changes.iter().any(|change| change.is_in(changed)) {
