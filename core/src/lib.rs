@@ -73,7 +73,6 @@ extern crate alloc;
 pub mod agents;
 pub mod analyse;
 pub mod apiserver;
-mod compat;
 pub mod controllers;
 #[doc(hidden)]
 pub mod gc;

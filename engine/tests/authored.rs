@@ -296,23 +296,6 @@ fn controllers_only_selects_controllers() {
 }
 
 #[test]
-fn long_form_gets_a_note_that_fails_no_build() {
-    let text = "kubeloupe: v1
-controllers: ['*']
-objects: [{ apiVersion: v1, kind: ConfigMap, metadata: { name: a, namespace: default } }]
-lesson: { steps: [{ kubectl: kubectl create job report --image=busybox -- sleep 5, say: It runs. }] }";
-    let review = |text: &str| {
-        Script::read(source(text), None)
-            .unwrap()
-            .review(Lang::En)
-            .unwrap()
-    };
-    assert_eq!(review(text).warnings, []);
-    assert!(review(text).notes[0].message.contains("Add authored: true"));
-    assert_eq!(review(&format!("authored: true\n{text}")).notes, []);
-}
-
-#[test]
 fn listed_objects_can_have_generated_names() {
     let job = "{ apiVersion: batch/v1, kind: Job, metadata: { generateName: work- }, spec: { template: { spec: { restartPolicy: Never, containers: [{ name: a, image: a }] } } } }";
     let text = format!("objects: [{job}, {job}]\nsteps: [{{ at: end, say: Both end. }}]");

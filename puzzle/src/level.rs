@@ -11,9 +11,7 @@ use kubeloupe_core::object::{Object, ObjectMeta};
 use kubeloupe_engine::lesson::{LessonError, parse_at};
 use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::scenario::internal::{
-    has_section, locate, read_scenario_without_reconcilers, read_tree,
-};
+use kubeloupe_formats::scenario::internal::{has_section, locate, read_scenario_as, read_tree};
 use kubeloupe_formats::text::Lang;
 use serde_json::Value;
 
@@ -77,8 +75,7 @@ impl Level {
             }));
         }
         let mut no_files = |_: &str| Ok(Vec::new());
-        let scenario =
-            read_scenario_without_reconcilers(source, &mut no_files, Limits::default(), &Default::default())?;
+        let scenario = read_scenario_as(source, &mut no_files, Limits::default(), &Default::default())?;
         check_programs_are_strings(&tree["puzzle"])?;
         let spec: Spec = parse_at("puzzle", &tree["puzzle"])?;
         validate(&spec)?;

@@ -4,6 +4,7 @@ use crate::Sources;
 use crate::error::{input_error, invalid_option_error};
 use crate::sources::budget_bytes;
 use crate::versions::parse_version_choice;
+use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::gc::DotForm;
 use kubeloupe_core::sim::Config;
 use kubeloupe_formats::dot::{GraphDiff, SimulatedGraph, read};
@@ -113,6 +114,7 @@ impl GraphHandle {
             }
         };
         let mut config = Config::default();
+        config.select(ControllerSet::BASIC);
         parse_version_choice(kubernetes.as_deref(), switches, gates, lang)?
             .configure(&mut config)
             .map_err(|error| input_error(&error, lang))?;

@@ -20,14 +20,6 @@ pub(super) enum StartOutcome {
     NodeDown(Name),
 }
 
-/// Callbacks for scheduling a pod and checking its node.
-pub(super) struct NodeHooks<'a> {
-    /// Chooses a node for an unscheduled pod.
-    pub(super) choose_node: &'a mut dyn FnMut(&PodFacts) -> Option<Name>,
-    /// Returns whether a node's kubelet is not responding.
-    pub(super) is_unresponsive: &'a dyn Fn(Name) -> bool,
-}
-
 /// Returns whether a pod is pending, is not terminating, and has no Ready condition yet.
 pub(super) fn needs_start(pod: &Object) -> bool {
     let Facts::Pod(facts) = &pod.facts else {
@@ -45,7 +37,8 @@ pub(super) fn start(
     cluster: &Cluster,
     key: ObjectKey,
     uid: Name,
-    node_hooks: NodeHooks<'_>,
+    chosen_node: Option<Name>,
+    is_unresponsive: &dyn Fn(Name) -> bool,
     now: Time,
     send: SendRequest<'_>,
 ) -> StartOutcome {
@@ -64,13 +57,13 @@ pub(super) fn start(
         return StartOutcome::Done;
     };
     let node = match facts.node {
-        Name::EMPTY => (node_hooks.choose_node)(facts),
+        Name::EMPTY => chosen_node,
         node => Some(node),
     };
     let Some(node) = node else {
         return StartOutcome::Unschedulable;
     };
-    let is_node_down = (node_hooks.is_unresponsive)(node);
+    let is_node_down = is_unresponsive(node);
     let mut updated_facts = PodFacts {
         node,
         ..facts.clone()

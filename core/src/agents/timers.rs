@@ -1,5 +1,5 @@
-use super::pod_start::{NodeHooks, StartOutcome};
-use super::scheduler::Scheduler;
+use super::pod_start::StartOutcome;
+use super::scheduler::{PLACEHOLDER_NODE, Scheduler};
 use super::{crd_cleanup, finalizer_controller, kubelet, pod_start};
 use crate::Map;
 use crate::model::ControllerId;
@@ -27,9 +27,7 @@ pub(crate) enum Awaited {
 /// What other pods and volumes mean for the start of a pod.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct StartConstraints {
-    /// The number of nodes from the scheduler's position that cannot take the pod.
-    pub(crate) skipped_node_count: usize,
-    /// The node that the scheduler's scores have chosen.
+    /// The node that the scheduler's scores have chosen. It is `None` if the cluster has no Nodes.
     pub(crate) node: Option<Name>,
     pub(crate) awaits_volume: bool,
     /// When the pod starts, if it is only bound now.
@@ -96,8 +94,7 @@ impl Agents {
             && cluster.kinds.get(object.kind).graceful
             && pod_start::needs_start(object)
             && !(is_initial && config.is_snapshot())
-            && (event.change == Change::Added && config.runs_reconcilers()
-                || !self.is_suspended(Agent::PodStart(object.key())))
+            && (event.change == Change::Added || !self.is_suspended(Agent::PodStart(object.key())))
         {
             self.set_timer(
                 Agent::PodStart(object.key()),
@@ -224,25 +221,7 @@ impl Agents {
 
     /// Runs `agent` and returns `true`, or returns `false` if the agent has no timer. `is_unresponsive` reports whether a
     /// node's kubelet is down.
-    pub fn wake(
-        &mut self,
-        cluster: &Cluster,
-        agent: Agent,
-        now: Time,
-        is_unresponsive: &dyn Fn(Name) -> bool,
-        send: SendRequest<'_>,
-    ) -> bool {
-        self.wake_constrained(
-            cluster,
-            agent,
-            now,
-            is_unresponsive,
-            StartConstraints::default(),
-            send,
-        )
-    }
-
-    pub(crate) fn wake_constrained(
+    pub(crate) fn wake(
         &mut self,
         cluster: &Cluster,
         agent: Agent,
@@ -262,16 +241,8 @@ impl Agents {
             }
             Agent::CrdCleanup(key) => crd_cleanup::clean_up_crd(cluster, key, send),
             Agent::PodStart(key) => {
-                let node_hooks = NodeHooks {
-                    choose_node: &mut |pod| {
-                        constraints.node.or_else(|| {
-                            self.scheduler
-                                .choose_node(cluster, pod, constraints.skipped_node_count)
-                        })
-                    },
-                    is_unresponsive,
-                };
-                let awaited = match pod_start::start(cluster, key, uid, node_hooks, now, send) {
+                let node = constraints.node.or(cluster.names.find(PLACEHOLDER_NODE));
+                let awaited = match pod_start::start(cluster, key, uid, node, is_unresponsive, now, send) {
                     StartOutcome::Done => return true,
                     StartOutcome::Unschedulable => Awaited::Schedulable,
                     StartOutcome::NodeDown(_) if let Some(time) = constraints.delayed_start => {

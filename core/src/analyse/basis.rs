@@ -45,6 +45,8 @@ fn basis_of_concern(concern: Concern) -> Basis {
         | ConfigurationMissing
         | NoRoom
         | AntiAffinity
+        | Spread
+        | PodRules
         | VolumeAttached
         | ClaimUnavailable
         | OnlyNodeCordoned

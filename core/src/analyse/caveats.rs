@@ -7,7 +7,7 @@ use crate::Set;
 use crate::controllers::kinds::{CLAIM, NAMESPACE, POD, STATEFUL_SET, VOLUME};
 use crate::controllers::limits::{self, Changes, ReadinessChange, ServiceState, add_ons};
 use crate::controllers::references::{Purpose, is_missing_config_map, required_objects};
-use crate::controllers::scheduling::{self, Shortage};
+use crate::controllers::scheduling::{self, Cycle, FilterFailure, Shortage};
 use crate::controllers::startup::{self, StartupBlocker};
 use crate::controllers::{
     ControllerSet, ReconcileContext, RetentionReason, operators, pods, skips_reclaim_policy, stateful_set,
@@ -109,6 +109,10 @@ pub enum Concern {
     NoRoom,
     /// Anti-affinity keeps the new pod off every node that it could use.
     AntiAffinity,
+    /// The new pod would break a topology spread constraint on every node that has room for it.
+    Spread,
+    /// Pod affinity or a host port keeps the new pod off every node that has room for it.
+    PodRules,
     /// The new pod's volume stays attached to a node that is gone or unresponsive.
     VolumeAttached,
     /// A claim of the new pod is gone or terminating.
@@ -169,6 +173,8 @@ impl Caveat {
                 | Concern::ConfigurationMissing
                 | Concern::NoRoom
                 | Concern::AntiAffinity
+                | Concern::Spread
+                | Concern::PodRules
                 | Concern::VolumeAttached
                 | Concern::TemplateUnready,
                 pod,
@@ -213,7 +219,7 @@ pub(super) fn assess_impact(
         &impact.forecast.question,
         world.config().latency.pod_start.is_some(),
     );
-    let selected_controllers = world.config().listed_controllers().unwrap_or_default();
+    let selected_controllers = world.config().controllers;
     let mut unscheduled_pods = Vec::new();
     let (mut risks, mut ephemeral_claims) = (Vec::new(), Set::default());
     let mut known_effects = Vec::new();
@@ -315,11 +321,15 @@ pub(super) fn assess_impact(
     (impact.unscheduled_pods, impact.is_assessed) = (unscheduled_pods, true);
     // A workload whose pods may get a node after all is not known to stop working.
     let limits = impact.simulation_limits.iter();
-    let placement_limits =
-        Vec::from_iter(limits.filter(|(limit, _)| matches!(*limit, "node-capacity" | "preemption")));
+    let placement_limits = Vec::from_iter(
+        limits.filter(|(limit, _)| matches!(*limit, "node-capacity" | "preemption" | "pod-placement")),
+    );
     let lacks_room = |namespace| {
         concerns.iter().any(|(concern, key)| {
-            matches!(concern, Concern::NoRoom | Concern::AntiAffinity) && key.namespace == namespace
+            matches!(
+                concern,
+                Concern::NoRoom | Concern::AntiAffinity | Concern::Spread | Concern::PodRules
+            ) && key.namespace == namespace
         })
     };
     impact.outages.retain(|outage| match outage.reason {
@@ -358,7 +368,7 @@ pub(super) fn assess_impact(
             [&impact.forecast.question.delete[..], drained_nodes].concat(),
         ));
     }
-    let ignores_node_controllers = !selected_controllers.is_wildcard()
+    let ignores_node_controllers = selected_controllers != ControllerSet::all()
         && (selected_controllers.contains(ControllerId::NodeLifecycle)
             || selected_controllers.contains(ControllerId::TaintEviction));
     let object_caveats = concerns
@@ -395,7 +405,7 @@ fn separate_harm_from_doubt(impact: &mut Impact) {
     }
 }
 
-/// Why a new pod that has room on no node, even an empty one, cannot be scheduled.
+/// Why a new pod cannot be scheduled, if neither resources nor anti-affinity are the reason.
 fn scheduling_concern(cx: &mut ReconcileContext<'_>, pod: &Object) -> Concern {
     let mounts = volumes::mounts(cx, pod);
     if mounts
@@ -408,6 +418,13 @@ fn scheduling_concern(cx: &mut ReconcileContext<'_>, pod: &Object) -> Concern {
         cx.fields(pod),
         Vec::from_iter(cx.list(crate::controllers::kinds::NODE, None)),
     );
+    for failure in Cycle::filter(cx, pod, &nodes).failures.concat() {
+        match failure {
+            FilterFailure::Spread(_) | FilterFailure::SpreadLabel => return Concern::Spread,
+            FilterFailure::PodAffinity | FilterFailure::HostPort => return Concern::PodRules,
+            _ => {}
+        }
+    }
     let is_cordoned = |node: &&Object| {
         crate::controllers::placement::untolerated_taint(
             cx,

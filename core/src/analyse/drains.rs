@@ -10,8 +10,9 @@ use crate::sim::World;
 use alloc::vec::Vec;
 
 /// The limits under which a replacement may become ready although the simulation says otherwise.
-const REPLACEMENT_LIMITS: [&str; 4] = [
+const REPLACEMENT_LIMITS: [&str; 5] = [
     "node-capacity",
+    "pod-placement",
     "preemption",
     "incomplete-workload",
     "other-controller",

@@ -272,7 +272,8 @@ impl ForecastRun {
     }
 
     fn start_drain(&mut self, node: ObjectKey, options: DrainOptions) -> bool {
-        self.world.prevent_resuming();
+        // A forecast assumes that the nodes' conditions do not change, so it needs no heartbeats.
+        self.world.set_node_reader(None);
         let action = Action::Command {
             target: Target::object(node, Name::V1),
             command: Command::Drain(options),
@@ -445,8 +446,7 @@ impl ForecastRun {
     /// Diagnoses the cluster from a finished run in which the user deleted nothing. Times are relative to the start of
     /// the run.
     ///
-    /// The fixes are candidates: they are neither simulated nor checked for safety. Their order must not change,
-    /// because `#v1/` permalinks refer to them by index. For advice to users, use `Findings` in `kubeloupe-formats`.
+    /// The fixes are candidates: they are neither simulated nor checked for safety. For advice to users, use `Findings` in `kubeloupe-formats`.
     pub fn diagnosis(&self, coverage: Coverage) -> Diagnosis {
         run_to_completion(self.diagnosis_in_slices(coverage, &mut WorkBudget::default()))
     }

@@ -131,7 +131,7 @@ fn prepare_for_create(
     meta.owner_references = references::deduplicated(cluster, &meta.owner_references);
     if meta.labels.is_empty() && inherits_template_labels(&cluster.names, kind) {
         meta.labels = template_labels.clone();
-        if cluster.names.text(kind.kind) == "Job" && (!meta.labels.is_empty() || cluster.labels_every_job) {
+        if cluster.names.text(kind.kind) == "Job" {
             let job_labels = JOB_LABELS.map(|(key, value)| (super::intern(cluster, key), Some(value(meta))));
             meta.labels = labels::with_changes(&cluster.names, &meta.labels, job_labels);
         }

@@ -3,11 +3,9 @@
 use super::ApiServer;
 use crate::model::Cluster;
 use crate::object::{GeneratedNames, GeneratedPod, Name, Object, ObjectKey, Suffix};
-use crate::versions::Switch;
 use alloc::string::String;
 use alloc::sync::Arc;
 
-const MAX_ATTEMPTS: u64 = 8;
 const MAX_PREFIX_LEN: usize = 58;
 
 /// A generated name whose object has not been stored yet.
@@ -23,8 +21,7 @@ impl ApiServer {
         &self.generated_names
     }
 
-    /// Sets the object's name from `prefix`. A stable suffix skips the names that are taken. Otherwise, if every attempt
-    /// collides, the last name is used and creation fails (RS-19).
+    /// Sets the object's name from `prefix`. The suffix skips the names that are taken (RS-19).
     pub(super) fn generate_name(
         &self,
         cluster: &mut Cluster,
@@ -37,18 +34,13 @@ impl ApiServer {
         let first = generated.next_indexes.get(&(object.kind, namespace, prefix));
         let mut index = first.copied().unwrap_or(0);
         loop {
-            let suffix = match generated.are_stable {
-                true => Suffix::stable(
-                    [cluster.names.text(kind), cluster.names.text(namespace), &text],
-                    index,
-                ),
-                false => Suffix(self.last_version() - self.uncounted_writes + 1 + index * 104_729),
-            };
+            let suffix = Suffix::stable(
+                [cluster.names.text(kind), cluster.names.text(namespace), &text],
+                index,
+            );
             let name = super::intern(cluster, &suffix.append_to(&text));
             object.meta.name = generated.replacements.get(&name).copied().unwrap_or(name);
-            let may_retry = generated.are_stable
-                || cluster.has(Switch::ApiGenerateNameRetries) && index + 1 < MAX_ATTEMPTS;
-            if !may_retry || self.get(&object.key()).is_none() {
+            if self.get(&object.key()).is_none() {
                 return ChosenName { prefix, name, index };
             }
             index += 1;
@@ -59,11 +51,9 @@ impl ApiServer {
     pub(super) fn record_name(&mut self, cluster: &Cluster, object: &Object, chosen: ChosenName) {
         let (namespace, workload) = (object.meta.namespace, self.workload_of(cluster, object));
         let generated = Arc::make_mut(&mut self.generated_names);
-        if generated.are_stable {
-            generated
-                .next_indexes
-                .insert((object.kind, namespace, chosen.prefix), chosen.index + 1);
-        }
+        generated
+            .next_indexes
+            .insert((object.kind, namespace, chosen.prefix), chosen.index + 1);
         if let Some(workload) = workload.filter(|_| cluster.kinds.get(object.kind).kind == Name::POD) {
             generated.pods.push(GeneratedPod {
                 namespace,
@@ -78,7 +68,7 @@ impl ApiServer {
     /// See [`GeneratedPod::newer_writes`].
     pub(super) fn count_newer_write(&mut self, cluster: &Cluster, object: &Object) {
         let kind = || cluster.names.text(cluster.kinds.get(object.kind).kind);
-        if self.generated_names.are_stable && ["Endpoints", "EndpointSlice"].contains(&kind()) {
+        if ["Endpoints", "EndpointSlice"].contains(&kind()) {
             Arc::make_mut(&mut self.generated_names).newer_writes += 1;
         }
     }

@@ -21,8 +21,6 @@ pub struct ApiServer {
     pub(crate) injected_failures: Arc<crate::Map<ObjectKey, Vec<super::InjectedFailure>>>,
     pub(super) store: Arc<Store>,
     pub(super) last_version: u64,
-    /// The number of writes that have no influence on generated names.
-    pub(crate) uncounted_writes: u64,
     pub(crate) generated_names: Arc<GeneratedNames>,
     /// The watch events since the last call to [`ApiServer::take_watch_events`].
     watch_events: Vec<WatchEvent>,

@@ -14,7 +14,7 @@ pub struct Config {
     /// The version-dependent behaviours ([`Switch`](crate::versions::Switch)) that differ from the defaults of that
     /// version.
     pub overrides: Overrides,
-    /// The controllers that run. [`Config::select`] sets this, and also lets the pods that they create start.
+    /// The controllers that run. The default is all of them.
     pub controllers: ControllerSet,
     pub flags: Flags,
     pub latency: Latency,
@@ -56,8 +56,10 @@ pub struct Config {
     pub has_zones: bool,
     /// `Config::has_zonal_volumes`, if the scenario states it.
     pub zonal_volumes: Option<bool>,
-    /// How the run was started, which its reader decides.
-    pub start: Start,
+    /// Whether the run prepares the first state of an applied cluster. Its containers start, but none exits.
+    pub is_settling: bool,
+    /// Whether the StatefulSet and DaemonSet controllers have begun to manage the revisions of a snapshot.
+    pub has_started_revisions: bool,
 }
 
 /// The flags of kube-controller-manager. Those of the node lifecycle controller are in [`NodesConfig::flags`].
@@ -92,27 +94,9 @@ pub struct Latency {
     pub watch: Duration,
     /// From a controller's request to the response.
     pub api: Duration,
-    /// From a pod's creation until it is bound and ready. If `None`, pods stay pending.
+    /// From a pod's creation until it is bound and ready. The default is two seconds if the kubelets and a
+    /// controller that creates pods run. Otherwise, pods stay pending unless this is set.
     pub pod_start: Option<Duration>,
-}
-
-/// What the readers and the world record about the start of a run.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub struct Start {
-    /// Whether a user wrote the initial objects, and they were applied to an empty cluster.
-    pub is_authored: bool,
-    /// Whether the run prepares the first state of an authored cluster. Its containers start, but none exits.
-    pub is_settling: bool,
-    /// Whether [`Config::select`] has chosen the controllers, as it does for a file that lists them.
-    pub lists_controllers: bool,
-    /// Whether no reconciler runs, as in a `#v1/` link.
-    pub without_reconcilers: bool,
-    /// Whether a snapshot resumes at its first action, so that an unrelated change cannot alter what later ones do.
-    pub resumes_at_once: bool,
-    /// Whether a snapshot has had a change that no forecast covers.
-    pub has_resumed: bool,
-    /// Whether the StatefulSet and DaemonSet controllers have begun to manage the revisions of a snapshot.
-    pub has_started_revisions: bool,
 }
 
 impl Default for Config {
@@ -120,7 +104,7 @@ impl Default for Config {
         Config {
             minor: DEFAULT_MINOR,
             overrides: Overrides::default(),
-            controllers: ControllerSet::BASIC,
+            controllers: ControllerSet::all(),
             flags: Flags::default(),
             latency: Latency::default(),
             knowledge: Knowledge::Complete,
@@ -139,7 +123,8 @@ impl Default for Config {
             namespace_resources: None,
             has_zones: false,
             zonal_volumes: None,
-            start: Start::default(),
+            is_settling: false,
+            has_started_revisions: false,
         }
     }
 }
@@ -185,8 +170,6 @@ impl Config {
     /// [`Latency::pod_start`] becomes two seconds.
     pub fn select(&mut self, controllers: ControllerSet) {
         self.controllers = controllers;
-        self.start.lists_controllers = true;
-        self.start.without_reconcilers = false;
         self.set_default_pod_start();
     }
 
@@ -203,7 +186,7 @@ impl Config {
                 ControllerId::NodeLifecycle | ControllerId::TaintEviction => {
                     !self.is_snapshot() || self.nodes.found_running
                 }
-                _ => !(id.is_reconciler() && self.start.without_reconcilers),
+                _ => true,
             }
     }
 
@@ -216,7 +199,7 @@ impl Config {
 #[doc(hidden)]
 impl Config {
     /// The value that [`Config::select`] gives to an unset [`Latency::pod_start`].
-    pub(crate) const DEFAULT_POD_START: Duration = Duration::from_secs(2);
+    const DEFAULT_POD_START: Duration = Duration::from_secs(2);
 
     /// Whether a provisioned ReadWriteOnce volume belongs to the zone of its first pod.
     pub fn has_zonal_volumes(&self) -> bool {
@@ -244,12 +227,12 @@ impl Config {
     /// Whether this controller, of StatefulSets or of DaemonSets, manages revisions. In a snapshot, it begins when it
     /// first has work.
     pub fn keeps_revisions(&self, id: ControllerId) -> bool {
-        self.controllers.contains(id) && (!self.is_snapshot() || self.start.has_started_revisions)
+        self.controllers.contains(id) && (!self.is_snapshot() || self.has_started_revisions)
     }
 
     /// Whether any [reconciler](crate::controllers) runs.
     pub fn runs_reconcilers(&self) -> bool {
-        self.controllers.has_reconciler() && !self.start.without_reconcilers
+        self.controllers.has_reconciler()
     }
 
     /// Whether a node controller runs. If so, the readers keep the fields that these controllers use.
@@ -276,7 +259,7 @@ impl Config {
         }
     }
 
-    pub(crate) fn reconcilers_create_pods(&self) -> bool {
+    fn reconcilers_create_pods(&self) -> bool {
         use ControllerId::{DaemonSet, Job, ReplicationController, StatefulSet};
         [StatefulSet, DaemonSet, Job, ReplicationController]
             .into_iter()

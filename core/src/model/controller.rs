@@ -66,10 +66,6 @@ impl ControllerId {
     pub fn from_name(name: &str) -> Option<Self> {
         ControllerSet::all().iter().find(|id| id.name() == name)
     }
-
-    pub(crate) fn is_reconciler(self) -> bool {
-        self >= Self::StatefulSet
-    }
 }
 
 /// A selection of controllers.

@@ -25,7 +25,7 @@ pub use api::{
     OwnerPatch, Patch, PatchForm, Policy, Request, Response, Target, Update, Verb, WatchEvent,
 };
 pub use command::{Command, DrainOptions};
-pub use config::{Config, Flags, Latency, Start};
+pub use config::{Config, Flags, Latency};
 pub use controller::{ControllerId, ControllerSet};
 pub use decision::{Decision, NamespaceDecision, ReferenceClass, ReferenceClassReason};
 pub(crate) use digest::Digester;

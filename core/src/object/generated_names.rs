@@ -13,7 +13,7 @@ const ALPHABET: &[u8; 27] = b"bcdfghjklmnpqrstvwxz2456789";
 const MULTIPLIER: u64 = 7_919_113;
 const INVERSE_MULTIPLIER: u64 = 13_356_790;
 const SUFFIX_COUNT: u64 = 27_u64.pow(Suffix::LENGTH as u32);
-/// Stable suffixes have the highest numbers, which the resourceVersions of an authored cluster do not reach.
+/// Suffixes have the highest numbers. Stored files can have lower ones, which encode a resourceVersion.
 const STABLE_COUNT: u64 = 2_000_000;
 
 /// The number that the last characters of a generated name encode.
@@ -63,8 +63,6 @@ impl Suffix {
 /// How a cluster generates names, and which Pods have got one.
 #[derive(Clone, Debug, Default)]
 pub struct GeneratedNames {
-    /// Whether suffixes are stable. Otherwise a suffix encodes the object's first resourceVersion.
-    pub are_stable: bool,
     /// A scenario's `generatedNames`: the name that an object gets instead of each generated one.
     pub replacements: Map<Name, Name>,
     /// In the order of their creation. Removed Pods stay in the list.

@@ -41,7 +41,6 @@ impl World {
             return Err(Rejected::NoBodyReader);
         }
         let start_time = self.now;
-        self.resume_before(action);
         self.dispatch(action, effects)?;
         self.update_discovery(effects);
         self.schedule_reconcilers(effects);
@@ -294,7 +293,7 @@ impl World {
         // With an unresponsive kubelet, the pod is bound but not marked ready.
         let is_unresponsive =
             |node: Name| is_only_bound || super::nodes::is_kubelet_unresponsive(nodes, config, node);
-        agents.wake_constrained(
+        agents.wake(
             &cluster,
             agent,
             self.now,

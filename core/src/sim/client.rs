@@ -76,19 +76,13 @@ impl World {
     /// Sends a client's request, and updates the [`World::fields`] and the manifest of the object that it writes.
     pub(super) fn send_client_request(&mut self, mut request: Request, effects: &mut Effects) {
         let body = request.verb.json_mut().and_then(Option::take);
-        self.resume_for(&request, body.is_some());
+        self.start_controllers_for(&request, body.is_some());
         self.add_system_namespace_of(&request);
         let request_fields = match &request.verb {
             Verb::Create(create) => create.fields_json,
             Verb::Update(update) => update.fields_json,
             _ => None,
         };
-        if self
-            .cluster
-            .is_kind(request.target.kind, crate::controllers::eviction::BUDGET)
-        {
-            self.fill_reconciler_cache();
-        }
         let write = match body
             .zip(self.body_reader)
             .map(|(body, read)| read(self, &mut request, &body))
@@ -124,20 +118,15 @@ impl World {
             self.recognise_revisions(object);
             self.note_gaps(object);
         }
-        if !self.config.is_legacy() {
-            // The request may have removed a scheduling gate, or added a StorageClass or a ConfigMap.
-            self.controllers.agents.resume(Awaited::Schedulable, self.now);
-            self.controllers
-                .agents
-                .resume_bound_pods(&self.cluster.names, self.now);
-        }
+        // The request may have removed a scheduling gate, or added a StorageClass or a ConfigMap.
+        self.controllers.agents.resume(Awaited::Schedulable, self.now);
+        self.controllers
+            .agents
+            .resume_bound_pods(&self.cluster.names, self.now);
         // The new object may be a missing dependency of pods that were rejected or cannot start.
         if is_recreated || created_key.is_some() && self.config.is_snapshot() {
             let (controllers, mut cx) = self.controllers_and_context(effects);
             controllers.reconcilers.requeue_rejected_workloads(&mut cx);
-            if is_recreated {
-                controllers.agents.resume_bound_pods(&cx.cluster.names, cx.now);
-            }
         }
     }
 
@@ -158,7 +147,7 @@ impl World {
         // A ReplicaSet's manifest can be that of a Deployment that had changed again before its controller noticed.
         if let Facts::ReplicaSet(facts) = &owner.facts
             && manifest.is_whole
-            && !self.is_filtered(owner)
+            && self.is_whole(owner)
             && let Some(template) = self.cluster.contents.template_text(&facts.spec.template)
         {
             manifest.json = template.clone();

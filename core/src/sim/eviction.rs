@@ -38,13 +38,11 @@ impl World {
 
     /// The pods of a node whose eviction would be refused now because of a budget. Takes no step.
     pub fn refused_evictions(&mut self, node: &Object) -> Vec<(ObjectKey, Hold)> {
-        self.fill_reconciler_cache();
         self.with_reconcile_context(|cx| drain::refused_evictions(cx, node))
     }
 
     /// The state of the PodDisruptionBudgets in a namespace, or in all. Takes no step.
     pub fn budgets(&mut self, namespace: Option<Name>) -> Vec<Budget> {
-        self.fill_reconciler_cache();
         self.with_reconcile_context(|cx| {
             cx.list(BUDGET, namespace)
                 .map(|object| budget::evaluate(cx, object))
@@ -54,7 +52,6 @@ impl World {
 
     /// The running pods of a node, in the order in which its kubelet would evict them. Takes no step.
     pub fn memory_ranking(&mut self, node: &Object) -> Vec<MemoryUse> {
-        self.fill_reconciler_cache();
         let managers = self.controllers.memory_managers.clone();
         self.with_reconcile_context(|cx| managers.ranking(cx, node))
     }
@@ -63,7 +60,6 @@ impl World {
     pub(super) fn start_drain(&mut self, key: ObjectKey, options: DrainOptions, effects: &mut Effects) {
         // The scheduler reads the taint that a cordoned node gets.
         self.start_node_controllers();
-        self.fill_reconciler_cache();
         let drains = &mut self.controllers.drains;
         drains.stop(key, self.now);
         drains.all.push(Drain::new(key, options));
@@ -76,7 +72,6 @@ impl World {
     /// Sets the memory that the pod `key`, which exists, uses.
     pub(super) fn use_memory(&mut self, key: ObjectKey, bytes: i64, effects: &mut Effects) {
         self.start_node_controllers();
-        self.fill_reconciler_cache();
         let manifest = self.api.get(&key).and_then(|pod| self.manifest(pod));
         let manifest: serde_json::Value = manifest
             .and_then(|manifest| serde_json::from_str(&manifest.json).ok())

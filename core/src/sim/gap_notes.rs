@@ -28,11 +28,11 @@ type Gap = (&'static str, KindId);
 
 impl World {
     pub(super) fn note_gaps(&mut self, written: &Object) {
-        if self.resumption.is_none() {
+        if !self.config.is_snapshot() {
             return;
         }
         let gaps = self.with_reconcile_context(|cx| {
-            if cx.config.is_legacy() || written.meta.is_deleting() {
+            if written.meta.is_deleting() {
                 return Vec::from_iter(deletion_gap(cx, written));
             }
             match cx.is_kind(written.kind, POD)
@@ -149,14 +149,6 @@ fn dependency_gaps(cx: &mut ReconcileContext<'_>, object: &Object) -> Vec<Gap> {
 }
 
 fn deletion_gap(cx: &mut ReconcileContext<'_>, object: &Object) -> Option<Gap> {
-    if cx.is_kind(object.kind, CLAIM) {
-        let is_held = object.meta.is_deleting() && volumes::may_have_unseen_user(cx, object.key());
-        return is_held.then_some(("users", object.kind));
-    }
-    let owner = cx
-        .controller(object)
-        .filter(|_| cx.config.is_legacy() && object.meta.is_deleting())?;
-    let spec = &cx.fields(owner)["spec"]["template"]["spec"];
-    (spec["topologySpreadConstraints"].is_array() || spec["affinity"]["podAffinity"].is_object())
-        .then_some(("placement", object.kind))
+    let is_held = cx.is_kind(object.kind, CLAIM) && volumes::may_have_unseen_user(cx, object.key());
+    is_held.then_some(("users", object.kind))
 }

@@ -7,6 +7,7 @@ mod command;
 mod detach;
 mod discovery;
 mod discovery_state;
+mod dump;
 mod event_log;
 mod eviction;
 mod gap_notes;
@@ -17,7 +18,6 @@ mod monitors;
 mod nodes;
 mod quota;
 mod reconcile;
-mod resume;
 mod revisions;
 mod schedule;
 mod scheduling;
@@ -50,7 +50,7 @@ pub mod internal {
     pub use crate::model::{
         ControlleeExpectations, DeploymentEvent, DueReason, EXPECTATIONS_TIMEOUT, Effects, ExpectationsCheck,
         Gaps, GraphChange, GraphChangeKind, NamespaceDecision, NodeChoice, NodeId, NodeSwitches, PodEvent,
-        PodId, PodKey, Random, ReferenceClassReason, RefusedVerb, ResyncOutcome, SkipReason, Start,
-        WorkloadEvent, ZoneOrder,
+        PodId, PodKey, Random, ReferenceClassReason, RefusedVerb, ResyncOutcome, SkipReason, WorkloadEvent,
+        ZoneOrder,
     };
 }

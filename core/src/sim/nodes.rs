@@ -4,7 +4,7 @@ use super::{Action, Config, Effects, InformerId, Rejected, World};
 use crate::agents::Awaited;
 use crate::model::{NodeAction, NodeFault};
 use crate::nodes::{NodeEnvironment, NodeWrites, Nodes};
-use crate::object::{Facts, Name, ObjectKey};
+use crate::object::{Name, ObjectKey};
 use alloc::vec::Vec;
 
 #[doc(hidden)]
@@ -71,18 +71,6 @@ impl World {
     /// Publishes the writes of a node action. Only the node controllers receive events for heartbeats. Where possible,
     /// the caches of other controllers are updated without an event.
     fn publish_node_writes(&mut self, writes: &NodeWrites) {
-        if self.resumption.is_some() {
-            // Generated names must not depend on when the node controllers have started.
-            let pods = writes
-                .events
-                .iter()
-                .filter(|event| matches!(event.object.facts, Facts::Pod(_)));
-            let pod_count = pods.count();
-            self.api.uncounted_writes += (writes.events.len() - pod_count) as u64;
-            if pod_count > 0 {
-                self.resume();
-            }
-        }
         if !writes.heartbeats {
             self.publish_events(&writes.events);
             return;

@@ -62,17 +62,17 @@ impl World {
         Some(self.refusal(Reason::Forbidden, &message))
     }
 
-    /// The `hard` limits of a quota, unless it has scopes or the run is a forecast, which has its own check.
+    /// The `hard` limits of a quota, unless it has scopes.
     pub fn enforced_limits(&self, quota: &Object) -> Option<Value> {
-        let json = match self.is_filtered(quota) {
-            true => (!self.config.is_legacy()).then(|| self.fields(quota))?,
+        let json = match !self.is_whole(quota) {
+            true => self.fields(quota),
             false => {
                 serde_json::from_str(&self.manifest(quota).filter(|manifest| manifest.is_whole)?.json).ok()?
             }
         };
         let spec = &json["spec"];
         // A dump keeps only the presence of scopes.
-        let has_scopes = !spec["scopes"][0].is_null() || self.is_filtered(quota) && !spec["scopes"].is_null();
+        let has_scopes = !spec["scopes"][0].is_null() || !self.is_whole(quota) && !spec["scopes"].is_null();
         (!has_scopes && spec["scopeSelector"].is_null())
             .then(|| spec.get("hard").unwrap_or(&json["status"]["hard"]).clone())
     }
@@ -83,9 +83,7 @@ impl World {
             return;
         }
         let has_ended = event.change == Change::Deleted || pods::phase(&event.object).is_finished();
-        if has_ended && !(self.config.is_snapshot() && self.config.is_legacy())
-            || self.cluster.is_kind(event.object.kind, QUOTA)
-        {
+        if has_ended || self.cluster.is_kind(event.object.kind, QUOTA) {
             let effects = &mut Effects::off();
             let (controllers, mut cx) = self.controllers_and_context(effects);
             controllers.reconcilers.requeue_rejected_workloads(&mut cx);

@@ -6,7 +6,6 @@ use crate::Set;
 use crate::agents::Awaited;
 use crate::controllers::Plan;
 use crate::controllers::{ReconcileContext, kinds};
-use crate::interface::Controller;
 use crate::model::{Body, Change, Request, Response, Verb, WatchEvent};
 use crate::object::{DiscoveryFailure, Facts, GroupError, GroupFailure, Name, Object, ObjectKey, Reason};
 use alloc::sync::Arc;
@@ -20,14 +19,9 @@ impl World {
         self.config.knowledge.gaps()
     }
 
-    /// Whether a stored object has every field that a controller reads.
+    /// Whether a stored object has every field that a controller reads. An object from a dump does not.
     pub fn is_whole(&self, object: &Object) -> bool {
-        !self.config.is_legacy() && !self.is_filtered(object)
-    }
-
-    /// Whether a stored object lacks the fields that a dump does not keep.
-    pub fn is_filtered(&self, object: &Object) -> bool {
-        self.controllers.reconcilers.is_filtered(object.key())
+        !self.controllers.reconcilers.is_filtered(object.key())
     }
 
     /// The current values of a stored object's [`fields_read`](crate::controllers::fields_read), such as a volume's
@@ -72,45 +66,9 @@ impl World {
             .start_operators(unfinalizable_uids, &mut cx);
     }
 
-    /// Starts to maintain the reconcilers' cache, which budgets and the scheduler's filters also read.
-    pub(super) fn fill_reconciler_cache(&mut self) {
-        if self.controllers.reconcilers.is_enabled() {
-            return;
-        }
-        let (objects, at) = (Vec::from_iter(self.api.objects().cloned()), self.now);
-        let effects = &mut Effects::off();
-        let (controllers, mut cx) = self.controllers_and_context(effects);
-        controllers.reconcilers.is_cache_forced = true;
-        for object in objects {
-            let is_initial = cx.cluster.contents.fields_json(object.meta.uid).is_some();
-            let event = WatchEvent {
-                change: Change::Added,
-                object,
-                at,
-            };
-            controllers.reconcilers.on_write(&event, is_initial, &mut cx);
-        }
-    }
-
     /// Sets the Unix time at which the simulation starts, to which timestamps in [`World::fields`] are related.
     pub fn set_epoch(&mut self, unix_s: i64) {
         self.controllers.reconcilers.epoch_unix_s = Some(unix_s);
-    }
-
-    /// Whether the event removes a ConfigMap or Secret in a simulation that starts pods.
-    pub(super) fn can_block_pod_starts(&self, event: &WatchEvent) -> bool {
-        let is_kind = |kind| self.cluster.is_kind(event.object.kind, ("", kind));
-        event.change == Change::Deleted
-            && self.config.latency.pod_start.is_some()
-            && self.config.listed_controllers().is_some()
-            && (is_kind("ConfigMap") || is_kind("Secret"))
-    }
-
-    /// Whether a pod's node can depend on other pods. `#v1/` permalinks select no controllers, and keep their steps.
-    pub(super) fn has_placement_fields(&self, object: &Object) -> bool {
-        let fields = self.cluster.fields(object.meta.uid).unwrap_or_default();
-        self.config.listed_controllers().is_some()
-            && (fields.contains("\"allocatable\"") || fields.contains("podAntiAffinity"))
     }
 
     pub(super) fn schedule_reconcilers(&mut self, effects: &mut Effects) {
@@ -195,10 +153,9 @@ impl World {
         let (controllers, mut cx) = self.controllers_and_context(effects);
         for (key, fields_json) in plan.field_updates {
             controllers.reconcilers.set_fields_json(key, fields_json, &mut cx);
-            if !cx.config.is_legacy()
-                && [kinds::CLAIM, kinds::VOLUME]
-                    .iter()
-                    .any(|&kind| cx.cluster.is_kind(key.kind, kind))
+            if [kinds::CLAIM, kinds::VOLUME]
+                .iter()
+                .any(|&kind| cx.cluster.is_kind(key.kind, kind))
             {
                 controllers.agents.resume(Awaited::Schedulable, cx.now);
                 // A pod may have found volumes only on nodes that other filters reject.

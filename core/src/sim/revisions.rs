@@ -15,9 +15,8 @@ use alloc::vec::Vec;
 impl World {
     /// Starts the selected revision controllers, as if they had been running all along.
     pub(super) fn start_revisions(&mut self) {
-        self.resume();
         let config = Arc::make_mut(&mut self.config);
-        config.start.has_started_revisions = true;
+        config.has_started_revisions = true;
         self.controllers.workloads.reconfigure(config, &mut self.cluster);
         for id in self.controllers.workloads.watched().map(workload_informer) {
             if self.informers.get(id).is_some() {
@@ -38,7 +37,7 @@ impl World {
         let (Facts::RevisedSet(facts), Some(kind)) = (&set.facts, self.cluster.kind_named(REVISION)) else {
             return;
         };
-        if self.resumption.is_none() {
+        if !self.config.is_snapshot() {
             return;
         }
         let collision_count = facts.status.collision_count;

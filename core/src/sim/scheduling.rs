@@ -5,15 +5,14 @@ use super::{Effects, World};
 use crate::agents::{Awaited, StartConstraints};
 use crate::controllers::kinds::NODE;
 use crate::controllers::scheduling::{
-    Cycle, Demand, FilterFailure, MissingRequirement, ZoneSpread, has_volume_in_one_zone, volume_binding,
-    zone_spread,
+    Cycle, FilterFailure, MissingRequirement, ZoneSpread, has_volume_in_one_zone, volume_binding, zone_spread,
 };
 use crate::controllers::{
     ReconcileContext, containers, placement, pods, references, resources, startup, volumes,
 };
 use crate::model::Agent;
 use crate::model::ControllerId;
-use crate::object::{Facts, Name, Object, ObjectKey, Time};
+use crate::object::{Name, Object, ObjectKey, Time};
 use alloc::vec::Vec;
 use serde_json::Value;
 
@@ -33,31 +32,7 @@ impl World {
                 .filter(|pod| pods::node_name(pod) == Name::EMPTY),
             _ => None,
         };
-        let Some(
-            pod @ Object {
-                facts: Facts::Pod(facts),
-                ..
-            },
-        ) = pod
-        else {
-            return Ok(placed);
-        };
-        if cx.config.is_legacy() {
-            let (demand, mut skipped_count) = (Demand::new(cx, pod, &|_| true), 0);
-            while let Some((offset, name)) = scheduler.next_candidate(cx.cluster, facts, skipped_count) {
-                let node = cx
-                    .key(NODE, Name::EMPTY, name)
-                    .and_then(|key| cx.get(key))
-                    .ok_or(Awaited::Release)?;
-                if demand.matches(cx, node, &[]) && demand.shortage_on(cx, node).is_none() {
-                    placed.skipped_node_count = offset;
-                    return Ok(placed);
-                }
-                skipped_count = offset + 1;
-            }
-            return (skipped_count == 0).then_some(placed).ok_or(Awaited::Release);
-        }
-
+        let Some(pod) = pod else { return Ok(placed) };
         let node_key = cx.key(NODE, Name::EMPTY, Name::EMPTY);
         let nodes = Vec::from_iter(
             scheduler
@@ -101,7 +76,7 @@ impl World {
     /// Records an attempt to schedule a pod, and returns the time of its start if that is later than now.
     ///
     /// The first attempt comes when the start delay has already passed. If it fails, the delay begins again once the
-    /// pod has a node. A forecast does not run the scheduler's rules, and has no such second delay.
+    /// pod has a node.
     pub(super) fn record_placement(
         &mut self,
         agent: Agent,
@@ -132,9 +107,7 @@ impl World {
         if pods.is_empty() {
             return Vec::new();
         }
-        let mut world = self.clone();
-        world.fill_reconciler_cache();
-        world.with_reconcile_context(|cx| {
+        self.clone().with_reconcile_context(|cx| {
             let nodes = Vec::from_iter(cx.list(NODE, None));
             Vec::from_iter(pods.iter().map(|pod| match placement::is_gated(cx, pod) {
                 true => alloc::vec![Vec::new(); nodes.len()],
@@ -146,9 +119,7 @@ impl World {
     /// For each workload, whether its pods must be in more than one zone. A workload is given as its active pods, the
     /// least number of pods that it can have, and the `maxSurge` of its rolling update or null. Takes no step.
     pub fn zone_spreads(&self, workloads: &[(Vec<ObjectKey>, usize, Value)]) -> Vec<ZoneSpread> {
-        let mut world = self.clone();
-        world.resume();
-        world.with_reconcile_context(|cx| {
+        self.clone().with_reconcile_context(|cx| {
             Vec::from_iter(workloads.iter().map(|(keys, count, max_surge)| {
                 let pods = Vec::from_iter(keys.iter().filter_map(|&key| cx.get(key)));
                 zone_spread(cx, &pods, *count, max_surge)

@@ -6,7 +6,6 @@ use super::{Effects, World};
 use crate::apiserver::{intern, namespace};
 use crate::controllers::kinds::{NAMESPACE, SERVICE_ACCOUNT};
 use crate::interface::Controller;
-use crate::model::ControllerId;
 use crate::model::{Change, Request, Verb, WatchEvent};
 use crate::object::{Facts, Name, Object, ObjectMeta, Time};
 use alloc::format;
@@ -35,16 +34,14 @@ impl World {
         let index = NAMES
             .iter()
             .position(|known| *known == self.cluster.names.text(name))?;
-        (self.config.start.is_authored && !self.api.namespaces_assumed)
+        (self.cluster.is_applied() && !self.api.namespaces_assumed)
             .then(|| self.add_system_namespace(index))?
     }
 
-    /// A snapshot shows only the Namespaces that it has, and a scenario in the long form can do without any.
+    /// A snapshot shows only the Namespaces that it has, and a listed cluster can do without any.
     fn lists_namespaces(&self) -> bool {
         let kind = self.cluster.kind_named(NAMESPACE);
-        self.gaps().is_none()
-            && (!self.config.is_legacy() || self.config.runs(ControllerId::ServiceAccount))
-            && kind.is_some_and(|kind| self.api.of_kind(kind).next().is_some())
+        self.gaps().is_none() && kind.is_some_and(|kind| self.api.of_kind(kind).next().is_some())
     }
 
     /// Stores a Namespace and the objects that every Namespace has, unless it exists.

@@ -56,8 +56,8 @@ pub struct World {
     /// The manifests that were written or inherited during the run, by UID.
     pub(super) manifests: Arc<crate::Map<Name, crate::object::Manifest>>,
     pub(super) run_notes: Arc<Vec<super::client::RunNote>>,
-    /// See [`World::allow_resuming`].
-    pub(super) resumption: Option<super::resume::Resumption>,
+    /// See [`World::set_node_reader`].
+    pub(super) node_reader: Option<super::dump::NodeReader>,
 }
 
 /// Identifies the subject of an attempt, to recognize a repeated one.
@@ -83,10 +83,10 @@ impl World {
         if config.nodes.random_taint_order && seed.is_multiple_of(2) {
             config.nodes.taint_during_pass.get_or_insert(true);
         }
+        config.set_default_pod_start();
         let mut cluster = Cluster {
             minor: config.minor,
             overrides: config.overrides,
-            labels_every_job: !config.is_legacy(),
             ..cluster
         };
         let controllers = Manager::new(&config, &mut cluster);
@@ -108,7 +108,7 @@ impl World {
             event_log: EventLog::default(),
             manifests: Arc::default(),
             run_notes: Arc::default(),
-            resumption: None,
+            node_reader: None,
             busy_until: BTreeMap::new(),
             futile_attempts: Set::default(),
             futile_retries: 0,
@@ -179,6 +179,7 @@ impl World {
         world.api.injected_failures = self.api.injected_failures.clone();
         world.failure_sources.clone_from(&self.failure_sources);
         world.body_reader = self.body_reader;
+        world.controllers.reconcilers.epoch_unix_s = self.controllers.reconcilers.epoch_unix_s;
         world
     }
 
@@ -191,9 +192,6 @@ impl World {
     ) {
         for object in objects {
             work_budget.record_work(16).await;
-            if !self.controllers.reconcilers.is_enabled() && self.has_placement_fields(&object) {
-                self.fill_reconciler_cache();
-            }
             self.api.insert(object.clone());
             let event = WatchEvent {
                 change: Change::Added,
@@ -217,6 +215,7 @@ impl World {
             }
         }
         self.mark_workloads_synced();
+        self.watch_pending_objects();
         // Schedule the reconcilers now if no event is pending. Otherwise the first step schedules them, by which time
         // every object is loaded.
         if self.informers.next_arrival().is_none() {
@@ -435,9 +434,6 @@ impl World {
         let arrival = self.now + self.config.latency.watch;
         for event in events {
             self.informers.send(event, arrival);
-            if self.can_block_pod_starts(event) {
-                self.fill_reconciler_cache();
-            }
             self.note_abandoned_disks(event);
             self.notify_controllers(event, false);
             if event.change == Change::Added && self.is_whole(&event.object) {

@@ -180,7 +180,6 @@ switches! {
         .source_file("core/src/apiserver/delete.rs");
     /// If a name generated from `generateName` is in use, the API server tries again, up to eight names in total.
     ApiGenerateNameRetries = Row::new("api_generate_name_retries", Since(31), Requests, ApiServer, &["RS-19"])
-        .source_file("core/src/apiserver/generate_name.rs")
         .gate(Gate::RetryGenerateName);
     /// The NamespaceLifecycle admission plugin allows updates in a namespace that does not exist.
     ApiUpdateInMissingNamespace = Row::new("api_update_in_missing_namespace", Since(37), Requests, ApiServer, &["NS-4"])

@@ -61,12 +61,11 @@ impl Controller for Workloads {
     // `is_futile` returns whether retrying a queue item cannot change the cluster.
     fn is_quiescent(&self, _: Time, is_futile: &dyn Fn(&Item) -> bool) -> bool {
         // A delayed key without failures is waiting for a deadline, so its next sync can still change the cluster.
-        let are_deadlines_met = self.skips_met_deadlines
-            && self
-                .cache
-                .deployments
-                .iter()
-                .all(|deployment| super::deployment::is_at_rest(deployment));
+        let are_deadlines_met = self
+            .cache
+            .deployments
+            .iter()
+            .all(|deployment| super::deployment::is_at_rest(deployment));
         self.delayed().all(|(queue, delayed)| {
             are_deadlines_met && queue == QueueName::Deployment && delayed.failures == 0
                 || delayed.failures > 0

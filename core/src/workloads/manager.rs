@@ -26,8 +26,6 @@ pub struct Workloads {
     pub(super) deployments: Option<DeploymentController>,
     /// The StatefulSet controller, then the DaemonSet controller.
     pub(super) history_controllers: [Option<HistoryController>; 2],
-    /// Whether a run can end before the progress deadline of a complete Deployment.
-    pub(super) skips_met_deadlines: bool,
 }
 
 /// The queues of the workload controllers.

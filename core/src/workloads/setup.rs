@@ -95,7 +95,6 @@ impl Workloads {
                 revisions,
             }),
             history_controllers,
-            skips_met_deadlines: !config.is_legacy(),
             replica_sets: config.runs(ControllerId::ReplicaSet).then(|| {
                 let mut controller = ReplicaSetController::new(replica_set_config, queue_config);
                 // A snapshot is a dump of a running cluster.
@@ -111,7 +110,7 @@ impl Workloads {
     /// Adds the controllers that `config` enables now, and keeps the state of the others.
     pub(crate) fn reconfigure(&mut self, config: &Config, cluster: &mut Cluster) {
         let new = Workloads::new(config, cluster);
-        (self.kinds, self.skips_met_deadlines) = (new.kinds, new.skips_met_deadlines);
+        self.kinds = new.kinds;
         for (own, added) in self.history_controllers.iter_mut().zip(new.history_controllers) {
             *own = own.take().or(added);
         }

@@ -16,8 +16,7 @@ pub(super) fn skip_idle_end(events: &mut Vec<KeyEvent>, run: &Run<EventLog>) {
     let is_change = |event: &KeyEvent| !["heartbeat", "queued", "dequeued", "requeued"].contains(&event.name);
     let settled = last_time(events, is_change).max(log.last_write) + SETTLING_TIME;
     let next_heartbeat = world.nodes().and_then(|nodes| nodes.kubelets()?.next_due());
-    let awaits_heartbeats = next_heartbeat.is_some() && !world.config().is_legacy();
-    if end.time > settled + MAX_RETRY_TIME || end.time > settled && awaits_heartbeats {
+    if end.time > settled + MAX_RETRY_TIME || end.time > settled && next_heartbeat.is_some() {
         end.position = times.partition_point(|&time| time <= settled) - 1;
         end.time = times[end.position];
         events.retain(|event| event.time <= settled);

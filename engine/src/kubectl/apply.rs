@@ -158,8 +158,8 @@ fn create(client: &mut Client<'_>, kind: KindId, manifest: &Value) -> Result {
 /// Sends a whole manifest with the scenario action `verb`.
 pub(super) fn write(client: &mut Client<'_>, verb: &str, kind: KindId, manifest: &Value) -> Result {
     // The manifest of an object from a dump or a lesson can lack required fields, and may be sent back as it is.
-    let is_own = client.context.world.config().start.is_authored
-        || manifest["metadata"]["uid"].is_null() && !client.has_file_input;
+    let is_own =
+        client.cluster().is_applied() || manifest["metadata"]["uid"].is_null() && !client.has_file_input;
     review::validate(client, manifest, verb == "create" && is_own)?;
     if client.cluster().kinds.get(kind).is_namespaced() {
         review::require_namespace(client, manifest)?;
@@ -241,7 +241,7 @@ fn apply(client: &mut Client<'_>, object: &Object, applied: &Value) -> Result<&'
     );
     let last_applied = live["metadata"]["annotations"][LAST_APPLIED].as_str();
     if last_applied.is_none() {
-        if client.updated_world.is_filtered(object) {
+        if !client.updated_world.is_whole(object) {
             client.add_note(tr!(client.context.lang, kubectl_last_applied_not_kept));
         }
         let (resource, name) = (

@@ -282,7 +282,7 @@ impl<'a> Client<'a> {
         let world = self.context.world;
         let is_endless = |job: &&Object| {
             self.group_kind(job.kind) == JOB
-                && world.is_filtered(job)
+                && !world.is_whole(job)
                 && self.controlled_by(job, POD).into_iter().any(is_active)
         };
         if objects.iter().any(is_endless) {
@@ -395,7 +395,7 @@ impl<'a> Client<'a> {
             self.remarks.truncate(remark_count);
         })?;
         if matches!(object.facts, Facts::Deployment(_))
-            && self.updated_world.is_filtered(object)
+            && !self.updated_world.is_whole(object)
             && before["spec"]["template"] != after["spec"]["template"]
         {
             self.add_note(tr!(lang, kubectl_template_not_kept));
@@ -449,7 +449,7 @@ impl<'a> Client<'a> {
                 if world
                     .api()
                     .get(&call.request.target.key())
-                    .is_some_and(|object| world.is_filtered(object))
+                    .is_some_and(|object| !world.is_whole(object))
                 {
                     self.add_note(tr!(lang, kubectl_path_not_kept));
                 }

@@ -186,7 +186,7 @@ fn data_cells(
     let secret_type = is_secret.then(|| manifest["type"].as_str().unwrap_or("Opaque").to_owned());
     let world = client.context.world;
     known_if(
-        world.is_whole(object) || has_certificate && !world.is_filtered(object),
+        world.is_whole(object),
         vec![("TYPE", secret_type), ("DATA", Some(count.to_string())), age],
     )
 }

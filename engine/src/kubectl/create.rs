@@ -212,7 +212,7 @@ fn job(client: &mut Client<'_>, args: &Args, name: &str) -> Result<Value> {
                 .unwrap_or("error: from must be an existing cronjob".into()),
         ));
     };
-    if client.context.world.is_filtered(cron_job) && !super::manifest::is_whole(client, cron_job) {
+    if !client.context.world.is_whole(cron_job) && !super::manifest::is_whole(client, cron_job) {
         return Err(Error::Simulator(
             tr!(client.context.lang, kubectl_job_template_not_kept).into(),
         ));

@@ -40,11 +40,7 @@ pub(super) fn list(client: &mut Client<'_>, namespace: Option<&str>) -> Vec<Valu
         let [source, reason, message] = report.event.clone();
         (report.pod, ["Warning".into(), source, reason, message])
     });
-    let claims = client
-        .cluster()
-        .kind_named(CLAIM)
-        .filter(|_| !world.config().is_long_form())
-        .into_iter();
+    let claims = client.cluster().kind_named(CLAIM).into_iter();
     let claims = claims
         .flat_map(|kind| world.api().of_kind(kind))
         .filter_map(|claim| {

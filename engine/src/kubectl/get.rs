@@ -128,7 +128,7 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
             "StorageClass",
         ]
         .contains(&client.group_kind(object.kind).1);
-        client.context.world.is_filtered(object)
+        !client.context.world.is_whole(object)
             && (has_own_fields
                 || !columns.custom.is_empty()
                 || gaps.is_some_and(|gaps| gaps.incomplete.contains(&object.meta.uid)))

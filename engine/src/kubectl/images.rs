@@ -39,11 +39,7 @@ fn images(manifest: &Value) -> Vec<&str> {
 /// Records the images that the last request has given to an existing object.
 pub(super) fn record_changes(client: &mut Client<'_>, before: &Value, after: &Value) {
     let is_built_in = matches!(after["apiVersion"].as_str(), Some("v1" | "apps/v1" | "batch/v1"));
-    if before.is_null()
-        || !is_built_in
-        || client.environment.venue != Venue::Workbench
-        || client.context.world.config().is_legacy()
-    {
+    if before.is_null() || !is_built_in || client.environment.venue != Venue::Workbench {
         return;
     }
     let (metadata, mut known) = (&after["metadata"], images(before));

@@ -39,7 +39,7 @@ pub(super) fn manifest(client: &Client<'_>, object: &Object) -> Value {
                 manifest["spec"]["tolerations"] = current(world, epoch, &pod)["spec"]["tolerations"].take();
             }
         }
-        CLAIM if !world.config().is_long_form() => storage::complete_claim(client, &mut manifest),
+        CLAIM => storage::complete_claim(client, &mut manifest),
         SERVICE if is_whole => endpoints::complete_service(client, object, &mut manifest["spec"]),
         endpoints::ENDPOINTS | endpoints::SLICE => merge_fields(
             &mut manifest,

@@ -43,7 +43,7 @@ pub(super) fn status(client: &Client<'_>, object: &Object) -> Option<Value> {
             };
             if let Some(updated) = revisions::updated_count(client, object)
                 && (revisions::are_simulated(client, object)
-                    || world.is_filtered(object) && is_managed(client, object) && has_nodes())
+                    || !world.is_whole(object) && is_managed(client, object) && has_nodes())
             {
                 let desired = client.context.world.desired_daemon_count(object) as i64;
                 // A Pod without a known Node cannot raise a count above the number of Nodes.

@@ -19,11 +19,11 @@ pub(super) fn validate(client: &mut Client<'_>, manifest: &Value, is_complete: b
     refuse(client, manifest, &faults)
 }
 
-/// An authored cluster has all its Namespaces. Its API server still accepts others, which stored actions can name.
+/// An applied cluster has all its Namespaces. Its API server still accepts others, which stored actions can name.
 pub(super) fn require_namespace(client: &mut Client<'_>, manifest: &Value) -> Result {
     let (world, name) = (&*client.updated_world, &manifest["metadata"]["namespace"]);
     let key = world.cluster().kind_named(NAMESPACE).zip(name.as_str());
-    if world.config().is_legacy()
+    if !world.cluster().is_applied() && !world.config().is_snapshot()
         || key.is_none_or(|(kind, name)| select::find(world, kind, "", name).is_some())
     {
         return Ok(());
@@ -78,10 +78,7 @@ fn refuse(client: &mut Client<'_>, manifest: &Value, faults: &[FieldFault]) -> R
 /// Adds a note if a write has given an object fields that are not simulated. `before` is `null` for a new object.
 pub(super) fn note_uncovered(client: &mut Client<'_>, before: &Value, after: &Value) {
     super::images::record_changes(client, before, after);
-    if before.is_null()
-        && client.environment.venue == Venue::Workbench
-        && !client.context.world.config().is_legacy()
-    {
+    if before.is_null() && client.environment.venue == Venue::Workbench {
         note_assumptions(client, after);
     }
     let (world, namespace) = (
@@ -100,8 +97,7 @@ pub(super) fn note_uncovered(client: &mut Client<'_>, before: &Value, after: &Va
         };
         Some(current(world, client.context.epoch, found))
     };
-    let is_long_form = world.config().is_long_form();
-    let [old, mut new] = [before, after].map(|manifest| uncovered_fields(manifest, !is_long_form, &lookup));
+    let [old, mut new] = [before, after].map(|manifest| uncovered_fields(manifest, &lookup));
     new.retain(|path| {
         !old.contains(path)
             && client
@@ -109,19 +105,10 @@ pub(super) fn note_uncovered(client: &mut Client<'_>, before: &Value, after: &Va
                 .iter()
                 .all(|remark| remark.path != *path || !client.environment.accepts_invalid_fields)
     });
-    let mut needs_authored = is_long_form && uncovered_fields(after, true, &lookup).is_empty();
     if before.is_null() && lacks_controller(after, world.config()) {
-        if world.config().listed_controllers().is_some() {
-            return client.remarks.push(Remark::of_unselected_controller(after));
-        }
-        (new, needs_authored) = (vec!["spec".to_owned()], true);
+        return client.remarks.push(Remark::of_unselected_controller(after));
     }
-    let remark = if needs_authored {
-        Remark::of_long_form
-    } else {
-        Remark::of_uncovered
-    };
-    client.remarks.extend(remark(after, &new));
+    client.remarks.extend(Remark::of_uncovered(after, &new));
 }
 
 /// Says what the simulated kubelet assumes about the Pods of a new object.

@@ -55,7 +55,7 @@ pub(super) fn updated_count(client: &Client<'_>, set: &Object) -> Option<i64> {
             .into_iter()
             .find(|(_, revision)| revision.data == facts.spec.data)
             .map(|found| found.0),
-        _ if world.is_filtered(set) => Some(
+        _ if !world.is_whole(set) => Some(
             client
                 .controlled_by(set, REVISION)
                 .into_iter()
@@ -95,7 +95,7 @@ pub(super) fn counted_pods<'a>(client: &Client<'a>, workload: &Object) -> Vec<&'
         pods.retain(|pod| selector.matches(&pod.meta.labels));
     }
     if client.group_kind(workload.kind) == DAEMON_SET
-        && (are_simulated(client, workload) || client.context.world.is_filtered(workload))
+        && (are_simulated(client, workload) || !client.context.world.is_whole(workload))
     {
         client.context.world.retain_counted_daemons(workload, &mut pods);
     }

@@ -45,7 +45,7 @@ pub(super) fn containers(client: &Client<'_>, object: &Object) -> Option<Value> 
         Facts::Deployment(_) | Facts::ReplicaSet(_) | Facts::RevisedSet(_)
     );
     let manifest =
-        (has_template && (is_whole || !world.is_filtered(object))).then(|| current(world, epoch, object))?;
+        (has_template && (is_whole || world.is_whole(object))).then(|| current(world, epoch, object))?;
     let spec = &manifest["spec"]["template"]["spec"];
     spec["containers"][0]["name"]
         .is_string()

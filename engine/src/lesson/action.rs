@@ -160,10 +160,10 @@ impl UserAction {
                     .iter()
                     .any(|other| is_refusal(other) && other.path == path)
             };
-            // A released figure must still build, so the long form gets its note from `Script::notes`.
-            for remark in remarks.iter().filter(|remark| {
-                is_refusal(remark) || !scenario.config.is_legacy() && !is_refused(&remark.path)
-            }) {
+            for remark in remarks
+                .iter()
+                .filter(|remark| is_refusal(remark) || !is_refused(&remark.path))
+            {
                 draft
                     .command_warnings
                     .push(LessonError::new(format!("{field}.kubectl"), |lang| {

@@ -286,14 +286,6 @@ impl Script {
 
     /// See [`Review::notes`].
     pub fn notes(&self, lang: Lang) -> Vec<Warning> {
-        let mut cursors = self.scenes.iter().rev().flat_map(|scene| &scene.cursors);
-        let long_form = cursors.find_map(|cursor| {
-            let scenario = cursor.story.scenario();
-            let note = kubeloupe_formats::scenario::internal::long_form_note(scenario)?;
-            Some(LessonError::new("kubeloupe", |lang| {
-                kubeloupe_formats::text::internal::describe_note(&note, &scenario.cluster, lang)
-            }))
-        });
         let scenario = self.scenes[0].cursor().story.scenario();
         // The result of `kubeloupe run` lists the assumptions already.
         let is_shown = |note: &ImportNote| !matches!(note, ImportNote::Assumed(_)) || !budget::is_undrawn();
@@ -307,12 +299,7 @@ impl Script {
             })
         });
         Warning::from_errors(
-            self.notes
-                .iter()
-                .cloned()
-                .chain(long_form)
-                .chain(imported)
-                .collect(),
+            self.notes.iter().cloned().chain(imported).collect(),
             self.source(),
             lang,
         )

@@ -23,9 +23,6 @@ pub(super) fn drain_warnings(Cursor { draft, story, .. }: &Cursor) -> Vec<Lesson
             .iter()
             .filter_map(|action| Some((action["drain"]["node"].as_str()?, time_of(action)))),
     );
-    if story.world().config().is_legacy() {
-        return Vec::new();
-    }
     // Each of these worlds is simulated from the start, so only those that are needed are.
     let mut times = Vec::from_iter(
         [Time::START]

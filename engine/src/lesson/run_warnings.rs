@@ -178,7 +178,7 @@ pub(super) fn manifest_warnings(draft: &ScenarioDraft, scenario: &Scenario) -> V
             .filter(|note| matches!(note, Note::Warning(warning) if warning.place.line > 0)),
     );
     let warnings = fields.iter().zip(&manifests).filter_map(|(field, manifest)| {
-        let remark = listing.review(manifest, scenario.config.minor, !scenario.config.is_legacy())?;
+        let remark = listing.review(manifest, scenario.config.minor, scenario.cluster.is_applied())?;
         let field = draft.path_in_file(&format!("{field}.{}", remark.path));
         let note = placed.iter().find(|note| note.warning() == Some(&remark.warning));
         let describe = |lang| match note {

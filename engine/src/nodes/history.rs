@@ -27,8 +27,6 @@ pub struct NodeHistory {
     pub(crate) has_circuit_breaker: bool,
     /// Whether the taint eviction controller runs.
     pub(crate) has_taint_eviction: bool,
-    /// Whether kubelets report their Pods again after an outage.
-    pub(super) restores_readiness: bool,
     pub(crate) zones: Vec<TimeSeries<ZoneSample>>,
     pub(crate) nodes: Vec<TimeSeries<NodeStateFlags>>,
     /// For each node, the taints that no controller manages, as `key=value:Effect`.

@@ -131,7 +131,7 @@ impl NodeRecorder {
         let tracks_pods = lease_count > 0 && roster.pod_count <= MAX_PODS;
         NodeRecorder {
             events: NodeEvents::condensed(!tracks_pods),
-            follows_workloads: !config.is_long_form(),
+            follows_workloads: true,
             moment: Moment::default(),
             pods: tracks_pods.then(|| PodTracker::new(node_count, 2 * MAX_PODS)),
             zones: vec![ZoneSample::default(); zone_count],
@@ -145,7 +145,6 @@ impl NodeRecorder {
                 pin_room: [0.0; 3],
                 roster,
                 peak_not_ready: 0,
-                restores_readiness: !config.is_long_form(),
                 controller_flags: config.nodes.flags,
                 has_circuit_breaker: config.switches().has(Switch::NodeLeaseCircuitBreaker),
                 has_taint_eviction: config.runs(ControllerId::TaintEviction),

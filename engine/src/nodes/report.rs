@@ -188,18 +188,10 @@ impl NodeReport {
                 (PodSample::Terminating, Some(node)) if node.has(NodeStateFlags::SILENT) => {
                     Some("terminating")
                 }
-                (PodSample::NotReady, Some(node))
-                    if node.is_ready()
-                        && !history.restores_readiness
-                        && history.peak_not_ready > 0
-                        && pod.samples.iter().len() > 1 =>
-                {
-                    Some("not-ready")
-                }
                 _ => None,
             }
         };
-        ["pending", "terminating", "not-ready"]
+        ["pending", "terminating"]
             .into_iter()
             .fold(first, |first, state| {
                 match history

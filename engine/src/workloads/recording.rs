@@ -412,7 +412,6 @@ pub fn queue_key(names: &Names, replica_set: &Object) -> String {
 /// These Pods have no events in the timeline, because the ReplicaSet controller does not manage them.
 pub(super) fn is_pod_of_other_workload(world: &World, object: &Object) -> bool {
     matches!(object.facts, Facts::Pod(_))
-        && !world.config().is_long_form()
         && controller_of(object).is_some_and(|owner| {
             matches!(
                 world.cluster().names.text(owner.kind),

@@ -49,7 +49,7 @@ impl Autoscaler {
                 .flat_map(|kind| world.api().of_kind(kind));
             // A dump lacks the bounds of a custom resource, but has the HorizontalPodAutoscaler that it controls.
             for object in
-                objects.filter(|object| !cluster.kinds.get(object.kind).custom || !world.is_filtered(object))
+                objects.filter(|object| !cluster.kinds.get(object.kind).custom || world.is_whole(object))
             {
                 let manifest = manifest::current(world, epoch, object);
                 let (spec, reference) = (&manifest["spec"], ObjectRef::of(cluster, object));

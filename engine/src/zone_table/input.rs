@@ -108,7 +108,6 @@ fn read_dump(files: &[InputFile<'_>], version: &VersionChoice) -> Result<Scenari
     let (cluster, dump) = reader.finish();
     let (dump, mut version) = (dump?, version.clone());
     let mut config = dump.config(Config::for_snapshot(ControllerSet::all()));
-    config.start.resumes_at_once = true;
     version.minor = Some(cluster.minor);
     version.configure(&mut config)?;
     let state = InitialState {

@@ -197,14 +197,6 @@ impl Note {
         self.warning()?.idle_object()
     }
 
-    /// Whether the note recommends `authored: true`.
-    pub fn is_about_long_form(&self) -> bool {
-        matches!(
-            self.warning(),
-            Some(WarningKind::LongFormFields { .. } | WarningKind::LongFormRecovery)
-        )
-    }
-
     /// Whether the note says which Pod is taken for a name from an earlier release.
     pub fn is_approximated_name(&self) -> bool {
         matches!(self.warning(), Some(WarningKind::ApproximatedName { .. }))

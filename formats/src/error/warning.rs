@@ -49,10 +49,6 @@ pub enum WarningKind {
     IdleDaemonSet(String),
     /// This drawn workload is idle, because one of its Pods has other labels.
     IdlePodLabels(String),
-    /// Fields of an object have no effect without `authored`.
-    LongFormFields { object: String, fields: String },
-    /// Without `authored`, the Pods of a node that recovers stay unready.
-    LongFormRecovery,
     /// The Pod that an earlier release gave `name` cannot be determined, so the one at `reference` is taken.
     ApproximatedName { name: String, reference: String },
 }
@@ -128,9 +124,6 @@ impl WarningKind {
                 object = object,
                 controller = controller
             ),
-            Self::LongFormFields { object, fields } => {
-                tr!(lang, note_long_form_fields, object = object, fields = fields)
-            }
             Self::ApproximatedName { name, reference } => {
                 tr!(lang, note_approximated_name, name = name, reference = reference)
             }
@@ -143,7 +136,6 @@ impl WarningKind {
             Self::IdlePodNames(object) => tr!(lang, note_idle_pod_names, object = object),
             Self::IdleDaemonSet(object) => tr!(lang, note_idle_daemon_set, object = object),
             Self::IdlePodLabels(object) => tr!(lang, note_idle_pod_labels, object = object),
-            Self::LongFormRecovery => tr!(lang, note_long_form_recovery).to_owned(),
         }
     }
 }

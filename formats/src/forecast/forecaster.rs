@@ -61,7 +61,14 @@ impl Forecaster {
 
     /// Like [`Self::read`], for objects in memory.
     pub fn new(cluster: Cluster, objects: Vec<Arc<Object>>, config: Config) -> Self {
-        run_to_completion(prepare(cluster, objects, Set::default(), config, Arc::default()))
+        run_to_completion(prepare(
+            cluster,
+            objects,
+            Set::default(),
+            config,
+            Epoch::DEFAULT,
+            Arc::default(),
+        ))
     }
 
     /// Resolves a target of the form `KIND[.GROUP]/[NAMESPACE/]NAME`. A target without a namespace is looked up in
@@ -221,9 +228,16 @@ impl Preparation {
             }
             Forecaster {
                 notes: version_note.into_iter().chain(dump.notes).collect(),
-                epoch: dump.epoch,
                 short_names: dump.short_names,
-                ..prepare(cluster, objects, listed_kinds, config_with_dump, job_step_count).await
+                ..prepare(
+                    cluster,
+                    objects,
+                    listed_kinds,
+                    config_with_dump,
+                    dump.epoch,
+                    job_step_count,
+                )
+                .await
             }
         });
         Preparation {
@@ -249,6 +263,7 @@ async fn prepare(
     objects: Vec<Arc<Object>>,
     listed_kinds: Set<KindId>,
     config: Config,
+    epoch: Epoch,
     step_count: Arc<AtomicU64>,
 ) -> Forecaster {
     let work_budget = &mut WorkBudget::default();
@@ -263,6 +278,7 @@ async fn prepare(
     {
         world.assume_namespaces();
     }
+    world.set_epoch(epoch.unix_s);
     world.load_in_slices(objects, work_budget).await;
     while let Some(action) = world.next_startup_action()
         && world.apply_silently(&action).is_ok()
@@ -300,7 +316,7 @@ async fn prepare(
         placeholders,
         short_names: Vec::new(),
         notes: Vec::new(),
-        epoch: Epoch::DEFAULT,
+        epoch,
     }
 }
 

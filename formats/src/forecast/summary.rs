@@ -576,6 +576,8 @@ fn describe_caveat(impact: &Impact, caveat: &Caveat, lang: Lang) -> Option<Strin
                 Concern::AllNodesCordoned => tr!(lang, outage_all_nodes_cordoned).to_owned(),
                 Concern::NoRoom => tr!(lang, outage_no_room, object = object),
                 Concern::AntiAffinity => tr!(lang, outage_anti_affinity, object = object),
+                Concern::Spread => tr!(lang, outage_spread, object = object),
+                Concern::PodRules => tr!(lang, outage_pod_rules, object = object),
                 Concern::VolumeAttached => tr!(lang, outage_volume_attached, object = object),
                 Concern::NodeUnresponsive => tr!(lang, outage_node_unresponsive, object = object),
                 Concern::VolumeUnreachable => tr!(lang, outage_volume_unreachable, object = object),

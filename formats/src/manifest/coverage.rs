@@ -13,29 +13,28 @@ const COVERED_KINDS: &str = "APIService CSIDriver ClusterRole ClusterRoleBinding
     EndpointSlice Endpoints Event Ingress IngressClass Lease NetworkPolicy Node PodTemplate Role RoleBinding VolumeAttachment";
 
 /// For each struct, the fields that are simulated, or that affect neither which objects exist nor whether a Pod runs.
-/// `key=value` covers only that value, and a trailing `*` covers a field only in a whole object. A struct that is
-/// not listed is covered as a whole by the field that holds it.
+/// `key=value` covers only that value. A struct that is not listed is covered as a whole by the field that holds it.
 #[rustfmt::skip]
 const COVERED_FIELDS: [(&str, &str); 22] = [
     ("Affinity", "nodeAffinity podAffinity podAntiAffinity"),
     ("Container", "args command env envFrom image imagePullPolicy lifecycle livenessProbe name ports readinessProbe resizePolicy \
         resources restartPolicy=Always securityContext startupProbe stdin stdinOnce terminationMessagePath terminationMessagePolicy \
         tty volumeDevices volumeMounts workingDir"),
-    ("ContainerPort", "containerPort hostIP* hostPort* name protocol"),
+    ("ContainerPort", "containerPort hostIP hostPort name protocol"),
     ("CronJobSpec", "concurrencyPolicy failedJobsHistoryLimit jobTemplate startingDeadlineSeconds successfulJobsHistoryLimit \
         suspend timeZone"),
     ("DaemonSetSpec", "revisionHistoryLimit selector template updateStrategy"),
     ("DeploymentSpec", "minReadySeconds paused progressDeadlineSeconds replicas revisionHistoryLimit selector strategy template"),
-    ("JobSpec", "activeDeadlineSeconds* backoffLimit backoffLimitPerIndex completionMode* completionMode=NonIndexed completions managedBy manualSelector \
+    ("JobSpec", "activeDeadlineSeconds backoffLimit backoffLimitPerIndex completionMode completions managedBy manualSelector \
         maxFailedIndexes parallelism podFailurePolicy podReplacementPolicy selector suspend template ttlSecondsAfterFinished"),
-    ("PersistentVolume", "spec*"),
-    ("PersistentVolumeClaim", "spec*"),
+    ("PersistentVolume", "spec"),
+    ("PersistentVolumeClaim", "spec"),
     ("PersistentVolumeClaimSpec", "accessModes resources selector storageClassName volumeMode volumeName"),
-    ("PodAffinity", "preferredDuringSchedulingIgnoredDuringExecution requiredDuringSchedulingIgnoredDuringExecution*"),
+    ("PodAffinity", "preferredDuringSchedulingIgnoredDuringExecution requiredDuringSchedulingIgnoredDuringExecution"),
     ("PodDisruptionBudgetSpec", "maxUnavailable minAvailable selector unhealthyPodEvictionPolicy"),
     ("PodSpec", "affinity automountServiceAccountToken containers dnsConfig dnsPolicy enableServiceLinks hostAliases hostIPC \
-        hostNetwork* hostPID hostUsers hostname imagePullSecrets initContainers nodeName nodeSelector preemptionPolicy \
-        priorityClassName* readinessGates* restartPolicy schedulerName=default-scheduler schedulingGates* securityContext serviceAccount serviceAccountName \
+        hostNetwork hostPID hostUsers hostname imagePullSecrets initContainers nodeName nodeSelector preemptionPolicy \
+        priorityClassName readinessGates restartPolicy schedulerName=default-scheduler schedulingGates securityContext serviceAccount serviceAccountName \
         setHostnameAsFQDN shareProcessNamespace subdomain terminationGracePeriodSeconds tolerations topologySpreadConstraints volumes"),
     ("ReplicaSetSpec", "minReadySeconds replicas selector template"),
     ("ReplicationController", ""),
@@ -43,17 +42,17 @@ const COVERED_FIELDS: [(&str, &str); 22] = [
     ("RollingUpdateStatefulSetStrategy", "maxUnavailable=1 partition"),
     ("ServiceSpec", "allocateLoadBalancerNodePorts clusterIP clusterIPs externalIPs externalName externalTrafficPolicy \
         healthCheckNodePort internalTrafficPolicy ipFamilies ipFamilyPolicy=SingleStack loadBalancerClass loadBalancerIP \
-        loadBalancerSourceRanges ports publishNotReadyAddresses selector* sessionAffinity sessionAffinityConfig trafficDistribution type"),
+        loadBalancerSourceRanges ports publishNotReadyAddresses selector sessionAffinity sessionAffinityConfig trafficDistribution type"),
     ("StatefulSetSpec", "ordinals persistentVolumeClaimRetentionPolicy podManagementPolicy replicas revisionHistoryLimit selector \
-        serviceName template updateStrategy volumeClaimTemplates*"),
+        serviceName template updateStrategy volumeClaimTemplates"),
     ("StorageClass", "allowVolumeExpansion mountOptions parameters provisioner reclaimPolicy volumeBindingMode"),
     ("TopologySpreadConstraint", "labelSelector matchLabelKeys maxSkew minDomains nodeAffinityPolicy nodeTaintsPolicy topologyKey \
-        whenUnsatisfiable* whenUnsatisfiable=ScheduleAnyway"),
-    ("Volume", "configMap downwardAPI emptyDir ephemeral* hostPath image name nfs persistentVolumeClaim projected secret"),
+        whenUnsatisfiable"),
+    ("Volume", "configMap downwardAPI emptyDir ephemeral hostPath image name nfs persistentVolumeClaim projected secret"),
 ];
 
-/// The fields that name another object: the struct, its field, and the object's kind. Only a whole Pod waits for
-/// a missing one, and no Pod for a ServiceAccount or a PriorityClass.
+/// The fields that name another object: the struct, its field, and the object's kind. A Pod waits for
+/// a missing one, but not for a ServiceAccount or a PriorityClass.
 const REFERENCES: [(&str, &str, &str); 10] = [
     ("PodSpec", "priorityClassName", "PriorityClass"),
     ("PodSpec", "serviceAccount", "ServiceAccount"),
@@ -78,7 +77,7 @@ const POD_SECURITY_LABEL: &str = "pod-security.kubernetes.io/enforce";
 pub type Lookup<'a> = &'a dyn Fn(&str, &str) -> Option<Value>;
 
 /// The paths of the fields that are not simulated.
-pub fn uncovered_fields(manifest: &Value, is_whole: bool, lookup: Lookup<'_>) -> Vec<String> {
+pub fn uncovered_fields(manifest: &Value, lookup: Lookup<'_>) -> Vec<String> {
     let (parts, kind) = (structs(manifest), manifest["kind"].as_str().unwrap_or_default());
     if parts.is_empty() {
         let group = manifest["apiVersion"]
@@ -93,21 +92,21 @@ pub fn uncovered_fields(manifest: &Value, is_whole: bool, lookup: Lookup<'_>) ->
             Vec::new()
         } else {
             let covered = if kind == "PriorityClass" {
-                "description* preemptionPolicy* value*"
+                "description preemptionPolicy value"
             } else {
                 ""
             };
-            unlisted_keys(manifest, covered, is_whole)
+            unlisted_keys(manifest, covered)
         };
     }
     let mut paths = Vec::new();
     for part in &parts {
         let row = COVERED_FIELDS.iter().find(|row| row.0 == part.name);
         let mut keys = row
-            .map(|row| unlisted_keys(part.value, row.1, is_whole))
+            .map(|row| unlisted_keys(part.value, row.1))
             .unwrap_or_default();
-        keys.extend(unresolved_references(part, is_whole, lookup));
-        keys.extend(uncovered_values(part, kind, is_whole));
+        keys.extend(unresolved_references(part, lookup));
+        keys.extend(uncovered_values(part, kind));
         // Without Nodes, every Pod runs on a placeholder.
         let rules: &[&str] = match part.name {
             "PodSpec" if part.value["hostNetwork"] == true => &["hostNetwork", "nodeSelector"],
@@ -122,7 +121,7 @@ pub fn uncovered_fields(manifest: &Value, is_whole: bool, lookup: Lookup<'_>) ->
             _ => &[],
         };
         for &rule in rules {
-            if is_whole && !part.value[rule].is_null() && lookup("Node", "").is_none() {
+            if !part.value[rule].is_null() && lookup("Node", "").is_none() {
                 keys.push(rule.to_owned());
             }
         }
@@ -132,7 +131,7 @@ pub fn uncovered_fields(manifest: &Value, is_whole: bool, lookup: Lookup<'_>) ->
     paths
 }
 
-fn unlisted_keys(value: &Value, covered: &str, is_whole: bool) -> Vec<String> {
+fn unlisted_keys(value: &Value, covered: &str) -> Vec<String> {
     let is_covered = |key: &str, value: &Value| {
         let mut entries = covered
             .split(' ')
@@ -145,7 +144,6 @@ fn unlisted_keys(value: &Value, covered: &str, is_whole: bool) -> Vec<String> {
         is_unset
             || entries.any(|entry| match entry.strip_prefix(key) {
                 Some("") => true,
-                Some("*") => is_whole,
                 Some(rest) => rest
                     .strip_prefix('=')
                     .is_some_and(|only| value.to_string().trim_matches('"') == only),
@@ -159,7 +157,7 @@ fn unlisted_keys(value: &Value, covered: &str, is_whole: bool) -> Vec<String> {
         .collect()
 }
 
-fn unresolved_references(part: &Struct<'_>, is_whole: bool, lookup: Lookup<'_>) -> Vec<String> {
+fn unresolved_references(part: &Struct<'_>, lookup: Lookup<'_>) -> Vec<String> {
     let rows = REFERENCES
         .iter()
         .filter(|row| row.0 == part.name && part.value["optional"] != true);
@@ -168,9 +166,9 @@ fn unresolved_references(part: &Struct<'_>, is_whole: bool, lookup: Lookup<'_>) 
             !["", "default", "system-cluster-critical", "system-node-critical"].contains(name)
         })?;
         let Some(found) = lookup(kind, name) else {
-            return (!is_whole || part.name == "PodSpec").then_some(field);
+            return (part.name == "PodSpec").then_some(field);
         };
-        let key = part.value["key"].as_str().filter(|_| is_whole)?;
+        let key = part.value["key"].as_str()?;
         ["data", "stringData"]
             .iter()
             .all(|section| found[section][key].is_null())
@@ -180,7 +178,7 @@ fn unresolved_references(part: &Struct<'_>, is_whole: bool, lookup: Lookup<'_>) 
 }
 
 /// The fields whose coverage depends on their content.
-fn uncovered_values(&Struct { name, value, .. }: &Struct<'_>, kind: &str, is_whole: bool) -> Vec<String> {
+fn uncovered_values(&Struct { name, value, .. }: &Struct<'_>, kind: &str) -> Vec<String> {
     let key_if = |is_uncovered: bool, key: &str| Vec::from_iter(is_uncovered.then(|| key.to_owned()));
     match name {
         "ResourceQuotaSpec" => Vec::from_iter(unlisted_resources(&value["hard"])),
@@ -202,14 +200,9 @@ fn uncovered_values(&Struct { name, value, .. }: &Struct<'_>, kind: &str, is_who
             for (list, is_init) in [("initContainers", true), ("containers", false)] {
                 for (index, container) in items(&value["spec"][list]).iter().enumerate() {
                     let behaviour = Behaviour::of(value, container, is_init, kind.ends_with("Job"));
-                    let needs_kubelet = behaviour.exit.is_some_and(|exit| !is_init || exit != (0, 0));
                     keys.extend(key_if(
-                        behaviour.is_approximate || needs_kubelet && !is_whole,
+                        behaviour.is_approximate,
                         &format!("spec.{list}[{index}].command"),
-                    ));
-                    keys.extend(key_if(
-                        behaviour.lacks_image && !is_whole,
-                        &format!("spec.{list}[{index}].image"),
                     ));
                 }
             }

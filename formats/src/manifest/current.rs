@@ -141,7 +141,7 @@ fn facts_json(world: &World, epoch: Epoch, object: &Object, known_conditions: &[
 /// Brings `json` up to date with `template`, which a rollback changes without writing a manifest.
 fn add_template(world: &World, object: &Object, template: &PodTemplate, is_whole: bool, json: &mut Value) {
     let names = &world.cluster().names;
-    if world.is_filtered(object) {
+    if !world.is_whole(object) {
         if let Some(replica_set) = current_replica_set(world, object, template) {
             *json = at(&stored_json(world, replica_set), "spec.template").clone();
         }

@@ -20,7 +20,7 @@ pub(super) fn apply(world: &World, object: &Object, manifest: &mut Value) {
         world.cluster(),
         world.manifest(object).is_some_and(|stored| stored.is_whole),
     );
-    if !is_written || world.is_filtered(object) || cluster.kinds.get(object.kind).custom {
+    if !is_written || !world.is_whole(object) || cluster.kinds.get(object.kind).custom {
         return;
     }
     let defaults = match manifest["kind"].as_str().unwrap_or_default() {

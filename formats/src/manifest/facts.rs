@@ -206,7 +206,7 @@ pub(super) fn recognise_template(world: &mut World, facts: &mut Facts, namespace
     };
     let kind = world.cluster().kind_named(REPLICA_SET)?;
     let set = world.api().of_kind(kind).find(|set| {
-        set.meta.namespace == namespace && world.is_filtered(set) && set.meta.labels.iter().any(has_hash)
+        set.meta.namespace == namespace && !world.is_whole(set) && set.meta.labels.iter().any(has_hash)
     })?;
     let (content, json) = (
         pod_template(set)?.content,

@@ -52,17 +52,6 @@ impl Remark {
         })
     }
 
-    /// Like [`Remark::of_uncovered`], for fields that `authored: true` would cover.
-    pub fn of_long_form(manifest: &Value, paths: &[String]) -> Option<Self> {
-        Some(Remark {
-            path: paths.first()?.clone(),
-            warning: WarningKind::LongFormFields {
-                object: kind_and_name(manifest),
-                fields: first_few(paths),
-            },
-        })
-    }
-
     /// The note for a workload that [lacks its controller](lacks_controller).
     pub fn of_unselected_controller(manifest: &Value) -> Self {
         let controller = manifest["kind"].as_str().unwrap_or_default().to_lowercase();
@@ -150,11 +139,11 @@ impl<'m> Listing<'m> {
         (key[0] == kind && (name.is_empty() || is_named)).then(|| Value::clone(object))
     }
 
-    /// The note for one of the objects. A scenario in the long form states only the fields that it needs, and chooses its
-    /// controllers, so only its wrong fields are reported.
-    pub fn review(&self, manifest: &Value, minor: u32, is_authored: bool) -> Option<Remark> {
+    /// The note for one of the objects. Unless it is applied, an object can state only the fields that matter, so only
+    /// its wrong fields are reported.
+    pub fn review(&self, manifest: &Value, minor: u32, is_applied: bool) -> Option<Remark> {
         (!is_assumed(manifest)).then_some(())?;
-        if is_authored && has_removed_version(manifest) {
+        if is_applied && has_removed_version(manifest) {
             let version = manifest["apiVersion"].as_str()?;
             return Some(Remark {
                 path: "apiVersion".into(),
@@ -165,26 +154,13 @@ impl<'m> Listing<'m> {
             });
         }
         let (mut faults, is_sketch) = (field_faults(manifest, minor), is_sketch(&manifest["spec"]));
-        faults.retain(|fault| fault.kind != FaultKind::Missing || is_authored && !is_sketch);
+        faults.retain(|fault| fault.kind != FaultKind::Missing || is_applied && !is_sketch);
         let lookup = |kind: &str, name: &str| self.find(manifest, kind, name);
         // A drawn ReplicationController is completed, and then works.
-        let is_examined = is_authored && !(is_sketch && manifest["kind"] == "ReplicationController");
-        let uncovered = || is_examined.then(|| uncovered_fields(manifest, true, &lookup));
+        let is_examined = is_applied && !(is_sketch && manifest["kind"] == "ReplicationController");
+        let uncovered = || is_examined.then(|| uncovered_fields(manifest, &lookup));
         Remark::of_faults(manifest, &faults).or_else(|| Remark::of_uncovered(manifest, &uncovered()?))
     }
-}
-
-/// The fields of a listed object that have their effect only in an authored cluster.
-pub(crate) fn needs_authored(manifest: &Value, all: &Listing<'_>, config: &Config) -> Vec<String> {
-    if is_sketch(&manifest["spec"]) {
-        return Vec::new();
-    } else if config.listed_controllers().is_none() && lacks_controller(manifest, config) {
-        return vec!["spec".to_owned()];
-    }
-    let [mut own, others] = [false, true]
-        .map(|is_whole| uncovered_fields(manifest, is_whole, &|kind, name| all.find(manifest, kind, name)));
-    own.retain(|path| !others.contains(path));
-    own
 }
 
 /// Whether the manifest is that of a workload whose controller does not run. That has the name of its kind.

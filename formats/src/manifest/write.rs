@@ -93,8 +93,7 @@ fn read(world: &mut World, request: &mut Request, body: &JsonBody) -> Result<Wri
             let mut changed_fields = None;
             if let Verb::Create(create) = &mut request.verb {
                 recognise_template(world, &mut create.object.facts, request.target.namespace);
-                // The long form does not register its initial Nodes either.
-                if world.cluster().is_kind(kind, NODE) && !world.config().is_long_form() {
+                if world.cluster().is_kind(kind, NODE) {
                     changed_fields = node::register(world, epoch, &mut create.object, &mut json);
                 }
             }
@@ -233,7 +232,7 @@ impl Writer<'_> {
     fn with_hidden_template(&self) -> Value {
         let mut manifest = self.shown.clone();
         let template = match &self.stored.facts {
-            _ if self.is_whole || self.world.is_filtered(self.stored) => None,
+            _ if self.is_whole || !self.world.is_whole(self.stored) => None,
             Facts::RevisedSet(facts) => serde_json::from_str(&facts.spec.data).ok().map(|data: Value| {
                 let mut template = data["spec"]["template"].clone();
                 set(&mut template, "$patch", Value::Null);
@@ -337,7 +336,7 @@ impl Writer<'_> {
             new,
             patch,
             epoch: self.epoch,
-            is_filtered: self.world.is_filtered(self.stored),
+            is_filtered: !self.world.is_whole(self.stored),
         }
     }
 
@@ -396,8 +395,8 @@ impl Writer<'_> {
 
     /// The object and the [`World::fields`] that a manifest would be loaded with.
     fn read_manifest(&mut self, manifest: &Value) -> Result<(Object, Value), Refusal> {
-        let keep_node_fields = matches!(self.stored.facts, Facts::Node(_) | Facts::Lease(_))
-            && !self.world.is_filtered(self.stored);
+        let keep_node_fields =
+            matches!(self.stored.facts, Facts::Node(_) | Facts::Lease(_)) && self.world.is_whole(self.stored);
         let (object, fields_json) =
             initial::read(self.world.cluster_mut(), self.epoch, manifest, keep_node_fields)
                 .map_err(|error| (Reason::BadRequest, describe_error(&error, Lang::En)))?;

@@ -50,8 +50,6 @@ pub(super) struct ScenarioFile {
     pub(super) accumulator: Accumulator,
     /// The manifests under `objects`.
     pub(super) manifests: Vec<ListedManifest>,
-    /// Whether the file must take the steps that it took in release 0.1.0.
-    pub(super) is_first_release: bool,
     has_format_version: bool,
     is_short_form: bool,
     should_assume: bool,
@@ -67,16 +65,14 @@ pub(super) struct ScenarioFile {
     pub(super) flags: Vec<Flags>,
 }
 
-/// Reads a scenario. Unless `allow_reconcilers` is set, the reconcilers are disabled. These are all controllers except
-/// the garbage collector, the kubelet, and the namespace, node, ReplicaSet and Deployment controllers.
+/// Reads a scenario.
 pub(super) fn read(
     source: Source<'_>,
     loader: Loader<'_>,
     limits: Limits,
     version: &VersionChoice,
-    allow_reconcilers: bool,
 ) -> Result<Scenario, LoadError> {
-    let scenario = read_as_written(source, loader, limits, version, allow_reconcilers)?;
+    let scenario = read_as_written(source, loader, limits, version)?;
     if !pod_names::has_unresolved_name(&scenario) {
         return Ok(scenario);
     }
@@ -88,7 +84,7 @@ pub(super) fn read(
             bytes: text.as_bytes(),
             ..source
         };
-        read_as_written(resolved, loader, limits, version, allow_reconcilers)
+        read_as_written(resolved, loader, limits, version)
     })
 }
 
@@ -98,7 +94,6 @@ fn read_as_written(
     loader: Loader<'_>,
     limits: Limits,
     version: &VersionChoice,
-    allow_reconcilers: bool,
 ) -> Result<Scenario, LoadError> {
     let mut names = Names::default();
     let limits = limits.for_scenario();
@@ -118,7 +113,7 @@ fn read_as_written(
             bytes: text.as_bytes(),
             ..source
         };
-        read_as_written(rewritten, loader, limits, version, allow_reconcilers)
+        read_as_written(rewritten, loader, limits, version)
             .map_err(|error| super::short::relocate(error, source))
     };
     if file.should_assume {
@@ -135,7 +130,6 @@ fn read_as_written(
     }
     if file.is_authored {
         file.controllers.get_or_insert_with(|| vec!["*"]);
-        file.config.start.is_authored = true;
     }
     if file.is_snapshot {
         file.config.knowledge = Knowledge::Partial(Default::default());
@@ -144,12 +138,7 @@ fn read_as_written(
         Some(names) => file
             .config
             .select(ControllerSet::from_names(names.iter().copied()).unwrap_or_default()),
-        None if file.is_snapshot => file.config.select(ControllerSet::BASIC),
-        None => {}
-    }
-    if !allow_reconcilers {
-        file.config.disable_reconcilers();
-        file.is_first_release = true;
+        None => file.config.select(ControllerSet::BASIC),
     }
     context.keep_workload_fields = file.config.runs_workloads() && !file.is_snapshot;
     context.keep_node_fields =
@@ -180,7 +169,7 @@ fn read_as_written(
     let (is_authored, should_settle) = (file.is_authored, file.should_settle.unwrap_or(file.is_authored));
     let mut contents = Contents::default();
     let generated = Arc::make_mut(&mut contents.generated);
-    (generated.are_stable, generated.replacements) = (is_authored, file.replaced_names.drain(..).collect());
+    generated.replacements = file.replaced_names.drain(..).collect();
     let (mut scenario, provided_nodes) = resolve(file, names, contents, place, limits)?;
     if scenario.config.is_snapshot() {
         crate::manifest::keep_conditions(&mut scenario.cluster, scenario.epoch, &scenario.objects);
@@ -192,9 +181,6 @@ fn read_as_written(
         super::settle::settle(&mut scenario, config);
     }
     add_import_notes(&mut scenario.notes, &imported);
-    if allow_reconcilers {
-        scenario.notes.extend(super::long_form_note(&scenario));
-    }
     Ok(scenario)
 }
 
@@ -387,7 +373,7 @@ impl ScenarioFile {
             ScenarioField::StepByRequest(enabled) => self.config.steps_by_request = enabled == Some(true),
             ScenarioField::Controllers(names) => self.controllers = Some(names),
             ScenarioField::Snapshot(snapshot) => self.is_snapshot = snapshot == Some(true),
-            ScenarioField::Resume(resume) => self.config.start.resumes_at_once = resume == Some(true),
+            ScenarioField::Resume(_resume) => {}
             ScenarioField::Settle(settle) => self.should_settle = settle,
             ScenarioField::Authored(authored) => self.is_authored = authored == Some(true),
             ScenarioField::GeneratedNames(names) => self.replaced_names.extend(names),

@@ -17,7 +17,6 @@ mod generate;
 mod initial_object;
 mod keywords;
 mod late_binding;
-mod long_form;
 mod manifests;
 mod node_fault;
 mod node_settings;
@@ -64,11 +63,7 @@ pub mod internal {
     pub use super::initial_object::read_initial_object;
     pub use super::keywords::keywords;
     pub use super::late_binding::{active_pods, resolve_action};
-    pub use super::long_form::long_form_note;
-    pub use super::read::{
-        read_action, read_actions, read_scenario_as, read_scenario_without_reconcilers,
-        read_unresolved_action,
-    };
+    pub use super::read::{read_action, read_actions, read_scenario_as, read_unresolved_action};
     pub use super::short::{
         conflicting_finalizer, expand_created, has_commands, is_command, is_short_form, locate_in_tree,
         read_expanded,
@@ -143,9 +138,9 @@ impl Scenario {
         if config.is_snapshot() {
             Snapshot { world, objects, .. } =
                 Snapshot::new(self.cluster.clone(), objects, &Set::default(), config, seed);
-            snapshot::allow_resuming(&mut world, self.epoch);
+            world.set_node_reader(Some(snapshot::read_nodes));
             if world.nodes().is_some() {
-                snapshot::nodes::read_nodes(&mut world, &mut objects, self.epoch.unix_s);
+                snapshot::read_nodes(&mut world, &mut objects, self.epoch.unix_s);
             }
         } else {
             world = new_world(config, self.cluster.clone(), seed);
@@ -181,7 +176,7 @@ pub type Loader<'l> = &'l mut dyn FnMut(&str) -> Result<Vec<u8>, String>;
 
 /// Reads a scenario file and the files that it lists.
 pub fn read_scenario(source: Source<'_>, loader: Loader<'_>, limits: Limits) -> Result<Scenario, LoadError> {
-    file::read(source, loader, limits, &VersionChoice::default(), true)
+    file::read(source, loader, limits, &VersionChoice::default())
 }
 
 /// The files that a scenario lists, for a caller that must fetch them before reading it.

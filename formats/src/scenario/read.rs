@@ -15,20 +15,7 @@ pub fn read_scenario_as(
     limits: Limits,
     version: &VersionChoice,
 ) -> Result<Scenario, LoadError> {
-    file::read(source, loader, limits, version, true)
-}
-
-/// Like [`read_scenario_as`], but disables the reconcilers (see `Config::disable_reconcilers`): all controllers except
-/// the garbage collector, the kubelet, and the namespace, node, ReplicaSet and Deployment controllers. Objects then
-/// keep only the fields that release 0.1.0 kept, so a run takes the same steps and reaches the same state as in that
-/// release.
-pub fn read_scenario_without_reconcilers(
-    source: Source<'_>,
-    loader: Loader<'_>,
-    limits: Limits,
-    version: &VersionChoice,
-) -> Result<Scenario, LoadError> {
-    file::read(source, loader, limits, version, false)
+    file::read(source, loader, limits, version)
 }
 
 /// Reads one action in the scenario format, for a running world. Its time is ignored, and its kinds, nodes and zones

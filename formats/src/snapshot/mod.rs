@@ -11,7 +11,7 @@ pub(crate) mod view;
 mod webhooks;
 mod workloads;
 
-pub use nodes::{NodeSnapshot, allow_resuming, assume_recent_heartbeats};
+pub use nodes::{NodeSnapshot, assume_recent_heartbeats, read_nodes};
 
 use crate::manifest::new_world;
 use kubeloupe_core::Set;

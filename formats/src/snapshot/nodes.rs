@@ -120,12 +120,8 @@ impl NodeSnapshot {
     }
 }
 
-/// Lets the world of a snapshot follow the changes that no forecast covers. Any other world stays as it is.
-pub fn allow_resuming(world: &mut World, epoch: Epoch) {
-    world.allow_resuming(read_nodes, epoch.unix_s);
-}
-
-pub(crate) fn read_nodes(world: &mut World, objects: &mut [Arc<Object>], unix_s: i64) {
+/// Gives the Nodes, Leases and Pods of a dump the facts that the node controllers read.
+pub fn read_nodes(world: &mut World, objects: &mut [Arc<Object>], unix_s: i64) {
     let cluster = world.cluster_mut();
     let mut snapshot = NodeSnapshot::new(cluster, Epoch { unix_s }, objects.iter().map(Arc::as_ref));
     for object in &mut *objects {

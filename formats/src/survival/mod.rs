@@ -141,9 +141,7 @@ impl Survival {
 
     /// Reads the state after `position` steps. Call this at the start, and at least for the last step of each time.
     pub fn sample(&mut self, world: &World, position: usize, time: Time) {
-        // The long form lacks rules that determine a workload's result.
-        if std::mem::replace(&mut self.is_current, true) || self.is_too_large || world.config().is_long_form()
-        {
+        if std::mem::replace(&mut self.is_current, true) || self.is_too_large {
             return;
         }
         // Replacements do not count, so the limit cannot be reached by a failure.

@@ -194,11 +194,11 @@ impl Unknown {
                     continue;
                 }
                 UnknownReason::Incomplete
-            } else if is_workload && object.facts == Facts::None && !world.is_filtered(object) {
+            } else if is_workload && object.facts == Facts::None && world.is_whole(object) {
                 UnknownReason::Skipped
             } else if kind.custom
                 // The Pods that an operator has created for the objects of a dump are in that dump.
-                && !world.is_filtered(object)
+                && world.is_whole(object)
                 && !owners.contains(&object.meta.uid)
                 && !cluster.is_kind(object.kind, CRD)
                 && !is_configuration(group, cluster.names.text(kind.kind))
@@ -274,7 +274,7 @@ fn unknown_storage(world: &World, pod: &Object) -> Option<UnknownReason> {
     let mut claims = volumes.filter_map(|volume| volume["persistentVolumeClaim"]["claimName"].as_str());
     claims.find_map(|name| {
         let Some(claim) = find(CLAIM, pod.meta.namespace, name) else {
-            return (world.is_filtered(pod) && census::node_of(pod) != Name::EMPTY)
+            return (!world.is_whole(pod) && census::node_of(pod) != Name::EMPTY)
                 .then(|| UnknownReason::MissingClaim(name.into()));
         };
         let kind = cluster.kinds.get(claim.kind).kind;
@@ -289,7 +289,7 @@ fn unknown_storage(world: &World, pod: &Object) -> Option<UnknownReason> {
         let fields = world.fields(claim);
         let volume = fields["spec"]["volumeName"]
             .as_str()
-            .filter(|_| world.is_filtered(pod))?;
+            .filter(|_| !world.is_whole(pod))?;
         find(VOLUME, Name::EMPTY, volume)
             .is_none()
             .then(|| UnknownReason::MissingVolume(name.into()))

@@ -32,7 +32,7 @@ pub fn find_unstarted(world: &World) -> impl Iterator<Item = Unstarted> {
     // An idle workload has a note of its own.
     let workloads = kinds
         .flat_map(|kind| world.api().of_kind(kind))
-        .filter(|workload| workload.facts != Facts::None || world.is_filtered(workload));
+        .filter(|workload| workload.facts != Facts::None || !world.is_whole(workload));
     workloads.filter_map(move |workload| {
         let id = [
             cluster.kinds.get(workload.kind).kind,

@@ -157,13 +157,9 @@ node_event_end_pods = { $state ->
         [1] 1 Pod is Pending, and has no node.
        *[other] { $count } Pods are Pending, and have no node.
         }
-    [terminating] { $count ->
+   *[terminating] { $count ->
         [1] 1 Pod stays Terminating, because no kubelet confirms that it has stopped.
        *[other] { $count } Pods stay Terminating, because no kubelet confirms that they have stopped.
-        }
-   *[not-ready] { $count ->
-        [1] A real kubelet would report 1 Pod as ready again, which is not simulated for this input.
-       *[other] Real kubelets would report { $count } Pods as ready again, which is not simulated for this input.
         }
     }
 node_zone_strip = { $name }: { $count } of { $total } ready

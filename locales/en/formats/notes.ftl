@@ -135,15 +135,12 @@ note_idle_pod_labels = { $object } is idle, and neither replaces nor adds Pods. 
 note_approximated_name = An earlier release generated the name { $name }, and its Pod cannot be determined. The name now stands for { $reference }, where the number counts the workload's Pods in the order of their creation. In a file, write that form to choose the Pod yourself.
 note_preemption = A Pod lacks room, and Pods of lower priority are running. The real scheduler may preempt them, which is not simulated.
 note_removed_api_version = A real cluster refuses { $object }, because it no longer serves { $version }. Use apps/v1, which requires spec.selector.
-note_long_form_fields = This scenario does not act on { $fields } in { $object }, so its result can differ from a real cluster's. Add authored: true to the file to simulate that.
-note_long_form_recovery = In this scenario, Pods stay unready after their node recovers, unlike in a real cluster. Add authored: true to the file to simulate their recovery.
 note_gap = { $gap ->
     [absent] The dump does not show which objects of the kind { $kind } exist, so no Pod waits for one. In a real cluster, a Pod can. Add that kind to the dump.
     [command] A dump does not keep the commands of a Job, so its Pods keep running. In a real cluster, they end.
     [hash] A dump does not keep the templates of ControllerRevisions. One of them is named after the hash of this { $kind }'s template, so it is assumed to contain that template.
     [incomplete] A { $kind } lacks its spec or some of its Pods in the dump, so it creates no Pods here. In a real cluster, it can.
     [pending] The dump does not show why a Pod is Pending, so it stays Pending. In a real cluster, this change can let it start.
-    [placement] As in a forecast, replacements are placed without spread constraints and Pod affinity. A real cluster can choose another node, or none.
     [revision] A dump does not keep the templates of ControllerRevisions, and none is named after the hash of this { $kind }'s template. It therefore gets a new revision, and can replace the Pods that it adopts. A real cluster keeps them if their template is the same.
     [security] The namespace enforces Pod Security, which is simulated only in part. A real cluster can refuse more Pods.
     [users] The dump may lack Pods that use this claim, so it stays protected. A real cluster removes it if no Pod uses it.

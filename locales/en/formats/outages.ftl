@@ -39,6 +39,8 @@ outage_created_count_with_unready = { $count } ({ $unready_count ->
 } not become ready)
 outage_node_unresponsive = The new { $object } stays Pending: it is assigned to a node whose kubelet does not respond.
 outage_no_room = The new { $object } stays Pending: no node that it can use has room for its requests.
+outage_spread = The new { $object } stays Pending: it would break its topology spread constraint on every node that has room for it.
+outage_pod_rules = The new { $object } stays Pending: required Pod affinity or a host port keeps it off every node that has room for it.
 outage_anti_affinity = The new { $object } stays Pending: required anti-affinity keeps it off every node that it could use.
 outage_volume_attached = The new { $object } does not start: its ReadWriteOnce volume stays attached to a node that is down. The volume is detached 6 minutes after the old pod is removed, or at once if that node is marked out of service.
 outage_volume_unreachable = The new { $object } stays Pending: no remaining node that fits it matches the node affinity of its volume.

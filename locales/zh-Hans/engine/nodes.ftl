@@ -138,8 +138,7 @@ node_queue_empty = { $form ->
 node_custom_taint = 有污点
 node_event_end_pods = { $state ->
     [pending] { $count } 个 Pod 处于 Pending 状态，没有节点。
-    [terminating] { $count } 个 Pod 一直处于 Terminating 状态，因为没有 kubelet 确认它们已停止。
-   *[not-ready] 真实的 kubelet 会重新报告 { $count } 个 Pod 已就绪，但对这种输入不模拟这一点。
+   *[terminating] { $count } 个 Pod 一直处于 Terminating 状态，因为没有 kubelet 确认它们已停止。
     }
 node_zone_strip = { $name }：{ $count }/{ $total } 就绪
 node_queue_title = 等待添加污点

@@ -83,15 +83,12 @@ note_idle_pod_labels = { $object } 处于闲置状态，既不替换也不添加
 note_approximated_name = 名称 { $name } 由较早的版本生成，无法确定它对应哪个 Pod。该名称现在表示 { $reference }，其中的数字是该工作负载的 Pod 按创建顺序的编号。在文件中，可以用这种写法自行指定 Pod。
 note_preemption = 有 Pod 缺少空间，而优先级更低的 Pod 正在运行。真实的调度器可能会抢占它们，这里不模拟抢占。
 note_removed_api_version = 真实集群会拒绝 { $object }，因为它不再提供 { $version }。请改用 apps/v1，该版本要求有 spec.selector。
-note_long_form_fields = 此场景不会处理 { $object } 中的 { $fields }，因此结果可能与真实集群不同。在文件中添加 authored: true 即可模拟。
-note_long_form_recovery = 在此场景中，节点恢复后 Pod 仍保持未就绪，这与真实集群不同。在文件中添加 authored: true 即可模拟它们的恢复。
 note_gap = { $gap ->
     [absent] 转储没有表明存在哪些 { $kind } 对象，因此没有 Pod 会等待它们。在真实集群中，Pod 可能会等待。请把该类别加入转储。
     [command] 转储不保留 Job 的命令，因此它的 Pod 会一直运行。在真实集群中，它们会结束。
     [hash] 转储不保留 ControllerRevision 的模板。其中一个以这个 { $kind } 的模板哈希命名，因此假定它包含该模板。
     [incomplete] 转储中有一个 { $kind } 缺少 spec 或部分 Pod，因此它在这里不会创建 Pod。在真实集群中，它可能会创建。
     [pending] 转储没有表明某个 Pod 为何处于 Pending，因此它保持 Pending。在真实集群中，这次更改可能让它启动。
-    [placement] 与预测一样，放置替代 Pod 时不考虑拓扑分布约束和 Pod 亲和性。真实集群可能选择其他节点，也可能无节点可选。
     [revision] 转储不保留 ControllerRevision 的模板，而且其中没有一个以这个 { $kind } 的模板哈希命名。因此它会得到新的修订版本，并可能替换它收养的 Pod。如果模板相同，真实集群会保留这些 Pod。
     [security] 该命名空间强制执行 Pod 安全标准，而这里只模拟了其中一部分。真实集群可能拒绝更多 Pod。
     [users] 转储可能缺少使用这个 PVC 的 Pod，因此它继续受到保护。如果没有 Pod 使用它，真实集群会将其移除。

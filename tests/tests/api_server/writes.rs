@@ -197,7 +197,7 @@ fn duplicate_owner_references_are_kept_up_to_1_19() {
 }
 
 #[test]
-fn generated_name_is_retried_on_collision_since_1_31() {
+fn a_generated_name_skips_the_names_that_are_taken() {
     let body = json!({ "metadata": { "namespace": "a", "generateName": "web-" } });
     /// A dry run of the creation, which shows the name that the server would generate.
     fn dry_run(server: &mut Server, body: &Value) -> Response {
@@ -208,7 +208,7 @@ fn generated_name_is_retried_on_collision_since_1_31() {
         }
         server.send(&request)
     }
-    /// Inserts an object without advancing the server's resourceVersion, because the next generated name depends on it.
+    /// Inserts an object without counting it as generated.
     fn reserve_name(server: &mut Server, name: &str) {
         let key = server.key("ConfigMap", "a", name);
         let meta = ObjectMeta {
@@ -222,21 +222,19 @@ fn generated_name_is_retried_on_collision_since_1_31() {
             facts: Facts::None,
         }));
     }
-    for (minor, attempts) in [(30, 1), (31, 8), (37, 8)] {
-        let mut server = Server::new(minor);
-        let mut names = Vec::new();
-        while let Some(object) = dry_run(&mut server, &body).as_object().cloned() {
-            let name = server.cluster.names.text(object.meta.name).to_owned();
-            assert!(
-                name.starts_with("web-") && name.len() == 9 && !names.contains(&name),
-                "{name}"
-            );
-            reserve_name(&mut server, &name);
-            names.push(name);
-        }
-        assert_eq!(names.len(), attempts, "1.{minor}");
-        let response = server.create("ConfigMap", body.clone());
-        assert_eq!(response.reason(), Some(Reason::AlreadyExists), "1.{minor}");
+    let (mut server, mut names) = (Server::new(30), Vec::new());
+    for _ in 0..20 {
+        let object = dry_run(&mut server, &body)
+            .as_object()
+            .cloned()
+            .expect("a free name");
+        let name = server.cluster.names.text(object.meta.name).to_owned();
+        assert!(
+            name.starts_with("web-") && name.len() == 9 && !names.contains(&name),
+            "{name}"
+        );
+        reserve_name(&mut server, &name);
+        names.push(name);
     }
 }
 

@@ -1,23 +1,14 @@
 //! ControllerRevisions of StatefulSets and DaemonSets in a whole cluster: duplicate revisions and null timestamps
 //! (cases 54 and 56 in `tests/cases`), template changes, adoption, name collisions and cascading deletion.
 
+use super::parse_scenario;
 use super::trace_text;
 use crate::support::data_path;
-use kubeloupe_core::controllers::ControllerId;
 use kubeloupe_core::object::Facts;
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::result::ScenarioResult;
+use kubeloupe_formats::scenario::RunOptions;
 use kubeloupe_formats::scenario::internal::ScenarioRun;
-use kubeloupe_formats::scenario::{RunOptions, Scenario};
-
-fn parse_scenario(text: &str) -> Scenario {
-    let mut scenario = super::parse_scenario(text);
-    // Without kubelets no rollout ends. Disable the reconcilers, which manage the pods, and test only the revisions.
-    if !scenario.config.runs(ControllerId::Kubelet) {
-        scenario.config.disable_reconcilers();
-    }
-    scenario
-}
 
 #[derive(Debug, PartialEq)]
 struct FinalState {

@@ -187,9 +187,10 @@ impl FigureHandle {
         let notes = match &self.content {
             Content::Scenario(played) => {
                 let scenario = played.0.scenario();
-                let notes = scenario.notes.iter().filter(|note| {
-                    note.is_approximated_name() || note.is_about_long_form() || note.imported().is_some()
-                });
+                let notes = scenario
+                    .notes
+                    .iter()
+                    .filter(|note| note.is_approximated_name() || note.imported().is_some());
                 Value::from_iter(
                     notes.map(|note| problem(&describe_note(note, &scenario.cluster, self.lang), 0)),
                 )

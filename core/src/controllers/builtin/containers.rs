@@ -170,7 +170,7 @@ impl PodProgram {
             behaviour
         };
         // The pods that a cluster starts with have passed their probes.
-        let is_new = !cx.config.start.is_settling && (has_report || pods::phase(pod) == PodPhase::Pending);
+        let is_new = !cx.config.is_settling && (has_report || pods::phase(pod) == PodPhase::Pending);
         for (list, statuses, is_init) in [
             ("initContainers", "initContainerStatuses", true),
             ("containers", "containerStatuses", false),
@@ -329,7 +329,7 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     cx.wait_until(planned_start.unwrap_or(cx.now))?;
     let (fields, now) = (cx.fields(pod), cx.workload_time());
     let lacks_image = program.containers.iter().any(|one| one.behaviour.lacks_image);
-    let is_initialized = cx.config.start.is_settling || facts.phase == PodPhase::Running || lacks_image;
+    let is_initialized = cx.config.is_settling || facts.phase == PodPhase::Running || lacks_image;
     let new_start = now + Duration::from_secs(-program.init_seconds() * i64::from(is_initialized));
     let start = fields["status"]["startedAt"]
         .as_i64()

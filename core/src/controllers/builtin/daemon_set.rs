@@ -68,7 +68,7 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
             && cx
                 .key(NODE, Name::EMPTY, node)
                 .is_some_and(|key| cx.get(key).is_none());
-        let spec = if cx.config.is_legacy() || is_unlisted {
+        let spec = if is_unlisted {
             json!({ "nodeName": cx.text(node) })
         } else {
             json!({ "affinity": { "nodeAffinity": required } })
@@ -176,14 +176,13 @@ fn pods_by_node<'a>(
     daemon_set: &Object,
     spec: &Value,
 ) -> Option<(PodsByNode<'a>, Vec<&'a Object>)> {
-    // In a forecast, and if a pod's node is unknown, a node of the snapshot is a candidate only if it had a pod.
+    // If a pod's node is unknown, a node of the snapshot is a candidate only if it had a pod.
     let snapshot_pod_nodes = cx
         .objects_indexed_under_including_deleted(daemon_set.key())
         .filter(|pod| cx.is_kind(pod.kind, POD) && cx.is_from_snapshot(pod))
         .map(pods::node_name)
         .collect::<Vec<_>>();
-    let knows_nodes =
-        cx.snapshot_gaps.is_none() || !cx.config.is_legacy() && !snapshot_pod_nodes.contains(&Name::EMPTY);
+    let knows_nodes = cx.snapshot_gaps.is_none() || !snapshot_pod_nodes.contains(&Name::EMPTY);
     let other_candidates = cx
         .list(NODE, None)
         .filter(|node| knows_nodes || !cx.is_from_snapshot(node) || !cx.is_from_snapshot(daemon_set));

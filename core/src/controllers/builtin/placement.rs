@@ -195,14 +195,9 @@ pub(crate) fn target_node(cx: &mut ReconcileContext<'_>, pod: &Object) -> Name {
     Name::EMPTY
 }
 
-/// Whether the pod is on the node, or could be. A forecast does not know which node the scheduler would choose for a new
-/// pod, so every node that fits counts.
+/// Whether the pod is on the node, or could be. For a new pod that has no node yet, every node that fits counts.
 pub(super) fn may_run_on(cx: &mut ReconcileContext<'_>, pod: &Object, node: &Object) -> bool {
-    let is_undecided = match cx.config.is_legacy() {
-        true => cx.snapshot_gaps.is_some(),
-        false => pods::node_name(pod) == Name::EMPTY,
-    };
-    if !is_undecided || cx.is_from_snapshot(pod) {
+    if pods::node_name(pod) != Name::EMPTY || cx.is_from_snapshot(pod) {
         return pods::node_name(pod) == node.meta.name;
     }
     let fields = cx.fields(pod);

@@ -349,12 +349,10 @@ fn create_claims(
     for (key, template) in claims(cx, set, spec, ordinal) {
         if cx.is_missing_for(key, set) {
             let mut template = template.clone();
-            if !cx.config.is_legacy() {
-                merge_fields(
-                    &mut template,
-                    &json!({ "metadata": { "labels": spec["selector"]["matchLabels"] } }),
-                );
-            }
+            merge_fields(
+                &mut template,
+                &json!({ "metadata": { "labels": spec["selector"]["matchLabels"] } }),
+            );
             volumes::create_claim(cx, key, &template, owner);
         } else if cx.get(key).is_some_and(|claim| claim.meta.is_deleting()) {
             return None;
@@ -416,10 +414,11 @@ fn create_pod(
         }
     }
     let name = format!("{}-{ordinal}", cx.text(set.meta.name));
-    let mut labels = json!({ pods::REVISION_LABEL: revision, "statefulset.kubernetes.io/pod-name": name });
-    if !cx.config.is_legacy() || cx.initial_fields(set).is_null() {
-        labels["apps.kubernetes.io/pod-index"] = ordinal.to_string().into();
-    }
+    let labels = json!({
+        pods::REVISION_LABEL: revision,
+        "statefulset.kubernetes.io/pod-name": name,
+        "apps.kubernetes.io/pod-index": ordinal.to_string(),
+    });
     merge_fields(
         &mut template,
         &json!({ "metadata": { "labels": labels }, "spec": { "volumes": pod_volumes } }),

@@ -74,7 +74,7 @@ pub(super) fn update_claim(cx: &mut ReconcileContext<'_>, claim: &Object, volume
 /// resync. Returns `None` until then.
 pub(super) fn wait_for_resync(cx: &mut ReconcileContext<'_>, claim: &Object, volume: &Object) -> Option<()> {
     let is_late = cx.is_whole(claim)
-        && !cx.config.start.is_settling
+        && !cx.config.is_settling
         && volume.meta.creation_timestamp >= claim.meta.creation_timestamp;
     claim
         .meta

@@ -176,7 +176,7 @@ pub static LIMITS: &[Limit] = &[
         "pod-placement",
         "`podAffinity`, `topologySpreadConstraints`, `hostPort`, `hostNetwork`, `runtimeClassName`",
         "pkg/scheduler/framework/plugins/{interpodaffinity,podtopologyspread,nodeports}",
-        Check::Search(relocation::with_unsimulated_rules),
+        Check::Search(relocation::with_undecided_rules),
     ),
     limit(
         "volume-placement",

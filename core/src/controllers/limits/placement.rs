@@ -1,11 +1,11 @@
 //! Checks whether the scheduler's choices can change which new pods get a node.
 //!
-//! The simulation puts a pod on any node that has room, while the real scheduler scores the nodes, takes the pods in
-//! another order, and preempts. A result is certain only if none of that matters.
+//! The real scheduler chooses among equal nodes at random, can take the pods in another order, and preempts. A result
+//! is certain only if none of that matters.
 
 use super::changes::{Changes, workload_of};
 use crate::controllers::builtin::scheduling::{self, Demand};
-use crate::controllers::reconcile::{ReconcileContext, json_str};
+use crate::controllers::reconcile::{ReconcileContext, json_str, kinds::POD};
 use crate::controllers::{placement, pods, resources};
 use crate::object::{ConditionStatus, Name, Object, ObjectKey};
 use crate::workloads::controller_of;
@@ -47,12 +47,18 @@ pub(super) fn preempting_workloads(cx: &mut ReconcileContext<'_>, changes: &Chan
 
 /// The workloads that must move a pod or lack room for one, if the number of their pods that get a node is uncertain.
 pub(super) fn uncertain_workloads(cx: &mut ReconcileContext<'_>, changes: &Changes<'_>) -> Vec<ObjectKey> {
-    let all_pods = new_pods(cx, changes);
+    let mut all_pods = new_pods(cx, changes);
+    let new_count = all_pods.len();
+    if new_count > 0 {
+        // A pod that waits for room in the dump competes with the new ones.
+        let others = Vec::from_iter(cx.list(POD, None).filter(|pod| !cx.is_from_snapshot(pod)));
+        all_pods.extend(others.into_iter().filter(|pod| !cx.initial_fields(pod).is_null()));
+    }
     let new_uids = Set::from_iter(all_pods.iter().map(|pod| pod.meta.uid));
     let is_old = |pod: &Object| !new_uids.contains(&pod.meta.uid);
     let (mut seen, mut workloads) = (Set::default(), Vec::new());
     let mut without_allocatable = None;
-    for &pod in &all_pods {
+    for &pod in &all_pods[..new_count] {
         let Some(key) = workload_of(cx, pod) else { continue };
         let displaced_pod = changes
             .disrupted_workloads

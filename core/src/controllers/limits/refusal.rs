@@ -188,9 +188,9 @@ fn holding_quota(cx: &mut ReconcileContext<'_>, owner: &Object) -> Option<Object
     let pods = cx
         .list(POD, namespace)
         .filter(|pod| pods::is_controlled_by(pod, owner));
-    // Outside a forecast, the API server enforces a limit on the number of pods by itself.
+    // The API server enforces a limit on the number of pods by itself.
     cx.list(QUOTA, namespace)
-        .find(|quota| cx.config.is_legacy() || !counts_only_pods(&cx.fields(quota)))
+        .find(|quota| !counts_only_pods(&cx.fields(quota)))
         .map(Object::key)
         .filter(|_| pods.count() as u64 >= limit)
 }

@@ -25,9 +25,10 @@ fn moved_pod<'a>(cx: &ReconcileContext<'_>, workload: &DisruptedWorkload<'a>) ->
         .filter(|_| !cx.is_kind(workload.object.kind, DAEMON_SET))
 }
 
-/// The workloads whose displaced pod has a scheduling rule that is not simulated. With `hostNetwork`, every port is a
+/// The workloads whose displaced pod has a rule whose outcome depends on the scheduler's choices, or on fields
+/// that a dump lacks. With `hostNetwork`, every port is a
 /// host port, and a RuntimeClass can add a node selector.
-pub(super) fn with_unsimulated_rules(cx: &mut ReconcileContext<'_>, changes: &Changes<'_>) -> Vec<ObjectKey> {
+pub(super) fn with_undecided_rules(cx: &mut ReconcileContext<'_>, changes: &Changes<'_>) -> Vec<ObjectKey> {
     let paths = [
         "affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution",
         "containers.ports.hostPort",

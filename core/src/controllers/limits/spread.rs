@@ -1,5 +1,5 @@
 //! Decides whether a hard topology spread constraint can keep a displaced pod from getting a node (upstream: `Filter`
-//! in the PodTopologySpread plugin). The simulated scheduler ignores these constraints.
+//! in the PodTopologySpread plugin). One run shows only one of the scheduler's choices.
 
 use super::Changes;
 use super::placement::{always_fits, is_unready, new_pods};
@@ -36,7 +36,7 @@ struct Domain<'a> {
     is_open: bool,
 }
 
-/// Whether the workload of the new `pod` has hard constraints that may hold a replacement.
+/// Whether the workload of the new `pod` has hard constraints that may or may not hold a replacement.
 pub(super) fn may_hold(
     cx: &mut ReconcileContext<'_>,
     changes: &Changes<'_>,
@@ -45,8 +45,14 @@ pub(super) fn may_hold(
 ) -> bool {
     let constraints = json_array(&pod_spec["topologySpreadConstraints"]).iter();
     let mut hard = constraints.filter(|constraint| constraint["whenUnsatisfiable"] == "DoNotSchedule");
+    // If no new pod has got a node, the scheduler had no choice to make.
+    let has_placed_none = changes.created_pods.iter().all(|created| {
+        cx.get_active(created.key())
+            .is_some_and(|pod| pods::node_name(pod) == Name::EMPTY)
+    });
     match (hard.next(), hard.next()) {
         (None, _) => false,
+        _ if has_placed_none => false,
         (Some(constraint), None) => always_allows(cx, changes, pod_spec, constraint, pod) != Some(true),
         // Two constraints can contradict each other.
         _ => true,

@@ -9,12 +9,12 @@ use crate::object::{KindId, Name, Object, ObjectKey, Time};
 impl ReconcileContext<'_> {
     /// Whether the object has every field that a controller reads.
     pub(crate) fn is_whole(&self, object: &Object) -> bool {
-        !self.config.is_legacy() && !self.cache.is_filtered(object.key())
+        !self.cache.is_filtered(object.key())
     }
 
     /// Whether a pod that is not whole has the fields that a client has written to its template, such as a new image.
     pub(super) fn knows_written_template(&self, pod: &Object) -> bool {
-        !self.config.is_legacy() && self.own_or_controller_key(pod, REPLICA_SET).is_some()
+        self.own_or_controller_key(pod, REPLICA_SET).is_some()
     }
 
     /// Whether the object certainly does not exist: the run has deleted it, or the input would have listed it.
@@ -31,7 +31,7 @@ impl ReconcileContext<'_> {
         let is_listed = self
             .snapshot_gaps
             .is_some_and(|gaps| gaps.listed.contains(&key.kind));
-        !self.config.is_legacy() && (is_listed || self.is_absent(key) || is_in_new_namespace())
+        is_listed || self.is_absent(key) || is_in_new_namespace()
     }
 
     /// Whether the controller of `owner` has yet to create this object. What a whole owner needs cannot be hidden.

@@ -48,8 +48,6 @@ pub(crate) struct Reconcilers {
     pub(crate) abandoned_disks: Map<Name, AbandonedDisk>,
     /// See [`ReconcileContext::epoch_unix_s`].
     pub(crate) epoch_unix_s: Option<i64>,
-    /// Whether the cache is maintained although no reconciler needs it.
-    pub(crate) is_cache_forced: bool,
     /// The tasks that the writes of the current step affect. [`Reconcilers::schedule`] decides whether to queue them.
     dirty: Set<Task>,
     /// The queued tasks, ordered by due time and then by sequence number.
@@ -80,23 +78,13 @@ impl Reconcilers {
         let frequent_kinds = frequent_kinds
             .into_iter()
             .filter_map(|kind| Some((kind, cluster.kind_named(kind)?)));
-        let mut reconcilers = Reconcilers {
-            running: RECONCILERS
-                .iter()
-                .filter(|reconciler| config.runs(reconciler.id))
-                .collect(),
+        let selected = RECONCILERS.iter().filter(|reconciler| config.runs(reconciler.id));
+        Reconcilers {
+            running: selected.chain([&containers::CONTAINERS]).collect(),
             frequent_kinds: frequent_kinds.collect(),
             is_snapshot: config.is_snapshot(),
             ..Self::default()
-        };
-        if !config.is_legacy() {
-            reconcilers.start_containers();
         }
-        reconcilers
-    }
-
-    pub(crate) fn start_containers(&mut self) {
-        self.running.push(&containers::CONTAINERS);
     }
 
     pub(crate) fn is_filtered(&self, key: ObjectKey) -> bool {
@@ -111,9 +99,7 @@ impl Reconcilers {
         let cx = self.reconcile_context(0, cx);
         match object.facts {
             Facts::Pod(_) | Facts::ReplicaSet(_) => {
-                is_initial
-                    || cx.config.is_legacy()
-                    || cx.controller(object).is_some_and(|owner| !cx.is_whole(owner))
+                is_initial || cx.controller(object).is_some_and(|owner| !cx.is_whole(owner))
             }
             // A dump keeps all that the binder reads.
             _ => {
@@ -129,11 +115,6 @@ impl Reconcilers {
         if let Some(entry) = self.cache.entries.get(&key).cloned() {
             self.store(Entry { is_initial, ..entry }, false, cx);
         }
-    }
-
-    /// Whether the cache is maintained: a reconciler runs, the simulation started from a snapshot, or it was forced.
-    pub(crate) fn is_enabled(&self) -> bool {
-        !self.running.is_empty() || self.is_snapshot || self.is_cache_forced
     }
 
     /// Copies the cache if it is large and shared with a clone, and returns whether it did.
@@ -434,9 +415,6 @@ impl Reconcilers {
         digester: &mut Digester,
         work_budget: &mut WorkBudget,
     ) {
-        if self.running.is_empty() {
-            return;
-        }
         for entry in self.cache.entries.values() {
             work_budget.record_work(1).await;
             if cluster
@@ -458,9 +436,6 @@ impl Reconcilers {
 
 impl Controller for Reconcilers {
     fn on_write(&mut self, event: &WatchEvent, is_initial: bool, cx: &mut Context<'_>) {
-        if !self.is_enabled() {
-            return;
-        }
         let object = event.object.clone();
         let mark_dirty = !is_initial || !self.is_snapshot || object.meta.is_deleting();
         let (fields_json, is_initial, is_filtered) = match self.cache.entries.get(&object.key()) {

@@ -351,7 +351,7 @@ impl<'a> ReconcileContext<'a> {
 
     /// The time on the clock of containers and Jobs. It stands still until the scenario starts.
     pub(crate) fn workload_time(&self) -> Time {
-        if self.config.start.is_settling {
+        if self.config.is_settling {
             Time::START
         } else {
             self.now
@@ -423,7 +423,7 @@ impl ReconcileContext<'_> {
 
     /// Syncs the key again no later than at this [`ReconcileContext::workload_time`].
     pub(crate) fn wake_at(&mut self, time: Time) {
-        if time > self.now && !self.config.start.is_settling {
+        if time > self.now && !self.config.is_settling {
             self.plan.requeue_at = Some(self.plan.requeue_at.map_or(time, |other| other.min(time)));
         }
     }

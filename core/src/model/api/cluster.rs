@@ -12,13 +12,16 @@ pub struct Cluster {
     pub minor: u32,
     /// The version-dependent behaviours ([`Switch`]) that differ from the defaults of that version.
     pub overrides: Overrides,
-    /// Whether the API server also gives its labels to a Job whose template has none.
-    pub labels_every_job: bool,
     /// How discovery currently fails, if it does.
     pub discovery_failure: Option<DiscoveryFailure>,
 }
 
 impl Cluster {
+    /// Whether a user's objects were applied to an empty cluster. Pictures and editing ask this, and controllers do not.
+    pub fn is_applied(&self) -> bool {
+        self.contents.authorship.is_some()
+    }
+
     /// The kind with this API group and name.
     pub fn kind_named(&self, (group, kind): (&str, &str)) -> Option<KindId> {
         self.kinds

@@ -96,8 +96,7 @@ impl Nodes {
             last_change: now,
             change_count: 0,
             awaits_leases: !config.has_zones,
-            is_undisturbed: !config.is_legacy()
-                && !config.nodes.found_running
+            is_undisturbed: !config.nodes.found_running
                 && config.has_kubelets()
                 && config.nodes.flags.monitor_grace_period.0 / 2 >= config.nodes.renew_interval.0,
         };

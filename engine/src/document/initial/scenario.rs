@@ -44,13 +44,7 @@ impl InitialState {
         if self.config.is_snapshot() {
             scenario["snapshot"] = true.into();
         }
-        if self.config.start.resumes_at_once {
-            scenario["resume"] = true.into();
-        }
-        if let Some(controllers) = self.config.listed_controllers() {
-            // Not "*": a release with more controllers must replay the same steps.
-            scenario["controllers"] = controllers.names().collect();
-        }
+        scenario["controllers"] = self.config.controllers.names().collect();
         for &(finalizer, delay) in &self.config.finalizer_controllers {
             scenario["finalizers"][cluster.names.text(finalizer)] = json!({ "after": delay.to_string() });
         }
@@ -123,7 +117,6 @@ impl InitialState {
             self.is_drawn(object) || manifest::has_unread_fields(&trial, self.epoch, object)
         }));
         manifest::keep(&mut self.cluster, whole, documents.into());
-        self.config.start.resumes_at_once = scenario["resume"] == true;
         for (finalizer, operator) in scenario["finalizers"].as_object().into_iter().flatten() {
             let finalizer = self.intern(finalizer);
             let delay = read_duration(&operator["after"]).filter(|delay| delay.0 >= 0);

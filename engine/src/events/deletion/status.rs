@@ -48,7 +48,6 @@ pub(super) fn status_event(world: &World, effect: &Effect) -> Option<Event> {
         ),
         Effect::Call(call)
             if call.by != Actor::Client
-                && !world.config().is_legacy()
                 && let Verb::Create(create) = &call.request.verb =>
         {
             let message = world.cluster().names.text(call.response.as_status()?.message);

@@ -190,8 +190,8 @@ impl<'a> ObjectIndex<'a> {
         }
         self.add_owners(&mut selected_uids);
         selected_uids.extend(without_relatives.iter().copied());
-        // A forecast lists a real Node's Pods below it, where their many owners would push them out of view.
-        if !self.world.config().is_legacy() {
+        // A real Node's Pods are drawn below it, where their many owners would push them out of view.
+        if !self.world.config().is_snapshot() {
             self.add_owners(&mut selected_uids);
         }
         let objects = self

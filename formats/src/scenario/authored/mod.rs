@@ -355,7 +355,7 @@ fn config_for_settling(scenario: &Scenario) -> Config {
         .into_iter()
         .fold(config.controllers, ControllerSet::without);
     config.set_default_pod_start();
-    config.start.is_settling = true;
+    config.is_settling = true;
     config.finalizer_controllers.clear();
     let terminating = scenario.objects.iter().filter(|object| object.meta.is_deleting());
     config

@@ -149,7 +149,7 @@ pub(super) fn has_unresolved_name(scenario: &Scenario) -> bool {
             .map(|object| object.name.as_str())
     });
     let generated = &scenario.cluster.contents.generated;
-    let may_be_released = generated.are_stable && generated.replacements.is_empty();
+    let may_be_released = generated.replacements.is_empty();
     targets
         .chain(expected)
         .any(|name| is_reference(name) || may_be_released && is_released_name(name))

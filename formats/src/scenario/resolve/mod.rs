@@ -80,7 +80,6 @@ pub(super) fn resolve(
         contents: Arc::new(contents),
         minor,
         overrides,
-        labels_every_job: !config.is_legacy(),
         discovery_failure,
     };
     // The node controllers continue from the state in a dump, so the dump's unresponsive (silent) nodes stay down.
@@ -144,7 +143,7 @@ pub(super) fn resolve(
             .selects_node_controllers()
             .then(|| KnownNodes::new(&objects, &file.actions, node_kind)),
         runs_reconcilers: config.runs_reconcilers(),
-        attaches_bodies: !file.is_first_release,
+        attaches_bodies: true,
     };
     let draft_actions = file.actions;
     let defined_kinds: Vec<Option<KindId>> = draft_actions

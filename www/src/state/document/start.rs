@@ -209,7 +209,6 @@ impl Setup {
             state = state.in_minor(minor);
             (state.cluster.minor, state.inferred_version) = (minor, None);
         }
-        let resumes = self.settings.resumes || state.config.start.resumes_at_once;
         if let Some(controllers) = self.settings.controller_set() {
             state.config = Config {
                 silent_nodes: state.config.silent_nodes,
@@ -220,7 +219,6 @@ impl Setup {
                 ..Config::for_snapshot(controllers)
             };
         }
-        state.config.start.resumes_at_once = resumes;
         CollectorFlag::apply(&self.settings.collector, &mut state.config);
         self.title.as_ref().inspect(|title| state.title.clone_from(title));
         for (generated, kept) in &self.settings.generated_names {

@@ -6,9 +6,7 @@ use kubeloupe_formats::input::Source as Text;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::scenario::Scenario;
 use kubeloupe_formats::scenario::application::pack_folder;
-use kubeloupe_formats::scenario::internal::{
-    read_scenario_as, read_scenario_without_reconcilers, read_with_assumptions, with_actions,
-};
+use kubeloupe_formats::scenario::internal::{read_scenario_as, read_with_assumptions, with_actions};
 use kubeloupe_formats::text::{Lang, describe_error};
 use kubeloupe_formats::versions::VersionChoice;
 use serde_json::{Map, Value, json};
@@ -171,12 +169,7 @@ impl ScenarioSource {
             name: &self.name,
             bytes: self.text.as_bytes(),
         };
-        let reader = if self.reconcilers {
-            read_scenario_as
-        } else {
-            read_scenario_without_reconcilers
-        };
-        let mut read = reader(text, &mut loader, Limits::default(), &choice);
+        let mut read = read_scenario_as(text, &mut loader, Limits::default(), &choice);
         if let (Ok(scenario), false) = (&mut read, self.random_taint_order) {
             scenario.config.nodes.random_taint_order = false;
         }

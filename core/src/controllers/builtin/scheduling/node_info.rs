@@ -58,7 +58,7 @@ impl PodRules {
         ];
         let spec = specs
             .into_iter()
-            .find(|spec| spec.is_object() && !cx.config.is_legacy())
+            .find(|spec| spec.is_object())
             .unwrap_or(&Value::Null);
         let mut affinity = spec["affinity"].clone();
         if manifest.is_null()

@@ -47,9 +47,7 @@ pub struct Comparison {
 /// Starts the controllers, whose informers would take hundreds of steps. Returns the number of skipped steps.
 pub(super) fn skip_startup(world: &mut World) -> usize {
     let step = || {
-        let action = world
-            .next_startup_action()
-            .filter(|_| !world.config().is_long_form())?;
+        let action = world.next_startup_action()?;
         world.apply_silently(&action).ok()
     };
     std::iter::from_fn(step).count()

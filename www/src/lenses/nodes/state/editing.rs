@@ -13,7 +13,7 @@ impl NodesState {
     /// Whether the menus can change the zones and the workloads.
     pub fn is_editable(&self) -> bool {
         let scenario = self.open.cluster.scenario.as_ref();
-        scenario.is_some_and(|scenario| scenario.config.start.is_authored) || self.plan().is_some()
+        scenario.is_some_and(|scenario| scenario.cluster.is_applied()) || self.plan().is_some()
     }
 
     /// Whether the cluster has no Nodes, and can get the default zones.

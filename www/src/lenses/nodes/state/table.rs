@@ -73,11 +73,8 @@ impl NodesState {
     /// Whether the user can ask for the table. The built-in examples are about gates, and play their own failures.
     pub fn offers_table(&self) -> bool {
         let start = &*self.document().scenario.start;
-        let fits = |loaded: &Rc<LoadedScenario>| {
-            loaded.scenario.actions.is_empty()
-                && !loaded.scenario.config.is_long_form()
-                && loaded.roster.zones.len() > 1
-        };
+        let fits =
+            |loaded: &Rc<LoadedScenario>| loaded.scenario.actions.is_empty() && loaded.roster.zones.len() > 1;
         !matches!(start, Start::Built(_))
             && start.preset().is_none()
             && self.partial().is_none()

@@ -99,7 +99,7 @@ impl Workspace {
         } else {
             Coverage::Cluster
         };
-        if run.world().config().listed_controllers().is_none() {
+        if run.world().config().controllers == kubeloupe_core::controllers::ControllerSet::BASIC {
             self.v1_fixes = run
                 .diagnosis(coverage)
                 .findings

@@ -23,7 +23,7 @@ use kubeloupe_core::object::{KindId, Name, Object};
 use kubeloupe_core::sim::{Config, World};
 use kubeloupe_engine::document::initial::InitialState;
 use kubeloupe_formats::scenario::Scenario;
-use kubeloupe_formats::snapshot::{Snapshot, allow_resuming};
+use kubeloupe_formats::snapshot::{Snapshot, read_nodes};
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -53,8 +53,6 @@ pub struct Workspace {
     /// The world in which the scenario starts: the caches are filled, but the controllers have not acted.
     scenario_world: Option<World>,
     startup_steps: u64,
-    /// Whether a run resumes the dump at its first action. A forecast does not.
-    resumes_at_once: bool,
     /// The step limit of a run.
     max_steps: u64,
 }
@@ -94,7 +92,8 @@ impl Workspace {
             ..
         } = snapshot;
         if world.config().is_snapshot() {
-            allow_resuming(&mut world, source.epoch);
+            world.set_node_reader(Some(read_nodes));
+            world.set_epoch(source.epoch.unix_s);
             let source = Rc::make_mut(&mut source);
 
             source.catalog.extend_names(world.cluster());
@@ -148,8 +147,6 @@ impl Workspace {
     ) -> Self {
         unloaded.reverse();
         Rc::make_mut(&mut source).config = world.config().clone().into();
-        let resumes_at_once = world.config().start.resumes_at_once;
-        world.set_resumes_at_once(false);
         let start = forecast::without_deletion(world.clone(), assumed_owners.clone());
         Workspace {
             source,
@@ -166,7 +163,6 @@ impl Workspace {
             previewed: None,
             scenario_world: None,
             startup_steps: 0,
-            resumes_at_once,
             max_steps: u64::MAX,
         }
     }

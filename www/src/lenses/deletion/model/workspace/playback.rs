@@ -72,12 +72,10 @@ impl Workspace {
                 max_steps,
                 ..Scenario::clone(&previewed.scenario)
             };
-            let mut world = world.clone();
-            world.set_resumes_at_once(self.resumes_at_once);
+            let world = world.clone();
             return DeletionSession::new(world, &self.source, scenario, start);
         }
         let mut world = self.initial_world().clone();
-        world.set_resumes_at_once(self.resumes_at_once);
         if matches!(start, RunStart::Deletion | RunStart::ReplacedDeletion)
             && self.deletion_time() > world.now()
         {

@@ -138,7 +138,7 @@ impl RevisionRun {
         let baseline = workspace
             .baseline
             .as_ref()
-            .filter(|_| !self.replay.world().config().start.is_authored);
+            .filter(|_| !self.replay.world().cluster().is_applied());
         let mut impact = Impact::new(self.replay.initial_cluster(), self.replay.finish(baseline));
         self.replay.assess(&mut impact);
         impact

@@ -1,16 +1,15 @@
-//! Lets the cluster of a snapshot continue.
+//! Continues the cluster of a dump.
 //!
-//! A snapshot stays as it was found for as long as a forecast covers its changes: deletions, cordons and changes of
-//! metadata. Any other change *resumes* it, and it then follows the same rules as an authored cluster. With
-//! [`Start::resumes_at_once`](super::Start::resumes_at_once), every action does. The controllers that would list many objects or send heartbeats start
-//! when they first have work, so a forecast does not pay for them.
+//! The real controllers have synced a dump's objects, so the simulated ones only react to changes. Those that would
+//! list many objects or send heartbeats start when they first have work, so that a forecast does not pay for them.
 
 use super::{Effects, World};
+use crate::agents::Awaited;
 use crate::apiserver::tolerations::add_default_tolerations;
 use crate::controllers::kinds::{CLAIM, DAEMON_SET, NODE, POD};
 use crate::controllers::scheduling::Cycle;
 use crate::controllers::{ReconcileContext, placement, pods, volume_matching};
-use crate::model::{Action, Agent, Change, Fault, Knowledge, Request, Verb, WatchEvent};
+use crate::model::{Agent, Change, Knowledge, Request, Verb, WatchEvent};
 use crate::nodes::Nodes;
 use crate::object::{Facts, Name, NodeCondition, Object, ObjectKey, PodPhase, Time};
 use alloc::sync::Arc;
@@ -18,75 +17,37 @@ use alloc::vec::Vec;
 
 /// Gives the Nodes, Leases and pods among these objects the facts that the node controllers read. The last argument is
 /// the Unix time at the start.
-type NodeReader = fn(&mut World, &mut [Arc<Object>], i64);
-
-#[derive(Clone, Copy, Debug)]
-pub(super) struct Resumption {
-    read_nodes: NodeReader,
-    epoch_unix_s: i64,
-}
+pub(super) type NodeReader = fn(&mut World, &mut [Arc<Object>], i64);
 
 #[doc(hidden)]
 impl World {
-    /// Sets [`Start::resumes_at_once`](super::Start::resumes_at_once), for a world from which both forecasts and runs start.
-    pub fn set_resumes_at_once(&mut self, resumes: bool) {
-        Arc::make_mut(&mut self.config).start.resumes_at_once = resumes;
-    }
-
-    /// Call this before each step.
-    pub(super) fn resume_before(&mut self, action: &Action) {
-        if self.config.start.resumes_at_once
-            && action.is_input()
-            && !matches!(action, Action::Fault(Fault::Sleep(_)))
-        {
-            self.resume();
-        }
-    }
-
-    /// Lets a snapshot be resumed. The readers are not in this crate, so the caller provides one.
-    pub fn allow_resuming(&mut self, read_nodes: NodeReader, epoch_unix_s: i64) {
-        self.resumption = self.config.is_snapshot().then_some(Resumption {
-            read_nodes,
-            epoch_unix_s,
-        });
-    }
-
-    /// The forecast of a drain finds bounds for any placement, and so needs no scheduler.
-    pub(crate) fn prevent_resuming(&mut self) {
-        self.resumption = None;
+    /// Lets the node controllers of a dump start. The readers are not in this crate, so the caller provides one.
+    pub fn set_node_reader(&mut self, read_nodes: Option<NodeReader>) {
+        self.node_reader = read_nodes;
     }
 
     /// Starts what a client's request needs. Only a patch of more than metadata has a body.
-    pub(super) fn resume_for(&mut self, request: &Request, has_body: bool) {
-        if self.resumption.is_none() {
+    pub(super) fn start_controllers_for(&mut self, request: &Request, has_body: bool) {
+        if !self.config.is_snapshot() {
             return;
         }
         let is_node = self.cluster.is_kind(request.target.kind, NODE);
         match &request.verb {
             Verb::Patch(patch) if patch.unschedulable == Some(true) && patch.taints.is_none() => {}
-            Verb::Patch(patch) if is_node && !has_body && !patch.labels.is_empty() => self.resume(),
             Verb::Patch(_) if !has_body => {}
             Verb::Create(_) | Verb::Update(_) | Verb::Patch(_) if is_node => self.start_node_controllers(),
             Verb::Create(create) if matches!(create.object.facts, Facts::RevisedSet(_)) => {
                 self.start_revisions()
             }
-            Verb::Create(_) | Verb::Update(_) | Verb::Patch(_) => self.resume(),
             _ => {}
         }
     }
 
-    pub(super) fn resume(&mut self) {
-        if self.resumption.is_none() || !self.config.is_legacy() {
+    /// Lets what is Pending in a dump proceed later, if the simulated rules explain why it waits now.
+    pub(super) fn watch_pending_objects(&mut self) {
+        if !self.config.is_snapshot() {
             return;
         }
-        Arc::make_mut(&mut self.config).start.has_resumed = true;
-        self.cluster.labels_every_job = true;
-        self.controllers.reconcilers.start_containers();
-        self.controllers
-            .workloads
-            .reconfigure(&self.config, &mut self.cluster);
-
-        // What is Pending can proceed later if the simulated rules explain why it waits now.
         let (pods, claims) = self.with_reconcile_context(|cx| {
             let is_unbound =
                 |pod: &&Object| pods::phase(pod) == PodPhase::Pending && pods::node_name(pod) == Name::EMPTY;
@@ -107,11 +68,11 @@ impl World {
         claims.into_iter().for_each(|key| self.set_synced(key, false));
         for pod in pods {
             self.set_synced(pod.key(), false);
-            match self.config.latency.pod_start.filter(|_| !pod.meta.is_deleting()) {
-                Some(delay) if self.with_reconcile_context(|cx| fits_nowhere(cx, &pod)) => {
-                    self.retry_start(&pod, self.now + delay)
-                }
-                _ => self.set_synced(pod.key(), true),
+            let can_start = self.config.latency.pod_start.is_some() && !pod.meta.is_deleting();
+            if can_start && self.with_reconcile_context(|cx| fits_nowhere(cx, &pod)) {
+                self.await_room(&pod);
+            } else {
+                self.set_synced(pod.key(), true);
             }
         }
     }
@@ -122,10 +83,14 @@ impl World {
         controllers.reconcilers.set_synced(key, is_synced, &mut cx);
     }
 
-    fn retry_start(&mut self, pod: &Object, time: Time) {
-        self.controllers
-            .agents
-            .set_timer(Agent::PodStart(pod.key()), time, pod.meta.uid);
+    fn await_room(&mut self, pod: &Object) {
+        let agent = Agent::PodStart(pod.key());
+        self.controllers.agents.set_timer(agent, self.now, pod.meta.uid);
+        let placement = self.place(agent).and(Err(Awaited::Schedulable));
+        self.record_placement(agent, &placement);
+        if let Err(awaited) = placement {
+            self.controllers.agents.suspend(agent, awaited);
+        }
         if let Knowledge::Partial(gaps) = &mut Arc::make_mut(&mut self.config).knowledge
             && let Some(owner) = crate::workloads::controller_of(pod)
             && let Some(samples) = Arc::make_mut(gaps)
@@ -138,8 +103,7 @@ impl World {
 
     /// Starts the selected node controllers and the kubelets, as if they had been running all along.
     pub(super) fn start_node_controllers(&mut self) {
-        self.resume();
-        let Some(resumption) = self.resumption.filter(|_| self.controllers.nodes.is_none()) else {
+        let Some(read_nodes) = self.node_reader.filter(|_| self.controllers.nodes.is_none()) else {
             return;
         };
         Arc::make_mut(&mut self.config).nodes.found_running = true;
@@ -153,7 +117,11 @@ impl World {
                 .flat_map(|&kind| self.api.of_kind(kind))
                 .cloned(),
         );
-        (resumption.read_nodes)(self, &mut objects, resumption.epoch_unix_s);
+        read_nodes(
+            self,
+            &mut objects,
+            self.controllers.reconcilers.epoch_unix_s.unwrap_or_default(),
+        );
         nodes.keep_rhythm(now);
         for mut object in objects {
             let event = WatchEvent {
