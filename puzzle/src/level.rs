@@ -7,11 +7,12 @@ use crate::hazards::Hazards;
 use crate::program::{Program, Statement};
 use crate::state::State;
 use crate::syntax::Vocabulary;
+use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::object::{Object, ObjectMeta};
 use kubeloupe_engine::lesson::{LessonError, parse_at};
 use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::scenario::internal::{has_section, locate, read_scenario_as, read_tree};
+use kubeloupe_formats::scenario::internal::{ParsedScenario, has_section, locate, read_tree};
 use kubeloupe_formats::text::Lang;
 use serde_json::Value;
 
@@ -74,8 +75,11 @@ impl Level {
                 tr!(lang, puzzle_unused_field, fields = &fields)
             }));
         }
-        let mut no_files = |_: &str| Ok(Vec::new());
-        let scenario = read_scenario_as(source, &mut no_files, Limits::default(), &Default::default())?;
+        // A puzzle has its own controller, and exactly the objects that it lists.
+        let mut parsed = ParsedScenario::parse(source, Limits::default())?;
+        parsed.fields["start"] = "listed".into();
+        parsed.fields["controllers"] = Value::from_iter(ControllerSet::BASIC.names());
+        let scenario = parsed.load(&mut |_| Ok(Vec::new()), &Default::default())?;
         check_programs_are_strings(&tree["puzzle"])?;
         let spec: Spec = parse_at("puzzle", &tree["puzzle"])?;
         validate(&spec)?;

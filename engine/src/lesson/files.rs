@@ -7,15 +7,15 @@ use crate::kubectl::{files_read, shareable_objects};
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::manifest::kinds::may_be_secret;
 use kubeloupe_formats::scenario::application::read_whole;
-use kubeloupe_formats::scenario::internal::{has_section, is_short_form, read_tree, read_trees};
-use kubeloupe_formats::scenario::{Loader, files_needed};
+use kubeloupe_formats::scenario::internal::{Start, has_section, has_tree_or_steps, read_tree, read_trees};
+use kubeloupe_formats::scenario::{Loader, files_needed, v1};
 use kubeloupe_formats::text::{Lang, describe_error};
 use kubeloupe_formats::{Problem, Source};
 use serde_json::Value;
 
 /// The source with the objects of its `files` under `objects`, and with those that its commands read under
 /// `lesson.files`. The values of Secrets are omitted. `None` if it has neither steps nor `assume`, if it has no files,
-/// or if it has `files` for a cluster that is not authored.
+/// or if it has `files` for a cluster that is not applied.
 pub fn inline_files(source: Source<'_>, load: Loader<'_>) -> Result<Option<String>, LessonError> {
     let limits = Limits::default();
     let is_candidate =
@@ -25,7 +25,9 @@ pub fn inline_files(source: Source<'_>, load: Loader<'_>) -> Result<Option<Strin
     else {
         return Ok(None);
     };
-    if !names.is_empty() && !is_short_form(source) && original["authored"] != true {
+    let mut migrated = original.clone();
+    v1::migrate(&mut migrated);
+    if !names.is_empty() && !has_tree_or_steps(source) && Start::of(&migrated) != Start::Applied {
         return Ok(None);
     }
     let error =

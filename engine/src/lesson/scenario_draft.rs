@@ -9,6 +9,7 @@ use crate::figure::{Appearance, FigureError, Outage, OutageCause, Story, StoryOp
 use crate::{Run, Session, budget, kubectl, scenario_file::ScenarioFile};
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_core::sim::World;
+use kubeloupe_formats::scenario::internal::Start;
 use kubeloupe_formats::scenario::{Scenario, Until};
 use serde::Deserialize;
 use serde_json::{Value, json};
@@ -241,7 +242,7 @@ impl ScenarioDraft {
     /// A scenario whose only content is `objects`, as its `expect.objects`. `origin` is their path in the lesson file.
     pub(super) fn from_expectations(origin: String, objects: Value) -> Self {
         let mut draft =
-            ScenarioDraft::new("", json!({ "kubeloupe": "v1", "expect": { "objects": objects } }));
+            ScenarioDraft::new("", json!({ "start": "listed", "expect": { "objects": objects } }));
         draft.origins.push(("expect.objects".to_owned(), origin));
         draft
     }
@@ -329,10 +330,7 @@ impl ScenarioDraft {
             LessonError::from(error)
         })?;
         // Settling takes a few steps for each object.
-        if ["settle", "authored"]
-            .iter()
-            .any(|key| self.document.scenario[key] == true)
-        {
+        if Start::settles(&self.document.scenario) {
             budget::spend_steps(
                 5 * scenario.objects.len() as u64,
                 &scenario.world(scenario.seed),

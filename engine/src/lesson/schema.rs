@@ -118,11 +118,10 @@ fn the_published_schema_is_current() {
     let mut schema = json!({
         "$schema": generator.settings().meta_schema,
         "title": "kubeloupe lesson",
-        "description": "A scenario with a `lesson` section, or in the short form. `kubeloupe run` checks its other fields.",
+        "description": "A scenario with `tree`, `steps` or a `lesson` section. `kubeloupe run` checks its other fields.",
         "type": "object",
-        "anyOf": [{ "required": ["kubeloupe", "lesson"] }, { "required": ["tree"] }, { "required": ["steps"] }],
-        "dependencies": { "files": { "anyOf": [{ "required": ["tree"] }, { "required": ["steps"] }, { "required": ["authored"] }] } },
-        "properties": { "kubeloupe": { "const": "v1" }, "lesson": lesson, "tree": tree, "steps": steps },
+        "anyOf": [{ "required": ["lesson"] }, { "required": ["tree"] }, { "required": ["steps"] }],
+        "properties": { "kubeloupe": { "const": "v2" }, "lesson": lesson, "tree": tree, "steps": steps },
         "definitions": generator.take_definitions(true),
     });
     schema.sort_all_objects();

@@ -17,11 +17,11 @@ use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_formats::Source;
 use kubeloupe_formats::imported::MAX_MANIFEST_BYTES;
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::scenario::files_needed;
 use kubeloupe_formats::scenario::internal::{
-    has_section, is_command, is_short_form, read_expanded, read_tree,
+    ParsedScenario, has_section, has_tree_or_steps, is_command, read_tree,
 };
 use kubeloupe_formats::scenario::pod_names::{self, Trial};
+use kubeloupe_formats::scenario::v1;
 use kubeloupe_formats::text::Lang;
 use serde_json::Value;
 use std::borrow::Cow;
@@ -71,27 +71,27 @@ pub struct Script {
     budget: u64,
 }
 
-/// Whether a file has a `lesson` section, or is in the short form, which implies one. The file can still be invalid.
+/// Whether a file has a `lesson` section, or has `tree` or `steps`, which imply one. The file can still be invalid.
 pub fn is_lesson(source: Source<'_>) -> bool {
     let Ok(text) = source.text() else {
         // A compressed file runs as a plain scenario only if that skips nothing.
-        return has_section(source, "lesson") || has_section(source, "steps") && is_short_form(source);
+        return has_section(source, "lesson") || has_section(source, "steps") && has_tree_or_steps(source);
     };
     // The first test also finds a section after a syntax error.
     text.split(['\n', '\r']).any(|line| line.starts_with("lesson:"))
-        || is_short_form(source)
+        || has_tree_or_steps(source)
         || text.contains("lesson") && has_section(source, "lesson")
 }
 
 /// Runs `work` on a file for `kubeloupe run`. The limits of a figure then apply only to a file that is written as a
-/// lesson: in the long form, or with variants, a challenge or a step that asks its reader something.
+/// lesson: without `tree` and `steps`, or with variants, a challenge or a step that asks its reader something.
 pub fn for_run<T>(source: Source<'_>, work: impl FnOnce() -> T) -> T {
     let file = (source.bytes.len() <= MAX_RUN_BYTES)
         .then(|| read_tree(source, Limits::default()).ok())
         .flatten();
     let is_plain = file.is_some_and(|file| {
         let mut steps = file["steps"].as_array().into_iter().flatten();
-        is_short_form(source)
+        has_tree_or_steps(source)
             && ["steps", "challenge", "variants"]
                 .iter()
                 .all(|key| file["lesson"][key].is_null())
@@ -127,7 +127,7 @@ impl Script {
     /// Like [`Self::simulate`], for a file that names generated Pods.
     fn resolve(source: Source<'_>, file: &Value, view: Option<Lens>) -> Result<Self, LessonError> {
         let start = budget::total_spent();
-        let (script, approximated) = pod_names::resolve(file, false, &mut |file| {
+        let (script, approximated) = pod_names::resolve(file, &mut |file| {
             let (result, pods) = pod_log::collect(|| {
                 if budget::total_spent() - start > budget::RESOLUTION {
                     return Err(too_much_work_error("lesson"));
@@ -193,7 +193,7 @@ impl Script {
             return Err(error);
         };
         let field = format!("lesson.steps[{index}]");
-        if !pod_names::has_released_names(&file) {
+        if !v1::has_released_names(&file) {
             let cause = LessonError::new(field, |lang| {
                 tr!(lang, lesson_needs_delay, delay = RELEASED_DELAY)
             });
@@ -311,11 +311,11 @@ impl Script {
                 &spec.variants,
                 cursors,
                 challenge.is_some(),
-                is_short_form(source),
+                has_tree_or_steps(source),
             )?,
         };
         if let Some(last) = resolved_steps.step_starts.last() {
-            let is_guessed = !names_view && is_short_form(source);
+            let is_guessed = !names_view && has_tree_or_steps(source);
             resolved_steps.notes.extend(view_note(last, is_guessed));
         }
         Ok(Script {
@@ -354,9 +354,9 @@ pub(super) fn lesson_text(source: Source<'_>) -> Result<Cow<'_, str>, LessonErro
     })
 }
 
-/// Reads a lesson file in the long form.
+/// Reads a lesson file, and expands its `tree` and `steps`.
 pub(super) fn read_file(source: Source<'_>) -> Result<Value, LessonError> {
-    let text = lesson_text(source)?;
+    lesson_text(source)?;
     let max_bytes = if budget::is_undrawn() {
         MAX_RUN_BYTES
     } else {
@@ -367,19 +367,14 @@ pub(super) fn read_file(source: Source<'_>) -> Result<Value, LessonError> {
             tr!(lang, lesson_file_too_large, max = max_bytes / 1024)
         }));
     }
-    // This also reports invalid scenario fields at their original positions.
-    if !files_needed(source, Limits::default())?.is_empty() {
+    let file = ParsedScenario::parse(source, Limits::default())?.into_expanded()?;
+    if !file["files"][0].is_null() {
         return Err(files_not_allowed_error("files"));
-    }
-    let file = read_expanded(source, Limits::default())?;
-    if file["kubeloupe"].is_null() {
-        // Parse the original text, whose error can explain why `kubeloupe` is missing.
-        ScenarioFile::new(source.name, text).read()?;
     }
     Ok(file)
 }
 
-/// The scenario of a file in the long form, with the settings of its `lesson` section, and that section.
+/// The scenario of an expanded file, with the settings of its `lesson` section, and that section.
 pub(super) fn configure(
     source: Source<'_>,
     file: Value,

@@ -62,6 +62,17 @@ pub struct Place {
     pub column: u64,
 }
 
+impl Place {
+    /// The first document of a file, without a position.
+    pub(crate) fn of_document(name: &str) -> Self {
+        Place {
+            source: name.to_owned(),
+            document: 1,
+            ..Place::default()
+        }
+    }
+}
+
 impl fmt::Display for LoadError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&describe_error(self, Lang::En))

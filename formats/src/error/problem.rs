@@ -194,12 +194,12 @@ pub enum Problem {
     InvalidZones,
     /// This zone has an invalid name or size.
     InvalidZone(String),
-    /// A scenario that is not authored has `zones`.
-    ZonesNotAuthored,
-    /// A scenario has both `authored` and `snapshot`.
-    AuthoredSnapshot,
-    /// A scenario that is not authored has `assume`.
-    AssumeNotAuthored,
+    /// A scenario whose cluster is not applied has this field.
+    NotApplied(&'static str),
+    /// A scenario has `snapshot`, and this field, which chooses another start.
+    StartOfSnapshot(&'static str),
+    /// A scenario has this field of an earlier version of the format.
+    RemovedField(&'static str),
 
     // Manifests.
     /// A file of manifests was given in place of a scenario.
@@ -263,6 +263,8 @@ pub enum Vocabulary {
     /// Outcomes of an object, such as `deleted` or `stuck`.
     Fate,
     Schedule,
+    /// The ways in which a cluster can start.
+    Start,
     /// Deletion propagation policies.
     Policy,
     Fault,

@@ -20,6 +20,7 @@ use serde_json::Value;
 use std::sync::Arc;
 
 /// A manifest whose object is not known yet.
+#[derive(Clone)]
 pub(crate) struct ListedManifest {
     /// The kind, namespace and name.
     key: [String; 3],

@@ -8,7 +8,7 @@ use super::public::Rule;
 use crate::input::Source;
 use crate::limits::Limits;
 use crate::manifest::diff::items;
-use crate::scenario::{NextStep, ScenarioProgress, next_step, read_expanded, read_scenario};
+use crate::scenario::{NextStep, ScenarioProgress, Start, next_step, read_expanded, read_scenario};
 use crate::versions::parse_minor;
 use crate::wire::hash_template;
 use kubeloupe_core::apiserver::Cluster;
@@ -44,8 +44,9 @@ impl Filter {
         if !self.has_omitted {
             return GeneratedNames::new();
         }
-        let is_short = ["tree", "steps", "assume"].iter().any(|key| !file[key].is_null());
-        let expanded = is_short.then(|| read_expanded(source(&file.to_string()), Limits::default()).ok());
+        let is_plain =
+            file["kubeloupe"] == "v2" && ["tree", "steps", "assume"].iter().all(|key| file[key].is_null());
+        let expanded = (!is_plain).then(|| read_expanded(source(&file.to_string()), Limits::default()).ok());
         let expanded = expanded.flatten();
         let file = expanded.as_ref().unwrap_or(file);
         let minor = file["kubernetes"]
@@ -146,7 +147,7 @@ fn changed_deployments(file: &Value) -> Option<Value> {
             json!({ "at": at.unwrap_or(&"0s".into()), verb: request })
         });
     let mut objects = Vec::from_iter(objects_in(file).filter(|object| is_needed(object)).cloned());
-    if file["authored"] == true {
+    if Start::of(file) == Start::Applied {
         // Such a cluster also has the Namespaces that only its other objects use.
         let mut used = BTreeSet::from_iter(
             objects_in(file).filter_map(|object| object["metadata"]["namespace"].as_str()),
@@ -159,12 +160,12 @@ fn changed_deployments(file: &Value) -> Option<Value> {
         objects.extend(used.into_iter().map(namespace));
     }
     let mut part = json!({
-        "kubeloupe": "v1",
+        "kubeloupe": "v2",
         "controllers": ["deployment", "garbagecollector", "namespace"],
         "objects": objects,
         "actions": Value::from_iter(actions),
     });
-    for key in ["kubernetes", "authored", "snapshot", "resume"] {
+    for key in ["kubernetes", "start", "snapshot"] {
         if let Some(value) = file.get(key) {
             part[key] = value.clone();
         }

@@ -57,6 +57,17 @@ pub(super) struct DraftPatch {
     pub(super) body: Value,
 }
 
+impl DraftAction {
+    /// Copies the manifest of a `create` or `update` from the whole entry, because the reader of objects skips most fields.
+    pub(super) fn set_manifest(&mut self, entry: &Value) {
+        match &mut self.verb {
+            DraftVerb::Create(_, manifest) => *manifest = entry["create"].clone(),
+            DraftVerb::Update(_, manifest) => *manifest = entry["update"].clone(),
+            _ => {}
+        }
+    }
+}
+
 /// One field of an action: its time, or its verb with the verb's arguments.
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]

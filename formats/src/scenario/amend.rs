@@ -1,7 +1,7 @@
 //! Adds actions to a scenario, or to its file.
 
 use super::{Scenario, TimedAction};
-use crate::error::LoadError;
+use crate::error::{LoadError, Place};
 use crate::input::Source;
 use crate::limits::Limits;
 use kubeloupe_core::sim::World;
@@ -29,12 +29,8 @@ impl Scenario {
     /// Reads one entry of `actions` for a run of this scenario, and interns its names in the run's `world`. A fault of
     /// a zone becomes one action for each node.
     pub fn read_entry(&self, entry: &Value, world: &mut World) -> Result<Vec<TimedAction>, LoadError> {
-        let text = entry.to_string();
-        let source = Source {
-            name: "action",
-            bytes: text.as_bytes(),
-        };
-        let (draft, place) = super::file::read_draft_action(source, world, Limits::default())?;
+        let draft = super::read::read_draft_action("action", entry, world, Limits::default())?;
+        let place = Place::of_document("action");
         super::resolve::resolve_entry(draft, self, world, place)
     }
 }

@@ -1,11 +1,9 @@
 //! Connects derived `Deserialize` implementations to the reader's [`Context`].
 //!
-//! Names must be interned in the order of the file, because the hash of the simulation's state depends on that order.
-//! A derived implementation cannot be passed the interner as an argument, so [`read_document`] moves the context into a
-//! thread-local while it reads. The adapters here add what serde lacks: typed errors with a field path, size limits,
-//! and `null` as an empty collection.
+//! A derived implementation can neither be passed the interner nor return a typed error, so [`with_readers`] moves the
+//! context into a thread-local while it reads. The adapters here add what serde lacks: typed errors with a field path,
+//! size limits, and `null` as an empty collection.
 
-use crate::dump::Accumulator;
 use crate::error::{Expected, LoadError, Place, Problem, Vocabulary, closest_match};
 use crate::input::{
     Context, DocumentSink, Input, MapReader, PendingError, ReadError, Seed, Segment, SeqReader, Source,
@@ -20,47 +18,65 @@ use std::cell::RefCell;
 use std::marker::PhantomData;
 use std::{fmt, iter, mem};
 
-/// An owned [`Context`], and the objects read so far.
+/// An owned [`Context`].
 struct ReadState {
     names: Names,
     limits: Limits,
-    /// The context's `is_yaml`, `keep_workload_fields` and `keep_node_fields`.
-    context_flags: (bool, bool, bool),
+    keep_workload_fields: bool,
+    keep_node_fields: bool,
     error: PendingError,
-    objects: ParsedObjects,
-}
-
-/// The content of the scenario's `objects` field.
-#[derive(Default)]
-pub(super) struct ParsedObjects {
-    pub(super) accumulator: Accumulator,
-    pub(super) count: u32,
 }
 
 thread_local! {
     static STATE: RefCell<Option<ReadState>> = const { RefCell::new(None) };
 }
 
-/// Calls `run` with the context and the objects of the enclosing [`read_document`]. Calls must not be nested.
-pub(super) fn with_state<T>(run: impl FnOnce(&mut Context<'_>, &mut ParsedObjects) -> T) -> T {
+/// Calls `read`, in which [`with_context`] gives access to `context`.
+fn with_readers<T>(context: &mut Context<'_>, read: impl FnOnce() -> T) -> T {
+    STATE.set(Some(ReadState {
+        names: mem::take(context.names),
+        limits: context.limits,
+        keep_workload_fields: context.keep_workload_fields,
+        keep_node_fields: context.keep_node_fields,
+        error: PendingError::default(),
+    }));
+    let result = read();
+    let state = STATE.take().expect("set above");
+    (*context.names, context.error) = (state.names, state.error);
+    result
+}
+
+/// Calls `run` with the context of the enclosing [`read_value`] or [`read_document`]. Calls must not be nested.
+pub(super) fn with_context<T>(run: impl FnOnce(&mut Context<'_>) -> T) -> T {
     STATE.with_borrow_mut(|state| {
-        let state = state.as_mut().expect("called inside read_document");
+        let state = state.as_mut().expect("called inside with_readers");
         let mut context = Context::new(&mut state.names, state.limits);
-        (
-            context.is_yaml,
-            context.keep_workload_fields,
-            context.keep_node_fields,
-        ) = state.context_flags;
+        context.keep_workload_fields = state.keep_workload_fields;
+        context.keep_node_fields = state.keep_node_fields;
         context.keep_generate_name = true;
         context.error = mem::take(&mut state.error);
-        let result = run(&mut context, &mut state.objects);
+        let result = run(&mut context);
         state.error = context.error;
         result
     })
 }
 
-pub(super) fn with_context<T>(run: impl FnOnce(&mut Context<'_>) -> T) -> T {
-    with_state(|context, _| run(context))
+/// Calls `read`, which reads types from a value of the file `name`. An error has its field, but no position.
+pub(super) fn read_value<T>(
+    name: &str,
+    context: &mut Context<'_>,
+    read: impl FnOnce() -> Result<T, ReadError>,
+) -> Result<T, LoadError> {
+    with_readers(context, read)
+        .map_err(|error| context.take_error(Place::of_document(name), Problem::Syntax(error.to_string())))
+}
+
+/// Calls `read`, and adds the field `key` to the path of its error.
+pub(super) fn within_field<T>(
+    key: &str,
+    read: impl FnOnce() -> Result<T, ReadError>,
+) -> Result<T, ReadError> {
+    read().inspect_err(|_| add_to_path(Segment::Field(key.to_owned())))
 }
 
 /// Records `problem` in the context, and returns the error that stops reading.
@@ -76,32 +92,24 @@ pub(super) fn check_limit(limit: Limit, count: usize) -> Result<(), ReadError> {
     with_context(|context| context.check_limit(limit, count))
 }
 
-fn add_to_path(segment: Segment) {
+pub(super) fn add_to_path(segment: Segment) {
     with_context(|context| context.add_to_path(segment));
 }
 
 type ReadCallback<'r> = &'r mut dyn FnMut(Input<'_, '_>) -> Result<(), ReadError>;
 
-/// Passes the only document of `source` to `read`, and returns the objects that it lists.
+/// Passes the only document of `source` to `read`.
 pub(super) fn read_document(
     source: Source<'_>,
     context: &mut Context<'_>,
     read: ReadCallback<'_>,
-) -> Result<Accumulator, LoadError> {
+) -> Result<(), LoadError> {
     let converted = with_line_feeds(source.bytes);
     let source = Source {
         bytes: converted.as_deref().unwrap_or(source.bytes),
         ..source
     };
-    let mut objects = ParsedObjects::default();
-    objects.accumulator.begin_source(source.name);
-    objects.accumulator.begin_document(1);
-    let mut reader = SingleDocumentReader {
-        context,
-        objects,
-        read,
-    };
-    let result = read_source(source, &mut reader);
+    let result = read_source(source, &mut SingleDocumentReader { context, read });
     if let Some(line) = no_break_space_after_key(source, result.as_ref().err()) {
         let place = Place {
             source: source.name.to_owned(),
@@ -110,7 +118,7 @@ pub(super) fn read_document(
         };
         return Err(LoadError::for_document(place, Problem::NoBreakSpace));
     }
-    result.map(|()| reader.objects.accumulator)
+    result
 }
 
 /// Replaces each carriage return that ends a line by itself, because the reader splits lines only at line feeds.
@@ -146,7 +154,6 @@ fn no_break_space_after_key(source: Source<'_>, error: Option<&LoadError>) -> Op
 /// Reads a source that must contain only one document, with the context moved into [`STATE`].
 struct SingleDocumentReader<'c, 'n> {
     context: &'c mut Context<'n>,
-    objects: ParsedObjects,
     read: ReadCallback<'c>,
 }
 
@@ -164,21 +171,7 @@ impl<'n> DocumentSink<'n> for SingleDocumentReader<'_, 'n> {
         if number > 1 {
             return Err(context.fail(Problem::SecondDocument));
         }
-        STATE.set(Some(ReadState {
-            names: mem::take(context.names),
-            limits: context.limits,
-            context_flags: (
-                context.is_yaml,
-                context.keep_workload_fields,
-                context.keep_node_fields,
-            ),
-            error: PendingError::default(),
-            objects: mem::take(&mut self.objects),
-        }));
-        let result = (self.read)(input);
-        let state = STATE.take().expect("set above");
-        (*context.names, context.error, self.objects) = (state.names, state.error, state.objects);
-        result
+        with_readers(context, || (self.read)(input))
     }
 }
 
@@ -324,7 +317,7 @@ impl<'de, A: MapReader<'de>> MapAccess<'de> for KeyTrackingMap<'de, A> {
     }
 }
 
-fn empty_if_null<T: Default>(token: Token<'_>, expected: Expected) -> Result<T, ReadError> {
+pub(super) fn empty_if_null<T: Default>(token: Token<'_>, expected: Expected) -> Result<T, ReadError> {
     match token {
         Token::Null => Ok(T::default()),
         other => Err(wrong_type(expected, other)),

@@ -1,31 +1,53 @@
-//! Reads a scenario file and the dumps that it lists.
+//! Reads the types of a scenario from its value, and loads them with the files that it lists.
 
-use super::action::{DraftAction, OneAction};
+use super::action::DraftAction;
 use super::application::{DumpPolicy, read_listed};
-use super::derive::{Variants, check_limit, fail, read_document};
+use super::derive::{
+    ListOf, Variants, add_to_path, check_limit, fail, read_value, with_context, within_field,
+};
 use super::fault::Monitor;
+use super::fields::AnyValue;
 use super::flags::{Flags, set_if_some};
-use super::manifests::read_manifests;
+use super::parsed::field_error;
 use super::resolve::resolve;
 use super::schema::{DeclaredKind, ScenarioField};
-use super::tree::{has_section, read_tree};
-use super::{Expectation, Loader, Scenario, Until, pod_names};
-use crate::dump::{Accumulator, Note, are_manifests, read_listed_file};
+use super::{Expectation, Loader, Scenario, Start, Until};
+use crate::dump::{Accumulator, Document, Note, are_manifests, read_listed_file};
 use crate::error::WarningKind;
 use crate::error::{LoadError, Place, Problem};
 use crate::imported::ImportNote;
-use crate::input::{Context, ReadError, Seed, Source, source_error};
+use crate::input::{Context, Input, ReadError, Seed, Segment, Source};
 use crate::limits::{Limit, Limits};
 use crate::manifest::ListedManifest;
+use crate::manifest::diff::items;
 use crate::version_choice::VersionChoice;
 use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::object::internal::Contents;
 use kubeloupe_core::object::{Name, Names};
-use kubeloupe_core::sim::Knowledge;
-use kubeloupe_core::sim::{Config, Schedule, World};
+use kubeloupe_core::sim::{Config, Knowledge, Schedule};
+use serde::Deserializer;
 use serde_json::Value;
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
+
+/// An entry of `objects` in a large scenario. As a `Value`, it would need about twenty times the memory.
+pub(super) struct PackedObject {
+    json: Box<str>,
+    manifests: Vec<ListedManifest>,
+}
+
+impl PackedObject {
+    pub(super) fn new(object: Value) -> Self {
+        PackedObject {
+            json: object.to_string().into(),
+            manifests: ListedManifest::all_in(object),
+        }
+    }
+
+    pub(super) fn into_value(self) -> Value {
+        self.json.parse().unwrap_or_default()
+    }
+}
 
 /// A parsed scenario file whose references to kinds, nodes and zones are not resolved yet.
 #[derive(Default)]
@@ -39,7 +61,7 @@ pub(super) struct ScenarioFile {
     pub(super) kinds: Vec<DeclaredKind>,
     pub(super) unsynced_monitors: Vec<Monitor>,
     pub(super) ignored_resources: Vec<Monitor>,
-    files: Vec<String>,
+    pub(super) files: Vec<String>,
     pub(super) generated_topology: Option<super::Topology>,
     pub(super) zones: Vec<super::zones::Zone>,
     pub(super) actions: Vec<DraftAction>,
@@ -50,193 +72,188 @@ pub(super) struct ScenarioFile {
     pub(super) accumulator: Accumulator,
     /// The manifests under `objects`.
     pub(super) manifests: Vec<ListedManifest>,
-    has_format_version: bool,
-    is_short_form: bool,
-    should_assume: bool,
     imported: Vec<ImportNote>,
-    controllers: Option<Vec<&'static str>>,
-    /// Whether the objects are a dump of a running cluster.
-    is_snapshot: bool,
+    controllers: Option<ControllerSet>,
+    start: Start,
     /// Whether the controllers create missing objects, such as a Deployment's pods, before the scenario starts.
-    should_settle: Option<bool>,
-    /// Whether the objects are applied to an empty cluster.
-    is_authored: bool,
+    should_settle: bool,
     replaced_names: Vec<(Name, Name)>,
     pub(super) flags: Vec<Flags>,
 }
 
-/// Reads a scenario.
-pub(super) fn read(
-    source: Source<'_>,
-    loader: Loader<'_>,
-    limits: Limits,
-    version: &VersionChoice,
-) -> Result<Scenario, LoadError> {
-    let scenario = read_as_written(source, loader, limits, version)?;
-    if !pod_names::has_unresolved_name(&scenario) {
-        return Ok(scenario);
-    }
-    let mut file = super::read_expanded(source, limits.for_scenario())?;
-    file.as_object_mut().map(|fields| fields.remove("lesson"));
-    pod_names::resolve_scenario(&file, false, &mut |file| {
-        let text = file.to_string();
-        let resolved = Source {
-            bytes: text.as_bytes(),
-            ..source
+impl ScenarioFile {
+    /// Reads the `v2` value of `source`, whose objects continue in `packed`. Also returns the interned names.
+    pub(super) fn read(
+        source: Source<'_>,
+        limits: Limits,
+        fields: &Value,
+        packed: &[PackedObject],
+    ) -> Result<(Self, Names), LoadError> {
+        let mut file = ScenarioFile {
+            start: Start::of(fields),
+            should_settle: Start::settles(fields),
+            ..ScenarioFile::default()
         };
-        read_as_written(resolved, loader, limits, version)
-    })
-}
-
-/// Like [`read`], without resolving the names of generated Pods.
-fn read_as_written(
-    source: Source<'_>,
-    loader: Loader<'_>,
-    limits: Limits,
-    version: &VersionChoice,
-) -> Result<Scenario, LoadError> {
-    let mut names = Names::default();
-    let limits = limits.for_scenario();
-    let mut context = Context::new(&mut names, limits);
-    // Keep all fields, because `controllers` may come after `objects`.
-    context.keep_workload_fields = true;
-    context.keep_node_fields = true;
-    let mut file = ScenarioFile::read(source, &mut context)?;
-    let place = Place {
-        source: source.name.to_owned(),
-        document: 1,
-        ..Place::default()
-    };
-    let read_rewritten = |file: Value, loader: Loader<'_>| {
-        let text = file.to_string();
-        let rewritten = Source {
-            bytes: text.as_bytes(),
-            ..source
+        let mut names = Names::default();
+        let mut context = Context::new(&mut names, limits);
+        context.keep_workload_fields = true;
+        context.keep_node_fields = true;
+        file.accumulator.begin_source(source.name);
+        file.accumulator.begin_document(1);
+        read_value(source.name, &mut context, || {
+            // Read each top-level key as a `ScenarioField`.
+            Variants(None, &mut |_, field| file.apply_field(field)).read(fields)?;
+            within_field("objects", || file.read_objects(&fields["objects"], packed))
+        })?;
+        for (action, entry) in file.actions.iter_mut().zip(items(&fields["actions"])) {
+            action.set_manifest(entry);
+        }
+        let is_applied = file.start == Start::Applied;
+        let (field, problem) = if file.start == Start::Found && !fields["start"].is_null() {
+            ("start", Problem::StartOfSnapshot("start"))
+        } else if !is_applied && fields["assume"] == true {
+            ("assume", Problem::NotApplied("assume"))
+        } else if !is_applied && !file.zones.is_empty() {
+            ("zones", Problem::NotApplied("zones"))
+        } else {
+            return Ok((file, names));
         };
-        read_as_written(rewritten, loader, limits, version)
-            .map_err(|error| super::short::relocate(error, source))
-    };
-    if file.should_assume {
-        if file.is_snapshot || !file.is_authored && !file.is_short_form {
-            return Err(LoadError::for_field(
-                place,
-                "assume".to_owned(),
-                Problem::AssumeNotAuthored,
-            ));
+        Err(field_error(source, field, problem))
+    }
+
+    /// Adds the objects of `files`, and prepares the first state of the cluster.
+    pub(super) fn load(
+        mut self,
+        mut names: Names,
+        source: Source<'_>,
+        loader: Loader<'_>,
+        limits: Limits,
+        version: &VersionChoice,
+    ) -> Result<Scenario, LoadError> {
+        let (start, config) = (self.start, &mut self.config);
+        if start == Start::Found {
+            config.knowledge = Knowledge::Partial(Default::default());
         }
-        return read_rewritten(read_with_assumptions(source, loader, limits)?, loader);
-    } else if file.is_short_form {
-        return read_rewritten(super::read_expanded(source, limits)?, loader);
-    }
-    if file.is_authored {
-        file.controllers.get_or_insert_with(|| vec!["*"]);
-    }
-    if file.is_snapshot {
-        file.config.knowledge = Knowledge::Partial(Default::default());
-    }
-    match &file.controllers {
-        Some(names) => file
-            .config
-            .select(ControllerSet::from_names(names.iter().copied()).unwrap_or_default()),
-        None => file.config.select(ControllerSet::BASIC),
-    }
-    context.keep_workload_fields = file.config.runs_workloads() && !file.is_snapshot;
-    context.keep_node_fields =
-        (file.config.runs_node_controllers() || file.config.runs_reconcilers()) && !file.is_snapshot;
-    if !file.has_format_version {
-        return Err(LoadError::for_document(place, Problem::MissingField("kubeloupe")));
-    }
-    if file.is_authored && file.is_snapshot {
-        return Err(LoadError::for_field(
-            place,
-            "authored".to_owned(),
-            Problem::AuthoredSnapshot,
-        ));
-    }
-    if !file.is_authored && !file.zones.is_empty() {
-        return Err(LoadError::for_field(
-            place,
-            "zones".to_owned(),
-            Problem::ZonesNotAuthored,
-        ));
-    }
-    file.config.has_zones = !file.zones.is_empty();
-    file.version_choice = file.version_choice.merged_with(version);
-    let listed = load_files(&file.files, source, loader, limits)?;
-    read_files(&mut context, &mut file, &listed)?;
-    drop(listed);
-    let imported = std::mem::take(&mut file.imported);
-    let (is_authored, should_settle) = (file.is_authored, file.should_settle.unwrap_or(file.is_authored));
-    let mut contents = Contents::default();
-    let generated = Arc::make_mut(&mut contents.generated);
-    generated.replacements = file.replaced_names.drain(..).collect();
-    let (mut scenario, provided_nodes) = resolve(file, names, contents, place, limits)?;
-    if scenario.config.is_snapshot() {
-        crate::manifest::keep_conditions(&mut scenario.cluster, scenario.epoch, &scenario.objects);
-    }
-    if is_authored {
-        super::authored::start(&mut scenario, &provided_nodes, should_settle);
-    } else if should_settle {
-        let config = scenario.config.clone();
-        super::settle::settle(&mut scenario, config);
-    }
-    add_import_notes(&mut scenario.notes, &imported);
-    Ok(scenario)
-}
+        config.select(self.controllers.unwrap_or_else(ControllerSet::all));
+        config.has_zones = !self.zones.is_empty();
+        let mut context = Context::new(&mut names, limits);
+        context.keep_workload_fields = config.runs_workloads() && start != Start::Found;
+        context.keep_node_fields =
+            (config.runs_node_controllers() || config.runs_reconcilers()) && start != Start::Found;
+        self.version_choice = self.version_choice.merged_with(version);
+        let listed = load_files(&self.files, source, loader, limits)?;
+        read_files(&mut context, &mut self, &listed)?;
+        drop(listed);
 
-/// Reads a source that contains a single action.
-pub(super) fn read_draft_action(
-    source: Source<'_>,
-    world: &mut World,
-    limits: Limits,
-) -> Result<(DraftAction, Place), LoadError> {
-    let (keep_workload_fields, keep_node_fields) = (
-        world.config().runs_workloads(),
-        world.config().runs_node_controllers() || world.config().runs_reconcilers(),
-    );
-    let cluster = world.cluster_mut();
-    let mut context = Context::new(Arc::make_mut(&mut cluster.names), limits);
-    context.keep_workload_fields = keep_workload_fields;
-    context.keep_node_fields = keep_node_fields;
-    let mut action = None;
-    read_document(source, &mut context, &mut |input| {
-        OneAction::read(input).map(|draft| action = Some(draft))
-    })?;
-    let place = Place {
-        source: source.name.to_owned(),
-        ..Place::default()
-    };
-    match action {
-        Some(mut action) => {
-            action.set_manifest(read_tree(source, limits).unwrap_or_default());
-            Ok((action, place))
+        let imported = std::mem::take(&mut self.imported);
+        let should_settle = self.should_settle;
+        let mut contents = Contents::default();
+        Arc::make_mut(&mut contents.generated).replacements = self.replaced_names.drain(..).collect();
+        let place = Place::of_document(source.name);
+        let (mut scenario, provided_nodes) = resolve(self, names, contents, place, limits)?;
+        if start == Start::Found {
+            crate::manifest::keep_conditions(&mut scenario.cluster, scenario.epoch, &scenario.objects);
         }
-        // `OneVerb` is the error that an action must have exactly one verb.
-        None => Err(LoadError::for_document(place, Problem::OneVerb)),
+        if start == Start::Applied {
+            super::applied::start(&mut scenario, &provided_nodes, should_settle);
+        } else if should_settle {
+            let config = scenario.config.clone();
+            super::settle::settle(&mut scenario, config);
+        }
+        add_import_notes(&mut scenario.notes, &imported);
+        Ok(scenario)
     }
-}
 
-/// The names listed under `files`.
-pub(super) fn files_needed(source: Source<'_>, limits: Limits) -> Result<Vec<String>, LoadError> {
-    let mut names = Names::default();
-    let mut context = Context::new(&mut names, limits.for_scenario());
-    Ok(ScenarioFile::read(source, &mut context)?.files)
-}
+    fn read_objects(&mut self, objects: &Value, packed: &[PackedObject]) -> Result<(), ReadError> {
+        let objects = match objects {
+            Value::Array(objects) => objects,
+            // Only `null` is accepted.
+            other => return ListOf(&AnyValue, Limit::Objects).read(other).map(drop),
+        };
+        check_limit(Limit::Objects, objects.len() + packed.len())?;
+        for (index, object) in objects.iter().enumerate() {
+            self.read_object(index, object)?;
+            self.manifests.extend(ListedManifest::all_in(object.clone()));
+        }
+        for (index, object) in (objects.len()..).zip(packed) {
+            let mut json = serde_json::Deserializer::from_slice(object.json.as_bytes());
+            self.read_object(index, Input::Json(&mut json))?;
+            self.manifests.extend_from_slice(&object.manifests);
+        }
+        Ok(())
+    }
 
-/// A scenario that has `assume`, in the long form, with the objects of its files and with its assumptions.
-pub fn read_with_assumptions(
-    source: Source<'_>,
-    loader: Loader<'_>,
-    limits: Limits,
-) -> Result<Value, LoadError> {
-    let listed = load_files(&files_needed(source, limits)?, source, loader, limits)?;
-    let mut file = read_tree(source, limits)?;
-    super::application::read_whole(&listed, true, limits)?.add_to(&mut file);
-    super::short::expand(file, source)
+    fn read_object<'de>(&mut self, index: usize, object: impl Deserializer<'de>) -> Result<(), ReadError> {
+        let number = u32::try_from(index + 1).unwrap_or(u32::MAX);
+        with_context(|context| {
+            Document::for_list_element(context, &mut self.accumulator, number).read(object)
+        })
+        .inspect_err(|_| add_to_path(Segment::Index(index)))
+    }
+
+    fn apply_field(&mut self, field: ScenarioField) -> Result<(), ReadError> {
+        match field {
+            ScenarioField::Title(title) => self.title = title,
+            ScenarioField::Kubernetes(minor) => self.version_choice.minor = Some(minor),
+            ScenarioField::Switches(switches) => self.version_choice.switches.extend(without_nulls(switches)),
+            ScenarioField::FeatureGates(gates) => self.version_choice.gates.extend(without_nulls(gates)),
+            ScenarioField::Seed(seed) => self.seed = seed,
+            ScenarioField::Schedule(schedule) => self.schedule = Some(schedule),
+            ScenarioField::StepByRequest(enabled) => self.config.steps_by_request = enabled == Some(true),
+            ScenarioField::Controllers(names) => self.controllers = ControllerSet::from_names(names).ok(),
+            ScenarioField::GeneratedNames(names) => self.replaced_names.extend(names),
+            ScenarioField::Flags(flags) => self.flags.push(flags),
+            ScenarioField::Latency(latency) => {
+                set_if_some(&mut self.config.latency.watch, latency.watch);
+                set_if_some(&mut self.config.latency.api, latency.api);
+                set_if_some(&mut self.config.latency.pod_start, latency.pod_start.map(Some));
+            }
+            ScenarioField::Finalizers(finalizers) => {
+                let controllers = &mut self.config.finalizer_controllers;
+                for (name, delay) in finalizers {
+                    controllers.retain(|(existing, _)| *existing != name);
+                    controllers.push((name, delay));
+                }
+                check_limit(Limit::Finalizers, controllers.len())?;
+            }
+            ScenarioField::Kinds(kinds) => self.kinds.extend(kinds),
+            ScenarioField::UnsyncedMonitors(monitors) => self.unsynced_monitors.extend(monitors),
+            ScenarioField::GarbageCollector(settings) => {
+                self.ignored_resources.extend(settings.ignored_resources);
+                set_if_some(
+                    &mut self.config.absent_owner_cache_size,
+                    settings.absent_owner_cache_size,
+                );
+            }
+            ScenarioField::Generate(topology) => self.generated_topology = Some(topology),
+            ScenarioField::Zones(zones) => self.zones = super::zones::read(&zones).map_err(fail)?,
+            ScenarioField::Nodes(settings) => settings.apply(&mut self.config),
+            ScenarioField::Files(names) => self.files.extend(names),
+            ScenarioField::Imported(notes) => {
+                self.imported = serde_json::from_value(notes).map_err(|_| fail(Problem::InvalidImported))?
+            }
+            ScenarioField::Actions(actions) => self.actions.extend(actions),
+            ScenarioField::Until(until) => self.until = Some(until),
+            ScenarioField::MaxSteps(steps) => self.max_steps = steps,
+            ScenarioField::Expect(expect) => self.expectations.extend(expect.objects),
+            // These are only checked here.
+            ScenarioField::Kubeloupe(())
+            | ScenarioField::Start(())
+            | ScenarioField::Snapshot(())
+            | ScenarioField::Settle(())
+            | ScenarioField::Assume(())
+            | ScenarioField::Objects(_)
+            | ScenarioField::Tree(_)
+            | ScenarioField::Steps(_)
+            | ScenarioField::Lesson(_)
+            | ScenarioField::Puzzle(_) => {}
+        }
+        Ok(())
+    }
 }
 
 /// Loads the entries of `files`, each with its name.
-fn load_files(
+pub(super) fn load_files(
     names: &[String],
     source: Source<'_>,
     loader: Loader<'_>,
@@ -244,14 +261,7 @@ fn load_files(
 ) -> Result<Vec<(String, Vec<u8>)>, LoadError> {
     let mut total_bytes = source.bytes.len() as u64;
     let files = names.iter().enumerate().map(|(index, name)| {
-        let file_error = |problem| {
-            let place = Place {
-                source: source.name.to_owned(),
-                document: 1,
-                ..Place::default()
-            };
-            LoadError::for_field(place, format!("files[{index}]"), problem)
-        };
+        let file_error = |problem| field_error(source, &format!("files[{index}]"), problem);
         let content = loader(name).map_err(|reason| {
             file_error(Problem::File {
                 name: name.clone(),
@@ -271,7 +281,7 @@ fn read_files(
     file: &mut ScenarioFile,
     listed: &[(String, Vec<u8>)],
 ) -> Result<(), LoadError> {
-    if let Some((name, _)) = listed.first().filter(|_| file.is_authored)
+    if let Some((name, _)) = listed.first().filter(|_| file.start == Start::Applied)
         && let Some(application) = read_listed(listed, DumpPolicy::Decline, context.limits)?
     {
         let objects = Value::from(application.objects);
@@ -293,7 +303,7 @@ fn read_files(
         let source = Source { name, bytes };
         read_listed_file(source, context, &mut file.accumulator)?;
         // Manifests beside a dump are whole. The dump stays filtered, unless the scheduler needs its fields.
-        if !file.zones.is_empty() || file.is_authored && are_manifests(&[source]) {
+        if !file.zones.is_empty() || file.start == Start::Applied && are_manifests(&[source]) {
             let trees = super::read_trees(source, context.limits)?;
             file.manifests.extend(ListedManifest::all_in(trees.into()));
         }
@@ -328,98 +338,6 @@ fn add_import_notes(notes: &mut Vec<Note>, imported: &[ImportNote]) {
         }
     }
     notes.splice(0..0, added);
-}
-
-impl ScenarioFile {
-    /// Parses a scenario file. If a JSON file repeats a key, the file is parsed again without the overridden entries.
-    fn read(source: Source<'_>, context: &mut Context<'_>) -> Result<Self, LoadError> {
-        Self::read_rejecting_duplicate_keys(source, context).or_else(|error| {
-            if are_manifests(&[source]) && !has_section(source, "kubeloupe") && !super::is_short_form(source)
-            {
-                return Err(source_error(source.name, Problem::Manifests));
-            }
-            let has_duplicate_key =
-                matches!(&error.problem, Problem::Syntax(text) if text.starts_with("duplicate field"));
-            let bytes = &has_duplicate_key
-                .then(|| super::repeated_keys::blank_overridden_entries(source.bytes))
-                .flatten()
-                .ok_or(error)?;
-            Self::read_rejecting_duplicate_keys(Source { bytes, ..source }, context)
-        })
-    }
-
-    fn read_rejecting_duplicate_keys(
-        source: Source<'_>,
-        context: &mut Context<'_>,
-    ) -> Result<Self, LoadError> {
-        let mut file = ScenarioFile::default();
-        file.accumulator = read_document(source, context, &mut |input| {
-            // Read each top-level key as a `ScenarioField`.
-            Variants(None, &mut |_, field| file.apply_field(field)).read(input)
-        })?;
-        file.manifests = read_manifests(source, context.limits, &mut file.actions);
-        Ok(file)
-    }
-
-    fn apply_field(&mut self, field: ScenarioField) -> Result<(), ReadError> {
-        match field {
-            ScenarioField::Kubeloupe(()) => self.has_format_version = true,
-            ScenarioField::Title(title) => self.title = title,
-            ScenarioField::Kubernetes(minor) => self.version_choice.minor = Some(minor),
-            ScenarioField::Switches(switches) => self.version_choice.switches.extend(without_nulls(switches)),
-            ScenarioField::FeatureGates(gates) => self.version_choice.gates.extend(without_nulls(gates)),
-            ScenarioField::Seed(seed) => self.seed = seed,
-            ScenarioField::Schedule(schedule) => self.schedule = Some(schedule),
-            ScenarioField::StepByRequest(enabled) => self.config.steps_by_request = enabled == Some(true),
-            ScenarioField::Controllers(names) => self.controllers = Some(names),
-            ScenarioField::Snapshot(snapshot) => self.is_snapshot = snapshot == Some(true),
-            ScenarioField::Resume(_resume) => {}
-            ScenarioField::Settle(settle) => self.should_settle = settle,
-            ScenarioField::Authored(authored) => self.is_authored = authored == Some(true),
-            ScenarioField::GeneratedNames(names) => self.replaced_names.extend(names),
-            ScenarioField::Flags(flags) => self.flags.push(flags),
-            ScenarioField::Latency(latency) => {
-                set_if_some(&mut self.config.latency.watch, latency.watch);
-                set_if_some(&mut self.config.latency.api, latency.api);
-                set_if_some(&mut self.config.latency.pod_start, latency.pod_start.map(Some));
-            }
-            ScenarioField::Finalizers(finalizers) => {
-                let controllers = &mut self.config.finalizer_controllers;
-                for (name, delay) in finalizers {
-                    controllers.retain(|(existing, _)| *existing != name);
-                    controllers.push((name, delay));
-                }
-                check_limit(Limit::Finalizers, controllers.len())?;
-            }
-            ScenarioField::Kinds(kinds) => self.kinds.extend(kinds),
-            ScenarioField::UnsyncedMonitors(monitors) => self.unsynced_monitors.extend(monitors),
-            ScenarioField::GarbageCollector(settings) => {
-                self.ignored_resources.extend(settings.ignored_resources);
-                set_if_some(
-                    &mut self.config.absent_owner_cache_size,
-                    settings.absent_owner_cache_size,
-                );
-            }
-            // `read_document` collects the objects.
-            ScenarioField::Objects(()) => {}
-            ScenarioField::Generate(topology) => self.generated_topology = Some(topology),
-            ScenarioField::Zones(zones) => self.zones = super::zones::read(&zones).map_err(fail)?,
-            ScenarioField::Nodes(settings) => settings.apply(&mut self.config),
-            ScenarioField::Files(names) => self.files.extend(names),
-            ScenarioField::Assume(assume) => self.should_assume = assume == Some(true),
-            ScenarioField::Imported(notes) => {
-                self.imported = serde_json::from_value(notes).map_err(|_| fail(Problem::InvalidImported))?
-            }
-            ScenarioField::Actions(actions) => self.actions.extend(actions),
-            ScenarioField::Until(until) => self.until = Some(until),
-            ScenarioField::MaxSteps(steps) => self.max_steps = steps,
-            ScenarioField::Expect(expect) => self.expectations.extend(expect.objects),
-            ScenarioField::Tree(_) | ScenarioField::Steps(_) => self.is_short_form = true,
-            // `kubeloupe_engine::lesson` and `kubeloupe_puzzle` read these.
-            ScenarioField::Lesson(_) | ScenarioField::Puzzle(_) => {}
-        }
-        Ok(())
-    }
 }
 
 /// Drops the settings whose value is `null`, so that they keep the Kubernetes version's default.

@@ -22,6 +22,7 @@ pub fn keywords() -> impl Iterator<Item = &'static str> {
         accepted_names(PatchType::deserialize),
         SUBRESOURCES,
         accepted_names(PolicyDef::deserialize),
+        accepted_names(super::Start::deserialize),
         accepted_names(ScheduleDef::deserialize),
         accepted_names(Expect::deserialize),
         accepted_names(DraftExpectation::deserialize),

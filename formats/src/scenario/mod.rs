@@ -1,10 +1,10 @@
-//! Scenario files, version `kubeloupe/v1`: a cluster, timed actions on it, and the expected outcome.
+//! Scenario files: a cluster, timed actions on it, and the expected outcome.
 
 mod action;
 mod amend;
 #[doc(hidden)]
 pub mod application;
-mod authored;
+mod applied;
 mod derive;
 mod drain;
 mod duration;
@@ -17,19 +17,21 @@ mod generate;
 mod initial_object;
 mod keywords;
 mod late_binding;
-mod manifests;
 mod node_fault;
 mod node_settings;
+mod parsed;
 #[doc(hidden)]
 pub mod pod_names;
 mod read;
-mod repeated_keys;
 mod resolve;
 mod schema;
 mod settle;
-mod short;
+mod start;
 mod step;
 mod tree;
+#[doc(hidden)]
+pub mod v1;
+mod value;
 #[doc(hidden)]
 pub mod zones;
 
@@ -58,18 +60,18 @@ pub mod internal {
     pub use super::amend::with_actions;
     pub use super::duration::parse_duration;
     pub use super::expectation::{Comparison, Expectation, Operator};
-    pub use super::file::read_with_assumptions;
     pub use super::generate::Topology;
     pub use super::initial_object::read_initial_object;
     pub use super::keywords::keywords;
     pub use super::late_binding::{active_pods, resolve_action};
+    pub use super::parsed::{ParsedScenario, locate_in_tree, read_expanded, read_with_assumptions};
     pub use super::read::{read_action, read_actions, read_scenario_as, read_unresolved_action};
-    pub use super::short::{
-        conflicting_finalizer, expand_created, has_commands, is_command, is_short_form, locate_in_tree,
-        read_expanded,
-    };
+    pub use super::start::Start;
     pub use super::step::{NextStep, ScenarioProgress, next_step};
-    pub use super::tree::{has_section, locate, read_tree, read_trees};
+    pub use super::tree::{
+        conflicting_finalizer, expand_created, has_commands, has_tree_or_steps, is_command,
+    };
+    pub use super::value::{has_section, locate, read_tree, read_trees};
     pub use crate::result::run::ScenarioRun;
 }
 
@@ -176,10 +178,10 @@ pub type Loader<'l> = &'l mut dyn FnMut(&str) -> Result<Vec<u8>, String>;
 
 /// Reads a scenario file and the files that it lists.
 pub fn read_scenario(source: Source<'_>, loader: Loader<'_>, limits: Limits) -> Result<Scenario, LoadError> {
-    file::read(source, loader, limits, &VersionChoice::default())
+    read_scenario_as(source, loader, limits, &VersionChoice::default())
 }
 
 /// The files that a scenario lists, for a caller that must fetch them before reading it.
 pub fn files_needed(source: Source<'_>, limits: Limits) -> Result<Vec<String>, LoadError> {
-    file::files_needed(source, limits)
+    ParsedScenario::parse(source, limits)?.files()
 }

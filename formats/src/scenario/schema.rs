@@ -1,10 +1,9 @@
 //! The top-level fields of a scenario file.
 
-use super::Until;
 use super::action::{DraftAction, OneAction};
 use super::derive::{
     Entries, ListOf, Record, check_limit, deserialize_record, fail, read_record, readers, with_context,
-    with_state, wrong_type,
+    wrong_type,
 };
 use super::expectation::Expect;
 use super::fault::Monitor;
@@ -15,7 +14,7 @@ use super::fields::{
 use super::flags::Flags;
 use super::generate::{Generate, Topology};
 use super::node_settings::NodeSettings;
-use crate::dump::Document;
+use super::{Start, Until};
 use crate::error::{Expected, Vocabulary};
 use crate::input::{ReadError, Seed, Token};
 use crate::limits::Limit;
@@ -26,8 +25,7 @@ use kubeloupe_core::sim::Schedule;
 use kubeloupe_core::versions::{Gate, Switch};
 use serde::Deserialize;
 
-/// One top-level field and its value. This is not a struct, because a JSON file can repeat a field such as `actions` to
-/// extend it.
+/// One top-level field and its value.
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub(super) enum ScenarioField {
@@ -44,13 +42,10 @@ pub(super) enum ScenarioField {
     StepByRequest(#[serde(with = "OptionalBool")] Option<bool>),
     Controllers(#[serde(with = "Controllers")] Vec<Keyword>),
     /// Whether the objects are a dump of a running cluster.
-    Snapshot(#[serde(with = "OptionalBool")] Option<bool>),
-    /// Whether a dump follows the rules of an authored cluster from its first action on.
-    Resume(#[serde(with = "OptionalBool")] Option<bool>),
-    /// Whether the objects are applied to an empty cluster in which all controllers run, as in a figure or a drawing.
-    Authored(#[serde(with = "OptionalBool")] Option<bool>),
+    Snapshot(#[serde(with = "Flag")] ()),
+    Start(#[serde(with = "StartName")] ()),
     /// Whether the controllers create missing objects, such as a Deployment's pods, before the scenario starts.
-    Settle(#[serde(with = "OptionalBool")] Option<bool>),
+    Settle(#[serde(with = "Flag")] ()),
     /// The name that an object gets instead of each generated one.
     GeneratedNames(#[serde(with = "Replacements")] Vec<(Name, Name)>),
     Flags(#[serde(deserialize_with = "deserialize_record")] Flags),
@@ -61,22 +56,23 @@ pub(super) enum ScenarioField {
     /// The kinds that the garbage collector cannot list from the start, so that their monitors do not sync.
     UnsyncedMonitors(#[serde(with = "Monitors")] Vec<Monitor>),
     GarbageCollector(#[serde(deserialize_with = "deserialize_record")] CollectorSettings),
-    Objects(#[serde(with = "Objects")] ()),
+    /// The reader of dumps reads these.
+    Objects(serde::de::IgnoredAny),
     /// The size of a cluster to generate.
     Generate(#[serde(with = "Generate")] Topology),
-    /// The zones whose Nodes an authored cluster gets.
+    /// The zones whose Nodes an applied cluster gets.
     Zones(serde_json::Value),
     Nodes(#[serde(deserialize_with = "deserialize_record")] NodeSettings),
     Files(#[serde(with = "FileNames")] Vec<String>),
     /// Whether the scenario gets what its objects refer to and lack.
-    Assume(#[serde(with = "OptionalBool")] Option<bool>),
+    Assume(#[serde(with = "Flag")] ()),
     /// What was skipped and assumed when the objects were read from manifests.
     Imported(serde_json::Value),
     Actions(#[serde(with = "Actions")] Vec<DraftAction>),
     Until(#[serde(with = "EndCondition")] Until),
     MaxSteps(#[serde(with = "Steps")] Option<u64>),
     Expect(#[serde(deserialize_with = "deserialize_record")] Expect),
-    /// This and `steps` belong to the short form, which is read again after it is expanded.
+    /// This and `steps` are expanded into other fields.
     Tree(serde::de::IgnoredAny),
     Steps(serde::de::IgnoredAny),
     /// Read by `kubeloupe_engine::lesson`.
@@ -152,7 +148,7 @@ impl Record for DeclaredKind {
 }
 
 readers! {
-    FormatVersion(input) -> () { read_with_parser(input, Expected::FormatVersion, |text| (text == "v1").then_some(())) }
+    FormatVersion(input) -> () { read_with_parser(input, Expected::FormatVersion, |text| (text == "v2").then_some(())) }
     Minor(input) -> u32 { Scalar(&minor_from_token).read(input) }
     Switches(input) -> Vec<(Switch, Option<bool>)> {
         Entries { key: |name, _| parse_switch(name).map_err(fail), value: &OptionalBool }.read(input)
@@ -178,13 +174,9 @@ readers! {
     Monitors(input) -> Vec<Monitor> { ListOf(&OneMonitor, Limit::Actions).read(input) }
     CacheSize(input) -> u32 { super::fields::read_integer(input, 1) }
     OneMonitor(input) -> Monitor { read_record(input) }
-    Objects(input) -> () { ListOf(&OneObject, Limit::Objects).read(input).map(drop) }
-    OneObject(input) -> () {
-        with_state(|context, objects| {
-            objects.count = objects.count.saturating_add(1);
-            Document::for_list_element(context, &mut objects.accumulator, objects.count).read(input)
-        })
-    }
+    StartName(input) -> () { read_variant(input, Vocabulary::Start, |name| Start::deserialize(name)).map(drop) }
+    /// A Boolean that is needed before the types are read, and is only checked here.
+    Flag(input) -> () { OptionalBool::read(input).map(drop) }
     FileNames(input) -> Vec<String> { ListOf(&PlainString, Limit::Actions).read(input) }
     Actions(input) -> Vec<DraftAction> { ListOf(&OneAction, Limit::Actions).read(input) }
     EndCondition(input) -> Until { Scalar(&until_from_token).read(input) }

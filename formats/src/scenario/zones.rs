@@ -1,4 +1,4 @@
-//! The `zones` field, which provides an authored cluster with Nodes.
+//! The `zones` field, which provides an applied cluster with Nodes.
 
 use crate::error::Problem;
 use kubeloupe_core::apiserver::internal::NameForm;

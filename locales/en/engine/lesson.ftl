@@ -3,7 +3,7 @@
 lesson_file_too_large = The file is larger than { $max } KiB. Use fewer objects, or `generate`.
 lesson_file_packed = A lesson cannot be compressed. Decompress the file, and open it again.
 lesson_too_much_work = This lesson needs too much simulation. Each option, variant, slider value and solution runs the whole scenario again. Use fewer of them, fewer objects or nodes, or an earlier `until`.
-lesson_files_not_allowed = A lesson cannot load other files here. Put their content under `objects`, or compile an authored lesson with `kubeloupe figure`.
+lesson_files_not_allowed = A lesson cannot load other files here. Put their content under `objects`, or compile the lesson with `kubeloupe figure`, which loads the files of an applied cluster.
 lesson_invalid_field = { $detail }.
 lesson_unquoted_value = { $detail }. Put the value in quotes.
 lesson_unquoted_comma = Unknown field `{ $name }`. If it is part of a text that contains a comma, put the text in quotes.

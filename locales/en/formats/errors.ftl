@@ -96,7 +96,7 @@ error_expected_reference = an object reference such as `Pod shop/web-1`
 error_expected_comparison = a comparison such as `<= 40s`
 error_expected_waits_for = `finalizer NAME`, `kubelet`, `namespace content` or an object reference
 error_expected_version = a Kubernetes minor version such as 1.37
-error_expected_format_version = the scenario format version `v1`
+error_expected_format_version = the scenario format version `v2`
 error_expected_setting = a setting such as NAME=on or NAME=false
 
 ## Values of $category
@@ -105,6 +105,7 @@ error_vocabulary_controller = controller
 error_vocabulary_flag = flag
 error_vocabulary_outcome = fate
 error_vocabulary_schedule = schedule
+error_vocabulary_start = start
 error_vocabulary_policy = propagation policy
 error_vocabulary_fault = fault
 error_vocabulary_patch_type = patch type
@@ -148,8 +149,9 @@ error_tree_finalizer_times = Another line gives the finalizer { $name } a differ
 error_tree_existing_object = { $object } exists already, so its line only places the lines below it. Remove its marks, and use kubectl to change it.
 error_tree_nothing_new = Every object on these lines exists already, so nothing would be created. Name a new object, or wait until the old one is gone. To give an existing object an owner, add owner=Kind/name to its line.
 error_tree_too_large = A tree can have { $lines } lines and { $levels } levels, and stand for { $objects } objects. Make it smaller, or use "objects" or "generate".
-error_authored_snapshot = A cluster is either written by you or taken from a dump. Remove "authored" or "snapshot".
+error_start_of_snapshot = A cluster is either written by you or taken from a dump. Remove `{ $name }` or `snapshot`.
+error_removed_field = Version `v2` of the format has no field `{ $name }`, so remove it. By default, the objects are applied to an empty cluster. To load only the listed objects, write `start: listed`, and for a dump, write `snapshot: true`.
 error_invalid_zones = A cluster can have 1 to 26 zones, with at most 1,000 nodes in all. Write the number of zones, such as "zones: 3", or a mapping from each zone's name to its number of nodes.
 error_invalid_zone = The zone "{ $name }" is invalid. Give it a name of up to 58 letters, digits and hyphens, and either a number of nodes or a mapping with positive values for "nodes", "cpu" and "memory".
-error_zones_not_authored = Only an authored cluster can have "zones". Add "authored: true", or use "generate".
+error_not_applied = Only a cluster whose objects are applied can have `{ $name }`. Remove that field, or write `kubeloupe: v2` with neither `start: listed` nor `snapshot`.
 error_collection_as_key = syntax error: a key must be a string. If this file is a Helm template, render it with `helm template` first.

@@ -35,7 +35,6 @@ import_exported =
     }
 import_dump = The input is read as a dump of a cluster, because { $object } in { $file } has metadata.{ $field }. To apply objects as manifests, remove their uid, resourceVersion and timestamps.
 import_dump_by_uids = The input is read as a dump of a cluster, because every object has metadata.uid. To apply the objects as manifests, remove that field.
-import_not_authored = Only an authored cluster can have "assume". Add "authored: true".
 import_invalid_record = The field "imported" is damaged. kubeloupe writes it when it opens manifests, so remove it, or open them again.
 
 ## Assumptions

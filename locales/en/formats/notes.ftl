@@ -75,7 +75,7 @@ note_logs_skipped =
 ## Incomplete input
 
 note_manifests = Warning: the input is a manifest, not a dump of a cluster, so it lacks the pods and other objects that controllers would create. { $advice }
-note_manifests_advice = To apply it to an empty cluster, open it in the app, or write a scenario in the same folder with the line `files: [FILE]`. For `kubeloupe run`, add the lines `kubeloupe: v1` and `authored: true`, and any `actions`. For `kubeloupe figure`, add a line such as `steps: [kubectl: kubectl delete KIND/NAME -n NAMESPACE]`.
+note_manifests_advice = To apply it to an empty cluster, open it in the app, or write a scenario in the same folder with the line `files: [FILE]`. For `kubeloupe run`, add any `actions`. For `kubeloupe figure`, add a line such as `steps: [kubectl: kubectl delete KIND/NAME -n NAMESPACE]`.
 note_incomplete_input = Warning: the input is incomplete. This result covers only the objects that were read, and an owner that seems to be missing may exist.
 note_request_failed = a request failed, so objects may be missing: { $message }
 note_pages_missing = later pages of this list are missing. Run `kubectl get KIND -o json`, which reads all pages.

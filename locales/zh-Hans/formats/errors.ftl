@@ -88,13 +88,14 @@ error_expected_reference = 对象引用（例如 `Pod shop/web-1`）
 error_expected_comparison = 比较表达式（例如 `<= 40s`）
 error_expected_waits_for = 对象引用、`finalizer NAME`、`kubelet` 或 `namespace content`
 error_expected_version = 次要版本号（例如 1.37）
-error_expected_format_version = 场景格式版本 `v1`
+error_expected_format_version = 场景格式版本 `v2`
 error_expected_setting = 设置项（例如 NAME=on 或 NAME=false）
 
 error_vocabulary_controller = 控制器
 error_vocabulary_flag = 参数
 error_vocabulary_outcome = 结果（fate）
 error_vocabulary_schedule = 调度方式
+error_vocabulary_start = 启动方式
 error_vocabulary_policy = 传播策略
 error_vocabulary_fault = 故障
 error_vocabulary_patch_type = 补丁类型
@@ -136,8 +137,9 @@ error_tree_finalizer_times = 另一行为 Finalizer { $name } 指定了不同的
 error_tree_existing_object = { $object } 已经存在，因此这一行只用来确定其下各行的位置。请去掉它的标记，并用 kubectl 修改它。
 error_tree_nothing_new = 这些行中的对象都已存在，因此不会创建任何对象。请写出一个新对象，或者等旧对象消失。如果要给已有对象添加属主，请在它那一行加上 owner=Kind/name。
 error_tree_too_large = tree 最多可以有 { $lines } 行、{ $levels } 层，并代表 { $objects } 个对象。请将它缩小，或改用“objects”或“generate”。
-error_authored_snapshot = 集群要么由你编写，要么来自转储。请删除“authored”或“snapshot”。
+error_start_of_snapshot = 集群要么由你编写，要么来自转储。请删除 `{ $name }` 或 `snapshot`。
+error_removed_field = `v2` 版格式没有 `{ $name }` 字段，请删除它。默认情况下，对象会被应用到空集群。如果只想加载列出的对象，请写 `start: listed`；如果是转储，请写 `snapshot: true`。
 error_invalid_zones = 集群可以有 1 到 26 个可用区，节点总数最多为 1,000。请写出可用区的数量（例如“zones: 3”），或者写出各可用区名称到其节点数的映射。
 error_invalid_zone = 可用区“{ $name }”无效。名称最多由 58 个字母、数字和连字符组成；其值应为节点数，或者是“nodes”“cpu”和“memory”均为正值的映射。
-error_zones_not_authored = 只有编写的集群才能使用“zones”。请添加“authored: true”，或改用“generate”。
+error_not_applied = 只有通过应用对象得到的集群才能使用 `{ $name }`。请删除该字段，或写上 `kubeloupe: v2`，并且不使用 `start: listed` 和 `snapshot`。
 error_collection_as_key = 语法错误：键必须是字符串。如果这个文件是 Helm 模板，请先用 `helm template` 渲染它。

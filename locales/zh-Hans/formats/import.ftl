@@ -31,7 +31,6 @@ import_dump_without_nodes = 这些文件中的转储没有就绪的节点，因�
 import_exported = 有 { $count } 个对象是从集群导出的，其中包括 { $object }。它们会去掉状态，作为清单应用。
 import_dump = 输入被当作集群的转储读取，因为 { $file } 中的 { $object } 带有 metadata.{ $field }。要把对象作为清单应用，请删除它们的 uid、resourceVersion 和时间戳。
 import_dump_by_uids = 输入被当作集群的转储读取，因为每个对象都带有 metadata.uid。要把对象作为清单应用，请删除该字段。
-import_not_authored = 只有编写的集群才能使用“assume”。请添加“authored: true”。
 import_invalid_record = 字段“imported”已损坏。它是 kubeloupe 在打开清单时写入的，请删除它，或重新打开清单。
 
 ## Assumptions

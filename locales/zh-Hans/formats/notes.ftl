@@ -37,7 +37,7 @@ note_unrecognized_text_skipped = { $place }：跳过了 { $count } 行无法识�
 note_logs_skipped = { $place }：跳过了 { $count } 行 kubectl 消息或日志。
 
 note_manifests = 警告：输入是清单，而不是集群的转储，因此缺少控制器会创建的 Pod 和其他对象。{ $advice }
-note_manifests_advice = 要把它应用到空集群，请在应用中打开它，或在同一文件夹中编写一个含有 `files: [FILE]` 这一行的场景。用于 `kubeloupe run` 时，请再添加 `kubeloupe: v1` 和 `authored: true` 两行，以及所需的 `actions`。用于 `kubeloupe figure` 时，请再添加一行，例如 `steps: [kubectl: kubectl delete KIND/NAME -n NAMESPACE]`。
+note_manifests_advice = 要把它应用到空集群，请在应用中打开它，或在同一文件夹中编写一个含有 `files: [FILE]` 这一行的场景。用于 `kubeloupe run` 时，请再添加所需的 `actions`。用于 `kubeloupe figure` 时，请再添加一行，例如 `steps: [kubectl: kubectl delete KIND/NAME -n NAMESPACE]`。
 note_incomplete_input = 警告：输入不完整。此结果仅涵盖已读取的对象，看似缺失的属主可能实际存在。
 note_request_failed = 有请求失败，因此可能缺少对象：{ $message }
 note_pages_missing = 缺少此列表的后续分页。请运行 `kubectl get KIND -o json`，它会读取所有分页。

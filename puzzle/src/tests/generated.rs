@@ -20,9 +20,9 @@ fn the_published_schema_is_current() {
         "title": "kubeloupe puzzle",
         "description": "A scenario with a `puzzle` section. `kubeloupe run` checks its objects and programs.",
         "type": "object",
-        "required": ["kubeloupe", "kinds", "objects", "puzzle"],
+        "required": ["kinds", "objects", "puzzle"],
         "properties": {
-            "kubeloupe": { "const": "v1" },
+            "kubeloupe": { "const": "v2" },
             "kubernetes": true,
             "kinds": { "type": "array" },
             "objects": { "type": "array", "minItems": 1, "maxItems": 1 },

@@ -9,7 +9,7 @@ use kubeloupe_engine::{lens::Lens, scenario_file::ScenarioFile};
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::privacy::{Disclosure, Filter};
 use kubeloupe_formats::scenario::application::pack_folder;
-use kubeloupe_formats::scenario::internal::{is_short_form, locate};
+use kubeloupe_formats::scenario::internal::{has_tree_or_steps, locate};
 use kubeloupe_formats::scenario::{Loader, files_needed, read_scenario};
 use kubeloupe_formats::text::internal::describe_note;
 use kubeloupe_formats::text::{Lang, describe_error};
@@ -256,12 +256,12 @@ impl FigureHandle {
         let mut script = None;
         if is_lesson(source) {
             // Without its steps, a figure in the short form would show something else.
-            if is_short_form(source)
+            if has_tree_or_steps(source)
                 || files_needed(source, Limits::default()).is_ok_and(|files| files.is_empty())
             {
                 match Script::read(source, Some(lens)) {
                     Ok(read) => script = Some(read),
-                    Err(error) if is_lenient && !is_short_form(source) => {
+                    Err(error) if is_lenient && !has_tree_or_steps(source) => {
                         let (cause, line) = without_place(error, lang);
                         ignored_lesson =
                             Some(problem(&tr!(lang, authoring_lesson_invalid, cause = cause), line));

@@ -95,7 +95,7 @@ pub(super) fn resolve(
     variants: &[VariantSpec],
     cursors: Vec<Cursor>,
     has_challenge: bool,
-    is_short_form: bool,
+    has_tree_or_steps: bool,
 ) -> Result<ResolvedSteps, LessonError> {
     let mut resolver = Resolver {
         base,
@@ -114,7 +114,7 @@ pub(super) fn resolve(
     };
     let exits = match specs {
         Some(specs) => resolver.add_steps("lesson.steps", specs, state)?,
-        None if is_short_form => {
+        None if has_tree_or_steps => {
             let exits =
                 resolver.add_generated_scenes("lesson", Extent::Start, None, &mut state, Vec::new())?;
             match base.actions().is_empty() {

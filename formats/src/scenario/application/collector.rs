@@ -11,7 +11,7 @@ use crate::input::{
 };
 use crate::limits::Limit;
 use crate::manifest::{kinds, redact_secrets_in};
-use crate::scenario::tree::locate;
+use crate::scenario::value::locate;
 use serde::Deserialize;
 use serde_json::{Value, json};
 

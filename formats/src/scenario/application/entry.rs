@@ -8,7 +8,7 @@ use crate::input::{Context, Source};
 use crate::limits::Limits;
 use crate::manifest::review::{FaultKind, field_faults, has_removed_version};
 use crate::manifest::{check_new_spec, kinds};
-use crate::scenario::tree::{locate, read_tree};
+use crate::scenario::value::{locate, read_tree};
 use kubeloupe_core::apiserver::internal::NameForm;
 use kubeloupe_core::versions::DEFAULT_MINOR;
 use serde_json::{Value, json};

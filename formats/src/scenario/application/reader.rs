@@ -337,8 +337,8 @@ impl Application {
         remove(file, "", &["files"]);
         let has_real_nodes =
             (self.imported.iter()).any(|note| matches!(note, ImportNote::DumpNodes { nodes: 1.., .. }));
-        if has_real_nodes && file["nodes"].is_null() {
-            file["nodes"] = json!({ "zonalVolumes": true });
+        if has_real_nodes && file["nodes"]["zonalVolumes"].is_null() {
+            file["nodes"]["zonalVolumes"] = true.into();
         }
         append(file, "objects", self.objects);
         add_notes(file, self.imported);

@@ -13,9 +13,9 @@ pub struct CreatedPod {
     /// The name that it has in the run.
     pub shown_name: String,
     /// The generated name, which `generatedNames` may have replaced.
-    pub(super) name: String,
-    pub(super) resource_version: u64,
-    pub(super) newer_writes: u64,
+    pub(in crate::scenario) name: String,
+    pub(in crate::scenario) resource_version: u64,
+    pub(in crate::scenario) newer_writes: u64,
 }
 
 impl CreatedPod {

@@ -6,24 +6,20 @@
 //! No other code needs to know about either form.
 
 mod created;
-mod released;
-mod words;
+pub(super) mod words;
 
 pub use created::CreatedPod;
-pub(crate) use released::ApproximatedName;
 
+use super::v1::{ApproximatedName, Binding, ReleasedNames, has_released_names};
 use super::{ExpectedWait, NextStep, Scenario, ScenarioProgress, next_step};
 use crate::dump::Note;
 use crate::error::WarningKind;
-use released::{Binding, Release, ReleasedNames, is_released_name};
 use serde_json::{Value, json};
-use std::cmp::{Ordering, Reverse};
+use std::cmp::Reverse;
 use words::{is_reference, rewrite_words};
 
 /// Each run of a figure gets at least one step further, and a figure has at most this many steps.
 const MAX_RUNS: usize = 100;
-/// If a file fails with the Pod that is nearest to a released name, this many other Pods are tried.
-const MAX_OTHER_PODS: usize = 3;
 /// The steps that all trial runs of a scenario may take together.
 const MAX_STEPS: u64 = 1_000_000;
 
@@ -40,7 +36,7 @@ pub struct Trial<T> {
     pub pods: Vec<CreatedPod>,
 }
 
-/// Whether [`resolve`] can change a file in the long form.
+/// Whether [`resolve`] can change an expanded file.
 pub fn needs_resolving(file: &Value) -> bool {
     let mut has_reference = false;
     rewrite_words(file, &mut |word| {
@@ -50,25 +46,21 @@ pub fn needs_resolving(file: &Value) -> bool {
     has_reference || has_released_names(file)
 }
 
-/// Whether a file in the long form names a Pod as release 0.1.2 or 0.1.3 did.
-pub fn has_released_names(file: &Value) -> bool {
-    ReleasedNames::of(file, false).is_some()
+/// Returns the result of `run` for the resolved form of an expanded file. A name that stands for no Pod is left as it is.
+pub fn resolve<T>(file: &Value, run: &mut dyn FnMut(&Value) -> Trial<T>) -> (T, Vec<ApproximatedName>) {
+    resolve_with(file, ReleasedNames::of_file(file), run)
 }
 
-/// Returns the result of `run` for the resolved form of a file in the long form. A name that stands for no Pod is left
-/// as it is. `is_released` says that an earlier release wrote the file, even if it has no released name.
-pub fn resolve<T>(
+fn resolve_with<T>(
     file: &Value,
-    is_released: bool,
+    released: Option<ReleasedNames>,
     run: &mut dyn FnMut(&Value) -> Trial<T>,
 ) -> (T, Vec<ApproximatedName>) {
-    let released = ReleasedNames::of(file, is_released);
-    let bind = |pods: &[CreatedPod], guess| released.as_ref().map(|names| names.bind(pods, guess));
-    let mut resolve_as = |guess| {
-        let mut tried = vec![rewritten(file, &[], bind(&[], guess).as_ref())];
+    let mut run_until_stable = |bind: &dyn Fn(&[CreatedPod]) -> Option<Binding>| {
+        let mut tried = vec![rewritten(file, &[], bind(&[]).as_ref())];
         loop {
             let trial = run(&tried[tried.len() - 1]);
-            let binding = bind(&trial.pods, guess);
+            let binding = bind(&trial.pods);
             let next = rewritten(file, &trial.pods, binding.as_ref());
             if tried.len() > MAX_RUNS || tried.contains(&next) {
                 return (trial, binding.unwrap_or_default());
@@ -76,32 +68,11 @@ pub fn resolve<T>(
             tried.push(next);
         }
     };
-
-    let mut release = Release::V0_1_3;
-    let mut best = resolve_as((release, 0));
-    // A file does not say which release it was written for, so the one that explains it best is taken.
-    let may_be_older =
-        released.is_some() && !is_released && best.0.pods.iter().any(|pod| pod.newer_writes > 0);
-    let is_certain = best.0.is_valid
-        && bind(&best.0.pods, (Release::V0_1_2, 0)).is_none_or(|other| other.distance > best.1.distance);
-    if may_be_older && !is_certain {
-        let older = resolve_as((Release::V0_1_2, 0));
-        let rank = |(trial, binding): &(Trial<T>, Binding)| {
-            (binding.distance > 0, !trial.is_valid, binding.distance)
-        };
-        match rank(&older).cmp(&rank(&best)) {
-            Ordering::Less => (best, release) = (older, Release::V0_1_2),
-            Ordering::Equal => best.1.doubt_differences_from(&older.1),
-            Ordering::Greater => {}
-        }
-    }
-    if !best.0.is_valid && best.1.distance > 0 {
-        let mut others = (1..=MAX_OTHER_PODS).map(|rank| resolve_as((release, rank)));
-        best = others
-            .find(|other| other.0.is_valid && other.1.distance > 0)
-            .unwrap_or(best);
-    }
-    (best.0.result, best.1.approximated())
+    let (trial, binding) = match released {
+        Some(names) => names.best_binding(&mut |bind| run_until_stable(&|pods| Some(bind(pods)))),
+        None => run_until_stable(&|_| None),
+    };
+    (trial.result, binding.approximated())
 }
 
 /// The file with the names of `pods` in place of its references, and with the released names that they keep.
@@ -132,8 +103,8 @@ fn rewritten(file: &Value, pods: &[CreatedPod], binding: Option<&Binding>) -> Va
     file
 }
 
-/// Whether an action or an expectation has a reference, or what can be a released name.
-pub(super) fn has_unresolved_name(scenario: &Scenario) -> bool {
+/// The names of the objects that the actions and the expectations are about.
+fn mentioned_names(scenario: &Scenario) -> impl Iterator<Item = &str> {
     let names = &scenario.cluster.names;
     let targets = scenario
         .actions
@@ -148,26 +119,26 @@ pub(super) fn has_unresolved_name(scenario: &Scenario) -> bool {
             .chain([&expectation.object])
             .map(|object| object.name.as_str())
     });
-    let generated = &scenario.cluster.contents.generated;
-    let may_be_released = generated.replacements.is_empty();
-    targets
-        .chain(expected)
-        .any(|name| is_reference(name) || may_be_released && is_released_name(name))
+    targets.chain(expected)
 }
 
-/// Like [`resolve`], for a scenario that `read` parses. Each approximated name becomes one of its notes.
+/// Like [`resolve`], for a scenario that `read` loads. Each approximated name becomes one of its notes. `is_released`
+/// says that an earlier release wrote the file, even if it has no released name.
 pub fn resolve_scenario<E>(
     file: &Value,
     is_released: bool,
     read: &mut dyn FnMut(&Value) -> Result<Scenario, E>,
 ) -> Result<Scenario, E> {
-    if !is_released && !needs_resolving(file) {
-        return read(file);
+    let written = read(file)?;
+    let released = ReleasedNames::of_scenario(file, &written, mentioned_names(&written), is_released);
+    if released.is_none() && !mentioned_names(&written).any(is_reference) {
+        return Ok(written);
     }
+    drop(written);
     let mut steps_left = MAX_STEPS;
     // Released names had no such limit.
-    let limits_growth = ReleasedNames::of(file, is_released).is_none();
-    let (scenario, approximated) = resolve(file, is_released, &mut |file| {
+    let limits_growth = released.is_none();
+    let (scenario, approximated) = resolve_with(file, released, &mut |file| {
         let result = read(file);
         let pods = result
             .as_ref()

@@ -6,7 +6,7 @@ use serde_json::Value;
 const FIELDS: [&str; 3] = ["actions", "expect", "lesson"];
 
 /// A run of the characters that a name or a reference can have.
-pub(super) struct Word<'a> {
+pub(in crate::scenario) struct Word<'a> {
     pub text: &'a str,
     /// The path of its field.
     pub field: &'a str,
@@ -18,7 +18,7 @@ pub(super) struct Word<'a> {
 
 impl Word<'_> {
     /// Whether it is written as `NAMESPACE/name`, and whether its surroundings name that namespace.
-    pub(super) fn evidence_for(&self, namespace: &str) -> [bool; 2] {
+    pub(in crate::scenario) fn evidence_for(&self, namespace: &str) -> [bool; 2] {
         let qualifier = self
             .before
             .strip_suffix('/')
@@ -36,13 +36,13 @@ fn namespace_flag(command: &str) -> Option<&str> {
 
 type Rewriter<'r> = &'r mut dyn FnMut(&Word<'_>) -> Option<String>;
 
-pub(super) fn is_reference(word: &str) -> bool {
+pub(in crate::scenario) fn is_reference(word: &str) -> bool {
     word.split_once('@')
         .is_some_and(|(workload, number)| !workload.is_empty() && number.parse::<u32>().is_ok())
 }
 
 /// A copy of the file in which each word is replaced with what `rewrite` returns for it, if anything.
-pub(super) fn rewrite_words(file: &Value, rewrite: Rewriter<'_>) -> Value {
+pub(in crate::scenario) fn rewrite_words(file: &Value, rewrite: Rewriter<'_>) -> Value {
     let mut file = file.clone();
     for field in FIELDS {
         if let Some(value) = file.get_mut(field) {

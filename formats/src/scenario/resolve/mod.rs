@@ -247,7 +247,7 @@ pub(super) fn resolve_entry(
     let cluster = world.cluster_mut();
     if let Some(mut authorship) = cluster.contents_mut().authorship.take() {
         actions.iter().for_each(|timed_action| {
-            super::authored::add_target(&mut authorship, cluster, &timed_action.action)
+            super::applied::add_target(&mut authorship, cluster, &timed_action.action)
         });
         cluster.contents_mut().authorship = Some(authorship);
     }

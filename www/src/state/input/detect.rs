@@ -8,7 +8,7 @@ use kubeloupe_core::versions::SUPPORTED_MINORS;
 use kubeloupe_formats::input::Source as Text;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::scenario::files_needed;
-use kubeloupe_formats::scenario::internal::is_short_form;
+use kubeloupe_formats::scenario::internal::has_tree_or_steps;
 use kubeloupe_formats::versions::parse_minor;
 use serde_json::Value;
 
@@ -100,7 +100,7 @@ pub(super) fn is_scenario_text(name: &str, text: &str) -> bool {
     /// The limit of a lesson. It also spares searching a large dump.
     const MAX_SHORT_FORM_BYTES: usize = 256 * 1024;
     let bytes = text.as_bytes();
-    if bytes.len() <= MAX_SHORT_FORM_BYTES && is_short_form(kubeloupe_formats::Source { name, bytes }) {
+    if bytes.len() <= MAX_SHORT_FORM_BYTES && has_tree_or_steps(kubeloupe_formats::Source { name, bytes }) {
         return true;
     }
     let says = |line: &str| {

@@ -4,7 +4,7 @@ use super::detect::is_scenario_text;
 use super::{Input, Inputs};
 use kubeloupe_engine::lesson;
 use kubeloupe_formats::input::Source;
-use kubeloupe_formats::scenario::internal::is_short_form;
+use kubeloupe_formats::scenario::internal::has_tree_or_steps;
 use kubeloupe_puzzle::is_puzzle;
 use serde::Serialize;
 use serde_json::Value;
@@ -72,7 +72,7 @@ pub fn classify(file: &Input) -> OpenedFile<'_> {
         let has_section = || text.contains("\nlesson:") || lesson::is_lesson(source);
         (
             Format::Other,
-            is_scenario_text(name, &text) && (mentions_lesson && has_section() || is_short_form(source)),
+            is_scenario_text(name, &text) && (mentions_lesson && has_section() || has_tree_or_steps(source)),
         )
     };
     OpenedFile {

@@ -33,7 +33,7 @@ fn kind_and_name(manifest: &Value) -> String {
     format!("{} {}", text(&manifest["kind"]), name_of(manifest))
 }
 
-/// Adds the assumptions to an authored scenario that lists all its objects, in place of its field `assume`.
+/// Adds the assumptions to an applied scenario that lists all its objects, in place of its field `assume`.
 pub fn assume(file: &mut Value) {
     remove(file, "", &["assume"]);
     place_in_namespaces(file);

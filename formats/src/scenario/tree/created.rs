@@ -23,7 +23,8 @@ pub fn expand_created(
     let mut expansion = Expansion::new(&mut json!({
         "objects": Value::from_iter(existing.into_iter().chain(definitions.cloned())),
         "kinds": scenario["kinds"],
-        "authored": scenario["authored"] == true,
+        "start": scenario["start"],
+        "snapshot": scenario["snapshot"],
     }));
     (expansion.is_requested, expansion.default_namespace) = (true, default_namespace.into());
     let added = lines::parse(tree).and_then(|mut lines| -> Result<(), LineError> {

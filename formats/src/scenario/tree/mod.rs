@@ -1,4 +1,4 @@
-//! The short form of a scenario, which has `tree` or `steps`. It is expanded into the ordinary fields.
+//! Expands a scenario's `tree` into objects, and moves its `steps` into its `lesson` section.
 
 mod created;
 mod kinds;
@@ -8,8 +8,8 @@ mod steps;
 
 pub use created::expand_created;
 
-use super::application::{assume, place_in_namespaces};
-use super::tree::{has_section, locate, read_tree};
+use super::Start;
+use super::value::{has_section, locate, read_tree};
 use crate::error::{LoadError, Problem};
 use crate::input::Source;
 use crate::limits::Limits;
@@ -19,8 +19,8 @@ use kubeloupe_core::versions::DEFAULT_MINOR;
 use serde_json::{Value, json};
 pub use steps::is_command;
 
-/// Whether a file is a scenario in the short form. It can still be invalid.
-pub fn is_short_form(source: Source<'_>) -> bool {
+/// Whether a file is a scenario with `tree` or `steps`. It can still be invalid.
+pub fn has_tree_or_steps(source: Source<'_>) -> bool {
     let text = source.text();
     let source = Source {
         bytes: text.as_deref().map_or(source.bytes, str::as_bytes),
@@ -56,31 +56,32 @@ pub fn has_commands(source: Source<'_>) -> Result<bool, LoadError> {
     Ok(lists.into_iter().flatten().flatten().any(is_command))
 }
 
-/// Like [`read_tree`], but a scenario in the short form is expanded.
-pub fn read_expanded(source: Source<'_>, limits: Limits) -> Result<Value, LoadError> {
-    expand(read_tree(source, limits)?, source)
+/// The lines of `tree` that have added objects.
+#[derive(Default)]
+pub(super) struct TreeLines(Vec<([Value; 3], usize)>);
+
+impl TreeLines {
+    /// For a field of the expanded `file` that belongs to an object of the tree, its path and line in `source`.
+    pub(super) fn locate(&self, source: Source<'_>, file: &Value, field: &str) -> Option<(String, u64)> {
+        let (index, rest) = field.strip_prefix("objects[")?.split_once(']')?;
+        let key = key_of(&file["objects"][index.parse::<usize>().ok()?]);
+        let (_, line) = self.0.iter().find(|(other, _)| *other == key)?;
+        Some((format!("tree{rest}"), line_in_file(source, *line)))
+    }
 }
 
-/// Expands the short form, and also `assume` unless some objects are still in `files`.
-pub(super) fn expand(mut file: Value, source: Source<'_>) -> Result<Value, LoadError> {
-    if file["assume"] != true || !file["files"][0].is_null() {
-        return expand_short_form(file, source);
-    }
-    // The short form would put them in `default`.
-    place_in_namespaces(&mut file);
-    let mut file = expand_short_form(file, source)?;
-    if file["authored"] == true {
-        assume(&mut file);
-    }
-    Ok(file)
+fn key_of(object: &Value) -> [Value; 3] {
+    let metadata = &object["metadata"];
+    [&object["kind"], &metadata["namespace"], &metadata["name"]].map(Value::clone)
 }
 
-fn expand_short_form(mut file: Value, source: Source<'_>) -> Result<Value, LoadError> {
+/// Replaces `tree` and `steps` with the fields that they stand for. `source` is the text of the `v2` value `file`.
+pub(super) fn expand(file: &mut Value, source: Source<'_>) -> Result<TreeLines, LoadError> {
     let Some(fields) = file
         .as_object_mut()
         .filter(|fields| fields.contains_key("tree") || fields.contains_key("steps"))
     else {
-        return Ok(file);
+        return Ok(TreeLines::default());
     };
     let (tree, steps) = (fields.remove("tree").unwrap_or_default(), fields.remove("steps"));
     let error = |field: &str, problem: Problem| {
@@ -92,7 +93,7 @@ fn expand_short_form(mut file: Value, source: Source<'_>) -> Result<Value, LoadE
     if steps.is_some() && !file["lesson"]["steps"].is_null() {
         return Err(error("steps", Problem::RepeatedKey("steps".into())));
     }
-    let mut expansion = Expansion::new(&mut file);
+    let mut expansion = Expansion::new(file);
     let created = steps::created_trees(steps.as_ref().unwrap_or(&file["lesson"]["steps"]));
     let added = lines::parse(tree.as_str().unwrap_or_default()).and_then(|mut lines| {
         expansion.resolve_kinds(&mut lines)?;
@@ -105,8 +106,13 @@ fn expand_short_form(mut file: Value, source: Source<'_>) -> Result<Value, LoadE
         error.place.line = line_in_file(source, index);
         return Err(error);
     }
-    expansion.write(&mut file, steps);
-    Ok(file)
+    let lines = expansion
+        .object_lines
+        .iter()
+        .zip(&expansion.objects[expansion.listed_count..]);
+    let lines = TreeLines(lines.map(|(&line, object)| (key_of(object), line)).collect());
+    expansion.write(file, steps);
+    Ok(lines)
 }
 
 /// The first line of `tree` that gives a finalizer another duration than an earlier line. One operator removes a
@@ -150,48 +156,12 @@ fn line_in_file(source: Source<'_>, index: usize) -> u64 {
     )
 }
 
-/// For a field of the expanded scenario that belongs to an object of `tree`, its path and line in the file.
-pub fn locate_in_tree(source: Source<'_>, field: &str) -> Option<(String, u64)> {
-    let (index, rest) = field.strip_prefix("objects[")?.split_once(']')?;
-    let (index, file) = (
-        index.parse::<usize>().ok()?,
-        read_tree(source, Limits::default()).ok()?,
-    );
-    let lines = lines::parse(
-        file["tree"]
-            .as_str()
-            .filter(|_| file["objects"][index].is_null())?,
-    )
-    .ok()?;
-    let object = &read_expanded(source, Limits::default()).ok()?["objects"][index];
-    let mut named = lines
-        .iter()
-        .filter(|line| object["metadata"]["name"] == line.name);
-    let line = named
-        .clone()
-        .find(|line| object["kind"] == line.kind)
-        .or(named.next());
-    Some((
-        format!("tree{rest}"),
-        line_in_file(source, line.map_or(0, |line| line.number)),
-    ))
-}
-
-/// Points an error in the expanded scenario at the file as it is written.
-pub(super) fn relocate(mut error: LoadError, source: Source<'_>) -> LoadError {
-    if error.place.source == source.name {
-        *error.place = locate(source, &error.field);
-        if let Some(place) = locate_in_tree(source, &error.field) {
-            (error.field, error.place.line) = place;
-        }
-    }
-    error
-}
-
 struct Expansion {
     /// Those under `objects`, and then those of `tree`.
     objects: Vec<Value>,
     listed_count: usize,
+    /// The index of the line that has added each object of `tree`.
+    object_lines: Vec<usize>,
     declared_kinds: Value,
     /// How many of `declared_kinds` the file declares or uses under `objects`.
     listed_kind_count: usize,
@@ -202,9 +172,9 @@ struct Expansion {
     default_namespace: String,
     /// Whether requests will create the objects, which must then be whole and have no status.
     is_requested: bool,
-    /// Whether the cluster is authored. Its workloads are then only drawn, and are
+    /// Whether the cluster is applied. Its workloads are then only drawn, and are
     /// completed when the cluster starts.
-    is_authored: bool,
+    is_applied: bool,
     has_nodes: bool,
     has_zones: bool,
     /// Has only the built-in kinds.
@@ -219,12 +189,13 @@ impl Expansion {
         }
         let mut expansion = Expansion {
             listed_count: objects.len(),
+            object_lines: Vec::new(),
             has_nodes: !file["generate"].is_null()
                 || !file["zones"].is_null()
                 || file["assume"] == true
                 || objects.iter().any(|object| object["kind"] == "Node"),
             has_zones: !file["generate"].is_null(),
-            is_authored: file["authored"].as_bool().unwrap_or(file["snapshot"] != true),
+            is_applied: Start::of(file) == Start::Applied,
             objects,
             declared_kinds: file["kinds"].take(),
             timed_finalizers: Vec::new(),
@@ -291,18 +262,14 @@ impl Expansion {
                 self.objects.push(json!({ "apiVersion": "v1", "kind": "Namespace", "metadata": { "name": name }, "spec": { "finalizers": ["kubernetes"] } }));
             }
         }
-        if self.is_authored {
-            set_default(file, "authored", json!(true));
-            if self.has_zones && file["generate"].is_null() {
-                set_default(&mut file["nodes"], "zonalVolumes", json!(true));
-            }
+        if self.is_applied && self.has_zones && file["generate"].is_null() {
+            set_default(&mut file["nodes"], "zonalVolumes", json!(true));
         }
-        set_default(file, "kubeloupe", json!("v1"));
         set_default(file, "lesson", json!({}));
         if self.needs_nodes_view(steps.as_ref().unwrap_or(&Value::Null)) {
             set_default(&mut file["lesson"], "view", json!("nodes"));
         }
-        if !self.is_authored
+        if !self.is_applied
             && (self.has_kind("StatefulSet") || self.has_kind("DaemonSet"))
             && file["lesson"]["view"].is_null()
         {

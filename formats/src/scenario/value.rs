@@ -1,9 +1,10 @@
-//! A scenario file as untyped data, for tools that rewrite it or read its `lesson` section.
+//! Reads a JSON or YAML file as untyped data, and finds the positions of its fields.
 
 use super::derive::read_document;
-use crate::error::{LoadError, Place};
+use crate::error::{LoadError, Place, Problem};
 use crate::input::{
-    Context, DocumentSink, Input, MapReader, ReadError, Seed, SeqReader, Source, Token, read_source,
+    Context, DocumentSink, Input, MapReader, ReadError, Seed, SeqReader, SerdeAdapter, Source, Token,
+    read_source,
 };
 use crate::limits::Limits;
 use kubeloupe_core::object::Names;
@@ -39,15 +40,28 @@ impl<'n> DocumentSink<'n> for Trees<'n> {
     }
 }
 
-/// The line of a field such as `expect.objects[2]`, or of its nearest parent if the field does not exist.
+/// The position of a field such as `expect.objects[2]`, or of its nearest parent if the field does not exist.
 pub fn locate(source: Source<'_>, field: &str) -> Place {
+    position(source, FailAt(field, None))
+}
+
+/// Gives an error that has only a field the position of that field in `source`.
+pub(super) fn with_position(mut error: LoadError, source: Source<'_>) -> LoadError {
+    let unknown_key = match &error.problem {
+        Problem::UnknownField { name, .. } => Some(name.as_str()),
+        Problem::UnknownWord { word, .. } => Some(word.as_str()),
+        _ => None,
+    };
+    *error.place = position(source, FailAt(&error.field, unknown_key));
+    error
+}
+
+fn position(source: Source<'_>, target: FailAt<'_>) -> Place {
     let mut names = Names::default();
     let mut context = Context::new(&mut names, Limits::default());
-    let error = read_document(source, &mut context, &mut |input| FailAt(field).read(input)).err();
-    Place {
-        source: source.name.to_owned(),
-        line: error.map_or(0, |error| error.place.line),
-        ..Place::default()
+    match read_document(source, &mut context, &mut |input| target.read(input)) {
+        Err(error) => *error.place,
+        Ok(()) => Place::of_document(source.name),
     }
 }
 
@@ -83,8 +97,10 @@ impl Seed for FindKey<'_> {
     }
 }
 
-/// Follows a field path and deliberately fails at its end, because the parsers report positions only for errors.
-struct FailAt<'p>(&'p str);
+/// Follows a field path and deliberately fails at its end, because the parsers report positions only for errors. If that
+/// field is a mapping, the second value can name the key at which to fail.
+#[derive(Clone, Copy)]
+struct FailAt<'p>(&'p str, Option<&'p str>);
 
 impl Seed for FailAt<'_> {
     type Value = ();
@@ -98,21 +114,41 @@ impl Seed for FailAt<'_> {
             && let Ok(index) = index.parse::<usize>()
             && (0..index).all(|_| matches!(list.next_element(), Ok(Some(IgnoredAny))))
         {
-            list.read(FailAt(rest))?;
+            list.read(FailAt(rest, self.1))?;
         }
         Err(ReadError::default())
     }
 
     fn mapping<'de>(self, mut map: impl MapReader<'de>) -> Result<(), ReadError> {
         let path = self.0.trim_start_matches('.');
+        if let ("", Some(key)) = (path, self.1) {
+            while let Ok(Some(())) = map.next_key_seed(SerdeAdapter(FailAtKey(key))) {
+                map.skip_value()?;
+            }
+        }
         while !path.is_empty()
             && let Some(key) = map.key()?
         {
             match path.strip_prefix(&*key) {
-                Some(rest) if rest.is_empty() || rest.starts_with(['.', '[']) => map.read(FailAt(rest))?,
+                Some(rest) if rest.is_empty() || rest.starts_with(['.', '[']) => {
+                    map.read(FailAt(rest, self.1))?
+                }
                 _ => map.skip_value()?,
             }
         }
         Err(ReadError::default())
+    }
+}
+
+struct FailAtKey<'k>(&'k str);
+
+impl Seed for FailAtKey<'_> {
+    type Value = ();
+
+    fn token(self, token: Token<'_>) -> Result<(), ReadError> {
+        match token {
+            Token::Text(key) if key == self.0 => Err(ReadError::default()),
+            _ => Ok(()),
+        }
     }
 }

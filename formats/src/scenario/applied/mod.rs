@@ -1,4 +1,4 @@
-//! Starts a cluster that a user wrote: a drawing, a `tree`, or manifests.
+//! Applies the objects that a user wrote to an empty cluster.
 
 mod drawn;
 mod objects;

@@ -46,6 +46,7 @@ impl Expansion {
                     Problem::TreeRepeated(format!("{}/{}", line.kind, line.name)),
                 ));
             }
+            self.record_line(line);
             scopes.push(scope);
             indexes.push(index);
         }
@@ -55,11 +56,18 @@ impl Expansion {
                 let result = self.apply_mark(line, index, scope, key, value);
                 result.map_err(|problem| (line.number, problem))?;
             }
+            self.record_line(line);
         }
-        if self.is_authored && !self.is_requested {
+        if self.is_applied && !self.is_requested {
             self.give_default_replicas(lines);
         }
         Ok(())
+    }
+
+    /// Attributes the newest objects to `line`.
+    fn record_line(&mut self, line: &Line<'_>) {
+        self.object_lines
+            .resize(self.objects.len() - self.listed_count, line.number);
     }
 
     /// If one workload of a kind creates its own Pods, those of that kind without dependents have one Pod each.
@@ -114,7 +122,7 @@ impl Expansion {
         {
             let is_blocking = line.marks.iter().all(|mark| mark.0 != "nonblocking");
             self.add_owner(index, owner, true, is_blocking);
-            if !self.is_authored || self.is_requested {
+            if !self.is_applied || self.is_requested {
                 self.count_replica(index);
             }
         }
@@ -157,7 +165,7 @@ impl Expansion {
         let (api_version, is_namespaced) = self.kind(kind)?;
         let app = if scope.app.is_empty() { name } else { &scope.app };
         let labels = json!({ "app": app });
-        let container = if self.is_authored {
+        let container = if self.is_applied {
             app.replace('.', "-")
         } else {
             app.to_owned()
@@ -179,7 +187,7 @@ impl Expansion {
                 }
                 // Without a node, a Pod would have no grace period.
                 let node = self.objects.iter().find(|object| object["kind"] == "Node");
-                let is_daemon = self.is_authored
+                let is_daemon = self.is_applied
                     && node.is_some()
                     && scope
                         .owner
@@ -212,7 +220,7 @@ impl Expansion {
                 if kind == "Job" {
                     (pod["restartPolicy"], object["spec"]["manualSelector"]) = (json!("Never"), json!(true));
                 }
-                if self.is_authored && !self.is_requested {
+                if self.is_applied && !self.is_requested {
                     pod.as_object_mut().and_then(|fields| fields.remove("containers"));
                 }
                 object["spec"]["selector"] = json!({ "matchLabels": labels });
@@ -368,7 +376,7 @@ impl Expansion {
                 }
                 ("metadata.finalizers".into(), json!(name), true)
             }
-            ("runs" | "exit" | "image", _, Some(_)) if self.is_authored => {
+            ("runs" | "exit" | "image", _, Some(_)) if self.is_applied => {
                 let mark = match (key, text) {
                     ("runs", "forever") => Some((RUN_TIME_ANNOTATION, text.to_owned())),
                     ("runs", _) => parse_duration(text)
@@ -450,7 +458,7 @@ impl Expansion {
         // The placeholder container mounts the ConfigMaps and Secrets that a mark gives to its Pod.
         if let Some(spec) = key
             .strip_suffix(".volumes")
-            .filter(|_| self.is_authored && index >= self.listed_count)
+            .filter(|_| self.is_applied && index >= self.listed_count)
             && let Some(container @ Value::Object(_)) =
                 field(&mut self.objects[index], spec).and_then(|spec| spec.pointer_mut("/containers/0"))
         {
