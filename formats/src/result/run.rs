@@ -205,8 +205,12 @@ impl<'s> ScenarioRun<'s> {
 
     /// Like [`Self::finish`], with the unfinished rollouts and the pods that cannot start.
     pub fn report(&self) -> RunReport {
-        let mut unfinished =
-            UnfinishedWork::of(&self.world, &self.owner_changes.entries, self.is_quiescent());
+        let mut unfinished = UnfinishedWork::of(
+            &self.scenario,
+            &self.world,
+            &self.owner_changes.entries,
+            self.is_quiescent(),
+        );
         unfinished.workloads = self.verdicts().map(|verdict| verdict.report()).collect();
         unfinished.workload_notes = self
             .survival
@@ -228,7 +232,7 @@ impl<'s> ScenarioRun<'s> {
     /// How each drain ends, the result of each workload, the reasons for surprising outcomes, and what else is unfinished.
     pub fn describe_unfinished(&self, lang: Lang) -> Vec<String> {
         let (world, is_quiescent) = (&self.world, self.is_quiescent());
-        let work = UnfinishedWork::of(world, &[], is_quiescent);
+        let work = UnfinishedWork::of(&self.scenario, world, &[], is_quiescent);
         let mut sentences = self.describe_drains(lang);
         sentences.extend(self.verdicts().map(|verdict| verdict.sentence(lang)));
         sentences.extend(self.survival.iter().flat_map(|survival| survival.notes(lang)));

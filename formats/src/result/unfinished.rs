@@ -6,8 +6,11 @@ use crate::diagnosis::UnfinishedRollout;
 use crate::forecast::{DrainReport, drain_reports};
 use crate::json::to_json;
 use crate::reference::key_display_name;
+use crate::scenario::Scenario;
+use crate::scenario::application::{Lack, find_lacks};
 use crate::survival::{Cause, WorkloadReport};
 use crate::text::Lang;
+use kubeloupe_core::Map;
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::analyse::internal::{Forecast, ForecastQuery, Impact};
 use kubeloupe_core::controllers::ControllerId;
@@ -47,6 +50,9 @@ pub struct UnfinishedWork {
     /// The ReplicaSets that have fewer pods than they want, if any.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) missing_pods: Vec<MissingPods>,
+    /// The workloads whose Pods are refused for lack of something that `assume` would supply.
+    #[serde(skip)]
+    pub(super) refused_workloads: Vec<Lack>,
     /// What a node failure or a drain did to each workload, with the worst first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(super) workloads: Vec<WorkloadReport>,
@@ -72,7 +78,7 @@ pub(crate) struct MissingPods {
 }
 
 fn missing_pods(world: &World) -> Vec<MissingPods> {
-    let mut counts = kubeloupe_core::Map::<_, usize>::default();
+    let mut counts = Map::<_, usize>::default();
     for object in world.api().objects().filter(|object| !object.meta.is_deleting()) {
         if let (Facts::Pod(pod), Some(owner)) =
             (&object.facts, kubeloupe_core::workloads::controller_of(object))
@@ -145,17 +151,41 @@ pub(crate) struct PendingPod {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     message: Option<String>,
     #[serde(skip)]
-    pub(crate) cause: Option<Cause>,
+    cause: Option<Cause>,
+    #[serde(skip)]
+    lack: Option<Lack>,
+}
+
+impl PendingPod {
+    /// What the cluster lacks, and whether `assume` would supply it.
+    pub(super) fn describe_cause(&self, lang: Lang) -> Option<String> {
+        let lack = self.lack.as_ref().map(|lack| lack.describe_cause(lang));
+        lack.or_else(|| Some(self.cause.as_ref()?.describe(lang)))
+    }
 }
 
 impl UnfinishedWork {
-    pub(super) fn of(world: &World, owner_changes: &[OwnerChange], quiescent: bool) -> Self {
+    pub(super) fn of(
+        scenario: &Scenario,
+        world: &World,
+        owner_changes: &[OwnerChange],
+        quiescent: bool,
+    ) -> Self {
         let name = |key| key_display_name(world.cluster(), key);
         let rollouts = world
             .unfinished_rollouts()
             .into_iter()
             .map(|rollout| UnfinishedRollout::of(world, rollout));
+        let rollouts = Vec::from_iter(rollouts);
         let pods = world.pending_pods();
+        let missing_pods = missing_pods(world);
+        let is_complete = rollouts.is_empty() && pods.is_empty() && missing_pods.is_empty();
+        let lacks = if is_complete {
+            Vec::new()
+        } else {
+            find_lacks(scenario, world)
+        };
+        let lacks_by_pod: Map<_, _> = lacks.iter().filter_map(|lack| Some((lack.pod?, lack))).collect();
         let missing = world.missing_requirements(&Vec::from_iter(pods.iter().map(|pod| pod.0)));
         let pods = pods.into_iter().zip(missing).map(|((pod, reason), missing)| {
             let (reason, claim) = match reason {
@@ -171,21 +201,24 @@ impl UnfinishedWork {
                 PendingReason::Other => ("other", None),
             };
             let missing = missing.filter(|_| claim.is_none());
-            let cause = missing.and_then(Cause::of_requirement);
-            PendingPod {
+            let mut pending = PendingPod {
                 reference: name(pod),
                 reason,
                 blocked_by: claim.map(name),
-                message: cause.as_ref().map(|cause| cause.describe(Lang::En)),
-                cause,
-            }
+                message: None,
+                cause: missing.and_then(Cause::of_requirement),
+                lack: lacks_by_pod.get(&pod).map(|&lack| lack.clone()),
+            };
+            pending.message = pending.describe_cause(Lang::En);
+            pending
         });
         UnfinishedWork {
-            unfinished_rollouts: rollouts.collect(),
+            unfinished_rollouts: rollouts,
             pending_pods: pods.collect(),
             workloads: Vec::new(),
             workload_notes: Vec::new(),
-            missing_pods: missing_pods(world),
+            missing_pods,
+            refused_workloads: lacks.iter().filter(|lack| lack.pod.is_none()).cloned().collect(),
             drains: drain_reports(&drain_impact(world, quiescent)),
             owner_changes: owner_changes.to_vec(),
         }

@@ -54,13 +54,8 @@ pub(super) fn describe_unfinished(
         }
     });
     let pending = work.pending_pods.iter().map(|pod| {
-        if let Some(cause) = &pod.cause {
-            return tr!(
-                lang,
-                unfinished_pod_lacks,
-                object = pod.reference,
-                cause = cause.describe(lang)
-            );
+        if let Some(cause) = pod.describe_cause(lang) {
+            return tr!(lang, unfinished_pod_lacks, object = pod.reference, cause = cause);
         }
         let blocker = pod.blocked_by.as_deref().unwrap_or_default();
         tr!(
@@ -76,6 +71,10 @@ pub(super) fn describe_unfinished(
         remaining,
         rollouts.collect(),
         missing.collect(),
+        work.refused_workloads
+            .iter()
+            .map(|lack| lack.describe(lang))
+            .collect(),
         pending.collect(),
     ];
     lists

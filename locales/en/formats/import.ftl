@@ -73,5 +73,7 @@ assumed_needed_by =
 
 unstarted_workload = { $object } starts with { $ready } of { $wanted } Pods ready. { $cause }
 unstarted_pending = { $cause } Change its manifest, or add what it needs.
+import_lack_cause = { $cause } Add `assume: true` to the scenario to supply what its objects refer to and lack.
+import_lack = { $object } cannot start. { $cause }
 unstarted_containers = A Pod still runs an init container, has a container that exits, or waits for a readiness gate. Type `kubectl describe pods` at the prompt to see which.
 unstarted_not_created = Its controller has not created the others. Type `kubectl get events` at the prompt to see whether they are refused.

@@ -61,5 +61,7 @@ assumed_needed_by = 有 { $count } 个对象需要这一项：{ $objects }。
 
 unstarted_workload = { $object } 开始时，{ $wanted } 个 Pod 中有 { $ready } 个就绪。{ $cause }
 unstarted_pending = { $cause }请修改它的清单，或补上它需要的东西。
+import_lack_cause = { $cause }在场景中添加 `assume: true`，即可补上其对象所引用但缺少的内容。
+import_lack = { $object } 无法启动。{ $cause }
 unstarted_containers = 有 Pod 仍在运行 Init 容器、其容器会退出，或在等待就绪门控。请在命令行中输入 `kubectl describe pods` 查看是哪一种。
 unstarted_not_created = 它的控制器还没有创建其余的 Pod。请在命令行中输入 `kubectl get events`，查看它们是否被拒绝。

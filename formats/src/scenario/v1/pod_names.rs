@@ -109,11 +109,7 @@ impl ReleasedNames {
         Self::of(file, &is_released_name, false)
     }
 
-    fn of(
-        file: &Value,
-        is_old: &dyn Fn(&str) -> bool,
-        is_released: bool,
-    ) -> Option<Self> {
+    fn of(file: &Value, is_old: &dyn Fn(&str) -> bool, is_released: bool) -> Option<Self> {
         if !file["generatedNames"].is_null() {
             return None;
         }
@@ -149,7 +145,8 @@ impl ReleasedNames {
         let first_write = Suffix::of_resource_version(versions.max().unwrap_or(0)).0;
         // The resourceVersions of a dump can be so high that its old names look like today's.
         let has_old_form = |name: &str| {
-            let follows_dump = |(_, suffix): (_, Suffix)| (first_write..first_write + MAX_WRITES).contains(&suffix.0);
+            let follows_dump =
+                |(_, suffix): (_, Suffix)| (first_write..first_write + MAX_WRITES).contains(&suffix.0);
             is_released_name(name) || first_write > 0 && Suffix::split(name).is_some_and(follows_dump)
         };
         let mut mentioned = mentioned.filter(|name| has_old_form(name)).peekable();
@@ -158,7 +155,8 @@ impl ReleasedNames {
         }
         let names = &scenario.cluster.names;
         let existing: Set<_> = scenario.objects.iter().map(|object| object.meta.name).collect();
-        let is_old = |name: &str| has_old_form(name) && !names.find(name).is_some_and(|name| existing.contains(&name));
+        let is_old =
+            |name: &str| has_old_form(name) && !names.find(name).is_some_and(|name| existing.contains(&name));
         (is_released || mentioned.any(is_old)).then(|| Self::of(file, &is_old, is_released))?
     }
 
