@@ -4,10 +4,12 @@ mod actions;
 mod manifests;
 mod node_faults;
 mod parsing;
+mod positions;
 mod rate_limit;
 mod reporting;
 mod running;
 mod unfinished;
+mod versions;
 mod writes;
 
 use crate::support::data_path;

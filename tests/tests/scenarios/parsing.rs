@@ -100,13 +100,13 @@ expect: {objects: []}
 fn errors_name_the_field_and_the_problem() {
     let header = "kubeloupe: v1\n";
     for (text, field, problem) in [
-        ("title: x\n".to_owned(), "", Problem::MissingField("kubeloupe")),
+        ("# empty\n".to_owned(), "", Problem::MissingField("objects")),
         (
-            "kubeloupe: v2\n".to_owned(),
+            "kubeloupe: v3\n".to_owned(),
             "kubeloupe",
             Problem::Unreadable {
                 expected: Expected::FormatVersion,
-                text: "v2".to_owned(),
+                text: "v3".to_owned(),
             },
         ),
         (format!("{header}---\n{header}"), "", Problem::SecondDocument),
@@ -286,17 +286,14 @@ fn unknown_fields_and_values_get_a_suggestion() {
 }
 
 #[test]
-fn names_are_interned_in_file_order_and_secrets_are_skipped() {
+fn values_of_secrets_are_skipped() {
     let scenario = read(
         "kubeloupe: v1
 actions:
 - patch: {name: first, namespace: second, kind: Secret, data: {key: hunter2}, metadata: {annotations: {key: hunter2}}}
-objects: [{apiVersion: v1, kind: Namespace, metadata: {name: third}}]
-finalizers: {fourth: {after: 1s}}
+objects: [{apiVersion: v1, kind: Secret, metadata: {name: third}, stringData: {key: hunter2}}]
 ",
     );
-    let names = ["first", "second", "third", "fourth"].map(|text| scenario.cluster.names.find(text).unwrap());
-    assert!(names.is_sorted(), "{names:?}");
     assert!(!format!("{scenario:?}").contains("hunter2"));
 }
 

@@ -121,3 +121,63 @@ fn unschedulable_pod_is_reported_with_the_rollout_that_waits_for_it() {
         })
     );
 }
+
+/// The sentences about what is unfinished in a scenario with one Deployment, whose pod spec also has `spec`.
+fn describe_deployment(header: &str, other_object: &str, spec: &str) -> String {
+    let scenario = read(&format!(
+        "{header}\nobjects:\n{other_object}\n- {{apiVersion: apps/v1, kind: Deployment, metadata: {{name: w, namespace: d}}, spec: {{\
+         selector: {{matchLabels: {{a: b}}}}, template: {{metadata: {{labels: {{a: b}}}}, spec: {{\
+         containers: [{{name: c, image: c, volumeMounts: [{{name: v, mountPath: /v}}]}}], {spec}}}}}}}}}"
+    ));
+    let mut run = ScenarioRun::owned(scenario, RunOptions::default());
+    run.advance(u64::MAX);
+    run.describe_unfinished(kubeloupe_formats::text::Lang::En)
+        .join("\n")
+}
+
+#[test]
+fn cause_of_a_pod_that_assume_would_start_names_that_field() {
+    let volume = |source: &str| format!("volumes: [{{name: v, {source}}}]");
+    let empty = volume("emptyDir: {}");
+    for (spec, lacking) in [
+        (volume("secret: {secretName: key}"), "Secret key"),
+        (volume("configMap: {name: settings}"), "ConfigMap settings"),
+        (volume("persistentVolumeClaim: {claimName: data}"), "data"),
+        (format!("{empty}, nodeSelector: {{disk: ssd}}"), "disk"),
+        (
+            format!("{empty}, serviceAccountName: robot"),
+            "ServiceAccount robot",
+        ),
+        (format!("{empty}, priorityClassName: high"), "PriorityClass high"),
+    ] {
+        let text = describe_deployment("zones: 3", "", &spec);
+        let names_both = |line: &str| line.contains(lacking) && line.contains("`assume: true`");
+        assert!(text.lines().any(names_both), "{spec}\n{text}");
+        assert_eq!(
+            describe_deployment("zones: 3\nassume: true", "", &spec),
+            "",
+            "{spec}"
+        );
+    }
+}
+
+#[test]
+fn cause_of_a_pod_without_its_storage_class_names_assume() {
+    let claim = "- {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data, namespace: d}, \
+                 spec: {storageClassName: fast, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}";
+    let text = describe_deployment(
+        "",
+        claim,
+        "volumes: [{name: v, persistentVolumeClaim: {claimName: data}}]",
+    );
+    assert!(text.contains("fast") && text.contains("`assume: true`"), "{text}");
+}
+
+#[test]
+fn cause_does_not_name_assume_for_an_object_that_an_action_has_deleted() {
+    let header = "actions:\n- delete: {kind: Secret, namespace: d, name: key}\n\
+                  - {at: 5s, scale: {kind: Deployment, namespace: d, name: w, replicas: 2}}";
+    let secret = "- {apiVersion: v1, kind: Secret, metadata: {name: key, namespace: d}}";
+    let text = describe_deployment(header, secret, "volumes: [{name: v, secret: {secretName: key}}]");
+    assert!(text.contains("Secret key") && !text.contains("assume"), "{text}");
+}
