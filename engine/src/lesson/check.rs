@@ -17,11 +17,10 @@ use crate::{budget, lens::Lens};
 use kubeloupe_formats::Source;
 use kubeloupe_formats::imported::ImportNote;
 use kubeloupe_formats::scenario::Scenario;
-use kubeloupe_formats::scenario::application::find_lacks;
+use kubeloupe_formats::scenario::application::describe_lacks;
 use kubeloupe_formats::scenario::internal::{Expectation, conflicting_finalizer};
 use kubeloupe_formats::text::Lang;
 use serde::Serialize;
-use std::collections::BTreeSet;
 
 /// The results of checking a lesson that could be read and simulated.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -305,7 +304,7 @@ impl Script {
                 .iter()
                 .cloned()
                 .chain(imported)
-                .chain(self.lack_notes())
+                .chain(self.lack_notes(lang))
                 .collect(),
             self.source(),
             lang,
@@ -313,19 +312,16 @@ impl Script {
     }
 
     /// One note for each workload that `assume` would start, unless the file has that field.
-    fn lack_notes(&self) -> Vec<LessonError> {
+    fn lack_notes(&self, lang: Lang) -> Vec<LessonError> {
         // The result of `kubeloupe run` has these causes already.
         if self.base_scenario.has_field("assume") || budget::is_undrawn() {
             return Vec::new();
         }
-        let scenario = self.scenes[0].cursor().story.scenario();
-        let mut lacks = find_lacks(scenario, self.scenes[0].cursor().story.world());
-        let mut seen = BTreeSet::new();
-        lacks.retain(|lack| seen.insert(lack.workload.clone()));
-        let notes = lacks
-            .iter()
-            .map(|lack| LessonError::new("assume", |lang| lack.describe(lang)));
-        notes.collect()
+        let story = &self.scenes[0].cursor().story;
+        let notes = describe_lacks(story.scenario(), story.world(), lang).into_iter();
+        notes
+            .map(|note| LessonError::new("assume", |_| note.clone()))
+            .collect()
     }
 
     /// The warnings that fail a strict build, because the run differs from what the author wrote: requests that the API

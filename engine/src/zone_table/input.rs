@@ -62,7 +62,7 @@ fn start_application(
     has_nodes: bool,
     options: &InputOptions,
 ) -> Result<Scenario, LoadError> {
-    let mut file = json!({ "kubeloupe": "v1", "authored": true });
+    let mut file = json!({ "kubeloupe": "v2" });
     let notes = application.add_to(&mut file);
     if !options.zones.is_null() {
         file["zones"] = options.zones.clone();

@@ -105,6 +105,20 @@ fn review(bytes: &[u8]) -> String {
 }
 
 #[test]
+fn note_of_a_figure_names_assume_unless_the_file_has_that_field() {
+    let web = workload("Deployment", "web", 2, "serviceAccountName: robot");
+    let notes = |header: &str| {
+        let text = format!("{header}\nobjects: [{web}]\nsteps: [say: a]");
+        let notes = Script::read(source(&text), None).unwrap().notes(Lang::En);
+        notes
+            .iter()
+            .filter(|note| note.message.contains("`assume: true`"))
+            .count()
+    };
+    assert_eq!(["", "assume: false", "assume: true"].map(notes), [1, 0, 0]);
+}
+
+#[test]
 fn warnings_name_the_file_and_line() {
     let web = workload("Deployment", "web", 1, "").to_string();
     for faulty in [

@@ -8,6 +8,7 @@ use kubeloupe_engine::lesson::{
 use kubeloupe_engine::{lens::Lens, scenario_file::ScenarioFile};
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::privacy::{Disclosure, Filter};
+use kubeloupe_formats::scenario::application::describe_lacks;
 use kubeloupe_formats::scenario::application::pack_folder;
 use kubeloupe_formats::scenario::internal::{has_tree_or_steps, locate};
 use kubeloupe_formats::scenario::{Loader, files_needed, read_scenario};
@@ -191,9 +192,9 @@ impl FigureHandle {
                     .notes
                     .iter()
                     .filter(|note| note.is_approximated_name() || note.imported().is_some());
-                Value::from_iter(
-                    notes.map(|note| problem(&describe_note(note, &scenario.cluster, self.lang), 0)),
-                )
+                let notes = notes.map(|note| describe_note(note, &scenario.cluster, self.lang));
+                let lacks = describe_lacks(scenario, played.0.world(), self.lang);
+                Value::from_iter(notes.chain(lacks).map(|note| problem(&note, 0)))
             }
             Content::Lesson(script) => {
                 let notes = script.notes(self.lang).into_iter();

@@ -7,6 +7,7 @@ use crate::figure::Story;
 use crate::lens::Lens;
 use kubeloupe_core::object::KindSource;
 use kubeloupe_core::versions::DEFAULT_MINOR;
+use kubeloupe_formats::scenario::internal::Start;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
@@ -37,7 +38,7 @@ pub(super) fn exact_form(
     if file["kubernetes"] == format!("1.{DEFAULT_MINOR}") {
         remove(&mut file, &["kubernetes"]);
     }
-    let is_written = !request.is_file && file["authored"] == true;
+    let is_written = !request.is_file && Start::of(&file) == Start::Applied;
     if !request.is_file {
         // It is the name of a sample, a file or a host.
         remove(&mut file, &["title"]);
@@ -94,7 +95,7 @@ pub(super) fn short_form(exact: &Value, request: &FigureRequest, run: &Story, ke
     let mut words = request.commands.iter().flat_map(|command| &command.words);
     let has_selector = words.any(|word| word.starts_with("-l") || word.starts_with("--selector"));
     let keeps_objects = keeps_names || has_selector || mentions(actions, "uid");
-    if file["authored"] == true && lens != Lens::Deletion {
+    if Start::of(&file) == Start::Applied && lens != Lens::Deletion {
         let is_undrawn = |object: &Value| UNDRAWN_KINDS.contains(&text(&object["kind"]));
         retain_objects(&mut file, |object| {
             let name = text(&object["metadata"]["name"]);
@@ -106,7 +107,7 @@ pub(super) fn short_form(exact: &Value, request: &FigureRequest, run: &Story, ke
                 || object["kind"] != "Service" && mentions(actions, name)
         });
     }
-    if file["authored"] == true && !keeps_objects {
+    if Start::of(&file) == Start::Applied && !keeps_objects {
         let (lines, listed) = tree::split(items(&file["objects"]), actions);
         let needs_nodes =
             !listed.is_empty() || ["Node", "DaemonSet"].iter().any(|kind| mentions(exact, kind));

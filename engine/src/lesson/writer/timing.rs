@@ -15,6 +15,7 @@ use crate::lesson::script::{configure, read_file};
 use crate::lesson::scripted::Scripted;
 use crate::{budget, lens::Lens};
 use kubeloupe_core::object::{Duration, Time};
+use kubeloupe_formats::scenario::internal::Start;
 use kubeloupe_formats::scenario::pod_names::CreatedPod;
 use serde_json::{Map, Value, json};
 
@@ -66,7 +67,7 @@ impl ShortForm {
             request,
             actions: &exact["actions"],
             namespace: &run.draft.default_namespace().ok()?,
-            writes_trees: !keeps_names && exact["authored"] == true,
+            writes_trees: !keeps_names && Start::of(&exact) == Start::Applied,
             files: Map::new(),
             failed: Vec::new(),
         };
@@ -218,10 +219,10 @@ impl ShortForm {
     }
 }
 
-/// An authored cluster has its steps at the top level, and then needs neither `kubeloupe` nor `authored`.
+/// An applied cluster has its steps at the top level, and then needs no `kubeloupe`.
 fn with_steps(mut file: Value, steps: Vec<Value>) -> Value {
-    if file["authored"] == true {
-        remove(&mut file, &["kubeloupe", "authored"]);
+    if Start::of(&file) == Start::Applied {
+        remove(&mut file, &["kubeloupe"]);
         file["steps"] = steps.into();
     } else {
         file["lesson"]["steps"] = steps.into();

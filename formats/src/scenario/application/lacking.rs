@@ -14,6 +14,7 @@ use kubeloupe_core::sim::World;
 use kubeloupe_core::sim::unfinished::MissingRequirement;
 use kubeloupe_core::workloads::controller_of;
 use serde_json::{Value, json};
+use std::collections::BTreeSet;
 use std::iter::successors;
 
 /// Without an object of these kinds, admission refuses the Pods that name it.
@@ -27,21 +28,21 @@ const MAX_OWNER_DEPTH: usize = 3;
 
 /// A Pod that does not start or is not created, because the scenario's objects lack something.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Lack {
+pub(crate) struct Lack {
     /// The written object that the Pod belongs to, as `Kind namespace/name`.
-    pub workload: String,
+    workload: String,
     /// `None` if admission refuses the Pod.
-    pub pod: Option<ObjectKey>,
+    pub(crate) pod: Option<ObjectKey>,
     cause: Cause,
 }
 
 impl Lack {
     /// The cause, and the field that removes it.
-    pub fn describe_cause(&self, lang: Lang) -> String {
+    pub(crate) fn describe_cause(&self, lang: Lang) -> String {
         tr!(lang, import_lack_cause, cause = self.cause.describe(lang))
     }
 
-    pub fn describe(&self, lang: Lang) -> String {
+    pub(crate) fn describe(&self, lang: Lang) -> String {
         tr!(
             lang,
             import_lack,
@@ -51,8 +52,16 @@ impl Lack {
     }
 }
 
+/// One sentence for each workload that waits in `world` for something that `assume` would supply.
+pub fn describe_lacks(scenario: &Scenario, world: &World, lang: Lang) -> Vec<String> {
+    let mut lacks = find_lacks(scenario, world);
+    let mut seen = BTreeSet::new();
+    lacks.retain(|lack| seen.insert(lack.workload.clone()));
+    lacks.iter().map(|lack| lack.describe(lang)).collect()
+}
+
 /// The lacks in `world`, which is a state of a run of `scenario`. What an action has removed is not among them.
-pub fn find_lacks(scenario: &Scenario, world: &World) -> Vec<Lack> {
+pub(crate) fn find_lacks(scenario: &Scenario, world: &World) -> Vec<Lack> {
     let assumptions = assumptions_for(scenario);
     if assumptions.is_empty() {
         return Vec::new();

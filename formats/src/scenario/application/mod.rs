@@ -16,5 +16,6 @@ pub(super) use assumptions::place_in_namespaces;
 pub use assumptions::{assume, set_assumption, with_planned_nodes};
 pub(super) use files::read_listed;
 pub use files::{find_listed, pack_folder, read_whole};
-pub use lacking::{Lack, find_lacks};
+pub use lacking::describe_lacks;
+pub(crate) use lacking::{Lack, find_lacks};
 pub use reader::{Application, DumpPolicy, ManifestReader};

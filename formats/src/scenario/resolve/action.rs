@@ -106,8 +106,7 @@ impl Resolver<'_> {
             DraftVerb::Fault(fault) => return self.resolve_fault(&format!("{path_prefix}fault"), fault),
         };
         let mut request = Request { target, verb };
-        if self.attaches_bodies
-            && !body.is_null()
+        if !body.is_null()
             && let Some(json) = request.verb.json_mut()
         {
             let kind = self.kinds.get(target.kind);
@@ -229,10 +228,7 @@ impl Resolver<'_> {
     ) -> Result<(Target, Verb, Value), LoadError> {
         let target = self.resolve_target(action_path, target)?;
         let is_pod = self.kinds.get(target.kind).graceful;
-        let patch = match self.attaches_bodies {
-            true => manifest::typed_patch(self.names, &body, is_status, is_pod),
-            false => crate::wire::read_patch(self.names, form, is_status, &body),
-        };
+        let patch = manifest::typed_patch(self.names, &body, is_status, is_pod);
         let mut patch = patch.map_err(|error| {
             let field_suffix = error.field.strip_prefix("body").unwrap_or(&error.field);
             self.error_at(

@@ -143,7 +143,6 @@ pub(super) fn resolve(
             .selects_node_controllers()
             .then(|| KnownNodes::new(&objects, &file.actions, node_kind)),
         runs_reconcilers: config.runs_reconcilers(),
-        attaches_bodies: true,
     };
     let draft_actions = file.actions;
     let defined_kinds: Vec<Option<KindId>> = draft_actions
@@ -294,7 +293,6 @@ fn resolver_in<'w>(
         epoch,
         place,
         runs_reconcilers,
-        attaches_bodies: true,
         known_nodes,
     }
 }
@@ -387,8 +385,6 @@ struct Resolver<'a> {
     /// Whether any reconciler runs ([`Config::runs_reconcilers`]): a controller other than the garbage collector, the
     /// kubelet, and the namespace, node, ReplicaSet and Deployment controllers.
     runs_reconcilers: bool,
-    /// Whether requests get their JSON bodies. Without one, a patch changes only what `Patch` holds.
-    attaches_bodies: bool,
     /// `None` if no node controller runs.
     known_nodes: Option<KnownNodes>,
 }
