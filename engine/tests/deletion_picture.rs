@@ -409,7 +409,7 @@ fn an_unschedulable_pod_is_not_drawn_as_running() {
     let draw = |status: Value| {
         let mut pod = object("Pod", "web", &[]);
         (pod["spec"], pod["status"]) = (json!({}), status);
-        let run = TestRun::of(json!({"kubeloupe": "v1", "controllers": ["*"], "objects": [pod]}));
+        let run = TestRun::of(json!({"kubeloupe": "v1", "objects": [pod]}));
         run.draw(&run.picture(&[]).unwrap(), DESKTOP)
     };
     let running = draw(json!({"phase": "Running"}));

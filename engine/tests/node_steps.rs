@@ -29,7 +29,9 @@ fn scenario(zones: usize, nodes: usize, actions: &[Value], flags: Value) -> Arc<
 }
 
 pub(crate) fn report(scenario: &Arc<Scenario>) -> NodeReport {
-    let recorder = NodeRecorder::new(Roster::new(scenario).into(), &scenario.config);
+    let mut recorder = NodeRecorder::new(Roster::new(scenario).into(), &scenario.config);
+    // As in a figure, generated Pods are not workloads.
+    recorder.follows_workloads = scenario.cluster.is_applied();
     let mut run = Run::from_scenario(scenario.clone(), recorder);
     while !run.advance(1_000).unwrap() {}
     NodeReport::finish(&mut run).unwrap()

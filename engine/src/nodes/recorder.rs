@@ -29,7 +29,7 @@ const MAX_QUEUED_NODES: usize = 12;
 pub struct NodeRecorder {
     pub(crate) events: NodeEvents,
     pub(crate) history: NodeHistory,
-    pub(crate) follows_workloads: bool,
+    pub follows_workloads: bool,
     /// The latest step.
     moment: Moment,
     /// `None` in a large cluster.

@@ -1,6 +1,7 @@
 use super::clusters::dump_json;
 use super::memory::resident_memory;
 use kubeloupe_core::analyse::Cascade;
+use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::sim::Config;
 use kubeloupe_formats::Source;
 use kubeloupe_formats::diagnosis::Findings;
@@ -31,8 +32,15 @@ pub fn measure_dump(deployment_count: u32, pods_per_deployment: u32) -> DumpCost
     }];
     let memory_before = resident_memory();
     let start = Instant::now();
-    let forecaster = Forecaster::read(&sources, Config::default(), &Options::default())
-        .expect("the generated dump is valid");
+    let forecaster = Forecaster::read(
+        &sources,
+        Config {
+            controllers: ControllerSet::BASIC,
+            ..Config::default()
+        },
+        &Options::default(),
+    )
+    .expect("the generated dump is valid");
     let prepare_seconds = start.elapsed().as_secs_f64();
     let resident_bytes = memory_before
         .zip(resident_memory())

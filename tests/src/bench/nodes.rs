@@ -46,8 +46,7 @@ pub fn measure_outage(outage: Outage) -> OutageCost {
     let mut cluster = empty_cluster();
     let objects = nodes_and_pods(&mut cluster, outage);
     let mut config = Config::default();
-    config.controllers = config
-        .controllers
+    config.controllers = kubeloupe_core::controllers::ControllerSet::BASIC
         .with(ControllerId::NodeLifecycle)
         .with(ControllerId::TaintEviction);
     let zone = ZoneKey {

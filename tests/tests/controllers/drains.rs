@@ -328,13 +328,15 @@ fn a_volume_on_a_dead_node_holds_the_replacement_in_a_scenario() {
 }
 
 #[test]
-fn a_spread_constraint_is_a_limit_only_if_it_can_hold_a_replacement() {
-    for (node_count, pods, topology_key, is_limit) in [
-        (4, "n0 n1", "zone", false),
+fn a_spread_constraint_is_a_limit_only_if_the_choice_of_nodes_matters() {
+    for (node_count, pods, topology_key, pending_count, is_limit) in [
+        (4, "n0 n1", "zone", 0, false),
         // `n0` is the only node of its zone, and a second pod in the other zone exceeds the skew.
-        (2, "n0 n1", "zone", true),
-        (3, "n0 n1", "host", false),
-        (3, "n0 n1 n2", "host", true),
+        (2, "n0 n1", "zone", 1, false),
+        (3, "n0 n1", "host", 0, false),
+        (3, "n0 n1 n2", "host", 1, false),
+        // One of two replacements gets a node.
+        (3, "n0 n0 n1", "host", 1, true),
     ] {
         let constraint = json!({
             "topologyKey": topology_key, "maxSkew": 1, "whenUnsatisfiable": "DoNotSchedule",
@@ -351,9 +353,25 @@ fn a_spread_constraint_is_a_limit_only_if_it_can_hold_a_replacement() {
         }
         let result = drain(&dump_of(&objects), "n0");
         assert_eq!(
-            result.contains("pod-placement"),
-            is_limit,
+            (
+                result.contains(&format!("; {pending_count} pending")),
+                result.contains("pod-placement")
+            ),
+            (true, is_limit),
             "{node_count} {pods} {topology_key}: {result}"
         );
     }
+}
+
+#[test]
+fn a_pod_that_waits_for_room_competes_with_a_replacement() {
+    let mut objects = cluster(1, "n0", &cpu("3"), Value::Null);
+    let limits =
+        |objects: &[Value]| forecast(&dump_of(objects), "pod/web-0")["summary"]["notSimulated"].to_string();
+    assert!(!limits(&objects).contains("node-capacity"));
+    objects.push(json!({
+        "apiVersion": "v1", "kind": "Pod", "metadata": { "name": "waiting", "namespace": "ops" },
+        "spec": cpu("3"), "status": { "phase": "Pending" },
+    }));
+    assert!(limits(&objects).contains("node-capacity"), "{}", limits(&objects));
 }

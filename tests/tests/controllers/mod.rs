@@ -1,6 +1,7 @@
 //! Forecasts and scenarios with all controllers.
 
 mod add_ons;
+mod agreement;
 mod changes_in_1_38;
 mod company;
 mod devices;

@@ -6,7 +6,7 @@ use kubeloupe_formats::wire::object_json;
 
 /// Sorted lines that say what happened to each object: `deleted UID`, `created KIND NAMESPACE` and so on. A recording
 /// lists its new objects separately, in `created`.
-fn outcome_lines(objects: &Value, created: &Value) -> Vec<String> {
+pub(super) fn outcome_lines(objects: &Value, created: &Value) -> Vec<String> {
     let outcomes = json_list(objects)
         .iter()
         .map(|object| match text(&object["fate"]) {

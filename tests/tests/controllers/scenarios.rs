@@ -227,7 +227,7 @@ fn a_later_ttl_or_history_limit_deletes_an_old_job_at_once() {
 
 #[test]
 fn a_pod_that_never_restarts_fails_at_its_memory_limit() {
-    // The Job controller releases the failed pod, and creates another.
+    // The Job controller releases the failed pod, and creates another, which it releases when that has succeeded.
     let calls = pod_calls(&run_fixture("oom-never"), "job");
-    assert_eq!(calls, "patch create");
+    assert_eq!(calls, "patch create patch");
 }

@@ -98,7 +98,10 @@ fn diagnosed_cases() -> BTreeMap<String, DiagnosedWorld> {
             } else if name.contains(".expect.") {
                 continue;
             } else {
-                (number.clone(), DiagnosedWorld::from_file(&path))
+                (
+                    number.clone(),
+                    DiagnosedWorld::from_bytes(&path, &read_data(&path), super::basic_config()),
+                )
             };
             assert!(states.insert(id, diagnosed).is_none(), "{name} repeats an id");
         }
@@ -114,7 +117,7 @@ fn diagnose_after_deletion(name: &str, target: &str, minor: u32) -> DiagnosedWor
     let bytes = read_data(&format!("cases/{name}"));
     let config = Config {
         minor,
-        ..Config::default()
+        ..super::basic_config()
     };
     let source = Source { name, bytes: &bytes };
     let forecaster = Forecaster::read(&[source], config, &Options::default()).expect(name);
@@ -224,18 +227,9 @@ fn stuck_cluster_diagnosis_lists_exactly_the_stuck_objects() {
         ("Pod data/pg-0", "silent-node"),
         ("Pod data/pg-1", "silent-node"),
         ("Pod data/pg-2", "silent-node"),
-        (
-            "PersistentVolumeClaim data/data-pg-0",
-            "finalizer kubernetes.io/pvc-protection",
-        ),
-        (
-            "PersistentVolumeClaim data/data-pg-1",
-            "finalizer kubernetes.io/pvc-protection",
-        ),
-        (
-            "PersistentVolumeClaim data/data-pg-2",
-            "finalizer kubernetes.io/pvc-protection",
-        ),
+        ("PersistentVolumeClaim data/data-pg-0", "Pod data/pg-0"),
+        ("PersistentVolumeClaim data/data-pg-1", "Pod data/pg-1"),
+        ("PersistentVolumeClaim data/data-pg-2", "Pod data/pg-2"),
         ("Deployment shop/api", "Pod shop/api-76594cc88f-lfxph"),
         ("ReplicaSet shop/api-76594cc88f", "Pod shop/api-76594cc88f-wvhxl"),
         ("Pod shop/api-76594cc88f-lfxph", "silent-node"),

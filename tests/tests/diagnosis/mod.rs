@@ -6,6 +6,7 @@ mod vectors;
 
 use crate::support::read_data;
 use kubeloupe_core::analyse::diagnosis::{Finding, FixGoal};
+use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::object::Object;
 use kubeloupe_core::sim::{Config, Schedule, World};
 use kubeloupe_formats::Source;
@@ -21,6 +22,14 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 const MAX_STEPS: u64 = 1_000_000;
+
+/// The controllers that the expected findings of the cases assume.
+fn basic_config() -> Config {
+    Config {
+        controllers: ControllerSet::BASIC,
+        ..Config::default()
+    }
+}
 
 /// A simulated cluster and its diagnosis.
 struct DiagnosedWorld {

@@ -434,7 +434,7 @@ fn pod_on_node_with_stale_lease_is_stuck() {
             "metadata": {"name": node, "namespace": "kube-node-lease", "uid": node}, "spec": {"renewTime": renew_time}});
         list["items"].as_array_mut().expect("a list").push(lease);
     }
-    let diagnosed = DiagnosedWorld::from_bytes("leases", list.to_string().as_bytes(), Config::default());
+    let diagnosed = DiagnosedWorld::from_bytes("leases", list.to_string().as_bytes(), super::basic_config());
     let expected = [
         "stuck terminating Pod a/one: Pod a/one silent-node",
         "slow terminating Pod a/two: Pod a/two grace",

@@ -252,7 +252,12 @@ fn events_have_the_upstream_messages() {
 fn monitor_period_starts_at_the_end_of_a_pass() {
     // NL-2, NL-3: a pass of a few nodes takes a millisecond.
     for (flags, period_ms) in [("", 5_000), ("flags: {node-monitor-period: 2s}", 2_000)] {
-        let text = scenario_yaml(&format!("{CONTROLLERS}\n{flags}\nuntil: 1m"), &["a", "b"]);
+        // The fault changes nothing, but keeps the run from ending early.
+        let fault = "actions: [{fault: {nodeRecovers: {node: a}}}]";
+        let text = scenario_yaml(
+            &format!("{CONTROLLERS}\n{flags}\n{fault}\nuntil: 1m"),
+            &["a", "b"],
+        );
         let scenario = read(&text);
         let mut run = ScenarioRun::new(&scenario, RunOptions::default());
         while !run.advance(1_000) {}

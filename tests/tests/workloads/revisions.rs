@@ -183,7 +183,10 @@ fn rollback_reuses_the_old_revision_with_a_new_number() {
         ));
         assert_eq!(state.revision_numbers(), [2, 3], "{kind}");
         let calls = controller_calls(&result);
-        let create_count = calls.iter().filter(|call| call.starts_with("create")).count();
+        let create_count = calls
+            .iter()
+            .filter(|call| call.starts_with("create ControllerRevision"))
+            .count();
         assert_eq!(create_count, 2, "{kind} {calls:?}");
         assert!(
             calls
@@ -214,7 +217,8 @@ fn revisions_are_garbage_collected_with_their_owner() {
         let gc_deletions = result
             .calls
             .iter()
-            .filter(|call| call.by == "garbagecollector" && call.verb == "delete" && call.code == 200);
+            .filter(|call| call.by == "garbagecollector" && call.verb == "delete" && call.code == 200)
+            .filter(|call| call.reference.starts_with("ControllerRevision "));
         assert_eq!(gc_deletions.count(), 2, "{kind}");
     }
 }
@@ -277,7 +281,7 @@ fn name_collision_increments_the_collision_count() {
         let conflicts = calls.iter().filter(|call| call.ends_with(" 409")).count();
         let successful_creates = calls
             .iter()
-            .filter(|call| call.starts_with("create") && call.ends_with(" 201"));
+            .filter(|call| call.starts_with("create ControllerRevision") && call.ends_with(" 201"));
         let expected_conflicts = if kind == "DaemonSet" { 2 } else { 1 };
         assert_eq!(
             (conflicts, successful_creates.count()),

@@ -6,7 +6,7 @@ use crate::controllers::builtin::attachments::allows_multi_attach;
 use crate::controllers::reconcile::{ReconcileContext, json_array, json_str, kinds::*, values_at_path};
 use crate::controllers::{placement, pods, startup, volumes};
 use crate::model::ControllerId;
-use crate::object::{Object, ObjectKey};
+use crate::object::{Name, Object, ObjectKey};
 use alloc::vec::Vec;
 use serde_json::Value;
 
@@ -25,7 +25,7 @@ fn moved_pod<'a>(cx: &ReconcileContext<'_>, workload: &DisruptedWorkload<'a>) ->
         .filter(|_| !cx.is_kind(workload.object.kind, DAEMON_SET))
 }
 
-/// The workloads whose displaced pod has a rule whose outcome depends on the scheduler's choices, or on fields
+/// The workloads whose displaced or unscheduled pod has a rule whose outcome depends on the scheduler's choices, or on fields
 /// that a dump lacks. With `hostNetwork`, every port is a
 /// host port, and a RuntimeClass can add a node selector.
 pub(super) fn with_undecided_rules(cx: &mut ReconcileContext<'_>, changes: &Changes<'_>) -> Vec<ObjectKey> {
@@ -37,9 +37,13 @@ pub(super) fn with_undecided_rules(cx: &mut ReconcileContext<'_>, changes: &Chan
     ];
     let mut keys = Vec::new();
     for (key, workload) in &changes.disrupted_workloads {
-        let Some(pod) = moved_pod(cx, workload).and(workload.replacement) else {
+        let Some(pod) = workload.replacement else { continue };
+        let has_no_node = cx
+            .get_active(pod.key())
+            .is_some_and(|pod| pods::node_name(pod) == Name::EMPTY);
+        if moved_pod(cx, workload).is_none() && !has_no_node {
             continue;
-        };
+        }
         let spec = &cx.fields(workload.object)["spec"]["template"]["spec"];
         if paths.iter().any(|path| !values_at_path(spec, path).is_empty())
             || spec["hostNetwork"] == true

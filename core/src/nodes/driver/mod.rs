@@ -98,6 +98,7 @@ impl Nodes {
             awaits_leases: !config.has_zones,
             is_undisturbed: !config.nodes.found_running
                 && config.has_kubelets()
+                && config.silent_nodes.is_empty()
                 && config.nodes.flags.monitor_grace_period.0 / 2 >= config.nodes.renew_interval.0,
         };
         nodes.restart(now);

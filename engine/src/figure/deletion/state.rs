@@ -251,14 +251,14 @@ impl ObjectState {
         if let Facts::Pod(pod) = &object.facts
             && self.pod == Some(PodSymbol::Pending)
             && entity.first_position == 0
-            && !world.is_whole(object)
+            && (!world.is_whole(object) || world.config().latency.pod_start.is_none())
             && pod
                 .detail
                 .as_ref()
                 .is_none_or(|detail| detail.conditions.is_empty())
             && world.fields(object)["status"]["conditions"][0].is_null()
         {
-            // A manifest without a status describes a Pod that runs. A real pending Pod has conditions.
+            // Unless the run starts it, a Pod without a status is one that runs. A real pending Pod has conditions.
             self.pod = Some(PodSymbol::Ready);
         }
         if matches!(self.pod, None | Some(PodSymbol::Pending | PodSymbol::NotReady)) {
