@@ -93,3 +93,6 @@ pub(crate) trait Workers: Controller {
         false
     }
 }
+
+/// A callback that sends a request to the API server and returns the response.
+pub(crate) type SendRequest<'a> = &'a mut dyn FnMut(Request) -> Response;

@@ -1,8 +1,8 @@
 //! Deletes the custom resources of a terminating CRD (upstream: `CRDFinalizer`).
 
-use super::SendRequest;
 use super::finalizer_controller::remove_finalizer_patch;
 use crate::Set;
+use crate::interface::SendRequest;
 use crate::model::{Body, Cluster, DeleteOptions, Request, Target, Verb};
 use crate::object::{Facts, KindId, Name, Object, ObjectKey};
 

@@ -1,6 +1,6 @@
 //! A stand-in for a third-party controller that removes its finalizer after a delay.
 
-use super::SendRequest;
+use crate::interface::SendRequest;
 use crate::model::{Cluster, Patch, Request, Target, Verb};
 use crate::object::{Name, ObjectKey};
 use alloc::boxed::Box;

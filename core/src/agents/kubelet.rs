@@ -1,6 +1,6 @@
 //! The kubelet's part in graceful pod deletion.
 
-use super::SendRequest;
+use crate::interface::SendRequest;
 use crate::model::{Cluster, Config, DeleteOptions, Request, Target, Verb};
 use crate::object::{Duration, Facts, Name, Object, ObjectKey, Time};
 

@@ -11,6 +11,6 @@ mod pod_start;
 mod scheduler;
 mod timers;
 
-pub(crate) use scheduler::PLACEHOLDER_NODE;
-pub(crate) use timers::{Agents, SendRequest};
+pub(crate) use scheduler::{PLACEHOLDER_NODE, Placement};
+pub(crate) use timers::Agents;
 pub(crate) use timers::{Awaited, StartConstraints};

@@ -1,6 +1,6 @@
 //! Binds pending pods and marks them ready, standing in for both the scheduler and the kubelet.
 
-use super::SendRequest;
+use crate::interface::SendRequest;
 use crate::model::{Cluster, Request, Target, Verb};
 use crate::object::{
     ConditionStatus, Facts, List, Name, Object, ObjectKey, PodCondition, PodDetail, PodFacts, PodPhase, Time,

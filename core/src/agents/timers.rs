@@ -2,14 +2,12 @@ use super::pod_start::StartOutcome;
 use super::scheduler::{PLACEHOLDER_NODE, Scheduler};
 use super::{crd_cleanup, finalizer_controller, kubelet, pod_start};
 use crate::Map;
+use crate::interface::SendRequest;
 use crate::model::ControllerId;
-use crate::model::{Agent, Change, Cluster, Config, Digester, Request, Response, WatchEvent};
+use crate::model::{Agent, Change, Cluster, Config, Digester, WatchEvent};
 use crate::object::{Facts, KindId, Name, Names, Object, ObjectKey, Time};
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
-
-/// A callback that sends a request to the API server and returns the response.
-pub(crate) type SendRequest<'a> = &'a mut dyn FnMut(Request) -> Response;
 
 /// What a suspended agent waits for.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]

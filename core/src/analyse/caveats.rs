@@ -4,6 +4,7 @@ use super::endangered_data::add_endangered_claims;
 use super::outages::{add_service_outages, may_recover, outages};
 use super::{Cascade, Impact, ObjectOutcome, Verdict};
 use crate::Set;
+use crate::controllers::disks;
 use crate::controllers::kinds::{CLAIM, NAMESPACE, POD, STATEFUL_SET, VOLUME};
 use crate::controllers::limits::{self, Changes, ReadinessChange, ServiceState, add_ons};
 use crate::controllers::references::{Purpose, is_missing_config_map, required_objects};
@@ -584,7 +585,7 @@ pub(super) fn claim_concern(cx: &mut ReconcileContext<'_>, claim: &Object) -> Op
                 .list(POD, Some(namespace))
                 .any(|pod| volumes::has_unknown_volumes(cx, pod)))
     {
-        let volume = startup::volume_of(cx, claim).map(|volume| cx.fields(volume));
+        let volume = disks::volume_of(cx, claim).map(|volume| cx.fields(volume));
         return Some(
             match volume.unwrap_or_default()["spec"]["persistentVolumeReclaimPolicy"] == "Retain" {
                 true => Concern::RetainedClaimUsersUnknown,

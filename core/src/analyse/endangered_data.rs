@@ -2,10 +2,11 @@
 
 use super::Concern;
 use crate::Set;
+use crate::controllers::disks;
 use crate::controllers::kinds::{CLAIM, NODE, VOLUME};
 use crate::controllers::limits::Changes;
 use crate::controllers::operators::is_operator_finalizer;
-use crate::controllers::{ReconcileContext, json_str, placement, pods, startup, values_at_path, volumes};
+use crate::controllers::{ReconcileContext, json_str, placement, pods, values_at_path, volumes};
 use crate::object::{Name, Object, ObjectKey};
 use alloc::vec::Vec;
 
@@ -50,7 +51,7 @@ pub(super) fn add_endangered_claims(
             {
                 continue;
             }
-            let volume = claim.and_then(|claim| startup::volume_of(cx, claim));
+            let volume = claim.and_then(|claim| disks::volume_of(cx, claim));
             let volume_spec = &volume.map(|volume| cx.fields(volume)).unwrap_or_default()["spec"];
             if removed_nodes
                 .iter()
@@ -81,7 +82,7 @@ fn claim_lost_with_nodes(
     removed_nodes: &[&Object],
 ) -> Option<ObjectKey> {
     let fields = cx.fields(volume);
-    let selector = startup::node_affinity(&fields);
+    let selector = disks::node_affinity(&fields);
     let terms = selector.get("nodeSelectorTerms")?;
     let is_zone_or_region_key =
         |key: &&serde_json::Value| json_str(key).ends_with("zone") || json_str(key).ends_with("region");

@@ -1,10 +1,11 @@
 //! Finds what stops working after a deletion.
 
 use crate::Set;
+use crate::controllers::admission::LIMIT_RANGE;
+use crate::controllers::admission::refusal::{Refusal, refusal};
 use crate::controllers::kinds::{CLAIM, DEPLOYMENT, JOB, POD, REPLICA_SET, SERVICE_ACCOUNT};
 use crate::controllers::limits::{
-    Changes, LIMIT_RANGE, Refusal, ServiceImpact, ServiceState, has_unsimulated_controller, refusal,
-    workload_of,
+    Changes, ServiceImpact, ServiceState, has_unsimulated_controller, workload_of,
 };
 use crate::controllers::references::{self, Purpose, WORKLOAD_KINDS};
 use crate::controllers::startup::{StartupBlocker, startup_blocker};

@@ -13,8 +13,7 @@ use alloc::boxed::Box;
 
 /// Owns the controllers of a simulated cluster, and routes queues and informers to them.
 ///
-/// Add new controllers only at the end of [`Manager::all`]. The order of that array determines the order of the
-/// simulation's steps, and permalinks (URLs that replay a simulation) depend on that order.
+/// The order of [`Manager::all`] determines the order of the simulation's steps.
 #[derive(Clone, Debug)]
 pub(crate) struct Manager {
     pub(crate) gc: GarbageCollector,
@@ -39,7 +38,7 @@ impl Manager {
             namespaces: NamespaceController::new(config),
             nodes: Nodes::new(config, cluster, Time::START),
             agents: Agents::default(),
-            reconcilers: Reconcilers::new(config, cluster),
+            reconcilers: Reconcilers::new(config, cluster, &super::containers::CONTAINERS),
             drains: Drains::default(),
             memory_managers: MemoryManagers::default(),
         }

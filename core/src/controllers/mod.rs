@@ -3,6 +3,7 @@
 //! The simulation drives every controller through the `Controller` trait. Most controllers do not implement it
 //! themselves: they are a `Reconciler` in `builtin/`, a pair of functions that the runtime in `reconcile/` schedules.
 
+pub(crate) mod admission;
 mod builtin;
 #[doc(hidden)]
 pub mod eviction;
@@ -11,7 +12,7 @@ mod manager;
 mod reconcile;
 
 pub use crate::model::{ControllerId, ControllerSet};
-pub(crate) use builtin::{attachments, containers, daemon_set, resource_claims, volume_matching};
+pub(crate) use builtin::{attachments, containers, daemon_set, disks, resource_claims, volume_matching};
 pub(crate) use builtin::{is_finalizer_handled, operators, stateful_set, volumes};
 pub(crate) use builtin::{job, placement, pods, references, resources, routes, scheduling, startup};
 pub(crate) use manager::Manager;
@@ -21,6 +22,7 @@ pub(crate) use internal::*;
 
 #[doc(hidden)]
 pub mod internal {
+    pub use super::admission::rule_matches;
     pub use super::builtin::binder::skips_reclaim_policy;
     pub use super::builtin::diagnosis_fields::CUSTOM_RESOURCE_FIELDS;
     pub use super::builtin::operators::{HELM_POLICY_ANNOTATION, RetentionReason, is_operator_finalizer};
@@ -33,8 +35,6 @@ pub mod internal {
     pub use super::builtin::volumes::ephemeral_claim_name;
     pub use super::builtin::{annotations_read, fields_read, needs_body, program};
     pub use super::limits::add_ons::ADD_ON_KINDS;
-    pub use super::limits::{
-        AdmissionRisk, LIMITS, Limit, ServiceImpact, ServiceState, built_in_effect, rule_matches,
-    };
+    pub use super::limits::{AdmissionRisk, LIMITS, Limit, ServiceImpact, ServiceState, built_in_effect};
     pub use super::reconcile::{GroupKind, kinds};
 }

@@ -5,7 +5,8 @@ use super::{
 };
 use crate::agents::Awaited;
 use crate::agents::StartConstraints;
-use crate::controllers::startup::StartupBlocker;
+use crate::controllers::containers;
+use crate::controllers::startup::{self, StartupBlocker};
 use crate::model::{ControllerId, GraphChange, NodeEffect, Request, Response};
 use crate::object::{Name, Time};
 use alloc::boxed::Box;
@@ -248,19 +249,22 @@ impl World {
             });
             return Ok(());
         }
-        let (controllers, mut cx) = self.controllers_and_context(effects);
         if let Agent::PodStart(pod) = agent
-            && !controllers.reconcilers.abandoned_disks.is_empty()
+            && !self.controllers.reconcilers.abandoned_disks.is_empty()
         {
             // A pod that waits for a detach is both suspended and has a timer.
-            controllers.agents.forget_suspended_start(pod);
+            self.controllers.agents.forget_suspended_start(pod);
         }
-        let startup_blocker = match agent {
-            Agent::PodStart(pod) => controllers.reconcilers.startup_blocker(pod, &mut cx),
-            _ => None,
+        let (startup_blocker, is_only_bound) = match agent {
+            Agent::PodStart(key) => self.with_reconcile_context(|cx| {
+                let blocker = cx.get(key).and_then(|pod| startup::startup_blocker(cx, pod));
+                (
+                    blocker,
+                    blocker.is_some() || cx.get(key).is_some_and(|pod| containers::is_managed(cx, pod)),
+                )
+            }),
+            _ => (None, false),
         };
-        let is_only_bound = startup_blocker.is_some()
-            || matches!(agent, Agent::PodStart(pod) if controllers.reconcilers.runs_containers_of(pod, &mut cx));
         let placement = match startup_blocker {
             Some(blocker) if !blocker.allows_binding() => Err(Awaited::Schedulable),
             _ => self.place(agent),
@@ -268,10 +272,10 @@ impl World {
         let delayed_start = self.record_placement(agent, &placement);
         let is_only_bound = is_only_bound || delayed_start.is_some();
         let constraints = match placement {
-            Ok(placed) => StartConstraints {
+            Ok(node) => StartConstraints {
                 awaits_volume: startup_blocker == Some(StartupBlocker::VolumeAttached),
                 delayed_start,
-                ..placed
+                node,
             },
             Err(awaited) => {
                 self.controllers.agents.suspend(agent, awaited);

@@ -7,8 +7,9 @@ use super::{Effects, World};
 use crate::agents::Awaited;
 use crate::apiserver::tolerations::add_default_tolerations;
 use crate::controllers::kinds::{CLAIM, DAEMON_SET, NODE, POD};
+use crate::controllers::scheduling;
 use crate::controllers::scheduling::Cycle;
-use crate::controllers::{ReconcileContext, placement, pods, volume_matching};
+use crate::controllers::{ReconcileContext, pods, volume_matching};
 use crate::model::{Agent, Change, Knowledge, Request, Verb, WatchEvent};
 use crate::nodes::Nodes;
 use crate::object::{Facts, Name, NodeCondition, Object, ObjectKey, PodPhase, Time};
@@ -152,7 +153,7 @@ impl World {
 
 fn fits_nowhere(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool {
     let nodes = Vec::from_iter(cx.list(NODE, None));
-    !placement::is_schedulable(cx, pod)
+    !scheduling::is_schedulable(cx, pod)
         || !nodes.is_empty() && Cycle::filter(cx, pod, &nodes).select(cx).is_none()
 }
 

@@ -3,8 +3,8 @@
 use super::World;
 use super::client::Unsimulated;
 use super::quota::QUOTA;
+use crate::controllers::admission::refusal::counts_only_pods;
 use crate::controllers::kinds::{CLAIM, JOB, NAMESPACE, NODE, POD, REPLICA_SET, REVISION};
-use crate::controllers::limits::counts_only_pods;
 use crate::controllers::references::{Purpose, WORKLOAD_KINDS, required_objects};
 use crate::controllers::volume_matching::STORAGE_CLASS;
 use crate::controllers::{GroupKind, ReconcileContext, pods, volumes};

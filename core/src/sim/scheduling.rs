@@ -1,15 +1,15 @@
-//! Asks the scheduler's rules for a pod's node, and for the reasons why it has none.
+//! Asks the scheduler and the kubelet whether a pod can start, and why it cannot.
 
 use super::client::Unsimulated;
 use super::{Effects, World};
-use crate::agents::{Awaited, StartConstraints};
+use crate::agents::{Awaited, Placement};
+use crate::controllers::disks;
 use crate::controllers::kinds::NODE;
+use crate::controllers::scheduling;
 use crate::controllers::scheduling::{
-    Cycle, FilterFailure, MissingRequirement, ZoneSpread, has_volume_in_one_zone, volume_binding, zone_spread,
+    Cycle, FilterFailure, MissingRequirement, ZoneSpread, has_volume_in_one_zone, zone_spread,
 };
-use crate::controllers::{
-    ReconcileContext, containers, placement, pods, references, resources, startup, volumes,
-};
+use crate::controllers::{ReconcileContext, containers, pods, references, resources, startup, volumes};
 use crate::model::Agent;
 use crate::model::ControllerId;
 use crate::object::{Name, Object, ObjectKey, Time};
@@ -19,58 +19,42 @@ use serde_json::Value;
 #[doc(hidden)]
 impl World {
     /// Finds a node if the agent starts a pod that has none. The error is what the pod must wait for.
-    pub(super) fn place(&mut self, agent: Agent) -> Result<StartConstraints, Awaited> {
-        let (effects, mut placed) = (&mut Effects::off(), StartConstraints::default());
-        let (controllers, mut context) = self.controllers_and_context(effects);
-        let (cx, scheduler) = (
-            &mut controllers.reconcilers.reconcile_context(0, &mut context),
-            &mut controllers.agents.scheduler,
-        );
-        let pod = match agent {
-            Agent::PodStart(key) => cx
-                .get_active(key)
-                .filter(|pod| pods::node_name(pod) == Name::EMPTY),
-            _ => None,
+    pub(super) fn place(&mut self, agent: Agent) -> Result<Option<Name>, Awaited> {
+        let Agent::PodStart(key) = agent else {
+            return Ok(None);
         };
-        let Some(pod) = pod else { return Ok(placed) };
-        let node_key = cx.key(NODE, Name::EMPTY, Name::EMPTY);
-        let nodes = Vec::from_iter(
-            scheduler
-                .nodes_in_turn()
-                .filter_map(|name| cx.get(ObjectKey { name, ..node_key? })),
-        );
-        if nodes.is_empty() {
-            return Ok(placed);
+        let effects = &mut Effects::off();
+        let (controllers, mut context) = self.controllers_and_context(effects);
+        let cx = &mut controllers.reconcilers.reconcile_context(0, &mut context);
+        let Some(pod) = cx
+            .get_active(key)
+            .filter(|pod| pods::node_name(pod) == Name::EMPTY)
+        else {
+            return Ok(None);
+        };
+        let placement = controllers.agents.scheduler.schedule_one(cx, pod);
+        for (key, fields_json) in core::mem::take(&mut cx.plan.field_updates) {
+            controllers
+                .reconcilers
+                .set_fields_json(key, fields_json, &mut context);
         }
-        let cycle = Cycle::filter(cx, pod, &nodes);
-        if let Some(offset) = cycle.select(cx) {
-            // A DaemonSet's pod has no choice, so it takes no turn.
-            if placement::target_node(cx, pod) == Name::EMPTY {
-                scheduler.advance_past(offset);
+        match placement {
+            Placement::Node(node) => Ok(Some(node)),
+            Placement::NoNodes => Ok(None),
+            Placement::Unschedulable {
+                depends_on_bindings,
+                could_preempt,
+            } => {
+                if could_preempt {
+                    self.add_note(key.kind, Unsimulated::Preemption);
+                }
+                Err(if depends_on_bindings {
+                    Awaited::Pods
+                } else {
+                    Awaited::Release
+                })
             }
-            placed.node = Some(nodes[offset].meta.name);
-            volume_binding::PodVolumes::of(cx, pod).reserve(cx, pod, nodes[offset]);
-            for (key, fields_json) in core::mem::take(&mut cx.plan.field_updates) {
-                controllers
-                    .reconcilers
-                    .set_fields_json(key, fields_json, &mut context);
-            }
-            return Ok(placed);
         }
-        let depends_on_bindings = cycle
-            .failures
-            .iter()
-            .flatten()
-            .any(|failure| matches!(failure, FilterFailure::Spread(_) | FilterFailure::PodAffinity));
-        if cycle.could_preempt(cx) {
-            let kind = pod.kind;
-            self.add_note(kind, Unsimulated::Preemption);
-        }
-        Err(if depends_on_bindings {
-            Awaited::Pods
-        } else {
-            Awaited::Release
-        })
     }
 
     /// Records an attempt to schedule a pod, and returns the time of its start if that is later than now.
@@ -80,7 +64,7 @@ impl World {
     pub(super) fn record_placement(
         &mut self,
         agent: Agent,
-        placement: &Result<StartConstraints, Awaited>,
+        placement: &Result<Option<Name>, Awaited>,
     ) -> Option<Time> {
         let Agent::PodStart(key) = agent else { return None };
         let pod = self
@@ -91,7 +75,7 @@ impl World {
         let times = &mut self.controllers.reconcilers.pod_start_times;
         let start = match placement {
             Err(_) => None,
-            Ok(placed) if placed.node.is_none() && !is_whole => return None,
+            Ok(None) if !is_whole => return None,
             Ok(_) if times.get(&uid) == Some(&None) => Some(self.now + self.config.latency.pod_start?),
             Ok(_) => Some(self.now),
         };
@@ -109,7 +93,7 @@ impl World {
         }
         self.clone().with_reconcile_context(|cx| {
             let nodes = Vec::from_iter(cx.list(NODE, None));
-            Vec::from_iter(pods.iter().map(|pod| match placement::is_gated(cx, pod) {
+            Vec::from_iter(pods.iter().map(|pod| match scheduling::is_gated(cx, pod) {
                 true => alloc::vec![Vec::new(); nodes.len()],
                 false => Cycle::filter(cx, pod, &nodes).failures,
             }))
@@ -208,15 +192,15 @@ impl World {
             let mut found = [false; 2];
             for mount in volumes::mounts(cx, pod) {
                 if let Some(claim) = cx.get(mount.claim)
-                    && let volume @ Some(_) = startup::volume_of(cx, claim)
-                    && volume_binding::is_disk(cx, claim, volume)
+                    && let volume @ Some(_) = disks::volume_of(cx, claim)
+                    && disks::is_disk(cx, claim, volume)
                 {
                     let is_elsewhere = |other: &&Object| {
                         ![Name::EMPTY, pods::node_name(other)].contains(&pods::node_name(pod))
                     };
                     found = [
                         cx.config.has_zonal_volumes(),
-                        found[1] || volume_binding::consumers(cx, claim).iter().any(is_elsewhere),
+                        found[1] || disks::consumers(cx, claim).iter().any(is_elsewhere),
                     ];
                 }
             }

@@ -39,7 +39,6 @@ pub fn measure_collection(dependent_count: u32) -> CollectionCost {
             api: Duration::ZERO,
             pod_start: None,
         },
-        controllers: kubeloupe_core::controllers::ControllerSet::BASIC,
         ..Config::default()
     };
     let owner_key = objects[0].key();

@@ -2,9 +2,8 @@
 //! CSI driver's external-attacher. A driver is assumed to require attachment only if the cluster has or had a
 //! VolumeAttachment for that driver. A zonal volume stands for a cloud disk, so it waits for its detach even without one.
 
-use super::scheduling::volume_binding;
-use super::startup;
 use super::{placement, pod_gc, pods, volumes};
+use crate::controllers::disks;
 use crate::controllers::reconcile::{ReconcileContext, Reconciler, json_array, json_str, kinds::*};
 use crate::model::ControllerId;
 use crate::model::Rule;
@@ -169,11 +168,11 @@ pub(crate) fn assumed_disks<'a>(cx: &mut ReconcileContext<'a>, pod: &Object) -> 
     let mounts = volumes::mounts(cx, pod);
     let disks = mounts.iter().filter_map(|mount| {
         let claim = cx.get(mount.claim)?;
-        let volume = startup::volume_of(cx, claim)?;
+        let volume = disks::volume_of(cx, claim)?;
         let has_attachment = !cx
             .indexed_by_reconciler(ControllerId::AttachDetach, volume.key())
             .is_empty();
-        (!has_attachment && volume_binding::is_disk(cx, claim, Some(volume))).then_some(claim)
+        (!has_attachment && disks::is_disk(cx, claim, Some(volume))).then_some(claim)
     });
     disks.collect()
 }
@@ -182,7 +181,7 @@ pub(crate) fn assumed_disks<'a>(cx: &mut ReconcileContext<'a>, pod: &Object) -> 
 pub(crate) fn detach_wait(cx: &mut ReconcileContext<'_>, pod: &Object) -> Option<DetachWait> {
     let mut wait = None;
     for claim in assumed_disks(cx, pod) {
-        for other in volume_binding::consumers(cx, claim) {
+        for other in disks::consumers(cx, claim) {
             if pods::node_name(other) != pods::node_name(pod)
                 && !pods::has_stopped(other)
                 && pods::node_of(cx, other).is_none_or(|node| awaits_unmount(cx, node))
@@ -218,10 +217,7 @@ pub(crate) fn detach_wait(cx: &mut ReconcileContext<'_>, pod: &Object) -> Option
 pub(super) fn is_attached_to_dead_node(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool {
     detach_wait(cx, pod).is_some()
         || volumes::mounts(cx, pod).iter().any(|mount| {
-            let Some(volume) = cx
-                .get(mount.claim)
-                .and_then(|claim| startup::volume_of(cx, claim))
-            else {
+            let Some(volume) = cx.get(mount.claim).and_then(|claim| disks::volume_of(cx, claim)) else {
                 return false;
             };
             !allows_multi_attach(&cx.fields(volume)["spec"])

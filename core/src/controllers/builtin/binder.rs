@@ -3,10 +3,11 @@
 //! `shouldDelete` in sig-storage-lib-external-provisioner).
 
 use super::attachments::ATTACHER_FINALIZER;
-use super::scheduling::volume_binding::zone_selector;
+use super::disks::zone_selector;
 use super::volume_matching::{self, DEFAULT_CLASS_ANNOTATION, NO_PROVISIONER, STORAGE_CLASS};
+use super::volume_phases;
 use super::volumes::{VOLUME_FINALIZER, claim_keys};
-use super::{startup, volume_phases};
+use crate::controllers::disks;
 use crate::controllers::reconcile::{ReconcileContext, Reconciler, json_str, kinds::*};
 use crate::model::ControllerId;
 use crate::model::Rule;
@@ -135,8 +136,8 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     };
     volume_phases::update_claim(cx, claim, &volumes)?;
     if cx.config.has_zonal_volumes()
-        && let Some(volume) = startup::volume_of(cx, claim).filter(|volume| cx.get(volume.key()).is_some())
-        && startup::node_affinity(&cx.fields(volume)).is_null()
+        && let Some(volume) = disks::volume_of(cx, claim).filter(|volume| cx.get(volume.key()).is_some())
+        && disks::node_affinity(&cx.fields(volume)).is_null()
         && let Some(selector) = zone_selector(cx, claim, Some(volume))
     {
         cx.update_fields(

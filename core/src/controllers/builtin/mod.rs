@@ -7,6 +7,7 @@ pub(super) mod binder;
 pub(crate) mod containers;
 pub(crate) mod daemon_set;
 pub(super) mod diagnosis_fields;
+pub(crate) mod disks;
 mod endpoints;
 pub(crate) mod job;
 mod job_cleanup;
@@ -57,11 +58,9 @@ pub(super) const RECONCILERS: &[Reconciler] = &[
     resource_claims::RESOURCE_CLAIMS,
 ];
 
-/// All reconcilers, including the stand-ins for operators and containers, which cannot be selected by name.
+/// All reconcilers, including the stand-in for operators, which cannot be selected by name.
 fn all_reconcilers() -> impl Iterator<Item = &'static Reconciler> {
-    RECONCILERS
-        .iter()
-        .chain([&operators::OPERATORS, &containers::CONTAINERS])
+    RECONCILERS.iter().chain([&operators::OPERATORS])
 }
 
 /// The fields outside `metadata` that controllers read, as dotted paths. They are kept as JSON when an object is loaded.

@@ -2,7 +2,9 @@
 
 use super::references::{Purpose, is_missing_config_map, required_objects};
 use super::{placement, pods, volumes};
+use crate::controllers::disks;
 use crate::controllers::reconcile::{ReconcileContext, kinds::*};
+use crate::controllers::scheduling;
 use crate::object::{Name, Object};
 use crate::workloads::controller_of;
 use alloc::sync::Arc;
@@ -50,7 +52,7 @@ impl StartupBlocker {
 
 /// What keeps a pending pod from becoming ready.
 pub(crate) fn startup_blocker(cx: &mut ReconcileContext<'_>, pod: &Object) -> Option<StartupBlocker> {
-    if !placement::is_schedulable(cx, pod) {
+    if !scheduling::is_schedulable(cx, pod) {
         return Some(StartupBlocker::Unschedulable);
     }
     let blocker = snapshot_blocker(cx, pod).or_else(|| {
@@ -89,18 +91,6 @@ fn snapshot_blocker(cx: &mut ReconcileContext<'_>, pod: &Object) -> Option<Start
     (scheduled || !claims.iter().any(has_new_claim)).then_some(StartupBlocker::TemplateUnready { scheduled })
 }
 
-/// The volume that a claim is bound to, even if that volume was deleted.
-pub(crate) fn volume_of<'a>(cx: &mut ReconcileContext<'a>, claim: &Object) -> Option<&'a Object> {
-    let fields = cx.fields(claim);
-    let key = cx.key_named(VOLUME, Name::EMPTY, fields["spec"]["volumeName"].as_str()?)?;
-    cx.last_known(key)
-}
-
-/// The node selector of the volume with these fields.
-pub(crate) fn node_affinity(volume: &Value) -> &Value {
-    &volume["spec"]["nodeAffinity"]["required"]
-}
-
 /// Checks that some node can run the pod and also matches the node affinity of the pod's volumes (upstream:
 /// `checkBoundClaims` in the scheduler's VolumeBinding plugin).
 fn storage_blocker(
@@ -110,9 +100,9 @@ fn storage_blocker(
 ) -> Option<StartupBlocker> {
     let mut volumes_with_affinity: Vec<Arc<Value>> = Vec::new();
     for claim in claims {
-        if let Some(volume) = volume_of(cx, claim) {
+        if let Some(volume) = disks::volume_of(cx, claim) {
             volumes_with_affinity
-                .extend(Some(cx.fields(volume)).filter(|fields| node_affinity(fields).is_object()));
+                .extend(Some(cx.fields(volume)).filter(|fields| disks::node_affinity(fields).is_object()));
         }
     }
     volumes_with_affinity.first()?;
@@ -121,14 +111,14 @@ fn storage_blocker(
     let is_reachable = cx.list(NODE, None).any(|node| {
         volumes_with_affinity
             .iter()
-            .all(|volume| placement::matches_node_selector(cx, node_affinity(volume), node))
+            .all(|volume| placement::matches_node_selector(cx, disks::node_affinity(volume), node))
             && placement::pod_fits_node(cx, &fields["spec"], node, &[Name::NO_SCHEDULE, Name::NO_EXECUTE])
     });
     // If no known node matches the volumes' node affinity, the snapshot may just omit the node that does.
     let has_matching_node = cx.list_including_deleted(NODE, None).any(|node| {
         volumes_with_affinity
             .iter()
-            .all(|volume| placement::matches_node_selector(cx, node_affinity(volume), node))
+            .all(|volume| placement::matches_node_selector(cx, disks::node_affinity(volume), node))
     });
     (has_matching_node && !is_reachable && pods::node_name(pod) == Name::EMPTY)
         .then_some(StartupBlocker::VolumeUnreachable)

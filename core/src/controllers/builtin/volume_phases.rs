@@ -1,7 +1,8 @@
 //! The phases of volumes and claims that are not bound (upstream: `syncVolume`, `syncUnboundClaim` and `syncBoundClaim`
 //! in `volume/persistentvolume`).
 
-use super::{binder, startup, volume_matching};
+use super::{binder, volume_matching};
+use crate::controllers::disks;
 use crate::controllers::reconcile::{ReconcileContext, kinds::*};
 use crate::model::Rule;
 use crate::object::{Duration, Object, ObjectKey};
@@ -50,7 +51,7 @@ pub(super) fn update_claim(cx: &mut ReconcileContext<'_>, claim: &Object, volume
     let own_volume = volumes
         .iter()
         .find(|volume| cx.fields(volume)["spec"]["claimRef"]["uid"] == cx.text(claim.meta.uid));
-    let is_lost = startup::volume_of(cx, claim).is_some_and(|volume| cx.get(volume.key()).is_none());
+    let is_lost = disks::volume_of(cx, claim).is_some_and(|volume| cx.get(volume.key()).is_none());
     match (fields["status"]["phase"].as_str(), own_volume) {
         (None, _) if !cx.is_from_snapshot(claim) => {
             let mut changes = json!({ "status": { "phase": "Pending" } });

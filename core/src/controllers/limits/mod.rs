@@ -6,7 +6,7 @@
 //! messages are in `locales/*/formats/limits.ftl`.
 
 pub(crate) mod add_ons;
-mod admission;
+mod admission_risks;
 pub(crate) mod budgets;
 mod changes;
 mod dependents;
@@ -15,27 +15,23 @@ mod infrastructure;
 mod kinds;
 mod permissions;
 mod placement;
-mod pod_security;
 mod recreation;
-mod refusal;
 mod relocation;
 mod services;
 mod spread;
 mod unread;
 
-pub(crate) use admission::LIMIT_RANGE;
-pub use admission::{AdmissionRisk, rule_matches};
+pub use admission_risks::AdmissionRisk;
 pub(crate) use changes::{Changes, DisruptedWorkload, workload_of};
 pub(crate) use kinds::KindEffect;
 pub use kinds::built_in_effect;
 pub(crate) use kinds::destroys_snapshot;
 pub(crate) use recreation::has_unsimulated_controller;
-pub(crate) use refusal::counts_only_pods;
-pub(crate) use refusal::{Refusal, refusal};
 pub(crate) use relocation::drain_limits;
 pub(crate) use services::{ReadinessChange, follow_services};
 pub use services::{ServiceImpact, ServiceState};
 
+use super::admission::{self, LIMIT_RANGE, pod_security, refusal};
 use super::reconcile::{ReconcileContext, json_str, kinds::*, values_at_path};
 use crate::object::{Object, ObjectKey};
 use alloc::vec::Vec;
@@ -106,25 +102,25 @@ pub static LIMITS: &[Limit] = &[
         "admission-webhook",
         "ValidatingWebhookConfiguration, MutatingWebhookConfiguration",
         "k8s.io/apiserver/pkg/admission/plugin/webhook",
-        Check::Admission(admission::WEBHOOK_KINDS, admission::webhook_risks),
+        Check::Admission(admission::WEBHOOK_KINDS, admission_risks::webhook_risks),
     ),
     limit(
         "webhook-backend",
         "`webhooks.clientConfig.service`; in dump files, a CRD's `spec.conversion.webhook`",
         "k8s.io/apiserver/pkg/util/webhook",
-        Check::RemainingObjects(admission::KINDS_WITH_BACKEND, admission::loses_backend),
+        Check::RemainingObjects(admission::KINDS_WITH_BACKEND, admission_risks::loses_backend),
     ),
     limit(
         "admission-policy",
         "ValidatingAdmissionPolicy and its bindings",
         "k8s.io/apiserver/pkg/admission/plugin/policy",
-        Check::Admission(&[admission::POLICY_BINDING], admission::policy_risks),
+        Check::Admission(&[admission::POLICY_BINDING], admission_risks::policy_risks),
     ),
     limit(
         "resource-quota",
         "ResourceQuota",
         "k8s.io/apiserver/pkg/admission/plugin/resourcequota",
-        Check::RemainingObjects(&[admission::QUOTA], admission::quota_may_reject),
+        Check::RemainingObjects(&[admission::QUOTA], admission_risks::quota_may_reject),
     ),
     limit(
         "limit-range",

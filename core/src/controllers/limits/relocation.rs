@@ -1,10 +1,11 @@
 //! Checks for what may keep a pod from leaving its node, or from starting on another.
 
-use super::admission::{self, POLICY, WEBHOOK_KINDS};
 use super::{Changes, DisruptedWorkload, spread};
+use crate::controllers::admission::{self, POLICY, WEBHOOK_KINDS};
 use crate::controllers::builtin::attachments::allows_multi_attach;
+use crate::controllers::disks;
 use crate::controllers::reconcile::{ReconcileContext, json_array, json_str, kinds::*, values_at_path};
-use crate::controllers::{placement, pods, startup, volumes};
+use crate::controllers::{placement, pods, volumes};
 use crate::model::ControllerId;
 use crate::object::{Name, Object, ObjectKey};
 use alloc::vec::Vec;
@@ -66,11 +67,11 @@ pub(super) fn has_uncertain_volume(cx: &mut ReconcileContext<'_>, workload: &Dis
         .filter(|mount| mount.template.is_none())
         .any(|mount| {
             let claim = cx.last_known(mount.claim);
-            let Some(volume) = claim.and_then(|claim| startup::volume_of(cx, claim)) else {
+            let Some(volume) = claim.and_then(|claim| disks::volume_of(cx, claim)) else {
                 return true;
             };
             let fields = cx.fields(volume);
-            let is_tied_without_affinity = !startup::node_affinity(&fields).is_object()
+            let is_tied_without_affinity = !disks::node_affinity(&fields).is_object()
                 && (fields["spec"].get("hostPath").is_some()
                     || ZONE_LABELS.iter().any(|key| cx.label(volume, key).is_some()));
             let users = cx.pods_indexed_by_reconciler(ControllerId::PvcProtection, mount.claim);

@@ -9,7 +9,7 @@ use super::node_cache::NodeInfos;
 use super::sync::Plan;
 use super::{ReconcileContext, Reconciler};
 use crate::controllers::builtin::attachments::AbandonedDisk;
-use crate::controllers::builtin::{RECONCILERS, containers, operators, startup};
+use crate::controllers::builtin::{RECONCILERS, operators};
 use crate::interface::{Context, Controller};
 use crate::job::WorkBudget;
 use crate::model::ControllerId;
@@ -63,7 +63,8 @@ pub(crate) struct Reconcilers {
 }
 
 impl Reconcilers {
-    pub(crate) fn new(config: &Config, cluster: &Cluster) -> Self {
+    /// The selected reconcilers, and then `kubelet`.
+    pub(crate) fn new(config: &Config, cluster: &Cluster, kubelet: &'static Reconciler) -> Self {
         let frequent_kinds = [
             POD,
             NODE,
@@ -80,7 +81,7 @@ impl Reconcilers {
             .filter_map(|kind| Some((kind, cluster.kind_named(kind)?)));
         let selected = RECONCILERS.iter().filter(|reconciler| config.runs(reconciler.id));
         Reconcilers {
-            running: selected.chain([&containers::CONTAINERS]).collect(),
+            running: selected.chain([kubelet]).collect(),
             frequent_kinds: frequent_kinds.collect(),
             is_snapshot: config.is_snapshot(),
             ..Self::default()
@@ -362,25 +363,6 @@ impl Reconcilers {
         Some((self.running[task.0].actor(), plan, synced_object))
     }
 
-    /// What keeps this pod from becoming ready.
-    pub(crate) fn startup_blocker(
-        &mut self,
-        pod: ObjectKey,
-        cx: &mut Context<'_>,
-    ) -> Option<startup::StartupBlocker> {
-        let mut reconcile_cx = self.reconcile_context(0, cx);
-        let pod = reconcile_cx.get(pod)?;
-        startup::startup_blocker(&mut reconcile_cx, pod)
-    }
-
-    /// Whether the pod's containers do more than run and become ready.
-    pub(crate) fn runs_containers_of(&mut self, pod: ObjectKey, cx: &mut Context<'_>) -> bool {
-        let mut reconcile_cx = self.reconcile_context(0, cx);
-        reconcile_cx
-            .get(pod)
-            .is_some_and(|pod| containers::is_managed(&mut reconcile_cx, pod))
-    }
-
     /// The message with which admission rejects a workload's new pod. Returns `None` in a terminating namespace,
     /// because the NamespaceLifecycle plugin rejects the pod first (NS-4).
     pub(crate) fn admission_rejection(&mut self, pod: &Object, cx: &mut Context<'_>) -> Option<Name> {
@@ -388,7 +370,7 @@ impl Reconcilers {
         let owner = reconcile_cx
             .controller(pod)
             .filter(|_| !reconcile_cx.is_terminating(pod.meta.namespace))?;
-        let refusal = crate::controllers::limits::refusal(&mut reconcile_cx, owner)?;
+        let refusal = crate::controllers::admission::refusal::refusal(&mut reconcile_cx, owner)?;
         let (message, owner) = (refusal.message(&mut reconcile_cx), owner.key());
         self.rejected_workloads.insert(owner);
         Some(message)

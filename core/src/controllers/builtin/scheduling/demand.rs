@@ -3,7 +3,8 @@
 
 use super::inter_pod_affinity::term_selects;
 use crate::controllers::builtin::placement::{matches_node_selector, pod_fits_node};
-use crate::controllers::builtin::{pods, resources, startup, volumes};
+use crate::controllers::builtin::{pods, resources, volumes};
+use crate::controllers::disks;
 use crate::controllers::reconcile::kinds::{NODE, POD};
 use crate::controllers::reconcile::{ReconcileContext, json_array, json_str};
 use crate::object::{List, Name, Object};
@@ -61,11 +62,9 @@ impl<'a> Demand<'a> {
             counts,
         };
         for mount in volumes::mounts(cx, pod) {
-            let volume = cx
-                .get(mount.claim)
-                .and_then(|claim| startup::volume_of(cx, claim));
+            let volume = cx.get(mount.claim).and_then(|claim| disks::volume_of(cx, claim));
             let fields = volume.map(|volume| cx.fields(volume)).unwrap_or_default();
-            let selector = startup::node_affinity(&fields);
+            let selector = disks::node_affinity(&fields);
             // If no known node matches, the snapshot may just omit the node that does.
             let mut nodes = cx.list_including_deleted(NODE, None);
             if selector.is_object() && nodes.any(|node| matches_node_selector(cx, selector, node)) {
@@ -102,7 +101,7 @@ impl<'a> Demand<'a> {
     /// Whether the pod could use the node if it were empty. Only taints with one of `effects` are checked.
     pub(crate) fn matches(&self, cx: &mut ReconcileContext<'_>, node: &Object, effects: &[Name]) -> bool {
         let is_reachable =
-            |volume: &Arc<Value>| matches_node_selector(cx, startup::node_affinity(volume), node);
+            |volume: &Arc<Value>| matches_node_selector(cx, disks::node_affinity(volume), node);
         self.volumes.iter().all(is_reachable) && pod_fits_node(cx, &self.fields["spec"], node, effects)
     }
 

@@ -4,10 +4,10 @@
 use super::FilterFailure;
 use crate::controllers::builtin::placement::matches_node_selector;
 use crate::controllers::builtin::volume_matching::{self, NO_PROVISIONER};
-use crate::controllers::builtin::{attachments, binder, pods, startup, volumes};
+use crate::controllers::builtin::{binder, volumes};
+use crate::controllers::disks;
 use crate::controllers::reconcile::ReconcileContext;
 use crate::controllers::reconcile::kinds::VOLUME;
-use crate::model::ControllerId;
 use crate::object::{Name, Object};
 use alloc::vec::Vec;
 use serde_json::{Value, json};
@@ -38,14 +38,14 @@ impl<'a> PodVolumes<'a> {
             let Some(claim) = cx.get(mount.claim) else {
                 continue;
             };
-            let volume = startup::volume_of(cx, claim);
-            let stated = volume.map(|volume| startup::node_affinity(&cx.fields(volume)).clone());
+            let volume = disks::volume_of(cx, claim);
+            let stated = volume.map(|volume| disks::node_affinity(&cx.fields(volume)).clone());
             selectors.extend(
                 stated
                     .filter(Value::is_object)
-                    .or_else(|| zone_selector(cx, claim, volume)),
+                    .or_else(|| disks::zone_selector(cx, claim, volume)),
             );
-            labels.extend(volume.into_iter().flat_map(topology_labels));
+            labels.extend(volume.into_iter().flat_map(disks::topology_labels));
             if volume.is_none()
                 && unbound_claims
                     .iter()
@@ -102,7 +102,7 @@ impl<'a> PodVolumes<'a> {
     ) -> Result<Vec<(&'a Object, &'a Object)>, FilterFailure> {
         let is_reachable = |cx: &mut ReconcileContext<'_>, volume: &Object| {
             let fields = cx.fields(volume);
-            matches_node_selector(cx, startup::node_affinity(&fields), node)
+            matches_node_selector(cx, disks::node_affinity(&fields), node)
         };
         // A claim for which a volume is reserved takes no other, even if the node cannot reach that one.
         let (mut candidates, mut bindings) = (self.available_volumes.clone(), Vec::new());
@@ -132,21 +132,6 @@ impl<'a> PodVolumes<'a> {
     }
 }
 
-fn topology_labels(object: &Object) -> impl Iterator<Item = (Name, Name)> {
-    let keys = [
-        Name::ZONE_LABEL,
-        Name::REGION_LABEL,
-        Name::BETA_ZONE_LABEL,
-        Name::BETA_REGION_LABEL,
-    ];
-    object
-        .meta
-        .labels
-        .iter()
-        .copied()
-        .filter(move |label| keys.contains(&label.0) && label.1 != Name::EMPTY)
-}
-
 /// Whether the node matches a volume's label, which can list several zones. A node without any such label always does.
 pub(super) fn is_in_zone(cx: &ReconcileContext<'_>, (key, zones): (Name, Name), node: &Object) -> bool {
     let current_key = match key {
@@ -157,59 +142,5 @@ pub(super) fn is_in_zone(cx: &ReconcileContext<'_>, (key, zones): (Name, Name), 
     let own = [key, current_key]
         .into_iter()
         .find_map(|key| cx.label(node, cx.text(key)));
-    topology_labels(node).next().is_none() || cx.text(zones).split("__").any(|zone| Some(zone) == own)
-}
-
-/// Whether the claim's volume is like a cloud disk: it is provisioned, and only one node can attach it.
-pub(crate) fn is_disk(cx: &mut ReconcileContext<'_>, claim: &Object, volume: Option<&Object>) -> bool {
-    volume.is_none_or(|volume| is_provisioned(cx, volume))
-        && !attachments::allows_multi_attach(&cx.fields(claim)["spec"])
-}
-
-/// A real provisioner marks its volumes. One that is drawn, or provisioned in the simulation, refers to no storage.
-fn is_provisioned(cx: &mut ReconcileContext<'_>, volume: &Object) -> bool {
-    let (fields, manifest) = (cx.fields(volume), cx.manifest(volume));
-    let mut spec = manifest
-        .get("spec")
-        .unwrap_or(&fields["spec"])
-        .as_object()
-        .into_iter()
-        .flatten();
-    let has_source = spec.any(|(key, value)| match key.as_str() {
-        "capacity" | "claimRef" | "nodeAffinity" => false,
-        "csi" => value["volumeHandle"].is_string(),
-        _ => value.is_object(),
-    });
-    fields["metadata"]["annotations"][binder::PROVISIONED_BY].is_string()
-        || cx.has_finalizer(volume, binder::PROVISIONER_FINALIZER)
-        || !has_source && !cx.is_from_snapshot(volume)
-}
-
-/// The pods that use the claim and have a node.
-pub(crate) fn consumers<'a>(cx: &mut ReconcileContext<'a>, claim: &Object) -> Vec<&'a Object> {
-    let candidates = cx.pods_indexed_by_reconciler(ControllerId::PvcProtection, claim.key());
-    candidates
-        .filter(|pod| {
-            pods::node_name(pod) != Name::EMPTY
-                && volumes::mounts(cx, pod)
-                    .iter()
-                    .any(|mount| mount.claim == claim.key())
-        })
-        .collect()
-}
-
-/// For a zonal volume, the node selector for the zone of the claim's first pod.
-pub(crate) fn zone_selector(
-    cx: &mut ReconcileContext<'_>,
-    claim: &Object,
-    volume: Option<&Object>,
-) -> Option<Value> {
-    let is_labelled = volume.is_some_and(|volume| topology_labels(volume).next().is_some());
-    let first = *(cx.config.has_zonal_volumes() && !is_labelled && is_disk(cx, claim, volume))
-        .then(|| consumers(cx, claim))?
-        .first()?;
-    let key = cx.text(Name::ZONE_LABEL);
-    let requirement =
-        json!({ "key": key, "operator": "In", "values": [cx.label(pods::node_of(cx, first)?, key)?] });
-    Some(json!({ "nodeSelectorTerms": [{ "matchExpressions": [requirement] }] }))
+    disks::topology_labels(node).next().is_none() || cx.text(zones).split("__").any(|zone| Some(zone) == own)
 }

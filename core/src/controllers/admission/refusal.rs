@@ -1,7 +1,7 @@
 //! Decides whether admission control refuses a workload's next pod, as far as that needs no CEL and no arithmetic.
 
-use super::admission::{self, LIMIT_RANGE, POLICY_BINDING, QUOTA};
 use super::pod_security::{Compliance, PodSpec, compliance};
+use super::{LIMIT_RANGE, POLICY_BINDING, QUOTA, binding_matches, may_be_mutated, policy_of};
 use crate::controllers::reconcile::{ReconcileContext, json_array, json_str, kinds::*};
 use crate::controllers::{placement, pods, references};
 use crate::object::{Name, Object, ObjectKey};
@@ -11,7 +11,7 @@ use alloc::vec::Vec;
 use serde_json::Value;
 
 /// The fields of a pod template that quotas require, and from which its requests follow.
-pub(super) const TEMPLATE_FIELDS: &[&str] = &[
+pub(crate) const TEMPLATE_FIELDS: &[&str] = &[
     "spec.template.spec.resources",
     "spec.template.spec.initContainers.restartPolicy",
     "spec.template.spec.containers.resources.limits.cpu",
@@ -70,12 +70,12 @@ pub(crate) fn refusal(cx: &mut ReconcileContext<'_>, workload: &Object) -> Optio
         .then_some(Refusal::PodSecurity)
         .or(quota.map(Refusal::MissingResources));
     refusal
-        .filter(|_| !admission::may_be_mutated(cx, &pod))
+        .filter(|_| !may_be_mutated(cx, &pod))
         .or_else(|| holding_quota(cx, workload).map(Refusal::QuotaUsedUp))
 }
 
 /// Whether the workload's pods may violate Pod Security, although [`refusal`] cannot tell.
-pub(super) fn may_violate_pod_security(cx: &mut ReconcileContext<'_>, workload: &Object) -> bool {
+pub(crate) fn may_violate_pod_security(cx: &mut ReconcileContext<'_>, workload: &Object) -> bool {
     let fields = cx.fields(workload);
     references::pod_template(&fields)
         .is_some_and(|template| compliance(cx, workload, &template["spec"]) != Compliance::Compliant)
@@ -94,10 +94,10 @@ fn next_pod(cx: &mut ReconcileContext<'_>, workload: &Object) -> Option<Object> 
 /// configuration error, which denies the request whatever the binding's `validationActions` are.
 fn missing_parameter(cx: &mut ReconcileContext<'_>, pod: &Object) -> Option<ObjectKey> {
     cx.list(POLICY_BINDING, None).find_map(|binding| {
-        let (fields, policy) = (cx.fields(binding), admission::policy_of(cx, binding)?);
+        let (fields, policy) = (cx.fields(binding), policy_of(cx, binding)?);
         let is_required = fields["spec"]["paramRef"]["parameterNotFoundAction"] == "Deny"
             && cx.fields(policy)["spec"]["failurePolicy"] != "Ignore"
-            && admission::binding_matches(cx, binding, "CREATE", pod);
+            && binding_matches(cx, binding, "CREATE", pod);
         let parameters = is_required.then(|| parameters(cx, binding, pod.meta.namespace))?;
         parameters
             .first()
@@ -107,8 +107,8 @@ fn missing_parameter(cx: &mut ReconcileContext<'_>, pod: &Object) -> Option<Obje
 }
 
 /// The objects that are or were the parameters of a binding, for a request in `namespace`.
-pub(super) fn parameters(cx: &mut ReconcileContext<'_>, binding: &Object, namespace: Name) -> Vec<ObjectKey> {
-    let policy = admission::policy_of(cx, binding)
+pub(crate) fn parameters(cx: &mut ReconcileContext<'_>, binding: &Object, namespace: Name) -> Vec<ObjectKey> {
+    let policy = policy_of(cx, binding)
         .map(|policy| cx.fields(policy))
         .unwrap_or_default();
     let (fields, kind) = (cx.fields(binding), &policy["spec"]["paramKind"]);
@@ -142,7 +142,7 @@ pub(super) fn parameters(cx: &mut ReconcileContext<'_>, binding: &Object, namesp
 
 /// A quota on CPU or memory that some container does not specify, even with the defaults of the LimitRanges. Upstream:
 /// `Constraints` in `pkg/quota/v1/evaluator/core/pods.go`.
-pub(super) fn quota_without_resources(cx: &mut ReconcileContext<'_>, workload: &Object) -> Option<ObjectKey> {
+pub(crate) fn quota_without_resources(cx: &mut ReconcileContext<'_>, workload: &Object) -> Option<ObjectKey> {
     let (fields, namespace) = (cx.fields(workload), Some(workload.meta.namespace));
     let spec =
         Some(&references::pod_template(&fields)?["spec"]).filter(|spec| spec.get("resources").is_none())?;

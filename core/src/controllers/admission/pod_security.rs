@@ -1,6 +1,6 @@
 //! The Pod Security Standards. Upstream: the `Check*` functions in `k8s.io/pod-security-admission/policy`.
 
-use super::admission::namespace_of;
+use super::namespace_of;
 use crate::controllers::reconcile::{ReconcileContext, json_array, json_str, values_at_path};
 use crate::object::Object;
 use alloc::vec::Vec;
@@ -9,7 +9,7 @@ use serde_json::Value;
 /// Declares the paths to read. See [`fields_read`](crate::controllers::fields_read) for their syntax.
 macro_rules! checked_fields {
     (pod: $($pod:literal)*; container: $($container:literal)*; handlers: $($handler:literal)*; volumes: $($volume:literal)*;) => {
-        pub(super) const TEMPLATE_FIELDS: &[&str] = &[
+        pub(crate) const TEMPLATE_FIELDS: &[&str] = &[
             $(concat!("spec.template.spec.", $pod),)*
             $(
                 concat!("spec.template.spec.containers.", $container),
@@ -55,7 +55,7 @@ const SAFE_SELINUX_TYPES: [&str; 4] = ["", "container_t", "container_init_t", "c
 const FULL_VERSION: u32 = 23;
 
 #[derive(Clone, Copy, PartialEq)]
-pub(super) enum Compliance {
+pub(crate) enum Compliance {
     Compliant,
     /// The answer depends on the version of the standard, or on fields that were not read.
     Unknown,
@@ -63,7 +63,7 @@ pub(super) enum Compliance {
 }
 
 /// Checks a workload's pod spec against the level that its namespace enforces.
-pub(super) fn compliance(cx: &ReconcileContext<'_>, workload: &Object, spec: &Value) -> Compliance {
+pub(crate) fn compliance(cx: &ReconcileContext<'_>, workload: &Object, spec: &Value) -> Compliance {
     let label = |key| cx.label(namespace_of(cx, workload)?, key);
     let is_restricted = match label("pod-security.kubernetes.io/enforce") {
         Some("restricted") => true,
@@ -91,14 +91,14 @@ pub(super) fn compliance(cx: &ReconcileContext<'_>, workload: &Object, spec: &Va
     }
 }
 
-pub(super) struct PodSpec<'v> {
+pub(crate) struct PodSpec<'v> {
     spec: &'v Value,
     /// Including the init containers.
-    pub(super) containers: Vec<&'v Value>,
+    pub(crate) containers: Vec<&'v Value>,
 }
 
 impl<'v> PodSpec<'v> {
-    pub(super) fn new(spec: &'v Value) -> Self {
+    pub(crate) fn new(spec: &'v Value) -> Self {
         let lists = ["containers", "initContainers"].map(|list| json_array(&spec[list]));
         let containers = lists.into_iter().flatten().collect();
         PodSpec { spec, containers }
@@ -106,7 +106,7 @@ impl<'v> PodSpec<'v> {
 
     /// Whether every container is known. Some stored links have only the containers with a few particular fields, and
     /// no `name`.
-    pub(super) fn has_all_containers(&self) -> bool {
+    pub(crate) fn has_all_containers(&self) -> bool {
         self.spec["containers"][0].get("name").is_some()
     }
 
