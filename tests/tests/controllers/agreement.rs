@@ -5,7 +5,8 @@ use super::*;
 use crate::support::sample;
 use kubeloupe_formats::forecast::internal::parse_cascade;
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::scenario::{RunOptions, Scenario, read_scenario, run_scenario};
+use kubeloupe_formats::scenario::internal::ScenarioRun;
+use kubeloupe_formats::scenario::{RunOptions, Scenario, read_scenario};
 use kubeloupe_formats::text::Lang;
 
 fn scenario_of(dump: &[u8], deletion: Value) -> Scenario {
@@ -21,7 +22,9 @@ fn scenario_of(dump: &[u8], deletion: Value) -> Scenario {
 }
 
 fn result_of(scenario: &Scenario) -> Value {
-    serde_json::from_str(&run_scenario(scenario, RunOptions::default()).to_json()).expect("JSON")
+    let mut run = ScenarioRun::new(scenario, RunOptions::default());
+    run.advance(u64::MAX);
+    serde_json::from_str(&run.report().to_json()).expect("JSON")
 }
 
 #[test]
@@ -79,7 +82,9 @@ fn a_run_has_the_outcome_of_its_forecast_whenever_the_controllers_start() {
         for starts_at_once in [false, true] {
             scenario.config.nodes.found_running = starts_at_once;
             scenario.config.has_started_revisions = starts_at_once;
-            let lines = outcome_lines(&result_of(&scenario)["objects"], &Value::Null);
+            let mut lines = outcome_lines(&result_of(&scenario)["objects"], &Value::Null);
+            // A run also lists what the collector has examined and left alone.
+            lines.retain(|line| !line.starts_with("kept"));
             let [extra, missing] = [(&lines, &expected), (&expected, &lines)]
                 .map(|(own, others)| Vec::from_iter(own.iter().filter(|line| !others.contains(line))));
             assert!(

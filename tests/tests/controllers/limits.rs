@@ -217,6 +217,12 @@ fn each_limit_is_reported_only_if_it_affects_the_deletion() {
         (no_objects(), anti_affinity, POD, ""),
         (
             no_objects(),
+            "runtimeClassName: gvisor",
+            "node/w2",
+            "pod-placement",
+        ),
+        (
+            no_objects(),
             &spread_constraint("DoNotSchedule"),
             "node/w2",
             "unready-replacement",

@@ -1,8 +1,7 @@
-kubeloupe: v1
+kubeloupe: v2
 title: A ReplicaSet grows to three Pods while its controller learns of them late
 # Later versions also skip a sync while the cache is stale.
 kubernetes: "1.34"
-controllers: [replicaset]
 objects:
   - apiVersion: apps/v1
     kind: ReplicaSet

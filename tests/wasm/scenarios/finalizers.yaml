@@ -1,4 +1,4 @@
-kubeloupe: v1
+kubeloupe: v2
 title: A dependent's finalizer holds its owner's foreground deletion for a minute
 objects:
   - { apiVersion: v1, kind: ConfigMap, metadata: { name: owner, namespace: shop, uid: owner } }

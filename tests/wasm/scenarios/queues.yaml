@@ -1,4 +1,4 @@
-kubeloupe: v1
+kubeloupe: v2
 title: One owner is deleted in the background, and another orphans its dependent
 objects:
   - { apiVersion: v1, kind: ConfigMap, metadata: { name: owner, namespace: shop, uid: owner } }

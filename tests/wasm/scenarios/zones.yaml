@@ -1,6 +1,5 @@
-kubeloupe: v1
+kubeloupe: v2
 title: Three nodes of a zone of eight fail
-controllers: [nodelifecycle]
 generate: { zones: 2, nodesPerZone: 8 }
 actions:
   - { at: 0s, fault: { zoneOutage: { zone: zone-a, count: 3 } } }
