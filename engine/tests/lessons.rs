@@ -270,8 +270,8 @@ fn mistakes_are_reported_with_line_and_field() {
             .to_owned()
     });
     expect![[r#"
-        a.yaml:12: files: A lesson cannot load other files here. Put their content under `objects`, or compile an authored lesson with `kubeloupe figure`.
-        a.yaml:31: lesson.challenge.set.files: A lesson cannot load other files here. Put their content under `objects`, or compile an authored lesson with `kubeloupe figure`.
+        a.yaml:12: files: A lesson cannot load other files here. Put their content under `objects`, or compile the lesson with `kubeloupe figure`, which loads the files of an applied cluster.
+        a.yaml:31: lesson.challenge.set.files: A lesson cannot load other files here. Put their content under `objects`, or compile the lesson with `kubeloupe figure`, which loads the files of an applied cluster.
         a.yaml:31: lesson.challenge.set.actions[0].delete: unknown kind Jab. Specify its apiVersion, or declare it under `kinds`.
         a.yaml:17: lesson.variants[0].set.flags.concurrent-gc-syncs: expected an integer, found a string.
         a.yaml:17: lesson.variants: `a` appears twice. Rename or remove one.

@@ -11,6 +11,9 @@ use kubeloupe_formats::scenario::internal::parse_duration;
 use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};
 
+const ASSUME_ADVICE: &str =
+    " Add `assume: true` to the scenario to supply what its objects refer to and lack.";
+
 const FAILURE: &str = "actions: [{at: 10s, fault: {zoneOutage: {zone: zone-a}}}]";
 const USES_CLAIM: &str = "volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]";
 
@@ -211,7 +214,7 @@ fn missing_secret_blocks_only_a_pod_that_mounts_it() {
             );
             assert_eq!(
                 report(&scenario)["pendingPods"][0]["message"],
-                "Secret tls is missing."
+                format!("Secret tls is missing.{ASSUME_ADVICE}")
             );
             assert!(output(&scenario, "kubectl get events").contains(r#"secret "tls" not found"#));
         }
@@ -330,7 +333,8 @@ fn cause_names_what_the_cluster_lacks() {
             web["cause"] == id && web["message"].as_str().unwrap().ends_with(sentence),
             "{web}"
         );
-        assert_eq!(json["pendingPods"][0]["message"], sentence);
+        let message = json["pendingPods"][0]["message"].as_str().unwrap();
+        assert_eq!(message.trim_end_matches(ASSUME_ADVICE), sentence);
     };
     let required = "requiredDuringSchedulingIgnoredDuringExecution";
     check(

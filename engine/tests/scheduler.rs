@@ -157,7 +157,7 @@ fn invalid_zones_name_the_field_and_a_remedy() {
         ("authored: true\nzones: {a/1: 2}", "letters, digits"),
         ("authored: true\nzones: {a: {cpus: 2}}", "positive values"),
         ("authored: true\nzones: {a: {memory: lots}}", "positive values"),
-        ("zones: 3", "authored: true"),
+        ("zones: 3", "kubeloupe: v2"),
     ] {
         let error = ScenarioFile::new("a.yaml", format!("kubeloupe: v1\n{fields}"))
             .read()

@@ -59,7 +59,7 @@ pub(super) fn run_warnings(draft: &ScenarioDraft, scenario: &Scenario) -> Vec<Le
         world
             .api()
             .objects()
-            .find_map(|object| disabled_controller_warning(draft, world, object)),
+            .find_map(|object| disabled_controller_warning(world, object)),
     );
     warnings
 }
@@ -81,7 +81,7 @@ pub(super) fn possible_causes(draft: &ScenarioDraft, scenario: &Scenario) -> Vec
             .iter()
             .flat_map(|other| other.meta.owner_references.iter());
         (!is_running && owners.all(|owner| owner.uid != object.meta.uid)).then(|| {
-            LessonError::new(controllers_field(draft), |lang| {
+            LessonError::new("controllers", |lang| {
                 let name = subject_of(cluster, object);
                 tr!(
                     lang,
@@ -233,8 +233,8 @@ fn misspelled_finalizer(scenario: &Scenario, world: &World) -> Option<LessonErro
     })
 }
 
-fn disabled_controller_warning(draft: &ScenarioDraft, world: &World, object: &Object) -> Option<LessonError> {
-    let field = controllers_field(draft);
+fn disabled_controller_warning(world: &World, object: &Object) -> Option<LessonError> {
+    let field = "controllers";
     if let Facts::Node(node) = &object.facts
         && world.config().runs(ControllerId::NodeLifecycle)
         && !world.config().runs(ControllerId::TaintEviction)
@@ -257,13 +257,4 @@ fn disabled_controller_warning(draft: &ScenarioDraft, world: &World, object: &Ob
             controller = controller
         )
     }))
-}
-
-/// The field that a warning about controllers points to: `controllers`, or else `kubeloupe` at the top of the file.
-fn controllers_field(draft: &ScenarioDraft) -> &'static str {
-    if draft.has_field("controllers") {
-        "controllers"
-    } else {
-        "kubeloupe"
-    }
 }

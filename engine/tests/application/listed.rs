@@ -45,7 +45,7 @@ fn scenario_assumes_only_if_it_asks() {
 }
 
 #[test]
-fn both_forms_of_a_scenario_assume_for_their_files() {
+fn figures_and_plain_scenarios_assume_for_their_files() {
     let files = "assume: true\nfiles: [308-helm-test-pod-is-the-worst-result.yaml]\n";
     let result = run(&format!("{files}steps: [fail: zone-a]"));
     assert_says(&result, &["shop-test-connection is not installed"]);
@@ -58,7 +58,7 @@ fn both_forms_of_a_scenario_assume_for_their_files() {
         )
     };
     assert!(read("authored: true").unwrap().config.has_zones);
-    assert_says(&read("").unwrap_err().to_string(), &["Add \"authored: true\""]);
+    assert_says(&read("").unwrap_err().to_string(), &["`kubeloupe: v2`"]);
 }
 
 #[test]
@@ -106,7 +106,12 @@ fn review(bytes: &[u8]) -> String {
 
 #[test]
 fn note_of_a_figure_names_assume_unless_the_file_has_that_field() {
-    let web = workload("Deployment", "web", 2, "serviceAccountName: robot");
+    let web = workload(
+        "Deployment",
+        "web",
+        2,
+        "containers: [{name: c, image: c, envFrom: [{secretRef: {name: key}}]}]",
+    );
     let notes = |header: &str| {
         let text = format!("{header}\nobjects: [{web}]\nsteps: [say: a]");
         let notes = Script::read(source(&text), None).unwrap().notes(Lang::En);

@@ -50,9 +50,6 @@ pub struct UnfinishedWork {
     /// The ReplicaSets that have fewer pods than they want, if any.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) missing_pods: Vec<MissingPods>,
-    /// The workloads whose Pods are refused for lack of something that `assume` would supply.
-    #[serde(skip)]
-    pub(super) refused_workloads: Vec<Lack>,
     /// What a node failure or a drain did to each workload, with the worst first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(super) workloads: Vec<WorkloadReport>,
@@ -176,16 +173,13 @@ impl UnfinishedWork {
             .unfinished_rollouts()
             .into_iter()
             .map(|rollout| UnfinishedRollout::of(world, rollout));
-        let rollouts = Vec::from_iter(rollouts);
         let pods = world.pending_pods();
-        let missing_pods = missing_pods(world);
-        let is_complete = rollouts.is_empty() && pods.is_empty() && missing_pods.is_empty();
-        let lacks = if is_complete {
+        let lacks = if pods.is_empty() {
             Vec::new()
         } else {
             find_lacks(scenario, world)
         };
-        let lacks_by_pod: Map<_, _> = lacks.iter().filter_map(|lack| Some((lack.pod?, lack))).collect();
+        let lacks_by_pod: Map<_, _> = lacks.iter().map(|lack| (lack.pod, lack)).collect();
         let missing = world.missing_requirements(&Vec::from_iter(pods.iter().map(|pod| pod.0)));
         let pods = pods.into_iter().zip(missing).map(|((pod, reason), missing)| {
             let (reason, claim) = match reason {
@@ -213,12 +207,11 @@ impl UnfinishedWork {
             pending
         });
         UnfinishedWork {
-            unfinished_rollouts: rollouts,
+            unfinished_rollouts: rollouts.collect(),
             pending_pods: pods.collect(),
             workloads: Vec::new(),
             workload_notes: Vec::new(),
-            missing_pods,
-            refused_workloads: lacks.iter().filter(|lack| lack.pod.is_none()).cloned().collect(),
+            missing_pods: missing_pods(world),
             drains: drain_reports(&drain_impact(world, quiescent)),
             owner_changes: owner_changes.to_vec(),
         }

@@ -71,10 +71,6 @@ pub(super) fn describe_unfinished(
         remaining,
         rollouts.collect(),
         missing.collect(),
-        work.refused_workloads
-            .iter()
-            .map(|lack| lack.describe(lang))
-            .collect(),
         pending.collect(),
     ];
     lists

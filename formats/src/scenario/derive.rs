@@ -416,10 +416,12 @@ impl<K, V, S: Copy + for<'de> DeserializeSeed<'de, Value = V>> Seed for Entries<
     }
 }
 
-/// Reads a list. The first field is the reader of the elements, and the second limits their number.
-pub(super) struct ListOf<S>(pub(super) S, pub(super) Limit);
+/// Reads a list. The first field is the reader of the elements, and the second can limit their number.
+pub(super) struct ListOf<S, L>(pub(super) S, pub(super) L);
 
-impl<T, S: Copy + for<'de> DeserializeSeed<'de, Value = T>> Seed for ListOf<S> {
+impl<T, S: Copy + for<'de> DeserializeSeed<'de, Value = T>, L: Copy + Into<Option<Limit>>> Seed
+    for ListOf<S, L>
+{
     type Value = Vec<T>;
 
     fn token(self, token: Token<'_>) -> Result<Vec<T>, ReadError> {
@@ -434,7 +436,9 @@ impl<T, S: Copy + for<'de> DeserializeSeed<'de, Value = T>> Seed for ListOf<S> {
                 Some(element) => elements.push(element),
                 None => return Ok(elements),
             }
-            check_limit(self.1, elements.len())?;
+            if let Some(limit) = self.1.into() {
+                check_limit(limit, elements.len())?;
+            }
         }
     }
 }

@@ -67,11 +67,6 @@ impl<'s> ParsedScenario<'s> {
         Self::parse_up_to(MAX_UNPACKED_OBJECTS, source, limits)
     }
 
-    /// A scenario that a program has built. Its errors have this file name, and no position.
-    pub fn from_value(name: &'s str, fields: Value) -> Result<Self, LoadError> {
-        Self::migrated(Source { name, bytes: &[] }, Limits::default(), fields, Vec::new())
-    }
-
     /// Checks the fields, and returns the entries of `files`.
     pub fn files(&self) -> Result<Vec<String>, LoadError> {
         let file = ScenarioFile::read(self.source, self.limits, &self.fields, &self.packed);
@@ -127,19 +122,10 @@ impl<'s> ParsedScenario<'s> {
         if let Some(listed) = fields.get_mut("objects") {
             *listed = unpacked.into();
         }
-        Self::migrated(source, limits, fields.into(), packed)
-    }
-
-    fn migrated(
-        source: Source<'s>,
-        limits: Limits,
-        fields: Value,
-        packed: Vec<PackedObject>,
-    ) -> Result<Self, LoadError> {
         let mut parsed = ParsedScenario {
             source,
             limits: limits.for_scenario(),
-            fields,
+            fields: fields.into(),
             packed,
             tree_lines: TreeLines::default(),
         };

@@ -160,7 +160,7 @@ readers! {
     ScheduleName(input) -> Schedule {
         read_variant(input, Vocabulary::Schedule, |name| ScheduleDef::deserialize(name))
     }
-    Controllers(input) -> Vec<Keyword> { ListOf(&OneController, Limit::Actions).read(input) }
+    Controllers(input) -> Vec<Keyword> { ListOf(&OneController, None).read(input) }
     OneController(input) -> Keyword { read_one_of(input, Vocabulary::Controller, ControllerSet::known_names()) }
     Finalizers(input) -> Vec<(Name, Duration)> {
         Entries { key: |name, count| intern_key(Limit::Finalizers, name, count), value: &Delay }.read(input)

@@ -42,27 +42,31 @@ impl<'n> DocumentSink<'n> for Trees<'n> {
 
 /// The position of a field such as `expect.objects[2]`, or of its nearest parent if the field does not exist.
 pub fn locate(source: Source<'_>, field: &str) -> Place {
-    position(source, FailAt(field, None))
+    fail_at(source, FailAt(field, None)).map_or_else(|| Place::of_document(source.name), |error| *error.place)
 }
 
 /// Gives an error that has only a field the position of that field in `source`.
-pub(super) fn with_position(mut error: LoadError, source: Source<'_>) -> LoadError {
+pub(super) fn with_position(error: LoadError, source: Source<'_>) -> LoadError {
     let unknown_key = match &error.problem {
         Problem::UnknownField { name, .. } => Some(name.as_str()),
         Problem::UnknownWord { word, .. } => Some(word.as_str()),
         _ => None,
     };
-    *error.place = position(source, FailAt(&error.field, unknown_key));
-    error
+    match fail_at(source, FailAt(&error.field, unknown_key)) {
+        // Such a space has made a string of what was meant as a mapping.
+        Some(cause) if cause.problem == Problem::NoBreakSpace => cause,
+        Some(found) => LoadError {
+            place: found.place,
+            ..error
+        },
+        None => error,
+    }
 }
 
-fn position(source: Source<'_>, target: FailAt<'_>) -> Place {
+fn fail_at(source: Source<'_>, target: FailAt<'_>) -> Option<LoadError> {
     let mut names = Names::default();
     let mut context = Context::new(&mut names, Limits::default());
-    match read_document(source, &mut context, &mut |input| target.read(input)) {
-        Err(error) => *error.place,
-        Ok(()) => Place::of_document(source.name),
-    }
+    read_document(source, &mut context, &mut |input| target.read(input)).err()
 }
 
 /// Whether a document has a top-level key. Its value, and anything after it, can be invalid.

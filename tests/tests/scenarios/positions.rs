@@ -16,8 +16,8 @@ fn error_has_its_line_and_field_after_each_change_of_the_value() {
             3,
         ),
         (
-            "tree: |\n  Pod/a\n  Pod/b metadata.generation=x".to_owned(),
-            "tree.metadata.generation",
+            "tree: |\n  Pod/a\n  Pod/b spec.terminationGracePeriodSeconds=x".to_owned(),
+            "tree.spec.terminationGracePeriodSeconds",
             3,
         ),
         (
@@ -26,8 +26,10 @@ fn error_has_its_line_and_field_after_each_change_of_the_value() {
             4,
         ),
         (
-            format!("assume: true\nobjects: [{hook}]\ntree: |\n  Pod/a\n  Pod/b metadata.generation=x"),
-            "tree.metadata.generation",
+            format!(
+                "assume: true\nobjects: [{hook}]\ntree: |\n  Pod/a\n  Pod/b spec.terminationGracePeriodSeconds=x"
+            ),
+            "tree.spec.terminationGracePeriodSeconds",
             5,
         ),
     ] {

@@ -144,11 +144,6 @@ fn cause_of_a_pod_that_assume_would_start_names_that_field() {
         (volume("configMap: {name: settings}"), "ConfigMap settings"),
         (volume("persistentVolumeClaim: {claimName: data}"), "data"),
         (format!("{empty}, nodeSelector: {{disk: ssd}}"), "disk"),
-        (
-            format!("{empty}, serviceAccountName: robot"),
-            "ServiceAccount robot",
-        ),
-        (format!("{empty}, priorityClassName: high"), "PriorityClass high"),
     ] {
         let text = describe_deployment("zones: 3", "", &spec);
         let names_both = |line: &str| line.contains(lacking) && line.contains("`assume: true`");
@@ -180,4 +175,12 @@ fn cause_does_not_name_assume_for_an_object_that_an_action_has_deleted() {
     let secret = "- {apiVersion: v1, kind: Secret, metadata: {name: key, namespace: d}}";
     let text = describe_deployment(header, secret, "volumes: [{name: v, secret: {secretName: key}}]");
     assert!(text.contains("Secret key") && !text.contains("assume"), "{text}");
+}
+
+#[test]
+fn pod_that_starts_without_an_object_gets_no_advice() {
+    for field in ["serviceAccountName", "priorityClassName", "runtimeClassName"] {
+        let spec = format!("volumes: [{{name: v, emptyDir: {{}}}}], {field}: absent");
+        assert_eq!(describe_deployment("zones: 3", "", &spec), "", "{field}");
+    }
 }

@@ -188,7 +188,10 @@ fn old_generated_name_stands_for_the_pod_of_its_write() {
             let (text, name) = old_name_scenario(header, version, pod.resource_version);
             let result = run(&text);
             assert_eq!(result.refused, [], "{header} {version}");
-            assert_eq!(fates(&result, &format!("Pod shop/{name}"))[0].0, "deleted");
+            let fate = fates(&result, &format!("Pod shop/{name}"))
+                .pop()
+                .map(|(fate, _)| fate);
+            assert_eq!(fate, Some("deleted"), "{text}\n{:?}", result.objects);
             let other = pods
                 .iter()
                 .find(|other| other.name != pod.name)

@@ -256,7 +256,7 @@ impl FigureHandle {
         let mut ignored_lesson = None;
         let mut script = None;
         if is_lesson(source) {
-            // Without its steps, a figure in the short form would show something else.
+            // Without its steps, a figure with `tree` or `steps` would show something else.
             if has_tree_or_steps(source)
                 || files_needed(source, Limits::default()).is_ok_and(|files| files.is_empty())
             {

@@ -1,7 +1,7 @@
 //! Finds the workloads of a scenario without `assume` that wait for something which that field would supply.
 
 use super::assume;
-use super::namespaces::{name_of, namespace_of, text};
+use super::namespaces::{name_of, text};
 use crate::catalogue::Lang;
 use crate::imported::{Assumption, ImportNote, Subject};
 use crate::reference::key_display_name;
@@ -17,22 +17,15 @@ use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::iter::successors;
 
-/// Without an object of these kinds, admission refuses the Pods that name it.
-const ADMISSION_KINDS: [(&str, &str); 3] = [
-    ("", "ServiceAccount"),
-    ("scheduling.k8s.io", "PriorityClass"),
-    ("node.k8s.io", "RuntimeClass"),
-];
 /// A Pod, its ReplicaSet or Job, and their Deployment or CronJob.
 const MAX_OWNER_DEPTH: usize = 3;
 
-/// A Pod that does not start or is not created, because the scenario's objects lack something.
+/// A Pod that does not start because the scenario's objects lack something.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct Lack {
     /// The written object that the Pod belongs to, as `Kind namespace/name`.
     workload: String,
-    /// `None` if admission refuses the Pod.
-    pub(crate) pod: Option<ObjectKey>,
+    pub(crate) pod: ObjectKey,
     cause: Cause,
 }
 
@@ -41,15 +34,6 @@ impl Lack {
     pub(crate) fn describe_cause(&self, lang: Lang) -> String {
         tr!(lang, import_lack_cause, cause = self.cause.describe(lang))
     }
-
-    pub(crate) fn describe(&self, lang: Lang) -> String {
-        tr!(
-            lang,
-            import_lack,
-            object = self.workload,
-            cause = self.describe_cause(lang)
-        )
-    }
 }
 
 /// One sentence for each workload that waits in `world` for something that `assume` would supply.
@@ -57,7 +41,17 @@ pub fn describe_lacks(scenario: &Scenario, world: &World, lang: Lang) -> Vec<Str
     let mut lacks = find_lacks(scenario, world);
     let mut seen = BTreeSet::new();
     lacks.retain(|lack| seen.insert(lack.workload.clone()));
-    lacks.iter().map(|lack| lack.describe(lang)).collect()
+    lacks
+        .iter()
+        .map(|lack| {
+            tr!(
+                lang,
+                import_lack,
+                object = lack.workload,
+                cause = lack.describe_cause(lang)
+            )
+        })
+        .collect()
 }
 
 /// The lacks in `world`, which is a state of a run of `scenario`. What an action has removed is not among them.
@@ -89,29 +83,11 @@ pub(crate) fn find_lacks(scenario: &Scenario, world: &World) -> Vec<Lack> {
             })?;
             Some(Lack {
                 workload,
-                pod: Some(*pod),
+                pod: *pod,
                 cause: Cause::of_requirement(missing)?,
             })
         });
-    let mut lacks = Vec::from_iter(pending);
-    for assumption in &assumptions {
-        if let Subject::Object(manifest) = &assumption.subject
-            && is_missing_for_admission(world, manifest)
-        {
-            let cause = Cause::Pending("missing-for-admission", kind_and_name(manifest));
-            let users = by_uid.values().map(|object| name(object));
-            lacks.extend(
-                users
-                    .filter(|user| assumption.needed_by.contains(user))
-                    .map(|workload| Lack {
-                        workload,
-                        pod: None,
-                        cause: cause.clone(),
-                    }),
-            );
-        }
-    }
-    lacks
+    pending.collect()
 }
 
 /// What `assume` would add to the written objects. It is empty unless they are applied without assumptions.
@@ -154,25 +130,6 @@ fn supplies(subject: &Subject, missing: &MissingRequirement) -> bool {
         }
         _ => false,
     }
-}
-
-fn is_missing_for_admission(world: &World, manifest: &Value) -> bool {
-    let Some(kind) = ADMISSION_KINDS
-        .into_iter()
-        .find(|kind| manifest["kind"] == kind.1)
-    else {
-        return false;
-    };
-    let names = &world.cluster().names;
-    let mut stored = world
-        .cluster()
-        .kind_named(kind)
-        .into_iter()
-        .flat_map(|kind| world.api().of_kind(kind));
-    !stored.any(|object| {
-        names.text(object.meta.name) == name_of(manifest)
-            && names.text(object.meta.namespace) == namespace_of(manifest)
-    })
 }
 
 fn kind_and_name(manifest: &Value) -> String {
