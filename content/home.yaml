@@ -1,9 +1,7 @@
 # yaml-language-server: $schema=../web/npm/src/lesson.schema.json
 # The figure at the top of the home page. Its assertions check the page's headline.
-kubeloupe: v1
-authored: true
+kubeloupe: v2
 generate: { zones: 2, nodesPerZone: 10, podsPerNode: 1 }
-nodes: { taintDuringPass: true }
 until: 9m
 lesson:
   view: nodes

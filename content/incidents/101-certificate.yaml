@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
-kubeloupe: v1
-authored: true
+kubeloupe: v2
 # The delay gives the reader time to inspect the Secret before the garbage collector sees it.
 latency: { watch: 20s, podStart: 2s }
 objects:

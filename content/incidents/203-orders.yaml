@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
-kubeloupe: v1
-authored: true
+kubeloupe: v2
 kinds:
   - { apiVersion: example.com/v1, kind: Database }
   - { apiVersion: backup.example.com/v1alpha1, kind: Schedule, served: false }

@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
-kubeloupe: v1
-authored: true
+kubeloupe: v2
 until: 30m
 objects:
   - { apiVersion: v1, kind: Node, metadata: { name: node-1 }, status: &up { conditions: [{ type: Ready, status: "True" }] } }

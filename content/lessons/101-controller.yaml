@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
-kubeloupe: v1
+kubeloupe: v2
 title: What is a controller?
 # Later versions requeue a sync while the cache is behind, which would fill the work queue with retries.
 kubernetes: "1.35"

@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
-kubeloupe: v1
-authored: true
+kubeloupe: v2
 kinds: [{ apiVersion: example.com/v1, kind: App }]
 stepByRequest: true
 flags: { concurrent-gc-syncs: 1 }

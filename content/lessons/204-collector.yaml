@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
-kubeloupe: v1
-authored: true
+kubeloupe: v2
 flags: { concurrent-gc-syncs: 1 }
 # Slow requests let the queue build up, as a few thousand Pods would.
 latency: { api: 500ms }

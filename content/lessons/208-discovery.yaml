@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
-kubeloupe: v1
-authored: true
+kubeloupe: v2
 kinds: [{ apiVersion: backups.example.com/v1, kind: Backup }]
 objects:
   - &team { apiVersion: v1, kind: Namespace, metadata: { name: team }, spec: { finalizers: [kubernetes] } }

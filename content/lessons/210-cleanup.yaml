@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
-kubeloupe: v1
-authored: true
+kubeloupe: v2
 objects:
   - &import
     apiVersion: batch/v1

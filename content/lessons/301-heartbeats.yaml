@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
-kubeloupe: v1
+kubeloupe: v2
 title: From a missed heartbeat to an eviction
 tree: |
   Zone/zone-a

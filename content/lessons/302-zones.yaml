@@ -1,10 +1,7 @@
 # yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
-kubeloupe: v1
-authored: true
+kubeloupe: v2
 title: Zones and the eviction rate limiter
 generate: { zones: 2, nodesPerZone: 10, podsPerNode: 1 }
-# The usual outcome of the race that the lesson describes.
-nodes: { taintDuringPass: true }
 until: 10m
 lesson:
   title:

@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
-kubeloupe: v1
-authored: true
+kubeloupe: v2
 generate: { zones: 2, nodesPerZone: 5, podsPerNode: 1 }
 actions: [&zoneBFails { fault: { zoneOutage: { zone: zone-b } } }]
 until: 13m

@@ -1,9 +1,6 @@
 # yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
-kubeloupe: v1
-authored: true
+kubeloupe: v2
 zones: { zone-a: 2, zone-b: 2, zone-c: 2 }
-# The usual outcome of the race for a zone's last taint.
-nodes: { taintDuringPass: true }
 until: 10m
 objects:
   - apiVersion: apps/v1

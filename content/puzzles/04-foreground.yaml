@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../web/npm/src/puzzle.schema.json
-kubeloupe: v1
+kubeloupe: v2
 kinds: [{ apiVersion: example.com/v1, kind: App }]
 objects:
   - apiVersion: example.com/v1

@@ -1,5 +1,4 @@
-kubeloupe: v1
-authored: true
+kubeloupe: v2
 title: An annotation starts a rollout
 objects:
   - apiVersion: apps/v1

@@ -1,5 +1,4 @@
-kubeloupe: v1
-authored: true
+kubeloupe: v2
 title: Deleting a claim deletes its volume
 objects:
   - apiVersion: v1

@@ -1,4 +1,4 @@
-kubeloupe: v1
+kubeloupe: v2
 title: A finalizer keeps a deleted object
 tree: |
   ConfigMap/settings finalizer=example.com/backup:1m

@@ -1,4 +1,4 @@
-kubeloupe: v1
+kubeloupe: v2
 title: A Pod stays on a failed node
 # Nothing is evicted unless one node stays ready.
 tree: |

@@ -1,4 +1,4 @@
-kubeloupe: v1
+kubeloupe: v2
 title: The nodes of a failed zone wait at its gate
 zones: 3
 tree: |

@@ -1,4 +1,4 @@
-kubeloupe: v1
+kubeloupe: v2
 title: The owner is removed first
 tree: |
   ReplicaSet/web

@@ -1,4 +1,4 @@
-kubeloupe: v1
+kubeloupe: v2
 title: Two deletions pass through the garbage collector's queues
 tree: |
   ReplicaSet/web

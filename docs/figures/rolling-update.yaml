@@ -1,4 +1,4 @@
-kubeloupe: v1
+kubeloupe: v2
 title: A rolling update stays within its two limits
 tree: |
   Deployment/web replicas=4 maxSurge=1 maxUnavailable=1

@@ -1,4 +1,4 @@
-kubeloupe: v1
+kubeloupe: v2
 title: A stale cache causes no duplicate Pods
 # Later versions have a second guard, which would hide the effect of expectations.
 kubernetes: "1.35"

@@ -13,7 +13,7 @@
 //! use kubeloupe_engine::{Run, Session};
 //! use kubeloupe_formats::{Source, limits::Limits, scenario::read_scenario};
 //!
-//! let bytes = br#"{"kubeloupe": "v1",
+//! let bytes = br#"{"kubeloupe": "v2", "start": "listed",
 //!   "objects": [{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"namespace": "shop", "name": "a"}}],
 //!   "actions": [{"delete": {"kind": "ConfigMap", "namespace": "shop", "name": "a"}}]}"#;
 //! let source = Source { name: "example.json", bytes };

@@ -30,13 +30,15 @@ function deletion() {
     object("v1", "Pod", `web-${index % 9}-${index}`, sets[index % 9]),
   );
   const target = { kind: "Deployment", namespace: "shop", name: "web", propagationPolicy: "Foreground" };
-  return { kubeloupe: "v1", objects: [root, ...sets, ...pods], actions: [{ delete: target }] };
+  const controllers = ["garbagecollector", "namespace", "kubelet"];
+  return { kubeloupe: "v2", start: "listed", controllers, objects: [root, ...sets, ...pods], actions: [{ delete: target }] };
 }
 
 /** Zones of equal size with two Pods on each node. One zone fails. */
 function outage(zones, nodesPerZone) {
   return {
-    kubeloupe: "v1",
+    kubeloupe: "v2",
+    start: "listed",
     controllers: ["kubelet", "nodelifecycle", "tainteviction"],
     generate: { zones, nodesPerZone, podsPerNode: 2 },
     actions: [{ at: "5s", fault: { zoneOutage: { zone: "zone-a" } } }],

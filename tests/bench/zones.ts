@@ -46,7 +46,7 @@ export function zones(setup: Setup): void {
   tables(setup, file);
   const rows = [60, 600].map((pods) => {
     const objects = application(setup.root, pods);
-    writeFileSync(file, JSON.stringify({ kubeloupe: "v1", authored: true, zones: 3, objects, actions }));
+    writeFileSync(file, JSON.stringify({ kubeloupe: "v2", zones: 3, objects, actions }));
     const [usage] = alternate(setup, 3, [cli(setup, "run", file, "--json")]);
     assert.equal(JSON.parse(lastOutput(setup)).workloads.length, 3);
     return [count(pods), seconds(usage.cpuSeconds), megabytes(usage.peakMegabytes)];
@@ -57,14 +57,14 @@ export function zones(setup: Setup): void {
   const programs = dists.map((dist) => cli({ ...setup, dist }, "run", file, "--json"));
   const generate = { zones: 4, nodesPerZone: 250, podsPerNode: 2 };
   const clusters = {
-    "Pods that are not replaced": { controllers: ["kubelet", "nodelifecycle", "tainteviction"], generate },
-    "Authored, with ReplicaSets": { authored: true, generate: { ...generate, replicaSets: true } },
+    "Pods that are not replaced": { start: "listed", controllers: ["kubelet", "nodelifecycle", "tainteviction"], generate },
+    "Applied, with ReplicaSets": { generate: { ...generate, replicaSets: true } },
   };
   printTable(
     "Failing 250 of 1,000 nodes",
     ["Cluster", ...dists],
     Object.entries(clusters).map(([name, fields]) => {
-      writeFileSync(file, JSON.stringify({ kubeloupe: "v1", ...fields, actions }));
+      writeFileSync(file, JSON.stringify({ kubeloupe: "v2", ...fields, actions }));
       return [name, ...alternate(setup, 3, programs).map((usage) => seconds(usage.cpuSeconds))];
     }),
   );

@@ -16,7 +16,8 @@ function scenario(recording: OutageRecording, lastHeartbeat: number, taintDuring
   // The simulated kubelets report on whole seconds, so each fault comes half a second before a report.
   const recovery = recoveredAt === undefined ? [] : faults("nodeRecovers", Math.round(recoveredAt) - 0.5);
   return {
-    kubeloupe: "v1",
+    kubeloupe: "v2",
+    start: "listed",
     kubernetes,
     controllers: ["kubelet", "nodelifecycle", "tainteviction"],
     generate: TOPOLOGY,
@@ -29,7 +30,7 @@ function scenario(recording: OutageRecording, lastHeartbeat: number, taintDuring
 /** The simulation that is closest to the recording. The default order wins if it is within the tolerance. */
 async function closestRun(npmPackage: string, recording: OutageRecording, file: string) {
   const runs = [];
-  for (const taintDuringPass of [false, true]) {
+  for (const taintDuringPass of [true, false]) {
     for (const lastHeartbeat of LAST_HEARTBEATS) {
       writeFileSync(file, JSON.stringify(scenario(recording, lastHeartbeat, taintDuringPass)));
       const changes = simulatedChanges(JSON.parse(await cli(npmPackage, ["run", file])), lastHeartbeat);
@@ -53,7 +54,7 @@ export async function compareOutages(npmPackage: string, folder: string): Promis
       join(folder, "scenario.json"),
     );
     if (difference <= TOLERANCE_SECONDS) {
-      const order = taintDuringPass ? ", with taintDuringPass" : "";
+      const order = taintDuringPass ? "" : ", without taintDuringPass";
       console.log(`ok   ${name}: ${changes.length} changes within ${difference.toFixed(1)}s${order}`);
     } else {
       passed = false;

@@ -106,8 +106,10 @@ test("the gate throttles a failed zone, and closes for three of its nodes", asyn
   await page.getByRole("button", { name: "Faults in zone-a" }).click();
   await choose("Fail some nodes…");
   await page.getByRole("spinbutton").fill("3");
-  await choose("Apply", "zone-a stops tainting", "The run ends");
-  await caption("web stays at 1 of 2");
+  await choose("Apply", "zone-a-01 is tainted");
+  await caption("It wins a race");
+  await choose("zone-a stops tainting", "The run ends");
+  await sees("short of Pods for 5 min 52 s");
 });
 
 test("expectations prevent six Pods too many", async (t) => {

@@ -103,7 +103,7 @@ impl SimulationHandle {
             events: Log { entries: Vec::new() },
             survival: None,
         };
-        let world = scenario.world_with_schedule(options.schedule, options.seed.unwrap_or(scenario.seed));
+        let world = scenario.world(options.seed.unwrap_or(scenario.seed));
         let mut run = Run::new(world, logs).with_scenario(scenario.clone());
         run.schedule = options.schedule.unwrap_or(scenario.schedule);
         Ok(SimulationHandle {

@@ -1,6 +1,5 @@
-kubeloupe: v1
+kubeloupe: v2
 title: Pod template hashes
-authored: true
 objects:
 # kubectl create deployment nginx --image=nginx
 - apiVersion: apps/v1

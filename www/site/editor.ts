@@ -10,7 +10,7 @@ import { Editor, FIRST_FIGURE, NARROW } from "./editor/editor.js";
 import { withFirstSteps } from "./editor/first-steps.js";
 import { type FigureEvent, writeFigure } from "./editor/from-workbench.js";
 import { Gallery } from "./editor/gallery.js";
-import { isShortForm, readFile } from "./editor/lesson-file.js";
+import { hasTreeOrSteps, readFile } from "./editor/lesson-file.js";
 import { Outline, type Simulate } from "./editor/outline.js";
 import { toYaml } from "./editor/yaml-style.js";
 import type { Entry } from "./library.js";
@@ -88,7 +88,7 @@ export function openLesson(host: EditorHost, name: string, given: string, origin
   const source = origin === "public" ? given : (host.module.publishSource(given, false) ?? "");
   const json = parseJson(source);
   const text = json ? toYaml(json) : source;
-  start(isShortForm(readFile(text)) ? text : withFirstSteps(text, simulate), origin);
+  start(hasTreeOrSteps(readFile(text)) ? text : withFirstSteps(text, simulate), origin);
 }
 
 async function openFile(host: EditorHost, file: File): Promise<void> {

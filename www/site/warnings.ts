@@ -5,7 +5,7 @@ import { language } from "./preferences.js";
 
 type Problem = { message: string; line?: number };
 
-/** A failed `expect` is only a warning here, because the lesson can still be played. */
+/** A failed `at` or `expect` is only a warning here, because the lesson can still be played. */
 export function warningsOf(figure: InstanceType<Module["FigureHandle"]>): string[] {
   let problems: Problem[];
   try {

@@ -79,10 +79,6 @@ pub(super) enum AttemptKey {
 impl World {
     /// Creates a world with the kinds of `cluster` and no objects. `seed` determines the random schedule.
     pub fn new(mut config: Config, cluster: Cluster, seed: u64) -> Self {
-        // Let the seed decide whether a node is tainted before a health check stops its zone's evictions (ND-4).
-        if config.nodes.random_taint_order && seed.is_multiple_of(2) {
-            config.nodes.taint_during_pass.get_or_insert(true);
-        }
         config.set_default_pod_start();
         let mut cluster = Cluster {
             minor: config.minor,

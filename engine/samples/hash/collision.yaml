@@ -1,5 +1,4 @@
-kubeloupe: v1
-authored: true
+kubeloupe: v2
 settle: false
 title: Two pod templates have the same hash
 kubernetes: "1.37"

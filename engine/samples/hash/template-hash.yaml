@@ -1,5 +1,4 @@
-kubeloupe: v1
-authored: true
+kubeloupe: v2
 settle: false
 title: The pod template hash names a ReplicaSet
 kubernetes: "1.37"

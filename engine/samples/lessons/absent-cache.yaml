@@ -1,5 +1,4 @@
-kubeloupe: v1
-authored: true
+kubeloupe: v2
 title: The absent-owner cache forgets its oldest entry
 garbageCollector: { absentOwnerCacheSize: 2 }
 objects:

@@ -1,5 +1,4 @@
-kubeloupe: v1
-authored: true
+kubeloupe: v2
 title: A finalizer blocks deletion until it is removed
 objects:
 - apiVersion: v1

@@ -1,5 +1,4 @@
-kubeloupe: v1
-authored: true
+kubeloupe: v2
 title: Foreground deletion waits for blocking dependents
 objects:
 - apiVersion: apps/v1

@@ -1,5 +1,4 @@
-kubeloupe: v1
-authored: true
+kubeloupe: v2
 title: An ignored resource is never collected
 garbageCollector:
   ignoredResources: [{ apiVersion: v1, kind: Secret }]

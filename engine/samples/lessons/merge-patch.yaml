@@ -1,5 +1,4 @@
-kubeloupe: v1
-authored: true
+kubeloupe: v2
 title: A custom resource needs a JSON merge patch
 kinds: [{ apiVersion: example.com/v1, kind: Widget }]
 objects:

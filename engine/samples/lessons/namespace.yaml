@@ -1,5 +1,4 @@
-kubeloupe: v1
-authored: true
+kubeloupe: v2
 title: A namespace is deleted only when it is empty
 objects:
 - apiVersion: v1

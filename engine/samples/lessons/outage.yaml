@@ -1,5 +1,4 @@
-kubeloupe: v1
-authored: true
+kubeloupe: v2
 title: A Pod evicted from an unreachable node stays in Terminating
 objects:
 - { apiVersion: v1, kind: Node, metadata: { name: node-1, uid: u-n1, labels: { topology.kubernetes.io/zone: a } } }

@@ -1,5 +1,4 @@
-kubeloupe: v1
-authored: true
+kubeloupe: v2
 title: A re-created owner has a different UID
 objects:
 - apiVersion: v1

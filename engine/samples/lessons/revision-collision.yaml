@@ -1,5 +1,4 @@
-kubeloupe: v1
-authored: true
+kubeloupe: v2
 title: A StatefulSet's revision name is taken
 kubernetes: "1.37"
 objects:

@@ -1,5 +1,4 @@
-kubeloupe: v1
-authored: true
+kubeloupe: v2
 settle: false
 title: A Deployment is rolled out, scaled down and deleted
 objects:

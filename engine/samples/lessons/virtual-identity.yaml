@@ -1,5 +1,4 @@
-kubeloupe: v1
-authored: true
+kubeloupe: v2
 title: A virtual node changes its identity
 actions:
 - at: 1s

@@ -1,5 +1,4 @@
-kubeloupe: v1
-authored: true
+kubeloupe: v2
 title: Workers share one request limit
 flags: { concurrent-gc-syncs: 2, kube-api-qps: 1, kube-api-burst: 1 }
 objects:

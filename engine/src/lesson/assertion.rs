@@ -1,10 +1,10 @@
 //! The `assert` field of a step: what its caption claims about the run, checked for the author.
 
-use super::LessonError;
 use super::cursor::Cursor;
 use super::error::{check_length, not_allowed_error};
 use super::format::parse_at;
 use super::goal::Goal;
+use super::{LessonError, taint_race};
 use serde_json::{Map, Value};
 
 const MAX_ASSERTIONS: usize = 12;
@@ -52,7 +52,7 @@ impl Assertion {
                 false => cursors[variant].moment,
             };
             (!self.check.is_met(story, moment)).then(|| {
-                LessonError::new(&self.check.field, |lang| {
+                let error = LessonError::new(&self.check.field, |lang| {
                     let found = self.check.describe_findings(story, moment, lang);
                     let time = story.event_at(moment).time.to_string();
                     match variant_names.get(variant) {
@@ -65,6 +65,10 @@ impl Assertion {
                         ),
                         None => tr!(lang, lesson_check_assertion, time = time, found = found),
                     }
+                });
+                taint_race::explain(error, &cursors[variant], |other| {
+                    self.check
+                        .is_met(other, other.moment_at(story.event_at(moment).time))
                 })
             })
         });

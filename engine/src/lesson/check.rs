@@ -11,7 +11,7 @@ use super::run_warnings::{idle_object_warnings, manifest_warnings, run_warnings}
 use super::script::{read_file, simulate_variants, split_lesson_section};
 use super::text::ReaderLanguage;
 use super::warnings::KnownNames;
-use super::{Attempt, LessonError, Script, Warning};
+use super::{Attempt, LessonError, Script, Warning, taint_race};
 use crate::figure::Story;
 use crate::{budget, lens::Lens};
 use kubeloupe_formats::Source;
@@ -373,9 +373,10 @@ fn expectation_failures(field: &str, scenario: &Scenario, expectations: &[Expect
         .into_iter()
         .enumerate();
     let failures = results.filter(|(_, result)| !result.ok).map(|(index, result)| {
-        LessonError::new(format!("{field}[{index}]"), |lang| {
+        let error = LessonError::new(format!("{field}[{index}]"), |lang| {
             describe_mismatch(&result, lang)
-        })
+        });
+        taint_race::explain_expectation(error, scenario, &expectations[index])
     });
     failures.collect()
 }

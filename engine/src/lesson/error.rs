@@ -23,6 +23,8 @@ pub struct LessonError {
     messages: [String; 2],
     /// Warnings that may explain the error. [`LessonError::locate`] adds them to the message.
     causes: Box<[LessonError]>,
+    /// Whether the field is a step's valid `at`, whose moment does not come.
+    pub(super) is_missed_moment: bool,
 }
 
 impl LessonError {
@@ -33,6 +35,7 @@ impl LessonError {
             field: field.into(),
             messages: Lang::ALL.map(message),
             causes: Box::default(),
+            is_missed_moment: false,
         }
     }
 
@@ -54,11 +57,22 @@ impl LessonError {
             .rev()
         {
             let cause = cause.locate(source);
-            for (message, lang) in self.messages.iter_mut().zip(Lang::ALL) {
-                let line = tr!(lang, lesson_possible_cause, cause = cause.describe(lang));
-                message.insert_str(message.find('\n').unwrap_or(message.len()), &format!("\n{line}"));
-            }
+            self = self.with_line(|lang| tr!(lang, lesson_possible_cause, cause = cause.describe(lang)));
         }
+        self
+    }
+
+    /// Adds a line after the first line of the message.
+    pub(super) fn with_line(mut self, line: impl Fn(Lang) -> String) -> Self {
+        for (message, lang) in self.messages.iter_mut().zip(Lang::ALL) {
+            let end = message.find('\n').unwrap_or(message.len());
+            message.insert_str(end, &format!("\n{}", line(lang)));
+        }
+        self
+    }
+
+    pub(super) fn into_missed_moment(mut self) -> Self {
+        self.is_missed_moment = true;
         self
     }
 

@@ -67,6 +67,8 @@ pub struct Script {
     pub(super) warnings: Vec<LessonError>,
     /// Remarks about a lesson that may well be right. No build fails because of them.
     pub(super) notes: Vec<LessonError>,
+    /// See [`Self::missed_steps`].
+    pub(super) missed_steps: Vec<LessonError>,
     /// The units of work that are left for slider values, goals and solutions.
     budget: u64,
 }
@@ -106,12 +108,20 @@ impl Script {
         let text = lesson_text(source)?;
         let bytes = text.as_bytes();
         let source = Source { bytes, ..source };
-        let script = read_file(source).and_then(|file| match pod_names::needs_resolving(&file) {
-            true => Self::resolve(source, &file, view)
-                .or_else(|error| Self::retry_later(source, file, view, error)),
-            false => Self::simulate(source, file, view),
-        });
+        let script = read_file(source).and_then(|file| Self::from_file(source, file, view));
         script.map_err(|error| error.locate(source))
+    }
+
+    /// Simulates `file`, which is the content of `source`. The error is not located.
+    pub(super) fn from_file(
+        source: Source<'_>,
+        file: Value,
+        view: Option<Lens>,
+    ) -> Result<Self, LessonError> {
+        if !pod_names::needs_resolving(&file) {
+            return Self::simulate(source, file, view);
+        }
+        Self::resolve(source, &file, view).or_else(|error| Self::retry_later(source, file, view, error))
     }
 
     fn simulate(source: Source<'_>, file: Value, view: Option<Lens>) -> Result<Self, LessonError> {
@@ -336,6 +346,7 @@ impl Script {
             notes: resolved_steps.notes,
             challenge: challenge.transpose()?,
             base_scenario: draft,
+            missed_steps: Vec::new(),
             budget: 0,
         })
     }

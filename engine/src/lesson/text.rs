@@ -80,6 +80,21 @@ impl Text {
         text
     }
 
+    /// The text after a generated remark in bold. `default_tag` is the language of a plain string.
+    pub(super) fn after_remark(&self, default_tag: &str, remark: impl Fn(Lang) -> &'static str) -> Self {
+        let mut text = self.clone();
+        for (tag, spans) in &mut text.0 {
+            let lang = Lang::of_tag(if tag.is_empty() { default_tag } else { tag });
+            let remark = Span {
+                text: format!("{} ", remark(lang)),
+                strong: true,
+                ..Span::default()
+            };
+            spans.insert(0, remark);
+        }
+        text
+    }
+
     pub(super) fn replace(&self, from: &str, to: &str) -> Self {
         let mut text = self.clone();
         for span in text.0.iter_mut().flat_map(|(_, spans)| spans) {

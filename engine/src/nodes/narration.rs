@@ -9,8 +9,8 @@ use kubeloupe_core::object::Duration;
 use kubeloupe_formats::text::Lang;
 use tiny_sort::stable::sort_by_key;
 
-/// A figure's caption tells this many steps. It tells more only if they change a gate's rate, or are the
-/// results of further workloads.
+/// A figure's caption tells this many steps. It tells more only if they change a gate's rate, race with that change, or
+/// are the results of further workloads.
 const MAX_TOLD_STEPS: usize = 3;
 /// It omits a rate that lasts no longer than this.
 const BRIEF: Duration = Duration::from_secs(10);
@@ -77,7 +77,7 @@ pub(crate) fn select<'s>(
     has_outcome: bool,
 ) -> Vec<&'s NodeStep> {
     let priority = |step: &NodeStep| match step.rank() {
-        _ if step.kind == Kind::Rate || step.stands_for(own) => 0,
+        _ if matches!(step.kind, Kind::Rate | Kind::TaintedBeforeStop) || step.stands_for(own) => 0,
         rank => rank + 1,
     };
     let is_new = |step: &&NodeStep| step.order.is_effect() && is_covered(step.position);

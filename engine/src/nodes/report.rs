@@ -31,8 +31,9 @@ pub struct NodeReport {
 impl NodeHistory {
     /// The steps of a run that has reached `world`. It also completes the captions of the run's `events`.
     pub(crate) fn steps(&self, events: &mut [KeyEvent], world: &World) -> Vec<NodeStep> {
-        let avoided_taints = world.nodes().map_or(&[][..], |nodes| nodes.avoided_taints());
-        let avoided_taints = Vec::from_iter(avoided_taints.iter().map(|&(time, _)| time));
+        let nodes = world.nodes().filter(|nodes| !nodes.config().taint_during_pass);
+        let races = nodes.map_or(&[][..], |nodes| nodes.races());
+        let avoided_taints = Vec::from_iter(races.iter().map(|&(time, _)| time));
         let steps = steps::fold(self, self.turning_points(events, &avoided_taints));
         self.narrate(&steps, events);
         steps

@@ -107,7 +107,7 @@ impl<'s> ScenarioRun<'s> {
     }
 
     fn from_cow(scenario: Cow<'s, Scenario>, options: RunOptions) -> Self {
-        let world = scenario.world_with_schedule(options.schedule, options.seed.unwrap_or(scenario.seed));
+        let world = scenario.world(options.seed.unwrap_or(scenario.seed));
         let concerns_node = scenario.actions.iter().any(|timed| match timed.action.target() {
             Some(target) => scenario.cluster.is_kind(target.kind, ("", "Node")),
             None => matches!(timed.action, Action::Fault(Fault::Nodes(_))),
@@ -174,7 +174,7 @@ impl<'s> ScenarioRun<'s> {
         result
             .notes
             .extend(run_notes.map(|note| describe_run_note(note, cluster, Lang::En)));
-        result.notes.extend(self.avoided_taint_note());
+        result.notes.extend(self.taint_race_note());
         result.refused.clone_from(&self.rejections.entries);
         result.namespaces = self.namespace_syncs.finish(&self.world);
         result.calls.clone_from(&self.calls.entries);
@@ -263,14 +263,23 @@ impl<'s> ScenarioRun<'s> {
         self.end_reason == Some(EndReason::Quiescent)
     }
 
-    /// A note about the first time that the node lifecycle controller stopped a zone's evictions just before it would
-    /// have tainted a node there. In a real cluster, either can happen first. Returns `None` if the scenario chose the
-    /// order with `taintDuringPass`.
-    fn avoided_taint_note(&self) -> Option<String> {
-        let &(at, zone) = self.world.nodes()?.avoided_taints().first()?;
-        let zone = zone_name(zone, &self.world.cluster().names);
-        let is_order_unset = self.world.config().nodes.taint_during_pass.is_none();
-        is_order_unset.then(|| tr!(Lang::En, note_avoided_taint, time = at.to_string(), zone = zone))
+    /// Explains the first race between the taint loop and a health check that stopped a zone's evictions (ND-4).
+    fn taint_race_note(&self) -> Option<String> {
+        let &(at, zone) = self.world.nodes()?.races().first()?;
+        let time = at.to_string();
+        if !self.world.config().nodes.taint_during_pass {
+            let zone = zone_name(zone, &self.world.cluster().names);
+            return Some(tr!(Lang::En, note_avoided_taint, time = time, zone = zone));
+        }
+        // The loop can spend its token on a node that its cache still shows as ready, and then taints none.
+        let tainted = self.nodes.entries.iter().find(|entry| {
+            let is_no_execute = entry
+                .taint
+                .as_ref()
+                .is_some_and(|taint| taint.ends_with("NoExecute"));
+            entry.at == time && entry.change == "taint" && is_no_execute
+        })?;
+        Some(tr!(Lang::En, note_taint_race, time = time, node = &tainted.node))
     }
 
     /// The outcome for every object so far, as a forecast without deletion targets.

@@ -107,28 +107,14 @@ pub struct Scenario {
 impl Scenario {
     /// Creates the simulated cluster in its initial state.
     pub fn world(&self, seed: u64) -> World {
-        self.world_with_config(self.config.clone(), seed)
+        let (mut world, objects) = self.unloaded_world(self.config.clone(), seed, self.objects.clone());
+        world.load(objects);
+        world
     }
 }
 
 #[doc(hidden)]
 impl Scenario {
-    /// Like [`Self::world`], for a run that may override the scenario's schedule.
-    pub fn world_with_schedule(&self, schedule: Option<Schedule>, seed: u64) -> World {
-        let mut config = self.config.clone();
-        if let Some(schedule) = schedule {
-            // A random schedule also lets the seed decide whether a node is tainted just before its zone's evictions stop.
-            config.nodes.random_taint_order = schedule == Schedule::Random;
-        }
-        self.world_with_config(config, seed)
-    }
-
-    fn world_with_config(&self, config: Config, seed: u64) -> World {
-        let (mut world, objects) = self.unloaded_world(config, seed, self.objects.clone());
-        world.load(objects);
-        world
-    }
-
     /// An empty world, and `objects` in the form in which it must load them.
     pub fn unloaded_world(
         &self,

@@ -32,9 +32,9 @@ impl Record for NodeSettings {}
 
 impl NodeSettings {
     pub(super) fn apply(self, config: &mut Config) {
-        config.nodes.taint_during_pass = self.taint_during_pass;
         config.zonal_volumes = self.zonal_volumes;
         let node_config = &mut config.nodes;
+        set_if_some(&mut node_config.taint_during_pass, self.taint_during_pass);
         set_if_some(&mut node_config.renew_interval, self.lease_renew_interval);
         set_if_some(&mut node_config.report_interval, self.status_report_interval);
         // `found_running`: the node controllers were already running when the dump was taken.

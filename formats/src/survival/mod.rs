@@ -25,6 +25,7 @@ use crate::dump::Note;
 use crate::reference::ObjectRef;
 use census::{Members, WorkloadId};
 use kubeloupe_core::nodes::NodeEffect;
+use kubeloupe_core::nodes::ZoneState;
 use kubeloupe_core::object::{Facts, Name, Object, ObjectKey, Time};
 use kubeloupe_core::sim::{Action, Agent, Effect, World};
 use kubeloupe_core::workloads::is_active;
@@ -41,6 +42,8 @@ pub struct Survival {
     pub disruptions: Vec<Disruption>,
     /// The wait in which the last of the Pods on failed nodes is, after each position and time.
     pub waits: Vec<(usize, Time, Option<Cause>)>,
+    /// The position since which a zone's gate is closed after it has raced with the taint loop (ND-4).
+    race_position: Option<usize>,
     indexes: Map<WorkloadId, usize>,
     nodes: NodeStates,
     is_current: bool,
@@ -194,6 +197,7 @@ impl Survival {
             }
         }
         let wait = longest_wait(self.workloads.iter().filter_map(|workload| workload.wait.clone()));
+        self.race_position = is_closed_after_race(world).then(|| self.race_position.unwrap_or(position));
         if self.waits.last().map_or(&None, |last| &last.2) != &wait {
             self.waits.push((position, time, wait));
         }
@@ -204,6 +208,20 @@ impl Survival {
         self.workloads.first()?;
         self.indexes.get(&census::workload_of(world, pod).0).copied()
     }
+}
+
+/// Whether a zone's result depends on which node has passed its gate before that closed.
+fn is_closed_after_race(world: &World) -> bool {
+    world.nodes().is_some_and(|nodes| {
+        let mut zones = nodes
+            .lifecycle()
+            .into_iter()
+            .flat_map(|lifecycle| lifecycle.zones());
+        zones.any(|zone| {
+            zone.state == Some(ZoneState::PartialDisruption)
+                && nodes.races().iter().any(|race| race.1 == zone.key)
+        })
+    })
 }
 
 /// Of these waits between a failure and an eviction, the one that ends last.

@@ -507,9 +507,9 @@ impl Survival {
             })
         });
         let wait = self.waits.iter().rfind(|wait| wait.0 <= position);
-        let race = wait
-            .filter(|wait| wait.2 == Some(Cause::GateClosed))
-            .map(|_| tr!(lang, survival_gate_race).to_owned());
+        let is_race = wait.is_some_and(|wait| wait.2 == Some(Cause::GateClosed))
+            || self.race_position.is_some_and(|since| since <= position);
+        let race = is_race.then(|| tr!(lang, survival_gate_race).to_owned());
         notes.into_iter().flatten().chain(race).collect()
     }
 

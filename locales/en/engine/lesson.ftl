@@ -167,6 +167,8 @@ lesson_outage_count = { $fails ->
    *[no] At this step, the number of failed nodes in "{ $name }" is { $count }. Recover at least one node, and only nodes that have failed.
     }
 lesson_file_without_manifests = "{ $name }" must consist of manifests, each with a `kind` and a `metadata.name`. Render templates first.
+lesson_taint_race = The cause is a race that usually lets one node be tainted before a zone's evictions stop. To show the other outcome, add `nodes: {"{"} taintDuringPass: false {"}"}` to the file.
+lesson_missed_step = The moment of this step does not happen in the simulation, so the picture may not match.
 lesson_needs_delay = This command runs right after the start, so the initial Pods can tie in age with their replacements. The figure builds if you add `after: { $delay }` to this step.
 lesson_released_delay = This command is delayed by { $delay }, because the figure has the Pod names of an earlier release and does not build otherwise. Add `after: { $delay }` to this step to state the delay.
 lesson_file_unreadable = The file "{ $name }" cannot be read: { $reason }

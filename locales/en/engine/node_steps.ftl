@@ -120,8 +120,8 @@ node_step_cause = { $cause ->
     [unknown] No heartbeat was seen for { $grace }.
     [token] The gate for NoExecute taints admits { $rate }.
     [last-token] { $count ->
-        [1] It passes the gate just before the gate closes.
-       *[other] They pass the gate just before it closes.
+        [1] It wins a race: the controller queues failed nodes before it closes the gate, so one usually gets through.
+       *[other] They win a race: the controller queues failed nodes before it closes a gate, so one usually gets through.
         }
     [recovered] { $count ->
         [1] It is Ready again, so any pending evictions are cancelled.

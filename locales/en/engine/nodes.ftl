@@ -36,7 +36,7 @@ node_pod_not_replaced = Pod { $name } has no controller, so it is not replaced.
 
 node_caption_pair = { $first } { $second }
 node_caption_next_taint = Each token taints one node: { $name } is next, in { $time }.
-node_caption_avoided_taint = Real clusters may taint a node first.
+node_caption_avoided_taint = A real cluster usually taints one node first.
 node_wait_breaker = Health checks are paused until the Lease cache catches up.
 node_wait_stale_cache = The cached Leases get older, because the cache receives no watch events.
 node_wait_grace_period = { $count ->

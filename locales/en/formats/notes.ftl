@@ -116,6 +116,7 @@ note_simulated_version_differs = The cluster reports version { $version } and is
 note_action_rejected = At { $time }, the API server rejected { $request } ({ $status }, { $rule }): { $message }.
 note_result_truncated = The result is truncated. Omitted requests: { $requests }; Events: { $events }; trace steps: { $steps }; node and zone changes: { $changes }.
 note_controller_without_pods = The simulated { $name } controller manages only ControllerRevisions and does not create pods.
+note_taint_race = At { $time }, node { $node } gets its NoExecute taint just before evictions stop, because the health check queues failed nodes before it lowers the rate. This is a race (ND-4): one node usually gets through, and it can be any of those in the queue. Set nodes.taintDuringPass to false for the other outcome.
 note_avoided_taint = At { $time }, evictions stop in zone { $zone } just before a queued node is tainted. In a real cluster, one node usually gets the NoExecute taint first, and its pods are evicted (ND-4). Set nodes.taintDuringPass to true for that order.
 note_flag_without_effect = The flag { $name } has no effect, because its controller is not simulated.
 note_older_minor = Kubernetes 1.{ $minor } is older than the verified versions (1.29 and later). It is simulated as 1.29, with a few of its own behaviours, so results may be inaccurate.

@@ -121,7 +121,7 @@ survival_volume_note = { $shared ->
     }
 survival_too_large = The cluster has more than { $max } Pods, so its workloads get no results of their own. To ask about fewer, open the manifests of one application, or dump one namespace: `kubectl get all,pvc,pv,nodes -n NAMESPACE -o json`.
 survival_scope = These results count working Pods, and say nothing about traffic or quorum. The real scheduler breaks ties at random, so it may put a Pod in another zone.
-survival_gate_race = In a real cluster, one failed node usually passes the gate before it closes. Which one is a race, and only its Pods are evicted.
+survival_gate_race = One failed node usually passes the gate before it closes, and only its Pods are evicted. This is a race, so a real cluster can let another node through, or none.
 survival_only_luck = no Pod is lost, but only luck spares { $names }
 survival_wait = { $wait ->
     [noticing] Noticing the failure took { $time }.

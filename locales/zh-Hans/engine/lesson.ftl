@@ -158,6 +158,8 @@ lesson_outage_count = { $fails ->
    *[no] 在这一步，“{ $name }”中已故障的节点数为 { $count }。请至少恢复一个节点，且只能选择已故障的节点。
     }
 lesson_file_without_manifests = “{ $name }”必须由清单组成，且每个清单都要有 `kind` 和 `metadata.name`。请先渲染模板。
+lesson_taint_race = 原因是一场竞态：在可用区的驱逐停止之前，通常会有一个节点被添加污点。要展示另一种结果，请在文件中添加 `nodes: {"{"} taintDuringPass: false {"}"}`。
+lesson_missed_step = 这一步的时刻在模拟中没有发生，因此图可能与文字不符。
 lesson_needs_delay = 这条命令在开始后立即执行，因此初始 Pod 与替换它们的 Pod 可能被视为存在时间相同。在此步骤中添加 `after: { $delay }` 后，该图即可构建。
 lesson_released_delay = 这条命令被推迟了 { $delay }，因为该图使用了早期版本的 Pod 名称，不推迟就无法构建。请在此步骤中添加 `after: { $delay }`，以写明这一延迟。
 lesson_file_unreadable = 无法读取文件“{ $name }”：{ $reason }

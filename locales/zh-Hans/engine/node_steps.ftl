@@ -116,7 +116,7 @@ node_step_cause = { $cause ->
     [reported] kubelet 报告了该状态。
     [unknown] 控制器已有 { $grace }没有收到心跳。
     [token] NoExecute 污点的闸门按{ $rate }的速率放行。
-    [last-token] 节点恰好在闸门关闭前通过。
+    [last-token] 这是一场竞态：控制器先把故障节点放入队列，然后才关闭闸门，所以通常会有一个节点通过。
     [recovered] 节点重新就绪，因此待执行的驱逐被取消。
     [all-down] 所有可用区都已宕机，因此控制器取消待执行的驱逐。
     [cancelled] 待执行的驱逐被取消。

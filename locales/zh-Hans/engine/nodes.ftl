@@ -35,7 +35,7 @@ node_pod_not_replaced = Pod { $name } 没有控制器，因此不会被替换。
 
 node_caption_pair = { $first }{ $second }
 node_caption_next_taint = 每个令牌可为一个节点添加污点。{ $time }后轮到 { $name }。
-node_caption_avoided_taint = 真实集群可能会先给一个节点添加污点。
+node_caption_avoided_taint = 真实集群通常会先给一个节点添加污点。
 node_wait_breaker = 健康检查已暂停，直到 Lease 缓存追上为止。
 node_wait_stale_cache = 缓存收不到监视事件，缓存中的 Lease 越来越旧。
 node_wait_grace_period = { $count } 个节点没有发送心跳，但在宽限期结束前仍为 Ready。

@@ -64,6 +64,7 @@ note_simulated_version_differs = 集群的版本是 { $version }；按 1.{ $mino
 note_action_rejected = API 服务器在 { $time } 拒绝了 { $request }（{ $status }，{ $rule }）：{ $message }。
 note_result_truncated = 结果已截断，省略了 { $requests } 个请求、{ $events } 个事件、{ $steps } 个跟踪步骤以及 { $changes } 项节点和可用区变更。
 note_controller_without_pods = 模拟的 { $name } 控制器只管理 ControllerRevision，不创建 Pod。
+note_taint_race = 在 { $time }，节点 { $node } 恰好在驱逐停止之前得到 NoExecute 污点，因为健康检查先把故障节点放入队列，然后才降低速率。这是一场竞态（ND-4）：通常会有一个节点通过，它可以是队列中的任何一个。将 nodes.taintDuringPass 设为 false 可模拟另一种结果。
 note_avoided_taint = 在 { $time }，可用区 { $zone } 的驱逐恰好在排队的节点被添加污点之前停止。在真实集群中，通常会有一个节点先得到 NoExecute 污点，其 Pod 随后被驱逐（ND-4）。将 nodes.taintDuringPass 设为 true 可模拟该顺序。
 note_flag_without_effect = 参数 { $name } 不起作用，因为未模拟其控制器。
 note_older_minor = Kubernetes 1.{ $minor } 早于已验证的版本（1.29 及更高版本）。它按 1.29 模拟，只保留少数自身的行为，因此结果可能不准确。

@@ -116,7 +116,7 @@ survival_volume_note = { $shared ->
     }
 survival_too_large = 集群的 Pod 超过 { $max } 个，因此不给出各工作负载的结果。要缩小范围，请打开单个应用的清单，或只转储一个命名空间：`kubectl get all,pvc,pv,nodes -n NAMESPACE -o json`。
 survival_scope = 这些结果只统计正常工作的 Pod，不涉及流量或法定人数。真实的调度器在得分相同时随机选择，因此可能把 Pod 放到别的可用区。
-survival_gate_race = 在真实集群中，通常会有一个故障节点在闸门关闭前通过。具体是哪一个取决于竞态，只有它上面的 Pod 会被驱逐。
+survival_gate_race = 通常会有一个故障节点在闸门关闭前通过，只有它上面的 Pod 会被驱逐。这是一场竞态，所以真实集群放行的可能是另一个节点，也可能一个都不放行。
 survival_only_luck = 没有损失 Pod，但 { $names } 只是侥幸未受影响
 survival_wait = { $wait ->
     [noticing] 发现故障用了 { $time }。

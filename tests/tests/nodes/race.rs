@@ -12,12 +12,12 @@ const THREE_OF_FOUR_FAIL: &str = "[{at: 22s, fault: {zoneOutage: {zone: zone-b, 
 const TWO_OF_FOUR_FAIL: &str = "[{at: 22s, fault: {zoneOutage: {zone: zone-b, count: 2}}}]";
 const ALL_ZONES_FAIL: &str =
     "[{at: 22s, fault: {zoneOutage: {zone: zone-a}}}, {at: 22s, fault: {zoneOutage: {zone: zone-b}}}]";
-const TAINT_DURING_PASS_ON: &str = ", taintDuringPass: true";
 const TAINT_DURING_PASS_OFF: &str = ", taintDuringPass: false";
 
 fn outage_scenario(actions: &str, setting: &str) -> String {
     format!(
-        "kubeloupe: v1
+        "kubeloupe: v2
+start: listed
 kubernetes: '1.34'
 {CONTROLLERS}
 generate: {{zones: 2, nodesPerZone: 4, podsPerNode: 5, tolerationSeconds: 30}}
@@ -46,86 +46,91 @@ fn taints_and_evictions(result: &ScenarioResult) -> (Vec<u32>, Vec<u32>) {
     )
 }
 
-fn has_race_note(result: &ScenarioResult) -> bool {
-    result.notes.concat().contains("taintDuringPass")
+fn race_note(result: &ScenarioResult) -> Option<&str> {
+    let mut notes = result.notes.iter().map(String::as_str);
+    notes.find(|note| note.contains("taintDuringPass"))
 }
 
 #[test]
-fn taint_during_pass_setting_lets_one_node_be_tainted_before_partial_disruption() {
-    let result = run(&outage_scenario(THREE_OF_FOUR_FAIL, TAINT_DURING_PASS_ON));
+fn one_node_is_tainted_before_a_partial_disruption_stops_evictions() {
+    let result = run(&outage_scenario(THREE_OF_FOUR_FAIL, ""));
     assert_eq!(taints_and_evictions(&result), (vec![75], vec![105; 5]));
     assert_eq!(result.zones.last().unwrap().state, Some("PartialDisruption"));
-    assert!(!has_race_note(&result));
 }
 
 #[test]
-fn taint_during_pass_setting_lets_one_node_per_zone_be_tainted_in_a_total_outage() {
-    let result = run(&outage_scenario(ALL_ZONES_FAIL, TAINT_DURING_PASS_ON));
+fn result_says_which_node_won_the_race() {
+    let result = run(&outage_scenario(THREE_OF_FOUR_FAIL, ""));
+    let note = race_note(&result).unwrap();
+    assert!(
+        note.starts_with("At 75.2s, node zone-b-01 gets") && note.contains("race"),
+        "{note}"
+    );
+}
+
+#[test]
+fn one_node_per_zone_is_tainted_in_a_total_outage() {
+    let result = run(&outage_scenario(ALL_ZONES_FAIL, ""));
     assert_eq!(taints_and_evictions(&result), (vec![75; 2], vec![105; 10]));
 }
 
 #[test]
-fn unset_taint_during_pass_runs_like_false_and_reports_the_race() {
-    let result = run(&outage_scenario(THREE_OF_FOUR_FAIL, ""));
+fn without_taint_during_pass_no_node_is_tainted_and_a_note_names_the_usual_outcome() {
+    let result = run(&outage_scenario(THREE_OF_FOUR_FAIL, TAINT_DURING_PASS_OFF));
     assert_eq!(taints_and_evictions(&result), (vec![], vec![]));
+    let note = race_note(&result).unwrap();
     assert!(
-        result.notes[0].starts_with("At 75.015s, evictions stop in zone zone-b"),
-        "{:?}",
-        result.notes
+        note.starts_with("At 75.015s, evictions stop in zone zone-b"),
+        "{note}"
     );
-    let explicit_off = run(&outage_scenario(THREE_OF_FOUR_FAIL, TAINT_DURING_PASS_OFF));
-    assert_eq!(
-        (&explicit_off.digest, explicit_off.steps),
-        (&result.digest, result.steps)
-    );
-    assert!(!has_race_note(&explicit_off) && has_race_note(&run(&outage_scenario(ALL_ZONES_FAIL, ""))));
 }
 
 #[test]
 fn taint_during_pass_setting_has_no_effect_where_the_race_cannot_occur() {
     // Before 1.34, a node is queued one pass after it becomes Unknown.
     for (actions, version) in [(TWO_OF_FOUR_FAIL, "1.34"), (THREE_OF_FOUR_FAIL, "1.33")] {
-        let [setting_unset, setting_on] = ["", TAINT_DURING_PASS_ON]
+        let [setting_unset, setting_off] = ["", TAINT_DURING_PASS_OFF]
             .map(|setting| run(&outage_scenario(actions, setting).replace("1.34", version)));
         assert_eq!(
             (&setting_unset.digest, setting_unset.steps),
-            (&setting_on.digest, setting_on.steps)
+            (&setting_off.digest, setting_off.steps)
         );
-        assert!(!has_race_note(&setting_unset));
+        assert_eq!([race_note(&setting_unset), race_note(&setting_off)], [None; 2]);
     }
 }
 
 #[test]
-fn random_schedule_can_produce_either_outcome_of_the_race() {
-    let count_evictions = |text: &str, schedule, seed| {
-        let options = RunOptions {
-            schedule,
-            seed: Some(seed),
-            ..RunOptions::default()
-        };
-        taints_and_evictions(&run_scenario(&read(text), options)).1.len()
+fn random_schedule_follows_the_setting() {
+    let run_seeds = |setting| {
+        let scenario = read(&outage_scenario(THREE_OF_FOUR_FAIL, setting));
+        Vec::from_iter((1..=8).map(|seed| {
+            let options = RunOptions {
+                schedule: Some(Schedule::Random),
+                seed: Some(seed),
+                ..RunOptions::default()
+            };
+            let result = run_scenario(&scenario, options);
+            (
+                taints_and_evictions(&result).0.len(),
+                race_note(&result).is_some(),
+            )
+        }))
     };
-    let (fair_scenario, random_schedule) = (outage_scenario(THREE_OF_FOUR_FAIL, ""), Some(Schedule::Random));
-    let random_scenario = format!("{fair_scenario}schedule: random");
-    assert_eq!(
-        [1, 3].map(|seed| count_evictions(&random_scenario, None, seed)),
-        [0, 0]
+    // As in a real cluster, the taint loop can spend the zone's token on a node that its cache still shows as ready.
+    let usual = run_seeds("");
+    assert!(
+        usual
+            .iter()
+            .all(|outcome| [(1, true), (0, false)].contains(outcome)),
+        "{usual:?}"
     );
-    // Try several seeds, because not all lead to an eviction. As in a real cluster, the taint loop can spend the zone's
-    // rate limiter token on a node that the controller's cache still shows as ready.
-    let seed = [2, 4, 6]
-        .into_iter()
-        .find(|&seed| count_evictions(&random_scenario, None, seed) == 5)
-        .unwrap();
-    assert_eq!(count_evictions(&fair_scenario, random_schedule, seed), 5);
-    assert_eq!(count_evictions(&fair_scenario, None, seed), 0);
-    assert_eq!(count_evictions(&random_scenario, Some(Schedule::Fair), seed), 0);
-    assert_eq!(
-        count_evictions(
-            &outage_scenario(THREE_OF_FOUR_FAIL, TAINT_DURING_PASS_OFF),
-            random_schedule,
-            seed
-        ),
-        0
+    assert!(
+        usual.iter().filter(|(taints, _)| *taints == 1).count() > 4,
+        "{usual:?}"
+    );
+    assert!(
+        run_seeds(TAINT_DURING_PASS_OFF)
+            .iter()
+            .all(|(taints, _)| *taints == 0)
     );
 }

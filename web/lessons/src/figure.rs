@@ -123,7 +123,7 @@ impl FigureHandle {
         }
     }
 
-    /// Likely mistakes, as a JSON list of `{ message, line? }`. Throws if an `expect` of a lesson fails. If
+    /// Likely mistakes, as a JSON list of `{ message, line? }`. Throws if a lesson's `at` or `expect` fails. If
     /// `is_strict`, it also throws if another check fails, or if the `lesson` section is not used.
     pub fn warnings(&self, is_strict: Option<bool>) -> Result<String, Error> {
         let (lang, mut problems) = (self.lang, Vec::new());
@@ -148,6 +148,9 @@ impl FigureHandle {
                 scenario_warnings(source, played.0.scenario(), lang)
             }
             Content::Lesson(script) => {
+                if let Some(error) = script.missed_steps().first() {
+                    return Err(lesson_error(error.clone(), lang));
+                }
                 let failed = script
                     .failed_expectations(lang)
                     .map_err(|error| lesson_error(error, lang))?;
@@ -260,9 +263,15 @@ impl FigureHandle {
             if has_tree_or_steps(source)
                 || files_needed(source, Limits::default()).is_ok_and(|files| files.is_empty())
             {
-                match Script::read(source, Some(lens)) {
+                let may_ignore_lesson = is_lenient && !has_tree_or_steps(source);
+                let read = if may_ignore_lesson {
+                    Script::read
+                } else {
+                    Script::open
+                };
+                match read(source, Some(lens)) {
                     Ok(read) => script = Some(read),
-                    Err(error) if is_lenient && !has_tree_or_steps(source) => {
+                    Err(error) if may_ignore_lesson => {
                         let (cause, line) = without_place(error, lang);
                         ignored_lesson =
                             Some(problem(&tr!(lang, authoring_lesson_invalid, cause = cause), line));

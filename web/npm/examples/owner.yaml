@@ -1,5 +1,4 @@
-kubeloupe: v1
-authored: true
+kubeloupe: v2
 title: A dependent is deleted with its owner
 objects:
   - { apiVersion: v1, kind: ConfigMap, metadata: { name: owner, namespace: shop, uid: a } }

@@ -255,10 +255,7 @@ export async function runToEnd<T>(
 }
 
 function scenarioOf(input: ScenarioInput, lang: Language = "en"): Source {
-  const isPlainObject = typeof input === "object" && input !== null && Object.getPrototypeOf(input) === Object.prototype;
-  // A file states its format so that it can be told from other files. An object that is passed as a scenario need not.
-  const lacksFormat = isPlainObject && !("data" in input) && !("kind" in input) && Reflect.get(input, "kubeloupe") === undefined;
-  const [file] = filesIn(lacksFormat ? { ...input, kubeloupe: "v1" } : input, "scenario");
+  const [file] = filesIn(input, "scenario");
   if (!isData(file?.data)) {
     throw new InputError(messages.api_invalid_scenario(lang), "input");
   }

@@ -15,14 +15,15 @@ export interface RequestInput extends Omit<Request, "scale" | "rollback"> {
   readonly rollback?: WithOptional<RollbackRequest, "namespace"> | undefined;
 }
 
-/** A `Scenario` as the API accepts it. It can omit `kubeloupe`, and its actions can omit what `RequestInput` can. */
-export interface ScenarioObject extends WithOptional<Omit<Scenario, "actions">, "kubeloupe"> {
+/** A `Scenario` as the API accepts it. Its actions can omit what `RequestInput` can. */
+export interface ScenarioObject extends Omit<Scenario, "actions"> {
   readonly actions?: readonly (RequestInput & Pick<TimedRequest, "at">)[] | undefined;
 }
 
 /** A scenario file: the initial objects, timed actions and expected results. */
 export interface Scenario {
-  readonly kubeloupe: "v1";
+  /** The version of the format. A `v1` scenario is converted when it is read. */
+  readonly kubeloupe?: "v1" | "v2" | undefined;
   readonly title?: string | undefined;
   readonly kubernetes?: string | undefined;
   readonly switches?: Readonly<Record<string, boolean>> | undefined;
@@ -30,10 +31,10 @@ export interface Scenario {
   readonly seed?: number | undefined;
   readonly schedule?: "fair" | "random" | undefined;
   readonly controllers?: readonly Controller[] | undefined;
+  /** Whether the objects are a dump of a running cluster. */
   readonly snapshot?: boolean | undefined;
-  /** Lets a dump follow the rules of an authored cluster from its first action on. */
-  readonly resume?: boolean | undefined;
-  readonly authored?: boolean | undefined;
+  /** Whether the objects are applied to an empty cluster, which is the default, or are exactly what the cluster has. */
+  readonly start?: "applied" | "listed" | undefined;
   readonly settle?: boolean | undefined;
   readonly generatedNames?: Readonly<Record<string, string>> | undefined;
   readonly flags?: Readonly<Record<string, string | number | boolean>> | undefined;
@@ -51,15 +52,15 @@ export interface Scenario {
   readonly actions?: readonly TimedRequest[] | undefined;
   readonly until?: string | undefined;
   readonly generate?: Topology | undefined;
-  /** The Nodes of an authored cluster: a number of zones, or the size of each zone by its name. */
+  /** The Nodes of an applied cluster: a number of zones, or the size of each zone by its name. */
   readonly zones?: number | Readonly<Record<string, number | ZoneSize>> | undefined;
   readonly nodes?: NodeSettings | undefined;
   readonly stepByRequest?: boolean | undefined;
   readonly maxSteps?: number | undefined;
   readonly expect?: Expect | undefined;
-  /** The short form: one object on each line, indented below its owner. */
+  /** One object on each line, indented below its owner. */
   readonly tree?: string | undefined;
-  /** The short form's commands and captions. */
+  /** A figure's commands and captions. */
   readonly steps?: readonly object[] | undefined;
   /** Captions, predictions and a challenge, as `kubeloupe/lesson.schema.json` defines them. */
   readonly lesson?: object | undefined;
@@ -87,7 +88,7 @@ export interface NodeSettings {
   readonly leaseRenewInterval?: string | undefined;
   readonly statusReportInterval?: string | undefined;
   readonly fromDump?: boolean | undefined;
-  /** Whether one node is tainted during the monitor pass that stops a zone's evictions. */
+  /** Whether one node is tainted during the monitor pass that stops a zone's evictions. The default is `true`. */
   readonly taintDuringPass?: boolean | undefined;
   /** Whether a provisioned ReadWriteOnce volume belongs to the zone of its first Pod. */
   readonly zonalVolumes?: boolean | undefined;

@@ -31,7 +31,7 @@ import type {
 } from "./types.js";
 import { withZoneLabels } from "./zone-labels.js";
 
-/** Options for starting a simulation. They mean the same as in a scenario file. */
+/** Options for starting a simulation. They mean the same as in a scenario file, but `snapshot: false` selects a listed start. */
 export interface SimulationOptions
   extends Version,
     Order,
@@ -298,14 +298,12 @@ function index(step: number): number {
  * @internal
  */
 export function simulationOf(engine: Bindings, dumps: readonly Source[], options: SimulationOptions): Simulation {
-  const { controllers = ["*"], flags, latency, finalizers, kinds } = options;
-  // A snapshot keeps no pod templates. Callers that name their controllers may need them, to start a rollout.
-  const snapshot = options.snapshot ?? controllers.includes("*");
+  const { controllers, snapshot = true, flags, latency, finalizers, kinds } = options;
   // Names may be the same: the scenario calls them by numbers.
   const files = dumps.map((source, number) => ({ ...source, name: `${number}` }));
   const scenario = {
-    kubeloupe: "v1",
-    snapshot,
+    kubeloupe: "v2",
+    ...(snapshot ? { snapshot } : { start: "listed" }),
     controllers,
     flags,
     latency,

@@ -74,9 +74,9 @@ function exampleOf({ lang, value }: Code, source: string): string | undefined {
   if (lang === "kubeloupe") return value;
   if (source === "docs/teach.md") return /<<'EOF'\n(.*)\nEOF/s.exec(value)?.[1];
   if (source !== "docs/lessons.md") return undefined;
-  if (value.includes("\nkubeloupe: v1\n")) return value;
+  if (value.includes("\nkubeloupe: v2\n")) return value;
   // These fields replace the actions and the lesson of the guide's first example.
-  const objects = /kubeloupe: v1\n.*?(?=actions:)/s.exec(read(source))?.[0];
+  const objects = /kubeloupe: v2\n.*?(?=actions:)/s.exec(read(source))?.[0];
   return /^ {2}(steps|variants):/.test(value) ? `${objects}lesson:\n${value}` : undefined;
 }
 

@@ -74,17 +74,15 @@ export interface LessonSpec {
 export interface FileSpec {
   title?: string;
   controllers?: string[];
-  authored?: boolean;
-  snapshot?: boolean;
   tree?: string;
   objects?: { kind?: string; metadata?: { name?: string; ownerReferences?: unknown } }[];
   actions?: unknown[];
-  /** The steps of the short form. The functions here also give them as `lesson.steps`, which is the one to change. */
+  /** The steps at the top level. The functions here also give them as `lesson.steps`, which is the one to change. */
   steps?: StepSpec[];
   lesson?: LessonSpec;
 }
 
-export const isShortForm = ({ tree, steps }: FileSpec): boolean => tree !== undefined || steps !== undefined;
+export const hasTreeOrSteps = ({ tree, steps }: FileSpec): boolean => tree !== undefined || steps !== undefined;
 
 function withStepsInLesson(file: FileSpec): FileSpec {
   if (file.steps) file.lesson = Object.assign(file.lesson ?? {}, { steps: file.steps });
@@ -116,7 +114,7 @@ export function editFile(text: string, change: (file: FileSpec) => void): string
   const nodes = new Map<unknown, Node>();
   linkNodes(document.contents, file, nodes);
   const unchanged = new Map([...nodes].map(([data, node]) => [node as unknown, JSON.stringify(data)]));
-  const hasStepsOnTop = isShortForm(file) && file.lesson?.steps === undefined;
+  const hasStepsOnTop = hasTreeOrSteps(file) && file.lesson?.steps === undefined;
   change(withStepsInLesson(file));
   if (hasStepsOnTop && file.lesson) {
     [file.steps, file.lesson.steps] = [file.lesson.steps, undefined];

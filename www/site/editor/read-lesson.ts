@@ -80,8 +80,8 @@ function simulateAround(source: string, simulate: Simulate): Pick<Lesson, "outli
       attempts.set(step, count + 1);
       if (count === 0) errors.set(step, error);
       text = editLesson(text, ({ steps = [] }) => {
-        const { say, ask, by, create, kubectl, actions, release, refused } = steps[step] ?? {};
-        const command = { by, create, kubectl, actions, release, refused };
+        const { say, ask, by, create, kubectl, actions, release, fail, recover, refused } = steps[step] ?? {};
+        const command = { by, create, kubectl, actions, release, fail, recover, refused };
         steps[step] = count === 0 ? { say: say ?? ask ?? NO_TEXT, ...command } : { say: NO_TEXT };
       });
     }

@@ -1,5 +1,5 @@
 // Adds, renames and connects the objects of a figure. New objects and references become tree lines.
-import { editFile, type FileSpec, isShortForm, readFile, type StepSpec } from "./lesson-file.js";
+import { editFile, type FileSpec, readFile, type StepSpec } from "./lesson-file.js";
 
 export interface ObjectName {
   kind: string;
@@ -93,8 +93,6 @@ function editTree(
 ): string {
   return editFile(text, (file) => {
     const step = subject && creatorOf(file, subject);
-    // A tree would make the cluster authored, which changes what it does.
-    if (!step && !isShortForm(file) && !file.snapshot) file.authored ??= false;
     const lines = (step ? step.create : file.tree)?.trimEnd().split("\n") ?? [];
     change(lines, (object) => (indexOf(lines, object) + 1 || lines.push(kindAndName(object))) - 1);
     if (step) step.create = `${lines.join("\n")}\n`;

@@ -3,7 +3,7 @@ import { Document, isMap, isScalar, isSeq, type Node, type ToStringOptions, visi
 
 /** The order of known fields. It serves the file, objects, actions and steps at once. */
 export const FIELD_ORDER =
-  `kubeloupe title question lang view kubernetes switches controllers snapshot authored settle kinds tree generate
+  `kubeloupe title question lang view kubernetes switches controllers snapshot start settle kinds tree generate
   zones nodesPerZone podsPerNode zone by create kubectl fail recover after release refused at nth in apiVersion kind name namespace uid metadata labels finalizers ownerReferences controller blockOwnerDeletion
   spec status objects actions until queues hide show variants say ask all next time count detail before choices value label
   why options slider lesson steps challenge`.split(/\s+/);

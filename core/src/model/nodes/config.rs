@@ -25,12 +25,8 @@ pub struct NodesConfig {
     pub report_interval: Duration,
     /// Decides a race in the node lifecycle controller (ND-4). A *pass*, the controller's periodic health check of all
     /// nodes, can stop the evictions in a zone. If `true`, one node of that zone still gets a new NoExecute taint,
-    /// because the loop that adds taints runs before the pass has finished. `None` means `false`, unless
-    /// `random_taint_order` lets the seed decide.
-    pub taint_during_pass: Option<bool>,
-    /// Whether an unset `taint_during_pass` becomes `true` when the simulation's seed is even. Scenario files use this
-    /// with a random [`Schedule`](crate::sim::Schedule), which would otherwise almost never taint a node during a pass.
-    pub random_taint_order: bool,
+    /// because the loop that adds taints runs before the pass has finished. That is the usual outcome, and the default.
+    pub taint_during_pass: bool,
 }
 
 impl Default for NodesConfig {
@@ -43,8 +39,7 @@ impl Default for NodesConfig {
             found_running: false,
             renew_interval: Duration::from_secs(10),
             report_interval: Duration::from_secs(300),
-            taint_during_pass: None,
-            random_taint_order: false,
+            taint_during_pass: true,
         }
     }
 }

@@ -51,11 +51,8 @@ pub struct Nodes {
     next_pass_at: Time,
     /// The current monitor pass, if one is in progress.
     pass_progress: Option<PassProgress>,
-    /// Whether the taint loop may taint one node during the monitor pass that stops its zone's evictions
-    /// ([`NodesConfig::taint_during_pass`]).
-    taint_during_pass: bool,
-    /// See [`Nodes::avoided_taints`].
-    avoided_taints: Vec<(Time, ZoneKey)>,
+    /// See [`Nodes::races`].
+    races: Vec<(Time, ZoneKey)>,
     /// The number of completed monitor passes.
     completed_passes: u64,
     /// When a node, pod or zone last changed. Routine heartbeats do not count.
@@ -90,8 +87,7 @@ impl Nodes {
             pending_zones: Vec::new(),
             next_pass_at: now,
             pass_progress: None,
-            taint_during_pass: config.nodes.taint_during_pass == Some(true),
-            avoided_taints: Vec::new(),
+            races: Vec::new(),
             completed_passes: 0,
             last_change: now,
             change_count: 0,
@@ -434,10 +430,10 @@ impl Nodes {
         (self.next_pass_at, self.completed_passes)
     }
 
-    /// Each time and zone at which a monitor pass stopped evictions just before the taint loop would have tainted a
-    /// node. With [`NodesConfig::taint_during_pass`], the taint loop runs first and taints the node.
-    pub fn avoided_taints(&self) -> &[(Time, ZoneKey)] {
-        &self.avoided_taints
+    /// Each time and zone at which a monitor pass that raced with the taint loop stopped the evictions (ND-4).
+    /// [`NodesConfig::taint_during_pass`] says whether the taint loop ran first.
+    pub fn races(&self) -> &[(Time, ZoneKey)] {
+        &self.races
     }
 
     pub fn digest(&self, cluster: &Cluster, digester: &mut Digester) {

@@ -27,6 +27,8 @@ pub(super) struct PassProgress {
     yields_to_taint_loop: bool,
     /// A zone whose evictions stop when the pass ends, and in which the taint loop could taint a node before then.
     racing_zone: Option<ZoneKey>,
+    /// The racing zone for which the pass has let the taint loop run.
+    yielded_zone: Option<ZoneKey>,
     /// If the pass cannot end until the taint loop has run, the time of that run.
     pub(super) awaited_tick: Option<Time>,
 }
@@ -103,8 +105,9 @@ impl Nodes {
                 start: now,
                 elapsed: Duration::ZERO,
                 initial_zone_states: self.zone_states(),
-                yields_to_taint_loop: self.taint_during_pass,
+                yields_to_taint_loop: self.config.taint_during_pass,
                 racing_zone: None,
+                yielded_zone: None,
                 awaited_tick: None,
             },
         };
@@ -119,7 +122,8 @@ impl Nodes {
             .as_ref()
             .is_some_and(NodeLifecycle::is_pass_in_progress)
         {
-            if progress.racing_zone.take().is_some() {
+            if let Some(zone) = progress.racing_zone.take() {
+                progress.yielded_zone = Some(zone);
                 // Skip the next tick, because it can come before the controller's cache shows the nodes as not ready.
                 self.last_tick = Some(latest_tick + TAINT_LOOP_PERIOD);
                 progress.awaited_tick = Some(latest_tick + TAINT_LOOP_PERIOD + TAINT_LOOP_PERIOD);
@@ -128,8 +132,8 @@ impl Nodes {
             return writes;
         }
         self.completed_passes += 1;
-        self.avoided_taints
-            .extend(progress.racing_zone.map(|zone| (now, zone)));
+        let racing_zone = progress.yielded_zone.or(progress.racing_zone);
+        self.races.extend(racing_zone.map(|zone| (now, zone)));
         // Mark the taint loop's runs up to now as done. If the loop and the pass are due at the same time, the loop
         // runs first (ND-4), so nodes queued by this pass wait for the loop's next run.
         self.last_tick = self.last_tick.max(Some(latest_tick));

@@ -34,7 +34,7 @@ impl InitialState {
             .iter()
             .map(|&key| json!({ "at": "0s", "delete": deletion(cluster, key, cascade) }));
         let mut scenario = json!({
-            "kubeloupe": "v1",
+            "kubeloupe": "v2",
             "title": self.title,
             "kubernetes": format!("1.{}", cluster.minor),
             "kinds": Value::from_iter(kinds),
@@ -43,6 +43,8 @@ impl InitialState {
         });
         if self.config.is_snapshot() {
             scenario["snapshot"] = true.into();
+        } else {
+            scenario["start"] = "listed".into();
         }
         scenario["controllers"] = self.config.controllers.names().collect();
         for &(finalizer, delay) in &self.config.finalizer_controllers {

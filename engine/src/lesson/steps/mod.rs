@@ -36,7 +36,7 @@ use additions::{Additions, TimelinePlan};
 use generated::{Extent, caption_after, moment_of_command};
 use kubeloupe_core::object::Time;
 use question::Reveal;
-use seek::{moments_following, seek_to_event};
+use seek::{moments_following, passed_time_error, seek_to_event};
 use serde_json::Value;
 use std::rc::Rc;
 
@@ -530,9 +530,7 @@ impl Resolver<'_> {
                 for cursor in cursors.iter_mut() {
                     let now = cursor.event().time;
                     if now > time {
-                        return Err(LessonError::new(field, |lang| {
-                            tr!(lang, lesson_time_already_passed, now = now.to_string())
-                        }));
+                        return Err(passed_time_error(field, cursor, time));
                     }
                     cursor
                         .wait_until(time)

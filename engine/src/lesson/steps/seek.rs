@@ -3,10 +3,11 @@
 //! A cursor marks where the search for the next event starts. It can be earlier than the picture, because all variants
 //! show the same time although a later step can still refer to any event at that time.
 
-use crate::figure::Moment;
-use crate::lesson::LessonError;
+use crate::events::KeyEvent;
+use crate::figure::{Moment, Story};
 use crate::lesson::cursor::Cursor;
 use crate::lesson::pattern::Pattern;
+use crate::lesson::{LessonError, taint_race};
 use kubeloupe_core::object::{Duration, Time};
 
 /// Moves each variant, or just `only_variant`, to its `nth` next matching event, and returns the moments to show.
@@ -25,7 +26,17 @@ pub(super) fn seek_to_event(
     let Some(time) = times.max() else {
         let cursor = &cursors[only_variant.unwrap_or(0)];
         let (earlier_events, later_events) = cursor.story.events().split_at(cursor.moment.event + 1);
-        return Err(cursor.not_found_error(pattern, format!("{field}.at"), earlier_events, later_events));
+        let error = cursor.not_found_error(pattern, format!("{field}.at"), earlier_events, later_events);
+        // The race delays the end of a health check by less than a second.
+        let since = Time(cursor.event().time.0 - Duration::from_secs(1).0);
+        let happens = |story: &Story| {
+            let later_events = story.events().iter().filter(|event| event.time >= since);
+            let earlier_matches = earlier_events
+                .iter()
+                .filter(|event| event.time >= since && pattern.matches(event));
+            later_events.filter(|event| pattern.matches(event)).count() >= earlier_matches.count() + nth
+        };
+        return Err(taint_race::explain(error, cursor, happens).into_missed_moment());
     };
     let shown_moments = cursors.iter_mut().enumerate().map(|(index, cursor)| {
         match target(index) {
@@ -36,6 +47,20 @@ pub(super) fn seek_to_event(
         simultaneous_match.unwrap_or_else(|| moment_at_time(cursor, time))
     });
     Ok(shown_moments.collect())
+}
+
+/// The error for an `at` whose `time` lies before the cursor.
+pub(super) fn passed_time_error(field: String, cursor: &Cursor, time: Time) -> LessonError {
+    let shown = cursor.event();
+    let error = LessonError::new(field, |lang| {
+        tr!(lang, lesson_time_already_passed, now = shown.time.to_string())
+    });
+    let is_shown = |event: &&KeyEvent| (event.name, &event.subject) == (shown.name, &shown.subject);
+    let comes_earlier = |story: &Story| {
+        let event = story.events().iter().rfind(is_shown);
+        cursor.moment.time.is_none() && event.is_some_and(|event| event.time <= time)
+    };
+    taint_race::explain(error, cursor, comes_earlier).into_missed_moment()
 }
 
 /// The moments that show every variant at the time of the cursor of `leader`.

@@ -67,7 +67,7 @@ impl ShortForm {
             request,
             actions: &exact["actions"],
             namespace: &run.draft.default_namespace().ok()?,
-            writes_trees: !keeps_names && Start::of(&exact) == Start::Applied,
+            writes_trees: !keeps_names && Start::of(exact) == Start::Applied,
             files: Map::new(),
             failed: Vec::new(),
         };

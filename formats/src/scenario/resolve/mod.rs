@@ -45,8 +45,6 @@ pub(super) fn resolve(
     })?;
     config.minor = minor;
     config.overrides = overrides;
-    // A random schedule also lets the seed decide whether a node is tainted just before its zone's evictions stop.
-    config.nodes.random_taint_order = file.schedule == Some(Schedule::Random);
     let simulates_nodes = config.runs_node_controllers();
     for draft in &mut file.accumulator.drafts {
         if config.is_snapshot() {

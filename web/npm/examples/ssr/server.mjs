@@ -2,8 +2,7 @@ import { createServer } from "node:http";
 import { page } from "./page.mjs";
 
 const scenario = {
-  kubeloupe: "v1",
-  authored: true,
+  kubeloupe: "v2",
   title: "A dependent goes with its owner",
   objects: [
     { apiVersion: "v1", kind: "ConfigMap", metadata: { name: "owner", namespace: "shop", uid: "a" } },

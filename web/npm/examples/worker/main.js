@@ -9,7 +9,7 @@ const dependents = Array.from({ length: 1000 }, (_, at) => ({
 }));
 const objects = [{ apiVersion: "v1", kind: "ConfigMap", metadata: { name: "owner", namespace: "shop", uid: "owner" } }, ...dependents];
 
-const simulation = await simulate({ kubeloupe: "v1", objects });
+const simulation = await simulate({ kubeloupe: "v2", start: "listed", objects });
 await simulation.run();
 await simulation.apply({ delete: { kind: "ConfigMap", namespace: "shop", name: "owner" } });
 const end = await simulation.run({

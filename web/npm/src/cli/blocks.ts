@@ -24,7 +24,7 @@ export async function scenariosIn(file: Source): Promise<Scenario[]> {
   const blocks = findBlocks(name, text, lang);
   if (blocks.length > 0) return blocks.map((block) => ({ ...file, bytes: Buffer.from(block.text), block }));
   // The scenario reader also finds a pasted scenario in a block of another language.
-  if (/^["']?kubeloupe["']?:\s*["']?v1|"kubeloupe"\s*:\s*"v1"/m.test(text)) return [file];
+  if (/^["']?kubeloupe["']?:\s*["']?v\d|"kubeloupe"\s*:\s*"v\d"/m.test(text)) return [file];
   throw new Failure(tr("cli_page_without_blocks", { name }), tr("cli_page_add_block"));
 }
 

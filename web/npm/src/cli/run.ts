@@ -134,7 +134,7 @@ export const run: Command = {
         terminal.print([...(block ? [`${placeOf(scenario)}:`] : []), ...listEvents(scenario)]);
         return true;
       }
-      // This comes first because it refuses the `files` of a lesson that is not authored before they are read.
+      // This comes first because it refuses the `files` of a lesson whose cluster is not applied before they are read.
       const [lesson, played] = checkLesson(scenario);
       const mismatches = checkFigure(scenario);
       const [json, unfinished, actions] = await runScenario(terminal, played, settings);

@@ -28,7 +28,7 @@ pub fn SettingsForm(props: &StateProps) -> Html {
         .as_ref()
         .filter(|_| state.is_editable() && state.plan().is_none());
     let zonal_volumes = loaded.map(|loaded| loaded.scenario.config.has_zonal_volumes());
-    let taints_first = settings.taint_during_pass == Some(true);
+    let taints_first = settings.taint_during_pass;
     let duration = DURATIONS
         .into_iter()
         .find(|seconds| Time::from_secs(*seconds) == state.until());
@@ -50,7 +50,7 @@ pub fn SettingsForm(props: &StateProps) -> Html {
             </label>
             <p class="note">{tr!(lang, nodes_breaker_about)}</p>
             <label class="check">
-                <input type="checkbox" checked={taints_first} onchange={state.callback(move |state, _| state.set_settings("taint", NodeSettings { taint_during_pass: Some(!taints_first), ..settings }))} />
+                <input type="checkbox" checked={taints_first} onchange={state.callback(move |state, _| state.set_settings("taint", NodeSettings { taint_during_pass: !taints_first, ..settings }))} />
                 {tr!(lang, nodes_taint_during_pass)}
             </label>
             <p class="note">{tr!(lang, nodes_taint_during_pass_about)}</p>

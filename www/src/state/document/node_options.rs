@@ -50,9 +50,7 @@ impl Changes {
                 .map(|flag| (flag.name().to_owned(), flag.get(&settings)))
                 .collect(),
             breaker: Some(settings.breaker).filter(|on| *on != base.breaker),
-            taint_during_pass: settings
-                .taint_during_pass
-                .filter(|on| *on != (base.taint_during_pass == Some(true))),
+            taint_during_pass: Some(settings.taint_during_pass).filter(|on| *on != base.taint_during_pass),
         }
     }
 
@@ -66,7 +64,7 @@ impl Changes {
 
     pub fn apply(&self, mut base: NodeSettings) -> NodeSettings {
         base.breaker = self.breaker.unwrap_or(base.breaker);
-        base.taint_during_pass = self.taint_during_pass.or(base.taint_during_pass);
+        base.taint_during_pass = self.taint_during_pass.unwrap_or(base.taint_during_pass);
         self.valid_flags()
             .fold(base, |settings, (flag, value)| flag.set(settings, value))
     }

@@ -10,7 +10,7 @@ pub struct NodeSettings {
     /// The feature gate `NodeControllerLeaseCircuitBreaker`.
     pub breaker: bool,
     /// See `NodesConfig::taint_during_pass`.
-    pub taint_during_pass: Option<bool>,
+    pub taint_during_pass: bool,
 }
 
 /// A flag of kube-controller-manager (K-1 to K-7).
@@ -31,7 +31,7 @@ impl NodeSettings {
         let switches = Switches::of_minor(minor);
         NodeSettings {
             flags: NodeFlags::defaults_for(switches),
-            taint_during_pass: None,
+            taint_during_pass: Config::default().nodes.taint_during_pass,
             breaker: switches.has(Switch::NodeLeaseCircuitBreaker),
         }
     }

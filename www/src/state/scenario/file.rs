@@ -169,10 +169,7 @@ impl ScenarioSource {
             name: &self.name,
             bytes: self.text.as_bytes(),
         };
-        let mut read = read_scenario_as(text, &mut loader, Limits::default(), &choice);
-        if let (Ok(scenario), false) = (&mut read, self.random_taint_order) {
-            scenario.config.nodes.random_taint_order = false;
-        }
+        let read = read_scenario_as(text, &mut loader, Limits::default(), &choice);
         read.map_err(|error| {
             let why = describe_error(&error, language);
             format!("{} {why}", tr!(language, open_failed, name = self.name))
@@ -204,23 +201,5 @@ mod tests {
             let reloaded = ScenarioSource::of_json(&opened.to_json().unwrap()).unwrap();
             assert_eq!([opened.is_example(), reloaded.is_example()], [is_built_in; 2]);
         }
-    }
-
-    #[test]
-    fn older_link_keeps_the_taint_order_of_its_random_schedule() {
-        let text = r#"{"kubeloupe": "v1", "schedule": "random", "seed": 2}"#;
-        let order = |link: &Value| {
-            let scenario = ScenarioSource::of_json(link).unwrap().read(Lang::En).unwrap();
-            scenario.world(scenario.seed).config().nodes.taint_during_pass
-        };
-        let older = json!({ "name": "a", "text": text, "files": {}, "reconcilers": true });
-        let newer = ScenarioSource {
-            random_taint_order: true,
-            ..ScenarioSource::of_json(&older).unwrap()
-        };
-        assert_eq!(
-            [order(&older), order(&newer.to_json().unwrap())],
-            [None, Some(true)]
-        );
     }
 }
