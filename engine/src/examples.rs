@@ -14,41 +14,28 @@ pub struct Example {
     pub text: &'static str,
 }
 
-/// The examples in the folder `$root`. Those for the nodes and expectations views are JSON, so that opening these views
-/// does not load the YAML parser.
 macro_rules! examples {
-    ($root:literal) => {
-        examples! {
-            $root,
-            Deletion "lessons" ".yaml": "foreground" "finalizer" "recreated" "namespace" "rollout" "outage"
-                "workers" "absent-cache" "new-kind" "merge-patch" "virtual-identity" "ignored" "revision-collision";
-            Nodes "nodes" ".json": "two-outages" "one-node" "half-zone" "half-large-zone" "one-zone" "all-zones"
-                "three-zones" "stale-breaker" "stale-no-breaker" "drain" "blocked-drain" "memory-pressure";
-            Expectations "expectations" ".json": "behind" "lost-add" "expiry" "quota" "scale-down" "lost-deletion"
-                "same-name" "two-sets" "label-away" "adoption" "restart" "burst";
-            Hash "hash" ".yaml": "template-hash" "collision";
-        }
-    };
-    ($root:literal, $($lens:ident $folder:literal $extension:literal: $($name:literal)*;)*) => {
+    ($($lens:ident $folder:literal $extension:literal: $($name:literal)*;)*) => {
         &[$($(Example {
             name: $name,
             lens: Lens::$lens,
-            text: include_str!(concat!($root, "/", $folder, "/", $name, $extension)),
+            text: include_str!(concat!("../samples/", $folder, "/", $name, $extension)),
         },)*)*]
     };
 }
 
-static AUTHORED: &[Example] = examples!("../samples");
-
 impl Example {
-    /// All examples as they were released, with only some controllers. Links and programs count their steps.
-    pub const ALL: &[Example] = examples!("compat/samples");
-
-    /// The current form of this example, in which all controllers run.
-    pub fn authored(self) -> Self {
-        let current = AUTHORED.iter().find(|example| example.name == self.name);
-        current.copied().unwrap_or(self)
-    }
+    /// All examples. Those for the nodes and expectations views are JSON, so that opening these views does not load the
+    /// YAML parser.
+    pub const ALL: &[Example] = examples! {
+        Deletion "lessons" ".yaml": "foreground" "finalizer" "recreated" "namespace" "rollout" "outage"
+            "workers" "absent-cache" "new-kind" "merge-patch" "virtual-identity" "ignored" "revision-collision";
+        Nodes "nodes" ".json": "two-outages" "one-node" "half-zone" "half-large-zone" "one-zone" "all-zones"
+            "three-zones" "stale-breaker" "stale-no-breaker" "drain" "blocked-drain" "memory-pressure";
+        Expectations "expectations" ".json": "behind" "lost-add" "expiry" "quota" "scale-down" "lost-deletion"
+            "same-name" "two-sets" "label-away" "adoption" "restart" "burst";
+        Hash "hash" ".yaml": "template-hash" "collision";
+    };
 
     /// The example with this name.
     pub fn find(name: &str) -> Option<Self> {

@@ -21,7 +21,7 @@ pub(crate) fn sample<T>(items: impl IntoIterator<Item = T>, stride: usize) -> im
 
 /// Plays a built-in example in the view that it was written for.
 pub(crate) fn example_story(name: &str) -> Story {
-    let example = Example::find(name).unwrap().authored();
+    let example = Example::find(name).unwrap();
     Story::open(example.file(), example.lens.into()).unwrap()
 }
 

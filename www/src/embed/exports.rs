@@ -96,7 +96,7 @@ impl Player {
     #[wasm_bindgen(js_name = openSample)]
     pub fn open_sample(&mut self, name: &str) -> bool {
         let sample = Sample::of_slug(name).map(OpenRequest::Sample);
-        let request = sample.or_else(|| ExampleScenario::find(name, false).map(OpenRequest::Example));
+        let request = sample.or_else(|| ExampleScenario::find(name).map(OpenRequest::Example));
         let request = request.or_else(|| Some(requests::example(Example::find(name)?)));
         request.map(|request| self.open(request)).is_some()
     }

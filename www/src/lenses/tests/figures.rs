@@ -311,7 +311,7 @@ fn every_example_gives_a_figure() {
 
 #[test]
 fn the_queue_example_hides_the_surplus_pods_and_keeps_the_collectors_flags() {
-    let file = ExampleScenario::find(ExampleScenario::QUEUE, true)
+    let file = ExampleScenario::find(ExampleScenario::QUEUE)
         .unwrap()
         .scenario_file(Lang::En);
     let mut setup = Setup::new(Start::File(file));

@@ -9,8 +9,6 @@ use kubeloupe_formats::text::Lang;
 pub struct ExampleScenario {
     /// Its name in links and in the element's `scenario` attribute.
     pub slug: &'static str,
-    /// `false` for the released form, whose steps earlier links and the element's player count.
-    pub is_authored: bool,
 }
 
 impl ExampleScenario {
@@ -21,29 +19,16 @@ impl ExampleScenario {
     pub fn all() -> impl Iterator<Item = Self> {
         let mut slugs = Vec::from_iter(Example::for_lens(Lens::Deletion).map(|example| example.name));
         slugs.insert(2, Self::QUEUE);
-        slugs.into_iter().map(|slug| ExampleScenario {
-            slug,
-            is_authored: true,
-        })
+        slugs.into_iter().map(|slug| ExampleScenario { slug })
     }
 
-    pub fn find(slug: &str, is_authored: bool) -> Option<Self> {
-        let example = Self::all().find(|example| example.slug == slug)?;
-        Some(ExampleScenario {
-            is_authored,
-            ..example
-        })
+    pub fn find(slug: &str) -> Option<Self> {
+        Self::all().find(|example| example.slug == slug)
     }
 
     /// The built-in scenario that a file equals, with the language of its title.
     pub fn of_scenario_file(scenario_file: &ScenarioSource) -> Option<(Self, Lang)> {
         let mut all = Self::all()
-            .flat_map(|example| {
-                [true, false].map(|is_authored| ExampleScenario {
-                    is_authored,
-                    ..example
-                })
-            })
             .flat_map(|lesson| Lang::ALL.map(|lang| (lesson, lang)));
         all.find(|(lesson, lang)| {
             *scenario_file
@@ -66,10 +51,7 @@ impl ExampleScenario {
     pub fn scenario_file(self, language: Lang) -> ScenarioSource {
         let title = self.title(language);
         let text =
-            Example::find(self.slug).map_or(include_str!("queue.yaml"), |example| match self.is_authored {
-                true => example.authored().text,
-                false => example.text,
-            });
+            Example::find(self.slug).map_or(include_str!("queue.yaml"), |example| example.text);
         ScenarioSource::new(&title, &text.replacen(&self.title(Lang::En), &title, 1))
     }
 }

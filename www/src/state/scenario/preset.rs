@@ -7,14 +7,12 @@ use kubeloupe_formats::scenario::internal::Topology;
 use kubeloupe_formats::text::Lang;
 use serde_json::Value;
 
-/// Only released links and pages open it, because its nodes all fail within one monitor pass, which is rare.
+/// No menu lists it, because its nodes all fail within one monitor pass, which is rare.
 const UNLISTED: &str = "three-zones";
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Preset {
     example: Example,
-    /// `false` for the released form, whose steps earlier links and the element's player count.
-    pub is_authored: bool,
 }
 
 impl Preset {
@@ -24,7 +22,6 @@ impl Preset {
             .flat_map(Example::for_lens);
         examples.map(|example| Preset {
             example,
-            is_authored: true,
         })
     }
 
@@ -33,31 +30,13 @@ impl Preset {
         Self::all().filter(move |preset| preset.lens() == lens && preset.slug() != UNLISTED)
     }
 
-    pub fn find(slug: &str, is_authored: bool) -> Option<Self> {
-        let preset = Self::all().find(|preset| preset.slug() == slug)?;
-        Some(Preset {
-            is_authored,
-            ..preset
-        })
+    pub fn find(slug: &str) -> Option<Self> {
+        Self::all().find(|preset| preset.slug() == slug)
     }
 
     /// The preset that has the same text as a file.
     pub fn of_file(file: &ScenarioSource) -> Option<Self> {
-        Self::all()
-            .flat_map(|preset| {
-                [true, false].map(|is_authored| Preset {
-                    is_authored,
-                    ..preset
-                })
-            })
-            .find(|preset| *file.text == *preset.text())
-    }
-
-    fn text(self) -> &'static str {
-        match self.is_authored {
-            true => self.example.authored().text,
-            false => self.example.text,
-        }
+        Self::all().find(|preset| *file.text == *preset.example.text)
     }
 
     /// Its name in links.
@@ -77,11 +56,11 @@ impl Preset {
     }
 
     pub fn file(self) -> ScenarioSource {
-        ScenarioSource::new(self.slug(), self.text())
+        ScenarioSource::new(self.slug(), self.example.text)
     }
 
     pub fn json(self) -> Value {
-        serde_json::from_str(self.text()).unwrap_or_default()
+        serde_json::from_str(self.example.text).unwrap_or_default()
     }
 
     /// Its cluster, if that is generated and so can be resized.

@@ -162,7 +162,7 @@ fn opened_setup(setup: Setup) -> NodesState {
 }
 
 fn preset(slug: &str) -> NodesState {
-    opened_setup(Setup::of_preset(Preset::find(slug, true).unwrap()))
+    opened_setup(Setup::of_preset(Preset::find(slug).unwrap()))
 }
 
 /// Opens the state that an earlier release saved.
